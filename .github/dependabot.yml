@@ -8,13 +8,21 @@ updates:
   - package-ecosystem: npm
     directories:
       - /contracts
-      - /examples
+      - /examples/swap
       - /libs/ethereum-types/src/test/vectors
       - /libs/libp2p/interop
       - /tests/acceptance/src/test/wallets
     schedule: { interval: weekly }
     groups:
       minor-versions: { update-types: [minor, patch] }
+  - package-ecosystem: npm
+    directory: /sdk
+    schedule: { interval: weekly }
+    groups:
+      minor-versions: { update-types: [minor, patch] }
+    # A test compiles the interfaces with the oldest compiler that they allow.
+    ignore:
+      - dependency-name: solc
   - package-ecosystem: pip
     directory: /tests/acceptance/src/test/wallets
     schedule: { interval: monthly }

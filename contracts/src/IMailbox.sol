@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-pragma solidity ^0.8.37;
+pragma solidity ^0.8.4;
 
 /// @title The mailbox as an application sees it.
 /// @notice A message is named by six header fields: source chain, destination chain, sender, receiver,

@@ -99,6 +99,33 @@
               <skip>${skipTests}</skip>
             </configuration>
           </execution>
+          <!-- The SDK's own tests need no network, so they run in every tier. -->
+          <execution>
+            <id>sdk-libraries</id>
+            <phase>process-test-resources</phase>
+            <goals>
+              <goal>exec</goal>
+            </goals>
+            <configuration>
+              <executable>npm</executable>
+              <commandlineArgs>ci --loglevel=error</commandlineArgs>
+              <workingDirectory>${maven.multiModuleProjectDirectory}/sdk</workingDirectory>
+              <skip>${skipTests}</skip>
+            </configuration>
+          </execution>
+          <execution>
+            <id>sdk-test</id>
+            <phase>test</phase>
+            <goals>
+              <goal>exec</goal>
+            </goals>
+            <configuration>
+              <executable>npm</executable>
+              <commandlineArgs>test --silent</commandlineArgs>
+              <workingDirectory>${maven.multiModuleProjectDirectory}/sdk</workingDirectory>
+              <skip>${skipTests}</skip>
+            </configuration>
+          </execution>
         </executions>
       </plugin>
     </plugins>

@@ -25,12 +25,10 @@ class ChainSetupTest {
 
   /** The mailbox's address changes with its code. */
   @Test
-  void theComposeFileAndTheExampleNameTheDevnetsMailbox() {
-    for (var file : List.of("deploy/compose/services.yml", "examples/send-xt.ts")) {
-      assertThat(Path.of("../..", file))
-          .content()
-          .contains(ChainSetup.ON_ROLLUPS.mailbox().toString());
-    }
+  void theComposeFileNamesTheDevnetsMailbox() {
+    assertThat(Path.of("../../deploy/compose/services.yml"))
+        .content()
+        .contains(ChainSetup.ON_ROLLUPS.mailbox().toString());
   }
 
   @Test

@@ -64,6 +64,11 @@ public record Browser(ChromeDriver driver) implements AutoCloseable {
     driver.get(address.toString());
   }
 
+  /** Runs a script in each later page before the page's own, as an extension does. */
+  public void inject(String script) {
+    driver.executeCdpCommand("Page.addScriptToEvaluateOnNewDocument", Map.of("source", script));
+  }
+
   /** Returns the text of the first element that a CSS selector finds, even if it is hidden. */
   public String text(String selector) {
     return requireNonNull(

@@ -16,6 +16,8 @@ import java.util.Optional;
 import java.util.stream.Stream;
 import network.superblock.acceptance.Await;
 import network.superblock.acceptance.Results;
+import network.superblock.acceptance.browser.Browser;
+import network.superblock.acceptance.browser.FirstApp;
 import network.superblock.devnet.demo.Demo;
 import network.superblock.devnet.setup.Accounts;
 import network.superblock.devnet.setup.ChainSetup;
@@ -70,6 +72,14 @@ class OpStackTest extends OnOpDevnet {
     for (var id : List.of(A, B)) {
       assertThat(network.chain(id).node().finalizedHead().number().value())
           .isGreaterThanOrEqualTo(network.awaitMined(xt, id));
+    }
+  }
+
+  @Test
+  void theFirstAppSwapsInABrowser() throws Exception {
+    try (var browser = Browser.start();
+        var app = FirstApp.start(network, "op-stack")) {
+      app.assertSwapsAndRefusesIn(browser);
     }
   }
 

@@ -1,5 +1,7 @@
 package network.superblock.acceptance.startup;
 
+import static network.superblock.acceptance.Handbook.ROOT;
+import static network.superblock.acceptance.Handbook.blocks;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
@@ -16,21 +18,18 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Types the commands of the README and of the example's page into a shell. */
+/** Types the commands of the README into a shell. */
 @Timeout(1200)
 @WholeNetwork
 class FirstStepsTest {
-
-  private static final Path ROOT = Path.of("../..").toAbsolutePath().normalize();
 
   @TempDir private Path directory;
   private final Port port = Port.findFree();
 
   @Test
-  void theReadmeAndTheExampleWorkAsWritten() throws Exception {
+  void theReadmeWorksAsWritten() throws Exception {
     var start = blocks("README.md", "sh").getFirst().strip();
-    var example = blocks("examples/README.md", "sh");
-    assertThat(start).startsWith(example.getFirst().strip());
+    assertThat(start).startsWith(blocks("docs/apps/first-app.md", "sh").getFirst().strip());
     var log = directory.resolve("devnet.txt");
     var options =
         " --free-ports --listen 127.0.0.1:%d --data '%s/data'".formatted(port.number(), directory);
@@ -48,8 +47,6 @@ class FirstStepsTest {
                   .map(found -> found.group()))
           .containsOnly(port.http().toString());
 
-      assertThat(run(ROOT, String.join("", example.subList(1, example.size()))))
-          .contains(blocks("examples/README.md", "text"));
       assertThat(run(ROOT, "./superblock submit relay --print | ./superblock xt submit"))
           .contains("xtId");
       run(ROOT, "./superblock submit bridge-no-funds || true");
@@ -78,14 +75,6 @@ class FirstStepsTest {
           .contains("not built yet", "./mvnw package")
           .hasLineCount(1);
     }
-  }
-
-  private static List<String> blocks(String page, String language) throws IOException {
-    return Pattern.compile("(?s)```" + language + "\n(.*?)```")
-        .matcher(Files.readString(ROOT.resolve(page)))
-        .results()
-        .map(found -> found.group(1))
-        .toList();
   }
 
   private String run(Path folder, String commands) throws Exception {

@@ -1,0 +1,36 @@
+// Takes the interfaces, the ABIs and the init code from the contracts, so that the package keeps no copy of them.
+import { copyFileSync, mkdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
+import { encodeDeployData, getCreate2Address, keccak256, toHex, zeroHash } from 'viem';
+import { privateKeyToAddress } from 'viem/accounts';
+
+const DEPLOYER = '0x4e59b44847b379578588920cA78FbF26c0B4956C';
+
+function artifact(name) {
+  return JSON.parse(readFileSync(`../libs/contract-bindings/src/main/resources/contracts/${name}.json`, 'utf8'));
+}
+
+for (const folder of ['contracts', 'dist']) rmSync(folder, { recursive: true, force: true });
+mkdirSync('contracts');
+for (const file of ['ICallRouter.sol', 'IMailbox.sol']) copyFileSync(`../contracts/src/${file}`, `contracts/${file}`);
+
+const [mailbox, router, adapter, orders, token] = ['Mailbox', 'CallRouter', 'Erc7786Adapter', 'Orders', 'CrosschainToken']
+  .map(artifact);
+const devnetOwner = privateKeyToAddress(keccak256(toHex('superblock devnet owner')));
+const bytecode = encodeDeployData({ ...mailbox, args: [devnetOwner] });
+
+const constants = {
+  deployer: DEPLOYER,
+  devnetMailbox: getCreate2Address({ from: DEPLOYER, salt: zeroHash, bytecode }),
+  mailboxAbi: mailbox.abi,
+  routerAbi: router.abi,
+  adapterAbi: adapter.abi,
+  ordersAbi: orders.abi,
+  crosschainTokenAbi: token.abi,
+};
+const initCode = { router: router.bytecode, adapter: adapter.bytecode, orders: orders.bytecode };
+writeFileSync('src/generated.ts', [
+  '// scripts/generate.mjs writes this file.',
+  ...Object.entries(constants).map(([name, value]) => `export const ${name} = ${JSON.stringify(value)} as const;`),
+  `export const initCode: Record<'router' | 'adapter' | 'orders', \`0x\${string}\`> = ${JSON.stringify(initCode)};`,
+  '',
+].join('\n'));

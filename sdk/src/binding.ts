@@ -1,0 +1,42 @@
+import {
+  type Address, type Hash, type Hex, concat, keccak256, pad, serializeTransaction, stringToHex, toHex,
+} from 'viem';
+
+/** A transaction of an xT, without the entry of its access list that holds the binding. */
+export type XtTransaction = {
+  chainId: number;
+  from: Address;
+  to?: Address;
+  data: Hex;
+  value: bigint;
+  nonce: number;
+  gas: bigint;
+  maxFeePerGas: bigint;
+  maxPriorityFeePerGas: bigint;
+};
+
+/** The deadline is in seconds since 1970. */
+export type Binding = { networkId: string; deadline: number; hash: Hash };
+
+/** Computes the hash that ties the transactions together. See docs/protocol.md, "The binding". */
+export function bindingHash(networkId: string, deadline: number, transactions: readonly XtTransaction[]): Hash {
+  return keccak256(concat([
+    keccak256(stringToHex('Superblock xT binding v1')),
+    keccak256(stringToHex(networkId)),
+    word(deadline),
+    ...transactions.flatMap((each) => [word(each.chainId), pad(each.from), keccak256(serializeTransaction(body(each)))]),
+  ]));
+}
+
+/** Returns the transaction as its sender signs it. */
+export function bound(transaction: XtTransaction, binding: Binding, mailbox: Address) {
+  return { ...body(transaction), accessList: [{ address: mailbox, storageKeys: [binding.hash, word(binding.deadline)] }] };
+}
+
+function body({ chainId, to, data, value, nonce, gas, maxFeePerGas, maxPriorityFeePerGas }: XtTransaction) {
+  return { type: 'eip1559', chainId, to, data, value, nonce, gas, maxFeePerGas, maxPriorityFeePerGas } as const;
+}
+
+function word(number: number): Hex {
+  return toHex(number, { size: 32 });
+}

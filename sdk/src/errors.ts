@@ -1,0 +1,135 @@
+import { type Abi, BaseError, type Hash, type Hex, decodeErrorResult, parseAbi, stringify } from 'viem';
+import { adapterAbi, crosschainTokenAbi, mailboxAbi, ordersAbi, routerAbi } from './generated.js';
+
+/** The network's own account of a failure. See docs/rollups/submit.md, "Reasons". */
+export type Reason = {
+  summary: string;
+  kind?: string;
+  cause?: string;
+  chains?: number[];
+  transaction?: { index: number; hash?: Hash };
+  revertData?: Hex;
+  detail?: string;
+};
+
+/** A contract's error, decoded. */
+export type Revert = { errorName: string; args: readonly unknown[] };
+
+/** An xT would not commit, or has ended without taking effect. */
+export class XtFailedError extends BaseError {
+  /** The rollups at fault. */
+  readonly chainIds: number[];
+  /** It is absent unless a contract has reverted with an error of a known ABI. */
+  readonly revert?: Revert;
+  readonly reason?: Reason;
+  /** The id and the status are absent if the xT failed in a trial, before anybody submitted it. */
+  readonly xtId?: Hash;
+  readonly status?: string;
+
+  constructor({ reason, xtId, status }: { reason?: Reason; xtId?: Hash; status?: string }, abi: Abi = []) {
+    const decoded = reason?.revertData && decode(reason.revertData, abi);
+    const chainIds = reason?.chains ?? [];
+    const why = decoded && chainIds.length > 0 ? `Rollup ${chainIds[0]} refused: ${decoded.words}.` : reason?.summary;
+    // The reason of an xT that was not aborted belongs to an earlier attempt.
+    super(ENDINGS.get(status) ?? why ?? 'The xT failed, and the network gave no reason.', { name: 'XtFailedError' });
+    this.chainIds = chainIds;
+    this.revert = decoded && { errorName: decoded.errorName, args: decoded.args };
+    this.reason = reason;
+    this.xtId = xtId;
+    this.status = status;
+  }
+}
+
+/** The queue or the relayer has refused a request, or has not answered it. */
+export class RequestFailedError extends BaseError {
+  /** The HTTP status; it is absent if no answer came. */
+  readonly status?: number;
+  /** The last part of the problem's type, such as `fee-too-low`. */
+  readonly problem?: string;
+  readonly reason?: Reason;
+
+  constructor(words: string, facts: { status?: number; problem?: string; reason?: Reason; cause?: Error }) {
+    super(words, { name: 'RequestFailedError', cause: facts.cause });
+    this.status = facts.status;
+    this.problem = facts.problem;
+    this.reason = facts.reason;
+  }
+}
+
+/** The network or the relayer has answered with something that the caller did not ask for or allow. */
+export class BadAnswerError extends BaseError {
+  constructor(words: string) {
+    super(words, { name: 'BadAnswerError' });
+  }
+}
+
+/** The caller's time is over. The xT or the order may still commit. */
+export class WaitTimeoutError extends BaseError {
+  constructor(cause?: Error) {
+    super('The network has not finished in time. What you sent may still commit until its deadline.', {
+      name: 'WaitTimeoutError',
+      cause,
+    });
+  }
+}
+
+const ENDINGS = new Map<string | undefined, string>([
+  ['EXPIRED', 'The xT did not commit before its deadline.'],
+  ['WITHDRAWN', 'The xT was withdrawn.'],
+  ['REPLACED', 'Another xT with a higher tip has taken one of its nonces.'],
+]);
+
+const OWN_ABI: Abi = [
+  ...ordersAbi,
+  ...routerAbi,
+  ...adapterAbi,
+  ...mailboxAbi,
+  ...crosschainTokenAbi,
+  ...parseAbi([
+    'error InvalidNonce()',
+    'error InvalidSigner()',
+    'error InvalidContractSignature()',
+    'error SignatureExpired(uint256 deadline)',
+  ]),
+];
+
+const OWN_WORDS = new Map<string, (args: readonly unknown[]) => string>([
+  ['ReceivedTooLittle', ([received, atLeast]) => `you would receive ${received}, and the minimum is ${atLeast}`],
+  ['InvalidNonce', () => 'the order has run already, or was cancelled'],
+  ['InvalidSigner', () => 'the signature is not from the user, or the order was changed'],
+  ['SignatureExpired', () => 'the deadline of the order has passed'],
+  ['ViewCallNotSupported', () => 'a call to another rollup must not be declared view'],
+  ['ValueNotSupported', () => 'a call to another rollup cannot carry ether'],
+  ['OneTransactionPerRollup', ([chainId]) => `two transactions call rollup ${chainId}; make both calls in one`],
+  ['Panic', ([code]) => `the contract stopped with Solidity's panic code ${code}`],
+  // Permit2 replaces the token's own error with this text.
+  ['Error', ([text]) => (text === 'TRANSFER_FROM_FAILED' ? 'you have too few tokens, or Permit2 may not move them' : `${text}`)],
+]);
+
+function decode(data: Hex, abi: Abi): (Revert & { words: string }) | undefined {
+  const ofApp = tryDecode(data, abi.filter((item) => item.type === 'error'));
+  const decoded = tryDecode(data, OWN_ABI) ?? ofApp;
+  if (!decoded) return undefined;
+  const { errorName, args, names } = decoded;
+  const values = args.map((value, i) => `${names[i] ? `${spaced(names[i])}: ` : ''}${shown(value)}`);
+  const own = decoded === ofApp ? undefined : OWN_WORDS.get(errorName)?.(args);
+  return { errorName, args, words: own ?? spaced(errorName) + (values.length > 0 ? ` (${values.join(', ')})` : '') };
+}
+
+function tryDecode(data: Hex, abi: Abi) {
+  try {
+    const { errorName, args = [], abiItem } = decodeErrorResult({ abi, data });
+    return { errorName, args, names: 'inputs' in abiItem ? abiItem.inputs.map((input) => input.name) : [] };
+  } catch {
+    return undefined;
+  }
+}
+
+/** Turns `ERC20InsufficientBalance` into `ERC20 insufficient balance`. */
+function spaced(name: string): string {
+  return name.replace(/_|(?<=.)(?=[A-Z][a-z])/g, ' ').replace(/[A-Z](?=[a-z])/g, (first) => first.toLowerCase()).trim();
+}
+
+function shown(value: unknown): string {
+  return typeof value === 'object' ? stringify(value) : String(value);
+}

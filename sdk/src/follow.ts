@@ -1,0 +1,114 @@
+import type { Abi, Address, Hash, Hex } from 'viem';
+import { BadAnswerError, type Reason, XtFailedError } from './errors.js';
+import { type Patience, events, isTemporary, limited, pause, request } from './http.js';
+import type { Network } from './network.js';
+
+const PROGRESS = ['COMMITTED', 'INCLUDED', 'SETTLED', 'PUBLISHED', 'FINALIZED'] as const;
+const FAILURES = ['ABORTED', 'EXPIRED', 'WITHDRAWN', 'REPLACED', 'BROKEN'] as const;
+
+export type XtProgress = (typeof PROGRESS)[number];
+export type XtStatus = 'QUEUED' | 'STARTED' | XtProgress | (typeof FAILURES)[number];
+
+export type XtLog = { address: Address; topics: [Hex, ...Hex[]] | []; data: Hex };
+
+/** See docs/rollups/submit.md, "Results". */
+export type LegResult = {
+  chainId: number;
+  transactions: { hash: Hash; status: 'success'; gasUsed: number; logs: XtLog[]; logsCut: boolean }[];
+};
+
+/** An xT as far as it has come. */
+export type XtState = {
+  xtId: Hash;
+  status: XtStatus;
+  /** They come with the commit, and a correction replaces them. */
+  results?: LegResult[];
+  /** True once a correction has come. */
+  corrected: boolean;
+  reason?: Reason;
+};
+
+export type CommittedXt = XtState & { status: XtProgress; results: LegResult[] };
+
+export type WaitOptions = Patience & {
+  /** `COMMITTED` unless you set it. Balances and receipts show the xT from `INCLUDED` on. */
+  until?: XtProgress;
+  /** It decodes the errors of your contracts. */
+  abi?: Abi;
+};
+
+export type WatchXtParameters = {
+  xtId: Hash;
+  /** It gets the present state, and then each change until the xT is final. */
+  onChange: (xt: XtState) => void;
+  onError: (error: Error) => void;
+};
+
+export function waitForXt(network: Network, { xtId, until = 'COMMITTED', abi, ...patience }: { xtId: Hash } & WaitOptions) {
+  return limited(patience, async (signal): Promise<CommittedXt> => {
+    for await (const xt of states(network, xtId, signal)) {
+      if (hasFailed(xt)) throw new XtFailedError(xt, abi);
+      if (xt.results && PROGRESS.indexOf(xt.status as XtProgress) >= PROGRESS.indexOf(until)) return xt as CommittedXt;
+    }
+    throw new BadAnswerError('The xT is final, but the network has no results for it.');
+  });
+}
+
+export function watchXt(network: Network, { xtId, onChange, onError }: WatchXtParameters): () => void {
+  const stop = new AbortController();
+  (async () => {
+    for await (const xt of states(network, xtId, stop.signal)) {
+      stop.signal.throwIfAborted();
+      onChange(xt);
+    }
+  })().catch((error) => stop.signal.aborted || onError(error));
+  return () => stop.abort();
+}
+
+/**
+ * Begins with the report, because the stream alone would first repeat results that are corrected by now. It does so
+ * again whenever the stream breaks.
+ */
+async function* states(network: Network, xtId: Hash, signal: AbortSignal): AsyncGenerator<XtState> {
+  let seen = -1;
+  for (;;) {
+    try {
+      const report = await request(network, `xts/${xtId}`, undefined, signal);
+      const timeline: any[] = report.timeline ?? [];
+      const { status, results, reason } = report;
+      let xt: XtState = timeline.reduce(after, { xtId, status, results, reason, corrected: false });
+      const newest = timeline.at(-1)?.id ?? 0;
+      if (newest > seen) yield xt;
+      seen = Math.max(seen, newest);
+      if (isFinal(xt)) return;
+      for await (const event of events(network, `xts/${xtId}/events`, signal)) {
+        if (event.id <= seen) continue;
+        seen = event.id;
+        xt = after(xt, event);
+        yield xt;
+        if (isFinal(xt)) return;
+      }
+    } catch (error) {
+      if (signal.aborted || !isTemporary(error)) throw error;
+    }
+    await pause(signal);
+  }
+}
+
+function after(xt: XtState, event: any): XtState {
+  return {
+    xtId: xt.xtId,
+    status: event.status,
+    results: event.results ?? xt.results,
+    corrected: xt.corrected || event.event === 'CORRECTED',
+    reason: event.reason ?? (event.status === xt.status ? xt.reason : undefined),
+  };
+}
+
+function hasFailed({ status }: XtState): boolean {
+  return FAILURES.some((failure) => failure === status);
+}
+
+function isFinal(xt: XtState): boolean {
+  return xt.status === 'FINALIZED' || hasFailed(xt);
+}

@@ -1,0 +1,124 @@
+import { type Hash, isHash, stringify } from 'viem';
+import { BadAnswerError, RequestFailedError, WaitTimeoutError } from './errors.js';
+import { type Network, at } from './network.js';
+
+/** No honest answer or event comes near this many characters. */
+const MAX_ANSWER = 4 << 20;
+const REQUEST_MILLIS = 60_000;
+const PAUSE_MILLIS = 500;
+
+export type Server = { url: string; apiKey?: string };
+
+export type Patience = {
+  /** In milliseconds; three minutes unless you set it. */
+  timeout?: number;
+  signal?: AbortSignal;
+};
+
+export function relayerOf(network: Network): Server {
+  return { url: network.relayerUrl ?? network.url };
+}
+
+/** Gets a path below /api/v1, or posts the body to it. The caller must check the answer. */
+export async function request(server: Server, path: string, body?: object, signal?: AbortSignal): Promise<any> {
+  return limited({ timeout: REQUEST_MILLIS, signal }, async (limit) => json(await open(server, path, body, limit)), () =>
+    new RequestFailedError(`${server.url} did not answer in time.`, {}));
+}
+
+/** Yields the data of each server-sent event until the server ends the stream. */
+export async function* events(server: Server, path: string, signal: AbortSignal): AsyncGenerator<any> {
+  let rest = '';
+  for await (const chunk of chunks(await open(server, path, undefined, signal))) {
+    const lines = bounded(rest + chunk).split('\n');
+    rest = lines.pop() ?? '';
+    for (const line of lines) {
+      if (line.startsWith('data:')) yield parse(line.slice('data:'.length));
+    }
+  }
+}
+
+export function xtIdOf(answer: any): Hash {
+  if (typeof answer?.xtId !== 'string' || !isHash(answer.xtId)) throw new BadAnswerError('The answer names no xT.');
+  return answer.xtId;
+}
+
+/** Says whether the same request may succeed later. */
+export function isTemporary(error: unknown): boolean {
+  return error instanceof RequestFailedError && (!error.status || error.status === 429 || error.status >= 500);
+}
+
+/** Runs the work with a signal that fires when the caller's patience ends. */
+export async function limited<T>(
+  { timeout = 180_000, signal }: Patience,
+  work: (signal: AbortSignal) => Promise<T>,
+  late: (cause: Error) => Error = (cause) => new WaitTimeoutError(cause),
+): Promise<T> {
+  const clock = new AbortController();
+  const timer = setTimeout(() => clock.abort(), Math.min(timeout, 2 ** 31 - 1));
+  try {
+    return await work(signal ? AbortSignal.any([signal, clock.signal]) : clock.signal);
+  } catch (error) {
+    signal?.throwIfAborted();
+    throw clock.signal.aborted ? late(error as Error) : error;
+  } finally {
+    clearTimeout(timer);
+  }
+}
+
+export async function pause(signal: AbortSignal): Promise<void> {
+  signal.throwIfAborted();
+  await new Promise((resume) => setTimeout(resume, PAUSE_MILLIS));
+}
+
+async function open(server: Server, path: string, body: object | undefined, signal: AbortSignal): Promise<Response> {
+  const response = await fetch(at(server.url, `/api/v1/${path}`), {
+    method: body ? 'POST' : 'GET',
+    headers: {
+      ...(body && { 'Content-Type': 'application/json' }),
+      ...(server.apiKey && { Authorization: `Bearer ${server.apiKey}` }),
+    },
+    body: body && stringify(body),
+    signal,
+  }).catch((cause) => {
+    throw new RequestFailedError(`No network answers at ${server.url}.`, { cause });
+  });
+  if (response.ok) return response;
+  const { status } = response;
+  const problem = await json(response).catch(() => undefined);
+  throw new RequestFailedError(String(problem?.detail ?? problem?.title ?? `${server.url} answered ${status}.`), {
+    status,
+    problem: typeof problem?.type === 'string' ? problem.type.split(':').pop() : undefined,
+    reason: problem?.reason,
+  });
+}
+
+async function json(response: Response): Promise<any> {
+  let text = '';
+  for await (const chunk of chunks(response)) text = bounded(text + chunk);
+  return parse(text);
+}
+
+async function* chunks(response: Response): AsyncGenerator<string> {
+  const reader = response.body?.pipeThrough(new TextDecoderStream()).getReader();
+  if (!reader) return;
+  try {
+    for (let next = await reader.read(); !next.done; next = await reader.read()) yield next.value;
+  } catch (cause) {
+    throw new RequestFailedError('The connection to the network broke.', { cause: cause as Error });
+  } finally {
+    reader.cancel().catch(() => {});
+  }
+}
+
+function bounded(text: string): string {
+  if (text.length > MAX_ANSWER) throw new BadAnswerError('The answer is too large.');
+  return text;
+}
+
+function parse(text: string): any {
+  try {
+    return JSON.parse(text);
+  } catch {
+    throw new BadAnswerError('The answer is not JSON.');
+  }
+}

@@ -1,0 +1,12 @@
+export { type SuperblockActions, superblockActions } from './actions.js';
+export { type Binding, type XtTransaction, bindingHash } from './binding.js';
+export {
+  BadAnswerError, type Reason, RequestFailedError, type Revert, WaitTimeoutError, XtFailedError,
+} from './errors.js';
+export type {
+  CommittedXt, LegResult, WaitOptions, WatchXtParameters, XtLog, XtProgress, XtState, XtStatus,
+} from './follow.js';
+export { adapterAbi, crosschainTokenAbi, mailboxAbi, ordersAbi, routerAbi } from './generated.js';
+export { type Addresses, type Network, defineRollup, devnet, explorerUrl, getAddresses } from './network.js';
+export type { CommittedOrder, OrderParameters, SentOrder, SignedOrder } from './order.js';
+export type { PrepareXtParameters, PreparedXt, SignedXt } from './xt.js';

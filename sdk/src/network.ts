@@ -1,0 +1,55 @@
+import { type Address, type Hex, concat, defineChain, getAddress, getCreate2Address, pad, zeroHash } from 'viem';
+import { deployer, devnetMailbox, initCode } from './generated.js';
+
+/** A Superblock network, as its operator publishes it. */
+export type Network = {
+  /** The network's one address, which serves the API, each rollup's JSON-RPC and the explorer. */
+  url: string;
+  /** All other addresses follow from this one, so never take it from an answer of the network. */
+  mailbox: Address;
+  /** A relayer other than the network's own. */
+  relayerUrl?: string;
+  /** A key with the role `submit`, if the network asks for one. No relayer gets it. */
+  apiKey?: string;
+};
+
+/** The network that `./superblock devnet` starts. */
+export const devnet: Network = { url: 'http://127.0.0.1:8080', mailbox: devnetMailbox };
+
+export type Addresses = Record<'mailbox' | 'router' | 'adapter' | 'orders' | 'permit2', Address>;
+
+/** Computes the addresses that are the same on every rollup of a network. It asks nobody. */
+export function getAddresses({ mailbox }: Pick<Network, 'mailbox'>): Addresses {
+  const router = created(initCode.router, mailbox);
+  return {
+    mailbox: getAddress(mailbox),
+    router,
+    adapter: created(initCode.adapter, router),
+    orders: created(initCode.orders, router),
+    permit2: '0x000000000022D473030F116dDEE9F6B43aC78BA3',
+  };
+}
+
+function created(code: Hex, argument: Address): Address {
+  return getCreate2Address({ from: deployer, salt: zeroHash, bytecode: concat([code, pad(argument)]) });
+}
+
+/** Describes one of the network's rollups to viem, wagmi and wallets. */
+export function defineRollup<const id extends number>(network: Network, id: id) {
+  return defineChain({
+    id,
+    name: `Rollup ${id}`,
+    nativeCurrency: { name: 'Ether', symbol: 'ETH', decimals: 18 },
+    rpcUrls: { default: { http: [at(network.url, `/rpc/${id}`)] } },
+    blockTime: 1000,
+  });
+}
+
+/** Returns the explorer's page of an xT or of an account. */
+export function explorerUrl(network: Network, subject: { xtId: Hex } | { address: Address }): string {
+  return at(network.url, 'xtId' in subject ? `/xt/${subject.xtId}` : `/address/${subject.address}`);
+}
+
+export function at(base: string, path: string): string {
+  return base.replace(/\/$/, '') + path;
+}

@@ -1,0 +1,208 @@
+import {
+  type Abi, type Address, BaseError, type Client, type ContractFunctionArgs, type ContractFunctionName, type Hash,
+  type Hex, type PublicClient, bytesToBigInt, createPublicClient, encodeFunctionData, http, isAddress, isAddressEqual,
+  parseEventLogs, zeroAddress,
+} from 'viem';
+import { signTypedData } from 'viem/actions';
+import { type Approval, allowPermit2 } from './approval.js';
+import { BadAnswerError, RequestFailedError, XtFailedError } from './errors.js';
+import { type CommittedXt, type WaitOptions, type XtLog, waitForXt } from './follow.js';
+import { ordersAbi } from './generated.js';
+import { type Patience, isTemporary, limited, pause, relayerOf, request, xtIdOf } from './http.js';
+import { type Network, defineRollup, getAddresses } from './network.js';
+
+/** An OP rollup needs this long to put an order back after an outage. */
+const DEFAULT_SECONDS = 15 * 60;
+
+type Writing = 'nonpayable' | 'payable';
+
+export type OrderParameters<
+  abi extends Abi = Abi,
+  name extends ContractFunctionName<abi, Writing> = ContractFunctionName<abi, Writing>,
+> = {
+  /** The app on the client's chain. Put the errors of all your contracts into its ABI. */
+  address: Address;
+  abi: abi;
+  functionName: name | ContractFunctionName<abi, Writing>;
+  args: ContractFunctionArgs<abi, Writing, name>;
+  /** The app may take this much. The relayer's fee comes on top. */
+  spend: { token: Address; amount: bigint };
+  /** The user's balance must grow by this much, or nothing happens. The zero address stands for ether. */
+  receive?: { chainId: number; token: Address; atLeast: bigint };
+  /** The most that the relayer may take, in the token that is spent; zero unless you set it. */
+  maxFee?: bigint;
+  /** In seconds since 1970; 15 minutes from now unless you set it. */
+  deadline?: number;
+};
+
+/** The body of `POST /api/v1/orders`. */
+export type SignedOrder = {
+  chainId: number;
+  user: Address;
+  permit: { permitted: { token: Address; amount: bigint }; nonce: bigint; deadline: bigint };
+  order: {
+    app: Address;
+    data: Hex;
+    receiveChainId: number;
+    receiveToken: Address;
+    receiveAtLeast: bigint;
+    relayer: Address;
+    fee: bigint;
+  };
+  signature: Hex;
+  approval?: Approval;
+};
+
+/** An order that the relayer has taken. It gets another xT if this one ends without a commit. */
+export type SentOrder = { xtId: Hash; signed: SignedOrder; abi?: Abi };
+
+export type CommittedOrder = CommittedXt & {
+  /** The app's return data, for `decodeFunctionResult`. */
+  returned: Hex;
+};
+
+const types = {
+  PermitWitnessTransferFrom: [
+    { name: 'permitted', type: 'TokenPermissions' },
+    { name: 'spender', type: 'address' },
+    { name: 'nonce', type: 'uint256' },
+    { name: 'deadline', type: 'uint256' },
+    { name: 'witness', type: 'Order' },
+  ],
+  TokenPermissions: [
+    { name: 'token', type: 'address' },
+    { name: 'amount', type: 'uint256' },
+  ],
+  Order: [
+    { name: 'app', type: 'address' },
+    { name: 'data', type: 'bytes' },
+    { name: 'receiveChainId', type: 'uint256' },
+    { name: 'receiveToken', type: 'address' },
+    { name: 'receiveAtLeast', type: 'uint256' },
+    { name: 'relayer', type: 'address' },
+    { name: 'fee', type: 'uint256' },
+  ],
+} as const;
+
+export async function signOrder(client: Client, network: Network, parameters: OrderParameters): Promise<SignedOrder> {
+  const { account, chain } = client;
+  if (!account || !chain) throw new BaseError('An order needs a client with an account and a chain.');
+  const chainId = chain.id;
+  const { spend: { token, amount: forApp }, receive, maxFee = 0n } = parameters;
+  const { orders, permit2 } = getAddresses(network);
+  const data = encodeFunctionData(parameters);
+  const { relayer, fee } = await quote(network, chainId, token, maxFee);
+
+  const amount = forApp + fee;
+  const deadline = BigInt(parameters.deadline ?? Math.floor(Date.now() / 1000) + DEFAULT_SECONDS);
+  const need = { account, chainId, token, permit2, amount, deadline };
+  const approval = await allowPermit2(client, rollupClient(network, chainId), need);
+
+  const nonce = bytesToBigInt(crypto.getRandomValues(new Uint8Array(32)));
+  const permit = { permitted: { token, amount }, nonce, deadline };
+  const order = {
+    app: parameters.address,
+    data,
+    receiveChainId: receive?.chainId ?? chainId,
+    receiveToken: receive?.token ?? zeroAddress,
+    receiveAtLeast: receive?.atLeast ?? 0n,
+    relayer,
+    fee,
+  };
+  const signature = await signTypedData(client, {
+    account,
+    domain: { name: 'Permit2', chainId, verifyingContract: permit2 },
+    types,
+    primaryType: 'PermitWitnessTransferFrom',
+    message: { ...permit, spender: orders, witness: { ...order, receiveChainId: BigInt(order.receiveChainId) } },
+  });
+  return { chainId, user: account.address, permit, order, signature, approval };
+}
+
+export async function sendOrder(
+  client: Client,
+  network: Network,
+  parameters: (OrderParameters | { signed: SignedOrder; abi?: Abi }) & Patience,
+): Promise<SentOrder> {
+  const { abi } = parameters;
+  const signed = 'signed' in parameters ? parameters.signed : await signOrder(client, network, parameters);
+  return { xtId: await limited(parameters, (signal) => post(network, signed, abi, signal)), signed, abi };
+}
+
+export function waitForOrder(network: Network, parameters: SentOrder & WaitOptions): Promise<CommittedOrder> {
+  const { signed, abi, until } = parameters;
+  return limited(parameters, async (signal) => {
+    for (let { xtId } = parameters; ; xtId = await post(network, signed, abi, signal)) {
+      try {
+        const xt = await waitForXt(network, { xtId, until, abi, signal, timeout: Infinity });
+        return { ...xt, returned: await returnedBy(network, signed, xt, signal) };
+      } catch (error) {
+        // A broken xT has run on some rollups, so the order must not run again.
+        if (!(error instanceof XtFailedError) || error.status === 'BROKEN') throw error;
+      }
+      await pause(signal);
+    }
+  });
+}
+
+async function quote(network: Network, chainId: number, token: Address, maxFee: bigint) {
+  const offer = await request(relayerOf(network), 'relayer');
+  if (!isAddress(offer?.address) || !Array.isArray(offer.fees)) throw refused('its terms cannot be read');
+  const { orders } = getAddresses(network);
+  if (!isSame(offer.orders, orders)) {
+    throw refused(`it does not use the Orders contract ${orders}; check the mailbox and the version of this package`);
+  }
+  const listed = offer.fees.find((each: any) => each?.chainId === chainId && isSame(each.token, token));
+  if (!listed && offer.otherTokensFree !== true) throw refused(`it does not take ${token} on rollup ${chainId}`);
+  if (listed && !/^\d{1,78}$/.test(listed.fee)) throw refused('its terms cannot be read');
+  const fee = BigInt(listed?.fee ?? 0);
+  if (fee > maxFee) throw refused(`its fee is ${fee}, and maxFee allows ${maxFee}`);
+  return { relayer: offer.address as Address, fee };
+}
+
+/** The relayer answers the same order with the same xT, so asking again is safe. */
+async function post(network: Network, signed: SignedOrder, abi: Abi | undefined, signal: AbortSignal): Promise<Hash> {
+  for (;;) {
+    try {
+      return xtIdOf(await request(relayerOf(network), 'orders', signed, signal));
+    } catch (error) {
+      if (error instanceof RequestFailedError && error.problem === 'would-fail') {
+        throw new XtFailedError({ reason: error.reason }, abi);
+      }
+      if (signal.aborted || !isTemporary(error)) throw error;
+    }
+    await pause(signal);
+  }
+}
+
+/** A relayer could name any committed xT, so only the event of this very order counts. */
+async function returnedBy(network: Network, signed: SignedOrder, xt: CommittedXt, signal: AbortSignal): Promise<Hex> {
+  const { chainId, user, permit: { nonce } } = signed;
+  const { orders } = getAddresses(network);
+  const find = (all: XtLog[]) => {
+    const logs = all.filter(({ address }) => isSame(address, orders)) as any[];
+    return parseEventLogs({ abi: ordersAbi, eventName: 'OrderExecuted', args: { user, nonce }, logs }).at(0);
+  };
+  for (const { hash, logs, logsCut } of xt.results.find((leg) => leg.chainId === chainId)?.transactions ?? []) {
+    let event = find(logs);
+    if (!event && logsCut) {
+      await waitForXt(network, { xtId: xt.xtId, until: 'INCLUDED', signal, timeout: Infinity });
+      event = find((await rollupClient(network, chainId).waitForTransactionReceipt({ hash })).logs);
+    }
+    if (event) return event.args.result;
+  }
+  throw new BadAnswerError(`The relayer named the xT ${xt.xtId}, which does not hold your order.`);
+}
+
+/** Reads go past the wallet, which then only has to sign. */
+function rollupClient(network: Network, chainId: number): PublicClient {
+  return createPublicClient({ chain: defineRollup(network, chainId), transport: http(), ccipRead: false });
+}
+
+function isSame(answer: unknown, address: Address): boolean {
+  return typeof answer === 'string' && isAddress(answer, { strict: false }) && isAddressEqual(answer, address);
+}
+
+function refused(why: string): BadAnswerError {
+  return new BadAnswerError(`You cannot use this relayer: ${why}. Nothing was signed.`);
+}

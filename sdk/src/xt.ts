@@ -1,0 +1,185 @@
+import {
+  type Abi, type Address, BaseError, type Calls, type Client, type Hash, type Hex, type LocalAccount, type Narrow,
+  decodeFunctionData, encodeFunctionData, formatEther, isAddressEqual, parseEther,
+} from 'viem';
+import { type Binding, type XtTransaction, bindingHash, bound } from './binding.js';
+import { BadAnswerError, XtFailedError } from './errors.js';
+import { ordersAbi, routerAbi } from './generated.js';
+import { request, xtIdOf } from './http.js';
+import { type Network, getAddresses } from './network.js';
+
+const MAX_ADDED_LEGS = 8;
+const MAX_DEADLINE_SECONDS = 3600;
+
+type CallOptions = {
+  /** The client's chain unless you set it. */
+  chainId?: number;
+  /** The client's account unless you set it. */
+  from?: Address;
+  gas?: bigint;
+  nonce?: number;
+  /** The network raises a tip that is too low. */
+  maxPriorityFeePerGas?: bigint;
+};
+
+export type PrepareXtParameters<calls extends readonly unknown[] = readonly unknown[]> = {
+  /** The calls for one rollup run in this order. Rollups that they reach through the router need no call. */
+  calls: Calls<Narrow<calls>, CallOptions>;
+  /** In seconds since 1970; ten minutes from now unless you set it. */
+  deadline?: number;
+  /** The most that the gas of all transactions may cost together, in wei; 0.1 ether unless you set it. */
+  maxFee?: bigint;
+  /** It decodes the errors of contracts that the calls' own ABIs do not cover. */
+  abi?: Abi;
+};
+
+export type PreparedXt = {
+  /** They come leg after leg. */
+  transactions: XtTransaction[];
+  binding: Binding;
+  /** These transactions do not use the mailbox, so they could also run without the xT. Do not pay with one. */
+  unsafeAlone: { chainId: number; index: number }[];
+};
+
+/** The body of `POST /api/v1/xts`. */
+export type SignedXt = { transactions: { chainId: number; rawTransactions: Hex[] }[] };
+
+export type Signers = {
+  /** The keys of all senders; the client's account unless you set it. */
+  accounts?: readonly LocalAccount[];
+};
+
+type OwnCall = CallOptions & { chainId: number; from: Address; to?: Address; data: Hex; value: bigint };
+
+export async function prepareXt<calls extends readonly unknown[]>(
+  client: Client,
+  network: Network,
+  parameters: PrepareXtParameters<calls>,
+): Promise<PreparedXt> {
+  const given = parameters.calls as readonly any[];
+  const legs = byChain(given.map((call) => ownCall(client, call)));
+  if (legs.length === 0) throw new BaseError('An xT needs a call.');
+  const serveFrom = client.account?.address ?? legs[0][0].from;
+  const answer = await request(network, 'xts/prepare', {
+    legs: legs.map((calls) => ({ chainId: calls[0].chainId, calls: calls.map(asJson) })),
+    deadline: parameters.deadline,
+    serveFrom,
+  });
+  if (answer?.wouldCommit !== true) {
+    const abi = [...(parameters.abi ?? []), ...given.flatMap((call) => call.abi ?? [])];
+    throw new XtFailedError({ reason: answer?.reason }, abi);
+  }
+
+  let prepared: PreparedXt;
+  try {
+    const added = answer.legs.slice(legs.length).map((leg: any) => [serveCall(network, leg, serveFrom)]);
+    if (added.length > MAX_ADDED_LEGS) throw differs('it has too many legs');
+    const all: OwnCall[][] = [...legs, ...added];
+    if (byChain(all.flat()).length < all.length) throw differs('it has two legs for one rollup');
+    const { networkId, hash, deadline } = answer.binding;
+    prepared = {
+      transactions: all.flatMap((calls, i) => calls.map((call, j) => completed(call, answer.legs[i].transactions[j]))),
+      binding: { networkId, hash, deadline: parameters.deadline ?? whole(deadline) },
+      unsafeAlone: answer.unsafeAlone ?? [],
+    };
+    checkBinding(prepared);
+  } catch (error) {
+    throw error instanceof BadAnswerError ? error : differs('it cannot be read');
+  }
+
+  const fee = prepared.transactions.reduce((sum, each) => sum + each.gas * each.maxFeePerGas, 0n);
+  const { maxFee = parseEther('0.1') } = parameters;
+  if (fee > maxFee) throw differs(`its gas may cost ${formatEther(fee)} ether, and maxFee allows ${formatEther(maxFee)}`);
+  return prepared;
+}
+
+export async function signXt(
+  client: Client,
+  network: Network,
+  { prepared, accounts }: { prepared: PreparedXt } & Signers,
+): Promise<SignedXt> {
+  checkBinding(prepared);
+  const keys = accounts ?? (client.account?.type === 'local' ? [client.account] : []);
+  const signed = await Promise.all(prepared.transactions.map(async (transaction) => {
+    const key = keys.find(({ address }) => isAddressEqual(address, transaction.from));
+    if (!key) {
+      throw new BaseError(`No local account signs for ${transaction.from}. With a browser wallet, use sendOrder.`);
+    }
+    const raw = await key.signTransaction(bound(transaction, prepared.binding, network.mailbox));
+    return { chainId: transaction.chainId, raw };
+  }));
+  return {
+    transactions: byChain(signed).map((leg) => ({ chainId: leg[0].chainId, rawTransactions: leg.map(({ raw }) => raw) })),
+  };
+}
+
+export async function simulateXt(network: Network, { xt, abi }: { xt: SignedXt; abi?: Abi }) {
+  const answer = await request(network, 'xts/simulate', xt);
+  if (answer?.wouldCommit !== true) throw new XtFailedError({ reason: answer?.reason }, abi);
+  return { xtId: xtIdOf(answer), unsafeAlone: (answer.unsafeAlone ?? []) as PreparedXt['unsafeAlone'] };
+}
+
+export async function sendXt<calls extends readonly unknown[]>(
+  client: Client,
+  network: Network,
+  parameters: { xt: SignedXt } | (PrepareXtParameters<calls> & Signers),
+): Promise<Hash> {
+  const xt = 'xt' in parameters
+    ? parameters.xt
+    : await signXt(client, network, { ...parameters, prepared: await prepareXt(client, network, parameters) });
+  return xtIdOf(await request(network, 'xts', xt));
+}
+
+function ownCall(client: Client, call: any): OwnCall {
+  const { chainId = client.chain?.id, from = client.account?.address, to, value = 0n } = call;
+  if (!chainId || !from) throw new BaseError('A call needs a chainId and a sender, from itself or from the client.');
+  const data = (call.abi ? encodeFunctionData(call) : (call.data ?? '0x')) + (call.dataSuffix?.slice(2) ?? '');
+  const { gas, nonce, maxPriorityFeePerGas } = call;
+  return { chainId, from, to, data: data as Hex, value, gas, nonce, maxPriorityFeePerGas };
+}
+
+function asJson({ from, to, data, value, nonce, gas, maxPriorityFeePerGas: tip }: OwnCall) {
+  const number = (amount?: bigint) => (amount === undefined ? undefined : Number(amount));
+  return { from, to, data, value, nonce, gas: number(gas), maxPriorityFeePerGas: number(tip) };
+}
+
+/** Accepts a leg that the network has added only if it does nothing but serve calls. */
+function serveCall(network: Network, leg: any, from: Address): OwnCall {
+  const { router, orders } = getAddresses(network);
+  const { to, data } = leg.transactions[0];
+  const abi = isAddressEqual(to, router) ? routerAbi : isAddressEqual(to, orders) ? ordersAbi : undefined;
+  if (!abi || decodeFunctionData({ abi, data }).functionName !== 'serve') {
+    throw differs('it adds a transaction that does not serve your calls');
+  }
+  return { chainId: whole(leg.chainId), from, to, data, value: 0n };
+}
+
+/** Takes only the nonce, the gas and the fees from the answer. The caller's own choice goes first. */
+function completed(call: OwnCall, answer: any): XtTransaction {
+  return {
+    ...call,
+    nonce: call.nonce ?? whole(answer.nonce),
+    gas: call.gas ?? BigInt(whole(answer.gas)),
+    maxFeePerGas: BigInt(whole(answer.maxFeePerGas)),
+    maxPriorityFeePerGas: BigInt(whole(answer.maxPriorityFeePerGas)),
+  };
+}
+
+/** The hash covers every field, so it differs if anybody has changed, added or dropped a transaction. */
+function checkBinding({ binding: { networkId, deadline, hash }, transactions }: PreparedXt) {
+  if (bindingHash(networkId, deadline, transactions) !== hash) throw differs('its binding belongs to other transactions');
+  if (deadline > Date.now() / 1000 + MAX_DEADLINE_SECONDS) throw differs('its deadline is over an hour away');
+}
+
+function byChain<T extends { chainId: number }>(items: T[]): T[][] {
+  return [...new Set(items.map(({ chainId }) => chainId))].map((id) => items.filter(({ chainId }) => chainId === id));
+}
+
+function whole(number: unknown): number {
+  if (!Number.isSafeInteger(number) || (number as number) < 0) throw differs('it cannot be read');
+  return number as number;
+}
+
+function differs(how: string): BadAnswerError {
+  return new BadAnswerError(`The prepared xT is not what you asked for: ${how}. Nothing was signed.`);
+}

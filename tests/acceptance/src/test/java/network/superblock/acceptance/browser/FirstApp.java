@@ -1,0 +1,252 @@
+package network.superblock.acceptance.browser;
+
+import static java.util.Objects.requireNonNull;
+import static network.superblock.acceptance.Handbook.ROOT;
+import static network.superblock.acceptance.Handbook.blocks;
+import static network.superblock.acceptance.TestDevnet.A;
+import static network.superblock.acceptance.TestDevnet.B;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.io.IOException;
+import java.math.BigInteger;
+import java.net.URI;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.UUID;
+import network.superblock.acceptance.Await;
+import network.superblock.acceptance.TestDevnet;
+import network.superblock.devnet.chain.ChainClient;
+import network.superblock.devnet.chain.DevKey;
+import network.superblock.devnet.rest.RestClient;
+import network.superblock.embedded.DataDirectory;
+import network.superblock.embedded.Port;
+import network.superblock.ethereum.ChainId;
+import network.superblock.protocol.XtId;
+import org.openqa.selenium.By;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.json.JsonMapper;
+
+/**
+ * Builds the handbook's first app with the commands of its page, and uses it as a new user whose
+ * wallet is made of MetaMask's packages. All networks share one installation, which is slow.
+ */
+public final class FirstApp implements AutoCloseable {
+
+  public static final String PAGE = "docs/apps/first-app.md";
+
+  private static final Path OUTPUT = Path.of("target", "first-app").toAbsolutePath();
+  private static final Path WALLETS = Path.of("src/test/wallets");
+  private static final Duration COMMAND_LIMIT = Duration.ofMinutes(10);
+  private static final String ORDER = "PermitWitnessTransferFrom";
+
+  private static boolean installed;
+
+  private final Path folder = OUTPUT.resolve("app");
+  private final TestDevnet network;
+  private final String name;
+  private final DevKey user = DevKey.named("wallet " + UUID.randomUUID());
+  private final Port page = Port.findFree();
+  private final Port wallet = Port.findFree();
+  private final List<Process> processes = new ArrayList<>();
+
+  private FirstApp(TestDevnet network, String name) {
+    this.network = network;
+    this.name = name;
+  }
+
+  /**
+   * Deploys the app anew.
+   *
+   * @param name begins the names of the pictures and logs in {@code target/first-app}
+   */
+  public static FirstApp start(TestDevnet network, String name) throws Exception {
+    var app = new FirstApp(network, name);
+    var printed = blocks(PAGE, "text");
+    if (!installed) {
+      DataDirectory.delete(Files.createDirectories(app.folder));
+      Files.createDirectories(app.folder);
+      app.run(command("cp -R"));
+      assertThat(app.run(command("npm test"))).contains(printed.getFirst().strip());
+      installed = true;
+    }
+    assertThat(app.run(command("npm run deploy"))).contains(printed.getLast());
+    return app;
+  }
+
+  /** Returns the page's block of commands that begins with these words. */
+  public static String command(String start) throws IOException {
+    return blocks(PAGE, "sh").stream().filter(it -> it.startsWith(start)).findFirst().orElseThrow();
+  }
+
+  /** Runs commands in the app's folder, which must succeed, and returns what they printed. */
+  public String run(String commands) throws Exception {
+    var process = shell(commands, "command");
+    try {
+      var succeeded = process.waitFor(COMMAND_LIMIT) && process.exitValue() == 0;
+      var printed = Files.readString(log("command"));
+      assertThat(succeeded).as("%s printed %s", commands, printed).isTrue();
+      return printed;
+    } finally {
+      end(process);
+    }
+  }
+
+  public String runScript(String javaScript) throws Exception {
+    Files.writeString(folder.resolve("script.mjs"), javaScript);
+    return run("node script.mjs");
+  }
+
+  /** Swaps twice, and then asks for more than the pool pays. */
+  public void assertSwapsAndRefusesIn(Browser browser) throws Exception {
+    open(browser);
+    browser.await().until(() -> browser.count("#connect") == 1);
+    browser.driver().findElement(By.id("connect")).click();
+    awaitBalances(browser, "100", "0");
+
+    swap(browser, "19");
+    browser.awaitText(".done p", "You swapped 10 GOLD for 19.98 SILVER.");
+    awaitBalances(browser, "90", "19.98");
+    assertThat(signed()).as("the first swap also allows Permit2").containsExactly("Permit", ORDER);
+
+    swap(browser, "19");
+    browser.awaitText(".done p", "You swapped 10 GOLD for 19.94 SILVER.");
+    awaitBalances(browser, "80", "39.92");
+    assertThat(signed()).containsExactly("Permit", ORDER, ORDER);
+    pictures(browser, "swapped");
+    var swapped = link(browser);
+    var xt = XtId.fromHex(swapped.getPath().substring("/xt/".length()));
+    assertThat(swapped).isEqualTo(console().resolve("/xt/" + xt));
+    assertThat(network.queue().report(xt).get("results").toString())
+        .contains(user.address().toString().substring(2));
+
+    var before = balances();
+    swap(browser, "50");
+    browser.awaitText(
+        ".failed p",
+        "The pool on rollup 88888 pays only 19.9 SILVER, and you asked for at least 50."
+            + " Nothing was swapped.");
+    pictures(browser, "refused");
+    var refused = link(browser);
+    assertThat(refused.toString())
+        .isEqualToIgnoringCase(console().resolve("/address/" + user.address()).toString());
+    awaitTwoBlocks();
+    assertThat(balances()).isEqualTo(before);
+    for (var chain : List.of(A, B)) {
+      var ether = rollup(chain).control("eth_getBalance", user.address().toString(), "latest");
+      assertThat(ether.asString()).as("ether on %s", chain).isEqualTo("0x0");
+    }
+    assertThat(browser.complaints()).isEmpty();
+  }
+
+  private void open(Browser browser) throws IOException {
+    processes.add(shell(command("npm start"), "page"));
+    processes.add(
+        new ProcessBuilder("node", "metamask.js", "" + wallet.number(), user.privateKey())
+            .directory(WALLETS.toFile())
+            .redirectErrorStream(true)
+            .redirectOutput(log("wallet").toFile())
+            .start());
+    var patient = Await.within(TestDevnet.LIMIT).ignoreExceptions();
+    patient.alias("the wallet starts").until(() -> signed().isEmpty());
+    patient.untilAsserted(() -> assertThat(log("page")).content().contains("" + page.http()));
+    browser.inject(
+        Files.readString(WALLETS.resolve("metamask-inpage.js"))
+            .replace("WALLET_URL", wallet.http().toString()));
+    browser.resize(1280, 800);
+    browser.visit(page.http());
+  }
+
+  private static void swap(Browser browser, String minimum) {
+    var button = browser.driver().findElement(By.cssSelector("form button"));
+    browser.await().until(button::isEnabled);
+    var field = browser.driver().findElement(By.name("SILVER"));
+    field.clear();
+    field.sendKeys(minimum);
+    button.click();
+  }
+
+  private static void awaitBalances(Browser browser, String gold, String silver) {
+    browser.awaitText("#GOLD", gold);
+    browser.awaitText("#SILVER", silver);
+  }
+
+  private static URI link(Browser browser) {
+    var link = browser.driver().findElement(By.cssSelector("[role=status] a"));
+    return URI.create(requireNonNull(link.getDomProperty("href")));
+  }
+
+  private void pictures(Browser browser, String moment) {
+    for (var width : List.of(390, 1280)) {
+      browser.resize(width, 800);
+      browser.screenshot(OUTPUT.resolve("%s-%s-%d.png".formatted(name, moment, width)));
+      assertThat(browser.driver().executeScript("return document.documentElement.scrollWidth"))
+          .as("the page's width")
+          .isEqualTo((long) width);
+    }
+  }
+
+  /** Lists the types of the messages that the wallet has signed. */
+  private List<String> signed() {
+    try (var rest = new RestClient(wallet.http())) {
+      return rest.get("/").required().valueStream().map(JsonNode::asString).toList();
+    }
+  }
+
+  private List<String> balances() {
+    var deployment = JsonMapper.shared().readTree(folder.resolve("web/deployment.json"));
+    return List.of(balance(A, deployment.get("gold")), balance(B, deployment.get("silver")));
+  }
+
+  private String balance(ChainId chain, JsonNode token) {
+    var balanceOf = "0x70a08231" + "00".repeat(12) + user.address().toString().substring(2);
+    var call = Map.of("to", token.asString(), "data", balanceOf);
+    return rollup(chain).control("eth_call", call, "latest").asString();
+  }
+
+  private void awaitTwoBlocks() {
+    for (var chain : List.of(A, B)) {
+      var rollup = rollup(chain);
+      var goal = rollup.blockNumber().add(BigInteger.TWO);
+      Await.within(TestDevnet.LIMIT).until(() -> rollup.blockNumber().compareTo(goal) >= 0);
+    }
+  }
+
+  private ChainClient rollup(ChainId chain) {
+    return new ChainClient(console().resolve("/rpc/" + chain), chain.value());
+  }
+
+  private URI console() {
+    return network.devnet().endpoints().console();
+  }
+
+  private Process shell(String commands, String log) throws IOException {
+    var builder = new ProcessBuilder("bash", "-ec", commands).directory(folder.toFile());
+    builder
+        .environment()
+        .putAll(
+            Map.of(
+                "SUPERBLOCK", ROOT.toString(),
+                "SUPERBLOCK_URL", console().toString(),
+                "WALLET", user.address().toString(),
+                "PORT", "" + page.number()));
+    return builder.redirectErrorStream(true).redirectOutput(log(log).toFile()).start();
+  }
+
+  private Path log(String of) {
+    return OUTPUT.resolve(name + "-" + of + ".log");
+  }
+
+  private static void end(Process process) {
+    process.descendants().forEach(ProcessHandle::destroyForcibly);
+    process.destroyForcibly();
+  }
+
+  @Override
+  public void close() {
+    processes.forEach(FirstApp::end);
+  }
+}

@@ -1,0 +1,56 @@
+// Plays the background process of a wallet, with MetaMask's own packages. It signs typed data and nothing else.
+// The arguments are a port and a key. A page posts EIP-1193 requests, and GET lists the types that were signed.
+import { createServer } from 'node:http';
+import { json } from 'node:stream/consumers';
+import { createWalletMiddleware } from '@metamask/eth-json-rpc-middleware';
+import { signTypedData } from '@metamask/eth-sig-util';
+import { JsonRpcEngine, createScaffoldMiddleware } from '@metamask/json-rpc-engine';
+import { privateKeyToAddress } from 'viem/accounts';
+
+const [port, key] = process.argv.slice(2);
+const address = privateKeyToAddress(key).toLowerCase();
+const signed = [];
+// A new wallet is on Ethereum, knows no rollup, and shows its account to no page.
+const chains = new Set(['0x1']);
+let active = '0x1';
+let accounts = [];
+
+const answering = (answer) => (request, response, _, end) => {
+  response.result = answer(request.params?.[0]) ?? null;
+  end();
+};
+
+const engine = new JsonRpcEngine();
+engine.push(createScaffoldMiddleware({
+  eth_chainId: answering(() => active),
+  eth_requestAccounts: answering(() => (accounts = [address])),
+  wallet_addEthereumChain: answering(({ chainId }) => {
+    chains.add(chainId);
+    active = chainId;
+  }),
+  wallet_switchEthereumChain: answering(({ chainId }) => {
+    if (!chains.has(chainId)) throw Object.assign(new Error('Unrecognized chain ID'), { code: 4902 });
+    active = chainId;
+  }),
+}));
+engine.push(createWalletMiddleware({
+  getAccounts: async () => accounts,
+  processTypedMessageV4: async (message) => {
+    const data = JSON.parse(message.data);
+    // MetaMask has this rule in a package that needs the extension around it.
+    if (Number(data.domain.chainId) !== Number(active)) throw new Error('The chainId must match the active chain');
+    signed.push(data.primaryType);
+    return signTypedData({ privateKey: Buffer.from(key.slice(2), 'hex'), data, version: 'V4' });
+  },
+}));
+
+createServer(async (request, response) => {
+  const answer = request.method === 'POST'
+    ? { ...await engine.handle({ jsonrpc: '2.0', id: 1, ...await json(request) }), active }
+    : signed;
+  response.writeHead(200, { 'Access-Control-Allow-Origin': '*', 'Content-Type': 'application/json' });
+  response.end(JSON.stringify(answer));
+}).listen(Number(port), '127.0.0.1');
+
+// The wallet ends with the test's process, even if that is killed.
+process.stdin.on('end', () => process.exit()).resume();
