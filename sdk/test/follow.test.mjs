@@ -1,0 +1,61 @@
+import assert from 'node:assert/strict';
+import { test } from 'node:test';
+import { A, abi, id, inTurn, problem, seatTaken, start, stream } from './network.mjs';
+
+const xtId = id(1);
+const results = (gasUsed) => [{ chainId: A, transactions: [{ gasUsed, logs: [] }] }];
+const event = (number, status, more) => ({ id: number, event: status, status, ...more });
+const queued = event(1, 'QUEUED');
+const committed = event(2, 'COMMITTED', { results: results(1) });
+const corrected = event(3, 'COMMITTED', { event: 'CORRECTED', results: results(2) });
+const report = (...timeline) => ({ status: timeline.at(-1).status, timeline });
+const following = (t, reports, streams) =>
+  start(t, { [`xts/${xtId}`]: inTurn(...reports), [`xts/${xtId}/events`]: inTurn(...streams) });
+
+test('waitForXt returns at the commit, or at the status that it is given', async (t) => {
+  const { client } = await following(t, [report(queued)], [stream([queued, committed, corrected, event(4, 'INCLUDED')])]);
+  const early = await client.waitForXt({ xtId });
+  assert.deepEqual([early.status, early.results, early.corrected], ['COMMITTED', results(1), false]);
+  const late = await client.waitForXt({ xtId, until: 'INCLUDED' });
+  assert.deepEqual([late.status, late.results, late.corrected], ['INCLUDED', results(2), true]);
+});
+
+test('a commit without results waits for the correction that brings them', async (t) => {
+  const { client } = await following(t, [report(queued)], [stream([event(2, 'COMMITTED'), corrected])]);
+  assert.deepEqual((await client.waitForXt({ xtId })).results, results(2));
+});
+
+test('a late caller hears that the xT has broken, and not that it has committed', async (t) => {
+  const broken = event(3, 'BROKEN', { reason: { summary: 'Chain 77777 cannot put it back.' } });
+  const { client } = await following(t, [report(queued, committed, broken)], [stream([queued, committed, broken])]);
+  await assert.rejects(client.waitForXt({ xtId }), { status: 'BROKEN', shortMessage: broken.reason.summary });
+});
+
+test('an abort is decoded, and has the id', async (t) => {
+  const { client } = await following(t, [report(queued)], [stream([event(2, 'ABORTED', { reason: seatTaken })])]);
+  await assert.rejects(client.waitForXt({ xtId, abi }), { xtId, status: 'ABORTED', message: /88888 refused: seat taken/ });
+});
+
+test('watchXt reports each change once, through an outage and a broken stream', async (t) => {
+  const { client } = await following(
+    t,
+    [problem(503, 'unavailable'), report(queued), report(queued, committed)],
+    [stream([queued, committed], { end: true }), stream([queued, committed, corrected, event(4, 'FINALIZED')])],
+  );
+  const seen = [];
+  await new Promise((done, onError) => {
+    const onChange = ({ status, results }) => {
+      seen.push([status, results?.[0].transactions[0].gasUsed]);
+      if (status === 'FINALIZED') done();
+    };
+    client.watchXt({ xtId, onChange, onError });
+  });
+  assert.deepEqual(seen, [['QUEUED', undefined], ['COMMITTED', 1], ['COMMITTED', 2], ['FINALIZED', 2]]);
+});
+
+test('a silent network ends the wait at the timeout or at the signal, and an unknown xT at once', async (t) => {
+  const { client } = await following(t, [report(queued)], [stream([])]);
+  await assert.rejects(client.waitForXt({ xtId, timeout: 50 }), { name: 'WaitTimeoutError' });
+  await assert.rejects(client.waitForXt({ xtId, signal: AbortSignal.abort() }), { name: 'AbortError' });
+  await assert.rejects(client.waitForXt({ xtId: id(2) }), { status: 404 });
+});

@@ -1,0 +1,59 @@
+// Plays a network whose answers the test chooses, so that it can be a hostile one.
+import { createServer } from 'node:http';
+import { text } from 'node:stream/consumers';
+import { createWalletClient, encodeErrorResult, http, parseAbi } from 'viem';
+import { privateKeyToAccount } from 'viem/accounts';
+import { defineRollup, devnet, getAddresses, superblockActions } from '../dist/index.js';
+
+export const [A, B] = [77777, 88888];
+export const addresses = getAddresses(devnet);
+export const account = privateKeyToAccount(`0x${'46'.repeat(32)}`);
+export const app = `0x${'35'.repeat(20)}`;
+export const abi = parseAbi(['function buy(uint256 seat) returns (uint256)', 'error SeatTaken(uint256 seatNumber)']);
+export const id = (number) => `0x${String(number).padStart(64, '0')}`;
+
+export const seatTaken = {
+  summary: 'Chain 88888 voted against it.',
+  chains: [B],
+  revertData: encodeErrorResult({ abi, errorName: 'SeatTaken', args: [7n] }),
+};
+
+/** A route returns JSON, or one of these two. */
+export const problem = (status, name, more) => (response) => {
+  response.writeHead(status).end(JSON.stringify({ type: `urn:superblock:problem:${name}`, detail: name, ...more }));
+};
+export const stream = (events, { end = false } = {}) => (response) => {
+  response.write(':connected\n\n' + events.map((event) => `id:${event.id}\ndata:${JSON.stringify(event)}\n\n`).join(''));
+  if (end) response.end();
+};
+
+/** Gives each answer once, and then repeats the last. */
+export const inTurn = (...answers) => () => (answers.length > 1 ? answers.shift() : answers[0]);
+
+export async function start(t, routes, settings) {
+  const requests = [];
+  const server = createServer(async (request, response) => {
+    const path = request.url.replace('/api/v1/', '');
+    const body = JSON.parse(await text(request) || 'null');
+    requests.push({ path, body, key: request.headers.authorization });
+    const answer = routes[path]?.(body) ?? problem(404, 'not-found');
+    if (typeof answer === 'function') answer(response);
+    else response.setHeader('Content-Type', 'application/json').end(JSON.stringify(answer));
+  });
+  await new Promise((listening) => server.listen(0, '127.0.0.1', listening));
+  t.after(() => server.close().closeAllConnections());
+
+  const network = { ...devnet, url: `http://127.0.0.1:${server.address().port}`, ...settings };
+  const signed = [];
+  const counting = (sign) => (what) => (signed.push(what), sign(what));
+  const client = createWalletClient({
+    account: {
+      ...account,
+      signTransaction: counting(account.signTransaction),
+      signTypedData: counting(account.signTypedData),
+    },
+    chain: defineRollup(network, A),
+    transport: http(),
+  }).extend(superblockActions(network));
+  return { client, signed, sentTo: (path) => requests.filter((request) => request.path === path) };
+}

@@ -1,0 +1,176 @@
+import assert from 'node:assert/strict';
+import { test } from 'node:test';
+import {
+  decodeFunctionData, domainSeparator, encodeAbiParameters, encodeEventTopics, encodeFunctionData, encodeFunctionResult,
+  erc20Abi, maxUint256, parseAbi, parseTransaction,
+} from 'viem';
+import { ordersAbi } from '../dist/index.js';
+import { A, B, abi, account, addresses, app, id, inTurn, problem, seatTaken, start } from './network.mjs';
+
+const token = `0x${'70'.repeat(20)}`;
+const relayer = `0x${'88'.repeat(20)}`;
+const terms = { address: relayer, orders: addresses.orders, fees: [{ chainId: A, token, fee: '5' }] };
+const parameters = {
+  address: app,
+  abi,
+  functionName: 'buy',
+  args: [7n],
+  spend: { token, amount: 100n },
+  receive: { chainId: B, token, atLeast: 90n },
+  maxFee: 5n,
+};
+
+const tokenAbi = [...erc20Abi, ...parseAbi([
+  'function DOMAIN_SEPARATOR() view returns (bytes32)',
+  'function nonces(address) view returns (uint256)',
+  'function version() view returns (string)',
+  'function eip712Domain()',
+  'function permit(address, address, uint256, uint256, uint8, bytes32, bytes32)',
+])];
+const domain = { name: 'Gold', version: '2', chainId: A, verifyingContract: token };
+const allowed = { allowance: 105n };
+const erc2612 = {
+  allowance: 104n, name: 'Gold', version: '2', nonces: 4n, DOMAIN_SEPARATOR: domainSeparator({ domain }), permit: undefined,
+};
+
+/** Plays a rollup whose token has these functions. */
+const rollup = (functions, logs = []) => ({ id: number, method, params }) => {
+  const results = {
+    eth_chainId: `0x${A.toString(16)}`,
+    eth_getTransactionCount: '0x0',
+    eth_getBlockByNumber: { baseFeePerGas: '0x1' },
+    eth_maxPriorityFeePerGas: '0x1',
+    eth_estimateGas: '0xffff',
+    eth_sendRawTransaction: id(9),
+    eth_getTransactionReceipt: { status: '0x1', blockNumber: '0x1', logs },
+  };
+  if (method !== 'eth_call') {
+    return { id: number, ...(method in results ? { result: results[method] } : { error: { code: -32601 } }) };
+  }
+  const { functionName } = decodeFunctionData({ abi: tokenAbi, data: params[0].data });
+  return functionName in functions
+    ? { id: number, result: encodeFunctionResult({ abi: tokenAbi, functionName, result: functions[functionName] }) }
+    : { id: number, error: { code: 3, message: 'execution reverted' } };
+};
+
+const executed = (nonce, address = addresses.orders) => ({
+  address,
+  topics: encodeEventTopics({ abi: ordersAbi, eventName: 'OrderExecuted', args: { user: account.address, nonce, app } }),
+  data: encodeAbiParameters([{ type: 'bytes' }], ['0xcafe']),
+});
+const included = (logs, logsCut = false) => () => (
+  { status: 'INCLUDED', results: [{ chainId: A, transactions: [{ hash: id(9), logs, logsCut }] }] }
+);
+
+async function relaying(t, functions, more) {
+  const routes = { relayer: () => terms, [`/rpc/${A}`]: rollup(functions), orders: () => ({ xtId: id(1) }), ...more };
+  return { routes, ...await start(t, routes, { apiKey: 'secret' }) };
+}
+
+test('an order needs one signature, names Orders as the spender, and pays the fee on top', async (t) => {
+  const { client, signed, sentTo } = await relaying(t, allowed);
+  await client.sendOrder({ ...parameters, deadline: 1_800_000_000 });
+
+  assert.deepEqual(signed.map(({ message }) => message.spender), [addresses.orders]);
+  const [{ body, key }] = sentTo('orders');
+  assert.equal(key, undefined);
+  assert.deepEqual(body, {
+    chainId: A,
+    user: account.address,
+    permit: { permitted: { token, amount: '105' }, nonce: `${signed[0].message.nonce}`, deadline: '1800000000' },
+    order: {
+      app,
+      data: encodeFunctionData(parameters),
+      receiveChainId: B,
+      receiveToken: token,
+      receiveAtLeast: '90',
+      relayer,
+      fee: '5',
+    },
+    signature: await account.signTypedData(signed[0]),
+  });
+});
+
+test('a token with ERC-2612 allows Permit2 by a second signature', async (t) => {
+  const { client, signed } = await relaying(t, erc2612);
+  const { approval, permit: { deadline } } = await client.signOrder(parameters);
+
+  assert.deepEqual(signed.map(({ primaryType }) => primaryType), ['Permit', 'PermitWitnessTransferFrom']);
+  assert.deepEqual(signed[0].domain, domain);
+  const value = maxUint256;
+  assert.deepEqual(signed[0].message, { owner: account.address, spender: addresses.permit2, value, nonce: 4n, deadline });
+  assert.deepEqual(approval, { value, deadline, signature: await account.signTypedData(signed[0]) });
+});
+
+const { permit: _, ...otherPermit } = erc2612;
+for (const [name, functions] of Object.entries({ 'no permit': { allowance: 0n }, 'another permit': otherPermit })) {
+  test(`a token with ${name} allows Permit2 by a transaction`, async (t) => {
+    const { client, sentTo } = await relaying(t, functions);
+    assert.equal((await client.signOrder(parameters)).approval, undefined);
+
+    const { body } = sentTo(`/rpc/${A}`).find(({ body }) => body.method === 'eth_sendRawTransaction');
+    const { to, data } = parseTransaction(body.params[0]);
+    assert.equal(to, token);
+    assert.deepEqual(decodeFunctionData({ abi: erc20Abi, data }).args, [addresses.permit2, maxUint256]);
+  });
+}
+
+const hostileTerms = {
+  'asks for too much': [{ fees: [{ chainId: A, token, fee: '6' }] }, /its fee is 6, and maxFee allows 5/],
+  'asks for a fee that nobody has allowed': [{}, /maxFee allows 0/, { maxFee: undefined }],
+  'asks for a negative fee': [{ fees: [{ chainId: A, token, fee: '-1' }] }, /cannot be read/],
+  'names another spender': [{ orders: relayer }, /does not use the Orders contract/],
+  'takes the token only on another rollup': [{ fees: [{ chainId: B, token, fee: '0' }] }, /does not take/],
+};
+for (const [name, [change, message, own]] of Object.entries(hostileTerms)) {
+  test(`nothing is signed if the relayer ${name}`, async (t) => {
+    const { client, signed } = await relaying(t, erc2612, { relayer: () => ({ ...terms, ...change }) });
+    await assert.rejects(client.sendOrder({ ...parameters, ...own }), { name: 'BadAnswerError', message });
+    assert.deepEqual(signed, []);
+  });
+}
+
+test('an order is followed to its next xT, past a busy relayer, with the same signature', async (t) => {
+  const { client, routes, signed, sentTo } = await relaying(t, allowed, {
+    orders: inTurn({ xtId: id(1) }, problem(503, 'relayer-busy'), { xtId: id(2) }),
+    [`xts/${id(1)}`]: () => ({ status: 'EXPIRED' }),
+  });
+  const order = await client.sendOrder(parameters);
+  routes[`xts/${id(2)}`] = included([executed(order.signed.permit.nonce)]);
+
+  const { xtId, returned } = await client.waitForOrder(order);
+
+  assert.deepEqual([xtId, returned, signed.length], [id(2), '0xcafe', 1]);
+  const bodies = sentTo('orders').map(({ body }) => body);
+  assert.deepEqual(bodies, Array(3).fill(bodies[0]));
+});
+
+test("after an abort the relayer's refusal is decoded with the app's ABI", async (t) => {
+  const { client } = await relaying(t, allowed, {
+    orders: inTurn({ xtId: id(1) }, problem(422, 'would-fail', { reason: seatTaken })),
+    [`xts/${id(1)}`]: () => ({ status: 'ABORTED' }),
+  });
+  await assert.rejects(client.waitForOrder(await client.sendOrder(parameters)), /88888 refused: seat taken/);
+});
+
+test('a broken order is not sent again', async (t) => {
+  const { client, sentTo } = await relaying(t, allowed, { [`xts/${id(1)}`]: () => ({ status: 'BROKEN' }) });
+  await assert.rejects(client.waitForOrder(await client.sendOrder(parameters)), { status: 'BROKEN' });
+  assert.equal(sentTo('orders').length, 1);
+});
+
+test("another order's xT, or an event of another contract, is no success", async (t) => {
+  const { client, routes } = await relaying(t, allowed);
+  const order = await client.sendOrder(parameters);
+  const { nonce } = order.signed.permit;
+  routes[`xts/${id(1)}`] = included([executed(nonce ^ 1n), executed(nonce, app)]);
+  await assert.rejects(client.waitForOrder(order), /does not hold your order/);
+});
+
+test('if the logs are cut, the receipt decides', async (t) => {
+  const { client, routes } = await relaying(t, allowed, { [`xts/${id(1)}`]: included([], true) });
+  const order = await client.sendOrder(parameters);
+  await assert.rejects(client.waitForOrder(order), /does not hold your order/);
+  routes[`/rpc/${A}`] = rollup(allowed, [executed(order.signed.permit.nonce)]);
+  assert.equal((await client.waitForOrder(order)).returned, '0xcafe');
+});

@@ -1,0 +1,60 @@
+import assert from 'node:assert/strict';
+import { execFileSync } from 'node:child_process';
+import { mkdtempSync, readFileSync, readdirSync, rmSync, writeFileSync } from 'node:fs';
+import { createRequire } from 'node:module';
+import { tmpdir } from 'node:os';
+import { join, resolve } from 'node:path';
+import { after, before, test } from 'node:test';
+import solc from 'solc';
+import { addresses } from './network.mjs';
+
+const folder = mkdtempSync(join(tmpdir(), 'superblock-sdk-'));
+const run = (program, ...words) => execFileSync(program, words, { cwd: folder, encoding: 'utf8' }).trim();
+
+before(() => {
+  writeFileSync(join(folder, 'package.json'), '{"type": "module"}');
+  // npm links our own copy of viem, so the test needs no registry.
+  const packed = run('npm', 'pack', '--silent', resolve('.'));
+  run('npm', 'install', '--offline', '--ignore-scripts', '--no-audit', packed, resolve('node_modules/viem'));
+});
+after(() => rmSync(folder, { recursive: true }));
+
+test('the packed package runs in an empty folder', () => {
+  const script = "import { devnet, getAddresses } from '@superblock/sdk'; console.log(getAddresses(devnet).orders)";
+  assert.equal(run('node', '--input-type=module', '--eval', script), addresses.orders);
+});
+
+test("its types follow the app's ABI", () => {
+  writeFileSync(join(folder, 'app.ts'), `
+    import { defineRollup, devnet, superblockActions } from '@superblock/sdk';
+    import { createClient, http, parseAbi } from 'viem';
+    const client = createClient({ chain: defineRollup(devnet, 1), transport: http() }).extend(superblockActions(devnet));
+    const abi = parseAbi(['function buy(uint256 seat)']);
+    const spend = { token: '0x', amount: 1n } as const;
+    client.sendXt({ calls: [{ chainId: 2, to: '0x', abi, functionName: 'buy', args: [1n] }, { to: '0x', value: 1n }] });
+    client.sendOrder({ address: '0x', abi, functionName: 'buy', args: [1n], spend }).then(client.waitForOrder);
+    // @ts-expect-error
+    client.sendXt({ calls: [{ to: '0x', abi, functionName: 'buy', args: ['seven'] }] });
+    // @ts-expect-error
+    client.sendOrder({ address: '0x', abi, functionName: 'buy', args: ['seven'], spend });
+    // @ts-expect-error
+    client.sendOrder({ address: '0x', abi, functionName: 'sell', args: [1n], spend });
+  `);
+  run(resolve('node_modules/.bin/tsc'), '--noEmit', '--strict', '--skipLibCheck', '--module', 'nodenext', 'app.ts');
+});
+
+test('its interfaces compile with solc 0.8.4', () => {
+  assert.match(solc.version(), /^0\.8\.4\+/);
+  const files = readdirSync(join(folder, 'node_modules/@superblock/sdk/contracts'));
+  assert.deepEqual(files, ['ICallRouter.sol', 'IMailbox.sol']);
+  const find = createRequire(join(folder, 'app.js')).resolve;
+  const source = (file) => ({ content: readFileSync(find(`@superblock/sdk/contracts/${file}`), 'utf8') });
+  const input = {
+    language: 'Solidity',
+    sources: Object.fromEntries(files.map((file) => [file, source(file)])),
+    settings: { outputSelection: { '*': { '*': ['abi'] } } },
+  };
+  const { errors, contracts } = JSON.parse(solc.compile(JSON.stringify(input)));
+  assert.equal(errors, undefined);
+  assert.deepEqual(Object.keys(contracts), files);
+});

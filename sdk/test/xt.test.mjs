@@ -1,0 +1,117 @@
+import assert from 'node:assert/strict';
+import { test } from 'node:test';
+import { encodeErrorResult, encodeFunctionData, parseAbi, parseTransaction, toHex } from 'viem';
+import { bindingHash, ordersAbi, routerAbi } from '../dist/index.js';
+import { A, B, abi, account, addresses, app, id, problem, seatTaken, start } from './network.mjs';
+
+const calls = [{ to: app, abi, functionName: 'buy', args: [7n] }];
+const serve = { to: addresses.router, data: encodeFunctionData({ abi: routerAbi, functionName: 'serve', args: [[A]] }) };
+const now = () => Math.floor(Date.now() / 1000);
+
+/** Prepares as the queue does. The binding fits whatever `change` makes of the answer. */
+const preparing = (change = () => {}) => (request) => {
+  const fees = { nonce: 3, gas: 100_000, maxFeePerGas: 20, maxPriorityFeePerGas: 1 };
+  const legs = [...request.legs, { chainId: B, calls: [{ from: request.serveFrom, ...serve }] }]
+    .map(({ chainId, calls }) => ({ chainId, transactions: calls.map((call) => ({ ...fees, ...call })) }));
+  const answer = { wouldCommit: true, legs, binding: { networkId: 'devnet', deadline: request.deadline ?? now() + 600 } };
+  change(answer);
+  const all = legs.flatMap(({ chainId, transactions }) => transactions.map((each) => (
+    { ...each, chainId, value: BigInt(each.value ?? 0) }
+  )));
+  answer.binding.hash = bindingHash('devnet', answer.binding.deadline, all);
+  return answer;
+};
+
+test('the binding is that of the vector in docs/protocol.md', () => {
+  const common = { to: app, nonce: 0, gas: 100_000n, maxFeePerGas: 2n, maxPriorityFeePerGas: 1n };
+  const hash = bindingHash('devnet', 1_800_000_000, [
+    { ...common, chainId: A, from: '0x9d8a62f656a8d1615c1294fd71e9cfb3e4855a4f' },
+    { ...common, chainId: B, from: '0xb595b18c88b1f651ca387489067f855b5c8e6720' },
+  ]);
+  assert.equal(hash, '0x875efd9eb1329dab54495299b48917ce44747e52e3a823fa6d608328e31d3667');
+});
+
+test('sendXt signs the call and the added leg, bound to its own mailbox', async (t) => {
+  const routes = { 'xts/prepare': preparing(), xts: () => ({ xtId: id(1) }) };
+  const { client, sentTo } = await start(t, routes, { apiKey: 'secret' });
+  const deadline = now() + 60;
+
+  assert.equal(await client.sendXt({ calls, deadline }), id(1));
+
+  const [{ body, key }] = sentTo('xts');
+  assert.equal(key, 'Bearer secret');
+  const sent = body.transactions.map(({ rawTransactions: [raw] }) => parseTransaction(raw));
+  assert.deepEqual(sent.map(({ chainId, data }) => [chainId, data]), [[A, encodeFunctionData(calls[0])], [B, serve.data]]);
+  const hash = bindingHash('devnet', deadline, sent.map((each) => ({ ...each, from: account.address })));
+  const entry = { address: addresses.mailbox.toLowerCase(), storageKeys: [hash, toHex(deadline, { size: 32 })] };
+  for (const { accessList } of sent) assert.deepEqual(accessList, [entry]);
+});
+
+const own = (fields) => ({ legs }) => Object.assign(legs[0].transactions[0], fields);
+const added = (fields) => ({ legs }) => Object.assign(legs[1].transactions[0], fields);
+const createProxy = encodeFunctionData({ abi: routerAbi, functionName: 'createProxy', args: [1n, app] });
+const attacks = {
+  'another recipient': [own({ to: addresses.permit2 }), /binding belongs to other/],
+  'other data': [own({ data: '0x1234' }), /binding belongs to other/],
+  'a value': [own({ value: '1' }), /binding belongs to other/],
+  'another nonce than the chosen one': [own({ nonce: 9 }), /binding belongs/, { calls: [{ ...calls[0], nonce: 4 }] }],
+  'a further transaction': [({ legs }) => legs[0].transactions.push(legs[0].transactions[0]), /binding belongs/],
+  'a fee above the cap': [own({ maxFeePerGas: 1e13 }), /may cost 1\.0+2 ether, and maxFee allows 0.1/],
+  'a fee above its own cap': [() => {}, /maxFee allows/, { maxFee: 3_999_999n }],
+  'a far deadline': [({ binding }) => (binding.deadline += 3600), /over an hour away/],
+  'a later deadline than the chosen one': [({ binding }) => binding.deadline++, /binding belongs/, { deadline: now() }],
+  'an added leg for another contract': [added({ to: app }), /does not serve/],
+  'an added leg for another function': [added({ data: createProxy }), /does not serve/],
+  'an added leg with a value': [added({ value: '1' }), /binding belongs to other/],
+  'an added leg on a rollup that has one': [({ legs }) => (legs[1].chainId = A), /two legs/],
+  'nine added legs': [({ legs }) => [1, 2, 3, 4, 5, 6, 7, 8].map((chainId) => legs.push({ ...legs[1], chainId })), /many/],
+  'no legs': [({ legs }) => legs.splice(0), /cannot be read/],
+};
+for (const [name, [change, message, parameters]] of Object.entries(attacks)) {
+  test(`nothing is signed if the network prepares ${name}`, async (t) => {
+    const { client, signed } = await start(t, { 'xts/prepare': preparing(change) });
+    await assert.rejects(client.sendXt({ calls, ...parameters }), { name: 'BadAnswerError', message });
+    assert.deepEqual(signed, []);
+  });
+}
+
+test('signXt refuses a prepared xT that has lost a transaction', async (t) => {
+  const { client } = await start(t, { 'xts/prepare': preparing() });
+  const prepared = await client.prepareXt({ calls });
+  prepared.transactions.pop();
+  await assert.rejects(client.signXt({ prepared }), /binding belongs to other/);
+});
+
+test("a failure names the rollup, and is decoded with the call's ABI", async (t) => {
+  const { client } = await start(t, { 'xts/prepare': () => ({ wouldCommit: false, reason: seatTaken }) });
+  await assert.rejects(client.prepareXt({ calls }), {
+    name: 'XtFailedError',
+    shortMessage: 'Rollup 88888 refused: seat taken (seat number: 7).',
+    chainIds: [B],
+    revert: { errorName: 'SeatTaken', args: [7n] },
+  });
+});
+
+const reverts = {
+  'Rollup 88888 refused: you would receive 1, and the minimum is 2.':
+    encodeErrorResult({ abi: ordersAbi, errorName: 'ReceivedTooLittle', args: [1n, 2n] }),
+  'Rollup 88888 refused: sold out.': encodeErrorResult({ abi: parseAbi(['error Error(string)']), args: ['sold out'] }),
+  [seatTaken.summary]: seatTaken.revertData,
+};
+for (const [shortMessage, revertData] of Object.entries(reverts)) {
+  test(`without an ABI a simulation says: ${shortMessage}`, async (t) => {
+    const reason = { ...seatTaken, revertData };
+    const { client } = await start(t, { 'xts/simulate': () => ({ wouldCommit: false, reason }) });
+    await assert.rejects(client.simulateXt({ xt: { transactions: [] } }), { shortMessage });
+  });
+}
+
+test('a refusal has the name of its problem, and an endless answer is cut off', async (t) => {
+  const { client } = await start(t, {
+    xts: () => problem(429, 'signer-limit'),
+    'xts/simulate': () => (response) => response.write(' '.repeat(5 << 20)),
+  });
+  const xt = { transactions: [] };
+  await assert.rejects(client.sendXt({ xt }), { name: 'RequestFailedError', status: 429, problem: 'signer-limit' });
+  await assert.rejects(client.simulateXt({ xt }), /too large/);
+});
