@@ -26,7 +26,7 @@ async function swapGold(user: Address, amountIn: bigint, minOut: bigint, show: (
   });
   const { xtId, returned } = await client.waitForOrder(order);
 
-  const amountOut = decodeFunctionResult({ ...swap, data: returned });
+  const amountOut = decodeFunctionResult({ abi: swap.abi, functionName: 'swap', data: returned });
   const text = `You swapped ${shown(amountIn)} GOLD for ${shown(amountOut)} SILVER.`;
   show({ kind: 'done', text, link: explorerUrl(network, { xtId }) });
 
