@@ -138,6 +138,8 @@ CREATE INDEX xt_nonce_of_xt ON xt_nonce (xt);
 CREATE TABLE xt_chain (
   chain bigint NOT NULL,
   xt bigint NOT NULL,
+  -- The address of Orders on that chain. Only its logs name the users of orders.
+  orders bytea NOT NULL,
   PRIMARY KEY (chain, xt)
 );
 
@@ -146,6 +148,33 @@ CREATE TABLE xt_signer (
   xt bigint NOT NULL,
   PRIMARY KEY (signer, xt)
 );
+
+-- The users of the orders in the runs of leg_result. They are secret until the xT commits.
+CREATE TABLE order_user (
+  xt bigint NOT NULL,
+  chain bigint NOT NULL,
+  account bytea NOT NULL,
+  PRIMARY KEY (xt, chain, account)
+);
+
+CREATE INDEX order_user_by_account ON order_user (account, xt);
+
+-- The transactions of an xT, without their arguments and signatures.
+CREATE TABLE xt_transaction (
+  xt bigint NOT NULL,
+  chain bigint NOT NULL,
+  -- Its place in the leg, from 0.
+  index integer NOT NULL,
+  hash bytea NOT NULL,
+  sender bytea NOT NULL,
+  -- A transaction that creates a contract has neither a recipient nor a selector.
+  recipient bytea,
+  selector bytea,
+  value numeric NOT NULL,
+  PRIMARY KEY (xt, chain, index)
+);
+
+CREATE INDEX xt_transaction_by_hash ON xt_transaction (hash);
 
 -- A signer has one reputation for each set of rollups. Both numbers decay from updated_at on.
 CREATE TABLE reputation (

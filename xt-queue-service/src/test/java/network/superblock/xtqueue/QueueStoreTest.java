@@ -2,6 +2,7 @@ package network.superblock.xtqueue;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.math.BigInteger;
 import java.sql.DriverManager;
 import java.sql.SQLException;
 import java.time.Duration;
@@ -19,11 +20,14 @@ import network.superblock.embedded.postgres.PostgresDatabase;
 import network.superblock.ethereum.Address;
 import network.superblock.ethereum.BlockNumber;
 import network.superblock.ethereum.Hash32;
+import network.superblock.ethereum.transaction.SignedTransaction;
+import network.superblock.ethereum.transaction.Transaction;
 import network.superblock.ethereum.transaction.Wei;
 import network.superblock.protocol.InstanceId;
 import network.superblock.protocol.SequenceNumber;
 import network.superblock.protocol.Slot;
 import network.superblock.protocol.SuperblockNumber;
+import network.superblock.protocol.binding.BindingCheck;
 import network.superblock.protocol.binding.XtBinding;
 import network.superblock.protocol.mailbox.MailboxRoots;
 import network.superblock.protocol.message.BlockVerdict;
@@ -68,6 +72,7 @@ class QueueStoreTest {
   private static final int BATCHES = 3;
   private static final Slot SLOT = new Slot(3);
   private static final Hash32 HASH = TestPublisher.hash("any");
+  private static final Transaction CALL = new Wallet(0).call(BigInteger.ONE, 0);
 
   @AutoClose private final TestNetwork network = TestNetwork.start();
   private final PostgresDatabase database = network.database();
@@ -104,6 +109,7 @@ class QueueStoreTest {
       assertThat(store.hasWaiting()).isFalse();
 
       query("UPDATE queue SET slot = slot + 1 RETURNING 1");
+      query("INSERT INTO order_user SELECT xt, chain, orders FROM xt_chain RETURNING 1");
       var later = now.plus(Duration.ofDays(8));
       assertThat(store.prune(lease, lease.position(), later)).isEqualTo(QueueStore.PORTION);
       assertThat(store.prune(lease, lease.position(), later))
@@ -179,7 +185,12 @@ class QueueStoreTest {
                 new NonceUse(new Account(chain, signer), number * 2L, Wei.ZERO, Wei.ZERO, Wei.ZERO))
             .toList();
     var binding = new XtBinding(xt.id().hash(), Instant.ofEpochSecond(now.getEpochSecond() + 600));
-    var passed = new Passed(xt, xt.id(), binding, nonces, now, Optional.empty());
+    var signed = new SignedTransaction(raw.getFirst(), xt.id().hash(), signer, CALL);
+    var legs =
+        xt.chains().stream()
+            .map(chain -> new BindingCheck.BoundLeg(chain, TestNetwork.MAILBOX, List.of(signed)))
+            .toList();
+    var passed = new Passed(xt, xt.id(), binding, legs, nonces, now, Optional.empty());
     return new BatchAdmission.Request(passed, AccountStates.UNKNOWN);
   }
 

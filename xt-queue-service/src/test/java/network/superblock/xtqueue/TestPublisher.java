@@ -257,8 +257,11 @@ final class TestPublisher implements AutoCloseable {
   }
 
   void votesAgainst(XtId xt, ChainId chain, VoteRefusal.Cause cause) {
+    votesAgainst(xt, chain, new VoteRefusal(cause, "no funds"));
+  }
+
+  void votesAgainst(XtId xt, ChainId chain, VoteRefusal refusal) {
     var instance = publisher.running(xt).orElseThrow();
-    var refusal = new VoteRefusal(cause, "no funds");
     publisher.read(
         new Vote(
             instance,

@@ -1,6 +1,7 @@
 package network.superblock.contracts;
 
 import static network.superblock.contracts.ContractArtifact.CALL_ROUTER;
+import static network.superblock.contracts.ContractArtifact.ERC7786_ADAPTER;
 
 import java.util.List;
 import network.superblock.ethereum.Address;
@@ -20,6 +21,11 @@ public final class CallRouterContract {
   /** Returns the address of the code behind every proxy, which the router has created. */
   public static Address proxyCode(Address mailbox) {
     return Abi.created(address(mailbox), 1);
+  }
+
+  /** Returns the address of the ERC-7786 adapter that uses this router. */
+  public static Address adapter(Address mailbox) {
+    return Create2Deployer.addressOf(ERC7786_ADAPTER.creation(address(mailbox)));
   }
 
   /** Runs one call from each listed rollup, in order. */

@@ -3,9 +3,11 @@ package network.superblock.contracts;
 import static network.superblock.contracts.ContractArtifact.ORDERS;
 
 import java.util.List;
+import java.util.Optional;
 import network.superblock.ethereum.Address;
 import network.superblock.ethereum.Bytes;
 import network.superblock.ethereum.ChainId;
+import network.superblock.ethereum.block.ContractLog;
 
 /** Calls of the contract that runs an app for one Permit2 signature. See docs/apps/orders.md. */
 public final class OrdersContract {
@@ -20,6 +22,16 @@ public final class OrdersContract {
   /** Serves the calls as the router does, and checks the minimum of the origin's order. */
   public static Bytes serve(ChainId origin, List<ChainId> callers) {
     return ORDERS.call("serve", origin, callers);
+  }
+
+  /**
+   * Returns the user that an {@code OrderExecuted} names, and empty for other logs. Any contract
+   * can emit that event, so check the log's address.
+   */
+  public static Optional<Address> userOf(ContractLog log) {
+    return ORDERS.eventName(log).equals("OrderExecuted") && log.topics().size() == 4
+        ? Optional.of(new Address(log.topics().get(1).bytes().slice(12, 32)))
+        : Optional.empty();
   }
 
   static Bytes creation(Address mailbox) {

@@ -5,6 +5,7 @@ import java.util.List;
 import java.util.Optional;
 import network.superblock.ethereum.Address;
 import network.superblock.protocol.XtId;
+import network.superblock.protocol.binding.BindingCheck;
 import network.superblock.protocol.binding.XtBinding;
 import network.superblock.protocol.message.XtRequest;
 import network.superblock.protocol.queue.NonceUse;
@@ -24,6 +25,7 @@ public sealed interface XtValidation permits XtValidation.Passed, AdmissionResul
       XtRequest xt,
       XtId id,
       XtBinding binding,
+      List<BindingCheck.BoundLeg> legs,
       List<NonceUse> nonces,
       Instant receivedAt,
       Optional<AdmissionResult.Refused> objection)

@@ -95,7 +95,8 @@ public final class XtValidator {
         nonces.add(NonceUse.of(leg.chain(), signed));
       }
     }
-    return new XtValidation.Passed(xt, xt.id(), bound.binding(), nonces, now, objection);
+    return new XtValidation.Passed(
+        xt, xt.id(), bound.binding(), bound.legs(), nonces, now, objection);
   }
 
   private static Refused refusal(BindingCheck.Refused refused) {

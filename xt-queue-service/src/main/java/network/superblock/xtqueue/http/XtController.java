@@ -1,12 +1,16 @@
 package network.superblock.xtqueue.http;
 
 import io.swagger.v3.oas.annotations.Operation;
+import io.swagger.v3.oas.annotations.Parameter;
 import io.swagger.v3.oas.annotations.responses.ApiResponse;
 import java.net.URI;
 import java.util.List;
+import java.util.Objects;
 import java.util.function.Function;
+import java.util.stream.Stream;
 import network.superblock.ethereum.Address;
 import network.superblock.ethereum.ChainId;
+import network.superblock.ethereum.Hash32;
 import network.superblock.protocol.XtId;
 import network.superblock.protocol.queue.StatusName;
 import network.superblock.service.http.Page;
@@ -17,7 +21,9 @@ import network.superblock.xtqueue.AdmissionBatcher;
 import network.superblock.xtqueue.admission.AdmissionResult;
 import network.superblock.xtqueue.admission.XtSubmission;
 import network.superblock.xtqueue.postgres.ReportRepository;
+import network.superblock.xtqueue.postgres.XtCalls;
 import network.superblock.xtqueue.postgres.XtReports;
+import network.superblock.xtqueue.xt.LegCalls;
 import network.superblock.xtqueue.xt.XtReport;
 import org.jspecify.annotations.Nullable;
 import org.springframework.http.HttpStatus;
@@ -38,11 +44,14 @@ class XtController {
 
   private final AdmissionBatcher admissions;
   private final XtReports reports;
+  private final XtCalls calls;
   private final ReportRepository rows;
 
-  XtController(AdmissionBatcher admissions, XtReports reports, ReportRepository rows) {
+  XtController(
+      AdmissionBatcher admissions, XtReports reports, XtCalls calls, ReportRepository rows) {
     this.admissions = admissions;
     this.reports = reports;
+    this.calls = calls;
     this.rows = rows;
   }
 
@@ -74,6 +83,16 @@ class XtController {
     return reports.find(id).switchIfEmpty(Mono.error(() -> unknown(id)));
   }
 
+  @GetMapping("/{xtId}/calls")
+  @Operation(
+      summary = "Get who calls what in each leg",
+      description =
+          "A committed xT shows all its calls, and an aborted one only the call that failed.")
+  Mono<List<LegCalls>> calls(@PathVariable String xtId) {
+    var id = parse(xtId);
+    return calls.find(id).switchIfEmpty(Mono.error(() -> unknown(id)));
+  }
+
   @GetMapping("/nonces")
   @Operation(summary = "List an account's nonces in xTs that wait, run or are committed")
   Mono<List<Long>> nonces(
@@ -91,12 +110,24 @@ class XtController {
       @RequestParam(required = false) @Nullable String cursor,
       @RequestParam(required = false) @Nullable StatusName status,
       @RequestParam(required = false) @Nullable Long chain,
-      @RequestParam(required = false) @Nullable String signer) {
+      @RequestParam(required = false) @Nullable String signer,
+      @Parameter(description = "a signer, or the user of an order in a committed xT")
+          @RequestParam(required = false)
+          @Nullable String address,
+      @Parameter(
+              description = "an xT's id, its binding hash, or the hash of one of its transactions")
+          @RequestParam(required = false)
+          @Nullable String hash) {
+    if (Stream.of(signer, address, hash).filter(Objects::nonNull).count() > 1) {
+      throw ProblemType.INVALID_PARAMETER.exception("give only one of signer, address and hash");
+    }
     return reports.list(
         PageRequest.of(limit, cursor),
         status,
         chain == null ? null : parameter(chain, ChainId::new),
-        signer == null ? null : parameter(signer, Address::fromHex));
+        signer == null ? null : parameter(signer, Address::fromHex),
+        address == null ? null : parameter(address, Address::fromHex),
+        hash == null ? null : parameter(hash, Hash32::fromHex));
   }
 
   private static ResponseEntity<StatusResponse> answer(AdmissionResult admission) {

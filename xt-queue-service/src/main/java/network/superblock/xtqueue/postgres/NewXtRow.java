@@ -13,8 +13,9 @@ import network.superblock.messages.MessageCodec;
 import network.superblock.protocol.XtId;
 import network.superblock.protocol.queue.NonceUse;
 import network.superblock.xtqueue.admission.BatchAdmission;
+import network.superblock.xtqueue.xt.RollupContracts;
 
-/** The columns of an xT that enters the queue, with its rows of {@code xt_nonce}. */
+/** The columns of an xT that enters the queue, with its rows of the other tables. */
 record NewXtRow(
     XtId id,
     Hash32 binding,
@@ -22,6 +23,8 @@ record NewXtRow(
     SortedSet<ChainId> chains,
     List<Address> signers,
     List<NonceRow> nonces,
+    List<ChainRow> legs,
+    List<TransactionRow> transactions,
     long rank,
     Instant queuedAt,
     Instant expiresAt,
@@ -46,7 +49,9 @@ record NewXtRow(
     }
   }
 
-  static NewXtRow of(BatchAdmission.NewXt entering) {
+  record ChainRow(ChainId chain, Address orders) {}
+
+  static NewXtRow of(BatchAdmission.NewXt entering, RollupContracts contracts) {
     var request = entering.request();
     return new NewXtRow(
         entering.id(),
@@ -55,6 +60,10 @@ record NewXtRow(
         request.xt().chains(),
         request.signers(),
         request.nonces().stream().map(NonceRow::of).toList(),
+        request.legs().stream()
+            .map(leg -> new ChainRow(leg.chain(), contracts.beside(leg.mailbox()).orders()))
+            .toList(),
+        request.legs().stream().flatMap(TransactionRow::of).toList(),
         entering.rank(),
         request.receivedAt(),
         request.binding().deadline(),

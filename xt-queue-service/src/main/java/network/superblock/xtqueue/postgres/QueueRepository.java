@@ -70,8 +70,8 @@ interface QueueRepository extends Repository<XtRow, Long> {
       """
       WITH input AS (
         SELECT * FROM jsonb_to_recordset(:xts) AS i(id bytea, binding bytea, request bytea,
-          chains bigint[], signers bytea[], nonces jsonb, rank bigint, queued_at timestamptz,
-          expires_at timestamptz, lane text, check_at timestamptz)
+          chains bigint[], signers bytea[], nonces jsonb, legs jsonb, transactions jsonb,
+          rank bigint, queued_at timestamptz, expires_at timestamptz, lane text, check_at timestamptz)
       ), entered AS (
         INSERT INTO xt (id, binding, request, chains, signers, rank, queued_at, expires_at, status,
           attempts, lane, check_at)
@@ -88,7 +88,15 @@ interface QueueRepository extends Repository<XtRow, Long> {
         INSERT INTO event (xt, at, name, status, attempts)
         SELECT seq, queued_at, 'QUEUED', 'QUEUED', 0 FROM entered ORDER BY seq
       ), by_chain AS (
-        INSERT INTO xt_chain SELECT unnest(chains), seq FROM entered ON CONFLICT DO NOTHING
+        INSERT INTO xt_chain SELECT l.chain, seq, l.orders
+        FROM entered JOIN input USING (id), jsonb_populate_recordset(NULL::xt_chain, legs) l
+        ON CONFLICT DO NOTHING
+      ), by_transaction AS (
+        INSERT INTO xt_transaction
+        SELECT seq, t.chain, t.index, t.hash, t.sender, t.recipient, t.selector, t.value
+        FROM entered JOIN input USING (id),
+          jsonb_populate_recordset(NULL::xt_transaction, transactions) t
+        ON CONFLICT DO NOTHING
       ), by_signer AS (
         INSERT INTO xt_signer SELECT unnest(signers), seq FROM entered ON CONFLICT DO NOTHING
       ), candidates AS (
@@ -227,6 +235,8 @@ interface QueueRepository extends Repository<XtRow, Long> {
       by_signer AS (
         DELETE FROM xt_signer WHERE (signer, xt) IN (SELECT unnest(signers), seq FROM old)),
       by_nonce AS (DELETE FROM xt_nonce USING old WHERE xt = old.seq),
+      by_transaction AS (DELETE FROM xt_transaction USING old WHERE xt = old.seq),
+      by_user AS (DELETE FROM order_user USING old WHERE xt = old.seq),
       results AS (DELETE FROM leg_result USING old WHERE xt = old.seq),
       events AS (DELETE FROM event USING old WHERE xt = old.seq RETURNING id)
       UPDATE queue SET pruned_event = greatest(pruned_event, (SELECT max(id) FROM events))

@@ -37,6 +37,7 @@ import network.superblock.service.postgres.TopicPositions.Lease;
 import network.superblock.xtqueue.XtQueueProperties;
 import network.superblock.xtqueue.admission.AdmissionResult;
 import network.superblock.xtqueue.admission.BatchAdmission;
+import network.superblock.xtqueue.xt.RollupContracts;
 import network.superblock.xtqueue.xt.XtReason;
 import network.superblock.xtqueue.xt.XtStatusColumns;
 import org.springframework.stereotype.Component;
@@ -64,6 +65,7 @@ public final class QueueStore {
   private final SignerBooks signers;
   private final RollupRepository rollups;
   private final ResultRepository results;
+  private final RollupContracts contracts;
   private final TopicPositions positions;
   private final TransactionalOperator transactions;
   private final XtQueueProperties queue;
@@ -74,6 +76,7 @@ public final class QueueStore {
       SignerBooks signers,
       RollupRepository rollups,
       ResultRepository results,
+      RollupContracts contracts,
       TopicPositions positions,
       TransactionalOperator transactions,
       XtQueueProperties queue) {
@@ -81,6 +84,7 @@ public final class QueueStore {
     this.signers = signers;
     this.rollups = rollups;
     this.results = results;
+    this.contracts = contracts;
     this.positions = positions;
     this.transactions = transactions;
     this.queue = queue;
@@ -100,8 +104,9 @@ public final class QueueStore {
             .flatMap(stored -> {
               var batch = new BatchAdmission(queue.queueRules(), stored);
               var answers = requests.stream().map(batch::admit).toList();
+              var entered = JsonRows.of(batch.entered(), xt -> NewXtRow.of(xt, contracts));
               return replace(batch.replacements(), now)
-                  .thenMany(JsonRows.of(batch.entered(), NewXtRow::of).ifAny(rows::enter))
+                  .thenMany(entered.ifAny(rows::enter))
                   .then(Mono.just(answers));
             });
     return result(transactions.transactional(work));

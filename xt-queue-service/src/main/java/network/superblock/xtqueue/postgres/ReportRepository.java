@@ -27,6 +27,10 @@ public interface ReportRepository extends Repository<ReportRepository.ReportRow,
 
   String COLUMNS = "SELECT binding, signers, queued_at, lane," + XtRow.COLUMNS;
   String PAGE = " AND (:status IS NULL OR status = :status) ORDER BY seq DESC LIMIT :limit";
+  String PAGE_ON_CHAIN = " AND (:chain IS NULL OR :chain = ANY (chains))" + PAGE;
+  String OF_SIGNER =
+      "FROM xt JOIN xt_signer s ON s.xt = seq WHERE signer = :account AND s.xt < :before"
+          + PAGE_ON_CHAIN;
   String EVENTS =
       "SELECT e.*, x.id AS xt_id FROM event e JOIN xt x ON x.seq = e.xt WHERE e.id > :after";
 
@@ -94,13 +98,36 @@ public interface ReportRepository extends Repository<ReportRepository.ReportRow,
           + PAGE)
   Flux<ReportRow> pageOfChain(ChainId chain, @Nullable String status, long before, int limit);
 
+  @Query(COLUMNS + OF_SIGNER)
+  Flux<ReportRow> pageOfSigner(
+      Address account, @Nullable ChainId chain, @Nullable String status, long before, int limit);
+
+  /** Lists the xTs that an account has signed, and the committed ones that hold its orders. */
   @Query(
       COLUMNS
-          + "FROM xt JOIN xt_signer s ON s.xt = seq WHERE signer = :signer AND s.xt < :before"
-          + " AND (:chain IS NULL OR :chain = ANY (chains))"
-          + PAGE)
-  Flux<ReportRow> pageOfSigner(
-      Address signer, @Nullable ChainId chain, @Nullable String status, long before, int limit);
+          + "FROM xt WHERE seq = ANY (ARRAY((SELECT seq "
+          + OF_SIGNER
+          + ") UNION (SELECT DISTINCT seq FROM xt JOIN order_user u ON u.xt = seq"
+          + " WHERE account = :account AND u.xt < :before AND status IN "
+          + XtRow.COMMITTED
+          + PAGE_ON_CHAIN
+          + "))) ORDER BY seq DESC LIMIT :limit")
+  Flux<ReportRow> pageOfAccount(
+      Address account, @Nullable ChainId chain, @Nullable String status, long before, int limit);
+
+  @Query(
+      COLUMNS
+          + "FROM xt WHERE seq = ANY (ARRAY(SELECT seq FROM xt WHERE id = :hash OR binding = :hash"
+          + " UNION SELECT xt FROM xt_transaction WHERE hash = :hash)) AND seq < :before"
+          + PAGE_ON_CHAIN)
+  Flux<ReportRow> pageOfHash(
+      Hash32 hash, @Nullable ChainId chain, @Nullable String status, long before, int limit);
+
+  @Query(COLUMNS + "FROM xt WHERE id = :id")
+  Mono<ReportRow> findWithoutRequest(XtId id);
+
+  @Query("SELECT * FROM xt_transaction WHERE xt = :xt ORDER BY chain, index")
+  Flux<TransactionRow> transactions(long xt);
 
   /** Lists the nonces, from {@code first} on, that an account has in xTs which have not failed. */
   @Query(

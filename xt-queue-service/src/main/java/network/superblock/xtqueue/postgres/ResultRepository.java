@@ -3,6 +3,8 @@ package network.superblock.xtqueue.postgres;
 import java.time.Instant;
 import java.util.List;
 import java.util.stream.Stream;
+import network.superblock.contracts.OrdersContract;
+import network.superblock.ethereum.Address;
 import network.superblock.ethereum.ChainId;
 import network.superblock.protocol.SequenceNumber;
 import network.superblock.protocol.Slot;
@@ -19,9 +21,27 @@ import reactor.core.publisher.Mono;
 /** The statements on the results of xTs. */
 interface ResultRepository extends Repository<ResultRepository.ResultRow, Long> {
 
-  /** A row of the table {@code leg_result}, with its xT's id. */
+  /** A row of the table {@code leg_result}, with its xT's id and the orders in its logs. */
   record ResultRow(
-      XtId id, ChainId chain, Slot slot, SequenceNumber sequence, long run, String result) {
+      XtId id,
+      ChainId chain,
+      Slot slot,
+      SequenceNumber sequence,
+      long run,
+      String result,
+      List<OrderLog> orders) {
+
+    /** A contract says that it has executed an order of this account. */
+    record OrderLog(Address contract, Address account) {
+
+      static List<OrderLog> of(LegResult leg) {
+        return leg.transactions().stream()
+            .flatMap(transaction -> transaction.logs().stream())
+            .flatMap(log ->
+                OrdersContract.userOf(log).map(user -> new OrderLog(log.contract(), user)).stream())
+            .toList();
+      }
+    }
 
     /** A vote's number has 31 bits, so a run in a block counts as later than all votes. */
     private static final long FIRST_RUN_IN_A_BLOCK = 1L << 31;
@@ -45,31 +65,44 @@ interface ResultRepository extends Repository<ResultRepository.ResultRow, Long> 
                   leg.instance().slot(),
                   leg.instance().sequence(),
                   run,
-                  LegReport.of(chain, leg).toJson()));
+                  LegReport.of(chain, leg).toJson(),
+                  OrderLog.of(leg)));
     }
   }
 
   /**
-   * Keeps the latest run of each leg, so a repeated verdict changes nothing. Returns the xTs that
-   * have a new run although they were committed before.
+   * Keeps the latest run of each leg and the users of its orders, so a repeated verdict changes
+   * nothing. Returns the xTs that have a new run although they were committed before.
    */
   @Query(
       """
-      WITH saved AS (
-        INSERT INTO leg_result AS old
-        SELECT DISTINCT ON (x.seq, i.chain) x.seq, i.chain, i.slot, i.sequence, i.run, i.result
+      WITH input AS (
+        SELECT DISTINCT ON (x.seq, i.chain) x.seq AS xt, i.*
         FROM jsonb_to_recordset(:rows) AS i(id bytea, chain bigint, slot bigint, sequence bigint,
-          run bigint, result text)
+          run bigint, result text, orders jsonb)
         JOIN xt x USING (id) ORDER BY x.seq, i.chain, i.slot DESC, i.sequence DESC, i.run DESC
+      ), saved AS (
+        INSERT INTO leg_result AS old SELECT xt, chain, slot, sequence, run, result FROM input
         ON CONFLICT (xt, chain) DO UPDATE SET
           slot = excluded.slot, sequence = excluded.sequence, run = excluded.run,
           result = excluded.result
         WHERE (excluded.slot, excluded.sequence, excluded.run) > (old.slot, old.sequence, old.run)
-        RETURNING xt
+        RETURNING xt, chain
+      ), users AS (
+        SELECT i.xt, i.chain, o.account
+        FROM input i, jsonb_to_recordset(i.orders) AS o(contract bytea, account bytea)
+        WHERE (i.xt, i.chain) IN (SELECT * FROM saved)
+          AND o.contract = (SELECT c.orders FROM xt_chain c WHERE c.chain = i.chain AND c.xt = i.xt)
+      ), earlier_users AS (
+        DELETE FROM order_user
+        WHERE xt = ANY (ARRAY(SELECT xt FROM saved)) AND (xt, chain) IN (SELECT * FROM saved)
+          AND (xt, chain, account) NOT IN (SELECT * FROM users)
+      ), new_users AS (
+        INSERT INTO order_user SELECT * FROM users ON CONFLICT DO NOTHING
       )
-      SELECT seq FROM xt WHERE seq = ANY (ARRAY(SELECT xt FROM saved))
-        AND status IN ('COMMITTED', 'INCLUDED', 'SETTLED', 'PUBLISHED', 'FINALIZED', 'BROKEN')
-      """)
+      SELECT seq FROM xt WHERE seq = ANY (ARRAY(SELECT xt FROM saved)) AND status IN
+      """
+          + XtRow.COMMITTED)
   Flux<Long> save(JsonRows rows);
 
   /**

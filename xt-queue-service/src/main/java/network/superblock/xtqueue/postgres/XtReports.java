@@ -6,6 +6,7 @@ import java.util.List;
 import java.util.Map;
 import network.superblock.ethereum.Address;
 import network.superblock.ethereum.ChainId;
+import network.superblock.ethereum.Hash32;
 import network.superblock.protocol.InstanceId;
 import network.superblock.protocol.XtId;
 import network.superblock.protocol.queue.Inclusion;
@@ -51,17 +52,25 @@ public final class XtReports {
                 .map(found -> report(row, found.getT1(), found.getT2(), found.getT3())));
   }
 
-  /** Lists the xTs that pass all given filters, newest first. */
+  /**
+   * Lists the xTs that pass all given filters, newest first. Give one of the last three at most.
+   */
   public Mono<Page<XtReport>> list(
       PageRequest request,
       @Nullable StatusName status,
       @Nullable ChainId chain,
-      @Nullable Address signer) {
+      @Nullable Address signer,
+      @Nullable Address account,
+      @Nullable Hash32 hash) {
     var before = request.after().map(Cursor::asLong).orElse(Long.MAX_VALUE);
     var name = status == null ? null : status.name();
     Flux<ReportRow> rows;
     if (signer != null) {
       rows = reports.pageOfSigner(signer, chain, name, before, request.fetch());
+    } else if (account != null) {
+      rows = reports.pageOfAccount(account, chain, name, before, request.fetch());
+    } else if (hash != null) {
+      rows = reports.pageOfHash(hash, chain, name, before, request.fetch());
     } else if (chain != null) {
       rows = reports.pageOfChain(chain, name, before, request.fetch());
     } else {

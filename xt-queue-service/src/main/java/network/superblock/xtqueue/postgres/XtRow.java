@@ -41,6 +41,10 @@ record XtRow(
   /** An xT in one of these statuses has ended, and no rollup has executed it. */
   static final String FAILED = "('ABORTED', 'EXPIRED', 'WITHDRAWN', 'REPLACED')";
 
+  /** An xT in one of these statuses was decided 1. */
+  static final String COMMITTED =
+      "('COMMITTED', 'INCLUDED', 'SETTLED', 'PUBLISHED', 'FINALIZED', 'BROKEN')";
+
   XtEntry entry(Map<InstanceId, List<Inclusion>> inclusions) {
     var blocks = new TreeMap<ChainId, BlockRef>();
     for (var each : columns.instance().map(inclusions::get).orElse(List.of())) {

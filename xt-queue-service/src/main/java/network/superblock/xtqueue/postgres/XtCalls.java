@@ -1,0 +1,74 @@
+package network.superblock.xtqueue.postgres;
+
+import java.util.List;
+import network.superblock.ethereum.ChainId;
+import network.superblock.ethereum.transaction.Wei;
+import network.superblock.protocol.XtId;
+import network.superblock.protocol.queue.StatusName;
+import network.superblock.xtqueue.RollupMailboxes;
+import network.superblock.xtqueue.postgres.ReportRepository.ReportRow;
+import network.superblock.xtqueue.xt.LegCalls;
+import network.superblock.xtqueue.xt.RollupContracts;
+import network.superblock.xtqueue.xt.XtReason;
+import org.springframework.stereotype.Component;
+import reactor.core.publisher.Flux;
+import reactor.core.publisher.Mono;
+
+/**
+ * Decides which calls of an xT are public. An aborted xT can be sent again, and its arguments may
+ * hold a permit that outlives it. So it shows only the accounts and the function of the call that
+ * failed, also after its deadline.
+ */
+@Component
+public final class XtCalls {
+
+  private final ReportRepository reports;
+  private final RollupMailboxes mailboxes;
+  private final RollupContracts contracts;
+
+  XtCalls(ReportRepository reports, RollupMailboxes mailboxes, RollupContracts contracts) {
+    this.reports = reports;
+    this.mailboxes = mailboxes;
+    this.contracts = contracts;
+  }
+
+  /** Returns one entry for each leg, by chain; empty if the xT is not known. */
+  public Mono<List<LegCalls>> find(XtId id) {
+    return reports
+        .findWithoutRequest(id)
+        .zipWhen(
+            xt -> publicTransactions(xt).collectList(),
+            (xt, shown) -> xt.chains().stream().map(chain -> leg(xt, chain, shown)).toList());
+  }
+
+  private Flux<TransactionRow> publicTransactions(ReportRow xt) {
+    if (xt.columns().wasCommitted()) {
+      return reports.transactions(xt.seq());
+    }
+    var reason = XtReason.fromJson(xt.reason());
+    var blamed = reason == null ? null : reason.transaction();
+    if (xt.columns().status() != StatusName.ABORTED || reason == null || blamed == null) {
+      return Flux.empty();
+    }
+    // A rollup chooses the reason, so it may name a transaction of its own leg only.
+    return reports
+        .transactions(xt.seq())
+        .filter(row -> reason.chains().contains(row.chain()) && row.index() == blamed.index());
+  }
+
+  private LegCalls leg(ReportRow xt, ChainId chain, List<TransactionRow> shown) {
+    var calls =
+        shown.stream()
+            .filter(row -> row.chain().equals(chain))
+            .map(row ->
+                new LegCalls.LegCall(
+                    row.index(),
+                    row.hash(),
+                    row.sender(),
+                    row.recipient(),
+                    row.selector(),
+                    xt.columns().wasCommitted() ? new Wei(row.value()) : null));
+    return new LegCalls(
+        chain, mailboxes.mailboxOf(chain).map(contracts::beside).orElse(null), calls.toList());
+  }
+}

@@ -1,0 +1,31 @@
+package network.superblock.xtqueue.xt;
+
+import java.util.Map;
+import java.util.concurrent.ConcurrentHashMap;
+import network.superblock.contracts.CallRouterContract;
+import network.superblock.contracts.OrdersContract;
+import network.superblock.ethereum.Address;
+import org.springframework.stereotype.Component;
+
+/** Remembers the addresses of the network's contracts, because each takes a hash of its code. */
+@Component
+public final class RollupContracts {
+
+  /** The network's contracts on one rollup. */
+  public record ContractAddresses(
+      Address mailbox, Address router, Address adapter, Address orders) {}
+
+  private final Map<Address, ContractAddresses> byMailbox = new ConcurrentHashMap<>();
+
+  /** The mailbox must be that of a registered rollup, so that strangers cannot fill the memory. */
+  public ContractAddresses beside(Address mailbox) {
+    return byMailbox.computeIfAbsent(
+        mailbox,
+        _ ->
+            new ContractAddresses(
+                mailbox,
+                CallRouterContract.address(mailbox),
+                CallRouterContract.adapter(mailbox),
+                OrdersContract.address(mailbox)));
+  }
+}

@@ -1,0 +1,240 @@
+package network.superblock.xtqueue;
+
+import static network.superblock.xtqueue.Wallet.A;
+import static network.superblock.xtqueue.Wallet.B;
+import static network.superblock.xtqueue.Wallet.C;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.math.BigInteger;
+import java.util.List;
+import java.util.Optional;
+import network.superblock.contracts.OrdersContract;
+import network.superblock.contracts.SharedContract;
+import network.superblock.ethereum.Address;
+import network.superblock.ethereum.Bytes;
+import network.superblock.ethereum.ChainId;
+import network.superblock.ethereum.Hash32;
+import network.superblock.ethereum.abi.AbiWord;
+import network.superblock.ethereum.block.ContractLog;
+import network.superblock.ethereum.hash.Keccak256;
+import network.superblock.ethereum.transaction.Transaction;
+import network.superblock.ethereum.transaction.Wei;
+import network.superblock.messages.Topic;
+import network.superblock.protocol.VoteNumber;
+import network.superblock.protocol.XtId;
+import network.superblock.protocol.mailbox.Digests;
+import network.superblock.protocol.message.BlockVerdict;
+import network.superblock.protocol.message.LegResult;
+import network.superblock.protocol.message.VoteRefusal;
+import network.superblock.protocol.message.XtRequest;
+import network.superblock.testkit.TestNetwork;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.json.JsonMapper;
+
+/** Finds xTs by hashes and addresses, and checks what their calls give away. */
+@Timeout(240)
+class SearchTest {
+
+  private static final Address ORDERS = OrdersContract.address(TestNetwork.MAILBOX);
+  private static final Address APP = Address.fromHex("0x" + "ab".repeat(20));
+  private static final BigInteger VALUE = BigInteger.TWO.pow(200).add(BigInteger.ONE);
+  private static final Hash32 ORDER_EXECUTED =
+      Hash32.fromHex(
+          org.web3j.crypto.Hash.sha3String("OrderExecuted(address,uint256,address,bytes)"));
+
+  private final QueueScene scene = QueueScene.shared();
+  private final QueueClient client = scene.client;
+  private final TestPublisher publisher = scene.publisher;
+
+  @AfterEach
+  void clear() {
+    scene.clear();
+  }
+
+  @Test
+  void findsAnXtByItsIdItsBindingAndEachOfItsTransactions() {
+    var xt = new Wallet(900).xt(A, C);
+    scene.submit(xt);
+    var binding = client.xt(xt.id()).get("bindingHash").asString();
+
+    for (var hash : List.of(xt.id(), binding, hashOf(xt, 0, 0), hashOf(xt, 1, 0))) {
+      assertThat(found("hash=" + hash)).containsExactly(xt.id());
+    }
+    assertThat(found("hash=" + Hash32.ZERO)).isEmpty();
+    assertThat(found("hash=" + binding + "&chain=" + B)).isEmpty();
+    for (var query : List.of("hash=0x12", "address=me", "hash=" + binding + "&address=" + APP)) {
+      assertThat(client.get("/api/v1/xts?" + query).type()).isEqualTo("invalid-parameter");
+    }
+  }
+
+  @Test
+  void anAddressHasTheXtsThatItSignedAndTheCommittedOnesWithItsOrders() {
+    var user = new Wallet(901);
+    var outdated = new Wallet(902).address();
+    var forged = new Wallet(903).address();
+    var relayed = started(new Wallet(904).xt(A, B));
+    candidate(A, relayed, 1, order(ORDERS, outdated), order(ORDERS, user.address()));
+    candidate(A, relayed, 2, order(ORDERS, user.address()), order(APP, forged));
+    candidate(B, relayed, 1, order(ORDERS, user.address()));
+    commit(relayed);
+    var aborted = started(new Wallet(905).xt(A, B));
+    candidate(A, aborted, 1, order(ORDERS, user.address()));
+    publisher.votesAgainst(aborted, B);
+    var own = started(user.xt(A, B));
+    candidate(A, own, 1, order(ORDERS, user.address()));
+    commit(own);
+    var waiting = user.xt(A, C);
+    scene.submit(waiting);
+
+    var address = "address=" + user.address();
+    assertThat(found(address)).containsExactly(waiting.id(), own, relayed);
+    var next = client.get("/api/v1/xts?limit=2&" + address).body().get("next").asString();
+    assertThat(found(address + "&cursor=" + next)).containsExactly(relayed);
+    assertThat(found(address + "&chain=" + C)).containsExactly(waiting.id());
+    assertThat(found("signer=" + user.address())).containsExactly(waiting.id(), own);
+    assertThat(found("address=" + outdated)).isEmpty();
+    assertThat(found("address=" + forged)).isEmpty();
+  }
+
+  @Test
+  void theCallsAreSecretUntilTheXtCommits() {
+    var wallet = new Wallet(906);
+    var xt = threeCalls(wallet);
+    started(xt);
+    assertThat(calls(xt.id())).isEmpty();
+
+    commit(xt.id());
+
+    assertThat(calls(xt.id()))
+        .containsExactly(
+            call(wallet, xt, 0, 0, ", 'to': '%s', 'value': '%s'".formatted(APP, VALUE)),
+            call(
+                wallet,
+                xt,
+                0,
+                1,
+                ", 'to': '%s', 'selector': '0x12345678', 'value': '%s'".formatted(APP, VALUE)),
+            call(wallet, xt, 1, 0, ", 'value': '%s'".formatted(VALUE)));
+    var contracts = client.get("/api/v1/xts/" + xt.id() + "/calls").body().at("/1/contracts");
+    assertThat(contracts.valueStream().map(each -> Address.fromHex(each.asString())))
+        .contains(TestNetwork.MAILBOX, ORDERS)
+        .filteredOn(address -> !address.equals(TestNetwork.MAILBOX))
+        .hasSize(3)
+        .isSubsetOf(
+            SharedContract.of(TestNetwork.MAILBOX).stream().map(SharedContract::address).toList());
+    assertThat(client.get("/api/v1/xts/" + Hash32.ZERO + "/calls").type()).isEqualTo("not-found");
+  }
+
+  @Test
+  void anAbortShowsOnlyTheFunctionThatFailedAndNothingOnceTheXtIsSentAgain() {
+    var wallet = new Wallet(907);
+    var xt = threeCalls(wallet);
+    abort(xt, A, 1);
+    assertThat(calls(xt.id()))
+        .containsExactly(
+            call(wallet, xt, 0, 1, ", 'to': '%s', 'selector': '0x12345678'".formatted(APP)));
+
+    scene.submit(xt);
+
+    assertThat(calls(xt.id())).isEmpty();
+  }
+
+  @Test
+  void aRollupCannotUncoverACallOfAnotherLeg() {
+    var xt = threeCalls(new Wallet(908));
+    abort(xt, B, 1);
+    assertThat(calls(xt.id())).isEmpty();
+  }
+
+  /** The vote always has the hash of the second transaction on A. */
+  private void abort(XtRequest xt, ChainId voter, int index) {
+    var refusal =
+        new VoteRefusal(VoteRefusal.Cause.EXECUTION_FAILED, "")
+            .withTransaction(new VoteRefusal.LegTransaction(index, hashOf(xt, 0, 1)));
+    publisher.votesAgainst(started(xt), voter, refusal);
+    scene.awaitStatus(xt.id(), "ABORTED");
+  }
+
+  private static XtRequest threeCalls(Wallet wallet) {
+    return Wallet.builder(Wallet.LIFETIME)
+        .add(A, wallet.key(), transaction(1, Optional.of(APP), "123456"))
+        .add(A, wallet.key(), transaction(2, Optional.of(APP), "12345678c0ffee"))
+        .add(B, wallet.key(), transaction(1, Optional.empty(), "6080604052"))
+        .sign();
+  }
+
+  private static Transaction transaction(long nonce, Optional<Address> to, String data) {
+    var fee = Wei.of(1_000_000_000);
+    return new Transaction(
+        Transaction.Type.DYNAMIC_FEE,
+        nonce,
+        100_000,
+        fee,
+        fee,
+        to,
+        new Wei(VALUE),
+        Bytes.fromHex(data),
+        List.of());
+  }
+
+  private static JsonNode call(Wallet from, XtRequest xt, int leg, int index, String more) {
+    var json =
+        "{'index': %d, 'hash': '%s', 'from': '%s'%s}"
+            .formatted(index, hashOf(xt, leg, index), from.address(), more);
+    return JsonMapper.shared().readTree(json.replace('\'', '"'));
+  }
+
+  private static Hash32 hashOf(XtRequest xt, int leg, int index) {
+    return Keccak256.hash(xt.transactions().get(leg).transactions().get(index));
+  }
+
+  private List<JsonNode> calls(XtId xt) {
+    var legs = client.get("/api/v1/xts/" + xt + "/calls").body();
+    assertThat(legs.findValuesAsString("chainId")).containsExactly("" + A, "" + B);
+    return legs.valueStream().flatMap(leg -> leg.get("calls").valueStream()).toList();
+  }
+
+  private List<XtId> found(String query) {
+    var items = client.get("/api/v1/xts?" + query).body().required("items");
+    return items.valueStream().map(xt -> XtId.fromHex(xt.get("xtId").asString())).toList();
+  }
+
+  private XtId started(XtRequest xt) {
+    scene.submit(xt);
+    publisher.awaitStart(xt.id());
+    scene.awaitStatus(xt.id(), "STARTED");
+    return xt.id();
+  }
+
+  /** The blocks follow the candidates in their topic, so the queue has stored all results then. */
+  private void commit(XtId xt) {
+    publisher.votesFor(xt);
+    scene.awaitStatus(xt, "COMMITTED");
+    publisher.makeBlocks();
+    scene.awaitStatus(xt, "INCLUDED");
+  }
+
+  private static ContractLog order(Address contract, Address user) {
+    var topics = List.of(ORDER_EXECUTED, AbiWord.of(user), AbiWord.of(0), AbiWord.of(APP));
+    return new ContractLog(contract, topics, Bytes.EMPTY);
+  }
+
+  private void candidate(ChainId chain, XtId xt, int vote, ContractLog... logs) {
+    var instance = publisher.instanceOf(xt);
+    var result = new LegResult.TransactionResult(Hash32.ZERO, 1, List.of(logs), false);
+    scene.network.send(
+        TestPublisher.STORE,
+        Topic.BLOCK_VERDICT,
+        new BlockVerdict.CandidateAccepted(
+            chain,
+            instance,
+            new VoteNumber(vote),
+            Hash32.ZERO,
+            Digests.NONE,
+            BlockVerdict.CheckedBy.EVIDENCE,
+            List.of(new LegResult(instance, xt, List.of(result)))));
+  }
+}
