@@ -77,6 +77,7 @@ class BlockApiTest {
     store.vote(instance, 1, candidate);
     assertThat(store.verdicts.on(candidate)).isInstanceOf(CandidateAccepted.class);
     assertThat(get("/chains/22222/blocks/" + candidate.hash())).contains("problem:not-found");
+    assertThat(get("/blocks/" + candidate.hash())).isEqualTo("{\"items\":[]}");
     publisher.abort(instance, xt);
   }
 
@@ -88,6 +89,23 @@ class BlockApiTest {
     assertThat(page).contains(hashOf(second)).doesNotContain(hashOf(first));
     var cursor = page.replaceAll("(?s).*\"next\":\"([^\"]+)\".*", "$1");
     assertThat(get("/chains/11111/blocks?limit=1&cursor=" + cursor)).contains(hashOf(first));
+  }
+
+  @Test
+  void searchesAllChainsForABlock() throws Exception {
+    var earlier = included(a);
+    var onA = included(a);
+    var onB = included(b);
+    assertThat(get("/blocks/" + onB.hash())).contains(hashOf(onB)).doesNotContain(":11111,");
+    assertThat(get("/blocks/" + earlier.number()))
+        .contains(hashOf(earlier))
+        .doesNotContain(hashOf(onA));
+    assertThat(get("/blocks/latest")).contains(hashOf(onA), hashOf(onB));
+    var page = get("/blocks/latest?limit=1");
+    assertThat(page).contains(hashOf(onA)).doesNotContain(hashOf(onB));
+    var cursor = page.replaceAll("(?s).*\"next\":\"([^\"]+)\".*", "$1");
+    assertThat(get("/blocks/latest?limit=1&cursor=" + cursor)).contains(hashOf(onB));
+    assertThat(get("/blocks/0x12")).contains("problem:invalid-parameter");
   }
 
   @Test

@@ -2,6 +2,8 @@ package network.superblock.blockstore.http;
 
 import io.swagger.v3.oas.annotations.Operation;
 import io.swagger.v3.oas.annotations.Parameter;
+import java.util.function.Function;
+import java.util.function.Supplier;
 import network.superblock.blockstore.BlockEvent;
 import network.superblock.blockstore.BlockReport;
 import network.superblock.blockstore.postgres.BlockQueries;
@@ -81,6 +83,23 @@ class BlockController {
         .map(found -> Page.of(found, request, block -> Cursor.of(block.number().value())));
   }
 
+  @GetMapping("/blocks/{block}")
+  @Operation(summary = "Search all chains for a block; the list is in the order of the chain ids")
+  Mono<Page<BlockReport>> search(
+      @Parameter(description = "a number, a hash, or latest") @PathVariable String block,
+      @RequestParam(required = false) @Nullable Integer limit,
+      @RequestParam(required = false) @Nullable String cursor) {
+    var request = PageRequest.of(limit, cursor);
+    long after = request.after().map(Cursor::asLong).orElse(0L);
+    return byName(
+            block,
+            () -> blocks.allLatest(after, request.fetch()),
+            hash -> blocks.allByHash(hash, after, request.fetch()),
+            number -> blocks.allByNumber(number, after, request.fetch()))
+        .collectList()
+        .map(found -> Page.of(found, request, each -> Cursor.of(each.chainId().value())));
+  }
+
   @GetMapping("/chains/{chainId}/blocks/events")
   @Operation(summary = "Stream a chain's block events")
   Flux<ServerSentEvent<BlockEvent>> eventsOf(
@@ -124,13 +143,25 @@ class BlockController {
   }
 
   private Mono<BlockReport> lookUp(ChainId chain, String name) {
+    return byName(
+        name,
+        () -> blocks.list(chain, Long.MAX_VALUE, 1).singleOrEmpty(),
+        hash -> blocks.byHash(chain, hash),
+        number -> blocks.byNumber(chain, number));
+  }
+
+  private static <T> T byName(
+      String name,
+      Supplier<T> latest,
+      Function<Hash32, T> byHash,
+      Function<BlockNumber, T> byNumber) {
     if (name.equals("latest")) {
-      return blocks.list(chain, Long.MAX_VALUE, 1).singleOrEmpty();
+      return latest.get();
     }
     try {
       return name.startsWith("0x")
-          ? blocks.byHash(chain, Hash32.fromHex(name))
-          : blocks.byNumber(chain, new BlockNumber(Long.parseLong(name)));
+          ? byHash.apply(Hash32.fromHex(name))
+          : byNumber.apply(new BlockNumber(Long.parseLong(name)));
     } catch (IllegalArgumentException _) {
       throw ProblemType.INVALID_PARAMETER.exception(
           "a block is named by a number, a 32-byte hash in 0x-hex, or latest");

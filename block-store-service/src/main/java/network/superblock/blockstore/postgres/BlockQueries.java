@@ -20,19 +20,35 @@ public interface BlockQueries extends Repository<BlockReport, Hash32> {
       SELECT chain_id, number, hash, parent_hash, slot, sealed_at AS timestamp, state_root,
              transactions_root, receipts_root, transactions, size, checked_by, finality, superblock,
              stored_at, ARRAY(SELECT decode(substr(unnest(included_xts), 3), 'hex')) AS included_xts
-      FROM block_finality WHERE chain_id = :chain
+      FROM block_finality
       """;
+  String OF_CHAIN = REPORTS + "WHERE chain_id = :chain ";
+
+  /** Begins a query that looks for one block in each chain, so that it needs no further index. */
+  String IN_EACH_CHAIN =
+      "SELECT b.* FROM chain c, LATERAL (" + REPORTS + "WHERE chain_id = c.chain_id ";
+
+  String PAGE_OF_CHAINS = " LIMIT 1) b WHERE c.chain_id > :after ORDER BY c.chain_id LIMIT :limit";
 
   record BlockBody(L2Block message, BlockVerdict verdict) {}
 
-  @Query(REPORTS + "AND number = :number LIMIT 1")
+  @Query(OF_CHAIN + "AND number = :number LIMIT 1")
   Mono<BlockReport> byNumber(ChainId chain, BlockNumber number);
 
-  @Query(REPORTS + "AND hash = :hash")
+  @Query(OF_CHAIN + "AND hash = :hash")
   Mono<BlockReport> byHash(ChainId chain, Hash32 hash);
 
-  @Query(REPORTS + "AND number < :before ORDER BY number DESC LIMIT :limit")
+  @Query(OF_CHAIN + "AND number < :before ORDER BY number DESC LIMIT :limit")
   Flux<BlockReport> list(ChainId chain, long before, int limit);
+
+  @Query(IN_EACH_CHAIN + "AND number = :number" + PAGE_OF_CHAINS)
+  Flux<BlockReport> allByNumber(BlockNumber number, long after, int limit);
+
+  @Query(IN_EACH_CHAIN + "AND hash = :hash" + PAGE_OF_CHAINS)
+  Flux<BlockReport> allByHash(Hash32 hash, long after, int limit);
+
+  @Query(IN_EACH_CHAIN + "ORDER BY number DESC" + PAGE_OF_CHAINS)
+  Flux<BlockReport> allLatest(long after, int limit);
 
   @Query("SELECT message, verdict FROM block WHERE chain_id = :chain AND hash = :hash")
   Mono<BlockBody> body(ChainId chain, Hash32 hash);
