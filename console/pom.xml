@@ -65,6 +65,7 @@
               <arguments>
                 <argument>--test</argument>
                 <!-- By name: what a folder means here differs between versions of Node. -->
+                <argument>src/test/js/explorer.test.mjs</argument>
                 <argument>src/test/js/page.test.mjs</argument>
                 <argument>src/test/js/state.test.mjs</argument>
               </arguments>

@@ -28,6 +28,7 @@ l1:
 #   "902": { sequencerUrl: "https://rpc.other-team.example", verifier: "http://third-geth:8551" }
 # `opStack: { members: 1 }` puts the sequencer between op-node and the client: see examples/op-stack.yaml.
 # `trustedNode` is the JSON-RPC of your own replica of an OP Stack rollup. It says which blocks are finalized.
+# `explorer` is the rollup's own block explorer. The console links to it.
 rollups: {} # -- By id: `mailbox`, `engine`, `secondClient`, `opStack` or `sequencerUrl`; `verifier`, `trustedNode`
 
 # Each pod gets only the entries that it needs. The release's notes list them.

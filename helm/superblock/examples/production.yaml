@@ -18,6 +18,7 @@ rollups:
     sequencerUrl: https://rpc.other-team.example
     verifier: http://verifier-902.example.org:8551
     trustedNode: http://replica-902.example.org:8545
+    explorer: https://explorer.other-team.example
 keys:
   from: { postgres-password: { name: postgres-app, key: password } }
 kafka:

@@ -100,6 +100,9 @@ console:
     {{- range $chain, $rollup := . }}
     - chain: {{ quote $chain }}
       url: {{ $rollup.sequencerUrl | default (printf "%s-sequencer-%s:8080" $prefix $chain) | quote }}
+      {{- with $rollup.explorer }}
+      explorer: {{ quote . }}
+      {{- end }}
     {{- end }}
   {{- end }}
   {{- if hasKey .all "p2p-gateway" }}

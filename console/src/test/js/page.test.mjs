@@ -59,8 +59,8 @@ test('no script makes markup or code of text, and no markup holds a script or a 
   for (const name of scripts)
     assert.doesNotMatch(readFileSync(join(PAGE, name), 'utf8'),
       /innerHTML|outerHTML|insertAdjacentHTML|document\.write|\beval\(|new Function|srcdoc|setAttribute\('on/, name);
-  const html = readFileSync(join(PAGE, 'index.html'), 'utf8');
-  assert.doesNotMatch(html, /<script(?![^>]*\bsrc=)|\son[a-z]+=|\sstyle=|<style/);
+  for (const name of ['index.html', 'explorer.html'])
+    assert.doesNotMatch(readFileSync(join(PAGE, name), 'utf8'), /<script(?![^>]*\bsrc=)|\son[a-z]+=|\sstyle=|<style/);
 });
 
 test('a lane names outstanding xTs and blocks that are kept back, if there are any', () => {

@@ -2,7 +2,7 @@
 
 const PATIENCE = 8000;
 
-/** The answer's JSON; throws an Error with the service's own words for what is wrong. */
+/** The answer's JSON; throws an Error with the service's own words for what is wrong, and its `status`. */
 export async function ask(url, body) {
   const request = { signal: AbortSignal.timeout(PATIENCE), cache: 'no-store' };
   if (body !== undefined) {
@@ -18,6 +18,14 @@ export async function ask(url, body) {
     throw new Error(`the network ${why}`);
   }
   const json = await answer.json().catch(() => null);
-  if (!answer.ok) throw new Error(json?.detail ?? json?.title ?? `the network answers ${answer.status}`);
-  return json;
+  if (answer.ok) return json;
+  const words = json?.detail ?? json?.title ?? `the network answers ${answer.status}`;
+  throw Object.assign(new Error(words), { status: answer.status });
+}
+
+/** Calls a rollup's JSON-RPC, and returns the result. Another team may run the node that answers. */
+export async function askRollup(chain, method, ...params) {
+  const answer = await ask(`/rpc/${chain}`, { jsonrpc: '2.0', id: 1, method, params });
+  if (answer?.result === undefined) throw new Error(`rollup ${chain} refuses ${method}`);
+  return answer.result;
 }

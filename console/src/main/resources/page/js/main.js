@@ -10,11 +10,13 @@ import { drawClock } from './view/clock.js';
 import { drawLanes, drawPast } from './view/lanes.js';
 import { drawLog, drawPeers, drawServices } from './view/network.js';
 import { offerDemos } from './view/demo.js';
+import { offerSearch } from './view/search.js';
 import { drawSuperblocks } from './view/superblocks.js';
 import { followTheme } from './view/theme.js';
 import { drawXts } from './view/xts.js';
 
 followTheme();
+offerSearch();
 start().catch((failure) => stop(`The console cannot start: ${failure.message}`));
 
 async function start() {

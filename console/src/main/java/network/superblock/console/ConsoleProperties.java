@@ -33,10 +33,20 @@ public record ConsoleProperties(
     @Nullable URI demos,
     @DefaultValue("500") @Positive int maxStreams) {
 
-  public record Sequencer(@Positive long chain, URI url) {
+  /**
+   * A rollup's sequencer.
+   *
+   * @param explorer the rollup's own block explorer, with the paths of EIP-3091
+   */
+  public record Sequencer(@Positive long chain, URI url, @Nullable URI explorer) {
 
     public Sequencer {
       requireAddress("console.sequencers[].url", url);
+      if (explorer != null && !isWebAddress(explorer)) {
+        throw new IllegalArgumentException(
+            "console.sequencers[].explorer must be http(s)://host, and may have a path: "
+                + explorer);
+      }
     }
   }
 
@@ -79,16 +89,17 @@ public record ConsoleProperties(
     if (address == null) {
       throw new IllegalArgumentException(setting + " is missing");
     }
-    var fine =
-        ("http".equals(address.getScheme()) || "https".equals(address.getScheme()))
-            && address.getHost() != null
-            && address.getRawUserInfo() == null
-            && address.getRawPath().length() <= 1
-            && address.getRawQuery() == null
-            && address.getRawFragment() == null;
-    if (!fine) {
+    if (!isWebAddress(address) || address.getRawPath().length() > 1) {
       throw new IllegalArgumentException(
           setting + " must be http(s)://host:port and nothing more:  " + address);
     }
+  }
+
+  private static boolean isWebAddress(URI address) {
+    return ("http".equals(address.getScheme()) || "https".equals(address.getScheme()))
+        && address.getHost() != null
+        && address.getRawUserInfo() == null
+        && address.getRawQuery() == null
+        && address.getRawFragment() == null;
   }
 }

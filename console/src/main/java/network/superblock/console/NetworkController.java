@@ -2,6 +2,7 @@ package network.superblock.console;
 
 import io.swagger.v3.oas.annotations.Hidden;
 import io.swagger.v3.oas.annotations.Operation;
+import java.net.URI;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
@@ -16,20 +17,27 @@ import org.springframework.web.reactive.function.client.WebClient;
 import reactor.core.publisher.Flux;
 import reactor.core.publisher.Mono;
 
-/** Serves the page, and says which services the network has and whether they are ready. */
+/** Serves the pages, and says which services the network has and whether they are ready. */
 @RestController
 class NetworkController {
 
   private static final Duration TIMEOUT = Duration.ofSeconds(5);
 
-  record Network(String name, List<Upstream> services, boolean demos) {}
+  record Network(String name, List<Upstream> services, boolean demos, Map<Long, URI> explorers) {}
 
   private final Network network;
   private final WebClient client;
 
   NetworkController(ConsoleProperties properties, WebClient client) {
+    var explorers = new TreeMap<Long, URI>();
+    for (var each : properties.sequencers()) {
+      if (each.explorer() != null) {
+        explorers.put(each.chain(), each.explorer());
+      }
+    }
     this.network =
-        new Network(properties.network(), properties.services(), properties.demos() != null);
+        new Network(
+            properties.network(), properties.services(), properties.demos() != null, explorers);
     this.client = client;
   }
 
@@ -39,8 +47,28 @@ class NetworkController {
     return new ClassPathResource("page/index.html");
   }
 
+  /** The page reads its own address to choose the view. */
+  @Hidden
+  @GetMapping(
+      path = {
+        "/search",
+        "/xts",
+        "/xt/*",
+        "/address/*",
+        "/tx/*/*",
+        "/blocks",
+        "/blocks/*",
+        "/block/*/*",
+        "/superblocks",
+        "/superblock/*"
+      },
+      produces = MediaType.TEXT_HTML_VALUE)
+  Resource explorer() {
+    return new ClassPathResource("page/explorer.html");
+  }
+
   @GetMapping("/api/v1/network")
-  @Operation(summary = "The network's name and services")
+  @Operation(summary = "The network's name and services, and the rollups' own explorers")
   Network network() {
     return network;
   }

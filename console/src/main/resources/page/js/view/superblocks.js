@@ -1,6 +1,7 @@
 // The chain of superblocks, newest first, each with what L1 made of it.
 
 import { byId, el, keyed, set, text } from '../dom.js';
+import { pathOf } from '../explorer/paths.js';
 import { newestFirst, WORDS } from '../state/superblocks.js';
 import { clockTime, count, plural, short } from '../text.js';
 
@@ -14,7 +15,7 @@ export function drawSuperblocks(superblocks) {
 
 function create() {
   return el('li', { class: 'superblock' },
-    el('div', { class: 'sb-head' }, el('p', { class: 'sb-number' }), el('p', { class: 'sb-facts quiet' })),
+    el('div', { class: 'sb-head' }, el('a', { class: 'sb-number' }), el('p', { class: 'sb-facts quiet' })),
     el('p', { class: 'sb-status' }, el('span', { class: 'shape', 'aria-hidden': 'true' }), el('span', {})),
     el('div', { class: 'sb-steps', 'aria-hidden': 'true' }, L1_STEPS.map(() => el('span', {}))),
     el('p', { class: 'sb-facts quiet' }),
@@ -26,6 +27,7 @@ function fill(item, superblock) {
   const [number, slot] = head.children;
   set(item, 'data-status', superblock.status.toLowerCase());
   text(number, `#${count(superblock.number)}`);
+  set(number, 'href', pathOf('superblock', superblock.hash ?? superblock.number));
   text(status.lastElementChild, WORDS[superblock.status] ?? superblock.status.toLowerCase());
   const reached = L1_STEPS.indexOf(superblock.status);
   [...steps.children].forEach((step, index) => set(step, 'data-reached', index <= reached));

@@ -1,12 +1,13 @@
 // Each xT as a row of steps that can be opened to see its history.
 
 import { byId, el, hidden, keyed, set, text } from '../dom.js';
+import { pathOf } from '../explorer/paths.js';
 import { progressOf } from '../state/xts.js';
 import { clockTime, count, reasonText, short } from '../text.js';
 
-const STEP_NAMES = { QUEUED: 'Queued', STARTED: 'Started', COMMITTED: 'Committed', INCLUDED: 'Included', SETTLED: 'Settled',
+export const STEP_NAMES = { QUEUED: 'Queued', STARTED: 'Started', COMMITTED: 'Committed', INCLUDED: 'Included', SETTLED: 'Settled',
   PUBLISHED: 'Published', FINALIZED: 'Final' };
-const PLACES = { done: 'done', now: 'now', next: 'to come', failed: 'failed' };
+export const PLACES = { done: 'done', now: 'now', next: 'to come', failed: 'failed' };
 
 export function drawXts(xts) {
   byId('xts-empty').hidden = xts.order.length > 0;
@@ -19,7 +20,7 @@ function create(xt) {
   return el('li', { class: 'xt' },
     el('details', {},
       el('summary', {},
-        el('span', { class: 'xt-id mono', title: xt.id }, short(xt.id)),
+        el('a', { class: 'xt-id mono', href: pathOf('xt', xt.id), title: xt.id }, short(xt.id)),
         el('span', { class: 'xt-own tag' }),
         el('span', { class: 'xt-chains quiet' }),
         el('span', { class: 'xt-label' })),

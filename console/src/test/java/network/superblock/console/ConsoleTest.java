@@ -81,6 +81,8 @@ class ConsoleTest {
           "77777",
           "console.sequencers[0].url",
           AWAY,
+          "console.sequencers[0].explorer",
+          "https://scan.example/a",
           "console.gateways[0].name",
           "west",
           "console.gateways[0].url",
@@ -204,14 +206,15 @@ class ConsoleTest {
     return "http://127.0.0.1:" + of.getEnvironment().getProperty("local.server.port");
   }
 
-  @Test
-  void servesThePageAndAllThatItIsMadeOf() throws Exception {
-    var page = get("/");
+  @ParameterizedTest
+  @CsvSource({"/", "/xt/0x12", "/block/77777/5", "/search?q=1"})
+  void servesThePageAndAllThatItIsMadeOf(String path) throws Exception {
+    var page = get(path);
     assertThat(page.statusCode()).isEqualTo(200);
     assertThat(page.headers().firstValue("content-type").orElse("")).startsWith("text/html");
     for (var part : page.body().split("\"", -1)) {
       if (part.endsWith(".js") || part.endsWith(".css") || part.endsWith(".svg")) {
-        assertThat(get("/" + part).statusCode()).as(part).isEqualTo(200);
+        assertThat(get(part).statusCode()).as(part).isEqualTo(200);
       }
     }
     assertThat(get("/js/main.js").headers().firstValue("content-type").orElse(""))
@@ -222,7 +225,7 @@ class ConsoleTest {
 
   @Test
   void letsThePageRunItsOwnScriptsAndCallItsOwnAddressAlone() throws Exception {
-    for (var path : List.of("/", "/js/main.js", "/css/base.css", "/nothing")) {
+    for (var path : List.of("/", "/xts", "/js/main.js", "/css/base.css", "/nothing")) {
       var headers = get(path).headers();
       assertThat(headers.allValues("content-security-policy"))
           .as(path)
@@ -240,7 +243,8 @@ class ConsoleTest {
   void namesTheServicesButNotTheirAddresses() throws Exception {
     assertThat(get("/api/v1/network").body())
         .contains("sequencer-77777", "p2p-gateway-west", "\"demos\":false")
-        .doesNotContain("http");
+        .contains("\"explorers\":{\"77777\":\"https://scan.example/a\"}")
+        .doesNotContain("http://");
     assertThat(get("/api/v1/demos").statusCode()).isEqualTo(404);
     assertThat(get("/services/xt-queue-service/actuator/prometheus").statusCode()).isEqualTo(404);
   }
@@ -361,6 +365,7 @@ class ConsoleTest {
     "console.superblock-service, ftp://a, console.superblock-service",
     "console.sequencers[0].chain, 0, must be positive",
     "console.sequencers[0].url, a/b, 'console.sequencers[].url'",
+    "console.sequencers[0].explorer, javascript:alert(1), 'console.sequencers[].explorer'",
     "console.gateways[0].name, ' ', must match",
     "console.demos, file:///etc, console.demos"
   })

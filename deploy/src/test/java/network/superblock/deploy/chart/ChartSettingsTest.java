@@ -51,6 +51,7 @@ class ChartSettingsTest {
     "block-store-service, block-store.trusted-nodes.902, http://replica-902.example.org:8545",
     "p2p-gateway, superblock.postgres.schema, p2p_gateway_0",
     "console, console.sequencers[0].url, http://one-superblock-sequencer-901:8080",
+    "console, console.sequencers[1].explorer, https://explorer.other-team.example",
     "console, console.sequencers[1].url, https://rpc.other-team.example"
   })
   void valuesReachTheirSettings(String service, String setting, String value) {

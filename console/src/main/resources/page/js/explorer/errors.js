@@ -1,0 +1,148 @@
+// Puts revert data into plain words. Any contract can revert with any of these errors.
+
+import { count, short } from '../text.js';
+import { declare, decode, isHex, valuesOf } from './abi.js';
+
+const PANICS = new Map([
+  [0x01n, 'An assertion in the contract failed.'],
+  [0x11n, 'A calculation overflowed or went below zero.'],
+  [0x12n, 'The contract divided by zero.'],
+  [0x21n, 'A number is not a value of its enum.'],
+  [0x22n, 'A byte array in storage is damaged.'],
+  [0x31n, 'The contract took an item from an empty array.'],
+  [0x32n, 'An index lies outside its array.'],
+  [0x41n, 'The contract asked for too much memory.'],
+  [0x51n, 'The contract called a function variable that is not set.'],
+]);
+
+// A name in braces stands for that argument.
+const WORDS = {
+  'Error(string reason)': 'The contract says: “{reason}”',
+  'Panic(uint256 code)': 'The contract panicked with the code {code}.',
+
+  // Orders and Permit2.
+  'ReceivedTooLittle(uint256 received, uint256 atLeast)':
+    'The user would receive {received}, but the order demands at least {atLeast}.',
+  'FeeAboveAmount(uint256 fee, uint256 amount)': 'The fee of {fee} is more than the permitted amount of {amount}.',
+  'TokenRefused(address token)': 'The token {token} refused a transfer or an approval.',
+  'InvalidNonce()': 'The nonce of the signature is used or cancelled.',
+  'InvalidSigner()': 'The user has not signed this order.',
+  'InvalidSignature()': 'The signature is not valid.',
+  'InvalidSignatureLength()': 'The signature has the wrong length.',
+  'InvalidContractSignature()': 'The user’s wallet contract rejects the signature.',
+  'InvalidAmount(uint256 maxAmount)': 'The signature permits only {maxAmount}.',
+  'SignatureExpired(uint256 deadline)': 'The signature has expired.',
+
+  // The router and the adapter.
+  'ViewCallNotSupported()': 'A call to another rollup cannot be a view call. Declare the function without “view”.',
+  'ValueNotSupported()': 'Ether cannot travel with a call to another rollup. Move a cross-chain token instead.',
+  'OneTransactionPerRollup(uint256 chainId)':
+    'Two transactions of one leg call rollup {chainId}. Make all calls in one transaction.',
+  'NotAnotherRollup(uint256 chainId)': 'A proxy must stand for an account of another rollup, and {chainId} is none.',
+  'RouterIsNoTarget()': 'The router of another rollup cannot be called.',
+  'NotAProxy(address caller)': 'Only a proxy may forward a call, and {caller} is none.',
+  'UnexpectedMessage(uint256 chainId, uint256 number)':
+    'Message {number} from rollup {chainId} is neither a call nor the awaited answer.',
+  'NotTheAdapterOf(uint256 chainId, address caller)': 'The caller {caller} is not the adapter of rollup {chainId}.',
+  'NotAccepted(address recipient)': 'The recipient {recipient} did not accept the message.',
+  'UnsupportedAttribute(bytes4 selector)': 'The adapter does not support the attribute {selector}.',
+
+  // The cross-chain token.
+  'NoPeer(uint256 chainId)': 'The token has no peer on rollup {chainId}.',
+  'MintLimitExceeded(uint256 chainId, int256 netMinted, uint256 limit)':
+    'Transfers from rollup {chainId} would mint {netMinted} in all, but the token’s limit is {limit}.',
+  'InvalidReceiver(bytes receiver)': 'The receiver has no address, or the zero address.',
+
+  // The mailbox.
+  'MessageNotFound(uint256 chainId, uint256 to, address sender, address receiver, uint256 session, bytes label, bytes writes)':
+    'The contract {receiver} waits for a message that {sender} on rollup {chainId} did not send.',
+  'MessageAlreadyRead(bytes32 key)': 'The xT reads the same message twice.',
+  'MessageExists(bytes32 key)': 'The xT writes the same message twice.',
+  'Closed()': 'Only a transaction of an xT can reach another rollup.',
+  'InvalidRecipientChain(uint256 chainId)': 'A message must go to another rollup, and {chainId} is none.',
+  'NotCoordinator(address caller)': 'Only the rollup’s coordinator may do this, and {caller} is not it.',
+  'NoCoordinator()': 'The coordinator cannot be the zero address.',
+  'NotAdmin(address caller)': 'Only the rollup’s admin may do this, and {caller} is not it.',
+  'NoAdmin()': 'The admin cannot be the zero address.',
+  'AlreadyActive(address admin)': 'The mailbox already has the admin {admin}.',
+  'NotPermitted(address caller)': 'The network’s owner has not permitted {caller} to activate the mailbox.',
+  'XtRunning()': 'The mailbox’s roots cannot be reset while an xT runs.',
+  'WrongBlock(uint256 named, uint256 current)': 'The delivery was made for block {named}, but ran in block {current}.',
+  'DeliveryTooLarge(uint256 size)': 'The messages have {size} bytes, which is more than the mailbox holds.',
+  'NotStored()': 'The rollup could not store a large message.',
+
+  // OpenZeppelin.
+  'ERC20InsufficientBalance(address sender, uint256 balance, uint256 needed)':
+    'The account {sender} has {balance} of the token, but needs {needed}.',
+  'ERC20InsufficientAllowance(address spender, uint256 allowance, uint256 needed)':
+    'The spender {spender} may take {allowance} of the token, but needs {needed}.',
+  'ERC20InvalidSender(address sender)': 'Tokens cannot come from {sender}.',
+  'ERC20InvalidReceiver(address receiver)': 'Tokens cannot go to {receiver}.',
+  'ERC20InvalidApprover(address approver)': 'The account {approver} cannot give an allowance.',
+  'ERC20InvalidSpender(address spender)': 'The account {spender} cannot get an allowance.',
+  'ERC2612ExpiredSignature(uint256 deadline)': 'The token’s permit has expired.',
+  'ERC2612InvalidSigner(address signer, address owner)': 'The owner {owner} has not signed the token’s permit.',
+  'SafeERC20FailedOperation(address token)': 'The token {token} refused a transfer or an approval.',
+  'ERC721NonexistentToken(uint256 tokenId)': 'The token {tokenId} does not exist.',
+  'ERC721IncorrectOwner(address sender, uint256 tokenId, address owner)':
+    'The token {tokenId} belongs to {owner}, not to {sender}.',
+  'ERC721InsufficientApproval(address operator, uint256 tokenId)':
+    'The account {operator} may not move the token {tokenId}.',
+  'ERC721InvalidReceiver(address receiver)': 'The token cannot go to {receiver}.',
+  'ERC1155InsufficientBalance(address sender, uint256 balance, uint256 needed, uint256 tokenId)':
+    'The account {sender} has {balance} of the token {tokenId}, but needs {needed}.',
+  'ERC1155MissingApprovalForAll(address operator, address owner)':
+    'The account {operator} may not move the tokens of {owner}.',
+  'ERC1155InvalidReceiver(address receiver)': 'Tokens cannot go to {receiver}.',
+  'OwnableUnauthorizedAccount(address account)': 'Only the contract’s owner may do this, and {account} is not it.',
+  'OwnableInvalidOwner(address owner)': 'The account {owner} cannot be the owner.',
+  'AccessControlUnauthorizedAccount(address account, bytes32 role)': 'The account {account} lacks the role {role}.',
+  'EnforcedPause()': 'The contract is paused.',
+  'ExpectedPause()': 'The contract is not paused.',
+  'ReentrancyGuardReentrantCall()': 'The contract was called again before its first call had ended.',
+  'AddressEmptyCode(address target)': 'The address {target} has no contract.',
+  'FailedCall()': 'A call failed and gave no reason.',
+  'FailedDeployment()': 'A contract could not be created.',
+  'Create2EmptyBytecode()': 'A contract cannot be created without code.',
+  'CloneArgumentsTooLong()': 'The arguments of a clone are too long.',
+  'InsufficientBalance(uint256 balance, uint256 needed)': 'The balance is {balance}, but {needed} is needed.',
+  'InvalidAccountNonce(address account, uint256 currentNonce)': 'The next nonce of {account} is {currentNonce}.',
+  'ECDSAInvalidSignature()': 'The signature is not valid.',
+  'ECDSAInvalidSignatureLength(uint256 length)': 'The signature has the wrong length.',
+  'ECDSAInvalidSignatureS(bytes32 s)': 'The signature is not in its canonical form.',
+  'SafeCastOverflowedUintDowncast(uint8 bits, uint256 value)': 'The number {value} does not fit into {bits} bits.',
+  'SafeCastOverflowedUintToInt(uint256 value)': 'The number {value} is too large for a signed number.',
+  'InvalidShortString()': 'A stored text is damaged.',
+  'StringTooLong(string text)': 'A text is longer than 31 bytes.',
+  'CrosschainFungibleEmptyAddress()': 'The receiver has no address.',
+  'ERC7786RecipientUnauthorizedGateway(address gateway, bytes sender)':
+    'The recipient does not trust the sender, or its gateway {gateway}.',
+  'InteroperableAddressParsingError(bytes address)': 'An address is not in the form of ERC-7930.',
+  'InteroperableAddressEmptyReferenceAndAddress()': 'An ERC-7930 address names neither a chain nor an account.',
+  'LinkAlreadyRegistered(bytes chain)': 'The contract already has a peer on that chain.',
+};
+
+const ERRORS = new Map(Object.entries(WORDS).map(([declaration, words]) => {
+  const error = declare(declaration);
+  return [error.selector, { ...error, words }];
+}));
+
+/** Returns the `words` for revert data, with the error's `name` and `fields` if it is known. */
+export function explainRevert(data) {
+  if (!isHex(data) || data.length < 10) return { words: 'The contract gave no reason, or ran out of gas.', fields: [] };
+  const selector = data.slice(0, 10).toLowerCase();
+  const error = ERRORS.get(selector);
+  const fields = error && decode(error.inputs, data.slice(10));
+  if (!fields) {
+    const words = `The contract failed with the error ${selector}. Decode its data with the app’s ABI.`;
+    return { words, fields: [] };
+  }
+  const panic = error.name === 'Panic' ? PANICS.get(valuesOf(fields).code) : undefined;
+  const fill = (_, name) => inSentence(fields.find((field) => field.name === name));
+  return { name: error.name, fields, words: panic ?? error.words.replace(/\{(\w+)\}/g, fill) };
+}
+
+function inSentence({ name, type, value }) {
+  if (type === 'string' || name.endsWith('Id')) return String(value);
+  return typeof value === 'bigint' ? count(value) : short(value);
+}

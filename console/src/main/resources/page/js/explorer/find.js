@@ -1,0 +1,58 @@
+// Asks the services for what the reader has typed into the search box.
+
+import { ask, askRollup } from '../ask.js';
+import { count } from '../text.js';
+import { pathOf } from './paths.js';
+
+/** The search asks this many rollups for a transaction that belongs to no xT. */
+export const MOST_ROLLUPS = 32;
+
+export const chainsOf = (network) => network.services.flatMap((service) => service.chainId ?? []);
+
+/**
+ * Returns the `hits`, the `failures` of the services that did not answer, and the cursor of the `next` blocks.
+ *
+ * @param term a hash or a number
+ */
+export async function find(term, network, cursor) {
+  const failures = [];
+  const collect = async (searches) => {
+    const answers = await Promise.all(searches.map(([source, hits]) => hits.catch((failure) => {
+      if (failure.status !== 404) failures.push(`${source}: ${failure.message}`);
+      return [];
+    })));
+    return answers.flat();
+  };
+  let next;
+  const blocks = ask(`/api/v1/blocks/${term.value}${cursor ? `?cursor=${encodeURIComponent(cursor)}` : ''}`).then((page) => {
+    next = page.next;
+    return page.items.map((block) => ({
+      title: `Block ${count(block.number)} of rollup ${block.chainId}`, hash: block.hash, path: pathOf('block', block.chainId, block.number),
+    }));
+  });
+  const hits = await collect([
+    ...(term.kind === 'hash' ? [['xTs', xts(term.value)]] : []),
+    ...(cursor ? [] : [['Superblocks', superblocks(term.value)]]),
+    ['Blocks', blocks],
+  ]);
+  if (hits.length === 0 && term.kind === 'hash') {
+    const asked = chainsOf(network).slice(0, MOST_ROLLUPS);
+    hits.push(...await collect(asked.map((chain) => [`Rollup ${chain}`, transactions(chain, term.value)])));
+  }
+  return { hits, failures, next };
+}
+
+async function xts(hash) {
+  const page = await ask(`/api/v1/xts?hash=${hash}`);
+  return page.items.map((xt) => ({ title: 'Cross-chain transaction', hash: xt.xtId, path: pathOf('xt', xt.xtId) }));
+}
+
+async function superblocks(name) {
+  const { number, hash } = await ask(`/api/v1/superblocks/${name}`);
+  return [{ title: `Superblock #${count(number)}`, hash, path: pathOf('superblock', name) }];
+}
+
+async function transactions(chain, hash) {
+  const found = await askRollup(chain, 'eth_getTransactionByHash', hash);
+  return found ? [{ title: `Transaction on rollup ${chain}`, hash, path: pathOf('tx', chain, hash) }] : [];
+}

@@ -1,0 +1,35 @@
+// Shows the view that the page's address names. Each link loads a new page, so every view can be reloaded.
+
+import { ask } from '../ask.js';
+import { byId, text } from '../dom.js';
+import { offerSearch } from '../view/search.js';
+import { followTheme } from '../view/theme.js';
+import { routeOf } from './paths.js';
+import { block, blocks, rollups, transaction } from './view/blocks.js';
+import { notice, show, title } from './view/parts.js';
+import { search } from './view/search.js';
+import { superblock, superblocks } from './view/superblocks.js';
+import { xt } from './view/xt.js';
+import { address, xts } from './view/xts.js';
+
+const VIEWS = { search, xts, xt, address, transaction, rollups, blocks, block, superblocks, superblock };
+
+followTheme();
+offerSearch();
+start().catch((failure) => {
+  if (failure.status === 404) {
+    show(title('Not found'), notice(`${failure.message}. The network deletes old records after a while.`));
+  } else {
+    show(title('This page cannot be shown'), notice(`The request failed: ${failure.message}`, 'bad'));
+  }
+});
+
+async function start() {
+  const network = await ask('/api/v1/network');
+  text(byId('network'), network.name);
+  const route = routeOf(location.pathname);
+  if (!route) {
+    return show(title('Not found'), notice('This address is not complete. Check it, or use the search box.'));
+  }
+  await VIEWS[route.view]({ network, query: new URLSearchParams(location.search) }, ...route.names);
+}

@@ -1,0 +1,78 @@
+// Turns the mailbox's logs into the arrows between an xT's rollups.
+
+import { declare, decode, valuesOf } from './abi.js';
+import { decodeLog } from './signatures.js';
+
+const MINIMUM = declare('minimum(address user, address token, uint256 atLeast)').inputs;
+const CALL_HEAD = 2 + 2 * 41;
+const RETURN_HEAD = 2 + 2 * 2;
+
+/**
+ * Returns the messages, each after those that its sender had read before.
+ * Each has the `kind` call, return, minimum or message.
+ *
+ * @param results those of the xT's report
+ * @param legs the answer of /calls, which names each rollup's contracts
+ */
+export function messagesOf(results, legs) {
+  const contracts = new Map(legs.map((leg) => [String(leg.chainId), leg.contracts]));
+  const steps = results.map((leg) => stepsOf(leg, contracts));
+  const ordered = inOrder(steps);
+  return ordered.map((message) => interpret(message, contracts.get(message.source), ordered));
+}
+
+/** Lists a leg's reads and writes. Any contract can emit these events, so only the mailbox's count. */
+function stepsOf(leg, contracts) {
+  const own = String(leg.chainId);
+  const logs = leg.transactions.flatMap((transaction) => transaction.logs);
+  return logs.filter((log) => log.address === contracts.get(own)?.mailbox).flatMap((log) => {
+    const event = decodeLog(log);
+    const writes = event?.name === 'MessageWritten';
+    if (!writes && event?.name !== 'MessageConsumed') return [];
+    const { key, chainId, ...message } = valuesOf(event.fields);
+    const other = String(chainId);
+    if (other === own || !contracts.has(other)) return [];
+    const [source, destination] = writes ? [own, other] : [other, own];
+    return [{ writes, message: { ...message, source, destination, key: `${source}>${destination}:${key}` } }];
+  });
+}
+
+function inOrder(legs) {
+  const sent = new Map();
+  const written = new Set(legs.flat().filter((step) => step.writes).map((step) => step.message.key));
+  // If a leg's logs are cut, the read stands in for the write.
+  const canRun = ({ writes, message }) => writes || sent.has(message.key) || !written.has(message.key);
+  for (let left = legs; (left = left.filter((steps) => steps.length > 0)).length > 0; ) {
+    // Only forged logs can make every leg wait.
+    const { message } = (left.find((steps) => canRun(steps[0])) ?? left[0]).shift();
+    if (!sent.has(message.key)) sent.set(message.key, message);
+  }
+  return [...sent.values()];
+}
+
+function interpret(message, contracts, all) {
+  const isBetween = (each, contract) => each.sender === contract && each.receiver === contract && each.label === '0x';
+  const callOf = (each) => (isBetween(each, contracts?.router) ? asCall(each) : null);
+  const { data } = message;
+  if (isBetween(message, contracts?.router) && data.startsWith('0x01') && data.length >= RETURN_HEAD) {
+    const number = BigInt(`0x${data.slice(4, RETURN_HEAD)}`);
+    const asked = all.find((each) =>
+      each.source === message.destination && each.destination === message.source && each.sessionId === number && callOf(each));
+    const call = asked && callOf(asked);
+    if (call) {
+      const result = `0x${data.slice(RETURN_HEAD)}`;
+      return { ...message, kind: 'return', sender: call.receiver, receiver: call.sender, selector: call.selector, data: result };
+    }
+  }
+  const minimum = isBetween(message, contracts?.orders) && decode(MINIMUM, data.slice(2));
+  if (minimum) return { ...message, kind: 'minimum', ...valuesOf(minimum) };
+  return callOf(message) ?? { ...message, kind: 'message' };
+}
+
+function asCall(message) {
+  const { data } = message;
+  if (!data.startsWith('0x00') || data.length < CALL_HEAD) return null;
+  const input = `0x${data.slice(CALL_HEAD)}`;
+  const [sender, receiver] = [`0x${data.slice(4, 44)}`, `0x${data.slice(44, CALL_HEAD)}`];
+  return { ...message, kind: 'call', sender, receiver, selector: input.length >= 10 ? input.slice(0, 10) : null, data: input };
+}

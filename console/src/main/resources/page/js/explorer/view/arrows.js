@@ -1,0 +1,59 @@
+// Draws calls and messages as arrows between the lines of the rollups.
+
+import { el, hidden } from '../../dom.js';
+import { count, short } from '../../text.js';
+import { wordOf } from '../abi.js';
+import { argumentsOf, functionName } from '../signatures.js';
+import { addressLink, bytes, details, facts, mono, pairsOf } from './parts.js';
+
+const ETHER = `0x${'0'.repeat(40)}`;
+
+/** @param legs the answer of /calls; each leg gets a line */
+export function arrows(legs, messages) {
+  const chains = legs.map((leg) => String(leg.chainId));
+  const contractsOn = (chain) => legs[chains.indexOf(chain)].contracts;
+  const diagram = el('div', { class: 'diagram' },
+    el('div', { class: 'diagram-head' }, chains.map((chain) => el('span', {}, el('strong', {}, `Rollup ${chain}`)))),
+    el('ol', {}, messages.map((message, index) => {
+      const [from, to] = [chains.indexOf(message.source), chains.indexOf(message.destination)];
+      const sender = addressLink(message.sender, contractsOn(message.source));
+      const receiver = addressLink(message.receiver, contractsOn(message.destination));
+      const row = el('li', { class: 'hop', 'data-kind': message.kind, 'data-way': from < to ? 'right' : 'left' },
+        el('div', { class: 'hop-words' },
+          hidden(`From rollup ${message.source} to rollup ${message.destination}: `),
+          el('p', { class: 'hop-title' }, titleOf(message)),
+          el('p', { class: 'hop-ends' }, sender, ' to ', receiver)),
+        el('span', { class: 'arrow', 'aria-hidden': 'true' }),
+        content(message, index, contractsOn(message.destination)));
+      row.style.setProperty('--left', Math.min(from, to));
+      row.style.setProperty('--span', Math.abs(from - to));
+      return row;
+    })));
+  diagram.style.setProperty('--rollups', chains.length);
+  return el('div', { class: 'scrolls' }, diagram);
+}
+
+function titleOf(message) {
+  const name = message.selector ? mono(functionName(message.selector)) : 'the fallback function';
+  const label = message.label === '0x' ? null : mono(wordOf(message.label) ?? short(message.label));
+  switch (message.kind) {
+    case 'call':
+      return ['Call of ', name];
+    case 'return':
+      return ['Return from ', name];
+    case 'minimum':
+      return [addressLink(message.user), ` must receive at least ${count(message.atLeast)} `,
+        ...(message.token === ETHER ? ['wei'] : ['of ', addressLink(message.token)])];
+    case 'missing':
+      return ['Message ', label, ' never came'];
+    default:
+      return ['Message ', label];
+  }
+}
+
+function content(message, index, contracts) {
+  if (message.kind === 'minimum' || message.kind === 'missing' || message.data === '0x') return null;
+  const pairs = message.kind === 'call' ? pairsOf(argumentsOf(message.data), contracts) : [];
+  if (message.kind === 'message') pairs.push(['session', String(message.sessionId)]);
+  return details(`message-${index}`, 'Data', facts([...pairs, ['data', bytes(message.data)]]));
+}

@@ -1,0 +1,96 @@
+// Shows the rollups' blocks and transactions. The block store has checked a block's header; the
+// transactions come from the rollup's own node, which may answer anything.
+
+import { ask, askRollup } from '../../ask.js';
+import { el } from '../../dom.js';
+import { count } from '../../text.js';
+import { pathOf, queryOf } from '../paths.js';
+import { argumentsOf, functionName } from '../signatures.js';
+import {
+  addressLink, badge, blockLink, bytes, facts, hint, link, logList, mono, notice, ownExplorer, PAGE_SIZE, paged, pager,
+  pairsOf, panel, rollupLink, show, spaced, superblockLink, table, time, title, xtLink, xtList,
+} from './parts.js';
+
+const FINALITY = { ACCEPTED: ['Accepted', 'wait'], INCLUDED: ['In a superblock', 'good'], FINALIZED: ['Final', 'good'] };
+const COLUMNS = ['Block', 'Status', 'Transactions', 'xTs', 'Time'];
+
+const finality = (block) => badge(...FINALITY[block.finality]);
+const rowOf = (block) =>
+  [blockLink(block.chainId, block.number), finality(block), count(block.transactions), count(block.includedXts.length), time(block.timestamp)];
+const pageOf = (path, query) => ask(path + queryOf({ limit: PAGE_SIZE, cursor: query.get('cursor') }));
+
+/** Reads a number of JSON-RPC; null if it is none. */
+const quantity = (hex) => (/^0x[0-9a-f]{1,64}$/i.test(hex) ? BigInt(hex) : null);
+
+export async function rollups({ query }) {
+  const page = await pageOf('/api/v1/blocks/latest', query);
+  const rows = page.items.map((newest) => [link(pathOf('blocks', newest.chainId), `All blocks of ${newest.chainId}`), ...rowOf(newest)]);
+  show(
+    title('Blocks'),
+    panel('list', 'The newest block of each rollup', table(['Rollup', ...COLUMNS], rows, 'No rollup has a block yet.'), pager(query, page.next)));
+}
+
+export async function blocks({ query }, chain) {
+  const page = await pageOf(`/api/v1/chains/${chain}/blocks`, query);
+  show(
+    title(`Blocks of rollup ${chain}`, null, link(`/xts?chain=${chain}`, 'Its xTs')),
+    panel('list', null, table(COLUMNS, page.items.map(rowOf), 'There is no such block.'), pager(query, page.next)));
+}
+
+export async function block({ network, query }, chain, name) {
+  const found = await ask(`/api/v1/chains/${chain}/blocks/${name}`);
+  const sections = [
+    title(`Block ${count(found.number)}`, found.hash, finality(found), ownExplorer(network, chain, 'block', found.number)),
+    panel('overview', null, facts([
+      ['Rollup', rollupLink(chain)],
+      ['Time', time(found.timestamp)],
+      ['Slot', count(found.slot)],
+      ['Superblock', found.superblock !== undefined && superblockLink(found.superblock)],
+      ['Transactions', count(found.transactions)],
+      ['Size', `${count(found.size)} bytes`],
+      ['Parent', link(pathOf('block', chain, found.parentHash), mono(found.parentHash))],
+      ['State root', mono(found.stateRoot)],
+    ])),
+    found.includedXts.length > 0 ? panel('block-xts', 'Cross-chain transactions', xtList(query, found.includedXts)) : null,
+  ];
+  show(sections);
+  if (found.transactions > 0) show(sections, panel('transactions', 'Transactions', await transactionsOf(found, chain, query)));
+}
+
+async function transactionsOf(found, chain, query) {
+  const answer = await askRollup(chain, 'eth_getBlockByHash', found.hash, false).catch(() => null);
+  if (!Array.isArray(answer?.transactions)) return hint('The rollup’s node does not tell this block’s transactions.');
+  return paged(query, 'transactions', answer.transactions, (hashes) =>
+    el('ul', { class: 'hashes' }, hashes.map((hash) => el('li', {}, link(pathOf('tx', chain, hash), mono(String(hash)))))));
+}
+
+export async function transaction({ network, query }, chain, hash) {
+  const [sent, receipt, xts] = await Promise.all([
+    askRollup(chain, 'eth_getTransactionByHash', hash),
+    askRollup(chain, 'eth_getTransactionReceipt', hash),
+    ask(`/api/v1/xts?hash=${hash}`).then((page) => page.items, () => []),
+  ]);
+  if (!sent) return show(title('Not found', hash), notice(`Rollup ${chain} does not know this transaction.`));
+  const [number, value, gas, nonce] = [receipt?.blockNumber, sent.value, receipt?.gasUsed, sent.nonce].map(quantity);
+  const result = receipt?.status === '0x1' ? badge('Success', 'good') : badge('Failed', 'bad');
+  const input = String(sent.input);
+  const logs = Array.isArray(receipt?.logs) ? receipt.logs : [];
+  show(
+    title('Transaction', hash, receipt ? result : badge('Pending', 'wait'), ownExplorer(network, chain, 'tx', hash)),
+    panel('overview', null,
+      facts([
+        ['Part of the xT', xts.length > 0 && spaced(xts.map((xt) => xtLink(xt.xtId)))],
+        ['Rollup', rollupLink(chain)],
+        ['Block', number !== null && blockLink(chain, number)],
+        ['From', addressLink(String(sent.from))],
+        ['To', sent.to ? addressLink(String(sent.to)) : 'a new contract'],
+        ['Value', value !== null && `${count(value)} wei`],
+        ['Nonce', nonce !== null && String(nonce)],
+        ['Gas used', gas !== null && count(gas)],
+        ['Function', sent.to && input.length >= 10 ? mono(functionName(input.slice(0, 10))) : null],
+        ...pairsOf(sent.to ? argumentsOf(input) : []),
+        ['Input', bytes(input)],
+      ]),
+      hint('These facts come from the rollup’s own node.')),
+    logs.length > 0 ? panel('logs', 'Logs', paged(query, 'logs', logs, logList)) : null);
+}

@@ -1,0 +1,194 @@
+// Shows one xT, and follows it until nothing can change any more.
+
+import { ask } from '../../ask.js';
+import { el, hidden } from '../../dom.js';
+import { progressOf } from '../../state/xts.js';
+import { clockTime, count, plural, reasonText, short } from '../../text.js';
+import { PLACES, STEP_NAMES } from '../../view/xts.js';
+import { explainRevert } from '../errors.js';
+import { messagesOf } from '../messages.js';
+import { pathOf } from '../paths.js';
+import { functionName } from '../signatures.js';
+import { arrows } from './arrows.js';
+import {
+  addressLink, badge, blockLink, bytes, details, facts, hashLink, hint, logList, mono, notice, ownExplorer, pairsOf, panel,
+  show, spaced, superblockLink, time, title, xtLink,
+} from './parts.js';
+import { statusBadge, wasCommitted } from './xts.js';
+
+const MOST_EVENTS = 100;
+
+const EVENT_WORDS = {
+  QUEUED: 'Entered the queue',
+  REQUEUED: 'Returned to the queue',
+  PUT_OFF: 'Put off',
+  STARTED: 'The rollups began to vote',
+  COMMITTED: 'Committed',
+  CORRECTED: 'Results corrected',
+  INCLUDED: 'In a block of each rollup',
+  SETTLED: 'In a superblock',
+  PUBLISHED: 'Published on L1',
+  FINALIZED: 'Final on L1',
+  REORGED: 'L1 dropped its block',
+  ROLLED_BACK: 'Settlement rolled back',
+  REWOUND: 'A rollup dropped its block',
+  WITHDRAWING: 'Withdrawal requested',
+};
+
+export async function xt({ network }, id) {
+  let sections = [];
+  let report = null;
+  const load = async () => {
+    const next = await ask(`/api/v1/xts/${id}`);
+    if (JSON.stringify(next) !== JSON.stringify(report)) {
+      sections = draw(network, next, await ask(`/api/v1/xts/${id}/calls`));
+      report = next;
+    }
+    show(sections);
+  };
+  await load();
+  for (let pause; (pause = pauseOf(report)) !== null; ) {
+    await new Promise((resume) => setTimeout(resume, pause));
+    if (document.hidden) continue;
+    await load().catch((failure) => show(notice(`This page may be out of date: ${failure.message}`, 'bad'), sections));
+  }
+}
+
+/** Returns the milliseconds until the next look at the xT, or null if it stays as it is. */
+export function pauseOf(report, now = Date.now()) {
+  if (report.final) return canBeSentAgain(report, now) ? 5000 : null;
+  return ['QUEUED', 'STARTED', 'COMMITTED'].includes(report.status) ? 1000 : 3000;
+}
+
+const canBeSentAgain = (report, now) => report.status === 'ABORTED' && now < Date.parse(report.deadline);
+
+function draw(network, report, legs) {
+  const progress = progressOf({ ...report, events: report.timeline });
+  return [
+    title('Cross-chain transaction', report.xtId, statusBadge(report.status)),
+    progress.failed ? failure(report, legs) : null,
+    overview(report, progress),
+    wasCommitted(report.status) ? [traffic(report, legs), results(network, report, legs)] : secret(report),
+    timeline(report.timeline),
+  ].flat();
+}
+
+function overview(report, progress) {
+  const steps = progress.steps.map(({ name, place }) =>
+    el('li', { class: 'step', 'data-place': place }, el('span', { class: 'step-name' }, STEP_NAMES[name]), hidden(PLACES[place])));
+  const others = report.bundles.find((each) => each.slot === report.slot && each.sequence === report.sequence)?.ranWith;
+  return panel('overview', null,
+    el('ol', { class: 'steps', 'aria-label': 'Progress' }, steps),
+    facts([
+      ['Status', report.heldBack ? 'queued, and held back by a nonce or a balance' : progress.label],
+      ['Rollups', report.chains.join(', ')],
+      ['Signed by', spaced(report.signers.map((signer) => addressLink(signer)))],
+      ['Submitted', time(report.queuedAt)],
+      ['Deadline', !wasCommitted(report.status) && time(report.deadline)],
+      ['Superblock', report.superblock !== undefined && superblockLink(report.superblock)],
+      ['L1 transaction', report.l1Transaction && mono(report.l1Transaction)],
+      ['Binding hash', mono(report.bindingHash)],
+      ['Bundled with', others && details('bundle', plural(others.length, 'other xT'), spaced(others.map(xtLink)))],
+    ]));
+}
+
+function failure(report, legs) {
+  const reason = ['ABORTED', 'BROKEN'].includes(report.status) ? report.reason : undefined;
+  const revert = reason?.revertData ? explainRevert(reason.revertData) : null;
+  const leg = reason?.transaction && legs.find((each) => each.chainId === reason.chains[0]);
+  const call = leg?.calls.find((each) => each.index === reason.transaction.index);
+  const words = {
+    EXPIRED: 'It did not commit before its deadline.',
+    WITHDRAWN: 'A signer or an operator took it back.',
+    REPLACED: 'An xT with a higher tip took one of its nonces.',
+  }[report.status];
+  return panel('failure', null,
+    el('p', { class: 'failure-words' }, revert?.words ?? words ?? reasonText(reason)),
+    report.status === 'BROKEN' ? null : hint('No rollup has executed it, so no balance has changed.'),
+    facts([
+      ['Replaced by', report.replacedBy && xtLink(report.replacedBy)],
+      [reason?.chains?.length > 1 ? 'Rollups' : 'Rollup', reason?.chains?.join(', ')],
+      ['Failed call', call && el('span', { id: 'failed-call' }, callWords(call, leg.contracts))],
+      ['Transaction', call && mono(call.hash)],
+      ['Error', revert?.name && mono(revert.name)],
+      ...pairsOf(revert?.fields ?? [], leg?.contracts),
+      ['Revert data', revert && details('revert', 'Show', bytes(reason.revertData), hint(reasonText(reason)))],
+    ]),
+    missingMessage(reason?.missingMessage, legs),
+    canBeSentAgain(report, Date.now())
+      ? hint('Anybody who has its signed transactions can send it again until its deadline, unless a signer withdraws it.')
+      : null);
+}
+
+function missingMessage(header, legs) {
+  const [source, destination] = [header?.source, header?.destination].map(String);
+  const takesPart = (chain) => legs.some((leg) => String(leg.chainId) === chain);
+  if (source === destination || !takesPart(source) || !takesPart(destination)) return null;
+  return arrows(legs, [{ ...header, source, destination, kind: 'missing' }]);
+}
+
+function callWords(call, contracts) {
+  const from = addressLink(call.from, contracts);
+  if (!call.to) return [from, ' creates a contract'];
+  const to = addressLink(call.to, contracts);
+  return call.selector ? [from, ' calls ', mono(functionName(call.selector)), ' on ', to] : [from, ' sends to ', to];
+}
+
+const secret = (report) => panel('legs', 'Legs', el('p', { class: 'empty' }, report.final
+  ? 'The legs stay secret, because the xT did not commit and they may hold signatures that are still valid.'
+  : 'The legs stay secret until the xT commits.'));
+
+function traffic(report, legs) {
+  if (!report.results) return panel('messages', 'Calls and messages', hint('The results have not arrived yet.'));
+  const messages = messagesOf(report.results, legs);
+  const isCut = report.results.some((leg) => leg.transactions.some((transaction) => transaction.logsCut));
+  return panel('messages', 'Calls and messages',
+    messages.length > 0 ? arrows(legs, messages) : el('p', { class: 'empty' }, 'The logs show no message between the legs.'),
+    isCut ? hint('Some logs were too large to keep here, so messages may be missing.') : null);
+}
+
+function results(network, report, legs) {
+  return el('div', { class: 'legs', id: 'legs' }, legs.map((leg) => {
+    const onChain = (each) => each.chainId === leg.chainId;
+    const block = report.blocks?.find(onChain);
+    const receipts = report.results?.find(onChain)?.transactions ?? [];
+    const isBroken = report.status === 'BROKEN' && report.reason.chains.includes(leg.chainId);
+    const place = block ? ['In block ', blockLink(leg.chainId, block.number)] : 'Not in a block yet';
+    return el('section', { class: 'panel leg' },
+      el('div', { class: 'panel-head' },
+        el('h3', {}, `Leg on rollup ${leg.chainId}`), isBroken ? badge('Lost', 'bad') : el('p', { class: 'quiet' }, place)),
+      leg.calls.map((call) => legCall(network, leg, call, receipts[call.index], block)));
+  }));
+}
+
+function legCall(network, leg, call, receipt, block) {
+  const hash = block ? hashLink(pathOf('tx', leg.chainId, call.hash), call.hash) : mono(short(call.hash));
+  return el('div', { class: 'call' },
+    el('p', {}, callWords(call, leg.contracts)),
+    facts([
+      ['Result', receipt && badge('Success', 'good')],
+      ['Transaction', spaced(hash, block && ownExplorer(network, leg.chainId, 'tx', call.hash))],
+      ['Value', call.value && call.value !== '0' ? `${count(BigInt(call.value))} wei` : null],
+      ['Gas used', receipt && count(receipt.gasUsed)],
+    ]),
+    receipt?.logs.length > 0
+      ? details(`logs-${leg.chainId}-${call.index}`, plural(receipt.logs.length, 'log'), logList(receipt.logs, leg.contracts))
+      : null,
+    receipt?.logsCut ? hint('It has more logs than these. The transaction’s page shows them once it is in a block.') : null);
+}
+
+function timeline(events) {
+  const begin = Date.parse(events[0].at);
+  const rows = events.slice(-MOST_EVENTS).map((event) => {
+    const name = EVENT_WORDS[event.event] ?? event.event[0] + event.event.slice(1).toLowerCase();
+    const where = event.event === 'SETTLED' ? superblockLink(event.superblock) : null;
+    const slot = event.event === 'STARTED' ? `slot ${count(event.slot)}` : null;
+    const after = Math.max(0, Date.parse(event.at) - begin);
+    return el('li', {},
+      el('time', { datetime: event.at, class: 'mono quiet' }, clockTime(event.at)),
+      el('span', {}, el('strong', {}, name), ' ', el('span', { class: 'quiet' }, where, slot, reasonText(event.reason))),
+      el('span', { class: 'quiet after' }, `+${(after / 1000).toFixed(after < 10_000 ? 2 : 0)} s`));
+  });
+  return panel('timeline', 'Timeline',
+    events.length > MOST_EVENTS ? hint(`These are the last ${MOST_EVENTS} events.`) : null, el('ol', { class: 'timeline' }, rows));
+}

@@ -1,0 +1,55 @@
+// Lists all xTs, or those of an address.
+
+import { ask } from '../../ask.js';
+import { el } from '../../dom.js';
+import { queryOf } from '../paths.js';
+import {
+  addressLink, badge, hint, linkWith, ownExplorer, PAGE_SIZE, pager, panel, show, spaced, table, time, title, xtLink,
+} from './parts.js';
+
+const COMMITTED = ['COMMITTED', 'INCLUDED', 'SETTLED', 'PUBLISHED', 'FINALIZED', 'BROKEN'];
+const UNDECIDED = ['QUEUED', 'STARTED', 'WITHDRAWING'];
+const FILTERS = [null, 'QUEUED', 'FINALIZED', 'ABORTED', 'EXPIRED'];
+
+export const wasCommitted = (status) => COMMITTED.includes(status);
+
+const nameOf = (status) => (status === 'FINALIZED' ? 'Final' : status[0] + status.slice(1).toLowerCase());
+
+export function statusBadge(status) {
+  if (UNDECIDED.includes(status)) return badge(nameOf(status), 'wait');
+  return badge(nameOf(status), wasCommitted(status) && status !== 'BROKEN' ? 'good' : 'bad');
+}
+
+export async function xts({ query }) {
+  const chain = query.get('chain');
+  const page = await pageOf(query, { chain });
+  const heading = /^\d+$/.test(chain) ? `Cross-chain transactions of rollup ${chain}` : 'Cross-chain transactions';
+  show(title(heading), panel('list', null, list(query, page, (xt) => signers(xt), 'Signed by')));
+}
+
+export async function address({ network, query }, account) {
+  const page = await pageOf(query, { address: account });
+  const elsewhere = Object.keys(network.explorers).map((chain) => ownExplorer(network, chain, 'address', account));
+  const role = (xt) => (xt.signers.includes(account) ? 'Signer' : 'User of an order');
+  show(
+    title('Address', account, spaced(elsewhere)),
+    panel('list', 'Cross-chain transactions', list(query, page, role, 'Role'),
+      hint('This list has the xTs that the address has signed, and its orders that have committed. ',
+        'An order that was refused or has failed moved no tokens, and is not listed.')));
+}
+
+const pageOf = (query, filter) =>
+  ask(`/api/v1/xts${queryOf({ ...filter, limit: PAGE_SIZE, status: query.get('status'), cursor: query.get('cursor') })}`);
+
+const signers = (xt) => spaced(addressLink(xt.signers[0]), xt.signers.length > 1 ? `and ${xt.signers.length - 1} more` : null);
+
+function list(query, page, who, whoName) {
+  const filters = FILTERS.map((status) => linkWith(query, { status, cursor: null }, status ? nameOf(status) : 'All',
+    { 'aria-current': status === query.get('status') ? 'true' : null }));
+  const rows = page.items.map((xt) => [xtLink(xt.xtId), statusBadge(xt.status), xt.chains.join(', '), who(xt), time(xt.queuedAt)]);
+  return [
+    el('nav', { class: 'filters', 'aria-label': 'Status' }, filters),
+    table(['xT', 'Status', 'Rollups', whoName, 'Submitted'], rows, 'There is no such xT.'),
+    pager(query, page.next),
+  ];
+}

@@ -1,0 +1,170 @@
+// Checks what the explorer makes of bytes, logs, addresses and search terms.
+
+import assert from 'node:assert/strict';
+import { readFileSync } from 'node:fs';
+import { test } from 'node:test';
+import { declare, wordOf } from '../../main/resources/page/js/explorer/abi.js';
+import { explainRevert } from '../../main/resources/page/js/explorer/errors.js';
+import { find, MOST_ROLLUPS } from '../../main/resources/page/js/explorer/find.js';
+import { keccak } from '../../main/resources/page/js/explorer/keccak.js';
+import { messagesOf } from '../../main/resources/page/js/explorer/messages.js';
+import { ownExplorerUrl, pathOf, routeOf, sliceOf, termOf } from '../../main/resources/page/js/explorer/paths.js';
+import { argumentsOf, decodeLog, functionName } from '../../main/resources/page/js/explorer/signatures.js';
+import { pauseOf } from '../../main/resources/page/js/explorer/view/xt.js';
+
+const address = (byte) => `0x${byte.repeat(20)}`;
+const [MAILBOX, ROUTER, ORDERS, APP, POOL, USER] = ['01', '02', '03', 'aa', 'bb', 'cc'].map(address);
+const HASH = `0x${'ab'.repeat(32)}`;
+
+const word = (value) => BigInt.asUintN(256, BigInt(value)).toString(16).padStart(64, '0');
+const utf8 = (text) => Buffer.from(text).toString('hex');
+const tail = (digits) => word(digits.length / 2) + digits.padEnd(Math.ceil(digits.length / 64) * 64, '0');
+const revert = (signature, ...values) => keccak(signature).slice(0, 10) + values.map(word).join('');
+const errorString = (text) => `0x08c379a0${word(32)}${tail(utf8(text))}`;
+
+function abiOf(contract) {
+  const file = new URL(`../../../../libs/contract-bindings/src/main/resources/contracts/${contract}.json`, import.meta.url);
+  return JSON.parse(readFileSync(file, 'utf8')).abi;
+}
+const typesOf = (inputs) => `(${inputs.map((each) => each.type.replace('tuple', typesOf(each.components ?? []))).join(',')})`;
+const signatureOf = (entry) => entry.name + typesOf(entry.inputs);
+const topicOf = (event) => keccak(signatureOf(abiOf('Mailbox').find((entry) => entry.name === event)));
+
+test('Keccak gives the known hashes, also of more than one block', () => {
+  assert.equal(keccak(''), '0xc5d2460186f7233c927e7db2dcc703c0e500b653ca82273b7bfad8045d85a470');
+  assert.equal(declare('Transfer(address indexed from, address indexed to, uint256 value)').topic,
+    '0xddf252ad1be2c89b69c2b068fc378daa952ba7f163c4a11628f55a4df523b3ef');
+  assert.equal(keccak('a'.repeat(200)), '0x96ea54061def936c4be90b518992fdc6f12f535068a256229aca54267b4d084d');
+});
+
+test('a revert is put into plain words', () => {
+  const words = (data) => explainRevert(data).words;
+  assert.equal(words(errorString('price {too} low')), 'The contract says: “price {too} low”');
+  assert.equal(words(`0x4e487b71${word(0x12)}`), 'The contract divided by zero.');
+  assert.equal(words(`0x4e487b71${word(0x99)}`), 'The contract panicked with the code 153.');
+  assert.equal(words(revert('ReceivedTooLittle(uint256,uint256)', 80, 10n ** 21n + 1n)),
+    'The user would receive 80, but the order demands at least 1,000,000,000,000,000,000,001.');
+  assert.equal(words(revert('MintLimitExceeded(uint256,int256,uint256)', 77777, -5, 500)),
+    'Transfers from rollup 77777 would mint -5 in all, but the token’s limit is 500.');
+  assert.equal(words(`0xe450d38c${word(USER)}${word(1)}${word(2)}`), 'The account 0xcccccc…cccc has 1 of the token, but needs 2.');
+  assert.match(words('0xdeadbeef00'), /the error 0xdeadbeef\./);
+  assert.match(words('0x'), /no reason/);
+});
+
+test('every error of the contracts that apps use has words', () => {
+  const errors = ['Mailbox', 'CallRouter', 'Erc7786Adapter', 'Orders', 'CrosschainToken'].flatMap(abiOf).filter((entry) => entry.type === 'error');
+  assert.ok(errors.length > 50);
+  for (const error of errors) {
+    const { name, words } = explainRevert(revert(signatureOf(error), ...error.inputs.map(() => 0)));
+    assert.equal(name, error.name, `add ${signatureOf(error)} to errors.js`);
+    assert.doesNotMatch(words, /[{}]/);
+  }
+});
+
+test('hostile revert data is unknown or harmless', () => {
+  assert.equal(explainRevert(errorString('a\u202eb\nc')).words, 'The contract says: “a?b?c”');
+  const unknown = [
+    `0x08c379a0${word(-1)}`, `0x08c379a0${word(32)}${word(-1)}`, `0x08c379a0${word(32)}${word(33)}${word(0)}`, '0x08c379a0',
+    `0x08c379a0${'zz'.repeat(32)}`, revert('TokenRefused(address)', -1), revert('ReceivedTooLittle(uint256,uint256)', 1), null, {},
+  ];
+  for (const data of unknown) assert.equal(explainRevert(data).name, undefined, String(data));
+});
+
+test('calls and logs have names only if they fit their declarations', () => {
+  for (const entry of [...abiOf('Orders'), ...abiOf('CallRouter')].filter(({ name }) => ['execute', 'serve'].includes(name)))
+    assert.equal(functionName(keccak(signatureOf(entry)).slice(0, 10)), entry.name);
+  assert.equal(functionName('0x12345678'), '0x12345678');
+  assert.deepEqual(argumentsOf(`0xa9059cbb${word(USER)}${word(5)}`).map((each) => each.value), [USER, 5n]);
+  assert.deepEqual(argumentsOf('0xa9059cbb00'), []);
+  const topics = [keccak('Transfer(address,address,uint256)'), `0x${word(APP)}`, `0x${word(USER)}`];
+  assert.deepEqual(decodeLog({ topics, data: `0x${word(7)}` }).fields.map((each) => each.value), [APP, USER, 7n]);
+  assert.equal(decodeLog({ topics: [...topics, `0x${word(7)}`], data: `0x${word(7)}` }), null);
+  assert.equal(decodeLog({ topics: [], data: '0x' }), null);
+  assert.deepEqual([wordOf('0x50494e47'), wordOf('0x500a')], ['PING', null]);
+});
+
+const LEGS = [1, 2, 3].map((chainId) => ({ chainId, contracts: { mailbox: MAILBOX, router: ROUTER, orders: ORDERS } }));
+let keys = 0;
+
+/** Returns the two logs of a message. */
+function message(source, destination, contract, session, data, label = '') {
+  const key = `0x${word(++keys)}`;
+  const body = `0x${word(contract)}${word(session)}${word(128)}${word(128 + tail(label).length / 2)}${tail(label)}${tail(data)}`;
+  const log = (event, other) => ({ address: MAILBOX, topics: [topicOf(event), key, `0x${word(other)}`, `0x${word(contract)}`], data: body });
+  return { write: log('MessageWritten', destination), read: log('MessageConsumed', source) };
+}
+const call = (source, destination, session, input) => message(source, destination, ROUTER, session, `00${APP.slice(2)}${POOL.slice(2)}${input}`);
+const arrows = (...logsByLeg) => messagesOf(logsByLeg.map((logs, index) => ({ chainId: index + 1, transactions: [{ logs }] })), LEGS);
+const outline = (messages) => messages.map((each) => `${each.source}>${each.destination} ${each.kind}`);
+
+test('an order over three rollups becomes arrows in the order in which it ran', () => {
+  const minimum = message(3, 1, ORDERS, 0, word(USER) + word(POOL) + word(80));
+  const [outer, inner] = [call(3, 1, 0, '11111111ff'), call(1, 2, 0, '22222222')];
+  const [innerResult, outerResult] = [message(2, 1, ROUTER, 1, '0100'), message(1, 3, ROUTER, 1, '0100beef')];
+  const drawn = arrows(
+    [minimum.read, outer.read, inner.write, innerResult.read, outerResult.write],
+    [inner.read, innerResult.write],
+    [minimum.write, outer.write, outerResult.read]);
+  assert.deepEqual(outline(drawn), ['3>1 minimum', '3>1 call', '1>2 call', '2>1 return', '1>3 return']);
+  const ends = ({ sender, receiver, selector, data }) => [sender, receiver, selector, data];
+  assert.deepEqual([drawn[0].user, drawn[0].token, drawn[0].atLeast], [USER, POOL, 80n]);
+  assert.deepEqual(ends(drawn[1]), [APP, POOL, '0x11111111', '0x11111111ff']);
+  assert.deepEqual(ends(drawn[3]), [POOL, APP, '0x22222222', '0x']);
+  assert.deepEqual(ends(drawn[4]), [POOL, APP, '0x11111111', '0xbeef']);
+});
+
+test('an app can forge neither an arrow nor a call', () => {
+  const real = call(1, 2, 0, '11111111');
+  assert.deepEqual(arrows([{ ...real.write, address: APP }], []), []);
+  const lookalike = message(1, 2, APP, 0, `00${USER.slice(2)}${POOL.slice(2)}`, utf8('PING'));
+  assert.deepEqual(arrows([lookalike.write], [lookalike.read]).map(({ kind, sender, label }) => [kind, sender, label]),
+    [['message', APP, '0x50494e47']]);
+  assert.deepEqual(arrows([call(1, 9, 0, '').write, call(1, 1, 0, '').write]), []);
+});
+
+test('cut logs and logs that wait for each other still give each message once', () => {
+  const [there, back] = [call(2, 1, 0, '11111111'), message(1, 2, ROUTER, 1, '0100')];
+  assert.deepEqual(outline(arrows([there.read, back.write], [])), ['2>1 call', '1>2 return']);
+  assert.deepEqual(outline(arrows([there.read, back.write], [back.read, there.write])), ['2>1 call', '1>2 return']);
+  assert.deepEqual(outline(arrows([back.write], [])), ['1>2 message']);
+});
+
+test('paths name views, and no name leads off the site', () => {
+  assert.deepEqual(routeOf(`/address/0x${'CC'.repeat(20)}`), { view: 'address', names: [USER] });
+  assert.deepEqual(routeOf(pathOf('block', 77777, 5)), { view: 'block', names: ['77777', '5'] });
+  for (const path of ['/xt/0x12', '/block/0/1', '/superblock/..%2Fx', `/xt/${HASH}/more`]) assert.equal(routeOf(path), null);
+  assert.equal(pathOf('address', '//evil.example?x'), '/address/%2F%2Fevil.example%3Fx');
+  const network = { explorers: { 1: 'https://scan.example/a/' } };
+  assert.equal(ownExplorerUrl(network, 1, 'tx', HASH), `https://scan.example/a/tx/${HASH}`);
+  assert.equal(ownExplorerUrl(network, 2, 'tx', HASH), null);
+  assert.deepEqual(sliceOf([1, 2, 3], '2', 2), { items: [3], number: 2, pages: 2 });
+  assert.deepEqual(['9', '-1', 'x', null].map((page) => sliceOf([1, 2, 3], page, 2).number), [2, 1, 1, 1]);
+});
+
+test('the search box takes hashes, addresses and numbers as people paste them', () => {
+  assert.deepEqual(termOf(` ${HASH.slice(2).toUpperCase()} `), { kind: 'hash', value: HASH });
+  assert.deepEqual(termOf(USER), { kind: 'address', value: USER });
+  assert.deepEqual(termOf('#1,024'), { kind: 'number', value: '1024' });
+  for (const typed of ['', '0x12', '<b>', '9'.repeat(19), '-1']) assert.equal(termOf(typed), null);
+});
+
+test('a search names the service that is away, and asks a bounded number of rollups', async (t) => {
+  const fetch = t.mock.method(globalThis, 'fetch', async (url) => {
+    if (url.startsWith('/rpc/')) return Response.json({ result: url === '/rpc/2' ? {} : null });
+    if (url.startsWith('/api/v1/blocks/')) return Response.json({ detail: 'it is away' }, { status: 503 });
+    return url.startsWith('/api/v1/xts') ? Response.json({ items: [] }) : Response.json({}, { status: 404 });
+  });
+  const services = Array.from({ length: 100 }, (_, index) => ({ chainId: index + 1 }));
+  const { hits, failures } = await find(termOf(HASH), { services: [{ name: 'slot-service' }, ...services] });
+  assert.deepEqual(hits.map((hit) => hit.path), [`/tx/2/${HASH}`]);
+  assert.deepEqual(failures, ['Blocks: it is away']);
+  assert.equal(fetch.mock.callCount(), 3 + MOST_ROLLUPS);
+});
+
+test('the page follows an aborted xT while it can be sent again, and no final one', () => {
+  const deadline = new Date(1000).toISOString();
+  assert.equal(pauseOf({ status: 'QUEUED', final: false, deadline }, 0), 1000);
+  assert.equal(pauseOf({ status: 'ABORTED', final: true, deadline }, 999), 5000);
+  assert.equal(pauseOf({ status: 'ABORTED', final: true, deadline }, 1000), null);
+  assert.equal(pauseOf({ status: 'FINALIZED', final: true, deadline }, 0), null);
+});
