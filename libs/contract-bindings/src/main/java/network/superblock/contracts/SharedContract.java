@@ -16,8 +16,7 @@ import network.superblock.ethereum.Bytes;
 public record SharedContract(String name, Bytes initCode, long gas) {
 
   /** All deployments together use less gas than this. */
-  public static final long TOTAL_GAS =
-      of(Create2Deployer.ADDRESS).stream().mapToLong(SharedContract::gas).sum();
+  public static final long TOTAL_GAS = of(Create2Deployer.ADDRESS).stream().mapToLong(SharedContract::gas).sum();
 
   /** Lists a network's shared contracts in the order of their deployment. */
   public static List<SharedContract> of(Address mailbox) {

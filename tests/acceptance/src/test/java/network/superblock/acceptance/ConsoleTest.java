@@ -1,13 +1,21 @@
 package network.superblock.acceptance;
 
 import static java.util.Objects.requireNonNull;
+import static network.superblock.acceptance.TestDevnet.A;
+import static network.superblock.acceptance.TestDevnet.B;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.net.URI;
 import java.nio.file.Path;
+import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import network.superblock.acceptance.browser.Browser;
+import network.superblock.contracts.OrdersContract;
+import network.superblock.devnet.chain.DevKey;
 import network.superblock.devnet.rest.RestClient;
+import network.superblock.devnet.setup.Accounts;
+import network.superblock.devnet.setup.ChainSetup;
 import network.superblock.protocol.XtId;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Test;
@@ -55,7 +63,86 @@ class ConsoleTest {
     browser.awaitParts(".lane", "every 1 s");
     browser.await().until(() -> browser.count(".peers tbody tr") == 2);
     pictures();
+
+    follow(row + " .xt-id");
+    browser.awaitText(".title .badge", "Final");
+    assertThat(texts(".hop-title")).containsExactly("Message PING", "Message PONG");
+    follow("#overview a[href^='/superblock/']");
+    browser.awaitParts("#superblock-xts", xt.get("xtId").asString());
+    look("superblock");
+    search(superblock);
+    browser.awaitParts("#hits", "Superblock #", "of rollup " + A, "of rollup " + B);
+    look("search");
     assertThat(browser.complaints()).isEmpty();
+  }
+
+  @Test
+  void theExplorerFindsAnOrderAndExplainsAnAbort() {
+    var owner = Accounts.user(5);
+    var user = DevKey.named("user in the explorer");
+    var token = new TokenPair(network, owner, 100);
+    token.giveAndAllowPermit2(user, 100);
+    var transfer = TokenPair.transferTo(B, user.address(), 80);
+    var orders = OrdersContract.address(ChainSetup.ON_ROLLUPS.mailbox());
+    try (var relayer = new CallSender(network, Accounts.user(13));
+        var latecomer = new CallSender(network, owner)) {
+      // Each of the two fits the mint limit alone.
+      var late = latecomer.prepare(token.on(A), transfer);
+      var order = relayer.submit(relayer.prepare(orders, token.order(user, 100, transfer, 80, 5)));
+      var report = network.queue().reached(order, "INCLUDED");
+      var aborted = latecomer.submit(late);
+
+      browser.resize(1280, 900);
+      browser.visit(console().resolve("/xt/" + aborted));
+      browser.awaitText(
+          ".failure-words",
+          "Transfers from rollup 77777 would mint 160 in all, but the token’s limit is 100.");
+      assertThat(browser.text("#failed-call")).endsWith("calls serve on CallRouter");
+      assertThat(browser.text("#legs")).contains("stay secret");
+      look("aborted");
+
+      search(user.address().toString());
+      browser.awaitParts(".rows", "User of an order");
+      look("address");
+      follow(".rows a[href='/xt/" + order + "']");
+      browser.awaitParts("#legs", "calls execute on Orders", "calls serve on Orders");
+      assertThat(texts(".hop[data-way=right] .hop-title"))
+          .satisfiesExactly(
+              minimum -> assertThat(minimum).contains("must receive at least 80"),
+              call -> assertThat(call).isEqualTo("Call of deliver"));
+      assertThat(texts(".hop[data-way=left] .hop-title")).containsExactly("Return from deliver");
+      look("order");
+      searchesLeadTo(report);
+    }
+    assertThat(browser.complaints()).isEmpty();
+  }
+
+  /** Walks from a transaction's hash and a block's hash to their pages, and through the lists. */
+  private void searchesLeadTo(JsonNode report) {
+    var xt = report.get("xtId").asString();
+    search(report.at("/blocks/1/hash").asString());
+    browser.awaitParts("#block-xts", xt);
+    browser.awaitParts("#transactions", "0x");
+    look("block");
+    // The block's first transaction is the coordinator's, and belongs to no xT.
+    search(browser.text("#transactions a"));
+    browser.awaitParts("#logs", "XtBegun");
+    look("transaction");
+    search(report.at("/results/0/transactions/0/hash").asString());
+    browser.awaitText(".title p", xt);
+    browser.driver().navigate().refresh();
+    browser.awaitText(".title p", xt);
+
+    follow(".sections a[href='/xts']");
+    browser.awaitParts(".rows", "Aborted");
+    look("xts");
+    search("<img src=x>");
+    browser.awaitParts("#main", "Enter an address");
+    browser.visit(console().resolve("/blocks/" + A));
+    browser.await().until(() -> reloadShows("a[rel=next]"));
+    var last = Long.parseLong(browser.text(".rows tr:last-child td").replace(",", ""));
+    follow("a[rel=next]");
+    browser.awaitText(".rows td", String.format(Locale.ENGLISH, "%,d", last - 1));
   }
 
   @Test
@@ -158,6 +245,42 @@ class ConsoleTest {
         .until(() -> browser.count(own + ":is([data-status=finalized], [data-failed])") == 1);
     var id = browser.driver().findElement(By.cssSelector(own)).getDomAttribute("data-key");
     return network.queue().finalized(XtId.fromHex(requireNonNull(id)));
+  }
+
+  private void follow(String link) {
+    browser.await().until(() -> browser.count(link) > 0);
+    var path = browser.driver().findElement(By.cssSelector(link)).getDomAttribute("href");
+    browser.visit(console().resolve(requireNonNull(path)));
+  }
+
+  private void search(String words) {
+    var box = browser.driver().findElement(By.id("search-text"));
+    box.clear();
+    box.sendKeys(words, Keys.ENTER);
+  }
+
+  private boolean reloadShows(String selector) {
+    browser.driver().navigate().refresh();
+    browser.await().until(() -> browser.count("#main[aria-busy]") == 0);
+    return browser.count(selector) > 0;
+  }
+
+  private List<String> texts(String selector) {
+    var script = "return [...document.querySelectorAll(arguments[0])].map(e => e.textContent)";
+    var found = (List<?>) requireNonNull(browser.driver().executeScript(script, selector));
+    return found.stream().map(String::valueOf).toList();
+  }
+
+  /** Takes pictures of the whole page on a phone and a desktop. It must fit both. */
+  private void look(String name) {
+    for (var width : List.of(390, 1280)) {
+      browser.resize(width, 600);
+      assertThat(number("document.documentElement.scrollWidth"))
+          .as(name)
+          .isLessThanOrEqualTo(width);
+      browser.resize(width, (int) number("document.documentElement.scrollHeight"));
+      browser.screenshot(PICTURES.resolve(name + "-" + width + ".png"));
+    }
   }
 
   private void press(Keys key) {

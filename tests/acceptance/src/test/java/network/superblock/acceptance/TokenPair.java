@@ -89,14 +89,8 @@ final class TokenPair {
         """
             .formatted(
                 fields("string name,string version,uint256 chainId,address verifyingContract"),
-                fields(
-                    "address owner,address spender,uint256 value,uint256 nonce,uint256 deadline"),
-                A,
-                on(A),
-                user.address(),
-                Permit2.ADDRESS,
-                amount,
-                DEADLINE);
+                fields("address owner,address spender,uint256 value,uint256 nonce,uint256 deadline"),
+                A, on(A), user.address(), Permit2.ADDRESS, amount, DEADLINE);
     var signature = sign(user, permit);
     send(
         A,
@@ -124,25 +118,12 @@ final class TokenPair {
         """
             .formatted(
                 fields("string name,uint256 chainId,address verifyingContract"),
-                fields(
-                    "TokenPermissions permitted,address spender,uint256 nonce,uint256 deadline,Order witness"),
+                fields("TokenPermissions permitted,address spender,uint256 nonce,uint256 deadline,Order witness"),
                 fields("address token,uint256 amount"),
-                fields(
-                    "address app,bytes data,uint256 receiveChainId,address receiveToken,"
-                        + "uint256 receiveAtLeast,address relayer,uint256 fee"),
-                A,
-                Permit2.ADDRESS,
-                on(A),
-                amount,
-                OrdersContract.address(MAILBOX),
-                DEADLINE,
-                on(A),
-                data,
-                B,
-                on(B),
-                atLeastOnB,
-                owner.address(),
-                fee);
+                fields("address app,bytes data,uint256 receiveChainId,address receiveToken,"
+                    + "uint256 receiveAtLeast,address relayer,uint256 fee"),
+                A, Permit2.ADDRESS, on(A), amount, OrdersContract.address(MAILBOX), DEADLINE,
+                on(A), data, B, on(B), atLeastOnB, owner.address(), fee);
     var signature = sign(user, typedData);
     var packed = Bytes.of(signature.getR()).concat(Bytes.of(signature.getS()));
     return call(
@@ -150,13 +131,8 @@ final class TokenPair {
         address(user.address()),
         new StaticStruct(new StaticStruct(address(on(A)), uint(amount)), uint(0), uint(DEADLINE)),
         new DynamicStruct(
-            address(on(A)),
-            bytes(data),
-            uint(B.value()),
-            address(on(B)),
-            uint(atLeastOnB),
-            address(owner.address()),
-            uint(fee)),
+            address(on(A)), bytes(data), uint(B.value()), address(on(B)), uint(atLeastOnB),
+            address(owner.address()), uint(fee)),
         bytes(packed.concat(Bytes.of(signature.getV()))));
   }
 
@@ -164,12 +140,7 @@ final class TokenPair {
     var artifact = SharedContract.class.getResourceAsStream("/contracts/CrosschainToken.json");
     var adapter = SharedContract.of(MAILBOX).get(1).address();
     List<Type> arguments =
-        List.of(
-            new Utf8String("Token"),
-            new Utf8String("T"),
-            address(adapter),
-            address(owner.address()),
-            uint(supply));
+        List.of(new Utf8String("Token"), new Utf8String("T"), address(adapter), address(owner.address()), uint(supply));
     return Bytes.fromHex(
         JsonMapper.shared().readTree(artifact).get("bytecode").asString()
             + FunctionEncoder.encodeConstructor(arguments));
@@ -192,9 +163,7 @@ final class TokenPair {
   }
 
   private static String fields(String declarations) {
-    return "["
-        + declarations.replaceAll("(\\w+) (\\w+)", "{\"type\": \"$1\", \"name\": \"$2\"}")
-        + "]";
+    return "[" + declarations.replaceAll("(\\w+) (\\w+)", "{\"type\": \"$1\", \"name\": \"$2\"}") + "]";
   }
 
   private static Bytes call(String name, Type... arguments) {

@@ -71,8 +71,7 @@ public final class GenesisState {
       wanted.add(CallRouterContract.proxyCode(contracts.mailbox()));
       var accounts = dump(chain);
       accounts.keySet().retainAll(wanted);
-      accounts.put(
-          Permit2.ADDRESS, new Account(BigInteger.ZERO, 1, Permit2.code(), new TreeMap<>()));
+      accounts.put(Permit2.ADDRESS, new Account(BigInteger.ZERO, 1, Permit2.code(), new TreeMap<>()));
       return accounts;
     }
   }
