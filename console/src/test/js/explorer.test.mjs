@@ -4,7 +4,7 @@ import assert from 'node:assert/strict';
 import { readFileSync } from 'node:fs';
 import { test } from 'node:test';
 import { declare, wordOf } from '../../main/resources/page/js/explorer/abi.js';
-import { explainRevert } from '../../main/resources/page/js/explorer/errors.js';
+import { explainReason, explainRevert } from '../../main/resources/page/js/explorer/errors.js';
 import { find, MOST_ROLLUPS } from '../../main/resources/page/js/explorer/find.js';
 import { keccak } from '../../main/resources/page/js/explorer/keccak.js';
 import { messagesOf } from '../../main/resources/page/js/explorer/messages.js';
@@ -49,6 +49,9 @@ test('a revert is put into plain words', () => {
   assert.equal(words(`0xe450d38c${word(USER)}${word(1)}${word(2)}`), 'The account 0xcccccc…cccc has 1 of the token, but needs 2.');
   assert.match(words('0xdeadbeef00'), /the error 0xdeadbeef\./);
   assert.match(words('0x'), /no reason/);
+  const reason = { summary: 'Chain 2 voted against it.', chains: [2] };
+  assert.equal(explainReason(reason), reason.summary);
+  assert.equal(explainReason({ ...reason, revertData: errorString('no') }), 'It failed on rollup 2. The contract says: “no”');
 });
 
 test('every error of the contracts that apps use has words', () => {

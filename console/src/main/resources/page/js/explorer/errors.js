@@ -1,6 +1,6 @@
 // Puts revert data into plain words. Any contract can revert with any of these errors.
 
-import { count, short } from '../text.js';
+import { count, reasonText, short } from '../text.js';
 import { declare, decode, isHex, valuesOf } from './abi.js';
 
 const PANICS = new Map([
@@ -141,6 +141,11 @@ export function explainRevert(data) {
   const fill = (_, name) => inSentence(fields.find((field) => field.name === name));
   return { name: error.name, fields, words: panic ?? error.words.replace(/\{(\w+)\}/g, fill) };
 }
+
+/** Says why an xT was aborted or queued again. A revert reads better decoded than in the rollup's own words. */
+export const explainReason = (reason) => (reason?.revertData
+  ? `It failed on rollup ${reason.chains[0]}. ${explainRevert(reason.revertData).words}`
+  : reasonText(reason));
 
 function inSentence({ name, type, value }) {
   if (type === 'string' || name.endsWith('Id')) return String(value);

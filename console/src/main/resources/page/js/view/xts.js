@@ -1,9 +1,10 @@
 // Each xT as a row of steps that can be opened to see its history.
 
 import { byId, el, hidden, keyed, set, text } from '../dom.js';
+import { explainReason } from '../explorer/errors.js';
 import { pathOf } from '../explorer/paths.js';
 import { progressOf } from '../state/xts.js';
-import { clockTime, count, reasonText, short } from '../text.js';
+import { clockTime, count, short } from '../text.js';
 
 export const STEP_NAMES = { QUEUED: 'Queued', STARTED: 'Started', COMMITTED: 'Committed', INCLUDED: 'Included', SETTLED: 'Settled',
   PUBLISHED: 'Published', FINALIZED: 'Final' };
@@ -44,7 +45,7 @@ function fill(item, xt) {
     set(step, 'aria-current', place === 'now' ? 'step' : null);
     text(step.lastElementChild, PLACES[place]);
   });
-  const reason = reasonText(xt.reason);
+  const reason = explainReason(xt.reason);
   const line = reason && !progress.failed ? `before: ${reason}` : reason;
   text(find('.xt-reason'), line);
   find('.xt-reason').hidden = line === '';
@@ -64,7 +65,7 @@ function createEvent(news) {
   if (news.slot !== undefined) facts.push(`slot ${count(news.slot)}`);
   if (news.superblock !== undefined) facts.push(`superblock #${count(news.superblock)}`);
   if (news.l1Transaction) facts.push(`L1 ${short(news.l1Transaction)}`);
-  const reason = reasonText(news.reason);
+  const reason = explainReason(news.reason);
   if (reason) facts.push(reason);
   return el('li', {}, el('time', { datetime: news.at, class: 'mono quiet' }, clockTime(news.at)), ' ',
     el('strong', {}, news.event.toLowerCase()), facts.length > 0 ? ` ${facts.join(', ')}` : '');

@@ -66,29 +66,18 @@ class ConsoleTest {
   private static final String KEY = "sbk_key";
   private static final String DAPP = "https://dapp.example";
   private static final Map<String, String> SETTINGS =
-      Map.of(
-          "server.port",
-          "0",
-          "console.slot-service",
-          AWAY,
-          "console.xt-queue-service",
-          AWAY,
-          "console.block-store-service",
-          AWAY,
-          "console.superblock-service",
-          "http://no-such-host.invalid",
-          "console.sequencers[0].chain",
-          "77777",
-          "console.sequencers[0].url",
-          AWAY,
-          "console.sequencers[0].explorer",
-          "https://scan.example/a",
-          "console.gateways[0].name",
-          "west",
-          "console.gateways[0].url",
-          AWAY,
-          "console.max-streams",
-          "1");
+      Map.ofEntries(
+          Map.entry("server.port", "0"),
+          Map.entry("console.slot-service", AWAY),
+          Map.entry("console.xt-queue-service", AWAY),
+          Map.entry("console.block-store-service", AWAY),
+          Map.entry("console.superblock-service", "http://no-such-host.invalid"),
+          Map.entry("console.sequencers[0].chain", "77777"),
+          Map.entry("console.sequencers[0].url", AWAY),
+          Map.entry("console.sequencers[0].explorer", "https://scan.example/a"),
+          Map.entry("console.gateways[0].name", "west"),
+          Map.entry("console.gateways[0].url", AWAY),
+          Map.entry("console.max-streams", "1"));
 
   /** This has no component annotation, so that the console's scan does not find it. */
   @EnableAutoConfiguration

@@ -5,7 +5,6 @@ import static java.util.Objects.requireNonNull;
 import io.micrometer.core.instrument.MeterRegistry;
 import java.math.BigDecimal;
 import java.time.Duration;
-import java.time.Instant;
 import java.time.InstantSource;
 import java.time.temporal.ChronoUnit;
 import java.util.Locale;
@@ -32,7 +31,6 @@ import network.superblock.relayer.postgres.OrderRepository.OrderRow;
 import network.superblock.relayer.postgres.OrderRepository.Status;
 import network.superblock.service.failpoint.Failpoints;
 import network.superblock.service.jsonrpc.FairCalls;
-import network.superblock.service.lifecycle.UnavailableException;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import org.springframework.dao.DuplicateKeyException;
@@ -262,11 +260,7 @@ public final class OrderRelay {
             && chain.equals(signed.chainId())
             && reason.at("/transaction/index").asInt(-1) == 0;
     if (approvalFailed) {
-      var without = prepare(signed.withoutApproval(), key);
-      return without instanceof WouldFail(var second)
-              && second.at("/chains/0").asLong(0) == chain.value()
-          ? new WouldFail(reason)
-          : without;
+      return prepare(signed.withoutApproval(), key);
     }
     return new WouldFail(reason);
   }

@@ -31,7 +31,8 @@ record OrderTerms(RelayerProperties settings) {
       return refused(Refusal.TOKEN_NOT_ACCEPTED, detail.formatted(token));
     }
     if (!signed.order().relayer().equals(Address.fromHex(settings.feeRecipient()))) {
-      return refused(Refusal.WRONG_RELAYER, "The order's relayer must be " + settings.feeRecipient());
+      return refused(
+          Refusal.WRONG_RELAYER, "The order's relayer must be " + settings.feeRecipient());
     }
     if (signed.order().fee().compareTo(fee.get()) < 0) {
       var detail = "The order's fee is %s, and the relayer asks for %s";

@@ -91,7 +91,8 @@ record OrderXt(SignedOrder signed, SigningKey key, Instant deadline, Contracts c
       return List.of(execute);
     }
     var permit =
-        Permit2.approval(signed.user(), approval.value(), approval.deadline(), approval.signature());
+        Permit2.approval(
+            signed.user(), approval.value(), approval.deadline(), approval.signature());
     return List.of(new Call(key.address(), signed.permit().permitted().token(), permit), execute);
   }
 

@@ -24,10 +24,14 @@ const quantity = (hex) => (/^0x[0-9a-f]{1,64}$/i.test(hex) ? BigInt(hex) : null)
 
 export async function rollups({ query }) {
   const page = await pageOf('/api/v1/blocks/latest', query);
-  const rows = page.items.map((newest) => [link(pathOf('blocks', newest.chainId), `All blocks of ${newest.chainId}`), ...rowOf(newest)]);
+  const rows = page.items.map((newest) => {
+    const [number, status, ...rest] = rowOf(newest);
+    return [link(pathOf('blocks', newest.chainId), `Rollup ${newest.chainId}`), status, number, ...rest];
+  });
+  const columns = ['Rollup', 'Status', 'Block', ...COLUMNS.slice(2)];
   show(
     title('Blocks'),
-    panel('list', 'The newest block of each rollup', table(['Rollup', ...COLUMNS], rows, 'No rollup has a block yet.'), pager(query, page.next)));
+    panel('list', 'The newest block of each rollup', table(columns, rows, 'No rollup has a block yet.'), pager(query, page.next)));
 }
 
 export async function blocks({ query }, chain) {

@@ -5,7 +5,7 @@ import { WORDS } from '../../state/superblocks.js';
 import { count } from '../../text.js';
 import { pathOf, queryOf } from '../paths.js';
 import {
-  badge, facts, hashLink, link, mono, PAGE_SIZE, paged, pager, panel, rollupLink, show, table, time, title, xtList,
+  badge, facts, hashLink, link, mono, PAGE_SIZE, paged, pager, panel, show, table, time, title, xtList,
 } from './parts.js';
 
 const TONES = { QUEUED: 'wait', SENT: 'wait', INCLUDED: 'good', FINALIZED: 'good' };
@@ -28,7 +28,7 @@ export async function superblock({ query }, name) {
   const found = await ask(`/api/v1/superblocks/${name}`);
   const rowOf = ({ chainId, number, hash }) => {
     const path = pathOf('block', chainId, hash);
-    return [rollupLink(chainId), link(path, count(number)), hashLink(path, hash)];
+    return [link(pathOf('blocks', chainId), `Rollup ${chainId}`), link(path, `Block ${count(number)}`), hashLink(path, hash)];
   };
   show(
     title(`Superblock #${count(found.number)}`, found.hash, statusBadge(found)),

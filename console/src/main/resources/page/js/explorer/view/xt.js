@@ -5,7 +5,7 @@ import { el, hidden } from '../../dom.js';
 import { progressOf } from '../../state/xts.js';
 import { clockTime, count, plural, reasonText, short } from '../../text.js';
 import { PLACES, STEP_NAMES } from '../../view/xts.js';
-import { explainRevert } from '../errors.js';
+import { explainReason, explainRevert } from '../errors.js';
 import { messagesOf } from '../messages.js';
 import { pathOf } from '../paths.js';
 import { functionName } from '../signatures.js';
@@ -104,7 +104,7 @@ function failure(report, legs) {
   }[report.status];
   return panel('failure', null,
     el('p', { class: 'failure-words' }, revert?.words ?? words ?? reasonText(reason)),
-    report.status === 'BROKEN' ? null : hint('No rollup has executed it, so no balance has changed.'),
+    report.status === 'BROKEN' ? null : hint('The xT took effect on no rollup, so it has changed no balance.'),
     facts([
       ['Replaced by', report.replacedBy && xtLink(report.replacedBy)],
       [reason?.chains?.length > 1 ? 'Rollups' : 'Rollup', reason?.chains?.join(', ')],
@@ -186,7 +186,7 @@ function timeline(events) {
     const after = Math.max(0, Date.parse(event.at) - begin);
     return el('li', {},
       el('time', { datetime: event.at, class: 'mono quiet' }, clockTime(event.at)),
-      el('span', {}, el('strong', {}, name), ' ', el('span', { class: 'quiet' }, where, slot, reasonText(event.reason))),
+      el('span', {}, el('strong', {}, name), ' ', el('span', { class: 'quiet' }, where, slot, explainReason(event.reason))),
       el('span', { class: 'quiet after' }, `+${(after / 1000).toFixed(after < 10_000 ? 2 : 0)} s`));
   });
   return panel('timeline', 'Timeline',

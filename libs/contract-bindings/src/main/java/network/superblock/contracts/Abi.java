@@ -46,10 +46,6 @@ final class Abi {
     return Keccak256.hash(Bytes.of(signature.getBytes(US_ASCII)));
   }
 
-  static Hash32 hashOf(Object... values) {
-    return Keccak256.hash(encode(values));
-  }
-
   /** Returns the address of the contract that an account creates with a nonce. */
   static Address created(Address creator, long nonce) {
     return Address.fromHex(

@@ -4,8 +4,6 @@ import static network.superblock.contracts.ContractArtifact.ORDERS;
 
 import java.math.BigInteger;
 import java.util.List;
-import network.superblock.ethereum.Hash32;
-import network.superblock.ethereum.hash.Keccak256;
 import java.util.Optional;
 import network.superblock.ethereum.Address;
 import network.superblock.ethereum.Bytes;
@@ -30,30 +28,11 @@ public final class OrdersContract {
       Address relayer,
       BigInteger fee) {}
 
-  private static final String ORDER_TYPE =
-      "Order(address app,bytes data,uint256 receiveChainId,address receiveToken,"
-          + "uint256 receiveAtLeast,address relayer,uint256 fee)";
-
   private OrdersContract() {}
 
   /** Takes the permitted tokens and calls the app. Anybody may send it. */
   public static Bytes execute(Address user, Permit2.Permit permit, Order order, Bytes signature) {
     return ORDERS.call("execute", user, permit, order, signature);
-  }
-
-  /** Returns the EIP-712 digest that the user signs. {@code orders} is this contract's address. */
-  public static Hash32 digest(ChainId chain, Address orders, Permit2.Permit permit, Order order) {
-    var witness =
-        Abi.hashOf(
-            Abi.hash(ORDER_TYPE),
-            order.app(),
-            Keccak256.hash(order.data()),
-            order.receiveChainId(),
-            order.receiveToken(),
-            order.receiveAtLeast(),
-            order.relayer(),
-            order.fee());
-    return Permit2.digest(chain, orders, permit, "Order witness)" + ORDER_TYPE, witness);
   }
 
   public static boolean isServe(Bytes input) {

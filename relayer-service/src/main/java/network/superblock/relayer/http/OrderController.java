@@ -70,7 +70,8 @@ class OrderController {
             settings.chains(),
             settings.fees().stream()
                 .map(fee ->
-                    new TokenFee(fee.chain(), Address.fromHex(fee.token()), fee.amount().toString()))
+                    new TokenFee(
+                        fee.chain(), Address.fromHex(fee.token()), fee.amount().toString()))
                 .toList(),
             settings.otherTokensFree(),
             keys.addresses());

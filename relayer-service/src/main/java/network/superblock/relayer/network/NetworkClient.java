@@ -87,8 +87,14 @@ public final class NetworkClient {
   public BigInteger balanceOf(long chain, Address account) {
     var call =
         Map.of(
-            "jsonrpc", "2.0", "id", 1, "method", "eth_getBalance",
-            "params", List.of(account, "latest"));
+            "jsonrpc",
+            "2.0",
+            "id",
+            1,
+            "method",
+            "eth_getBalance",
+            "params",
+            List.of(account, "latest"));
     var balance = post("/rpc/" + chain, call).body().path("result").asString("");
     if (!balance.matches("0x\\p{XDigit}{1,64}")) {
       throw new UnavailableException("rollup " + chain + " does not tell a balance");
@@ -106,13 +112,14 @@ public final class NetworkClient {
             request
                 .exchangeToMono(each -> each.toEntity(JsonNode.class))
                 .timeout(TIMEOUT)
-                .onErrorMap(e ->
-                    new UnavailableException("the network is away: " + Failures.describe(e)))
+                .onErrorMap(
+                    e -> new UnavailableException("the network is away: " + Failures.describe(e)))
                 .block());
     var status = response.getStatusCode();
     var body = response.getBody();
     var answer =
-        new Answer(status.is2xxSuccessful(), body == null ? JsonMapper.shared().missingNode() : body);
+        new Answer(
+            status.is2xxSuccessful(), body == null ? JsonMapper.shared().missingNode() : body);
     if (status.is5xxServerError()
         || NOT_LET_IN.contains(status.value())
         || answer.is("rate-limited")) {

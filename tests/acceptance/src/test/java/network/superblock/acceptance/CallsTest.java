@@ -5,8 +5,8 @@ import static network.superblock.acceptance.TestDevnet.B;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import network.superblock.contracts.CallRouterContract;
-import network.superblock.contracts.OrdersContract;
 import network.superblock.devnet.chain.DevKey;
+import network.superblock.devnet.rest.RestClient;
 import network.superblock.devnet.setup.Accounts;
 import network.superblock.devnet.setup.ChainSetup;
 import network.superblock.ethereum.Address;
@@ -23,16 +23,19 @@ class CallsTest {
 
   private static final DevKey SENDER = Accounts.user(7);
   private static final Address MAILBOX = ChainSetup.ON_ROLLUPS.mailbox();
+  private static final String ORDERS = "/api/v1/orders";
   private static final long MINT_LIMIT = 500;
 
   private final TestDevnet network;
   private final TokenPair token;
   @AutoClose private final CallSender sender;
+  @AutoClose private final RestClient console;
 
   CallsTest(TestDevnet network) {
     this.network = network;
     this.token = new TokenPair(network, SENDER, MINT_LIMIT);
     this.sender = new CallSender(network, SENDER);
+    this.console = new RestClient(network.devnet().endpoints().console());
   }
 
   @Test
@@ -49,18 +52,57 @@ class CallsTest {
   }
 
   @Test
-  void aUserWithoutEtherSendsAnOrderAndGetsItsMinimumOrPaysNothing() {
-    var user = DevKey.named("user without ether");
-    var orders = OrdersContract.address(MAILBOX);
-    token.giveAndAllowPermit2(user, 100);
-    var transfer = TokenPair.transferTo(B, user.address(), 80);
+  void anOrderRunsOnceAndOnlyIfItsUserGetsTheMinimum() {
+    var user = token.newUser(100);
 
-    var refused = sender.prepare(orders, token.order(user, 100, transfer, 81, 5));
-    assertRevertsOnB(refused, "ReceivedTooLittle(uint256,uint256)");
+    var refused = console.post(ORDERS, token.order(user, 0, 80, 81));
+    assertRefused(refused, 422, "would-fail");
+    assertRevertsOnB(refused.body(), "ReceivedTooLittle(uint256,uint256)");
 
-    commit(sender.prepare(orders, token.order(user, 100, transfer, 80, 5)), orders);
-    assertThat(token.balance(A, user.address())).isEqualTo(15);
+    var order = token.order(user, 0, 80, 80);
+    var xt = token.relay(order);
+    assertThat(console.post(ORDERS, order).required().get("xtId").asString())
+        .isEqualTo(xt.toString());
+    assertRefused(console.post(ORDERS, token.order(user, 0, 1, 1)), 409, "nonce-taken");
+    assertThat(token.balance(A, user.address())).isEqualTo(20 - TokenPair.FEE);
     assertThat(token.balance(B, user.address())).isEqualTo(80);
+    assertThat(token.balance(A, Accounts.owner().address())).isEqualTo(TokenPair.FEE);
+
+    // This order carries the approval that the first one has used up.
+    var _ = token.relay(token.order(user, 1, 10, 10));
+    assertThat(token.balance(B, user.address())).isEqualTo(90);
+  }
+
+  @Test
+  void theRelayerRefusesABadOrderWithItsReason() {
+    var user = token.newUser(100);
+    var good = token.order(user, 0, 80, 80);
+    var altered = good.deepCopy();
+    altered.withObject("/order").put("receiveAtLeast", 0);
+    var expired = good.deepCopy();
+    expired.withObject("/permit").put("deadline", 1);
+    var elsewhere = good.deepCopy();
+    elsewhere.withObject("/order").put("relayer", user.address().toString());
+    var negative = good.deepCopy();
+    negative.withObject("/order").put("fee", "-1");
+
+    var forged = console.post(ORDERS, altered);
+    assertRefused(forged, 422, "would-fail");
+    assertThat(forged.body().at("/reason/revertData").asString())
+        .isEqualTo(Hash.sha3String("InvalidSigner()").substring(0, 10));
+    assertRefused(console.post(ORDERS, expired), 422, "deadline-too-near");
+    assertRefused(console.post(ORDERS, elsewhere), 422, "wrong-relayer");
+    assertRefused(console.post(ORDERS, good.deepCopy().put("chainId", 5)), 422, "chain-not-served");
+    assertRefused(console.post(ORDERS, negative), 400, "malformed-body");
+    assertRefused(console.post(ORDERS, good.deepCopy().without("permit")), 400, "malformed-body");
+    assertThat(token.balance(A, user.address())).isEqualTo(100);
+  }
+
+  private static void assertRefused(RestClient.Answer answer, int status, String problem) {
+    assertThat(answer.body().path("type").asString(""))
+        .as("%s", answer.body())
+        .isEqualTo("urn:superblock:problem:" + problem);
+    assertThat(answer.status()).isEqualTo(status);
   }
 
   private static void assertRevertsOnB(JsonNode prepared, String error) {

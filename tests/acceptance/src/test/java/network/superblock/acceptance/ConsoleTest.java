@@ -11,11 +11,8 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import network.superblock.acceptance.browser.Browser;
-import network.superblock.contracts.OrdersContract;
-import network.superblock.devnet.chain.DevKey;
 import network.superblock.devnet.rest.RestClient;
 import network.superblock.devnet.setup.Accounts;
-import network.superblock.devnet.setup.ChainSetup;
 import network.superblock.protocol.XtId;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Test;
@@ -70,25 +67,30 @@ class ConsoleTest {
     follow("#overview a[href^='/superblock/']");
     browser.awaitParts("#superblock-xts", xt.get("xtId").asString());
     look("superblock");
-    search(superblock);
-    browser.awaitParts("#hits", "Superblock #", "of rollup " + A, "of rollup " + B);
+    var hash = browser.text(".title p");
+    search(xt.at("/blocks/0/number").asString());
+    browser.awaitParts("#hits", "of rollup " + A, "of rollup " + B);
     look("search");
+    search(hash);
+    browser.awaitParts("#superblock-xts", xt.get("xtId").asString());
+    follow(".sections a[href='/superblocks']");
+    browser.awaitParts(".rows", "Final on L1");
+    follow(".sections a[href='/blocks']");
+    browser.awaitParts(".rows", "Rollup " + A, "Rollup " + B);
+    look("rollups");
     assertThat(browser.complaints()).isEmpty();
   }
 
   @Test
   void theExplorerFindsAnOrderAndExplainsAnAbort() {
     var owner = Accounts.user(5);
-    var user = DevKey.named("user in the explorer");
     var token = new TokenPair(network, owner, 100);
-    token.giveAndAllowPermit2(user, 100);
+    var user = token.newUser(100);
     var transfer = TokenPair.transferTo(B, user.address(), 80);
-    var orders = OrdersContract.address(ChainSetup.ON_ROLLUPS.mailbox());
-    try (var relayer = new CallSender(network, Accounts.user(13));
-        var latecomer = new CallSender(network, owner)) {
+    try (var latecomer = new CallSender(network, owner)) {
       // Each of the two fits the mint limit alone.
       var late = latecomer.prepare(token.on(A), transfer);
-      var order = relayer.submit(relayer.prepare(orders, token.order(user, 100, transfer, 80, 5)));
+      var order = token.relay(token.order(user, 0, 80, 80));
       var report = network.queue().reached(order, "INCLUDED");
       var aborted = latecomer.submit(late);
 

@@ -11,43 +11,45 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.UUID;
 import network.superblock.contracts.OrdersContract;
 import network.superblock.contracts.Permit2;
 import network.superblock.contracts.TokenContract;
 import network.superblock.devnet.chain.ChainClient;
 import network.superblock.devnet.chain.DevKey;
+import network.superblock.devnet.rest.RestClient;
+import network.superblock.devnet.setup.Accounts;
 import network.superblock.devnet.setup.ChainSetup;
 import network.superblock.ethereum.Address;
 import network.superblock.ethereum.Bytes;
 import network.superblock.ethereum.ChainId;
-import org.web3j.abi.FunctionEncoder;
-import org.web3j.abi.datatypes.DynamicBytes;
-import org.web3j.abi.datatypes.DynamicStruct;
-import org.web3j.abi.datatypes.Function;
-import org.web3j.abi.datatypes.StaticStruct;
-import org.web3j.abi.datatypes.Type;
-import org.web3j.abi.datatypes.generated.Bytes32;
-import org.web3j.abi.datatypes.generated.Uint256;
-import org.web3j.abi.datatypes.generated.Uint8;
+import network.superblock.protocol.XtId;
 import org.web3j.crypto.Credentials;
 import org.web3j.crypto.Sign;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.json.JsonMapper;
+import tools.jackson.databind.node.ObjectNode;
 
 /** Deploys a new CrosschainToken on rollups A and B, and signs for its users as a wallet does. */
-@SuppressWarnings("rawtypes") // web3j's signatures have raw types.
-final class TokenPair {
+public final class TokenPair {
 
   static final long SUPPLY = 1_000;
+
+  /** Each order pays this to the relayer. */
+  public static final long FEE = 5;
 
   private static final Address MAILBOX = ChainSetup.ON_ROLLUPS.mailbox();
   private static final long GAS = 4_000_000;
   private static final long DEADLINE = Integer.MAX_VALUE;
 
+  private final TestDevnet network;
   private final DevKey owner;
   private final Map<ChainId, ChainClient> clients = new HashMap<>();
   private final Map<ChainId, Address> addresses = new HashMap<>();
 
   /** The owner gets the supply on A. */
-  TokenPair(TestDevnet network, DevKey owner, long mintLimit) {
+  public TokenPair(TestDevnet network, DevKey owner, long mintLimit) {
+    this.network = network;
     this.owner = owner;
     for (var chain : List.of(A, B)) {
       var url = network.devnet().endpoints().console().resolve("/rpc/" + chain);
@@ -57,14 +59,14 @@ final class TokenPair {
       addresses.put(chain, Address.fromHex(receipt.getContractAddress()));
     }
     send(A, TokenContract.setPeer(B, on(B), BigInteger.ZERO));
-    send(B, TokenContract.setPeer(A, on(A), BigInteger.valueOf(mintLimit)));
+    limitMinting(mintLimit);
   }
 
   Address on(ChainId chain) {
     return requireNonNull(addresses.get(chain));
   }
 
-  long balance(ChainId chain, Address account) {
+  public long balance(ChainId chain, Address account) {
     return client(chain).call(on(chain), TokenContract.balanceOf(account)).longValueExact();
   }
 
@@ -72,9 +74,73 @@ final class TokenPair {
     return TokenContract.crosschainTransfer(chain, receiver, BigInteger.valueOf(amount));
   }
 
-  /** The user signs an ERC-2612 permit, and the owner pays the gas. */
-  void giveAndAllowPermit2(DevKey user, long amount) {
+  /** Lets A mint this much on B, beyond what B has sent to it. */
+  public void limitMinting(long limit) {
+    send(B, TokenContract.setPeer(A, on(A), BigInteger.valueOf(limit)));
+  }
+
+  /** Gives tokens on A to a new user, who has no ether. */
+  public DevKey newUser(long amount) {
+    var user = DevKey.named("user without ether " + UUID.randomUUID());
     send(A, TokenContract.transfer(user.address(), BigInteger.valueOf(amount)));
+    return user;
+  }
+
+  /**
+   * Returns the body for the relayer of an order that moves tokens to the same user on B. It pays
+   * the fee on top, and has the user's first ERC-2612 approval.
+   */
+  public ObjectNode order(DevKey user, long nonce, long amount, long atLeastOnB) {
+    var order = JsonMapper.shared().createObjectNode().put("chainId", A.value());
+    order.put("user", user.address().toString());
+    var permit = order.putObject("permit").put("nonce", nonce).put("deadline", DEADLINE);
+    permit.putObject("permitted").put("token", on(A).toString()).put("amount", amount + FEE);
+    var witness =
+        order
+            .putObject("order")
+            .put("app", on(A).toString())
+            .put("data", transferTo(B, user.address(), amount).toString())
+            .put("receiveChainId", B.value())
+            .put("receiveToken", on(B).toString())
+            .put("receiveAtLeast", atLeastOnB)
+            .put("relayer", Accounts.owner().address().toString())
+            .put("fee", FEE);
+    var message = permit.deepCopy().put("spender", OrdersContract.address(MAILBOX).toString());
+    var typedData =
+        """
+        {"primaryType": "PermitWitnessTransferFrom",
+         "types": {"EIP712Domain": %s, "PermitWitnessTransferFrom": %s, "TokenPermissions": %s, "Order": %s},
+         "domain": {"name": "Permit2", "chainId": %s, "verifyingContract": "%s"}, "message": %s}
+        """
+            .formatted(
+                fields("string name,uint256 chainId,address verifyingContract"),
+                fields(
+                    "TokenPermissions permitted,address spender,uint256 nonce,uint256 deadline,"
+                        + "Order witness"),
+                fields("address token,uint256 amount"),
+                fields(
+                    "address app,bytes data,uint256 receiveChainId,address receiveToken,"
+                        + "uint256 receiveAtLeast,address relayer,uint256 fee"),
+                A,
+                Permit2.ADDRESS,
+                message.set("witness", witness));
+    order.put("signature", sign(user, typedData));
+    var approval = order.putObject("approval").put("value", SUPPLY).put("deadline", DEADLINE);
+    approval.put("signature", approval(user));
+    return order;
+  }
+
+  /** Posts an order to the relayer, and waits until both rollups have mined its xT. */
+  public XtId relay(JsonNode order) {
+    try (var console = new RestClient(network.devnet().endpoints().console())) {
+      var xt =
+          XtId.fromHex(console.post("/api/v1/orders", order).required().get("xtId").asString());
+      var _ = network.queue().reached(xt, "INCLUDED");
+      return xt;
+    }
+  }
+
+  private String approval(DevKey user) {
     var permit =
         """
         {"primaryType": "Permit",
@@ -90,69 +156,9 @@ final class TokenPair {
                 on(A),
                 user.address(),
                 Permit2.ADDRESS,
-                amount,
+                SUPPLY,
                 DEADLINE);
-    var signature = sign(user, permit);
-    send(
-        A,
-        call(
-            "permit",
-            address(user.address()),
-            address(Permit2.ADDRESS),
-            uint(amount),
-            uint(DEADLINE),
-            new Uint8(signature.getV()[0]),
-            new Bytes32(signature.getR()),
-            new Bytes32(signature.getS())));
-  }
-
-  /** Returns the input of {@code Orders.execute}. The token is the app, and the owner relays. */
-  Bytes order(DevKey user, long amount, Bytes data, long atLeastOnB, long fee) {
-    var typedData =
-        """
-        {"primaryType": "PermitWitnessTransferFrom",
-         "types": {"EIP712Domain": %s, "PermitWitnessTransferFrom": %s, "TokenPermissions": %s, "Order": %s},
-         "domain": {"name": "Permit2", "chainId": %s, "verifyingContract": "%s"},
-         "message": {"permitted": {"token": "%s", "amount": %d}, "spender": "%s", "nonce": 0, "deadline": %d,
-           "witness": {"app": "%s", "data": "%s", "receiveChainId": %s, "receiveToken": "%s",
-             "receiveAtLeast": %d, "relayer": "%s", "fee": %d}}}
-        """
-            .formatted(
-                fields("string name,uint256 chainId,address verifyingContract"),
-                fields(
-                    "TokenPermissions permitted,address spender,uint256 nonce,uint256 deadline,Order witness"),
-                fields("address token,uint256 amount"),
-                fields(
-                    "address app,bytes data,uint256 receiveChainId,address receiveToken,"
-                        + "uint256 receiveAtLeast,address relayer,uint256 fee"),
-                A,
-                Permit2.ADDRESS,
-                on(A),
-                amount,
-                OrdersContract.address(MAILBOX),
-                DEADLINE,
-                on(A),
-                data,
-                B,
-                on(B),
-                atLeastOnB,
-                owner.address(),
-                fee);
-    var signature = sign(user, typedData);
-    var packed = Bytes.of(signature.getR()).concat(Bytes.of(signature.getS()));
-    return call(
-        "execute",
-        address(user.address()),
-        new StaticStruct(new StaticStruct(address(on(A)), uint(amount)), uint(0), uint(DEADLINE)),
-        new DynamicStruct(
-            address(on(A)),
-            bytes(data),
-            uint(B.value()),
-            address(on(B)),
-            uint(atLeastOnB),
-            address(owner.address()),
-            uint(fee)),
-        bytes(packed.concat(Bytes.of(signature.getV()))));
+    return sign(user, permit);
   }
 
   private Bytes creation(long supply) {
@@ -168,9 +174,14 @@ final class TokenPair {
     var _ = client(chain).transact(owner, Optional.of(on(chain)), input, 200_000);
   }
 
-  private static Sign.SignatureData sign(DevKey user, String typedData) {
+  private static String sign(DevKey user, String typedData) {
     try {
-      return Sign.signTypedData(typedData, Credentials.create(user.privateKey()).getEcKeyPair());
+      var key = Credentials.create(user.privateKey()).getEcKeyPair();
+      var parts = Sign.signTypedData(typedData, key);
+      return Bytes.of(parts.getR())
+          .concat(Bytes.of(parts.getS()))
+          .concat(Bytes.of(parts.getV()))
+          .toString();
     } catch (IOException e) {
       throw new UncheckedIOException(e);
     }
@@ -180,21 +191,5 @@ final class TokenPair {
     return "["
         + declarations.replaceAll("(\\w+) (\\w+)", "{\"type\": \"$1\", \"name\": \"$2\"}")
         + "]";
-  }
-
-  private static Bytes call(String name, Type... arguments) {
-    return Bytes.fromHex(FunctionEncoder.encode(new Function(name, List.of(arguments), List.of())));
-  }
-
-  private static Type address(Address address) {
-    return new org.web3j.abi.datatypes.Address(address.toString());
-  }
-
-  private static Type uint(long number) {
-    return new Uint256(number);
-  }
-
-  private static Type bytes(Bytes data) {
-    return new DynamicBytes(data.toArray());
   }
 }

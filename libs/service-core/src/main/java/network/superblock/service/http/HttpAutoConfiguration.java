@@ -31,7 +31,11 @@ public class HttpAutoConfiguration {
    */
   private static final List<String> SUBMISSION_PATHS =
       List.of(
-          "/api/v1/xts", "/api/v1/xts/prepare", "/api/v1/xts/simulate", "/api/v1/xts/*/withdrawal", "/api/v1/orders");
+          "/api/v1/xts",
+          "/api/v1/xts/prepare",
+          "/api/v1/xts/simulate",
+          "/api/v1/xts/*/withdrawal",
+          "/api/v1/orders");
 
   /** The limit fits two of the largest JSON-RPC answers. */
   @Bean

@@ -55,7 +55,15 @@ class ServiceRulesTest {
         .definedBy(trees("cli", "devnet", "embedded", "bench"))
         .layer("services")
         .definedBy(
-            trees("slot", "xtqueue", "sequencer", "blockstore", "superblock", "gateway", "relayer", "console"))
+            trees(
+                "slot",
+                "xtqueue",
+                "sequencer",
+                "blockstore",
+                "superblock",
+                "gateway",
+                "relayer",
+                "console"))
         .layer("libraries")
         .definedBy(
             trees(

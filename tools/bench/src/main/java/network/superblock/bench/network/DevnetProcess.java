@@ -43,6 +43,7 @@ public final class DevnetProcess implements AutoCloseable {
           "block-store-service",
           "superblock-service",
           "p2p-gateway",
+          "relayer-service",
           "sequencer-service",
           "verifier",
           "op-node",

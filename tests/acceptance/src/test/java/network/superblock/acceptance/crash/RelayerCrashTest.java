@@ -1,0 +1,93 @@
+package network.superblock.acceptance.crash;
+
+import static network.superblock.acceptance.TestDevnet.A;
+import static network.superblock.acceptance.TestDevnet.B;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.io.UncheckedIOException;
+import java.util.concurrent.CompletableFuture;
+import network.superblock.acceptance.Await;
+import network.superblock.acceptance.TestDevnet;
+import network.superblock.acceptance.TokenPair;
+import network.superblock.acceptance.WholeNetwork;
+import network.superblock.devnet.chain.DevKey;
+import network.superblock.devnet.rest.RestClient;
+import network.superblock.devnet.setup.Accounts;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.AutoClose;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+import tools.jackson.databind.JsonNode;
+
+/** The relayer is killed on each side of its write. No order runs twice, and no nonce strands. */
+@WholeNetwork
+@Timeout(300)
+class RelayerCrashTest {
+
+  private static final String RELAYER = "relayer-service";
+
+  private final ProcessDevnet network;
+  private final TokenPair token;
+  private final DevKey user;
+  @AutoClose private final RestClient relayer;
+
+  RelayerCrashTest(ProcessDevnet network) {
+    this.network = network;
+    this.token = new TokenPair(network, Accounts.user(7), 500);
+    this.user = token.newUser(100);
+    this.relayer = new RestClient(network.addressOf(RELAYER));
+  }
+
+  @AfterEach
+  void disarm() {
+    network.disarm();
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"relayer.xt-signed", "relayer.xt-stored", "relayer.xt-submitted"})
+  void anOrderRunsOnce(String point) {
+    var order = token.order(user, 0, 10, 10);
+    killAt(point, order);
+    network.restart(RELAYER);
+
+    var xt = token.relay(order);
+    assertThat(token.relay(order)).isEqualTo(xt);
+    var _ = token.relay(token.order(user, 1, 20, 20));
+    assertThat(token.balance(B, user.address())).isEqualTo(30);
+    assertThat(token.balance(A, user.address())).isEqualTo(70 - 2 * TokenPair.FEE);
+  }
+
+  @Test
+  void anOrderThatFailsAfterItsSimulationGetsItsReasonAndCanBeSentAgain() {
+    var order = token.order(user, 0, 10, 10);
+    killAt("relayer.xt-stored", order);
+    token.limitMinting(0);
+    network.restart(RELAYER);
+
+    var refusal =
+        Await.within(TestDevnet.LIMIT).until(() -> post(order), it -> it.status() == 422).body();
+    assertThat(refusal.at("/reason/chains/0").asLong()).isEqualTo(B.value());
+    assertThat(token.balance(A, user.address())).isEqualTo(100);
+
+    token.limitMinting(500);
+    var _ = token.relay(order);
+    assertThat(token.balance(B, user.address())).isEqualTo(10);
+  }
+
+  private void killAt(String point, JsonNode order) {
+    network.arm(RELAYER, point, "pause");
+    var lost = CompletableFuture.supplyAsync(() -> post(order));
+    network.awaitReached(RELAYER, point);
+    network.kill(RELAYER);
+    assertThat(lost)
+        .failsWithin(TestDevnet.LIMIT)
+        .withThrowableThat()
+        .withCauseInstanceOf(UncheckedIOException.class);
+  }
+
+  private RestClient.Answer post(JsonNode order) {
+    return relayer.post("/api/v1/orders", order);
+  }
+}
