@@ -46,10 +46,18 @@ contract CrosschainToken is ERC20Crosschain, ERC20Permit, Ownable2Step {
     }
 
     /// @notice Names this token's contract on another rollup, or changes it or its limit. The net mint stays.
+    /// @param token the zero address stops all transfers to and from that rollup
     function setPeer(uint256 chainId, address token, uint256 limit) external onlyOwner {
         _setLink(adapter, InteroperableAddress.formatEvmV1(chainId, token), true);
         mintLimit[chainId] = limit;
         emit PeerSet(chainId, token, limit);
+    }
+
+    /// @dev OpenZeppelin cannot remove a link, and a hostile rollup can send in the name of the zero address too.
+    function getLink(bytes memory chain) public view override returns (address gateway, bytes memory counterpart) {
+        (gateway, counterpart) = super.getLink(chain);
+        (,, address token) = InteroperableAddress.tryParseEvmV1(counterpart);
+        if (token == address(0)) return (address(0), "");
     }
 
     function _crosschainTransfer(address from, bytes memory to, uint256 amount) internal override returns (bytes32) {

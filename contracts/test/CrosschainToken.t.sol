@@ -66,6 +66,33 @@ contract CrosschainTokenTest is TwoRollups {
         _abortOnB(_send(onA, CHAIN_B, 1), _serve(CHAIN_A, 1), reason);
     }
 
+    /// @dev A hostile rollup can send in the name of any address, so naming another peer does not stop it.
+    function test_theZeroAddressCutsAPeerOff() external {
+        _commit(_send(onA, CHAIN_B, 100), _serve(CHAIN_A, 1));
+        onA.setPeer(CHAIN_B, address(0), 0);
+
+        bytes memory payload = abi.encode("", abi.encodePacked(address(0xbad)), 100);
+        address adapterOfB = router.proxyOf(CHAIN_B, address(adapter));
+        vm.expectPartialRevert(ERC7786Recipient.ERC7786RecipientUnauthorizedGateway.selector);
+        vm.prank(adapterOfB);
+        adapter.deliver(CHAIN_B, address(0), address(onA), payload);
+
+        bytes memory reason = abi.encodeWithSelector(CrosschainToken.NoPeer.selector, CHAIN_B);
+        _abortOnA(_send(onA, CHAIN_B, 1), _serve(CHAIN_A, 1), reason);
+
+        onA.setPeer(CHAIN_B, address(onB), 0);
+        _commit(_serve(CHAIN_B, 1), _send(onB, CHAIN_A, 100));
+        vm.assertEq(onA.balanceOf(ALICE), SUPPLY);
+    }
+
+    function test_aRollupThatIsNoPeerMintsNothingFromThePeersAddress() external {
+        bytes memory payload = abi.encode("", abi.encodePacked(ALICE), 1);
+        address adapterOfAThirdRollup = router.proxyOf(99999, address(adapter));
+        vm.expectPartialRevert(ERC7786Recipient.ERC7786RecipientUnauthorizedGateway.selector);
+        vm.prank(adapterOfAThirdRollup);
+        adapter.deliver(99999, address(onA), address(onB), payload);
+    }
+
     function test_aRollupCannotDeliverInTheNameOfAnother() external {
         address adapterOfAThirdRollup = router.proxyOf(99999, address(adapter));
         vm.expectRevert(abi.encodeWithSelector(Erc7786Adapter.NotTheAdapterOf.selector, CHAIN_B, adapterOfAThirdRollup));
