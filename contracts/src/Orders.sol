@@ -71,16 +71,16 @@ contract Orders is ReentrancyGuardTransient {
         if (order.fee > 0) _callToken(user, token, abi.encodeCall(IERC20.transfer, (order.relayer, order.fee)));
 
         if (order.receiveAtLeast == 0) {
-            result = _callApp(user, token, order);
+            result = _callApp(user, permit.permitted, order);
         } else if (order.receiveChainId == block.chainid) {
             uint256 before = _balance(order.receiveToken, user);
-            result = _callApp(user, token, order);
+            result = _callApp(user, permit.permitted, order);
             _requireGain(order.receiveToken, user, before, order.receiveAtLeast);
         } else {
             // An unread message aborts the xT, so whoever builds it cannot leave the check out.
             bytes memory minimum = abi.encode(user, order.receiveToken, order.receiveAtLeast);
             _mailbox.write(order.receiveChainId, address(this), 0, "", minimum);
-            result = _callApp(user, token, order);
+            result = _callApp(user, permit.permitted, order);
         }
 
         uint256 rest = _balance(token, executorOf(user));
@@ -121,11 +121,14 @@ contract Orders is ReentrancyGuardTransient {
         );
     }
 
-    /// @dev The allowance follows the balance, because a token may take a fee from each transfer.
-    function _callApp(address user, address token, Order calldata order) private returns (bytes memory result) {
-        _callToken(user, token, abi.encodeCall(IERC20.approve, (order.app, _balance(token, executorOf(user)))));
+    /// @dev The allowance must not follow the executor's balance, which includes what earlier apps have paid to it.
+    function _callApp(address user, IPermit2.TokenPermissions calldata permitted, Order calldata order)
+        private
+        returns (bytes memory result)
+    {
+        _callToken(user, permitted.token, abi.encodeCall(IERC20.approve, (order.app, permitted.amount - order.fee)));
         result = _callAs(user, order.app, order.data);
-        _callToken(user, token, abi.encodeCall(IERC20.approve, (order.app, 0)));
+        _callToken(user, permitted.token, abi.encodeCall(IERC20.approve, (order.app, 0)));
     }
 
     /// @dev Some tokens, such as USDT, return nothing.

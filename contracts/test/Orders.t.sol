@@ -1,19 +1,22 @@
 // SPDX-License-Identifier: Apache-2.0
 pragma solidity ^0.8.37;
 
+import {IERC20Errors} from "@openzeppelin/contracts/interfaces/draft-IERC6093.sol";
 import {ERC20} from "@openzeppelin/contracts/token/ERC20/ERC20.sol";
 import {IERC20, SafeERC20} from "@openzeppelin/contracts/token/ERC20/utils/SafeERC20.sol";
 import {ECDSA} from "@openzeppelin/contracts/utils/cryptography/ECDSA.sol";
 import {ReentrancyGuardTransient} from "@openzeppelin/contracts/utils/ReentrancyGuardTransient.sol";
+import {IMailbox} from "../src/IMailbox.sol";
 import {IPermit2} from "../src/IPermit2.sol";
 import {Orders} from "../src/Orders.sol";
 import {CHAIN_A, CHAIN_B} from "./Coordinator.sol";
-import {TwoRollups} from "./TwoRollups.sol";
+import {SignedOrders} from "./SignedOrders.sol";
 import {vm} from "./Vm.sol";
 
 contract OddToken is ERC20("Token", "T") {
     bool private _silent;
     uint256 private _toll;
+    bool private _refuses;
 
     function mint(address to, uint256 amount) external {
         _mint(to, amount);
@@ -25,8 +28,13 @@ contract OddToken is ERC20("Token", "T") {
         (_silent, _toll) = (silent, toll);
     }
 
+    /// @notice Makes each transfer do nothing and return false.
+    function refuse() external {
+        _refuses = true;
+    }
+
     function transfer(address to, uint256 amount) public override returns (bool) {
-        return _answer(super.transfer(to, amount));
+        return _answer(!_refuses && super.transfer(to, amount));
     }
 
     function approve(address spender, uint256 amount) public override returns (bool) {
@@ -69,31 +77,10 @@ contract SmartWallet {
 }
 
 /// forge-config: default.isolate = true
-contract OrdersTest is TwoRollups {
-    struct Signed {
-        address user;
-        IPermit2.PermitTransferFrom permit;
-        Orders.Order order;
-        bytes signature;
-    }
-
-    /// @dev The wallet signs this.
-    struct Typed {
-        IPermit2.TokenPermissions permitted;
-        address spender;
-        uint256 nonce;
-        uint256 deadline;
-        Orders.Order witness;
-    }
-
+contract OrdersTest is SignedOrders {
     uint256 private constant KEY = 0xa11ce;
     uint256 private constant FUNDS = 1_000;
-    address private constant RELAYER = address(0x7e);
-    string private constant ORDER = "Order(address app,bytes data,uint256 receiveChainId,address receiveToken,"
-        "uint256 receiveAtLeast,address relayer,uint256 fee)";
 
-    Orders private orders;
-    IPermit2 private permit2;
     OddToken private tokenIn;
     OddToken private tokenOut;
     OddToken private tokenOutProxy;
@@ -101,11 +88,7 @@ contract OrdersTest is TwoRollups {
     address private alice = vm.addr(KEY);
 
     function setUp() external {
-        _deployRouter();
-        orders = new Orders(router);
-        permit2 = orders.PERMIT2();
-        string memory code = vm.readFile("../libs/contract-bindings/src/main/resources/external/Permit2.hex");
-        vm.etch(address(permit2), vm.parseBytes(code));
+        _deployOrders();
         (tokenIn, tokenOut, app) = (new OddToken(), new OddToken(), new Doubler());
         tokenOutProxy = OddToken(router.createProxy(CHAIN_B, address(tokenOut)));
         _fund(alice);
@@ -169,6 +152,64 @@ contract OrdersTest is TwoRollups {
         _abortOnA(_execute(_sign(it)), _check(1), abi.encodeWithSelector(IPermit2.SignatureExpired.selector, 0));
     }
 
+    function test_anOrderWithAMinimumElsewhereDoesNotRunOutsideAnXt() external {
+        Signed memory it = _swap(alice);
+        it.order.data = abi.encodeCall(app.swap, (tokenIn, tokenOut, 80, alice));
+        _sign(it);
+        vm.expectRevert(abi.encodePacked(IMailbox.Closed.selector));
+        orders.execute(it.user, it.permit, it.order, it.signature);
+    }
+
+    function test_aSignatureHoldsOnlyOnItsOwnRollupAndForItsOwnUser() external {
+        bytes memory reason = abi.encodePacked(IPermit2.InvalidSigner.selector);
+        Signed memory it = _sign(_swap(alice));
+        _abortOnB(_check(CHAIN_B, 1), _execute(it), reason);
+
+        it.user = address(0xb0b);
+        _fund(it.user);
+        _abortOnA(_execute(it), _check(1), reason);
+    }
+
+    function test_aThiefWhoSendsTheOrderGetsNothing() external {
+        Leg memory leg = _execute(_sign(_swap(alice)));
+        leg.from = address(0xbad);
+        _commit(leg, _check(1));
+        vm.assertEq(tokenIn.balanceOf(leg.from), 0);
+        vm.assertEq(tokenIn.balanceOf(RELAYER), 5);
+        vm.assertEq(tokenOut.balanceOf(alice), 160);
+    }
+
+    function test_nobodyElseCommandsTheExecutor() external {
+        address executor = orders.executorOf(alice);
+        tokenIn.mint(executor, 1);
+        (bool success,) = executor.call(abi.encodePacked(tokenIn, abi.encodeCall(tokenIn.transfer, (RELAYER, 1))));
+        vm.assertEq(success, false);
+    }
+
+    function test_theFeeIsAPartOfTheAmount() external {
+        Signed memory it = _swap(alice);
+        it.order.fee = 101;
+        _abortOnA(_execute(_sign(it)), _check(1), abi.encodeWithSelector(Orders.FeeAboveAmount.selector, 101, 100));
+    }
+
+    function test_anAppCannotTakeWhatAnEarlierOrderLeftWithTheExecutor() external {
+        tokenIn.mint(orders.executorOf(alice), 500);
+        Signed memory greedy = _swap(alice);
+        greedy.order.data = abi.encodeCall(app.swap, (tokenIn, tokenOutProxy, 96, alice));
+        bytes memory reason = abi.encodeWithSelector(IERC20Errors.ERC20InsufficientAllowance.selector, app, 95, 96);
+        _abortOnA(_execute(_sign(greedy)), _check(1), reason);
+
+        _commit(_execute(_sign(_swap(alice))), _check(1));
+        vm.assertEq(tokenIn.balanceOf(alice), FUNDS - 85 + 500);
+        vm.assertEq(tokenIn.allowance(orders.executorOf(alice), address(app)), 0);
+    }
+
+    function test_anAppThatTakesTheTokensAndCallsNobodyIsRefused() external {
+        Signed memory it = _swap(alice);
+        (it.order.app, it.order.data) = (address(tokenIn), abi.encodeCall(tokenIn.transfer, (address(app), 95)));
+        _abortOnB(_execute(_sign(it)), _check(0), abi.encodeWithSelector(Orders.ReceivedTooLittle.selector, 0, 160));
+    }
+
     function test_anOrderCannotSpendAStolenSignature() external {
         address wallet = address(new SmartWallet(alice));
         _fund(wallet);
@@ -194,6 +235,19 @@ contract OrdersTest is TwoRollups {
         (it.order.app, it.order.data) = (address(orders), _check(0).data);
         bytes memory reason = abi.encodePacked(ReentrancyGuardTransient.ReentrancyGuardReentrantCall.selector);
         _abortOnA(_execute(_sign(it)), _check(0), reason);
+
+        Signed memory inner = _swap(alice);
+        inner.permit.nonce = 1;
+        it.order.data = _execute(_sign(inner)).data;
+        _abortOnA(_execute(_sign(it)), _check(1), reason);
+    }
+
+    /// @dev Otherwise one payment would meet the minimums of two orders.
+    function test_noOrderRunsWhileTheReceivingRollupChecksAnother() external {
+        Signed memory it = _swap(alice);
+        (it.order.app, it.order.data) = (router.createProxy(CHAIN_B, address(orders)), _check(99999, 0).data);
+        bytes memory reason = abi.encodePacked(ReentrancyGuardTransient.ReentrancyGuardReentrantCall.selector);
+        _abortOnB(_execute(_sign(it)), _check(1), reason);
     }
 
     function test_aSmartContractWalletSigns() external {
@@ -201,6 +255,37 @@ contract OrdersTest is TwoRollups {
         _fund(wallet);
         _commit(_execute(_sign(_swap(wallet))), _check(1));
         vm.assertEq(tokenOut.balanceOf(wallet), 160);
+    }
+
+    function test_aSmartContractWalletRefusesAnotherKey() external {
+        address wallet = address(new SmartWallet(address(0xb0b)));
+        _fund(wallet);
+        bytes memory reason = abi.encodePacked(IPermit2.InvalidContractSignature.selector);
+        _abortOnA(_execute(_sign(_swap(wallet))), _check(1), reason);
+    }
+
+    /// @dev Permit2's message does not name its owner. docs/apps/orders.md warns of this.
+    function test_aWalletThatDoesNotSignItsOwnAddressAcceptsItsSignersOtherOrders() external {
+        address wallet = address(new SmartWallet(alice));
+        _fund(wallet);
+        Signed memory it = _swap(alice);
+        it.order.receiveAtLeast = 0;
+        _commit(_execute(_sign(it)), _serve(CHAIN_A, 1));
+        it.user = wallet;
+        _commit(_execute(it), _serve(CHAIN_A, 1));
+        vm.assertEq(tokenIn.balanceOf(wallet), FUNDS - 85);
+    }
+
+    function test_aTokenThatAnswersFalseIsRefused() external {
+        tokenIn.refuse();
+        bytes memory reason = abi.encodeWithSelector(Orders.TokenRefused.selector, tokenIn);
+        _abortOnA(_execute(_sign(_swap(alice))), _check(1), reason);
+    }
+
+    function test_theMinimumCountsWhatArrivesAfterATokensFee() external {
+        tokenOut.behave(false, 1);
+        bytes memory reason = abi.encodeWithSelector(Orders.ReceivedTooLittle.selector, 159, 160);
+        _abortOnB(_execute(_sign(_swap(alice))), _check(1), reason);
     }
 
     function test_aTokenMayReturnNoValueAndTakeAFee() external {
@@ -225,32 +310,11 @@ contract OrdersTest is TwoRollups {
         it.order = Orders.Order(address(app), data, CHAIN_B, address(tokenOut), 160, RELAYER, 5);
     }
 
-    /// @dev Forge's own EIP-712 encoder hashes the order, so a mistake in the contract's hash shows.
-    function _witness(Orders.Order memory order) private pure returns (bytes32) {
-        return vm.eip712HashStruct(ORDER, abi.encode(order));
-    }
-
     function _sign(Signed memory it) private view returns (Signed memory) {
-        string memory permitType = string.concat(
-            "PermitWitnessTransferFrom(TokenPermissions permitted,address spender,uint256 nonce,uint256 deadline,"
-            "Order witness)",
-            ORDER,
-            "TokenPermissions(address token,uint256 amount)"
-        );
-        Typed memory typed = Typed(it.permit.permitted, address(orders), it.permit.nonce, it.permit.deadline, it.order);
-        bytes32 message = vm.eip712HashStruct(permitType, abi.encode(typed));
-        (, bytes memory domain) = address(permit2).staticcall(abi.encodeWithSignature("DOMAIN_SEPARATOR()"));
-        (bytes32 r, bytes32 vs) = vm.signCompact(KEY, keccak256(abi.encodePacked("\x19\x01", domain, message)));
-        it.signature = abi.encodePacked(r, vs);
-        return it;
-    }
-
-    function _execute(Signed memory it) private view returns (Leg memory) {
-        bytes memory data = abi.encodeCall(orders.execute, (it.user, it.permit, it.order, it.signature));
-        return Leg(RELAYER, address(orders), data);
+        return _sign(it, KEY);
     }
 
     function _check(uint256 calls) private view returns (Leg memory) {
-        return Leg(RELAYER, address(orders), abi.encodeCall(orders.serve, (CHAIN_A, _times(CHAIN_A, calls))));
+        return _check(CHAIN_A, calls);
     }
 }

@@ -1,0 +1,70 @@
+// SPDX-License-Identifier: Apache-2.0
+pragma solidity ^0.8.37;
+
+import {IPermit2} from "../src/IPermit2.sol";
+import {Orders} from "../src/Orders.sol";
+import {TwoRollups} from "./TwoRollups.sol";
+import {vm} from "./Vm.sol";
+
+/// @notice Signs orders as a wallet does, and makes their legs as a relayer does. It runs the real Permit2.
+abstract contract SignedOrders is TwoRollups {
+    struct Signed {
+        address user;
+        IPermit2.PermitTransferFrom permit;
+        Orders.Order order;
+        bytes signature;
+    }
+
+    /// @dev The wallet signs this.
+    struct Typed {
+        IPermit2.TokenPermissions permitted;
+        address spender;
+        uint256 nonce;
+        uint256 deadline;
+        Orders.Order witness;
+    }
+
+    address internal constant RELAYER = address(0x7e);
+    string internal constant ORDER = "Order(address app,bytes data,uint256 receiveChainId,address receiveToken,"
+        "uint256 receiveAtLeast,address relayer,uint256 fee)";
+
+    Orders internal orders;
+    IPermit2 internal permit2;
+
+    function _deployOrders() internal {
+        _deployRouter();
+        orders = new Orders(router);
+        permit2 = orders.PERMIT2();
+        string memory code = vm.readFile("../libs/contract-bindings/src/main/resources/external/Permit2.hex");
+        vm.etch(address(permit2), vm.parseBytes(code));
+    }
+
+    /// @dev Forge's own EIP-712 encoder hashes the order, so a mistake in the contract's hash shows.
+    function _witness(Orders.Order memory order) internal pure returns (bytes32) {
+        return vm.eip712HashStruct(ORDER, abi.encode(order));
+    }
+
+    function _sign(Signed memory it, uint256 key) internal view returns (Signed memory) {
+        string memory permitType = string.concat(
+            "PermitWitnessTransferFrom(TokenPermissions permitted,address spender,uint256 nonce,uint256 deadline,"
+            "Order witness)",
+            ORDER,
+            "TokenPermissions(address token,uint256 amount)"
+        );
+        Typed memory typed = Typed(it.permit.permitted, address(orders), it.permit.nonce, it.permit.deadline, it.order);
+        bytes32 message = vm.eip712HashStruct(permitType, abi.encode(typed));
+        (, bytes memory domain) = address(permit2).staticcall(abi.encodeWithSignature("DOMAIN_SEPARATOR()"));
+        (bytes32 r, bytes32 vs) = vm.signCompact(key, keccak256(abi.encodePacked("\x19\x01", domain, message)));
+        it.signature = abi.encodePacked(r, vs);
+        return it;
+    }
+
+    function _execute(Signed memory it) internal view returns (Leg memory) {
+        bytes memory data = abi.encodeCall(orders.execute, (it.user, it.permit, it.order, it.signature));
+        return Leg(RELAYER, address(orders), data);
+    }
+
+    function _check(uint256 origin, uint256 calls) internal view returns (Leg memory) {
+        return Leg(RELAYER, address(orders), abi.encodeCall(orders.serve, (origin, _times(origin, calls))));
+    }
+}
