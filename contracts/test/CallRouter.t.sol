@@ -33,6 +33,19 @@ contract Counter {
     }
 }
 
+/// @notice A hostile sender of `serve`.
+contract Server {
+    function serveAndMeddle(ICallRouter router, uint256[] calldata callers, Counter counter) external {
+        router.serve(callers);
+        counter.add(100);
+        router.serve(callers);
+    }
+
+    function serveWithGas(ICallRouter router, uint256[] calldata callers, uint256 gas) external {
+        try router.serve{gas: gas}(callers) {} catch {}
+    }
+}
+
 /// forge-config: default.isolate = true
 contract CallRouterTest is TwoRollups {
     using Coordinator for Mailbox;
@@ -74,6 +87,39 @@ contract CallRouterTest is TwoRollups {
         (bool twice,,) = _xt(_add(1), _serve(CHAIN_A, 2));
         (bool never,,) = _xt(_add(1), _serve(CHAIN_A, 0));
         vm.assertEq(twice || never, false);
+    }
+
+    /// forge-config: default.fuzz.runs = 48
+    function testFuzz_aServerThatWithholdsGasCommitsTheWholeCallOrNothing(uint16 gas) external {
+        Server server = new Server();
+        bytes memory data = abi.encodeCall(server.serveWithGas, (router, _times(CHAIN_A, 1), uint256(gas) * 8));
+        (bool commits,,) = _xt(_add(7), Leg(ALICE, address(server), data));
+        vm.assertEq(onB.count(), commits ? 7 : 0);
+    }
+
+    /// @dev The router cannot prevent this. docs/apps/calls.md warns of it.
+    function test_theServerCanActBetweenTwoCalls() external {
+        Server server = new Server();
+        Leg memory leg = Leg(ALICE, address(onA), abi.encodeCall(onA.addTwice, (proxy)));
+        bytes memory data = abi.encodeCall(server.serveAndMeddle, (router, _times(CHAIN_A, 1), onB));
+        vm.assertEq(_commit(leg, Leg(ALICE, address(server), data)), abi.encode(102));
+    }
+
+    function test_callsRunInTheOrderOfTheirNumbersHoweverTheyAreDelivered() external {
+        Mailbox.Message[] memory calls = new Mailbox.Message[](2);
+        calls[0] = _callFromB(2, address(0xb0b));
+        calls[1] = _callFromB(0, ALICE);
+        mailbox.open(calls);
+        router.serve(_times(CHAIN_B, 2));
+        vm.assertEq(onA.lastCaller(), router.proxyOf(CHAIN_B, address(0xb0b)));
+    }
+
+    function test_onlyTheOtherRouterSendsCalls() external {
+        Mailbox.Message memory forged = _callFromB(0, ALICE);
+        forged.sender = address(0xbad);
+        mailbox.open(forged);
+        vm.expectPartialRevert(IMailbox.MessageNotFound.selector);
+        router.serve(_times(CHAIN_B, 1));
     }
 
     function test_aSecondTransactionCannotServeTheSameCall() external {
@@ -128,6 +174,11 @@ contract CallRouterTest is TwoRollups {
     function test_aProxyStandsForAnotherRollup() external {
         vm.expectRevert(abi.encodeWithSelector(ICallRouter.NotAnotherRollup.selector, CHAIN_A));
         router.createProxy(CHAIN_A, ALICE);
+    }
+
+    function _callFromB(uint256 number, address caller) private view returns (Mailbox.Message memory) {
+        bytes memory call = abi.encodePacked(hex"00", caller, onA, abi.encodeCall(onA.add, (1)));
+        return Mailbox.Message(CHAIN_B, address(router), address(router), number, "", call);
     }
 
     function _add(uint256 amount) private view returns (Leg memory) {
