@@ -87,16 +87,16 @@ contract CrosschainTokenTest is TwoRollups {
 
     function test_aRollupThatIsNoPeerMintsNothingFromThePeersAddress() external {
         bytes memory payload = abi.encode("", abi.encodePacked(ALICE), 1);
-        address adapterOfAThirdRollup = router.proxyOf(99999, address(adapter));
+        address thirdAdapter = router.proxyOf(99999, address(adapter));
         vm.expectPartialRevert(ERC7786Recipient.ERC7786RecipientUnauthorizedGateway.selector);
-        vm.prank(adapterOfAThirdRollup);
+        vm.prank(thirdAdapter);
         adapter.deliver(99999, address(onA), address(onB), payload);
     }
 
     function test_aRollupCannotDeliverInTheNameOfAnother() external {
-        address adapterOfAThirdRollup = router.proxyOf(99999, address(adapter));
-        vm.expectRevert(abi.encodeWithSelector(Erc7786Adapter.NotTheAdapterOf.selector, CHAIN_B, adapterOfAThirdRollup));
-        vm.prank(adapterOfAThirdRollup);
+        address thirdAdapter = router.proxyOf(99999, address(adapter));
+        vm.expectRevert(abi.encodeWithSelector(Erc7786Adapter.NotTheAdapterOf.selector, CHAIN_B, thirdAdapter));
+        vm.prank(thirdAdapter);
         adapter.deliver(CHAIN_B, address(onB), address(onA), "");
     }
 
