@@ -14,7 +14,7 @@ import {IPermit2} from "./IPermit2.sol";
 /// @notice The user signs: take at most this amount here, call this app, and I must get at least that amount there.
 /// The contract has the same address on every rollup, has no owner and never holds tokens. See docs/apps/orders.md.
 contract Orders is ReentrancyGuardTransient {
-    /// @notice The witness of Permit2's `PermitWitnessTransferFrom`.
+    /// @notice The witness of Permit2's `PermitWitnessTransferFrom` is the user's address, followed by these fields.
     /// @param app gets an allowance for the permitted amount less the fee, and is called with `data`
     /// @param receiveChainId the rollup on which the user's balance must grow; it may be this one
     /// @param receiveToken the zero address stands for ether
@@ -46,8 +46,8 @@ contract Orders is ReentrancyGuardTransient {
 
     IPermit2 public constant PERMIT2 = IPermit2(0x000000000022D473030F116dDEE9F6B43aC78BA3);
 
-    string private constant ORDER_TYPE = "Order(address app,bytes data,uint256 receiveChainId,address receiveToken,"
-        "uint256 receiveAtLeast,address relayer,uint256 fee)";
+    string private constant ORDER_TYPE = "Order(address user,address app,bytes data,uint256 receiveChainId,"
+        "address receiveToken,uint256 receiveAtLeast,address relayer,uint256 fee)";
 
     CallRouter public immutable router;
     IMailbox private immutable _mailbox;
@@ -115,7 +115,7 @@ contract Orders is ReentrancyGuardTransient {
             permit,
             IPermit2.SignatureTransferDetails(executorOf(user), permit.permitted.amount),
             user,
-            _hash(order),
+            _hash(user, order),
             string.concat("Order witness)", ORDER_TYPE, "TokenPermissions(address token,uint256 amount)"),
             signature
         );
@@ -151,10 +151,12 @@ contract Orders is ReentrancyGuardTransient {
         return token == address(0) ? account.balance : IERC20(token).balanceOf(account);
     }
 
-    function _hash(Order calldata order) private pure returns (bytes32) {
+    /// @dev Permit2's message does not name the user, so it alone would also hold for the signer's smart wallets.
+    function _hash(address user, Order calldata order) private pure returns (bytes32) {
         return keccak256(
             abi.encode(
                 keccak256(bytes(ORDER_TYPE)),
+                user,
                 order.app,
                 keccak256(order.data),
                 order.receiveChainId,

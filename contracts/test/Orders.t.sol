@@ -222,7 +222,7 @@ contract OrdersTest is SignedOrders {
                 stolen.permit,
                 IPermit2.SignatureTransferDetails(wallet, 100),
                 alice,
-                _witness(stolen.order),
+                vm.eip712HashStruct(ORDER, abi.encode(_witness(stolen))),
                 string.concat("Order witness)", ORDER, "TokenPermissions(address token,uint256 amount)"),
                 stolen.signature
             )
@@ -264,16 +264,14 @@ contract OrdersTest is SignedOrders {
         _abortOnA(_execute(_sign(_swap(wallet))), _check(1), reason);
     }
 
-    /// @dev Permit2's message does not name its owner. docs/apps/orders.md warns of this.
-    function test_aWalletThatDoesNotSignItsOwnAddressAcceptsItsSignersOtherOrders() external {
+    function test_anOrderDoesNotHoldForItsSignersSmartWallet() external {
         address wallet = address(new SmartWallet(alice));
         _fund(wallet);
         Signed memory it = _swap(alice);
         it.order.receiveAtLeast = 0;
         _commit(_execute(_sign(it)), _serve(CHAIN_A, 1));
         it.user = wallet;
-        _commit(_execute(it), _serve(CHAIN_A, 1));
-        vm.assertEq(tokenIn.balanceOf(wallet), FUNDS - 85);
+        _abortOnA(_execute(it), _serve(CHAIN_A, 1), abi.encodePacked(IPermit2.InvalidContractSignature.selector));
     }
 
     function test_aTokenThatAnswersFalseIsRefused() external {

@@ -21,12 +21,23 @@ abstract contract SignedOrders is TwoRollups {
         address spender;
         uint256 nonce;
         uint256 deadline;
-        Orders.Order witness;
+        Witness witness;
+    }
+
+    struct Witness {
+        address user;
+        address app;
+        bytes data;
+        uint256 receiveChainId;
+        address receiveToken;
+        uint256 receiveAtLeast;
+        address relayer;
+        uint256 fee;
     }
 
     address internal constant RELAYER = address(0x7e);
-    string internal constant ORDER = "Order(address app,bytes data,uint256 receiveChainId,address receiveToken,"
-        "uint256 receiveAtLeast,address relayer,uint256 fee)";
+    string internal constant ORDER = "Order(address user,address app,bytes data,uint256 receiveChainId,"
+        "address receiveToken,uint256 receiveAtLeast,address relayer,uint256 fee)";
 
     Orders internal orders;
     IPermit2 internal permit2;
@@ -39,11 +50,12 @@ abstract contract SignedOrders is TwoRollups {
         vm.etch(address(permit2), vm.parseBytes(code));
     }
 
-    /// @dev Forge's own EIP-712 encoder hashes the order, so a mistake in the contract's hash shows.
-    function _witness(Orders.Order memory order) internal pure returns (bytes32) {
-        return vm.eip712HashStruct(ORDER, abi.encode(order));
+    function _witness(Signed memory it) internal pure returns (Witness memory) {
+        Orders.Order memory o = it.order;
+        return Witness(it.user, o.app, o.data, o.receiveChainId, o.receiveToken, o.receiveAtLeast, o.relayer, o.fee);
     }
 
+    /// @dev Forge's own EIP-712 encoder hashes the order, so a mistake in the contract's hash shows.
     function _sign(Signed memory it, uint256 key) internal view returns (Signed memory) {
         string memory permitType = string.concat(
             "PermitWitnessTransferFrom(TokenPermissions permitted,address spender,uint256 nonce,uint256 deadline,"
@@ -51,7 +63,8 @@ abstract contract SignedOrders is TwoRollups {
             ORDER,
             "TokenPermissions(address token,uint256 amount)"
         );
-        Typed memory typed = Typed(it.permit.permitted, address(orders), it.permit.nonce, it.permit.deadline, it.order);
+        Typed memory typed =
+            Typed(it.permit.permitted, address(orders), it.permit.nonce, it.permit.deadline, _witness(it));
         bytes32 message = vm.eip712HashStruct(permitType, abi.encode(typed));
         (, bytes memory domain) = address(permit2).staticcall(abi.encodeWithSignature("DOMAIN_SEPARATOR()"));
         (bytes32 r, bytes32 vs) = vm.signCompact(key, keccak256(abi.encodePacked("\x19\x01", domain, message)));

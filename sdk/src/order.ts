@@ -74,6 +74,7 @@ const types = {
     { name: 'amount', type: 'uint256' },
   ],
   Order: [
+    { name: 'user', type: 'address' },
     { name: 'app', type: 'address' },
     { name: 'data', type: 'bytes' },
     { name: 'receiveChainId', type: 'uint256' },
@@ -109,12 +110,13 @@ export async function signOrder(client: Client, network: Network, parameters: Or
     relayer,
     fee,
   };
+  const witness = { user: account.address, ...order, receiveChainId: BigInt(order.receiveChainId) };
   const signature = await signTypedData(client, {
     account,
     domain: { name: 'Permit2', chainId, verifyingContract: permit2 },
     types,
     primaryType: 'PermitWitnessTransferFrom',
-    message: { ...permit, spender: orders, witness: { ...order, receiveChainId: BigInt(order.receiveChainId) } },
+    message: { ...permit, spender: orders, witness },
   });
   return { chainId, user: account.address, permit, order, signature, approval };
 }

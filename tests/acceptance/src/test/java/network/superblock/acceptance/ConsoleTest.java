@@ -213,7 +213,7 @@ class ConsoleTest {
   void onePageDescribesTheApisOfAllServices() {
 
     browser.visit(console().resolve("/swagger-ui.html"));
-    browser.await().until(() -> browser.count(".opblock-tag") == 7);
+    browser.await().until(() -> browser.count(".opblock-tag") == 8);
     assertThat(browser.count("[data-path='/api/v1/xts']")).isPositive();
     assertThat(browser.complaints()).isEmpty();
   }

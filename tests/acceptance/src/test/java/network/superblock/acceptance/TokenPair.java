@@ -119,11 +119,11 @@ public final class TokenPair {
                         + "Order witness"),
                 fields("address token,uint256 amount"),
                 fields(
-                    "address app,bytes data,uint256 receiveChainId,address receiveToken,"
-                        + "uint256 receiveAtLeast,address relayer,uint256 fee"),
+                    "address user,address app,bytes data,uint256 receiveChainId,"
+                        + "address receiveToken,uint256 receiveAtLeast,address relayer,uint256 fee"),
                 A,
                 Permit2.ADDRESS,
-                message.set("witness", witness));
+                message.set("witness", witness.deepCopy().put("user", user.address().toString())));
     order.put("signature", sign(user, typedData));
     var approval = order.putObject("approval").put("value", SUPPLY).put("deadline", DEADLINE);
     approval.put("signature", approval(user));

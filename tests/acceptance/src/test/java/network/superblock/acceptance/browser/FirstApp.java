@@ -139,6 +139,11 @@ public final class FirstApp implements AutoCloseable {
       var ether = rollup(chain).control("eth_getBalance", user.address().toString(), "latest");
       assertThat(ether.asString()).as("ether on %s", chain).isEqualTo("0x0");
     }
+
+    browser.visit(refused);
+    browser.awaitParts(".rows", "User of an order");
+    browser.visit(swapped);
+    browser.awaitParts("#legs", "calls execute on Orders", "calls serve on Orders");
     assertThat(browser.complaints()).isEmpty();
   }
 
