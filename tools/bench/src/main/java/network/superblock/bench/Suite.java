@@ -10,6 +10,7 @@ import network.superblock.bench.network.IdleBenchmark;
 import network.superblock.bench.preconfirmation.GossipBenchmark;
 import network.superblock.bench.rollups.BundlesBenchmark;
 import network.superblock.bench.rollups.OpStackBenchmark;
+import network.superblock.bench.rollups.OrdersBenchmark;
 import network.superblock.bench.rollups.RollupsBenchmark;
 
 /** Names the benchmarks on the command line. */
@@ -21,6 +22,7 @@ enum Suite {
   ROLLUPS,
   BUNDLES,
   OP_STACK,
+  ORDERS,
   STARVATION,
   DELAY,
   GOSSIP;
@@ -34,6 +36,7 @@ enum Suite {
       case ROLLUPS -> new RollupsBenchmark();
       case BUNDLES -> new BundlesBenchmark();
       case OP_STACK -> new OpStackBenchmark();
+      case ORDERS -> new OrdersBenchmark();
       case STARVATION -> new StarvationBenchmark();
       case DELAY -> new BlockDelayBenchmark();
       case GOSSIP -> new GossipBenchmark();

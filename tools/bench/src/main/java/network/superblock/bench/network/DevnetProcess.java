@@ -7,6 +7,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.SortedMap;
+import java.util.StringJoiner;
 import java.util.TreeMap;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
@@ -99,6 +100,17 @@ public final class DevnetProcess implements AutoCloseable {
     return used;
   }
 
+  /** Divides the processor time since {@code before} among this many xTs. */
+  public String describeProcessorMillis(Map<String, Long> before, int xts) {
+    var costs = new StringJoiner(", ");
+    processorMillis()
+        .forEach((name, millis) ->
+            costs.add(
+                "%s %.1f"
+                    .formatted(name, (millis - before.getOrDefault(name, 0L)) / (double) xts)));
+    return costs.toString();
+  }
+
   private String kindOf(ProcessHandle process) {
     if (process.equals(handle())) {
       return "kafka";
@@ -113,6 +125,11 @@ public final class DevnetProcess implements AutoCloseable {
 
   public String kafka() {
     return endpoints.get("kafka").asString();
+  }
+
+  /** Returns the network's one address. */
+  public URI console() {
+    return URI.create(endpoints.get("console").asString());
   }
 
   public URI xtQueueService() {

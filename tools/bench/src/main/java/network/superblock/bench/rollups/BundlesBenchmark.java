@@ -7,7 +7,6 @@ import java.util.EnumMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.StringJoiner;
 import network.superblock.bench.Benchmark;
 import network.superblock.bench.RunFraction;
 import network.superblock.bench.network.DevnetHost;
@@ -71,14 +70,7 @@ public final class BundlesBenchmark implements Benchmark {
         var begin = System.nanoTime();
         var count = wallets.saturate(workload, fraction.of(LOAD));
         rates.put(workload, count * 1e9 / (System.nanoTime() - begin));
-        var costs = new StringJoiner(", ");
-        devnet
-            .processorMillis()
-            .forEach((name, millis) ->
-                costs.add(
-                    "%s %.1f"
-                        .formatted(
-                            name, (millis - before.getOrDefault(name, 0L)) / (double) count)));
+        var costs = devnet.describeProcessorMillis(before, count);
         results.tell(
             "  %s: %.1f xTs/s; processor ms for each: %s"
                 .formatted(workload, rates.get(workload), costs));

@@ -93,7 +93,7 @@ public final class OpStackBenchmark implements Benchmark {
     }
   }
 
-  private static DevnetProcess start(RollupClient client, Results results) throws Exception {
+  static DevnetProcess start(RollupClient client, Results results) throws Exception {
     return DevnetProcess.start(
         List.of(
             "-D" + DevnetHost.CLIENT + "=" + client.name(),
@@ -102,7 +102,7 @@ public final class OpStackBenchmark implements Benchmark {
         results::tell);
   }
 
-  private static double transfersPerSecond(XtWallets wallets, RunFraction fraction, Results results)
+  static double transfersPerSecond(XtWallets wallets, RunFraction fraction, Results results)
       throws Exception {
     results.tell("  warms up");
     wallets.saturate(Workload.TRANSFER, fraction.of(TRANSFERS));
