@@ -239,8 +239,10 @@ public final class OrderRelay {
     }
     var cost = OrderXt.costOf(transactions).amount();
     if (cost.compareTo(terms.settings().maxCost()) > 0) {
-      var detail = "The order's gas may cost %s wei, and the relayer pays at most %s";
-      return new Refused(Refusal.TOO_MUCH_GAS, detail.formatted(cost, terms.settings().maxCost()));
+      return new Refused(
+          Refusal.TOO_MUCH_GAS,
+          "The order's gas may cost %s wei, and the relayer pays at most %s"
+              .formatted(cost, terms.settings().maxCost()));
     }
     return send(signed, key.address(), xt.sign(answer.body(), transactions));
   }

@@ -27,20 +27,25 @@ record OrderTerms(RelayerProperties settings) {
     var token = signed.permit().permitted().token();
     var fee = settings.feeFor(signed.chainId(), token);
     if (fee.isEmpty()) {
-      var detail = "The relayer takes no fee in %s. GET /api/v1/relayer lists its tokens";
-      return refused(Refusal.TOKEN_NOT_ACCEPTED, detail.formatted(token));
+      return refused(
+          Refusal.TOKEN_NOT_ACCEPTED,
+          "The relayer takes no fee in %s. GET /api/v1/relayer lists its tokens".formatted(token));
     }
     if (!signed.order().relayer().equals(Address.fromHex(settings.feeRecipient()))) {
       return refused(
           Refusal.WRONG_RELAYER, "The order's relayer must be " + settings.feeRecipient());
     }
     if (signed.order().fee().compareTo(fee.get()) < 0) {
-      var detail = "The order's fee is %s, and the relayer asks for %s";
-      return refused(Refusal.FEE_TOO_LOW, detail.formatted(signed.order().fee(), fee.get()));
+      return refused(
+          Refusal.FEE_TOO_LOW,
+          "The order's fee is %s, and the relayer asks for %s"
+              .formatted(signed.order().fee(), fee.get()));
     }
     if (signed.deadline().isBefore(now.plus(LEAST_LIFETIME))) {
-      var detail = "The order has expired, or will in less than %d seconds. Sign a new one";
-      return refused(Refusal.DEADLINE_TOO_NEAR, detail.formatted(LEAST_LIFETIME.toSeconds()));
+      return refused(
+          Refusal.DEADLINE_TOO_NEAR,
+          "The order has expired, or will in less than %d seconds. Sign a new one"
+              .formatted(LEAST_LIFETIME.toSeconds()));
     }
     return Optional.empty();
   }
@@ -53,8 +58,9 @@ record OrderTerms(RelayerProperties settings) {
    */
   Optional<Refused> refusalOfUser(long open, long aborts) {
     if (aborts >= MAX_ABORTS) {
-      var detail = "%d of your xTs have aborted. Wait %d minutes";
-      return refused(Refusal.USER_LIMIT, detail.formatted(aborts, MEMORY.toMinutes()));
+      return refused(
+          Refusal.USER_LIMIT,
+          "%d of your xTs have aborted. Wait %d minutes".formatted(aborts, MEMORY.toMinutes()));
     }
     if (open >= MAX_OPEN) {
       return refused(Refusal.USER_LIMIT, "You have " + open + " orders under way. Wait for one");
@@ -67,8 +73,10 @@ record OrderTerms(RelayerProperties settings) {
   }
 
   Refused notServed(ChainId chain) {
-    var detail = "The relayer does not pay on rollup %s, but only on %s";
-    return new Refused(Refusal.CHAIN_NOT_SERVED, detail.formatted(chain, settings.chains()));
+    return new Refused(
+        Refusal.CHAIN_NOT_SERVED,
+        "The relayer does not pay on rollup %s, but only on %s"
+            .formatted(chain, settings.chains()));
   }
 
   private static Optional<Refused> refused(Refusal refusal, String detail) {

@@ -32,7 +32,7 @@ final class SwapUser {
   private static final long DEADLINE = Integer.MAX_VALUE;
   private static final String PERMISSIONS = "TokenPermissions(address token,uint256 amount)";
   private static final String ORDER =
-      "Order(address app,bytes data,uint256 receiveChainId,address receiveToken,"
+      "Order(address user,address app,bytes data,uint256 receiveChainId,address receiveToken,"
           + "uint256 receiveAtLeast,address relayer,uint256 fee)";
   private static final String TRANSFER =
       "PermitWitnessTransferFrom(TokenPermissions permitted,address spender,uint256 nonce,"
@@ -144,6 +144,7 @@ final class SwapUser {
         AbiWord.of(DEADLINE),
         struct(
             ORDER,
+            AbiWord.of(address()),
             AbiWord.of(app.swap()),
             Keccak256.hash(data),
             AbiWord.of(app.to()),

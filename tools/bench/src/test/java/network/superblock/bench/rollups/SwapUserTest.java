@@ -53,11 +53,13 @@ class SwapUserTest {
                           + "Order witness"),
                   fields("address token,uint256 amount"),
                   fields(
-                      "address app,bytes data,uint256 receiveChainId,address receiveToken,"
-                          + "uint256 receiveAtLeast,address relayer,uint256 fee"),
+                      "address user,address app,bytes data,uint256 receiveChainId,"
+                          + "address receiveToken,uint256 receiveAtLeast,address relayer,uint256 fee"),
                   order.get("chainId"),
                   Permit2.ADDRESS,
-                  message.set("witness", order.get("order")));
+                  message.set(
+                      "witness",
+                      order.withObject("order").deepCopy().set("user", order.get("user"))));
 
       assertThat(order.get("signature").asString()).isEqualTo(sign(typedData).toString());
     }
