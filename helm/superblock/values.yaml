@@ -29,7 +29,7 @@ l1:
 # `opStack: { members: 1 }` puts the sequencer between op-node and the client: see examples/op-stack.yaml.
 # `trustedNode` is the JSON-RPC of your own replica of an OP Stack rollup. It says which blocks are finalized.
 # `explorer` is the rollup's own block explorer. The console links to it.
-rollups: {} # -- By id: `mailbox`, `engine`, `secondClient`, `opStack` or `sequencerUrl`; `verifier`, `trustedNode`
+rollups: {} # -- `mailbox`, `engine`, `secondClient`, `opStack` or `sequencerUrl`; `verifier`, `trustedNode`, `explorer`
 
 # Each pod gets only the entries that it needs. The release's notes list them.
 keys:
@@ -59,7 +59,7 @@ postgres:
 
 defaults:
   enabled: true # -- Set to false to install only the services that you enable by name
-  replicas: 2 # -- superblock-service and sequencers ignore it
+  replicas: 2 # -- superblock-service, relayer-service and sequencers ignore it
   image:
     registry: "" # -- The prefix of the repository: registry.example.org/team
     repository: "" # -- Empty: `superblock-<module>`
@@ -90,6 +90,7 @@ services:
   console: {} # -- The web page and the one address of all APIs
   sequencer: {} # -- All sequencers; `sequencer-<chainId>` sets one
   p2p-gateway: { enabled: false, replicas: 1 } # -- A node of the preconfirmation network
+  relayer-service: { enabled: false } # -- Pays for users' orders; see docs/operators/relayer.md
 
 p2p:
   bridge: true # -- Whether p2p-gateway uses Kafka and L1, or only libp2p

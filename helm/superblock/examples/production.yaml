@@ -60,6 +60,16 @@ services:
         announce: [/dns4/p2p.example.org/tcp/9000]
         chains:
           - { id: 901, slasher: "0x3000000000000000000000000000000000000001", schedule: "https://example.org/901" }
+  relayer-service:
+    enabled: true
+    config:
+      superblock: { security: { public-submission: true } } # web pages post orders without an API key
+      relayer:
+        mailbox: "0x2000000000000000000000000000000000000001"
+        chains: [901, 902]
+        fee-recipient: "0x4000000000000000000000000000000000000001"
+        fees: [{ chain: 901, token: "0x5000000000000000000000000000000000000001", amount: "50000" }]
+        max-cost: "20000000000000"
 p2p: { identitiesSecret: p2p-identities, service: { type: LoadBalancer } }
 ingress:
   enabled: true

@@ -68,6 +68,9 @@ spring:
 {{- if eq $name "p2p-gateway" }}
 gateway: { identity-file: /var/lib/superblock/identity.key }
 {{- end }}
+{{- if eq $name "relayer-service" | and (hasKey .all "console") }}
+relayer: { network: "http://{{ include "superblock.fullname" .root }}-console:8080" }
+{{- end }}
 {{- $verifiers := dict }}
 {{- if eq $name "block-store-service" }}{{ range $chain, $rollup := $values.rollups }}{{ with $rollup.verifier }}
   {{- $jwt := printf "/etc/superblock/keys/verifier-%s.jwt" $chain }}
@@ -108,6 +111,9 @@ console:
   {{- if hasKey .all "p2p-gateway" }}
   gateways: [{ name: p2p-gateway, url: "{{ $prefix }}-p2p-gateway:8080" }]
   {{- end }}
+  {{- if hasKey .all "relayer-service" }}
+  relayer-service: {{ $prefix }}-relayer-service:8080
+  {{- end }}
 {{- end }}
 
 {{/* The secret environment variables of a service, each with its entry. URLs of nodes often hold a token. */}}
@@ -118,6 +124,10 @@ SUPERBLOCK_L1_URL: l1-url
 {{- end }}
 {{- if .service.chain }}
 SUPERBLOCK_SEQUENCER_NODE: {{ .service.name }}.node-url
+{{- end }}
+{{- if eq .service.name "relayer-service" }}
+RELAYER_KEYS: relayer-service.keys
+RELAYER_APIKEY: relayer-service.api-key
 {{- end }}
 {{- if .database }}
 SUPERBLOCK_POSTGRES_USERNAME: postgres-username

@@ -18,7 +18,8 @@ The services of this release by name, in JSON. Each has its values merged over `
 {{- else }}
   {{- range $name, $own := omit $values.services "sequencer" }}
     {{- if not (hasPrefix "sequencer-" $name) }}
-      {{- $_ := set $layers $name (list $own (dict "single" (eq $name "superblock-service"))) }}
+      {{- $single := has $name (list "superblock-service" "relayer-service") }}
+      {{- $_ := set $layers $name (list $own (dict "single" $single)) }}
     {{- else if not (dig (trimPrefix "sequencer-" $name) "mailbox" "" $values.rollups) }}
       {{- fail (printf "services.%s needs an entry with a mailbox in rollups." $name) }}
     {{- end }}
@@ -52,8 +53,10 @@ The services of this release by name, in JSON. Each has its values merged over `
 {{- end }}
 
 {{- range $name, $service := omit $services "devnet" }}
-  {{- $network := and (ne $name "console") (or (ne $name "p2p-gateway") $values.p2p.bridge) }}
+  {{- $relayer := eq $name "relayer-service" }}
+  {{- $network := and (ne $name "console") (not $relayer) (or (ne $name "p2p-gateway") $values.p2p.bridge) }}
   {{- $database := has $name (list "xt-queue-service" "block-store-service" "superblock-service" "p2p-gateway") }}
+  {{- $database = or $database $relayer }}
   {{- $context := dict "root" $ "all" $services "service" $service "network" $network "database" $database }}
   {{- include "superblock.requireValues" $context }}
   {{- $config := include (eq $name "console" | ternary "superblock.consoleConfig" "superblock.config") $context }}
@@ -80,6 +83,13 @@ The services of this release by name, in JSON. Each has its values merged over `
 {{- end }}
 {{- if and (eq .service.name "p2p-gateway") (not (dig "gateway" "chains" "" .service.config)) }}
   {{- $needed = append $needed "services.p2p-gateway.config.gateway.chains" }}
+{{- end }}
+{{- if eq .service.name "relayer-service" }}
+  {{- range concat (list "mailbox" "chains" "fee-recipient") (hasKey .all "console" | ternary list (list "network")) }}
+    {{- if not (dig "relayer" . "" $.service.config) }}
+      {{- $needed = append $needed (print "services.relayer-service.config.relayer." .) }}
+    {{- end }}
+  {{- end }}
 {{- end }}
 {{- with $needed }}
   {{- fail (printf "%s needs %s. For a trial, set only devnet.enabled=true." $.service.name (join ", " .)) }}

@@ -2,9 +2,12 @@ package network.superblock.deploy.chart;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.math.BigInteger;
+import java.util.Map;
 import java.util.TreeMap;
 import network.superblock.deploy.settings.KnownSettings;
 import network.superblock.deploy.settings.ServiceEnvironment;
+import network.superblock.relayer.RelayerProperties;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -27,8 +30,8 @@ class ChartSettingsTest {
         continue;
       }
       var environment = environment(rendered, name);
-      assertThat(environment.bindAll())
-          .contains(name.equals("console") ? name : "superblock.identity");
+      var own = Map.of("console", "console", "relayer-service", "relayer");
+      assertThat(environment.bindAll()).contains(own.getOrDefault(name, "superblock.identity"));
       assertThat(environment.namesInFile()).as(name).allMatch(KNOWN::has);
     }
   }
@@ -50,6 +53,9 @@ class ChartSettingsTest {
     "block-store-service, block-store.verifying-clients.902.engine, http://verifier-902.example.org:8551",
     "block-store-service, block-store.trusted-nodes.902, http://replica-902.example.org:8545",
     "p2p-gateway, superblock.postgres.schema, p2p_gateway_0",
+    "relayer-service, relayer.network, http://one-superblock-console:8080",
+    "relayer-service, superblock.security.limit.trusted-proxies, 2",
+    "console, console.relayer-service, http://one-superblock-relayer-service:8080",
     "console, console.sequencers[0].url, http://one-superblock-sequencer-901:8080",
     "console, console.sequencers[1].explorer, https://explorer.other-team.example",
     "console, console.sequencers[1].url, https://rpc.other-team.example"
@@ -65,6 +71,16 @@ class ChartSettingsTest {
         .isEqualTo("http://op-geth-0.op-geth:8551");
     assertThat(member.get("superblock.sequencer.op-stack.mode-file"))
         .isEqualTo("/var/lib/superblock/mode");
+  }
+
+  @Test
+  void theRelayerTakesItsKeysFromTheSecret() {
+    var relayer =
+        environment(Chart.production(), "relayer-service").bind("relayer", RelayerProperties.class);
+    assertThat(relayer.keys()).containsExactly(SECRET + "relayer-service.keys");
+    assertThat(relayer.apiKey()).isEqualTo(SECRET + "relayer-service.api-key");
+    assertThat(relayer.chains()).containsExactly(901L, 902L);
+    assertThat(relayer.maxCost()).isEqualTo(BigInteger.valueOf(20_000_000_000_000L));
   }
 
   @Test

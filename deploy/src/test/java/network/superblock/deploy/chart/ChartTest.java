@@ -67,6 +67,7 @@ class ChartTest {
                 "Deployment block-store-service", 3,
                 "StatefulSet superblock-service", 1,
                 "StatefulSet sequencer-901", 1,
+                "StatefulSet relayer-service", 1,
                 "StatefulSet p2p-gateway", 2,
                 "Deployment console", 3));
     assertThat(replicas(Chart.render(Chart.DEFAULTS, "devnet.enabled=true")))
@@ -257,6 +258,42 @@ class ChartTest {
     assertThat(rendered.pod("block-store-service").toString())
         .contains("verifier-902.jwt", "{\"key\":\"password\",\"name\":\"postgres-app\"}");
     assertThat(rendered.pod("console").toString()).doesNotContain("ours");
+  }
+
+  @Test
+  void theRelayerRunsOnlyIfAskedFor() {
+    var without =
+        Chart.render(
+            Chart.SEQUENCER, "defaults.enabled=true", "postgres.url=postgresql://host/superblock");
+    assertThat(replicas(without)).containsKey("Deployment console");
+    assertThat(without.toString()).doesNotContain("relayer");
+  }
+
+  @Test
+  void theRelayerSharesNoKeyWithTheNetwork() {
+    var relayer = Chart.production().pod("relayer-service");
+    assertThat(relayer.at("/spec/containers/0/env").findValuesAsString("key"))
+        .containsExactlyInAnyOrder(
+            "relayer-service.keys",
+            "relayer-service.api-key",
+            "postgres-username",
+            "password",
+            "migrator-username",
+            "migrator-password");
+    assertThat(relayer.findValue("projected").findValuesAsString("path"))
+        .containsExactly("api-keys");
+    assertThat(Chart.production().of(WORKLOADS))
+        .filteredOn(each -> each.toString().contains("relayer-service.keys"))
+        .hasSize(1);
+  }
+
+  @Test
+  void theRelayerIsUnderTheReleasesPolicy() {
+    var labels = Chart.production().pod("relayer-service").at("/metadata/labels");
+    assertThat(Chart.production().of("NetworkPolicy"))
+        .filteredOn(policy -> selects(policy.at("/spec/podSelector/matchLabels"), labels))
+        .map(Chart::name)
+        .containsExactly("one-superblock");
   }
 
   @Test

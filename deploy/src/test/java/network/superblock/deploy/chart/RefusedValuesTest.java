@@ -24,10 +24,11 @@ class RefusedValuesTest {
     "services.slot-service.podLabel.a=b, podLabel",
     "services.slot-service.image.digest=abc, /image/digest",
     "services.superblock-service.replicas=2, /superblock-service/replicas",
+    "services.relayer-service.replicas=2, /relayer-service/replicas",
+    "services.relayer-service.config.relayer.fee-recipient=, relayer.fee-recipient",
     "services.sequencer-901.replicas=2, /sequencer-901/replicas",
     "services.sequencer-903.enabled=true, needs an entry with a mailbox",
     "services.p2p-gateway.config.gateway.chains=, gateway.chains",
-    "services.console.enabled=false, this release has no console",
     "rollups.901.mailbox=mailbox, /rollups/901/mailbox",
     "rollups.903.engine=http://geth:8551, mailbox",
     "rollups.901.opStack.members=3, each member has its own client",
@@ -40,6 +41,23 @@ class RefusedValuesTest {
   })
   void aWrongValueIsRefused(String value, String message) {
     assertThatThrownBy(() -> Chart.render(Chart.PRODUCTION, value)).hasMessageContaining(message);
+  }
+
+  @Test
+  void aSequencerWithoutAConsoleNeedsThePublishersAddress() {
+    assertThatThrownBy(() ->
+            Chart.render(
+                Chart.PRODUCTION,
+                "services.console.enabled=false",
+                "services.relayer-service.enabled=false"))
+        .hasMessageContaining("this release has no console");
+  }
+
+  @Test
+  void aRelayerWithoutAConsoleNeedsTheNetworksAddressToo() {
+    assertThatThrownBy(() -> Chart.render(Chart.SEQUENCER, "services.relayer-service.enabled=true"))
+        .hasMessageContainingAll(
+            "postgres.url", "relayer.mailbox", "relayer.chains", "relayer.network");
   }
 
   @Test
