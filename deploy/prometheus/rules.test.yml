@@ -579,3 +579,19 @@ tests:
               summary: An account has money for less than three days.
               action: Send ether to the address in the label.
               runbook: docs/operators/alerts.md#balancelow
+  - name: the relayer's ether runs out on one rollup, is refilled on another, and just suffices on a third
+    interval: 1m
+    input_series:
+      - { series: 'superblock_relayer_affordable_orders{chain="1"}', values: '22 21 20 19x10' }
+      - { series: 'superblock_relayer_affordable_orders{chain="2"}', values: '0x3 500x10' }
+      - { series: 'superblock_relayer_affordable_orders{chain="3"}', values: '20x13' }
+    alert_rule_test:
+      - { eval_time: 7m, alertname: RelayerFundsLow, exp_alerts: [] }
+      - eval_time: 9m
+        alertname: RelayerFundsLow
+        exp_alerts:
+          - exp_labels: { severity: warn, chain: "1" }
+            exp_annotations:
+              summary: A key of the relayer has ether for fewer than 20 orders on a rollup.
+              action: Send ether to the senders that GET /api/v1/relayer lists, on the rollup in the label.
+              runbook: docs/operators/alerts.md#relayerfundslow

@@ -318,3 +318,13 @@ groups:
           summary: A chain's schedule has ended, and no promise of it can be judged.
           action: Look at the address in the gateway's setting schedule; its log says what it answers.
           runbook: docs/operators/alerts.md#scheduleends
+  - name: superblock-relayer
+    rules:
+      - alert: RelayerFundsLow
+        expr: min by (chain) (superblock_relayer_affordable_orders) < 20
+        for: 5m
+        labels: { severity: warn }
+        annotations:
+          summary: A key of the relayer has ether for fewer than 20 orders on a rollup.
+          action: Send ether to the senders that GET /api/v1/relayer lists, on the rollup in the label.
+          runbook: docs/operators/alerts.md#relayerfundslow

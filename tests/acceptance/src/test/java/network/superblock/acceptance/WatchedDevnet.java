@@ -31,6 +31,7 @@ final class WatchedDevnet extends TestDevnet {
   /** Everything that only its owner may know. */
   private static List<String> secrets() {
     var keys = new ArrayList<>(List.of(Accounts.owner(), Accounts.l1Publisher()));
+    keys.addAll(Accounts.relayerKeys());
     for (var role : PublisherRole.values()) {
       keys.add(Accounts.keyOf(role));
     }
