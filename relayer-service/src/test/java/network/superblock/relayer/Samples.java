@@ -1,0 +1,69 @@
+package network.superblock.relayer;
+
+import java.math.BigInteger;
+import java.net.URI;
+import java.time.Instant;
+import java.util.List;
+import network.superblock.contracts.OrdersContract.Order;
+import network.superblock.contracts.Permit2.Permit;
+import network.superblock.contracts.Permit2.TokenPermissions;
+import network.superblock.ethereum.Address;
+import network.superblock.ethereum.Bytes;
+import network.superblock.ethereum.ChainId;
+
+/** The relayer of these settings takes this order. Each test changes one part. */
+final class Samples {
+
+  static final Instant NOW = Instant.parse("2027-01-01T00:00:00Z");
+  static final ChainId A = new ChainId(901);
+  static final ChainId B = new ChainId(902);
+  static final Address MAILBOX = address(0xa1);
+  static final Address USER = address(0xa2);
+  static final Address APP = address(0xa3);
+  static final Address TOKEN = address(0xab);
+  static final Address RECIPIENT = address(0xac);
+  static final BigInteger FEE = BigInteger.valueOf(50);
+  static final Bytes SIGNATURE = Bytes.of(new byte[65]);
+  static final Permit PERMIT = permit(TOKEN, NOW.plusSeconds(900));
+  static final Order ORDER = order(Bytes.fromHex("0x1234"), RECIPIENT, FEE);
+  static final SignedOrder SIGNED = signed(A, PERMIT, ORDER);
+
+  private Samples() {}
+
+  static Address address(int number) {
+    return Address.fromHex("0x%040x".formatted(number));
+  }
+
+  static String key(int number) {
+    return "0x%064x".formatted(number);
+  }
+
+  static Permit permit(Address token, Instant deadline) {
+    return new Permit(
+        new TokenPermissions(token, BigInteger.valueOf(1000)),
+        BigInteger.ONE,
+        BigInteger.valueOf(deadline.getEpochSecond()));
+  }
+
+  static Order order(Bytes data, Address relayer, BigInteger fee) {
+    return new Order(APP, data, B, TOKEN, BigInteger.TEN, relayer, fee);
+  }
+
+  static SignedOrder signed(ChainId chain, Permit permit, Order order) {
+    return new SignedOrder(chain, USER, permit, order, SIGNATURE, null);
+  }
+
+  /** Serves A and B, and has a fee only on A. Its addresses have capitals, as with a checksum. */
+  static RelayerProperties settings(boolean otherTokensFree, String... keys) {
+    return new RelayerProperties(
+        URI.create("http://console"),
+        null,
+        MAILBOX.toString(),
+        List.of(keys),
+        List.of(A.value(), B.value()),
+        RECIPIENT.toString().replace('a', 'A'),
+        List.of(new RelayerProperties.Fee(A.value(), TOKEN.toString().replace('a', 'A'), FEE)),
+        otherTokensFree,
+        BigInteger.TEN.pow(15));
+  }
+}
