@@ -29,6 +29,7 @@ services:
   block-store-service: { <<: *service, build: { <<: *image, args: [SERVICE=block-store-service] } }
   superblock-service: { <<: *service, build: { <<: *image, args: [SERVICE=superblock-service] } }
   p2p-gateway: { <<: *service, build: { <<: *image, args: [SERVICE=p2p-gateway] } }
+  relayer-service: { <<: *service, build: { <<: *image, args: [SERVICE=relayer-service] } }
   sequencer-a: { <<: *sequencer, command: --spring.profiles.active=sequencer-a }
   sequencer-b: { <<: *sequencer, command: --spring.profiles.active=sequencer-b }
 

@@ -2,9 +2,11 @@
 slasher: "0x1000000000000000000000000000000000000001"
 ---
 spring.config.activate.on-profile: "!console"
+superblock.security: { profile: devnet, limit.trusted-proxies: 1 }
+---
+spring.config.activate.on-profile: "!console & !relayer-service"
 spring.kafka.bootstrap-servers: kafka:9092
 superblock:
-  security: { profile: devnet, limit.trusted-proxies: 1 }
   network:
     id: compose
     genesis: "2026-01-01T00:00:00Z"
@@ -14,7 +16,8 @@ superblock:
     registry: "0xf7df9c50c66a17c153aef91a4720000ea89b23ea"
     settlement: "0x5548404b361e846e1e6a1649e6136166e7bb9efd"
 ---
-spring.config.activate.on-profile: xt-queue-service | block-store-service | superblock-service | p2p-gateway
+spring.config.activate.on-profile: >-
+  xt-queue-service | block-store-service | superblock-service | p2p-gateway | relayer-service
 superblock.postgres.url: postgresql://postgres:5432/postgres
 ---
 spring.config.activate.on-profile: slot-service
@@ -55,6 +58,20 @@ gateway:
     - { id: 77777, slasher: "${slasher}", genesis: 1767225600, signers: ["0x531894bcec7282979f78e0a542729ca8a8776758"] }
     - { id: 88888, slasher: "${slasher}", genesis: 1767225600, signers: ["0x012e244cabc9746ff840faf5947d76e88e28a439"] }
 ---
+spring.config.activate.on-profile: relayer-service
+relayer:
+  network: http://console:8080
+  mailbox: "0xeb9ae8b6c39a217aaa8e933154c7b4d175905ae7"
+  chains: [77777, 88888]
+  fee-recipient: "0xfe01b688823ab8524a9c32d1483294b9afce5529"
+  other-tokens-free: true
+  max-cost: "100000000000000000"
+  keys:
+    - "0x01a492e2dca430fc6915ec2371a836e5beb7817cd2eea08ff75d8248fc74ba72"
+    - "0xfb26d8258d38fa23249eaf89331a22a412a761247f119165df1eeaec1199a2c5"
+    - "0xf2e8ce69a93cb8e746179b9847e782d20d6c5fd768e8085810b0d5a410f8d4db"
+    - "0xc73d94ab3f23571c4335760667ed36bddec8ad75de5752c052af5acef34605ae"
+---
 spring.config.activate.on-profile: console
 console:
   network: compose
@@ -62,5 +79,6 @@ console:
   xt-queue-service: http://xt-queue-service:8080
   block-store-service: http://block-store-service:8080
   superblock-service: http://superblock-service:8080
+  relayer-service: http://relayer-service:8080
   sequencers: [{ chain: 77777, url: "http://sequencer-a:8080" }, { chain: 88888, url: "http://sequencer-b:8080" }]
   gateways: [{ name: p2p-gateway, url: "http://p2p-gateway:8080" }]

@@ -14,4 +14,5 @@ scrape_configs:
           - sequencer-a:8080
           - sequencer-b:8080
           - p2p-gateway:8080
+          - relayer-service:8080
           - console:8080
