@@ -37,6 +37,7 @@ import org.springframework.dao.DuplicateKeyException;
 import org.springframework.stereotype.Component;
 import reactor.core.publisher.Mono;
 import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.exc.JsonNodeException;
 import tools.jackson.databind.json.JsonMapper;
 
 /**
@@ -200,6 +201,9 @@ public final class OrderRelay {
     }
     try {
       return prepare(signed, key.get());
+    } catch (IllegalArgumentException | JsonNodeException e) {
+      log.warn("the relayer does not sign what the network has prepared: {}", e.getMessage());
+      return new Refused(Refusal.REFUSED_BY_NETWORK, "The network prepared a wrong xT");
     } finally {
       keys.giveBack(key.get());
     }

@@ -28,6 +28,9 @@ import tools.jackson.databind.JsonNode;
  */
 record OrderXt(SignedOrder signed, SigningKey key, Instant deadline, Contracts contracts) {
 
+  /** An OP rollup charges for each byte, beside the gas. This is enough for 250 calls. */
+  private static final int MAX_SERVE_BYTES = 8 << 10;
+
   /** These addresses are the same on every rollup. */
   record Contracts(Address mailbox, Address router, Address orders) {
     static Contracts of(Address mailbox) {
@@ -102,8 +105,9 @@ record OrderXt(SignedOrder signed, SigningKey key, Instant deadline, Contracts c
     var isServe =
         (to.equals(contracts.router()) && CallRouterContract.isServe(data))
             || (to.equals(contracts.orders()) && OrdersContract.isServe(data));
-    if (!isServe) {
-      throw new IllegalArgumentException("it adds a call of " + to + " that is no serve");
+    if (!isServe || data.size() > MAX_SERVE_BYTES) {
+      throw new IllegalArgumentException(
+          "it adds a call of " + to + " that is no serve, or too long");
     }
     return new Call(key.address(), to, data);
   }
