@@ -31,6 +31,17 @@
       <groupId>network.superblock</groupId>
       <artifactId>contract-bindings</artifactId>
     </dependency>
+    <dependency>
+      <groupId>network.superblock</groupId>
+      <artifactId>testkit</artifactId>
+      <scope>test</scope>
+    </dependency>
+    <dependency>
+      <groupId>network.superblock</groupId>
+      <artifactId>service-postgres</artifactId>
+      <type>test-jar</type>
+      <scope>test</scope>
+    </dependency>
   </dependencies>
 
   <build>

@@ -94,7 +94,7 @@ public final class OrderRelay {
    * before another's.
    */
   public Mono<RelayResult> relay(String caller, SignedOrder signed) {
-    return turns.run(caller, () -> alone(signed.id(), () -> advance(signed)));
+    return turns.run(caller, () -> alone(signed.id(), () -> advance(caller, signed)));
   }
 
   /** Learns the fate of a stored xT, and submits it if the queue does not know it. */
@@ -133,15 +133,15 @@ public final class OrderRelay {
     }
   }
 
-  private RelayResult advance(SignedOrder signed) {
+  private RelayResult advance(String caller, SignedOrder signed) {
     return stored(signed.id())
         .map(row ->
             switch (row.status()) {
               case RELAYING, COMMITTED -> check(row);
               case WAITING -> afterWaiting(row);
-              case REFUSED -> attempt(signed);
+              case REFUSED -> attempt(caller, signed);
             })
-        .orElseGet(() -> attempt(signed));
+        .orElseGet(() -> attempt(caller, signed));
   }
 
   private RelayResult check(OrderRow row) {
@@ -183,15 +183,15 @@ public final class OrderRelay {
     var result =
         now.isAfter(row.receivedAt().plus(LONGEST_RELAY))
             ? new Refused(Refusal.REFUSED_BY_NETWORK, "The order did not commit within an hour")
-            : attempt(json.readValue(row.request(), SignedOrder.class));
+            : attempt(row.caller(), json.readValue(row.request(), SignedOrder.class));
     if (result instanceof Refused || result instanceof WouldFail) {
       orders.afterWaiting(row.id(), Status.REFUSED, now).block();
     }
     return result;
   }
 
-  private RelayResult attempt(SignedOrder signed) {
-    var refusal = terms.refusalOf(signed, clock.instant()).or(() -> refusalOfUser(signed));
+  private RelayResult attempt(String caller, SignedOrder signed) {
+    var refusal = terms.refusalOf(signed, clock.instant()).or(() -> refusalOfUser(caller, signed));
     if (refusal.isPresent()) {
       return refusal.get();
     }
@@ -200,7 +200,7 @@ public final class OrderRelay {
       return new Busy("All of the relayer's keys are in use. Try again in a moment");
     }
     try {
-      return prepare(signed, key.get());
+      return prepare(caller, signed, key.get());
     } catch (IllegalArgumentException | JsonNodeException e) {
       log.warn("the relayer does not sign what the network has prepared: {}", e.getMessage());
       return new Refused(Refusal.REFUSED_BY_NETWORK, "The network prepared a wrong xT");
@@ -209,19 +209,20 @@ public final class OrderRelay {
     }
   }
 
-  private Optional<Refused> refusalOfUser(SignedOrder signed) {
+  private Optional<Refused> refusalOfUser(String caller, SignedOrder signed) {
     var since = clock.instant().minus(OrderTerms.MEMORY);
     var history =
         requireNonNull(
             orders
-                .historyOf(signed.user(), signed.chainId(), nonceOf(signed), signed.id(), since)
+                .historyOf(
+                    caller, signed.user(), signed.chainId(), nonceOf(signed), signed.id(), since)
                 .block());
     return history.sameNonce() > 0
         ? Optional.of(new Refused(Refusal.NONCE_TAKEN, "Another order of yours has this nonce"))
-        : terms.refusalOfUser(history.open(), history.aborts());
+        : terms.refusalOfUser(history.open(), history.aborts(), history.callerAborts());
   }
 
-  private RelayResult prepare(SignedOrder signed, SigningKey key) {
+  private RelayResult prepare(String caller, SignedOrder signed, SigningKey key) {
     var latest = clock.instant().plus(XT_LIFETIME).truncatedTo(ChronoUnit.SECONDS);
     var deadline = signed.deadline().isBefore(latest) ? signed.deadline() : latest;
     var xt = new OrderXt(signed, key, deadline, contracts);
@@ -233,7 +234,7 @@ public final class OrderRelay {
       return new Refused(Refusal.REFUSED_BY_NETWORK, answer.detail());
     }
     if (!answer.body().path("wouldCommit").asBoolean(false)) {
-      return explain(signed, key, answer.body().path("reason"));
+      return explain(caller, signed, key, answer.body().path("reason"));
     }
     var transactions = xt.transactions(answer.body());
     for (var each : transactions) {
@@ -248,10 +249,10 @@ public final class OrderRelay {
           "The order's gas may cost %s wei, and the relayer pays at most %s"
               .formatted(cost, terms.settings().maxCost()));
     }
-    return send(signed, key.address(), xt.sign(answer.body(), transactions));
+    return send(caller, signed, key.address(), xt.sign(answer.body(), transactions));
   }
 
-  private RelayResult explain(SignedOrder signed, SigningKey key, JsonNode reason) {
+  private RelayResult explain(String caller, SignedOrder signed, SigningKey key, JsonNode reason) {
     var chain = new ChainId(reason.at("/chains/0").asLong(signed.chainId().value()));
     if (reason.path("cause").asString("").equals("INVALID_TRANSACTION")) {
       if (!terms.serves(chain)) {
@@ -266,12 +267,12 @@ public final class OrderRelay {
             && chain.equals(signed.chainId())
             && reason.at("/transaction/index").asInt(-1) == 0;
     if (approvalFailed) {
-      return prepare(signed.withoutApproval(), key);
+      return prepare(caller, signed.withoutApproval(), key);
     }
     return new WouldFail(reason);
   }
 
-  private RelayResult send(SignedOrder signed, Address sender, XtRequest xt) {
+  private RelayResult send(String caller, SignedOrder signed, Address sender, XtRequest xt) {
     var legs =
         xt.transactions().stream()
             .map(leg -> Map.of("chainId", leg.chain(), "rawTransactions", leg.transactions()));
@@ -281,6 +282,7 @@ public final class OrderRelay {
         orders
             .start(
                 signed.id(),
+                caller,
                 signed.chainId(),
                 signed.user(),
                 nonceOf(signed),

@@ -20,6 +20,9 @@ record OrderTerms(RelayerProperties settings) {
   private static final int MAX_OPEN = 4;
   private static final int MAX_ABORTS = 3;
 
+  /** New users cost nothing, and the queue bans a key after 50 aborts. */
+  private static final int MAX_CALLER_ABORTS = 20;
+
   Optional<Refused> refusalOf(SignedOrder signed, Instant now) {
     if (!serves(signed.chainId())) {
       return Optional.of(notServed(signed.chainId()));
@@ -51,12 +54,19 @@ record OrderTerms(RelayerProperties settings) {
   }
 
   /**
-   * Limits a user.
+   * Limits a user, and whoever posts the user's orders.
    *
    * @param open how many other orders of the user are under way
    * @param aborts how many xTs of the user's orders have aborted within {@link #MEMORY}
+   * @param callerAborts the same for all users of the caller, less one for each commit
    */
-  Optional<Refused> refusalOfUser(long open, long aborts) {
+  Optional<Refused> refusalOfUser(long open, long aborts, long callerAborts) {
+    if (callerAborts >= MAX_CALLER_ABORTS) {
+      return refused(
+          Refusal.USER_LIMIT,
+          "Too many orders from your IP address or API key have aborted. Wait %d minutes"
+              .formatted(MEMORY.toMinutes()));
+    }
     if (aborts >= MAX_ABORTS) {
       return refused(
           Refusal.USER_LIMIT,

@@ -75,9 +75,14 @@ class OrderTermsTest {
 
   @Test
   void aUserWaitsAfterFourOpenOrdersOrThreeAborts() {
-    assertThat(PAID.refusalOfUser(3, 2)).isEmpty();
-    assertThat(PAID.refusalOfUser(4, 0).map(Refused::refusal)).contains(Refusal.USER_LIMIT);
-    assertThat(PAID.refusalOfUser(0, 3).map(Refused::refusal)).contains(Refusal.USER_LIMIT);
+    assertThat(PAID.refusalOfUser(3, 2, 19)).isEmpty();
+    assertThat(PAID.refusalOfUser(4, 0, 0).map(Refused::refusal)).contains(Refusal.USER_LIMIT);
+    assertThat(PAID.refusalOfUser(0, 3, 0).map(Refused::refusal)).contains(Refusal.USER_LIMIT);
+  }
+
+  @Test
+  void aCallerWaitsAfterTwentyAbortsOfNewUsers() {
+    assertThat(PAID.refusalOfUser(0, 0, 20).map(Refused::refusal)).contains(Refusal.USER_LIMIT);
   }
 
   private static SignedOrder paying(BigInteger fee) {

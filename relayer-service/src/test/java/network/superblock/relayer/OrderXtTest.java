@@ -174,6 +174,12 @@ class OrderXtTest {
         .isEqualTo(BigInteger.valueOf(Long.MAX_VALUE).pow(2).add(BigInteger.valueOf(3_000_000)));
   }
 
+  @Test
+  void aPaddedServeIsNotSigned() {
+    var padded = serve.get("data").asString() + "ff".repeat(8 << 10);
+    assertNoServe(Address.fromHex(serve.get("to").asString()), Bytes.fromHex(padded));
+  }
+
   private void assertNoServe(Address to, Bytes data) {
     serve.put("to", to.toString()).put("data", data.toString());
     assertThatIllegalArgumentException().isThrownBy(this::sign).withMessageContaining("no serve");

@@ -30,6 +30,7 @@ public interface OrderRepository extends Repository<OrderRepository.OrderRow, Ha
 
   record OrderRow(
       Hash32 id,
+      String caller,
       String request,
       Status status,
       Address sender,
@@ -40,8 +41,12 @@ public interface OrderRepository extends Repository<OrderRepository.OrderRow, Ha
 
   record Sender(Address sender) {}
 
-  /** Counts a user's other open orders, the recent aborts, and the other orders with a nonce. */
-  record UserHistory(long open, long aborts, long sameNonce) {}
+  /**
+   * Counts a user's other open orders, the recent aborts, and the other orders with a nonce.
+   *
+   * @param callerAborts the aborts less the commits among the caller's last 200 recent orders
+   */
+  record UserHistory(long open, long aborts, long sameNonce, long callerAborts) {}
 
   @Query("SELECT * FROM relayed_order WHERE id = :id")
   Mono<OrderRow> find(Hash32 id);
@@ -61,25 +66,30 @@ public interface OrderRepository extends Repository<OrderRepository.OrderRow, Ha
       SELECT count(*) FILTER (WHERE status IN ('RELAYING', 'WAITING') AND id <> :id) AS open,
         coalesce(sum(aborts), 0) AS aborts,
         (SELECT count(*) FROM relayed_order WHERE chain = :chain AND account = :account
-          AND nonce = :nonce AND status <> 'REFUSED' AND id <> :id) AS same_nonce
+          AND nonce = :nonce AND status <> 'REFUSED' AND id <> :id) AS same_nonce,
+        (SELECT coalesce(sum(aborts), 0) - count(*) FILTER (WHERE status = 'COMMITTED')
+          FROM (SELECT aborts, status FROM relayed_order WHERE caller = :caller
+            AND changed_at > :since ORDER BY changed_at DESC LIMIT 200) AS newest) AS caller_aborts
       FROM relayed_order WHERE account = :account AND changed_at > :since
       """)
   Mono<UserHistory> historyOf(
-      Address account, ChainId chain, BigDecimal nonce, Hash32 id, Instant since);
+      String caller, Address account, ChainId chain, BigDecimal nonce, Hash32 id, Instant since);
 
   /** Stores an order's next xT. It yields false if the order has an xT that may still commit. */
   @Modifying
   @Query(
       """
       INSERT INTO relayed_order AS o VALUES
-        (:id, :chain, :account, :nonce, :request, 'RELAYING', :sender, :xt, :signedXt, 0, :now, :now)
+        (:id, :chain, :account, :nonce, :request, 'RELAYING', :sender, :xt, :signedXt, 0, :now, :now,
+          :caller)
       ON CONFLICT (id) DO UPDATE SET request = :request, status = 'RELAYING', sender = :sender,
-        xt = :xt, signed_xt = :signedXt, changed_at = :now,
+        xt = :xt, signed_xt = :signedXt, changed_at = :now, caller = :caller,
         received_at = CASE o.status WHEN 'REFUSED' THEN :now ELSE o.received_at END
       WHERE o.status IN ('WAITING', 'REFUSED')
       """)
   Mono<Boolean> start(
       Hash32 id,
+      String caller,
       ChainId chain,
       Address account,
       BigDecimal nonce,
