@@ -24,13 +24,16 @@ export function bindingHash(networkId: string, deadline: number, transactions: r
     keccak256(stringToHex('Superblock xT binding v1')),
     keccak256(stringToHex(networkId)),
     word(deadline),
-    ...transactions.flatMap((each) => [word(each.chainId), pad(each.from), keccak256(serializeTransaction(body(each)))]),
+    ...transactions.flatMap((each) => [
+      word(each.chainId), pad(each.from), keccak256(serializeTransaction(body(each))),
+    ]),
   ]));
 }
 
 /** Returns the transaction as its sender signs it. */
 export function bound(transaction: XtTransaction, binding: Binding, mailbox: Address) {
-  return { ...body(transaction), accessList: [{ address: mailbox, storageKeys: [binding.hash, word(binding.deadline)] }] };
+  const storageKeys = [binding.hash, word(binding.deadline)];
+  return { ...body(transaction), accessList: [{ address: mailbox, storageKeys }] };
 }
 
 function body({ chainId, to, data, value, nonce, gas, maxFeePerGas, maxPriorityFeePerGas }: XtTransaction) {

@@ -103,7 +103,9 @@ const OWN_WORDS = new Map<string, (args: readonly unknown[]) => string>([
   ['OneTransactionPerRollup', ([chainId]) => `two transactions call rollup ${chainId}; make both calls in one`],
   ['Panic', ([code]) => `the contract stopped with Solidity's panic code ${code}`],
   // Permit2 replaces the token's own error with this text.
-  ['Error', ([text]) => (text === 'TRANSFER_FROM_FAILED' ? 'you have too few tokens, or Permit2 may not move them' : `${text}`)],
+  ['Error', ([text]) => (
+    text === 'TRANSFER_FROM_FAILED' ? 'you have too few tokens, or Permit2 may not move them' : `${text}`
+  )],
 ]);
 
 function decode(data: Hex, abi: Abi): (Revert & { words: string }) | undefined {

@@ -44,7 +44,8 @@ export type WatchXtParameters = {
   onError: (error: Error) => void;
 };
 
-export function waitForXt(network: Network, { xtId, until = 'COMMITTED', abi, ...patience }: { xtId: Hash } & WaitOptions) {
+export function waitForXt(network: Network, parameters: { xtId: Hash } & WaitOptions) {
+  const { xtId, until = 'COMMITTED', abi, ...patience } = parameters;
   return limited(patience, async (signal): Promise<CommittedXt> => {
     for await (const xt of states(network, xtId, signal)) {
       if (hasFailed(xt)) throw new XtFailedError(xt, abi);

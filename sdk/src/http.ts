@@ -21,7 +21,8 @@ export function relayerOf(network: Network): Server {
 
 /** Gets a path below /api/v1, or posts the body to it. The caller must check the answer. */
 export async function request(server: Server, path: string, body?: object, signal?: AbortSignal): Promise<any> {
-  return limited({ timeout: REQUEST_MILLIS, signal }, async (limit) => json(await open(server, path, body, limit)), () =>
+  const ask = async (limit: AbortSignal) => json(await open(server, path, body, limit));
+  return limited({ timeout: REQUEST_MILLIS, signal }, ask, () =>
     new RequestFailedError(`${server.url} did not answer in time.`, {}));
 }
 

@@ -89,7 +89,9 @@ export async function prepareXt<calls extends readonly unknown[]>(
 
   const fee = prepared.transactions.reduce((sum, each) => sum + each.gas * each.maxFeePerGas, 0n);
   const { maxFee = parseEther('0.1') } = parameters;
-  if (fee > maxFee) throw differs(`its gas may cost ${formatEther(fee)} ether, and maxFee allows ${formatEther(maxFee)}`);
+  if (fee > maxFee) {
+    throw differs(`its gas may cost ${formatEther(fee)} ether, and maxFee allows ${formatEther(maxFee)}`);
+  }
   return prepared;
 }
 
@@ -109,7 +111,10 @@ export async function signXt(
     return { chainId: transaction.chainId, raw };
   }));
   return {
-    transactions: byChain(signed).map((leg) => ({ chainId: leg[0].chainId, rawTransactions: leg.map(({ raw }) => raw) })),
+    transactions: byChain(signed).map((leg) => ({
+      chainId: leg[0].chainId,
+      rawTransactions: leg.map(({ raw }) => raw),
+    })),
   };
 }
 
@@ -167,7 +172,9 @@ function completed(call: OwnCall, answer: any): XtTransaction {
 
 /** The hash covers every field, so it differs if anybody has changed, added or dropped a transaction. */
 function checkBinding({ binding: { networkId, deadline, hash }, transactions }: PreparedXt) {
-  if (bindingHash(networkId, deadline, transactions) !== hash) throw differs('its binding belongs to other transactions');
+  if (bindingHash(networkId, deadline, transactions) !== hash) {
+    throw differs('its binding belongs to other transactions');
+  }
   if (deadline > Date.now() / 1000 + MAX_DEADLINE_SECONDS) throw differs('its deadline is over an hour away');
 }
 
