@@ -291,6 +291,17 @@ abstract class HostileLegsContract {
         .contains(2);
   }
 
+  @Test
+  void aPrecompileStillWorksInTheNextCallOfASimulation() {
+    // The code reverts if the identity precompile returns nothing.
+    var creation = Bytes.fromHex("5f5f60015f60045afa3d6010575f5ffd5b");
+    var create = new Call(BOB.address(), Optional.empty(), Wei.ZERO, creation, 0);
+
+    var result = legs.simulate(SimulateLegRequest.unsigned(List.of(create, create), NOTHING));
+
+    assertThat(result.result()).isInstanceOf(Succeeded.class);
+  }
+
   private void assertSimulated(VoteRefusal.Cause cause, Bytes... leg) {
     assertRefused(legs.simulate(new SimulateLegRequest(List.of(leg), NOTHING)).result(), cause);
   }

@@ -12,7 +12,7 @@ import network.superblock.protocol.binding.BindingCheck;
 import org.jspecify.annotations.Nullable;
 
 /** A row of the table {@code xt_transaction}. */
-public record TransactionRow(
+record TransactionRow(
     ChainId chain,
     int index,
     Hash32 hash,

@@ -35,6 +35,9 @@ public final class BlockSimulation {
   private static final Pattern INVALID =
       Pattern.compile("(?i)^tracing failed|intrinsic gas|insufficient funds|initcode size");
 
+  /** Precompiles have addresses from 1 to 0x1ff (EIP-7587). */
+  private static final Pattern PRECOMPILE = Pattern.compile("0x0{37}(?!000)[01]..");
+
   /** Anvil's {@code debug_traceCall} lacks {@code 4byteTracer}, so this does the same. */
   private static final String SELECTORS_SCRIPT =
       """
@@ -140,6 +143,10 @@ public final class BlockSimulation {
       }
     }
     for (var account : changes.path("post").properties()) {
+      // Geth lists a precompile that was only called, and turns it off if it gets an override.
+      if (PRECOMPILE.matcher(account.getKey()).matches()) {
+        continue;
+      }
       var after = account.getValue();
       var override = state.withObjectProperty(account.getKey());
       Hex.field(after, "balance").ifPresent(balance -> override.set("balance", balance));
