@@ -1,9 +1,12 @@
 package network.superblock.xtqueue.http;
 
 import io.swagger.v3.oas.annotations.Operation;
+import java.util.function.Function;
+import network.superblock.protocol.XtId;
 import network.superblock.service.http.EventHistory;
 import network.superblock.service.http.EventStreams;
 import network.superblock.service.http.NewEventSignal;
+import network.superblock.service.http.StreamEvent;
 import network.superblock.service.postgres.PrunedEvents;
 import network.superblock.xtqueue.postgres.ReportRepository;
 import network.superblock.xtqueue.postgres.ReportRepository.EventRow;
@@ -27,11 +30,18 @@ class XtEventController {
   private final ReportRepository reader;
   private final EventStreams streams;
   private final NewEventSignal newEvents;
+  private final Function<XtId, Flux<?>> newEventsOf;
 
   XtEventController(ReportRepository reader, EventStreams streams, NewEventSignal newEvents) {
     this.reader = reader;
     this.streams = streams;
     this.newEvents = newEvents;
+    EventHistory<XtId> xts =
+        (after, limit) ->
+            reader
+                .xtsOfEvents(after, limit)
+                .map(row -> new StreamEvent<>(row.id(), "", row.xtId()));
+    this.newEventsOf = streams.ticksBySubject(Mono.defer(reader::lastEventId), xts, newEvents);
   }
 
   @GetMapping("/events")
@@ -62,6 +72,6 @@ class XtEventController {
         .lastAdmission(id)
         .switchIfEmpty(Mono.error(() -> XtController.unknown(id)))
         .map(admission -> EventStreams.lastEventId(lastEventId, admission - 1))
-        .flatMapMany(from -> streams.after(from, history, newEvents));
+        .flatMapMany(from -> streams.after(from, history, newEventsOf.apply(id)));
   }
 }

@@ -69,6 +69,8 @@ public interface ReportRepository extends Repository<ReportRepository.ReportRow,
   }
 
   /** An xT and the accounts that may withdraw it. */
+  record EventOfXt(long id, XtId xtId) {}
+
   record SignedBy(XtId id, Hash32 binding, List<Address> signers) {}
 
   record Depth(long waiting, @Nullable Instant oldest) {}
@@ -142,6 +144,13 @@ public interface ReportRepository extends Repository<ReportRepository.ReportRow,
 
   @Query(EVENTS + " AND x.id = :xt ORDER BY e.id LIMIT :limit")
   Flux<EventRow> eventsOf(XtId xt, long after, int limit);
+
+  @Query(
+      """
+      SELECT e.id, x.id AS xt_id FROM event e JOIN xt x ON x.seq = e.xt
+      WHERE e.id > :after ORDER BY e.id LIMIT :limit
+      """)
+  Flux<EventOfXt> xtsOfEvents(long after, int limit);
 
   @Query("SELECT greatest(pruned_event, (SELECT max(id) FROM event)) FROM queue")
   Mono<Long> lastEventId();

@@ -1,10 +1,14 @@
 package network.superblock.service.http;
 
+import static java.util.stream.Collectors.toSet;
+
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.Function;
+import java.util.function.Predicate;
 import network.superblock.service.lifecycle.Failures;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -15,6 +19,7 @@ import org.springframework.http.codec.ServerSentEvent;
 import reactor.core.publisher.Flux;
 import reactor.core.publisher.Mono;
 import reactor.core.publisher.Sinks;
+import reactor.util.retry.Retry;
 
 /**
  * Serves server-sent events from a history, so that a slow or returning client misses none.
@@ -56,10 +61,15 @@ public final class EventStreams {
    * @return fails, before anything is sent, when the first read of the history does
    */
   public <T> Flux<ServerSentEvent<T>> after(long id, EventHistory<T> history, NewEventSignal news) {
+    return after(id, history, news.ticks());
+  }
+
+  /** Serves a stream that reads its history whenever {@code ticks} emits. */
+  public <T> Flux<ServerSentEvent<T>> after(long id, EventHistory<T> history, Flux<?> ticks) {
     return Flux.defer(() -> {
       var greeted = new AtomicBoolean();
       var comment = ServerSentEvent.<T>builder().comment("keep-alive").build();
-      return chunks(id, history, news)
+      return chunks(id, history, ticks)
           .concatMapIterable(chunk -> frames(chunk, !greeted.getAndSet(true)))
           .mergeWith(Flux.interval(keepAlive).onBackpressureDrop().map(_ -> comment))
           .onErrorResume(_ -> greeted.get(), EventStreams::endAfter)
@@ -67,14 +77,35 @@ public final class EventStreams {
     });
   }
 
-  private <T> Flux<List<StreamEvent<T>>> chunks(
-      long id, EventHistory<T> history, NewEventSignal news) {
+  /**
+   * Gives ticks to streams that each follow one subject. One reader looks at the new events for all
+   * of them, because otherwise each event would make every stream read.
+   *
+   * @param newest reads the id of the newest event
+   * @param subjects holds the subject of each event
+   */
+  public <S> Function<S, Flux<?>> ticksBySubject(
+      Mono<Long> newest, EventHistory<S> subjects, NewEventSignal news) {
+    Flux<Predicate<S>> changed =
+        newest
+            .flatMapMany(id ->
+                chunks(id, subjects, news.ticks())
+                    .<Predicate<S>>map(
+                        chunk -> chunk.stream().map(StreamEvent::data).collect(toSet())::contains)
+                    // A stream may have read before the reader found its place.
+                    .startWith(Mono.just(_ -> true)))
+            .retryWhen(Retry.fixedDelay(Long.MAX_VALUE, RECONNECT))
+            .share();
+    return subject -> changed.filter(test -> test.test(subject)).onBackpressureLatest();
+  }
+
+  private <T> Flux<List<StreamEvent<T>>> chunks(long id, EventHistory<T> history, Flux<?> ticks) {
     var seen = new AtomicLong(id);
     var next =
         Mono.defer(() -> history.after(seen.get(), CHUNK).collectList())
             .doOnNext(chunk -> chunk.forEach(event -> seen.set(event.id())));
     // The stream subscribes to the news before its first read, so it misses nothing in between.
-    return Flux.merge(news.ticks(), Mono.just(id), Flux.interval(keepAlive).onBackpressureDrop())
+    return Flux.merge(ticks, Mono.just(id), Flux.interval(keepAlive).onBackpressureDrop())
         .onBackpressureLatest()
         .concatMap(_ -> next.expand(chunk -> chunk.size() < CHUNK ? Mono.empty() : next), 1);
   }

@@ -1,6 +1,7 @@
 package network.superblock.service.http;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
 
 import java.time.Duration;
 import java.util.List;
@@ -11,7 +12,9 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.springframework.http.codec.ServerSentEvent;
 import org.springframework.util.unit.DataSize;
+import reactor.core.Disposables;
 import reactor.core.publisher.Flux;
+import reactor.core.publisher.Mono;
 import reactor.test.StepVerifier;
 
 @Timeout(120)
@@ -38,6 +41,26 @@ class EventStreamsTest {
             .block();
     assertThat(received).isEqualTo(LongStream.rangeClosed(1, MANY).boxed().toList());
     assertThat(writer.join(Duration.ofSeconds(20))).isTrue();
+  }
+
+  @Test
+  void anEventWakesOnlyTheStreamsOfItsSubject() {
+    var ticksOf = streams.ticksBySubject(Mono.just(0L), events, news);
+    var ofOne = new AtomicInteger();
+    var ofTwo = new AtomicInteger();
+    var both =
+        Disposables.composite(
+            ticksOf.apply(1L).subscribe(_ -> ofOne.incrementAndGet()),
+            ticksOf.apply(2L).subscribe(_ -> ofTwo.incrementAndGet()));
+    // The first stream started the reader, and so it had to read again.
+    assertThat(ofOne).hasValue(1);
+
+    add(1);
+    add(2);
+
+    await().until(() -> ofTwo.get() == 1);
+    assertThat(ofOne).hasValue(2);
+    both.dispose();
   }
 
   @Test
