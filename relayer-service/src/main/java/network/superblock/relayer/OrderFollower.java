@@ -6,11 +6,13 @@ import java.math.BigInteger;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
+import java.util.List;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Supplier;
 import network.superblock.relayer.network.NetworkClient;
 import network.superblock.relayer.postgres.OrderRepository;
+import network.superblock.relayer.postgres.OrderRepository.OrderRow;
 import network.superblock.relayer.postgres.OrderRepository.Status;
 import network.superblock.service.lifecycle.Failures;
 import network.superblock.service.lifecycle.OutageLog;
@@ -30,8 +32,11 @@ final class OrderFollower implements ServiceTask {
 
   private static final Logger log = LoggerFactory.getLogger(OrderFollower.class);
 
-  /** Most xTs are decided within this time, so the first look at one is usually the last. */
+  /** Most xTs are decided within this time. */
   private static final Duration POLL = Duration.ofMillis(400);
+
+  /** Users follow their xTs themselves, so a look is urgent only if the keys run out. */
+  private static final Duration UNHURRIED = Duration.ofSeconds(3);
 
   private static final Duration BETWEEN_BALANCES = Duration.ofMinutes(1);
 
@@ -48,6 +53,7 @@ final class OrderFollower implements ServiceTask {
   private final KeyPool keys;
   private final NetworkClient network;
   private final InstantSource clock;
+  private volatile Instant lastLook = Instant.MIN;
 
   OrderFollower(
       RelayerProperties settings,
@@ -95,9 +101,19 @@ final class OrderFollower implements ServiceTask {
     return orders
         .inStatus(Status.RELAYING, ago(POLL))
         .collectList()
+        .filter(this::isTimeToLook)
         .flatMapMany(Flux::fromIterable)
         .flatMapDelayError(row -> blocking(() -> relay.follow(row)), AT_A_TIME, 1)
         .then();
+  }
+
+  private boolean isTimeToLook(List<OrderRow> relaying) {
+    var isTime =
+        2 * relaying.size() >= keys.addresses().size() || !lastLook.isAfter(ago(UNHURRIED));
+    if (isTime) {
+      lastLook = clock.instant();
+    }
+    return isTime;
   }
 
   private Mono<Void> retryOrders() {

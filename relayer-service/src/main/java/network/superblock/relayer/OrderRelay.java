@@ -53,6 +53,9 @@ public final class OrderRelay {
   /** A stuck xT holds its key for this long. The order then gets a new xT. */
   private static final Duration XT_LIFETIME = Duration.ofMinutes(1);
 
+  /** The console gives up after 30 s, and could then only say that the relayer is away. */
+  private static final Duration PATIENCE = Duration.ofSeconds(25);
+
   private static final Duration LONGEST_RELAY = Duration.ofHours(1);
   private static final Busy WILL_TRY_AGAIN =
       new Busy("The order's xT did not commit, and the relayer will try again. Ask again");
@@ -94,7 +97,9 @@ public final class OrderRelay {
    * before another's.
    */
   public Mono<RelayResult> relay(String caller, SignedOrder signed) {
-    return turns.run(caller, () -> alone(signed.id(), () -> advance(caller, signed)));
+    return turns
+        .run(caller, () -> alone(signed.id(), () -> advance(caller, signed)))
+        .timeout(PATIENCE, Mono.just(new Busy("The relayer has no answer yet. Ask again")));
   }
 
   /** Learns the fate of a stored xT, and submits it if the queue does not know it. */
