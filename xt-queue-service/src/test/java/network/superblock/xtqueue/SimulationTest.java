@@ -9,6 +9,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import java.net.URI;
 import java.time.Instant;
 import java.util.List;
+import java.util.concurrent.atomic.AtomicLong;
 import java.util.stream.IntStream;
 import network.superblock.embedded.Port;
 import network.superblock.ethereum.Address;
@@ -197,6 +198,21 @@ class SimulationTest {
     onA.measures(
         question -> neverReading(question).in(AbiWord.of(question.inbox().size()), Instant.EPOCH));
     assertThat(simulate(wallet.xt(A, B)).type()).isEqualTo("sequencer-declined");
+  }
+
+  @Test
+  void aLaterRoundAsksForTheBlockOfTheFirst() {
+    var heads = new AtomicLong();
+    onB.simulates(_ -> succeeded(new Written(message(B, A, 1))));
+    onA.measures(question -> {
+      var newest = AbiWord.of(heads.incrementAndGet());
+      var parent = question.block().map(SimulatedLeg.NextBlock::parent).orElse(newest);
+      return neverReading(question).in(parent, Instant.EPOCH);
+    });
+
+    // Only a leg whose rounds have run in one block can be blamed for a change.
+    var body = simulate(wallet.xt(A, B)).body();
+    assertThat(body.at("/reason/cause").asString("")).isEqualTo("EXECUTION_FAILED");
   }
 
   private static SimulatedLeg neverReading(SimulateLegRequest question) {

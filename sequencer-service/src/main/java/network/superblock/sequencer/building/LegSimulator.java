@@ -184,8 +184,9 @@ public final class LegSimulator {
   }
 
   private Optional<VoteRefusal> execute(Address sender, Transaction body) {
-    var balance = block.balance(sender);
-    if (balance.compareTo(body.maxCost().amount()) < 0) {
+    var cost = body.maxCost().amount();
+    var balance = cost.signum() == 0 ? cost : block.balance(sender);
+    if (balance.compareTo(cost) < 0) {
       return invalid(
           "insufficient funds for gas * price + value: address %s have %s want %s"
               .formatted(sender, balance, body.maxCost()));

@@ -2,6 +2,8 @@ package network.superblock.sequencer.http;
 
 import java.time.Duration;
 import java.time.InstantSource;
+import java.util.LinkedHashMap;
+import java.util.SequencedMap;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.Consumer;
 import network.superblock.ethereum.block.BlockHeader;
@@ -12,6 +14,7 @@ import network.superblock.sequencer.building.CoordinatorAccount;
 import network.superblock.sequencer.building.LegSimulator;
 import network.superblock.sequencer.calls.PublicClient;
 import network.superblock.service.simulation.SimulateLegRequest;
+import network.superblock.service.simulation.SimulatedLeg.NextBlock;
 import network.superblock.service.simulation.SimulationJson;
 import org.springframework.beans.factory.annotation.Autowired;
 import org.springframework.stereotype.Component;
@@ -27,6 +30,12 @@ final class SimulateLegRpcMethod {
   /** A due block usually needs this long to become the head. */
   private static final Duration ADOPTION = Duration.ofMillis(50);
 
+  /** A simulation may last 20 s. A client keeps the state of at least 128 blocks. */
+  private static final int REMEMBERED = 24;
+
+  private record Block(BlockHeader parent, BlockAttributes attributes) {}
+
+  private final SequencedMap<NextBlock, Block> recent = new LinkedHashMap<>();
   private final PublicClient clients;
   private final CoordinatorAccount coordinator;
   private final BlockClock blockClock;
@@ -56,8 +65,9 @@ final class SimulateLegRpcMethod {
   }
 
   /**
-   * Executes the question's leg on the head. If it might not end before the next block is due, and
-   * would run on the client that builds that block, it waits for the block. It waits only once.
+   * Executes the question's leg in the block that it names, or on the head. If it might not end
+   * before the next block is due, and would run on the client that builds that block, it waits for
+   * the block. It waits only once.
    *
    * @throws network.superblock.service.lifecycle.UnavailableException if the client cannot simulate
    */
@@ -70,9 +80,25 @@ final class SimulateLegRpcMethod {
       pause.accept(left.isNegative() ? ADOPTION : left.plus(ADOPTION));
       head = client.head();
     }
-    var block = after(head);
-    var answer = new LegSimulator(client, coordinator, head, block, question).run();
-    return SimulationJson.write(answer.in(block.parent().hash(), block.timestamp()));
+    var block = blockFor(question, head);
+    var answer =
+        new LegSimulator(client, coordinator, block.parent(), block.attributes(), question).run();
+    return SimulationJson.write(answer.in(block.parent().hash(), block.attributes().timestamp()));
+  }
+
+  private synchronized Block blockFor(SimulateLegRequest question, BlockHeader head) {
+    var oldest = head.number().value() - REMEMBERED;
+    recent.values().removeIf(block -> block.parent().number().value() < oldest);
+    var named = question.block().map(recent::get);
+    if (named.isPresent()) {
+      return named.get();
+    }
+    var next = new Block(head, after(head));
+    recent.put(new NextBlock(head.hash(), next.attributes().timestamp().getEpochSecond()), next);
+    if (recent.size() > REMEMBERED) {
+      recent.pollFirstEntry();
+    }
+    return next;
   }
 
   private BlockAttributes after(BlockHeader head) {

@@ -57,12 +57,35 @@ class SimulateLegRpcMethodTest {
     assertThat(pauses).singleElement().matches(pause -> pause.toMillis() > 20);
   }
 
+  @Test
+  void aLaterRoundRunsInTheBlockOfTheFirst() {
+    var method = methodOn(rollup.client());
+    var question = payment();
+    var first = SimulationJson.answer(method.answer(question));
+    var head = rollup.client().head();
+    var next = blocks.after(head.ref(), head.timestamp(), clock.instant());
+    var built = (BuildResult.Built) rollup.client().build(next, question.transactions());
+    rollup.client().adopt(built.payload());
+
+    assertThat(SimulationJson.answer(method.answer(question.inBlockOf(first)))).isEqualTo(first);
+    // On the new head the payment's nonce is used.
+    assertThat(SimulationJson.answer(method.answer(question)).result())
+        .isInstanceOf(SimulationResult.Failed.class);
+    var forgetful = methodOn(rollup.client()).answer(question.inBlockOf(first));
+    assertThat(SimulationJson.answer(forgetful).block().parent()).isEqualTo(built.payload().hash());
+  }
+
   private SimulationResult simulate(ExecutionClient client) {
+    return SimulationJson.answer(methodOn(client).answer(payment())).result();
+  }
+
+  private SimulateLegRpcMethod methodOn(ExecutionClient client) {
     var clients = new PublicClient(client, Optional.empty());
-    var method =
-        new SimulateLegRpcMethod(clients, rollup.coordinator(), blocks, clock, pauses::add);
+    return new SimulateLegRpcMethod(clients, rollup.coordinator(), blocks, clock, pauses::add);
+  }
+
+  private SimulateLegRequest payment() {
     var leg = rollup.leg(TestRollup.ALICE, TestRollup.BOB.address(), Bytes.EMPTY);
-    var answer = method.answer(new SimulateLegRequest(List.of(leg.raw()), List.of()));
-    return SimulationJson.answer(answer).result();
+    return new SimulateLegRequest(List.of(leg.raw()), List.of());
   }
 }

@@ -105,7 +105,7 @@ final class LegPreparation {
 
   private SimulatedLeg tryWith(JsonRpcClient sequencer, long[] limits) {
     var calls = indexes().mapToObj(i -> call(i).toSimulate(limits[i])).toList();
-    var question = SimulationJson.write(SimulateLegRequest.unsigned(calls, inbox));
+    var question = SimulationJson.write(SimulateLegRequest.unsigned(calls, inbox).inBlockOf(first));
     return SimulationJson.answer(sequencer.forward(SimulateLegRequest.METHOD, question));
   }
 

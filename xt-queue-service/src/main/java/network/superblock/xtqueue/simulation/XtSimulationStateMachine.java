@@ -35,6 +35,7 @@ import network.superblock.protocol.scp.ParticipantState.Executing;
 import network.superblock.protocol.scp.ParticipantState.Refused;
 import network.superblock.protocol.scp.ScpParticipant;
 import network.superblock.protocol.scp.SimulationResult;
+import network.superblock.service.simulation.SimulateLegRequest;
 import network.superblock.service.simulation.SimulatedLeg;
 import network.superblock.xtqueue.simulation.SimulationException.Kind;
 import network.superblock.xtqueue.simulation.SimulationReport.TransactionPlace;
@@ -52,7 +53,7 @@ final class XtSimulationStateMachine {
   private final SortedMap<ChainId, ParticipantState> participants = new TreeMap<>();
   private final Map<ChainId, SimulatedLeg> lastAnswers = new HashMap<>();
 
-  /** These rollups have made a block between two rounds, which excuses a changed message. */
+  /** These rollups have run two rounds in different blocks, which excuses a changed message. */
   private final SortedSet<ChainId> withNewHead = new TreeSet<>();
 
   /** Only messages matter here, so the caller keeps the legs' transactions or unsigned calls. */
@@ -118,6 +119,12 @@ final class XtSimulationStateMachine {
       });
     }
     return Collections.unmodifiableSortedMap(questions);
+  }
+
+  /** Keeps a rollup's later rounds in the block of its first, because a busy contract changes. */
+  SimulateLegRequest inSameBlock(ChainId chain, SimulateLegRequest question) {
+    var earlier = lastAnswers.get(chain);
+    return earlier == null ? question : question.inBlockOf(earlier);
   }
 
   /** Goes on with the answers to all questions of the round. */

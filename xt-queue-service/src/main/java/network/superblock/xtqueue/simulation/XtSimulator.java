@@ -130,7 +130,8 @@ public final class XtSimulator {
         // Errors are raised in chain order, so the result does not depend on who answers first.
         .flatMapSequential(leg -> {
           var question = legs.question(leg.getKey(), leg.getValue().exchange().delivered());
-          return execute(leg.getKey(), question, purpose).materialize();
+          return execute(leg.getKey(), machine.inSameBlock(leg.getKey(), question), purpose)
+              .materialize();
         })
         .<Map.Entry<ChainId, SimulatedLeg>>dematerialize()
         .collectMap(Map.Entry::getKey, Map.Entry::getValue)

@@ -17,9 +17,14 @@ import network.superblock.protocol.queue.RequestLimits;
  * @param transactions the leg's signed transactions, in order
  * @param calls the leg's unsigned calls, in order
  * @param inbox the messages to put before them, in order
+ * @param block the block of an earlier answer. The leg runs in it again if the sequencer still
+ *     knows it, and otherwise in the next block
  */
 public record SimulateLegRequest(
-    List<Bytes> transactions, List<Call> calls, List<MailboxMessage> inbox) {
+    List<Bytes> transactions,
+    List<Call> calls,
+    List<MailboxMessage> inbox,
+    Optional<SimulatedLeg.NextBlock> block) {
 
   /**
    * A transaction that nobody has signed yet. It runs with its sender's next nonce and pays no fee,
@@ -63,11 +68,16 @@ public record SimulateLegRequest(
 
   /** Asks about a leg of signed transactions. */
   public SimulateLegRequest(List<Bytes> transactions, List<MailboxMessage> inbox) {
-    this(transactions, List.of(), inbox);
+    this(transactions, List.of(), inbox, Optional.empty());
   }
 
   /** Asks about a leg of unsigned calls. */
   public static SimulateLegRequest unsigned(List<Call> calls, List<MailboxMessage> inbox) {
-    return new SimulateLegRequest(List.of(), calls, inbox);
+    return new SimulateLegRequest(List.of(), calls, inbox, Optional.empty());
+  }
+
+  /** Asks for the block of an earlier answer, so that both runs start from the same state. */
+  public SimulateLegRequest inBlockOf(SimulatedLeg earlier) {
+    return new SimulateLegRequest(transactions, calls, inbox, Optional.of(earlier.block()));
   }
 }

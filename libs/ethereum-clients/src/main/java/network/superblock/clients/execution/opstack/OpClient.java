@@ -73,8 +73,11 @@ public final class OpClient implements ExecutionClient {
 
   private volatile boolean isChecked;
   private volatile @Nullable KnownStart lastStart;
+  private volatile @Nullable Estimate lastEstimate;
 
   private record KnownStart(BlockAttributes attributes, BlockStart start) {}
+
+  private record Estimate(Hash32 parent, BlockStart start) {}
 
   /**
    * Makes a client from its two endpoints.
@@ -134,7 +137,12 @@ public final class OpClient implements ExecutionClient {
       return known.start();
     }
     if (attributes.op().isEmpty()) {
-      return estimatedStart(parent);
+      var estimate = lastEstimate;
+      if (estimate == null || !estimate.parent().equals(parent.hash())) {
+        estimate = new Estimate(parent.hash(), estimatedStart(parent));
+        lastEstimate = estimate;
+      }
+      return estimate.start();
     }
     if (!isChecked) {
       check(attributes);
