@@ -31,7 +31,10 @@ export class XtFailedError extends BaseError {
     const chainIds = reason?.chains ?? [];
     const why = decoded && chainIds.length > 0 ? `Rollup ${chainIds[0]} refused: ${decoded.words}.` : reason?.summary;
     // The reason of an xT that was not aborted belongs to an earlier attempt.
-    super(ENDINGS.get(status) ?? why ?? 'The xT failed, and the network gave no reason.', { name: 'XtFailedError' });
+    super(ENDINGS.get(status) ?? why ?? 'The xT failed, and the network gave no reason.', {
+      name: 'XtFailedError',
+      metaMessages: !decoded && (reason?.revertData ?? '0x') !== '0x' ? [UNKNOWN_ERROR] : undefined,
+    });
     this.chainIds = chainIds;
     this.revert = decoded && { errorName: decoded.errorName, args: decoded.args };
     this.reason = reason;
@@ -72,6 +75,8 @@ export class WaitTimeoutError extends BaseError {
     });
   }
 }
+
+const UNKNOWN_ERROR = 'To decode the error, give the ABI of the contract that reverted as `abi`.';
 
 const ENDINGS = new Map<string | undefined, string>([
   ['EXPIRED', 'The xT did not commit before its deadline.'],

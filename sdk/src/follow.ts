@@ -1,4 +1,4 @@
-import type { Abi, Address, Hash, Hex } from 'viem';
+import type { Abi, Hash, Log } from 'viem';
 import { BadAnswerError, type Reason, XtFailedError } from './errors.js';
 import { type Patience, events, isTemporary, limited, pause, request } from './http.js';
 import type { Network } from './network.js';
@@ -9,7 +9,8 @@ const FAILURES = ['ABORTED', 'EXPIRED', 'WITHDRAWN', 'REPLACED', 'BROKEN'] as co
 export type XtProgress = (typeof PROGRESS)[number];
 export type XtStatus = 'QUEUED' | 'STARTED' | XtProgress | (typeof FAILURES)[number];
 
-export type XtLog = { address: Address; topics: [Hex, ...Hex[]] | []; data: Hex };
+/** It is viem's pending log, because no block holds it yet. `parseEventLogs` decodes it. */
+export type XtLog = Log<bigint, number, true>;
 
 /** See docs/rollups/submit.md, "Results". */
 export type LegResult = {
@@ -77,7 +78,8 @@ async function* states(network: Network, xtId: Hash, signal: AbortSignal): Async
       const report = await request(network, `xts/${xtId}`, undefined, signal);
       const timeline: any[] = report.timeline ?? [];
       const { status, results, reason } = report;
-      let xt: XtState = timeline.reduce(after, { xtId, status, results, reason, corrected: false });
+      const stored = { xtId, status, results: legsOf(results), reason, corrected: false };
+      let xt: XtState = timeline.reduce(after, stored);
       const newest = timeline.at(-1)?.id ?? 0;
       if (newest > seen) yield xt;
       seen = Math.max(seen, newest);
@@ -100,10 +102,21 @@ function after(xt: XtState, event: any): XtState {
   return {
     xtId: xt.xtId,
     status: event.status,
-    results: event.results ?? xt.results,
+    results: legsOf(event.results) ?? xt.results,
     corrected: xt.corrected || event.event === 'CORRECTED',
     reason: event.reason ?? (event.status === xt.status ? xt.reason : undefined),
   };
+}
+
+const PENDING = {
+  blockHash: null, blockNumber: null, transactionHash: null, transactionIndex: null, logIndex: null, removed: false,
+};
+
+function legsOf(results?: LegResult[]): LegResult[] | undefined {
+  return results?.map((leg) => ({
+    ...leg,
+    transactions: leg.transactions.map((each) => ({ ...each, logs: each.logs.map((log) => ({ ...PENDING, ...log })) })),
+  }));
 }
 
 function hasFailed({ status }: XtState): boolean {

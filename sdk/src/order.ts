@@ -1,12 +1,12 @@
 import {
   type Abi, type Address, BaseError, type Client, type ContractFunctionArgs, type ContractFunctionName, type Hash,
-  type Hex, type PublicClient, bytesToBigInt, createPublicClient, encodeFunctionData, http, isAddress, isAddressEqual,
-  parseEventLogs, zeroAddress,
+  type Hex, type Log, type PublicClient, bytesToBigInt, createPublicClient, encodeFunctionData, http, isAddress,
+  isAddressEqual, parseEventLogs, zeroAddress,
 } from 'viem';
 import { signTypedData } from 'viem/actions';
 import { type Approval, allowPermit2 } from './approval.js';
 import { BadAnswerError, RequestFailedError, XtFailedError } from './errors.js';
-import { type CommittedXt, type WaitOptions, type XtLog, waitForXt } from './follow.js';
+import { type CommittedXt, type WaitOptions, waitForXt } from './follow.js';
 import { ordersAbi } from './generated.js';
 import { type Patience, isTemporary, limited, pause, relayerOf, request, xtIdOf } from './http.js';
 import { type Network, defineRollup, getAddresses } from './network.js';
@@ -181,8 +181,8 @@ async function post(network: Network, signed: SignedOrder, abi: Abi | undefined,
 async function returnedBy(network: Network, signed: SignedOrder, xt: CommittedXt, signal: AbortSignal): Promise<Hex> {
   const { chainId, user, permit: { nonce } } = signed;
   const { orders } = getAddresses(network);
-  const find = (all: XtLog[]) => {
-    const logs = all.filter(({ address }) => isSame(address, orders)) as any[];
+  const find = (all: Log[]) => {
+    const logs = all.filter(({ address }) => isSame(address, orders));
     return parseEventLogs({ abi: ordersAbi, eventName: 'OrderExecuted', args: { user, nonce }, logs }).at(0);
   };
   for (const { hash, logs, logsCut } of xt.results.find((leg) => leg.chainId === chainId)?.transactions ?? []) {

@@ -20,6 +20,17 @@ test('waitForXt returns at the commit, or at the status that it is given', async
   assert.deepEqual([late.status, late.results, late.corrected], ['INCLUDED', results(2), true]);
 });
 
+test('the logs of a result are pending logs for viem', async (t) => {
+  const log = { address: `0x${'11'.repeat(20)}`, topics: [], data: '0x' };
+  const withLog = event(2, 'COMMITTED', { results: [{ chainId: A, transactions: [{ logs: [log] }] }] });
+  const { client } = await following(t, [report(queued, withLog)], []);
+  const [leg] = (await client.waitForXt({ xtId })).results;
+  assert.deepEqual(leg.transactions[0].logs, [{
+    ...log,
+    blockHash: null, blockNumber: null, transactionHash: null, transactionIndex: null, logIndex: null, removed: false,
+  }]);
+});
+
 test('a commit without results waits for the correction that brings them', async (t) => {
   const { client } = await following(t, [report(queued)], [stream([event(2, 'COMMITTED'), corrected])]);
   assert.deepEqual((await client.waitForXt({ xtId })).results, results(2));
