@@ -29,6 +29,7 @@ import network.superblock.relayer.network.NetworkClient;
 import network.superblock.relayer.postgres.OrderRepository;
 import network.superblock.relayer.postgres.OrderRepository.OrderRow;
 import network.superblock.relayer.postgres.OrderRepository.Status;
+import network.superblock.relayer.postgres.OrderRepository.UserHistory;
 import network.superblock.service.failpoint.Failpoints;
 import network.superblock.service.jsonrpc.FairCalls;
 import org.slf4j.Logger;
@@ -61,10 +62,16 @@ public final class OrderRelay {
       new Busy("The order's xT did not commit, and the relayer will try again. Ask again");
   private static final Logger log = LoggerFactory.getLogger(OrderRelay.class);
 
+  private record Attempt(String caller, SigningKey key, boolean followsAborts) {}
+
   /** The queue runs eight simulations for one caller, such as the relayer. */
   private final FairCalls turns = new FairCalls("relay", 8, 6, Duration.ofSeconds(1));
 
-  private final Map<Hash32, CompletableFuture<Void>> running = new ConcurrentHashMap<>();
+  /** All callers whose orders keep failing share one slow place. */
+  private final FairCalls slowTurns = FairCalls.paced("relay-slowly", Duration.ZERO);
+
+  private final FailingCallers failing = new FailingCallers();
+  private final Map<Object, CompletableFuture<Void>> running = new ConcurrentHashMap<>();
   private final OrderTerms terms;
   private final OrderXt.Contracts contracts;
   private final KeyPool keys;
@@ -97,7 +104,7 @@ public final class OrderRelay {
    * before another's.
    */
   public Mono<RelayResult> relay(String caller, SignedOrder signed) {
-    return turns
+    return (failing.contains(caller, clock.instant()) ? slowTurns : turns)
         .run(caller, () -> alone(signed.id(), () -> advance(caller, signed)))
         .timeout(PATIENCE, Mono.just(new Busy("The relayer has no answer yet. Ask again")));
   }
@@ -123,8 +130,8 @@ public final class OrderRelay {
                         .orElse(WILL_TRY_AGAIN)));
   }
 
-  /** Runs a step when no other thread works on the order. */
-  private RelayResult alone(Hash32 id, Supplier<RelayResult> step) {
+  /** Runs a step when no other thread works on this order or user. */
+  private <T> T alone(Object id, Supplier<T> step) {
     var done = new CompletableFuture<Void>();
     for (var other = running.putIfAbsent(id, done); other != null; ) {
       other.join();
@@ -196,7 +203,12 @@ public final class OrderRelay {
   }
 
   private RelayResult attempt(String caller, SignedOrder signed) {
-    var refusal = terms.refusalOf(signed, clock.instant()).or(() -> refusalOfUser(caller, signed));
+    var refusal = terms.refusalOf(signed, clock.instant());
+    if (refusal.isPresent()) {
+      return refusal.get();
+    }
+    var history = historyOf(caller, signed);
+    refusal = refusalOfUser(history);
     if (refusal.isPresent()) {
       return refusal.get();
     }
@@ -205,7 +217,16 @@ public final class OrderRelay {
       return new Busy("All of the relayer's keys are in use. Try again in a moment");
     }
     try {
-      return prepare(caller, signed, key.get());
+      var result =
+          prepare(
+              new Attempt(caller, key.get(), history.aborts() > 0 || history.callerAborts() > 0),
+              signed);
+      if (result instanceof WouldFail || result instanceof Refused) {
+        failing.failed(caller, clock.instant());
+      } else if (result instanceof Relayed) {
+        failing.passed(caller);
+      }
+      return result;
     } catch (IllegalArgumentException | JsonNodeException e) {
       log.warn("the relayer does not sign what the network has prepared: {}", e.getMessage());
       return new Refused(Refusal.REFUSED_BY_NETWORK, "The network prepared a wrong xT");
@@ -214,23 +235,24 @@ public final class OrderRelay {
     }
   }
 
-  private Optional<Refused> refusalOfUser(String caller, SignedOrder signed) {
+  private UserHistory historyOf(String caller, SignedOrder signed) {
     var since = clock.instant().minus(OrderTerms.MEMORY);
-    var history =
-        requireNonNull(
-            orders
-                .historyOf(
-                    caller, signed.user(), signed.chainId(), nonceOf(signed), signed.id(), since)
-                .block());
+    return requireNonNull(
+        orders
+            .historyOf(caller, signed.user(), signed.chainId(), nonceOf(signed), signed.id(), since)
+            .block());
+  }
+
+  private Optional<Refused> refusalOfUser(UserHistory history) {
     return history.sameNonce() > 0
         ? Optional.of(new Refused(Refusal.NONCE_TAKEN, "Another order of yours has this nonce"))
         : terms.refusalOfUser(history.open(), history.aborts(), history.callerAborts());
   }
 
-  private RelayResult prepare(String caller, SignedOrder signed, SigningKey key) {
+  private RelayResult prepare(Attempt attempt, SignedOrder signed) {
     var latest = clock.instant().plus(XT_LIFETIME).truncatedTo(ChronoUnit.SECONDS);
     var deadline = signed.deadline().isBefore(latest) ? signed.deadline() : latest;
-    var xt = new OrderXt(signed, key, deadline, contracts);
+    var xt = new OrderXt(signed, attempt.key(), deadline, contracts);
     var answer = network.prepare(xt.request());
     if (answer.is("single-chain")) {
       return new Refused(Refusal.SINGLE_CHAIN, "The order's app calls no other rollup");
@@ -239,7 +261,7 @@ public final class OrderRelay {
       return new Refused(Refusal.REFUSED_BY_NETWORK, answer.detail());
     }
     if (!answer.body().path("wouldCommit").asBoolean(false)) {
-      return explain(caller, signed, key, answer.body().path("reason"));
+      return explain(attempt, signed, answer.body().path("reason"));
     }
     var transactions = xt.transactions(answer.body());
     for (var each : transactions) {
@@ -254,16 +276,16 @@ public final class OrderRelay {
           "The order's gas may cost %s wei, and the relayer pays at most %s"
               .formatted(cost, terms.settings().maxCost()));
     }
-    return send(caller, signed, key.address(), xt.sign(answer.body(), transactions));
+    return send(attempt, signed, xt.sign(answer.body(), transactions));
   }
 
-  private RelayResult explain(String caller, SignedOrder signed, SigningKey key, JsonNode reason) {
+  private RelayResult explain(Attempt attempt, SignedOrder signed, JsonNode reason) {
     var chain = new ChainId(reason.at("/chains/0").asLong(signed.chainId().value()));
     if (reason.path("cause").asString("").equals("INVALID_TRANSACTION")) {
       if (!terms.serves(chain)) {
         return terms.notServed(chain);
       }
-      keys.useLast(key.address());
+      keys.useLast(attempt.key().address());
       return new Busy("The relayer cannot pay for the order on rollup " + chain + " now");
     }
     // Anybody may have sent the approval already, and the order may work without it.
@@ -272,17 +294,42 @@ public final class OrderRelay {
             && chain.equals(signed.chainId())
             && reason.at("/transaction/index").asInt(-1) == 0;
     if (approvalFailed) {
-      return prepare(caller, signed.withoutApproval(), key);
+      return prepare(attempt, signed.withoutApproval());
     }
     return new WouldFail(reason);
   }
 
-  private RelayResult send(String caller, SignedOrder signed, Address sender, XtRequest xt) {
+  private RelayResult send(Attempt attempt, SignedOrder signed, XtRequest xt) {
+    var sender = attempt.key().address();
     var legs =
         xt.transactions().stream()
             .map(leg -> Map.of("chainId", leg.chain(), "rawTransactions", leg.transactions()));
     var body = json.writeValueAsString(Map.of("transactions", legs.toList()));
     Failpoints.reach("relayer.xt-signed");
+    if (attempt.followsAborts()) {
+      // The prepared calls ran without fees, and a hostile app can tell that from the real xT.
+      var reason = network.simulate(body).body().path("reason");
+      if (reason.path("cause").asString("").equals("EXECUTION_FAILED")) {
+        return new WouldFail(reason);
+      }
+    }
+    // Other orders of the user may have been stored during the simulation.
+    var obstacle =
+        alone(signed.user(), () -> store(attempt.caller(), signed, sender, xt.id(), body));
+    if (obstacle.isPresent()) {
+      return obstacle.get();
+    }
+    Failpoints.reach("relayer.xt-stored");
+    return submit(signed.id(), sender, xt.id(), body);
+  }
+
+  /** Returns why the xT was not stored. */
+  private Optional<RelayResult> store(
+      String caller, SignedOrder signed, Address sender, XtId xt, String body) {
+    var refusal = refusalOfUser(historyOf(caller, signed));
+    if (refusal.isPresent()) {
+      return Optional.of(refusal.get());
+    }
     var stored =
         orders
             .start(
@@ -293,15 +340,13 @@ public final class OrderRelay {
                 nonceOf(signed),
                 json.writeValueAsString(signed),
                 sender,
-                xt.id(),
+                xt,
                 body,
                 clock.instant())
             .onErrorReturn(DuplicateKeyException.class, false);
-    if (!isTrue(stored)) {
-      return new Busy("Another request was faster. Ask again");
-    }
-    Failpoints.reach("relayer.xt-stored");
-    return submit(signed.id(), sender, xt.id(), body);
+    return isTrue(stored)
+        ? Optional.empty()
+        : Optional.of(new Busy("Another request was faster. Ask again"));
   }
 
   private RelayResult submit(Hash32 id, Address sender, XtId xt, String body) {

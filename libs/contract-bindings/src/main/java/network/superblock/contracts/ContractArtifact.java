@@ -29,6 +29,19 @@ enum ContractArtifact {
   REGISTRY("RollupRegistry"),
   SETTLEMENT("SuperblockSettlement");
 
+  /** Permit2 is not compiled here, but most refused orders end with one of its errors. */
+  private static final JsonNode PERMIT2_ERRORS =
+      JsonMapper.shared()
+          .readTree(
+              """
+              [{"name": "InvalidNonce", "inputs": []},
+               {"name": "InvalidSigner", "inputs": []},
+               {"name": "InvalidSignature", "inputs": []},
+               {"name": "InvalidSignatureLength", "inputs": []},
+               {"name": "InvalidContractSignature", "inputs": []},
+               {"name": "SignatureExpired", "inputs": [{"name": "deadline", "type": "uint256"}]}]
+              """);
+
   private final JsonNode json;
   private final Map<String, Bytes> selectors = new HashMap<>();
   private final Map<Hash32, String> events = new HashMap<>();
@@ -81,7 +94,13 @@ enum ContractArtifact {
   static Optional<JsonNode> error(Bytes selector) {
     return Stream.of(values())
         .flatMap(each -> Stream.ofNullable(each.errors.get(selector)))
-        .findFirst();
+        .findFirst()
+        .or(() ->
+            PERMIT2_ERRORS.valueStream().filter(it -> selectorOf(it).equals(selector)).findFirst());
+  }
+
+  private static Bytes selectorOf(JsonNode entry) {
+    return Abi.selector(entry.required("name").stringValue() + types(entry.required("inputs")));
   }
 
   JsonNode storageLayout() {

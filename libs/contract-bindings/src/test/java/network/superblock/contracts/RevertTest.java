@@ -34,6 +34,12 @@ class RevertTest {
   }
 
   @Test
+  void readsPermit2sErrors() {
+    assertThat(Revert.of(Bytes.fromHex("815e1d64")).text()).startsWith("InvalidSigner");
+    assertThat(Revert.of(Bytes.fromHex("4be6321b")).text()).startsWith("InvalidSignatureLength");
+  }
+
+  @Test
   void readsSoliditysOwnErrors() {
     assertThat(Revert.of(encoded("Error(string)", "no luck")))
         .isEqualTo(new Revert.Reason("no luck"));

@@ -67,6 +67,10 @@ public final class NetworkClient {
     return post("/api/v1/xts/prepare", calls);
   }
 
+  public Answer simulate(String xt) {
+    return post("/api/v1/xts/simulate", xt);
+  }
+
   public Answer submit(String xt) {
     return post("/api/v1/xts", xt);
   }

@@ -4,12 +4,15 @@ import static network.superblock.acceptance.TestDevnet.A;
 import static network.superblock.acceptance.TestDevnet.B;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.util.stream.Gatherers;
+import java.util.stream.IntStream;
 import network.superblock.contracts.CallRouterContract;
 import network.superblock.devnet.chain.DevKey;
 import network.superblock.devnet.rest.RestClient;
 import network.superblock.devnet.setup.Accounts;
 import network.superblock.devnet.setup.ChainSetup;
 import network.superblock.ethereum.Address;
+import network.superblock.ethereum.Bytes;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
@@ -95,6 +98,36 @@ class CallsTest {
     assertRefused(console.post(ORDERS, good.deepCopy().put("chainId", 5)), 422, "chain-not-served");
     assertRefused(console.post(ORDERS, negative), 400, "malformed-body");
     assertRefused(console.post(ORDERS, good.deepCopy().without("permit")), 400, "malformed-body");
+    assertThat(token.balance(A, user.address())).isEqualTo(100);
+  }
+
+  @Test
+  void ofOrdersThatComeTogetherWithOneNonceTheOthersAreRefused() {
+    var user = token.newUser(100);
+
+    var answers =
+        IntStream.rangeClosed(1, 4)
+            .mapToObj(amount -> token.order(user, 0, amount, amount))
+            .gather(Gatherers.mapConcurrent(4, order -> console.post(ORDERS, order).status()))
+            .toList();
+
+    // Permit2 refuses the nonce too, if the first xT is in a block by then.
+    assertThat(answers).containsOnlyOnce(202).isSubsetOf(202, 409, 422);
+  }
+
+  @Test
+  void anOrderThatFailsOnlyWithFeesAbortsOnceAndThenGetsItsReason() {
+    // This token's balances rise with each call while gas is free. Otherwise it reverts.
+    var sly = token.deploy(B, Bytes.fromHex("6f3a600c575a195f5260205ff35b5f5ffd5f5260106010f3"));
+    var user = token.newUser(100);
+    var order = token.order(user, 0, 10, sly, 1);
+
+    var refused =
+        Await.within(TestDevnet.LIMIT)
+            .until(() -> console.post(ORDERS, order), it -> it.status() / 100 == 4);
+
+    assertRefused(refused, 422, "would-fail");
+    assertThat(refused.body().at("/reason/chains/0").asLong()).isEqualTo(B.value());
     assertThat(token.balance(A, user.address())).isEqualTo(100);
   }
 

@@ -54,12 +54,15 @@ public final class TokenPair {
     for (var chain : List.of(A, B)) {
       var url = network.devnet().endpoints().console().resolve("/rpc/" + chain);
       clients.put(chain, new ChainClient(url, chain.value()));
-      var creation = creation(chain.equals(A) ? SUPPLY : 0);
-      var receipt = client(chain).transact(owner, Optional.empty(), creation, GAS);
-      addresses.put(chain, Address.fromHex(receipt.getContractAddress()));
+      addresses.put(chain, deploy(chain, creation(chain.equals(A) ? SUPPLY : 0)));
     }
     send(A, TokenContract.setPeer(B, on(B), BigInteger.ZERO));
     limitMinting(mintLimit);
+  }
+
+  Address deploy(ChainId chain, Bytes creation) {
+    var receipt = client(chain).transact(owner, Optional.empty(), creation, GAS);
+    return Address.fromHex(receipt.getContractAddress());
   }
 
   Address on(ChainId chain) {
@@ -91,6 +94,11 @@ public final class TokenPair {
    * the fee on top, and has the user's first ERC-2612 approval.
    */
   public ObjectNode order(DevKey user, long nonce, long amount, long atLeastOnB) {
+    return order(user, nonce, amount, on(B), atLeastOnB);
+  }
+
+  /** Takes the minimum in another token on B. */
+  ObjectNode order(DevKey user, long nonce, long amount, Address received, long atLeastOnB) {
     var order = JsonMapper.shared().createObjectNode().put("chainId", A.value());
     order.put("user", user.address().toString());
     var permit = order.putObject("permit").put("nonce", nonce).put("deadline", DEADLINE);
@@ -101,7 +109,7 @@ public final class TokenPair {
             .put("app", on(A).toString())
             .put("data", transferTo(B, user.address(), amount).toString())
             .put("receiveChainId", B.value())
-            .put("receiveToken", on(B).toString())
+            .put("receiveToken", received.toString())
             .put("receiveAtLeast", atLeastOnB)
             .put("relayer", Accounts.owner().address().toString())
             .put("fee", FEE);

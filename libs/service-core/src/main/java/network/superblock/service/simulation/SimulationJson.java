@@ -9,6 +9,7 @@ import tools.jackson.core.JacksonException;
 import tools.jackson.databind.DeserializationFeature;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
+import tools.jackson.databind.node.ObjectNode;
 
 /** Reads and writes simulation requests and results as JSON. */
 public final class SimulationJson {
@@ -53,7 +54,11 @@ public final class SimulationJson {
    * @throws IllegalArgumentException if it is malformed, or asks for too much
    */
   public static SimulateLegRequest question(JsonNode json) {
-    return read(json, SimulateLegRequest.class);
+    var complete =
+        json instanceof ObjectNode given && !given.has("block")
+            ? given.deepCopy().putNull("block")
+            : json;
+    return read(complete, SimulateLegRequest.class);
   }
 
   /**
