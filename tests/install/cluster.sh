@@ -1,0 +1,261 @@
+#!/usr/bin/env bash
+# Installs a network as docs/operators/install.md says, disturbs it, upgrades it and removes it.
+# It uses the cluster of KUBECONFIG, which needs a default storage class, and makes two namespaces of its own there.
+set -euo pipefail
+[ $# = 1 ] || { echo "Usage: [SKIP_MAVEN=1] tests/install/cluster.sh REGISTRY" >&2 && exit 2; }
+cd "$(dirname "$0")/../.."
+source tests/install/lib.sh
+
+registry=$1
+version=$(sed -n 's/^appVersion: //p' helm/superblock/Chart.yaml)
+namespace=superblock-test-$RANDOM
+given=$namespace-given
+work=$(mktemp -d)
+net=$work/net
+rollups=(901 902)
+l1=http://127.0.0.1:28545
+export SUPERBLOCK_URL=http://127.0.0.1:28080
+
+jq -n '{legs: [901, 902] | map({chainId: ., calls: [{to: ("0x" + "aa" * 20), value: "1"}]})}' >"$work/calls.json"
+
+# The handbook's commands use the current namespace, so they get a copy of the configuration that names ours.
+kubectl config view --minify --flatten >"$work/kubeconfig"
+export KUBECONFIG=$work/kubeconfig
+kubectl config set-context --current --namespace "$namespace" >/dev/null
+
+finish() {
+  local code=$?
+  touch "$work/stop-sending" "$work/stop-forwarding"
+  pkill -f "port-forward --namespace $namespace" || true
+  if [ $code != 0 ]; then
+    kubectl get pods,jobs || true
+    echo "The namespaces $namespace and $given and the folder $work stay, so that you can look for the cause."
+  else
+    rm -rf "$work"
+  fi
+}
+trap finish EXIT
+
+# kubectl forwards to one pod, and ends with it.
+forward() {
+  until [ -e "$work/stop-forwarding" ]; do
+    kubectl port-forward --namespace "$@" >/dev/null 2>&1 || sleep 1
+  done &
+}
+
+rpc() {
+  jq -n --arg method "$2" --argjson params "${3:-[]}" '{jsonrpc: "2.0", id: 1, $method, $params}' |
+    request --json @- "$1" | jq -er .result
+}
+
+release() {
+  helm "$1" superblock helm/superblock -f "$net/values.yaml" -f tests/install/small.yaml --wait --timeout 15m "${@:2}"
+}
+
+start_given() {
+  kubectl create namespace "$namespace"
+  kubectl create namespace "$given"
+  sed "s|: DEVNET_IMAGE|: $registry/superblock-devnet:$version|" tests/install/given.yaml |
+    kubectl apply -n "$given" -f -
+  kubectl wait -n "$given" pod/given --for condition=Ready --timeout 10m
+  kubectl exec -n "$given" given -c kafka -- /opt/kafka/bin/kafka-configs.sh --bootstrap-server 127.0.0.1:9092 \
+    --alter --entity-type users --entity-name admin --add-config 'SCRAM-SHA-512=[password=public]'
+  cat >"$work/admin.properties" <<END
+security.protocol=SASL_PLAINTEXT
+sasl.mechanism=SCRAM-SHA-512
+sasl.jaas.config=org.apache.kafka.common.security.scram.ScramLoginModule required username="admin" password="public";
+END
+  # The pods reach L1 by another address than this machine does.
+  mkdir -p "$net/secret"
+  printf %s "http://given.$given:8545" >"$net/secret/l1-url"
+}
+
+plan() {
+  await 60 rpc $l1 eth_chainId
+  ! ./superblock network init "$net" --name example --l1 $l1 --images "$registry" \
+    --kafka "given.$given:9093" --kafka-config "$work/admin.properties" --kafka-brokers 1 \
+    --postgres "postgresql://postgres:public@given.$given:5432/postgres" --rollup 901 --rollup 902 >"$work/plan" ||
+    fail "init must stop while the owner has no money"
+  [ "$(rpc $l1 eth_getTransactionCount "[\"$(owner)\", \"pending\"]")" = 0x0 ]
+}
+
+owner() {
+  grep -i 'send' "$work/plan" | grep -oE '0x[0-9a-fA-F]{40}' | tail -n 1
+}
+
+fund_owner() {
+  local two_ether hash
+  two_ether=$(rpc $l1 eth_accounts | jq --arg to "$(owner)" '[{from: .[0], $to, value: "0x1bc16d674ec80000"}]')
+  hash=$(rpc $l1 eth_sendTransaction "$two_ether")
+  await 30 is_mined "$hash"
+}
+
+is_mined() {
+  rpc $l1 eth_getTransactionReceipt "[\"$1\"]" | jq -e '.status == "0x1"'
+}
+
+# Succeeds if a command fails and says a given text: refused TEXT COMMAND...
+refused() {
+  local output
+  ! output=$("${@:2}" 2>&1) || fail "'${*:2}' must fail"
+  grep -F -- "$1" <<<"$output" || fail "'${*:2}' does not say '$1': $output"
+}
+
+send_xt() {
+  ./superblock xt send "$work/calls.json" --key-file "$net/secret/test.key" --api-key-file "$net/operator.key"
+}
+
+# A pod asks through the console's Service, as an ingress would, and logs the status of each answer.
+start_traffic() {
+  kubectl run reader --image curlimages/curl:8.11.1 --restart Never --command -- sh -c '
+    trap exit TERM
+    while :; do
+      for path in slots/current rollups xts?limit=1 superblocks?limit=1 chains/901/blocks?limit=1; do
+        curl -s -o /dev/null --max-time 30 -w "%{http_code} $(date +%T) $path %{errormsg}\n" \
+          "http://superblock-console:8080/api/v1/$path"
+        sleep 0.2
+      done
+    done'
+  kubectl wait pod/reader --for condition=Ready --timeout 5m
+}
+
+no_request_failed() {
+  kubectl logs reader >"$work/answers"
+  [ -s "$work/answers" ] || fail "the reader has not asked"
+  ! grep -v '^200 ' "$work/answers" || fail "requests failed"
+}
+
+# An xT may be refused while one of its sequencers restarts, so only the commits count.
+keep_sending() {
+  until [ -e "$work/stop-sending" ]; do
+    if send_xt >/dev/null 2>&1; then echo >>"$work/sent"; else sleep 5; fi
+  done
+}
+
+leader() {
+  request "$SUPERBLOCK_URL/api/v1/slots/current" | jq -er '.leader | sub(".*/"; "")'
+}
+
+leader_is_not() {
+  local now
+  now=$(leader) && [ "$now" != "$1" ]
+}
+
+delete_leader() {
+  local old
+  old=$(leader)
+  kubectl delete pod "$old"
+  await 60 leader_is_not "$old"
+  kubectl rollout status deployment/superblock-slot-service --timeout 10m
+  send_xt
+}
+
+height() {
+  await 60 rpc "$SUPERBLOCK_URL/rpc/$1" eth_blockNumber
+  echo $(($(rpc "$SUPERBLOCK_URL/rpc/$1" eth_blockNumber)))
+}
+
+note_heights() {
+  for chain in "${rollups[@]}"; do height "$chain" >"$work/height-$chain"; done
+}
+
+# Prints the most seconds between two blocks of a rollup since note_heights.
+longest_pause() {
+  local number last time before='' longest=0
+  last=$(height "$1")
+  for ((number = $(cat "$work/height-$1"); number <= last; number++)); do
+    time=$(rpc "$SUPERBLOCK_URL/rpc/$1" eth_getBlockByNumber "[\"$(printf 0x%x $number)\", false]" |
+      jq -er .timestamp)
+    if ((${before:-time} + longest < time)); then longest=$((time - before)); fi
+    before=$time
+  done
+  echo $longest
+}
+
+# Prints the seconds from the moment when Kubernetes stopped a rollup's sequencer until the new one was ready.
+restart_time() {
+  local pod=superblock-sequencer-$1-0 stopped ready
+  stopped=$(kubectl get events --field-selector "involvedObject.name=$pod,reason=Killing" -o json |
+    jq -e '[.items[].lastTimestamp | fromdate] | max')
+  ready=$(kubectl get pod "$pod" -o json |
+    jq -e '.status.conditions[] | select(.type == "Ready").lastTransitionTime | fromdate')
+  echo $((ready - stopped))
+}
+
+upgrade() {
+  SKIP_MAVEN=1 deploy/images.sh "$registry" "$version-next"
+  note_heights
+  keep_sending &
+  await 180 test -s "$work/sent"
+  release upgrade --set "defaults.image.tag=$version-next"
+  touch "$work/stop-sending"
+  wait
+  await 120 request "$SUPERBLOCK_URL/api/v1/slots/current"
+  send_xt
+  for chain in "${rollups[@]}"; do
+    pause=$(longest_pause "$chain")
+    restart=$(restart_time "$chain")
+    echo "rollup $chain paused for $pause s, and its sequencer's restart took $restart s" | tee -a "$work/notes"
+    # Each of the four times is cut to whole seconds, and a block comes every second.
+    ((pause <= restart + 3)) || fail "the rollup paused for longer"
+  done
+}
+
+pods() {
+  kubectl get pods -l app.kubernetes.io/instance=superblock -o json |
+    jq -c '[.items[] | select(.metadata.ownerReferences[0].kind | IN("ReplicaSet", "StatefulSet"))
+      | [.metadata.uid, .status.containerStatuses[].restartCount]] | sort'
+}
+
+upgrade_to_wrong_tag() {
+  local before
+  before=$(pods)
+  note_heights
+  refused pre-upgrade release upgrade --set defaults.image.tag=wrong
+  [ "$(pods)" = "$before" ] || fail "a pod was replaced or has restarted"
+  for chain in "${rollups[@]}"; do
+    pause=$(longest_pause "$chain")
+    ((pause == 1)) || fail "rollup $chain paused for $pause s"
+  done
+  send_xt
+}
+
+leftovers() {
+  local kinds
+  kinds=$(kubectl api-resources --namespaced --verbs list -o name | grep -v '^events' | paste -sd ,)
+  kubectl get "$kinds" -o name 2>/dev/null |
+    sed '/^serviceaccount\/default$/d; /^configmap\/kube-root-ca.crt$/d'
+}
+
+uninstall() {
+  kubectl delete pod reader
+  helm uninstall superblock --wait
+  kubectl delete jobs,pods,pvc -l app.kubernetes.io/instance=superblock
+  kubectl delete -f "$net/secret.yaml"
+  await 120 prints_nothing leftovers
+  kubectl delete namespace "$namespace" "$given"
+}
+
+step "1 build and push the images" deploy/images.sh "$registry"
+step "  start Kafka, Postgres and L1" start_given
+forward "$given" pod/given 28545:8545
+step "2 network init shows its plan, and sends nothing" plan
+step "3 fund the owner" fund_owner
+step "4 network init deploys" ./superblock network init "$net" --yes
+step "  an install without the Secret lists what is missing" refused slot-service.key release install
+step "5 apply the Secret" kubectl apply --server-side -f "$net/secret.yaml"
+step "6 helm install" release install
+forward "$namespace" svc/superblock-console 28080:8080
+step "7 reach the console" await 60 request "$SUPERBLOCK_URL/api/v1/slots/current"
+step "  doctor says that no rollup is registered" refused registered ./superblock doctor
+step "8 join two rollups" ./superblock rollup join --network "$net"
+step "9 helm test: an xT is final" helm test superblock --logs --timeout 10m
+step "  send an xT" send_xt
+step "  start traffic" start_traffic
+step "  delete the leader's pod" delete_leader
+step "  upgrade under traffic" upgrade
+cat "$work/notes"
+step "  an upgrade to a wrong tag fails, and no rollup pauses" upgrade_to_wrong_tag
+step "  no request has failed" no_request_failed
+echo "$(wc -l <"$work/answers") requests were answered, and $(wc -l <"$work/sent") xTs committed during the upgrade"
+step "  uninstall, and nothing is left" uninstall
