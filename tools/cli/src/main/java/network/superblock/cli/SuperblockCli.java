@@ -52,6 +52,7 @@ public final class SuperblockCli {
         .addSubcommand(RollbackCommand.class)
         .addSubcommand(KeysCommand.class)
         .addSubcommand(DoctorCommand.class)
+        .addSubcommand(TopicsCommand.class)
         .addSubcommand(TailCommand.class)
         .addSubcommand(ReplayCommand.class);
     var completion = new CommandLine(new GenerateCompletion());

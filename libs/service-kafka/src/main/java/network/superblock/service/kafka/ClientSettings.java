@@ -6,6 +6,7 @@ import java.util.Map;
 import java.util.concurrent.atomic.AtomicInteger;
 import network.superblock.messages.Sender;
 import network.superblock.messages.Topic;
+import network.superblock.messages.TopicLayout;
 import org.apache.kafka.clients.CommonClientConfigs;
 import org.apache.kafka.clients.admin.AdminClientConfig;
 import org.apache.kafka.clients.consumer.ConsumerConfig;
@@ -53,7 +54,8 @@ final class ClientSettings {
     settings.put(ProducerConfig.COMPRESSION_TYPE_CONFIG, "none");
     // Kafka 4's own default would hold every record back for 5 ms.
     settings.put(ProducerConfig.LINGER_MS_CONFIG, 0);
-    settings.put(ProducerConfig.MAX_REQUEST_SIZE_CONFIG, LARGEST_RECORD + DeadLetters.OVERHEAD);
+    settings.put(
+        ProducerConfig.MAX_REQUEST_SIZE_CONFIG, LARGEST_RECORD + TopicLayout.DEAD_LETTER_OVERHEAD);
     var timeout = (int) deliveryTimeout.toMillis();
     settings.put(ProducerConfig.DELIVERY_TIMEOUT_MS_CONFIG, timeout);
     settings.put(ProducerConfig.MAX_BLOCK_MS_CONFIG, (long) timeout);

@@ -27,9 +27,6 @@ import reactor.core.publisher.Mono;
  */
 final class DeadLetters implements AutoCloseable {
 
-  /** A dead letter may be larger than its record by this many bytes. */
-  static final int OVERHEAD = 64 << 10;
-
   private static final Logger log = LoggerFactory.getLogger(DeadLetters.class);
   private static final int LONGEST_DETAIL = 1024;
 

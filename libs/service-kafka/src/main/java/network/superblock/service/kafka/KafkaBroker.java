@@ -4,7 +4,6 @@ import static java.util.stream.Collectors.toMap;
 
 import java.time.Duration;
 import java.util.ArrayList;
-import java.util.Arrays;
 import java.util.Collection;
 import java.util.List;
 import java.util.SortedMap;
@@ -12,7 +11,6 @@ import java.util.TreeMap;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Function;
-import java.util.stream.Stream;
 import network.superblock.messages.Topic;
 import network.superblock.messages.log.SlotLogPosition;
 import network.superblock.service.lifecycle.Dependency;
@@ -23,12 +21,10 @@ import org.apache.kafka.clients.admin.NewTopic;
 import org.apache.kafka.clients.admin.OffsetSpec;
 import org.apache.kafka.common.KafkaFuture;
 import org.apache.kafka.common.TopicPartition;
-import org.apache.kafka.common.config.TopicConfig;
 import org.apache.kafka.common.errors.TopicExistsException;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
-import org.springframework.kafka.config.TopicBuilder;
 
 /** Creates the network's topics and looks up their partitions and offsets. All calls block. */
 final class KafkaBroker implements Dependency, AutoCloseable {
@@ -59,9 +55,10 @@ final class KafkaBroker implements Dependency, AutoCloseable {
   public void open() throws Exception {
     var present = admin().listTopics().names().get();
     var missing =
-        Arrays.stream(Topic.values())
-            .flatMap(this::definitions)
+        topics.layout().definitions().stream()
             .filter(topic -> !present.contains(topic.name()))
+            .map(
+                it -> new NewTopic(it.name(), it.partitions(), it.replicas()).configs(it.configs()))
             .toList();
     if (missing.isEmpty()) {
       return;
@@ -70,8 +67,7 @@ final class KafkaBroker implements Dependency, AutoCloseable {
       throw new IllegalStateException(
           "topics are missing, or its Kafka user may not see them: "
               + missing.stream().map(NewTopic::name).toList()
-              + "; create them as helm/superblock/files/topics.yaml says, and let the user describe"
-              + " them");
+              + "; create them with ./superblock topics, and let the user describe them");
     }
     create(missing);
   }
@@ -168,40 +164,6 @@ final class KafkaBroker implements Dependency, AutoCloseable {
     // later ones. Asking for the offsets waits for the leaders.
     var _ = offsets(partitionsOf(List.of(Topic.values())), OffsetSpec.latest());
     log.info("created {} topics", missing.size());
-  }
-
-  private Stream<NewTopic> definitions(Topic topic) {
-    var records =
-        definition(topic.topicName(), topic.maxMessageBytes(), topics.retention())
-            .partitions(topics.partitionsOf(topic))
-            .config(TopicConfig.CLEANUP_POLICY_CONFIG, "delete")
-            .config(TopicConfig.UNCLEAN_LEADER_ELECTION_ENABLE_CONFIG, "false");
-    // A limit by age would delete the last slot during a long outage.
-    if (topic == Topic.SLOT) {
-      records
-          .config(TopicConfig.RETENTION_MS_CONFIG, "-1")
-          .config(
-              TopicConfig.RETENTION_BYTES_CONFIG, Long.toString(topics.slotRetention().toBytes()));
-    }
-    // Readers unpack Kafka's compression before any check, and only restore-log uses it.
-    else {
-      records.config(TopicConfig.MAX_DECOMPRESSED_MESSAGE_BYTES_CONFIG, "1024");
-    }
-    var letterBytes = topic.maxMessageBytes() + DeadLetters.OVERHEAD;
-    var deadLetters =
-        definition(topic.deadLetterTopicName(), letterBytes, topics.deadLetterRetention())
-            .partitions(1)
-            .config(TopicConfig.CLEANUP_POLICY_CONFIG, "compact,delete");
-    return Stream.of(records.build(), deadLetters.build());
-  }
-
-  private TopicBuilder definition(String name, int maxBytes, Duration retention) {
-    return TopicBuilder.name(name)
-        .replicas(topics.replicationFactor())
-        .config(TopicConfig.RETENTION_MS_CONFIG, Long.toString(retention.toMillis()))
-        .config(TopicConfig.MAX_MESSAGE_BYTES_CONFIG, Integer.toString(maxBytes))
-        .config(
-            TopicConfig.MIN_IN_SYNC_REPLICAS_CONFIG, Integer.toString(topics.minInsyncReplicas()));
   }
 
   private <T> T ask(Function<Admin, KafkaFuture<T>> question) {

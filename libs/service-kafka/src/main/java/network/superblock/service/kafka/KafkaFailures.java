@@ -27,8 +27,7 @@ final class KafkaFailures implements FailureClassifier {
               "check the user, the password and the mechanism of sasl.jaas.config in the Kafka Secret";
           case AuthorizationException _ ->
               "the service's Kafka user lacks an ACL: docs/operators/security.md has the table";
-          case UnknownTopicOrPartitionException _ ->
-              "create the topic as helm/superblock/files/topics.yaml says";
+          case UnknownTopicOrPartitionException _ -> "create the topic with ./superblock topics";
           case ConfigException _ when message.contains("bootstrap") ->
               "check spring.kafka.bootstrap-servers: host:port, separated by commas";
           case TimeoutException _ ->

@@ -3,7 +3,7 @@ package network.superblock.service.kafka;
 import jakarta.validation.constraints.Positive;
 import java.time.Duration;
 import java.util.Map;
-import network.superblock.messages.Topic;
+import network.superblock.messages.TopicLayout;
 import org.springframework.boot.context.properties.ConfigurationProperties;
 import org.springframework.boot.context.properties.bind.DefaultValue;
 import org.springframework.util.unit.DataSize;
@@ -35,31 +35,25 @@ public record TopicProperties(
     @DefaultValue("30d") Duration deadLetterRetention) {
 
   public TopicProperties {
-
-    if (minInsyncReplicas > replicationFactor) {
-      throw new IllegalArgumentException(
-          "min in-sync replicas must lie between 1 and the replication factor");
-    }
-    if (slotRetention.toBytes() < 1) {
-      throw new IllegalArgumentException("the slot topic's retention must be positive");
-    }
-    partitions = Map.copyOf(partitions);
-    partitions.forEach(TopicProperties::check);
+    // The layout refuses wrong values.
+    partitions =
+        new TopicLayout(
+                replicationFactor,
+                minInsyncReplicas,
+                partitions,
+                retention,
+                slotRetention.toBytes(),
+                deadLetterRetention)
+            .partitions();
   }
 
-  int partitionsOf(Topic topic) {
-    return partitions.getOrDefault(topic.topicName(), topic.defaultPartitions());
-  }
-
-  private static void check(String name, int count) {
-    var topic =
-        Topic.named(name)
-            .orElseThrow(() -> new IllegalArgumentException("no topic is named " + name));
-    if (count < 1) {
-      throw new IllegalArgumentException(name + " needs a partition");
-    }
-    if (topic.isTotalOrder() && count != 1) {
-      throw new IllegalArgumentException(name + " is one total order: it has one partition");
-    }
+  TopicLayout layout() {
+    return new TopicLayout(
+        replicationFactor,
+        minInsyncReplicas,
+        partitions,
+        retention,
+        slotRetention.toBytes(),
+        deadLetterRetention);
   }
 }

@@ -1,0 +1,55 @@
+package network.superblock.messages;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Set;
+import network.superblock.protocol.NetworkId;
+
+/**
+ * One ACL that a service's Kafka user needs. The constants have Kafka's own names.
+ *
+ * @param name the name of a topic, or the prefix of the names of consumer groups
+ */
+public record KafkaRight(Operation operation, Resource resource, String name) {
+
+  /** These roles keep their place in the slot topic as a consumer group. */
+  private static final Set<Role> WITH_GROUPS = Set.of(Role.SLOT_SERVICE, Role.SEQUENCER);
+
+  /** A user may do this to a resource. */
+  public enum Operation {
+    DESCRIBE,
+    READ,
+    WRITE
+  }
+
+  /** A right applies to this kind of resource. */
+  public enum Resource {
+    TOPIC,
+    GROUP
+  }
+
+  /** Returns the rights of a user, which is named like its service, as {@code sequencer-77777}. */
+  public static List<KafkaRight> of(Role role, String user, NetworkId network) {
+    var rights = new ArrayList<KafkaRight>();
+    for (var topic : Topic.values()) {
+      rights.add(onTopic(Operation.DESCRIBE, topic.topicName()));
+      rights.add(onTopic(Operation.DESCRIBE, topic.deadLetterTopicName()));
+      if (topic.writers().contains(role)) {
+        rights.add(onTopic(Operation.WRITE, topic.topicName()));
+      }
+      if (topic.readers().contains(role)) {
+        rights.add(onTopic(Operation.READ, topic.topicName()));
+        rights.add(onTopic(Operation.WRITE, topic.deadLetterTopicName()));
+      }
+    }
+    if (WITH_GROUPS.contains(role)) {
+      var prefix = network.value() + "-" + user + "-";
+      rights.add(new KafkaRight(Operation.READ, Resource.GROUP, prefix));
+    }
+    return rights;
+  }
+
+  private static KafkaRight onTopic(Operation operation, String name) {
+    return new KafkaRight(operation, Resource.TOPIC, name);
+  }
+}

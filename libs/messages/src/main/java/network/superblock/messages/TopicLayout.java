@@ -1,0 +1,92 @@
+package network.superblock.messages;
+
+import java.time.Duration;
+import java.util.Arrays;
+import java.util.List;
+import java.util.Map;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.stream.Stream;
+
+/**
+ * Says how the network's topics are created, by a service or by {@code superblock topics}.
+ *
+ * @param partitions by topic name, where the count is not the default
+ * @param retention applies to every topic but the slot topic
+ */
+public record TopicLayout(
+    short replicationFactor,
+    int minInsyncReplicas,
+    Map<String, Integer> partitions,
+    Duration retention,
+    long slotRetentionBytes,
+    Duration deadLetterRetention) {
+
+  /** A dead letter may be larger than its record by this many bytes. */
+  public static final int DEAD_LETTER_OVERHEAD = 64 << 10;
+
+  /** One topic, with its settings under Kafka's names. */
+  public record Definition(
+      String name, int partitions, short replicas, SortedMap<String, String> configs) {}
+
+  public TopicLayout {
+    if (minInsyncReplicas < 1 || minInsyncReplicas > replicationFactor) {
+      throw new IllegalArgumentException(
+          "min in-sync replicas must lie between 1 and the replication factor");
+    }
+    if (slotRetentionBytes < 1) {
+      throw new IllegalArgumentException("the slot topic's retention must be positive");
+    }
+    partitions = Map.copyOf(partitions);
+    partitions.forEach(TopicLayout::check);
+  }
+
+  /** Returns every topic, each followed by its dead-letter topic. */
+  public List<Definition> definitions() {
+    return Arrays.stream(Topic.values())
+        .flatMap(topic -> Stream.of(records(topic), deadLetters(topic)))
+        .toList();
+  }
+
+  private Definition records(Topic topic) {
+    var configs = configs(topic.maxMessageBytes(), retention, "delete");
+    configs.put("unclean.leader.election.enable", "false");
+    if (topic == Topic.SLOT) {
+      // A limit by age would delete the last slot during a long outage.
+      configs.put("retention.ms", "-1");
+      configs.put("retention.bytes", Long.toString(slotRetentionBytes));
+    } else {
+      // Readers unpack Kafka's compression before any check, and only restore-log uses it.
+      configs.put("max.decompressed.message.bytes", "1024");
+    }
+    var count = partitions.getOrDefault(topic.topicName(), topic.defaultPartitions());
+    return new Definition(topic.topicName(), count, replicationFactor, configs);
+  }
+
+  private Definition deadLetters(Topic topic) {
+    var maxBytes = topic.maxMessageBytes() + DEAD_LETTER_OVERHEAD;
+    var configs = configs(maxBytes, deadLetterRetention, "compact,delete");
+    return new Definition(topic.deadLetterTopicName(), 1, replicationFactor, configs);
+  }
+
+  private SortedMap<String, String> configs(int maxBytes, Duration kept, String cleanup) {
+    var configs = new TreeMap<String, String>();
+    configs.put("cleanup.policy", cleanup);
+    configs.put("retention.ms", Long.toString(kept.toMillis()));
+    configs.put("max.message.bytes", Integer.toString(maxBytes));
+    configs.put("min.insync.replicas", Integer.toString(minInsyncReplicas));
+    return configs;
+  }
+
+  private static void check(String name, int count) {
+    var topic =
+        Topic.named(name)
+            .orElseThrow(() -> new IllegalArgumentException("no topic is named " + name));
+    if (count < 1) {
+      throw new IllegalArgumentException(name + " needs a partition");
+    }
+    if (topic.isTotalOrder() && count != 1) {
+      throw new IllegalArgumentException(name + " is one total order: it has one partition");
+    }
+  }
+}

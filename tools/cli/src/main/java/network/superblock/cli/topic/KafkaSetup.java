@@ -1,0 +1,81 @@
+package network.superblock.cli.topic;
+
+import static network.superblock.cli.topic.Broker.await;
+
+import java.io.IOException;
+import java.util.List;
+import java.util.Map;
+import network.superblock.messages.KafkaRight;
+import network.superblock.messages.TopicLayout;
+import org.apache.kafka.clients.admin.Admin;
+import org.apache.kafka.clients.admin.NewTopic;
+import org.apache.kafka.clients.admin.ScramCredentialInfo;
+import org.apache.kafka.clients.admin.ScramMechanism;
+import org.apache.kafka.clients.admin.UserScramCredentialUpsertion;
+import org.apache.kafka.common.acl.AccessControlEntry;
+import org.apache.kafka.common.acl.AclBinding;
+import org.apache.kafka.common.acl.AclOperation;
+import org.apache.kafka.common.acl.AclPermissionType;
+import org.apache.kafka.common.errors.TopicExistsException;
+import org.apache.kafka.common.resource.PatternType;
+import org.apache.kafka.common.resource.ResourcePattern;
+import org.apache.kafka.common.resource.ResourceType;
+
+/** Creates topics, users and ACLs. Each call may be repeated, and none removes anything. */
+public final class KafkaSetup implements AutoCloseable {
+
+  /** Kafka's own tools use as many. */
+  private static final int SCRAM_ITERATIONS = 4096;
+
+  private final Admin admin;
+
+  public KafkaSetup(Broker broker) {
+    admin = Admin.create(broker.settings(Map.of()));
+  }
+
+  /** Creates these topics. A topic that exists stays as it is. */
+  public void create(List<TopicLayout.Definition> definitions) throws IOException {
+    var topics =
+        definitions.stream()
+            .map(
+                it -> new NewTopic(it.name(), it.partitions(), it.replicas()).configs(it.configs()))
+            .toList();
+    for (var created : admin.createTopics(topics).values().values()) {
+      try {
+        await(created);
+      } catch (IOException e) {
+        if (!(e.getCause() instanceof TopicExistsException)) {
+          throw e;
+        }
+      }
+    }
+  }
+
+  /** Creates the user, or replaces its password. */
+  public void setPassword(String user, ScramMechanism mechanism, String password)
+      throws IOException {
+    var credential = new ScramCredentialInfo(mechanism, SCRAM_ITERATIONS);
+    var change = new UserScramCredentialUpsertion(user, credential, password);
+    await(admin.alterUserScramCredentials(List.of(change)).all());
+  }
+
+  public void allow(String user, List<KafkaRight> rights) throws IOException {
+    await(admin.createAcls(rights.stream().map(right -> acl(user, right)).toList()).all());
+  }
+
+  @Override
+  public void close() {
+    admin.close();
+  }
+
+  private static AclBinding acl(String user, KafkaRight right) {
+    var resource =
+        switch (right.resource()) {
+          case TOPIC -> new ResourcePattern(ResourceType.TOPIC, right.name(), PatternType.LITERAL);
+          case GROUP -> new ResourcePattern(ResourceType.GROUP, right.name(), PatternType.PREFIXED);
+        };
+    var operation = AclOperation.valueOf(right.operation().name());
+    return new AclBinding(
+        resource, new AccessControlEntry("User:" + user, "*", operation, AclPermissionType.ALLOW));
+  }
+}
