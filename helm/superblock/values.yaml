@@ -23,13 +23,23 @@ l1:
   deployedAt: 0 # -- The L1 block in which the registry was deployed
 
 # The chart runs a sequencer for each rollup that has no sequencerUrl.
+# With runClients it also runs the rollup's geth and its verifying geth:
+#   "900": { mailbox: "0x...", runClients: true }
 #   "901": { mailbox: "0x...", engine: "http://geth:8551", verifier: "http://second-geth:8551" }
 # A second geth takes users' calls off the first: secondClient: { node: "http://rpc:8545", engine: "http://rpc:8551" }
 #   "902": { sequencerUrl: "https://rpc.other-team.example", verifier: "http://third-geth:8551" }
 # `opStack: { members: 1 }` puts the sequencer between op-node and the client: see examples/op-stack.yaml.
 # `trustedNode` is the JSON-RPC of your own replica of an OP Stack rollup. It says which blocks are finalized.
 # `explorer` is the rollup's own block explorer. The console links to it.
-rollups: {} # -- `mailbox`, `engine`, `secondClient`, `opStack` or `sequencerUrl`; `verifier`, `trustedNode`, `explorer`
+rollups: {} # -- By chain id: `mailbox` with `runClients` or `engine`, or `sequencerUrl`; values.yaml has the rest
+
+# The clients of the rollups with runClients. `defaults` says on which nodes they run.
+geth:
+  image: ethereum/client-go:v1.17.10 # -- A change restarts every geth
+  storage: 100Gi # -- The volume of each geth. It outlives the release, and an upgrade cannot change it
+  storageClass: "" # -- Empty: the cluster's default
+  cacheMiB: 512 # -- geth's `--cache`; keep it below a third of the memory limit
+  resources: { requests: { cpu: 500m, memory: 1Gi }, limits: { memory: 2Gi } } # -- Resources of each geth
 
 # Each pod gets only the entries that it needs. The release's notes list them.
 keys:
@@ -43,9 +53,9 @@ kafka:
   saslMechanism: SCRAM-SHA-512 # -- PLAIN, SCRAM-SHA-256 or SCRAM-SHA-512
   clientCertificate: false # -- Whether the services show a TLS certificate
   topics:
-    create: true # -- A Job creates missing topics, in the release that has slot-service
+    create: true # -- A Job creates missing topics before each install and upgrade that has slot-service
     acls: false # -- The Job also gives each service's Kafka user its rights
-    image: apache/kafka:4.2.2 # -- The Job's image
+    users: false # -- The Job also creates the SCRAM users, with the passwords of the entries `<user>.jaas`
     replicationFactor: 3 # -- Copies of each record
     minInsyncReplicas: 2 # -- Copies that must acknowledge a record
     retentionDays: 7 # -- Must be longer than L1 takes to finalize
@@ -59,7 +69,7 @@ postgres:
 
 defaults:
   enabled: true # -- Set to false to install only the services that you enable by name
-  replicas: 2 # -- superblock-service, relayer-service and sequencers ignore it
+  replicas: 2 # -- superblock-service, relayer-service and sequencers run one. 0 stops every service
   image:
     registry: "" # -- The prefix of the repository: registry.example.org/team
     repository: "" # -- Empty: `superblock-<module>`
@@ -109,12 +119,19 @@ networkPolicy:
   clients: [] # -- Peers that may use HTTP. Empty: the release's namespace
   monitoring: [] # -- Peers that read metrics, on the same port. Empty: the whole cluster
   opNodes: [] # -- Peers that may use a sequencer's Engine API. Empty: the release's namespace
-  egressPorts: [443, 8545, 8551, 9000] # -- Of L1, execution clients, signers, trace collectors
+  egressPorts: [443, 8545] # -- More ports, besides those of the URLs that Helm sees in the values and the Secret
 serviceAccount:
   annotations: {} # -- Annotations of the pods' ServiceAccount
 serviceMonitor: { enabled: false, interval: 15s, labels: {} } # -- Metrics for the Prometheus operator
 prometheusRule: { enabled: false, labels: {} } # -- Alert rules for the Prometheus operator
 dashboards: { enabled: false, label: grafana_dashboard } # -- ConfigMaps for Grafana's sidecar
+
+checks:
+  secrets: true # -- Helm refuses to go on while an entry is missing. Set to false for Secrets that come later
+  imagePullSeconds: 180 # -- An upgrade fails before it replaces a pod if its images do not start within this time
+# The topics Job and `helm test` run the image superblock-cli.
+cli:
+  image: {} # -- As `defaults.image`, and merged over it
+  resources: { requests: { cpu: 100m, memory: 256Mi }, limits: { memory: 768Mi } } # -- Resources of these pods
 test:
-  image: curlimages/curl:8.11.1 # -- The image of `helm test`
-  xt: "" # -- A signed xT in JSON for `helm test` to send. The devnet signs a demo itself
+  sendXt: false # -- `helm test` also sends an xT and waits until it is final; needs `test.key` and `test-api-key`

@@ -1,4 +1,5 @@
-# A network with everything on. It runs the sequencer of rollup 901; another team runs the one of 902.
+# A network with all services, for a plain cluster. It runs rollup 900 with its clients and the sequencer of 901.
+# Another team runs the sequencer of 902. See cluster-features.yaml for zones, priorities and monitoring.
 network:
   id: example-mainnet
   genesis: "2026-06-01T00:00:11Z"
@@ -9,6 +10,7 @@ l1:
   settlement: "0x1000000000000000000000000000000000000002"
   deployedAt: 23456789
 rollups:
+  "900": { mailbox: "0x2000000000000000000000000000000000000001", runClients: true }
   "901":
     mailbox: "0x2000000000000000000000000000000000000001"
     engine: http://rollup-901.example.org:8551
@@ -25,15 +27,13 @@ kafka:
   bootstrapServers: kafka-0.example.org:9093,kafka-1.example.org:9093,kafka-2.example.org:9093
   protocol: SASL_SSL
   clientCertificate: true
-  topics: { acls: true, retentionDays: 14, partitions: { sbcp.vote: 16, sbcp.mailbox: 16 } }
+  topics: { acls: true, users: true, retentionDays: 14, partitions: { sbcp.vote: 16, sbcp.mailbox: 16 } }
 postgres: { url: "postgresql://postgres.example.org:6432/superblock", migrator: true }
 imagePullSecrets: [{ name: registry }]
 defaults:
   replicas: 3
   image: { registry: registry.example.org }
-  priorityClassName: superblock
   podLabels: { team: rollups }
-  topologySpreadConstraints: [{ maxSkew: 1, topologyKey: topology.kubernetes.io/zone, whenUnsatisfiable: DoNotSchedule }]
   extraEnv: [{ name: LOGGING_STRUCTURED_FORMAT_CONSOLE, value: ecs }]
   config:
     management:
@@ -70,7 +70,7 @@ services:
         fee-recipient: "0x4000000000000000000000000000000000000001"
         fees: [{ chain: 901, token: "0x5000000000000000000000000000000000000001", amount: "50000" }]
         max-cost: "20000000000000"
-p2p: { identitiesSecret: p2p-identities, service: { type: LoadBalancer } }
+p2p: { identitiesSecret: p2p-identities }
 ingress:
   enabled: true
   className: nginx
@@ -79,7 +79,4 @@ ingress:
 networkPolicy:
   clients: [{ namespaceSelector: { matchLabels: { kubernetes.io/metadata.name: ingress } } }]
   monitoring: [{ namespaceSelector: { matchLabels: { kubernetes.io/metadata.name: monitoring } } }]
-  egressPorts: [443, 4318, 8545, 8551]
-serviceMonitor: { enabled: true, labels: { release: prometheus } }
-prometheusRule: { enabled: true, labels: { release: prometheus } }
-dashboards: { enabled: true }
+test: { sendXt: true }

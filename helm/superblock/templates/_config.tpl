@@ -22,14 +22,20 @@ superblock:
   sequencer:
     mailbox: {{ required "A rollup's mailbox is empty." .mailbox | quote }}
     {{- if hasKey $.all "console" }}
-    publisher: http://{{ include "superblock.fullname" $.root }}-console:8080
+    publisher: {{ include "superblock.url" (list $.root "console") }}
     {{- else if not (dig "sequencer" "publisher" "" $own) }}
       {{- fail "Set services.sequencer.config.superblock.sequencer.publisher: this release has no console." }}
     {{- end }}
     {{- if not (dig "sequencer" "coordinator-signer" "" $own) }}
     coordinator-key-file: /etc/superblock/keys/{{ $name }}.coordinator.key
     {{- end }}
-    {{- with .engine }}
+    {{- $engine := .engine }}
+    {{- if .runClients }}
+    {{- $geth := include "superblock.nameOf" (list $.root (print "geth-" $.service.chain)) }}
+    {{- $engine = printf "http://%s:8551" $geth }}
+    node: http://{{ $geth }}:8545
+    {{- end }}
+    {{- with $engine }}
     engine: {{ quote . }}
     jwt-secret-file: /etc/superblock/keys/{{ $name }}.jwt
     {{- end }}
@@ -69,13 +75,17 @@ spring:
 gateway: { identity-file: /var/lib/superblock/identity.key }
 {{- end }}
 {{- if eq $name "relayer-service" | and (hasKey .all "console") }}
-relayer: { network: "http://{{ include "superblock.fullname" .root }}-console:8080" }
+relayer: { network: "{{ include "superblock.url" (list .root "console") }}" }
 {{- end }}
 {{- $verifiers := dict }}
-{{- if eq $name "block-store-service" }}{{ range $chain, $rollup := $values.rollups }}{{ with $rollup.verifier }}
+{{- if eq $name "block-store-service" }}{{ range $chain, $rollup := $values.rollups }}
+  {{- $engine := $rollup.verifier }}
+  {{- if $rollup.runClients }}
+    {{- $engine = include "superblock.nameOf" (list $.root (print "verifier-" $chain)) | printf "http://%s:8551" }}
+  {{- end }}
   {{- $jwt := printf "/etc/superblock/keys/verifier-%s.jwt" $chain }}
-  {{- $_ := set $verifiers $chain (dict "engine" . "jwt-secret-file" $jwt) }}
-{{- end }}{{ end }}{{ end }}
+  {{- with $engine }}{{ $_ := set $verifiers $chain (dict "engine" . "jwt-secret-file" $jwt) }}{{ end }}
+{{- end }}{{ end }}
 {{- $trusted := dict }}
 {{- if eq $name "block-store-service" }}{{ range $chain, $rollup := $values.rollups }}{{ with $rollup.trustedNode }}
   {{- $_ := set $trusted $chain . }}
@@ -92,27 +102,29 @@ block-store:
 {{- end }}
 
 {{- define "superblock.consoleConfig" -}}
-{{- $prefix := print "http://" (include "superblock.fullname" .root) }}
+# The console keeps no connection for as long as a stopping pod still serves: see preStop in services.yaml.
+spring: { cloud: { gateway: { server: { webflux: { httpclient: { pool: { max-life-time: 5s } } } } } } }
 console:
   network: {{ .root.Values.network.id | default "superblock" | quote }}
   {{- range list "slot-service" "xt-queue-service" "block-store-service" "superblock-service" }}
-  {{ . }}: {{ $prefix }}-{{ . }}:8080
+  {{ . }}: {{ include "superblock.url" (list $.root .) }}
   {{- end }}
   {{- with .root.Values.rollups }}
   sequencers:
     {{- range $chain, $rollup := . }}
+    {{- $own := include "superblock.url" (list $.root (print "sequencer-" $chain)) }}
     - chain: {{ quote $chain }}
-      url: {{ $rollup.sequencerUrl | default (printf "%s-sequencer-%s:8080" $prefix $chain) | quote }}
+      url: {{ $rollup.sequencerUrl | default $own | quote }}
       {{- with $rollup.explorer }}
       explorer: {{ quote . }}
       {{- end }}
     {{- end }}
   {{- end }}
   {{- if hasKey .all "p2p-gateway" }}
-  gateways: [{ name: p2p-gateway, url: "{{ $prefix }}-p2p-gateway:8080" }]
+  gateways: [{ name: p2p-gateway, url: "{{ include "superblock.url" (list .root "p2p-gateway") }}" }]
   {{- end }}
   {{- if hasKey .all "relayer-service" }}
-  relayer-service: {{ $prefix }}-relayer-service:8080
+  relayer-service: {{ include "superblock.url" (list .root "relayer-service") }}
   {{- end }}
 {{- end }}
 
@@ -122,7 +134,7 @@ console:
 SUPERBLOCK_L1_URL: l1-url
 {{ include "superblock.kafkaLogin" (list .root .service.name) }}
 {{- end }}
-{{- if .service.chain }}
+{{- if and .service.chain (not .service.runClients) }}
 SUPERBLOCK_SEQUENCER_NODE: {{ .service.name }}.node-url
 {{- end }}
 {{- if eq .service.name "relayer-service" }}

@@ -2,11 +2,32 @@
 {{ .Values.nameOverride | default .Chart.Name | trunc 63 | trimSuffix "-" }}
 {{- end }}
 
-{{/* A StatefulSet's name may have 52 characters, so the prefix leaves room for the service's name. */}}
+{{/* Cuts a name to a length: (list <name> 32). A hash keeps two long names apart. */}}
+{{- define "superblock.shorten" -}}
+{{- if le (len (first .)) (last .) }}{{ first . }}
+{{- else }}{{ first . | trunc (sub (last .) 7 | int) | trimAll "-." }}-{{ first . | sha256sum | trunc 6 }}
+{{- end }}
+{{- end }}
+
 {{- define "superblock.fullname" -}}
 {{- $name := include "superblock.name" . }}
 {{- $full := contains $name .Release.Name | ternary .Release.Name (printf "%s-%s" .Release.Name $name) }}
-{{- .Values.fullnameOverride | default $full | trunc 32 | trimSuffix "-" }}
+{{- include "superblock.shorten" (list (.Values.fullnameOverride | default $full) 32) }}
+{{- end }}
+
+{{/*
+The name of a part: (list $ "slot-service"). It has at most 52 characters, because Kubernetes adds 11 to a
+StatefulSet's name for the label controller-revision-hash.
+*/}}
+{{- define "superblock.nameOf" -}}
+{{- $room := sub 51 (len (last .)) | int }}
+{{- $prefix := include "superblock.shorten" (list (include "superblock.fullname" (first .)) $room) }}
+{{- list $prefix (last .) | compact | join "-" }}
+{{- end }}
+
+{{/* The HTTP address of a service: (list $ "console"). */}}
+{{- define "superblock.url" -}}
+http://{{ include "superblock.nameOf" . }}:8080
 {{- end }}
 
 {{/* The next three take (list $ "slot-service"). An empty name stands for the whole release. */}}
@@ -27,20 +48,36 @@ app.kubernetes.io/managed-by: {{ (first .).Release.Service }}
 
 {{- define "superblock.metadata" -}}
 metadata:
-  name: {{ list (include "superblock.fullname" (first .)) (last .) | compact | join "-" }}
+  name: {{ include "superblock.nameOf" . }}
   labels: {{- include "superblock.labels" . | nindent 4 }}
 {{- end }}
 
-{{/* The Secret and the key that hold an entry, in JSON: (list $ "l1-url"). */}}
-{{- define "superblock.key" -}}
-{{- $keys := (first .).Values.keys }}
-{{- $secret := $keys.existingSecret | default (printf "%s-keys" (include "superblock.fullname" (first .))) }}
-{{- mergeOverwrite (dict "name" $secret "key" (last .)) (get $keys.from (last .) | default dict) | toJson }}
+{{/*
+The metadata of a hook: (list $ "topics" "pre-upgrade" <weight>). Helm deletes it when the hooks have ended.
+Hooks run before the release's ServiceAccount exists, so their pods use the namespace's default one.
+*/}}
+{{- define "superblock.hook" -}}
+{{ include "superblock.metadata" (slice . 0 2) }}
+  annotations:
+    helm.sh/hook: {{ index . 2 }}
+    helm.sh/hook-weight: {{ index . 3 | quote }}
+    helm.sh/hook-delete-policy: before-hook-creation,hook-succeeded,hook-failed
+{{- end }}
+
+{{/* The image of a service or of the command line: (list $ <values like defaults, with a module>). */}}
+{{- define "superblock.image" -}}
+{{- $image := (last .).image }}
+{{- list $image.registry ($image.repository | default (print "superblock-" (last .).module)) | compact | join "/" }}
+{{- with $image.digest }}@{{ . }}{{ else }}:{{ $image.tag | default (first .).Chart.AppVersion }}{{ end }}
+{{- end }}
+
+{{/* The values of the pods that run the command line, in JSON. */}}
+{{- define "superblock.cli" -}}
+{{ mergeOverwrite (deepCopy .Values.defaults) (deepCopy .Values.cli) (dict "module" "cli") | toJson }}
 {{- end }}
 
 {{/* The part of a pod's spec that all pods share: (list $ <values like defaults>). */}}
 {{- define "superblock.pod" -}}
-serviceAccountName: {{ include "superblock.fullname" (first .) }}
 automountServiceAccountToken: false
 # Kubernetes would add variables such as SUPERBLOCK_CONSOLE_PORT, which Spring takes for settings.
 enableServiceLinks: false

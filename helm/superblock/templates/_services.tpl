@@ -27,7 +27,7 @@ The services of this release by name, in JSON. Each has its values merged over `
   {{- range $chain, $rollup := $values.rollups }}
     {{- if not $rollup.sequencerUrl }}
       {{- $name := print "sequencer-" $chain }}
-      {{- $fixed := dict "single" true "module" "sequencer-service" "chain" $chain }}
+      {{- $fixed := dict "single" true "module" "sequencer-service" "chain" $chain "runClients" $rollup.runClients }}
       {{- with $rollup.opStack }}
         {{- $_ := set $fixed "opStack" . }}
         {{- if gt (int .members) 1 | and (not (contains "${POD_INDEX}" $rollup.engine)) }}
@@ -48,7 +48,11 @@ The services of this release by name, in JSON. Each has its values merged over `
     {{- end }}
     {{- $service = mergeOverwrite $service $layer }}
   {{- end }}
-  {{- if $service.single }}{{ $_ := set $service "replicas" (dig "opStack" "members" 1 $service) }}{{ end }}
+  {{- if not (and $values.defaults.replicas $service.replicas) }}
+    {{- $_ := set $service "replicas" 0 }}
+  {{- else if $service.single }}
+    {{- $_ := set $service "replicas" (dig "opStack" "members" 1 $service) }}
+  {{- end }}
   {{- if $service.enabled }}{{ $_ := set $services $name $service }}{{ end }}
 {{- end }}
 
@@ -69,6 +73,28 @@ The services of this release by name, in JSON. Each has its values merged over `
   {{- $_ := set $service "files" (uniq $files) }}
 {{- end }}
 {{- toJson $services }}
+{{- end }}
+
+{{/*
+The geths of this release by name, in JSON: (list $ <services>). Each has its chain, its entries, and:
+  driver  the one service that may reach it
+  ports   the ports that this service uses
+*/}}
+{{- define "superblock.clients" -}}
+{{- $clients := dict }}
+{{- range $chain, $rollup := (first .).Values.rollups }}{{ if $rollup.runClients }}
+  {{- $sequencer := print "sequencer-" $chain }}
+  {{- $both := dict "chain" $chain "genesis" (printf "rollup-%s.genesis.json" $chain) }}
+  {{- if hasKey (last $) $sequencer }}
+    {{- $own := dict "driver" $sequencer "jwt" (print $sequencer ".jwt") "ports" (list 8545 8551) }}
+    {{- $_ := set $clients (print "geth-" $chain) (merge $own $both) }}
+  {{- end }}
+  {{- if hasKey (last $) "block-store-service" }}
+    {{- $own := dict "driver" "block-store-service" "jwt" (printf "verifier-%s.jwt" $chain) "ports" (list 8551) }}
+    {{- $_ := set $clients (print "verifier-" $chain) (merge $own $both) }}
+  {{- end }}
+{{- end }}{{ end }}
+{{- toJson $clients }}
 {{- end }}
 
 {{- define "superblock.requireValues" -}}

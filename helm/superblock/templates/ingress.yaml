@@ -18,7 +18,7 @@ spec:
         paths:
           - path: /
             pathType: Prefix
-            backend: { service: { name: {{ include "superblock.fullname" $ }}-{{ $name }}, port: { name: http } } }
+            backend: { service: { name: {{ include "superblock.nameOf" (list $ $name) }}, port: { name: http } } }
     {{- else }}{{ fail "ingress.enabled needs ingress.hosts." }}
     {{- end }}
 {{- end }}

@@ -1,4 +1,44 @@
+{{- /* The ports of DNS, Kafka and every URL that leads out of the release, in JSON: (list $ <services>). */}}
+{{- define "superblock.egressPorts" -}}
+{{- $root := first . }}
+{{- $ports := concat (list 53) $root.Values.networkPolicy.egressPorts }}
+{{- $ports = concat $ports (include "superblock.kafkaPorts" $root | fromJsonArray) }}
+{{- $secrets := include "superblock.secrets" $root | fromJson }}
+{{- $texts := list }}
+{{- $own := include "superblock.clients" . | fromJson | keys }}
+{{- $own = concat $own (keys (last .)) (list "slot-service" "xt-queue-service" "block-store-service") }}
+{{- $hosts := dict }}
+{{- range append $own "superblock-service" }}
+  {{- $_ := set $hosts (include "superblock.nameOf" (list $root .)) true }}
+{{- end }}
+{{- range last . }}
+  {{- $texts = append $texts (list .config .extraEnv | toJson) }}
+  {{- range .variables }}{{ if hasSuffix "-url" . }}
+    {{- $key := include "superblock.key" (list $root .) | fromJson }}
+    {{- $texts = append $texts (dig "data" $key.name $key.key "" $secrets | b64dec) }}
+  {{- end }}{{ end }}
+{{- end }}
+{{- $usual := dict "http" 80 "ws" 80 "https" 443 "wss" 443 "postgresql" 5432 }}
+{{- range regexFindAll `(https?|wss?|postgresql)://[^/?#,"\s]+` (join " " $texts) -1 }}
+  {{- if not (regexReplaceAll `^[a-z]+://|:[0-9]+$` . "" | hasKey $hosts) }}
+    {{- $port := regexFind `:[0-9]+$` . | trimPrefix ":" }}
+    {{- $ports = append $ports ($port | default (regexFind "^[a-z]+" . | get $usual)) }}
+  {{- end }}
+{{- end }}
+{{- toStrings $ports | uniq | sortAlpha | toJson }}
+{{- end }}
+
+{{- define "superblock.kafkaPorts" -}}
+{{- $ports := list }}
+{{- range splitList "," .Values.kafka.bootstrapServers | compact }}
+  {{- $ports = append $ports (splitList ":" . | last) }}
+{{- end }}
+{{- uniq $ports | toJson }}
+{{- end }}
+
 {{- if .Values.networkPolicy.enabled }}
+{{- $services := include "superblock.services" . | fromJson }}
+{{- $clients := include "superblock.clients" (list . $services) | fromJson }}
 {{- $policy := .Values.networkPolicy }}
 {{- $release := dict "matchLabels" (include "superblock.selector" (list . "") | fromYaml) | toJson }}
 apiVersion: networking.k8s.io/v1
@@ -21,16 +61,38 @@ spec:
     {{- end }}
   egress:
     - to: [{ podSelector: {{ $release }} }]
-      ports: [{ port: 8080, protocol: TCP }]
+      ports:
+        - { port: 8080, protocol: TCP }
+        {{- if $clients }}
+        - { port: 8545, protocol: TCP }
+        - { port: 8551, protocol: TCP }
+        {{- end }}
     # A policy cannot name hosts, so it allows the ports of DNS, Kafka, Postgres and the nodes.
     - ports:
         - { port: 53, protocol: UDP }
-        {{- $ports := concat (list 53) $policy.egressPorts (regexFindAll ":[0-9]+" .Values.kafka.bootstrapServers -1) }}
-        {{- with .Values.postgres.url }}{{ $ports = append $ports (regexFind ":[0-9]+" . | default 5432) }}{{ end }}
-        {{- range uniq $ports }}
-        - { port: {{ toString . | trimPrefix ":" }}, protocol: TCP }
+        {{- range include "superblock.egressPorts" (list . $services) | fromJsonArray }}
+        - { port: {{ . }}, protocol: TCP }
         {{- end }}
-{{- if hasKey (include "superblock.services" . | fromJson) "p2p-gateway" }}
+{{- range $name, $client := $clients }}
+---
+# Anybody who reaches a geth can rewind its chain. No port of it is named http, so only this policy lets a caller in.
+apiVersion: networking.k8s.io/v1
+kind: NetworkPolicy
+{{ include "superblock.metadata" (list $ $name) }}
+spec:
+  podSelector:
+    matchLabels: {{- include "superblock.selector" (list $ $name) | nindent 6 }}
+  policyTypes: [Ingress]
+  ingress:
+    - from:
+        - podSelector:
+            matchLabels: {{- include "superblock.selector" (list $ .driver) | nindent 14 }}
+      ports:
+        {{- range .ports }}
+        - { port: {{ . }}, protocol: TCP }
+        {{- end }}
+{{- end }}
+{{- if hasKey $services "p2p-gateway" }}
 ---
 apiVersion: networking.k8s.io/v1
 kind: NetworkPolicy

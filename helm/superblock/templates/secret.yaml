@@ -1,3 +1,4 @@
+{{- if .Values.checks.secrets }}{{ include "superblock.requireKeys" . }}{{ end }}
 {{- with .Values.keys.values }}
 {{- if $.Values.keys.existingSecret }}{{ fail "Set keys.values or keys.existingSecret, not both." }}{{ end }}
 apiVersion: v1

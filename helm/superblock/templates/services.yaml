@@ -1,12 +1,10 @@
 {{- range $name, $service := include "superblock.services" . | fromJson }}
-{{- $fullname := printf "%s-%s" (include "superblock.fullname" $) $name }}
+{{- $fullname := include "superblock.nameOf" (list $ $name) }}
 {{- $metadata := include "superblock.metadata" (list $ $name) }}
 {{- $selector := include "superblock.selector" (list $ $name) | fromYaml }}
 {{- $gateway := eq $name "p2p-gateway" }}
 {{- $devnet := eq $name "devnet" }}
-{{- $image := list .image.registry (.image.repository | default (print "superblock-" .module)) | compact | join "/" }}
-{{- $tag := print ":" (.image.tag | default $.Chart.AppVersion) }}
-{{- $image = print $image (empty .image.digest | ternary $tag (print "@" .image.digest)) }}
+{{- $image := include "superblock.image" (list $ .) }}
 {{- if not $devnet }}
 ---
 apiVersion: v1
@@ -43,7 +41,8 @@ spec:
       labels: {{- merge (include "superblock.labels" (list $ $name) | fromYaml) .podLabels | toYaml | nindent 8 }}
       annotations: {{ merge (dict "checksum/config" (toJson .config | sha256sum)) .podAnnotations | toJson }}
     spec: {{- include "superblock.pod" (list $ .) | nindent 6 }}
-      terminationGracePeriodSeconds: 45
+      serviceAccountName: {{ include "superblock.fullname" $ }}
+      terminationGracePeriodSeconds: 55
       topologySpreadConstraints:
         {{- $hosts := dict "maxSkew" 1 "topologyKey" "kubernetes.io/hostname" "whenUnsatisfiable" "ScheduleAnyway" }}
         {{- range .topologySpreadConstraints | default (list $hosts) }}
@@ -82,6 +81,10 @@ spec:
             {{- else if .opStack }}
             - { name: engine, containerPort: 8551, protocol: TCP }
             {{- end }}
+          {{- if not .single }}
+          # The pod serves on until every node and ingress sends new requests to the other replicas.
+          lifecycle: { preStop: { exec: { command: [sleep, "10"] } } }
+          {{- end }}
           {{- $started := $devnet | ternary "/api/v1/network/readiness" "/actuator/health/liveness" }}
           startupProbe:
             { httpGet: { path: {{ $started }}, port: http }, periodSeconds: 3, timeoutSeconds: 3, failureThreshold: 100 }
@@ -107,14 +110,7 @@ spec:
         # The JVM unpacks native libraries here.
         - { name: tmp, emptyDir: { sizeLimit: 512Mi } }
         {{- with .files }}
-        - name: keys
-          projected:
-            defaultMode: 0440
-            sources:
-              {{- range . }}
-              {{- $key := include "superblock.key" (list $ .) | fromJson }}
-              - secret: { name: {{ quote $key.name }}, items: [{ key: {{ quote $key.key }}, path: {{ quote . }} }] }
-              {{- end }}
+        - {{ include "superblock.keysVolume" (list $ "keys" .) }}
         {{- end }}
         {{- if $devnet }}
         - { name: data, emptyDir: {} }

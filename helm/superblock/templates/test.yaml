@@ -1,28 +1,69 @@
 {{- $services := include "superblock.services" . | fromJson }}
-{{- $url := printf "http://%s-%%s:8080" (include "superblock.fullname" .) }}
+{{- $sendXt := and .Values.test.sendXt (not $services.devnet) }}
+{{- if and $sendXt (not $services.console) }}{{ fail "test.sendXt needs the console." }}{{ end }}
+{{- if $services }}
+{{- $cli := include "superblock.cli" . | fromJson }}
+{{- /* Without a console, the test runs in the image of one of the release's services. */}}
+{{- $program := hasKey $services "console" | ternary $cli (keys $services | sortAlpha | first | get $services) }}
+{{- $image := include "superblock.image" (list . $program) }}
+{{- $container := list $image (dict "image" $program.image "resources" $cli.resources) }}
 apiVersion: v1
 kind: Pod
 {{ include "superblock.metadata" (list . "test") }}
-  annotations: { helm.sh/hook: test, helm.sh/hook-delete-policy: before-hook-creation }
-spec: {{- include "superblock.pod" (list . .Values.defaults) | nindent 2 }}
+  annotations:
+    helm.sh/hook: test
+    {{- /* An older Helm would delete the pod before `helm test --logs` has read its log. */}}
+    {{- $logsFirst := semverCompare ">=4.2.0-0" .Capabilities.HelmVersion.Version }}
+    helm.sh/hook-delete-policy: before-hook-creation{{ if $logsFirst }},hook-succeeded{{ end }}
+spec: {{- include "superblock.pod" (list . $cli) | nindent 2 }}
+  serviceAccountName: {{ include "superblock.fullname" . }}
   restartPolicy: Never
   containers:
-    - name: test {{- include "superblock.container" (list .Values.test.image .Values.defaults) | nindent 6 }}
-      command:
-        - sh
-        - -c
-        - | {{- .Files.Get "files/test.sh" | trim | nindent 10 }}
-      env:
-        - name: READINESS
-          value: >-
-            {{- range $name, $_ := $services }}
-            {{ printf $url $name }}/{{ eq $name "devnet" | ternary "api/v1/network" "actuator/health" }}/readiness
-            {{- end }}
-        {{- if $services.devnet }}
-        - { name: QUEUE, value: {{ printf $url "devnet" | quote }} }
-        {{- else if .Values.test.xt }}
-        {{- if not (hasKey $services "xt-queue-service") }}{{ fail "test.xt needs xt-queue-service." }}{{ end }}
-        - { name: QUEUE, value: {{ printf $url "xt-queue-service" | quote }} }
-        - { name: XT, value: {{ quote .Values.test.xt }} }
-        - { name: API_KEY, valueFrom: { secretKeyRef: {{ include "superblock.key" (list . "test-api-key") }} } }
+    - name: test {{- include "superblock.container" $container | nindent 6 }}
+      {{- if $services.devnet }}
+      args: [submit, pingpong, --url, {{ include "superblock.url" (list . "devnet") | quote }}]
+      {{- else if $services.console }}
+      args:
+        - doctor
+        - --url={{ include "superblock.url" (list . "console") }}
+        - --wait=5m
+        {{- if $sendXt }}
+        - --send-xt=/etc/superblock/keys/test.key
+        - --until=FINALIZED
+        - --api-key-file=/etc/superblock/keys/test-api-key
         {{- end }}
+      {{- else }}
+      # A sequencer is healthy only if it reaches its client, Kafka and L1, and the network accepts its new blocks.
+      command:
+        - bash
+        - -c
+        - |
+          ask() {
+            exec 3<>"/dev/tcp/${1%:*}/${1#*:}" || return
+            printf 'GET /actuator/health HTTP/1.1\r\nHost: %s\r\nConnection: close\r\n\r\n' "$1" >&3
+            timeout 20 cat <&3
+          }
+          for service; do
+            until answer=$(ask "$service" 2>&1); [[ $answer == "HTTP/1.1 200"* ]]; do
+              ((SECONDS < WAIT_SECONDS)) || { echo "BAD  $service: $answer"; exit 1; }
+              sleep 3
+            done
+            echo "ok   $service"
+          done
+        - health
+        {{- range $name, $_ := $services }}
+        - {{ include "superblock.nameOf" (list $ $name) }}:8080
+        {{- end }}
+      env: [{ name: WAIT_SECONDS, value: "240" }]
+      {{- end }}
+      volumeMounts:
+        - { name: tmp, mountPath: /tmp }
+        {{- if $sendXt }}
+        - { name: keys, mountPath: /etc/superblock/keys, readOnly: true }
+        {{- end }}
+  volumes:
+    - { name: tmp, emptyDir: { sizeLimit: 512Mi } }
+    {{- if $sendXt }}
+    - {{ include "superblock.keysVolume" (list . "keys" (list "test.key" "test-api-key")) }}
+    {{- end }}
+{{- end }}

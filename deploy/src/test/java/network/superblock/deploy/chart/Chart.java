@@ -20,6 +20,10 @@ final class Chart {
   static final Path SEQUENCER = DIRECTORY.resolve("examples/sequencer.yaml");
   static final Path OP_STACK = DIRECTORY.resolve("examples/op-stack.yaml");
   static final Path PRODUCTION = DIRECTORY.resolve("examples/production.yaml");
+  static final Path FEATURES = DIRECTORY.resolve("examples/cluster-features.yaml");
+
+  /** The copy of the chart has this annotation in place of {@code helm.sh/hook}. */
+  static final String HOOK = "hook";
 
   static final String RELEASE = "one";
   static final String NAMESPACE = "network";
@@ -33,6 +37,13 @@ final class Chart {
     List<JsonNode> of(String... kinds) {
       return manifests.stream()
           .filter(each -> List.of(kinds).contains(each.path("kind").asString("")))
+          .toList();
+    }
+
+    /** Returns the workloads that run our own services, without geth's. */
+    List<JsonNode> services() {
+      return of("Deployment", "StatefulSet").stream()
+          .filter(each -> !name(each).matches(".*-(geth|verifier)-[0-9]+"))
           .toList();
     }
 
@@ -54,7 +65,11 @@ final class Chart {
 
   private static final Path COPY = withoutHooks();
   private static final Rendered EVERYTHING =
-      render(PRODUCTION, "keys.values.api-keys=hashes", "test.xt=signed");
+      render(
+          RELEASE,
+          List.of(PRODUCTION, FEATURES),
+          "keys.values.admin\\.jaas=login",
+          "checks.secrets=false");
   private static final List<Named<Rendered>> ALL =
       List.of(
           Named.of("defaults", render(DEFAULTS)),
@@ -75,13 +90,17 @@ final class Chart {
 
   /** Renders with single values on top of a file. */
   static Rendered render(Path values, String... more) {
+    return render(RELEASE, List.of(values), more);
+  }
+
+  static Rendered render(String release, List<Path> files, String... more) {
     var command =
         new Helm(COPY)
             .template()
-            .withName(RELEASE)
+            .withName(release)
             .withNamespace(NAMESPACE)
-            .withKubeVersion(KUBERNETES)
-            .withValuesFile(values);
+            .withKubeVersion(KUBERNETES);
+    files.forEach(command::withValuesFile);
     for (var value : more) {
       command.set(value.split("=", 2)[0], value.split("=", 2)[1]);
     }
@@ -92,13 +111,15 @@ final class Chart {
     FileSystemUtils.copyRecursively(DIRECTORY, target);
   }
 
-  /** This binding of Helm does not print hooks, so the copy has the test's pod as a plain one. */
+  /** This binding of Helm does not print hooks, so the copy has them as plain manifests. */
   private static Path withoutHooks() {
     try {
       var copy = Files.createTempDirectory(Path.of("target"), "chart");
       copyTo(copy);
-      var pod = copy.resolve("templates/test.yaml");
-      Files.writeString(pod, Files.readString(pod).replace("helm.sh/hook: test,", ""));
+      for (var name : List.of("test.yaml", "_helpers.tpl")) {
+        var file = copy.resolve("templates").resolve(name);
+        Files.writeString(file, Files.readString(file).replace("helm.sh/hook:", HOOK + ":"));
+      }
       return copy;
     } catch (IOException e) {
       throw new UncheckedIOException(e);

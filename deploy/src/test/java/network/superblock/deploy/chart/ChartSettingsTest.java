@@ -24,7 +24,7 @@ class ChartSettingsTest {
   @ParameterizedTest
   @MethodSource("network.superblock.deploy.chart.Chart#all")
   void everyServiceKnowsAndAcceptsItsSettings(Chart.Rendered rendered) {
-    for (var workload : rendered.of("Deployment", "StatefulSet")) {
+    for (var workload : rendered.services()) {
       var name = Chart.name(workload).substring("one-superblock-".length());
       if (name.equals("devnet")) {
         continue;
@@ -41,6 +41,10 @@ class ChartSettingsTest {
     "slot-service, superblock.l1.url, http://secret/l1-url",
     "slot-service, superblock.identity.sender, slot-service/pod",
     "slot-service, management.tracing.sampling.probability, 0.1",
+    "sequencer-900, superblock.sequencer.node, http://one-superblock-geth-900:8545",
+    "sequencer-900, superblock.sequencer.engine, http://one-superblock-geth-900:8551",
+    "sequencer-900, superblock.sequencer.jwt-secret-file, /etc/superblock/keys/sequencer-900.jwt",
+    "block-store-service, block-store.verifying-clients.900.engine, http://one-superblock-verifier-900:8551",
     "sequencer-901, superblock.identity.sender, sequencer/901",
     "sequencer-901, superblock.sequencer.node, http://secret/sequencer-901.node-url",
     "sequencer-901, superblock.sequencer.engine, http://rollup-901.example.org:8551",
@@ -56,9 +60,9 @@ class ChartSettingsTest {
     "relayer-service, relayer.network, http://one-superblock-console:8080",
     "relayer-service, superblock.security.limit.trusted-proxies, 2",
     "console, console.relayer-service, http://one-superblock-relayer-service:8080",
-    "console, console.sequencers[0].url, http://one-superblock-sequencer-901:8080",
-    "console, console.sequencers[1].explorer, https://explorer.other-team.example",
-    "console, console.sequencers[1].url, https://rpc.other-team.example"
+    "console, console.sequencers[1].url, http://one-superblock-sequencer-901:8080",
+    "console, console.sequencers[2].explorer, https://explorer.other-team.example",
+    "console, console.sequencers[2].url, https://rpc.other-team.example"
   })
   void valuesReachTheirSettings(String service, String setting, String value) {
     assertThat(environment(Chart.production(), service).get(setting)).isEqualTo(value);

@@ -62,6 +62,7 @@ class ChartTest {
     assertThat(replicas(production))
         .isEqualTo(
             Map.of(
+                "StatefulSet sequencer-900", 1,
                 "Deployment slot-service", 3,
                 "Deployment xt-queue-service", 3,
                 "Deployment block-store-service", 3,
@@ -79,7 +80,7 @@ class ChartTest {
   void aSequencerAloneNeedsNoDatabaseAndCreatesNoTopics() {
     var alone = Chart.render(Chart.SEQUENCER);
     assertThat(replicas(alone)).isEqualTo(Map.of("StatefulSet sequencer-902", 1));
-    assertThat(alone.of("Job")).isEmpty();
+    assertThat(names(alone.of("Job"))).containsExactly("one-superblock-image-check");
     assertThat(alone.toString()).doesNotContainIgnoringCase("postgres");
     assertThat(alone.of("Ingress").toString()).contains("one-superblock-sequencer-902");
   }
@@ -115,8 +116,9 @@ class ChartTest {
   @Test
   void changedValuesReplaceOnlyThePodsThatTheyConcern() {
     var changed = Chart.render(Chart.PRODUCTION, "services.slot-service.config.debug=true");
-    assertThat(changed.pod("slot-service")).isNotEqualTo(Chart.production().pod("slot-service"));
-    assertThat(changed.pod("console")).isEqualTo(Chart.production().pod("console"));
+    var before = Chart.render(Chart.PRODUCTION);
+    assertThat(changed.pod("slot-service")).isNotEqualTo(before.pod("slot-service"));
+    assertThat(changed.pod("console")).isEqualTo(before.pod("console"));
   }
 
   @ParameterizedTest
@@ -125,14 +127,6 @@ class ChartTest {
     var rendered = Chart.render(Chart.PRODUCTION, value);
     assertThat(names(rendered.manifests())).allMatch(name -> name.startsWith(prefix));
     assertThat(rendered.toString()).doesNotContain("one-superblock");
-  }
-
-  @Test
-  void helmTestAsksEveryService() {
-    var asked = Chart.production().of("Pod").getFirst().at("/spec/containers/0/env/0/value");
-    for (var name : names(Chart.production().of("Deployment", "StatefulSet"))) {
-      assertThat(asked.asString()).contains("http://" + name + ":8080/actuator/health/readiness");
-    }
   }
 
   @Test
@@ -151,7 +145,9 @@ class ChartTest {
     var accounts = names(rendered.of("ServiceAccount"));
     for (var workload : rendered.of(WORKLOADS)) {
       var pod = workload.at("/spec/template/spec");
-      assertThat(accounts).contains(pod.path("serviceAccountName").asString());
+      if (!workload.path("kind").asString().equals("Job")) {
+        assertThat(accounts).contains(pod.path("serviceAccountName").asString());
+      }
       var volumes = new TreeSet<String>();
       for (var volume : pod.path("volumes")) {
         volumes.add(volume.path("name").asString());
@@ -236,7 +232,7 @@ class ChartTest {
       assertThat(in).isNotNull();
       defaults = new String(in.readAllBytes(), UTF_8);
     }
-    for (var workload : Chart.production().of("Deployment", "StatefulSet")) {
+    for (var workload : Chart.production().services()) {
       for (var probe : List.of("startupProbe", "livenessProbe", "readinessProbe")) {
         var path =
             workload.at("/spec/template/spec/containers/0/" + probe + "/httpGet/path").asString();
@@ -325,7 +321,7 @@ class ChartTest {
 
   private static Map<String, Integer> replicas(Chart.Rendered rendered) {
     var replicas = new HashMap<String, Integer>();
-    for (var each : rendered.of("Deployment", "StatefulSet")) {
+    for (var each : rendered.services()) {
       replicas.put(
           each.path("kind").asString() + " " + component(each), each.at("/spec/replicas").asInt());
     }

@@ -18,7 +18,7 @@ class RefusedValuesTest {
     "network.slotDurations=12s, slotDurations",
     "l1.registry=0x12, /l1/registry",
     "devnet.enabled=true, The devnet takes no network",
-    "defaults.replicas=0, /defaults/replicas",
+    "defaults.replicas=-1, /defaults/replicas",
     "defaults.image.pullPolicy=Sometimes, /defaults/image/pullPolicy",
     "services.slot-servise.replicas=1, slot-servise",
     "services.slot-service.podLabel.a=b, podLabel",
@@ -34,6 +34,11 @@ class RefusedValuesTest {
     "rollups.901.opStack.members=3, each member has its own client",
     "rollups.902.opStack.members=1, /rollups/902",
     "kafka.bootstrapServers=kafka, /kafka/bootstrapServers",
+    "rollups.901.runClients=true, /rollups/901/engine",
+    "rollups.902.runClients=true, /rollups/902/sequencerUrl",
+    "rollups.12345678901234567890.sequencerUrl=http://rpc, 12345678901234567890",
+    "kafka.saslMechanism=PLAIN, kafka.topics.users needs",
+    "kafka.protocol=SSL, kafka.topics.users needs",
     "kafka.protocol=TLS, /kafka/protocol",
     "kafka.topics.partitions.sbcp\\.slot=4, sbcp.slot",
     "postgres.url=jdbc:postgresql://host/db, /postgres/url",
@@ -48,6 +53,7 @@ class RefusedValuesTest {
     assertThatThrownBy(() ->
             Chart.render(
                 Chart.PRODUCTION,
+                "test.sendXt=false",
                 "services.console.enabled=false",
                 "services.relayer-service.enabled=false"))
         .hasMessageContaining("this release has no console");
@@ -58,6 +64,25 @@ class RefusedValuesTest {
     assertThatThrownBy(() -> Chart.render(Chart.SEQUENCER, "services.relayer-service.enabled=true"))
         .hasMessageContainingAll(
             "postgres.url", "relayer.mailbox", "relayer.chains", "relayer.network");
+  }
+
+  @Test
+  void onlyTheConsoleTakesTheTestsXt() {
+    assertThatThrownBy(() -> Chart.render(Chart.SEQUENCER, "test.sendXt=true"))
+        .hasMessageContaining("test.sendXt needs the console");
+  }
+
+  @Test
+  void allMissingEntriesAreNamedAtOnce() {
+    assertThatThrownBy(() -> Chart.render(Chart.PRODUCTION, "keys.values.l1-url=http://l1"))
+        .hasMessageContainingAll(
+            "The Secret one-superblock-keys lacks: admin.jaas, ",
+            "rollup-900.genesis.json",
+            "verifier-900.jwt",
+            "sequencer-901.node-url",
+            "test.key",
+            "checks.secrets=false")
+        .hasMessageNotContainingAny("l1-url", "sequencer-900.node-url", "sequencer-902.jaas");
   }
 
   @Test

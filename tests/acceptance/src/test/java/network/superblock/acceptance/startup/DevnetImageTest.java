@@ -42,23 +42,25 @@ class DevnetImageTest {
                   || run(health, Map.of("SERVER_PORT", "" + port)).endsWith("exit 0"));
       assertThat(devnet.isAlive()).as(Files.readString(log.toPath())).isTrue();
 
-      assertThat(helmTest("")).contains("is committed").endsWith("exit 0");
-      var signing =
-          new ProcessBuilder("curl", "-sX", "POST", url() + "/api/v1/demos/bridge-no-funds");
-      var aborting = signing.start().inputReader().readAllAsString();
-      assertThat(helmTest(aborting)).contains("ABORTED").endsWith("exit 1");
+      assertThat(helmTest()).contains("ended FINALIZED").endsWith("exit 0");
     } finally {
       devnet.destroy();
       devnet.waitFor();
     }
+    assertThat(helmTest()).endsWith("exit 3");
   }
 
-  /** Returns the image's command, with this machine's paths and free ports. */
-  private List<String> command() throws Exception {
+  private static List<String> entryPoint() throws Exception {
     var command = new ArrayList<>(instruction("ENTRYPOINT"));
     assertThat(command).startsWith("java").endsWith("-jar", "devnet.jar");
     command.set(0, Path.of(System.getProperty("java.home"), "bin", "java").toString());
     command.set(command.size() - 1, "../../tools/devnet/target/devnet.jar");
+    return command;
+  }
+
+  /** Returns the image's command, with this machine's paths and free ports. */
+  private List<String> command() throws Exception {
+    var command = entryPoint();
     for (var word : instruction("CMD")) {
       command.add(
           word.replace(":8080", ":" + port).replace("/var/lib/superblock", directory.toString()));
@@ -67,10 +69,14 @@ class DevnetImageTest {
     return command;
   }
 
-  private String helmTest(String xt) throws Exception {
-    return run(
-        List.of("sh", "../../helm/superblock/files/test.sh"),
-        Map.of("READINESS", url() + "/api/v1/network/readiness", "QUEUE", url(), "XT", xt));
+  /** Runs the image with the arguments of the chart's test pod. */
+  private String helmTest() throws Exception {
+    assertThat(Path.of("../../helm/superblock/templates/test.yaml"))
+        .content()
+        .contains("args: [submit, pingpong, --url, ");
+    var command = entryPoint();
+    command.addAll(List.of("submit", "pingpong", "--url", url()));
+    return run(command, Map.of());
   }
 
   private String url() {

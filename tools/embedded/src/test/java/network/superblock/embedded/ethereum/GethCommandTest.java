@@ -19,7 +19,8 @@ class GethCommandTest {
     var command = page.substring(start, page.indexOf("\n```", start));
 
     assertThat(OPTION.matcher(command).results().map(MatchResult::group))
-        .filteredOn(option -> !option.matches("--(datadir|networkid|authrpc.jwtsecret)=.*"))
+        .filteredOn(option ->
+            !option.matches("--(datadir|networkid|\\w+\\.(jwtsecret|addr|vhosts|port))=.*"))
         .containsExactlyElementsOf(GethCommand.OPTIONS);
   }
 }

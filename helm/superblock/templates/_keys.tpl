@@ -1,0 +1,77 @@
+{{/* The Secret and the key that hold an entry, in JSON: (list $ "l1-url"). */}}
+{{- define "superblock.key" -}}
+{{- $keys := (first .).Values.keys }}
+{{- $secret := $keys.existingSecret | default (include "superblock.nameOf" (list (first .) "keys")) }}
+{{- mergeOverwrite (dict "name" $secret "key" (last .)) (get $keys.from (last .) | default dict) | toJson }}
+{{- end }}
+
+{{/* A volume with a file for each entry, in JSON: (list $ <its name> <entries>). */}}
+{{- define "superblock.keysVolume" -}}
+{{- $sources := list }}
+{{- range last . }}
+  {{- $key := include "superblock.key" (list (first $) .) | fromJson }}
+  {{- $items := list (dict "key" $key.key "path" .) }}
+  {{- $sources = append $sources (dict "secret" (dict "name" $key.name "items" $items)) }}
+{{- end }}
+{{- dict "name" (index . 1) "projected" (dict "defaultMode" 0440 "sources" $sources) | toJson }}
+{{- end }}
+
+{{/*
+The Secrets that Helm can see, in JSON. `data` has their data by name. `cluster` says whether Helm asked a cluster:
+a cluster answers with a list even if that is empty, and `helm template` gets no answer.
+*/}}
+{{- define "superblock.secrets" -}}
+{{- $answer := dict }}
+{{- if .Values.checks.secrets }}{{ $answer = lookup "v1" "Secret" .Release.Namespace "" }}{{ end }}
+{{- $data := dict }}
+{{- range $answer.items }}
+  {{- if ne .type "helm.sh/release.v1" }}{{ $_ := set $data .metadata.name (.data | default dict) }}{{ end }}
+{{- end }}
+{{- with .Values.keys.values }}
+  {{- $own := dict }}
+  {{- range $entry, $value := . }}{{ $_ := set $own $entry (b64enc $value) }}{{ end }}
+  {{- $_ := set $data (include "superblock.nameOf" (list $ "keys")) $own }}
+{{- end }}
+{{- dict "cluster" (not (empty $answer)) "data" $data | toJson }}
+{{- end }}
+
+{{/* The keys that the release needs, by the name of their Secret, in JSON. */}}
+{{- define "superblock.neededKeys" -}}
+{{- $services := omit (include "superblock.services" . | fromJson) "devnet" }}
+{{- $entries := list }}
+{{- range $services }}{{ $entries = concat $entries .files (values (.variables | default dict)) }}{{ end }}
+{{- range include "superblock.clients" (list . $services) | fromJson }}
+  {{- $entries = concat $entries (list .genesis .jwt) }}
+{{- end }}
+{{- if and .Values.kafka.topics.create (hasKey $services "slot-service") }}
+  {{- $entries = concat $entries (include "superblock.kafkaLogin" (list . "admin") | fromYaml | values) }}
+{{- end }}
+{{- if and .Values.test.sendXt $services }}{{ $entries = concat $entries (list "test.key" "test-api-key") }}{{ end }}
+{{- $needed := dict }}
+{{- range $entries | default list | uniq | sortAlpha }}{{ with include "superblock.key" (list $ .) | fromJson }}
+  {{- $_ := set $needed .name (append (get $needed .name | default list) .key) }}
+{{- end }}{{ end }}
+{{- with .Values.p2p.identitiesSecret }}{{ range $pod := dig "p2p-gateway" "replicas" 0 $services | int | until }}
+  {{- $key := printf "%s-%d.key" (include "superblock.nameOf" (list $ "p2p-gateway")) $pod }}
+  {{- $secret := $.Values.p2p.identitiesSecret }}
+  {{- $_ := set $needed $secret (append (get $needed $secret | default list) $key) }}
+{{- end }}{{ end }}
+{{- toJson $needed }}
+{{- end }}
+
+{{- define "superblock.requireKeys" -}}
+{{- $secrets := include "superblock.secrets" . | fromJson }}
+{{- $lines := list }}
+{{- range $name, $keys := include "superblock.neededKeys" . | fromJson }}
+  {{- if hasKey $secrets.data $name }}
+    {{- range keys (get $secrets.data $name) }}{{ $keys = without $keys . }}{{ end }}
+    {{- with $keys }}{{ $lines = append $lines (printf "The Secret %s lacks: %s" $name (join ", " .)) }}{{ end }}
+  {{- else if $secrets.cluster }}
+    {{- $lines = append $lines (printf "The Secret %s does not exist. It needs: %s" $name (join ", " $keys)) }}
+  {{- end }}
+{{- end }}
+{{- with $lines }}
+  {{- $advice := "Add them, or set checks.secrets=false if they come later." }}
+  {{- fail (printf "Keys are missing in the namespace %s.\n%s\n%s" $.Release.Namespace (join "\n" .) $advice) }}
+{{- end }}
+{{- end }}
