@@ -63,7 +63,7 @@ final class Chart {
     }
   }
 
-  private static final Path COPY = withoutHooks();
+  private static final Path COPY = testableCopy();
   private static final Rendered EVERYTHING =
       render(
           RELEASE,
@@ -111,8 +111,11 @@ final class Chart {
     FileSystemUtils.copyRecursively(DIRECTORY, target);
   }
 
-  /** This binding of Helm does not print hooks, so the copy has them as plain manifests. */
-  private static Path withoutHooks() {
+  /**
+   * This binding of Helm does not print hooks, so the copy has them as plain manifests. It would
+   * also send a lookup to the developer's cluster, so the value {@code global} is the answer.
+   */
+  private static Path testableCopy() {
     try {
       var copy = Files.createTempDirectory(Path.of("target"), "chart");
       copyTo(copy);
@@ -120,6 +123,10 @@ final class Chart {
         var file = copy.resolve("templates").resolve(name);
         Files.writeString(file, Files.readString(file).replace("helm.sh/hook:", HOOK + ":"));
       }
+      var keys = copy.resolve("templates/_keys.tpl");
+      var lookup = "lookup \"v1\" \"Secret\" .Release.Namespace \"\"";
+      Files.writeString(
+          keys, Files.readString(keys).replace(lookup, "default dict .Values.global"));
       return copy;
     } catch (IOException e) {
       throw new UncheckedIOException(e);

@@ -1,10 +1,12 @@
 package network.superblock.deploy.chart;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Base64;
 import java.util.List;
 import java.util.regex.Pattern;
 import org.junit.jupiter.api.Test;
@@ -79,6 +81,24 @@ class OperationTest {
         .containsAll(usual)
         .contains(port)
         .hasSize(usual.size() + 1);
+  }
+
+  @Test
+  void thePolicyOpensThePortsOfTheUrlsInTheClustersSecret() {
+    var secret = "global.items[0].";
+    var values =
+        new ArrayList<>(
+            List.of(secret + "metadata.name=one-superblock-keys", secret + "type=Opaque"));
+    var urls =
+        Base64.getEncoder().encodeToString("http://a:18545,wss://b:18546/token".getBytes(UTF_8));
+    values.add(secret + "data.l1-url=" + urls);
+    for (var entry : List.of("jaas", "jwt", "key", "coordinator\\.key", "node-url")) {
+      values.add(secret + "data.sequencer-902\\." + entry + "=eA==");
+    }
+    values.addAll(List.of(secret + "data.api-keys=eA==", secret + "data.kafka-ca\\.crt=eA=="));
+    var rendered = Chart.render(Chart.SEQUENCER, values.toArray(String[]::new));
+    assertThat(rendered.named("NetworkPolicy", "one-superblock").findValuesAsString("port"))
+        .contains("18545", "18546");
   }
 
   @Test

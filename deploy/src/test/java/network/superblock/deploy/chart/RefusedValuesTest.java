@@ -1,5 +1,6 @@
 package network.superblock.deploy.chart;
 
+import static org.assertj.core.api.Assertions.assertThatNoException;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import org.junit.jupiter.api.Test;
@@ -83,6 +84,18 @@ class RefusedValuesTest {
             "test.key",
             "checks.secrets=false")
         .hasMessageNotContainingAny("l1-url", "sequencer-900.node-url", "sequencer-902.jaas");
+  }
+
+  @Test
+  void aSecretThatTheClusterLacksIsNamedUnlessItComesLater() {
+    var noSecrets = "global.kind=SecretList";
+    assertThatThrownBy(() -> Chart.render(Chart.PRODUCTION, noSecrets))
+        .hasMessageContainingAll(
+            "The Secret one-superblock-keys does not exist. It needs: admin.jaas, ",
+            "The Secret postgres-app does not exist. It needs: password",
+            "one-superblock-p2p-gateway-1.key");
+    assertThatNoException()
+        .isThrownBy(() -> Chart.render(Chart.PRODUCTION, noSecrets, "checks.secrets=false"));
   }
 
   @Test
