@@ -106,7 +106,8 @@ class HooksTest {
       assertThat(check.findValuesAsString("image"))
           .containsAll(workload.findValuesAsString("image"));
     }
-    assertThat(rendered.of("Job")).allMatch(job -> job == check || weight(job) > weight(check));
+    assertThat(rendered.of("Job"))
+        .allMatch(job -> job.equals(check) || weight(job) > weight(check));
   }
 
   @Test
