@@ -17,6 +17,11 @@ public record L1Deployment(Address registry, Address settlement) {
     return new L1Deployment(Abi.created(deployer, 0), Abi.created(deployer, 1));
   }
 
+  /** Returns the address of the contract that a deployer creates with this nonce. */
+  public static Address createdBy(Address deployer, long nonce) {
+    return Abi.created(deployer, nonce);
+  }
+
   /**
    * The data of the creation transactions, for the deployer's nonces 0 and 1.
    *

@@ -72,21 +72,19 @@ record GethCommand(
     Files.writeString(jwtSecret(), HexFormat.of().formatHex(secret));
     var created = Files.getLastModifiedTime(jwtSecret()).toInstant();
     var draft = directory.resolve("genesis-next.json");
-    Files.writeString(draft, GethGenesis.json(run("--dev", "dumpgenesis"), options, created));
+    Files.writeString(draft, GethGenesis.json(options, created));
     run(data, "init", "--state.scheme=hash", draft.toString());
     // The file gets its name last, so that the next start repeats an interrupted attempt.
     Files.move(draft, directory.resolve("genesis.json"));
   }
 
-  private String run(String... arguments) throws IOException {
+  private void run(String... arguments) throws IOException {
     var line = new ArrayList<>(List.of(arguments));
     line.addFirst(program.toString());
     var log = Redirect.appendTo(directory.resolve("geth.log").toFile());
-    var process = new ProcessBuilder(line).redirectError(log).start();
-    var output = process.inputReader().readAllAsString();
-    if (process.onExit().join().exitValue() == 0) {
-      return output;
+    var process = new ProcessBuilder(line).redirectOutput(log).redirectErrorStream(true).start();
+    if (process.onExit().join().exitValue() != 0) {
+      throw new IOException(String.join(" ", line) + " failed:\n" + directory.tail("geth.log"));
     }
-    throw new IOException(String.join(" ", line) + " failed:\n" + directory.tail("geth.log"));
   }
 }
