@@ -35,7 +35,7 @@ final class KafkaOption {
     return new Broker(bootstrapServers, config == null ? Map.of() : read(config));
   }
 
-  private static Map<String, String> read(Path file) {
+  static Map<String, String> read(Path file) {
     var properties = new Properties();
     try (var in = Files.newBufferedReader(file)) {
       properties.load(in);

@@ -60,18 +60,27 @@ final class KeysCommand {
     if (!name.matches("[A-Za-z0-9][A-Za-z0-9._-]{0,63}")) {
       throw new RefusedException("--name takes only letters, digits, '.', '_' and '-'");
     }
-    var secret = new byte[32];
-    new SecureRandom().nextBytes(secret);
-    var key = "sbk_" + Base64.getUrlEncoder().withoutPadding().encodeToString(secret);
+    var key = newApiKey();
     KeyFiles.writeNew(file, key);
-    var names = roles.stream().distinct().map(role -> role.name().toLowerCase(Locale.ROOT));
-    var hash = HexFormat.of().formatHex(Hash.sha256(key.getBytes(US_ASCII)));
-    var line = name + " " + names.collect(joining(",")) + " sha256:" + hash;
+    var line = apiKeyLine(name, roles, key);
     var facts = JsonMapper.shared().createObjectNode();
     output.println(output.isJson() ? facts.put("line", line).put("file", file.toString()) : line);
     if (!output.isJson()) {
       output.note("the key is in " + file);
     }
+  }
+
+  static String newApiKey() {
+    var secret = new byte[32];
+    new SecureRandom().nextBytes(secret);
+    return "sbk_" + Base64.getUrlEncoder().withoutPadding().encodeToString(secret);
+  }
+
+  /** Returns the line that stands for a key in the services' keys file. */
+  static String apiKeyLine(String name, List<RoleOption> roles, String key) {
+    var names = roles.stream().distinct().map(role -> role.name().toLowerCase(Locale.ROOT));
+    var hash = HexFormat.of().formatHex(Hash.sha256(key.getBytes(US_ASCII)));
+    return name + " " + names.collect(joining(",")) + " sha256:" + hash;
   }
 
   /** The services know the same roles. */

@@ -1,14 +1,15 @@
 package network.superblock.cli;
 
 import static org.web3j.protocol.core.DefaultBlockParameterName.LATEST;
+import static org.web3j.protocol.core.DefaultBlockParameterName.PENDING;
 import static org.web3j.protocol.core.methods.request.Transaction.createEthCallTransaction;
 
-import io.github.resilience4j.retry.Retry;
-import io.github.resilience4j.retry.RetryConfig;
 import java.io.UncheckedIOException;
 import java.math.BigInteger;
 import java.net.URI;
 import java.time.Duration;
+import java.util.HashMap;
+import java.util.List;
 import java.util.Optional;
 import java.util.function.Function;
 import java.util.function.Supplier;
@@ -28,7 +29,7 @@ import network.superblock.ethereum.transaction.Transaction;
 import network.superblock.ethereum.transaction.Wei;
 import network.superblock.jsonrpc.JsonRpcClient;
 import org.web3j.protocol.Web3j;
-import org.web3j.protocol.core.DefaultBlockParameterName;
+import org.web3j.protocol.core.DefaultBlockParameter;
 import org.web3j.protocol.core.Request;
 import org.web3j.protocol.core.Response;
 import org.web3j.protocol.core.methods.response.TransactionReceipt;
@@ -44,12 +45,32 @@ import tools.jackson.databind.JsonNode;
  */
 record NodeClient(String name, String option, URI url) {
 
+  private static final Duration INCLUSION = Duration.ofMinutes(5);
+
   ChainId chain() {
     return new ChainId(ask(Web3j::ethChainId).getChainId().longValueExact());
   }
 
   Bytes codeAt(Address address) {
-    return Bytes.fromHex(call("eth_getCode", address.toString(), "latest").asString());
+    return codeAt(address, LATEST);
+  }
+
+  Bytes codeAt(Address address, DefaultBlockParameter block) {
+    return Bytes.fromHex(call("eth_getCode", address.toString(), block.getValue()).asString());
+  }
+
+  long nonce(Address account, DefaultBlockParameter block) {
+    return ask(web3 -> web3.ethGetTransactionCount(account.toString(), block))
+        .getTransactionCount()
+        .longValueExact();
+  }
+
+  BigInteger balance(Address account, DefaultBlockParameter block) {
+    return ask(web3 -> web3.ethGetBalance(account.toString(), block)).getBalance();
+  }
+
+  BigInteger gasPrice() {
+    return ask(Web3j::ethGasPrice).getGasPrice();
   }
 
   /** Finds a block by a tag such as {@code finalized}, or by its number in hex. */
@@ -64,9 +85,8 @@ record NodeClient(String name, String option, URI url) {
 
   /** Returns how many wei an account lacks to {@link #send} this much gas now; zero if none. */
   BigInteger shortfall(Address account, long gas) {
-    var balance = Numeric.toBigInt(call("eth_getBalance", account.toString(), "latest").asString());
-    var cost = ask(Web3j::ethGasPrice).getGasPrice().multiply(BigInteger.valueOf(4 * gas));
-    return cost.subtract(balance).max(BigInteger.ZERO);
+    var cost = gasPrice().multiply(BigInteger.valueOf(4 * gas));
+    return cost.subtract(balance(account, LATEST)).max(BigInteger.ZERO);
   }
 
   JsonNode call(String method, Object... parameters) {
@@ -74,20 +94,32 @@ record NodeClient(String name, String option, URI url) {
   }
 
   long estimate(Address from, Address contract, Bytes data) {
-    var call = createEthCallTransaction(from.toString(), contract.toString(), data.toString());
-    return ask(web3 -> web3.ethEstimateGas(call)).getAmountUsed().longValueExact();
+    return estimate(from, Optional.of(contract), Wei.ZERO, data);
+  }
+
+  /** Estimates a call, or a contract's creation if {@code to} is empty. */
+  long estimate(Address from, Optional<Address> to, Wei value, Bytes data) {
+    var call = new HashMap<String, String>();
+    call.put("from", from.toString());
+    to.ifPresent(address -> call.put("to", address.toString()));
+    call.put("value", Numeric.encodeQuantity(value.amount()));
+    call.put("data", data.toString());
+    return Long.decode(call("eth_estimateGas", call).asString());
   }
 
   /**
    * Offers twice the gas and the price that the node asks now, and waits five minutes for a block.
    */
   String send(SigningKey key, Address contract, Bytes data) {
-    var gas = 2 * estimate(key.address(), contract, data);
     // The pending nonce would let a second command queue a second rollback behind the first.
-    var sent = ask(web3 -> web3.ethGetTransactionCount(key.address().toString(), LATEST));
-    var nonce = sent.getTransactionCount().longValueExact();
-    var price = new Wei(ask(Web3j::ethGasPrice).getGasPrice()).times(2);
-    var missing = shortfall(key.address(), gas / 2);
+    return send(key, nonce(key.address(), LATEST), Optional.of(contract), Wei.ZERO, data);
+  }
+
+  /** Sends with a given nonce, and creates a contract if {@code to} is empty. */
+  String send(SigningKey key, long nonce, Optional<Address> to, Wei value, Bytes data) {
+    var gas = 2 * estimate(key.address(), to, value, data);
+    var price = new Wei(gasPrice()).times(2);
+    var missing = price.times(gas).plus(value).amount().subtract(balance(key.address(), LATEST));
     if (missing.signum() > 0) {
       throw new RefusedException(
           "%s needs %d more wei on %s".formatted(key.address(), missing, name));
@@ -95,7 +127,9 @@ record NodeClient(String name, String option, URI url) {
     var chain = chain();
     // A higher tip would raise a quiet node's next suggestion, and so double with each transaction.
     var tip = new Wei(ask(Web3j::ethMaxPriorityFeePerGas).getMaxPriorityFeePerGas());
-    var body = Transaction.call(nonce, gas, price, tip, contract, data);
+    var body =
+        new Transaction(
+            Transaction.Type.DYNAMIC_FEE, nonce, gas, price, tip, to, value, data, List.of());
     var raw = SignedTransaction.sign(body, key, chain).raw().toString();
     var hash = ask(web3 -> web3.ethSendRawTransaction(raw)).getTransactionHash();
     if (!awaitReceipt(hash).isStatusOK()) {
@@ -104,21 +138,43 @@ record NodeClient(String name, String option, URI url) {
     return hash;
   }
 
+  boolean hasPending(Address account) {
+    return nonce(account, PENDING) > nonce(account, LATEST);
+  }
+
+  /** Waits for what an interrupted run has sent, so that the next plan knows its effect. */
+  void awaitPending(Address account, Output output) {
+    if (!hasPending(account)) {
+      return;
+    }
+    output.say("waiting", "for a pending transaction of %s on %s".formatted(account, name));
+    if (!Waiting.until(INCLUSION, () -> !hasPending(account))) {
+      throw new RefusedException(
+          "the transaction of %s with the nonce %d is still pending. Wait for lower fees, or cancel"
+                  .formatted(account, nonce(account, LATEST))
+              + " it with a wallet. Then run this again");
+    }
+  }
+
   private TransactionReceipt awaitReceipt(String hash) {
-    var untilMined =
-        RetryConfig.<Optional<TransactionReceipt>>custom()
-            .maxAttempts(300)
-            .waitDuration(Duration.ofSeconds(1))
-            .retryOnResult(Optional::isEmpty)
-            .retryOnException(_ -> false);
     var unseen = "sent " + hash + ", but saw no receipt. Look it up at " + name;
     try {
-      return Retry.of("receipt", untilMined.build())
-          .executeSupplier(
-              () -> ask(web3 -> web3.ethGetTransactionReceipt(hash)).getTransactionReceipt())
+      return Waiting.forValue(INCLUSION, () -> receipt(hash))
           .orElseThrow(() -> new UnreachableException(unseen));
     } catch (RefusedException | UnreachableException _) {
       throw new UnreachableException(unseen);
+    }
+  }
+
+  private Optional<TransactionReceipt> receipt(String hash) {
+    try {
+      return ask(web3 -> web3.ethGetTransactionReceipt(hash)).getTransactionReceipt();
+    } catch (RefusedException e) {
+      // A new geth answers so for an unknown transaction until it has indexed its blocks.
+      if (String.valueOf(e.getMessage()).contains("transaction indexing is in progress")) {
+        return Optional.empty();
+      }
+      throw e;
     }
   }
 
@@ -126,7 +182,7 @@ record NodeClient(String name, String option, URI url) {
     return read(contract, function, LATEST);
   }
 
-  <R> R read(Address contract, ContractCall<R> function, DefaultBlockParameterName block) {
+  <R> R read(Address contract, ContractCall<R> function, DefaultBlockParameter block) {
     var call = createEthCallTransaction(null, contract.toString(), function.input().toString());
     try {
       return function.read(Bytes.fromHex(ask(web3 -> web3.ethCall(call, block)).getValue()));

@@ -55,6 +55,11 @@ final class Output {
     }
   }
 
+  /** Prints one line of a command's progress. */
+  void say(String name, String text) {
+    item(JsonMapper.shared().createObjectNode().put(name, text));
+  }
+
   void item(JsonNode item) {
     println(json ? item : line(item));
   }

@@ -25,7 +25,8 @@ final class RollupChecks {
     return client.codeAt(Deposit.L1_BLOCK).isEmpty() ? RollupKind.OWN_CLOCK : RollupKind.OP_STACK;
   }
 
-  static List<Finding> client(NodeClient client) {
+  /** Makes the checks that work through a sequencer's public JSON-RPC too. */
+  static List<Finding> chain(NodeClient client) {
     var account = Create2Deployer.ADDRESS.toString();
     var head = client.call("eth_getBlockByNumber", "latest", false);
     var gasLimit = Long.decode(head.required("gasLimit").asString());
@@ -37,19 +38,24 @@ final class RollupChecks {
             "Lower it to " + BlockLimits.MAX_GAS_LIMIT + ", or the rollup gets no xTs."),
         answers(
             client,
-            "Add debug to --http.api.",
-            "debug_traceCall",
-            Map.of("to", account),
-            "latest",
-            Map.of("tracer", "prestateTracer")),
-        answers(client, "Add txpool to --http.api.", "txpool_status"),
-        answers(
-            client,
             "Use a client that gives proofs (EIP-1186).",
             "eth_getProof",
             account,
             List.of(),
             "latest"));
+  }
+
+  /** Checks the methods that only the client's own JSON-RPC serves. */
+  static List<Finding> client(NodeClient client) {
+    return List.of(
+        answers(
+            client,
+            "Add debug to --http.api.",
+            "debug_traceCall",
+            Map.of("to", Create2Deployer.ADDRESS.toString()),
+            "latest",
+            Map.of("tracer", "prestateTracer")),
+        answers(client, "Add txpool to --http.api.", "txpool_status"));
   }
 
   /**

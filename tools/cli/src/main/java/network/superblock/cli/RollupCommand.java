@@ -7,6 +7,7 @@ import java.util.List;
 import java.util.Optional;
 import network.superblock.contracts.MailboxContract;
 import network.superblock.contracts.RegistryContract;
+import network.superblock.ethereum.Address;
 import network.superblock.ethereum.ChainId;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -22,6 +23,20 @@ import tools.jackson.databind.json.JsonMapper;
 final class RollupCommand {
 
   @Command(
+      name = "genesis",
+      description = "Prints geth's genesis for a new rollup on our own clock.")
+  void genesis(
+      @Option(names = "--chain", required = true, description = "the rollup's chain id")
+          ChainId chain,
+      @Option(names = "--admin", required = true, description = "gets the rollup's ether")
+          Address admin,
+      @Option(names = "--coordinator-address", required = true, description = "gets 1,000 ether")
+          Address coordinator,
+      @Mixin Output output) {
+    output.println(NewRollup.genesis(chain, admin, List.of(coordinator)));
+  }
+
+  @Command(
       name = "leave",
       description = {
         "Takes a rollup out of the registry, as its admin or as the network's owner.",
@@ -32,11 +47,12 @@ final class RollupCommand {
           ChainId chain,
       @Option(names = "--key-file", required = true, description = "the admin's or the owner's key")
           Path keyFile,
-      @Mixin RegistryOption registry,
+      @Mixin RegistryOption option,
       @Mixin NetworkOption network,
       @Mixin Output output)
       throws IOException {
     var key = KeyFiles.read(keyFile);
+    var registry = option.registry();
     var l1 = registry.l1();
     var entry =
         registry.rollups().stream()

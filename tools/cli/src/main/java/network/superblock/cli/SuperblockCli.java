@@ -48,6 +48,7 @@ public final class SuperblockCli {
     program.addSubcommand(XtCommand.class);
     CommandLine.getCommandMethods(NetworkCommand.class, null).forEach(program::addSubcommand);
     program
+        .addSubcommand(InitCommand.Group.class)
         .addSubcommand(RollupCommand.class)
         .addSubcommand(RollbackCommand.class)
         .addSubcommand(KeysCommand.class)

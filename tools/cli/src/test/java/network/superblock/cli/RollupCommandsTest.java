@@ -144,6 +144,7 @@ class RollupCommandsTest {
     assertThat(admit("op_stack --anchor 5", OWNER).err()).contains("the finalized block 0");
     assertThat(admit("own_clock", STRANGER).out())
         .contains("the registry's owner " + OWNER.address());
+    assertThat(directory.resolve("admit-7.safe.json")).content().contains("register the rollup 7");
     var _ = l2.call("anvil_setCode", MAILBOX.toString(), "0x00");
     assertThat(admit("own_clock", OWNER).err()).contains("is not the network's mailbox");
     assertThat(l1.read(registry, RegistryContract.rollups())).isEmpty();

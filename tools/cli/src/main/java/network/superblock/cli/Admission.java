@@ -1,0 +1,131 @@
+package network.superblock.cli;
+
+import java.net.URI;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import network.superblock.contracts.MailboxContract;
+import network.superblock.contracts.RegisteredRollup;
+import network.superblock.contracts.RegistryContract;
+import network.superblock.ethereum.Address;
+import network.superblock.ethereum.Bytes;
+import network.superblock.ethereum.ChainId;
+import network.superblock.ethereum.block.BlockRef;
+import network.superblock.ethereum.signature.Signature;
+import network.superblock.ethereum.signature.SigningKey;
+import network.superblock.protocol.RollupKind;
+import network.superblock.protocol.Slot;
+
+/**
+ * The network owner's half of joining, for one rollup.
+ *
+ * @param endpoint where the queue reaches the sequencer
+ */
+record Admission(
+    ChainId chain,
+    RollupKind kind,
+    Address admin,
+    Address sequencer,
+    Address coordinator,
+    URI endpoint) {
+
+  /**
+   * Says what the registry will hold.
+   *
+   * @param calls the transactions that the registry's owner has yet to send
+   */
+  record Plan(RegisteredRollup entry, boolean isVerified, List<Registry.Call> calls) {}
+
+  /**
+   * Compares the registry with this admission, and sends nothing.
+   *
+   * @param owner the address of the key that the mailbox names
+   * @param node a node of the rollup that the owner trusts
+   */
+  Plan plan(
+      Registry registry,
+      Address owner,
+      NodeClient node,
+      Optional<Long> anchor,
+      boolean unverified) {
+    var mailbox = MailboxContract.address(owner);
+    var rollups = registry.rollups();
+    if (!rollups.isEmpty() && rollups.stream().noneMatch(it -> it.mailbox().equals(mailbox))) {
+      throw new RefusedException(
+          "this key gives the mailbox %s, but the network uses %s"
+              .formatted(mailbox, rollups.getFirst().mailbox()));
+    }
+    var known = registry.active(chain);
+    var entry = known.orElseGet(() -> entry(owner, node, anchor));
+    if (!entry.admin().equals(admin) || entry.kind() != kind) {
+      throw new RefusedException(
+          "the rollup is active as %s with the admin %s. Take it out first with 'rollup leave'"
+              .formatted(entry.kind(), entry.admin()));
+    }
+    var wasVerified =
+        registry.l1().read(registry.address(), RegistryContract.requiresVerification(chain));
+    // A run that only repeats the permit must not stop a rollup that has no verifying client.
+    var isVerified = !unverified && (wasVerified || known.isEmpty());
+    var calls = new ArrayList<Registry.Call>();
+    if (isVerified != wasVerified) {
+      var what = (isVerified ? "require a" : "require no") + " verifying client for " + chain;
+      calls.add(new Registry.Call(what, RegistryContract.requireVerification(chain, isVerified)));
+    }
+    if (known.isEmpty()) {
+      var what =
+          "register the rollup %s with the anchor %d"
+              .formatted(chain, entry.anchor().number().value());
+      calls.add(new Registry.Call(what, RegistryContract.register(entry)));
+    }
+    return new Plan(entry, isVerified, calls);
+  }
+
+  Signature permit(SigningKey owner) {
+    return owner.sign(MailboxContract.permitHash(chain, admin));
+  }
+
+  private RegisteredRollup entry(Address owner, NodeClient node, Optional<Long> anchor) {
+    if (!node.chain().equals(chain)) {
+      throw new RefusedException(node.option() + " belongs to the chain " + node.chain().value());
+    }
+    // A genesis can put any code at any address. Running the init code shows the right one.
+    var mailbox = MailboxContract.address(owner);
+    var code = node.codeAt(mailbox);
+    var creation = Map.of("data", MailboxContract.creation(owner).toString());
+    if (!code.isEmpty()
+        && !code.equals(Bytes.fromHex(node.call("eth_call", creation, "latest").asString()))) {
+      throw new RefusedException("the contract at " + mailbox + " is not the network's mailbox");
+    }
+    return new RegisteredRollup(
+        chain,
+        kind,
+        admin,
+        anchorAt(node, anchor),
+        sequencer,
+        coordinator,
+        mailbox,
+        endpoint.toString(),
+        new Slot(1),
+        true);
+  }
+
+  /** The network cannot follow a rewind below the anchor, so op-node must have finalized it. */
+  private BlockRef anchorAt(NodeClient node, Optional<Long> wanted) {
+    var tag = kind == RollupKind.OP_STACK ? "finalized" : "latest";
+    var last =
+        node.block(tag)
+            .orElseThrow(() -> new RefusedException(node.option() + " has no " + tag + " block"));
+    if (wanted.isEmpty()) {
+      return last;
+    }
+    long anchor = wanted.get();
+    if (anchor < 0 || anchor > last.number().value()) {
+      throw new RefusedException(
+          "the anchor must lie between 0 and the %s block %d"
+              .formatted(tag, last.number().value()));
+    }
+    return node.block("0x" + Long.toHexString(anchor))
+        .orElseThrow(() -> new RefusedException(node.option() + " lacks the block " + anchor));
+  }
+}

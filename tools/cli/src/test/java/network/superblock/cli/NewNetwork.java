@@ -1,0 +1,98 @@
+package network.superblock.cli;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.Map;
+import network.superblock.cli.NetworkSettings.Setting;
+import network.superblock.embedded.ethereum.EthereumNode;
+import network.superblock.embedded.ethereum.Mining;
+import network.superblock.embedded.ethereum.NodeOptions;
+import network.superblock.ethereum.Address;
+import tools.jackson.databind.json.JsonMapper;
+
+/** Runs 'network init' in a folder, with an anvil as L1 behind a proxy. */
+final class NewNetwork implements AutoCloseable {
+
+  static final Address MULTISIG = Address.fromHex("5a".repeat(20));
+
+  final Path root;
+  final NodeProxy proxy = new NodeProxy();
+  private final EthereumNode node = anvil(1);
+  final NodeClient l1 = new NodeClient("L1", "", node.rpc());
+
+  NewNetwork(Path root) throws IOException {
+    this.root = root;
+    proxy.nodes.put("/l1-token", node.rpc());
+  }
+
+  static EthereumNode anvil(long chain) {
+    return EthereumNode.start(NodeOptions.l2(chain).mining(new Mining.EveryTransaction()));
+  }
+
+  static void fund(NodeClient node, Address account) {
+    var _ = node.call("anvil_setBalance", account.toString(), "0xde0b6b3a7640000");
+  }
+
+  /** Makes the first run, which needs all options. */
+  Terminal.Said plan(String more) {
+    return init(
+        "--name example --l1 %s/l1-token --images registry.example.org".formatted(proxy.url())
+            + " --postgres postgresql://app:p%40ss+word@db:5432/superblock "
+            + more);
+  }
+
+  /** Makes the first run without a Kafka, and gives the owner's key an ether. */
+  void prepare(String more) throws IOException {
+    assertThat(plan("--kafka kafka:9092 --kafka-brokers 3 " + more).out()).contains("will deploy");
+    fund(l1, address("owner.key"));
+  }
+
+  Terminal.Said init(String options) {
+    return Terminal.run(("network init " + root + " " + options).split(" "));
+  }
+
+  void complete() {
+    var said = init("--yes");
+    assertThat(said.code()).as(said.toString()).isZero();
+  }
+
+  Address address(String keyFile) throws IOException {
+    return KeyFiles.read(root.resolve(keyFile)).address();
+  }
+
+  String read(String file) throws IOException {
+    return Files.readString(root.resolve(file));
+  }
+
+  NetworkSettings settings() throws IOException {
+    return new NetworkSettings(new NetworkFolder(root));
+  }
+
+  Registry registry() throws IOException {
+    return new Registry(l1, settings().address(Setting.REGISTRY));
+  }
+
+  /** Sends a batch's transactions from the account that the file names. */
+  void sendAsMultisig(String file) throws IOException {
+    var batch = JsonMapper.shared().readTree(read(file));
+    assertThat(batch.required("chainId").stringValue()).isEqualTo("1");
+    var safe = batch.requiredAt("/meta/createdFromSafeAddress").asString();
+    fund(l1, Address.fromHex(safe));
+    var _ = l1.call("anvil_impersonateAccount", safe);
+    for (var each : batch.required("transactions")) {
+      var call = Map.of("from", safe, "to", each.required("to"), "data", each.required("data"));
+      var hash = l1.call("eth_sendTransaction", call);
+      await().until(() -> l1.call("eth_getTransactionReceipt", hash).isObject());
+    }
+  }
+
+  @Override
+  public void close() {
+    proxy.close();
+    node.close();
+  }
+}

@@ -1,0 +1,88 @@
+package network.superblock.cli;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import com.sun.net.httpserver.HttpExchange;
+import com.sun.net.httpserver.HttpServer;
+import java.io.IOException;
+import java.net.InetAddress;
+import java.net.InetSocketAddress;
+import java.net.URI;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.atomic.AtomicBoolean;
+import network.superblock.ethereum.jsonrpc.JsonRpcException;
+import network.superblock.jsonrpc.JsonRpcClient;
+import tools.jackson.databind.json.JsonMapper;
+
+/** Passes the {@code eth_} methods on to real nodes by path, as a network's address does. */
+final class NodeProxy implements AutoCloseable {
+
+  final Map<String, URI> nodes = new ConcurrentHashMap<>();
+
+  /** These are the answers of other paths, with single quotes. */
+  final Map<String, String> canned = new ConcurrentHashMap<>();
+
+  /** While this is set, the node takes each transaction and the caller gets an error. */
+  final AtomicBoolean losesAnswers = new AtomicBoolean();
+
+  final List<String> requests = new CopyOnWriteArrayList<>();
+
+  private final HttpServer server;
+
+  NodeProxy() throws IOException {
+    server = HttpServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 0);
+    server.createContext("/", this::answer);
+    server.start();
+  }
+
+  int port() {
+    return server.getAddress().getPort();
+  }
+
+  String url() {
+    return "http://127.0.0.1:" + port();
+  }
+
+  private void answer(HttpExchange exchange) throws IOException {
+    var path = exchange.getRequestURI().getPath();
+    var node = nodes.get(path);
+    var body =
+        node == null
+            ? canned.getOrDefault(path, "{}").replace('\'', '"')
+            : forward(node, new String(exchange.getRequestBody().readAllBytes(), UTF_8));
+    exchange.getResponseHeaders().add("Connection", "close");
+    exchange.sendResponseHeaders(200, 0);
+    try (var out = exchange.getResponseBody()) {
+      out.write(body.getBytes(UTF_8));
+    }
+  }
+
+  private String forward(URI node, String request) {
+    var call = JsonMapper.shared().readTree(request);
+    var method = call.required("method").asString();
+    var answer = JsonMapper.shared().createObjectNode().put("jsonrpc", "2.0");
+    answer.set("id", call.get("id"));
+    try {
+      if (!method.startsWith("eth_")) {
+        throw JsonRpcException.methodNotFound(method);
+      }
+      var result = JsonRpcClient.of(node).call(method, call.path("params").valueStream().toArray());
+      if (method.equals("eth_sendRawTransaction") && losesAnswers.get()) {
+        throw JsonRpcException.internal("the answer is lost");
+      }
+      answer.set("result", result);
+    } catch (JsonRpcException e) {
+      answer.putObject("error").put("code", e.code()).put("message", e.nodeMessage());
+    }
+    requests.add(request);
+    return answer.toString();
+  }
+
+  @Override
+  public void close() {
+    server.stop(0);
+  }
+}
