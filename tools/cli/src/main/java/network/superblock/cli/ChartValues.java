@@ -3,6 +3,7 @@ package network.superblock.cli;
 import java.io.IOException;
 import java.net.URI;
 import java.nio.file.Files;
+import java.util.SortedSet;
 import java.util.TreeSet;
 import network.superblock.cli.NetworkSettings.Setting;
 import network.superblock.contracts.MailboxContract;
@@ -59,7 +60,7 @@ final class ChartValues {
     folder.write(folder.file("values.yaml"), yaml.toString());
   }
 
-  private static TreeSet<Integer> l1Ports(NetworkFolder folder) throws IOException {
+  private static SortedSet<Integer> l1Ports(NetworkFolder folder) throws IOException {
     var file = folder.secret("l1-url");
     var ports = new TreeSet<Integer>();
     for (var text : Files.readString(file).split(",", -1)) {

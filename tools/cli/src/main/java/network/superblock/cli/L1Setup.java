@@ -15,6 +15,7 @@ import network.superblock.contracts.L1Deployment;
 import network.superblock.contracts.PublisherKey;
 import network.superblock.contracts.PublisherRole;
 import network.superblock.contracts.RegistryContract;
+import network.superblock.contracts.SettlementContract;
 import network.superblock.ethereum.Address;
 import network.superblock.ethereum.Bytes;
 import network.superblock.ethereum.Hash32;
@@ -73,6 +74,11 @@ final class L1Setup {
     registry = contract(Setting.REGISTRY, "the registry", creations.getFirst());
     var hasRegistry = steps.isEmpty();
     settlement = contract(Setting.SETTLEMENT, "the settlement contract", creations.getLast());
+    if (steps.isEmpty()
+        && !l1.read(settlement, SettlementContract.publisher(), block).equals(publisher)) {
+      throw new RefusedException(
+          "publisher.key is not the publisher of the settlement contract at " + settlement);
+    }
     owner = hasRegistry ? l1.read(registry, RegistryContract.owner(), block) : firstOwner;
     planKeys(hasRegistry ? l1.read(registry, RegistryContract.publisherKeys(), block) : List.of());
     planFunds(publisher);

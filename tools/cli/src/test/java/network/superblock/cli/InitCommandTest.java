@@ -193,6 +193,10 @@ class InitCommandTest {
     assertThat(network.init("").out()).contains("is no contract on this chain");
     assertThat(network.init("--yes").out()).contains("init.safe.json");
     assertThat(network.init("--yes").code()).isEqualTo(Exit.NO);
+    var publisher = network.read("secret/publisher.key");
+    Files.writeString(network.root.resolve("secret/publisher.key"), "11".repeat(32));
+    assertThat(network.init("--yes").err()).contains("is not the publisher");
+    Files.writeString(network.root.resolve("secret/publisher.key"), publisher);
 
     network.sendAsMultisig("init.safe.json");
     network.complete();

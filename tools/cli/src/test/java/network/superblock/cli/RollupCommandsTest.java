@@ -174,6 +174,21 @@ class RollupCommandsTest {
         .contains("--kind OP_STACK");
   }
 
+  @Test
+  void aGenesisFundsTheAdminAndTheCoordinator() {
+    var accounts = " --admin " + ADMIN.address() + " --coordinator-address " + COORDINATOR;
+    var said = Terminal.run(("rollup genesis --chain 7" + accounts).split(" "));
+
+    var genesis = JsonMapper.shared().readTree(said.out());
+    assertThat(genesis.at("/config/chainId").asLong()).isEqualTo(7);
+    assertThat(genesis.at("/alloc/" + ADMIN.address() + "/balance").asString())
+        .isEqualTo("0x33b2e3c9fd0803ce8000000");
+    assertThat(genesis.at("/alloc/" + COORDINATOR + "/balance").asString())
+        .isEqualTo("0x3635c9adc5dea00000");
+    assertThat(genesis.at("/alloc/" + Create2Deployer.ADDRESS + "/code").asString())
+        .isEqualTo(Create2Deployer.CODE.toString());
+  }
+
   private void resumes() throws IOException {
     var resume = "resume --partner 8 --node " + l2.url() + " --url " + url();
     theNetworkSees(true);
