@@ -144,6 +144,7 @@ class RollupCommandsTest {
     assertThat(admit("op_stack --anchor 5", OWNER).err()).contains("the finalized block 0");
     assertThat(admit("own_clock", STRANGER).out())
         .contains("the registry's owner " + OWNER.address());
+    assertThat(directory.resolve("admit-7.safe.json")).content().contains("register the rollup 7");
     var _ = l2.call("anvil_setCode", MAILBOX.toString(), "0x00");
     assertThat(admit("own_clock", OWNER).err()).contains("is not the network's mailbox");
     assertThat(l1.read(registry, RegistryContract.rollups())).isEmpty();
@@ -171,6 +172,21 @@ class RollupCommandsTest {
     assertThat(join(ADMIN, programs + " --unsafe-interval 6").out())
         .doesNotContain("BAD")
         .contains("--kind OP_STACK");
+  }
+
+  @Test
+  void aGenesisFundsTheAdminAndTheCoordinator() {
+    var accounts = " --admin " + ADMIN.address() + " --coordinator-address " + COORDINATOR;
+    var said = Terminal.run(("rollup genesis --chain 7" + accounts).split(" "));
+
+    var genesis = JsonMapper.shared().readTree(said.out());
+    assertThat(genesis.at("/config/chainId").asLong()).isEqualTo(7);
+    assertThat(genesis.at("/alloc/" + ADMIN.address() + "/balance").asString())
+        .isEqualTo("0x33b2e3c9fd0803ce8000000");
+    assertThat(genesis.at("/alloc/" + COORDINATOR + "/balance").asString())
+        .isEqualTo("0x3635c9adc5dea00000");
+    assertThat(genesis.at("/alloc/" + Create2Deployer.ADDRESS + "/code").asString())
+        .isEqualTo(Create2Deployer.CODE.toString());
   }
 
   private void resumes() throws IOException {
