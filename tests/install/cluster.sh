@@ -80,7 +80,7 @@ plan() {
 }
 
 owner() {
-  grep -i 'send' "$work/plan" | grep -oE '0x[0-9a-fA-F]{40}' | tail -n 1
+  grep '^funds' "$work/plan" | grep -oE '0x[0-9a-fA-F]{40}'
 }
 
 fund_owner() {
@@ -211,7 +211,7 @@ upgrade_to_wrong_tag() {
   local before
   before=$(pods)
   note_heights
-  refused pre-upgrade release upgrade --set defaults.image.tag=wrong
+  refused pre-upgrade release upgrade --set defaults.image.tag=wrong,checks.imagePullSeconds=30
   [ "$(pods)" = "$before" ] || fail "a pod was replaced or has restarted"
   for chain in "${rollups[@]}"; do
     pause=$(longest_pause "$chain")

@@ -3,6 +3,8 @@
 {{- $metadata := include "superblock.metadata" (list $ $name) }}
 {{- $selector := include "superblock.selector" (list $ $name) | fromYaml }}
 {{- $gateway := eq $name "p2p-gateway" }}
+{{- /* superblock-service elects a leader, so its successor may start beside it. */}}
+{{- $alone := and .single (ne $name "superblock-service") }}
 {{- $devnet := eq $name "devnet" }}
 {{- $image := include "superblock.image" (list $ .) }}
 {{- if not $devnet }}
@@ -25,11 +27,11 @@ spec:
 ---
 apiVersion: apps/v1
 {{- /* A StatefulSet stops the old pod before it starts the new one. */}}
-kind: {{ if or .single $gateway }}StatefulSet{{ else }}Deployment{{ end }}
+kind: {{ if or $alone $gateway }}StatefulSet{{ else }}Deployment{{ end }}
 {{ $metadata }}
 spec:
   replicas: {{ .replicas }}
-  {{- if or .single $gateway }}
+  {{- if or $alone $gateway }}
   serviceName: {{ $fullname }}
   podManagementPolicy: Parallel
   {{- else }}
@@ -81,7 +83,7 @@ spec:
             {{- else if .opStack }}
             - { name: engine, containerPort: 8551, protocol: TCP }
             {{- end }}
-          {{- if not .single }}
+          {{- if not $alone }}
           # The pod serves on until every node and ingress sends new requests to the other replicas.
           lifecycle: { preStop: { exec: { command: [sleep, "10"] } } }
           {{- end }}

@@ -66,7 +66,7 @@ class ChartTest {
                 "Deployment slot-service", 3,
                 "Deployment xt-queue-service", 3,
                 "Deployment block-store-service", 3,
-                "StatefulSet superblock-service", 1,
+                "Deployment superblock-service", 1,
                 "StatefulSet sequencer-901", 1,
                 "StatefulSet relayer-service", 1,
                 "StatefulSet p2p-gateway", 2,
