@@ -1,5 +1,12 @@
-# A whole trial network in one container. Build the jars first, with ./mvnw package -DskipTests.
-#   docker build -f deploy/images/devnet.Dockerfile -t superblock-devnet . && docker run -p 8080:8080 superblock-devnet
+# A whole trial network in one container. docs/operators/compose.md says how to build and run it.
+FROM eclipse-temurin:25-jdk AS libraries
+WORKDIR /build
+COPY tools/devnet/target/lib/ ./lib/
+COPY tools/devnet/target/devnet.jar ./
+# Maven leaves the jars of other versions in the folder, so the manifest chooses the jars. Its long lines are folded.
+RUN jar --extract --file devnet.jar META-INF/MANIFEST.MF && mkdir used \
+    && mv $(sed -z 's/\r//g; s/\n //g' META-INF/MANIFEST.MF | sed -n 's/^Class-Path: //p') used
+
 FROM eclipse-temurin:25-jre
 RUN groupadd --gid 10001 superblock \
     && useradd --uid 10001 --gid 10001 --home-dir /var/lib/superblock --shell /usr/sbin/nologin superblock \
@@ -7,7 +14,7 @@ RUN groupadd --gid 10001 superblock \
 WORKDIR /opt/superblock
 COPY contracts/node_modules/@foundry-rs/anvil-linux-amd64/bin/anvil /usr/local/bin/anvil
 COPY deploy/images/healthcheck.sh ./
-COPY tools/devnet/target/lib/ ./lib/
+COPY --from=libraries /build/used/ ./lib/
 COPY tools/devnet/target/devnet.jar ./
 USER 10001:10001
 VOLUME /var/lib/superblock

@@ -1,13 +1,13 @@
-# The image of one service. Build the jars first, with ./mvnw package -DskipTests.
-#   docker build -f deploy/images/service.Dockerfile --build-arg SERVICE=slot-service -t superblock-slot-service .
+# The image of one service. deploy/images.sh builds it for each, with --build-arg SERVICE=<module>.
 FROM eclipse-temurin:25-jdk AS layers
 ARG SERVICE
 WORKDIR /build
-COPY ${SERVICE}/target/${SERVICE}-*-exec.jar service.jar
-RUN java -Djarmode=tools -jar service.jar extract --layers --destination layers
+COPY pom.xml ${SERVICE}/target/${SERVICE}-*-exec.jar ./
+# Maven leaves the jars of other versions in the folder, so the version in pom.xml chooses the jar.
+RUN mv "${SERVICE}-$(sed -n 's|^  <version>\(.*\)</version>.*|\1|p' pom.xml)-exec.jar" service.jar \
+    && java -Djarmode=tools -jar service.jar extract --layers --destination layers
 
 FROM eclipse-temurin:25-jre
-ARG SERVICE
 RUN groupadd --gid 10001 superblock \
     && useradd --uid 10001 --gid 10001 --no-create-home --shell /usr/sbin/nologin superblock \
     && install --directory --owner 10001 --group 10001 /var/lib/superblock
@@ -19,6 +19,7 @@ COPY --from=layers /build/layers/spring-boot-loader/ ./
 COPY --from=layers /build/layers/snapshot-dependencies/ ./
 COPY --from=layers /build/layers/application/ ./
 USER 10001:10001
+ARG SERVICE
 ENV SERVER_PORT=8080 SPRING_PROFILES_DEFAULT=${SERVICE}
 ENV SPRING_CONFIG_ADDITIONALLOCATION=optional:file:/etc/superblock/config/config.yml
 EXPOSE 8080
