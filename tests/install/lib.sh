@@ -1,4 +1,4 @@
-# The install tests share these functions. They need bash, curl and node.
+# The install tests share these functions. They need bash, curl and jq.
 
 # Prints one line for a step, and shows the command's output only if it fails: step DESCRIPTION COMMAND...
 # The command runs in a subshell that ends at its first error, so it cannot set the caller's variables.
@@ -41,11 +41,6 @@ await() {
 # Prints the body of an HTTP answer, and fails on an error status: request [CURL OPTION...] URL
 request() {
   curl --silent --show-error --fail-with-body --max-time 30 "$@"
-}
-
-# Prints a JavaScript expression over `it`, the JSON on standard input: json 'it.items.length'
-json() {
-  node --print "const it = JSON.parse(require('fs').readFileSync(0, 'utf8')); String($1)"
 }
 
 # Fails if a command prints anything, such as a list of what is left behind: prints_nothing COMMAND...
