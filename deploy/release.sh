@@ -1,6 +1,6 @@
 #!/usr/bin/env bash
-# Builds a release of the last commit into target/release: jars, chart, list of libraries and checksums.
-# The version is the chart's. Arguments go to Maven.
+# Builds a release of the last commit into target/release: jars, chart, npm package, list of libraries and checksums.
+# It builds in a new folder, so it finds no old jar. Arguments go to Maven.
 set -euo pipefail
 cd "$(dirname "$0")/.."
 out=$PWD/target/release
@@ -9,16 +9,22 @@ trap 'rm -rf "$sources"' EXIT
 git archive HEAD | tar -x -C "$sources"
 cd "$sources"
 version=$(sed -n 's/^version: //p' helm/superblock/Chart.yaml)
-grep -qx "## $version" CHANGELOG.md || { echo "Commit a section '## $version' in CHANGELOG.md first." >&2 && exit 1; }
+needs_line() {
+  grep -Fqx -- "$2" "$1" || { echo "The chart's version is $version. Commit the line '$2' in $1 first." >&2 && exit 1; }
+}
+needs_line helm/superblock/Chart.yaml "appVersion: $version"
+needs_line pom.xml "  <version>$version</version>"
+needs_line sdk/package.json "  \"version\": \"$version\","
+needs_line CHANGELOG.md "## $version"
 
-sed -i "s|<version>[0-9.]*-SNAPSHOT<|<version>$version<|" pom.xml ./*/pom.xml {libs,tools,tests}/*/pom.xml
 ./mvnw package --threads=1 -DskipTests -Dsbom.phase=generate-resources --projects :devnet --also-make "$@" \
   org.cyclonedx:cyclonedx-maven-plugin:makeAggregateBom -DoutputFormat=json
 
 rm -rf "$out" && mkdir -p "$out"
-cp ./*/target/*-exec.jar tools/cli/target/superblock.jar target/bom.json LICENSE CHANGELOG.md "$out"
+cp ./*/target/*-"$version"-exec.jar tools/cli/target/superblock.jar target/bom.json LICENSE CHANGELOG.md "$out"
 tar -czf "$out/superblock-devnet-$version.tar.gz" -C tools/devnet/target devnet.jar lib
 tar -czf "$out/superblock-$version.tgz" --dereference -C helm superblock
+(cd sdk && npm ci && npm run build && npm pack --pack-destination "$out")
 cd "$out"
 node -e 'for (const { group, name, version, licenses } of require("./bom.json").components) {
   const names = (licenses ?? []).map(each => each.expression ?? each.license.id ?? each.license.name);
