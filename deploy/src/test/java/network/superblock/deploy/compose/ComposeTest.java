@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import java.io.IOException;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import network.superblock.deploy.Programs;
 import network.superblock.deploy.YamlFile;
 import org.junit.jupiter.api.Tag;
@@ -39,6 +40,30 @@ class ComposeTest {
         assertThat(service.path("read_only").asBoolean()).isTrue();
       }
     }
+  }
+
+  @Test
+  void everyServerComesBackWithDocker() {
+    assertThat(SERVICES.properties())
+        .filteredOn(
+            service -> !service.getValue().path("restart").asString("").equals("unless-stopped"))
+        .map(service -> service.getKey())
+        .containsExactly("contracts");
+  }
+
+  /** A volume without a name is not found again after {@code docker-compose down}. */
+  @Test
+  void everyPartWithDataHasAVolumeOfItsName() {
+    var named = new ArrayList<String>();
+    for (var service : SERVICES.properties()) {
+      for (var volume : service.getValue().path("volumes")) {
+        if (!volume.asString().startsWith("./")) {
+          assertThat(volume.asString()).startsWith(service.getKey() + ":/");
+          named.add(service.getKey());
+        }
+      }
+    }
+    assertThat(named).contains("kafka", "postgres", "l1", "rollup-a", "rollup-b", "p2p-gateway");
   }
 
   @Test
