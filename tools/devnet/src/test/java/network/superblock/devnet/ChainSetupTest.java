@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.net.URI;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import network.superblock.contracts.Create2Deployer;
 import network.superblock.contracts.MailboxContract;
@@ -21,6 +22,7 @@ import network.superblock.embedded.ethereum.NodeOptions;
 import network.superblock.ethereum.Hash32;
 import network.superblock.protocol.RollupKind;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
 
 class ChainSetupTest {
 
@@ -32,6 +34,26 @@ class ChainSetupTest {
     assertThat(Path.of("../../deploy/compose/services.yml"))
         .content()
         .contains(ChainSetup.ON_ROLLUPS.mailbox().toString());
+  }
+
+  /** Anvil saves many whole states, so a state that grows with each block fills the disk. */
+  @Test
+  void emptyBlocksLeaveARollupsStateAsItIsEvenAfterARestart(@TempDir Path directory) {
+    var rollup = Rollup.number(0);
+    var options = NodeOptions.l2(rollup.chain().value()).keptIn(directory);
+    var roots = new ArrayList<String>();
+    for (var start = 0; start < 2; start++) {
+      try (var node = EthereumNode.start(options)) {
+        var l2 = new ChainClient(node.rpc(), rollup.chain().value());
+        ChainSetup.prepareRollup(l2, rollup, directory.resolve("state.json"));
+        for (var block = 0; block < 2; block++) {
+          l2.control("evm_mine");
+          roots.add(
+              l2.control("eth_getBlockByNumber", "latest", false).required("stateRoot").asString());
+        }
+      }
+    }
+    assertThat(roots).containsOnly(roots.getFirst());
   }
 
   @Test

@@ -26,6 +26,12 @@ public final class ChainSetup {
   private static final long CREATION_GAS = 6_000_000;
   private static final long CALL_GAS = 500_000;
 
+  /** The contract of EIP-2935. The BLOCKHASH opcode does not need it. */
+  private static final String BLOCK_HASH_HISTORY = "0x0000f90827f1c53a10cb7a02335b175320002935";
+
+  /** This code does nothing. */
+  private static final String STOP = "0x00";
+
   private ChainSetup() {}
 
   /** Creates the contracts on L1 if they are not there yet. */
@@ -51,9 +57,10 @@ public final class ChainSetup {
 
   /** Puts contracts and accounts into the genesis of its anvil. */
   public static RollupDeployment prepareRollup(ChainClient l2, Rollup rollup) {
-
     if (l2.blockNumber().signum() == 0) {
       GenesisState.apply(GenesisState.of(rollup), l2);
+      // Anvil saves 128 whole states, and this contract would add up to 8,191 hashes to each.
+      l2.control("anvil_setCode", BLOCK_HASH_HISTORY, STOP);
     }
     return ON_ROLLUPS;
   }

@@ -43,6 +43,7 @@ record StateFile(Path path) {
       Files.copy(path, next, REPLACE_EXISTING, COPY_ATTRIBUTES);
       // If anvil wrote meanwhile, the copy may mix two versions.
       if (!isWhole(next) || Files.mismatch(next, path) != -1) {
+        Files.delete(next);
         return;
       }
       Files.move(next, copy(), ATOMIC_MOVE, REPLACE_EXISTING);

@@ -39,6 +39,7 @@ class StateFileTest {
     file.repair();
 
     assertThat(file.path()).hasContent(STATE);
+    assertThat(directory.resolve("state-next.json")).doesNotExist();
   }
 
   /** Both are whole, and so may the beginning of one with the end of the other seem to be. */

@@ -59,6 +59,12 @@ public final class AnvilClient implements ExecutionClient {
   private static final Invalid OTHER_TRANSACTIONS =
       new Invalid("the block's header names other transactions");
 
+  /**
+   * Each state that anvil saves holds the hashes of all blocks since its last rollback, and of 256
+   * before it. So one of this many blocks is rolled back and mined again, to keep the states small.
+   */
+  private static final int ROLLBACK_INTERVAL = 256;
+
   private final EthereumRpc rpc;
   private final TransactionDecoder decoder;
   private final AnvilMempool mempool;
@@ -301,7 +307,7 @@ public final class AnvilClient implements ExecutionClient {
 
   @Override
   public synchronized PayloadStatus adopt(Payload payload) {
-    if (isOnTrial(payload)) {
+    if (isOnTrial(payload) && payload.header().number().value() % ROLLBACK_INTERVAL != 0) {
       trial = Optional.empty();
       mempool.removeMined(payload.block().transactions());
       refill();
