@@ -12,6 +12,7 @@ import network.superblock.bench.rollups.BundlesBenchmark;
 import network.superblock.bench.rollups.OpStackBenchmark;
 import network.superblock.bench.rollups.OrdersBenchmark;
 import network.superblock.bench.rollups.RollupsBenchmark;
+import network.superblock.bench.scale.ScaleBenchmark;
 
 /** Names the benchmarks on the command line. */
 enum Suite {
@@ -25,7 +26,8 @@ enum Suite {
   ORDERS,
   STARVATION,
   DELAY,
-  GOSSIP;
+  GOSSIP,
+  SCALE;
 
   Benchmark benchmark() {
     return switch (this) {
@@ -40,6 +42,7 @@ enum Suite {
       case STARVATION -> new StarvationBenchmark();
       case DELAY -> new BlockDelayBenchmark();
       case GOSSIP -> new GossipBenchmark();
+      case SCALE -> new ScaleBenchmark();
     };
   }
 
