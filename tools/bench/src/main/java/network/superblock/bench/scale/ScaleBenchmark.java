@@ -39,6 +39,8 @@ public final class ScaleBenchmark implements Benchmark {
         NetworkFacts.create(
             SLOT, SIZES.getFirst(), List.of(RollupClient.ANVIL), Instant.now(), new SecureRandom());
     try (var shutdown = new ShutdownSequence()) {
+      // The services would outlive a benchmark that is interrupted.
+      Runtime.getRuntime().addShutdownHook(new Thread(shutdown::close));
       var publisher = new PublisherProcesses(facts, shutdown, line -> results.tell("  " + line));
       var load = shutdown.add("load", new ScriptedLoad(facts, publisher));
       var kafka =

@@ -99,7 +99,7 @@ final class ScriptedLoad implements AutoCloseable {
             record -> noteFailure(() -> read(record)));
     // Real sequencers all make their blocks on the whole second too.
     repeat(
-        Duration.ofSeconds(1).minusNanos(Instant.now().getNano()).plusMillis(10),
+        Duration.ofMillis(1010 - System.currentTimeMillis() % 1000),
         Duration.ofSeconds(1),
         () -> sequencers.values().forEach(each -> each.sendDueBlocks(Instant.now())));
     repeat(BETWEEN_XTS, BETWEEN_XTS, this::sendXt);
