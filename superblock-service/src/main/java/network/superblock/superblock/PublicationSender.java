@@ -126,7 +126,7 @@ final class PublicationSender {
     return switch (l1.send(attempt.transaction())) {
       case SendAnswer.Taken _ -> {
         Failpoints.reach("superblock.publication-sent");
-        store.sent(lease, attempt).block();
+        store.sent(lease, attempt, view.latest().number()).block();
         metrics.sending(kind);
         log.info(
             "L1: sent {} for the superblocks up to {} with nonce {}, {}",

@@ -248,6 +248,35 @@ class L1FaultsTest {
   }
 
   @Test
+  void paysItsFirstTipAfterATimeWithoutFunds() {
+    l1.call("anvil_setBalance", PUBLISHER, "0x1");
+    l1.mine(1);
+    fixture.awaitNewestBlock();
+    var replacements = attempts("replacement");
+    var number = fixture.build().number();
+    var refusal = fixture.await().until(this::settlement, status -> status.contains("must fund"));
+
+    for (var i = 0; i < 3; i++) {
+      l1.mine(2);
+      fixture.awaitNewestBlock();
+      var refused = attempts("refused");
+      fixture.await().until(() -> attempts("refused") > refused + 1);
+    }
+    assertThat(settlement()).isEqualTo(refusal);
+
+    l1.call("anvil_setBalance", PUBLISHER, "0x6124fee993bc0000");
+    fixture.awaitStatus(number, "SENT");
+    fixture.awaitStatus(fixture.build().number(), "QUEUED");
+    l1.mine(1);
+    fixture.awaitStatus(number, "INCLUDED");
+    assertThat(attempts("replacement")).isEqualTo(replacements);
+  }
+
+  private double attempts(String outcome) {
+    return fixture.metric("superblock_l1_publish_attempts_total", outcome);
+  }
+
+  @Test
   void measuresItsBalanceAndSpending() {
     l1.call("anvil_setBalance", PUBLISHER, "0x6124fee993bc0000");
     l1.mine(1);

@@ -109,11 +109,11 @@ interface SettlementRepository extends Repository<SettlementRepository.Settlemen
       """)
   Mono<Void> addAttempts(JsonRows rows);
 
-  /** Returns the attempt only the first time. */
+  /** Returns the attempt only the first time. Its wait for a block counts from then on. */
   @Query(
       """
-      UPDATE publish_attempt SET sent_at = :now
+      UPDATE publish_attempt SET sent_at = :now, prepared_at_block = :block
       WHERE nonce = :nonce AND ordinal = :ordinal AND sent_at IS NULL RETURNING *
       """)
-  Mono<AttemptRow> markSent(long nonce, int ordinal, Instant now);
+  Mono<AttemptRow> markSent(long nonce, int ordinal, long block, Instant now);
 }

@@ -34,7 +34,7 @@ public final class SettlementStore {
    * A stored transaction.
    *
    * @param superblock the last one that it publishes
-   * @param preparedAt the newest L1 block at that time
+   * @param preparedAt the newest L1 block when a node first took it; until then, when it was signed
    * @param sent whether a node is known to have taken it
    */
   public record StoredAttempt(
@@ -174,12 +174,12 @@ public final class SettlementStore {
   }
 
   /** Records that a node has taken the transaction. */
-  public Mono<Void> sent(Lease lease, StoredAttempt attempt) {
+  public Mono<Void> sent(Lease lease, StoredAttempt attempt, long l1Block) {
     var now = clock.instant();
     return transactions.write(
         lease,
         settlement
-            .markSent(attempt.nonce().value(), attempt.ordinal(), now)
+            .markSent(attempt.nonce().value(), attempt.ordinal(), l1Block, now)
             .flatMap(row -> superblocks.markSent(row.superblock(), row.transaction(), now)));
   }
 

@@ -187,8 +187,8 @@ class SettlementStoreTest {
     prepare(attempt);
     assertThat(attempt.seenBy(false).delivery()).isEqualTo(Delivery.PREPARED);
 
-    database.settlement.sent(database.lease, attempt).block();
-    database.settlement.sent(database.lease, attempt).block();
+    database.settlement.sent(database.lease, attempt, attempt.preparedAt()).block();
+    database.settlement.sent(database.lease, attempt, attempt.preparedAt()).block();
 
     assertThat(progress(1)).isEqualTo(new SuperblockProgress.Sent());
     var stored = TestDatabase.get(database.settlement.lastAttempt(new Nonce(5)));
@@ -204,9 +204,9 @@ class SettlementStoreTest {
     var one = attempt(5, 1, first.hash(), 1);
     var other = attempt(5, 2, first.hash(), 2);
     prepare(one);
-    database.settlement.sent(database.lease, one).block();
+    database.settlement.sent(database.lease, one, one.preparedAt()).block();
     prepare(other);
-    database.settlement.sent(database.lease, other).block();
+    database.settlement.sent(database.lease, other, other.preparedAt()).block();
 
     assertThat(database.announced()).hasSize(2);
   }

@@ -7,7 +7,7 @@ import network.superblock.ethereum.Hash32;
  *
  * @param ordinal counts the transactions of one nonce from 1; only the last one is of use
  * @param superblock the last one that it publishes
- * @param preparedAt the newest L1 block at that time
+ * @param preparedAt the newest L1 block when a node first took it; until then, when it was signed
  */
 public record PublishAttempt(
     Nonce nonce,

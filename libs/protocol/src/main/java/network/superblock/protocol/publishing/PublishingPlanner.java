@@ -58,8 +58,15 @@ public final class PublishingPlanner {
     return pooled ? Optional.empty() : Optional.of(new Resend(attempt));
   }
 
+  /**
+   * A transaction that no node has taken, for lack of funds say, has not lost against others. Its
+   * age says nothing about its tip, unless the market asks for more.
+   */
   private boolean isOverdue(PublishAttempt attempt, L1View view) {
-    return view.latest().number() - attempt.preparedAt() >= rules.replaceAfter();
+    var mayBeTooCheap =
+        attempt.delivery() != Delivery.PREPARED
+            || attempt.fee().priority() < view.market().priorityFee();
+    return mayBeTooCheap && view.latest().number() - attempt.preparedAt() >= rules.replaceAfter();
   }
 
   /** A node may refuse a transaction whose fee is below the current base fee. */

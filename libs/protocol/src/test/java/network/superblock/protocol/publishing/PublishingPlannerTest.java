@@ -54,6 +54,18 @@ class PublishingPlannerTest {
   }
 
   @Test
+  void offersNoMoreForWhatNoNodeHasTaken() {
+    var refused = attempt(5, 4, LATEST - 9, Delivery.PREPARED);
+    sends(new Scene().finalUpTo(3).queued(4), new Resend(refused));
+  }
+
+  @Test
+  void offersTheMarketsTipIfNoNodeHasTakenALowerOne() {
+    attempts.put(new Nonce(5), attempt(5, 4, LATEST - 3, Delivery.PREPARED, new GasFee(205, 5)));
+    sends(new Scene().finalUpTo(3).queued(4), publish(4, 5, 2, new GasFee(230, 10)));
+  }
+
+  @Test
   void aReplacementTakesAlongWhatWaits() {
     attempt(5, 4, LATEST - 3, Delivery.POOLED);
     sends(
