@@ -270,10 +270,11 @@ public final class JsonRpcClient {
     if (response.code() == UNAUTHORIZED) {
       throw new UnauthorizedException(source.readUtf8().strip());
     }
-    var body = parse(source.readByteArray());
+    var bytes = source.readByteArray();
+    var body = parse(bytes);
     // Some nodes send their own error with a status of 4xx.
     if (!response.isSuccessful() && (response.code() >= 500 || !body.path("error").isObject())) {
-      throw new IOException("HTTP status " + response.code());
+      throw new HttpStatusException(response, bytes);
     }
     if (body.isMissingNode()) {
       throw malformed(what, "no JSON");

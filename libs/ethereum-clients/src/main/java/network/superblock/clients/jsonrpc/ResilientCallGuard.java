@@ -11,6 +11,7 @@ import io.github.resilience4j.retry.RetryRegistry;
 import io.micrometer.core.instrument.MeterRegistry;
 import io.micrometer.core.instrument.Timer;
 import java.time.Duration;
+import java.util.Objects;
 import java.util.concurrent.Callable;
 import network.superblock.ethereum.jsonrpc.JsonRpcException;
 import network.superblock.ethereum.jsonrpc.MalformedResponseException;
@@ -18,6 +19,7 @@ import network.superblock.jsonrpc.CallGuard;
 import network.superblock.jsonrpc.UnauthorizedException;
 import network.superblock.service.lifecycle.Failures;
 import network.superblock.service.lifecycle.UnavailableException;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Measures the calls to one node, and adds a circuit breaker and retries. If the node does not
@@ -33,6 +35,7 @@ final class ResilientCallGuard implements CallGuard {
   private final MeterRegistry meters;
   private final CircuitBreaker circuitBreaker;
   private final Retry retry;
+  private volatile @Nullable Throwable lastFault;
 
   ResilientCallGuard(
       String name,
@@ -54,6 +57,7 @@ final class ResilientCallGuard implements CallGuard {
             .intervalFunction(IntervalFunction.ofExponentialRandomBackoff(FIRST_WAIT))
             .retryOnException(e -> isNodesFault(e) && !(e instanceof CallNotPermittedException));
     this.circuitBreaker = circuitBreakers.circuitBreaker(name, breaker.build());
+    circuitBreaker.getEventPublisher().onError(event -> lastFault = event.getThrowable());
     this.retry = retries.retry(name, attempts.build());
   }
 
@@ -90,6 +94,11 @@ final class ResilientCallGuard implements CallGuard {
       return call.call();
     } catch (UnauthorizedException e) {
       throw new UnavailableException(name + " refuses our credentials: " + e.getMessage(), e);
+    } catch (CallNotPermittedException e) {
+      // The operator needs the failure that opened the breaker. Logs and health show the cause.
+      var cause = Objects.requireNonNullElse(lastFault, e);
+      throw new UnavailableException(
+          name + " does not answer, so calls to it are paused: " + Failures.describe(cause), cause);
     } catch (Exception e) {
       if (e instanceof RuntimeException answer && isAnswer(e)) {
         throw answer;

@@ -11,6 +11,7 @@ import java.util.Objects;
 import java.util.concurrent.Executors;
 import java.util.concurrent.atomic.AtomicLong;
 import network.superblock.jsonrpc.CallGuard;
+import network.superblock.jsonrpc.HttpStatusException;
 import network.superblock.jsonrpc.JsonRpcClient;
 import network.superblock.service.lifecycle.Dependency;
 import network.superblock.service.lifecycle.Failures;
@@ -119,8 +120,10 @@ final class L1Endpoints implements Interceptor {
   /** Makes every other status an outage, so that the call is tried again, at another endpoint. */
   private static Response successful(Response response) throws IOException {
     if (!response.isSuccessful()) {
-      response.close();
-      throw new IOException("it answers " + response.code());
+      try (response) {
+        var words = response.peekBody(HttpStatusException.BYTES_READ).bytes();
+        throw new HttpStatusException(response, words);
+      }
     }
     return response;
   }

@@ -26,6 +26,7 @@ import network.superblock.ethereum.jsonrpc.MalformedResponseException;
 import network.superblock.jsonrpc.JsonRpcClient;
 import network.superblock.jsonrpc.JsonRpcClient.Call;
 import network.superblock.jsonrpc.UnauthorizedException;
+import network.superblock.service.lifecycle.Failures;
 import network.superblock.service.lifecycle.UnavailableException;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -253,6 +254,32 @@ class JsonRpcClientTest {
         .forever()
         .ignoreException(UnavailableException.class)
         .until(() -> client.call("eth_call").asInt() == 1);
+  }
+
+  @Test
+  void keepsTheNodesWordsWhileItIsLeftAlone() {
+    var client = client();
+    node = _ -> new Answer(403, "invalid host specified\n");
+
+    for (var i = 0; i < 4; i++) {
+      assertThat(Failures.describe(catchThrowable(() -> client.call("eth_call"))))
+          .contains("HTTP status 403: invalid host specified", "--http.vhosts");
+    }
+
+    assertThatThrownBy(() -> client.call("eth_call"))
+        .hasMessageContainingAll("calls to it are paused", "invalid host specified");
+  }
+
+  @Test
+  void repeatsNeitherALongErrorPageNorTheKeyInItsAddress() {
+    node =
+        _ -> new Answer(403, "secret-in-path and secret-in-query\nare blocked" + "!".repeat(999));
+    var client = TestNodes.client(url().resolve("/v2/secret-in-path?key=secret-in-query"));
+
+    assertThat(catchThrowable(() -> client.callOnce("eth_call")).getMessage())
+        .contains("HTTP status 403: ... and ... are blocked")
+        .doesNotContain("vhosts")
+        .hasSizeLessThan(200);
   }
 
   private JsonRpcClient client() {

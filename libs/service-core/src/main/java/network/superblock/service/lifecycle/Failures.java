@@ -1,6 +1,5 @@
 package network.superblock.service.lifecycle;
 
-import io.github.resilience4j.circuitbreaker.CallNotPermittedException;
 import java.io.InterruptedIOException;
 import java.net.ConnectException;
 import java.net.UnknownHostException;
@@ -63,9 +62,6 @@ public final class Failures {
           "check that it runs, and its address in the service's settings";
       case java.util.concurrent.TimeoutException _ -> TOO_SLOW;
       case InterruptedIOException _ when message.equals("timeout") -> TOO_SLOW;
-      case CallNotPermittedException _ ->
-          "it keeps failing, so calls to it are paused: check that it runs, and its address in"
-              + " the service's settings";
       default ->
           CLASSIFIERS.stream()
               .flatMap(known -> known.remedy(failure).stream())

@@ -2,8 +2,6 @@ package network.superblock.service.lifecycle;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.github.resilience4j.circuitbreaker.CallNotPermittedException;
-import io.github.resilience4j.circuitbreaker.CircuitBreaker;
 import java.net.ConnectException;
 import java.util.concurrent.CompletionException;
 import org.junit.jupiter.api.Test;
@@ -17,8 +15,5 @@ class ReasonTest {
         .isEqualTo(
             "ConnectException: Connection refused; check that it runs, and its address in the"
                 + " service's settings");
-    var open =
-        CallNotPermittedException.createCallNotPermittedException(CircuitBreaker.ofDefaults("l1"));
-    assertThat(Failures.describe(open)).contains("calls to it are paused: check that it runs");
   }
 }

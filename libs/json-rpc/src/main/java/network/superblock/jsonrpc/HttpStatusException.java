@@ -1,0 +1,45 @@
+package network.superblock.jsonrpc;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import java.io.IOException;
+import java.util.stream.Stream;
+import okhttp3.HttpUrl;
+import okhttp3.Response;
+
+/** A node has answered with an HTTP error. The message keeps the node's first words. */
+public final class HttpStatusException extends IOException {
+
+  /** A caller need not read more of the body. */
+  public static final int BYTES_READ = 1_024;
+
+  private static final long serialVersionUID = 1;
+  private static final int SHOWN = 120;
+  private static final int SHORTEST_SECRET = 8;
+
+  public HttpStatusException(Response response, byte[] body) {
+    super(describe(response.code(), wordsOf(body, response.request().url())));
+  }
+
+  private static String describe(int status, String words) {
+    var message = "HTTP status " + status + (words.isEmpty() ? "" : ": " + words);
+    return status == 403 && words.contains("invalid host")
+        ? message
+            + "; geth serves only the host names in --http.vhosts and --authrpc.vhosts: add"
+            + " the one of its address"
+        : message;
+  }
+
+  /** Health is public, and a provider's error may repeat the API key that is part of its URL. */
+  private static String wordsOf(byte[] body, HttpUrl url) {
+    var text = new String(body, 0, Math.min(body.length, BYTES_READ), UTF_8);
+    var values = url.queryParameterNames().stream().map(url::queryParameter);
+    for (var part : Stream.concat(url.pathSegments().stream(), values).toList()) {
+      if (part != null && part.length() >= SHORTEST_SECRET) {
+        text = text.replace(part, "...");
+      }
+    }
+    var line = text.replaceAll("[\\s\\p{Cc}]+", " ").strip();
+    return line.length() <= SHOWN ? line : line.substring(0, SHOWN) + "...";
+  }
+}
