@@ -33,6 +33,7 @@ record GethCommand(
           "--state.scheme=hash",
           "--gcmode=archive",
           "--miner.gaslimit=" + Genesis.GAS_LIMIT,
+          "--miner.gasprice=1",
           "--miner.recommit=200ms",
           "--blobpool.datacap=1",
           "--history.logs.disable",

@@ -1,5 +1,6 @@
 package network.superblock.clients.execution.geth;
 
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static network.superblock.clients.execution.TestClient.ALICE;
 import static network.superblock.clients.execution.TestClient.BOB;
 import static network.superblock.clients.execution.TestClient.CAROL;
@@ -220,6 +221,41 @@ class GethClientTest extends ExecutionClientContract {
     } finally {
       node.ask("debug_clearTxpool");
     }
+  }
+
+  /** Foundry's cast offers this tip on a chain whose blocks are empty. */
+  @Test
+  void minesATipOfOneWei() {
+    var body =
+        Transaction.call(
+            node.nonce(CAROL),
+            21_000,
+            Wei.of(2_000_000_000),
+            Wei.of(1),
+            BOB.address(),
+            Bytes.EMPTY);
+    var cheap = SignedTransaction.sign(body, CAROL, CHAIN).raw();
+    try {
+      client.submit(cheap);
+      await().atMost(PATIENCE).until(() -> client.mempoolNonces(CAROL.address()).size() == 1);
+
+      assertThat(built(client.build(next(), List.of(), _ -> true)).block().transactions())
+          .contains(cheap);
+    } finally {
+      node.ask("debug_clearTxpool");
+    }
+  }
+
+  @Test
+  void saysWhichOptionLetsGethServeAHostName() {
+    var byName =
+        TestNodes.client(
+            geth().node().rpc(),
+            chain -> chain.proceed(chain.request().newBuilder().header("Host", "geth-1").build()),
+            PATIENCE);
+
+    assertThatThrownBy(() -> byName.call("eth_chainId"))
+        .hasMessageContainingAll("HTTP status 403: invalid host specified", "--http.vhosts");
   }
 
   private static Bytes bulky(SigningKey sender, long nonce, long feeCap) {
