@@ -4,6 +4,7 @@ import java.time.Duration;
 import java.time.InstantSource;
 import java.util.Optional;
 import network.superblock.sequencer.building.BlockBuilder;
+import network.superblock.service.kafka.Registration;
 import org.springframework.boot.health.contributor.Health;
 import org.springframework.boot.health.contributor.HealthIndicator;
 import org.springframework.stereotype.Component;
@@ -20,11 +21,17 @@ final class BlocksHealth implements HealthIndicator {
 
   private final SequencerMonitor monitor;
   private final BlockBuilder builder;
+  private final Registration registration;
   private final InstantSource clock;
 
-  BlocksHealth(SequencerMonitor monitor, BlockBuilder builder, InstantSource clock) {
+  BlocksHealth(
+      SequencerMonitor monitor,
+      BlockBuilder builder,
+      Registration registration,
+      InstantSource clock) {
     this.monitor = monitor;
     this.builder = builder;
+    this.registration = registration;
     this.clock = clock;
   }
 
@@ -35,6 +42,7 @@ final class BlocksHealth implements HealthIndicator {
     }
     return trouble(monitor.report())
         .or(builder::objection)
+        .or(registration::fault)
         .map(reason -> Health.down().withDetail("reason", reason))
         .orElseGet(Health::up)
         .build();

@@ -26,6 +26,7 @@ import network.superblock.sequencer.status.SequencerReport.AlarmReport;
 import network.superblock.service.http.NewEventSignal;
 import network.superblock.service.http.RecentEvents;
 import network.superblock.service.http.StreamEvent;
+import network.superblock.service.kafka.Registration;
 import org.springframework.stereotype.Component;
 
 /** Holds the sequencer's status and events. The loop's thread writes, and any thread reads. */
@@ -37,6 +38,7 @@ public final class SequencerMonitor {
 
   private final ChainId chain;
   private final Duration blockTime;
+  private final Registration registration;
   private final MeterRegistry meters;
   private final RecentEvents<SequencerStreamEvent> events = new RecentEvents<>(EVENTS_KEPT);
   private final NewEventSignal news = new NewEventSignal();
@@ -48,9 +50,14 @@ public final class SequencerMonitor {
   private volatile boolean isResting;
 
   public SequencerMonitor(
-      ChainId chain, BlockClock blocks, MeterRegistry meters, InstantSource clock) {
+      ChainId chain,
+      BlockClock blocks,
+      Registration registration,
+      MeterRegistry meters,
+      InstantSource clock) {
     this.chain = chain;
     this.blockTime = blocks.blockTime();
+    this.registration = registration;
     this.meters = meters;
     // Ids keep growing after a restart, because a client may reconnect with an old one.
     this.lastNews = new AtomicLong(clock.millis() * 1000);
@@ -136,7 +143,7 @@ public final class SequencerMonitor {
       last = List.copyOf(alarms);
     }
     return status
-        .map(s -> SequencerReport.of(chain, blockTime, s, last))
+        .map(s -> SequencerReport.of(chain, blockTime, s, registration.fault(), last))
         .orElseGet(() -> SequencerReport.waiting(chain, blockTime, waiting, last));
   }
 

@@ -47,14 +47,19 @@ public record SequencerReport(
   public record AlarmReport(Instant at, String kind, String detail) {}
 
   static SequencerReport of(
-      ChainId chain, Duration blockTime, SequencerStatus status, List<AlarmReport> alarms) {
+      ChainId chain,
+      Duration blockTime,
+      SequencerStatus status,
+      Optional<String> unregistered,
+      List<AlarmReport> alarms) {
     return new SequencerReport(
         chain,
         nameOf(status.state()),
         Optional.of(status.head()),
         Optional.of(status.timestamp()),
         blockTime.toSeconds(),
-        status.outOfStep(),
+        // Without its registration the sequencer cannot even read its own claim, and only waits.
+        status.outOfStep().map(reason -> unregistered.orElse(reason)),
         status.outstanding(),
         status.keptBack(),
         status.unjudged(),

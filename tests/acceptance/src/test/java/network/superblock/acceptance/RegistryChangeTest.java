@@ -68,6 +68,7 @@ class RegistryChangeTest {
                 .body()
                 .lines()
                 .anyMatch(line -> line.matches("superblock_dead_letters_total.*} [1-9].*")));
+    saysThatItIsNotRegistered(new RunningService(servicesOf(joining).getLast().http()));
     var registered = send(RegistryContract.register(entry(ROLLUP, "http://first.invalid")));
     awaitRegistry(rollup -> rollup.get("active").asBoolean());
     commitsAnXtWith(starting.join(), Accounts.user(10));
@@ -212,6 +213,18 @@ class RegistryChangeTest {
                 .as("the registry shows it: %s", network.registry())
                 .isTrue());
     return slotNow();
+  }
+
+  private static void saysThatItIsNotRegistered(RunningService sequencer) {
+    var fault = "this rollup is not registered";
+    for (var path :
+        List.of(
+            "/api/v1/sequencer", "/actuator/health/progress", "/actuator/health/registration")) {
+      await()
+          .atMost(LIMIT)
+          .untilAsserted(() -> assertThat(sequencer.get(path).body()).contains(fault));
+    }
+    assertThat(sequencer.isReady()).isTrue();
   }
 
   private void awaitSlot(long slot) {

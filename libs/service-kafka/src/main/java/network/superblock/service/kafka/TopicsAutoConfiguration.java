@@ -18,6 +18,7 @@ import org.springframework.context.annotation.Import;
   DeadLetters.class,
   SenderClocks.class,
   RecordDecoder.class,
+  Registration.class,
   TopicClients.class
 })
 public class TopicsAutoConfiguration {
