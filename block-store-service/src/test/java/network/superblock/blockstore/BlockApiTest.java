@@ -189,7 +189,7 @@ class BlockApiTest {
   void describesItselfAndItsHealth() throws Exception {
     assertThat(raw("/v3/api-docs")).contains("/api/v1/chains/{chainId}/blocks/{block}");
     assertThat(raw("/actuator/health/readiness")).contains("\"status\":\"UP\"", "postgres");
-    assertThat(raw("/actuator/health")).contains("without a verifying client");
+    assertThat(raw("/actuator/health")).contains("verifyingClients", "NOT_CONFIGURED");
     assertThat(raw("/actuator/prometheus")).contains("superblock_block_validation_seconds");
   }
 

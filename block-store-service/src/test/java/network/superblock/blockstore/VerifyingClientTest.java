@@ -109,7 +109,7 @@ class VerifyingClientTest {
           .asInstanceOf(type(Accepted.class))
           .returns(CheckedBy.EVIDENCE, Accepted::checkedBy);
       var health = RunningService.of(alone).get(HEALTH).body();
-      assertThat(health).contains("without a verifying client", "77777");
+      assertThat(health).contains("\"77777\":{\"required\":false,\"state\":\"NOT_CONFIGURED\"");
 
       // Once the registry demands a client, blocks wait for one.
       store.l1.own(RegistryContract.requireVerification(CHAIN, true));
@@ -146,13 +146,14 @@ class VerifyingClientTest {
           .returns("invalid_execution", Rejected::reason);
       var service = RunningService.of(verified);
       RecordedMetrics.assertRaises("ExecutionDisputed", service.base());
+      assertThat(service.get(HEALTH).body()).contains("\"required\":true,\"state\":\"WORKING\"");
 
       verifier.node().stop();
       var third = adopt(client);
       store.submit(third);
       await()
           .atMost(TestNetwork.PATIENCE)
-          .until(() -> !service.get(HEALTH).body().contains("\"77777\":\"answers\""));
+          .until(() -> service.get(HEALTH).body().contains("\"state\":\"FAILING\""));
       verifier.node().start();
       assertThat(verdicts.on(third)).isInstanceOf(Accepted.class);
 

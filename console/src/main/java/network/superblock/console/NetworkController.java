@@ -23,7 +23,12 @@ class NetworkController {
 
   private static final Duration TIMEOUT = Duration.ofSeconds(5);
 
-  record Network(String name, List<Upstream> services, boolean demos, Map<Long, URI> explorers) {}
+  record Network(
+      String name,
+      List<Upstream> services,
+      boolean relayer,
+      boolean demos,
+      Map<Long, URI> explorers) {}
 
   private final Network network;
   private final WebClient client;
@@ -37,7 +42,11 @@ class NetworkController {
     }
     this.network =
         new Network(
-            properties.network(), properties.services(), properties.demos() != null, explorers);
+            properties.network(),
+            properties.services(),
+            properties.relayerService() != null,
+            properties.demos() != null,
+            explorers);
     this.client = client;
   }
 

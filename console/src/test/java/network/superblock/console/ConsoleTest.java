@@ -231,7 +231,7 @@ class ConsoleTest {
   @Test
   void namesTheServicesButNotTheirAddresses() throws Exception {
     assertThat(get("/api/v1/network").body())
-        .contains("sequencer-77777", "p2p-gateway-west", "\"demos\":false")
+        .contains("sequencer-77777", "p2p-gateway-west", "\"demos\":false", "\"relayer\":false")
         .contains("\"explorers\":{\"77777\":\"https://scan.example/a\"}")
         .doesNotContain("http://");
     assertThat(get("/api/v1/demos").statusCode()).isEqualTo(404);

@@ -36,6 +36,7 @@ final class VerifyingClient implements AutoCloseable {
   private final BlockArchive archive;
   private final ExecutorService tasks;
   private volatile Optional<String> trouble = Optional.empty();
+  private volatile boolean hasAnswered;
 
   VerifyingClient(ChainId chain, ExecutionClient client, BlockArchive archive) {
     this.chain = chain;
@@ -49,6 +50,10 @@ final class VerifyingClient implements AutoCloseable {
   /** Returns why the client does not answer, if it does not. */
   Optional<String> trouble() {
     return trouble;
+  }
+
+  boolean hasAnswered() {
+    return hasAnswered;
   }
 
   void execute(L2Block block, Consumer<ChainInput> answer) {
@@ -93,6 +98,7 @@ final class VerifyingClient implements AutoCloseable {
         throw new UnavailableException(remedy);
       }
       trouble = Optional.empty();
+      hasAnswered = true;
       return status;
     } catch (RuntimeException e) {
       trouble = Optional.of(Failures.describe(e));

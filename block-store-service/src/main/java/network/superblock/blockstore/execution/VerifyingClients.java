@@ -3,11 +3,13 @@ package network.superblock.blockstore.execution;
 import io.micrometer.core.instrument.Gauge;
 import io.micrometer.core.instrument.MeterRegistry;
 import java.time.InstantSource;
-import java.util.List;
+import java.util.LinkedHashMap;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.TreeSet;
 import java.util.concurrent.ConcurrentSkipListSet;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
@@ -17,6 +19,7 @@ import network.superblock.clients.execution.geth.EngineToken;
 import network.superblock.clients.execution.geth.GethClient;
 import network.superblock.clients.jsonrpc.CallGuardFactory;
 import network.superblock.clients.l1.RegistryReader;
+import network.superblock.clients.l1.RegistryView;
 import network.superblock.ethereum.ChainId;
 import network.superblock.jsonrpc.JsonRpcClient;
 import network.superblock.protocol.block.ChainInput;
@@ -39,6 +42,22 @@ public final class VerifyingClients implements HealthIndicator, AutoCloseable {
       "the registry demands a verifying client, so no block is accepted: add one to"
           + " block-store.verifying-clients, or lift the demand with rollup admit --unverified;"
           + " then restart the service";
+
+  /** Only the leader asks its clients, so those of another replica stay {@code UNASKED}. */
+  enum State {
+    NOT_CONFIGURED,
+    UNASKED,
+    WORKING,
+    FAILING
+  }
+
+  /**
+   * The health of one rollup's client, which {@code superblock doctor} reads.
+   *
+   * @param required whether the registry demands a client
+   * @param reason why no block is accepted, and what to do; empty if nothing is wrong
+   */
+  record ClientReport(boolean required, State state, String reason) {}
 
   private final SortedMap<ChainId, VerifyingClient> clients = new TreeMap<>();
   private final RegistryReader registry;
@@ -98,11 +117,13 @@ public final class VerifyingClients implements HealthIndicator, AutoCloseable {
   /** Is always up, because the store also works without verifying clients. */
   @Override
   public Health health() {
-    var health = Health.up();
-    clients.forEach(
-        (chain, client) -> health.withDetail(chain.toString(), client.trouble().orElse("answers")));
-    missing.forEach(chain -> health.withDetail(chain.toString(), MISSING));
-    return health.withDetail("without a verifying client", unverified()).build();
+    var registered = registered();
+    var chains = new TreeSet<>(clients.keySet());
+    registered.ifPresent(view -> chains.addAll(view.rollups().keySet()));
+    var required = registered.map(RegistryView::mustBeVerified).orElseGet(TreeSet::new);
+    var rollups = new LinkedHashMap<String, ClientReport>();
+    chains.forEach(chain -> rollups.put(chain.toString(), report(chain, required.contains(chain))));
+    return Health.up().withDetail("rollups", rollups).build();
   }
 
   @Override
@@ -110,14 +131,24 @@ public final class VerifyingClients implements HealthIndicator, AutoCloseable {
     clients.values().forEach(VerifyingClient::close);
   }
 
-  private List<Long> unverified() {
+  private ClientReport report(ChainId chain, boolean required) {
+    var client = clients.get(chain);
+    if (client == null) {
+      return new ClientReport(required, State.NOT_CONFIGURED, required ? MISSING : "");
+    }
+    var remedy = ". No block is accepted until the client works: read its log";
+    return client
+        .trouble()
+        .map(trouble -> new ClientReport(required, State.FAILING, trouble + remedy))
+        .orElseGet(() ->
+            new ClientReport(required, client.hasAnswered() ? State.WORKING : State.UNASKED, ""));
+  }
+
+  private Optional<RegistryView> registered() {
     try {
-      return registry.finalized().rollups().keySet().stream()
-          .filter(chain -> !clients.containsKey(chain))
-          .map(ChainId::value)
-          .toList();
+      return Optional.of(registry.finalized());
     } catch (UnavailableException _) {
-      return List.of();
+      return Optional.empty();
     }
   }
 

@@ -1,5 +1,6 @@
 package network.superblock.cli;
 
+import java.io.IOException;
 import java.net.URI;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -7,28 +8,68 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.Callable;
+import java.util.stream.Collectors;
 import network.superblock.cli.clock.ThisMachine;
 import network.superblock.cli.replay.LostRecords;
 import network.superblock.cli.service.Doctor;
 import network.superblock.cli.service.Finding;
+import network.superblock.cli.service.NetworkChecks;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
+import picocli.CommandLine.ITypeConverter;
 import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
+import picocli.CommandLine.Spec;
+import picocli.CommandLine.TypeConversionException;
 
 /** Says what is wrong with a network and what to do. */
 @Command(
     name = "doctor",
-    description = "Checks brokers, topics, services, rollups, nodes, database and keys.")
+    description = {
+      "Checks a network's services, keys, funds and rollups, and can send a test xT.",
+      "It needs only the network's address. It asks Kafka and L1 too if you name them."
+    })
 final class DoctorCommand implements Callable<Integer> {
 
   /** The alert RollupStandsStill waits as long. */
   private static final Duration STANDSTILL = Duration.ofMinutes(1);
 
-  @Mixin private KafkaOption kafka = new KafkaOption();
+  private static final Duration BETWEEN_ROUNDS = Duration.ofSeconds(2);
 
-  @Mixin private L1Option l1 = new L1Option();
+  @Spec private CommandSpec spec = CommandSpec.create();
+
   @Mixin private NetworkOption network = new NetworkOption();
+
+  @Option(
+      names = "--wait",
+      paramLabel = "<time>",
+      converter = Time.class,
+      description = "repeat the checks until all is good, at most this long: 30s, 5m, 1h")
+  private Duration patience = Duration.ZERO;
+
+  @Option(
+      names = "--send-xt",
+      paramLabel = "<key file>",
+      description = "if all is good, send an xT with this key; it needs ether on two rollups")
+  private @Nullable Path xtKey;
+
+  @Option(
+      names = "--until",
+      paramLabel = "<status>",
+      description = "follow the xT until COMMITTED (default), INCLUDED, ... or FINALIZED")
+  private XtProgress.Stage until = XtProgress.Stage.COMMITTED;
+
+  @Option(
+      names = "--xt-wait",
+      paramLabel = "<time>",
+      converter = Time.class,
+      description = "follow the xT at most this long (30m)")
+  private Duration xtPatience = Duration.ofMinutes(30);
+
+  @Mixin private MaxFeeOption maxFee = new MaxFeeOption();
+  @Mixin private KafkaOption kafka = new KafkaOption();
+  @Mixin private L1Option l1 = new L1Option();
   @Mixin private Output output = new Output();
 
   @Option(
@@ -46,23 +87,117 @@ final class DoctorCommand implements Callable<Integer> {
   @Option(names = "--key", paramLabel = "<file>", description = "a signing key; may be repeated")
   private List<Path> keys = new ArrayList<>();
 
-  @Override
-  public Integer call() {
-    var findings = new ArrayList<>(Doctor.kafka(kafka.broker()));
-    for (var name : List.of("slot", "xt-queue", "block-store", "superblock")) {
-      findings.add(Doctor.service(network.service(name + "-service")));
+  /** Reads a time such as {@code 5m}. */
+  static final class Time implements ITypeConverter<Duration> {
+
+    @Override
+    public Duration convert(String text) {
+      if (!text.matches("\\d{1,6}[smh]")) {
+        throw new TypeConversionException("'" + text + "' is no time. Write 30s, 5m or 1h");
+      }
+      return Duration.parse("PT" + text);
     }
-    findings.add(LostRecords.find(kafka.broker(), network.service("block-store-service")));
-    findings.addAll(Doctor.rollups(network.queue().at()));
-    findings.addAll(Doctor.clocks(network.queue().at(), ThisMachine::now));
-    findings.add(node("L1", l1.url(), Optional.empty()));
+  }
+
+  /** One round of checks, and the xT that it has submitted. */
+  private record Round(List<Finding> findings, Optional<String> xt) {
+
+    List<Finding> bad() {
+      return findings.stream().filter(finding -> !finding.good()).toList();
+    }
+  }
+
+  @Override
+  public Integer call() throws IOException, InterruptedException {
+    var test = testXt();
+    var round = awaitGoodRound(test);
+    round.findings().forEach(output::finding);
+    if (round.xt().isEmpty()) {
+      return round.bad().isEmpty() ? Exit.OK : Exit.NO;
+    }
+    var end = test.orElseThrow().follow(round.xt().get(), until, xtPatience);
+    output.finding(end);
+    return end.good() ? Exit.OK : Exit.NO;
+  }
+
+  private Optional<TestXt> testXt() throws IOException {
+    return xtKey == null
+        ? Optional.empty()
+        : Optional.of(
+            new TestXt(network.queue(), KeyFiles.read(xtKey), maxFee.limit(), output::note));
+  }
+
+  private Round awaitGoodRound(Optional<TestXt> test) throws InterruptedException {
+    var deadline = ThisMachine.now().plus(patience);
+    var told = "";
+    while (true) {
+      var round = round(test);
+      if (round.bad().isEmpty() || !ThisMachine.now().isBefore(deadline)) {
+        return round;
+      }
+      var awaited =
+          round.bad().stream()
+              .map(finding -> finding.place() + " " + finding.what())
+              .collect(Collectors.joining("; "));
+      if (!awaited.equals(told)) {
+        output.note("Waiting: " + awaited);
+        told = awaited;
+      }
+      Thread.sleep(BETWEEN_ROUNDS);
+    }
+  }
+
+  private Round round(Optional<TestXt> test) {
+    var findings = check();
+    if (test.isEmpty()) {
+      return new Round(findings, Optional.empty());
+    }
+    if (findings.stream().allMatch(Finding::good)) {
+      try {
+        return new Round(findings, Optional.of(test.get().submit()));
+      } catch (RefusedException | UnreachableException e) {
+        findings.add(Finding.bad(TestXt.PLACE, "cannot be sent", e));
+      }
+    } else {
+      findings.add(Finding.bad(TestXt.PLACE, "is not sent", "mend the other findings first"));
+    }
+    return new Round(findings, Optional.empty());
+  }
+
+  private List<Finding> check() {
+    var findings = new ArrayList<Finding>();
+    var console = network.service("the network");
+    var blockStore = network.service("block-store-service");
+    var asksKafka = isGiven("--kafka", "SUPERBLOCK_KAFKA");
+    try {
+      var listed = console.get("/api/v1/network");
+      findings.addAll(NetworkChecks.of(console.at(), listed));
+      findings.addAll(Doctor.clocks(console.at(), listed, ThisMachine::now));
+      findings.add(
+          asksKafka
+              ? LostRecords.find(kafka.broker(), blockStore)
+              : LostRecords.reportedBy(blockStore));
+    } catch (RefusedException | UnreachableException e) {
+      findings.add(Finding.bad("the network", "cannot be checked", e));
+    }
+    if (asksKafka) {
+      findings.addAll(Doctor.kafka(kafka.broker()));
+    }
+    if (isGiven("--l1", "SUPERBLOCK_L1")) {
+      findings.add(node("L1", l1.url(), Optional.empty()));
+    }
     l2.forEach(each -> findings.add(node("L2", each, Optional.of(STANDSTILL))));
     if (postgres != null) {
       findings.add(Doctor.postgres(postgres));
     }
     keys.forEach(each -> findings.add(Doctor.key(each)));
-    findings.forEach(output::finding);
-    return findings.stream().allMatch(Finding::good) ? Exit.OK : Exit.NO;
+    return findings;
+  }
+
+  /** The defaults of these options name the devnet, which says nothing about another network. */
+  private boolean isGiven(String option, String variable) {
+    return spec.commandLine().getParseResult().hasMatchedOption(option)
+        || System.getenv(variable) != null;
   }
 
   private static Finding node(String name, URI at, Optional<Duration> oldest) {

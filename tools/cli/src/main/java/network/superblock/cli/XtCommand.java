@@ -1,18 +1,16 @@
 package network.superblock.cli;
 
 import java.io.IOException;
-import java.math.BigDecimal;
 import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Set;
 import java.util.concurrent.TimeUnit;
 import network.superblock.cli.clock.ThisMachine;
+import network.superblock.cli.service.ServiceClient;
 import network.superblock.ethereum.Hash32;
 import network.superblock.ethereum.signature.SigningKey;
-import network.superblock.ethereum.transaction.Wei;
 import network.superblock.protocol.binding.WithdrawalSignature;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -27,8 +25,6 @@ import tools.jackson.databind.node.ObjectNode;
 final class XtCommand {
 
   private static final String PATH = "/api/v1/xts";
-  private static final Set<String> IN_BLOCKS =
-      Set.of("INCLUDED", "SETTLED", "PUBLISHED", "FINALIZED");
 
   @Command(name = "submit", description = "Submits a signed xT from a JSON file.")
   void submit(
@@ -58,12 +54,7 @@ final class XtCommand {
               paramLabel = "<file>",
               description = "a sender's key; repeat it for each sender")
           List<Path> keyFiles,
-      @Option(
-              names = "--max-fee",
-              paramLabel = "<ether>",
-              defaultValue = "0.1",
-              description = "the most that all gas together may cost (0.1)")
-          BigDecimal maxFee,
+      @Mixin MaxFeeOption maxFee,
       @Option(names = "--print", description = "only print the signed xT") boolean print,
       @Mixin NetworkOption network,
       @Mixin Output output)
@@ -73,13 +64,8 @@ final class XtCommand {
       keys.add(KeyFiles.read(keyFile));
     }
     var signing = new XtSigning(read(file), keys);
-    var prepared = network.queue().post(PATH + "/prepare", signing.request());
-    if (!prepared.path("wouldCommit").asBoolean(false)) {
-      throw new RefusedException(
-          "the xT would not commit, so nothing was signed. " + why(prepared));
-    }
-    var limit = new Wei(maxFee.max(BigDecimal.ZERO).movePointRight(18).toBigInteger());
-    var xt = signing.sign(prepared, limit, ThisMachine.now());
+    var prepared = prepare(network.queue(), signing);
+    var xt = signing.sign(prepared, maxFee.limit(), ThisMachine.now());
     for (var place : prepared.path("unsafeAlone")) {
       output.note(
           "Transaction %s on chain %s does not use the mailbox, so it could also run alone."
@@ -96,27 +82,24 @@ final class XtCommand {
   private static JsonNode awaitBlocks(String xt, NetworkOption network, Output output)
       throws InterruptedException {
     output.note("Submitted xT " + xt);
-    var shown = "";
+    var progress = new XtProgress(network.queue(), xt, XtProgress.Stage.INCLUDED, output::note);
     while (true) {
-      var report = network.queue().get(PATH + "/" + xt);
-      var status = report.path("status").asString("");
-      var line = status.equals("QUEUED") ? (status + " " + why(report)).strip() : status;
-      if (!line.equals(shown)) {
-        output.note(line);
-        shown = line;
+      var report = progress.look();
+      if (report.isPresent()) {
+        return ((ObjectNode) report.get()).retain("xtId", "status", "blocks");
       }
-      if (IN_BLOCKS.contains(status)) {
-        return ((ObjectNode) report).retain("xtId", "status", "blocks");
-      }
-      if (report.path("final").asBoolean(false)) {
-        throw new RefusedException(("the xT ended " + status + ". " + why(report)).strip());
-      }
-      TimeUnit.MILLISECONDS.sleep(300);
+      Thread.sleep(XtProgress.BETWEEN_LOOKS);
     }
   }
 
-  private static String why(JsonNode answer) {
-    return answer.at("/reason/summary").asString("");
+  /** Has the queue prepare the calls, and refuses an xT that would not commit. */
+  static JsonNode prepare(ServiceClient queue, XtSigning signing) {
+    var prepared = queue.post(PATH + "/prepare", signing.request());
+    if (!prepared.path("wouldCommit").asBoolean(false)) {
+      throw new RefusedException(
+          "the xT would not commit, so nothing was signed. " + XtProgress.why(prepared));
+    }
+    return prepared;
   }
 
   private static JsonNode read(String file) throws IOException {

@@ -2,7 +2,6 @@ package network.superblock.cli;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.assertj.core.api.Assertions.tuple;
 
 import com.sun.net.httpserver.HttpServer;
 import java.io.IOException;
@@ -18,7 +17,6 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
 import network.superblock.cli.service.Doctor;
-import network.superblock.cli.service.Finding;
 import network.superblock.embedded.Port;
 import network.superblock.ethereum.Hash32;
 import network.superblock.ethereum.signature.SigningKey;
@@ -282,6 +280,9 @@ class ServicesTest {
     assertThat(made.out()).contains("address").contains("0x");
     assertThat(Terminal.run("keys", "generate", file).err()).contains("a key is never overwritten");
 
+    answers.put(
+        "/api/v1/network",
+        "{\"services\":[{\"name\":\"slot-service\"},{\"name\":\"superblock-service\"}]}");
     answers.put("/services/slot-service/actuator/health/dependencies", "{\"status\":\"UP\"}");
     answers.put("/services/slot-service/actuator/health/readiness", "{\"status\":\"UP\"}");
 
@@ -306,41 +307,21 @@ class ServicesTest {
     assertThat(doctor.code()).isEqualTo(Exit.NO);
     assertThat(doctor.out())
         .contains("BAD  kafka " + nobody + " does not answer")
-        .contains("ok   slot-service " + url() + " is ready")
-        .contains("BAD  superblock-service " + url())
-        .contains("BAD  clocks cannot be read")
+        .contains("ok   slot-service is ready")
+        .contains("BAD  superblock-service is not ready")
+        .contains("BAD  clock of slot-service cannot be read")
         .contains("ok   L1 " + url() + " block 5")
         .contains("ok   " + file + " is the key of 0x")
         .contains("BAD  " + directory + "/none is not a signing key");
   }
 
   @Test
-  void theDoctorNamesARollupWhoseBlocksStandStill() {
-    var up = "{\"status\":\"UP\"}";
-    answers.put("/services/slot-service/actuator/health/progress", up);
-    answers.put("/services/sequencer-1/actuator/health/progress", up);
-    answers.put(
-        "/services/sequencer-2/actuator/health/progress",
-        """
-        {"status":"DOWN","components":{"blocks":{"status":"DOWN","details":{"reason":"too old"}}}}
-        """);
-    answers.put(
-        "/api/v1/network",
-        """
-        {"services":[{"name":"slot-service"},{"name":"sequencer-1","chainId":1},
-          {"name":"sequencer-2","chainId":2}]}
-        """);
+  void theDoctorNamesANodeWhoseBlocksStandStill() {
     answers.put(
         "/",
         "{\"jsonrpc\":\"2.0\",\"id\":1,\"result\":{\"number\":\"0x5\",\"timestamp\":\"0x5\"}}");
     var at = URI.create(url());
 
-    assertThat(Doctor.rollups(at))
-        .extracting(Finding::place, Finding::good, Finding::remedy)
-        .containsExactly(
-            tuple("rollups:", true, ""),
-            tuple("rollup 1:", true, ""),
-            tuple("rollup 2:", false, "sequencer-2 answers 503: too old"));
     var node = Doctor.node("L2", at, Instant.ofEpochSecond(66), Optional.of(Duration.ofMinutes(1)));
     assertThat(node.what()).isEqualTo("has made no block for 61 s");
   }

@@ -9,6 +9,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.Future;
 import java.util.function.LongConsumer;
+import java.util.function.LongSupplier;
 import network.superblock.cli.RefusedException;
 import network.superblock.cli.UnreachableException;
 import network.superblock.cli.service.Finding;
@@ -45,20 +46,28 @@ public record LostRecords(long from, long next) {
     return end < next ? Optional.of(new LostRecords(end, next)) : Optional.empty();
   }
 
-  /** Reports a loss for {@code superblock doctor}. */
+  /** Reports a loss for {@code superblock doctor}, by comparing the topic with its copy. */
   public static Finding find(Broker broker, ServiceClient blockStore) {
+    return finding(() -> of(broker, blockStore).map(lost -> lost.next() - lost.from()).orElse(0L));
+  }
+
+  /** Reports the loss that block-store-service has noticed itself. */
+  public static Finding reportedBy(ServiceClient blockStore) {
+    var gauge = "/actuator/metrics/superblock.slot.records.lost";
+    return finding(() -> blockStore.get(gauge).at("/measurements/0/value").asLong(0));
+  }
+
+  private static Finding finding(LongSupplier count) {
     var place = Topic.SLOT.topicName();
     try {
-      return of(broker, blockStore)
-          .map(lost ->
-              Finding.bad(
-                  place,
-                  "has lost its last %d records, from offset %d on"
-                      .formatted(lost.next() - lost.from(), lost.from()),
-                  "look at the brokers' logs, disks and replicas, then run superblock restore-log;"
-                      + " no xT starts until then"))
-          .orElseGet(
-              () -> Finding.good(place, "has lost nothing that block-store-service has copied"));
+      var lost = count.getAsLong();
+      return lost == 0
+          ? Finding.good(place, "has lost nothing that block-store-service has copied")
+          : Finding.bad(
+              place,
+              "has lost its last %d records".formatted(lost),
+              "look at the brokers' logs, disks and replicas, then run superblock restore-log;"
+                  + " no xT starts until then");
     } catch (RefusedException | UnreachableException | KafkaException e) {
       return Finding.bad(place, "cannot be compared with its copy", e);
     }

@@ -23,6 +23,7 @@ import network.superblock.ethereum.jsonrpc.MalformedResponseException;
 import network.superblock.jsonrpc.JsonRpcClient;
 import network.superblock.messages.Topic;
 import network.superblock.messages.envelope.KeyFile;
+import tools.jackson.databind.JsonNode;
 
 /** Checks the parts of a network, and says what is wrong and what to do. */
 public final class Doctor {
@@ -65,66 +66,17 @@ public final class Doctor {
     }
   }
 
-  /** Checks that a service is ready and reaches everything that it depends on, L1 included. */
-  public static Finding service(ServiceClient service) {
-    var place = service.name() + " " + service.at();
-    try {
-      service.get("/actuator/health/dependencies");
-      service.get("/actuator/health/readiness");
-      return Finding.good(place, "is ready");
-    } catch (RefusedException e) {
-      return Finding.bad(place, "is not ready", e);
-    } catch (UnreachableException e) {
-      return Finding.bad(place, "does not answer", e);
-    }
-  }
-
-  /**
-   * Checks that the rollups' blocks come and are accepted. slot-service knows that of every rollup,
-   * and each sequencer behind the console knows sooner, and why.
-   */
-  public static List<Finding> rollups(URI network) {
-    var findings = new ArrayList<Finding>();
-    findings.add(progress("rollups", new ServiceClient("slot-service", network)));
-    try {
-      for (var service :
-          new ServiceClient("console", network).get("/api/v1/network").path("services")) {
-        if (service.hasNonNull("chainId")) {
-          var sequencer = new ServiceClient(service.path("name").asString(""), network);
-          findings.add(progress("rollup " + service.path("chainId").asString(), sequencer));
-        }
-      }
-    } catch (RefusedException | UnreachableException e) {
-      findings.add(Finding.bad("sequencers", "cannot be listed", e));
-    }
-    return findings;
-  }
-
-  private static Finding progress(String place, ServiceClient service) {
-    try {
-      service.get("/actuator/health/progress");
-      return Finding.good(place + ":", "blocks come and are accepted");
-    } catch (RefusedException | UnreachableException e) {
-      return Finding.bad(place + ":", "blocks stand still, are not accepted, or hold no xTs", e);
-    }
-  }
-
   /** Compares each service's clock and this machine's with the median of them all. */
-  public static List<Finding> clocks(URI network, InstantSource clock) {
+  public static List<Finding> clocks(URI url, JsonNode network, InstantSource clock) {
     var offsets = new TreeMap<>(Map.of("this machine", 0L));
     var findings = new ArrayList<Finding>();
-    try {
-      for (var service :
-          new ServiceClient("console", network).get("/api/v1/network").path("services")) {
-        var name = service.path("name").asString("");
-        try {
-          offsets.put(name, millisAhead(new ServiceClient(name, network), clock));
-        } catch (RefusedException | UnreachableException e) {
-          findings.add(Finding.bad("clock of " + name, "cannot be read", e));
-        }
+    for (var service : network.path("services")) {
+      var name = service.path("name").asString("");
+      try {
+        offsets.put(name, millisAhead(new ServiceClient(name, url), clock));
+      } catch (RefusedException | UnreachableException e) {
+        findings.add(Finding.bad("clock of " + name, "cannot be read", e));
       }
-    } catch (RefusedException | UnreachableException e) {
-      return List.of(Finding.bad("clocks", "cannot be read", e));
     }
     var median = offsets.values().stream().sorted().toList().get(offsets.size() / 2);
     offsets.forEach((name, offset) -> {

@@ -7,6 +7,19 @@ package network.superblock.cli.service;
  */
 public record Finding(String place, boolean good, String what, String remedy) {
 
+  private static final int LONGEST = 2_000;
+
+  /** Another team may run a sequencer, and its words must not control the operator's terminal. */
+  public Finding {
+    what = printable(what);
+    remedy = printable(remedy);
+  }
+
+  private static String printable(String text) {
+    var shown = text.length() > LONGEST ? text.substring(0, LONGEST) + "..." : text;
+    return shown.replaceAll("\\p{Cc}", " ");
+  }
+
   /** Keeps the remedy only if the check has failed. */
   public static Finding of(boolean good, String place, String what, String remedy) {
     return good ? good(place, what) : bad(place, what, remedy);

@@ -45,6 +45,12 @@ public record ServiceClient(String name, URI at, Optional<String> key, String op
     return required(request(path).GET().build());
   }
 
+  /** Works like {@link #get}, but is empty if the service has no such path. */
+  Optional<JsonNode> find(String path) {
+    var answer = send(request(path).GET().build());
+    return answer.status() == 404 ? Optional.empty() : Optional.of(bodyOf(answer));
+  }
+
   public JsonNode post(String path, JsonNode body) {
     var publisher = BodyPublishers.ofString(body.toString());
     return required(
@@ -73,21 +79,31 @@ public record ServiceClient(String name, URI at, Optional<String> key, String op
     return request;
   }
 
+  private record Answer(int status, JsonNode body) {}
+
   private JsonNode required(HttpRequest request) {
+    return bodyOf(send(request));
+  }
+
+  private JsonNode bodyOf(Answer answer) {
+    var body = answer.body();
+    if (answer.status() < 300) {
+      return body;
+    }
+    if (body.path("type").asString("").endsWith(":service-unreachable")) {
+      throw new UnreachableException(body.path("detail").asString(""));
+    }
+    var why =
+        answer.status() == 401 && key.isEmpty()
+            ? "give an API key with --api-key-file"
+            : problem(body);
+    throw new RefusedException("%s answers %d: %s".formatted(name, answer.status(), why));
+  }
+
+  private Answer send(HttpRequest request) {
     try (var http = HttpClient.newBuilder().connectTimeout(TIMEOUT).build()) {
       var response = http.send(request, BodyHandlers.ofString());
-      var body = JsonMapper.shared().readTree(response.body());
-      if (response.statusCode() < 300) {
-        return body;
-      }
-      if (body.path("type").asString("").endsWith(":service-unreachable")) {
-        throw new UnreachableException(body.path("detail").asString(""));
-      }
-      var why =
-          response.statusCode() == 401 && key.isEmpty()
-              ? "give an API key with --api-key-file"
-              : problem(body);
-      throw new RefusedException("%s answers %d: %s".formatted(name, response.statusCode(), why));
+      return new Answer(response.statusCode(), JsonMapper.shared().readTree(response.body()));
     } catch (JacksonException e) {
       throw new UnreachableException(
           "%s at %s does not answer in JSON. Check the address".formatted(name, at));
@@ -101,13 +117,19 @@ public record ServiceClient(String name, URI at, Optional<String> key, String op
     }
   }
 
+  private static String reasonOf(JsonNode health) {
+    var isUp = health.path("status").asString("").equals("UP");
+    return isUp ? "" : health.at("/details/reason").asString("");
+  }
+
   private static String problem(JsonNode body) {
+    if (!reasonOf(body).isEmpty()) {
+      return reasonOf(body);
+    }
     var reasons =
-        body.path("components")
-            .valueStream()
-            .filter(part -> part.path("status").asString("").equals("DOWN"))
-            .map(part -> part.at("/details/reason").asString(""))
-            .filter(reason -> !reason.isEmpty())
+        body.path("components").properties().stream()
+            .filter(part -> !reasonOf(part.getValue()).isEmpty())
+            .map(part -> part.getKey() + ": " + reasonOf(part.getValue()))
             .toList();
     if (!reasons.isEmpty()) {
       return String.join("; ", reasons);
