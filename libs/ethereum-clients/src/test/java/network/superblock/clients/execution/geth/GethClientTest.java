@@ -1,6 +1,5 @@
 package network.superblock.clients.execution.geth;
 
-import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static network.superblock.clients.execution.TestClient.ALICE;
 import static network.superblock.clients.execution.TestClient.BOB;
 import static network.superblock.clients.execution.TestClient.CAROL;
@@ -11,6 +10,7 @@ import static network.superblock.clients.execution.TestClient.FEE_RECIPIENT;
 import static network.superblock.clients.execution.TestClient.GENESIS;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
