@@ -10,6 +10,7 @@ import static network.superblock.clients.execution.TestClient.FEE_RECIPIENT;
 import static network.superblock.clients.execution.TestClient.GENESIS;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
@@ -220,6 +221,41 @@ class GethClientTest extends ExecutionClientContract {
     } finally {
       node.ask("debug_clearTxpool");
     }
+  }
+
+  /** Foundry's cast offers this tip on a chain whose blocks are empty. */
+  @Test
+  void minesATipOfOneWei() {
+    var body =
+        Transaction.call(
+            node.nonce(CAROL),
+            21_000,
+            Wei.of(2_000_000_000),
+            Wei.of(1),
+            BOB.address(),
+            Bytes.EMPTY);
+    var cheap = SignedTransaction.sign(body, CAROL, CHAIN).raw();
+    try {
+      client.submit(cheap);
+      await().atMost(PATIENCE).until(() -> client.mempoolNonces(CAROL.address()).size() == 1);
+
+      assertThat(built(client.build(next(), List.of(), _ -> true)).block().transactions())
+          .contains(cheap);
+    } finally {
+      node.ask("debug_clearTxpool");
+    }
+  }
+
+  @Test
+  void saysWhichOptionLetsGethServeAHostName() {
+    var byName =
+        TestNodes.client(
+            geth().node().rpc(),
+            chain -> chain.proceed(chain.request().newBuilder().header("Host", "geth-1").build()),
+            PATIENCE);
+
+    assertThatThrownBy(() -> byName.call("eth_chainId"))
+        .hasMessageContainingAll("HTTP status 403: invalid host specified", "--http.vhosts");
   }
 
   private static Bytes bulky(SigningKey sender, long nonce, long feeCap) {
