@@ -46,7 +46,10 @@ final class OrderFollower implements ServiceTask {
   private static final int AT_A_TIME = 8;
 
   private final Disposable.Composite loops = Disposables.composite();
+
+  /** A chain has no entry while its readings fail, so that an old balance hides no empty key. */
   private final Map<Long, Double> affordable = new ConcurrentHashMap<>();
+
   private final RelayerProperties settings;
   private final OrderRelay relay;
   private final OrderRepository orders;
@@ -88,7 +91,7 @@ final class OrderFollower implements ServiceTask {
       repeat(
           "reading balances on rollup " + chain,
           BETWEEN_BALANCES,
-          () -> blocking(() -> readBalances(chain)));
+          () -> blocking(() -> readBalances(chain)).doOnError(_ -> affordable.remove(chain)));
     }
   }
 
