@@ -71,6 +71,7 @@ spec:
             - --state.scheme=hash
             - --gcmode=archive
             - --miner.gaslimit=60000000
+            - --miner.gasprice=1
             - --miner.recommit=200ms
             - --blobpool.datacap=1
             - --history.logs.disable

@@ -16,12 +16,10 @@ import network.superblock.cli.service.Finding;
 import network.superblock.cli.service.NetworkChecks;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
-import picocli.CommandLine.ITypeConverter;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Spec;
-import picocli.CommandLine.TypeConversionException;
 
 /** Says what is wrong with a network and what to do. */
 @Command(
@@ -44,7 +42,7 @@ final class DoctorCommand implements Callable<Integer> {
   @Option(
       names = "--wait",
       paramLabel = "<time>",
-      converter = Time.class,
+      converter = Waiting.Limit.class,
       description = "repeat the checks until all is good, at most this long: 30s, 5m, 1h")
   private Duration patience = Duration.ZERO;
 
@@ -63,7 +61,7 @@ final class DoctorCommand implements Callable<Integer> {
   @Option(
       names = "--xt-wait",
       paramLabel = "<time>",
-      converter = Time.class,
+      converter = Waiting.Limit.class,
       description = "follow the xT at most this long (30m)")
   private Duration xtPatience = Duration.ofMinutes(30);
 
@@ -86,18 +84,6 @@ final class DoctorCommand implements Callable<Integer> {
 
   @Option(names = "--key", paramLabel = "<file>", description = "a signing key; may be repeated")
   private List<Path> keys = new ArrayList<>();
-
-  /** Reads a time such as {@code 5m}. */
-  static final class Time implements ITypeConverter<Duration> {
-
-    @Override
-    public Duration convert(String text) {
-      if (!text.matches("\\d{1,6}[smh]")) {
-        throw new TypeConversionException("'" + text + "' is no time. Write 30s, 5m or 1h");
-      }
-      return Duration.parse("PT" + text);
-    }
-  }
 
   /** One round of checks, and the xT that it has submitted. */
   private record Round(List<Finding> findings, Optional<String> xt) {
