@@ -51,14 +51,13 @@ jobs:
         with:
           path: ~/.cache/superblock/geth
           key: geth-${{ hashFiles('.ci/run') }}
-      - if: env.TIER == 'nightly'
+      - id: kind
+        if: env.TIER == 'nightly'
         uses: helm/kind-action@v1
-        with: { registry: true, registry_name: kind-registry, registry_port: 5001 }
-      - if: env.TIER == 'nightly'
-        run: |
-          echo '127.0.0.1 kind-registry' | sudo tee -a /etc/hosts
-          echo TEST_REGISTRY=kind-registry:5001 >>"$GITHUB_ENV"
+        with: { registry: true }
       - run: .ci/run "$TIER"
+        env:
+          TEST_REGISTRY: ${{ steps.kind.outputs.LOCAL_REGISTRY }}
       - if: failure()
         uses: actions/upload-artifact@v4
         with: { name: higher-tiers-reports, path: "**/target/surefire-reports" }
