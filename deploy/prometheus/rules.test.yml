@@ -18,23 +18,6 @@ tests:
               summary: No slot-service replica leads.
               action: Look at the replicas' readiness and at Kafka; without a leader no xT starts.
               runbook: docs/operators/alerts.md#noleader
-      - { eval_time: 50s, alertname: TwoLeaders, exp_alerts: [] }
-  - name: two replicas lead
-    interval: 5s
-    input_series:
-      - { series: 'superblock_leader_leading{pod="a"}', values: '1x60' }
-      - { series: 'superblock_leader_leading{pod="b"}', values: '0x5 1x55' }
-    alert_rule_test:
-      - { eval_time: 30s, alertname: TwoLeaders, exp_alerts: [] }
-      - eval_time: 65s
-        alertname: TwoLeaders
-        exp_alerts:
-          - exp_labels: { severity: page }
-            exp_annotations:
-              summary: More than one replica believes to lead.
-              action: Readers believe the highest term alone, so nothing is lost; find out why the other one cannot read the slot topic.
-              runbook: docs/operators/alerts.md#twoleaders
-      - { eval_time: 65s, alertname: NoLeader, exp_alerts: [] }
   - name: one replica leads, then the other
     interval: 5s
     input_series:
@@ -42,7 +25,6 @@ tests:
       - { series: 'superblock_leader_leading{pod="b"}', values: '0x20 1x40' }
     alert_rule_test:
       - { eval_time: 150s, alertname: NoLeader, exp_alerts: [] }
-      - { eval_time: 150s, alertname: TwoLeaders, exp_alerts: [] }
   - name: slots open every twelve seconds, then no more
     interval: 5s
     input_series:
@@ -75,21 +57,6 @@ tests:
               action: Find the rollup with outstanding xTs by superblock slots, and look at its sequencer and its execution client.
               runbook: docs/operators/alerts.md#rollupholdsupsettlement
       - { eval_time: 6m, alertname: RollupHoldsUpSettlement, exp_alerts: [] }
-  - name: slots are sealed late
-    interval: 5s
-    input_series:
-      - { series: 'superblock_slot_cutover_lag_seconds_max', values: '0.1x6 3x60' }
-    alert_rule_test:
-      - { eval_time: 30s, alertname: SlotsSealLate, exp_alerts: [] }
-      - { eval_time: 80s, alertname: SlotsSealLate, exp_alerts: [] }
-      - eval_time: 2m
-        alertname: SlotsSealLate
-        exp_alerts:
-          - exp_labels: { severity: warn }
-            exp_annotations:
-              summary: Slots are sealed late.
-              action: Look at the load of slot-service and Kafka, and at the clocks.
-              runbook: docs/operators/alerts.md#slotsseallate
   - name: xTs time out, or abort for other reasons
     interval: 5s
     input_series:
@@ -227,38 +194,6 @@ tests:
               summary: A rollup makes blocks that nobody else sees.
               action: Its sequencer waits for an answer of the publisher. Look at Kafka, and whether a slot-service leads.
               runbook: docs/operators/alerts.md#blockskeptback
-  - name: one rollup takes back every third vote, another one every fiftieth
-    interval: 5s
-    input_series:
-      - { series: 'superblock_scp_votes_total{chain="1",ballot="commit"}', values: '0+3x240' }
-      - { series: 'superblock_scp_withdrawn_total{chain="1"}', values: '0+1x240' }
-      - { series: 'superblock_scp_votes_total{chain="2",ballot="commit"}', values: '0+50x240' }
-      - { series: 'superblock_scp_withdrawn_total{chain="2"}', values: '0+1x240' }
-    alert_rule_test:
-      - { eval_time: 4m, alertname: VotesWithdrawn, exp_alerts: [] }
-      - eval_time: 7m
-        alertname: VotesWithdrawn
-        exp_alerts:
-          - exp_labels: { severity: warn, chain: "1" }
-            exp_annotations:
-              summary: A rollup takes back more than a tenth of its votes.
-              action: Decisions come too late for its blocks. Look at the time that verdicts take, and at Kafka.
-              runbook: docs/operators/alerts.md#voteswithdrawn
-  - name: verdicts take a tenth of a second, then most of a second
-    interval: 5s
-    input_series:
-      - { series: 'superblock_block_verdict_seconds_sum', values: '0+0.5x60 30+4x120' }
-      - { series: 'superblock_block_verdict_seconds_count', values: '0+5x180' }
-    alert_rule_test:
-      - { eval_time: 5m, alertname: VerdictsSlow, exp_alerts: [] }
-      - eval_time: 12m
-        alertname: VerdictsSlow
-        exp_alerts:
-          - exp_labels: { severity: warn }
-            exp_annotations:
-              summary: Verdicts on blocks take more than half a second.
-              action: Few xTs can be decided within a block time. Look at block-store-service, Postgres and the verifying clients.
-              runbook: docs/operators/alerts.md#verdictsslow
   - name: the slot topic loses records, which are put back
     interval: 5s
     input_series:
@@ -365,21 +300,6 @@ tests:
               action: Synchronise the sender's machine; where one pod says so of all senders, that pod's own.
               runbook: docs/operators/alerts.md#clocksdisagree
       - { eval_time: 5m, alertname: ClocksDisagree, exp_alerts: [] }
-  - name: an inbox grows
-    interval: 5s
-    input_series:
-      - { series: 'superblock_inbox_depth{inbox="slot"}', values: '0+100x40' }
-      - { series: 'superblock_inbox_depth{inbox="blocks"}', values: '10x40' }
-    alert_rule_test:
-      - { eval_time: 100s, alertname: InboxGrows, exp_alerts: [] }
-      - eval_time: 130s
-        alertname: InboxGrows
-        exp_alerts:
-          - exp_labels: { severity: warn, inbox: slot }
-            exp_annotations:
-              summary: A service does not keep up with what it reads.
-              action: Look at its processor time, and at Postgres.
-              runbook: docs/operators/alerts.md#inboxgrows
   - name: publishing halts
     interval: 5s
     input_series:
@@ -500,7 +420,7 @@ tests:
           - exp_labels: { severity: warn, chain: "1" }
             exp_annotations:
               summary: A p2p-gateway has peers and does not catch up with them.
-              action: Its log names the block that nobody shows; more peers may have it.
+              action: Make sure that its peers carry the chain in the label.
               runbook: docs/operators/alerts.md#gatewaybehind
       - { eval_time: 8m, alertname: GatewayLostItsPeers, exp_alerts: [] }
   - name: a gateway loses its peers, another never had any
@@ -550,6 +470,25 @@ tests:
               summary: No replica of a service answers Prometheus.
               action: Look at the pods and the log of the service.
               runbook: docs/operators/alerts.md#servicedown
+  - name: the relayer restarts, and later dies
+    interval: 30s
+    input_series:
+      - { series: 'superblock_queue_leads', values: '1x20' }
+      - { series: 'superblock_blocks_leads', values: '1x20' }
+      - { series: 'superblock_known_number', values: '1x20' }
+      - { series: 'superblock_console_streams', values: '0x20' }
+      - { series: 'superblock_relayer_affordable_orders{chain="1",pod="a"}', values: '50x2 stale' }
+      - { series: 'superblock_relayer_affordable_orders{chain="1",pod="b"}', values: '_x4 50x6 stale' }
+    alert_rule_test:
+      - { eval_time: 5m, alertname: ServiceDown, exp_alerts: [] }
+      - eval_time: 7m
+        alertname: ServiceDown
+        exp_alerts:
+          - exp_labels: { severity: page, service: relayer-service }
+            exp_annotations:
+              summary: No replica of a service answers Prometheus.
+              action: Look at the pods and the log of the service.
+              runbook: docs/operators/alerts.md#servicedown
   - name: an L1 endpoint fails for a moment, then for good
     interval: 1m
     input_series:
@@ -592,6 +531,6 @@ tests:
         exp_alerts:
           - exp_labels: { severity: warn, chain: "1" }
             exp_annotations:
-              summary: A key of the relayer has ether for fewer than 20 orders on a rollup.
-              action: Send ether to the senders that GET /api/v1/relayer lists, on the rollup in the label.
+              summary: A key of the relayer has ether for fewer than 20 orders on a rollup, or its balance is unknown.
+              action: Send ether to the senders that GET /api/v1/relayer lists, unless its log says that it cannot read.
               runbook: docs/operators/alerts.md#relayerfundslow

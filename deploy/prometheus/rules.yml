@@ -1,4 +1,5 @@
 # Alerts of a Superblock network. Every metric named here is exported by a service; a test compares.
+# Every rule must fire on the metrics of a real fault in some test; RulesTest checks that.
 # A counter may rise before its first scrape. So rules on single events also count a new series that is above 0.
 groups:
   - name: superblock-slots
@@ -12,11 +13,15 @@ groups:
           action: Look at the replicas' readiness and at Kafka; without a leader no xT starts.
           runbook: docs/operators/alerts.md#noleader
       - alert: ServiceDown
+        # A network needs no relayer, so the rule misses one only if it was there in the last day.
         expr: >-
           label_replace(absent(superblock_queue_leads), "service", "xt-queue-service", "", "")
           or label_replace(absent(superblock_blocks_leads), "service", "block-store-service", "", "")
           or label_replace(absent(superblock_known_number), "service", "superblock-service", "", "")
           or label_replace(absent(superblock_console_streams), "service", "console", "", "")
+          or label_replace(
+            count(last_over_time(superblock_relayer_affordable_orders[1d]))
+            unless count(superblock_relayer_affordable_orders), "service", "relayer-service", "", "")
         for: 1m
         labels: { severity: page }
         annotations:
@@ -31,14 +36,6 @@ groups:
           summary: A service cannot use Kafka, Postgres or its execution client.
           action: Look at the dependency in the label; /actuator/health/dependencies of the service has the reason.
           runbook: docs/operators/alerts.md#dependencyaway
-      - alert: TwoLeaders
-        expr: sum(superblock_leader_leading) > 1
-        for: 30s
-        labels: { severity: page }
-        annotations:
-          summary: More than one replica believes to lead.
-          action: Readers believe the highest term alone, so nothing is lost; find out why the other one cannot read the slot topic.
-          runbook: docs/operators/alerts.md#twoleaders
       - alert: SlotsStandStill
         expr: changes(max(superblock_slot_number)[1m:5s]) == 0
         for: 30s
@@ -47,14 +44,6 @@ groups:
           summary: No slot has started for more than a minute.
           action: Look at slot-service's log and health (L1, Kafka), and at the clocks.
           runbook: docs/operators/alerts.md#slotsstandstill
-      - alert: SlotsSealLate
-        expr: max(superblock_slot_cutover_lag_seconds_max) > 2
-        for: 1m
-        labels: { severity: warn }
-        annotations:
-          summary: Slots are sealed late.
-          action: Look at the load of slot-service and Kafka, and at the clocks.
-          runbook: docs/operators/alerts.md#slotsseallate
       - alert: RollupHoldsUpSettlement
         expr: max by (chain) (increase(superblock_slot_left_out_total[2m])) > 0
         labels: { severity: warn }
@@ -107,14 +96,6 @@ groups:
           summary: A rollup makes blocks that nobody else sees.
           action: Its sequencer waits for an answer of the publisher. Look at Kafka, and whether a slot-service leads.
           runbook: docs/operators/alerts.md#blockskeptback
-      - alert: VotesWithdrawn
-        expr: sum by (chain) (rate(superblock_scp_withdrawn_total[10m])) > 0.1 * sum by (chain) (rate(superblock_scp_votes_total[10m]))
-        for: 5m
-        labels: { severity: warn }
-        annotations:
-          summary: A rollup takes back more than a tenth of its votes.
-          action: Decisions come too late for its blocks. Look at the time that verdicts take, and at Kafka.
-          runbook: docs/operators/alerts.md#voteswithdrawn
       - alert: SequencerAlarm
         expr: >-
           sum by (replica, kind) (
@@ -125,14 +106,6 @@ groups:
           summary: A sequencer reports what a person must look at.
           action: GET /api/v1/sequencer and its log say what it is.
           runbook: docs/operators/alerts.md#sequenceralarm
-      - alert: VerdictsSlow
-        expr: sum(rate(superblock_block_verdict_seconds_sum[5m])) / sum(rate(superblock_block_verdict_seconds_count[5m])) > 0.5
-        for: 2m
-        labels: { severity: warn }
-        annotations:
-          summary: Verdicts on blocks take more than half a second.
-          action: Few xTs can be decided within a block time. Look at block-store-service, Postgres and the verifying clients.
-          runbook: docs/operators/alerts.md#verdictsslow
       - alert: ExecutionDisputed
         expr: sum(superblock_blocks_verdicts_total{reason="invalid_execution"}) - (sum(superblock_blocks_verdicts_total{reason="invalid_execution"} offset 5m) or vector(0)) > 0
         labels: { severity: page }
@@ -206,14 +179,6 @@ groups:
           summary: Records were refused.
           action: superblock tail <topic>.dlt says which and why; an unknown key may be one that was just registered.
           runbook: docs/operators/alerts.md#deadletters
-      - alert: InboxGrows
-        expr: max by (inbox) (superblock_inbox_depth) > 1000
-        for: 1m
-        labels: { severity: warn }
-        annotations:
-          summary: A service does not keep up with what it reads.
-          action: Look at its processor time, and at Postgres.
-          runbook: docs/operators/alerts.md#inboxgrows
       - alert: ClocksDisagree
         expr: max by (sender) (superblock_clock_ahead_seconds_max) > 0.5
         for: 1m
@@ -300,7 +265,7 @@ groups:
         labels: { severity: warn }
         annotations:
           summary: A p2p-gateway has peers and does not catch up with them.
-          action: Its log names the block that nobody shows; more peers may have it.
+          action: Make sure that its peers carry the chain in the label.
           runbook: docs/operators/alerts.md#gatewaybehind
       - alert: GatewayLostItsPeers
         expr: p2p_peers == 0 and max_over_time(p2p_peers[1h]) > 0
@@ -321,10 +286,11 @@ groups:
   - name: superblock-relayer
     rules:
       - alert: RelayerFundsLow
-        expr: min by (chain) (superblock_relayer_affordable_orders) < 20
+        # The gauge is NaN while the relayer cannot read its balances, and NaN passes no comparison.
+        expr: count by (chain) (superblock_relayer_affordable_orders unless superblock_relayer_affordable_orders >= 20)
         for: 5m
         labels: { severity: warn }
         annotations:
-          summary: A key of the relayer has ether for fewer than 20 orders on a rollup.
-          action: Send ether to the senders that GET /api/v1/relayer lists, on the rollup in the label.
+          summary: A key of the relayer has ether for fewer than 20 orders on a rollup, or its balance is unknown.
+          action: Send ether to the senders that GET /api/v1/relayer lists, unless its log says that it cannot read.
           runbook: docs/operators/alerts.md#relayerfundslow

@@ -3,16 +3,25 @@ package network.superblock.deploy;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
+import java.util.Set;
 import java.util.TreeSet;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import tools.jackson.databind.JsonNode;
 
 /** The alert rules against histories of metrics, by Prometheus' own promtool. */
 class RulesTest {
 
   private static final Path PROMETHEUS = Path.of("prometheus");
+  private static final Pattern MODULE = Pattern.compile("<module>(.+)</module>");
+
+  /** These are the three ways to tell RecordedMetrics that an alert must fire. */
+  private static final Pattern FIRING =
+      Pattern.compile("(?:assertRaises\\(\\s*\"|expectFired\\(\\s*\"|\"\\{alertname=')(\\w+)");
 
   @Test
   @Tag("acceptance")
@@ -41,19 +50,42 @@ class RulesTest {
             .add(check.path("alertname").asString(""));
       }
     }
-    var alerts = new TreeSet<String>();
-    for (var alert : alerts()) {
-      alerts.add(alert.path("alert").asString(""));
-    }
-    assertThat(firing).isEqualTo(alerts);
-    assertThat(silent).isEqualTo(alerts);
+    assertThat(firing).isEqualTo(alerts());
+    assertThat(silent).isEqualTo(alerts());
   }
 
-  private static Iterable<JsonNode> alerts() {
+  /** A hand-written history cannot show that a service reports a fault as the rule expects. */
+  @Test
+  void everyAlertFiresOnARecordedFaultInSomeTest() throws IOException {
+    var proven = new TreeSet<String>();
+    for (var module : MODULE.matcher(YamlFile.text(Path.of("../pom.xml"))).results().toList()) {
+      proven.addAll(provenIn(Path.of("..", module.group(1), "src/test/java")));
+    }
+    assertThat(proven)
+        .as("the alerts that a test expects to fire on RecordedMetrics")
+        .containsExactlyInAnyOrderElementsOf(alerts());
+  }
+
+  private static List<String> provenIn(Path tests) throws IOException {
+    if (!Files.isDirectory(tests)) {
+      return List.of();
+    }
+    try (var files = Files.walk(tests)) {
+      return files
+          .filter(Files::isRegularFile)
+          .map(YamlFile::text)
+          .flatMap(source -> FIRING.matcher(source).results())
+          .map(match -> match.group(1))
+          .toList();
+    }
+  }
+
+  private static Set<String> alerts() {
     return YamlFile.read(PROMETHEUS.resolve("rules.yml"))
         .path("groups")
         .valueStream()
         .flatMap(group -> group.path("rules").valueStream())
-        .toList();
+        .map(alert -> alert.path("alert").asString(""))
+        .collect(Collectors.toSet());
   }
 }

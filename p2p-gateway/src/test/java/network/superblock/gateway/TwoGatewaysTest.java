@@ -30,8 +30,11 @@ import network.superblock.preconfirmation.SdkMetrics;
 import network.superblock.preconfirmation.ssz.RawTxList;
 import network.superblock.preconfirmation.ssz.SignedCommitment;
 import network.superblock.service.lifecycle.ServiceApplication;
+import network.superblock.testkit.RecordedMetrics;
+import network.superblock.testkit.RunningService;
 import network.superblock.testkit.SharedPostgres;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
@@ -140,16 +143,7 @@ class TwoGatewaysTest {
 
   @Test
   void answersWithProblems() throws Exception {
-    var schedule = schedule(Promises.KEY.address());
-    var settings =
-        GatewaySettings.of(
-            SharedPostgres.databaseOf(TwoGatewaysTest.class),
-            directory.resolve("a.key"),
-            List.of("/ip4/127.0.0.1/tcp/1"));
-    settings.remove("gateway.chains[0].signers");
-    settings.put(
-        "gateway.chains[0].schedule", "http://127.0.0.1:" + schedule.getAddress().getPort());
-    var a = start(settings);
+    var a = startWith(schedule(Promises.KEY.address(), Promises.WINDOW));
     var readiness = JsonMapper.shared().readTree(get(a, "/actuator/health/readiness").body());
     assertThat(readiness.at("/components/preconfirmation/status").asString())
         .as("its peer is not there")
@@ -171,6 +165,50 @@ class TwoGatewaysTest {
     assertThat(get(a, "/v3/api-docs").body()).contains("/chains/{chainId}/preconfirmations");
   }
 
+  /** The clock of promtool starts at 0, so the schedule must end within its first minutes. */
+  @Test
+  @Tag("acceptance")
+  void aScheduleThatHasEndedRaisesAnAlert() throws IOException {
+    var a = startWith(schedule(Promises.KEY.address(), 120));
+    var end = a.getBean(MeterRegistry.class).get(SdkMetrics.SCHEDULE_END);
+    eventually("the schedule", () -> end.gauge().value() == 120);
+    RecordedMetrics.assertRaises("ScheduleEnds", RunningService.of(a).base());
+  }
+
+  /** Every scrape is real, because any gateway is behind for a moment when it starts. */
+  @Test
+  @Tag("nightly")
+  void aGatewayWhosePeerCarriesAnotherChainRaisesAnAlert() {
+    var database = SharedPostgres.databaseOf(TwoGatewaysTest.class);
+    var settings = GatewaySettings.of(database, directory.resolve("a.key"), List.of());
+    settings.put("gateway.chains[0].id", 5);
+    var a = ServiceApplication.start(GatewayApplication.class, GatewayApplication.NAME, settings);
+    contexts.add(a);
+    eventually("the other chain", () -> !bean(a).chains().isEmpty());
+    var address = bean(a).node().orElseThrow().host().addresses().getFirst().toString();
+    var b = start("b", SharedPostgres.databaseOf(TwoGatewaysTest.class), Optional.of(address));
+    eventually(
+        "the peer", () -> get(b, "/actuator/health/readiness").body().contains("\"peers\":1"));
+
+    var metrics = new RecordedMetrics(List.of(RunningService.of(b).base()), Duration.ofMinutes(1));
+    metrics.scrape(63);
+    metrics.expect("GatewayBehind", "{alertname='GatewayBehind',chain='" + CHAIN + "'}");
+    metrics.verify();
+  }
+
+  /** Starts a gateway that follows this schedule, and whose only peer is not there. */
+  private ConfigurableApplicationContext startWith(HttpServer schedule) {
+    var settings =
+        GatewaySettings.of(
+            SharedPostgres.databaseOf(TwoGatewaysTest.class),
+            directory.resolve("a.key"),
+            List.of("/ip4/127.0.0.1/tcp/1"));
+    settings.remove("gateway.chains[0].signers");
+    settings.put(
+        "gateway.chains[0].schedule", "http://127.0.0.1:" + schedule.getAddress().getPort());
+    return start(settings);
+  }
+
   private ConfigurableApplicationContext start(
       String name, PostgresDatabase database, Optional<String> peer) {
     var settings =
@@ -186,9 +224,9 @@ class TwoGatewaysTest {
     return context;
   }
 
-  /** Publishes a schedule that gives one signer every turn. */
-  private HttpServer schedule(Address signer) throws IOException {
-    var turn = "{\"start\": 0, \"end\": %d, \"signer\": \"%s\"}".formatted(Promises.WINDOW, signer);
+  /** Publishes a schedule that gives one signer every turn until a Unix time. */
+  private HttpServer schedule(Address signer, long end) throws IOException {
+    var turn = "{\"start\": 0, \"end\": %d, \"signer\": \"%s\"}".formatted(end, signer);
     var body = ("{\"turns\": [" + turn + "]}").getBytes(UTF_8);
     var server = HttpServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 0);
     server.createContext(

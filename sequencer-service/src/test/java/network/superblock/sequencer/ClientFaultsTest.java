@@ -29,6 +29,7 @@ import network.superblock.protocol.sequencer.BlockAttributes;
 import network.superblock.protocol.sequencer.ClientAnswer;
 import network.superblock.protocol.sequencer.ClientOrder;
 import network.superblock.protocol.sequencer.TopXt;
+import network.superblock.testkit.RecordedMetrics;
 import network.superblock.testkit.TestNetwork;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Tag;
@@ -86,6 +87,8 @@ class ClientFaultsTest {
 
       rollup.awaitBlocks(2);
       publisher.assertLogAndChainAgree(rollup);
+      // The largest delay stays this high if the client stalls again and again.
+      RecordedMetrics.assertRaises("BlocksLate", sequencer.base());
     }
   }
 

@@ -45,8 +45,12 @@ final class PublishingFixture implements AutoCloseable {
 
   /** Starts L1, but not the service. */
   PublishingFixture(TestNetwork network) {
+    this(network, TestL1.start());
+  }
+
+  PublishingFixture(TestNetwork network, TestL1 started) {
     this.network = network;
-    this.l1 = network.closing(TestL1.start());
+    this.l1 = network.closing(started);
     l1.addPublisherKey(
         new PublisherKey(PublisherRole.SLOT_SERVICE, TestNetwork.keyOf(SLOT_SERVICE).address()));
     l1.addPublisherKey(

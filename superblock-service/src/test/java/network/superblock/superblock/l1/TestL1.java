@@ -62,10 +62,16 @@ public final class TestL1 implements AutoCloseable {
   }
 
   public static TestL1 start(Mining mining) {
-    var l1 =
-        new TestL1(
-            EthereumNode.start(
-                NodeOptions.l1(CHAIN.value(), Duration.ofSeconds(1)).mining(mining)));
+    return start(mining, 1);
+  }
+
+  /** A block of this L1 is final after two epochs of so many blocks. */
+  public static TestL1 start(Mining mining, int epoch) {
+    var usual = NodeOptions.l1(CHAIN.value(), Duration.ofSeconds(1));
+    var options =
+        new NodeOptions(
+            usual.genesis(), mining, usual.sequenced(), usual.data(), usual.port(), epoch);
+    var l1 = new TestL1(EthereumNode.start(options));
     for (var creation : L1Deployment.creations(AUTHORITY, publisher(), GENESIS)) {
       l1.call(
           "eth_sendTransaction",

@@ -14,6 +14,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -52,10 +53,7 @@ public final class RecordedMetrics {
         .atMost(limit)
         .untilAsserted(() -> {
           var metrics = new RecordedMetrics(List.of(service), limit);
-          metrics.scrapeNow();
-          while (metrics.scrapes.size() < SCRAPES_OF_A_LONG_FAULT) {
-            metrics.scrapes.add(metrics.scrapes.getFirst());
-          }
+          metrics.scrapeAndHold();
           metrics.expectFired(alert);
           metrics.verify();
         });
@@ -124,7 +122,14 @@ public final class RecordedMetrics {
         });
   }
 
-  private void scrapeNow() throws InterruptedException {
+  /** Scrapes once, and lets the metrics stay as they are for longer than any rule waits. */
+  public void scrapeAndHold() throws InterruptedException {
+    scrapeNow();
+    scrapes.addAll(Collections.nCopies(SCRAPES_OF_A_LONG_FAULT - 1, scrapes.getLast()));
+  }
+
+  /** Scrapes once without a pause, for a test that moves the services' clock itself. */
+  public void scrapeNow() throws InterruptedException {
     var values = new HashMap<String, String>();
     for (var service : services) {
       for (var line : metricsOf(service)) {
@@ -143,7 +148,7 @@ public final class RecordedMetrics {
           .body()
           .lines()
           .filter(line ->
-              (line.startsWith("superblock_") || line.startsWith("p2p_peers{"))
+              (line.startsWith("superblock_") || line.startsWith("p2p_"))
                   && !line.contains("_bucket{"))
           .toList();
     } catch (IOException _) {

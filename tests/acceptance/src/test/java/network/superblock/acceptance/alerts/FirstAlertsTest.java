@@ -5,17 +5,26 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
+import java.math.BigInteger;
 import java.net.URI;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
+import java.util.Optional;
+import java.util.function.Predicate;
 import network.superblock.acceptance.TestDevnet;
 import network.superblock.acceptance.WholeNetwork;
 import network.superblock.devnet.Devnet;
 import network.superblock.devnet.chain.ChainClient;
+import network.superblock.devnet.chain.DevKey;
 import network.superblock.devnet.demo.Demo;
 import network.superblock.devnet.setup.Accounts;
+import network.superblock.ethereum.Bytes;
+import network.superblock.ethereum.ChainId;
+import network.superblock.ethereum.transaction.SignedTransaction;
+import network.superblock.ethereum.transaction.Transaction;
+import network.superblock.ethereum.transaction.Wei;
 import network.superblock.testkit.RawTopics;
 import network.superblock.testkit.RecordedMetrics;
 import network.superblock.testkit.RunningService;
@@ -32,6 +41,7 @@ import org.junit.jupiter.api.io.TempDir;
 class FirstAlertsTest {
   private static final String ALERTS =
       "SequencerAlarm|DeadLetters|L1Reorged|BalanceLow|ServiceDown|RollupStandsStill|GatewayDown|NoLeader";
+  private static final String RELAYER = "relayer-service";
   private static final Duration LIMIT = Duration.ofMinutes(2);
 
   @Test
@@ -56,6 +66,15 @@ class FirstAlertsTest {
                   at.blockStoreService(),
                   at.superblockService()),
               LIMIT);
+      var relayer = network.devnet().plan().service(RELAYER).http();
+      var relayerMetrics = new RecordedMetrics(List.of(relayer), LIMIT);
+      for (var each : at.sequencers().keySet()) {
+        awaitFunds(relayer, each, orders -> orders >= 20);
+      }
+      relayerMetrics.scrapeAndHold();
+      relayerMetrics.expect("RelayerFundsLow");
+      var other = at.sequencers().lastKey();
+      leaveOneEther(Accounts.relayerKeys().getLast(), network.demos().rollup(other));
       network.finalizePingPong(Accounts.user(0));
 
       var nonce = l1.nonceOf(publisher);
@@ -87,6 +106,11 @@ class FirstAlertsTest {
         signal("CONT", node);
       }
       metrics.scrape(1);
+      awaitFunds(relayer, other, orders -> orders < 20);
+      relayerMetrics.scrapeAndHold();
+      relayerMetrics.expectAmong(
+          "alertname='RelayerFundsLow',chain='" + other + "'",
+          "{alertname='RelayerFundsLow',chain='" + other + "'}");
       for (var service :
           List.of("xt-queue-service", "sequencer-" + chain, "p2p-gateway-" + chain)) {
         network.devnet().stop(service);
@@ -115,9 +139,55 @@ class FirstAlertsTest {
           "{alertname='DependencyAway',dependency='kafka'}",
           "{alertname='DependencyAway',dependency='postgres'}");
       metrics.expectFired("GatewayLostItsPeers");
+      loseTheRelayer(network.devnet(), chain, relayerMetrics);
       assumeTrue(RecordedMetrics.HAS_PROMTOOL, "promtool is missing: apt install prometheus");
       metrics.verify();
+      relayerMetrics.verify();
     }
+  }
+
+  /** The relayer has ether on the stopped rollup, but cannot know that. Then it stops too. */
+  private static void loseTheRelayer(Devnet devnet, ChainId stopped, RecordedMetrics metrics)
+      throws InterruptedException {
+    awaitFunds(devnet.plan().service(RELAYER).http(), stopped, orders -> orders.isNaN());
+    metrics.scrapeAndHold();
+    metrics.expectAmong(
+        "alertname='RelayerFundsLow',chain='" + stopped + "'",
+        "{alertname='RelayerFundsLow',chain='" + stopped + "'}");
+    var down = "alertname='ServiceDown',service='" + RELAYER + "'";
+    metrics.expectAmong(down);
+    devnet.stop(RELAYER);
+    metrics.scrapeAndHold();
+    metrics.expectAmong(down, "{alertname='ServiceDown'}");
+  }
+
+  private static void leaveOneEther(DevKey key, ChainClient rollup) {
+    var balance = rollup.control("eth_getBalance", key.address().toString(), "latest").asString();
+    var rest = new BigInteger(balance.substring(2), 16).subtract(BigInteger.TEN.pow(18));
+    var to = Optional.of(Accounts.owner().address());
+    var usual = ChainClient.unsigned(rollup.nonceOf(key.address()), to, Bytes.EMPTY, 21_000);
+    var transfer =
+        new Transaction(
+            usual.type(),
+            usual.nonce(),
+            21_000,
+            usual.feeCap(),
+            usual.tipCap(),
+            to,
+            new Wei(rest),
+            Bytes.EMPTY,
+            List.of());
+    var chain = new ChainId(rollup.chainId());
+    rollup.receipt(rollup.send(SignedTransaction.sign(transfer, key.signingKey(), chain).raw()));
+  }
+
+  private static void awaitFunds(URI relayer, ChainId chain, Predicate<Double> wanted) {
+    await("the relayer's funds on " + chain)
+        .atMost(LIMIT)
+        .pollInterval(Duration.ofMillis(500))
+        .until(
+            () -> sum(relayer, "superblock_relayer_affordable_orders", "\"" + chain + "\""),
+            wanted);
   }
 
   private static void stopTheRest(Devnet devnet, RecordedMetrics metrics) {

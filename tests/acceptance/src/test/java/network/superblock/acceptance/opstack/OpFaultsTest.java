@@ -32,6 +32,7 @@ import network.superblock.ethereum.rlp.MalformedRlpException;
 import network.superblock.ethereum.transaction.Deposit;
 import network.superblock.ethereum.transaction.Wei;
 import network.superblock.protocol.message.RewindReport;
+import network.superblock.testkit.RecordedMetrics;
 import network.superblock.testkit.RunningService;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -70,6 +71,8 @@ class OpFaultsTest extends OnOpDevnet {
     network.queue().reached(xt.id(), "BROKEN");
     Await.within(LIMIT).until(() -> network.suspendedPairs().size() == 1);
     assertThat(verdictCounters()).containsPattern("verdict=\"broken\".* [1-9]");
+    RecordedMetrics.assertRaises("XtBroken", network.devnet().endpoints().blockStoreService());
+    RecordedMetrics.assertRaises("PairSuspended", network.devnet().endpoints().slotService());
     network.queue().finalized(submit(Demo.PINGPONG, A, C).id());
 
     for (var pair : List.of(List.of(A, B), List.of(B, A))) {
@@ -164,6 +167,7 @@ class OpFaultsTest extends OnOpDevnet {
     Await.within(LIMIT)
         .untilAsserted(() ->
             assertThat(verdictCounters()).containsPattern("reason=\"below_finalized\".* [1-9]"));
+    RecordedMetrics.assertRaises("RewindRefused", network.devnet().endpoints().blockStoreService());
     assertThat(network.storedBlock(A, height).get("hash").asString())
         .isEqualTo(client.blockAt(height).hash().toString());
     commitsAnXt();
