@@ -43,7 +43,14 @@ class RollupAlertsTest {
       var start = participants.startXt();
       participants.voteFor(start);
       assertThat(participants.awaitDecision(start).decision().isCommit()).isTrue();
-      assertThat(participants.endSlot().leftOut()).containsExactlyElementsOf(Participants.CHAINS);
+      // The leader waits for the blocks until the next slot is over.
+      var owing = start.instance().slot();
+      for (var slot : List.of(owing, owing.next())) {
+        network.clock().set(network.schedule().endOf(slot));
+        participants.openSlot();
+      }
+      var closed = participants.awaitClosed(owing);
+      assertThat(closed.leftOut()).containsExactlyElementsOf(Participants.CHAINS);
       leader.awaitRead(network.read(Topic.SLOT).getLast().offset());
       metrics.scrapeNow();
       metrics.expect(
