@@ -10,7 +10,7 @@ groups:
         labels: { severity: page }
         annotations:
           summary: No slot-service replica leads.
-          action: Look at the replicas' readiness and at Kafka; without a leader no xT starts.
+          action: Look at the replicas' logs and at Kafka; without a leader no xT starts.
           runbook: docs/operators/alerts.md#noleader
       - alert: ServiceDown
         # A network needs no relayer, so the rule misses one only if it was there in the last day.

@@ -91,12 +91,13 @@ class OutageTest {
     network.stopBroker();
     network.clock().advance(network.schedule().duration());
     replica.http.awaitAway("kafka");
-    assertThat(replica.http.isReady()).as("ready without Kafka").isFalse();
+    // All replicas share Kafka, so its outage would otherwise take the whole API away.
+    assertThat(replica.http.isReady()).as("ready without Kafka").isTrue();
     await().atMost(PATIENCE).until(() -> !replica.currentSlot().contains("\"LEADING\""));
     RecordedMetrics.assertRaises("NoLeader", replica.http.base());
     RecordedMetrics.assertRaises("SlotsStandStill", replica.http.base());
     network.startBroker();
-    replica.http.awaitReady();
+    replica.http.awaitThere("kafka");
     replica.elect();
     participants.buildSuperblock(replica);
     participants.buildSuperblock(replica);
