@@ -16,7 +16,7 @@ tests:
           - exp_labels: { severity: page }
             exp_annotations:
               summary: No slot-service replica leads.
-              action: Look at the replicas' readiness and at Kafka; without a leader no xT starts.
+              action: Look at the replicas' logs and at Kafka; without a leader no xT starts.
               runbook: docs/operators/alerts.md#noleader
   - name: one replica leads, then the other
     interval: 5s
