@@ -21,7 +21,7 @@ final class Waiting {
     @Override
     public Duration convert(String text) {
       if (!text.matches("\\d{1,5}[smh]")) {
-        throw new TypeConversionException("'" + text + "' is not a time such as 90s, 5m or 1h");
+        throw new TypeConversionException("'" + text + "' is no time. Write 30s, 5m or 1h");
       }
       return Duration.parse("PT" + text);
     }
