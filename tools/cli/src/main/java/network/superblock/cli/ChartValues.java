@@ -49,7 +49,7 @@ final class ChartValues {
         """
         postgres: { url: "%s"%s }
         defaults: { image: { registry: "%s" } }
-        networkPolicy: { egressPorts: %s } # L1's ports; the chart cannot read them from the Secret
+        networkPolicy: { egressPorts: %s } # L1's ports, in case Helm cannot read the Secret
         """
             .formatted(
                 settings.get(Setting.POSTGRES),
