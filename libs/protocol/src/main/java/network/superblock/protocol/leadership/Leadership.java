@@ -53,7 +53,10 @@ public final class Leadership {
           Step.to(new LeaderState(s.claimed(), now), new BecomeLeader());
       case When(ClaimantState _, ClaimRead e) -> Step.to(new FollowerState(e.claim().term(), now));
       case When(ClaimantState s, AppendFailed _) -> Step.to(new FollowerState(s.term(), now));
-      case When(ClaimantState s, Ticked _) when hasElapsed(s.claimedAt(), rules.silence(), now) ->
+      // A claim that has waited for Kafka's return must still get its time to be read back.
+      case When(ClaimantState s, Written _) ->
+          Step.to(new ClaimantState(s.term(), s.claimed(), now));
+      case When(ClaimantState s, Ticked _) when hasElapsed(s.waitsSince(), rules.silence(), now) ->
           Step.to(new FollowerState(s.term(), now));
 
       case When(LeaderState s, ClaimRead e) when isOurs(e.claim(), s.term()) -> Step.to(s);

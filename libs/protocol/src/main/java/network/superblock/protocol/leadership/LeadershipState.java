@@ -13,7 +13,7 @@ public sealed interface LeadershipState {
   record FollowerState(Term term, Instant heardAt) implements LeadershipState {}
 
   /** This replica has claimed the next term and waits to read its claim in the log. */
-  record ClaimantState(Term term, Term claimed, Instant claimedAt) implements LeadershipState {}
+  record ClaimantState(Term term, Term claimed, Instant waitsSince) implements LeadershipState {}
 
   /** This replica's claim was the first of its term. */
   record LeaderState(Term term, Instant wroteAt) implements LeadershipState {}

@@ -171,7 +171,7 @@ public final class Publisher {
       var turn =
           switch (leadershipState) {
             case FollowerState s -> s.heardAt().plus(replicas.silence());
-            case ClaimantState s -> s.claimedAt().plus(replicas.silence());
+            case ClaimantState s -> s.waitsSince().plus(replicas.silence());
             case LeaderState s -> s.wroteAt().plus(replicas.heartbeat());
           };
       if (turn.isBefore(next)) {

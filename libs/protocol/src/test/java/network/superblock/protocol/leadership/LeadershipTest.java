@@ -68,6 +68,17 @@ class LeadershipTest {
   }
 
   @Test
+  void keepsAClaimThatTheLogAcknowledgesLate() {
+    var written = on(new ClaimantState(new Term(3), new Term(4), T0), new Written(), 2500).state();
+
+    var waiting = on(written, new Ticked(), 2500).state();
+
+    assertThat(on(waiting, new ClaimRead(OURS), 2600).effects())
+        .containsExactly(new BecomeLeader());
+    assertThat(on(waiting, new Ticked(), 4000).state()).isInstanceOf(FollowerState.class);
+  }
+
+  @Test
   void repeatsItsClaimAsAHeartbeatWhenItHasNothingElseToSay() {
     var leading = new LeaderState(new Term(4), T0);
 
