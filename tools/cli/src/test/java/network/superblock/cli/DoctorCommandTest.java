@@ -29,6 +29,8 @@ import tools.jackson.databind.json.JsonMapper;
 class DoctorCommandTest {
 
   private static final String UP = "{\"status\":\"UP\"}";
+  private static final String ONE_SEQUENCER =
+      "{\"services\":[{\"name\":\"sequencer-2\",\"kind\":\"SEQUENCER\",\"chainId\":2}]}";
   private static final String BALANCE = "metrics/superblock.account.balance.eth";
 
   private final Map<String, String> answers = new ConcurrentHashMap<>();
@@ -104,13 +106,32 @@ class DoctorCommandTest {
     actuator("sequencer-2", "health/registration", down.formatted("join\\u001b[2J"));
     actuator("sequencer-2", "health/progress", group.formatted("blocks", down.formatted("old")));
 
-    assertThat(
-            bad("{\"services\":[{\"name\":\"sequencer-2\",\"kind\":\"SEQUENCER\",\"chainId\":2}]}"))
+    assertThat(bad(ONE_SEQUENCER))
         .containsExactly(
             "sequencer-2 is not ready, or lacks a dependency: sequencer-2 answers 503: l2: 403",
             "the key of sequencer-2 is not registered: sequencer-2 answers 503: join [2J",
             "rollup 2: blocks stand still, are not accepted, or hold no xTs: sequencer-2 answers"
                 + " 503: blocks: old");
+  }
+
+  @Test
+  void readsNoHugeAnswerOfASequencer() {
+    actuator("sequencer-2", "health/dependencies", UP + " ".repeat(2 << 20));
+
+    assertThat(bad(ONE_SEQUENCER)).singleElement().asString().contains("does not answer");
+  }
+
+  @Test
+  void givesUpOnAnAnswerThatNeverEnds() {
+    server.createContext(
+        "/services/sequencer-2/",
+        exchange -> {
+          exchange.sendResponseHeaders(200, 0);
+          exchange.getResponseBody().write('{');
+          exchange.getResponseBody().flush();
+        });
+
+    assertThat(bad(ONE_SEQUENCER)).singleElement().asString().contains("does not answer");
   }
 
   @Test

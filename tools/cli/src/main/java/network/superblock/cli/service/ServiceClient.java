@@ -1,6 +1,5 @@
 package network.superblock.cli.service;
 
-import java.io.IOException;
 import java.net.URI;
 import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
@@ -8,6 +7,9 @@ import java.net.http.HttpRequest.BodyPublishers;
 import java.net.http.HttpResponse.BodyHandlers;
 import java.time.Duration;
 import java.util.Optional;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.TimeoutException;
 import network.superblock.cli.RefusedException;
 import network.superblock.cli.UnreachableException;
 import tools.jackson.core.JacksonException;
@@ -26,6 +28,9 @@ public record ServiceClient(String name, URI at, Optional<String> key, String op
 
   /** The queue may take 20 s to prepare an xT. */
   private static final Duration POST_TIMEOUT = Duration.ofSeconds(30);
+
+  /** Another team may run a sequencer, whose health and metrics must not fill our memory. */
+  private static final long LARGEST_ACTUATOR_ANSWER = 1 << 20;
 
   public ServiceClient(String name, URI at, Optional<String> key) {
     this(name, at, key, "--url");
@@ -101,19 +106,28 @@ public record ServiceClient(String name, URI at, Optional<String> key, String op
   }
 
   private Answer send(HttpRequest request) {
-    try (var http = HttpClient.newBuilder().connectTimeout(TIMEOUT).build()) {
-      var response = http.send(request, BodyHandlers.ofString());
+    var body =
+        request.uri().getPath().contains("/actuator/")
+            ? BodyHandlers.limiting(BodyHandlers.ofString(), LARGEST_ACTUATOR_ANSWER)
+            : BodyHandlers.ofString();
+    var http = HttpClient.newHttpClient();
+    try {
+      // The request's own timeout ends when the headers come, and a body can trickle for ever.
+      var limit = request.timeout().orElseThrow();
+      var response = http.sendAsync(request, body).get(limit.toMillis(), TimeUnit.MILLISECONDS);
       return new Answer(response.statusCode(), JsonMapper.shared().readTree(response.body()));
     } catch (JacksonException e) {
       throw new UnreachableException(
           "%s at %s does not answer in JSON. Check the address".formatted(name, at));
-    } catch (IOException e) {
+    } catch (ExecutionException | TimeoutException e) {
       throw new UnreachableException(
           "%s does not answer at %s. Start it, or correct the address (%s)"
               .formatted(name, at, option));
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
       throw new IllegalStateException(e);
+    } finally {
+      http.shutdownNow();
     }
   }
 
