@@ -116,6 +116,9 @@ final class TopicsCommand implements Callable<Integer> {
     var present = broker.topics().keySet();
     var missing = wanted.stream().filter(topic -> !present.contains(topic.name())).toList();
     try (var setup = new KafkaSetup(broker)) {
+      if (network != null) {
+        requireNoOtherNetwork(setup, network);
+      }
       setup.create(missing);
       out.printf("created %d of the %d topics%n", missing.size(), wanted.size());
       for (var user : passwords.entrySet()) {
@@ -130,6 +133,20 @@ final class TopicsCommand implements Callable<Integer> {
       }
     }
     return Exit.OK;
+  }
+
+  /** All networks use the same user names, so a second one would lock the first one out. */
+  private static void requireNoOtherNetwork(KafkaSetup setup, NetworkId network)
+      throws IOException {
+    var user = Role.SLOT_SERVICE.wireName();
+    var groups = setup.groupsOf(user);
+    var ours = KafkaRight.of(Role.SLOT_SERVICE, user, network).stream().map(KafkaRight::name);
+    if (!groups.isEmpty() && ours.noneMatch(groups::contains)) {
+      throw new RefusedException(
+          "this Kafka has the ACLs of another network, for the groups "
+              + groups
+              + ". Use another Kafka, or delete that network's topics and ACLs");
+    }
   }
 
   private TopicLayout layout() {

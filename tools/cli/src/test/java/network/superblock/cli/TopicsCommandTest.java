@@ -80,6 +80,10 @@ class TopicsCommandTest {
       var granted = rights();
 
       writeLogin("slot-service", "second");
+      var other =
+          Terminal.run("topics", "--kafka=" + servers, config(), "--acls=other", "--users=" + keys);
+      assertThat(other.err()).contains("another network", "ours-slot-service-");
+      assertThat(other.out()).doesNotContain("set the password");
       var again = topics("--partitions=sbcp.vote=4");
       assertThat(again.code()).as(again.err()).isZero();
       assertThat(again.lines()).contains("created 0 of the 20 topics");

@@ -13,12 +13,15 @@ import org.apache.kafka.clients.admin.ScramCredentialInfo;
 import org.apache.kafka.clients.admin.ScramMechanism;
 import org.apache.kafka.clients.admin.UserScramCredentialUpsertion;
 import org.apache.kafka.common.acl.AccessControlEntry;
+import org.apache.kafka.common.acl.AccessControlEntryFilter;
 import org.apache.kafka.common.acl.AclBinding;
+import org.apache.kafka.common.acl.AclBindingFilter;
 import org.apache.kafka.common.acl.AclOperation;
 import org.apache.kafka.common.acl.AclPermissionType;
 import org.apache.kafka.common.errors.TopicExistsException;
 import org.apache.kafka.common.resource.PatternType;
 import org.apache.kafka.common.resource.ResourcePattern;
+import org.apache.kafka.common.resource.ResourcePatternFilter;
 import org.apache.kafka.common.resource.ResourceType;
 
 /** Creates topics, users and ACLs. Each call may be repeated, and none removes anything. */
@@ -61,6 +64,18 @@ public final class KafkaSetup implements AutoCloseable {
 
   public void allow(String user, List<KafkaRight> rights) throws IOException {
     await(admin.createAcls(rights.stream().map(right -> acl(user, right)).toList()).all());
+  }
+
+  /** Returns the prefixes of the consumer groups that the user's ACLs name. */
+  public List<String> groupsOf(String user) throws IOException {
+    var filter =
+        new AclBindingFilter(
+            new ResourcePatternFilter(ResourceType.GROUP, null, PatternType.PREFIXED),
+            new AccessControlEntryFilter(
+                "User:" + user, null, AclOperation.READ, AclPermissionType.ALLOW));
+    return await(admin.describeAcls(filter).values()).stream()
+        .map(acl -> acl.pattern().name())
+        .toList();
   }
 
   @Override
