@@ -59,6 +59,13 @@ final class FolderJoin {
       awaitAnswer(node(chain), wait.compareTo(FIRST_ANSWER) < 0 ? wait : FIRST_ANSWER);
       var setup = plan(new NewRollup(folder, chain), calls);
       setups.add(setup);
+      if (only.isEmpty() && setup.changesKeys()) {
+        findings.add(
+            Finding.bad(
+                chain + " registry",
+                "names other keys than the folder",
+                "Name one rollup with --chain. That one then gets the folder's keys."));
+      }
       for (var it : setup.findings()) {
         findings.add(new Finding(chain + " " + it.place(), it.good(), it.what(), it.remedy()));
       }

@@ -40,6 +40,7 @@ final class RollupSetup {
   private final RollupKind kind;
   private final List<Finding> findings = new ArrayList<>();
   private final List<Step> steps = new ArrayList<>();
+  private boolean changesKeys;
 
   /** A transaction of the admin. */
   private record Step(String what, NodeClient at, Address to, Bytes input, long gas) {}
@@ -79,6 +80,11 @@ final class RollupSetup {
   void checkBeforeAdmission() {
     checkDeployer();
     checkFunds("admin", admin, client, DEPLOYMENT_GAS + CALL_GAS + SharedContract.TOTAL_GAS);
+  }
+
+  /** Says whether the plan replaces keys that the registry names. */
+  boolean changesKeys() {
+    return changesKeys;
   }
 
   /** Returns the results of all checks. Call it after planning, because it counts the gas. */
@@ -131,7 +137,8 @@ final class RollupSetup {
             "registry",
             "names the anchor %d, %s".formatted(anchor.number().value(), anchor.hash()),
             "Your client has no such block. " + again));
-    if (!entry.sequencer().equals(sequencer) || !entry.coordinator().equals(coordinator)) {
+    changesKeys = !entry.sequencer().equals(sequencer) || !entry.coordinator().equals(coordinator);
+    if (changesKeys) {
       steps.add(
           new Step(
               "register the sequencer %s and the coordinator %s on L1"

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.web3j.protocol.core.DefaultBlockParameterName.LATEST;
 
 import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import network.superblock.contracts.MailboxContract;
 import network.superblock.contracts.RegisteredRollup;
@@ -59,6 +60,13 @@ class FolderJoinTest {
     assertThat(network.registry().active(CHAIN)).isEmpty();
     assertThat(join(" --chain 901").code()).isZero();
     assertHasJoined();
+
+    Files.writeString(directory.resolve("secret/sequencer-901.key.next"), "11".repeat(32));
+    NewNetwork.fund(network.l1, network.address("rollup-901.admin.key"));
+    assertThat(join("").out()).contains("BAD  901 registry names other keys", "nothing was sent");
+    assertThat(join(" --chain 901").code()).isZero();
+    assertThat(network.registry().active(CHAIN).orElseThrow().sequencer())
+        .isEqualTo(network.address("secret/sequencer-901.key.next"));
   }
 
   @Test
