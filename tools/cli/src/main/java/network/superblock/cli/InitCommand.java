@@ -3,6 +3,7 @@ package network.superblock.cli;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.Callable;
@@ -36,6 +37,13 @@ final class InitCommand implements Callable<Integer> {
 
   @Option(names = "--yes", description = "send the plan's transactions")
   private boolean yes;
+
+  @Option(
+      names = "--wait",
+      defaultValue = "30m",
+      converter = Waiting.Limit.class,
+      description = "how long to wait until L1 has finalized the setup (${DEFAULT-VALUE})")
+  private Duration wait = Duration.ZERO;
 
   @Mixin private Output output = new Output();
 
@@ -137,6 +145,12 @@ final class InitCommand implements Callable<Integer> {
       return Exit.NO;
     }
     Files.deleteIfExists(batch);
+    // The services read only final blocks, so Helm would time out while they wait for their keys.
+    output.say("waiting", "until L1 has finalized the setup; Ethereum takes about 15 minutes");
+    if (!Waiting.until(wait, plan::isFinal)) {
+      output.say("next", "all is sent, but the wait has ended. Run this again");
+      return Exit.NO;
+    }
     settings.set(Setting.COMPLETE, true);
     settings.save();
     return finish(folder, settings, l1);
@@ -176,7 +190,7 @@ final class InitCommand implements Callable<Integer> {
     output.say("next", "kubectl apply --server-side -f " + folder.file("secret.yaml"));
     output.say(
         "next",
-        "helm upgrade --install superblock helm/superblock --wait -f "
+        "helm upgrade --install superblock helm/superblock --wait --timeout 15m -f "
             + folder.file("values.yaml"));
     if (!settings.rollups().isEmpty()) {
       output.say("next", "kubectl port-forward svc/superblock-console 8080 &");

@@ -1,5 +1,7 @@
 package network.superblock.cli;
 
+import static org.web3j.protocol.core.DefaultBlockParameterName.FINALIZED;
+
 import java.io.IOException;
 import java.math.BigDecimal;
 import java.math.BigInteger;
@@ -53,6 +55,7 @@ final class L1Setup {
   private final Address owner;
   private final Address registry;
   private final Address settlement;
+  private final List<PublisherKey> keys = new ArrayList<>();
   private final List<Step> steps = new ArrayList<>();
   private final List<Registry.Call> multisigCalls = new ArrayList<>();
 
@@ -147,6 +150,12 @@ final class L1Setup {
     }
   }
 
+  /** Says whether a final block holds both contracts and the services' keys. */
+  boolean isFinal() {
+    return !l1.codeAt(settlement, FINALIZED).isEmpty()
+        && l1.read(registry, RegistryContract.publisherKeys(), FINALIZED).containsAll(keys);
+  }
+
   /** Each L1 block bears the start of its slot. A test chain's clock may be ahead of ours. */
   private Instant slotStart() {
     var ahead = Math.max(0, headTime.getEpochSecond() - ThisMachine.now().getEpochSecond());
@@ -172,6 +181,7 @@ final class L1Setup {
     for (var role : PublisherRole.values()) {
       var address = KeyFiles.read(folder.secret(service(role) + ".key")).address();
       var wanted = new PublisherKey(role, address);
+      keys.add(wanted);
       if (registered.contains(wanted)) {
         continue;
       }

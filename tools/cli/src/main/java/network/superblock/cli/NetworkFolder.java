@@ -15,6 +15,7 @@ import java.nio.file.attribute.PosixFilePermissions;
 import java.security.SecureRandom;
 import java.util.Base64;
 import java.util.HexFormat;
+import java.util.regex.Pattern;
 import network.superblock.ethereum.Address;
 import network.superblock.ethereum.signature.SigningKey;
 
@@ -26,6 +27,8 @@ record NetworkFolder(Path root) {
 
   /** These entries become environment variables, in which an editor's last newline would count. */
   private static final String VARIABLE = ".*(url|-username|-password|\\.jaas|api-key)";
+
+  private static final Pattern KEY_ENTRY = Pattern.compile("(?m)^  \"([^\"]+\\.key)\":");
 
   Path file(String name) {
     return root.resolve(name);
@@ -80,6 +83,7 @@ record NetworkFolder(Path root) {
 
   /** Writes the Secret's manifest. It leaves out what editors and 'keys rotate' put beside keys. */
   void writeSecret() throws IOException {
+    requireNoLostKey();
     var yaml =
         new StringBuilder(
             """
@@ -113,5 +117,21 @@ record NetworkFolder(Path root) {
       }
     }
     write(file("secret.yaml"), yaml.toString());
+  }
+
+  /**
+   * The manifest may hold a key's last copy, and a new one would remove it from the cluster too.
+   */
+  private void requireNoLostKey() throws IOException {
+    var manifest = file("secret.yaml");
+    var keys = KEY_ENTRY.matcher(Files.exists(manifest) ? Files.readString(manifest) : "");
+    while (keys.find()) {
+      var key = secret(keys.group(1));
+      if (!Files.exists(key)) {
+        throw new RefusedException(
+            "%s is missing. Restore it from its Base64 in %s, or delete that file to drop the key"
+                .formatted(key, manifest));
+      }
+    }
   }
 }

@@ -175,6 +175,34 @@ class InitCommandTest {
   }
 
   @Test
+  void writesTheValuesOnlyOnceTheKeysAreFinal() throws IOException {
+    try (var slow = new NewNetwork(directory.resolve("slow"), 1)) {
+      slow.prepare("");
+
+      assertThat(slow.init("--yes --wait 0s").out()).contains("the wait has ended");
+      assertThat(slow.root.resolve("values.yaml")).doesNotExist();
+
+      var _ = slow.l1.call("anvil_mine", 2);
+      assertThat(slow.init("--wait 0s").code()).isZero();
+      assertThat(slow.l1.nonce(slow.address("owner.key"), LATEST)).isEqualTo(TRANSACTIONS);
+    }
+  }
+
+  @Test
+  void keepsTheLastCopyOfALostKey() throws IOException {
+    network.prepare("");
+    network.complete();
+    Files.delete(network.root.resolve("secret/publisher.key"));
+
+    assertThat(network.init("").err()).contains("publisher.key is missing");
+    assertThat(secret()).containsKey("publisher.key");
+
+    Files.delete(network.root.resolve("secret.yaml"));
+    network.complete();
+    assertThat(secret()).doesNotContainKey("publisher.key");
+  }
+
+  @Test
   void refusesAnotherChainAndAnotherName() throws IOException {
     network.prepare("");
     network.complete();

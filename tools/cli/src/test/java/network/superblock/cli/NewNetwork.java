@@ -21,16 +21,27 @@ final class NewNetwork implements AutoCloseable {
 
   final Path root;
   final NodeProxy proxy = new NodeProxy();
-  private final EthereumNode node = anvil(1);
-  final NodeClient l1 = new NodeClient("L1", "", node.rpc());
+  private final EthereumNode node;
+  final NodeClient l1;
 
+  /** Starts an L1 whose blocks are final at once. */
   NewNetwork(Path root) throws IOException {
+    this(root, 0);
+  }
+
+  NewNetwork(Path root, int blocksInAnEpoch) throws IOException {
     this.root = root;
+    this.node = EthereumNode.start(options(1).withEpochOf(blocksInAnEpoch));
+    this.l1 = new NodeClient("L1", "", node.rpc());
     proxy.nodes.put("/l1-token", node.rpc());
   }
 
   static EthereumNode anvil(long chain) {
-    return EthereumNode.start(NodeOptions.l2(chain).mining(new Mining.EveryTransaction()));
+    return EthereumNode.start(options(chain));
+  }
+
+  private static NodeOptions options(long chain) {
+    return NodeOptions.l2(chain).mining(new Mining.EveryTransaction());
   }
 
   static void fund(NodeClient node, Address account) {
