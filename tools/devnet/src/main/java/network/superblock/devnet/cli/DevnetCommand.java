@@ -16,6 +16,7 @@ import network.superblock.devnet.DevnetOptions;
 import network.superblock.devnet.DevnetOptions.Hosting;
 import network.superblock.devnet.DevnetOptions.ListenAddress;
 import network.superblock.devnet.demo.Demo;
+import network.superblock.devnet.infrastructure.ChainSizeLimit;
 import network.superblock.devnet.infrastructure.ShutdownSequence;
 import network.superblock.devnet.network.NetworkFacts;
 import network.superblock.devnet.network.NetworkFile;
@@ -149,6 +150,7 @@ final class DevnetCommand implements Callable<Integer> {
       welcome(devnet, begin, terminal);
       var narrator = new Narrator(begin, devnet.endpoints().kafka(), terminal);
       shutdown.add("narrator", narrator);
+      shutdown.add("size limit", new ChainSizeLimit(data, devnet.services()::fail));
       return devnet;
     } finally {
       started.complete(true);
