@@ -7,6 +7,7 @@ import java.io.OutputStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Properties;
 import java.util.zip.CRC32C;
 import java.util.zip.CheckedInputStream;
 import network.superblock.embedded.DataDirectory;
@@ -58,13 +59,18 @@ final class UnpackedJar {
   private static Path find(Program program) throws IOException {
     for (var above = Path.of("").toAbsolutePath(); above != null; above = above.getParent()) {
       var target = above.resolve(program.programName(), "target");
-      if (!Files.isDirectory(target)) {
+      var notes = target.resolve("maven-archiver", "pom.properties");
+      if (!Files.exists(notes)) {
         continue;
       }
-      try (var files = Files.newDirectoryStream(target, "*-exec.jar")) {
-        for (var file : files) {
-          return file;
-        }
+      // Maven leaves the jars of other versions in the folder, and notes which one it built last.
+      var built = new Properties();
+      try (var in = Files.newInputStream(notes)) {
+        built.load(in);
+      }
+      var jar = target.resolve(program.programName() + "-" + built.get("version") + "-exec.jar");
+      if (Files.exists(jar)) {
+        return jar;
       }
     }
     throw new StartFailedException(
