@@ -116,7 +116,7 @@ public final class Infrastructure {
     try {
       meanwhile.run();
     } finally {
-      kafka = startKafka();
+      kafka = shutdown.replace(kafka, EmbeddedKafka.start(kafkaOptions));
     }
   }
 
@@ -135,7 +135,7 @@ public final class Infrastructure {
     try {
       meanwhile.run();
     } finally {
-      postgres = startPostgres();
+      postgres = shutdown.replace(postgres, EmbeddedPostgres.start(postgresOptions));
     }
   }
 }

@@ -1,7 +1,7 @@
 package network.superblock.devnet.infrastructure;
 
-import java.util.ArrayDeque;
-import java.util.Deque;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.function.Supplier;
 import network.superblock.embedded.StartFailedException;
 import org.slf4j.Logger;
@@ -17,7 +17,7 @@ public final class ShutdownSequence implements AutoCloseable {
 
   private record Part(String name, AutoCloseable resource) {}
 
-  private final Deque<Part> started = new ArrayDeque<>();
+  private final List<Part> started = new ArrayList<>();
   private boolean closed;
 
   /**
@@ -43,9 +43,19 @@ public final class ShutdownSequence implements AutoCloseable {
     }
   }
 
+  /** Gives a restarted server the old one's place, so that it still outlives its clients. */
+  synchronized <T extends AutoCloseable> T replace(T old, T restarted) {
+    if (closed) {
+      return add("a server", restarted);
+    }
+    started.replaceAll(
+        part -> part.resource().equals(old) ? new Part(part.name(), restarted) : part);
+    return restarted;
+  }
+
   private synchronized boolean take(Part part) {
     if (!closed) {
-      started.push(part);
+      started.add(part);
     }
     return !closed;
   }
@@ -58,7 +68,7 @@ public final class ShutdownSequence implements AutoCloseable {
   public synchronized void close() {
     closed = true;
     while (!started.isEmpty()) {
-      close(started.pop());
+      close(started.removeLast());
     }
   }
 
