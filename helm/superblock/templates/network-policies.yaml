@@ -25,6 +25,10 @@
     {{- $ports = append $ports ($port | default (regexFind "^[a-z]+" . | get $usual)) }}
   {{- end }}
 {{- end }}
+{{- /* A Postgres URL may name several hosts. */}}
+{{- range regexFindAll `postgresql://[^/?#"\s]+` (join " " $texts) -1 }}{{ range splitList "," . | rest }}
+  {{- $ports = append $ports (regexFind `:[0-9]+$` . | trimPrefix ":" | default 5432) }}
+{{- end }}{{ end }}
 {{- toStrings $ports | uniq | sortAlpha | toJson }}
 {{- end }}
 
@@ -52,7 +56,9 @@ spec:
       from:
         - podSelector: {{ $release }}
         {{- $policy.clients | default (list (dict "podSelector" dict)) | toYaml | nindent 8 }}
-        {{- $policy.monitoring | default (list (dict "namespaceSelector" dict)) | toYaml | nindent 8 }}
+        {{- /* Metrics share the port with the API, so an open default would undo `clients`. */}}
+        {{- $everybody := $policy.clients | empty | ternary (list (dict "namespaceSelector" dict)) list }}
+        {{- with $policy.monitoring | default $everybody }}{{ toYaml . | nindent 8 }}{{ end }}
     {{- $opStack := false }}
     {{- range .Values.rollups }}{{ if .opStack }}{{ $opStack = true }}{{ end }}{{ end }}
     {{- if $opStack }}

@@ -91,8 +91,12 @@ spec:
           startupProbe:
             { httpGet: { path: {{ $started }}, port: http }, periodSeconds: 3, timeoutSeconds: 3, failureThreshold: 100 }
           livenessProbe: { httpGet: { path: /actuator/health/liveness, port: http }, timeoutSeconds: 3 }
+          # The replicas share one Postgres, so a short stall there must not take them all out of service.
           readinessProbe:
-            { httpGet: { path: /actuator/health/readiness, port: http }, periodSeconds: 3, timeoutSeconds: 3 }
+            httpGet: { path: /actuator/health/readiness, port: http }
+            periodSeconds: 3
+            timeoutSeconds: 3
+            failureThreshold: 10
           volumeMounts:
             {{- if not $devnet }}
             - { name: config, mountPath: /etc/superblock/config, readOnly: true }

@@ -71,6 +71,7 @@ class OperationTest {
     "rollups.902.trustedNode=http://[::1]:7545, 7545",
     "rollups.902.sequencerUrl=https://other:8080, 8080",
     "services.slot-service.config.signer=http://signer:9000, 9000",
+    "'postgres.url=postgresql://a:6432,b:6433/superblock', 6433",
     "keys.values.l1-url=https://l1:18545/token, 18545"
   })
   void thePolicyOpensThePortOfEachUrl(String value, String port) {
@@ -81,6 +82,18 @@ class OperationTest {
         .containsAll(usual)
         .contains(port)
         .hasSize(usual.size() + 1);
+  }
+
+  @Test
+  void namingTheClientsShutsTheRestOfTheClusterOut() {
+    var rendered =
+        Chart.render(
+            Chart.SEQUENCER,
+            "checks.secrets=false",
+            "networkPolicy.clients[0].podSelector.matchLabels.app=proxy");
+    assertThat(rendered.named("NetworkPolicy", "one-superblock").at("/spec/ingress/0/from"))
+        .map(peer -> peer.has("podSelector"))
+        .containsExactly(true, true);
   }
 
   @Test
