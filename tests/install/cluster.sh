@@ -25,7 +25,8 @@ kubectl config set-context --current --namespace "$namespace" >/dev/null
 
 finish() {
   local code=$?
-  touch "$work/stop-sending" "$work/stop-forwarding"
+  touch "$work/stop-sending"
+  rm -f "$work/forwarding"
   pkill -f "port-forward --namespace $namespace" || true
   if [ $code != 0 ]; then
     kubectl get pods,jobs || true
@@ -38,7 +39,8 @@ trap finish EXIT
 
 # kubectl forwards to one pod, and ends with it.
 forward() {
-  until [ -e "$work/stop-forwarding" ]; do
+  touch "$work/forwarding"
+  while [ -e "$work/forwarding" ]; do
     kubectl port-forward --namespace "$@" >/dev/null 2>&1 || sleep 1
   done &
 }
@@ -49,7 +51,8 @@ rpc() {
 }
 
 release() {
-  helm "$1" superblock helm/superblock -f "$net/values.yaml" -f tests/install/small.yaml --wait --timeout 15m "${@:2}"
+  helm upgrade --install superblock helm/superblock -f "$net/values.yaml" -f tests/install/small.yaml \
+    --wait --timeout 15m "$@"
 }
 
 start_given() {
@@ -106,23 +109,31 @@ send_xt() {
 }
 
 # A pod asks through the console's Service, as an ingress would, and logs the status of each answer.
+# It also submits one xT again and again, as a wallet does that has missed the answer.
 start_traffic() {
+  local xt
+  xt=$(jq '.deadline = (now + 3300 | floor)' "$work/calls.json" |
+    ./superblock xt send --print --key-file "$net/secret/test.key" --api-key-file "$net/operator.key")
   kubectl run reader --image curlimages/curl:8.11.1 --restart Never --command -- sh -c '
     trap exit TERM
+    ask() {
+      curl -s -o /dev/null --max-time 30 -w "%{http_code} $(date +%T) %{method} %{url} %{errormsg}\n" "$@"
+      sleep 0.2
+    }
+    api=http://superblock-console:8080/api/v1
     while :; do
+      ask --json "$1" --oauth2-bearer "$2" $api/xts
       for path in slots/current rollups xts?limit=1 superblocks?limit=1 chains/901/blocks?limit=1; do
-        curl -s -o /dev/null --max-time 30 -w "%{http_code} $(date +%T) $path %{errormsg}\n" \
-          "http://superblock-console:8080/api/v1/$path"
-        sleep 0.2
+        ask "$api/$path"
       done
-    done'
+    done' reader "$xt" "$(cat "$net/secret/test-api-key")"
   kubectl wait pod/reader --for condition=Ready --timeout 5m
 }
 
 no_request_failed() {
   kubectl logs reader >"$work/answers"
   [ -s "$work/answers" ] || fail "the reader has not asked"
-  ! grep -v '^200 ' "$work/answers" || fail "requests failed"
+  ! grep -v '^20[02] ' "$work/answers" || fail "requests failed"
 }
 
 # An xT may be refused while one of its sequencers restarts, so only the commits count.
@@ -187,7 +198,8 @@ upgrade() {
   note_heights
   keep_sending &
   await 180 test -s "$work/sent"
-  release upgrade --set "defaults.image.tag=$version-next"
+  : >"$work/sent"
+  release --set "defaults.image.tag=$version-next"
   touch "$work/stop-sending"
   wait
   await 120 request "$SUPERBLOCK_URL/api/v1/slots/current"
@@ -211,7 +223,7 @@ upgrade_to_wrong_tag() {
   local before
   before=$(pods)
   note_heights
-  refused pre-upgrade release upgrade --set defaults.image.tag=wrong,checks.imagePullSeconds=30
+  refused pre-upgrade release --set defaults.image.tag=wrong,checks.imagePullSeconds=30
   [ "$(pods)" = "$before" ] || fail "a pod was replaced or has restarted"
   for chain in "${rollups[@]}"; do
     pause=$(longest_pause "$chain")
@@ -242,9 +254,9 @@ forward "$given" pod/given 28545:8545
 step "2 network init shows its plan, and sends nothing" plan
 step "3 fund the owner" fund_owner
 step "4 network init deploys" ./superblock network init "$net" --yes
-step "  an install without the Secret lists what is missing" refused slot-service.key release install
+step "  an install without the Secret lists what is missing" refused slot-service.key release
 step "5 apply the Secret" kubectl apply --server-side -f "$net/secret.yaml"
-step "6 helm install" release install
+step "6 helm install" release
 forward "$namespace" svc/superblock-console 28080:8080
 step "7 reach the console" await 60 request "$SUPERBLOCK_URL/api/v1/slots/current"
 step "  doctor says that no rollup is registered" refused 'has no active rollup' ./superblock doctor

@@ -14,7 +14,9 @@ notes=$(mktemp -d)
 
 clean_up() {
   local code=$?
-  [ $code = 0 ] || docker-compose logs --no-color --tail 15 || true
+  if [ $code != 0 ]; then
+    docker-compose logs --no-color >"$notes.log" 2>&1 && echo "The containers' logs are in $notes.log"
+  fi
   docker-compose down --volumes --rmi local --timeout 0 >/dev/null 2>&1 || true
   rm -rf "$notes"
   exit $code
@@ -56,10 +58,11 @@ new_xt_becomes_final() {
   id=$(request -H 'Content-Type: application/json' -d "@$notes/xt.json" "$url/api/v1/xts" | jq -er .xtId)
   await 180 is_final "$id"
   echo "$id" >>"$notes/xts"
-  local chain number
+  local chain number hash
   for chain in "$url"/rpc/{77777,88888} http://127.0.0.1:18545; do
     number=$(block "$chain" finalized number)
-    echo "$chain $number $(block "$chain" "$number" hash)" >>"$notes/blocks"
+    hash=$(block "$chain" "$number" hash)
+    echo "$chain $number $hash" >>"$notes/blocks"
   done
 }
 

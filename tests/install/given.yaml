@@ -16,6 +16,7 @@ spec:
   containers:
     - name: kafka
       image: apache/kafka:4.2.2
+      resources: { requests: { cpu: 200m } }
       readinessProbe: { tcpSocket: { port: 9093 }, periodSeconds: 3 }
       env:
         - { name: NAMESPACE, valueFrom: { fieldRef: { fieldPath: metadata.namespace } } }
@@ -40,9 +41,11 @@ spec:
         - { name: KAFKA_LOG_DIRS, value: /var/lib/kafka/data }
     - name: postgres
       image: postgres:17
+      resources: { requests: { cpu: 200m } }
       readinessProbe: { exec: { command: [pg_isready, --host, 127.0.0.1] }, periodSeconds: 3, timeoutSeconds: 5 }
       env: [{ name: POSTGRES_PASSWORD, value: public }]
     - name: l1
       image: DEVNET_IMAGE
+      resources: { requests: { cpu: 50m } }
       command: [anvil, --host=0.0.0.0, --quiet, --chain-id=1337, --block-time=2, --slots-in-an-epoch=1]
       readinessProbe: { tcpSocket: { port: 8545 }, periodSeconds: 3 }
