@@ -13,7 +13,7 @@
 
   <artifactId>acceptance</artifactId>
   <name>Superblock :: acceptance</name>
-  <description>Tests of whole networks, one at a time.</description>
+  <description>Tests of whole networks.</description>
 
   <dependencies>
     <dependency>
@@ -82,6 +82,30 @@
 
   <build>
     <plugins>
+      <!-- A test that counts late blocks has the machine to itself. The others mostly wait, so two run at a time. -->
+      <plugin>
+        <artifactId>maven-surefire-plugin</artifactId>
+        <executions>
+          <execution>
+            <id>default-test</id>
+            <configuration>
+              <groups>!untimed</groups>
+            </configuration>
+          </execution>
+          <execution>
+            <id>untimed</id>
+            <goals>
+              <goal>test</goal>
+            </goals>
+            <configuration>
+              <groups>untimed</groups>
+              <forkCount>2</forkCount>
+              <!-- The wallets take longest, so they start first. -->
+              <runOrder>reversealphabetical</runOrder>
+            </configuration>
+          </execution>
+        </executions>
+      </plugin>
       <plugin>
         <groupId>org.codehaus.mojo</groupId>
         <artifactId>exec-maven-plugin</artifactId>

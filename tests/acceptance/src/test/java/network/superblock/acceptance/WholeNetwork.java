@@ -11,11 +11,15 @@ import org.junit.jupiter.api.extension.ExtendWith;
 /**
  * Marks a test class that needs a whole network, and so belongs to the second tier. If its
  * constructor takes a {@link TestDevnet}, it gets a shared one. Otherwise it starts its own, and no
- * other network runs meanwhile.
+ * other network runs in its JVM meanwhile.
  */
 @Target(ElementType.TYPE)
 @Retention(RetentionPolicy.RUNTIME)
 @Inherited
 @Tag("acceptance")
 @ExtendWith(SharedDevnet.class)
-public @interface WholeNetwork {}
+public @interface WholeNetwork {
+
+  /** Tags a class that asserts nothing about speed. Two JVMs share these, after all others. */
+  String UNTIMED = "untimed";
+}

@@ -64,6 +64,11 @@ public final class ProcessDevnet extends TestDevnet {
     return new ProcessDevnet(data);
   }
 
+  /** Returns the directory of all its servers. */
+  public Path data() {
+    return data;
+  }
+
   /** Where Kafka keeps the slot topic. */
   Path slotTopic() {
     return data.resolve("kafka").resolve("log").resolve(Topic.SLOT.topicName() + "-0");

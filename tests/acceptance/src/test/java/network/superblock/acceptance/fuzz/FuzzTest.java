@@ -7,7 +7,6 @@ import com.sun.tools.attach.VirtualMachine;
 import java.lang.management.ManagementFactory;
 import java.lang.management.MemoryMXBean;
 import java.net.URI;
-import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
@@ -30,7 +29,6 @@ import network.superblock.testkit.RunningService;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
-import org.junit.jupiter.api.io.TempDir;
 
 /**
  * Random programs, as legs, simulations and ordinary transactions, must not harm a rollup. Each
@@ -49,7 +47,11 @@ class FuzzTest {
           "xt-queue-service",
           "block-store-service");
 
-  @TempDir private Path data;
+  private final ProcessDevnet network;
+
+  FuzzTest(ProcessDevnet network) {
+    this.network = network;
+  }
 
   /** The gas keeps the client's own work for an ordinary transaction well below a block time. */
   @Test
@@ -69,41 +71,39 @@ class FuzzTest {
   private void fuzz(long seed, int rounds, int mostGas) throws Exception {
     assumeTrue(Geth.isInstalled(), "geth is missing: CONTRIBUTING.md says how to build it");
     System.out.println("fuzzing with the seed " + seed);
-    try (var network = ProcessDevnet.start(data)) {
-      var fuzzer = new Fuzzer(network, seed, rounds, mostGas);
-      var signers = fuzzer.trustedKeys(rounds);
-      var sequencers = network.devnet().endpoints().sequencers().values();
-      var services = SERVICES.stream().map(network::process).toList();
-      var heapBefore = liveHeap(services);
-      var alarmsBefore = alarmsOf(sequencers);
-      var blocks = sequencers.stream().map(BlockCount::start).toList();
+    var fuzzer = new Fuzzer(network, seed, rounds, mostGas);
+    var signers = fuzzer.trustedKeys(rounds);
+    var sequencers = network.devnet().endpoints().sequencers().values();
+    var services = SERVICES.stream().map(network::process).toList();
+    var heapBefore = liveHeap(services);
+    var alarmsBefore = alarmsOf(sequencers);
+    var blocks = sequencers.stream().map(BlockCount::start).toList();
 
-      var ordinary = new ArrayList<Fuzzer.Sent>();
-      var ends = new TreeMap<String, Integer>();
-      for (var signer : signers) {
-        ordinary.add(fuzzer.sendOrdinary());
-        if (ordinary.size() % 10 == 1) {
-          fuzzer.sendBlob();
-        }
-        ends.merge(outcome(network.queue(), fuzzer.sendXt(signer)), 1, Integer::sum);
+    var ordinary = new ArrayList<Fuzzer.Sent>();
+    var ends = new TreeMap<String, Integer>();
+    for (var signer : signers) {
+      ordinary.add(fuzzer.sendOrdinary());
+      if (ordinary.size() % 10 == 1) {
+        fuzzer.sendBlob();
       }
-
-      System.out.println("the xTs ended as " + ends);
-      assertThat(ends).as("a fuzzer must reach both ends").containsOnlyKeys("ABORTED", "INCLUDED");
-      for (var sent : ordinary) {
-        Await.within(TestDevnet.LIMIT)
-            .until(() -> network.demos().rollup(sent.chain()).blockOf(sent.hash()).isPresent());
-      }
-      var honest = network.queue().submit(network.sign(Demo.PINGPONG, Accounts.user(0)));
-      assertThat(outcome(network.queue(), honest)).isEqualTo("INCLUDED");
-      blocks.forEach(BlockCount::assertOnTime);
-      assertThat(alarmsOf(sequencers)).isNotEmpty().isEqualTo(alarmsBefore);
-      assertThat(services)
-          .as("services that never ran out of memory")
-          .allMatch(ProcessHandle::isAlive);
-      assertThat(liveHeap(services) - heapBefore).as("growth of the heaps").isLessThan(200 * MIB);
-      assertThat(peakMemoryOfClients()).isNotEmpty().allMatch(peak -> peak < 1_024 * MIB);
+      ends.merge(outcome(network.queue(), fuzzer.sendXt(signer)), 1, Integer::sum);
     }
+
+    System.out.println("the xTs ended as " + ends);
+    assertThat(ends).as("a fuzzer must reach both ends").containsOnlyKeys("ABORTED", "INCLUDED");
+    for (var sent : ordinary) {
+      Await.within(TestDevnet.LIMIT)
+          .until(() -> network.demos().rollup(sent.chain()).blockOf(sent.hash()).isPresent());
+    }
+    var honest = network.queue().submit(network.sign(Demo.PINGPONG, Accounts.user(0)));
+    assertThat(outcome(network.queue(), honest)).isEqualTo("INCLUDED");
+    blocks.forEach(BlockCount::assertOnTime);
+    assertThat(alarmsOf(sequencers)).isNotEmpty().isEqualTo(alarmsBefore);
+    assertThat(services)
+        .as("services that never ran out of memory")
+        .allMatch(ProcessHandle::isAlive);
+    assertThat(liveHeap(services) - heapBefore).as("growth of the heaps").isLessThan(200 * MIB);
+    assertThat(peakMemoryOfClients()).isNotEmpty().allMatch(peak -> peak < 1_024 * MIB);
   }
 
   /** Waits until a block of each rollup holds the xT, or it has ended without a commit. */
@@ -148,7 +148,8 @@ class FuzzTest {
   private List<Long> peakMemoryOfClients() {
     return ProcessHandle.current()
         .descendants()
-        .filter(process -> process.info().commandLine().orElse("").contains("--datadir=" + data))
+        .filter(process ->
+            process.info().commandLine().orElse("").contains("--datadir=" + network.data()))
         .map(ProcessMemory::peakOf)
         .toList();
   }

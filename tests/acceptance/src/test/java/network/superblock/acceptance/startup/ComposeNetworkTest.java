@@ -27,6 +27,7 @@ import network.superblock.embedded.kafka.EmbeddedKafka;
 import network.superblock.embedded.kafka.KafkaOptions;
 import network.superblock.embedded.postgres.EmbeddedPostgres;
 import network.superblock.embedded.postgres.PostgresOptions;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
@@ -37,6 +38,7 @@ import tools.jackson.databind.json.JsonMapper;
 /** Runs the compose file's commands and settings without containers: each host gets a free port. */
 @Timeout(600)
 @WholeNetwork
+@Tag(WholeNetwork.UNTIMED)
 class ComposeNetworkTest {
 
   private static final Pattern ADDRESS = Pattern.compile("([-a-z0-9.]*):(\\d{4,5})\\b");

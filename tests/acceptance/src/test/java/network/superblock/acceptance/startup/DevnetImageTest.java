@@ -13,6 +13,7 @@ import java.util.regex.Pattern;
 import network.superblock.acceptance.WholeNetwork;
 import network.superblock.embedded.Port;
 import network.superblock.embedded.ProcessWatchdog;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
@@ -22,6 +23,7 @@ import tools.jackson.databind.json.JsonMapper;
 /** Runs the devnet image's command as a process, then its health check and {@code helm test}. */
 @Timeout(600)
 @WholeNetwork
+@Tag(WholeNetwork.UNTIMED)
 class DevnetImageTest {
 
   @TempDir private Path directory = Path.of("");

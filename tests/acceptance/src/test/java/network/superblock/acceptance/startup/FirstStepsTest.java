@@ -14,6 +14,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.regex.Pattern;
 import network.superblock.acceptance.WholeNetwork;
 import network.superblock.embedded.Port;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
@@ -21,6 +22,7 @@ import org.junit.jupiter.api.io.TempDir;
 /** Types the commands of the README into a shell. */
 @Timeout(1200)
 @WholeNetwork
+@Tag(WholeNetwork.UNTIMED)
 class FirstStepsTest {
 
   @TempDir private Path directory;

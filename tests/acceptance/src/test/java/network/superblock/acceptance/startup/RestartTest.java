@@ -20,6 +20,7 @@ import org.junit.jupiter.api.io.TempDir;
 import tools.jackson.databind.JsonNode;
 
 @WholeNetwork
+@Tag(WholeNetwork.UNTIMED)
 class RestartTest {
 
   private static final DevKey USER = Accounts.user(0);

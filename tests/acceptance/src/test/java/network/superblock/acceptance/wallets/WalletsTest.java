@@ -31,6 +31,7 @@ import network.superblock.ethereum.ChainId;
 import network.superblock.protocol.binding.XtBinding;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.api.Timeout;
@@ -43,6 +44,7 @@ import org.web3j.crypto.ContractUtils;
 @Timeout(300)
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 @WholeNetwork
+@Tag(WholeNetwork.UNTIMED)
 abstract class WalletsTest {
 
   static final ChainId A = TestDevnet.A;
