@@ -18,6 +18,10 @@ spring:
     httpclient:
       connect-timeout: 2000
       response-timeout: 30s
+# These meters would show each service's address, and get new series for each HTTP method that a stranger invents.
+management.metrics.enable:
+  http.client.requests: false
+  spring.cloud.gateway: false
 springdoc:
   swagger-ui:
     url: /api/v1/openapi.json

@@ -195,6 +195,18 @@ class ConsoleTest {
     return "http://127.0.0.1:" + of.getEnvironment().getProperty("local.server.port");
   }
 
+  @Test
+  void itsMetricsShowNoInventedMethodAndNoServicesAddress() throws Exception {
+    var invented =
+        HttpRequest.newBuilder(base.resolve("/api/v1/xts"))
+            .method("INVENTED", BodyPublishers.noBody());
+    client.send(invented.build(), BodyHandlers.discarding());
+
+    assertThat(get("/actuator/prometheus").body())
+        .contains("http_server_requests")
+        .doesNotContain("INVENTED", address(service), "spring_cloud_gateway");
+  }
+
   @ParameterizedTest
   @CsvSource({"/", "/xt/0x12", "/block/77777/5", "/search?q=1"})
   void servesThePageAndAllThatItIsMadeOf(String path) throws Exception {
