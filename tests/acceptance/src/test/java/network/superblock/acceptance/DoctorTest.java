@@ -48,6 +48,7 @@ class DoctorTest {
             "ok   the L1 publisher has ",
             "ok   the coordinator of rollup 88888 has ",
             "ok   the relayer's poorest key on rollup 77777 has ether for ",
+            "ok   the queue takes xTs",
             "ok   sbcp.slot has lost nothing",
             "on the rollups [77777, 88888]")
         .doesNotContain("ok   kafka", "ok   L1");
@@ -60,7 +61,8 @@ class DoctorTest {
     var poor = DevKey.named("a key without ether");
     doctor(Exit.OK, "--wait=100s");
 
-    assertThat(doctor(Exit.NO, "--wait=2s", "--send-xt=" + fileOf(poor)))
+    // It says that it waits only if its first round of checks ends within this time.
+    assertThat(doctor(Exit.NO, "--wait=10s", "--send-xt=" + fileOf(poor)))
         .contains("Waiting: the test xT cannot be sent", "BAD  the test xT cannot be sent")
         .contains(poor.address() + " has ether, but it has ether on none");
   }

@@ -101,7 +101,7 @@ final class FolderJoin {
       output.say("sent", hash + " to " + call.what());
     }
     return awaitNetwork(heads, wait)
-        ? end(Exit.OK, "the rollups " + chains + " take part. Run: helm test superblock --logs")
+        ? end(Exit.OK, chains + " take part. Run: helm test superblock --logs --timeout 45m")
         : end(Exit.NO, "all is sent, but the wait has ended. Run this again, or run 'doctor'");
   }
 

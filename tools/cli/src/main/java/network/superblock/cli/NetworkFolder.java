@@ -44,8 +44,10 @@ record NetworkFolder(Path root) {
 
   /** Creates the folder if it is missing, and keeps other commands out until the result closes. */
   Closeable lock() throws IOException {
-    var owner = PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString("rwx------"));
-    Files.createDirectories(file("secret"), owner);
+    var owner = PosixFilePermissions.fromString("rwx------");
+    Files.createDirectories(file("secret"), PosixFilePermissions.asFileAttribute(owner));
+    // The operator may have made this folder, and put a password into it.
+    Files.setPosixFilePermissions(file("secret"), owner);
     var channel = FileChannel.open(file(".lock"), CREATE, WRITE);
     if (channel.tryLock() == null) {
       channel.close();

@@ -96,7 +96,7 @@ final class RollupSetup {
         Finding.of(
             !admin.equals(coordinator),
             "admin",
-            "needs a key that is not the coordinator's",
+            (admin.equals(coordinator) ? "needs" : "has") + " a key that is not the coordinator's",
             "Make one with 'keys generate'."));
     for (var node : List.of(client, registry.l1())) {
       var gas = steps.stream().filter(it -> it.at().equals(node)).mapToLong(Step::gas).sum();
@@ -218,11 +218,12 @@ final class RollupSetup {
   }
 
   private void checkDeployer() {
+    var exists = client.codeAt(Create2Deployer.ADDRESS).equals(Create2Deployer.CODE);
     findings.add(
         Finding.of(
-            client.codeAt(Create2Deployer.ADDRESS).equals(Create2Deployer.CODE),
+            exists,
             "chain",
-            "needs the CREATE2 deployer at " + Create2Deployer.ADDRESS,
+            (exists ? "has" : "needs") + " the CREATE2 deployer at " + Create2Deployer.ADDRESS,
             "Deploy the deterministic deployment proxy first."));
   }
 

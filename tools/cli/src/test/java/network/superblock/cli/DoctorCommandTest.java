@@ -68,6 +68,17 @@ class DoctorCommandTest {
   }
 
   @Test
+  void aPausedOrHaltedQueueIsBad() {
+    var network = "{\"services\":[{\"name\":\"xt-queue-service\",\"kind\":\"XTS\"}]}";
+
+    answers.put("/api/v1/admission", "{\"paused\":true,\"traffic\":\"OPEN\"}");
+    assertThat(bad(network)).containsExactly("the queue is paused: run superblock resume");
+
+    answers.put("/api/v1/admission", "{\"paused\":false,\"traffic\":\"HALTED\"}");
+    assertThat(bad(network)).singleElement().asString().contains("halt --lift");
+  }
+
+  @Test
   void namesTheAccountsThatLackEther() {
     actuator(
         "superblock-service",

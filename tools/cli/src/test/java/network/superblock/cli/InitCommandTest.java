@@ -49,6 +49,7 @@ class InitCommandTest {
 
   @Test
   void theFundsThatItAsksForBuyAWholeNetwork() throws IOException {
+    var madeByHand = Files.createDirectories(network.root.resolve("secret"));
     var plan =
         network.plan(
             "--kafka " + SharedKafka.topicsOf(getClass()).bootstrapServers() + " --rollup 901");
@@ -85,6 +86,8 @@ class InitCommandTest {
         assertThat(name.equals("postgres-username") || !shown.contains(value.strip()))
             .as(name)
             .isTrue());
+    assertThat(PosixFilePermissions.toString(Files.getPosixFilePermissions(madeByHand)))
+        .isEqualTo("rwx------");
     try (var files = Files.walk(network.root)) {
       for (var file :
           files.filter(Files::isRegularFile).filter(it -> !it.endsWith(".lock")).toList()) {

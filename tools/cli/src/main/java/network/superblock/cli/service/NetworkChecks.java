@@ -51,6 +51,7 @@ public final class NetworkChecks {
         rollups(service);
         blocks("rollups:", service);
       }
+      case "XTS" -> check("the queue", () -> List.of(admission(service)));
       case "BLOCKS" -> verifyingClients(service);
       case "SUPERBLOCKS" -> {
         funds("the L1 publisher", "L1", service);
@@ -131,6 +132,18 @@ public final class NetworkChecks {
             "is registered, but takes no part in this slot",
             "wait for a new slot; the rollup starts with slot %s at the earliest"
                 .formatted(rollup.path("startingSlot").asLong(0)));
+  }
+
+  private static Finding admission(ServiceClient queue) {
+    var admission = queue.get("/api/v1/admission");
+    if (admission.path("paused").asBoolean(false)) {
+      return Finding.bad("the queue", "is paused", "run superblock resume");
+    }
+    return switch (admission.path("traffic").asString("")) {
+      case "OPEN" -> Finding.good("the queue", "takes xTs");
+      case "HALTED" -> Finding.bad("the queue", "is halted on L1", "run superblock halt --lift");
+      default -> Finding.bad("the queue", "starts no xT", "wait until it has read L1");
+    };
   }
 
   private void verifyingClients(ServiceClient store) {
