@@ -41,8 +41,8 @@ trap finish EXIT
 forward() {
   touch "$work/forwarding"
   while [ -e "$work/forwarding" ]; do
-    kubectl port-forward --namespace "$@" >/dev/null 2>&1 || sleep 1
-  done &
+    kubectl port-forward --namespace "$@" || sleep 1
+  done >/dev/null 2>&1 &
 }
 
 rpc() {
@@ -161,26 +161,30 @@ delete_leader() {
   send_xt
 }
 
-height() {
-  await 60 rpc "$SUPERBLOCK_URL/rpc/$1" eth_blockNumber
-  echo $(($(rpc "$SUPERBLOCK_URL/rpc/$1" eth_blockNumber)))
+# Notes the time of each look at a rollup's geth, and its height. The blocks' timestamps would hide a pause, because a
+# sequencer makes up for the blocks that it has missed.
+watch_blocks() {
+  local answer
+  forward "$namespace" "svc/superblock-geth-$1" "28$1:8545"
+  while [ -e "$work/forwarding" ]; do
+    answer=$(request --json '{"jsonrpc":"2.0","id":1,"method":"eth_blockNumber"}' "http://127.0.0.1:28$1") &&
+      echo "$SECONDS $answer" >>"$work/heights-$1"
+    sleep 0.4
+  done 2>/dev/null &
 }
 
-note_heights() {
-  for chain in "${rollups[@]}"; do height "$chain" >"$work/height-$chain"; done
-}
-
-# Prints the most seconds between two blocks of a rollup since note_heights.
-longest_pause() {
-  local number last time before='' longest=0
-  last=$(height "$1")
-  for ((number = $(cat "$work/height-$1"); number <= last; number++)); do
-    time=$(rpc "$SUPERBLOCK_URL/rpc/$1" eth_getBlockByNumber "[\"$(printf 0x%x $number)\", false]" |
-      jq -er .timestamp)
-    if ((${before:-time} + longest < time)); then longest=$((time - before)); fi
-    before=$time
+forget_pauses() {
+  for chain in "${rollups[@]}"; do
+    : >"$work/heights-$chain"
+    await 60 test -s "$work/heights-$chain"
   done
-  echo $longest
+}
+
+# Prints the most seconds without a new block of a rollup, from forget_pauses until now.
+longest_pause() {
+  echo "$SECONDS now" | cat "$work/heights-$1" - |
+    awk '$2 != height { if (NR > 1 && $1 - since > most) most = $1 - since; height = $2; since = $1 }
+      END { print most + 0 }'
 }
 
 # Prints the seconds from the moment when Kubernetes stopped a rollup's sequencer until the new one was ready.
@@ -195,7 +199,7 @@ restart_time() {
 
 upgrade() {
   SKIP_MAVEN=1 deploy/images.sh "$registry" "$version-next"
-  note_heights
+  forget_pauses
   keep_sending &
   await 180 test -s "$work/sent"
   : >"$work/sent"
@@ -213,22 +217,26 @@ upgrade() {
   done
 }
 
+# Helm does not wait for the last upgrade's old pods to end, so they are left out.
 pods() {
   kubectl get pods -l app.kubernetes.io/instance=superblock -o json |
     jq -c '[.items[] | select(.metadata.ownerReferences[0].kind | IN("ReplicaSet", "StatefulSet"))
-      | [.metadata.uid, .status.containerStatuses[].restartCount]] | sort'
+      | select(.metadata.deletionTimestamp | not) | [.metadata.uid, .status.containerStatuses[].restartCount]] | sort'
 }
 
 upgrade_to_wrong_tag() {
   local before
   before=$(pods)
-  note_heights
+  forget_pauses
   refused pre-upgrade release --set defaults.image.tag=wrong,checks.imagePullSeconds=30
   [ "$(pods)" = "$before" ] || fail "a pod was replaced or has restarted"
   for chain in "${rollups[@]}"; do
     pause=$(longest_pause "$chain")
-    ((pause == 1)) || fail "rollup $chain paused for $pause s"
+    # A block comes every second, and the looks are cut to whole seconds.
+    ((pause <= 2)) || fail "rollup $chain paused for $pause s"
   done
+  helm rollback superblock "$(helm history superblock -o json | jq '.[] | select(.status == "deployed").revision')"
+  [ "$(pods)" = "$before" ] || fail "the rollback has replaced a pod"
   send_xt
 }
 
@@ -264,6 +272,7 @@ step "8 join two rollups" ./superblock rollup join --network "$net"
 step "9 helm test: an xT is final" helm test superblock --logs --timeout 10m
 step "  send an xT" send_xt
 step "  start traffic" start_traffic
+for chain in "${rollups[@]}"; do watch_blocks "$chain"; done
 step "  delete the leader's pod" delete_leader
 step "  upgrade under traffic" upgrade
 cat "$work/notes"
