@@ -9,6 +9,7 @@ import static network.superblock.messages.Scalars.write;
 
 import network.superblock.ethereum.BlockNumber;
 import network.superblock.ethereum.block.BlockRef;
+import network.superblock.ethereum.signature.Signature;
 import network.superblock.messages.v1.RollupV1;
 import network.superblock.protocol.Slot;
 import network.superblock.protocol.UntrustedText;
@@ -18,6 +19,7 @@ import network.superblock.protocol.message.BlockRequest;
 import network.superblock.protocol.message.BlockVerdict;
 import network.superblock.protocol.message.BlockVerdict.CheckedBy;
 import network.superblock.protocol.message.CandidateBlock;
+import network.superblock.protocol.message.HeadSignature;
 import network.superblock.protocol.message.L2Block;
 import network.superblock.protocol.message.PairChanges;
 import network.superblock.protocol.message.ProtocolMessage;
@@ -73,7 +75,28 @@ final class BlockCodec {
     if (!block.evidence().equals(BlockEvidence.NONE)) {
       out.setEvidence(toWire(block.evidence()));
     }
+    if (!block.head().equals(HeadSignature.NONE)) {
+      out.setHead(toWire(block.head()));
+    }
     return out.build();
+  }
+
+  static RollupV1.HeadSignature toWire(HeadSignature head) {
+    return RollupV1.HeadSignature.newBuilder()
+        .setRewinds(head.rewinds())
+        .setMailboxRoots(write(head.mailboxRoots()))
+        .setSignature(write(head.signature()))
+        .build();
+  }
+
+  static HeadSignature fromWire(boolean present, RollupV1.HeadSignature in) {
+    if (!present) {
+      return HeadSignature.NONE;
+    }
+    var size = in.getSignature().size();
+    Scalars.require(size == 0 || size == Signature.SIZE, "signature", "does not have 64 bytes");
+    return new HeadSignature(
+        in.getRewinds(), hash(in.getMailboxRoots(), "mailbox_roots"), bytes(in.getSignature()));
   }
 
   /** A block, or a candidate block if it is marked so. */
@@ -96,7 +119,8 @@ final class BlockCodec {
         bytes(in.getBlock()),
         bytes(in.getRequestsList(), MAX_REQUESTS, "requests"),
         fromWire(in.getEvidence()),
-        RewindCodec.broken(in.getBrokenXtsList()));
+        RewindCodec.broken(in.getBrokenXtsList()),
+        fromWire(in.hasHead(), in.getHead()));
   }
 
   private static RollupV1.BlockEvidence toWire(BlockEvidence evidence) {

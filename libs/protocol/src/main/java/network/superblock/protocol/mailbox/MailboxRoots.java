@@ -4,6 +4,9 @@ import java.util.Collections;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import network.superblock.ethereum.ChainId;
+import network.superblock.ethereum.Hash32;
+import network.superblock.ethereum.abi.AbiWord;
+import network.superblock.ethereum.hash.Keccak256;
 
 /**
  * A rollup's mailbox as it is proven under a block's state root.
@@ -22,6 +25,23 @@ public record MailboxRoots(SortedMap<ChainId, PairRoots> pairs) {
   /** The roots towards {@code peer}; zero roots where no message was ever exchanged. */
   public PairRoots towards(ChainId peer) {
     return pairs.getOrDefault(peer, PairRoots.NONE);
+  }
+
+  /**
+   * Returns the hash that a signed head holds: the Keccak-256 of the 32-byte words peer, inbox root
+   * and outbox root, by ascending peer. It leaves out the peers whose roots are both zero.
+   */
+  public Hash32 hash() {
+    var hasher = new Keccak256();
+    pairs.forEach((peer, roots) -> {
+      if (!roots.equals(PairRoots.NONE)) {
+        hasher
+            .update(AbiWord.of(peer).bytes())
+            .update(roots.inbox().bytes())
+            .update(roots.outbox().bytes());
+      }
+    });
+    return Hash32.of(hasher.digest());
   }
 
   /** Returns these roots, overwritten by those that a later block changed. */

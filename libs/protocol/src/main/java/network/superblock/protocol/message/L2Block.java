@@ -18,6 +18,7 @@ import network.superblock.protocol.XtId;
  * @param requests its execution layer requests (EIP-7685); the header holds their hash alone, and
  *     an execution client asks for all of them
  * @param broken the committed xTs that an OP rollup gives up with this block
+ * @param head its signed head; a candidate block has none
  */
 public record L2Block(
     Slot slot,
@@ -29,13 +30,40 @@ public record L2Block(
     Bytes block,
     List<Bytes> requests,
     BlockEvidence evidence,
-    List<BrokenXt> broken)
+    List<BrokenXt> broken,
+    HeadSignature head)
     implements ProtocolMessage {
 
   public L2Block {
     includedXts = List.copyOf(includedXts);
     requests = List.copyOf(requests);
     broken = List.copyOf(broken);
+  }
+
+  /** Makes a block whose head is not signed. */
+  public L2Block(
+      Slot slot,
+      ChainId chain,
+      BlockNumber number,
+      Hash32 hash,
+      Hash32 parentHash,
+      List<XtId> includedXts,
+      Bytes block,
+      List<Bytes> requests,
+      BlockEvidence evidence,
+      List<BrokenXt> broken) {
+    this(
+        slot,
+        chain,
+        number,
+        hash,
+        parentHash,
+        includedXts,
+        block,
+        requests,
+        evidence,
+        broken,
+        HeadSignature.NONE);
   }
 
   /** Makes a block that gives up no xT. */
@@ -55,7 +83,17 @@ public record L2Block(
   /** Returns this block with the xTs that the rollup gives up. */
   public L2Block givingUp(List<BrokenXt> xts) {
     return new L2Block(
-        slot, chain, number, hash, parentHash, includedXts, block, requests, evidence, xts);
+        slot, chain, number, hash, parentHash, includedXts, block, requests, evidence, xts, head);
+  }
+
+  /** Returns this block with the sequencer's count of rewinds, and without a signature. */
+  public L2Block withRewinds(long rewinds) {
+    return withHead(new HeadSignature(rewinds, Hash32.ZERO, Bytes.EMPTY));
+  }
+
+  public L2Block withHead(HeadSignature signed) {
+    return new L2Block(
+        slot, chain, number, hash, parentHash, includedXts, block, requests, evidence, broken, signed);
   }
 
   /** Counts the bytes that make up nearly all of the block's record. */

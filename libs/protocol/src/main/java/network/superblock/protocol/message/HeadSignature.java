@@ -1,0 +1,30 @@
+package network.superblock.protocol.message;
+
+import network.superblock.ethereum.Bytes;
+import network.superblock.ethereum.Hash32;
+
+/**
+ * What a sequencer signs about a block beside its chain, number and hash, and the signature. See
+ * docs/protocol.md, "Signed heads".
+ *
+ * @param rewinds how often the sequencer had abandoned blocks that it had sent, before this one
+ * @param mailboxRoots the {@link network.superblock.protocol.mailbox.MailboxRoots#hash() hash} of
+ *     all of the mailbox's roots after the block
+ * @param signature 64 bytes as in EIP-2098; empty while the head is not signed
+ */
+public record HeadSignature(long rewinds, Hash32 mailboxRoots, Bytes signature) {
+
+  /** Stands in an anchor, in a candidate block, and in a block that is not signed yet. */
+  public static final HeadSignature NONE = new HeadSignature(0, Hash32.ZERO, Bytes.EMPTY);
+
+  public HeadSignature {
+    if (rewinds < 0) {
+      throw new IllegalArgumentException("rewinds must not be negative");
+    }
+  }
+
+  /** Says whether there is a signature, valid or not. */
+  public boolean isSigned() {
+    return !signature.isEmpty();
+  }
+}

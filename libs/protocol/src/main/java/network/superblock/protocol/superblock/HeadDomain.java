@@ -1,0 +1,101 @@
+package network.superblock.protocol.superblock;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import java.util.Optional;
+import network.superblock.ethereum.Address;
+import network.superblock.ethereum.Bytes;
+import network.superblock.ethereum.ChainId;
+import network.superblock.ethereum.Hash32;
+import network.superblock.ethereum.abi.AbiWord;
+import network.superblock.ethereum.block.BlockRef;
+import network.superblock.ethereum.hash.Keccak256;
+import network.superblock.ethereum.signature.Signature;
+import network.superblock.ethereum.signature.Signer;
+import network.superblock.protocol.NetworkId;
+import network.superblock.protocol.message.HeadSignature;
+import network.superblock.protocol.message.L2Block;
+
+/**
+ * A network's EIP-712 domain for the heads of its rollups, as {@code SuperblockSettlement} has it.
+ * It is safe for many threads. See docs/protocol.md, "Signed heads".
+ */
+public final class HeadDomain {
+
+  private static final Hash32 DOMAIN_TYPE =
+      hash("EIP712Domain(string name,string version,bytes32 salt)");
+  private static final Hash32 HEAD_TYPE =
+      hash("Head(uint256 chainId,uint64 number,bytes32 hash,bytes32 mailboxRoots,uint64 rewinds)");
+
+  private final Bytes prefix;
+
+  public HeadDomain(NetworkId network) {
+    var separator = hash(DOMAIN_TYPE, hash("Superblock"), hash("1"), hash(network.value()));
+    prefix = Bytes.fromHex("1901").concat(separator.bytes());
+  }
+
+  /** Returns the hash that the sequencer signs. It does not depend on the head's signature. */
+  public Hash32 digest(ChainId chain, BlockRef block, HeadSignature head) {
+    return Keccak256.hash(preimage(chain, block, head));
+  }
+
+  /**
+   * Returns the block with its head signed. It keeps the block's count of rewinds. A remote signer
+   * blocks the caller, and throws if it does not answer.
+   *
+   * @param mailboxRoots the hash of all of the mailbox's roots after the block
+   */
+  public L2Block sign(L2Block block, Hash32 mailboxRoots, Signer signer) {
+    return block.withHead(
+        sign(block.chain(), block.ref(), mailboxRoots, block.head().rewinds(), signer));
+  }
+
+  /** Signs a head, for a caller that has no whole block. */
+  public HeadSignature sign(
+      ChainId chain, BlockRef block, Hash32 mailboxRoots, long rewinds, Signer signer) {
+    var unsigned = new HeadSignature(rewinds, mailboxRoots, Bytes.EMPTY);
+    // A remote signer hashes what it is sent, so it gets the digest's preimage.
+    var signature = signer.signHashOf(preimage(chain, block, unsigned));
+    return new HeadSignature(rewinds, mailboxRoots, signature.bytes());
+  }
+
+  /** Recovers who signed the block's head; see {@link #signerOf(ChainId, BlockRef, HeadSignature)}. */
+  public Optional<Address> signerOf(L2Block block) {
+    return signerOf(block.chain(), block.ref(), block.head());
+  }
+
+  /**
+   * Recovers who signed a head. It is empty if there is no signature, or one that the settlement
+   * contract would refuse. Almost any 64 bytes yield some address, so the caller must compare it
+   * with the sequencer's.
+   */
+  public Optional<Address> signerOf(ChainId chain, BlockRef block, HeadSignature head) {
+    return head.signature().size() == Signature.SIZE
+        ? new Signature(head.signature()).signerOf(digest(chain, block, head))
+        : Optional.empty();
+  }
+
+  private Bytes preimage(ChainId chain, BlockRef block, HeadSignature head) {
+    var struct =
+        hash(
+            HEAD_TYPE,
+            AbiWord.of(chain),
+            AbiWord.of(block.number().value()),
+            block.hash(),
+            head.mailboxRoots(),
+            AbiWord.of(head.rewinds()));
+    return prefix.concat(struct.bytes());
+  }
+
+  private static Hash32 hash(String text) {
+    return Hash32.of(Keccak256.hash(text.getBytes(UTF_8)));
+  }
+
+  private static Hash32 hash(Hash32... words) {
+    var hasher = new Keccak256();
+    for (var word : words) {
+      hasher.update(word.bytes());
+    }
+    return Hash32.of(hasher.digest());
+  }
+}
