@@ -5,7 +5,7 @@ import { STATUS_OF } from './state/superblocks.js';
 
 const XT_EVENTS = ['QUEUED', 'REQUEUED', 'PUT_OFF', 'REORGED', 'ROLLED_BACK', 'STARTED', 'COMMITTED', 'ABORTED', 'INCLUDED',
   'SETTLED', 'PUBLISHED', 'FINALIZED', 'EXPIRED', 'WITHDRAWN', 'REPLACED', 'WITHDRAWING', 'REWOUND', 'BROKEN'];
-const SLOT_EVENTS = ['StartSlot', 'RollBackAndStartSlot', 'StartSc', 'Decided', 'RequestSeal', 'SlotClosed', 'AdoptCandidate'];
+const SLOT_EVENTS = ['StartSlot', 'RollBackAndStartSlot', 'StartSc', 'Decided', 'RequestSeal', 'SlotClosed', 'XtsOverdue'];
 const SEQUENCER_EVENTS = ['vote', 'withdrawal', 'block', 'alarm'];
 const GATEWAY_EVENTS = ['SyncChanged', 'PeerBanned'];
 const ITEMS = 12;

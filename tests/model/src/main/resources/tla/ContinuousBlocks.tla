@@ -11,7 +11,8 @@
 (* another instance with the same participants. Records of a leader that     *)
 (* lost its place are dropped by every reader, so they are no steps here.    *)
 (* An instance runs a bundle, which commits as a whole like one large xT.    *)
-(* The module Bundles follows the single xTs.                                *)
+(* The module Bundles follows the single xTs. The publisher is honest here;  *)
+(* the module DishonestPublisher has one that is not.                        *)
 EXTENDS Naturals, Sequences, FiniteSets, TLC
 
 CONSTANTS
@@ -22,7 +23,7 @@ CONSTANTS
   MaxBlocks,      \* of one rollup; more only if they hold an xT
   MaxVotes,       \* of one rollup in one instance
   MaxVersion,     \* 2: messages may come out differently when an xT runs again
-  MaxCrashes, MaxRejections, MaxAdoptions,
+  MaxCrashes, MaxRejections, MaxAbsent,
   Fault,          \* the rule that is left out, to see what it is good for; "none"
   a, b, c
 
@@ -45,24 +46,24 @@ VARIABLES
 
   \* The block store.
   accepted,    \* per rollup: its accepted blocks, each as the set of instances in its top
-  overtaken,   \* per rollup: a candidate block was accepted in place of its own block, and it does not know yet
 
   \* The rollup.
   chain,       \* the blocks of its execution client
   sent,        \* how many of them were sent
-  refused,     \* the first one that is not accepted: "no" rejection, "breaks" an xT, or "disputed" for another reason
+  refused,     \* the first one that is not accepted: is it rejected?
   known,       \* the last own instance whose decision the sequencer has read
   number,      \* of its last vote
   mode,        \* "free", "voted", "asked" (withdrawn, no answer yet) or "down"
 
-  crashes, rejections, adoptions
+  crashes, rejections,
+  absent       \* the rollups that no longer hold up their partners
 
 log    == <<started, decision, slotOf, basis, slot, closed, settled>>
 votes  == <<unread, current, withdrawn, late, version>>
-store  == <<accepted, overtaken>>
+store  == <<accepted>>
 blocks == <<chain, sent, refused>>
 seq    == <<known, number, mode>>
-counts == <<crashes, rejections, adoptions>>
+counts == <<crashes, rejections, absent>>
 vars   == <<log, released, votes, store, blocks, seq, counts>>
 
 -----------------------------------------------------------------------------
@@ -82,7 +83,6 @@ Nothing == [type |-> "none", number |-> 0, parent |-> 0, sends |-> 0, reads |-> 
 VoteOn(k, parent, sends, reads, verdict) ==
   [type |-> "vote", number |-> k, parent |-> parent, sends |-> sends, reads |-> reads, verdict |-> verdict]
 Withdrawal(k) == [Nothing EXCEPT !.type = "withdrawal", !.number = k]
-Lost == 99   \* the parent of a candidate block whose parent is no block of the rollup any more
 
 (* Decided 1 up to slot s, and in no accepted block of r among the first n.  *)
 Outstanding(r, s, n) == {i \in Own(r) \cap Committed : slotOf[i] <= s} \ Held(accepted[r], n)
@@ -104,14 +104,13 @@ Init ==
   /\ late = [r \in Rollups |-> Nothing]
   /\ version = [r \in Rollups |-> 1]
   /\ accepted = [r \in Rollups |-> <<>>]
-  /\ overtaken = [r \in Rollups |-> FALSE]
   /\ chain = [r \in Rollups |-> <<>>]
   /\ sent = [r \in Rollups |-> 0]
-  /\ refused = [r \in Rollups |-> "no"]
+  /\ refused = [r \in Rollups |-> FALSE]
   /\ known = [r \in Rollups |-> 0]
   /\ number = [r \in Rollups |-> 0]
   /\ mode = [r \in Rollups |-> "free"]
-  /\ crashes = 0 /\ rejections = 0 /\ adoptions = 0
+  /\ crashes = 0 /\ rejections = 0 /\ absent = {}
 
 -----------------------------------------------------------------------------
 (* The publisher                                                             *)
@@ -211,7 +210,7 @@ P7_Seal ==
 RECURSIVE Closure(_, _)
 (* Rollups that share one of these xTs with one left out are left out too.   *)
 Closure(out, xts) ==
-  LET more == out \cup UNION {Participants[i] : i \in {j \in xts : Participants[j] \cap out # {}}}
+  LET more == out \cup UNION {Participants[i] : i \in {j \in xts : Participants[j] \cap (out \ absent) # {}}}
   IN IF more = out \/ Fault = "a cut leaves out only who is late" THEN out ELSE Closure(more, xts)
 
 (* The last of the first n accepted blocks below which no xT is younger.     *)
@@ -256,28 +255,25 @@ MustWait(r) ==
        v.verdict = "accepted" /\ v.parent = Len(accepted[r]) /\ v.number > withdrawn[r]
 
 AcceptBlock(r) ==
-  /\ r \in Honest /\ refused[r] = "no" /\ ~overtaken[r]
+  /\ r \in Honest /\ ~refused[r]
   /\ Len(accepted[r]) < sent[r]
   /\ accepted' = [accepted EXCEPT ![r] = Append(@, chain[r][Len(@) + 1])]
-  /\ UNCHANGED <<log, released, votes, overtaken, blocks, seq, counts>>
+  /\ UNCHANGED <<log, released, votes, blocks, seq, counts>>
 
 RejectBlock(r) ==
-  /\ r \in Honest /\ refused[r] = "no" /\ ~overtaken[r] /\ rejections < MaxRejections
+  /\ r \in Honest /\ ~refused[r] /\ rejections < MaxRejections
   /\ Len(accepted[r]) < sent[r]
-  /\ \E why \in {"breaks", "disputed"} : refused' = [refused EXCEPT ![r] = why]
+  /\ refused' = [refused EXCEPT ![r] = TRUE]
   /\ rejections' = rejections + 1
-  /\ UNCHANGED <<log, released, votes, store, chain, sent, seq, crashes, adoptions>>
+  /\ UNCHANGED <<log, released, votes, store, chain, sent, seq, crashes, absent>>
 
-(* A rollup stayed away too long with xTs of a sealed slot: the candidate    *)
-(* block of the last one counts as its block.                                *)
-AdoptCandidate(r) ==
-  /\ adoptions < MaxAdoptions
+(* A rollup stayed away too long with xTs of a sealed slot: from now on its  *)
+(* partners settle without it.                                               *)
+LosePatience(r) ==
+  /\ Cardinality(absent) < MaxAbsent /\ r \notin absent
   /\ Outstanding(r, slot - 1, Len(accepted[r])) # {}
-  /\ sent[r] <= Len(accepted[r]) \/ Fault = "an adoption does not wait for blocks under way"
-  /\ accepted' = [accepted EXCEPT ![r] = Append(@, Due(r))]
-  /\ overtaken' = [overtaken EXCEPT ![r] = r \in Honest]
-  /\ adoptions' = adoptions + 1
-  /\ UNCHANGED <<log, released, votes, blocks, seq, crashes, rejections>>
+  /\ absent' = absent \cup {r}
+  /\ UNCHANGED <<log, released, votes, store, blocks, seq, crashes, rejections>>
 
 -----------------------------------------------------------------------------
 (* The sequencer                                                             *)
@@ -292,19 +288,18 @@ Draft(r) == {i \in Own(r) \cap Committed : i <= known[r]} \ All(chain[r])
 (* is then a vote against it; here r votes for it all the same, and the      *)
 (* digests must show it.                                                     *)
 Q3_Vote(r) ==
-  /\ mode[r] = "free" /\ At(r) # 0 /\ Running(At(r)) /\ refused[r] = "no" /\ number[r] < MaxVotes
+  /\ mode[r] = "free" /\ At(r) # 0 /\ Running(At(r)) /\ ~refused[r] /\ number[r] < MaxVotes
   /\ LET peer == CHOOSE s \in Participants[At(r)] : s # r
-         parent == IF overtaken[r] THEN Lost ELSE Len(chain[r])
      IN \E sends \in version[r]..(IF number[r] = 0 THEN version[r] ELSE MaxVersion), reads \in 1..version[peer] :
           /\ version' = [version EXCEPT ![r] = sends]
-          /\ Arrive(r, VoteOn(number[r] + 1, parent, sends, reads, "waits"))
+          /\ Arrive(r, VoteOn(number[r] + 1, Len(chain[r]), sends, reads, "waits"))
   /\ number' = [number EXCEPT ![r] = @ + 1]
   /\ mode' = [mode EXCEPT ![r] = "voted"]
   /\ UNCHANGED <<log, released, withdrawn, late, store, blocks, known, counts>>
 
 (* A block is due without a vote that waits.                                 *)
 Q6_MakeBlock(r) ==
-  /\ mode[r] = "free" /\ refused[r] # "breaks" /\ (HasRoom(r) \/ Draft(r) # {})
+  /\ mode[r] = "free" /\ (HasRoom(r) \/ Draft(r) # {})
   /\ chain' = [chain EXCEPT ![r] = Append(@, Draft(r))]
   /\ sent' = [sent EXCEPT ![r] = Len(chain'[r])]
   /\ UNCHANGED <<log, released, votes, store, refused, seq, counts>>
@@ -353,34 +348,12 @@ Q5_ReadDecided(r) ==
   /\ mode' = [mode EXCEPT ![r] = "free"]
   /\ UNCHANGED <<log, released, votes, store, refused, counts>>
 
-(* A block that breaks no xT stays, and is sent again until somebody has     *)
-(* mended the cause of its rejection.                                        *)
+(* A rejected block stays, and is sent again until somebody has mended the   *)
+(* cause of its rejection.                                                   *)
 Q9_Mended(r) ==
-  /\ refused[r] = "disputed"
-  /\ refused' = [refused EXCEPT ![r] = "no"]
+  /\ refused[r]
+  /\ refused' = [refused EXCEPT ![r] = FALSE]
   /\ UNCHANGED <<log, released, votes, store, chain, sent, seq, counts>>
-
-(* A sibling takes the place of a block that breaks an xT. What was built on *)
-(* that one is gone, and no vote on it can win.                              *)
-Q9_Replace(r) ==
-  /\ refused[r] = "breaks" \/ (refused[r] = "disputed" /\ Fault = "every rejection costs blocks")
-  /\ mode[r] # "down"
-  /\ chain' = [chain EXCEPT ![r] = UpTo(@, Len(accepted[r]) + 1)]
-  /\ sent' = [sent EXCEPT ![r] = Len(accepted[r]) + 1]
-  /\ refused' = [refused EXCEPT ![r] = "no"]
-  /\ LET Without(v) == IF v.type = "vote" /\ v.parent > Len(accepted[r]) THEN [v EXCEPT !.parent = Lost] ELSE v
-     IN /\ unread' = [unread EXCEPT ![r] = [k \in DOMAIN @ |-> Without(@[k])]]
-        /\ current' = [current EXCEPT ![r] = Without(@)]
-        /\ late' = [late EXCEPT ![r] = Without(@)]
-  /\ UNCHANGED <<log, released, withdrawn, version, store, seq, counts>>
-
-(* The rollup learns that a candidate block counts as its block.             *)
-Q1_AdoptAccepted(r) ==
-  /\ overtaken[r] /\ mode[r] # "down" /\ \A i \in All(accepted[r]) : i <= known[r]
-  /\ chain' = [chain EXCEPT ![r] = accepted[r]]
-  /\ sent' = [sent EXCEPT ![r] = Len(accepted[r])]
-  /\ overtaken' = [overtaken EXCEPT ![r] = FALSE]
-  /\ UNCHANGED <<log, released, votes, accepted, refused, seq, counts>>
 
 (* The vote that was sent last may still be on its way.                      *)
 Crash(r) ==
@@ -396,7 +369,7 @@ Crash(r) ==
         /\ late' = [late EXCEPT ![r] = unread[r][Len(unread[r])]]
         /\ unread' = [unread EXCEPT ![r] = UpTo(@, Len(@) - 1)]
         /\ UNCHANGED current
-  /\ UNCHANGED <<log, released, withdrawn, version, store, blocks, known, number, rejections, adoptions>>
+  /\ UNCHANGED <<log, released, withdrawn, version, store, blocks, known, number, rejections, absent>>
 
 LateVoteArrives(r) ==
   /\ late[r] # Nothing
@@ -409,7 +382,7 @@ LateVoteArrives(r) ==
 (* may still be on its way.                                                  *)
 Restart(r) ==
   /\ mode[r] = "down"
-  /\ \E base \in IF overtaken[r] THEN {accepted[r]} ELSE {chain[r], UpTo(chain[r], sent[r])} :
+  /\ \E base \in {chain[r], UpTo(chain[r], sent[r])} :
      LET ended == {i \in Own(r) : i <= started /\ ~Running(i)}
          open == {i \in Own(r) : Running(i)}
          last == IF ended = {} THEN 0 ELSE Max(ended)
@@ -423,11 +396,10 @@ Restart(r) ==
                 /\ number' = [number EXCEPT ![r] = 0]
                 /\ UNCHANGED unread
            ELSE /\ mode' = [mode EXCEPT ![r] = "asked"]
-                /\ sent' = [sent EXCEPT ![r] = IF overtaken[r] THEN Len(accepted[r]) ELSE @]
+                /\ UNCHANGED sent
                 \* One more than the last number in the topic: that covers a vote on its way.
                 /\ number' = [number EXCEPT ![r] = IF late[r] = Nothing THEN @ + 1 ELSE @]
                 /\ unread' = [unread EXCEPT ![r] = Append(@, Withdrawal(number'[r]))]
-  /\ overtaken' = [overtaken EXCEPT ![r] = FALSE]
   /\ UNCHANGED <<log, current, withdrawn, late, version, accepted, refused, counts>>
 
 -----------------------------------------------------------------------------
@@ -451,17 +423,17 @@ SendAnyBlock(r) ==
   /\ r \in Liars /\ ~MustWait(r)
   /\ Len(accepted[r]) < MaxBlocks \/ Due(r) # {}
   /\ accepted' = [accepted EXCEPT ![r] = Append(@, Due(r))]
-  /\ UNCHANGED <<log, released, votes, overtaken, blocks, seq, counts>>
+  /\ UNCHANGED <<log, released, votes, blocks, seq, counts>>
 
 -----------------------------------------------------------------------------
 Next ==
   \/ P0_NewLeader \/ P2_StartSC \/ P7_Seal \/ P8_P9_Close
   \/ \E i \in Instances : P3_Commit(i) \/ P5_Abort(i)
-  \/ \E r \in Rollups : P4_ReadVote(r) \/ AcceptCandidate(r) \/ AdoptCandidate(r)
+  \/ \E r \in Rollups : P4_ReadVote(r) \/ AcceptCandidate(r) \/ LosePatience(r)
   \/ \E r \in Honest :
        \/ AcceptBlock(r) \/ RejectBlock(r)
-       \/ Q1_AdoptAccepted(r) \/ Q3_Vote(r) \/ Q5_ReadDecided(r) \/ Q6_MakeBlock(r) \/ Q7_Withdraw(r)
-       \/ Q7_ReadReleased(r) \/ Q8_KeepBack(r) \/ Q9_Mended(r) \/ Q9_Replace(r)
+       \/ Q3_Vote(r) \/ Q5_ReadDecided(r) \/ Q6_MakeBlock(r) \/ Q7_Withdraw(r)
+       \/ Q7_ReadReleased(r) \/ Q8_KeepBack(r) \/ Q9_Mended(r)
        \/ Crash(r) \/ LateVoteArrives(r) \/ Restart(r)
   \/ \E r \in Liars : LieInAVote(r) \/ WithdrawForNoReason(r) \/ SendAnyBlock(r)
 
@@ -489,30 +461,25 @@ SameMessages == \A i \in Committed : Agree(i, basis[i])
 NothingInvented == \A i \in Committed : \A r \in Participants[i] : basis[i][r].verdict # "invented"
 
 ConsistentCut ==
-  \A i \in Committed : \A r, s \in Participants[i] :
+  \A i \in Committed : \A r, s \in Participants[i] \ absent :
     i \in Held(accepted[r], settled[r]) => i \in Held(accepted[s], settled[s])
 
 Ordered ==
   /\ \A r \in Rollups : settled[r] <= Len(accepted[r])
-  /\ \A r \in Honest : sent[r] <= Len(chain[r]) /\ (overtaken[r] \/ Len(accepted[r]) <= sent[r])
+  /\ \A r \in Honest : sent[r] <= Len(chain[r]) /\ Len(accepted[r]) <= sent[r]
 
 (* A due block can be made, whatever happens outside the rollup.             *)
 NeverBlocked ==
   \A r \in Honest :
-    \/ refused[r] = "breaks" \/ ~HasRoom(r)
+    \/ ~HasRoom(r)
     \/ ENABLED Q6_MakeBlock(r) \/ ENABLED Q7_Withdraw(r) \/ ENABLED Q8_KeepBack(r)
 
 OneDecision == [][\A i \in Instances : decision[i] # "none" => decision'[i] = decision[i]]_vars
 
 SettledHeadsRise == [][\A r \in Rollups : settled'[r] >= settled[r]]_vars
 
-(* A sent block stays, unless it breaks an xT, or the rollup had stayed away *)
-(* when it was sent.                                                         *)
 SentBlocksStay ==
-  [][\A r \in Honest :
-       /\ refused[r] # "breaks" /\ ~overtaken[r] =>
-            Len(chain'[r]) >= sent[r] /\ UpTo(chain'[r], sent[r]) = UpTo(chain[r], sent[r])
-       /\ ~overtaken[r] /\ overtaken'[r] => sent[r] < Len(accepted'[r])]_vars
+  [][\A r \in Honest : Len(chain'[r]) >= sent[r] /\ UpTo(chain'[r], sent[r]) = UpTo(chain[r], sent[r])]_vars
 
 -----------------------------------------------------------------------------
 (* Values for the configurations                                             *)

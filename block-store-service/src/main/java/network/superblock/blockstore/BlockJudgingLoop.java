@@ -28,7 +28,7 @@ import network.superblock.protocol.message.BlockRequest;
 import network.superblock.protocol.message.FinalityReport;
 import network.superblock.protocol.message.InputOffsets;
 import network.superblock.protocol.message.RewindReport;
-import network.superblock.protocol.message.SlotRecord.AdoptCandidate;
+import network.superblock.protocol.message.SlotRecord.XtsOverdue;
 import network.superblock.service.inbox.InboxOptions;
 import network.superblock.service.kafka.ReadFrom;
 import network.superblock.service.kafka.Receiver;
@@ -64,7 +64,7 @@ final class BlockJudgingLoop extends LeaderLoop<BlockJudgingLoop.Input> {
   private record Answered(ChainId chain, ChainInput answer) implements Input {}
 
   /** The block store acts on the record once it has read the block topic up to {@code end}. */
-  private record AwaitingTopicEnd(AdoptCandidate record, InputOffsets end) implements Input {}
+  private record AwaitingTopicEnd(XtsOverdue record, InputOffsets end) implements Input {}
 
   /** A trusted node has named its finalized block. */
   private record NodeAnswered(FinalityReport report) implements Input {}

@@ -21,7 +21,7 @@ import network.superblock.protocol.message.CandidateBlock;
 import network.superblock.protocol.message.L2Block;
 import network.superblock.protocol.message.SequencerClaim;
 import network.superblock.protocol.message.SlotRecord;
-import network.superblock.protocol.message.SlotRecord.AdoptCandidate;
+import network.superblock.protocol.message.SlotRecord.XtsOverdue;
 import network.superblock.protocol.message.SlotRecord.Decided;
 import network.superblock.protocol.message.SlotRecord.LeaderClaim;
 import network.superblock.protocol.message.SlotRecord.Opens;
@@ -98,7 +98,7 @@ final class InputRouter {
           StartSc _,
           VoteReleased _,
           Decided _,
-          AdoptCandidate _,
+          XtsOverdue _,
           RequestSeal _,
           LeaderClaim _ -> {}
     }
@@ -111,7 +111,7 @@ final class InputRouter {
       // A decision names no rollups, so all get it. Those that took no part ignore it.
       case Decided _ -> union(known, inputs.keySet());
       case VoteReleased released -> List.of(released.chain());
-      case AdoptCandidate adopt -> List.of(adopt.chain());
+      case XtsOverdue overdue -> List.of(overdue.chain());
       case SlotClosed _, RequestSeal _, LeaderClaim _ -> List.of();
     };
   }

@@ -167,21 +167,18 @@ class BlockStoreTest {
   }
 
   @Test
-  void givesARollupThatStaysAwayItsCandidateBlock() {
+  void breaksTheOverdueXtsOfARollupThatHasLeft() {
     var xt = TestRollup.xt("away " + publisher.slot(), b, partner);
     var instance = publisher.start(xt);
-    var next = b.next().holding(xt).ended();
-    var candidate = next.seal();
+    var candidate = b.next().holding(xt).ended().seal();
     store.vote(instance, 1, candidate);
     assertThat(verdicts.on(candidate)).isInstanceOf(CandidateAccepted.class);
     publisher.commit(instance, xt);
-    publisher.adopt(instance, b, candidate.hash());
+    publisher.giveUp(instance, b);
     // The store looks now and then whether it has read the block topic to its end.
     eventually(() -> {
       store.network.clock().advance(Duration.ofMillis(100));
-      assertThat(verdicts.soFar(candidate)).last().isInstanceOf(Accepted.class);
-    });
-    b.adopt(next);
+      assertThat(verdicts.soFar(candidate)).last().isInstanceOf(BlockVerdict.Broken.class); });
   }
 
   @Test

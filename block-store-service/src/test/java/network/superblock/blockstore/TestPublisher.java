@@ -31,7 +31,7 @@ import network.superblock.protocol.message.RollupLedger;
 import network.superblock.protocol.message.RollupLedger.Membership;
 import network.superblock.protocol.message.SlotOpening;
 import network.superblock.protocol.message.SlotRecord;
-import network.superblock.protocol.message.SlotRecord.AdoptCandidate;
+import network.superblock.protocol.message.SlotRecord.XtsOverdue;
 import network.superblock.protocol.message.SlotRecord.Decided;
 import network.superblock.protocol.message.SlotRecord.LeaderClaim;
 import network.superblock.protocol.message.SlotRecord.Outcome;
@@ -90,7 +90,7 @@ final class TestPublisher {
 
   void commit(InstanceId instance, XtRequest xt) {
     var candidate = new CandidateRef(new BlockNumber(1), GENESIS, GENESIS);
-    var ballot = new Vote.Ballot.Commit(candidate, Digests.NONE);
+    var ballot = new Vote.Ballot.Commit(candidate, Digests.NONE, Bundle.of(xt).hash());
     var votes = new TreeMap<ChainId, CountedVote>();
     for (var chain : xt.chains()) {
       votes.put(chain, new CountedVote(new VoteNumber(1), ballot));
@@ -102,8 +102,8 @@ final class TestPublisher {
     log.accept(new Decided(instance, List.of(xt.id()), Decision.abort(new CutOff())));
   }
 
-  void adopt(InstanceId instance, TestRollup rollup, Hash32 candidate) {
-    log.accept(new AdoptCandidate(instance, rollup.chain(), candidate));
+  void giveUp(InstanceId instance, TestRollup rollup) {
+    log.accept(new XtsOverdue(instance, rollup.chain(), /* hasLeft= */ true));
   }
 
   /** A superblock settles the rollup up to its head. */

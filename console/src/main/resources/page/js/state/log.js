@@ -54,7 +54,7 @@ function slotLine(kind, news) {
       return said(news.at, `${slot} seals`, `${slot} seals ${plural(news.xts.length, 'xT')}`, 'slot');
     case 'SlotClosed':
       return said(news.at, `${slot} closes`, `${slot} closes: ${news.detail}`, 'slot');
-    case 'AdoptCandidate':
+    case 'XtsOverdue':
       return said(news.at, news.detail, news.detail, 'bad');
     default:
       return null;

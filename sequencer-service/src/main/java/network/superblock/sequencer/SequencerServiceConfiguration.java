@@ -1,4 +1,5 @@
 package network.superblock.sequencer;
+import network.superblock.protocol.sequencer.SequencerSignatures;
 
 import io.micrometer.core.instrument.MeterRegistry;
 import java.time.Duration;
@@ -121,13 +122,11 @@ class SequencerServiceConfiguration {
       ChainId chain,
       SlotSchedule schedule,
       ExecutionClient client,
-      NetworkId network,
-      SequencerProperties sequencer) {
-    var bindings = new BindingCache(network).forMailbox(sequencer.mailbox());
+      NetworkId network, SequencerSignatures signatures, SequencerProperties sequencer) { var bindings = new BindingCache(network).forMailbox(sequencer.mailbox());
     var op = Optional.ofNullable(sequencer.opStack()).map(OpStackProperties::rules);
     var buildsAhead = !(client instanceof AnvilClient);
     return new SequencerRules(
-        chain, UUID.randomUUID().toString(), schedule, buildsAhead, bindings, op);
+        chain, UUID.randomUUID().toString(), schedule, buildsAhead, bindings, signatures, op);
   }
 
   /** Wallets have no API keys. They sign what they send, and each address has a rate limit. */

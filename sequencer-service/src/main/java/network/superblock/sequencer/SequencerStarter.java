@@ -1,4 +1,5 @@
 package network.superblock.sequencer;
+import network.superblock.sequencer.kafka.RegisteredSignatures;
 
 import java.time.InstantSource;
 import java.util.ArrayDeque;
@@ -40,7 +41,7 @@ public final class SequencerStarter {
   private static final InboxOptions INBOX =
       new InboxOptions("sequencer", /* capacity= */ 8192, /* maxBatch= */ 256);
 
-  private final SequencerRules rules;
+  private final SequencerRules rules; private final RegisteredSignatures signatures;
   private final ExecutionClient client;
   private final BlockBuilder builder;
   private final TrialRunner trials;
@@ -50,15 +51,14 @@ public final class SequencerStarter {
   private final SequencerMonitor monitor;
 
   SequencerStarter(
-      SequencerRules rules,
-      ExecutionClient client,
+      SequencerRules rules, RegisteredSignatures signatures, ExecutionClient client,
       BlockBuilder builder,
       TrialRunner trials,
       TopicClients topics,
       BlockPreconfirmer preconfirmer,
       InstantSource clock,
       SequencerMonitor monitor) {
-    this.rules = rules;
+    this.rules = rules; this.signatures = signatures;
     this.client = client;
     this.builder = builder;
     this.trials = trials;
@@ -132,7 +132,7 @@ public final class SequencerStarter {
       loop.complete(
           new SequencerLoop(sequencer, source, inbox, threads::give, outbox, clock, monitor));
       source.begin(head, inbox::at);
-      run.opened(new SequencerInputReader(topics, rules, inbox, preconfirmer, clock));
+      run.opened(new SequencerInputReader(topics, rules, signatures, inbox, preconfirmer, clock));
     } catch (InterruptedException _) {
       Thread.currentThread().interrupt();
     } catch (RuntimeException e) {

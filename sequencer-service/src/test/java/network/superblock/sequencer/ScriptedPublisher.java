@@ -1,4 +1,7 @@
 package network.superblock.sequencer;
+import network.superblock.messages.envelope.VoteSignatures;
+import network.superblock.protocol.mailbox.Digests;
+import network.superblock.protocol.mailbox.MailboxDigest;
 
 import static network.superblock.testkit.TestNetwork.PATIENCE;
 import static org.assertj.core.api.Assertions.assertThat;
@@ -226,12 +229,23 @@ final class ScriptedPublisher implements AutoCloseable {
             Map.of(
                 vote.from(),
                 new Decision.CountedVote(vote.number(), ballot),
-                PingPongXts.PEER,
-                new Decision.CountedVote(vote.number(), ballot)));
+                PingPongXts.PEER, peersVote(vote, ballot)));
     synchronized (this) {
       say(new SlotRecord.Decided(vote.instance(), List.of(xt.id()), new Decision.Commit(counted)));
       meanwhile.run();
     }
+  }
+
+  /** Signs a vote of the peer that agrees with the rollup's. */
+  private Decision.CountedVote peersVote(Vote own, Vote.Ballot.Commit ballot) {
+    var mirrored =
+        ballot.digests().byPeer().getOrDefault(PingPongXts.PEER, List.of()).stream()
+            .map(digest -> new MailboxDigest(digest.received(), digest.sent()))
+            .toList();
+    var peers = new Vote.Ballot.Commit(ballot.candidate(), new Digests(new TreeMap<>(Map.of(own.from(), mirrored))), ballot.bundle());
+    var vote = new Vote(own.instance(), own.xt(), PingPongXts.PEER, own.number(), peers);
+    var key = TestNetwork.keyOf(new Sender.Sequencer(PingPongXts.PEER));
+    return new Decision.CountedVote(vote.number(), new VoteSignatures(TestNetwork.ID).sign(vote, peers, key));
   }
 
   void abort(XtRequest xt, InstanceId instance) {

@@ -124,20 +124,21 @@ final class Participants {
 
   /** Both rollups vote to commit, and the block store accepts their candidate blocks. */
   void voteFor(StartSc start) {
-    CHAINS.forEach(chain -> voteFor(start.instance(), start.bundle().firstId(), chain));
+    CHAINS.forEach(chain -> voteFor(start, chain));
   }
 
   /** The first rollup votes to commit, takes that back, and votes against. */
-  void changeVote(InstanceId instance, XtId xt) {
+  void changeVote(StartSc start) { var instance = start.instance(); var xt = start.bundle().firstId();
     var sequencer = new Sender.Sequencer(A);
-    voteFor(instance, xt, A);
+    voteFor(start, A);
     network.send(sequencer, Topic.VOTE, new VoteWithdrawn(instance, A, FIRST_VOTE));
     var against =
         new Vote.Ballot.Abort(new VoteRefusal(VoteRefusal.Cause.EXECUTION_FAILED, "reverted"));
     network.send(sequencer, Topic.VOTE, new Vote(instance, xt, A, FIRST_VOTE.next(), against));
   }
 
-  private void voteFor(InstanceId instance, XtId xt, ChainId chain) {
+  private void voteFor(StartSc start, ChainId chain) {
+ var instance = start.instance(); var xt = start.bundle().firstId();
     var head = headOf(chain);
     var candidate =
         new CandidateRef(head.number().next(), hash(chain + " " + instance), head.hash());
@@ -146,7 +147,7 @@ final class Participants {
         Topic.BLOCK_VERDICT,
         new BlockVerdict.CandidateAccepted(
             chain, instance, FIRST_VOTE, candidate.hash(), Digests.NONE, CheckedBy.EVIDENCE));
-    var ballot = new Vote.Ballot.Commit(candidate, Digests.NONE);
+    var ballot = new Vote.Ballot.Commit(candidate, Digests.NONE, start.bundle().hash());
     network.send(
         new Sender.Sequencer(chain), Topic.VOTE, new Vote(instance, xt, chain, FIRST_VOTE, ballot));
   }

@@ -1,4 +1,5 @@
 package network.superblock.slot;
+import network.superblock.protocol.message.Bundle;
 
 import static network.superblock.testkit.TestNetwork.PATIENCE;
 import static org.assertj.core.api.Assertions.assertThat;
@@ -72,7 +73,7 @@ class WriteAheadTest {
     try (var held = HeldPoint.at("slot.decided.StartSc")) {
       var xt = participants.offerXt();
       assertThat(held.isReachedWithin(PATIENCE)).isTrue();
-      participants.changeVote(instance, xt.id());
+      participants.changeVote(new StartSc(instance, Bundle.of(xt)));
       awaitQueued(network);
     }
     var decided = participants.awaitRecord(Decided.class, each -> each.instance().equals(instance));

@@ -85,7 +85,7 @@ class CandidateWaitTest {
     var candidate = new CandidateRef(new BlockNumber(1), Hash32.ZERO, Hash32.ZERO);
     var vote =
         new Decision.CountedVote(
-            new VoteNumber(2), new Vote.Ballot.Commit(candidate, Digests.NONE));
+            new VoteNumber(2), new Vote.Ballot.Commit(candidate, Digests.NONE, Hash32.ZERO));
     var decision = new Decision.Commit(new TreeMap<>(Map.of(A, vote)));
     return List.of(new SlotRecord.Decided(INSTANCE, List.of(new XtId(Hash32.ZERO)), decision));
   }

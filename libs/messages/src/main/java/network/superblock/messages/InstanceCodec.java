@@ -1,4 +1,6 @@
 package network.superblock.messages;
+import network.superblock.ethereum.signature.Signature;
+import network.superblock.ethereum.Bytes;
 
 import static network.superblock.messages.Scalars.address;
 import static network.superblock.messages.Scalars.bytes;
@@ -28,7 +30,7 @@ import network.superblock.protocol.message.CandidateRef;
 import network.superblock.protocol.message.CircBatch;
 import network.superblock.protocol.message.CircMessage;
 import network.superblock.protocol.message.Decision;
-import network.superblock.protocol.message.SlotRecord.AdoptCandidate;
+import network.superblock.protocol.message.SlotRecord.XtsOverdue;
 import network.superblock.protocol.message.SlotRecord.Decided;
 import network.superblock.protocol.message.SlotRecord.StartSc;
 import network.superblock.protocol.message.SlotRecord.VoteReleased;
@@ -72,8 +74,7 @@ final class InstanceCodec {
             .setXtSequenceNumber(vote.instance().sequence().value())
             .setVoteNumber(vote.number().value());
     return switch (vote.ballot()) {
-      case Ballot.Commit(var candidate, var digests) ->
-          out.setVote(true)
+      case Ballot.Commit(var candidate, var digests, var bundle, var signature) -> out.setVote(true).setBundleHash(write(bundle)).setSignature(write(signature))
               .setCandidate(toWire(candidate))
               .addAllMailboxDigests(toWire(digests))
               .build();
@@ -97,7 +98,7 @@ final class InstanceCodec {
     if (in.getVote()) {
       require(!in.hasReason(), "reason", "stands on a vote for");
       return new Ballot.Commit(
-          candidate(in.hasCandidate(), in.getCandidate()), digests(in.getMailboxDigestsList()));
+          candidate(in.hasCandidate(), in.getCandidate()), digests(in.getMailboxDigestsList()), hash(in.getBundleHash(), "bundle_hash"), signature(in.getSignature()));
     }
     require(in.getMailboxDigestsCount() == 0, "mailbox_digests", "stand on a vote against");
     return new Ballot.Abort(
@@ -105,7 +106,13 @@ final class InstanceCodec {
         Scalars.xtIds(in.getBlamedXtIdsList(), "blamed_xt_ids"));
   }
 
-  private static RollupV1.Candidate toWire(CandidateRef candidate) {
+  /** Whether a signature is there and valid is for those who know the keys. */
+  static Bytes signature(ByteString in) {
+    require(in.size() <= Signature.SIZE, "signature", "is too long");
+    return bytes(in);
+  }
+
+  static RollupV1.Candidate toWire(CandidateRef candidate) {
     return RollupV1.Candidate.newBuilder()
         .setBlockNumber(candidate.number().value())
         .setBlockHash(write(candidate.hash()))
@@ -113,7 +120,7 @@ final class InstanceCodec {
         .build();
   }
 
-  private static CandidateRef candidate(boolean present, RollupV1.Candidate in) {
+  static CandidateRef candidate(boolean present, RollupV1.Candidate in) {
     require(present, "candidate", "is missing");
     return new CandidateRef(
         new BlockNumber(in.getBlockNumber()),
@@ -180,19 +187,19 @@ final class InstanceCodec {
         voteNumber(in.getVoteNumber()));
   }
 
-  static RollupV1.AdoptCandidate toWire(AdoptCandidate adopt) {
-    return RollupV1.AdoptCandidate.newBuilder()
-        .setInstance(write(adopt.instance()))
-        .setChainId(write(adopt.chain()))
-        .setCandidate(write(adopt.candidate()))
+  static RollupV1.XtsOverdue toWire(XtsOverdue overdue) {
+    return RollupV1.XtsOverdue.newBuilder()
+        .setInstance(write(overdue.instance()))
+        .setChainId(write(overdue.chain()))
+        .setHasLeft(overdue.hasLeft())
         .build();
   }
 
-  static AdoptCandidate fromWire(RollupV1.AdoptCandidate in) {
-    return new AdoptCandidate(
+  static XtsOverdue fromWire(RollupV1.XtsOverdue in) {
+    return new XtsOverdue(
         instance(in.getInstance()),
         chainId(in.getChainId(), "chain_id"),
-        hash(in.getCandidate(), "candidate"));
+        in.getHasLeft());
   }
 
   static RollupV1.Decided toWire(Decided decided) {
@@ -210,7 +217,7 @@ final class InstanceCodec {
                 .setChainId(write(chain))
                 .setVoteNumber(vote.number().value())
                 .setCandidate(toWire(vote.ballot().candidate()))
-                .addAllMailboxDigests(toWire(vote.ballot().digests())));
+                .addAllMailboxDigests(toWire(vote.ballot().digests())).setBundleHash(write(vote.ballot().bundle())).setSignature(write(vote.ballot().signature())));
       }
       case Decision.Abort(var reason, var blamed) ->
           out.addAllBlamedXtIds(Scalars.writeXts(blamed)).setReason(ReasonCodec.toWire(reason));
@@ -244,7 +251,7 @@ final class InstanceCodec {
                     voteNumber(vote.getVoteNumber()),
                     new Ballot.Commit(
                         candidate(vote.hasCandidate(), vote.getCandidate()),
-                        digests(vote.getMailboxDigestsList())))));
+                        digests(vote.getMailboxDigestsList()), hash(vote.getBundleHash(), "bundle_hash"), signature(vote.getSignature())))));
   }
 
   /**

@@ -57,7 +57,8 @@ final class LedgerCodec {
         .forEach((pair, reset) ->
             out.addSuspended(
                 RewindCodec.toWire(pair).addAllResetChainIds(Scalars.writeChains(reset))));
-    var outstanding = outstandingOf(ledger);
+    ledger.commits().forEach((instance, proof) -> out.addCommits(CommitProofCodec.toWire(instance, proof)));
+ var outstanding = outstandingOf(ledger);
     ledger
         .unsettled()
         .forEach((instance, xt) ->
@@ -120,7 +121,7 @@ final class LedgerCodec {
         rollups,
         xts(in.getUnsettledList(), "unsettled"),
         in.getRollBacks(),
-        RewindCodec.suspended(in.getSuspendedList()));
+        RewindCodec.suspended(in.getSuspendedList()), CommitProofCodec.fromWire(in.getCommitsList()));
   }
 
   private static RollupV1.RollupLedger toWire(ChainId chain, RollupLedger rollup) {

@@ -18,7 +18,7 @@ import network.superblock.protocol.message.ProtocolMessage;
 import network.superblock.protocol.message.RewindReport;
 import network.superblock.protocol.message.SequencerClaim;
 import network.superblock.protocol.message.SettlementEvent;
-import network.superblock.protocol.message.SlotRecord.AdoptCandidate;
+import network.superblock.protocol.message.SlotRecord.XtsOverdue;
 import network.superblock.protocol.message.SlotRecord.Decided;
 import network.superblock.protocol.message.SlotRecord.LeaderClaim;
 import network.superblock.protocol.message.SlotRecord.RequestSeal;
@@ -131,7 +131,7 @@ public final class MessageCodec {
       case FinalityReport m -> out.setFinalityReport(RewindCodec.toWire(m));
       case VoteReleased m -> out.setVoteReleased(InstanceCodec.toWire(m));
       case SequencerClaim m -> out.setSequencerClaim(SlotCodec.toWire(m));
-      case AdoptCandidate m -> out.setAdoptCandidate(InstanceCodec.toWire(m));
+      case XtsOverdue m -> out.setXtsOverdue(InstanceCodec.toWire(m));
     };
   }
 
@@ -160,7 +160,7 @@ public final class MessageCodec {
       case IDLE_REPORT -> IdleReportCodec.fromWire(in.getIdleReport());
       case VOTE_RELEASED -> InstanceCodec.fromWire(in.getVoteReleased());
       case SEQUENCER_CLAIM -> SlotCodec.fromWire(in.getSequencerClaim());
-      case ADOPT_CANDIDATE -> InstanceCodec.fromWire(in.getAdoptCandidate());
+      case XTS_OVERDUE -> InstanceCodec.fromWire(in.getXtsOverdue());
       case REWIND_REPORT -> RewindCodec.fromWire(in.getRewindReport());
       case FINALITY_REPORT -> RewindCodec.fromWire(in.getFinalityReport());
       case PAYLOAD_NOT_SET -> throw new IllegalArgumentException("payload is of no known kind");

@@ -17,7 +17,7 @@ import network.superblock.protocol.message.ProtocolMessage;
 import network.superblock.protocol.message.RewindReport;
 import network.superblock.protocol.message.SequencerClaim;
 import network.superblock.protocol.message.SettlementEvent;
-import network.superblock.protocol.message.SlotRecord.AdoptCandidate;
+import network.superblock.protocol.message.SlotRecord.XtsOverdue;
 import network.superblock.protocol.message.SlotRecord.Decided;
 import network.superblock.protocol.message.SlotRecord.LeaderClaim;
 import network.superblock.protocol.message.SlotRecord.RequestSeal;
@@ -57,7 +57,7 @@ public enum MessageType {
   VOTE_WITHDRAWN("vote_withdrawn"),
   VOTE_RELEASED("vote_released"),
   SEQUENCER_CLAIM("sequencer_claim"),
-  ADOPT_CANDIDATE("adopt_candidate"),
+  XTS_OVERDUE("xts_overdue"),
   IDLE_REPORT("idle_report"),
   REWIND_REPORT("rewind_report"),
   FINALITY_REPORT("finality_report");
@@ -107,7 +107,7 @@ public enum MessageType {
       case FinalityReport _ -> FINALITY_REPORT;
       case VoteReleased _ -> VOTE_RELEASED;
       case SequencerClaim _ -> SEQUENCER_CLAIM;
-      case AdoptCandidate _ -> ADOPT_CANDIDATE;
+      case XtsOverdue _ -> XTS_OVERDUE;
     };
   }
 }

@@ -33,7 +33,7 @@ final class WriteRights {
               MessageType.START_SC,
               MessageType.VOTE_RELEASED,
               MessageType.DECIDED,
-              MessageType.ADOPT_CANDIDATE,
+              MessageType.XTS_OVERDUE,
               MessageType.REQUEST_SEAL,
               MessageType.SLOT_CLOSED);
       case HEARTBEAT -> grant(role == SLOT_SERVICE, MessageType.LEADER_CLAIM);

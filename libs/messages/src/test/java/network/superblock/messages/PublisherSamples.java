@@ -31,7 +31,7 @@ import network.superblock.protocol.message.LegResult;
 import network.superblock.protocol.message.PairChanges;
 import network.superblock.protocol.message.ProtocolMessage;
 import network.superblock.protocol.message.SettlementEvent;
-import network.superblock.protocol.message.SlotRecord.AdoptCandidate;
+import network.superblock.protocol.message.SlotRecord.XtsOverdue;
 import network.superblock.protocol.message.SlotRecord.Decided;
 import network.superblock.protocol.message.SlotRecord.Outcome;
 import network.superblock.protocol.message.SlotRecord.SlotClosed;
@@ -58,7 +58,7 @@ final class PublisherSamples {
         "decided-commit",
         new Decided(Samples.INSTANCE, List.of(XT.id()), new Decision.Commit(votes)));
     all.put("vote_released", new VoteReleased(Samples.INSTANCE, A, new VoteNumber(2)));
-    all.put("adopt_candidate", new AdoptCandidate(Samples.INSTANCE, A, hash(0x0d)));
+    all.put("xts_overdue", new XtsOverdue(Samples.INSTANCE, A, /* hasLeft= */ true));
     abortReasons()
         .forEach((name, reason) ->
             all.put(

@@ -1,4 +1,7 @@
 package network.superblock.messages;
+import network.superblock.protocol.VoteNumber;
+import network.superblock.protocol.message.SignedVote;
+import network.superblock.protocol.message.CommitProof;
 
 import static network.superblock.messages.Samples.A;
 import static network.superblock.messages.Samples.B;
@@ -93,8 +96,8 @@ final class RewindSamples {
             sorted(Map.of(A, rollup)),
             sorted(Map.of(later, broken)),
             0,
-            sorted(Map.of(ChainPair.of(A, B), chains(B))));
-    return new SlotOpening(
+            sorted(Map.of(ChainPair.of(A, B), chains(B))), sorted(Map.of(later, new CommitProof(sorted(Map.of(A, SignedVote.of(A, new VoteNumber(2), Samples.COMMIT)))))));
+ return new SlotOpening(
         SLOT.next(), 3, sorted(Map.of(A, HEAD.ref())), Samples.L1_BLOCK, InputOffsets.NONE, ledger);
   }
 }

@@ -1,4 +1,8 @@
 package network.superblock.sequencer.kafka;
+import network.superblock.ethereum.rlp.MalformedRlpException;
+import network.superblock.ethereum.block.EthereumBlock;
+import network.superblock.protocol.message.CommitProof;
+import network.superblock.protocol.message.Decision;
 
 import java.time.Duration;
 import java.time.Instant;
@@ -56,7 +60,7 @@ public final class SequencerInputReader implements AutoCloseable {
 
   private final TopicClients clients;
   private final ChainId chain;
-  private final BindingSource bindings;
+  private final BindingSource bindings; private final RegisteredSignatures signatures;
   private final Inbox<SequencerInput> inbox;
   private final BlockPreconfirmer preconfirmer;
   private final Thread thread;
@@ -65,14 +69,14 @@ public final class SequencerInputReader implements AutoCloseable {
 
   public SequencerInputReader(
       TopicClients clients,
-      SequencerRules rules,
+      SequencerRules rules, RegisteredSignatures signatures,
       Inbox<SequencerInput> inbox,
       BlockPreconfirmer preconfirmer,
       InstantSource clock) {
     this.clients = clients;
     this.chain = rules.chain();
     this.bindings = rules.bindings();
-    this.inbox = inbox;
+    this.signatures = signatures; this.inbox = inbox;
     this.preconfirmer = preconfirmer;
     this.historyStart = clock.instant();
     this.thread = Thread.ofPlatform().daemon().name("rollup-topics").start(this::run);
@@ -137,6 +141,8 @@ public final class SequencerInputReader implements AutoCloseable {
 
     @Override
     public void receive(List<SlotEntry> entries) throws InterruptedException {
+      // This may fail and be repeated, so it comes before any record is passed on.
+      entries.forEach(SequencerInputReader.this::learnVoters);
       for (var entry : entries) {
         if (entry.record() instanceof SlotRecord.Opens opens) {
           acceptedUpTo = opens.opening().acceptedUpTo(chain).orElse(Instant.EPOCH);
@@ -164,6 +170,40 @@ public final class SequencerInputReader implements AutoCloseable {
     }
   }
 
+  private void learnVoters(SlotEntry entry) {
+    var l1Block = entry.after().l1Block();
+    if (entry.record() instanceof SlotRecord.Decided(var instance, var xts, Decision.Commit commit)
+        && commit.votes().containsKey(chain)) {
+      signatures.learnVoters(instance, xts, CommitProof.of(commit), l1Block);
+    }
+    if (entry.record() instanceof SlotRecord.Opens opens) {
+      var ledger = opens.opening().ledger();
+      ledger.commits().forEach((instance, proof) -> {
+        var bundle = ledger.unsettled().get(instance);
+        if (bundle != null && bundle.broken().isEmpty() && proof.votes().containsKey(chain)) {
+          signatures.learnVoters(instance, bundle.ids(), proof, l1Block);
+        }
+      });
+    }
+  }
+
+  /** The client would adopt whatever the bytes are, so they must be the block that was asked for. */
+  private static boolean isIntact(L2Block claimed) {
+    try {
+      var block = EthereumBlock.decode(claimed.block());
+      var header = block.header();
+      if (header.ref().equals(claimed.ref())
+          && header.parentHash().equals(claimed.parentHash())
+          && header.transactionsRoot().equals(block.transactionsRoot())) {
+        return true;
+      }
+    } catch (MalformedRlpException _) {
+      // The warning below covers this too.
+    }
+    log.warn("the block store has handed out other bytes than those of block {}", claimed.ref());
+    return false;
+  }
+
   private void receive(List<ReceivedRecord> records, Instant oldest) throws InterruptedException {
     for (var received : records) {
       // A verdict may be repeated. An old block must not get a second preconfirmation.
@@ -188,7 +228,7 @@ public final class SequencerInputReader implements AutoCloseable {
       case L2Block block when block.chain().equals(chain) ->
           received.topic() == Topic.BLOCK
               ? own(received)
-              : Optional.of(new SequencerInput.BlockFetched(block));
+              : Optional.of(block).filter(SequencerInputReader::isIntact).map(SequencerInput.BlockFetched::new);
       case SequencerClaim claim when claim.chain().equals(chain) ->
           Optional.of(
               new SequencerInput.ClaimRead(

@@ -22,7 +22,7 @@ import network.superblock.protocol.message.Ledger;
 import network.superblock.protocol.message.ProtocolMessage;
 import network.superblock.protocol.message.RollupLedger;
 import network.superblock.protocol.message.SlotOpening;
-import network.superblock.protocol.message.SlotRecord.AdoptCandidate;
+import network.superblock.protocol.message.SlotRecord.XtsOverdue;
 import network.superblock.protocol.message.SlotRecord.Decided;
 import network.superblock.protocol.message.SlotRecord.LeaderClaim;
 import network.superblock.protocol.message.SlotRecord.Opens;
@@ -94,7 +94,7 @@ final class RollupMetrics implements SlotObserver {
       case Opens opens -> opened(opens.opening(), entry.timestamp());
       case SlotClosed closed when caughtUp ->
           closed.leftOut().forEach(chain -> countLeftOut(chain, 1));
-      case SlotClosed _, LeaderClaim _, VoteReleased _, AdoptCandidate _, RequestSeal _ -> {}
+      case SlotClosed _, LeaderClaim _, VoteReleased _, XtsOverdue _, RequestSeal _ -> {}
     }
   }
 

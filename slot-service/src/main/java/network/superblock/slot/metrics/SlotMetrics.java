@@ -16,7 +16,7 @@ import network.superblock.protocol.leadership.LeadershipState;
 import network.superblock.protocol.message.Decision;
 import network.superblock.protocol.message.Decision.AbortReason;
 import network.superblock.protocol.message.SlotRecord;
-import network.superblock.protocol.message.SlotRecord.AdoptCandidate;
+import network.superblock.protocol.message.SlotRecord.XtsOverdue;
 import network.superblock.protocol.message.SlotRecord.Decided;
 import network.superblock.protocol.message.SlotRecord.LeaderClaim;
 import network.superblock.protocol.message.SlotRecord.Opens;
@@ -92,7 +92,7 @@ final class SlotMetrics implements SlotObserver {
       case RequestSeal seal ->
           timer("superblock.slot.cutover.lag").record(since(schedule.cutoverOf(seal.slot()), read));
       case SlotClosed closed -> closed(closed, read);
-      case LeaderClaim _, Opens _, StartSc _, VoteReleased _, AdoptCandidate _ -> {}
+      case LeaderClaim _, Opens _, StartSc _, VoteReleased _, XtsOverdue _ -> {}
     }
   }
 

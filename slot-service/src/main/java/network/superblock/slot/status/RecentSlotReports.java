@@ -17,7 +17,7 @@ import network.superblock.protocol.leadership.LeadershipState;
 import network.superblock.protocol.message.ChainPair;
 import network.superblock.protocol.message.SlotOpening;
 import network.superblock.protocol.message.SlotRecord;
-import network.superblock.protocol.message.SlotRecord.AdoptCandidate;
+import network.superblock.protocol.message.SlotRecord.XtsOverdue;
 import network.superblock.protocol.message.SlotRecord.Decided;
 import network.superblock.protocol.message.SlotRecord.LeaderClaim;
 import network.superblock.protocol.message.SlotRecord.Outcome;
@@ -153,7 +153,7 @@ public final class RecentSlotReports implements SlotObserver {
                 s.state = "CLOSED";
                 s.closing = Optional.of(closing(closed, at));
               });
-      case VoteReleased _, AdoptCandidate _ -> {}
+      case VoteReleased _, XtsOverdue _ -> {}
     }
     var slot = ((SlotRecord.InSlot) entry.record()).slot();
     if (state instanceof SlotState.InSlot open) {

@@ -12,7 +12,7 @@ import network.superblock.protocol.XtId;
 import network.superblock.protocol.message.CommittedBundle;
 import network.superblock.protocol.message.Decision;
 import network.superblock.protocol.message.ReasonText;
-import network.superblock.protocol.message.SlotRecord.AdoptCandidate;
+import network.superblock.protocol.message.SlotRecord.XtsOverdue;
 import network.superblock.protocol.message.SlotRecord.Decided;
 import network.superblock.protocol.message.SlotRecord.LeaderClaim;
 import network.superblock.protocol.message.SlotRecord.Opens;
@@ -71,13 +71,13 @@ public record SlotStreamEvent(
               Optional.of(InstanceReport.decisionOf(decided)),
               Optional.empty(),
               inWords(decided.decision()));
-      case AdoptCandidate adopt ->
+      case XtsOverdue overdue ->
           news(
               slot,
               state,
               at,
               List.of(),
-              "the candidate block of chain " + adopt.chain() + " counts, as it stays away");
+              "chain " + overdue.chain() + " stays away with xTs, so its partners settle without it");
       case RequestSeal seal ->
           news(slot, state, at, seal.includedXts(), seal.includedXts().size() + " xTs committed");
       case SlotClosed closed -> closed(slot, state, at, closed);

@@ -72,7 +72,7 @@ class SlotMetersTest {
     read(rollups, new StartSc(instance, Bundle.of(XT)));
     clock.advance(Duration.ofMillis(20));
     var candidate = new CandidateRef(new BlockNumber(1), hash(7), hash(6));
-    vote(instance, A, new Vote.Ballot.Commit(candidate, Digests.NONE));
+    vote(instance, A, new Vote.Ballot.Commit(candidate, Digests.NONE, Bundle.of(XT).hash()));
     rollups.received(new VoteWithdrawn(instance, A, VoteNumber.NONE.next()));
     clock.advance(Duration.ofMillis(30));
     var refusal = new VoteRefusal(VoteRefusal.Cause.MESSAGE_MISSING, "");

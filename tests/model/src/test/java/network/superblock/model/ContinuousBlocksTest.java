@@ -25,14 +25,15 @@ class ContinuousBlocksTest {
   @CsvSource({
     "sequencer-crash, ContinuousBlocks, P0_NewLeader P2_StartSC P3_Commit P4_ReadVote P5_Abort"
         + " Q3_Vote Q5_ReadDecided Q6_MakeBlock Q7_Withdraw Q7_ReadReleased Q8_KeepBack Restart",
-    "rejected-block, ContinuousBlocks, RejectBlock Q9_Mended Q9_Replace",
+    "rejected-block, ContinuousBlocks, RejectBlock Q9_Mended",
     "settlement, ContinuousBlocks, P7_Seal P8_P9_Close",
     "ring, ContinuousBlocks, P7_Seal P8_P9_Close",
-    "away, ContinuousBlocks, AdoptCandidate Q1_AdoptAccepted",
-    "liar, ContinuousBlocks, LieInAVote SendAnyBlock AcceptCandidate AdoptCandidate",
+    "away, ContinuousBlocks, LosePatience P8_P9_Close",
+    "liar, ContinuousBlocks, LieInAVote SendAnyBlock AcceptCandidate LosePatience",
     "lying-votes, ContinuousBlocks, LieInAVote WithdrawForNoReason SendAnyBlock",
     "lost-records, SlotTopic, Lose ReadAgain Begin",
     "bundles, Bundles, P2_Start P3_Commit P3_Abort P3_PutOff",
+ "dishonest-publisher, DishonestPublisher, Q1_ReadOpening Q5_ReadCommit Restart LoseBlocks",
   })
   void everyHistoryIsSafe(String configuration, String module, String actions) {
     var result = new Tlc(directory, module).check(configuration);
@@ -48,10 +49,10 @@ class ContinuousBlocksTest {
     "decisions do not wait for verdicts, sequencer-crash, MaxVotes = 1, HasItsPlace",
     "blocks without an answer are sent, sequencer-crash, MaxVotes = 1, EachXtOnce",
     "digests are not compared, rejected-block, MaxRejections = 0, SameMessages",
-    "every rejection costs blocks, rejected-block, MaxVotes = 1, SentBlocksStay",
+    
     "xTs start while a sealed slot is outstanding, settlement, MaxCrashes = 0, ConsistentCut",
     "a cut leaves out only who is late, ring, MaxVotes = 1, ConsistentCut",
-    "an adoption does not wait for blocks under way, away, MaxCrashes = 0, SentBlocksStay",
+    
     "blocks do not wait for the answer to a vote, liar, MaxVotes = 1, EachXtOnce",
     "no second client executes a block, liar, MaxVotes = 1, NothingInvented",
   })
@@ -78,6 +79,22 @@ class ContinuousBlocksTest {
   })
   void everyRuleForBundlesIsNeeded(String fault, String property) {
     var result = new Tlc(directory, "Bundles").check("bundles", fault);
+
+    assertThat(result.violated()).hasValue(property);
+  }
+
+  @ParameterizedTest(name = "{0}")
+  @CsvSource({
+    "signatures are not checked, OnlyVotedLegs",
+    "a vote does not name its instance, OnlyVotedLegs",
+    "the votes are not compared, OnlyVotedLegs",
+    "a signed candidate counts as a head, OnlyVotedLegs",
+    "every valid commit replaces blocks, SentBlocksStay",
+    "a new process believes the ledger, SentBlocksStay",
+    "a rejection costs blocks, SentBlocksStay",
+  })
+  void everyRuleAgainstThePublisherIsNeeded(String fault, String property) {
+    var result = new Tlc(directory, "DishonestPublisher").check("dishonest-publisher", fault);
 
     assertThat(result.violated()).hasValue(property);
   }

@@ -31,6 +31,9 @@ public final class RegistryReader implements Dependency, KeyRing {
   // Limits the calls to L1 during a flood of records with unknown keys.
   private static final Duration BETWEEN_REFRESHES = Duration.ofMillis(250);
 
+ // Ethereum makes this many blocks in a week, which is how long Kafka keeps the votes.
+ private static final long RECENT_BLOCKS = 50_400;
+
   private final L1Client l1;
   private final L1Properties properties;
   private final InstantSource clock;
@@ -105,6 +108,16 @@ public final class RegistryReader implements Dependency, KeyRing {
   @Override
   public SenderKeys since(long l1Block) {
     return sender -> known().keysSince(Math.min(l1Block, finalized().at().number()), sender);
+  }
+
+  @Override
+  public SenderKeys recent() {
+    return since(Math.max(0, finalized().at().number() - RECENT_BLOCKS));
+  }
+
+  @Override
+  public boolean hasReached(long l1Block) {
+    return finalized().at().number() >= l1Block;
   }
 
   /** A deactivated rollup keeps its key as long as slots name it, because it still owes blocks. */

@@ -1,4 +1,5 @@
 package network.superblock.messages.envelope;
+import network.superblock.protocol.message.Vote;
 
 import static network.superblock.messages.envelope.EnvelopeHeader.KEY_ID;
 import static network.superblock.messages.envelope.EnvelopeHeader.MESSAGE_TYPE;
@@ -26,12 +27,12 @@ public final class EnvelopeSigner {
 
   private final NetworkId network;
   private final Sender sender;
-  private final Signer signer;
+  private final Signer signer; private final VoteSignatures votes;
 
   public EnvelopeSigner(NetworkId network, Sender sender, Signer signer) {
     this.network = network;
     this.sender = sender;
-    this.signer = signer;
+    this.signer = signer; this.votes = new VoteSignatures(network);
   }
 
   public Sender sender() {
@@ -44,7 +45,7 @@ public final class EnvelopeSigner {
   }
 
   /**
-   * The record to write.
+   * The record to write. A vote 1 without a signature gets one, by the same key.
    *
    * @param term the writer's own where one is claimed, 0 elsewhere
    * @throws IllegalArgumentException if no reader would take it: this sender may not write such a
@@ -57,10 +58,11 @@ public final class EnvelopeSigner {
         .ifPresent(refusal -> {
           throw new IllegalArgumentException(refusal.detail());
         });
-    var value = MessageCodec.encode(sender, message);
+    var signingKey = signer.current();
+ var value = MessageCodec.encode(sender, withSignedBallot(message, signingKey));
     var key = RecordKey.of(message);
     var digest = new SignedContent(network, topic, key, type, sender, term, value).digest();
-    var signingKey = signer.current();
+    
     var headers =
         List.of(
             Header.of(MESSAGE_TYPE, type.wireName()),
@@ -74,5 +76,11 @@ public final class EnvelopeSigner {
           type + " of " + signed.size() + " bytes is too large for " + topic.topicName());
     }
     return signed;
+  }
+
+  private ProtocolMessage withSignedBallot(ProtocolMessage message, Signer key) {
+    return message instanceof Vote vote && vote.ballot() instanceof Vote.Ballot.Commit ballot && ballot.signature().isEmpty()
+        ? vote.with(votes.sign(vote, ballot, key))
+        : message;
   }
 }

@@ -1,4 +1,7 @@
 package network.superblock.messages.envelope;
+import network.superblock.protocol.message.SignedVote;
+import network.superblock.ethereum.Address;
+import network.superblock.protocol.message.Vote;
 
 import java.util.Optional;
 import network.superblock.ethereum.Hash32;
@@ -77,14 +80,14 @@ public final class EnvelopeVerifier {
     return envelope.signature().signerOf(digest).filter(envelope.keyId()::equals).isPresent();
   }
 
-  private static Verification open(SignedRecord received, EnvelopeReading envelope) {
+  private Verification open(SignedRecord received, EnvelopeReading envelope) {
     return switch (MessageCodec.decode(received.value())) {
       case Decoding.Malformed(var reason) -> new Refused(Fault.MALFORMED, reason);
       case Decoding.Decoded decoded -> compare(received, envelope, decoded);
     };
   }
 
-  private static Verification compare(
+  private Verification compare(
       SignedRecord received, EnvelopeReading envelope, Decoding.Decoded decoded) {
     var message = decoded.message();
     if (!decoded.sender().equals(envelope.sender()) || MessageType.of(message) != envelope.type()) {
@@ -99,6 +102,15 @@ public final class EnvelopeVerifier {
     if (!RecordKey.of(message).equals(received.key())) {
       return new Refused(Fault.WRONG_RECORD_KEY, received.key().toString());
     }
+    // The partners would refuse a commit that rests on such a vote.
+    if (message instanceof Vote vote && !hasSignedBallot(vote, envelope.keyId())) {
+      return new Refused(Fault.BAD_SIGNATURE, "the ballot is not signed by " + envelope.keyId());
+    }
     return new Verified(message, envelope.sender(), envelope.term());
+  }
+
+  private boolean hasSignedBallot(Vote vote, Address key) {
+    return !(vote.ballot() instanceof Vote.Ballot.Commit ballot)
+        || new VoteSignatures(network).signerOf(SignedVote.statementOf(vote, ballot), ballot.signature()).equals(Optional.of(key));
   }
 }

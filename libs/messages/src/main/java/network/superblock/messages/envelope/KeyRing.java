@@ -17,6 +17,19 @@ public interface KeyRing {
   }
 
   /**
+   * The keys under which a vote or a head still counts as evidence after its slot, and so after a
+   * rotation. By default these are all keys that were ever registered.
+   */
+  default SenderKeys recent() {
+    return since(0);
+  }
+
+  /** Says whether the registry is read up to this final L1 block. */
+  default boolean hasReached(long l1Block) {
+    return true;
+  }
+
+  /**
    * Reads the keys that became final on L1 since the last call. Blocks.
    *
    * @throws network.superblock.service.lifecycle.UnavailableException if L1 does not answer, or not

@@ -60,17 +60,8 @@ public enum BlockFault {
    */
   INVALID_REWIND;
 
-  /**
-   * Says whether a rejection with this label makes the sequencer replace its block: the block
-   * itself breaks an xT, or the network has accepted another one in its place. After any other
-   * label, also an unknown one, the rollup keeps its chain. See docs/protocol.md, Q9.
-   */
-  public static boolean costsTheBlock(String label) {
-    return Stream.of(values())
-        .anyMatch(fault -> fault.label().equals(label) && fault.costsTheBlock());
-  }
-
-  boolean costsTheBlock() {
+  /** Says whether the block itself breaks an xT, as opposed to being malformed or unproven. */
+  boolean breaksAnXt() {
     return switch (this) {
       case HEIGHT_TAKEN,
           NOT_DECIDED,

@@ -32,7 +32,7 @@ import network.superblock.protocol.block.ChainState.Known;
 import network.superblock.protocol.block.ChainState.Unknown;
 import network.superblock.protocol.message.BlockVerdict;
 import network.superblock.protocol.message.L2Block;
-import network.superblock.protocol.message.SlotRecord.AdoptCandidate;
+import network.superblock.protocol.message.SlotRecord.XtsOverdue;
 import network.superblock.protocol.message.SlotRecord.Opens;
 
 /**
@@ -64,16 +64,16 @@ public final class BlockJudge {
       case When(var s, LogRead(Opens record))
           when ChainLogApplier.startsAnew(s, record.opening()) ->
           start(ChainLogApplier.start(s, record.opening())).then(this::judge);
-      case When(Known s, LogRead(AdoptCandidate record)) when record.chain().equals(s.chain()) ->
+      case When(Known s, LogRead(XtsOverdue record)) when record.chain().equals(s.chain()) && (isOp() || record.hasLeft()) ->
           Step.to(s, new ReadToEnd(record));
       case When(Known s, LogRead(var record)) -> judge(ChainLogApplier.fold(s, record));
       case When(Executing s, LogRead(var record)) ->
           Step.to(during(s, ChainLogApplier.fold(s.known(), record)));
-      case When(Known s, ReadUpTo(var record)) when isOp() -> giveUp(s, record);
+      case When(Known s, ReadUpTo(var record)) -> giveUp(s, record);
       case When(var s, ChainInput.RewindRead read) when read.term().compareTo(s.term()) >= 0 ->
           rewind(s, read);
       case When(var s, ChainInput.FinalizedRead(var block)) when isOp() -> finalizeAt(s, block);
-      case When(Known s, ReadUpTo(var record)) -> judge(adopting(s, record));
+      
 
       case When(Executing s, FoundValid(var block)) when s.isOn(block) -> executed(s);
       case When(Executing s, FoundInvalid(var block, var reason)) when s.isOn(block) ->
@@ -141,9 +141,8 @@ public final class BlockJudge {
   }
 
   /**
-   * An OP rollup cannot be made to adopt a block, so its overdue xTs break, unless some are near.
-   */
-  private static Step<ChainState, ChainEffect> giveUp(Known chain, AdoptCandidate record) {
+   * Breaks the overdue xTs, unless a block with xTs is about to get its verdict. */
+  private static Step<ChainState, ChainEffect> giveUp(Known chain, XtsOverdue record) {
     if (chain.waiting().stream()
         .anyMatch(sent -> sent instanceof BlockSent && !sent.block().includedXts().isEmpty())) {
       return Step.to(chain);
@@ -206,7 +205,7 @@ public final class BlockJudge {
       case Valid valid -> verify(new Executing(chain, sent, valid, Optional.empty()));
       // Nobody can replace an OP block, so a rejection would shut the rollup out for good.
       case Invalid invalid
-          when isOp() && sent instanceof BlockSent && invalid.fault().costsTheBlock() ->
+          when isOp() && sent instanceof BlockSent && invalid.fault().breaksAnXt() ->
           switch (rules.check().checkWithoutXts(expected, sent.block())) {
             case Valid valid when valid.digests().isEmpty() ->
                 verify(new Executing(chain, sent, valid, Optional.of(invalid)));
@@ -318,17 +317,6 @@ public final class BlockJudge {
     var ref = new BlockRef(block.number(), block.hash());
     var verdict = new BlockVerdict.Rejected(chain.chain(), ref, fault.label(), detail);
     return Step.to(chain, new PublishVerdict(block, verdict));
-  }
-
-  /** Queues the committed candidate block for a verdict, unless a real block is waiting. */
-  private static Known adopting(Known chain, AdoptCandidate record) {
-    if (chain.waiting().stream().anyMatch(BlockSent.class::isInstance)) {
-      return chain;
-    }
-    return chain.xts().get(record.instance()) instanceof Committed progress
-            && progress.candidate().hash().equals(record.candidate())
-        ? chain.waitingFor(queued(chain.waiting(), progress.candidate().asBlock()))
-        : chain;
   }
 
   /**

@@ -72,9 +72,6 @@ public sealed interface BundleProgress {
       return sent.candidate().vote();
     }
 
-    /** Treats the candidate block as the rollup's next block. */
-    BlockSent asBlock() {
-      return new BlockSent(sent.term(), sent.block(), sent.at());
-    }
+    
   }
 }

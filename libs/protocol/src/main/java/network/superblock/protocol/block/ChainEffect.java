@@ -33,5 +33,5 @@ public sealed interface ChainEffect {
    * Read the rollup's partition of the block topic to its current end, then answer with {@link
    * ChainInput.ReadUpTo}.
    */
-  record ReadToEnd(SlotRecord.AdoptCandidate record) implements ChainEffect {}
+  record ReadToEnd(SlotRecord.XtsOverdue record) implements ChainEffect {}
 }

@@ -41,7 +41,7 @@ public sealed interface ChainInput {
   }
 
   /** The rollup's part of the block topic is read as far as {@link ChainEffect.ReadToEnd} asks. */
-  record ReadUpTo(SlotRecord.AdoptCandidate record) implements ChainInput {}
+  record ReadUpTo(SlotRecord.XtsOverdue record) implements ChainInput {}
 
   /**
    * The sequencer reports a rewind. The history must reflect all earlier effects of the judge.

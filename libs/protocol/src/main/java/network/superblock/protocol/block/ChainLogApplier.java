@@ -25,7 +25,7 @@ import network.superblock.protocol.message.Decision.CountedVote;
 import network.superblock.protocol.message.RollupLedger;
 import network.superblock.protocol.message.SlotOpening;
 import network.superblock.protocol.message.SlotRecord;
-import network.superblock.protocol.message.SlotRecord.AdoptCandidate;
+import network.superblock.protocol.message.SlotRecord.XtsOverdue;
 import network.superblock.protocol.message.SlotRecord.Decided;
 import network.superblock.protocol.message.SlotRecord.LeaderClaim;
 import network.superblock.protocol.message.SlotRecord.Opens;
@@ -114,7 +114,7 @@ final class ChainLogApplier {
       case VoteReleased released when released.chain().equals(chain.chain()) ->
           release(chain, released);
       case Decided decided -> decide(chain, decided);
-      case VoteReleased _, AdoptCandidate _, RequestSeal _, SlotClosed _, LeaderClaim _ -> chain;
+      case VoteReleased _, XtsOverdue _, RequestSeal _, SlotClosed _, LeaderClaim _ -> chain;
     };
   }
 

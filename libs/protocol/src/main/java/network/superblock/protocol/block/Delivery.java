@@ -87,7 +87,7 @@ record Delivery(SortedMap<InstanceId, BundleProgress.Lost> held, List<BlockVerdi
     return of(chain, block, Set.of(), UntrustedText.clean(detail));
   }
 
-  /** Breaks all that an OP rollup owes up to an instance, because its time is over. */
+  /** Breaks all that a rollup owes up to an instance, because its time is over. */
   static Delivery overdue(ChainState.Known chain, InstanceId last) {
     var broken = new ArrayList<BlockVerdict.Broken>();
     chain
@@ -96,7 +96,7 @@ record Delivery(SortedMap<InstanceId, BundleProgress.Lost> held, List<BlockVerdi
           if (instance.compareTo(last) <= 0) {
             var xts =
                 owed.bundle().ids().stream()
-                    .map(id -> new BrokenXt(id, "the rollup did not put it back in time"))
+                    .map(id -> new BrokenXt(id, "the rollup did not deliver it in time"))
                     .toList();
             broken.add(verdict(chain, instance, owed, xts));
           }

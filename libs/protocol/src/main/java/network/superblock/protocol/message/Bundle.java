@@ -1,4 +1,8 @@
 package network.superblock.protocol.message;
+import java.util.Collection;
+import network.superblock.ethereum.abi.AbiWord;
+import network.superblock.ethereum.hash.Keccak256;
+import network.superblock.ethereum.Hash32;
 
 import java.util.List;
 import java.util.SortedSet;
@@ -50,5 +54,18 @@ public record Bundle(List<XtRequest> xts, boolean inTurn) {
 
   public boolean concerns(ChainId chain) {
     return xts.getFirst().concerns(chain);
+  }
+
+  /** Names the bundle's rollups and its xTs in order. Each vote for the bundle signs it. */
+  public Hash32 hash() {
+    return hashOf(chains(), ids());
+  }
+
+  /** Returns the {@link #hash()} of a bundle of which only the ids are at hand. */
+  public static Hash32 hashOf(Collection<ChainId> chains, List<XtId> xts) {
+    var hasher = new Keccak256().update(AbiWord.of(chains.size()).bytes());
+    chains.stream().sorted().forEach(chain -> hasher.update(AbiWord.of(chain).bytes()));
+    xts.forEach(xt -> hasher.update(xt.hash().bytes()));
+    return Hash32.of(hasher.digest());
   }
 }

@@ -23,6 +23,7 @@ import network.superblock.protocol.SuperblockNumber;
  * @param rollBacks how many settlement rollbacks have been applied
  * @param suspended the pairs that run no xT and whose mailbox roots are not compared, each with
  *     those of its two rollups that have reset their roots since
+ * @param commits the proofs of the outstanding xTs, for a sequencer that has not read their decisions
  */
 public record Ledger(
     SuperblockNumber number,
@@ -33,7 +34,7 @@ public record Ledger(
     SortedMap<ChainId, RollupLedger> rollups,
     SortedMap<InstanceId, CommittedBundle> unsettled,
     long rollBacks,
-    SortedMap<ChainPair, SortedSet<ChainId>> suspended) {
+    SortedMap<ChainPair, SortedSet<ChainId>> suspended, SortedMap<InstanceId, CommitProof> commits) {
 
   public Ledger {
     if (closed.isAfter(sealed)) {
@@ -44,10 +45,10 @@ public record Ledger(
     }
     rollups = Collections.unmodifiableSortedMap(new TreeMap<>(rollups));
     unsettled = Collections.unmodifiableSortedMap(new TreeMap<>(unsettled));
-    suspended = Collections.unmodifiableSortedMap(new TreeMap<>(suspended));
+    suspended = Collections.unmodifiableSortedMap(new TreeMap<>(suspended)); commits = Collections.unmodifiableSortedMap(new TreeMap<>(commits));
   }
 
-  /** Makes a ledger without a suspended pair. */
+  /** Makes a ledger without a suspended pair and without proofs. */
   public Ledger(
       SuperblockNumber number,
       Hash32 hash,
@@ -65,8 +66,7 @@ public record Ledger(
         closed,
         rollups,
         unsettled,
-        rollBacks,
-        Collections.emptySortedMap());
+        rollBacks, Collections.emptySortedMap(), Collections.emptySortedMap());
   }
 
   /** Before the first slot. */

@@ -95,14 +95,13 @@ public sealed interface SlotRecord extends ProtocolMessage {
   }
 
   /**
-   * A rollup stayed away too long with xTs that are decided 1. Unless a block of it still waits for
-   * a verdict, the block store takes the candidate block in place of the block that never came.
+   * A rollup has owed committed xTs for too long, so its partners settle without it. The block store
+   * breaks those xTs if the rollup is an OP rollup or has left the network.
    *
    * @param instance the last of those xTs
-   * @param candidate the hash of the candidate block that was voted on for it
+   * @param hasLeft whether the registry no longer lists the rollup as active
    */
-  record AdoptCandidate(InstanceId instance, ChainId chain, Hash32 candidate)
-      implements OfInstance {}
+  record XtsOverdue(InstanceId instance, ChainId chain, boolean hasLeft) implements OfInstance {}
 
   /**
    * The slot takes no xT any more; the next one starts with the next record.

@@ -1,4 +1,6 @@
 package network.superblock.protocol.message;
+import network.superblock.ethereum.Bytes;
+import network.superblock.ethereum.Hash32;
 
 import java.util.List;
 import network.superblock.ethereum.ChainId;
@@ -17,8 +19,24 @@ public record Vote(InstanceId instance, XtId xt, ChainId from, VoteNumber number
 
   public sealed interface Ballot {
 
-    /** The rollup's execution client has built and executed the block that holds the bundle. */
-    record Commit(CandidateRef candidate, Digests digests) implements Ballot {}
+    /**
+     * The rollup's execution client has built and executed the block that holds the bundle.
+     *
+     * @param bundle the {@link Bundle#hash() hash} of the bundle that the sequencer has run
+     * @param signature covers the vote's {@link SignedVote#statement statement}, and travels on in
+     *     the decision. It is empty until the vote's envelope is signed
+     */
+    record Commit(CandidateRef candidate, Digests digests, Hash32 bundle, Bytes signature) implements Ballot {
+
+      /** Makes a ballot that is not signed yet. */
+      public Commit(CandidateRef candidate, Digests digests, Hash32 bundle) {
+        this(candidate, digests, bundle, Bytes.EMPTY);
+      }
+
+      public Commit signed(Bytes by) {
+        return new Commit(candidate, digests, bundle, by);
+      }
+    }
 
     /**
      * The rollup cannot execute the bundle.
@@ -35,5 +53,10 @@ public record Vote(InstanceId instance, XtId xt, ChainId from, VoteNumber number
         this(refusal, List.of());
       }
     }
+  }
+
+  /** Returns this vote with another ballot. */
+  public Vote with(Ballot other) {
+    return new Vote(instance, xt, from, number, other);
   }
 }

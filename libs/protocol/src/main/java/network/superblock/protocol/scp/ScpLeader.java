@@ -33,12 +33,12 @@ import network.superblock.protocol.message.VoteWithdrawn;
  * topics, so they may arrive in any order. See docs/protocol.md, P3 to P5.
  */
 public record ScpLeader(
-    List<XtId> xts,
-    boolean inTurn,
+    List<XtId> xts, Hash32 bundle, boolean inTurn,
     SortedMap<ChainId, Participant> participants,
     DeadlockDetector idle) {
 
   private static final String WRONG_MESSAGES = "wrong_messages";
+ private static final String WRONG_BUNDLE = "wrong_bundle";
 
   public ScpLeader {
     participants = Collections.unmodifiableSortedMap(new TreeMap<>(participants));
@@ -49,7 +49,7 @@ public record ScpLeader(
     for (var chain : bundle.chains()) {
       silent.put(chain, Participant.SILENT);
     }
-    return new ScpLeader(bundle.ids(), bundle.inTurn(), silent, DeadlockDetector.NO_REPORTS);
+    return new ScpLeader(bundle.ids(), bundle.hash(), bundle.inTurn(), silent, DeadlockDetector.NO_REPORTS);
   }
 
   public ScpLeader voted(Vote vote) {
@@ -58,7 +58,7 @@ public record ScpLeader(
 
   public ScpLeader reported(IdleReport report) {
     return participants.containsKey(report.from())
-        ? new ScpLeader(xts, inTurn, participants, idle.with(report))
+        ? new ScpLeader(xts, bundle, inTurn, participants, idle.with(report))
         : this;
   }
 
@@ -88,7 +88,7 @@ public record ScpLeader(
   /** Returns the decision; empty while votes or verdicts are missing. */
   public Optional<Decision> decision() {
     for (var each : participants.entrySet()) {
-      var objection = each.getValue().objection(each.getKey());
+      var objection = each.getValue().objection(each.getKey(), bundle);
       if (objection.isPresent()) {
         return objection.map(this::withinBundle);
       }
@@ -167,7 +167,7 @@ public record ScpLeader(
     }
     var next = new TreeMap<>(participants);
     next.put(chain, change.apply(participant));
-    return new ScpLeader(xts, inTurn, next, idle);
+    return new ScpLeader(xts, bundle, inTurn, next, idle);
   }
 
   /**
@@ -220,7 +220,7 @@ public record ScpLeader(
     }
 
     /** Returns why the participant's current vote rules out a 1, if it does. */
-    private Optional<Decision.Abort> objection(ChainId chain) {
+    private Optional<Decision.Abort> objection(ChainId chain, Hash32 bundle) {
       if (votes.isEmpty()) {
         return Optional.empty();
       }
@@ -229,7 +229,9 @@ public record ScpLeader(
             Optional.of(new Decision.Abort(new AbortReason.VotedDown(chain, refusal), blamed));
         case Ballot.Commit commit -> {
           var candidate = commit.candidate().hash();
+          // The partners would refuse a commit that rests on a vote for another bundle.
           yield Optional.ofNullable(rejected.get(candidate))
+              .or(() -> Optional.of(WRONG_BUNDLE).filter(_ -> !commit.bundle().equals(bundle)))
               .or(() ->
                   verdictOn(commit)
                       .filter(verdict -> !verdict.digests().equals(commit.digests()))

@@ -25,7 +25,9 @@ final class BlockOutbox {
   /** The window also ends at this many bytes, since users can fill each block with megabytes. */
   private static final long WINDOW_BYTES = 32 << 20;
 
-  private BlockRef accepted;
+  private final SentHeads history = new SentHeads();
+
+ private BlockRef accepted;
   private BlockRef sent;
 
   /** These blocks are sent and have no verdict yet. */
@@ -56,7 +58,9 @@ final class BlockOutbox {
     this.sent = head;
   }
 
-  BlockRef sent() {
+  SentHeads history() { return history; }
+
+ BlockRef sent() {
     return sent;
   }
 
@@ -91,7 +95,7 @@ final class BlockOutbox {
   }
 
   /** Notes a block that an earlier process sent. */
-  void inherit(L2Block block) {
+  void inherit(L2Block block) { history.inherit(block);
     unjudged.put(block.number(), block);
   }
 
@@ -184,10 +188,13 @@ final class BlockOutbox {
     return Optional.ofNullable(unsent.get(number));
   }
 
-  void send(L2Block block) {
+  /** Notes that the block goes out, and returns it with its count of rewinds. */
+  L2Block send(L2Block block) {
+    var counted = history.send(block);
     sent = block.ref();
-    unjudged.put(sent.number(), block);
+    unjudged.put(sent.number(), counted);
     unsent.remove(sent.number());
+    return counted;
   }
 
   /**
@@ -250,8 +257,7 @@ final class BlockOutbox {
   }
 
   /** Continues from {@code block}, and forgets the blocks that were sent after it. */
-  void restartAfter(BlockRef block) {
-    if (!holds(block)) {
+  void restartAfter(BlockRef block) { if (!holds(block) || block.number().compareTo(accepted.number()) < 0) {
       accepted = block;
       unjudged.clear();
     }

@@ -44,9 +44,6 @@ final class BlockProduction {
   private final NextBlock next;
   private Stage stage = new NotStarted();
 
-  /** The number of the block that goes without the mempool, because its sibling was rejected. */
-  private BlockNumber plain = new BlockNumber(0);
-
   /** Whether the last block went without the mempool, because that took too long. */
   private boolean wasCutShort;
 
@@ -74,18 +71,7 @@ final class BlockProduction {
     }
     next.close();
     stage = new Building(new Build(planned.get(), next.draft(), new Pool.Mempool(withheld)), now);
-    if (isPlain(planned.get().number())) {
-      dropPool();
-    }
-  }
-
-  /** Whether the block of this number goes without the mempool. */
-  boolean isPlain(BlockNumber number) {
-    return number.equals(plain);
-  }
-
-  void makePlain(BlockNumber number) {
-    plain = number;
+    
   }
 
   /** Whether the time of the block with this number has come. */

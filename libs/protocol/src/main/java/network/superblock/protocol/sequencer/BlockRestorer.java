@@ -9,7 +9,7 @@ import network.superblock.ethereum.BlockNumber;
 import network.superblock.ethereum.block.BlockRef;
 import network.superblock.protocol.message.L2Block;
 import network.superblock.protocol.sequencer.ClientOrder.Adopt;
-import network.superblock.protocol.sequencer.ClientOrder.GoBack;
+
 import network.superblock.protocol.sequencer.ClientOrder.ReadBlock;
 
 /**
@@ -27,9 +27,6 @@ final class BlockRestorer {
   /** The client is being asked whether its chain holds this block. */
   private Optional<BlockRef> unchecked = Optional.empty();
 
-  /** The client must move its head back to this block. */
-  private Optional<BlockRef> left = Optional.empty();
-
   /** The client must adopt these blocks. The newest comes first. */
   private final Deque<BlockRef> way = new ArrayDeque<>();
 
@@ -40,7 +37,7 @@ final class BlockRestorer {
   }
 
   boolean isIdle() {
-    return unchecked.isEmpty() && left.isEmpty() && way.isEmpty();
+    return unchecked.isEmpty() && way.isEmpty();
   }
 
   /** Starts a check that the client's chain holds the block. */
@@ -49,21 +46,15 @@ final class BlockRestorer {
     unchecked = Optional.of(block);
   }
 
-  /** Starts moving the client's head back to this block. */
-  void goBack(BlockRef block) {
-    clear();
-    left = Optional.of(block);
-  }
-
   /** Starts making the block the client's head. The client may lack it. */
   void adopt(BlockRef block) {
     clear();
     lead(block);
   }
 
-  private void clear() {
+  void clear() {
     unchecked = Optional.empty();
-    left = Optional.empty();
+    
     way.clear();
   }
 
@@ -71,7 +62,7 @@ final class BlockRestorer {
   Optional<ClientOrder> order() {
     return unchecked
         .<ClientOrder>map(block -> new ReadBlock(block.number()))
-        .or(() -> left.map(GoBack::new))
+        
         .or(() -> way.isEmpty() ? Optional.empty() : known.find(way.getLast()).map(Adopt::new));
   }
 
@@ -81,16 +72,6 @@ final class BlockRestorer {
 
   void found() {
     unchecked = Optional.empty();
-  }
-
-  /** Takes the client's head after GoBack. If it is the wrong one, the block must be adopted. */
-  void wentBack(BlockRef head) {
-    var wanted = left.orElseThrow();
-    if (head.equals(wanted)) {
-      clear();
-    } else {
-      adopt(wanted);
-    }
   }
 
   void adopted(BlockRef block) {

@@ -1,4 +1,7 @@
 package network.superblock.protocol.sequencer;
+import java.util.TreeSet;
+import network.superblock.ethereum.Hash32;
+import network.superblock.protocol.message.Bundle;
 
 import java.time.Instant;
 import java.util.ArrayList;
@@ -53,6 +56,14 @@ public record BundleLegs(
     var legs = start.bundle().xts().stream().map(xt -> Leg.of(start.instance(), chain, xt));
     return new BundleLegs(
         legs.<Running>map(ScpParticipant::start).toList(), inTurn, deadline, bindings, Set.of());
+  }
+
+  /** Returns the {@link Bundle#hash() hash} of the bundle whose legs these are. */
+  Hash32 hash() {
+    var first = all.getFirst().leg();
+    var chains = new TreeSet<>(first.peers());
+    chains.add(first.chain());
+    return Bundle.hashOf(chains, all.stream().map(each -> each.leg().xt()).toList());
   }
 
   /** Hands each message to the leg of its xT. */

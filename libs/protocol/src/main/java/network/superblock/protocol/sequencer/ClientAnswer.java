@@ -53,8 +53,7 @@ public sealed interface ClientAnswer {
   /**
    * The head's chain holds this block.
    *
-   * @param xts the xTs that the block begins. Only an OP rollup looks for them, and then the
-   *     evidence covers the top
+   * @param xts the xTs that the block begins. The evidence covers them
    */
   record BlockRead(BuiltBlock block, List<XtId> xts) implements ClientAnswer {
     public BlockRead {

@@ -14,7 +14,7 @@ import network.superblock.protocol.message.L2Block;
 public sealed interface ClientOrder {
 
   default boolean movesHead() {
-    return this instanceof Adopt || this instanceof GoBack;
+    return this instanceof Adopt;
   }
 
   /**
@@ -61,9 +61,6 @@ public sealed interface ClientOrder {
    * head as it then is, or by ParentMissing.
    */
   record Adopt(L2Block block) implements ClientOrder {}
-
-  /** Make a block of the head's chain the head again. Answered by HeadIs. */
-  record GoBack(BlockRef block) implements ClientOrder {}
 
   /** Hand out the block of this number in the head's chain. Answered by BlockRead or NoBlock. */
   record ReadBlock(BlockNumber number) implements ClientOrder {}

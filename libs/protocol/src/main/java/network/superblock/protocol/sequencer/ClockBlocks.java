@@ -1,4 +1,6 @@
 package network.superblock.protocol.sequencer;
+import java.util.Collections;
+import network.superblock.ethereum.BlockNumber;
 
 import java.time.Duration;
 import java.time.Instant;
@@ -29,13 +31,16 @@ import network.superblock.protocol.sequencer.ClientAnswer.Traced;
 import network.superblock.protocol.sequencer.ClientAnswer.Unrepeatable;
 import network.superblock.protocol.sequencer.ClientOrder.Adopt;
 import network.superblock.protocol.sequencer.ClientOrder.Build;
-import network.superblock.protocol.sequencer.ClientOrder.GoBack;
+
 import network.superblock.protocol.sequencer.ClientOrder.ReadBlock;
 import network.superblock.protocol.sequencer.OutstandingXts.Outstanding;
 import network.superblock.protocol.sequencer.SequencerState.BuildingLocked;
 import network.superblock.protocol.sequencer.SequencerState.WaitReason;
 
-/** The chain of a rollup on our own clock. We choose its head, so we also restore lost blocks. */
+/**
+ * The chain of a rollup on our own clock. We choose its head, so we also restore lost blocks. Nothing
+ * that the publisher says replaces a sent block: see docs/protocol.md, "Sent blocks stay".
+ */
 final class ClockBlocks implements RollupBlocks {
 
   private final SequencerRules rules;
@@ -46,20 +51,28 @@ final class ClockBlocks implements RollupBlocks {
   private final NextBlock next;
   private final BlockProduction production;
   private final BlockOutbox outbox;
+  private final ForeignHead foreign;
+
   private boolean isJoined;
+
+  /** The client's blocks up to this one may have been sent. This process has kept the later ones back. */
+  private BlockNumber floor;
+
+  /** The outbox continues from a foreign head, so no block can follow it. */
+  private boolean isAdrift;
 
   ClockBlocks(
       SequencerRules rules,
       BlockRef head,
       Instant timestamp,
       OutstandingXts outstanding,
-      Consumer<ProtocolMessage> topics) {
+      Consumer<ProtocolMessage> topics, Consumer<SequencerAlert> alerts) {
     this.rules = rules;
     this.outstanding = outstanding;
     this.topics = topics;
     this.next = new NextBlock(head, timestamp, Duration.ZERO);
     this.production = new BlockProduction(rules, next);
-    this.outbox = new BlockOutbox(head);
+    this.outbox = new BlockOutbox(head); this.foreign = new ForeignHead(rules, topics, alerts); this.floor = head.number();
   }
 
   @Override
@@ -78,8 +91,7 @@ final class ClockBlocks implements RollupBlocks {
   }
 
   @Override
-  public Optional<WaitReason> objection(Instant now) {
-    return Optional.empty();
+  public Optional<WaitReason> objection(Instant now) { return Optional.of(WaitReason.FOREIGN_HEAD).filter(_ -> foreign.isNamed());
   }
 
   @Override
@@ -100,7 +112,7 @@ final class ClockBlocks implements RollupBlocks {
 
   @Override
   public void votedWith(CandidateBlock candidate) {
-    known.add(candidate.block());
+    known.add(candidate.block()); outbox.history().votedWith(candidate.block());
   }
 
   @Override
@@ -119,8 +131,7 @@ final class ClockBlocks implements RollupBlocks {
   @Override
   public void hold(BlockRef accepted) {
     accept(accepted);
-    if (outbox.holds(accepted)) {
-      outbox.probe().ifPresent(topics);
+    if (outbox.holds(accepted) && !isAdrift) { foreign.forget(); outbox.probe().ifPresent(topics);
     } else if (restoration.isIdle()) {
       restoration.hold(accepted);
     }
@@ -135,41 +146,25 @@ final class ClockBlocks implements RollupBlocks {
     }
   }
 
-  /**
-   * Replaces a block that breaks an xT by the candidate block of the xTs that it must hold, or else
-   * by a block without the mempool. After any other rejection, or if that sibling is rejected too,
-   * the rollup keeps its chain and an operator must act (Q9).
-   */
+  /** The rollup keeps its chain, whatever the reason is. Only an operator can give a block up (Q9). */
   @Override
   public void reject(Rejected verdict) {
-    var costsTheBlock = BlockFault.costsTheBlock(verdict.reason());
-    if (costsTheBlock) {
-      outstanding.reject(verdict.block());
-    }
     if (!isJoined) {
       outbox.disown(verdict.block());
       return;
     }
-    var parent = outbox.parentOfRejected(verdict.block());
-    if (parent.isEmpty()) {
-      return;
-    }
-    var sibling = parent.get().number().next();
-    var holdsXts = outstanding.owedAfter(parent.get().number()).isPresent();
-    if (!costsTheBlock || (!holdsXts && production.isPlain(sibling))) {
+    outbox.parentOfRejected(verdict.block()).ifPresent(parent -> {
       outbox.keepBack(verdict);
       // A client that lacks the rejected blocks must not get them back: they may be invalid.
       if (!restoration.isIdle()) {
-        restoration.hold(parent.get());
+        restoration.hold(parent);
       }
-      return;
-    }
-    outbox.restartAfter(parent.get());
-    if (holdsXts) {
-      return;
-    }
-    production.makePlain(sibling);
-    restoration.goBack(parent.get());
+    });
+  }
+
+  @Override
+  public boolean maySend(SequencerState state) {
+    return !isAdrift && RollupBlocks.super.maySend(state);
   }
 
   @Override
@@ -185,7 +180,8 @@ final class ClockBlocks implements RollupBlocks {
       production.startBuilding(state.withheld(), now);
     }
     production.expire(now);
-    include();
+ foreign.proven(known, floor, outbox.history().rewinds(), now).ifPresent(this::restore);
+ include();
     if (maySend(state)) {
       send();
     }
@@ -199,11 +195,15 @@ final class ClockBlocks implements RollupBlocks {
    * block holds them.
    */
   private void include() {
-    if (isJoined && restoration.isIdle()) {
-      missing()
-          .filter(owed -> production.isDue(owed.candidate().number()))
+    if (isJoined && !isAdrift && restoration.isIdle()) { missing()
+          .filter(owed -> production.isDue(owed.candidate().number()) && replacesNoSentBlock(owed))
           .ifPresent(owed -> restoration.adopt(owed.candidate()));
     }
+  }
+
+  private boolean replacesNoSentBlock(Outstanding owed) {
+    return owed.parentHash().equals(outbox.sent().hash())
+        && (owed.candidate().number().compareTo(floor) > 0 || outbox.history().isOpen(owed.candidate()));
   }
 
   /** Returns the last xT that the next block owes, unless the draft or a block holds it. */
@@ -230,9 +230,10 @@ final class ClockBlocks implements RollupBlocks {
         restoration.hold(outbox.sent());
         return;
       }
-      topics.accept(block.get());
-      known.add(block.get());
-      outbox.send(block.get());
+      var sent = outbox.send(block.get());
+      topics.accept(sent);
+      known.add(sent);
+      floor = Collections.max(List.of(floor, sent.number()));
     }
   }
 
@@ -256,7 +257,7 @@ final class ClockBlocks implements RollupBlocks {
 
   @Override
   public Stream<Instant> alarms() {
-    return Stream.concat(restoration.wakeAt().stream(), production.alarms());
+    return Stream.of(restoration.wakeAt().stream(), production.alarms(), foreign.alarms()).flatMap(alarms -> alarms);
   }
 
   @Override
@@ -272,15 +273,13 @@ final class ClockBlocks implements RollupBlocks {
       }
       case HeadIs a when order instanceof Adopt(var block) -> adopted(block, a);
       case HeadIs a -> {
-        if (order instanceof GoBack) {
-          restoration.wentBack(a.head());
-        }
+        
         moveTo(a.head(), a.timestamp());
         yield Optional.empty();
       }
       case ParentMissing a when order instanceof Adopt(var block) -> parentMissing(block, a);
       case BlockRead a -> {
-        read(a.block());
+        read(a);
         yield Optional.empty();
       }
       case NoBlock _ -> {
@@ -304,7 +303,8 @@ final class ClockBlocks implements RollupBlocks {
     }
     production.moveTo(answer.head(), answer.timestamp());
     outbox.add(block);
-    restoration.adopted(answer.head());
+    if (restoration.isAdopting(answer.head())) { floor = block.number(); }
+ restoration.adopted(answer.head());
     return Optional.empty();
   }
 
@@ -320,30 +320,47 @@ final class ClockBlocks implements RollupBlocks {
 
   /** The client has lost blocks, so those that were sent must be restored. */
   private void moveTo(BlockRef head, Instant timestamp) {
-    production.moveTo(head, timestamp);
-    outbox.forgetUnsent();
+    production.moveTo(head, timestamp); floor = head.number(); outbox.forgetUnsent();
     if (isJoined && restoration.isIdle()) {
       restoration.hold(outbox.sent());
     }
   }
 
-  private void read(BuiltBlock block) {
+  private void read(BlockRead answer) {
+    var block = answer.block();
     var checked = restoration.checking();
     if (checked.isEmpty()) {
-      outbox.fill(rules.block(block, List.of()));
+      outbox.fill(rules.blockWith(block, answer.xts()));
     } else if (checked.get().equals(block.ref())) {
       restoration.found();
       // Blocks up to a new anchor get no verdict, so they must not fill the outbox's window.
-      if (!outbox.holds(block.ref())) {
-        outbox.restartAfter(block.ref());
+      if (!outbox.holds(block.ref()) || isAdrift) {
+        continueAfter(block.ref());
       }
     } else {
       bringBack(checked.get());
     }
   }
 
+  /** The client's chain lacks the block. It gets the block only if the rollup has signed it. */
   private void bringBack(BlockRef block) {
-    outbox.restartAfter(block);
+    if (outbox.history().holds(block)) {
+      restore(block);
+      return;
+    }
+    restoration.clear();
+    isAdrift |= block.equals(outbox.sent());
+    foreign.name(block);
+  }
+
+  private void restore(BlockRef block) {
+    continueAfter(block);
     restoration.adopt(block);
+  }
+
+  private void continueAfter(BlockRef block) {
+    outbox.restartAfter(block);
+    foreign.forget();
+    isAdrift = false;
   }
 }

@@ -314,7 +314,7 @@ final class OpBlocks implements RollupBlocks {
 
   @Override
   public void votedWith(CandidateBlock candidate) {
-    chain.keep(candidate.block());
+    chain.votedWith(candidate.block());
     planner.votedWith(candidate);
     hasVotedOnHead = history == History.KNOWN;
   }

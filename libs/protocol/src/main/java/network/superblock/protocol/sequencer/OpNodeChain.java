@@ -36,10 +36,13 @@ final class OpNodeChain {
   private final KnownBlocks known = new KnownBlocks();
   private final BlockOutbox outbox;
   private final FollowedChain followed;
-  private final OwedXts owed;
+  private final OutstandingXts outstanding; private final OwedXts owed;
 
   /** A long doubt must not push the candidate blocks out, so they are kept apart. */
   private final KnownBlocks candidates = new KnownBlocks();
+
+  /** These dropped blocks hold xTs that may have to be put back, and the block store may lack them. */
+  private final KnownBlocks dropped = new KnownBlocks();
 
   /** The block store may not have these, because it has accepted no block since. */
   private final Deque<RewindReport> reports = new ArrayDeque<>();
@@ -70,7 +73,7 @@ final class OpNodeChain {
     this.alerts = alerts;
     this.outbox = new BlockOutbox(head);
     this.followed = new FollowedChain(head);
-    this.owed = new OwedXts(outstanding, followed, this::find);
+    this.outstanding = outstanding; this.owed = new OwedXts(outstanding, followed, this::find);
   }
 
   BlockOutbox outbox() {
@@ -100,22 +103,26 @@ final class OpNodeChain {
     return isJoined && followed.isTipDropped();
   }
 
+  /** Finds a block whose xTs may run again. The publisher could name an aborted candidate block. */
   Optional<L2Block> find(BlockRef block) {
-    return candidates.find(block).or(() -> known.find(block));
+    return candidates.find(block).filter(_ -> outstanding.restsOn(block))
+        .or(() -> dropped.find(block))
+        .or(() -> known.find(block));
   }
 
+  /** Takes a block from the block store, if the rollup has signed it or a commit rests on it. */
   void know(L2Block block) {
-    known.add(block);
+    if (outstanding.restsOn(block.ref()) || rules.signatures().isSignedHead(block)) {
+      known.add(block);
+    }
   }
 
-  /** Keeps a block whose xTs may have to be put back, and which the block store may lack. */
-  void keep(L2Block block) {
-    candidates.add(block);
+  void votedWith(L2Block candidate) {
+    candidates.add(candidate);
   }
 
   void inherit(L2Block block) {
-    know(block);
-    outbox.inherit(block);
+    known.add(block); outbox.inherit(block);
   }
 
   void join(BlockRef named) {
@@ -218,7 +225,7 @@ final class OpNodeChain {
   private boolean stepBack() {
     var tip = followed.tip();
     abandoned = abandoned.or(() -> Optional.of(tip));
-    outbox.held(tip).filter(block -> !block.includedXts().isEmpty()).ifPresent(this::keep);
+    outbox.held(tip).filter(block -> !block.includedXts().isEmpty()).ifPresent(dropped::add);
     var link = followed.last().or(() -> find(tip).map(FollowedChain.Link::of));
     link.ifPresent(last -> {
       followed.stepBack(last);
@@ -253,8 +260,7 @@ final class OpNodeChain {
 
   private void send() {
     for (var block = unsent(); block.isPresent(); block = unsent()) {
-      topics.accept(block.get());
-      outbox.send(block.get());
+      topics.accept(outbox.send(block.get()));
       highestSent = Collections.max(List.of(highestSent, block.get().number()));
     }
     finalized
@@ -300,8 +306,7 @@ final class OpNodeChain {
     endRewind();
     var block = owed.pass(read, repeat);
     followed.append(block);
-    know(block);
-    outbox.add(block);
+    known.add(block); outbox.add(block);
   }
 
   Stream<Instant> alarms() {

@@ -1,4 +1,9 @@
 package network.superblock.protocol.sequencer;
+import static java.util.Objects.requireNonNull;
+import java.util.function.Consumer;
+import network.superblock.protocol.message.CommitProof;
+import network.superblock.protocol.message.CandidateRef;
+import network.superblock.ethereum.Hash32;
 
 import java.util.Collection;
 import java.util.Collections;
@@ -22,29 +27,32 @@ import network.superblock.protocol.message.SlotOpening;
 import network.superblock.protocol.message.SlotRecord.Decided;
 import network.superblock.protocol.message.SlotRecord.StartSc;
 
-/** The xTs decided 1 that no accepted block of the rollup holds yet, in the order of the log. */
+/** The xTs decided 1 that no accepted block of the rollup holds yet, in the order of the log. It takes only commits that prove themselves. */
 final class OutstandingXts {
 
   /**
    * A committed bundle.
    *
    * @param candidate the block that was voted on: the rollup's block of that number holds the xTs
+   * @param parentHash that block's parent; zero if it was dropped
    * @param wasDropped whether a rewind took the xTs, and {@code candidate} is the block that held
    *     them
    */
-  record Outstanding(List<XtId> xts, BlockRef candidate, boolean wasDropped) {
-    Outstanding(List<XtId> xts, BlockRef candidate) {
-      this(xts, candidate, false);
+  record Outstanding(List<XtId> xts, BlockRef candidate, Hash32 parentHash, boolean wasDropped) {
+
+    Outstanding(List<XtId> xts, CandidateRef candidate) {
+      this(xts, new BlockRef(candidate.number(), candidate.hash()), candidate.parentHash(), false);
     }
 
     Outstanding(LostBundle lost) {
-      this(lost.xts(), lost.block(), true);
+      this(lost.xts(), lost.block(), Hash32.ZERO, true);
     }
   }
 
   private static final int JUDGED_INSTANCES = 4096;
+ private static final CommitProof NO_VOTES = new CommitProof(Collections.emptySortedMap());
 
-  private final ChainId chain;
+  private final ChainId chain; private final CommitCheck check; private final Consumer<SequencerAlert> alerts;
   private final TreeMap<InstanceId, Outstanding> xts = new TreeMap<>();
 
   /**
@@ -56,8 +64,10 @@ final class OutstandingXts {
   private InstanceId decided = new InstanceId(new Slot(0), new SequenceNumber(0));
   private Slot sealed = new Slot(0);
 
-  OutstandingXts(ChainId chain) {
-    this.chain = chain;
+  OutstandingXts(SequencerRules rules, Consumer<SequencerAlert> alerts) {
+    this.chain = rules.chain();
+    this.check = new CommitCheck(chain, rules.signatures());
+    this.alerts = alerts;
   }
 
   void read(SlotOpening slot) {
@@ -67,16 +77,12 @@ final class OutstandingXts {
     if (rollup == null) {
       return;
     }
-    // An outstanding xT was voted on with a child of the accepted head.
-    var number = rollup.head().number().next();
-    slot.ledger()
-        .unsettled()
-        .forEach((instance, xt) -> {
-          var candidate = rollup.outstanding().get(instance);
-          if (candidate != null) {
-            xts.put(instance, new Outstanding(xt.ids(), new BlockRef(number, candidate)));
-          }
-        });
+    for (var instance : rollup.outstanding().keySet()) {
+      var bundle = slot.ledger().unsettled().get(instance);
+      if (bundle != null && !rollup.rewinds().lost().containsKey(instance)) {
+        owe(instance, bundle.ids(), slot.ledger().commits().getOrDefault(instance, NO_VOTES));
+      }
+    }
     rollup.rewinds().lost().forEach((instance, lost) -> xts.put(instance, new Outstanding(lost)));
     judged.forEach(this::apply);
   }
@@ -98,16 +104,25 @@ final class OutstandingXts {
         && isOpen(end.instance());
   }
 
-  void read(Decided end) {
-    decided = end.instance();
-    if (end.decision() instanceof Decision.Commit(var votes)
-        && votes.containsKey(chain)
-        && !judged.containsKey(end.instance())) {
-      var candidate = votes.get(chain).ballot().candidate();
-      xts.put(
-          end.instance(),
-          new Outstanding(end.xts(), new BlockRef(candidate.number(), candidate.hash())));
+  /** Notes a decision. Returns whether it is a commit that proves itself. */
+  boolean read(Decided end) {
+    var isProven =
+        end.decision() instanceof Decision.Commit commit
+            && owe(end.instance(), end.xts(), CommitProof.of(commit));
+    // A forged commit of a far instance must not make all instances before it look decided.
+    if (isProven || !end.decision().isCommit()) {
+      decided = end.instance();
     }
+    return isProven;
+  }
+
+  private boolean owe(InstanceId instance, List<XtId> ids, CommitProof proof) {
+    var fault = check.fault(instance, ids, proof);
+    fault.ifPresent(reason -> alerts.accept(new SequencerAlert.CommitRefused(instance, reason)));
+    if (fault.isEmpty() && !judged.containsKey(instance)) {
+      xts.put(instance, new Outstanding(ids, requireNonNull(proof.votes().get(chain)).candidate()));
+    }
+    return fault.isEmpty();
   }
 
   void seal(Slot slot) {
@@ -147,9 +162,9 @@ final class OutstandingXts {
     return xts.values().stream().anyMatch(it -> it.wasDropped() && it.candidate().equals(block));
   }
 
-  /** Forgets the bundle whose candidate block was rejected. */
-  void reject(BlockRef candidate) {
-    xts.values().removeIf(xt -> xt.candidate().equals(candidate));
+  /** Says whether a proven commit rests on this candidate block. */
+  boolean restsOn(BlockRef block) {
+    return xts.values().stream().anyMatch(it -> !it.wasDropped() && it.candidate().equals(block));
   }
 
   /** Says whether an outstanding xT belongs to a sealed slot. */

@@ -43,7 +43,7 @@ sealed interface RollupBlocks permits ClockBlocks, OpBlocks {
   /** Says whether the next block can still take a bundle that commits after its withdrawal. */
   boolean takesLate(Decided commit);
 
-  /** Keeps a block or candidate block of the rollup that may be needed again. */
+  /** Takes a block that the block store has handed out. Its content must match its hash. */
   void know(L2Block block);
 
   /** Keeps the block with which this process or an earlier one has voted. */

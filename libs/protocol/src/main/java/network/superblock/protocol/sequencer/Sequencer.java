@@ -64,11 +64,11 @@ public final class Sequencer {
    */
   public Sequencer(SequencerRules rules, BlockRef head, Instant timestamp) {
     this.rules = rules;
-    this.outstanding = new OutstandingXts(rules.chain());
+    this.outstanding = new OutstandingXts(rules, this::report);
     this.blocks =
         rules.op().isPresent()
             ? new OpBlocks(rules, head, timestamp, outstanding, this::send, effects::add)
-            : new ClockBlocks(rules, head, timestamp, outstanding, this::send);
+            : new ClockBlocks(rules, head, timestamp, outstanding, this::send, this::report);
     this.recovery = new SequencerRecovery(rules, blocks, outstanding, effects::add);
     this.table = new SequencerTable(rules, blocks, outstanding, this::send, this::report);
     this.client = new ClientScheduler(blocks, effects::add);

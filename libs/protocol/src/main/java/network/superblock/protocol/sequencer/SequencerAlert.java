@@ -1,4 +1,5 @@
 package network.superblock.protocol.sequencer;
+import network.superblock.protocol.InstanceId;
 
 import network.superblock.ethereum.block.BlockRef;
 import network.superblock.protocol.message.BlockVerdict;
@@ -10,8 +11,14 @@ public sealed interface SequencerAlert {
   /** Another process has become this rollup's sequencer; this one must end. */
   record Replaced(SequencerClaim by) implements SequencerAlert {}
 
-  /** A block of ours was rejected. A sibling replaces it only if it breaks an xT (Q9). */
+  /** A block of ours was rejected. The rollup keeps it, and takes no xT (Q9). */
   record BlockRejected(BlockVerdict.Rejected verdict) implements SequencerAlert {}
+
+  /** The publisher has announced a commit that its votes do not prove. The rollup ignores it. */
+  record CommitRefused(InstanceId instance, String reason) implements SequencerAlert {}
+
+  /** An opening names a block that is not the rollup's own. The rollup keeps its chain (Q1). */
+  record HeadRefused(BlockRef block, String reason) implements SequencerAlert {}
 
   /** The publisher speaks a newer protocol: this rollup makes blocks and takes no xT. */
   record Outdated(int publishersVersion) implements SequencerAlert {}
@@ -36,6 +43,10 @@ public sealed interface SequencerAlert {
       case BlockRejected(var verdict) ->
           "the block store rejected block %s for %s: %s"
               .formatted(verdict.block().number(), verdict.reason(), verdict.detail());
+      case CommitRefused(var instance, var reason) ->
+          "the publisher's commit of instance %s is refused, because %s".formatted(instance, reason);
+      case HeadRefused(var block, var reason) ->
+          "the publisher names block %s as accepted, but %s".formatted(block, reason);
       case Outdated(var version) -> "the publisher speaks the newer protocol version " + version;
       case Restarted _ -> "the sequencer has failed and starts again; see its log";
       case ClientFailed(var detail) -> "a call to the execution client failed: " + detail;

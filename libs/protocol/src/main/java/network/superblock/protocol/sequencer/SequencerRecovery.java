@@ -9,7 +9,7 @@ import network.superblock.protocol.message.CandidateBlock;
 import network.superblock.protocol.message.L2Block;
 import network.superblock.protocol.message.SlotOpening;
 import network.superblock.protocol.message.SlotRecord;
-import network.superblock.protocol.message.SlotRecord.AdoptCandidate;
+import network.superblock.protocol.message.SlotRecord.XtsOverdue;
 import network.superblock.protocol.message.SlotRecord.Decided;
 import network.superblock.protocol.message.SlotRecord.LeaderClaim;
 import network.superblock.protocol.message.SlotRecord.Opens;
@@ -97,7 +97,7 @@ final class SequencerRecovery {
         }
       }
       case RequestSeal r -> outstanding.seal(r.slot());
-      case LeaderClaim _, StartSc _, VoteReleased _, AdoptCandidate _, SlotClosed _ -> {}
+      case LeaderClaim _, StartSc _, VoteReleased _, XtsOverdue _, SlotClosed _ -> {}
     }
   }
 

@@ -23,24 +23,13 @@ public record SequencerRules(
     String process,
     SlotSchedule schedule,
     boolean buildsAhead,
-    BindingSource bindings,
-    Optional<OpRules> op) {
+    BindingSource bindings, SequencerSignatures signatures, Optional<OpRules> op) {
 
   /** The sequencer casts no vote when a block is due within this time. */
   static final Duration VOTE_MARGIN = Duration.ofMillis(200);
 
   /** How long a due block waits for the answer to a withdrawal. */
   static final Duration ANSWER_PATIENCE = Duration.ofMillis(200);
-
-  /** Creates the rules of a rollup on our own clock. */
-  public SequencerRules(
-      ChainId chain,
-      String process,
-      SlotSchedule schedule,
-      boolean buildsAhead,
-      BindingSource bindings) {
-    this(chain, process, schedule, buildsAhead, bindings, Optional.empty());
-  }
 
   /** The message for a block with these xTs in its top. */
   L2Block block(BuiltBlock built, List<TopXt> top) {

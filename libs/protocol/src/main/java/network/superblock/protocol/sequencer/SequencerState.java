@@ -31,6 +31,7 @@ public sealed interface SequencerState {
     NOT_NAMED("the slot does not name the rollup"),
     OUTDATED("the publisher speaks a newer protocol"),
     REJECTED("the block store rejects one of the rollup's blocks"),
+    FOREIGN_HEAD("the slot names a block that is not in the rollup's chain"),
     LEAVING("the rollup is leaving the mode on"),
     RESTORING("it puts back xTs that the chain has lost"),
     SAFE_HEAD_LAGS("the safe head lags, so the batcher is down or throttled"),

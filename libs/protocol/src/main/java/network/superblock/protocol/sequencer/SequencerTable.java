@@ -1,4 +1,7 @@
 package network.superblock.protocol.sequencer;
+import network.superblock.protocol.message.Decision.CountedVote;
+import network.superblock.protocol.message.Decision;
+import java.util.Optional;
 
 import static network.superblock.protocol.message.VoteRefusal.Cause.BLOCK_FULL;
 import static network.superblock.protocol.message.VoteRefusal.Cause.MESSAGE_MISSING;
@@ -18,7 +21,7 @@ import network.superblock.protocol.message.CandidateBlock;
 import network.superblock.protocol.message.CircBatch;
 import network.superblock.protocol.message.ProtocolMessage;
 import network.superblock.protocol.message.SlotOpening;
-import network.superblock.protocol.message.SlotRecord.AdoptCandidate;
+import network.superblock.protocol.message.SlotRecord.XtsOverdue;
 import network.superblock.protocol.message.SlotRecord.Decided;
 import network.superblock.protocol.message.SlotRecord.LeaderClaim;
 import network.superblock.protocol.message.SlotRecord.Opens;
@@ -139,6 +142,9 @@ final class SequencerTable {
       case When(BuildingLocked(Unvoted p), Ticked _) -> blameOverdue(p, now);
 
       // Q5
+      case When(BuildingLocked(var p), SlotRecordRead(Decided r))
+          when isOf(p, r.instance()) && restsOnAnotherVote(p, r) ->
+          refuseCommit(r, now);
       case When(BuildingLocked(Voted p), SlotRecordRead(Decided r))
           when isOf(p, r.instance()) && r.decision().isCommit() ->
           addToDraft(p, r, now);
@@ -180,7 +186,7 @@ final class SequencerTable {
           When(_, SlotRecordRead(StartSc _)),
           When(_, SlotRecordRead(VoteReleased _)),
           When(_, SlotRecordRead(Decided _)),
-          When(_, SlotRecordRead(AdoptCandidate _)),
+          When(_, SlotRecordRead(XtsOverdue _)),
           When(_, SlotRecordRead(SlotClosed _)),
           When(_, CircReceived _),
           When(_, BlockDue _),
@@ -203,6 +209,20 @@ final class SequencerTable {
     return release.chain().equals(rules.chain())
         && isOf(withdrawal, release.instance())
         && release.number().equals(withdrawal.number());
+  }
+
+  /** Only an open vote can commit: after any other the rollup may have sent its next block. */
+  private boolean restsOnAnotherVote(BundleParticipation participation, Decided decided) {
+    if (!(decided.decision() instanceof Decision.Commit(var votes))) {
+      return false;
+    }
+    var counted = Optional.ofNullable(votes.get(rules.chain())).map(CountedVote::number);
+    return switch (participation) {
+      case Voted p -> !counted.equals(Optional.of(p.number()));
+      case Withdrawn p -> !counted.equals(Optional.of(p.number()));
+      case Inherited _ -> false;
+      case Unvoted _, BundleParticipation.Refused _ -> true;
+    };
   }
 
   /** The bundle does not fit behind the draft, and the next block comes in time for another try. */
@@ -319,10 +339,17 @@ final class SequencerTable {
     return new BuildingLocked(voting.refuse(unvoted, why, overdue));
   }
 
+  private SequencerState refuseCommit(Decided commit, Instant now) {
+    alerts.accept(new SequencerAlert.CommitRefused(commit.instance(), "this rollup has no such vote open"));
+    return readiness.idle(now);
+  }
+
   private SequencerState addToDraft(Taken voted, Decided decided, Instant now) {
-    margin.committed(now);
-    blocks.next().commit(voted.legs().top());
-    return end(decided, now);
+    if (outstanding.read(decided)) {
+      margin.committed(now);
+      blocks.next().commit(voted.legs().top());
+    }
+    return readiness.idle(now);
   }
 
   /** If the xTs have committed and are not in the draft, their candidate block is adopted. */

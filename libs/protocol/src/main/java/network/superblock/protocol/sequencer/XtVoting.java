@@ -82,7 +82,7 @@ final class XtVoting {
             participation.xt(),
             chain,
             number,
-            new Ballot.Commit(ref, digests)));
+            new Ballot.Commit(ref, digests, participation.legs().hash())));
     return new Voted(participation.legs(), number);
   }
 

@@ -1,4 +1,10 @@
 package network.superblock.protocol.slot;
+import static java.util.stream.Collectors.toCollection;
+import java.util.Collection;
+import java.util.Set;
+import network.superblock.protocol.message.ChainPair;
+import java.util.HashSet;
+import network.superblock.protocol.message.CommitProof;
 
 import static java.util.Objects.requireNonNull;
 
@@ -32,6 +38,7 @@ import org.pcollections.TreePMap;
  * or a verdict costs the same with thousands of rollups and unsettled xTs. Accepted blocks and
  * rollbacks come from the publisher's inputs; all the rest follows from the log.
  *
+ * @param commits the proofs of the commits that were outstanding at the slot's start or came later
  * @param superblocks whether L1 has rolled back superblocks that the ledger builds on
  */
 public record LedgerState(
@@ -41,8 +48,7 @@ public record LedgerState(
     Slot sealed,
     Slot closed,
     TreePMap<ChainId, RollupLedger> rollups,
-    TreePMap<InstanceId, CommittedBundle> unsettled,
-    long rollBacks,
+    TreePMap<InstanceId, CommittedBundle> unsettled, TreePMap<InstanceId, CommitProof> commits, long rollBacks,
     Suspensions suspensions,
     Superblocks superblocks) {
 
@@ -64,7 +70,7 @@ public record LedgerState(
         ledger.sealed(),
         ledger.closed(),
         TreePMap.from(ledger.rollups()),
-        TreePMap.from(ledger.unsettled()),
+        TreePMap.from(ledger.unsettled()), TreePMap.from(ledger.commits()),
         ledger.rollBacks(),
         new Suspensions(TreePMap.from(ledger.suspended())),
         new Superblocks.Valid());
@@ -72,8 +78,11 @@ public record LedgerState(
 
   /** Returns the ledger in the form that a StartSlot carries. */
   public Ledger toLedger() {
-    return new Ledger(
-        number, hash, built, sealed, closed, rollups, unsettled, rollBacks, suspensions.pairs());
+    var owed = new HashSet<InstanceId>();
+    rollups.values().forEach(rollup -> owed.addAll(rollup.outstanding().keySet()));
+    var needed = new TreeMap<>(commits);
+    needed.keySet().retainAll(owed);
+    return new Ledger(number, hash, built, sealed, closed, rollups, unsettled, rollBacks, suspensions.pairs(), needed);
   }
 
   /** Says whether the last sealed slot is closed. */
@@ -134,10 +143,9 @@ public record LedgerState(
         next = next.plus(vote.getKey(), RollupLedgers.owing(rollup, instance, candidate));
       }
     }
-    return with(
-        next,
-        unsettled.plus(
-            instance, new CommittedBundle(xts, new TreeSet<>(decision.votes().keySet()))));
+    return new LedgerState(number, hash, built, sealed, closed, next,
+        unsettled.plus(instance, new CommittedBundle(xts, new TreeSet<>(decision.votes().keySet()))),
+        commits.plus(instance, CommitProof.of(decision)), rollBacks, suspensions, superblocks);
   }
 
   LedgerState sealed(Slot slot) {
@@ -148,10 +156,7 @@ public record LedgerState(
         slot,
         closed,
         each(rollups, rollup -> RollupLedgers.sealed(rollup, sealed)),
-        unsettled,
-        rollBacks,
-        suspensions,
-        superblocks);
+        unsettled, commits, rollBacks, suspensions, superblocks);
   }
 
   LedgerState closed(SlotClosed end) {
@@ -173,9 +178,7 @@ public record LedgerState(
             sealed,
             slot,
             each(settled, rollup -> RollupLedgers.closed(rollup, slot)),
-            unsettled.minusAll(b.xts().keySet()),
-            rollBacks,
-            suspensions.withNew(b.suspended()),
+            unsettled.minusAll(b.xts().keySet()), commits, rollBacks, suspensions.withNew(lasting(b.suspended(), end.leftOut())),
             superblocks);
       }
       case Outcome.NothingToSettle _ ->
@@ -186,11 +189,28 @@ public record LedgerState(
               sealed,
               slot,
               each(rollups, rollup -> RollupLedgers.closed(rollup, slot)),
-              unsettled,
-              rollBacks,
-              suspensions,
-              superblocks);
+              unsettled, commits, rollBacks, suspensions, superblocks);
     };
+  }
+
+  /** A pair needs no reset if its roots differ because one of the two has yet to settle their xTs. */
+  private List<ChainPair> lasting(SortedSet<ChainPair> suspended, SortedSet<ChainId> leftOut) {
+    if (suspended.isEmpty()) {
+      return List.of();
+    }
+    var lagging = unsettledPairsOf(leftOut, unsettled.values());
+    return suspended.stream().filter(pair -> !lagging.contains(pair)).toList();
+  }
+
+  /** Lists the pairs of one of these rollups and a partner in one of the xTs. */
+  static SortedSet<ChainPair> unsettledPairsOf(Set<ChainId> chains, Collection<CommittedBundle> xts) {
+    return xts.stream()
+        .map(CommittedBundle::participants)
+        .filter(group -> !Collections.disjoint(chains, group))
+        .distinct()
+        .flatMap(group -> ChainPair.among(group).stream())
+        .filter(pair -> chains.contains(pair.first()) || chains.contains(pair.second()))
+        .collect(toCollection(TreeSet::new));
   }
 
   /**
@@ -237,10 +257,7 @@ public record LedgerState(
         sealed,
         closed,
         rollups,
-        unsettled,
-        rollBacks,
-        suspensions,
-        new Superblocks.RolledBack(by));
+        unsettled, commits, rollBacks, suspensions, new Superblocks.RolledBack(by));
   }
 
   /**
@@ -284,7 +301,7 @@ public record LedgerState(
         sealed,
         closed,
         TreePMap.from(next),
-        open.minusAll(forgotten),
+        open.minusAll(forgotten), commits,
         by.ordinal(),
         suspensions,
         new Superblocks.Valid());
@@ -296,7 +313,7 @@ public record LedgerState(
 
   LedgerState with(Suspensions next) {
     return new LedgerState(
-        number, hash, built, sealed, closed, rollups, unsettled, rollBacks, next, superblocks);
+        number, hash, built, sealed, closed, rollups, unsettled, commits, rollBacks, next, superblocks);
   }
 
   LedgerState with(
@@ -309,8 +326,7 @@ public record LedgerState(
         sealed,
         closed,
         nextRollups,
-        nextUnsettled,
-        rollBacks,
+        nextUnsettled, commits, rollBacks,
         suspensions,
         superblocks);
   }

@@ -30,8 +30,9 @@ final class SettlementCut {
    * Closes the last sealed slot.
    *
    * @param settleAfter how many slots after the last superblock one is built without an xT
+   * @param patience how many seals a rollup may miss before its partners settle without it
    */
-  static SlotClosed close(LedgerState ledger, long settleAfter) {
+  static SlotClosed close(LedgerState ledger, long settleAfter, int patience) {
     var slot = ledger.sealed();
     var due = new TreeMap<InstanceId, CommittedBundle>();
     ledger
@@ -41,8 +42,24 @@ final class SettlementCut {
             xt.unbroken().ifPresent(rest -> due.put(instance, rest));
           }
         });
-    var leftOut = leaveOut(ledger, due);
-    return new SlotClosed(slot, outcome(ledger, due, leftOut, settleAfter), leftOut);
+    var apart = ledger.with(ledger.suspensions().withNew(pairsOfAbsent(ledger, due, patience)));
+    var leftOut = leaveOut(apart, due);
+    return new SlotClosed(slot, outcome(apart, due, leftOut, settleAfter), leftOut);
+  }
+
+  /**
+   * Lists the pairs that count as suspended in this cut, because one of the two has stayed away with
+   * their xTs. See docs/protocol.md, "A rollup that stays away with outstanding xTs".
+   */
+  private static SortedSet<ChainPair> pairsOfAbsent(
+      LedgerState ledger, SortedMap<InstanceId, CommittedBundle> due, int patience) {
+    var absent = new TreeSet<ChainId>();
+    ledger.rollups().forEach((chain, rollup) -> {
+      if (rollup.missedSeals() >= patience && RollupLedgers.owes(rollup, ledger.sealed())) {
+        absent.add(chain);
+      }
+    });
+    return LedgerState.unsettledPairsOf(absent, due.values());
   }
 
   /**

@@ -3,7 +3,7 @@ package network.superblock.protocol.slot;
 import java.util.TreeMap;
 import network.superblock.protocol.message.Ledger;
 import network.superblock.protocol.message.SlotRecord;
-import network.superblock.protocol.message.SlotRecord.AdoptCandidate;
+import network.superblock.protocol.message.SlotRecord.XtsOverdue;
 import network.superblock.protocol.message.SlotRecord.Decided;
 import network.superblock.protocol.message.SlotRecord.LeaderClaim;
 import network.superblock.protocol.message.SlotRecord.Opens;
@@ -43,7 +43,7 @@ public final class SlotLogApplier {
    */
   public static SlotState fold(SlotState state, SlotRecord record) {
     return switch (record) {
-      case LeaderClaim _, VoteReleased _, AdoptCandidate _ -> state;
+      case LeaderClaim _, VoteReleased _, XtsOverdue _ -> state;
       case Opens opens
           when state instanceof StartingSlot s && opens.slot().isAfter(s.ledger().sealed()) ->
           startingWith(opens);

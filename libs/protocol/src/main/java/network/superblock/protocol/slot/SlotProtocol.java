@@ -1,4 +1,5 @@
 package network.superblock.protocol.slot;
+import network.superblock.protocol.message.RollupLedger;
 
 import java.time.Instant;
 import java.util.ArrayList;
@@ -20,7 +21,7 @@ import network.superblock.protocol.message.IdleReport;
 import network.superblock.protocol.message.SettlementEvent.RollBackFinalized;
 import network.superblock.protocol.message.SlotOpening;
 import network.superblock.protocol.message.SlotRecord;
-import network.superblock.protocol.message.SlotRecord.AdoptCandidate;
+import network.superblock.protocol.message.SlotRecord.XtsOverdue;
 import network.superblock.protocol.message.SlotRecord.Decided;
 import network.superblock.protocol.message.SlotRecord.RequestSeal;
 import network.superblock.protocol.message.SlotRecord.RollBackAndStartSlot;
@@ -226,23 +227,22 @@ final class SlotProtocol {
     var before = s.ledger().isClosed() ? Step.<SlotState, SlotRecord>to(s) : close(Step.to(s));
     var sealed = write(before, new RequestSeal(slot, before.state().ledger().committedIn(slot)));
     var ledger = sealed.state().ledger();
-    for (var adopt : overdueCandidates(ledger)) {
-      sealed = write(sealed, adopt);
+    for (var record : overdue(ledger)) { sealed = write(sealed, record);
     }
     return ledger.isSealedSlotOwed() ? sealed : close(sealed);
   }
 
   /** See docs/protocol.md, "A rollup that stays away with outstanding xTs". */
-  private List<AdoptCandidate> overdueCandidates(LedgerState ledger) {
-    var overdue = new ArrayList<AdoptCandidate>();
+  private List<XtsOverdue> overdue(LedgerState ledger) {
+    var overdue = new ArrayList<XtsOverdue>();
     ledger
         .rollups()
         .forEach((chain, rollup) -> {
           if (rollup.missedSeals() < rules.patience() || rollup.outstanding().isEmpty()) {
             return;
           }
-          var last = rollup.outstanding().lastEntry();
-          overdue.add(new AdoptCandidate(last.getKey(), chain, last.getValue()));
+          var hasLeft = rollup.membership() != RollupLedger.Membership.ACTIVE;
+          overdue.add(new XtsOverdue(rollup.outstanding().lastKey(), chain, hasLeft));
         });
     return overdue;
   }
@@ -265,7 +265,7 @@ final class SlotProtocol {
   }
 
   private Step<SlotState, SlotRecord> close(Step<SlotState, SlotRecord> step) {
-    return write(step, SettlementCut.close(step.state().ledger(), rules.settleAfterSlots()));
+    return write(step, SettlementCut.close(step.state().ledger(), rules.settleAfterSlots(), rules.patience()));
   }
 
   /** Says whether the rollback is not applied yet and covers the ledger's last superblock. */

@@ -1,4 +1,5 @@
 package network.superblock.protocol.block;
+import network.superblock.protocol.message.Bundle;
 
 import static network.superblock.protocol.block.BlockFault.*;
 import static network.superblock.protocol.block.ChainStory.instance;
@@ -43,7 +44,7 @@ import network.superblock.protocol.message.Decision.AbortReason.CutOff;
 import network.superblock.protocol.message.Decision.CountedVote;
 import network.superblock.protocol.message.L2Block;
 import network.superblock.protocol.message.LegResult;
-import network.superblock.protocol.message.SlotRecord.AdoptCandidate;
+import network.superblock.protocol.message.SlotRecord.XtsOverdue;
 import network.superblock.protocol.message.Vote;
 import network.superblock.protocol.message.XtRequest;
 import org.junit.jupiter.api.Nested;
@@ -270,18 +271,25 @@ class BlockJudgeTest {
 
     private final ChainStory story = ChainStory.opened().starts(FIRST, xt);
     private final L2Block candidate = ping(story).seal();
-    private final AdoptCandidate record = new AdoptCandidate(FIRST, CHAIN, candidate.hash());
+    private final XtsOverdue record = new XtsOverdue(FIRST, CHAIN, /* hasLeft= */ true);
 
     ARollupThatStaysAway() {
       story.votes(FIRST, 1, candidate).commits(FIRST, xt);
     }
 
     @Test
-    void getsItsCandidateBlockAsItsBlock() {
+    void stillOwesItsXts() {
+      var block = ping(story).local("pool").seal();
+      story.reads(new XtsOverdue(FIRST, CHAIN, /* hasLeft= */ false)).thenNothing();
+      story.sends(block).thenAccepts(block);
+    }
+
+    @Test
+    void goesOnWithoutThemOnceItHasLeft() {
       story.reads(record).then(new ReadToEnd(record));
-      story.when(new ReadUpTo(record)).thenAccepts(candidate);
+      story.when(new ReadUpTo(record));
       var late = new SyntheticBlock(ChainStory.ANCHOR).local("late").seal();
-      story.sends(late).thenRejects(late, HEIGHT_TAKEN);
+      story.sends(late).thenAccepts(late);
     }
 
     @Test
@@ -392,7 +400,7 @@ class BlockJudgeTest {
               new TreeMap<>(Map.of(PEER, List.of(new MailboxDigest(fold(PING), fold(PONG))))));
       var candidate =
           new CandidateRef(new BlockNumber(41), Vectors.hash("candidate"), Vectors.hash("parent"));
-      var vote = new CountedVote(new VoteNumber(1), new Vote.Ballot.Commit(candidate, digests));
+      var vote = new CountedVote(new VoteNumber(1), new Vote.Ballot.Commit(candidate, digests, Bundle.of(xt).hash()));
       return new Decision.Commit(new TreeMap<>(Map.of(CHAIN, vote)));
     }
   }

@@ -182,7 +182,7 @@ class OpJudgeTest {
 
     story.when(
         new ChainInput.ReadUpTo(
-            new SlotRecord.AdoptCandidate(instance(0), CHAIN, candidate.hash())));
+            new SlotRecord.XtsOverdue(instance(0), CHAIN, /* hasLeft= */ false)));
     assertThat(only(Broken.class).hash()).isEqualTo(candidate.hash());
 
     story.sends(candidate);

@@ -10,7 +10,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** A verdict costs a rollup its blocks only if the block itself breaks an xT (Q9). */
+/** No verdict costs a rollup its blocks (Q9). */
 class RejectedBlocksTest {
 
   private static final String DISPUTED = "invalid_execution";
@@ -18,7 +18,7 @@ class RejectedBlocksTest {
   private final TestRollup rollup = TestRollup.inStep();
 
   @ParameterizedTest
-  @ValueSource(strings = {DISPUTED, "malformed_receipts", "from_the_future", "of_a_newer_store"})
+  @ValueSource(strings = {DISPUTED, "missing_xt", "height_taken", "from_the_future", "of_a_newer_store"})
   void keepsItsChainAndSaysWhatIsKeptBack(String reason) {
     rollup.client.offer("a");
     rollup.blocksDue(3);
@@ -93,7 +93,8 @@ class RejectedBlocksTest {
 
     var sibling = rollup.blocksSent().get(2);
     assertThat(sibling.number()).isEqualTo(withXt.number());
-    assertThat(sibling.includedXts()).isEqualTo(withXt.includedXts());
+    assertThat(sibling.head().rewinds()).isEqualTo(withXt.head().rewinds() + 1);
+ assertThat(sibling.includedXts()).isEqualTo(withXt.includedXts());
     assertThat(rollup.client.contentOf(1)).isEqualTo("x");
   }
 

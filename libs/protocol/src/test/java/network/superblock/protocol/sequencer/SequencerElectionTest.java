@@ -1,4 +1,5 @@
 package network.superblock.protocol.sequencer;
+import java.util.Optional;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -30,7 +31,7 @@ class SequencerElectionTest {
                 "process",
                 SCHEDULE,
                 true,
-                (_, _) -> new LegBinding.Invalid("no xT runs here")));
+                (_, _) -> new LegBinding.Invalid("no xT runs here"), new TestSignatures(), Optional.empty()));
     election.claim(now);
     return election.term();
   }

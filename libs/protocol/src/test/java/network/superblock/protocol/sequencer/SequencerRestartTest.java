@@ -148,7 +148,7 @@ class SequencerRestartTest {
   }
 
   @Test
-  void doesNotGoOnFromARejectedBlock() {
+  void offersARejectedBlockAgain() {
     var rollup = TestRollup.inStep();
     rollup.blocksDue(1);
     rollup.acceptAll();
@@ -159,8 +159,7 @@ class SequencerRestartTest {
     rollup.readTopics();
     var again = rollup.blocksSent().get(3);
     assertThat(again.number().value()).as("the block store tells its verdict again").isEqualTo(2);
-    rollup.reject(again);
-    assertThat(rollup.client.contentOf(2)).isEmpty();
+    assertThat(again).isEqualTo(rollup.blocksSent().get(1));
     rollup.assertSentUpTo(3);
   }
 
@@ -211,18 +210,23 @@ class SequencerRestartTest {
     rollup.assertSentUpTo(301);
   }
 
+  /** Readers refuse the records of a key that was rotated, and so does the sequencer itself. */
   @Test
-  void adoptsTheCandidateBlockThatWasTakenInItsPlace() {
+  void sendsABlockWithAnXtAgainIfItsOwnRecordsAreGone() {
     var rollup = TestRollup.inStep();
     rollup.client.offer("a");
     rollup.start("x");
     rollup.commit("x");
     rollup.blocksDue(2);
-    assertThat(rollup.client.contentOf(1)).isEqualTo("x a");
-    rollup.acceptCandidate("x");
-    rollup.startSlot();
-    assertThat(rollup.client.contentOf(1)).isEqualTo("x");
-    assertThat(rollup.client.contentOf(2)).isEqualTo("a");
+    var blocks = rollup.blocksSent();
+    rollup.sent.clear();
+
+    rollup.restart();
+    rollup.forgetOwnTopics();
+    rollup.readTopics();
+
+    assertThat(rollup.blocksSent()).isEqualTo(blocks);
+    assertThat(rollup.alarms).isEmpty();
   }
 
   private static void adoptWithoutSending(TestRollup rollup) {

@@ -386,60 +386,6 @@ class SequencerTest {
   }
 
   @Test
-  void replacesARejectedBlockByOneWithoutTheMempool() {
-    var rollup = TestRollup.inStep();
-    rollup.client.offer("bad");
-    rollup.blocksDue(3);
-    var rejected = rollup.blocksSent().getFirst();
-    rollup.reject(rejected);
-    assertThat(rollup.client.contentOf(1)).isEmpty();
-    assertThat(rollup.client.head().ref().number().value()).isEqualTo(3);
-    rollup.assertSentUpTo(3);
-    assertThat(rollup.alarms)
-        .hasExactlyElementsOfTypes(
-            SequencerAlert.BlockRejected.class, SequencerAlert.BlocksReplaced.class);
-  }
-
-  /** A process that was started again may have missed the first verdict. */
-  @Test
-  void replacesAllThatWasSentBeforeARejectedBlock() {
-    var rollup = TestRollup.inStep();
-    rollup.client.offer("bad");
-    rollup.blocksDue(3);
-    rollup.reject(rollup.lastSent(L2Block.class));
-    assertThat(rollup.client.contentOf(1)).isEmpty();
-    rollup.assertSentUpTo(3);
-  }
-
-  @Test
-  void replacesARejectedBlockByTheCandidateBlockOfItsXts() {
-    var rollup = TestRollup.inStep();
-    rollup.client.offer("bad");
-    rollup.start("x");
-    rollup.commit("x");
-    rollup.blocksDue(2);
-    rollup.reject(rollup.blocksSent().getFirst());
-    assertThat(rollup.client.contentOf(1)).isEqualTo("x");
-    rollup.assertSentUpTo(2);
-  }
-
-  @Test
-  void leavesItToPeopleIfTheSiblingIsRejectedToo() {
-    var rollup = TestRollup.inStep();
-    rollup.client.offer("a");
-    rollup.blocksDue(1);
-    rollup.reject(rollup.lastSent(L2Block.class));
-    rollup.reject(rollup.lastSent(L2Block.class));
-    rollup.client.offer("b");
-    rollup.blocksDue(1);
-    assertThat(rollup.blocksSent()).hasSize(2);
-    assertThat(rollup.client.contentOf(2)).isEqualTo("a b");
-    assertThat(rollup.alarms).filteredOn(SequencerAlert.BlockRejected.class::isInstance).hasSize(2);
-    assertThat(rollup.status().rejection()).isPresent();
-    assertThat(rollup.status().keptBack()).isEqualTo(2);
-  }
-
-  @Test
   void doesWithoutTheMempoolIfThatTakesTooLong() {
     var rollup = TestRollup.inStep();
     rollup.client.offer("a");

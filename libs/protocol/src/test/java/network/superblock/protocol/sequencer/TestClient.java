@@ -96,10 +96,6 @@ final class TestClient {
       case ClientOrder.Adopt(var block) when !blocks.containsKey(block.parentHash()) ->
           new ClientAnswer.ParentMissing(head.ref(), head.timestamp());
       case ClientOrder.Adopt(var block) -> adopt(block);
-      case ClientOrder.GoBack(var block) -> {
-        head = requireNonNull(blocks.get(block.hash()));
-        yield headIs();
-      }
       case ClientOrder.ReadBlock(var number) -> read(number);
       case ClientOrder.Repeat repeat -> repeat(repeat);
       case ClientOrder.Trace(var block) -> trace(block);

@@ -1,4 +1,9 @@
 package network.superblock.protocol.sequencer;
+import network.superblock.protocol.VoteNumber;
+import network.superblock.protocol.mailbox.Digests;
+import network.superblock.protocol.mailbox.MailboxDigest;
+import java.util.SortedMap;
+import network.superblock.protocol.message.CommitProof;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static java.util.Objects.requireNonNull;
@@ -91,7 +96,8 @@ final class TestRollup {
   private final TreeMap<InstanceId, CommittedBundle> unsettled = new TreeMap<>();
   private final TreeMap<InstanceId, Hash32> outstanding = new TreeMap<>();
 
-  private Sequencer sequencer;
+  private final TreeMap<InstanceId, CommitProof> commits = new TreeMap<>();
+ private Sequencer sequencer;
   private Optional<BlockAttributes> next = Optional.empty();
   private BlockRef accepted = client.head().ref();
   private Instant acceptedAt = GENESIS;
@@ -134,7 +140,7 @@ final class TestRollup {
 
   private Sequencer process() {
     return new Sequencer(
-        new SequencerRules(US, "process-" + ++processes, SCHEDULE, true, this::bindingOf, op),
+        new SequencerRules(US, "process-" + ++processes, SCHEDULE, true, this::bindingOf, new TestSignatures(), op),
         client.head().ref(),
         client.head().timestamp());
   }
@@ -278,8 +284,12 @@ final class TestRollup {
                     new Slot(slot - 1),
                     new Slot(slot - 1),
                     new TreeMap<>(Map.of(US, rollup)),
-                    unsettled,
-                    0))));
+                    unsettled, 0, new TreeMap<>(), commits))));
+  }
+
+  /** The next opening names this block as accepted, whatever it is. */
+  void nameAsAccepted(BlockRef block) {
+    accepted = block;
   }
 
   /** The registry names the client's head as the rollup's new anchor. */
@@ -324,21 +334,47 @@ final class TestRollup {
 
   /** Decided 1, on the rollup's last vote. */
   void commit(String name) {
+    commit(name, votesFor(name));
+  }
+
+  void commit(String name, Map<ChainId, Decision.CountedVote> votes) {
+    read(new SlotRecord.Decided(instanceOf(name), List.of(xt(name).id()), noteCommit(name, votes)));
+  }
+
+  /** Puts the commit into the ledger of the next opening, without a record of its own. */
+  Decision.Commit noteCommit(String name, Map<ChainId, Decision.CountedVote> votes) {
     var instance = instanceOf(name);
-    var vote =
-        sent.stream()
-            .filter(Vote.class::isInstance)
-            .map(Vote.class::cast)
-            .filter(cast -> cast.instance().equals(instance))
-            .reduce((_, last) -> last)
-            .orElseThrow();
-    var ballot = (Vote.Ballot.Commit) vote.ballot();
-    var votes = new TreeMap<ChainId, Decision.CountedVote>();
-    votes.put(US, new Decision.CountedVote(vote.number(), ballot));
-    var id = xt(name).id();
-    unsettled.put(instance, new CommittedBundle(List.of(id), xt(name).chains()));
-    outstanding.put(instance, ballot.candidate().hash());
-    read(new SlotRecord.Decided(instance, List.of(id), new Decision.Commit(votes)));
+    var commit = new Decision.Commit(new TreeMap<>(votes));
+    unsettled.put(instance, new CommittedBundle(List.of(xt(name).id()), xt(name).chains()));
+    outstanding.put(instance, votes.values().iterator().next().ballot().candidate().hash());
+    commits.put(instance, CommitProof.of(commit));
+    return commit;
+  }
+
+  /** Returns the rollup's last vote 1 and one of the peer that agrees with it, both signed. */
+  SortedMap<ChainId, Decision.CountedVote> votesFor(String name) {
+    var own = lastVoteFor(name);
+    var ballot = (Vote.Ballot.Commit) own.ballot();
+    var mirrored =
+        ballot.digests().byPeer().getOrDefault(PEER, List.of()).stream()
+            .map(digest -> new MailboxDigest(digest.received(), digest.sent()))
+            .toList();
+    var peers = new Vote.Ballot.Commit(ballot.candidate(), new Digests(new TreeMap<>(Map.of(US, mirrored))), ballot.bundle());
+    return new TreeMap<>(Map.of(US, TestSignatures.sign(own), PEER, peersVote(name, peers)));
+  }
+
+  Decision.CountedVote peersVote(String name, Vote.Ballot.Commit ballot) {
+    return TestSignatures.sign(new Vote(instanceOf(name), xt(name).id(), PEER, new VoteNumber(1), ballot));
+  }
+
+  private Vote lastVoteFor(String name) {
+    return sent.stream()
+        .filter(Vote.class::isInstance)
+        .map(Vote.class::cast)
+        .filter(cast -> cast.instance().equals(instanceOf(name)))
+        .filter(cast -> cast.ballot() instanceof Vote.Ballot.Commit)
+        .reduce((_, last) -> last)
+        .orElseThrow();
   }
 
   void abort(String name) {
@@ -399,7 +435,7 @@ final class TestRollup {
             new BlockVerdict.Rewound(US, head, 1, lost, new TreeSet<>())));
   }
 
-  /** Takes the candidate block of an xT for the block that does not come. */
+  /** Calls the candidate block of an xT the rollup's block, as no honest store does. */
   void acceptCandidate(String name) {
     accept(
         sent.stream()
@@ -512,8 +548,7 @@ final class TestRollup {
       return;
     }
     sent.add(message);
-    if (message instanceof L2Block block) {
-      store.put(block.hash(), block);
+    if (message instanceof L2Block block) { store.put(block.hash(), TestSignatures.sign(block));
     }
     if (message instanceof CandidateBlock candidate) {
       store.put(candidate.block().hash(), candidate.block());

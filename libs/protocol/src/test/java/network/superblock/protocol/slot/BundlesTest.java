@@ -96,9 +96,9 @@ class BundlesTest {
     var id = running.instance();
 
     leader
-        .when(Fixtures.votesHavingSent(id, xts.getFirst(), A, B))
+        .when(Fixtures.votesHavingSent(running, A, B))
         .when(Fixtures.acceptsHavingSent(id, A, B))
-        .when(votesFor(id, xts.getFirst(), B, 1))
+        .when(votesFor(running, B, 1))
         .when(accepts(id, B, 1));
 
     assertThat(leader.written(Decided.class).decision())
@@ -262,10 +262,9 @@ class BundlesTest {
   }
 
   private List<XtRequest> commit(int vote) {
-    var first = running.bundle().xts().getFirst();
-    for (var chain : first.chains()) {
+    for (var chain : running.bundle().chains()) {
       leader
-          .when(votesFor(running.instance(), first, chain, vote))
+          .when(votesFor(running, chain, vote))
           .when(accepts(running.instance(), chain, vote));
     }
     assertThat(leader.written(Decided.class).xts()).isEqualTo(running.bundle().ids());

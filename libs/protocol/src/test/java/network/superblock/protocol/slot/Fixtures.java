@@ -128,7 +128,12 @@ final class Fixtures {
   }
 
   static Vote votesFor(InstanceId instance, XtRequest xt, ChainId from, int number) {
-    return new Vote(instance, xt.id(), from, new VoteNumber(number), ballot(from, number));
+    return votesFor(startSc(instance, xt), from, number);
+  }
+
+  static Vote votesFor(StartSc start, ChainId from, int number) {
+    var bundle = start.bundle();
+    return new Vote(start.instance(), bundle.firstId(), from, new VoteNumber(number), ballot(bundle, from, number));
   }
 
   static Vote votesAgainst(InstanceId instance, XtRequest xt, ChainId from, VoteRefusal refusal) {
@@ -137,8 +142,12 @@ final class Fixtures {
 
   /** The same vote of a chain that sent {@code peer} something. */
   static Vote votesHavingSent(InstanceId instance, XtRequest xt, ChainId from, ChainId peer) {
-    var ballot = new Ballot.Commit(ballot(from, 1).candidate(), digests(peer));
-    return new Vote(instance, xt.id(), from, new VoteNumber(1), ballot);
+    return votesHavingSent(startSc(instance, xt), from, peer);
+  }
+
+  static Vote votesHavingSent(StartSc start, ChainId from, ChainId peer) {
+    var plain = ballot(start.bundle(), from, 1);
+    return votesFor(start, from, 1).with(new Ballot.Commit(plain.candidate(), digests(peer), plain.bundle()));
   }
 
   static VoteWithdrawn withdraws(InstanceId instance, ChainId from, int number) {
@@ -182,7 +191,7 @@ final class Fixtures {
   static Decided commits(InstanceId instance, XtRequest xt, int number) {
     SortedMap<ChainId, CountedVote> votes = new TreeMap<>();
     for (var chain : xt.chains()) {
-      votes.put(chain, new CountedVote(new VoteNumber(number), ballot(chain, number)));
+      votes.put(chain, new CountedVote(new VoteNumber(number), ballot(Bundle.of(xt), chain, number)));
     }
     return new Decided(instance, List.of(xt.id()), new Decision.Commit(votes));
   }
@@ -209,9 +218,8 @@ final class Fixtures {
     return Hash32.of(Keccak256.hash(of.getBytes(UTF_8)));
   }
 
-  private static Ballot.Commit ballot(ChainId chain, int number) {
+  private static Ballot.Commit ballot(Bundle bundle, ChainId chain, int number) {
     return new Ballot.Commit(
-        new CandidateRef(new BlockNumber(2), candidate(chain, number), block(chain, 1).hash()),
-        Digests.NONE);
+        new CandidateRef(new BlockNumber(2), candidate(chain, number), block(chain, 1).hash()), Digests.NONE, bundle.hash());
   }
 }

@@ -184,7 +184,7 @@ class LanesTest {
     leader.at(leader.now().plusMillis(afterMillis));
     for (var chain : List.of(A, B)) {
       leader
-          .when(Fixtures.votesFor(start.instance(), start.bundle().xts().getFirst(), chain, 1))
+          .when(Fixtures.votesFor(start, chain, 1))
           .when(Fixtures.accepts(start.instance(), chain, 1));
     }
   }

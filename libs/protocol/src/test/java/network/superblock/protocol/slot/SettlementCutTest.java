@@ -68,7 +68,7 @@ class SettlementCutTest {
 
   private SlotClosed seal(Slot slot) {
     ledger = ledger.sealed(slot);
-    var closed = SettlementCut.close(ledger, SETTLE_AFTER);
+    var closed = SettlementCut.close(ledger, SETTLE_AFTER, Fixtures.RULES.patience());
     ledger = ledger.closed(closed);
     return closed;
   }

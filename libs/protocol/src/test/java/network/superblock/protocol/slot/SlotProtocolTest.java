@@ -1,4 +1,5 @@
 package network.superblock.protocol.slot;
+import network.superblock.protocol.message.ChainPair;
 
 import static java.util.Objects.requireNonNull;
 import static network.superblock.protocol.slot.Fixtures.A;
@@ -37,7 +38,7 @@ import network.superblock.protocol.message.Decision;
 import network.superblock.protocol.message.Decision.AbortReason;
 import network.superblock.protocol.message.SettlementEvent.RollBackFinalized;
 import network.superblock.protocol.message.SettlementEvent.SettledState;
-import network.superblock.protocol.message.SlotRecord.AdoptCandidate;
+import network.superblock.protocol.message.SlotRecord.XtsOverdue;
 import network.superblock.protocol.message.SlotRecord.Decided;
 import network.superblock.protocol.message.SlotRecord.Outcome;
 import network.superblock.protocol.message.SlotRecord.RequestSeal;
@@ -337,11 +338,11 @@ class SlotProtocolTest {
   }
 
   @Test
-  void aRollupThatMissesTooManySealsIsAskedToAdoptItsCandidate() {
+  void thePartnersOfARollupThatMissesTooManySealsSettleWithoutIt() {
     var scenario = seal(commit(voting(), FIRST, AB), SLOT);
     var slot = SLOT;
     for (var missed = 1; missed <= RULES.patience(); missed++) {
-      assertThat(scenario.written()).noneMatch(AdoptCandidate.class::isInstance);
+      assertThat(scenario.written()).noneMatch(XtsOverdue.class::isInstance);
       slot = slot.next();
       scenario.opens(slot, A, B, C);
       if (missed == 1) {
@@ -349,10 +350,30 @@ class SlotProtocolTest {
       }
       seal(scenario, slot);
     }
-    assertThat(scenario.written()).contains(new AdoptCandidate(FIRST, B, candidate(B, 1)));
-    scenario.opens(slot.next(), A, B, C).when(accepted(B, 2, scenario.now(), FIRST));
-    seal(scenario, slot.next());
-    assertThat(scenario.written()).noneMatch(AdoptCandidate.class::isInstance);
+    assertThat(scenario.written()).contains(new XtsOverdue(FIRST, B, /* hasLeft= */ false));
+    var without = (Outcome.Built) scenario.written(SlotClosed.class).outcome();
+    assertThat(without.heads()).containsOnlyKeys(A, C);
+    assertThat(without.xts()).isEmpty();
+    assertThat(without.suspended()).containsExactly(ChainPair.of(A, B));
+
+    scenario.opens(slot.next(), A, B, C);
+    assertThat(scenario.written(StartSlot.class).opening().ledger().commits()).containsOnlyKeys(FIRST);
+    seal(scenario.when(accepted(B, 2, scenario.now(), FIRST)), slot.next());
+
+    assertThat(scenario.written()).noneMatch(XtsOverdue.class::isInstance);
+    assertThat(((Outcome.Built) scenario.written(SlotClosed.class).outcome()).xts()).containsOnlyKeys(FIRST);
+    assertThat(scenario.state().ledger().toLedger())
+        .satisfies(ledger -> assertThat(ledger.suspended()).as("pairs that need a reset").isEmpty())
+        .satisfies(ledger -> assertThat(ledger.commits()).isEmpty());
+  }
+
+  @Test
+  void p3AVoteForAnotherBundleIsTheFaultOfItsSequencer() {
+    var other = votesFor(FIRST, Fixtures.xt("other", A, B), A, 1);
+
+    voting()
+        .when(votesFor(FIRST, AB, A, 1).with(other.ballot()))
+        .then(aborts(FIRST, AB, new AbortReason.CandidateRejected(A, candidate(A, 1), "wrong_bundle")));
   }
 
   @Test

@@ -96,16 +96,16 @@ final class TestRollup {
                   instance, start.bundle().xts().getFirst(), chain, Fixtures.REVERTED));
       case 1 ->
           world.inputs.add(
-              Fixtures.votesFor(instance, start.bundle().xts().getFirst(), chain, number));
+              Fixtures.votesFor(start, chain, number));
       case 2 -> world.inputs.add(Fixtures.rejects(chain, number));
       case 3, 4, 5, 6, 7 -> {
         world.inputs.add(Fixtures.accepts(instance, chain, number));
         world.inputs.add(
-            Fixtures.votesFor(instance, start.bundle().xts().getFirst(), chain, number));
+            Fixtures.votesFor(start, chain, number));
       }
       default -> {
         world.inputs.add(
-            Fixtures.votesFor(instance, start.bundle().xts().getFirst(), chain, number));
+            Fixtures.votesFor(start, chain, number));
         world.inputs.add(Fixtures.accepts(instance, chain, number));
       }
     }

@@ -19,7 +19,7 @@ import network.superblock.protocol.message.ProtocolMessage;
 import network.superblock.protocol.message.RewindReport;
 import network.superblock.protocol.message.SequencerClaim;
 import network.superblock.protocol.message.SettlementEvent;
-import network.superblock.protocol.message.SlotRecord.AdoptCandidate;
+import network.superblock.protocol.message.SlotRecord.XtsOverdue;
 import network.superblock.protocol.message.SlotRecord.Decided;
 import network.superblock.protocol.message.SlotRecord.LeaderClaim;
 import network.superblock.protocol.message.SlotRecord.Opens;
@@ -73,7 +73,7 @@ final class MessageXts {
       case VoteWithdrawn _,
           IdleReport _,
           VoteReleased _,
-          AdoptCandidate _,
+          XtsOverdue _,
           SlotClosed _,
           Opens _,
           LeaderClaim _,

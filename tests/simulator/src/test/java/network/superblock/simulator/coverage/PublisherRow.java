@@ -28,7 +28,7 @@ public enum PublisherRow {
   P10_ROLL_BACK,
   SUPERBLOCK,
   NOTHING_TO_SETTLE,
-  ADOPT_CANDIDATE;
+  XTS_OVERDUE;
 
   static List<PublisherRow> of(PublisherEffect effect) {
     return effect instanceof PublisherEffect.Append(var _, var records)
@@ -46,7 +46,7 @@ public enum PublisherRow {
       case SlotRecord.Decided decided -> List.of(of(decided.decision()));
       case SlotRecord.VoteReleased _ -> List.of(P4_RELEASE);
       case SlotRecord.RequestSeal _ -> List.of(P7_SEAL);
-      case SlotRecord.AdoptCandidate _ -> List.of(ADOPT_CANDIDATE);
+      case SlotRecord.XtsOverdue _ -> List.of(XTS_OVERDUE);
       case SlotRecord.SlotClosed closed ->
           List.of(
               closed.leftOut().isEmpty() ? P8_CLOSE : P9_CLOSE_WITHOUT_SOME,

@@ -126,12 +126,6 @@ public final class ExecutionClient {
       case ClientOrder.Trace(var block) ->
           new ClientAnswer.Traced(RecordedLeg.trace(blocks.of(block.hash()), transactions));
       case ClientOrder.Adopt(var block) -> adopt(block);
-      case ClientOrder.GoBack(var block) -> {
-        if (executed.contains(block.hash())) {
-          moveTo(blocks.of(block.hash()));
-        }
-        yield headIs();
-      }
       case ClientOrder.ReadBlock(var number) ->
           find(number)
               .<ClientAnswer>map(found -> new ClientAnswer.BlockRead(found.built(), found.xts()))

@@ -1,4 +1,5 @@
 package network.superblock.simulator.invariant;
+import java.util.ArrayList;
 
 import java.time.Duration;
 import java.time.Instant;
@@ -25,29 +26,27 @@ public final class Invariants {
   public static final Duration TOLERANCE = Duration.ofMillis(250);
 
   private final BlocksOnTime blocksOnTime = new BlocksOnTime();
-  private final SentBlocks sentBlocks;
+  private final OneHead heads = new OneHead(); private final Blocks blocks; private final SentBlocks sentBlocks;
   private final ConsistentCut cut;
   private final OpChains opChains;
-  private final List<Invariant> all;
+  private final CommittedXts committed; private final List<Invariant> all;
   private final SortedMap<ChainId, OpNode> opNodes = new TreeMap<>();
   private LeaderFilter filter = LeaderFilter.atStart();
 
   public Invariants(
       Topics topics, Blocks blocks, BindingSource bindings, Hash32 genesis, int patience) {
-    this.sentBlocks = new SentBlocks(blocks);
+    this.blocks = blocks; this.sentBlocks = new SentBlocks();
     this.cut = new ConsistentCut(blocks, opNodes.keySet());
     this.opChains = new OpChains(blocks, opNodes, patience);
-    this.all =
-        List.of(
+    this.committed = new CommittedXts(blocks, opNodes.keySet());
+ this.all = new ArrayList<>(List.of(
             new OneDecision(),
-            new CountedVotes(),
-            new CommittedXts(blocks, opNodes.keySet()),
+            new CountedVotes(), committed, new VotedLegs(blocks), heads,
             opChains,
             new BoundXts(blocks, bindings, opNodes.keySet()),
             cut,
             new SuperblockChain(genesis),
-            sentBlocks,
-            blocksOnTime);
+            sentBlocks, blocksOnTime));
     topics.slot().watch(this::appended);
     for (var partition : topics.votes().all()) {
       partition.watch(signed -> all.forEach(each -> each.voted(signed)));
@@ -66,8 +65,7 @@ public final class Invariants {
 
   /** This op-node decides what the rollup's chain is, and may replace sent blocks. */
   public void follow(ChainId chain, OpNode node) {
-    opNodes.put(chain, node);
-    distrust(chain);
+    opNodes.put(chain, node); sentBlocks.distrust(chain);
   }
 
   /** Says whether a broken xT keeps two of the chains from trading. */
@@ -88,6 +86,19 @@ public final class Invariants {
   /** The rollup lies, or has two sequencers: its blocks may be rejected. */
   public void distrust(ChainId chain) {
     sentBlocks.distrust(chain);
+    heads.distrust(chain);
+  }
+
+  /** The rollup never comes back, so it never delivers what it owes. */
+  public void expectAbsence(ChainId chain) {
+    committed.excuse(chain);
+  }
+
+  /** Keeps only the invariants that hold against a thief of all the publisher's keys. */
+  public void distrustPublisher() {
+    all.retainAll(List.of(blocksOnTime, heads));
+    all.add(new VotedLegs(blocks));
+    all.add(new KeptChain(blocks, opNodes.keySet()));
   }
 
   /** The rollup's verifying client may reject honest blocks. They must stay all the same. */

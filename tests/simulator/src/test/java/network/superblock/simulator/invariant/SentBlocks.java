@@ -13,31 +13,28 @@ import network.superblock.protocol.message.BlockVerdict;
 import network.superblock.protocol.message.BlockVerdict.Rejected;
 import network.superblock.protocol.message.L2Block;
 import network.superblock.protocol.message.SlotRecord;
-import network.superblock.protocol.message.SlotRecord.AdoptCandidate;
+import network.superblock.protocol.message.SlotRecord.XtsOverdue;
 import network.superblock.simulator.ethereum.Blocks;
 import network.superblock.simulator.kafka.Signed;
 
 /**
- * No block of an honest rollup is rejected, and none that was sent is replaced, unless the rollup
- * stayed away until a candidate block took its block's place. Candidate blocks may be rejected: the
- * block store may read the start of their instance only after the next block. A verifying client
- * that is wrong may have blocks rejected, and these stay too (Q9).
+ * No block of an honest rollup is rejected, and none that was sent is replaced. Candidate blocks may be rejected: the block store may read the start of their instance only after the next block. A verifying client that is wrong may have blocks rejected, and these stay too (Q9).
  */
 final class SentBlocks extends Invariant {
 
   private record Height(ChainId chain, BlockNumber number) {}
 
-  private final Blocks blocks;
+  
   private final Map<Height, Hash32> sent = new HashMap<>();
   private final Map<ChainId, Term> terms = new HashMap<>();
-  private final Set<Hash32> rejected = new HashSet<>();
+  
   private final Set<ChainId> faulty = new HashSet<>();
 
   private final Set<ChainId> misjudged = new HashSet<>();
 
-  SentBlocks(Blocks blocks) {
+  SentBlocks() {
     super("no sent block is replaced but by the rollup's own fault");
-    this.blocks = blocks;
+    
   }
 
   /** The rollup lies, or has two sequencers: its blocks may be rejected. */
@@ -47,13 +44,6 @@ final class SentBlocks extends Invariant {
 
   void expectMisjudgement(ChainId chain) {
     misjudged.add(chain);
-  }
-
-  @Override
-  void recorded(SlotRecord record) {
-    if (record instanceof AdoptCandidate adopt) {
-      distrust(adopt.chain());
-    }
   }
 
   @Override
@@ -67,7 +57,7 @@ final class SentBlocks extends Invariant {
         before == null
             || before.equals(block.hash())
             || faulty.contains(block.chain())
-            || isRejected(before),
+            ,
         () -> on(block.chain(), "replaces its sent block " + block.number()));
   }
 
@@ -76,24 +66,13 @@ final class SentBlocks extends Invariant {
     if (!(verdict instanceof Rejected refused)) {
       return;
     }
-    if (BlockFault.costsTheBlock(refused.reason())) {
-      rejected.add(refused.hash());
-    } else if (misjudged.contains(refused.chain())) {
+    if (misjudged.contains(refused.chain())) {
       return;
     }
     var height = new Height(refused.chain(), refused.block().number());
     require(
         faulty.contains(refused.chain()) || !refused.hash().equals(sent.get(height)),
         () -> on(refused.chain(), "an honest block is rejected: " + refused));
-  }
-
-  private boolean isRejected(Hash32 hash) {
-    for (var block = blocks.of(hash); block.number().value() > 0; block = blocks.parentOf(block)) {
-      if (rejected.contains(block.hash())) {
-        return true;
-      }
-    }
-    return false;
   }
 
   private static Term later(Term one, Term other) {

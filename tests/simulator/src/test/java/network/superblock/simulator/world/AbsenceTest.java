@@ -1,4 +1,5 @@
 package network.superblock.simulator.world;
+import network.superblock.protocol.queue.XtStatus;
 
 import static network.superblock.simulator.world.Scene.A;
 import static network.superblock.simulator.world.Scene.B;
@@ -6,7 +7,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import java.time.Duration;
 import java.util.List;
-import network.superblock.protocol.message.SlotRecord.AdoptCandidate;
+import network.superblock.protocol.message.SlotRecord.XtsOverdue;
 import network.superblock.protocol.message.SlotRecord.Decided;
 import network.superblock.protocol.message.SlotRecord.SlotClosed;
 import org.junit.jupiter.api.Test;
@@ -15,6 +16,7 @@ import org.junit.jupiter.api.Test;
 class AbsenceTest {
 
   private static final int THREE_SLOTS = 9_000;
+ private static final int LONGER_THAN_PATIENCE = 15_000;
 
   @Test
   void itComesBackAfterThreeSlots() {
@@ -43,13 +45,25 @@ class AbsenceTest {
   }
 
   @Test
-  void itNeverComesBack() {
+  void itKeepsItsBlocksIfItIsCutOffForLongerThanThePublishersPatience() {
+    Scene.playFor(
+        LONGER_THAN_PATIENCE,
+        s -> s.upon(Decided.class::isInstance, () -> s.after(100, () -> s.rollup(A).sequencer().cutOffFor(s.downtime()))),
+        s -> {
+          assertThat(s.said(XtsOverdue.class)).isNotEmpty();
+          assertThat(FinalChecks.isSettled(s.status())).isTrue();
+        });
+  }
+
+  @Test
+  void itsPartnersSettleIfItNeverComesBack() {
     Scene.playFor(
         0,
         s -> s.upon(Decided.class::isInstance, () -> s.world().abandon(s.rollup(A))),
         s -> {
-          assertThat(s.said(AdoptCandidate.class)).isNotEmpty();
-          assertThat(FinalChecks.isSettled(s.status())).isTrue();
+          assertThat(s.said(XtsOverdue.class)).isNotEmpty();
+          assertThat(s.said(SlotClosed.class).getLast().leftOut()).containsExactly(A);
+          assertThat(s.status()).isInstanceOf(XtStatus.Committed.class);
         });
   }
 }

@@ -69,7 +69,7 @@ final class Liar implements Speech {
                     new CircBatch(
                         instance, messages.stream().map(circ -> inflated(instance, circ)).toList());
                 case Vote vote when vote.ballot() instanceof Ballot.Commit commit ->
-                    with(vote, confirming(vote.instance(), commit));
+                    vote.with(confirming(vote.instance(), commit));
                 default -> honest;
               });
       case LEG_TWICE ->
@@ -93,7 +93,7 @@ final class Liar implements Speech {
       case HIDDEN_CANDIDATE -> honest instanceof CandidateBlock ? List.of() : List.of(honest);
       case SECOND_VOTE ->
           honest instanceof Vote vote && vote.ballot() instanceof Ballot.Commit commit
-              ? List.of(vote, with(vote, new Ballot.Commit(commit.candidate(), Digests.NONE)))
+              ? List.of(vote, vote.with(new Ballot.Commit(commit.candidate(), Digests.NONE, commit.bundle())))
               : List.of(honest);
     };
   }
@@ -121,10 +121,6 @@ final class Liar implements Speech {
                   : digest)
           .toList();
     });
-    return new Ballot.Commit(honest.candidate(), new Digests(byPeer));
-  }
-
-  private static Vote with(Vote vote, Ballot ballot) {
-    return new Vote(vote.instance(), vote.xt(), vote.from(), vote.number(), ballot);
+    return new Ballot.Commit(honest.candidate(), new Digests(byPeer), honest.bundle());
   }
 }

@@ -33,7 +33,7 @@ class RowCoverageTest {
   void randomHistoriesTakeEveryRowThatHasNoScene() {
     LongStream.rangeClosed(1, SEEDS).forEach(seed -> Simulation.run(seed, watched));
 
-    var rareOfPublisher = EnumSet.of(PublisherRow.ADOPT_CANDIDATE, PublisherRow.P2_START_IN_TURN);
+    var rareOfPublisher = EnumSet.of(PublisherRow.XTS_OVERDUE, PublisherRow.P2_START_IN_TURN);
     var rareOfSequencer =
         EnumSet.of(SequencerRow.Q1_FETCH_BLOCK, SequencerRow.Q8_DECIDED_AFTER_ALL);
     assertThat(coverage.publisherRows().keySet())
@@ -57,10 +57,10 @@ class RowCoverageTest {
   }
 
   @Test
-  void aRollupThatStaysAwayHasItsCandidateAdopted() {
-    afterTheDecision(0, s -> s.world().abandon(s.rollup(A)));
+  void aRollupThatStaysAwayIsOverdue() {
+    Scene.playWith(watched, 0, s -> s.upon(Decided.class::isInstance, () -> s.world().abandon(s.rollup(A))), _ -> {});
 
-    assertThat(coverage.publisherRows()).containsKey(PublisherRow.ADOPT_CANDIDATE);
+    assertThat(coverage.publisherRows()).containsKey(PublisherRow.XTS_OVERDUE);
   }
 
   @Test

@@ -1,4 +1,7 @@
 package network.superblock.simulator.world;
+import java.util.Set;
+import network.superblock.simulator.kafka.SimulatedSignatures;
+import network.superblock.protocol.sequencer.SequencerSignatures;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
@@ -81,7 +84,7 @@ public final class World {
   private final L1 l1;
   private final Users users;
   private final Accidents accidents;
-  private final Liars liars;
+  private final Liars liars; private final SequencerSignatures signatures; private Optional<DishonestPublisher> dishonest = Optional.empty();
   private final OpStatuses opStatuses;
   private final List<Consumer<ExecutedBlock>> adoptionWatchers = new ArrayList<>();
   private Consumer<Object> tell = _ -> {};
@@ -96,8 +99,8 @@ public final class World {
     this.parts = parts;
     this.dice = new Dice(plan.seed() + 1);
     this.stage = stageOf(plan, settings, dice);
-    this.invariants =
-        new Invariants(
+    this.signatures = parts.signatures().apply(new SimulatedSignatures(stage.topics()));
+ this.invariants = new Invariants(
             stage.topics(),
             stage.blocks(),
             stage.transactions(),
@@ -153,7 +156,7 @@ public final class World {
     mineL1();
     awaitBlocks();
     long events = 0;
-    // xTs that time out, or a liar's rollup that waits for AdoptCandidate, may need more slots.
+    // xTs that time out may need more slots.
     for (var extra = 0; extra == 0 || (extra <= MOST_EXTRA_SLOTS && hasOpenXts()); extra++) {
       while (stage.clock().runNext(schedule.endOf(last))) {
         if (++events > MOST_EVENTS) {
@@ -162,9 +165,15 @@ public final class World {
       }
       last = last.next();
     }
-    new FinalChecks(this).run();
-    opStatuses.requireBroken();
+    if (dishonest.isEmpty()) { new FinalChecks(this).run(); opStatuses.requireBroken(); }
     return Report.of(events, stage.topics().slot(), xts.statuses());
+  }
+
+  /** From the start the publisher tells each sequencer what it likes. Then only safety counts. */
+  DishonestPublisher corruptPublisher(Set<DishonestPublisher.Lie> lies) {
+    invariants.distrustPublisher();
+    dishonest = Optional.of(new DishonestPublisher(this, dice.split(), lies));
+    return dishonest.get();
   }
 
   /** The rollup's verifying client rejects its honest blocks for so many milliseconds. */
@@ -173,8 +182,7 @@ public final class World {
     stage.clock().after(millis, blockStore.misjudge(chain));
   }
 
-  private boolean hasOpenXts() {
-    return xts.statuses().entrySet().stream()
+  private boolean hasOpenXts() { return dishonest.isEmpty() && xts.statuses().entrySet().stream()
         .anyMatch(xt -> !FinalChecks.hasEnded(xt.getValue()) && !users.isShutOut(xt.getKey()));
   }
 
@@ -266,7 +274,7 @@ public final class World {
   /** Each second that block must be there that was due a little before. */
   private void awaitBlocks() {
     stage.clock().after(SECOND, this::awaitBlocks);
-    opStatuses.requireFinality();
+    if (dishonest.isEmpty()) { opStatuses.requireFinality(); }
     var due = stage.clock().now();
     for (var rollup : rollups) {
       if (isDue(rollup, due)) {
@@ -319,15 +327,14 @@ public final class World {
                           name,
                           schedule,
                           true,
-                          parts.bindings().apply(stage.transactions()),
-                          node.map(_ -> OpRules.DEFAULT));
-                  var shipped = new Sequencer(rules, head.ref(), head.timestamp());
+                          parts.bindings().apply(stage.transactions()), signatures, node.map(_ -> OpRules.DEFAULT));
+                  var brain = parts.sequencer().apply(new Sequencer(rules, head.ref(), head.timestamp()));
                   new SequencerProcess(
                       process,
                       stage.kafka(),
                       stage.topics(),
                       chain,
-                      parts.sequencer().apply(shipped),
+                      dishonest.map(liar -> liar.deceiving(chain, brain)).orElse(brain),
                       message -> liars.instead(chain, message),
                       blockClock,
                       node,
@@ -391,7 +398,7 @@ public final class World {
   void abandon(Rollup rollup) {
     rollup.sequencer().crash();
     rollups.remove(rollup);
-    invariants.excuseDelay(rollup.chain(), Instant.MAX);
+    invariants.excuseDelay(rollup.chain(), Instant.MAX); invariants.expectAbsence(rollup.chain());
   }
 
   /** The rollups that were not given up. */

@@ -171,7 +171,7 @@ final class ManyRollups {
     hear(
         new CandidateAccepted(
             chain, instance, FIRST_VOTE, candidate.hash(), messages, CheckedBy.EVIDENCE));
-    var commit = new Vote.Ballot.Commit(ref, messages);
+    var commit = new Vote.Ballot.Commit(ref, messages, start.bundle().hash());
     hear(new Vote(instance, start.bundle().firstId(), chain, FIRST_VOTE, commit));
   }
 

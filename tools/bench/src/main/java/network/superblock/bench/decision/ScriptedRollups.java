@@ -69,7 +69,7 @@ final class ScriptedRollups implements AutoCloseable {
       var parent = Participants.block(chain, 1);
       var candidate = Participants.block(chain, 2);
       var ref = new CandidateRef(candidate.number(), candidate.hash(), parent.hash());
-      var commit = new Vote.Ballot.Commit(ref, Digests.NONE);
+      var commit = new Vote.Ballot.Commit(ref, Digests.NONE, start.bundle().hash());
       var vote = new Vote(start.instance(), start.bundle().firstId(), chain, FIRST_VOTE, commit);
       signed.add(sequencer.sign(Topic.VOTE, vote));
       var verdict =

@@ -66,7 +66,7 @@ final class ScriptedSequencer {
     var xts = Stream.concat(committed.stream(), bundle.xts().stream()).toList();
     var block = blocks.on(chain, head, due, xts);
     var candidate = new CandidateRef(block.number(), block.hash(), head.hash());
-    var ballot = new Vote.Ballot.Commit(candidate, Digests.NONE);
+    var ballot = new Vote.Ballot.Commit(candidate, Digests.NONE, bundle.hash());
     kafka.accept(Topic.BLOCK, new CandidateBlock(start.instance(), FIRST_VOTE, block));
     kafka.accept(
         Topic.VOTE, new Vote(start.instance(), bundle.firstId(), chain, FIRST_VOTE, ballot));

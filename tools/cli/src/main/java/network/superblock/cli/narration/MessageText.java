@@ -23,7 +23,7 @@ import network.superblock.protocol.message.ReasonText;
 import network.superblock.protocol.message.RewindReport;
 import network.superblock.protocol.message.SequencerClaim;
 import network.superblock.protocol.message.SettlementEvent;
-import network.superblock.protocol.message.SlotRecord.AdoptCandidate;
+import network.superblock.protocol.message.SlotRecord.XtsOverdue;
 import network.superblock.protocol.message.SlotRecord.Decided;
 import network.superblock.protocol.message.SlotRecord.LeaderClaim;
 import network.superblock.protocol.message.SlotRecord.Opens;
@@ -56,9 +56,8 @@ public final class MessageText {
               .formatted(m.slot(), xts(m.bundle().ids()), list(m.bundle().chains()));
       case VoteReleased m ->
           "slot %s   %s may vote again on instance %s".formatted(m.slot(), m.chain(), m.instance());
-      case AdoptCandidate m ->
-          "chain %s does not answer, so the publisher adopts its candidate block %s"
-              .formatted(m.chain(), brief(m.candidate()));
+      case XtsOverdue m ->
+          "chain %s stays away with xTs, so its partners settle without it".formatted(m.chain());
       case Decided m -> "slot %s   %s %s".formatted(m.slot(), xts(m.xts()), decision(m));
       case RequestSeal m -> "slot %s seals %s".formatted(m.slot(), xts(m.includedXts()));
       case SlotClosed m -> "slot %s closes: %s".formatted(m.slot(), outcome(m));

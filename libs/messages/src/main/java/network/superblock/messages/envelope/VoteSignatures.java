@@ -1,0 +1,41 @@
+package network.superblock.messages.envelope;
+import static java.nio.charset.StandardCharsets.UTF_8;
+import network.superblock.ethereum.signature.Signature;
+import network.superblock.ethereum.Hash32;
+import network.superblock.ethereum.Address;
+import java.util.Optional;
+import network.superblock.protocol.message.SignedVote;
+import network.superblock.ethereum.signature.Signer;
+import network.superblock.protocol.message.Vote;
+import network.superblock.ethereum.hash.Keccak256;
+import network.superblock.protocol.NetworkId;
+import network.superblock.ethereum.Bytes;
+
+/**
+ * Signs a network's votes 1 and recovers their signers. The signature outlives the vote's envelope,
+ * because the decision repeats it. See docs/protocol.md, "A commit proves itself".
+ */
+public final class VoteSignatures {
+
+  private final Bytes prefix;
+
+  public VoteSignatures(NetworkId network) {
+    prefix = Keccak256.hash(Bytes.of(("superblock.vote.v1 " + network.value()).getBytes(UTF_8))).bytes();
+  }
+
+  /** Signs a vote 1. A remote signer blocks the caller, and throws if it does not answer. */
+  public Vote.Ballot.Commit sign(Vote vote, Vote.Ballot.Commit ballot, Signer signer) {
+    var statement = SignedVote.statementOf(vote, ballot);
+    return ballot.signed(signer.signHashOf(prefix.concat(statement.bytes())).bytes());
+  }
+
+  /**
+   * Recovers who signed a {@link SignedVote#statement statement}; empty if these bytes are no
+   * signature. Almost any 64 bytes yield some address, so the caller must compare it.
+   */
+  public Optional<Address> signerOf(Hash32 statement, Bytes signature) {
+    return signature.size() == Signature.SIZE
+        ? new Signature(signature).signerOf(Keccak256.hash(prefix.concat(statement.bytes())))
+        : Optional.empty();
+  }
+}

@@ -1,0 +1,59 @@
+package network.superblock.protocol.message;
+import java.util.stream.Stream;
+import java.util.Collections;
+import java.util.TreeMap;
+import java.util.SortedMap;
+import network.superblock.protocol.mailbox.Digests;
+import network.superblock.protocol.InstanceId;
+import network.superblock.protocol.VoteNumber;
+import network.superblock.ethereum.ChainId;
+import network.superblock.ethereum.abi.AbiWord;
+import network.superblock.ethereum.hash.Keccak256;
+import network.superblock.ethereum.Bytes;
+import network.superblock.ethereum.Hash32;
+
+/**
+ * A vote 1 in the short form that its sequencer signs. See docs/protocol.md, "A commit proves
+ * itself".
+ *
+ * @param exchanges the {@link Digests#exchanges hash of the messages} that the rollup has exchanged
+ *     with each peer
+ * @param signature 64 bytes as in EIP-2098
+ */
+public record SignedVote(
+    VoteNumber number, CandidateRef candidate, SortedMap<ChainId, Hash32> exchanges, Bytes signature) {
+
+  public SignedVote {
+    exchanges = Collections.unmodifiableSortedMap(new TreeMap<>(exchanges));
+  }
+
+  public static SignedVote of(ChainId from, VoteNumber number, Vote.Ballot.Commit ballot) {
+    return new SignedVote(number, ballot.candidate(), ballot.digests().exchanges(from), ballot.signature());
+  }
+
+  /** Returns the {@link #statement} of a vote with this ballot. */
+  public static Hash32 statementOf(Vote vote, Vote.Ballot.Commit ballot) {
+    return of(vote.from(), vote.number(), ballot).statement(vote.instance(), vote.from(), ballot.bundle());
+  }
+
+  /**
+   * Hashes all that the vote says.
+   *
+   * @param bundle the {@link Bundle#hash() hash} of the instance's bundle
+   */
+  public Hash32 statement(InstanceId instance, ChainId from, Hash32 bundle) {
+    var hasher = new Keccak256();
+    Stream.of(
+            AbiWord.of(instance.slot().value()),
+            AbiWord.of(instance.sequence().value()),
+            bundle,
+            AbiWord.of(from),
+            AbiWord.of(number.value()),
+            AbiWord.of(candidate.number().value()),
+            candidate.hash(),
+            candidate.parentHash())
+        .forEach(word -> hasher.update(word.bytes()));
+    exchanges.forEach((peer, hash) -> hasher.update(AbiWord.of(peer).bytes()).update(hash.bytes()));
+    return Hash32.of(hasher.digest());
+  }
+}

@@ -1,0 +1,74 @@
+package network.superblock.protocol.sequencer;
+import network.superblock.protocol.message.L2Block;
+import network.superblock.ethereum.block.BlockRef;
+import network.superblock.ethereum.Hash32;
+import network.superblock.ethereum.BlockNumber;
+import java.util.HashMap;
+import java.util.Map;
+import java.util.TreeMap;
+
+/**
+ * Remembers the blocks that the rollup has sent, whatever the publisher has said of them since. It
+ * counts the rewinds, so that the rollup never signs two heads with one height and one count.
+ */
+final class SentHeads {
+
+  /** This is far more than the blocks that may wait for a verdict. */
+  private static final int CAPACITY = 1024;
+
+  private final TreeMap<BlockNumber, Hash32> hashes = new TreeMap<>();
+
+  /** The heights of the candidate blocks that came after the last sent block, by hash. */
+  private final Map<Hash32, BlockNumber> candidates = new HashMap<>();
+
+  private long rewinds;
+
+  long rewinds() {
+    return rewinds;
+  }
+
+  /** Says whether the block was sent, and not abandoned since. */
+  boolean holds(BlockRef block) {
+    return block.hash().equals(hashes.get(block.number()));
+  }
+
+  /**
+   * Says whether it is certain that the rollup has sent no block of this candidate's height. A
+   * process that has read the candidate in the block topic has also read all that followed it.
+   */
+  boolean isOpen(BlockRef candidate) {
+    return candidates.containsKey(candidate.hash());
+  }
+
+  void votedWith(L2Block candidate) {
+    candidates.put(candidate.hash(), candidate.number());
+  }
+
+  /** Notes a block that an earlier process has sent. */
+  void inherit(L2Block block) {
+    if (block.head().rewinds() >= rewinds) {
+      note(block);
+    }
+  }
+
+  /** Notes a block that goes out now, and returns it with its count of rewinds. */
+  L2Block send(L2Block block) {
+    var replaces = hashes.ceilingKey(block.number()) != null && !holds(block.ref());
+    var counted = block.withRewinds(replaces ? rewinds + 1 : rewinds);
+    note(counted);
+    return counted;
+  }
+
+  private void note(L2Block block) {
+    if (block.head().rewinds() > rewinds) {
+      rewinds = block.head().rewinds();
+      hashes.tailMap(block.number(), true).clear();
+      candidates.clear();
+    }
+    candidates.values().removeIf(height -> height.compareTo(block.number()) <= 0);
+    hashes.put(block.number(), block.hash());
+    if (hashes.size() > CAPACITY) {
+      hashes.pollFirstEntry();
+    }
+  }
+}

@@ -1,0 +1,19 @@
+package network.superblock.protocol.sequencer;
+import network.superblock.protocol.message.SignedVote;
+import network.superblock.protocol.message.L2Block;
+import network.superblock.ethereum.Bytes;
+import network.superblock.ethereum.Hash32;
+import network.superblock.ethereum.ChainId;
+
+/**
+ * Checks sequencers' signatures against the registry on L1. It answers at once, and never throws.
+ * The service recovers real signatures; the simulator knows who has said what.
+ */
+public interface SequencerSignatures {
+
+  /** Says whether the chain's sequencer has signed a {@link SignedVote#statement statement}. */
+  boolean isVoteOf(ChainId chain, Hash32 statement, Bytes signature);
+
+  /** Says whether the sequencer of the block's chain has signed the block as its head. */
+  boolean isSignedHead(L2Block block);
+}

@@ -1,0 +1,241 @@
+package network.superblock.protocol.sequencer;
+import static java.util.Objects.requireNonNull;
+import static org.assertj.core.api.InstanceOfAssertFactories.type;
+import static org.assertj.core.api.Assertions.assertThat;
+import static network.superblock.protocol.sequencer.TestRollup.xt;
+import static network.superblock.protocol.sequencer.TestRollup.PEER;
+import static network.superblock.protocol.sequencer.TestRollup.US;
+import network.superblock.protocol.sequencer.SequencerState.BuildingFree;
+import network.superblock.protocol.sequencer.SequencerState.WaitReason;
+import network.superblock.protocol.sequencer.SequencerState.Waiting;
+import network.superblock.protocol.sequencer.SequencerAlert.HeadRefused;
+import network.superblock.protocol.sequencer.SequencerAlert.CommitRefused;
+import java.util.function.UnaryOperator;
+import network.superblock.ethereum.BlockNumber;
+import network.superblock.ethereum.block.BlockRef;
+import network.superblock.protocol.message.Decision;
+import network.superblock.protocol.message.SlotRecord;
+import network.superblock.protocol.SequenceNumber;
+import network.superblock.protocol.Slot;
+import network.superblock.protocol.InstanceId;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+import network.superblock.ethereum.Hash32;
+import network.superblock.ethereum.abi.AbiWord;
+import network.superblock.protocol.mailbox.Digests;
+import network.superblock.protocol.mailbox.MailboxDigest;
+import network.superblock.protocol.message.Bundle;
+import network.superblock.protocol.message.Vote.Ballot;
+import org.junit.jupiter.params.provider.ValueSource;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.api.Test;
+
+/** The publisher can neither invent a commit nor make the sequencer replace a block that it has sent. */
+class DishonestPublisherTest {
+
+  private final TestRollup rollup = TestRollup.inStep();
+
+  @Test
+  void aCommitNeedsThePartnersSignature() {
+    rollup.start("x");
+    var votes = rollup.votesFor("x");
+    votes.put(PEER, requireNonNull(votes.get(US)));
+
+    rollup.commit("x", votes);
+
+    assertRefused("chain 2 has signed no such vote");
+  }
+
+  @Test
+  void aCommitCannotLeaveAParticipantOut() {
+    rollup.start("x");
+
+    rollup.commit("x", rollup.votesFor("x").headMap(PEER));
+
+    assertRefused("chain 1 has signed no such vote");
+  }
+
+  @Test
+  void aVoteOfAnotherInstanceDoesNotCount() {
+    rollup.start("x");
+    var earlier = requireNonNull(rollup.votesFor("x").get(PEER));
+    rollup.abort("x");
+    rollup.start("x");
+    var votes = rollup.votesFor("x");
+    votes.put(PEER, earlier);
+
+    rollup.commit("x", votes);
+
+    assertRefused("chain 2 has signed no such vote");
+  }
+
+  @Test
+  void aVoteForAnotherBundleDoesNotCount() {
+    commitWithPartners(own -> new Ballot.Commit(own.candidate(), own.digests(), Bundle.of(xt("x"), xt("y")).hash()));
+
+    assertRefused("chain 2 has signed no such vote");
+  }
+
+  @Test
+  void theVotesMustAgree() {
+    var sent = new MailboxDigest(AbiWord.of(1), Hash32.ZERO);
+    var digests = new Digests(new TreeMap<>(Map.of(US, List.of(sent))));
+
+    commitWithPartners(own -> new Ballot.Commit(own.candidate(), digests, own.bundle()));
+
+    assertRefused("chains 2 and 1 have voted for different messages");
+  }
+
+  @Test
+  void aCommitThatNeverStartedChangesNothingAndStopsNoLaterXt() {
+    rollup.start("w");
+    var votes = rollup.votesFor("w");
+    rollup.abort("w");
+    var far = new InstanceId(new Slot(9), new SequenceNumber(0));
+
+    rollup.read(new SlotRecord.Decided(far, List.of(xt("w").id()), new Decision.Commit(votes)));
+
+    assertRefused("chain 1 has signed no such vote");
+    rollup.start("x");
+    rollup.commit("x");
+    rollup.blocksDue(1);
+    assertThat(rollup.client.contentOf(3)).isEqualTo("x");
+  }
+
+  @Test
+  void aReleasedVoteCommitsNothing() {
+    rollup.start("x");
+    var released = rollup.votesFor("x");
+    rollup.blockDue();
+    rollup.release();
+
+    rollup.commit("x", released);
+
+    assertRefused("this rollup has no such vote open");
+  }
+
+  @Test
+  void aLedgerNeedsTheProofToo() {
+    rollup.start("x");
+    var votes = rollup.votesFor("x");
+    votes.put(PEER, requireNonNull(votes.get(US)));
+    rollup.noteCommit("x", votes);
+    rollup.startSlot();
+
+    rollup.restart();
+    rollup.readTopics();
+
+    assertRefused("chain 2 has signed no such vote");
+  }
+
+  /** All have voted for the xT, so the proof is valid. The publisher had said 0 at the time. */
+  @ParameterizedTest
+  @ValueSource(booleans = {false, true})
+  void aValidCommitReplacesNoSentBlockAfterARestart(boolean hidesOwnRecords) {
+    rollup.client.offer("a");
+    rollup.start("x");
+    var votes = rollup.votesFor("x");
+    rollup.abort("x");
+    rollup.blocksDue(3);
+    rollup.reject(rollup.blocksSent().getFirst(), "missing_xt");
+    rollup.noteCommit("x", votes);
+    rollup.startSlot();
+
+    rollup.restart();
+    if (hidesOwnRecords) {
+      rollup.forgetOwnTopics();
+    }
+    rollup.readTopics();
+    rollup.blocksDue(1);
+
+    assertKeeps("a", 4);
+  }
+
+  @Test
+  void anOpeningCannotPutACandidateInPlaceOfASentBlock() {
+    rollup.client.offer("a");
+    rollup.start("x");
+    rollup.commit("x");
+    rollup.blocksDue(2);
+
+    rollup.acceptCandidate("x");
+    rollup.startSlot();
+    rollup.blocksDue(1);
+
+    assertKeeps("x a", 3);
+    assertHeadRefused("the rollup has another block of that height");
+    rollup.assertSentUpTo(3);
+  }
+
+  @Test
+  void anOpeningCannotPutAnAbortedCandidateInPlaceOfKeptBlocks() {
+    rollup.client.offer("a");
+    rollup.start("x");
+    rollup.abort("x");
+    rollup.acceptCandidate("x");
+    rollup.startSlot();
+    assertHeadRefused("the sequencer has not signed it");
+    rollup.alarms.clear();
+
+    rollup.restart();
+    rollup.readTopics();
+    rollup.blocksDue(2);
+
+    assertKeeps("a", 2);
+    assertHeadRefused("the sequencer has not signed it");
+    assertThat(rollup.status().state()).isEqualTo(new Waiting(WaitReason.FOREIGN_HEAD));
+  }
+
+  @Test
+  void aHeadThatNobodyHandsOutRaisesTheAlarmAndStopsNoBlock() {
+    rollup.nameAsAccepted(new BlockRef(new BlockNumber(100), AbiWord.of(1)));
+    rollup.startSlot();
+
+    rollup.blocksDue(14);
+
+    assertHeadRefused("the block store does not hand it out");
+    rollup.assertSentUpTo(14);
+  }
+
+  @Test
+  void goesOnWhenAnOpeningNamesItsOwnBlockAgain() {
+    rollup.blocksDue(2);
+    var own = rollup.blocksSent().getFirst().ref();
+    rollup.nameAsAccepted(new BlockRef(new BlockNumber(2), AbiWord.of(1)));
+    rollup.startSlot();
+    rollup.restart();
+    rollup.readTopics();
+    rollup.blocksDue(1);
+
+    rollup.nameAsAccepted(own);
+    rollup.startSlot();
+
+    assertThat(rollup.status().state()).isEqualTo(new BuildingFree());
+    rollup.assertSentUpTo(3);
+    assertThat(rollup.blocksSent()).allMatch(block -> block.head().rewinds() == 0);
+  }
+
+  private void commitWithPartners(UnaryOperator<Ballot.Commit> ballot) {
+    rollup.start("x");
+    var votes = rollup.votesFor("x");
+    votes.put(PEER, rollup.peersVote("x", ballot.apply(requireNonNull(votes.get(US)).ballot())));
+    rollup.commit("x", votes);
+  }
+
+  private void assertRefused(String reason) {
+    rollup.blocksDue(2);
+    assertThat(rollup.alarms).singleElement().asInstanceOf(type(CommitRefused.class)).returns(reason, CommitRefused::reason);
+    assertThat(rollup.blocksSent()).isNotEmpty().allMatch(block -> block.includedXts().isEmpty());
+  }
+
+  private void assertHeadRefused(String reason) {
+    assertThat(rollup.alarms).singleElement().asInstanceOf(type(HeadRefused.class)).returns(reason, HeadRefused::reason);
+  }
+
+  private void assertKeeps(String firstBlock, long height) {
+    assertThat(rollup.client.contentOf(1)).isEqualTo(firstBlock);
+    assertThat(rollup.client.head().ref().number().value()).isEqualTo(height);
+    assertThat(rollup.alarms).noneMatch(SequencerAlert.BlocksReplaced.class::isInstance);
+  }
+}

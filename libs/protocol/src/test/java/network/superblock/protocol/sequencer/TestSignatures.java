@@ -1,0 +1,37 @@
+package network.superblock.protocol.sequencer;
+import network.superblock.ethereum.abi.AbiWord;
+import network.superblock.ethereum.ChainId;
+import network.superblock.ethereum.Bytes;
+import network.superblock.ethereum.Hash32;
+import network.superblock.protocol.message.HeadSignature;
+import network.superblock.protocol.message.L2Block;
+import network.superblock.protocol.message.SignedVote;
+import network.superblock.protocol.message.Vote;
+import network.superblock.protocol.message.Decision.CountedVote;
+
+/** Stands in for keys: a signature is the signer's chain id, followed by what it signs. */
+final class TestSignatures implements SequencerSignatures {
+
+  static CountedVote sign(Vote vote) {
+    var ballot = (Vote.Ballot.Commit) vote.ballot();
+    return new CountedVote(vote.number(), ballot.signed(signature(vote.from(), SignedVote.statementOf(vote, ballot))));
+  }
+
+  static L2Block sign(L2Block block) {
+    return block.withHead(new HeadSignature(block.head().rewinds(), Hash32.ZERO, signature(block.chain(), block.hash())));
+  }
+
+  @Override
+  public boolean isVoteOf(ChainId chain, Hash32 statement, Bytes signature) {
+    return signature.equals(signature(chain, statement));
+  }
+
+  @Override
+  public boolean isSignedHead(L2Block block) {
+    return block.head().signature().equals(signature(block.chain(), block.hash()));
+  }
+
+  private static Bytes signature(ChainId signer, Hash32 signed) {
+    return AbiWord.of(signer).bytes().concat(signed.bytes());
+  }
+}

@@ -1,0 +1,69 @@
+package network.superblock.sequencer.kafka;
+import network.superblock.messages.Sender;
+import network.superblock.ethereum.Address;
+import java.util.Optional;
+import network.superblock.protocol.message.Bundle;
+import network.superblock.protocol.message.CommitProof;
+import network.superblock.protocol.XtId;
+import java.util.List;
+import network.superblock.protocol.InstanceId;
+import network.superblock.service.lifecycle.UnavailableException;
+import network.superblock.protocol.message.L2Block;
+import network.superblock.ethereum.Bytes;
+import network.superblock.ethereum.Hash32;
+import network.superblock.ethereum.ChainId;
+import network.superblock.protocol.NetworkId;
+import network.superblock.protocol.superblock.HeadDomain;
+import network.superblock.messages.envelope.VoteSignatures;
+import network.superblock.messages.envelope.KeyRing;
+import network.superblock.protocol.sequencer.SequencerSignatures;
+import org.springframework.stereotype.Component;
+
+/** Checks votes and heads against the sequencers' keys in the registry. Safe for many threads. */
+@Component
+public final class RegisteredSignatures implements SequencerSignatures {
+
+  private final KeyRing registry;
+  private final VoteSignatures votes;
+  private final HeadDomain heads;
+
+  public RegisteredSignatures(NetworkId network, KeyRing registry) {
+    this.registry = registry;
+    this.votes = new VoteSignatures(network);
+    this.heads = new HeadDomain(network);
+  }
+
+  @Override
+  public boolean isVoteOf(ChainId chain, Hash32 statement, Bytes signature) {
+    return isKeyOf(chain, votes.signerOf(statement, signature));
+  }
+
+  @Override
+  public boolean isSignedHead(L2Block block) {
+    return isKeyOf(block.chain(), heads.signerOf(block));
+  }
+
+  /**
+   * Reads L1 again if a voter's key is unknown. A partner may have just rotated it, and refusing an
+   * honest commit would split its xTs. It blocks, so only a reader's thread may call it.
+   *
+   * @param l1Block the final L1 block that the slot names
+   * @throws UnavailableException if L1 does not answer, or has not finalized that block yet
+   */
+  void learnVoters(InstanceId instance, List<XtId> xts, CommitProof proof, long l1Block) {
+    var bundle = Bundle.hashOf(proof.votes().keySet(), xts);
+    if (proof.votes().entrySet().stream()
+        .allMatch(vote -> isVoteOf(vote.getKey(), vote.getValue().statement(instance, vote.getKey(), bundle), vote.getValue().signature()))) {
+      return;
+    }
+    registry.refresh();
+    if (!registry.hasReached(l1Block)) {
+      throw new UnavailableException("the L1 node has not finalized block " + l1Block + " yet");
+    }
+  }
+
+  /** A service opens the registry before it reads any record. */
+  private boolean isKeyOf(ChainId chain, Optional<Address> signer) {
+    return signer.filter(registry.recent().keysOf(new Sender.Sequencer(chain))::contains).isPresent();
+  }
+}

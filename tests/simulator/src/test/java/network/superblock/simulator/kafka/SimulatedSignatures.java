@@ -1,0 +1,43 @@
+package network.superblock.simulator.kafka;
+import network.superblock.ethereum.Bytes;
+import network.superblock.protocol.message.L2Block;
+import network.superblock.protocol.message.SignedVote;
+import network.superblock.protocol.message.Vote;
+import java.util.HashSet;
+import java.util.Set;
+import network.superblock.ethereum.Hash32;
+import network.superblock.ethereum.ChainId;
+import network.superblock.protocol.sequencer.SequencerSignatures;
+
+/** Stands in for keys: a sequencer has signed exactly the votes and heads that it has written. */
+public final class SimulatedSignatures implements SequencerSignatures {
+
+  private record Said(ChainId signer, Hash32 hash) {}
+
+  private final Set<Said> votes = new HashSet<>();
+  private final Set<Said> heads = new HashSet<>();
+
+  public SimulatedSignatures(Topics topics) {
+    topics.votes().all().forEach(partition -> partition.watch(this::note));
+    topics.blocks().all().forEach(partition -> partition.watch(this::note));
+  }
+
+  private void note(Signed signed) {
+    if (signed.message() instanceof Vote vote && vote.ballot() instanceof Vote.Ballot.Commit ballot) {
+      votes.add(new Said(signed.signer(), SignedVote.statementOf(vote, ballot)));
+    }
+    if (signed.message() instanceof L2Block block) {
+      heads.add(new Said(signed.signer(), block.hash()));
+    }
+  }
+
+  @Override
+  public boolean isVoteOf(ChainId chain, Hash32 statement, Bytes signature) {
+    return votes.contains(new Said(chain, statement));
+  }
+
+  @Override
+  public boolean isSignedHead(L2Block block) {
+    return heads.contains(new Said(block.chain(), block.hash()));
+  }
+}
