@@ -19,7 +19,7 @@ import org.springframework.boot.context.properties.bind.DefaultValue;
  * @param maxUnsettled above how many unsettled xTs none starts for the rollups that can't settle
  * @param settleAfter how old the last superblock becomes before one is built without an xT
  * @param patience at how many seals in a row a rollup may miss blocks that its partners wait for,
- *     before its last candidate block counts as its block
+ *     before they settle without it
  * @param heartbeat how long the leader is silent at most
  * @param silence how long it may be silent before another replica claims the lead
  * @param appendTimeout how long an acknowledgement may take before the leadership ends

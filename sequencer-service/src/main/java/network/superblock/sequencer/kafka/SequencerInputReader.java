@@ -1,4 +1,5 @@
 package network.superblock.sequencer.kafka;
+import network.superblock.ethereum.trie.OrderedRoot;
 import network.superblock.ethereum.rlp.MalformedRlpException;
 import network.superblock.ethereum.block.EthereumBlock;
 import network.superblock.protocol.message.CommitProof;
@@ -191,13 +192,14 @@ public final class SequencerInputReader implements AutoCloseable {
   private static boolean isIntact(L2Block claimed) {
     try {
       var block = EthereumBlock.decode(claimed.block());
-      var header = block.header();
+      var header = block.header(); var evidence = claimed.evidence();
       if (header.ref().equals(claimed.ref())
           && header.parentHash().equals(claimed.parentHash())
-          && header.transactionsRoot().equals(block.transactionsRoot())) {
+          && header.transactionsRoot().equals(block.transactionsRoot())
+ && (evidence.receipts().isEmpty() || OrderedRoot.ofFirst(evidence.receipts(), block.transactions().size(), evidence.laterReceipts()).equals(Optional.of(header.receiptsRoot())))) {
         return true;
       }
-    } catch (MalformedRlpException _) {
+    } catch (MalformedRlpException | IllegalArgumentException _) {
       // The warning below covers this too.
     }
     log.warn("the block store has handed out other bytes than those of block {}", claimed.ref());

@@ -27,7 +27,7 @@ public record SlotOpening(
     Ledger ledger) {
 
   /** This code implements this version of the protocol. */
-  public static final int VERSION = 3;
+  public static final int VERSION = 4;
 
   public SlotOpening {
     heads = Collections.unmodifiableSortedMap(new TreeMap<>(heads));

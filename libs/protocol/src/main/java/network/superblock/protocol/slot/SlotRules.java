@@ -18,7 +18,7 @@ import network.superblock.protocol.message.Bundle;
  * @param maxUnsettled above how many unsettled xTs none starts for the rollups that can't settle
  * @param settleAfter how old the last superblock becomes before one is built without an xT
  * @param patience at how many seals in a row a rollup may miss blocks with outstanding xTs, before
- *     its last candidate block counts as its block
+ *     its partners settle without it
  */
 public record SlotRules(
     SlotSchedule schedule,

@@ -351,6 +351,11 @@ class SlotProtocolTest {
       seal(scenario, slot);
     }
     assertThat(scenario.written()).contains(new XtsOverdue(FIRST, B, /* hasLeft= */ false));
+    assertThat(scenario.written(SlotClosed.class).leftOut()).containsExactly(B);
+    while (slot.value() < RULES.settleAfterSlots()) {
+      slot = slot.next();
+      seal(scenario.opens(slot, A, B, C), slot);
+    }
     var without = (Outcome.Built) scenario.written(SlotClosed.class).outcome();
     assertThat(without.heads()).containsOnlyKeys(A, C);
     assertThat(without.xts()).isEmpty();
