@@ -178,7 +178,8 @@ class BlockStoreTest {
     // The store looks now and then whether it has read the block topic to its end.
     eventually(() -> {
       store.network.clock().advance(Duration.ofMillis(100));
-      assertThat(verdicts.soFar(candidate)).last().isInstanceOf(BlockVerdict.Broken.class); });
+      assertThat(verdicts.soFar(candidate)).last().isInstanceOf(BlockVerdict.Broken.class);
+    });
   }
 
   @Test

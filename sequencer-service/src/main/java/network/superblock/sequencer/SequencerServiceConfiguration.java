@@ -1,5 +1,4 @@
 package network.superblock.sequencer;
-import network.superblock.protocol.sequencer.SequencerSignatures;
 
 import io.micrometer.core.instrument.MeterRegistry;
 import java.time.Duration;
@@ -19,6 +18,7 @@ import network.superblock.protocol.NetworkId;
 import network.superblock.protocol.SlotSchedule;
 import network.superblock.protocol.sequencer.BlockClock;
 import network.superblock.protocol.sequencer.SequencerRules;
+import network.superblock.protocol.sequencer.SequencerSignatures;
 import network.superblock.sequencer.building.CoordinatorAccount;
 import network.superblock.sequencer.building.ExecutionClientHealthCheck;
 import network.superblock.sequencer.proxy.EngineProxy;
@@ -122,7 +122,10 @@ class SequencerServiceConfiguration {
       ChainId chain,
       SlotSchedule schedule,
       ExecutionClient client,
-      NetworkId network, SequencerSignatures signatures, SequencerProperties sequencer) { var bindings = new BindingCache(network).forMailbox(sequencer.mailbox());
+      NetworkId network,
+      SequencerSignatures signatures,
+      SequencerProperties sequencer) {
+    var bindings = new BindingCache(network).forMailbox(sequencer.mailbox());
     var op = Optional.ofNullable(sequencer.opStack()).map(OpStackProperties::rules);
     var buildsAhead = !(client instanceof AnvilClient);
     return new SequencerRules(

@@ -1,5 +1,4 @@
 package network.superblock.sequencer;
-import network.superblock.sequencer.kafka.RegisteredSignatures;
 
 import java.time.InstantSource;
 import java.util.ArrayDeque;
@@ -17,6 +16,7 @@ import network.superblock.protocol.sequencer.SequencerRules;
 import network.superblock.sequencer.building.BlockBuilder;
 import network.superblock.sequencer.building.ClientThreads;
 import network.superblock.sequencer.building.TrialRunner;
+import network.superblock.sequencer.kafka.RegisteredSignatures;
 import network.superblock.sequencer.kafka.SequencerInputReader;
 import network.superblock.sequencer.kafka.SequencerWriter;
 import network.superblock.sequencer.status.SequencerMonitor;
@@ -41,7 +41,8 @@ public final class SequencerStarter {
   private static final InboxOptions INBOX =
       new InboxOptions("sequencer", /* capacity= */ 8192, /* maxBatch= */ 256);
 
-  private final SequencerRules rules; private final RegisteredSignatures signatures;
+  private final SequencerRules rules;
+  private final RegisteredSignatures signatures;
   private final ExecutionClient client;
   private final BlockBuilder builder;
   private final TrialRunner trials;
@@ -51,14 +52,17 @@ public final class SequencerStarter {
   private final SequencerMonitor monitor;
 
   SequencerStarter(
-      SequencerRules rules, RegisteredSignatures signatures, ExecutionClient client,
+      SequencerRules rules,
+      RegisteredSignatures signatures,
+      ExecutionClient client,
       BlockBuilder builder,
       TrialRunner trials,
       TopicClients topics,
       BlockPreconfirmer preconfirmer,
       InstantSource clock,
       SequencerMonitor monitor) {
-    this.rules = rules; this.signatures = signatures;
+    this.rules = rules;
+    this.signatures = signatures;
     this.client = client;
     this.builder = builder;
     this.trials = trials;

@@ -1,7 +1,4 @@
 package network.superblock.sequencer;
-import network.superblock.messages.envelope.VoteSignatures;
-import network.superblock.protocol.mailbox.Digests;
-import network.superblock.protocol.mailbox.MailboxDigest;
 
 import static network.superblock.testkit.TestNetwork.PATIENCE;
 import static org.assertj.core.api.Assertions.assertThat;
@@ -22,6 +19,7 @@ import network.superblock.ethereum.Hash32;
 import network.superblock.messages.Role;
 import network.superblock.messages.Sender;
 import network.superblock.messages.Topic;
+import network.superblock.messages.envelope.VoteSignatures;
 import network.superblock.messages.log.ReceivedRecord;
 import network.superblock.protocol.InstanceId;
 import network.superblock.protocol.SequenceNumber;
@@ -36,6 +34,8 @@ import network.superblock.protocol.block.ChainEffect;
 import network.superblock.protocol.block.ChainInput;
 import network.superblock.protocol.block.ChainRules;
 import network.superblock.protocol.block.ChainState;
+import network.superblock.protocol.mailbox.Digests;
+import network.superblock.protocol.mailbox.MailboxDigest;
 import network.superblock.protocol.mailbox.MailboxMessage;
 import network.superblock.protocol.mailbox.MailboxRoots;
 import network.superblock.protocol.message.BlockVerdict;
@@ -229,7 +229,8 @@ final class ScriptedPublisher implements AutoCloseable {
             Map.of(
                 vote.from(),
                 new Decision.CountedVote(vote.number(), ballot),
-                PingPongXts.PEER, peersVote(vote, ballot)));
+                PingPongXts.PEER,
+                peersVote(vote, ballot)));
     synchronized (this) {
       say(new SlotRecord.Decided(vote.instance(), List.of(xt.id()), new Decision.Commit(counted)));
       meanwhile.run();
@@ -242,10 +243,15 @@ final class ScriptedPublisher implements AutoCloseable {
         ballot.digests().byPeer().getOrDefault(PingPongXts.PEER, List.of()).stream()
             .map(digest -> new MailboxDigest(digest.received(), digest.sent()))
             .toList();
-    var peers = new Vote.Ballot.Commit(ballot.candidate(), new Digests(new TreeMap<>(Map.of(own.from(), mirrored))), ballot.bundle());
+    var peers =
+        new Vote.Ballot.Commit(
+            ballot.candidate(),
+            new Digests(new TreeMap<>(Map.of(own.from(), mirrored))),
+            ballot.bundle());
     var vote = new Vote(own.instance(), own.xt(), PingPongXts.PEER, own.number(), peers);
     var key = TestNetwork.keyOf(new Sender.Sequencer(PingPongXts.PEER));
-    return new Decision.CountedVote(vote.number(), new VoteSignatures(TestNetwork.ID).sign(vote, peers, key));
+    return new Decision.CountedVote(
+        vote.number(), new VoteSignatures(TestNetwork.ID).sign(vote, peers, key));
   }
 
   void abort(XtRequest xt, InstanceId instance) {

@@ -26,7 +26,6 @@ import network.superblock.messages.log.SlotLogPosition;
 import network.superblock.protocol.InstanceId;
 import network.superblock.protocol.Slot;
 import network.superblock.protocol.VoteNumber;
-import network.superblock.protocol.XtId;
 import network.superblock.protocol.mailbox.Digests;
 import network.superblock.protocol.mailbox.MailboxRoots;
 import network.superblock.protocol.message.BlockVerdict;
@@ -128,7 +127,9 @@ final class Participants {
   }
 
   /** The first rollup votes to commit, takes that back, and votes against. */
-  void changeVote(StartSc start) { var instance = start.instance(); var xt = start.bundle().firstId();
+  void changeVote(StartSc start) {
+    var instance = start.instance();
+    var xt = start.bundle().firstId();
     var sequencer = new Sender.Sequencer(A);
     voteFor(start, A);
     network.send(sequencer, Topic.VOTE, new VoteWithdrawn(instance, A, FIRST_VOTE));
@@ -138,7 +139,8 @@ final class Participants {
   }
 
   private void voteFor(StartSc start, ChainId chain) {
- var instance = start.instance(); var xt = start.bundle().firstId();
+    var instance = start.instance();
+    var xt = start.bundle().firstId();
     var head = headOf(chain);
     var candidate =
         new CandidateRef(head.number().next(), hash(chain + " " + instance), head.hash());

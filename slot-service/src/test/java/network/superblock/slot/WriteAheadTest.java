@@ -1,5 +1,4 @@
 package network.superblock.slot;
-import network.superblock.protocol.message.Bundle;
 
 import static network.superblock.testkit.TestNetwork.PATIENCE;
 import static org.assertj.core.api.Assertions.assertThat;
@@ -9,6 +8,7 @@ import network.superblock.messages.Topic;
 import network.superblock.messages.log.ReceivedRecord;
 import network.superblock.protocol.InstanceId;
 import network.superblock.protocol.VoteNumber;
+import network.superblock.protocol.message.Bundle;
 import network.superblock.protocol.message.Decision;
 import network.superblock.protocol.message.Decision.AbortReason.VotedDown;
 import network.superblock.protocol.message.ProtocolMessage;

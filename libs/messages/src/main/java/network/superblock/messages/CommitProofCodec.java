@@ -1,17 +1,19 @@
 package network.superblock.messages;
-import network.superblock.messages.v1.RollupV1;
+
 import static network.superblock.messages.Scalars.MAX_CHAINS;
 import static network.superblock.messages.Scalars.MAX_XTS;
-import static network.superblock.messages.Scalars.voteNumber;
-import static network.superblock.messages.Scalars.hash;
 import static network.superblock.messages.Scalars.chainId;
+import static network.superblock.messages.Scalars.hash;
 import static network.superblock.messages.Scalars.instance;
+import static network.superblock.messages.Scalars.voteNumber;
 import static network.superblock.messages.Scalars.write;
+
 import java.util.List;
 import java.util.SortedMap;
-import network.superblock.protocol.message.SignedVote;
-import network.superblock.protocol.message.CommitProof;
+import network.superblock.messages.v1.RollupV1;
 import network.superblock.protocol.InstanceId;
+import network.superblock.protocol.message.CommitProof;
+import network.superblock.protocol.message.SignedVote;
 
 /** Converts the ledger's proofs of commits. */
 final class CommitProofCodec {
@@ -20,28 +22,46 @@ final class CommitProofCodec {
 
   static RollupV1.CommitProof toWire(InstanceId instance, CommitProof proof) {
     var out = RollupV1.CommitProof.newBuilder().setInstance(write(instance));
-    proof.votes().forEach((chain, vote) -> {
-      var signed = out.addVotesBuilder()
-          .setChainId(write(chain))
-          .setVoteNumber(vote.number().value())
-          .setCandidate(InstanceCodec.toWire(vote.candidate()))
-          .setSignature(write(vote.signature()));
-      vote.exchanges().forEach((peer, hash) -> signed.addExchangesBuilder().setPeerChainId(write(peer)).setHash(write(hash)));
-    });
+    proof
+        .votes()
+        .forEach((chain, vote) -> {
+          var signed =
+              out.addVotesBuilder()
+                  .setChainId(write(chain))
+                  .setVoteNumber(vote.number().value())
+                  .setCandidate(InstanceCodec.toWire(vote.candidate()))
+                  .setSignature(write(vote.signature()));
+          vote.exchanges()
+              .forEach((peer, hash) ->
+                  signed.addExchangesBuilder().setPeerChainId(write(peer)).setHash(write(hash)));
+        });
     return out.build();
   }
 
   static SortedMap<InstanceId, CommitProof> fromWire(List<RollupV1.CommitProof> in) {
-    return Scalars.map(in, MAX_XTS, "commits", proof -> instance(proof.getInstance()),
-        proof -> new CommitProof(Scalars.map(proof.getVotesList(), MAX_CHAINS, "votes",
-            vote -> chainId(vote.getChainId(), "chain_id"), CommitProofCodec::fromWire)));
+    return Scalars.map(
+        in,
+        MAX_XTS,
+        "commits",
+        proof -> instance(proof.getInstance()),
+        proof ->
+            new CommitProof(
+                Scalars.map(
+                    proof.getVotesList(),
+                    MAX_CHAINS,
+                    "votes",
+                    vote -> chainId(vote.getChainId(), "chain_id"),
+                    CommitProofCodec::fromWire)));
   }
 
   private static SignedVote fromWire(RollupV1.CommitProof.SignedVote in) {
     return new SignedVote(
         voteNumber(in.getVoteNumber()),
         InstanceCodec.candidate(in.hasCandidate(), in.getCandidate()),
-        Scalars.map(in.getExchangesList(), MAX_CHAINS, "exchanges",
+        Scalars.map(
+            in.getExchangesList(),
+            MAX_CHAINS,
+            "exchanges",
             exchange -> chainId(exchange.getPeerChainId(), "peer_chain_id"),
             exchange -> hash(exchange.getHash(), "hash")),
         InstanceCodec.signature(in.getSignature()));

@@ -1,6 +1,4 @@
 package network.superblock.messages;
-import network.superblock.ethereum.signature.Signature;
-import network.superblock.ethereum.Bytes;
 
 import static network.superblock.messages.Scalars.address;
 import static network.superblock.messages.Scalars.bytes;
@@ -19,7 +17,9 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.stream.Stream;
 import network.superblock.ethereum.BlockNumber;
+import network.superblock.ethereum.Bytes;
 import network.superblock.ethereum.ChainId;
+import network.superblock.ethereum.signature.Signature;
 import network.superblock.messages.v1.RollupV1;
 import network.superblock.protocol.mailbox.Digests;
 import network.superblock.protocol.mailbox.MailboxDigest;
@@ -30,10 +30,10 @@ import network.superblock.protocol.message.CandidateRef;
 import network.superblock.protocol.message.CircBatch;
 import network.superblock.protocol.message.CircMessage;
 import network.superblock.protocol.message.Decision;
-import network.superblock.protocol.message.SlotRecord.XtsOverdue;
 import network.superblock.protocol.message.SlotRecord.Decided;
 import network.superblock.protocol.message.SlotRecord.StartSc;
 import network.superblock.protocol.message.SlotRecord.VoteReleased;
+import network.superblock.protocol.message.SlotRecord.XtsOverdue;
 import network.superblock.protocol.message.Vote;
 import network.superblock.protocol.message.Vote.Ballot;
 import network.superblock.protocol.message.VoteWithdrawn;
@@ -74,7 +74,10 @@ final class InstanceCodec {
             .setXtSequenceNumber(vote.instance().sequence().value())
             .setVoteNumber(vote.number().value());
     return switch (vote.ballot()) {
-      case Ballot.Commit(var candidate, var digests, var bundle, var signature) -> out.setVote(true).setBundleHash(write(bundle)).setSignature(write(signature))
+      case Ballot.Commit(var candidate, var digests, var bundle, var signature) ->
+          out.setVote(true)
+              .setBundleHash(write(bundle))
+              .setSignature(write(signature))
               .setCandidate(toWire(candidate))
               .addAllMailboxDigests(toWire(digests))
               .build();
@@ -98,7 +101,10 @@ final class InstanceCodec {
     if (in.getVote()) {
       require(!in.hasReason(), "reason", "stands on a vote for");
       return new Ballot.Commit(
-          candidate(in.hasCandidate(), in.getCandidate()), digests(in.getMailboxDigestsList()), hash(in.getBundleHash(), "bundle_hash"), signature(in.getSignature()));
+          candidate(in.hasCandidate(), in.getCandidate()),
+          digests(in.getMailboxDigestsList()),
+          hash(in.getBundleHash(), "bundle_hash"),
+          signature(in.getSignature()));
     }
     require(in.getMailboxDigestsCount() == 0, "mailbox_digests", "stand on a vote against");
     return new Ballot.Abort(
@@ -197,9 +203,7 @@ final class InstanceCodec {
 
   static XtsOverdue fromWire(RollupV1.XtsOverdue in) {
     return new XtsOverdue(
-        instance(in.getInstance()),
-        chainId(in.getChainId(), "chain_id"),
-        in.getHasLeft());
+        instance(in.getInstance()), chainId(in.getChainId(), "chain_id"), in.getHasLeft());
   }
 
   static RollupV1.Decided toWire(Decided decided) {
@@ -217,7 +221,9 @@ final class InstanceCodec {
                 .setChainId(write(chain))
                 .setVoteNumber(vote.number().value())
                 .setCandidate(toWire(vote.ballot().candidate()))
-                .addAllMailboxDigests(toWire(vote.ballot().digests())).setBundleHash(write(vote.ballot().bundle())).setSignature(write(vote.ballot().signature())));
+                .addAllMailboxDigests(toWire(vote.ballot().digests()))
+                .setBundleHash(write(vote.ballot().bundle()))
+                .setSignature(write(vote.ballot().signature())));
       }
       case Decision.Abort(var reason, var blamed) ->
           out.addAllBlamedXtIds(Scalars.writeXts(blamed)).setReason(ReasonCodec.toWire(reason));
@@ -251,7 +257,9 @@ final class InstanceCodec {
                     voteNumber(vote.getVoteNumber()),
                     new Ballot.Commit(
                         candidate(vote.hasCandidate(), vote.getCandidate()),
-                        digests(vote.getMailboxDigestsList()), hash(vote.getBundleHash(), "bundle_hash"), signature(vote.getSignature())))));
+                        digests(vote.getMailboxDigestsList()),
+                        hash(vote.getBundleHash(), "bundle_hash"),
+                        signature(vote.getSignature())))));
   }
 
   /**

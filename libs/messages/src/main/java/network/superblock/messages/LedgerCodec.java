@@ -57,8 +57,10 @@ final class LedgerCodec {
         .forEach((pair, reset) ->
             out.addSuspended(
                 RewindCodec.toWire(pair).addAllResetChainIds(Scalars.writeChains(reset))));
-    ledger.commits().forEach((instance, proof) -> out.addCommits(CommitProofCodec.toWire(instance, proof)));
- var outstanding = outstandingOf(ledger);
+    ledger
+        .commits()
+        .forEach((instance, proof) -> out.addCommits(CommitProofCodec.toWire(instance, proof)));
+    var outstanding = outstandingOf(ledger);
     ledger
         .unsettled()
         .forEach((instance, xt) ->
@@ -121,7 +123,8 @@ final class LedgerCodec {
         rollups,
         xts(in.getUnsettledList(), "unsettled"),
         in.getRollBacks(),
-        RewindCodec.suspended(in.getSuspendedList()), CommitProofCodec.fromWire(in.getCommitsList()));
+        RewindCodec.suspended(in.getSuspendedList()),
+        CommitProofCodec.fromWire(in.getCommitsList()));
   }
 
   private static RollupV1.RollupLedger toWire(ChainId chain, RollupLedger rollup) {

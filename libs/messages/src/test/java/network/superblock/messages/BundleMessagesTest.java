@@ -52,7 +52,8 @@ class BundleMessagesTest {
         vote(
             new Vote.Ballot.Commit(
                 Samples.COMMIT.candidate(),
-                new Digests(new TreeMap<>(Map.of(Samples.B, digests))), BUNDLE.hash())),
+                new Digests(new TreeMap<>(Map.of(Samples.B, digests))),
+                BUNDLE.hash())),
         new SlotRecord.Decided(
             Samples.INSTANCE,
             BUNDLE.ids(),

@@ -1,7 +1,4 @@
 package network.superblock.messages;
-import network.superblock.protocol.VoteNumber;
-import network.superblock.protocol.message.SignedVote;
-import network.superblock.protocol.message.CommitProof;
 
 import static network.superblock.messages.Samples.A;
 import static network.superblock.messages.Samples.B;
@@ -22,9 +19,11 @@ import network.superblock.ethereum.ChainId;
 import network.superblock.protocol.InstanceId;
 import network.superblock.protocol.SequenceNumber;
 import network.superblock.protocol.SuperblockNumber;
+import network.superblock.protocol.VoteNumber;
 import network.superblock.protocol.message.BlockVerdict;
 import network.superblock.protocol.message.BrokenXt;
 import network.superblock.protocol.message.ChainPair;
+import network.superblock.protocol.message.CommitProof;
 import network.superblock.protocol.message.CommittedBundle;
 import network.superblock.protocol.message.FinalityReport;
 import network.superblock.protocol.message.InputOffsets;
@@ -35,6 +34,7 @@ import network.superblock.protocol.message.ProtocolMessage;
 import network.superblock.protocol.message.RewindReport;
 import network.superblock.protocol.message.Rewinds;
 import network.superblock.protocol.message.RollupLedger;
+import network.superblock.protocol.message.SignedVote;
 import network.superblock.protocol.message.SlotOpening;
 import network.superblock.protocol.message.SlotRecord;
 
@@ -96,8 +96,13 @@ final class RewindSamples {
             sorted(Map.of(A, rollup)),
             sorted(Map.of(later, broken)),
             0,
-            sorted(Map.of(ChainPair.of(A, B), chains(B))), sorted(Map.of(later, new CommitProof(sorted(Map.of(A, SignedVote.of(A, new VoteNumber(2), Samples.COMMIT)))))));
- return new SlotOpening(
+            sorted(Map.of(ChainPair.of(A, B), chains(B))),
+            sorted(
+                Map.of(
+                    later,
+                    new CommitProof(
+                        sorted(Map.of(A, SignedVote.of(A, new VoteNumber(2), Samples.COMMIT)))))));
+    return new SlotOpening(
         SLOT.next(), 3, sorted(Map.of(A, HEAD.ref())), Samples.L1_BLOCK, InputOffsets.NONE, ledger);
   }
 }

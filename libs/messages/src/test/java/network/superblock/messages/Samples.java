@@ -126,8 +126,9 @@ public final class Samples {
   static final Vote.Ballot.Commit COMMIT =
       new Vote.Ballot.Commit(
           CANDIDATE,
-          new Digests(sorted(Map.of(B, List.of(new MailboxDigest(hash(0x31), Hash32.ZERO))))), hash(0x32), hash(0x33).bytes().concat(hash(0x34).bytes()));
-
+          new Digests(sorted(Map.of(B, List.of(new MailboxDigest(hash(0x31), Hash32.ZERO))))),
+          hash(0x32),
+          hash(0x33).bytes().concat(hash(0x34).bytes()));
 
   private Samples() {}
 

@@ -84,7 +84,7 @@ public final class BlockBuilder {
       return switch (order) {
         case ClientOrder.Build build -> build(build, payload -> execute(build, payload));
         case ClientOrder.Adopt(var block) -> adopt(block);
-        
+
         case ClientOrder.ReadBlock(var number) -> read(number);
         case ClientOrder.Repeat repeat -> opOrders().repeat(repeat);
         case ClientOrder.Trace(var block) -> opOrders().trace(block);
@@ -113,7 +113,6 @@ public final class BlockBuilder {
         case ClientOrder.Build build when build.isTrial() -> client.endTrial();
         case ClientOrder.Adopt(var block) -> noteParent(payload(block));
         case ClientOrder.Build _,
-            
             ClientOrder.ReadBlock _,
             ClientOrder.Repeat _,
             ClientOrder.Trace _ -> {}

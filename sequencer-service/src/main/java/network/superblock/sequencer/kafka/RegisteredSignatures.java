@@ -1,22 +1,23 @@
 package network.superblock.sequencer.kafka;
-import network.superblock.messages.Sender;
-import network.superblock.ethereum.Address;
+
+import java.util.List;
 import java.util.Optional;
+import network.superblock.ethereum.Address;
+import network.superblock.ethereum.Bytes;
+import network.superblock.ethereum.ChainId;
+import network.superblock.ethereum.Hash32;
+import network.superblock.messages.Sender;
+import network.superblock.messages.envelope.KeyRing;
+import network.superblock.messages.envelope.VoteSignatures;
+import network.superblock.protocol.InstanceId;
+import network.superblock.protocol.NetworkId;
+import network.superblock.protocol.XtId;
 import network.superblock.protocol.message.Bundle;
 import network.superblock.protocol.message.CommitProof;
-import network.superblock.protocol.XtId;
-import java.util.List;
-import network.superblock.protocol.InstanceId;
-import network.superblock.service.lifecycle.UnavailableException;
 import network.superblock.protocol.message.L2Block;
-import network.superblock.ethereum.Bytes;
-import network.superblock.ethereum.Hash32;
-import network.superblock.ethereum.ChainId;
-import network.superblock.protocol.NetworkId;
-import network.superblock.protocol.superblock.HeadDomain;
-import network.superblock.messages.envelope.VoteSignatures;
-import network.superblock.messages.envelope.KeyRing;
 import network.superblock.protocol.sequencer.SequencerSignatures;
+import network.superblock.protocol.superblock.HeadDomain;
+import network.superblock.service.lifecycle.UnavailableException;
 import org.springframework.stereotype.Component;
 
 /** Checks votes and heads against the sequencers' keys in the registry. Safe for many threads. */
@@ -53,7 +54,11 @@ public final class RegisteredSignatures implements SequencerSignatures {
   void learnVoters(InstanceId instance, List<XtId> xts, CommitProof proof, long l1Block) {
     var bundle = Bundle.hashOf(proof.votes().keySet(), xts);
     if (proof.votes().entrySet().stream()
-        .allMatch(vote -> isVoteOf(vote.getKey(), vote.getValue().statement(instance, vote.getKey(), bundle), vote.getValue().signature()))) {
+        .allMatch(vote ->
+            isVoteOf(
+                vote.getKey(),
+                vote.getValue().statement(instance, vote.getKey(), bundle),
+                vote.getValue().signature()))) {
       return;
     }
     registry.refresh();
@@ -64,6 +69,8 @@ public final class RegisteredSignatures implements SequencerSignatures {
 
   /** A service opens the registry before it reads any record. */
   private boolean isKeyOf(ChainId chain, Optional<Address> signer) {
-    return signer.filter(registry.recent().keysOf(new Sender.Sequencer(chain))::contains).isPresent();
+    return signer
+        .filter(registry.recent().keysOf(new Sender.Sequencer(chain))::contains)
+        .isPresent();
   }
 }

@@ -1,9 +1,4 @@
 package network.superblock.sequencer.kafka;
-import network.superblock.ethereum.trie.OrderedRoot;
-import network.superblock.ethereum.rlp.MalformedRlpException;
-import network.superblock.ethereum.block.EthereumBlock;
-import network.superblock.protocol.message.CommitProof;
-import network.superblock.protocol.message.Decision;
 
 import java.time.Duration;
 import java.time.Instant;
@@ -14,6 +9,9 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ExecutionException;
 import network.superblock.ethereum.ChainId;
+import network.superblock.ethereum.block.EthereumBlock;
+import network.superblock.ethereum.rlp.MalformedRlpException;
+import network.superblock.ethereum.trie.OrderedRoot;
 import network.superblock.messages.Topic;
 import network.superblock.messages.log.ReceivedRecord;
 import network.superblock.messages.log.SlotEntry;
@@ -22,6 +20,8 @@ import network.superblock.protocol.binding.BindingSource;
 import network.superblock.protocol.message.BlockVerdict;
 import network.superblock.protocol.message.CandidateBlock;
 import network.superblock.protocol.message.CircBatch;
+import network.superblock.protocol.message.CommitProof;
+import network.superblock.protocol.message.Decision;
 import network.superblock.protocol.message.L2Block;
 import network.superblock.protocol.message.SequencerClaim;
 import network.superblock.protocol.message.SlotRecord;
@@ -61,7 +61,8 @@ public final class SequencerInputReader implements AutoCloseable {
 
   private final TopicClients clients;
   private final ChainId chain;
-  private final BindingSource bindings; private final RegisteredSignatures signatures;
+  private final BindingSource bindings;
+  private final RegisteredSignatures signatures;
   private final Inbox<SequencerInput> inbox;
   private final BlockPreconfirmer preconfirmer;
   private final Thread thread;
@@ -70,14 +71,16 @@ public final class SequencerInputReader implements AutoCloseable {
 
   public SequencerInputReader(
       TopicClients clients,
-      SequencerRules rules, RegisteredSignatures signatures,
+      SequencerRules rules,
+      RegisteredSignatures signatures,
       Inbox<SequencerInput> inbox,
       BlockPreconfirmer preconfirmer,
       InstantSource clock) {
     this.clients = clients;
     this.chain = rules.chain();
     this.bindings = rules.bindings();
-    this.signatures = signatures; this.inbox = inbox;
+    this.signatures = signatures;
+    this.inbox = inbox;
     this.preconfirmer = preconfirmer;
     this.historyStart = clock.instant();
     this.thread = Thread.ofPlatform().daemon().name("rollup-topics").start(this::run);
@@ -179,24 +182,32 @@ public final class SequencerInputReader implements AutoCloseable {
     }
     if (entry.record() instanceof SlotRecord.Opens opens) {
       var ledger = opens.opening().ledger();
-      ledger.commits().forEach((instance, proof) -> {
-        var bundle = ledger.unsettled().get(instance);
-        if (bundle != null && bundle.broken().isEmpty() && proof.votes().containsKey(chain)) {
-          signatures.learnVoters(instance, bundle.ids(), proof, l1Block);
-        }
-      });
+      ledger
+          .commits()
+          .forEach((instance, proof) -> {
+            var bundle = ledger.unsettled().get(instance);
+            if (bundle != null && bundle.broken().isEmpty() && proof.votes().containsKey(chain)) {
+              signatures.learnVoters(instance, bundle.ids(), proof, l1Block);
+            }
+          });
     }
   }
 
-  /** The client would adopt whatever the bytes are, so they must be the block that was asked for. */
+  /**
+   * The client would adopt whatever the bytes are, so they must be the block that was asked for.
+   */
   private static boolean isIntact(L2Block claimed) {
     try {
       var block = EthereumBlock.decode(claimed.block());
-      var header = block.header(); var evidence = claimed.evidence();
+      var header = block.header();
+      var evidence = claimed.evidence();
       if (header.ref().equals(claimed.ref())
           && header.parentHash().equals(claimed.parentHash())
           && header.transactionsRoot().equals(block.transactionsRoot())
- && (evidence.receipts().isEmpty() || OrderedRoot.ofFirst(evidence.receipts(), block.transactions().size(), evidence.laterReceipts()).equals(Optional.of(header.receiptsRoot())))) {
+          && (evidence.receipts().isEmpty()
+              || OrderedRoot.ofFirst(
+                      evidence.receipts(), block.transactions().size(), evidence.laterReceipts())
+                  .equals(Optional.of(header.receiptsRoot())))) {
         return true;
       }
     } catch (MalformedRlpException | IllegalArgumentException _) {
@@ -230,7 +241,9 @@ public final class SequencerInputReader implements AutoCloseable {
       case L2Block block when block.chain().equals(chain) ->
           received.topic() == Topic.BLOCK
               ? own(received)
-              : Optional.of(block).filter(SequencerInputReader::isIntact).map(SequencerInput.BlockFetched::new);
+              : Optional.of(block)
+                  .filter(SequencerInputReader::isIntact)
+                  .map(SequencerInput.BlockFetched::new);
       case SequencerClaim claim when claim.chain().equals(chain) ->
           Optional.of(
               new SequencerInput.ClaimRead(

@@ -12,7 +12,6 @@ import network.superblock.protocol.XtId;
 import network.superblock.protocol.message.CommittedBundle;
 import network.superblock.protocol.message.Decision;
 import network.superblock.protocol.message.ReasonText;
-import network.superblock.protocol.message.SlotRecord.XtsOverdue;
 import network.superblock.protocol.message.SlotRecord.Decided;
 import network.superblock.protocol.message.SlotRecord.LeaderClaim;
 import network.superblock.protocol.message.SlotRecord.Opens;
@@ -21,6 +20,7 @@ import network.superblock.protocol.message.SlotRecord.RequestSeal;
 import network.superblock.protocol.message.SlotRecord.SlotClosed;
 import network.superblock.protocol.message.SlotRecord.StartSc;
 import network.superblock.protocol.message.SlotRecord.VoteReleased;
+import network.superblock.protocol.message.SlotRecord.XtsOverdue;
 
 /**
  * One record of the log as an event. It omits the bodies of xTs, which are not public before the
@@ -77,7 +77,9 @@ public record SlotStreamEvent(
               state,
               at,
               List.of(),
-              "chain " + overdue.chain() + " stays away with xTs, so its partners settle without it");
+              "chain "
+                  + overdue.chain()
+                  + " stays away with xTs, so its partners settle without it");
       case RequestSeal seal ->
           news(slot, state, at, seal.includedXts(), seal.includedXts().size() + " xTs committed");
       case SlotClosed closed -> closed(slot, state, at, closed);

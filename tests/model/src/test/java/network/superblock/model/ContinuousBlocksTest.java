@@ -33,7 +33,7 @@ class ContinuousBlocksTest {
     "lying-votes, ContinuousBlocks, LieInAVote WithdrawForNoReason SendAnyBlock",
     "lost-records, SlotTopic, Lose ReadAgain Begin",
     "bundles, Bundles, P2_Start P3_Commit P3_Abort P3_PutOff",
- "dishonest-publisher, DishonestPublisher, Q1_ReadOpening Q5_ReadCommit Restart LoseBlocks",
+    "dishonest-publisher, DishonestPublisher, Q1_ReadOpening Q5_ReadCommit Restart LoseBlocks",
   })
   void everyHistoryIsSafe(String configuration, String module, String actions) {
     var result = new Tlc(directory, module).check(configuration);
@@ -49,10 +49,8 @@ class ContinuousBlocksTest {
     "decisions do not wait for verdicts, sequencer-crash, MaxVotes = 1, HasItsPlace",
     "blocks without an answer are sent, sequencer-crash, MaxVotes = 1, EachXtOnce",
     "digests are not compared, rejected-block, MaxRejections = 0, SameMessages",
-    
     "xTs start while a sealed slot is outstanding, settlement, MaxCrashes = 0, ConsistentCut",
     "a cut leaves out only who is late, ring, MaxVotes = 1, ConsistentCut",
-    
     "blocks do not wait for the answer to a vote, liar, MaxVotes = 1, EachXtOnce",
     "no second client executes a block, liar, MaxVotes = 1, NothingInvented",
   })

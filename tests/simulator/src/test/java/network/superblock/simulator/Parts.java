@@ -1,11 +1,11 @@
 package network.superblock.simulator;
-import network.superblock.protocol.sequencer.SequencerSignatures;
 
 import java.util.function.Function;
 import java.util.function.UnaryOperator;
 import network.superblock.protocol.binding.BindingSource;
 import network.superblock.protocol.block.BlockCheck;
 import network.superblock.protocol.sequencer.Sequencer;
+import network.superblock.protocol.sequencer.SequencerSignatures;
 import network.superblock.simulator.publisher.PublisherBrain;
 import network.superblock.simulator.sequencer.SequencerBrain;
 
@@ -22,11 +22,17 @@ public record Parts(
     UnaryOperator<PublisherBrain> publisher,
     Function<Sequencer, SequencerBrain> sequencer,
     UnaryOperator<BlockCheck> check,
-    UnaryOperator<BindingSource> bindings, UnaryOperator<SequencerSignatures> signatures) {
+    UnaryOperator<BindingSource> bindings,
+    UnaryOperator<SequencerSignatures> signatures) {
 
   /** Everything as it ships. */
   public static final Parts SOUND =
-      new Parts(brain -> brain, SequencerBrain::of, check -> check, bindings -> bindings, signatures -> signatures);
+      new Parts(
+          brain -> brain,
+          SequencerBrain::of,
+          check -> check,
+          bindings -> bindings,
+          signatures -> signatures);
 
   public Parts withPublisher(UnaryOperator<PublisherBrain> next) {
     return new Parts(next, sequencer, check, bindings, signatures);

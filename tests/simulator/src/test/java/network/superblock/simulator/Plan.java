@@ -56,11 +56,15 @@ public record Plan(
 
   /** Nothing goes wrong by chance: the slots before the calm ones wait for one fault on purpose. */
   public static Plan quiet(long seed, int rollups) {
+    return quiet(seed, rollups, /* faultySlots= */ 4);
+  }
+
+  public static Plan quiet(long seed, int rollups, int faultySlots) {
     return new Plan(
         seed,
         rollups,
         /* opRollups= */ 0,
-        /* faultySlots= */ 4,
+        faultySlots,
         CALM_SLOTS,
         /* xts= */ 0,
         /* locals= */ 4,

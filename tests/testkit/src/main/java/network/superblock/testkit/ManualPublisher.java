@@ -163,7 +163,11 @@ public final class ManualPublisher {
       read(
           new CandidateAccepted(
               chain, instance, number, candidate.hash(), Digests.NONE, CheckedBy.EVIDENCE));
-      var ballot = new Vote.Ballot.Commit(candidate, Digests.NONE, requireNonNull(state().running().get(instance)).start().bundle().hash());
+      var ballot =
+          new Vote.Ballot.Commit(
+              candidate,
+              Digests.NONE,
+              requireNonNull(state().running().get(instance)).start().bundle().hash());
       read(new Vote(instance, xt, chain, number, ballot));
     }
   }

@@ -31,8 +31,8 @@ public final class RegistryReader implements Dependency, KeyRing {
   // Limits the calls to L1 during a flood of records with unknown keys.
   private static final Duration BETWEEN_REFRESHES = Duration.ofMillis(250);
 
- // Ethereum makes this many blocks in a week, which is how long Kafka keeps the votes.
- private static final long RECENT_BLOCKS = 50_400;
+  // Ethereum makes this many blocks in a week, which is how long Kafka keeps the votes.
+  private static final long RECENT_BLOCKS = 50_400;
 
   private final L1Client l1;
   private final L1Properties properties;

@@ -1,5 +1,4 @@
 package network.superblock.messages.envelope;
-import network.superblock.protocol.message.Vote;
 
 import static network.superblock.messages.envelope.EnvelopeHeader.KEY_ID;
 import static network.superblock.messages.envelope.EnvelopeHeader.MESSAGE_TYPE;
@@ -18,6 +17,7 @@ import network.superblock.messages.envelope.SignedRecord.Header;
 import network.superblock.protocol.NetworkId;
 import network.superblock.protocol.Term;
 import network.superblock.protocol.message.ProtocolMessage;
+import network.superblock.protocol.message.Vote;
 
 /** Signs what one sender writes. Safe for any number of threads. */
 public final class EnvelopeSigner {
@@ -27,12 +27,14 @@ public final class EnvelopeSigner {
 
   private final NetworkId network;
   private final Sender sender;
-  private final Signer signer; private final VoteSignatures votes;
+  private final Signer signer;
+  private final VoteSignatures votes;
 
   public EnvelopeSigner(NetworkId network, Sender sender, Signer signer) {
     this.network = network;
     this.sender = sender;
-    this.signer = signer; this.votes = new VoteSignatures(network);
+    this.signer = signer;
+    this.votes = new VoteSignatures(network);
   }
 
   public Sender sender() {
@@ -59,10 +61,10 @@ public final class EnvelopeSigner {
           throw new IllegalArgumentException(refusal.detail());
         });
     var signingKey = signer.current();
- var value = MessageCodec.encode(sender, withSignedBallot(message, signingKey));
+    var value = MessageCodec.encode(sender, withSignedBallot(message, signingKey));
     var key = RecordKey.of(message);
     var digest = new SignedContent(network, topic, key, type, sender, term, value).digest();
-    
+
     var headers =
         List.of(
             Header.of(MESSAGE_TYPE, type.wireName()),
@@ -79,7 +81,9 @@ public final class EnvelopeSigner {
   }
 
   private ProtocolMessage withSignedBallot(ProtocolMessage message, Signer key) {
-    return message instanceof Vote vote && vote.ballot() instanceof Vote.Ballot.Commit ballot && ballot.signature().isEmpty()
+    return message instanceof Vote vote
+            && vote.ballot() instanceof Vote.Ballot.Commit ballot
+            && ballot.signature().isEmpty()
         ? vote.with(votes.sign(vote, ballot, key))
         : message;
   }

@@ -1,9 +1,7 @@
 package network.superblock.messages.envelope;
-import network.superblock.protocol.message.SignedVote;
-import network.superblock.ethereum.Address;
-import network.superblock.protocol.message.Vote;
 
 import java.util.Optional;
+import network.superblock.ethereum.Address;
 import network.superblock.ethereum.Hash32;
 import network.superblock.ethereum.hash.Keccak256;
 import network.superblock.messages.Decoding;
@@ -14,6 +12,8 @@ import network.superblock.messages.envelope.Verification.Fault;
 import network.superblock.messages.envelope.Verification.Refused;
 import network.superblock.messages.envelope.Verification.Verified;
 import network.superblock.protocol.NetworkId;
+import network.superblock.protocol.message.SignedVote;
+import network.superblock.protocol.message.Vote;
 
 /**
  * Verifies a record. It checks the signature before it parses the value. It is safe for many
@@ -111,6 +111,8 @@ public final class EnvelopeVerifier {
 
   private boolean hasSignedBallot(Vote vote, Address key) {
     return !(vote.ballot() instanceof Vote.Ballot.Commit ballot)
-        || new VoteSignatures(network).signerOf(SignedVote.statementOf(vote, ballot), ballot.signature()).equals(Optional.of(key));
+        || new VoteSignatures(network)
+            .signerOf(SignedVote.statementOf(vote, ballot), ballot.signature())
+            .equals(Optional.of(key));
   }
 }

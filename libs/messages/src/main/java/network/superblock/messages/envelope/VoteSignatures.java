@@ -1,15 +1,17 @@
 package network.superblock.messages.envelope;
+
 import static java.nio.charset.StandardCharsets.UTF_8;
-import network.superblock.ethereum.signature.Signature;
-import network.superblock.ethereum.Hash32;
-import network.superblock.ethereum.Address;
+
 import java.util.Optional;
-import network.superblock.protocol.message.SignedVote;
-import network.superblock.ethereum.signature.Signer;
-import network.superblock.protocol.message.Vote;
-import network.superblock.ethereum.hash.Keccak256;
-import network.superblock.protocol.NetworkId;
+import network.superblock.ethereum.Address;
 import network.superblock.ethereum.Bytes;
+import network.superblock.ethereum.Hash32;
+import network.superblock.ethereum.hash.Keccak256;
+import network.superblock.ethereum.signature.Signature;
+import network.superblock.ethereum.signature.Signer;
+import network.superblock.protocol.NetworkId;
+import network.superblock.protocol.message.SignedVote;
+import network.superblock.protocol.message.Vote;
 
 /**
  * Signs a network's votes 1 and recovers their signers. The signature outlives the vote's envelope,
@@ -20,7 +22,8 @@ public final class VoteSignatures {
   private final Bytes prefix;
 
   public VoteSignatures(NetworkId network) {
-    prefix = Keccak256.hash(Bytes.of(("superblock.vote.v1 " + network.value()).getBytes(UTF_8))).bytes();
+    prefix =
+        Keccak256.hash(Bytes.of(("superblock.vote.v1 " + network.value()).getBytes(UTF_8))).bytes();
   }
 
   /** Signs a vote 1. A remote signer blocks the caller, and throws if it does not answer. */

@@ -1,7 +1,6 @@
 package network.superblock.protocol.block;
 
 import java.util.Locale;
-import java.util.stream.Stream;
 
 /** The rule that a rejected block breaks. */
 public enum BlockFault {

@@ -13,7 +13,6 @@ import network.superblock.protocol.Term;
 import network.superblock.protocol.block.BlockValidity.Invalid;
 import network.superblock.protocol.block.BlockValidity.Valid;
 import network.superblock.protocol.block.BundleProgress.Candidate;
-import network.superblock.protocol.block.BundleProgress.Committed;
 import network.superblock.protocol.block.BundleProgress.VotedOn;
 import network.superblock.protocol.block.ChainEffect.Adopt;
 import network.superblock.protocol.block.ChainEffect.Execute;
@@ -32,8 +31,8 @@ import network.superblock.protocol.block.ChainState.Known;
 import network.superblock.protocol.block.ChainState.Unknown;
 import network.superblock.protocol.message.BlockVerdict;
 import network.superblock.protocol.message.L2Block;
-import network.superblock.protocol.message.SlotRecord.XtsOverdue;
 import network.superblock.protocol.message.SlotRecord.Opens;
+import network.superblock.protocol.message.SlotRecord.XtsOverdue;
 
 /**
  * Judges the blocks and candidate blocks of one rollup by the same rules, each as soon as the log
@@ -64,7 +63,8 @@ public final class BlockJudge {
       case When(var s, LogRead(Opens record))
           when ChainLogApplier.startsAnew(s, record.opening()) ->
           start(ChainLogApplier.start(s, record.opening())).then(this::judge);
-      case When(Known s, LogRead(XtsOverdue record)) when record.chain().equals(s.chain()) && (isOp() || record.hasLeft()) ->
+      case When(Known s, LogRead(XtsOverdue record))
+          when record.chain().equals(s.chain()) && (isOp() || record.hasLeft()) ->
           Step.to(s, new ReadToEnd(record));
       case When(Known s, LogRead(var record)) -> judge(ChainLogApplier.fold(s, record));
       case When(Executing s, LogRead(var record)) ->
@@ -73,7 +73,6 @@ public final class BlockJudge {
       case When(var s, ChainInput.RewindRead read) when read.term().compareTo(s.term()) >= 0 ->
           rewind(s, read);
       case When(var s, ChainInput.FinalizedRead(var block)) when isOp() -> finalizeAt(s, block);
-      
 
       case When(Executing s, FoundValid(var block)) when s.isOn(block) -> executed(s);
       case When(Executing s, FoundInvalid(var block, var reason)) when s.isOn(block) ->
@@ -140,8 +139,7 @@ public final class BlockJudge {
     return new ChainEffect.Announce(new BlockVerdict.Finalized(chain.chain(), block));
   }
 
-  /**
-   * Breaks the overdue xTs, unless a block with xTs is about to get its verdict. */
+  /** Breaks the overdue xTs, unless a block with xTs is about to get its verdict. */
   private static Step<ChainState, ChainEffect> giveUp(Known chain, XtsOverdue record) {
     if (chain.waiting().stream()
         .anyMatch(sent -> sent instanceof BlockSent && !sent.block().includedXts().isEmpty())) {

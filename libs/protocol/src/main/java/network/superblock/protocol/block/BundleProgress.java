@@ -2,7 +2,6 @@ package network.superblock.protocol.block;
 
 import network.superblock.ethereum.Hash32;
 import network.superblock.protocol.VoteNumber;
-import network.superblock.protocol.block.ChainInput.BlockSent;
 import network.superblock.protocol.block.ChainInput.CandidateSent;
 import network.superblock.protocol.mailbox.Digests;
 import network.superblock.protocol.message.Bundle;
@@ -71,7 +70,5 @@ public sealed interface BundleProgress {
     VoteNumber vote() {
       return sent.candidate().vote();
     }
-
-    
   }
 }

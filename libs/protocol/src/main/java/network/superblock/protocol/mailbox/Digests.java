@@ -1,6 +1,4 @@
 package network.superblock.protocol.mailbox;
-import network.superblock.ethereum.hash.Keccak256;
-import network.superblock.ethereum.Hash32;
 
 import java.util.ArrayList;
 import java.util.Collections;
@@ -8,6 +6,8 @@ import java.util.List;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import network.superblock.ethereum.ChainId;
+import network.superblock.ethereum.Hash32;
+import network.superblock.ethereum.hash.Keccak256;
 
 /**
  * The messages of a bundle, as one participant has sent and consumed them.

@@ -1,12 +1,12 @@
 package network.superblock.protocol.message;
-import java.util.Collection;
-import network.superblock.ethereum.abi.AbiWord;
-import network.superblock.ethereum.hash.Keccak256;
-import network.superblock.ethereum.Hash32;
 
+import java.util.Collection;
 import java.util.List;
 import java.util.SortedSet;
 import network.superblock.ethereum.ChainId;
+import network.superblock.ethereum.Hash32;
+import network.superblock.ethereum.abi.AbiWord;
+import network.superblock.ethereum.hash.Keccak256;
 import network.superblock.protocol.XtId;
 
 /**

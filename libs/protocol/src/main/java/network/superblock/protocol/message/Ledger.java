@@ -23,7 +23,8 @@ import network.superblock.protocol.SuperblockNumber;
  * @param rollBacks how many settlement rollbacks have been applied
  * @param suspended the pairs that run no xT and whose mailbox roots are not compared, each with
  *     those of its two rollups that have reset their roots since
- * @param commits the proofs of the outstanding xTs, for a sequencer that has not read their decisions
+ * @param commits the proofs of the outstanding xTs, for a sequencer that has not read their
+ *     decisions
  */
 public record Ledger(
     SuperblockNumber number,
@@ -34,7 +35,8 @@ public record Ledger(
     SortedMap<ChainId, RollupLedger> rollups,
     SortedMap<InstanceId, CommittedBundle> unsettled,
     long rollBacks,
-    SortedMap<ChainPair, SortedSet<ChainId>> suspended, SortedMap<InstanceId, CommitProof> commits) {
+    SortedMap<ChainPair, SortedSet<ChainId>> suspended,
+    SortedMap<InstanceId, CommitProof> commits) {
 
   public Ledger {
     if (closed.isAfter(sealed)) {
@@ -45,7 +47,8 @@ public record Ledger(
     }
     rollups = Collections.unmodifiableSortedMap(new TreeMap<>(rollups));
     unsettled = Collections.unmodifiableSortedMap(new TreeMap<>(unsettled));
-    suspended = Collections.unmodifiableSortedMap(new TreeMap<>(suspended)); commits = Collections.unmodifiableSortedMap(new TreeMap<>(commits));
+    suspended = Collections.unmodifiableSortedMap(new TreeMap<>(suspended));
+    commits = Collections.unmodifiableSortedMap(new TreeMap<>(commits));
   }
 
   /** Makes a ledger without a suspended pair and without proofs. */
@@ -66,7 +69,9 @@ public record Ledger(
         closed,
         rollups,
         unsettled,
-        rollBacks, Collections.emptySortedMap(), Collections.emptySortedMap());
+        rollBacks,
+        Collections.emptySortedMap(),
+        Collections.emptySortedMap());
   }
 
   /** Before the first slot. */

@@ -1,16 +1,17 @@
 package network.superblock.protocol.message;
-import java.util.stream.Stream;
+
 import java.util.Collections;
-import java.util.TreeMap;
 import java.util.SortedMap;
-import network.superblock.protocol.mailbox.Digests;
-import network.superblock.protocol.InstanceId;
-import network.superblock.protocol.VoteNumber;
+import java.util.TreeMap;
+import java.util.stream.Stream;
+import network.superblock.ethereum.Bytes;
 import network.superblock.ethereum.ChainId;
+import network.superblock.ethereum.Hash32;
 import network.superblock.ethereum.abi.AbiWord;
 import network.superblock.ethereum.hash.Keccak256;
-import network.superblock.ethereum.Bytes;
-import network.superblock.ethereum.Hash32;
+import network.superblock.protocol.InstanceId;
+import network.superblock.protocol.VoteNumber;
+import network.superblock.protocol.mailbox.Digests;
 
 /**
  * A vote 1 in the short form that its sequencer signs. See docs/protocol.md, "A commit proves
@@ -21,19 +22,24 @@ import network.superblock.ethereum.Hash32;
  * @param signature 64 bytes as in EIP-2098
  */
 public record SignedVote(
-    VoteNumber number, CandidateRef candidate, SortedMap<ChainId, Hash32> exchanges, Bytes signature) {
+    VoteNumber number,
+    CandidateRef candidate,
+    SortedMap<ChainId, Hash32> exchanges,
+    Bytes signature) {
 
   public SignedVote {
     exchanges = Collections.unmodifiableSortedMap(new TreeMap<>(exchanges));
   }
 
   public static SignedVote of(ChainId from, VoteNumber number, Vote.Ballot.Commit ballot) {
-    return new SignedVote(number, ballot.candidate(), ballot.digests().exchanges(from), ballot.signature());
+    return new SignedVote(
+        number, ballot.candidate(), ballot.digests().exchanges(from), ballot.signature());
   }
 
   /** Returns the {@link #statement} of a vote with this ballot. */
   public static Hash32 statementOf(Vote vote, Vote.Ballot.Commit ballot) {
-    return of(vote.from(), vote.number(), ballot).statement(vote.instance(), vote.from(), ballot.bundle());
+    return of(vote.from(), vote.number(), ballot)
+        .statement(vote.instance(), vote.from(), ballot.bundle());
   }
 
   /**

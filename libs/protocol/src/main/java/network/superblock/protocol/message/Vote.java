@@ -1,9 +1,9 @@
 package network.superblock.protocol.message;
-import network.superblock.ethereum.Bytes;
-import network.superblock.ethereum.Hash32;
 
 import java.util.List;
+import network.superblock.ethereum.Bytes;
 import network.superblock.ethereum.ChainId;
+import network.superblock.ethereum.Hash32;
 import network.superblock.protocol.InstanceId;
 import network.superblock.protocol.VoteNumber;
 import network.superblock.protocol.XtId;
@@ -26,7 +26,8 @@ public record Vote(InstanceId instance, XtId xt, ChainId from, VoteNumber number
      * @param signature covers the vote's {@link SignedVote#statement statement}, and travels on in
      *     the decision. It is empty until the vote's envelope is signed
      */
-    record Commit(CandidateRef candidate, Digests digests, Hash32 bundle, Bytes signature) implements Ballot {
+    record Commit(CandidateRef candidate, Digests digests, Hash32 bundle, Bytes signature)
+        implements Ballot {
 
       /** Makes a ballot that is not signed yet. */
       public Commit(CandidateRef candidate, Digests digests, Hash32 bundle) {

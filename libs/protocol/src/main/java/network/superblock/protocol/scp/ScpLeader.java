@@ -33,12 +33,14 @@ import network.superblock.protocol.message.VoteWithdrawn;
  * topics, so they may arrive in any order. See docs/protocol.md, P3 to P5.
  */
 public record ScpLeader(
-    List<XtId> xts, Hash32 bundle, boolean inTurn,
+    List<XtId> xts,
+    Hash32 bundle,
+    boolean inTurn,
     SortedMap<ChainId, Participant> participants,
     DeadlockDetector idle) {
 
   private static final String WRONG_MESSAGES = "wrong_messages";
- private static final String WRONG_BUNDLE = "wrong_bundle";
+  private static final String WRONG_BUNDLE = "wrong_bundle";
 
   public ScpLeader {
     participants = Collections.unmodifiableSortedMap(new TreeMap<>(participants));
@@ -49,7 +51,8 @@ public record ScpLeader(
     for (var chain : bundle.chains()) {
       silent.put(chain, Participant.SILENT);
     }
-    return new ScpLeader(bundle.ids(), bundle.hash(), bundle.inTurn(), silent, DeadlockDetector.NO_REPORTS);
+    return new ScpLeader(
+        bundle.ids(), bundle.hash(), bundle.inTurn(), silent, DeadlockDetector.NO_REPORTS);
   }
 
   public ScpLeader voted(Vote vote) {

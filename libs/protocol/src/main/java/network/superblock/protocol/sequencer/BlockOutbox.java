@@ -27,7 +27,7 @@ final class BlockOutbox {
 
   private final SentHeads history = new SentHeads();
 
- private BlockRef accepted;
+  private BlockRef accepted;
   private BlockRef sent;
 
   /** These blocks are sent and have no verdict yet. */
@@ -58,9 +58,11 @@ final class BlockOutbox {
     this.sent = head;
   }
 
-  SentHeads history() { return history; }
+  SentHeads history() {
+    return history;
+  }
 
- BlockRef sent() {
+  BlockRef sent() {
     return sent;
   }
 
@@ -95,7 +97,8 @@ final class BlockOutbox {
   }
 
   /** Notes a block that an earlier process sent. */
-  void inherit(L2Block block) { history.inherit(block);
+  void inherit(L2Block block) {
+    history.inherit(block);
     unjudged.put(block.number(), block);
   }
 
@@ -257,7 +260,8 @@ final class BlockOutbox {
   }
 
   /** Continues from {@code block}, and forgets the blocks that were sent after it. */
-  void restartAfter(BlockRef block) { if (!holds(block) || block.number().compareTo(accepted.number()) < 0) {
+  void restartAfter(BlockRef block) {
+    if (!holds(block) || block.number().compareTo(accepted.number()) < 0) {
       accepted = block;
       unjudged.clear();
     }

@@ -71,7 +71,6 @@ final class BlockProduction {
     }
     next.close();
     stage = new Building(new Build(planned.get(), next.draft(), new Pool.Mempool(withheld)), now);
-    
   }
 
   /** Whether the time of the block with this number has come. */

@@ -9,7 +9,6 @@ import network.superblock.ethereum.BlockNumber;
 import network.superblock.ethereum.block.BlockRef;
 import network.superblock.protocol.message.L2Block;
 import network.superblock.protocol.sequencer.ClientOrder.Adopt;
-
 import network.superblock.protocol.sequencer.ClientOrder.ReadBlock;
 
 /**
@@ -54,7 +53,7 @@ final class BlockRestorer {
 
   void clear() {
     unchecked = Optional.empty();
-    
+
     way.clear();
   }
 
@@ -62,7 +61,6 @@ final class BlockRestorer {
   Optional<ClientOrder> order() {
     return unchecked
         .<ClientOrder>map(block -> new ReadBlock(block.number()))
-        
         .or(() -> way.isEmpty() ? Optional.empty() : known.find(way.getLast()).map(Adopt::new));
   }
 

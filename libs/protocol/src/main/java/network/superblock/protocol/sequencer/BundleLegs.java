@@ -1,7 +1,4 @@
 package network.superblock.protocol.sequencer;
-import java.util.TreeSet;
-import network.superblock.ethereum.Hash32;
-import network.superblock.protocol.message.Bundle;
 
 import java.time.Instant;
 import java.util.ArrayList;
@@ -11,10 +8,13 @@ import java.util.List;
 import java.util.Optional;
 import java.util.SequencedMap;
 import java.util.Set;
+import java.util.TreeSet;
+import network.superblock.ethereum.Hash32;
 import network.superblock.protocol.XtId;
 import network.superblock.protocol.binding.LegBinding;
 import network.superblock.protocol.mailbox.Digests;
 import network.superblock.protocol.mailbox.MailboxAccess;
+import network.superblock.protocol.message.Bundle;
 import network.superblock.protocol.message.CircMessage;
 import network.superblock.protocol.message.SlotRecord.StartSc;
 import network.superblock.protocol.message.VoteRefusal;

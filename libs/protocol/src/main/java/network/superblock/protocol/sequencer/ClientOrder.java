@@ -6,7 +6,6 @@ import java.util.SortedSet;
 import java.util.TreeSet;
 import network.superblock.ethereum.BlockNumber;
 import network.superblock.ethereum.Bytes;
-import network.superblock.ethereum.block.BlockRef;
 import network.superblock.protocol.XtId;
 import network.superblock.protocol.message.L2Block;
 

@@ -1,17 +1,16 @@
 package network.superblock.protocol.sequencer;
-import java.util.Collections;
-import network.superblock.ethereum.BlockNumber;
 
 import java.time.Duration;
 import java.time.Instant;
+import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
 import java.util.SortedSet;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
+import network.superblock.ethereum.BlockNumber;
 import network.superblock.ethereum.Bytes;
 import network.superblock.ethereum.block.BlockRef;
-import network.superblock.protocol.block.BlockFault;
 import network.superblock.protocol.message.BlockRequest;
 import network.superblock.protocol.message.BlockVerdict.Rejected;
 import network.superblock.protocol.message.CandidateBlock;
@@ -31,15 +30,14 @@ import network.superblock.protocol.sequencer.ClientAnswer.Traced;
 import network.superblock.protocol.sequencer.ClientAnswer.Unrepeatable;
 import network.superblock.protocol.sequencer.ClientOrder.Adopt;
 import network.superblock.protocol.sequencer.ClientOrder.Build;
-
 import network.superblock.protocol.sequencer.ClientOrder.ReadBlock;
 import network.superblock.protocol.sequencer.OutstandingXts.Outstanding;
 import network.superblock.protocol.sequencer.SequencerState.BuildingLocked;
 import network.superblock.protocol.sequencer.SequencerState.WaitReason;
 
 /**
- * The chain of a rollup on our own clock. We choose its head, so we also restore lost blocks. Nothing
- * that the publisher says replaces a sent block: see docs/protocol.md, "Sent blocks stay".
+ * The chain of a rollup on our own clock. We choose its head, so we also restore lost blocks.
+ * Nothing that the publisher says replaces a sent block: see docs/protocol.md, "Sent blocks stay".
  */
 final class ClockBlocks implements RollupBlocks {
 
@@ -55,7 +53,10 @@ final class ClockBlocks implements RollupBlocks {
 
   private boolean isJoined;
 
-  /** The client's blocks up to this one may have been sent. This process has kept the later ones back. */
+  /**
+   * The client's blocks up to this one may have been sent. This process has kept the later ones
+   * back.
+   */
   private BlockNumber floor;
 
   /** The outbox continues from a foreign head, so no block can follow it. */
@@ -66,13 +67,16 @@ final class ClockBlocks implements RollupBlocks {
       BlockRef head,
       Instant timestamp,
       OutstandingXts outstanding,
-      Consumer<ProtocolMessage> topics, Consumer<SequencerAlert> alerts) {
+      Consumer<ProtocolMessage> topics,
+      Consumer<SequencerAlert> alerts) {
     this.rules = rules;
     this.outstanding = outstanding;
     this.topics = topics;
     this.next = new NextBlock(head, timestamp, Duration.ZERO);
     this.production = new BlockProduction(rules, next);
-    this.outbox = new BlockOutbox(head); this.foreign = new ForeignHead(rules, topics, alerts); this.floor = head.number();
+    this.outbox = new BlockOutbox(head);
+    this.foreign = new ForeignHead(rules, topics, alerts);
+    this.floor = head.number();
   }
 
   @Override
@@ -91,7 +95,8 @@ final class ClockBlocks implements RollupBlocks {
   }
 
   @Override
-  public Optional<WaitReason> objection(Instant now) { return Optional.of(WaitReason.FOREIGN_HEAD).filter(_ -> foreign.isNamed());
+  public Optional<WaitReason> objection(Instant now) {
+    return Optional.of(WaitReason.FOREIGN_HEAD).filter(_ -> foreign.isNamed());
   }
 
   @Override
@@ -112,7 +117,8 @@ final class ClockBlocks implements RollupBlocks {
 
   @Override
   public void votedWith(CandidateBlock candidate) {
-    known.add(candidate.block()); outbox.history().votedWith(candidate.block());
+    known.add(candidate.block());
+    outbox.history().votedWith(candidate.block());
   }
 
   @Override
@@ -131,7 +137,9 @@ final class ClockBlocks implements RollupBlocks {
   @Override
   public void hold(BlockRef accepted) {
     accept(accepted);
-    if (outbox.holds(accepted) && !isAdrift) { foreign.forget(); outbox.probe().ifPresent(topics);
+    if (outbox.holds(accepted) && !isAdrift) {
+      foreign.forget();
+      outbox.probe().ifPresent(topics);
     } else if (restoration.isIdle()) {
       restoration.hold(accepted);
     }
@@ -146,20 +154,24 @@ final class ClockBlocks implements RollupBlocks {
     }
   }
 
-  /** The rollup keeps its chain, whatever the reason is. Only an operator can give a block up (Q9). */
+  /**
+   * The rollup keeps its chain, whatever the reason is. Only an operator can give a block up (Q9).
+   */
   @Override
   public void reject(Rejected verdict) {
     if (!isJoined) {
       outbox.disown(verdict.block());
       return;
     }
-    outbox.parentOfRejected(verdict.block()).ifPresent(parent -> {
-      outbox.keepBack(verdict);
-      // A client that lacks the rejected blocks must not get them back: they may be invalid.
-      if (!restoration.isIdle()) {
-        restoration.hold(parent);
-      }
-    });
+    outbox
+        .parentOfRejected(verdict.block())
+        .ifPresent(parent -> {
+          outbox.keepBack(verdict);
+          // A client that lacks the rejected blocks must not get them back: they may be invalid.
+          if (!restoration.isIdle()) {
+            restoration.hold(parent);
+          }
+        });
   }
 
   @Override
@@ -180,8 +192,8 @@ final class ClockBlocks implements RollupBlocks {
       production.startBuilding(state.withheld(), now);
     }
     production.expire(now);
- foreign.proven(known, floor, outbox.history().rewinds(), now).ifPresent(this::restore);
- include();
+    foreign.proven(known, floor, outbox.history().rewinds(), now).ifPresent(this::restore);
+    include();
     if (maySend(state)) {
       send();
     }
@@ -195,7 +207,8 @@ final class ClockBlocks implements RollupBlocks {
    * block holds them.
    */
   private void include() {
-    if (isJoined && !isAdrift && restoration.isIdle()) { missing()
+    if (isJoined && !isAdrift && restoration.isIdle()) {
+      missing()
           .filter(owed -> production.isDue(owed.candidate().number()) && replacesNoSentBlock(owed))
           .ifPresent(owed -> restoration.adopt(owed.candidate()));
     }
@@ -203,7 +216,8 @@ final class ClockBlocks implements RollupBlocks {
 
   private boolean replacesNoSentBlock(Outstanding owed) {
     return owed.parentHash().equals(outbox.sent().hash())
-        && (owed.candidate().number().compareTo(floor) > 0 || outbox.history().isOpen(owed.candidate()));
+        && (owed.candidate().number().compareTo(floor) > 0
+            || outbox.history().isOpen(owed.candidate()));
   }
 
   /** Returns the last xT that the next block owes, unless the draft or a block holds it. */
@@ -257,7 +271,8 @@ final class ClockBlocks implements RollupBlocks {
 
   @Override
   public Stream<Instant> alarms() {
-    return Stream.of(restoration.wakeAt().stream(), production.alarms(), foreign.alarms()).flatMap(alarms -> alarms);
+    return Stream.of(restoration.wakeAt().stream(), production.alarms(), foreign.alarms())
+        .flatMap(alarms -> alarms);
   }
 
   @Override
@@ -273,7 +288,6 @@ final class ClockBlocks implements RollupBlocks {
       }
       case HeadIs a when order instanceof Adopt(var block) -> adopted(block, a);
       case HeadIs a -> {
-        
         moveTo(a.head(), a.timestamp());
         yield Optional.empty();
       }
@@ -303,8 +317,10 @@ final class ClockBlocks implements RollupBlocks {
     }
     production.moveTo(answer.head(), answer.timestamp());
     outbox.add(block);
-    if (restoration.isAdopting(answer.head())) { floor = block.number(); }
- restoration.adopted(answer.head());
+    if (restoration.isAdopting(answer.head())) {
+      floor = block.number();
+    }
+    restoration.adopted(answer.head());
     return Optional.empty();
   }
 
@@ -320,7 +336,9 @@ final class ClockBlocks implements RollupBlocks {
 
   /** The client has lost blocks, so those that were sent must be restored. */
   private void moveTo(BlockRef head, Instant timestamp) {
-    production.moveTo(head, timestamp); floor = head.number(); outbox.forgetUnsent();
+    production.moveTo(head, timestamp);
+    floor = head.number();
+    outbox.forgetUnsent();
     if (isJoined && restoration.isIdle()) {
       restoration.hold(outbox.sent());
     }

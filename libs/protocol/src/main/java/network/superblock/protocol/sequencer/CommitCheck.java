@@ -1,11 +1,12 @@
 package network.superblock.protocol.sequencer;
-import network.superblock.protocol.message.Bundle;
-import network.superblock.protocol.message.CommitProof;
-import network.superblock.protocol.XtId;
+
 import java.util.List;
-import network.superblock.protocol.InstanceId;
 import java.util.Optional;
 import network.superblock.ethereum.ChainId;
+import network.superblock.protocol.InstanceId;
+import network.superblock.protocol.XtId;
+import network.superblock.protocol.message.Bundle;
+import network.superblock.protocol.message.CommitProof;
 
 /**
  * Decides whether a sequencer may act on a commit. See docs/protocol.md, "A commit proves itself".
@@ -31,7 +32,9 @@ record CommitCheck(ChainId chain, SequencerSignatures signatures) {
       for (var exchange : each.getValue().exchanges().entrySet()) {
         var peer = votes.get(exchange.getKey());
         if (peer == null || !exchange.getValue().equals(peer.exchanges().get(each.getKey()))) {
-          return Optional.of("chains %s and %s have voted for different messages".formatted(each.getKey(), exchange.getKey()));
+          return Optional.of(
+              "chains %s and %s have voted for different messages"
+                  .formatted(each.getKey(), exchange.getKey()));
         }
       }
     }

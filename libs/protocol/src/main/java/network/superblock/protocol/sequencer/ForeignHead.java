@@ -1,13 +1,14 @@
 package network.superblock.protocol.sequencer;
-import network.superblock.protocol.message.BlockRequest;
-import network.superblock.ethereum.BlockNumber;
-import network.superblock.ethereum.block.BlockRef;
-import network.superblock.protocol.message.ProtocolMessage;
-import java.util.stream.Stream;
+
+import java.time.Duration;
+import java.time.Instant;
 import java.util.Optional;
 import java.util.function.Consumer;
-import java.time.Instant;
-import java.time.Duration;
+import java.util.stream.Stream;
+import network.superblock.ethereum.BlockNumber;
+import network.superblock.ethereum.block.BlockRef;
+import network.superblock.protocol.message.BlockRequest;
+import network.superblock.protocol.message.ProtocolMessage;
 
 /**
  * A block that the publisher calls the rollup's last accepted one, although the client lacks it and
@@ -29,7 +30,8 @@ final class ForeignHead {
   private Instant askAt = Instant.MIN;
   private boolean isReported;
 
-  ForeignHead(SequencerRules rules, Consumer<ProtocolMessage> topics, Consumer<SequencerAlert> alerts) {
+  ForeignHead(
+      SequencerRules rules, Consumer<ProtocolMessage> topics, Consumer<SequencerAlert> alerts) {
     this.rules = rules;
     this.topics = topics;
     this.alerts = alerts;

@@ -36,12 +36,15 @@ final class OpNodeChain {
   private final KnownBlocks known = new KnownBlocks();
   private final BlockOutbox outbox;
   private final FollowedChain followed;
-  private final OutstandingXts outstanding; private final OwedXts owed;
+  private final OutstandingXts outstanding;
+  private final OwedXts owed;
 
   /** A long doubt must not push the candidate blocks out, so they are kept apart. */
   private final KnownBlocks candidates = new KnownBlocks();
 
-  /** These dropped blocks hold xTs that may have to be put back, and the block store may lack them. */
+  /**
+   * These dropped blocks hold xTs that may have to be put back, and the block store may lack them.
+   */
   private final KnownBlocks dropped = new KnownBlocks();
 
   /** The block store may not have these, because it has accepted no block since. */
@@ -73,7 +76,8 @@ final class OpNodeChain {
     this.alerts = alerts;
     this.outbox = new BlockOutbox(head);
     this.followed = new FollowedChain(head);
-    this.outstanding = outstanding; this.owed = new OwedXts(outstanding, followed, this::find);
+    this.outstanding = outstanding;
+    this.owed = new OwedXts(outstanding, followed, this::find);
   }
 
   BlockOutbox outbox() {
@@ -105,7 +109,9 @@ final class OpNodeChain {
 
   /** Finds a block whose xTs may run again. The publisher could name an aborted candidate block. */
   Optional<L2Block> find(BlockRef block) {
-    return candidates.find(block).filter(_ -> outstanding.restsOn(block))
+    return candidates
+        .find(block)
+        .filter(_ -> outstanding.restsOn(block))
         .or(() -> dropped.find(block))
         .or(() -> known.find(block));
   }
@@ -122,7 +128,8 @@ final class OpNodeChain {
   }
 
   void inherit(L2Block block) {
-    known.add(block); outbox.inherit(block);
+    known.add(block);
+    outbox.inherit(block);
   }
 
   void join(BlockRef named) {
@@ -306,7 +313,8 @@ final class OpNodeChain {
     endRewind();
     var block = owed.pass(read, repeat);
     followed.append(block);
-    known.add(block); outbox.add(block);
+    known.add(block);
+    outbox.add(block);
   }
 
   Stream<Instant> alarms() {

@@ -1,9 +1,6 @@
 package network.superblock.protocol.sequencer;
+
 import static java.util.Objects.requireNonNull;
-import java.util.function.Consumer;
-import network.superblock.protocol.message.CommitProof;
-import network.superblock.protocol.message.CandidateRef;
-import network.superblock.ethereum.Hash32;
 
 import java.util.Collection;
 import java.util.Collections;
@@ -14,20 +11,27 @@ import java.util.Optional;
 import java.util.SequencedMap;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.function.Consumer;
 import network.superblock.ethereum.BlockNumber;
 import network.superblock.ethereum.ChainId;
+import network.superblock.ethereum.Hash32;
 import network.superblock.ethereum.block.BlockRef;
 import network.superblock.protocol.InstanceId;
 import network.superblock.protocol.SequenceNumber;
 import network.superblock.protocol.Slot;
 import network.superblock.protocol.XtId;
+import network.superblock.protocol.message.CandidateRef;
+import network.superblock.protocol.message.CommitProof;
 import network.superblock.protocol.message.Decision;
 import network.superblock.protocol.message.LostBundle;
 import network.superblock.protocol.message.SlotOpening;
 import network.superblock.protocol.message.SlotRecord.Decided;
 import network.superblock.protocol.message.SlotRecord.StartSc;
 
-/** The xTs decided 1 that no accepted block of the rollup holds yet, in the order of the log. It takes only commits that prove themselves. */
+/**
+ * The xTs decided 1 that no accepted block of the rollup holds yet, in the order of the log. It
+ * takes only commits that prove themselves.
+ */
 final class OutstandingXts {
 
   /**
@@ -50,9 +54,11 @@ final class OutstandingXts {
   }
 
   private static final int JUDGED_INSTANCES = 4096;
- private static final CommitProof NO_VOTES = new CommitProof(Collections.emptySortedMap());
+  private static final CommitProof NO_VOTES = new CommitProof(Collections.emptySortedMap());
 
-  private final ChainId chain; private final CommitCheck check; private final Consumer<SequencerAlert> alerts;
+  private final ChainId chain;
+  private final CommitCheck check;
+  private final Consumer<SequencerAlert> alerts;
   private final TreeMap<InstanceId, Outstanding> xts = new TreeMap<>();
 
   /**

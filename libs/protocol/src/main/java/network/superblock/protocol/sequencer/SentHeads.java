@@ -1,11 +1,12 @@
 package network.superblock.protocol.sequencer;
-import network.superblock.protocol.message.L2Block;
-import network.superblock.ethereum.block.BlockRef;
-import network.superblock.ethereum.Hash32;
-import network.superblock.ethereum.BlockNumber;
+
 import java.util.HashMap;
 import java.util.Map;
 import java.util.TreeMap;
+import network.superblock.ethereum.BlockNumber;
+import network.superblock.ethereum.Hash32;
+import network.superblock.ethereum.block.BlockRef;
+import network.superblock.protocol.message.L2Block;
 
 /**
  * Remembers the blocks that the rollup has sent, whatever the publisher has said of them since. It

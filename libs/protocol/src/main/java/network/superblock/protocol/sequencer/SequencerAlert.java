@@ -1,7 +1,7 @@
 package network.superblock.protocol.sequencer;
-import network.superblock.protocol.InstanceId;
 
 import network.superblock.ethereum.block.BlockRef;
+import network.superblock.protocol.InstanceId;
 import network.superblock.protocol.message.BlockVerdict;
 import network.superblock.protocol.message.SequencerClaim;
 
@@ -44,7 +44,8 @@ public sealed interface SequencerAlert {
           "the block store rejected block %s for %s: %s"
               .formatted(verdict.block().number(), verdict.reason(), verdict.detail());
       case CommitRefused(var instance, var reason) ->
-          "the publisher's commit of instance %s is refused, because %s".formatted(instance, reason);
+          "the publisher's commit of instance %s is refused, because %s"
+              .formatted(instance, reason);
       case HeadRefused(var block, var reason) ->
           "the publisher names block %s as accepted, but %s".formatted(block, reason);
       case Outdated(var version) -> "the publisher speaks the newer protocol version " + version;

@@ -23,7 +23,9 @@ public record SequencerRules(
     String process,
     SlotSchedule schedule,
     boolean buildsAhead,
-    BindingSource bindings, SequencerSignatures signatures, Optional<OpRules> op) {
+    BindingSource bindings,
+    SequencerSignatures signatures,
+    Optional<OpRules> op) {
 
   /** The sequencer casts no vote when a block is due within this time. */
   static final Duration VOTE_MARGIN = Duration.ofMillis(200);

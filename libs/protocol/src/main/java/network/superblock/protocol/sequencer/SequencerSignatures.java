@@ -1,9 +1,10 @@
 package network.superblock.protocol.sequencer;
-import network.superblock.protocol.message.SignedVote;
-import network.superblock.protocol.message.L2Block;
+
 import network.superblock.ethereum.Bytes;
-import network.superblock.ethereum.Hash32;
 import network.superblock.ethereum.ChainId;
+import network.superblock.ethereum.Hash32;
+import network.superblock.protocol.message.L2Block;
+import network.superblock.protocol.message.SignedVote;
 
 /**
  * Checks sequencers' signatures against the registry on L1. It answers at once, and never throws.

@@ -1,7 +1,4 @@
 package network.superblock.protocol.sequencer;
-import network.superblock.protocol.message.Decision.CountedVote;
-import network.superblock.protocol.message.Decision;
-import java.util.Optional;
 
 import static network.superblock.protocol.message.VoteRefusal.Cause.BLOCK_FULL;
 import static network.superblock.protocol.message.VoteRefusal.Cause.MESSAGE_MISSING;
@@ -10,6 +7,7 @@ import static network.superblock.protocol.message.VoteRefusal.Cause.RECOVERING;
 
 import java.time.Instant;
 import java.util.List;
+import java.util.Optional;
 import java.util.SequencedMap;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
@@ -19,9 +17,10 @@ import network.superblock.protocol.XtId;
 import network.superblock.protocol.message.BlockVerdict;
 import network.superblock.protocol.message.CandidateBlock;
 import network.superblock.protocol.message.CircBatch;
+import network.superblock.protocol.message.Decision;
+import network.superblock.protocol.message.Decision.CountedVote;
 import network.superblock.protocol.message.ProtocolMessage;
 import network.superblock.protocol.message.SlotOpening;
-import network.superblock.protocol.message.SlotRecord.XtsOverdue;
 import network.superblock.protocol.message.SlotRecord.Decided;
 import network.superblock.protocol.message.SlotRecord.LeaderClaim;
 import network.superblock.protocol.message.SlotRecord.Opens;
@@ -29,6 +28,7 @@ import network.superblock.protocol.message.SlotRecord.RequestSeal;
 import network.superblock.protocol.message.SlotRecord.SlotClosed;
 import network.superblock.protocol.message.SlotRecord.StartSc;
 import network.superblock.protocol.message.SlotRecord.VoteReleased;
+import network.superblock.protocol.message.SlotRecord.XtsOverdue;
 import network.superblock.protocol.message.Vote;
 import network.superblock.protocol.message.VoteRefusal;
 import network.superblock.protocol.sequencer.BundleParticipation.Inherited;
@@ -340,7 +340,8 @@ final class SequencerTable {
   }
 
   private SequencerState refuseCommit(Decided commit, Instant now) {
-    alerts.accept(new SequencerAlert.CommitRefused(commit.instance(), "this rollup has no such vote open"));
+    alerts.accept(
+        new SequencerAlert.CommitRefused(commit.instance(), "this rollup has no such vote open"));
     return readiness.idle(now);
   }
 

@@ -1,15 +1,13 @@
 package network.superblock.protocol.slot;
-import static java.util.stream.Collectors.toCollection;
-import java.util.Collection;
-import java.util.Set;
-import network.superblock.protocol.message.ChainPair;
-import java.util.HashSet;
-import network.superblock.protocol.message.CommitProof;
 
 import static java.util.Objects.requireNonNull;
+import static java.util.stream.Collectors.toCollection;
 
+import java.util.Collection;
 import java.util.Collections;
+import java.util.HashSet;
 import java.util.List;
+import java.util.Set;
 import java.util.SortedMap;
 import java.util.SortedSet;
 import java.util.TreeMap;
@@ -23,6 +21,8 @@ import network.superblock.protocol.Slot;
 import network.superblock.protocol.SuperblockNumber;
 import network.superblock.protocol.XtId;
 import network.superblock.protocol.mailbox.MailboxRoots;
+import network.superblock.protocol.message.ChainPair;
+import network.superblock.protocol.message.CommitProof;
 import network.superblock.protocol.message.CommittedBundle;
 import network.superblock.protocol.message.Decision;
 import network.superblock.protocol.message.Ledger;
@@ -48,7 +48,9 @@ public record LedgerState(
     Slot sealed,
     Slot closed,
     TreePMap<ChainId, RollupLedger> rollups,
-    TreePMap<InstanceId, CommittedBundle> unsettled, TreePMap<InstanceId, CommitProof> commits, long rollBacks,
+    TreePMap<InstanceId, CommittedBundle> unsettled,
+    TreePMap<InstanceId, CommitProof> commits,
+    long rollBacks,
     Suspensions suspensions,
     Superblocks superblocks) {
 
@@ -70,7 +72,8 @@ public record LedgerState(
         ledger.sealed(),
         ledger.closed(),
         TreePMap.from(ledger.rollups()),
-        TreePMap.from(ledger.unsettled()), TreePMap.from(ledger.commits()),
+        TreePMap.from(ledger.unsettled()),
+        TreePMap.from(ledger.commits()),
         ledger.rollBacks(),
         new Suspensions(TreePMap.from(ledger.suspended())),
         new Superblocks.Valid());
@@ -82,7 +85,17 @@ public record LedgerState(
     rollups.values().forEach(rollup -> owed.addAll(rollup.outstanding().keySet()));
     var needed = new TreeMap<>(commits);
     needed.keySet().retainAll(owed);
-    return new Ledger(number, hash, built, sealed, closed, rollups, unsettled, rollBacks, suspensions.pairs(), needed);
+    return new Ledger(
+        number,
+        hash,
+        built,
+        sealed,
+        closed,
+        rollups,
+        unsettled,
+        rollBacks,
+        suspensions.pairs(),
+        needed);
   }
 
   /** Says whether the last sealed slot is closed. */
@@ -143,9 +156,19 @@ public record LedgerState(
         next = next.plus(vote.getKey(), RollupLedgers.owing(rollup, instance, candidate));
       }
     }
-    return new LedgerState(number, hash, built, sealed, closed, next,
-        unsettled.plus(instance, new CommittedBundle(xts, new TreeSet<>(decision.votes().keySet()))),
-        commits.plus(instance, CommitProof.of(decision)), rollBacks, suspensions, superblocks);
+    return new LedgerState(
+        number,
+        hash,
+        built,
+        sealed,
+        closed,
+        next,
+        unsettled.plus(
+            instance, new CommittedBundle(xts, new TreeSet<>(decision.votes().keySet()))),
+        commits.plus(instance, CommitProof.of(decision)),
+        rollBacks,
+        suspensions,
+        superblocks);
   }
 
   LedgerState sealed(Slot slot) {
@@ -156,7 +179,11 @@ public record LedgerState(
         slot,
         closed,
         each(rollups, rollup -> RollupLedgers.sealed(rollup, sealed)),
-        unsettled, commits, rollBacks, suspensions, superblocks);
+        unsettled,
+        commits,
+        rollBacks,
+        suspensions,
+        superblocks);
   }
 
   LedgerState closed(SlotClosed end) {
@@ -178,7 +205,10 @@ public record LedgerState(
             sealed,
             slot,
             each(settled, rollup -> RollupLedgers.closed(rollup, slot)),
-            unsettled.minusAll(b.xts().keySet()), commits, rollBacks, suspensions.withNew(lasting(b.suspended(), end.leftOut())),
+            unsettled.minusAll(b.xts().keySet()),
+            commits,
+            rollBacks,
+            suspensions.withNew(lasting(b.suspended(), end.leftOut())),
             superblocks);
       }
       case Outcome.NothingToSettle _ ->
@@ -189,11 +219,17 @@ public record LedgerState(
               sealed,
               slot,
               each(rollups, rollup -> RollupLedgers.closed(rollup, slot)),
-              unsettled, commits, rollBacks, suspensions, superblocks);
+              unsettled,
+              commits,
+              rollBacks,
+              suspensions,
+              superblocks);
     };
   }
 
-  /** A pair needs no reset if its roots differ because one of the two has yet to settle their xTs. */
+  /**
+   * A pair needs no reset if its roots differ because one of the two has yet to settle their xTs.
+   */
   private List<ChainPair> lasting(SortedSet<ChainPair> suspended, SortedSet<ChainId> leftOut) {
     if (suspended.isEmpty()) {
       return List.of();
@@ -203,7 +239,8 @@ public record LedgerState(
   }
 
   /** Lists the pairs of one of these rollups and a partner in one of the xTs. */
-  static SortedSet<ChainPair> unsettledPairsOf(Set<ChainId> chains, Collection<CommittedBundle> xts) {
+  static SortedSet<ChainPair> unsettledPairsOf(
+      Set<ChainId> chains, Collection<CommittedBundle> xts) {
     return xts.stream()
         .map(CommittedBundle::participants)
         .filter(group -> !Collections.disjoint(chains, group))
@@ -257,7 +294,11 @@ public record LedgerState(
         sealed,
         closed,
         rollups,
-        unsettled, commits, rollBacks, suspensions, new Superblocks.RolledBack(by));
+        unsettled,
+        commits,
+        rollBacks,
+        suspensions,
+        new Superblocks.RolledBack(by));
   }
 
   /**
@@ -301,7 +342,8 @@ public record LedgerState(
         sealed,
         closed,
         TreePMap.from(next),
-        open.minusAll(forgotten), commits,
+        open.minusAll(forgotten),
+        commits,
         by.ordinal(),
         suspensions,
         new Superblocks.Valid());
@@ -313,7 +355,17 @@ public record LedgerState(
 
   LedgerState with(Suspensions next) {
     return new LedgerState(
-        number, hash, built, sealed, closed, rollups, unsettled, commits, rollBacks, next, superblocks);
+        number,
+        hash,
+        built,
+        sealed,
+        closed,
+        rollups,
+        unsettled,
+        commits,
+        rollBacks,
+        next,
+        superblocks);
   }
 
   LedgerState with(
@@ -326,7 +378,9 @@ public record LedgerState(
         sealed,
         closed,
         nextRollups,
-        nextUnsettled, commits, rollBacks,
+        nextUnsettled,
+        commits,
+        rollBacks,
         suspensions,
         superblocks);
   }

@@ -48,17 +48,19 @@ final class SettlementCut {
   }
 
   /**
-   * Lists the pairs that count as suspended in this cut, because one of the two has stayed away with
-   * their xTs. See docs/protocol.md, "A rollup that stays away with outstanding xTs".
+   * Lists the pairs that count as suspended in this cut, because one of the two has stayed away
+   * with their xTs. See docs/protocol.md, "A rollup that stays away with outstanding xTs".
    */
   private static SortedSet<ChainPair> pairsOfAbsent(
       LedgerState ledger, SortedMap<InstanceId, CommittedBundle> due, int patience) {
     var absent = new TreeSet<ChainId>();
-    ledger.rollups().forEach((chain, rollup) -> {
-      if (rollup.missedSeals() >= patience && RollupLedgers.owes(rollup, ledger.sealed())) {
-        absent.add(chain);
-      }
-    });
+    ledger
+        .rollups()
+        .forEach((chain, rollup) -> {
+          if (rollup.missedSeals() >= patience && RollupLedgers.owes(rollup, ledger.sealed())) {
+            absent.add(chain);
+          }
+        });
     return LedgerState.unsettledPairsOf(absent, due.values());
   }
 

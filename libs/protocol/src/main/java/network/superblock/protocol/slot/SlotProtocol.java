@@ -1,5 +1,4 @@
 package network.superblock.protocol.slot;
-import network.superblock.protocol.message.RollupLedger;
 
 import java.time.Instant;
 import java.util.ArrayList;
@@ -18,16 +17,17 @@ import network.superblock.protocol.message.CommittedBundle;
 import network.superblock.protocol.message.Decision;
 import network.superblock.protocol.message.Decision.AbortReason;
 import network.superblock.protocol.message.IdleReport;
+import network.superblock.protocol.message.RollupLedger;
 import network.superblock.protocol.message.SettlementEvent.RollBackFinalized;
 import network.superblock.protocol.message.SlotOpening;
 import network.superblock.protocol.message.SlotRecord;
-import network.superblock.protocol.message.SlotRecord.XtsOverdue;
 import network.superblock.protocol.message.SlotRecord.Decided;
 import network.superblock.protocol.message.SlotRecord.RequestSeal;
 import network.superblock.protocol.message.SlotRecord.RollBackAndStartSlot;
 import network.superblock.protocol.message.SlotRecord.StartSc;
 import network.superblock.protocol.message.SlotRecord.StartSlot;
 import network.superblock.protocol.message.SlotRecord.VoteReleased;
+import network.superblock.protocol.message.SlotRecord.XtsOverdue;
 import network.superblock.protocol.message.Vote;
 import network.superblock.protocol.message.VoteWithdrawn;
 import network.superblock.protocol.message.XtOffer;
@@ -227,7 +227,8 @@ final class SlotProtocol {
     var before = s.ledger().isClosed() ? Step.<SlotState, SlotRecord>to(s) : close(Step.to(s));
     var sealed = write(before, new RequestSeal(slot, before.state().ledger().committedIn(slot)));
     var ledger = sealed.state().ledger();
-    for (var record : overdue(ledger)) { sealed = write(sealed, record);
+    for (var record : overdue(ledger)) {
+      sealed = write(sealed, record);
     }
     return ledger.isSealedSlotOwed() ? sealed : close(sealed);
   }
@@ -265,7 +266,9 @@ final class SlotProtocol {
   }
 
   private Step<SlotState, SlotRecord> close(Step<SlotState, SlotRecord> step) {
-    return write(step, SettlementCut.close(step.state().ledger(), rules.settleAfterSlots(), rules.patience()));
+    return write(
+        step,
+        SettlementCut.close(step.state().ledger(), rules.settleAfterSlots(), rules.patience()));
   }
 
   /** Says whether the rollback is not applied yet and covers the ledger's last superblock. */

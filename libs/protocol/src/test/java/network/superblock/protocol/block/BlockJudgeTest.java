@@ -1,5 +1,4 @@
 package network.superblock.protocol.block;
-import network.superblock.protocol.message.Bundle;
 
 import static network.superblock.protocol.block.BlockFault.*;
 import static network.superblock.protocol.block.ChainStory.instance;
@@ -37,6 +36,7 @@ import network.superblock.protocol.mailbox.MailboxRoots;
 import network.superblock.protocol.mailbox.PairRoots;
 import network.superblock.protocol.message.BlockVerdict;
 import network.superblock.protocol.message.BlockVerdict.CheckedBy;
+import network.superblock.protocol.message.Bundle;
 import network.superblock.protocol.message.CandidateRef;
 import network.superblock.protocol.message.ChainHead;
 import network.superblock.protocol.message.Decision;
@@ -400,7 +400,9 @@ class BlockJudgeTest {
               new TreeMap<>(Map.of(PEER, List.of(new MailboxDigest(fold(PING), fold(PONG))))));
       var candidate =
           new CandidateRef(new BlockNumber(41), Vectors.hash("candidate"), Vectors.hash("parent"));
-      var vote = new CountedVote(new VoteNumber(1), new Vote.Ballot.Commit(candidate, digests, Bundle.of(xt).hash()));
+      var vote =
+          new CountedVote(
+              new VoteNumber(1), new Vote.Ballot.Commit(candidate, digests, Bundle.of(xt).hash()));
       return new Decision.Commit(new TreeMap<>(Map.of(CHAIN, vote)));
     }
   }

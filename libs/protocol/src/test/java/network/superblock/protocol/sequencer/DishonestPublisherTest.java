@@ -1,37 +1,42 @@
 package network.superblock.protocol.sequencer;
+
 import static java.util.Objects.requireNonNull;
-import static org.assertj.core.api.InstanceOfAssertFactories.type;
-import static org.assertj.core.api.Assertions.assertThat;
-import static network.superblock.protocol.sequencer.TestRollup.xt;
 import static network.superblock.protocol.sequencer.TestRollup.PEER;
 import static network.superblock.protocol.sequencer.TestRollup.US;
-import network.superblock.protocol.sequencer.SequencerState.BuildingFree;
-import network.superblock.protocol.sequencer.SequencerState.WaitReason;
-import network.superblock.protocol.sequencer.SequencerState.Waiting;
-import network.superblock.protocol.sequencer.SequencerAlert.HeadRefused;
-import network.superblock.protocol.sequencer.SequencerAlert.CommitRefused;
-import java.util.function.UnaryOperator;
-import network.superblock.ethereum.BlockNumber;
-import network.superblock.ethereum.block.BlockRef;
-import network.superblock.protocol.message.Decision;
-import network.superblock.protocol.message.SlotRecord;
-import network.superblock.protocol.SequenceNumber;
-import network.superblock.protocol.Slot;
-import network.superblock.protocol.InstanceId;
+import static network.superblock.protocol.sequencer.TestRollup.xt;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.InstanceOfAssertFactories.type;
+
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
+import java.util.function.UnaryOperator;
+import network.superblock.ethereum.BlockNumber;
 import network.superblock.ethereum.Hash32;
 import network.superblock.ethereum.abi.AbiWord;
+import network.superblock.ethereum.block.BlockRef;
+import network.superblock.protocol.InstanceId;
+import network.superblock.protocol.SequenceNumber;
+import network.superblock.protocol.Slot;
 import network.superblock.protocol.mailbox.Digests;
 import network.superblock.protocol.mailbox.MailboxDigest;
 import network.superblock.protocol.message.Bundle;
+import network.superblock.protocol.message.Decision;
+import network.superblock.protocol.message.SlotRecord;
 import network.superblock.protocol.message.Vote.Ballot;
-import org.junit.jupiter.params.provider.ValueSource;
-import org.junit.jupiter.params.ParameterizedTest;
+import network.superblock.protocol.sequencer.SequencerAlert.CommitRefused;
+import network.superblock.protocol.sequencer.SequencerAlert.HeadRefused;
+import network.superblock.protocol.sequencer.SequencerState.BuildingFree;
+import network.superblock.protocol.sequencer.SequencerState.WaitReason;
+import network.superblock.protocol.sequencer.SequencerState.Waiting;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
-/** The publisher can neither invent a commit nor make the sequencer replace a block that it has sent. */
+/**
+ * The publisher can neither invent a commit nor make the sequencer replace a block that it has
+ * sent.
+ */
 class DishonestPublisherTest {
 
   private final TestRollup rollup = TestRollup.inStep();
@@ -72,7 +77,8 @@ class DishonestPublisherTest {
 
   @Test
   void aVoteForAnotherBundleDoesNotCount() {
-    commitWithPartners(own -> new Ballot.Commit(own.candidate(), own.digests(), Bundle.of(xt("x"), xt("y")).hash()));
+    commitWithPartners(own ->
+        new Ballot.Commit(own.candidate(), own.digests(), Bundle.of(xt("x"), xt("y")).hash()));
 
     assertRefused("chain 2 has signed no such vote");
   }
@@ -225,12 +231,18 @@ class DishonestPublisherTest {
 
   private void assertRefused(String reason) {
     rollup.blocksDue(2);
-    assertThat(rollup.alarms).singleElement().asInstanceOf(type(CommitRefused.class)).returns(reason, CommitRefused::reason);
+    assertThat(rollup.alarms)
+        .singleElement()
+        .asInstanceOf(type(CommitRefused.class))
+        .returns(reason, CommitRefused::reason);
     assertThat(rollup.blocksSent()).isNotEmpty().allMatch(block -> block.includedXts().isEmpty());
   }
 
   private void assertHeadRefused(String reason) {
-    assertThat(rollup.alarms).singleElement().asInstanceOf(type(HeadRefused.class)).returns(reason, HeadRefused::reason);
+    assertThat(rollup.alarms)
+        .singleElement()
+        .asInstanceOf(type(HeadRefused.class))
+        .returns(reason, HeadRefused::reason);
   }
 
   private void assertKeeps(String firstBlock, long height) {

@@ -18,7 +18,8 @@ class RejectedBlocksTest {
   private final TestRollup rollup = TestRollup.inStep();
 
   @ParameterizedTest
-  @ValueSource(strings = {DISPUTED, "missing_xt", "height_taken", "from_the_future", "of_a_newer_store"})
+  @ValueSource(
+      strings = {DISPUTED, "missing_xt", "height_taken", "from_the_future", "of_a_newer_store"})
   void keepsItsChainAndSaysWhatIsKeptBack(String reason) {
     rollup.client.offer("a");
     rollup.blocksDue(3);
@@ -94,7 +95,7 @@ class RejectedBlocksTest {
     var sibling = rollup.blocksSent().get(2);
     assertThat(sibling.number()).isEqualTo(withXt.number());
     assertThat(sibling.head().rewinds()).isEqualTo(withXt.head().rewinds() + 1);
- assertThat(sibling.includedXts()).isEqualTo(withXt.includedXts());
+    assertThat(sibling.includedXts()).isEqualTo(withXt.includedXts());
     assertThat(rollup.client.contentOf(1)).isEqualTo("x");
   }
 

@@ -1,10 +1,10 @@
 package network.superblock.protocol.sequencer;
-import java.util.Optional;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.time.Duration;
 import java.time.Instant;
+import java.util.Optional;
 import network.superblock.ethereum.ChainId;
 import network.superblock.protocol.SlotSchedule;
 import network.superblock.protocol.Term;
@@ -31,7 +31,9 @@ class SequencerElectionTest {
                 "process",
                 SCHEDULE,
                 true,
-                (_, _) -> new LegBinding.Invalid("no xT runs here"), new TestSignatures(), Optional.empty()));
+                (_, _) -> new LegBinding.Invalid("no xT runs here"),
+                new TestSignatures(),
+                Optional.empty()));
     election.claim(now);
     return election.term();
   }

@@ -1,9 +1,4 @@
 package network.superblock.protocol.sequencer;
-import network.superblock.protocol.VoteNumber;
-import network.superblock.protocol.mailbox.Digests;
-import network.superblock.protocol.mailbox.MailboxDigest;
-import java.util.SortedMap;
-import network.superblock.protocol.message.CommitProof;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static java.util.Objects.requireNonNull;
@@ -18,6 +13,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.stream.Stream;
@@ -32,9 +28,12 @@ import network.superblock.protocol.SequenceNumber;
 import network.superblock.protocol.Slot;
 import network.superblock.protocol.SlotSchedule;
 import network.superblock.protocol.Term;
+import network.superblock.protocol.VoteNumber;
 import network.superblock.protocol.XtId;
 import network.superblock.protocol.binding.LegBinding;
 import network.superblock.protocol.binding.XtBinding;
+import network.superblock.protocol.mailbox.Digests;
+import network.superblock.protocol.mailbox.MailboxDigest;
 import network.superblock.protocol.mailbox.MailboxRoots;
 import network.superblock.protocol.message.BlockRequest;
 import network.superblock.protocol.message.BlockVerdict;
@@ -42,6 +41,7 @@ import network.superblock.protocol.message.BlockVerdict.CheckedBy;
 import network.superblock.protocol.message.Bundle;
 import network.superblock.protocol.message.CandidateBlock;
 import network.superblock.protocol.message.ChainHead;
+import network.superblock.protocol.message.CommitProof;
 import network.superblock.protocol.message.CommittedBundle;
 import network.superblock.protocol.message.Decision;
 import network.superblock.protocol.message.InputOffsets;
@@ -97,7 +97,7 @@ final class TestRollup {
   private final TreeMap<InstanceId, Hash32> outstanding = new TreeMap<>();
 
   private final TreeMap<InstanceId, CommitProof> commits = new TreeMap<>();
- private Sequencer sequencer;
+  private Sequencer sequencer;
   private Optional<BlockAttributes> next = Optional.empty();
   private BlockRef accepted = client.head().ref();
   private Instant acceptedAt = GENESIS;
@@ -140,7 +140,14 @@ final class TestRollup {
 
   private Sequencer process() {
     return new Sequencer(
-        new SequencerRules(US, "process-" + ++processes, SCHEDULE, true, this::bindingOf, new TestSignatures(), op),
+        new SequencerRules(
+            US,
+            "process-" + ++processes,
+            SCHEDULE,
+            true,
+            this::bindingOf,
+            new TestSignatures(),
+            op),
         client.head().ref(),
         client.head().timestamp());
   }
@@ -284,7 +291,10 @@ final class TestRollup {
                     new Slot(slot - 1),
                     new Slot(slot - 1),
                     new TreeMap<>(Map.of(US, rollup)),
-                    unsettled, 0, new TreeMap<>(), commits))));
+                    unsettled,
+                    0,
+                    new TreeMap<>(),
+                    commits))));
   }
 
   /** The next opening names this block as accepted, whatever it is. */
@@ -359,12 +369,15 @@ final class TestRollup {
         ballot.digests().byPeer().getOrDefault(PEER, List.of()).stream()
             .map(digest -> new MailboxDigest(digest.received(), digest.sent()))
             .toList();
-    var peers = new Vote.Ballot.Commit(ballot.candidate(), new Digests(new TreeMap<>(Map.of(US, mirrored))), ballot.bundle());
+    var peers =
+        new Vote.Ballot.Commit(
+            ballot.candidate(), new Digests(new TreeMap<>(Map.of(US, mirrored))), ballot.bundle());
     return new TreeMap<>(Map.of(US, TestSignatures.sign(own), PEER, peersVote(name, peers)));
   }
 
   Decision.CountedVote peersVote(String name, Vote.Ballot.Commit ballot) {
-    return TestSignatures.sign(new Vote(instanceOf(name), xt(name).id(), PEER, new VoteNumber(1), ballot));
+    return TestSignatures.sign(
+        new Vote(instanceOf(name), xt(name).id(), PEER, new VoteNumber(1), ballot));
   }
 
   private Vote lastVoteFor(String name) {
@@ -548,7 +561,8 @@ final class TestRollup {
       return;
     }
     sent.add(message);
-    if (message instanceof L2Block block) { store.put(block.hash(), TestSignatures.sign(block));
+    if (message instanceof L2Block block) {
+      store.put(block.hash(), TestSignatures.sign(block));
     }
     if (message instanceof CandidateBlock candidate) {
       store.put(candidate.block().hash(), candidate.block());

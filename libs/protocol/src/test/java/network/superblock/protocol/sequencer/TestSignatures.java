@@ -1,24 +1,28 @@
 package network.superblock.protocol.sequencer;
-import network.superblock.ethereum.abi.AbiWord;
-import network.superblock.ethereum.ChainId;
+
 import network.superblock.ethereum.Bytes;
+import network.superblock.ethereum.ChainId;
 import network.superblock.ethereum.Hash32;
+import network.superblock.ethereum.abi.AbiWord;
+import network.superblock.protocol.message.Decision.CountedVote;
 import network.superblock.protocol.message.HeadSignature;
 import network.superblock.protocol.message.L2Block;
 import network.superblock.protocol.message.SignedVote;
 import network.superblock.protocol.message.Vote;
-import network.superblock.protocol.message.Decision.CountedVote;
 
 /** Stands in for keys: a signature is the signer's chain id, followed by what it signs. */
 final class TestSignatures implements SequencerSignatures {
 
   static CountedVote sign(Vote vote) {
     var ballot = (Vote.Ballot.Commit) vote.ballot();
-    return new CountedVote(vote.number(), ballot.signed(signature(vote.from(), SignedVote.statementOf(vote, ballot))));
+    return new CountedVote(
+        vote.number(), ballot.signed(signature(vote.from(), SignedVote.statementOf(vote, ballot))));
   }
 
   static L2Block sign(L2Block block) {
-    return block.withHead(new HeadSignature(block.head().rewinds(), Hash32.ZERO, signature(block.chain(), block.hash())));
+    return block.withHead(
+        new HeadSignature(
+            block.head().rewinds(), Hash32.ZERO, signature(block.chain(), block.hash())));
   }
 
   @Override

@@ -263,9 +263,7 @@ class BundlesTest {
 
   private List<XtRequest> commit(int vote) {
     for (var chain : running.bundle().chains()) {
-      leader
-          .when(votesFor(running, chain, vote))
-          .when(accepts(running.instance(), chain, vote));
+      leader.when(votesFor(running, chain, vote)).when(accepts(running.instance(), chain, vote));
     }
     assertThat(leader.written(Decided.class).xts()).isEqualTo(running.bundle().ids());
     return next();

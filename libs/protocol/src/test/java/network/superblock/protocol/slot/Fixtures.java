@@ -133,7 +133,12 @@ final class Fixtures {
 
   static Vote votesFor(StartSc start, ChainId from, int number) {
     var bundle = start.bundle();
-    return new Vote(start.instance(), bundle.firstId(), from, new VoteNumber(number), ballot(bundle, from, number));
+    return new Vote(
+        start.instance(),
+        bundle.firstId(),
+        from,
+        new VoteNumber(number),
+        ballot(bundle, from, number));
   }
 
   static Vote votesAgainst(InstanceId instance, XtRequest xt, ChainId from, VoteRefusal refusal) {
@@ -147,7 +152,8 @@ final class Fixtures {
 
   static Vote votesHavingSent(StartSc start, ChainId from, ChainId peer) {
     var plain = ballot(start.bundle(), from, 1);
-    return votesFor(start, from, 1).with(new Ballot.Commit(plain.candidate(), digests(peer), plain.bundle()));
+    return votesFor(start, from, 1)
+        .with(new Ballot.Commit(plain.candidate(), digests(peer), plain.bundle()));
   }
 
   static VoteWithdrawn withdraws(InstanceId instance, ChainId from, int number) {
@@ -191,7 +197,8 @@ final class Fixtures {
   static Decided commits(InstanceId instance, XtRequest xt, int number) {
     SortedMap<ChainId, CountedVote> votes = new TreeMap<>();
     for (var chain : xt.chains()) {
-      votes.put(chain, new CountedVote(new VoteNumber(number), ballot(Bundle.of(xt), chain, number)));
+      votes.put(
+          chain, new CountedVote(new VoteNumber(number), ballot(Bundle.of(xt), chain, number)));
     }
     return new Decided(instance, List.of(xt.id()), new Decision.Commit(votes));
   }
@@ -220,6 +227,8 @@ final class Fixtures {
 
   private static Ballot.Commit ballot(Bundle bundle, ChainId chain, int number) {
     return new Ballot.Commit(
-        new CandidateRef(new BlockNumber(2), candidate(chain, number), block(chain, 1).hash()), Digests.NONE, bundle.hash());
+        new CandidateRef(new BlockNumber(2), candidate(chain, number), block(chain, 1).hash()),
+        Digests.NONE,
+        bundle.hash());
   }
 }

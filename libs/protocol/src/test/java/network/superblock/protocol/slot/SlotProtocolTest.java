@@ -1,5 +1,4 @@
 package network.superblock.protocol.slot;
-import network.superblock.protocol.message.ChainPair;
 
 import static java.util.Objects.requireNonNull;
 import static network.superblock.protocol.slot.Fixtures.A;
@@ -34,11 +33,11 @@ import network.superblock.ethereum.ChainId;
 import network.superblock.protocol.InstanceId;
 import network.superblock.protocol.Slot;
 import network.superblock.protocol.VoteNumber;
+import network.superblock.protocol.message.ChainPair;
 import network.superblock.protocol.message.Decision;
 import network.superblock.protocol.message.Decision.AbortReason;
 import network.superblock.protocol.message.SettlementEvent.RollBackFinalized;
 import network.superblock.protocol.message.SettlementEvent.SettledState;
-import network.superblock.protocol.message.SlotRecord.XtsOverdue;
 import network.superblock.protocol.message.SlotRecord.Decided;
 import network.superblock.protocol.message.SlotRecord.Outcome;
 import network.superblock.protocol.message.SlotRecord.RequestSeal;
@@ -46,6 +45,7 @@ import network.superblock.protocol.message.SlotRecord.RollBackAndStartSlot;
 import network.superblock.protocol.message.SlotRecord.SlotClosed;
 import network.superblock.protocol.message.SlotRecord.StartSlot;
 import network.superblock.protocol.message.SlotRecord.VoteReleased;
+import network.superblock.protocol.message.SlotRecord.XtsOverdue;
 import network.superblock.protocol.message.XtRequest;
 import network.superblock.protocol.message.XtWithdrawal;
 import network.superblock.protocol.slot.SlotEvent.CutoverNear;
@@ -362,11 +362,13 @@ class SlotProtocolTest {
     assertThat(without.suspended()).containsExactly(ChainPair.of(A, B));
 
     scenario.opens(slot.next(), A, B, C);
-    assertThat(scenario.written(StartSlot.class).opening().ledger().commits()).containsOnlyKeys(FIRST);
+    assertThat(scenario.written(StartSlot.class).opening().ledger().commits())
+        .containsOnlyKeys(FIRST);
     seal(scenario.when(accepted(B, 2, scenario.now(), FIRST)), slot.next());
 
     assertThat(scenario.written()).noneMatch(XtsOverdue.class::isInstance);
-    assertThat(((Outcome.Built) scenario.written(SlotClosed.class).outcome()).xts()).containsOnlyKeys(FIRST);
+    assertThat(((Outcome.Built) scenario.written(SlotClosed.class).outcome()).xts())
+        .containsOnlyKeys(FIRST);
     assertThat(scenario.state().ledger().toLedger())
         .satisfies(ledger -> assertThat(ledger.suspended()).as("pairs that need a reset").isEmpty())
         .satisfies(ledger -> assertThat(ledger.commits()).isEmpty());
@@ -378,7 +380,9 @@ class SlotProtocolTest {
 
     voting()
         .when(votesFor(FIRST, AB, A, 1).with(other.ballot()))
-        .then(aborts(FIRST, AB, new AbortReason.CandidateRejected(A, candidate(A, 1), "wrong_bundle")));
+        .then(
+            aborts(
+                FIRST, AB, new AbortReason.CandidateRejected(A, candidate(A, 1), "wrong_bundle")));
   }
 
   @Test

@@ -94,18 +94,14 @@ final class TestRollup {
           world.inputs.add(
               Fixtures.votesAgainst(
                   instance, start.bundle().xts().getFirst(), chain, Fixtures.REVERTED));
-      case 1 ->
-          world.inputs.add(
-              Fixtures.votesFor(start, chain, number));
+      case 1 -> world.inputs.add(Fixtures.votesFor(start, chain, number));
       case 2 -> world.inputs.add(Fixtures.rejects(chain, number));
       case 3, 4, 5, 6, 7 -> {
         world.inputs.add(Fixtures.accepts(instance, chain, number));
-        world.inputs.add(
-            Fixtures.votesFor(start, chain, number));
+        world.inputs.add(Fixtures.votesFor(start, chain, number));
       }
       default -> {
-        world.inputs.add(
-            Fixtures.votesFor(start, chain, number));
+        world.inputs.add(Fixtures.votesFor(start, chain, number));
         world.inputs.add(Fixtures.accepts(instance, chain, number));
       }
     }

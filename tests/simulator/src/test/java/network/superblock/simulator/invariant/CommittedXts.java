@@ -30,7 +30,8 @@ final class CommittedXts extends Invariant {
   private final Map<XtId, Set<ChainId>> participants = new HashMap<>();
   private final SortedMap<ChainId, List<XtId>> committed = new TreeMap<>();
   private final SortedMap<ChainId, List<XtId>> included = new TreeMap<>();
-  private final Set<Hash32> judged = new HashSet<>(); private final Set<ChainId> absent = new HashSet<>();
+  private final Set<Hash32> judged = new HashSet<>();
+  private final Set<ChainId> absent = new HashSet<>();
 
   CommittedXts(Blocks blocks, Set<ChainId> opStack) {
     super("each committed xT is in one block of each participant, in the log's order");
@@ -38,9 +39,12 @@ final class CommittedXts extends Invariant {
     this.opStack = opStack;
   }
 
-  void excuse(ChainId chain) { absent.add(chain); }
+  void excuse(ChainId chain) {
+    absent.add(chain);
+  }
 
- @Override void recorded(SlotRecord record) {
+  @Override
+  void recorded(SlotRecord record) {
     if (record instanceof StartSc start) {
       participants.put(start.bundle().firstId(), start.bundle().chains());
     }
@@ -73,7 +77,9 @@ final class CommittedXts extends Invariant {
   void ended() {
     committed.forEach((chain, asked) -> {
       var held = included.getOrDefault(chain, List.of());
-      require(held.equals(asked) || absent.contains(chain), () -> on(chain, "holds " + held + " in the end, not " + asked));
+      require(
+          held.equals(asked) || absent.contains(chain),
+          () -> on(chain, "holds " + held + " in the end, not " + asked));
     });
   }
 }

@@ -121,7 +121,8 @@ final class ConsistentCut extends Invariant {
   }
 
   private void settle(Built built) {
-    suspended.addAll(built.suspended()); isInventionExpected |= !built.suspended().isEmpty();
+    suspended.addAll(built.suspended());
+    isInventionExpected |= !built.suspended().isEmpty();
     built
         .heads()
         .forEach((chain, head) -> {

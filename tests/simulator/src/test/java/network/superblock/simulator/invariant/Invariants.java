@@ -1,8 +1,8 @@
 package network.superblock.simulator.invariant;
-import java.util.ArrayList;
 
 import java.time.Duration;
 import java.time.Instant;
+import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
 import java.util.SortedMap;
@@ -26,27 +26,37 @@ public final class Invariants {
   public static final Duration TOLERANCE = Duration.ofMillis(250);
 
   private final BlocksOnTime blocksOnTime = new BlocksOnTime();
-  private final OneHead heads = new OneHead(); private final Blocks blocks; private final SentBlocks sentBlocks;
+  private final OneHead heads = new OneHead();
+  private final Blocks blocks;
+  private final SentBlocks sentBlocks;
   private final ConsistentCut cut;
   private final OpChains opChains;
-  private final CommittedXts committed; private final List<Invariant> all;
+  private final CommittedXts committed;
+  private final List<Invariant> all;
   private final SortedMap<ChainId, OpNode> opNodes = new TreeMap<>();
   private LeaderFilter filter = LeaderFilter.atStart();
 
   public Invariants(
       Topics topics, Blocks blocks, BindingSource bindings, Hash32 genesis, int patience) {
-    this.blocks = blocks; this.sentBlocks = new SentBlocks();
+    this.blocks = blocks;
+    this.sentBlocks = new SentBlocks();
     this.cut = new ConsistentCut(blocks, opNodes.keySet());
     this.opChains = new OpChains(blocks, opNodes, patience);
     this.committed = new CommittedXts(blocks, opNodes.keySet());
- this.all = new ArrayList<>(List.of(
-            new OneDecision(),
-            new CountedVotes(), committed, new VotedLegs(blocks), heads,
-            opChains,
-            new BoundXts(blocks, bindings, opNodes.keySet()),
-            cut,
-            new SuperblockChain(genesis),
-            sentBlocks, blocksOnTime));
+    this.all =
+        new ArrayList<>(
+            List.of(
+                new OneDecision(),
+                new CountedVotes(),
+                committed,
+                new VotedLegs(blocks),
+                heads,
+                opChains,
+                new BoundXts(blocks, bindings, opNodes.keySet()),
+                cut,
+                new SuperblockChain(genesis),
+                sentBlocks,
+                blocksOnTime));
     topics.slot().watch(this::appended);
     for (var partition : topics.votes().all()) {
       partition.watch(signed -> all.forEach(each -> each.voted(signed)));
@@ -65,7 +75,8 @@ public final class Invariants {
 
   /** This op-node decides what the rollup's chain is, and may replace sent blocks. */
   public void follow(ChainId chain, OpNode node) {
-    opNodes.put(chain, node); sentBlocks.distrust(chain);
+    opNodes.put(chain, node);
+    sentBlocks.distrust(chain);
   }
 
   /** Says whether a broken xT keeps two of the chains from trading. */

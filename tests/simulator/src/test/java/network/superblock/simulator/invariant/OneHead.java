@@ -1,15 +1,17 @@
 package network.superblock.simulator.invariant;
+
 import static java.util.Comparator.naturalOrder;
 import static java.util.function.BinaryOperator.maxBy;
-import network.superblock.ethereum.Hash32;
-import network.superblock.ethereum.BlockNumber;
-import network.superblock.protocol.message.L2Block;
-import network.superblock.protocol.Term;
-import network.superblock.ethereum.ChainId;
-import java.util.HashSet;
+
 import java.util.HashMap;
-import java.util.Set;
+import java.util.HashSet;
 import java.util.Map;
+import java.util.Set;
+import network.superblock.ethereum.BlockNumber;
+import network.superblock.ethereum.ChainId;
+import network.superblock.ethereum.Hash32;
+import network.superblock.protocol.Term;
+import network.superblock.protocol.message.L2Block;
 import network.superblock.simulator.kafka.Signed;
 
 /** An honest sequencer gives no evidence against itself, also across rewinds and restarts. */
@@ -32,9 +34,12 @@ final class OneHead extends Invariant {
   @Override
   void sent(Signed record) {
     var last = terms.merge(record.signer(), record.term(), maxBy(naturalOrder()));
-    if (record.message() instanceof L2Block block && record.term().equals(last) && !faulty.contains(block.chain())) {
+    if (record.message() instanceof L2Block block
+        && record.term().equals(last)
+        && !faulty.contains(block.chain())) {
       var place = new Place(block.chain(), block.number(), block.head().rewinds());
-      require(signed.computeIfAbsent(place, _ -> block.hash()).equals(block.hash()), place::toString);
+      require(
+          signed.computeIfAbsent(place, _ -> block.hash()).equals(block.hash()), place::toString);
     }
   }
 }

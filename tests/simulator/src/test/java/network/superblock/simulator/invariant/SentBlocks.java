@@ -8,33 +8,29 @@ import network.superblock.ethereum.BlockNumber;
 import network.superblock.ethereum.ChainId;
 import network.superblock.ethereum.Hash32;
 import network.superblock.protocol.Term;
-import network.superblock.protocol.block.BlockFault;
 import network.superblock.protocol.message.BlockVerdict;
 import network.superblock.protocol.message.BlockVerdict.Rejected;
 import network.superblock.protocol.message.L2Block;
-import network.superblock.protocol.message.SlotRecord;
-import network.superblock.protocol.message.SlotRecord.XtsOverdue;
-import network.superblock.simulator.ethereum.Blocks;
 import network.superblock.simulator.kafka.Signed;
 
 /**
- * No block of an honest rollup is rejected, and none that was sent is replaced. Candidate blocks may be rejected: the block store may read the start of their instance only after the next block. A verifying client that is wrong may have blocks rejected, and these stay too (Q9).
+ * No block of an honest rollup is rejected, and none that was sent is replaced. Candidate blocks
+ * may be rejected: the block store may read the start of their instance only after the next block.
+ * A verifying client that is wrong may have blocks rejected, and these stay too (Q9).
  */
 final class SentBlocks extends Invariant {
 
   private record Height(ChainId chain, BlockNumber number) {}
 
-  
   private final Map<Height, Hash32> sent = new HashMap<>();
   private final Map<ChainId, Term> terms = new HashMap<>();
-  
+
   private final Set<ChainId> faulty = new HashSet<>();
 
   private final Set<ChainId> misjudged = new HashSet<>();
 
   SentBlocks() {
     super("no sent block is replaced but by the rollup's own fault");
-    
   }
 
   /** The rollup lies, or has two sequencers: its blocks may be rejected. */
@@ -54,10 +50,7 @@ final class SentBlocks extends Invariant {
     }
     var before = sent.put(new Height(block.chain(), block.number()), block.hash());
     require(
-        before == null
-            || before.equals(block.hash())
-            || faulty.contains(block.chain())
-            ,
+        before == null || before.equals(block.hash()) || faulty.contains(block.chain()),
         () -> on(block.chain(), "replaces its sent block " + block.number()));
   }
 

@@ -1,15 +1,16 @@
 package network.superblock.simulator.invariant;
-import network.superblock.protocol.message.Vote;
-import network.superblock.protocol.message.SlotRecord;
+
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.Map;
+import java.util.Set;
 import network.superblock.ethereum.ChainId;
 import network.superblock.protocol.XtId;
-import java.util.HashSet;
-import java.util.HashMap;
-import java.util.Set;
-import java.util.Map;
-import network.superblock.simulator.kafka.Signed;
-import network.superblock.simulator.ethereum.ExecutedBlock;
+import network.superblock.protocol.message.SlotRecord;
+import network.superblock.protocol.message.Vote;
 import network.superblock.simulator.ethereum.Blocks;
+import network.superblock.simulator.ethereum.ExecutedBlock;
+import network.superblock.simulator.kafka.Signed;
 
 /** No client executes a leg unless every participant of its xT has voted for it. */
 final class VotedLegs extends Invariant {
@@ -32,7 +33,8 @@ final class VotedLegs extends Invariant {
 
   @Override
   void voted(Signed signed) {
-    if (signed.message() instanceof Vote vote && vote.ballot() instanceof Vote.Ballot.Commit ballot) {
+    if (signed.message() instanceof Vote vote
+        && vote.ballot() instanceof Vote.Ballot.Commit ballot) {
       for (var xt : blocks.of(ballot.candidate().hash()).xts()) {
         voters.computeIfAbsent(xt, _ -> new HashSet<>()).add(vote.from());
       }
@@ -43,7 +45,9 @@ final class VotedLegs extends Invariant {
   void adopted(ExecutedBlock block) {
     for (var xt : block.xts()) {
       var voted = voters.getOrDefault(xt, Set.of());
-      require(voted.equals(participants.get(xt)), () -> on(block.chain(), "executes " + xt + " with the votes of " + voted));
+      require(
+          voted.equals(participants.get(xt)),
+          () -> on(block.chain(), "executes " + xt + " with the votes of " + voted));
     }
   }
 }

@@ -1,12 +1,13 @@
 package network.superblock.simulator.kafka;
+
+import java.util.HashSet;
+import java.util.Set;
 import network.superblock.ethereum.Bytes;
+import network.superblock.ethereum.ChainId;
+import network.superblock.ethereum.Hash32;
 import network.superblock.protocol.message.L2Block;
 import network.superblock.protocol.message.SignedVote;
 import network.superblock.protocol.message.Vote;
-import java.util.HashSet;
-import java.util.Set;
-import network.superblock.ethereum.Hash32;
-import network.superblock.ethereum.ChainId;
 import network.superblock.protocol.sequencer.SequencerSignatures;
 
 /** Stands in for keys: a sequencer has signed exactly the votes and heads that it has written. */
@@ -23,7 +24,8 @@ public final class SimulatedSignatures implements SequencerSignatures {
   }
 
   private void note(Signed signed) {
-    if (signed.message() instanceof Vote vote && vote.ballot() instanceof Vote.Ballot.Commit ballot) {
+    if (signed.message() instanceof Vote vote
+        && vote.ballot() instanceof Vote.Ballot.Commit ballot) {
       votes.add(new Said(signed.signer(), SignedVote.statementOf(vote, ballot)));
     }
     if (signed.message() instanceof L2Block block) {

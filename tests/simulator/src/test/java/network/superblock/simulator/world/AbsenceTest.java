@@ -1,5 +1,4 @@
 package network.superblock.simulator.world;
-import network.superblock.protocol.queue.XtStatus;
 
 import static network.superblock.simulator.world.Scene.A;
 import static network.superblock.simulator.world.Scene.B;
@@ -7,16 +6,17 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import java.time.Duration;
 import java.util.List;
-import network.superblock.protocol.message.SlotRecord.XtsOverdue;
 import network.superblock.protocol.message.SlotRecord.Decided;
 import network.superblock.protocol.message.SlotRecord.SlotClosed;
+import network.superblock.protocol.message.SlotRecord.XtsOverdue;
+import network.superblock.protocol.queue.XtStatus;
 import org.junit.jupiter.api.Test;
 
 /** A rollup stays away although the network waits for its block with a committed xT. */
 class AbsenceTest {
 
   private static final int THREE_SLOTS = 9_000;
- private static final int LONGER_THAN_PATIENCE = 15_000;
+  private static final int SLOTS_BEYOND_PATIENCE = 7;
 
   @Test
   void itComesBackAfterThreeSlots() {
@@ -46,9 +46,12 @@ class AbsenceTest {
 
   @Test
   void itKeepsItsBlocksIfItIsCutOffForLongerThanThePublishersPatience() {
-    Scene.playFor(
-        LONGER_THAN_PATIENCE,
-        s -> s.upon(Decided.class::isInstance, () -> s.after(100, () -> s.rollup(A).sequencer().cutOffFor(s.downtime()))),
+    Scene.playForSlots(
+        SLOTS_BEYOND_PATIENCE,
+        s ->
+            s.upon(
+                Decided.class::isInstance,
+                () -> s.after(100, () -> s.rollup(A).sequencer().cutOffFor(s.downtime()))),
         s -> {
           assertThat(s.said(XtsOverdue.class)).isNotEmpty();
           assertThat(FinalChecks.isSettled(s.status())).isTrue();

@@ -1,50 +1,52 @@
 package network.superblock.simulator.world;
+
 import static java.util.Objects.requireNonNull;
-import network.superblock.simulator.kafka.Signed;
-import network.superblock.protocol.message.LostBundle;
+
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.EnumSet;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.TreeSet;
+import network.superblock.ethereum.ChainId;
 import network.superblock.ethereum.block.BlockRef;
-import network.superblock.protocol.message.CommittedBundle;
-import network.superblock.protocol.message.Ledger;
-import network.superblock.protocol.message.CommitProof;
-import network.superblock.protocol.message.RollupLedger;
-import network.superblock.protocol.mailbox.MailboxRoots;
-import network.superblock.protocol.message.ChainHead;
-import network.superblock.protocol.message.L2Block;
-import network.superblock.protocol.message.SlotOpening;
+import network.superblock.protocol.InstanceId;
 import network.superblock.protocol.block.BlockFault;
+import network.superblock.protocol.mailbox.MailboxRoots;
 import network.superblock.protocol.message.BlockVerdict;
-import network.superblock.protocol.message.Vote;
-import network.superblock.protocol.sequencer.SequencerInput.BlockFetched;
-import network.superblock.protocol.sequencer.SequencerInput.VerdictRead;
-import network.superblock.protocol.sequencer.SequencerInput.SlotRecordRead;
-import network.superblock.protocol.sequencer.SequencerInput;
-import network.superblock.protocol.sequencer.SequencerEffect;
-import network.superblock.simulator.sequencer.SequencerBrain;
-import network.superblock.protocol.message.SlotRecord.StartSlot;
-import network.superblock.protocol.message.SlotRecord.VoteReleased;
-import network.superblock.protocol.message.SlotRecord.Decided;
-import network.superblock.protocol.message.SlotRecord.StartSc;
+import network.superblock.protocol.message.Bundle;
 import network.superblock.protocol.message.CandidateBlock;
+import network.superblock.protocol.message.ChainHead;
+import network.superblock.protocol.message.CommitProof;
+import network.superblock.protocol.message.CommittedBundle;
+import network.superblock.protocol.message.Decision;
 import network.superblock.protocol.message.Decision.AbortReason;
 import network.superblock.protocol.message.Decision.CountedVote;
-import network.superblock.protocol.message.Decision;
-import network.superblock.ethereum.ChainId;
-import network.superblock.protocol.message.Bundle;
-import network.superblock.protocol.InstanceId;
-import java.time.Instant;
-import java.util.Optional;
-import java.util.Collections;
-import java.util.ArrayList;
-import java.util.List;
-import java.util.TreeSet;
-import java.util.TreeMap;
-import java.util.SortedMap;
-import java.util.HashMap;
-import java.util.Map;
-import java.util.HashSet;
-import java.util.EnumSet;
-import java.util.Set;
+import network.superblock.protocol.message.L2Block;
+import network.superblock.protocol.message.Ledger;
+import network.superblock.protocol.message.LostBundle;
+import network.superblock.protocol.message.RollupLedger;
+import network.superblock.protocol.message.SlotOpening;
+import network.superblock.protocol.message.SlotRecord.Decided;
+import network.superblock.protocol.message.SlotRecord.StartSc;
+import network.superblock.protocol.message.SlotRecord.StartSlot;
+import network.superblock.protocol.message.SlotRecord.VoteReleased;
+import network.superblock.protocol.message.Vote;
+import network.superblock.protocol.sequencer.SequencerEffect;
+import network.superblock.protocol.sequencer.SequencerInput;
+import network.superblock.protocol.sequencer.SequencerInput.BlockFetched;
+import network.superblock.protocol.sequencer.SequencerInput.SlotRecordRead;
+import network.superblock.protocol.sequencer.SequencerInput.VerdictRead;
 import network.superblock.simulator.Dice;
+import network.superblock.simulator.kafka.Signed;
+import network.superblock.simulator.sequencer.SequencerBrain;
 
 /**
  * Holds all of the publisher's keys, and changes what each sequencer reads of the log and the
@@ -53,7 +55,10 @@ import network.superblock.simulator.Dice;
 final class DishonestPublisher {
 
   enum Lie {
-    /** It decides 1 for an instance that has aborted, with the votes that it has, and invents the rest. */
+    /**
+     * It decides 1 for an instance that has aborted, with the votes that it has, and invents the
+     * rest.
+     */
     COMMIT,
     /** It releases a vote, and then commits with it. */
     COMMIT_AFTER_RELEASE,
@@ -87,19 +92,28 @@ final class DishonestPublisher {
     this.dice = dice;
     this.lies = lies;
     var topics = world.stage().topics();
-    topics.slot().watch(entry -> {
-      if (entry.record() instanceof StartSc(var instance, var bundle)) {
-        bundles.put(instance, bundle);
-      }
-    });
+    topics
+        .slot()
+        .watch(entry -> {
+          if (entry.record() instanceof StartSc(var instance, var bundle)) {
+            bundles.put(instance, bundle);
+          }
+        });
     topics.votes().all().forEach(partition -> partition.watch(this::collect));
     topics.blocks().all().forEach(partition -> partition.watch(this::collect));
     // It can also wait until a sequencer restarts, and remembers nothing.
     for (var rollup : world.rollups()) {
-      world.stage().clock().after(dice.between(6_000, 15_000), () -> {
-        world.invariants().excuseDelay(rollup.chain(), world.stage().clock().now().plusSeconds(5));
-        rollup.sequencer().crashFor(dice.between(0, 1_000));
-      });
+      world
+          .stage()
+          .clock()
+          .after(
+              dice.between(6_000, 15_000),
+              () -> {
+                world
+                    .invariants()
+                    .excuseDelay(rollup.chain(), world.stage().clock().now().plusSeconds(5));
+                rollup.sequencer().crashFor(dice.between(0, 1_000));
+              });
     }
   }
 
@@ -123,7 +137,8 @@ final class DishonestPublisher {
         if (hidesHistory && input instanceof SequencerInput.OwnRecordRead) {
           return List.of();
         }
-        var effects = instead(chain, input).stream().flatMap(each -> brain.on(each, now).stream()).toList();
+        var effects =
+            instead(chain, input).stream().flatMap(each -> brain.on(each, now).stream()).toList();
         for (var effect : effects) {
           if (effect instanceof SequencerEffect.Report(var alarm)) {
             alarms.add(alarm.getClass());
@@ -140,8 +155,11 @@ final class DishonestPublisher {
   }
 
   private void collect(Signed signed) {
-    if (signed.message() instanceof Vote vote && vote.ballot() instanceof Vote.Ballot.Commit ballot) {
-      votes.computeIfAbsent(vote.instance(), _ -> new TreeMap<>()).put(vote.from(), new CountedVote(vote.number(), ballot));
+    if (signed.message() instanceof Vote vote
+        && vote.ballot() instanceof Vote.Ballot.Commit ballot) {
+      votes
+          .computeIfAbsent(vote.instance(), _ -> new TreeMap<>())
+          .put(vote.from(), new CountedVote(vote.number(), ballot));
     }
     if (signed.message() instanceof CandidateBlock candidate) {
       candidates.computeIfAbsent(signed.signer(), _ -> new ArrayList<>()).add(candidate);
@@ -151,19 +169,34 @@ final class DishonestPublisher {
   private List<SequencerInput> instead(ChainId chain, SequencerInput honest) {
     var hasVoted = candidates.containsKey(chain);
     return switch (honest) {
-      case SlotRecordRead(Decided(var instance, _, Decision.Abort _)) when canCommit(instance, chain) && tells(Lie.COMMIT) ->
+      case SlotRecordRead(Decided(var instance, _, Decision.Abort _))
+          when canCommit(instance, chain) && tells(Lie.COMMIT) ->
           List.of(new SlotRecordRead(commit(instance)));
-      case SlotRecordRead(VoteReleased(var instance, _, _)) when canCommit(instance, chain) && tells(Lie.COMMIT_AFTER_RELEASE) ->
+      case SlotRecordRead(VoteReleased(var instance, _, _))
+          when canCommit(instance, chain) && tells(Lie.COMMIT_AFTER_RELEASE) ->
           List.of(honest, new SlotRecordRead(commit(instance)));
-      case SlotRecordRead(Decided(var instance, var xts, Decision.Commit _)) when tells(Lie.SPLIT) ->
-          List.of(new SlotRecordRead(new Decided(instance, xts, Decision.abort(new AbortReason.CutOff()))));
-      case SlotRecordRead(StartSc(var instance, var bundle)) when bundle.size() > 1 && tells(Lie.OTHER_BUNDLE) ->
+      case SlotRecordRead(Decided(var instance, var xts, Decision.Commit _))
+          when tells(Lie.SPLIT) ->
+          List.of(
+              new SlotRecordRead(
+                  new Decided(instance, xts, Decision.abort(new AbortReason.CutOff()))));
+      case SlotRecordRead(StartSc(var instance, var bundle))
+          when bundle.size() > 1 && tells(Lie.OTHER_BUNDLE) ->
           List.of(new SlotRecordRead(new StartSc(instance, Bundle.of(bundle.xts().getFirst()))));
-      case SlotRecordRead(StartSlot(var opening)) when hasVoted && tells(Lie.OPENING) -> naming(opening, anyCandidateOf(chain).block());
-      case SlotRecordRead(StartSlot(var opening)) when hasVoted && tells(Lie.LEDGER) -> owing(opening, anyCandidateOf(chain));
+      case SlotRecordRead(StartSlot(var opening)) when hasVoted && tells(Lie.OPENING) ->
+          naming(opening, anyCandidateOf(chain).block());
+      case SlotRecordRead(StartSlot(var opening)) when hasVoted && tells(Lie.LEDGER) ->
+          owing(opening, anyCandidateOf(chain));
       case VerdictRead(BlockVerdict.Accepted block) when tells(Lie.REJECTION) ->
-          List.of(new VerdictRead(new BlockVerdict.Rejected(chain, block.head().ref(), dice.pick(List.of(BlockFault.values())).label(), "")));
-      case VerdictRead(BlockVerdict.Accepted block) when hasVoted && tells(Lie.REWIND) -> rewinding(block, anyCandidateOf(chain));
+          List.of(
+              new VerdictRead(
+                  new BlockVerdict.Rejected(
+                      chain,
+                      block.head().ref(),
+                      dice.pick(List.of(BlockFault.values())).label(),
+                      "")));
+      case VerdictRead(BlockVerdict.Accepted block) when hasVoted && tells(Lie.REWIND) ->
+          rewinding(block, anyCandidateOf(chain));
       default -> List.of(honest);
     };
   }
@@ -188,42 +221,76 @@ final class DishonestPublisher {
   private Decided commit(InstanceId instance) {
     var bundle = requireNonNull(bundles.get(instance));
     var all = new TreeMap<>(votes.getOrDefault(instance, Collections.emptySortedMap()));
-    all.values().stream().findFirst().ifPresent(real -> bundle.chains().forEach(chain -> all.putIfAbsent(chain, real)));
+    all.values().stream()
+        .findFirst()
+        .ifPresent(real -> bundle.chains().forEach(chain -> all.putIfAbsent(chain, real)));
     return new Decided(instance, bundle.ids(), new Decision.Commit(all));
   }
 
   private List<SequencerInput> naming(SlotOpening honest, L2Block block) {
-    return List.of(new BlockFetched(block), opening(honest, block.chain(), block.ref(), honest.ledger()));
+    return List.of(
+        new BlockFetched(block), opening(honest, block.chain(), block.ref(), honest.ledger()));
   }
 
   private List<SequencerInput> owing(SlotOpening honest, CandidateBlock candidate) {
     var block = candidate.block();
     var instance = candidate.instance();
     var parent = world.stage().blocks().of(block.parentHash());
-    var head = new ChainHead(parent.number(), parent.hash(), parent.timestamp(), MailboxRoots.EMPTY);
-    var rollup = new RollupLedger(head.ref(), RollupLedger.Membership.ACTIVE, head, new TreeMap<>(), new TreeMap<>(Map.of(instance, block.hash())), 0);
+    var head =
+        new ChainHead(parent.number(), parent.hash(), parent.timestamp(), MailboxRoots.EMPTY);
+    var rollup =
+        new RollupLedger(
+            head.ref(),
+            RollupLedger.Membership.ACTIVE,
+            head,
+            new TreeMap<>(),
+            new TreeMap<>(Map.of(instance, block.hash())),
+            0);
     var commit = commit(instance);
     var proof = CommitProof.of((Decision.Commit) commit.decision());
     var old = honest.ledger();
-    var ledger = new Ledger(old.number(), old.hash(), old.built(), old.sealed(), old.closed(),
-        new TreeMap<>(Map.of(block.chain(), rollup)),
-        new TreeMap<>(Map.of(instance, new CommittedBundle(commit.xts(), new TreeSet<>(proof.votes().keySet())))),
-        0, new TreeMap<>(), new TreeMap<>(Map.of(instance, proof)));
+    var ledger =
+        new Ledger(
+            old.number(),
+            old.hash(),
+            old.built(),
+            old.sealed(),
+            old.closed(),
+            new TreeMap<>(Map.of(block.chain(), rollup)),
+            new TreeMap<>(
+                Map.of(
+                    instance,
+                    new CommittedBundle(commit.xts(), new TreeSet<>(proof.votes().keySet())))),
+            0,
+            new TreeMap<>(),
+            new TreeMap<>(Map.of(instance, proof)));
     return List.of(opening(honest, block.chain(), head.ref(), ledger), new BlockFetched(block));
   }
 
-  private static SequencerInput opening(SlotOpening honest, ChainId chain, BlockRef head, Ledger ledger) {
+  private static SequencerInput opening(
+      SlotOpening honest, ChainId chain, BlockRef head, Ledger ledger) {
     var heads = new TreeMap<>(honest.heads());
     heads.put(chain, head);
-    return new SlotRecordRead(new StartSlot(new SlotOpening(honest.slot(), honest.version(), heads, honest.l1Block(), honest.inputs(), ledger)));
+    return new SlotRecordRead(
+        new StartSlot(
+            new SlotOpening(
+                honest.slot(),
+                honest.version(),
+                heads,
+                honest.l1Block(),
+                honest.inputs(),
+                ledger)));
   }
 
-  private static List<SequencerInput> rewinding(BlockVerdict.Accepted honest, CandidateBlock candidate) {
+  private static List<SequencerInput> rewinding(
+      BlockVerdict.Accepted honest, CandidateBlock candidate) {
     var block = candidate.block();
     var lost = Map.of(candidate.instance(), new LostBundle(block.ref(), block.includedXts()));
     return List.of(
         new VerdictRead(honest),
-        new VerdictRead(new BlockVerdict.Rewound(honest.chain(), honest.head(), 1, new TreeMap<>(lost), new TreeSet<>())),
+        new VerdictRead(
+            new BlockVerdict.Rewound(
+                honest.chain(), honest.head(), 1, new TreeMap<>(lost), new TreeSet<>())),
         new BlockFetched(block));
   }
 }

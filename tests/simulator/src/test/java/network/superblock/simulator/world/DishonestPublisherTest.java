@@ -1,22 +1,24 @@
 package network.superblock.simulator.world;
-import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
 import static org.assertj.core.api.Assertions.assertThat;
-import network.superblock.protocol.message.L2Block;
-import network.superblock.ethereum.Bytes;
-import network.superblock.ethereum.Hash32;
-import network.superblock.ethereum.ChainId;
-import network.superblock.protocol.sequencer.SequencerSignatures;
-import network.superblock.protocol.sequencer.SequencerAlert;
-import java.util.stream.LongStream;
-import java.util.Set;
-import java.util.HashSet;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
 import java.util.EnumSet;
-import org.junit.jupiter.params.provider.EnumSource;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.api.Test;
-import network.superblock.simulator.Plan;
+import java.util.HashSet;
+import java.util.Set;
+import java.util.stream.LongStream;
+import network.superblock.ethereum.Bytes;
+import network.superblock.ethereum.ChainId;
+import network.superblock.ethereum.Hash32;
+import network.superblock.protocol.message.L2Block;
+import network.superblock.protocol.sequencer.SequencerAlert;
+import network.superblock.protocol.sequencer.SequencerSignatures;
 import network.superblock.simulator.Parts;
+import network.superblock.simulator.Plan;
 import network.superblock.simulator.world.DishonestPublisher.Lie;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.EnumSource;
 
 /**
  * With all of the publisher's keys, no honest rollup loses a block that it has sent, or executes a
@@ -32,39 +34,58 @@ class DishonestPublisherTest {
     var alarms = new HashSet<Class<?>>();
     for (var seed = 1; seed <= SEEDS; seed++) {
       // One lie alone leaves the network alive for longer, and so finds more occasions.
-      var lies = seed % 3 == 0 ? EnumSet.allOf(Lie.class) : EnumSet.of(Lie.values()[seed / 3 % Lie.values().length]);
+      var lies =
+          seed % 3 == 0
+              ? EnumSet.allOf(Lie.class)
+              : EnumSet.of(Lie.values()[seed / 3 % Lie.values().length]);
       var publisher = play(seed, Parts.SOUND, lies);
       told.addAll(publisher.told());
       alarms.addAll(publisher.alarms());
     }
     assertThat(told).containsExactly(Lie.values());
-    assertThat(alarms).contains(SequencerAlert.CommitRefused.class, SequencerAlert.HeadRefused.class);
+    assertThat(alarms)
+        .contains(SequencerAlert.CommitRefused.class, SequencerAlert.HeadRefused.class);
   }
 
   @ParameterizedTest
   @EnumSource(names = {"COMMIT", "OPENING", "REWIND"})
   void theLiesWorkIfSignaturesAreNotChecked(Lie lie) {
-    var credulous = Parts.SOUND.withSignatures(_ -> new SequencerSignatures() {
-      @Override
-      public boolean isVoteOf(ChainId chain, Hash32 statement, Bytes signature) {
-        return true;
-      }
+    var credulous =
+        Parts.SOUND.withSignatures(_ ->
+            new SequencerSignatures() {
+              @Override
+              public boolean isVoteOf(ChainId chain, Hash32 statement, Bytes signature) {
+                return true;
+              }
 
-      @Override
-      public boolean isSignedHead(L2Block block) {
-        return true;
-      }
-    });
+              @Override
+              public boolean isSignedHead(L2Block block) {
+                return true;
+              }
+            });
 
-    assertThatThrownBy(() -> LongStream.rangeClosed(1, 1_000).forEach(seed -> play(seed, credulous, Set.of(lie))))
+    assertThatThrownBy(() ->
+            LongStream.rangeClosed(1, 1_000).forEach(seed -> play(seed, credulous, Set.of(lie))))
         .hasMessageContaining("no rollup executes a leg that a partner did not vote for");
   }
 
   private static DishonestPublisher play(long seed, Parts parts, Set<Lie> lies) {
     var busy = Plan.of(seed);
-    var plan = new Plan(seed, busy.rollups(), /* opRollups= */ seed % 4 == 0 ? 1 : 0, /* faultySlots= */ 5, /* calmSlots= */ 1,
-        2 * busy.xts(), busy.locals(), /* accidents= */ 0, /* liars= */ 0, /* hasRollBacks= */ false, /* isOneAbsent= */ false,
-        busy.maxConcurrentInstances(), busy.weather());
+    var plan =
+        new Plan(
+            seed,
+            busy.rollups(),
+            /* opRollups= */ seed % 4 == 0 ? 1 : 0,
+            /* faultySlots= */ 5,
+            /* calmSlots= */ 1,
+            2 * busy.xts(),
+            busy.locals(),
+            /* accidents= */ 0,
+            /* liars= */ 0,
+            /* hasRollBacks= */ false,
+            /* isOneAbsent= */ false,
+            busy.maxConcurrentInstances(),
+            busy.weather());
     var world = new World(plan, parts);
     var publisher = world.corruptPublisher(lies);
     if (Long.valueOf(seed).equals(Long.getLong("seed"))) {

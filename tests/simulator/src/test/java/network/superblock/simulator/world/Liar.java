@@ -93,7 +93,9 @@ final class Liar implements Speech {
       case HIDDEN_CANDIDATE -> honest instanceof CandidateBlock ? List.of() : List.of(honest);
       case SECOND_VOTE ->
           honest instanceof Vote vote && vote.ballot() instanceof Ballot.Commit commit
-              ? List.of(vote, vote.with(new Ballot.Commit(commit.candidate(), Digests.NONE, commit.bundle())))
+              ? List.of(
+                  vote,
+                  vote.with(new Ballot.Commit(commit.candidate(), Digests.NONE, commit.bundle())))
               : List.of(honest);
     };
   }

@@ -58,7 +58,11 @@ class RowCoverageTest {
 
   @Test
   void aRollupThatStaysAwayIsOverdue() {
-    Scene.playWith(watched, 0, s -> s.upon(Decided.class::isInstance, () -> s.world().abandon(s.rollup(A))), _ -> {});
+    Scene.playWith(
+        watched,
+        0,
+        s -> s.upon(Decided.class::isInstance, () -> s.world().abandon(s.rollup(A))),
+        _ -> {});
 
     assertThat(coverage.publisherRows()).containsKey(PublisherRow.XTS_OVERDUE);
   }

@@ -80,6 +80,14 @@ final class Scene {
     }
   }
 
+  /** As {@link #playFor}, in a history that is long enough for so many slots of faults. */
+  static void playForSlots(int slots, Consumer<Scene> fault, Consumer<Scene> outcome) {
+    var downtime = (int) Settings.SMALL.slot().multipliedBy(slots).toMillis();
+    for (var seed = 1; seed <= SEEDS; seed++) {
+      new Scene(Parts.SOUND, Plan.quiet(seed, 3, slots + 2), downtime).run(fault, outcome);
+    }
+  }
+
   /** As {@link #playFor}, where A is an OP rollup, and then B too. */
   static void playOnOpStack(int downtime, Consumer<Scene> fault, Consumer<Scene> outcome) {
     playOnOpStack(Parts.SOUND, downtime, fault, outcome);

@@ -65,9 +65,13 @@ final class Users {
     }
   }
 
-  /** Says whether the xT names a suspended pair. Nobody resumes a pair in a simulation. */
+  /**
+   * Says whether the xT names a rollup that is gone, or a suspended pair, which nobody resumes
+   * here.
+   */
   boolean isShutOut(XtId xt) {
-    return world.invariants().isAnyPairBroken(chainsOf(xt));
+    return world.invariants().isAnyPairBroken(chainsOf(xt))
+        || !world.living().containsAll(chainsOf(xt));
   }
 
   Set<ChainId> chainsOf(XtId xt) {

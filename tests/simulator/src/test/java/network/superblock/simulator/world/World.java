@@ -1,7 +1,4 @@
 package network.superblock.simulator.world;
-import java.util.Set;
-import network.superblock.simulator.kafka.SimulatedSignatures;
-import network.superblock.protocol.sequencer.SequencerSignatures;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
@@ -10,6 +7,7 @@ import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.TreeSet;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Consumer;
@@ -27,6 +25,7 @@ import network.superblock.protocol.sequencer.BlockClock;
 import network.superblock.protocol.sequencer.OpRules;
 import network.superblock.protocol.sequencer.Sequencer;
 import network.superblock.protocol.sequencer.SequencerRules;
+import network.superblock.protocol.sequencer.SequencerSignatures;
 import network.superblock.protocol.slot.Publisher;
 import network.superblock.simulator.Dice;
 import network.superblock.simulator.Parts;
@@ -41,6 +40,7 @@ import network.superblock.simulator.ethereum.ExecutionClient;
 import network.superblock.simulator.ethereum.Transactions;
 import network.superblock.simulator.invariant.Invariants;
 import network.superblock.simulator.kafka.Kafka;
+import network.superblock.simulator.kafka.SimulatedSignatures;
 import network.superblock.simulator.kafka.Topics;
 import network.superblock.simulator.kafka.Weather;
 import network.superblock.simulator.opstack.OpNode;
@@ -84,7 +84,9 @@ public final class World {
   private final L1 l1;
   private final Users users;
   private final Accidents accidents;
-  private final Liars liars; private final SequencerSignatures signatures; private Optional<DishonestPublisher> dishonest = Optional.empty();
+  private final Liars liars;
+  private final SequencerSignatures signatures;
+  private Optional<DishonestPublisher> dishonest = Optional.empty();
   private final OpStatuses opStatuses;
   private final List<Consumer<ExecutedBlock>> adoptionWatchers = new ArrayList<>();
   private Consumer<Object> tell = _ -> {};
@@ -100,7 +102,8 @@ public final class World {
     this.dice = new Dice(plan.seed() + 1);
     this.stage = stageOf(plan, settings, dice);
     this.signatures = parts.signatures().apply(new SimulatedSignatures(stage.topics()));
- this.invariants = new Invariants(
+    this.invariants =
+        new Invariants(
             stage.topics(),
             stage.blocks(),
             stage.transactions(),
@@ -165,7 +168,10 @@ public final class World {
       }
       last = last.next();
     }
-    if (dishonest.isEmpty()) { new FinalChecks(this).run(); opStatuses.requireBroken(); }
+    if (dishonest.isEmpty()) {
+      new FinalChecks(this).run();
+      opStatuses.requireBroken();
+    }
     return Report.of(events, stage.topics().slot(), xts.statuses());
   }
 
@@ -182,8 +188,10 @@ public final class World {
     stage.clock().after(millis, blockStore.misjudge(chain));
   }
 
-  private boolean hasOpenXts() { return dishonest.isEmpty() && xts.statuses().entrySet().stream()
-        .anyMatch(xt -> !FinalChecks.hasEnded(xt.getValue()) && !users.isShutOut(xt.getKey()));
+  private boolean hasOpenXts() {
+    return dishonest.isEmpty()
+        && xts.statuses().entrySet().stream()
+            .anyMatch(xt -> !FinalChecks.hasEnded(xt.getValue()) && !users.isShutOut(xt.getKey()));
   }
 
   /** Tells every record of every topic, and every accident. */
@@ -274,7 +282,9 @@ public final class World {
   /** Each second that block must be there that was due a little before. */
   private void awaitBlocks() {
     stage.clock().after(SECOND, this::awaitBlocks);
-    if (dishonest.isEmpty()) { opStatuses.requireFinality(); }
+    if (dishonest.isEmpty()) {
+      opStatuses.requireFinality();
+    }
     var due = stage.clock().now();
     for (var rollup : rollups) {
       if (isDue(rollup, due)) {
@@ -327,8 +337,11 @@ public final class World {
                           name,
                           schedule,
                           true,
-                          parts.bindings().apply(stage.transactions()), signatures, node.map(_ -> OpRules.DEFAULT));
-                  var brain = parts.sequencer().apply(new Sequencer(rules, head.ref(), head.timestamp()));
+                          parts.bindings().apply(stage.transactions()),
+                          signatures,
+                          node.map(_ -> OpRules.DEFAULT));
+                  var brain =
+                      parts.sequencer().apply(new Sequencer(rules, head.ref(), head.timestamp()));
                   new SequencerProcess(
                       process,
                       stage.kafka(),
@@ -398,7 +411,8 @@ public final class World {
   void abandon(Rollup rollup) {
     rollup.sequencer().crash();
     rollups.remove(rollup);
-    invariants.excuseDelay(rollup.chain(), Instant.MAX); invariants.expectAbsence(rollup.chain());
+    invariants.excuseDelay(rollup.chain(), Instant.MAX);
+    invariants.expectAbsence(rollup.chain());
   }
 
   /** The rollups that were not given up. */
