@@ -79,6 +79,10 @@ contract RollupRegistry is Ownable2Step {
     /// @notice While this is true the publisher starts no cross-chain transaction.
     bool public xtsHalted;
 
+    /// @notice Until when a key signed for a rollup, in seconds since 1970: 0 if it never did, and the highest
+    /// value if it does now. No entry is ever removed, so a rollup cannot disown a head that it has signed.
+    mapping(uint256 chainId => mapping(address key => uint256)) public sequencerUntil;
+
     constructor(address initialOwner) Ownable(initialOwner) {}
 
     /// @notice Admits a rollup, or brings a deactivated one back, with a new anchor. The admin can do neither: the
@@ -96,6 +100,7 @@ contract RollupRegistry is Ownable2Step {
         if (_rollups[chainId].chainId == 0) _chainIds.push(chainId);
         _rollups[chainId] = entry;
         _rollups[chainId].active = true;
+        sequencerUntil[chainId][entry.sequencer] = type(uint256).max;
         emit RollupRegistered(_rollups[chainId]);
     }
 
@@ -104,6 +109,8 @@ contract RollupRegistry is Ownable2Step {
         Rollup storage rollup_ = _active(chainId);
         require(msg.sender == rollup_.admin, NotAdmin(chainId, msg.sender));
         _requireKeys(admin, sequencer, coordinator);
+        sequencerUntil[chainId][rollup_.sequencer] = block.timestamp;
+        sequencerUntil[chainId][sequencer] = type(uint256).max;
         rollup_.admin = admin;
         rollup_.sequencer = sequencer;
         rollup_.coordinator = coordinator;
@@ -124,6 +131,7 @@ contract RollupRegistry is Ownable2Step {
         Rollup storage rollup_ = _active(chainId);
         require(msg.sender == rollup_.admin || msg.sender == owner(), NotAdmin(chainId, msg.sender));
         rollup_.active = false;
+        sequencerUntil[chainId][rollup_.sequencer] = block.timestamp;
         emit RollupDeactivated(chainId);
     }
 

@@ -1,11 +1,16 @@
 // SPDX-License-Identifier: Apache-2.0
 pragma solidity ^0.8.37;
 
+import {ECDSA} from "@openzeppelin/contracts/utils/cryptography/ECDSA.sol";
+import {Hashes} from "@openzeppelin/contracts/utils/cryptography/Hashes.sol";
 import {MerkleProof} from "@openzeppelin/contracts/utils/cryptography/MerkleProof.sol";
+import {MessageHashUtils} from "@openzeppelin/contracts/utils/cryptography/MessageHashUtils.sol";
+import {RollupRegistry} from "./RollupRegistry.sol";
 
 /// @title The chain of superblocks on L1.
 /// @notice One publisher appends, the settlement authority rolls back, anyone verifies that an L2 block
-/// belongs to a superblock. See docs/protocol.md, "Superblocks" and "L1".
+/// belongs to a superblock. Each block must be signed by its rollup's sequencer; nothing here proves its
+/// execution. See docs/protocol.md, "Superblocks", "Signed heads" and "L1".
 contract SuperblockSettlement {
     /// @notice What a superblock's hash covers, in this order.
     struct Header {
@@ -16,11 +21,33 @@ contract SuperblockSettlement {
         bytes32 xtsHash;
     }
 
+    /// @notice A rollup's block, with its sequencer's EIP-712 signature of the first five fields.
+    /// @param mailboxRoots keccak256 of the words (peer, inboxRoot, outboxRoot), by ascending peer, of each peer
+    /// whose roots are not both zero
+    /// @param rewinds how often the sequencer had abandoned blocks that it had sent
+    /// @param r with `vs`, the signature as in EIP-2098
+    struct SignedHead {
+        uint256 chainId;
+        uint64 number;
+        bytes32 hash;
+        bytes32 mailboxRoots;
+        uint64 rewinds;
+        bytes32 r;
+        bytes32 vs;
+    }
+
+    /// @notice The arguments of one call of `publish`.
+    struct Publication {
+        Header header;
+        SignedHead[] heads;
+    }
+
     /// @notice What is kept of a published superblock.
     struct Superblock {
         bytes32 hash;
         bytes32 blocksRoot;
         uint64 slot;
+        uint64 publishedAt;
     }
 
     error NotPublisher(address caller);
@@ -29,6 +56,9 @@ contract SuperblockSettlement {
     error ParentNotHead(bytes32 expected, bytes32 offered);
     error SlotNotIncreasing(uint64 last, uint64 offered);
     error CannotRollBack(uint64 head, uint64 lastValidNumber);
+    error RollBackWindowClosed(uint64 number, uint64 publishedAt);
+    error HeadNotSigned(uint256 chainId, uint64 number);
+    error BlocksRootMismatch(bytes32 ofHeads, bytes32 offered);
     error UnknownSuperblock(uint64 number);
     error MissingField(string name);
 
@@ -41,6 +71,23 @@ contract SuperblockSettlement {
         bytes32 xtsHash
     );
 
+    /// @notice The superblock holds this head, and the rollup's sequencer has signed it. The events of a
+    /// superblock's heads come before its SuperblockPublished.
+    event HeadSettled(
+        uint64 indexed superblock,
+        uint256 indexed chainId,
+        uint64 number,
+        bytes32 hash,
+        bytes32 mailboxRoots,
+        uint64 rewinds,
+        bytes32 r,
+        bytes32 vs
+    );
+
+    /// @notice The superblock holds a head whose key went out of use more than KEY_GRACE ago. The key may have
+    /// leaked, so the head is not settled.
+    event HeadExpired(uint64 indexed superblock, uint256 indexed chainId, address key);
+
     /// @notice The superblocks above lastValidNumber, up to previousNumber, are void.
     /// @param ordinal 1 for the first rollback, so that one read twice is applied once
     event RolledBack(
@@ -51,6 +98,23 @@ contract SuperblockSettlement {
     );
 
     event PublisherChanged(address indexed previous, address indexed current);
+
+    /// @notice For how long after its publication a superblock can be rolled back.
+    uint256 public constant ROLLBACK_WINDOW = 3 days;
+
+    /// @notice For how long a sequencer's key still settles heads after it was replaced, or its rollup left.
+    /// It exceeds ROLLBACK_WINDOW, because old heads are published again after a rollback.
+    uint256 public constant KEY_GRACE = 7 days;
+
+    bytes32 private constant HEAD_TYPE =
+        keccak256("Head(uint256 chainId,uint64 number,bytes32 hash,bytes32 mailboxRoots,uint64 rewinds)");
+
+    /// @notice Knows the sequencers' keys.
+    RollupRegistry public immutable registry;
+
+    /// @notice The EIP-712 domain of heads: name "Superblock", version "1", and as salt the keccak256 of the
+    /// network's id. A sequencer so needs to know nothing of L1 to sign.
+    bytes32 public immutable domainSeparator;
 
     /// @notice May roll back and replace the publisher.
     address public immutable settlementAuthority;
@@ -69,30 +133,56 @@ contract SuperblockSettlement {
     /// @dev Entries above the head are void until they are published again.
     mapping(uint64 number => Superblock) private _superblocks;
 
-    constructor(address initialPublisher, address authority, bytes32 genesisHash) {
+    mapping(bytes32 superblockHash => mapping(uint256 chainId => bool)) private _expired;
+
+    constructor(
+        address initialPublisher,
+        address authority,
+        bytes32 genesisHash,
+        RollupRegistry rollupRegistry,
+        string memory networkId
+    ) {
         require(authority != address(0), MissingField("settlementAuthority"));
         require(genesisHash != bytes32(0), MissingField("genesisHash"));
+        require(address(rollupRegistry) != address(0), MissingField("registry"));
+        require(bytes(networkId).length != 0, MissingField("networkId"));
         settlementAuthority = authority;
+        registry = rollupRegistry;
+        domainSeparator = keccak256(
+            abi.encode(
+                keccak256("EIP712Domain(string name,string version,bytes32 salt)"),
+                keccak256("Superblock"),
+                keccak256("1"),
+                keccak256(bytes(networkId))
+            )
+        );
         _setPublisher(initialPublisher);
         _superblocks[0].hash = genesisHash;
     }
 
     /// @notice Appends several superblocks in order, all or none.
-    function publishAll(Header[] calldata headers) external {
-        for (uint256 i = 0; i < headers.length; i++) publish(headers[i]);
+    function publishAll(Publication[] calldata publications) external {
+        for (uint256 i = 0; i < publications.length; i++) {
+            publish(publications[i].header, publications[i].heads);
+        }
     }
 
     /// @notice Appends a superblock to the head.
-    function publish(Header calldata header) public {
+    /// @param heads the leaves of the header's blocks root, by ascending leaf hash. The caller sorts them, because
+    /// rollups could choose their hashes to make a sort here expensive
+    function publish(Header calldata header, SignedHead[] calldata heads) public {
         require(msg.sender == publisher, NotPublisher(msg.sender));
         uint64 next = _headNumber + 1;
         require(header.number == next, NumberNotNext(next, header.number));
         bytes32 parent = _superblocks[_headNumber].hash;
         require(header.parentHash == parent, ParentNotHead(parent, header.parentHash));
         require(header.slot > lastSlot, SlotNotIncreasing(lastSlot, header.slot));
+        bytes32 root = _blocksRoot(heads);
+        require(root == header.blocksRoot, BlocksRootMismatch(root, header.blocksRoot));
 
         bytes32 hash = superblockHash(header);
-        _superblocks[next] = Superblock(hash, header.blocksRoot, header.slot);
+        for (uint256 i = 0; i < heads.length; i++) _settle(next, hash, heads[i]);
+        _superblocks[next] = Superblock(hash, root, header.slot, uint64(block.timestamp));
         _headNumber = next;
         lastSlot = header.slot;
         emit SuperblockPublished(
@@ -100,11 +190,17 @@ contract SuperblockSettlement {
         );
     }
 
-    /// @notice Makes lastValidNumber the head again and voids what was published after it.
+    /// @notice Makes lastValidNumber the head again and voids what was published after it, all of which must
+    /// be within ROLLBACK_WINDOW.
     function rollBack(uint64 lastValidNumber) external {
         require(msg.sender == settlementAuthority, NotSettlementAuthority(msg.sender));
         uint64 previous = _headNumber;
         require(lastValidNumber < previous, CannotRollBack(previous, lastValidNumber));
+        uint64 publishedAt = _superblocks[lastValidNumber + 1].publishedAt;
+        require(
+            block.timestamp <= publishedAt + ROLLBACK_WINDOW,
+            RollBackWindowClosed(lastValidNumber + 1, publishedAt)
+        );
         _headNumber = lastValidNumber;
         rollBackCount++;
         emit RolledBack(
@@ -135,7 +231,8 @@ contract SuperblockSettlement {
         return (found.hash, found.blocksRoot, found.slot);
     }
 
-    /// @notice Whether the superblock holds this L2 block; false when it is unknown or rolled back.
+    /// @notice Whether the superblock holds this L2 block; false when it is unknown or rolled back, or
+    /// the head's key had expired.
     /// @param proof siblings from the leaf to the root, as of OpenZeppelin's standard Merkle tree over
     /// (uint256 chainId, uint256 blockNumber, bytes32 blockHash)
     function verifyL2Block(
@@ -146,9 +243,18 @@ contract SuperblockSettlement {
         bytes32[] calldata proof
     ) external view returns (bool) {
         if (number == 0 || number > _headNumber) return false;
-        bytes32 leaf =
-            keccak256(bytes.concat(keccak256(abi.encode(chainId, blockNumber, blockHash))));
-        return MerkleProof.verifyCalldata(proof, _superblocks[number].blocksRoot, leaf);
+        Superblock storage found = _superblocks[number];
+        if (_expired[found.hash][chainId]) return false;
+        return MerkleProof.verifyCalldata(proof, found.blocksRoot, _leaf(chainId, blockNumber, blockHash));
+    }
+
+    /// @notice Who signed a head; zero if the signature is malformed. Two heads of one chain, number and count of
+    /// rewinds that differ in their hash, and whose signers the registry knows, prove that the rollup has lied.
+    function signerOf(SignedHead calldata signed) public view returns (address signer) {
+        bytes32 content = keccak256(
+            abi.encode(HEAD_TYPE, signed.chainId, signed.number, signed.hash, signed.mailboxRoots, signed.rewinds)
+        );
+        (signer,,) = ECDSA.tryRecover(MessageHashUtils.toTypedDataHash(domainSeparator, content), signed.r, signed.vs);
     }
 
     function superblockHash(Header calldata header) public pure returns (bytes32) {
@@ -157,6 +263,43 @@ contract SuperblockSettlement {
                 header.number, header.slot, header.parentHash, header.blocksRoot, header.xtsHash
             )
         );
+    }
+
+    /// @dev Only a key that the rollup never had reverts. Whatever a rollup does after it has signed, it cannot
+    /// keep the others' heads from being published.
+    function _settle(uint64 number, bytes32 hash, SignedHead calldata signed) private {
+        address signer = signerOf(signed);
+        uint256 until = registry.sequencerUntil(signed.chainId, signer);
+        require(until != 0, HeadNotSigned(signed.chainId, signed.number));
+        if (until < block.timestamp && block.timestamp - until > KEY_GRACE) {
+            _expired[hash][signed.chainId] = true;
+            emit HeadExpired(number, signed.chainId, signer);
+        } else {
+            _emitSettled(number, signed);
+        }
+    }
+
+    function _emitSettled(uint64 number, SignedHead memory signed) private {
+        emit HeadSettled(
+            number, signed.chainId, signed.number, signed.hash, signed.mailboxRoots, signed.rewinds, signed.r, signed.vs
+        );
+    }
+
+    /// @dev OpenZeppelin's standard tree is a heap whose leaves stand backwards from the end.
+    function _blocksRoot(SignedHead[] calldata heads) private pure returns (bytes32) {
+        require(heads.length != 0, MissingField("heads"));
+        bytes32[] memory nodes = new bytes32[](2 * heads.length - 1);
+        for (uint256 i = 0; i < heads.length; i++) {
+            nodes[nodes.length - 1 - i] = _leaf(heads[i].chainId, heads[i].number, heads[i].hash);
+        }
+        for (uint256 i = heads.length - 1; i > 0; i--) {
+            nodes[i - 1] = Hashes.commutativeKeccak256(nodes[2 * i - 1], nodes[2 * i]);
+        }
+        return nodes[0];
+    }
+
+    function _leaf(uint256 chainId, uint256 blockNumber, bytes32 blockHash) private pure returns (bytes32) {
+        return keccak256(bytes.concat(keccak256(abi.encode(chainId, blockNumber, blockHash))));
     }
 
     function _setPublisher(address next) private {
