@@ -94,6 +94,7 @@ services:
     depends_on: { l1: *healthy, rollup-a: *healthy, rollup-b: *healthy }
     command: >-
       prepare --l1=http://l1:8545 --genesis-hash=0xc0c0c0c0c0c0c0c0c0c0c0c0c0c0c0c0c0c0c0c0c0c0c0c0c0c0c0c0c0c0c0c0
+      --network-id=compose
       --rollup=http://rollup-a:8545 --endpoint=http://sequencer-a:8080
       --rollup=http://rollup-b:8545 --endpoint=http://sequencer-b:8080
 

@@ -22,8 +22,8 @@ contract SuperblockSettlement {
     }
 
     /// @notice A rollup's block, with its sequencer's EIP-712 signature of the first five fields.
-    /// @param mailboxRoots keccak256 of the words (peer, inboxRoot, outboxRoot), by ascending peer, of each peer
-    /// whose roots are not both zero
+    /// @param mailboxRoots keccak256 of the words (peer, inboxRoot, outboxRoot), by ascending peer, of each registered
+    /// peer whose roots are not both zero. It is zero if the sequencer's client could not tell the roots
     /// @param rewinds how often the sequencer had abandoned blocks that it had sent
     /// @param r with `vs`, the signature as in EIP-2098
     struct SignedHead {
@@ -56,7 +56,7 @@ contract SuperblockSettlement {
     error ParentNotHead(bytes32 expected, bytes32 offered);
     error SlotNotIncreasing(uint64 last, uint64 offered);
     error CannotRollBack(uint64 head, uint64 lastValidNumber);
-    error RollBackWindowClosed(uint64 number, uint64 publishedAt);
+    error RollBackWindowClosed(uint64 number, uint256 deadline);
     error HeadNotSigned(uint256 chainId, uint64 number);
     error BlocksRootMismatch(bytes32 ofHeads, bytes32 offered);
     error UnknownSuperblock(uint64 number);
@@ -191,16 +191,18 @@ contract SuperblockSettlement {
     }
 
     /// @notice Makes lastValidNumber the head again and voids what was published after it, all of which must
-    /// be within ROLLBACK_WINDOW.
+    /// be within ROLLBACK_WINDOW. If the head is older than that, lastValidNumber may be the head itself. That voids
+    /// nothing here, but it makes a halted publisher drop the superblocks that it could not publish.
     function rollBack(uint64 lastValidNumber) external {
         require(msg.sender == settlementAuthority, NotSettlementAuthority(msg.sender));
         uint64 previous = _headNumber;
-        require(lastValidNumber < previous, CannotRollBack(previous, lastValidNumber));
-        uint64 publishedAt = _superblocks[lastValidNumber + 1].publishedAt;
-        require(
-            block.timestamp <= publishedAt + ROLLBACK_WINDOW,
-            RollBackWindowClosed(lastValidNumber + 1, publishedAt)
-        );
+        if (lastValidNumber < previous) {
+            uint256 deadline = rollBackDeadline(lastValidNumber + 1);
+            require(block.timestamp <= deadline, RollBackWindowClosed(lastValidNumber + 1, deadline));
+        } else {
+            bool isOldHead = lastValidNumber == previous && block.timestamp > rollBackDeadline(previous);
+            require(isOldHead, CannotRollBack(previous, lastValidNumber));
+        }
         _headNumber = lastValidNumber;
         rollBackCount++;
         emit RolledBack(
@@ -229,6 +231,12 @@ contract SuperblockSettlement {
         require(number <= _headNumber, UnknownSuperblock(number));
         Superblock storage found = _superblocks[number];
         return (found.hash, found.blocksRoot, found.slot);
+    }
+
+    /// @notice Until when a superblock can be rolled back, in seconds since 1970; reverts like `superblock`.
+    function rollBackDeadline(uint64 number) public view returns (uint256) {
+        require(number <= _headNumber, UnknownSuperblock(number));
+        return _superblocks[number].publishedAt + ROLLBACK_WINDOW;
     }
 
     /// @notice Whether the superblock holds this L2 block; false when it is unknown or rolled back, or

@@ -2,19 +2,11 @@
 pragma solidity ^0.8.37;
 
 import {SuperblockSettlement} from "../src/SuperblockSettlement.sol";
+import {GENESIS, SignedHeads} from "./SignedHeads.sol";
 import {InvariantTest, vm} from "./Vm.sol";
 
-bytes32 constant GENESIS = "genesis";
-
-/// @dev A tree of one leaf has that leaf as its root. The L2 block's number is the superblock's slot.
-function rootOf(uint256 slot) pure returns (bytes32) {
-    return keccak256(bytes.concat(keccak256(abi.encode(1, slot, bytes32("block")))));
-}
-
 /// @notice Publishes good and bad superblocks and rolls back, in any order. It predicts which calls succeed.
-contract Publisher {
-    SuperblockSettlement public immutable settlement = new SuperblockSettlement(address(this), address(this), GENESIS);
-
+contract Publisher is SignedHeads {
     uint64 public head;
     uint64 public highest;
     uint64 public lastSlot;
@@ -23,12 +15,14 @@ contract Publisher {
     mapping(uint64 number => uint64) public slotOf;
 
     constructor() {
+        deploy(1);
         hashOf[0] = GENESIS;
     }
 
     function publish(uint8 gap) external {
-        SuperblockSettlement.Header memory header = next(gap);
-        settlement.publish(header);
+        SuperblockSettlement.Publication memory good = next(gap);
+        SuperblockSettlement.Header memory header = good.header;
+        settlement.publish(header, good.heads);
         head = header.number;
         if (head > highest) highest = head;
         lastSlot = header.slot;
@@ -38,12 +32,15 @@ contract Publisher {
 
     /// @dev Breaks one rule. The good superblock before it in the batch must not stay either.
     function publishBadly(uint8 fault, uint64 other) external {
-        SuperblockSettlement.Header[] memory batch = new SuperblockSettlement.Header[](2);
+        SuperblockSettlement.Publication[] memory batch = new SuperblockSettlement.Publication[](2);
         batch[0] = next(0);
-        batch[1] = SuperblockSettlement.Header(head + 2, lastSlot + 2, keccak256(abi.encode(batch[0])), 0, 0);
-        if (fault % 3 == 0) batch[1].number = other == head + 2 ? head : other;
-        if (fault % 3 == 1) batch[1].parentHash = hashOf[other % (head + 1)];
-        if (fault % 3 == 2) batch[1].slot = other % (lastSlot + 2);
+        batch[1] = next(1);
+        batch[1].header.number = head + 2;
+        batch[1].header.parentHash = keccak256(abi.encode(batch[0].header));
+        if (fault % 4 == 0) batch[1].header.number = other == head + 2 ? head : other;
+        if (fault % 4 == 1) batch[1].header.parentHash = hashOf[other % (head + 1)];
+        if (fault % 4 == 2) batch[1].header.slot = other % (lastSlot + 2);
+        if (fault % 4 == 3) batch[1].heads[0].rewinds++;
         (bool succeeded,) = address(settlement).call(abi.encodeCall(SuperblockSettlement.publishAll, (batch)));
         vm.assertEq(succeeded, false);
     }
@@ -57,9 +54,8 @@ contract Publisher {
         rollBacks++;
     }
 
-    function next(uint8 gap) public view returns (SuperblockSettlement.Header memory) {
-        uint64 slot = lastSlot + 1 + gap;
-        return SuperblockSettlement.Header(head + 1, slot, hashOf[head], rootOf(slot), "xts");
+    function next(uint8 gap) public view returns (SuperblockSettlement.Publication memory) {
+        return publication(1, lastSlot + 1 + gap);
     }
 }
 
@@ -84,13 +80,14 @@ contract SuperblockSettlementTest is InvariantTest {
 
     function invariant_OnlyValidSuperblocksProveABlock() external view {
         for (uint64 number = 1; number <= publisher.highest(); number++) {
-            bool proves = settlement.verifyL2Block(number, 1, publisher.slotOf(number), "block", new bytes32[](0));
+            uint64 slot = publisher.slotOf(number);
+            bool proves = settlement.verifyL2Block(number, 1, slot, keccak256(abi.encode(1, slot)), new bytes32[](0));
             vm.assertEq(proves, number <= publisher.head());
         }
     }
 
     function testFuzz_NoProofShowsAnotherBlock(uint256 chainId, bytes32 blockHash, bytes32[] calldata proof) external {
-        vm.assume(chainId != 1 || blockHash != "block");
+        vm.assume(chainId != 1 || blockHash != keccak256(abi.encode(1, 1)));
         publisher.publish(0);
 
         vm.assertEq(settlement.verifyL2Block(1, chainId, 1, blockHash, proof), false);
@@ -99,11 +96,11 @@ contract SuperblockSettlementTest is InvariantTest {
     function testFuzz_AStrangerChangesNothing(address stranger) external {
         vm.assume(stranger != address(publisher));
         publisher.publish(0);
-        SuperblockSettlement.Header memory header = publisher.next(0);
+        SuperblockSettlement.Publication memory next = publisher.next(0);
 
         vm.expectPartialRevert(SuperblockSettlement.NotPublisher.selector);
         vm.prank(stranger);
-        settlement.publish(header);
+        settlement.publish(next.header, next.heads);
 
         vm.expectPartialRevert(SuperblockSettlement.NotSettlementAuthority.selector);
         vm.prank(stranger);

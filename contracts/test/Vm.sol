@@ -18,11 +18,13 @@ interface Vm {
     function assertEq(bool left, bool right) external pure;
     function assertNotEq(bytes32 left, bytes32 right) external pure;
     function chainId(uint256 id) external;
+    function cool(address target) external;
     function eip712HashStruct(string calldata definition, bytes calldata encoded) external pure returns (bytes32);
     function etch(address target, bytes calldata code) external;
     function expectPartialRevert(bytes4 selector) external;
     function expectRevert(bytes calldata revertData) external;
     function getBlockNumber() external view returns (uint256);
+    function getBlockTimestamp() external view returns (uint256);
     function getRecordedLogs() external returns (Log[] memory);
     function parseBytes(string calldata text) external pure returns (bytes memory);
     function prank(address sender) external;
@@ -33,6 +35,7 @@ interface Vm {
     function roll(uint256 number) external;
     function signCompact(uint256 key, bytes32 digest) external pure returns (bytes32 r, bytes32 vs);
     function snapshotState() external returns (uint256);
+    function warp(uint256 timestamp) external;
 }
 
 Vm constant vm = Vm(address(uint160(uint256(keccak256("hevm cheat code")))));

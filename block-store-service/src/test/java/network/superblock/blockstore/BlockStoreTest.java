@@ -194,7 +194,7 @@ class BlockStoreTest {
     assertThat(verdicts.on(block)).isInstanceOf(Accepted.class);
     var ref = new BlockRef(block.number(), block.hash());
     store.send(A, new BlockRequest(A, ref));
-    assertThat(verdicts.recovered(1)).containsExactly(block);
+    assertThat(verdicts.recovered(1)).containsExactly(TestNetwork.signed(block));
   }
 
   /** What its chain has not signed does not get as far as a verdict. */
@@ -213,6 +213,7 @@ class BlockStoreTest {
             Topic.BLOCK, honest.key(), honest.headers(), MessageCodec.encode(sequencer, forged)));
     var impostor = new Impostor(TestNetwork.ID.value(), sequencer, key);
     putsAside("impersonation", () -> store.network.raw().write(impostor.sign(Topic.BLOCK, forged)));
+    putsAside("bad_head_signature", () -> store.send(B, forged));
     var own = b.moveOn("its own");
     store.submit(own);
     assertThat(verdicts.on(own)).isInstanceOf(Accepted.class);

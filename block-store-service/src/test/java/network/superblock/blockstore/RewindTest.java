@@ -26,6 +26,7 @@ import network.superblock.protocol.message.L2Block;
 import network.superblock.protocol.message.LostBundle;
 import network.superblock.protocol.message.RewindReport;
 import network.superblock.protocol.message.XtRequest;
+import network.superblock.testkit.TestNetwork;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
@@ -64,7 +65,7 @@ class RewindTest {
         .containsExactly(
             new LostBundle(old.ref(), List.of(first.id())),
             new LostBundle(tip.ref(), List.of(second.id())));
-    assertThat(archive.find(OP, old.hash())).contains(old);
+    assertThat(archive.find(OP, old.hash())).contains(TestNetwork.signed(old));
     store.stop();
     store.start();
 
@@ -97,7 +98,9 @@ class RewindTest {
     store.send(OP, new RewindReport(OP, common.ref(), later.hash()));
 
     assertThat(next(Rejected.class, common.hash()).reason()).isEqualTo("below_finalized");
-    assertThat(next(Rewound.class, block.hash()).lost()).isEmpty();
+    var rewound = next(Rewound.class, block.hash());
+    assertThat(rewound.lost()).isEmpty();
+    assertThat(rewound.head().signature()).isEqualTo(TestNetwork.signed(block).head());
     op.rewindTo(finalized);
   }
 

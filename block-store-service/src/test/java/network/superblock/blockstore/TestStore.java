@@ -151,8 +151,9 @@ final class TestStore {
     return RunningService.of(requireNonNull(context));
   }
 
+  /** Sends the block with its head signed. */
   void submit(L2Block block) {
-    send(block.chain(), block);
+    send(block.chain(), TestNetwork.signed(block));
   }
 
   /** Sends the candidate block for a vote. */

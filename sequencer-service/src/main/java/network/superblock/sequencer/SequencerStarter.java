@@ -15,6 +15,7 @@ import network.superblock.protocol.sequencer.SequencerInput;
 import network.superblock.protocol.sequencer.SequencerRules;
 import network.superblock.sequencer.building.BlockBuilder;
 import network.superblock.sequencer.building.ClientThreads;
+import network.superblock.sequencer.building.HeadSigner;
 import network.superblock.sequencer.building.TrialRunner;
 import network.superblock.sequencer.kafka.SequencerInputReader;
 import network.superblock.sequencer.kafka.SequencerWriter;
@@ -45,6 +46,7 @@ public final class SequencerStarter {
   private final BlockBuilder builder;
   private final TrialRunner trials;
   private final TopicClients topics;
+  private final HeadSigner heads;
   private final BlockPreconfirmer preconfirmer;
   private final InstantSource clock;
   private final SequencerMonitor monitor;
@@ -55,6 +57,7 @@ public final class SequencerStarter {
       BlockBuilder builder,
       TrialRunner trials,
       TopicClients topics,
+      HeadSigner heads,
       BlockPreconfirmer preconfirmer,
       InstantSource clock,
       SequencerMonitor monitor) {
@@ -63,6 +66,7 @@ public final class SequencerStarter {
     this.builder = builder;
     this.trials = trials;
     this.topics = topics;
+    this.heads = heads;
     this.preconfirmer = preconfirmer;
     this.clock = clock;
     this.monitor = monitor;
@@ -110,7 +114,7 @@ public final class SequencerStarter {
     try {
       var head = head();
       log.info("the execution client's head is block {}", head.head());
-      var outbox = run.opened(new SequencerWriter(topics));
+      var outbox = run.opened(new SequencerWriter(topics, heads));
       var loop = new CompletableFuture<SequencerLoop>();
       var inbox = Inbox.<SequencerInput>start(INBOX, clock, batch -> loop.join().accept(batch));
       inbox

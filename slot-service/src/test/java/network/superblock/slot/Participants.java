@@ -172,7 +172,9 @@ final class Participants {
     var block = new BlockRef(parent.number().next(), hash(parent.toString()));
     heads.put(chain, block);
     var now = network.clock().instant().truncatedTo(ChronoUnit.SECONDS);
-    var head = new ChainHead(block.number(), block.hash(), now, MailboxRoots.EMPTY);
+    var head =
+        TestNetwork.signed(
+            chain, new ChainHead(block.number(), block.hash(), now, MailboxRoots.EMPTY));
     return new BlockVerdict.Accepted(chain, head, parent.hash(), xts, CheckedBy.EVIDENCE);
   }
 

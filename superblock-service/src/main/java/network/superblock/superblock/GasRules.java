@@ -9,6 +9,9 @@ package network.superblock.superblock;
  */
 record GasRules(long max, int bufferPercent) {
 
+  /** L1 takes no transaction with a higher gas limit (EIP-7825). */
+  private static final long MAX_OF_TRANSACTION = 1 << 24;
+
   GasRules {
     if (max < 21_000) {
       throw new IllegalArgumentException("no transaction fits in gas " + max);
@@ -18,7 +21,12 @@ record GasRules(long max, int bufferPercent) {
     }
   }
 
+  /** Returns the most gas that a transaction with so many superblocks may take. */
+  long maxFor(int superblocks) {
+    return Math.min(MAX_OF_TRANSACTION, Math.min(MAX_OF_TRANSACTION, max) * superblocks);
+  }
+
   long limitFor(long estimate, int superblocks) {
-    return Math.min(max * superblocks, estimate + Math.ceilDiv(estimate * bufferPercent, 100));
+    return Math.min(maxFor(superblocks), estimate + Math.ceilDiv(estimate * bufferPercent, 100));
   }
 }

@@ -1,6 +1,7 @@
 package network.superblock.superblock;
 
 import java.math.BigDecimal;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
@@ -10,6 +11,7 @@ import network.superblock.protocol.publishing.PublishingAction;
 import network.superblock.protocol.publishing.PublishingAction.Publish;
 import network.superblock.protocol.publishing.PublishingAction.Resend;
 import network.superblock.protocol.publishing.PublishingAction.WaitForFees;
+import network.superblock.protocol.superblock.Publication;
 import network.superblock.protocol.superblock.SuperblockHeader;
 import network.superblock.service.failpoint.Failpoints;
 import network.superblock.service.postgres.TopicPositions.Lease;
@@ -31,6 +33,9 @@ import org.springframework.stereotype.Component;
 final class PublicationSender {
 
   private static final Logger log = LoggerFactory.getLogger(PublicationSender.class);
+
+  /** Nodes relay no transaction above 128 KiB, and a head takes 224 bytes. */
+  private static final int MAX_HEADS = 500;
 
   private final SettlementStore store;
   private final SettlementWriter l1;
@@ -57,7 +62,7 @@ final class PublicationSender {
   Optional<PublishingStatus> carryOut(
       Lease lease, PublishingAction action, Optional<StoredAttempt> stored, L1View view) {
     return switch (action) {
-      case Publish publish -> publish(lease, publish, publish.headers(), view);
+      case Publish publish -> publish(lease, publish, fitting(publish.headers()), view);
       case Resend _ -> send(lease, stored.orElseThrow(), SendOutcome.REPEATED, view);
       case WaitForFees(var next, var market) ->
           Optional.of(
@@ -82,18 +87,32 @@ final class PublicationSender {
     return l1.receipt(transaction);
   }
 
+  /** Loads the first superblocks whose heads fit into one transaction, and at least one. */
+  private List<Publication> fitting(List<SuperblockHeader> headers) {
+    var batch = new ArrayList<Publication>();
+    var heads = 0;
+    for (var header : headers) {
+      var next = store.publication(header).blockOptional().orElseThrow();
+      heads += next.heads().size();
+      if (heads > MAX_HEADS && !batch.isEmpty()) {
+        break;
+      }
+      batch.add(next);
+    }
+    return batch;
+  }
+
   private Optional<PublishingStatus> publish(
-      Lease lease, Publish publish, List<SuperblockHeader> headers, L1View view) {
-    var estimate = l1.estimate(headers, view.latest());
-    if (estimate instanceof GasAnswer.Estimated(var needed)
-        && needed <= gas.max() * headers.size()) {
-      var gasLimit = gas.limitFor(needed, headers.size());
+      Lease lease, Publish publish, List<Publication> batch, L1View view) {
+    var estimate = l1.estimate(batch, view.latest());
+    if (estimate instanceof GasAnswer.Estimated(var needed) && needed <= gas.maxFor(batch.size())) {
+      var gasLimit = gas.limitFor(needed, batch.size());
       var attempt =
           new StoredAttempt(
               publish.nonce(),
               publish.ordinal(),
-              headers.getLast().hash(),
-              l1.sign(headers, publish.nonce(), publish.fee(), gasLimit),
+              batch.getLast().header().hash(),
+              l1.sign(batch, publish.nonce(), publish.fee(), gasLimit),
               publish.fee(),
               gasLimit,
               view.latest().number(),
@@ -106,19 +125,19 @@ final class PublicationSender {
           publish.ordinal() == 1 ? SendOutcome.FIRST : SendOutcome.REPLACEMENT,
           view);
     }
-    // One bad superblock must not hold up those before it. Older contracts also lack publishAll.
-    if (headers.size() > 1) {
-      return publish(lease, publish, headers.subList(0, 1), view);
+    // One bad superblock must not hold up those before it.
+    if (batch.size() > 1) {
+      return publish(lease, publish, batch.subList(0, 1), view);
     }
 
     metrics.sending(SendOutcome.REVERTING);
     var reason =
         switch (estimate) {
           case GasAnswer.Estimated(var needed) ->
-              "it takes %s gas, %s are allowed".formatted(needed, gas.max());
+              "it takes %s gas, %s are allowed".formatted(needed, gas.maxFor(1));
           case GasAnswer.Reverts(var revert) -> "the contract refuses it: " + revert.text();
         };
-    return Optional.of(new Stuck(headers.getFirst().number(), reason));
+    return Optional.of(new Stuck(batch.getFirst().header().number(), reason));
   }
 
   private Optional<PublishingStatus> send(

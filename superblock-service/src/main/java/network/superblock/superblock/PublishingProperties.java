@@ -27,7 +27,7 @@ import org.springframework.validation.annotation.Validated;
  * @param bumpPercent how much higher; nodes refuse less than 10
  * @param maxFeeGwei never more for a unit of gas, in gwei
  * @param maxPriorityFeeGwei never more than this of it for the block's producer, in gwei
- * @param maxGas never more gas for one superblock
+ * @param maxGas never more gas for one superblock; each of its heads takes about 17,000
  * @param gasBufferPercent how much more gas than estimated is allowed
  * @param retention how long a superblock can be gone back to after it became final; no shorter than
  *     settlement may roll back
@@ -44,7 +44,7 @@ public record PublishingProperties(
     @DefaultValue("20") int bumpPercent,
     @DefaultValue("200") long maxFeeGwei,
     @DefaultValue("10") long maxPriorityFeeGwei,
-    @DefaultValue("500000") long maxGas,
+    @DefaultValue("10000000") long maxGas,
     @DefaultValue("25") int gasBufferPercent,
     @DefaultValue("7d") @DurationMin(nanos = 1) Duration retention) {
 

@@ -19,6 +19,7 @@ import network.superblock.ethereum.Hash32;
 import network.superblock.ethereum.block.BlockRef;
 import network.superblock.protocol.SuperblockNumber;
 import network.superblock.protocol.message.ChainHead;
+import network.superblock.protocol.message.HeadSignature;
 import network.superblock.protocol.message.ProtocolMessage;
 import network.superblock.protocol.message.SettlementEvent;
 import network.superblock.protocol.message.SettlementEvent.RollBackFinalized;
@@ -298,6 +299,36 @@ class SuperblockServiceTest {
     heal(lastValid, next);
     assertThat(fixture.superblock(forged.built().hash()).get("status").asString())
         .isEqualTo("ROLLED_BACK");
+  }
+
+  /** slot-service's key changes what a rollup has signed. */
+  @Test
+  void publishesNoInventedHeadAndGoesOnEvenAfterTheRollBackWindow() {
+    var lastValid = fixture.build();
+    fixture.mineUntil(number(lastValid), "FINALIZED");
+    var slot = fixture.script.build();
+    var built = slot.built();
+    var heads = new TreeMap<>(built.heads());
+    heads.computeIfPresent(
+        SlotScript.B,
+        (_, head) -> head.with(new HeadSignature(1, Hash32.ZERO, head.signature().signature())));
+    fixture.write(
+        slot.closedWith(
+            new Built(built.number(), built.hash(), built.parentHash(), heads, built.xts())));
+    fixture
+        .await()
+        .until(
+            () -> fixture.json("/api/v1/settlement").toString(),
+            status -> status.contains("HeadNotSigned(chainId: 88888"));
+
+    fixture.l1.call("evm_increaseTime", Duration.ofDays(4).toSeconds());
+    fixture.l1.rollBack(new SuperblockNumber(number(lastValid)));
+    fixture.l1.mine(4);
+    fixture.rollBack(awaitRollBack(slot));
+
+    var again = fixture.build();
+    assertThat(number(again)).isEqualTo(number(slot));
+    fixture.mineUntil(number(again), "FINALIZED");
   }
 
   private void awaitHalt(long lastValid, String reason) {

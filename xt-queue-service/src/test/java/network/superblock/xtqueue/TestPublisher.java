@@ -145,7 +145,7 @@ final class TestPublisher implements AutoCloseable {
     tell(
         new BlockVerdict.Accepted(
             chain,
-            head,
+            TestNetwork.signed(chain, head),
             parent.hash(),
             List.of(),
             BlockVerdict.CheckedBy.EVIDENCE,

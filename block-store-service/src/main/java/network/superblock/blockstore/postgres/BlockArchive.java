@@ -5,7 +5,6 @@ import static java.util.Objects.requireNonNull;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
-import java.util.Objects;
 import java.util.Optional;
 import network.superblock.blockstore.postgres.BlockQueries.BlockBody;
 import network.superblock.ethereum.ChainId;
@@ -68,11 +67,9 @@ public final class BlockArchive {
         rewinds
             .base(chain, query.base())
             .map(row ->
-                new ChainHead(
-                    query.base(),
-                    row.hash(),
-                    Objects.requireNonNullElse(row.sealedAt(), Instant.EPOCH),
-                    MailboxRoots.EMPTY))
+                row.verdict() == null
+                    ? new ChainHead(query.base(), row.hash(), Instant.EPOCH, MailboxRoots.EMPTY)
+                    : row.verdict().head().with(MailboxRoots.EMPTY))
             .blockOptional(TIMEOUT);
     // A report that drops nothing costs its sender nothing, so it must not load any xT.
     if (isRepeated

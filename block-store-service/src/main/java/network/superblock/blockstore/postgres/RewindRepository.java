@@ -4,6 +4,7 @@ import java.time.Instant;
 import network.superblock.ethereum.BlockNumber;
 import network.superblock.ethereum.ChainId;
 import network.superblock.ethereum.Hash32;
+import network.superblock.protocol.message.BlockVerdict.Accepted;
 import network.superblock.protocol.message.L2Block;
 import network.superblock.service.postgres.JsonRows;
 import org.jspecify.annotations.Nullable;
@@ -15,8 +16,8 @@ import reactor.core.publisher.Mono;
 /** The statements that prepare and carry out the rewinds of OP rollups. */
 interface RewindRepository extends Repository<PlacementRow, Long> {
 
-  /** The block that stays. Its timestamp is null if it is the anchor, which has no row. */
-  record BaseRow(Hash32 hash, @Nullable Instant sealedAt) {}
+  /** The block that stays. It has no verdict if it has no row: it is the anchor, or too old. */
+  record BaseRow(Hash32 hash, @Nullable Accepted verdict) {}
 
   record DroppedRow(L2Block message) {}
 
@@ -44,7 +45,7 @@ interface RewindRepository extends Repository<PlacementRow, Long> {
 
   @Query(
       """
-      SELECT child.parent_hash AS hash, base.sealed_at FROM block child
+      SELECT child.parent_hash AS hash, base.verdict FROM block child
       LEFT JOIN block base ON (base.chain_id, base.hash) = (child.chain_id, child.parent_hash)
       WHERE child.chain_id = :chain AND child.number = :base + 1
       """)

@@ -3,6 +3,7 @@ package network.superblock.contracts;
 import static java.nio.charset.StandardCharsets.US_ASCII;
 
 import java.math.BigInteger;
+import java.util.Arrays;
 import java.util.List;
 import java.util.stream.Stream;
 import network.superblock.ethereum.Address;
@@ -13,6 +14,7 @@ import network.superblock.ethereum.abi.AbiWord;
 import network.superblock.ethereum.hash.Keccak256;
 import network.superblock.protocol.RollupKind;
 import network.superblock.protocol.mailbox.MailboxMessage;
+import network.superblock.protocol.superblock.Publication;
 import network.superblock.protocol.superblock.SuperblockHeader;
 import org.web3j.abi.FunctionEncoder;
 import org.web3j.abi.datatypes.Bool;
@@ -106,6 +108,20 @@ final class Abi {
               typed(h.source(), h.sender(), h.receiver(), h.session(), h.label(), data));
       case SuperblockHeader(var number, var slot, var parent, var blocks, var xts) ->
           new StaticStruct(typed(number.value(), slot.value(), parent, blocks, xts));
+      case Publication(var header, var heads) -> new DynamicStruct(typed(header, heads));
+      case Publication.SignedHead(var chain, var block, var head) -> {
+        // The contract refuses zeros by name, like any other wrong signature.
+        var signature = Arrays.copyOf(head.signature().toArray(), 2 * AbiWord.SIZE);
+        yield new StaticStruct(
+            typed(
+                chain,
+                block.number().value(),
+                block.hash(),
+                head.mailboxRoots(),
+                head.rewinds(),
+                Hash32.of(Arrays.copyOf(signature, AbiWord.SIZE)),
+                Hash32.of(Arrays.copyOfRange(signature, AbiWord.SIZE, signature.length))));
+      }
       default -> throw new IllegalArgumentException("no ABI type for " + value.getClass());
     };
   }

@@ -90,6 +90,15 @@ enum ContractArtifact {
     return log.topics().isEmpty() ? "" : events.getOrDefault(log.topics().getFirst(), "");
   }
 
+  /** Returns the first topic of the event's logs. */
+  Hash32 topic(String event) {
+    return events.entrySet().stream()
+        .filter(each -> each.getValue().equals(event))
+        .findFirst()
+        .orElseThrow()
+        .getKey();
+  }
+
   /** Finds an error's ABI entry in any of the contracts. */
   static Optional<JsonNode> error(Bytes selector) {
     return Stream.of(values())

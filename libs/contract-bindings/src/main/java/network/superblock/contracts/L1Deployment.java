@@ -4,6 +4,7 @@ import java.util.List;
 import network.superblock.ethereum.Address;
 import network.superblock.ethereum.Bytes;
 import network.superblock.ethereum.Hash32;
+import network.superblock.protocol.NetworkId;
 
 /** The contracts on L1. */
 public record L1Deployment(Address registry, Address settlement) {
@@ -27,9 +28,10 @@ public record L1Deployment(Address registry, Address settlement) {
    *
    * @param owner of the registry, and the settlement authority
    */
-  public static List<Bytes> creations(Address owner, Address publisher, Hash32 genesisHash) {
+  public List<Bytes> creations(
+      Address owner, Address publisher, Hash32 genesisHash, NetworkId network) {
     return List.of(
         RegistryContract.creation(owner),
-        SettlementContract.creation(publisher, owner, genesisHash));
+        SettlementContract.creation(publisher, owner, genesisHash, registry, network));
   }
 }

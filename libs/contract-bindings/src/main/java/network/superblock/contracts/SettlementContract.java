@@ -2,6 +2,7 @@ package network.superblock.contracts;
 
 import static network.superblock.contracts.ContractArtifact.SETTLEMENT;
 
+import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
 import network.superblock.ethereum.Address;
@@ -10,9 +11,11 @@ import network.superblock.ethereum.ChainId;
 import network.superblock.ethereum.Hash32;
 import network.superblock.ethereum.block.BlockRef;
 import network.superblock.ethereum.block.ContractLog;
+import network.superblock.protocol.NetworkId;
 import network.superblock.protocol.Slot;
 import network.superblock.protocol.SuperblockNumber;
 import network.superblock.protocol.publishing.SettlementLog;
+import network.superblock.protocol.superblock.Publication;
 import network.superblock.protocol.superblock.SuperblockHeader;
 
 /**
@@ -28,6 +31,13 @@ public final class SettlementContract {
   /** The contract stores these fields of each superblock. */
   public record StoredFields(Hash32 hash, Hash32 blocksRoot, Slot slot) {}
 
+  /** The first topics of the events that {@link #event} reads. Those of the heads are many more. */
+  public static final List<Hash32> SUPERBLOCK_TOPICS =
+      List.of(
+          SETTLEMENT.topic("SuperblockPublished"),
+          SETTLEMENT.topic("RolledBack"),
+          SETTLEMENT.topic("PublisherChanged"));
+
   private SettlementContract() {}
 
   /**
@@ -36,26 +46,36 @@ public final class SettlementContract {
    * @param publisher may publish
    * @param authority may roll back and replace the publisher
    * @param genesisHash the hash of superblock 0, not zero
+   * @param registry knows the keys that sign the rollups' heads; it need not be deployed yet
+   * @param network the heads are signed for this network
    */
-  public static Bytes creation(Address publisher, Address authority, Hash32 genesisHash) {
-    return SETTLEMENT.creation(publisher, authority, genesisHash);
+  public static Bytes creation(
+      Address publisher,
+      Address authority,
+      Hash32 genesisHash,
+      Address registry,
+      NetworkId network) {
+    return SETTLEMENT.creation(publisher, authority, genesisHash, registry, network.value());
   }
 
   /** Appends a superblock. Only the publisher may. */
-  public static Bytes publish(SuperblockHeader header) {
-    return SETTLEMENT.call("publish", header);
+  public static Bytes publish(Publication superblock) {
+    return SETTLEMENT.call("publish", superblock.header(), superblock.heads());
   }
 
   /** Appends superblocks in order, all or none. A single one takes the cheaper call. */
-  public static Bytes publish(List<SuperblockHeader> headers) {
-    if (headers.size() == 1) {
-      return publish(headers.getFirst());
+  public static Bytes publish(List<Publication> superblocks) {
+    if (superblocks.size() == 1) {
+      return publish(superblocks.getFirst());
     }
 
-    return SETTLEMENT.call("publishAll", headers);
+    return SETTLEMENT.call("publishAll", superblocks);
   }
 
-  /** Makes {@code lastValid} the head again. Only the settlement authority may. */
+  /**
+   * Makes {@code lastValid} the head again. Only the settlement authority may, and only in the
+   * window.
+   */
   public static Bytes rollBack(SuperblockNumber lastValid) {
     return SETTLEMENT.call("rollBack", lastValid.value());
   }
@@ -73,6 +93,12 @@ public final class SettlementContract {
 
   public static ContractCall<Long> rollBackCount() {
     return SETTLEMENT.query(AbiValues::number, "rollBackCount");
+  }
+
+  /** Until when, by L1's clock, a published superblock can be rolled back. */
+  public static ContractCall<Instant> rollBackDeadline(SuperblockNumber number) {
+    return SETTLEMENT.query(
+        v -> Instant.ofEpochSecond(v.number()), "rollBackDeadline", number.value());
   }
 
   public static ContractCall<Address> publisher() {

@@ -36,6 +36,7 @@ class MerkleProofTest {
 
   private static TestChain l1;
   private static List<Tree> trees;
+  private static Address registry;
 
   private Address owner;
   private Address settlement;
@@ -44,6 +45,8 @@ class MerkleProofTest {
   static void startNode() throws IOException {
     l1 = TestChain.start(1337);
     trees = trees();
+    var chains = trees.stream().flatMap(tree -> tree.leaves().stream()).map(Leaf::chain);
+    registry = TestSettlement.registry(l1, chains.distinct().toList());
   }
 
   @AfterAll
@@ -54,7 +57,10 @@ class MerkleProofTest {
   @BeforeEach
   void deploy() {
     owner = l1.newAccount();
-    settlement = l1.deploy(owner, SettlementContract.creation(owner, owner, GENESIS));
+    settlement =
+        l1.deploy(
+            owner,
+            SettlementContract.creation(owner, owner, GENESIS, registry, TestSettlement.NETWORK));
   }
 
   @Test
@@ -114,7 +120,9 @@ class MerkleProofTest {
 
   private void publish(Tree tree) {
     var header = new SuperblockHeader(FIRST, new Slot(1), GENESIS, tree.root(), AbiWord.of(0));
-    l1.send(owner, settlement, SettlementContract.publish(header));
+    var blocks = new TreeMap<ChainId, BlockRef>();
+    tree.leaves().forEach(leaf -> blocks.put(leaf.chain(), leaf.block()));
+    l1.send(owner, settlement, SettlementContract.publish(TestSettlement.signed(header, blocks)));
   }
 
   private boolean verify(

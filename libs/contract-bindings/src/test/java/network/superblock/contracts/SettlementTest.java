@@ -20,8 +20,8 @@ import network.superblock.protocol.Slot;
 import network.superblock.protocol.SuperblockNumber;
 import network.superblock.protocol.XtId;
 import network.superblock.protocol.publishing.SettlementLog;
+import network.superblock.protocol.superblock.Publication;
 import network.superblock.protocol.superblock.Superblock;
-import network.superblock.protocol.superblock.SuperblockHeader;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
@@ -33,6 +33,7 @@ class SettlementTest {
   private static final Hash32 GENESIS = AbiWord.of(0x9e);
 
   private static TestChain l1;
+  private static Address registry;
 
   private Address publisher;
   private Address authority;
@@ -41,6 +42,7 @@ class SettlementTest {
   @BeforeAll
   static void startNode() {
     l1 = TestChain.start(1337);
+    registry = TestSettlement.registry(l1, List.of(new ChainId(77777), new ChainId(88888)));
   }
 
   @AfterAll
@@ -52,7 +54,11 @@ class SettlementTest {
   void deploy() {
     publisher = l1.newAccount();
     authority = l1.newAccount();
-    settlement = l1.deploy(publisher, SettlementContract.creation(publisher, authority, GENESIS));
+    settlement =
+        l1.deploy(
+            publisher,
+            SettlementContract.creation(
+                publisher, authority, GENESIS, registry, TestSettlement.NETWORK));
   }
 
   @Test
@@ -74,7 +80,7 @@ class SettlementTest {
     assertThat(l1.read(settlement, SettlementContract.superblock(first.number())))
         .isEqualTo(
             new SettlementContract.StoredFields(first.hash(), first.blocksRoot(), first.slot()));
-    assertThat(SettlementContract.event(logs.getFirst()))
+    assertThat(SettlementContract.event(logs.getLast()))
         .contains(new SettlementLog.Published(first.header(), first.hash()));
   }
 
@@ -86,8 +92,8 @@ class SettlementTest {
     assertThat(l1.refusal(publisher, settlement, withGap).text()).startsWith("NumberNotNext");
     assertThat(l1.refusal(authority, settlement, SettlementContract.publish(headers)).text())
         .startsWith("NotPublisher");
-    assertThat(l1.send(publisher, settlement, SettlementContract.publish(headers))).hasSize(3);
-    assertThat(head()).isEqualTo(head(3, headers.getLast().hash(), 3));
+    assertThat(l1.send(publisher, settlement, SettlementContract.publish(headers))).hasSize(3 * 3);
+    assertThat(head()).isEqualTo(head(3, headers.getLast().header().hash(), 3));
   }
 
   @Test
@@ -118,19 +124,19 @@ class SettlementTest {
   }
 
   /** Returns the gas for each superblock, rounded up to thousands. */
-  private long gasOf(List<SuperblockHeader> headers) {
+  private long gasOf(List<Publication> headers) {
     var sending = new TestChain.Sending(publisher, settlement, SettlementContract.publish(headers));
     var outcome = l1.block(List.of(sending)).getFirst();
     assertThat(outcome.refusal()).isEmpty();
     return Math.ceilDiv(outcome.gasUsed(), 1000L * headers.size()) * 1000;
   }
 
-  private static List<SuperblockHeader> chain(int length) {
+  private static List<Publication> chain(int length) {
     return Stream.iterate(
             superblock(1, 1, GENESIS),
             last -> superblock(last.number().value() + 1, last.slot().value() + 1, last.hash()))
         .limit(length)
-        .map(Superblock::header)
+        .map(SettlementTest::signed)
         .toList();
   }
 
@@ -159,7 +165,7 @@ class SettlementTest {
 
   @Test
   void letsOnlyThePublisherPublish() {
-    var input = SettlementContract.publish(superblock(1, 5, GENESIS).header());
+    var input = SettlementContract.publish(signed(superblock(1, 5, GENESIS)));
 
     assertThat(l1.refusal(authority, settlement, input).text())
         .isEqualTo("NotPublisher(caller: " + authority + ")");
@@ -234,7 +240,7 @@ class SettlementTest {
   }
 
   private List<ContractLog> publish(Superblock superblock) {
-    return l1.send(publisher, settlement, SettlementContract.publish(superblock.header()));
+    return l1.send(publisher, settlement, SettlementContract.publish(signed(superblock)));
   }
 
   private List<ContractLog> rollBack(long lastValid) {
@@ -242,7 +248,7 @@ class SettlementTest {
   }
 
   private String refusal(Superblock superblock) {
-    var input = SettlementContract.publish(superblock.header());
+    var input = SettlementContract.publish(signed(superblock));
     return l1.refusal(publisher, settlement, input).text();
   }
 
@@ -264,6 +270,10 @@ class SettlementTest {
         parent,
         blocks,
         List.of(new XtId(AbiWord.of(number + slot))));
+  }
+
+  private static Publication signed(Superblock superblock) {
+    return TestSettlement.signed(superblock.header(), superblock.blocks());
   }
 
   private static SuperblockNumber number(long number) {

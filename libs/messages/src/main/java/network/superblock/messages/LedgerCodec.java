@@ -28,6 +28,7 @@ import network.superblock.protocol.mailbox.MailboxRoots;
 import network.superblock.protocol.mailbox.PairRoots;
 import network.superblock.protocol.message.ChainHead;
 import network.superblock.protocol.message.CommittedBundle;
+import network.superblock.protocol.message.HeadSignature;
 import network.superblock.protocol.message.L1BlockRef;
 import network.superblock.protocol.message.Ledger;
 import network.superblock.protocol.message.Rewinds;
@@ -209,6 +210,9 @@ final class LedgerCodec {
                 .setPeerChainId(write(peer))
                 .setInbox(write(roots.inbox()))
                 .setOutbox(write(roots.outbox())));
+    if (!head.signature().equals(HeadSignature.NONE)) {
+      out.setSignature(BlockCodec.toWire(head.signature()));
+    }
     return out.build();
   }
 
@@ -225,7 +229,8 @@ final class LedgerCodec {
                 pair -> chainId(pair.getPeerChainId(), "peer_chain_id"),
                 pair ->
                     new PairRoots(
-                        hash(pair.getInbox(), "inbox"), hash(pair.getOutbox(), "outbox")))));
+                        hash(pair.getInbox(), "inbox"), hash(pair.getOutbox(), "outbox")))),
+        BlockCodec.fromWire(in.hasSignature(), in.getSignature()));
   }
 
   static SortedMap<ChainId, ChainHead> heads(List<RollupV1.ChainHead> in) {

@@ -40,6 +40,7 @@ import network.superblock.protocol.message.ChainHead;
 import network.superblock.protocol.message.CircBatch;
 import network.superblock.protocol.message.CircMessage;
 import network.superblock.protocol.message.CommittedBundle;
+import network.superblock.protocol.message.HeadSignature;
 import network.superblock.protocol.message.IdleReport;
 import network.superblock.protocol.message.InputOffsets;
 import network.superblock.protocol.message.L1BlockRef;
@@ -154,6 +155,11 @@ public final class Samples {
     all.put("request_seal-empty", new RequestSeal(SLOT, List.of()));
     all.put("l2_block", block());
     all.put("l2_block-bare", bareBlock());
+    all.put(
+        "l2_block-signed",
+        bareBlock()
+            .withHead(
+                new HeadSignature(2, hash(0x71), hash(0x72).bytes().concat(hash(0x73).bytes()))));
     all.put("l2_block-candidate", new CandidateBlock(INSTANCE, new VoteNumber(2), block()));
     all.put("l2_block_request", new BlockRequest(A, HEAD_OF_A));
     all.put("sequencer_claim", new SequencerClaim(A, new Term(4), "sequencer-0"));

@@ -11,6 +11,7 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.stream.IntStream;
 import network.superblock.ethereum.BlockNumber;
+import network.superblock.ethereum.Bytes;
 import network.superblock.ethereum.ChainId;
 import network.superblock.ethereum.Hash32;
 import network.superblock.ethereum.block.BlockRef;
@@ -25,6 +26,7 @@ import network.superblock.protocol.mailbox.MailboxRoots;
 import network.superblock.protocol.mailbox.PairRoots;
 import network.superblock.protocol.message.ChainHead;
 import network.superblock.protocol.message.CommittedBundle;
+import network.superblock.protocol.message.HeadSignature;
 import network.superblock.protocol.message.InputOffsets;
 import network.superblock.protocol.message.L1BlockRef;
 import network.superblock.protocol.message.Ledger;
@@ -41,10 +43,12 @@ class StartSlotSizeTest {
   private static final Sender SENDER = Sender.parse("slot-service/a");
   private static final int CHAINS = 1_000;
   private static final Instant BLOCK_TIME = Instant.ofEpochSecond(1_800_000_000);
+  private static final HeadSignature SIGNED =
+      new HeadSignature(1, Hash32.ZERO, Bytes.of(new byte[64]));
 
   /** The sizes that ARCHITECTURE.md names. */
   @ParameterizedTest
-  @CsvSource({"0, 0, 200000", "13, 0, 1200000", "60, 0, 5050000", "13, 20000, 4100000"})
+  @CsvSource({"0, 0, 410000", "13, 0, 1410000", "60, 0, 5260000", "13, 20000, 4310000"})
   void fitsItsTopicWithAThousandChains(int pairsOfAChain, int unsettled, int atMost) {
     var start = start(pairsOfAChain, unsettled);
     var bytes = MessageCodec.encode(SENDER, start);
@@ -72,9 +76,9 @@ class StartSlotSizeTest {
     for (var i = 0; i < CHAINS; i++) {
       var number = new BlockNumber(1_000_000 + i);
       var settled =
-          new ChainHead(number, hash("block", i, 0), BLOCK_TIME, mailbox(i, pairsOfAChain));
+          new ChainHead(number, hash("block", i, 0), BLOCK_TIME, mailbox(i, pairsOfAChain), SIGNED);
       var accepted =
-          new ChainHead(number.next(), hash("block", i, 1), BLOCK_TIME, MailboxRoots.EMPTY);
+          new ChainHead(number.next(), hash("block", i, 1), BLOCK_TIME, MailboxRoots.EMPTY, SIGNED);
       heads.put(chain(i), accepted.ref());
       rollups.put(
           chain(i),

@@ -20,6 +20,7 @@ import network.superblock.protocol.message.SequencerClaim;
 import network.superblock.protocol.message.Vote;
 import network.superblock.protocol.message.VoteWithdrawn;
 import network.superblock.protocol.sequencer.OwnTopic;
+import network.superblock.sequencer.building.HeadSigner;
 import network.superblock.service.failpoint.Failpoints;
 import network.superblock.service.kafka.OutgoingMessage;
 import network.superblock.service.kafka.TopicClients;
@@ -40,11 +41,13 @@ public final class SequencerWriter implements AutoCloseable {
   private static final Duration PATIENCE = Duration.ofDays(7);
 
   private final TopicWriter writer;
+  private final HeadSigner heads;
   private final List<OutgoingMessage> pending = new ArrayList<>();
   private final ExecutorService thread =
       Executors.newSingleThreadExecutor(Thread.ofPlatform().daemon().name("outbox").factory());
 
-  public SequencerWriter(TopicClients topics) {
+  public SequencerWriter(TopicClients topics, HeadSigner heads) {
+    this.heads = heads;
     this.writer = topics.writer("sequencer", PATIENCE);
   }
 
@@ -108,7 +111,7 @@ public final class SequencerWriter implements AutoCloseable {
 
   private CompletableFuture<?> begin(List<OutgoingMessage> batch) {
     try {
-      return writer.append(batch);
+      return writer.append(heads.signed(batch));
     } catch (RuntimeException e) {
       return CompletableFuture.failedFuture(e);
     }

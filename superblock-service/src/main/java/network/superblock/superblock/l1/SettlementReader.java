@@ -106,7 +106,7 @@ public final class SettlementReader {
     var events = new ArrayList<L1Event>();
     for (var from = first; from <= last; from += logRange) {
       var to = Math.min(last, from + logRange - 1);
-      for (var placed : client.logs(settlement, from, to)) {
+      for (var placed : client.logs(settlement, SettlementContract.SUPERBLOCK_TOPICS, from, to)) {
         var where = new L1Inclusion(placed.transaction(), placed.block());
         SettlementContract.event(placed.log())
             .ifPresent(log -> events.add(new L1Event(log, where)));

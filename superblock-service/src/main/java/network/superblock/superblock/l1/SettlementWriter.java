@@ -20,7 +20,7 @@ import network.superblock.ethereum.transaction.Wei;
 import network.superblock.protocol.message.L1BlockRef;
 import network.superblock.protocol.publishing.GasFee;
 import network.superblock.protocol.publishing.Nonce;
-import network.superblock.protocol.superblock.SuperblockHeader;
+import network.superblock.protocol.superblock.Publication;
 import network.superblock.service.lifecycle.UnavailableException;
 import network.superblock.superblock.PublishingProperties;
 import org.springframework.stereotype.Component;
@@ -48,7 +48,7 @@ public final class SettlementWriter {
   }
 
   /** Tries the publication on a given block: a lagging node's newest one would refuse it. */
-  public GasAnswer estimate(List<SuperblockHeader> headers, L1BlockRef at) {
+  public GasAnswer estimate(List<Publication> superblocks, L1BlockRef at) {
     var request =
         Transaction.createFunctionCallTransaction(
             publisher.address().toString(),
@@ -56,7 +56,7 @@ public final class SettlementWriter {
             null,
             null,
             settlement.toString(),
-            SettlementContract.publish(headers).toString());
+            SettlementContract.publish(superblocks).toString());
     var block = Hex.of(at.number());
     return client.ask(rpc -> {
       try {
@@ -72,8 +72,7 @@ public final class SettlementWriter {
   }
 
   /** The same arguments give the same transaction. */
-  public L1Transaction sign(
-      List<SuperblockHeader> headers, Nonce nonce, GasFee fee, long gasLimit) {
+  public L1Transaction sign(List<Publication> superblocks, Nonce nonce, GasFee fee, long gasLimit) {
     var body =
         network.superblock.ethereum.transaction.Transaction.call(
             nonce.value(),
@@ -81,7 +80,7 @@ public final class SettlementWriter {
             Wei.of(fee.max()),
             Wei.of(fee.priority()),
             settlement,
-            SettlementContract.publish(headers));
+            SettlementContract.publish(superblocks));
     var chain = new ChainId(Long.decode(client.get(Web3j::ethChainId)));
     var signed = SignedTransaction.sign(body, publisher, chain);
     return new L1Transaction(signed.hash(), signed.raw());

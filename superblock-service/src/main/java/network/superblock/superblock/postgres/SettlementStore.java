@@ -17,6 +17,8 @@ import network.superblock.protocol.publishing.PublishAttempt.Delivery;
 import network.superblock.protocol.publishing.RollBackHold;
 import network.superblock.protocol.publishing.StoredSettlement;
 import network.superblock.protocol.publishing.StoredSettlement.SuperblockRef;
+import network.superblock.protocol.superblock.Publication;
+import network.superblock.protocol.superblock.SuperblockHeader;
 import network.superblock.service.postgres.JsonRows;
 import network.superblock.service.postgres.TopicPositions.Lease;
 import network.superblock.superblock.SuperblockFault;
@@ -132,6 +134,16 @@ public final class SettlementStore {
       return Mono.just(Optional.of(genesis.hash()));
     }
     return superblocks.valid(number).map(row -> row.ref().hash()).singleOptional();
+  }
+
+  /**
+   * Adds the signed heads to a superblock that waits to be published. It fails with a {@link
+   * DamagedSuperblockException} if they are gone.
+   */
+  public Mono<Publication> publication(SuperblockHeader header) {
+    return superblocks
+        .validWithSlotEnd(header.number())
+        .map(row -> Publication.of(header, row.heads()));
   }
 
   /** Applies the changes in order and adds their events, in one transaction. */

@@ -3,14 +3,18 @@ package network.superblock.superblock.postgres;
 import static java.util.Objects.requireNonNull;
 
 import java.util.Optional;
+import java.util.SortedMap;
 import java.util.function.Supplier;
 import network.superblock.ethereum.Bytes;
+import network.superblock.ethereum.ChainId;
 import network.superblock.ethereum.Hash32;
 import network.superblock.protocol.Slot;
 import network.superblock.protocol.SuperblockNumber;
+import network.superblock.protocol.message.ChainHead;
 import network.superblock.protocol.message.L1BlockRef;
 import network.superblock.protocol.message.SettlementEvent.RollBackFinalized;
 import network.superblock.protocol.message.SettlementEvent.SettledState;
+import network.superblock.protocol.message.SlotRecord.Outcome;
 import network.superblock.protocol.message.SlotRecord.SlotClosed;
 import network.superblock.protocol.publishing.L1Inclusion;
 import network.superblock.protocol.publishing.StoredSettlement.SuperblockRef;
@@ -69,6 +73,12 @@ record SuperblockRow(
         Optional.ofNullable(slotClosed)
             .map(ProtocolConverters::decode)
             .map(SlotClosed.class::cast));
+  }
+
+  /** Returns the heads that it settles. Only a final or a void superblock may be pruned. */
+  SortedMap<ChainId, ChainHead> heads() {
+    var closed = closed();
+    return read(() -> ((Outcome.Built) closed.orElseThrow().outcome()).heads());
   }
 
   SettledState settledState() {

@@ -4,24 +4,34 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import java.io.IOException;
+import java.time.Instant;
 import java.util.List;
 import java.util.Map;
+import java.util.TreeMap;
 import network.superblock.clients.l1.L1Client;
 import network.superblock.clients.l1.L1Properties;
 import network.superblock.ethereum.Address;
+import network.superblock.ethereum.BlockNumber;
 import network.superblock.ethereum.Hash32;
 import network.superblock.ethereum.abi.AbiWord;
 import network.superblock.protocol.Slot;
 import network.superblock.protocol.SuperblockNumber;
+import network.superblock.protocol.mailbox.MailboxRoots;
+import network.superblock.protocol.message.ChainHead;
 import network.superblock.protocol.publishing.GasFee;
 import network.superblock.protocol.publishing.L1View;
 import network.superblock.protocol.publishing.Nonce;
 import network.superblock.protocol.publishing.SettlementLog;
 import network.superblock.protocol.publishing.StoredSettlement.SuperblockRef;
+import network.superblock.protocol.superblock.BlocksTree;
+import network.superblock.protocol.superblock.HeadDomain;
+import network.superblock.protocol.superblock.Publication;
 import network.superblock.protocol.superblock.SuperblockHeader;
 import network.superblock.service.lifecycle.UnavailableException;
 import network.superblock.superblock.PublishingProperties;
+import network.superblock.superblock.check.SlotScript;
 import network.superblock.testkit.LaggingBalancer;
+import network.superblock.testkit.TestNetwork;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -35,6 +45,10 @@ class SettlementOnL1Test {
 
   private static final GasFee FEE = new GasFee(5_000_000_000L, 1_000_000_000L);
   private static final long GAS = 200_000;
+  private static final ChainHead HEAD =
+      TestNetwork.signed(
+          SlotScript.A,
+          new ChainHead(new BlockNumber(7), AbiWord.of(5), Instant.EPOCH, MailboxRoots.EMPTY));
 
   private TestL1 l1;
   private SettlementReader reader;
@@ -157,7 +171,8 @@ class SettlementOnL1Test {
   @Test
   void saysWhyTheNodeRefuses() {
     send(header(1), 0);
-    var cheaper = writer.sign(List.of(header(1)), new Nonce(0), new GasFee(4_000_000_000L, 1), GAS);
+    var cheaper =
+        writer.sign(List.of(signed(header(1))), new Nonce(0), new GasFee(4_000_000_000L, 1), GAS);
 
     assertThat(writer.send(cheaper))
         .isInstanceOfSatisfying(
@@ -166,19 +181,42 @@ class SettlementOnL1Test {
 
   @Test
   void estimatesWhatWouldSucceed() {
-    assertThat(writer.estimate(List.of(header(1)), reader.look(0, 0).latest()))
+    assertThat(writer.estimate(List.of(signed(header(1))), reader.look(0, 0).latest()))
         .isInstanceOfSatisfying(
             GasAnswer.Estimated.class, takes -> assertThat(takes.gas()).isBetween(50_000L, GAS));
   }
 
   @Test
   void saysWhyTheContractRefuses() {
-    assertThat(writer.estimate(List.of(header(2)), reader.look(0, 0).latest()))
+    assertThat(writer.estimate(List.of(signed(header(2))), reader.look(0, 0).latest()))
         .isInstanceOfSatisfying(
             GasAnswer.Reverts.class,
             reverts ->
                 assertThat(reverts.reason().text())
                     .isEqualTo("NumberNotNext(expected: 1, offered: 2)"));
+  }
+
+  @Test
+  void cannotPublishAHeadThatThePublishersKeyHasSigned() {
+    var signature =
+        new HeadDomain(TestNetwork.ID)
+            .sign(SlotScript.A, HEAD.ref(), Hash32.ZERO, 0, TestL1.PUBLISHER);
+    var forged =
+        List.of(
+            Publication.of(header(1), new TreeMap<>(Map.of(SlotScript.A, HEAD.with(signature)))));
+    assertThat(writer.estimate(forged, reader.look(0, 0).latest()))
+        .isInstanceOfSatisfying(
+            GasAnswer.Reverts.class,
+            reverts ->
+                assertThat(reverts.reason().text())
+                    .isEqualTo("HeadNotSigned(chainId: 77777, number: 7)"));
+
+    var transaction = writer.sign(forged, new Nonce(0), FEE, GAS);
+    assertThat(writer.send(transaction)).isEqualTo(new SendAnswer.Taken());
+    l1.mine(1);
+
+    assertThat(l1.failed(transaction.hash().toString())).isTrue();
+    assertThat(reader.head().number()).isEqualTo(number(0));
   }
 
   @Test
@@ -190,7 +228,7 @@ class SettlementOnL1Test {
       var lagging = writer(TestL1.client(balancer.url().toString()));
       var latest = reader.look(0, 0).latest();
 
-      assertThatThrownBy(() -> lagging.estimate(List.of(header(2)), latest))
+      assertThatThrownBy(() -> lagging.estimate(List.of(signed(header(2))), latest))
           .isInstanceOf(UnavailableException.class);
     }
   }
@@ -231,7 +269,7 @@ class SettlementOnL1Test {
   }
 
   private L1Transaction send(SuperblockHeader header, long nonce) {
-    var transaction = writer.sign(List.of(header), new Nonce(nonce), FEE, GAS);
+    var transaction = writer.sign(List.of(signed(header)), new Nonce(nonce), FEE, GAS);
     assertThat(writer.send(transaction)).isEqualTo(new SendAnswer.Taken());
     return transaction;
   }
@@ -252,8 +290,12 @@ class SettlementOnL1Test {
         number(number),
         new Slot(10 + number),
         number == 1 ? TestL1.GENESIS : hash(number - 1),
-        AbiWord.of(5),
+        BlocksTree.of(new TreeMap<>(Map.of(SlotScript.A, HEAD.ref()))).root(),
         AbiWord.of(6));
+  }
+
+  private static Publication signed(SuperblockHeader header) {
+    return Publication.of(header, new TreeMap<>(Map.of(SlotScript.A, HEAD)));
   }
 
   private static Hash32 hash(long number) {

@@ -25,6 +25,8 @@ import network.superblock.ethereum.hash.Keccak256;
 import network.superblock.ethereum.signature.SigningKey;
 import network.superblock.jsonrpc.JsonRpcClient;
 import network.superblock.protocol.SuperblockNumber;
+import network.superblock.superblock.check.SlotScript;
+import network.superblock.testkit.ManualPublisher;
 import network.superblock.testkit.TestNetwork;
 import okhttp3.Interceptor;
 import okio.Buffer;
@@ -72,10 +74,15 @@ public final class TestL1 implements AutoCloseable {
         new NodeOptions(
             usual.genesis(), mining, usual.sequenced(), usual.data(), usual.port(), epoch);
     var l1 = new TestL1(EthereumNode.start(options));
-    for (var creation : L1Deployment.creations(AUTHORITY, publisher(), GENESIS)) {
+    for (var creation : l1.contracts.creations(AUTHORITY, publisher(), GENESIS, TestNetwork.ID)) {
       l1.call(
           "eth_sendTransaction",
           Map.of("from", AUTHORITY.toString(), "data", creation.toString(), "gas", "0x989680"));
+    }
+    l1.mine(1);
+    for (var chain : List.of(SlotScript.A, SlotScript.B)) {
+      var rollup = TestNetwork.rollup(chain, ManualPublisher.anchorOf(chain), TestNetwork.MAILBOX);
+      l1.send(l1.registry(), RegistryContract.register(rollup));
     }
     l1.mine(1);
     return l1;

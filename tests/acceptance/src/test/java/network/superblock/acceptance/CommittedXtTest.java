@@ -1,14 +1,20 @@
 package network.superblock.acceptance;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
 import static network.superblock.acceptance.TestDevnet.A;
 import static network.superblock.acceptance.TestDevnet.B;
 import static network.superblock.acceptance.TestDevnet.LIMIT;
+import static network.superblock.acceptance.TestDevnet.ON_L1;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import java.math.BigInteger;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
 import network.superblock.acceptance.EventReader.Event;
+import network.superblock.contracts.Revert;
 import network.superblock.contracts.SettlementContract;
 import network.superblock.devnet.chain.DevKey;
 import network.superblock.devnet.demo.Demo;
@@ -17,9 +23,19 @@ import network.superblock.ethereum.BlockNumber;
 import network.superblock.ethereum.Bytes;
 import network.superblock.ethereum.ChainId;
 import network.superblock.ethereum.Hash32;
+import network.superblock.ethereum.abi.AbiWord;
 import network.superblock.ethereum.block.BlockRef;
+import network.superblock.ethereum.hash.Keccak256;
+import network.superblock.ethereum.jsonrpc.JsonRpcException;
+import network.superblock.protocol.NetworkId;
+import network.superblock.protocol.Slot;
 import network.superblock.protocol.SuperblockNumber;
 import network.superblock.protocol.XtId;
+import network.superblock.protocol.mailbox.MailboxRoots;
+import network.superblock.protocol.message.HeadSignature;
+import network.superblock.protocol.superblock.HeadDomain;
+import network.superblock.protocol.superblock.Publication;
+import network.superblock.protocol.superblock.Superblock;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.api.TestInstance.Lifecycle;
@@ -34,6 +50,13 @@ class CommittedXtTest {
 
   private static final List<String> LIFE =
       List.of("QUEUED", "STARTED", "COMMITTED", "SETTLED", "PUBLISHED", "FINALIZED");
+
+  private static final String HEAD_SETTLED =
+      Hash32.of(
+              Keccak256.hash(
+                  "HeadSettled(uint64,uint256,uint64,bytes32,bytes32,uint64,bytes32,bytes32)"
+                      .getBytes(UTF_8)))
+          .toString();
 
   private static final DevKey BRIDGER = Accounts.user(1);
   private static final DevKey BACK_BRIDGER = Accounts.user(2);
@@ -166,6 +189,52 @@ class CommittedXtTest {
       assertThat(verifies(number, other, block, proof)).as("another chain").isFalse();
       assertThat(verifies(number - 1, chain, block, proof)).as("another superblock").isFalse();
     }
+  }
+
+  @Test
+  void l1HoldsTheSignedRootsOfEachMailboxAndTakesNoHeadThatThePublisherSigned() {
+    var number = pingPong.end().get("superblock").asLong();
+    var topics = List.of(HEAD_SETTLED, AbiWord.of(number).toString(), AbiWord.of(A).toString());
+    var filter =
+        Map.of("address", ON_L1.settlement().toString(), "fromBlock", "0x0", "topics", topics);
+    // A rollback may have freed the number before.
+    var events = network.l1().control("eth_getLogs", filter).valueStream().toList();
+    var data = Bytes.fromHex(events.getLast().get("data").asString());
+    var block = blockOf(network.superblock(number), A);
+    assertThat(data.slice(32, 64)).isEqualTo(block.hash().bytes());
+    assertThat(new Hash32(data.slice(64, 96)))
+        .isNotIn(HeadSignature.UNKNOWN_ROOTS, MailboxRoots.EMPTY.hash());
+
+    // The call names a block, because the real publisher goes on meanwhile.
+    var at = "0x" + network.l1().blockNumber().toString(16);
+    var last =
+        SettlementContract.head().read(callAsPublisher(SettlementContract.head().input(), at));
+    var invented = new BlockRef(block.number(), flip(block.hash()));
+    var domain = new HeadDomain(new NetworkId(network.devnet().facts().id()));
+    var signature = domain.sign(A, invented, Hash32.ZERO, 0, Accounts.l1Publisher().signingKey());
+    var superblock =
+        new Superblock(
+            last.number().next(),
+            new Slot(Integer.MAX_VALUE),
+            last.hash(),
+            new TreeMap<>(Map.of(A, invented)),
+            List.of());
+    var forged =
+        new Publication(
+            superblock.header(), List.of(new Publication.SignedHead(A, invented, signature)));
+
+    assertThatThrownBy(() -> callAsPublisher(SettlementContract.publish(forged), at))
+        .isInstanceOfSatisfying(
+            JsonRpcException.class,
+            refusal ->
+                assertThat(Revert.of(Bytes.fromHex(String.valueOf(refusal.data()))).text())
+                    .startsWith("HeadNotSigned(chainId: " + A));
+  }
+
+  private Bytes callAsPublisher(Bytes input, String block) {
+    var from = Accounts.l1Publisher().address().toString();
+    var call = Map.of("from", from, "to", ON_L1.settlement().toString(), "data", input.toString());
+    return Bytes.fromHex(network.l1().control("eth_call", call, block).asString());
   }
 
   private void assertIsFinal(SentXt sentXt) {

@@ -184,7 +184,9 @@ public final class ManualPublisher {
     var block =
         new Accepted(
             chain,
-            new ChainHead(parent.number().next(), hash("after " + parent), now, changed),
+            TestNetwork.signed(
+                chain,
+                new ChainHead(parent.number().next(), hash("after " + parent), now, changed)),
             parent.hash(),
             List.copyOf(rollup(chain).outstanding().keySet()),
             CheckedBy.EVIDENCE,

@@ -37,7 +37,11 @@ import network.superblock.protocol.RollupKind;
 import network.superblock.protocol.Slot;
 import network.superblock.protocol.SlotSchedule;
 import network.superblock.protocol.Term;
+import network.superblock.protocol.message.ChainHead;
+import network.superblock.protocol.message.HeadSignature;
+import network.superblock.protocol.message.L2Block;
 import network.superblock.protocol.message.ProtocolMessage;
+import network.superblock.protocol.superblock.HeadDomain;
 import network.superblock.service.clock.ManualClock;
 import network.superblock.service.clock.WallClock;
 import network.superblock.service.lifecycle.DependencyMonitor;
@@ -99,6 +103,7 @@ public final class TestNetwork implements AutoCloseable {
           "org.springframework.boot.kafka.autoconfigure.KafkaAutoConfiguration",
           "network.superblock.service.kafka.TopicsAutoConfiguration");
 
+  private static final HeadDomain HEADS = new HeadDomain(ID);
   private static final Map<Sender, SigningKey> KEYS = new ConcurrentHashMap<>();
   private static @Nullable TestNetwork onSharedBroker;
 
@@ -147,6 +152,18 @@ public final class TestNetwork implements AutoCloseable {
     return KEYS.computeIfAbsent(
         sender,
         _ -> SigningKey.fromHex(Hash32.of(Keccak256.hash(sender.id().getBytes(UTF_8))).toString()));
+  }
+
+  /** Returns the block with its head signed by its sequencer, which names no mailbox roots. */
+  public static L2Block signed(L2Block block) {
+    return HEADS.sign(
+        block, HeadSignature.UNKNOWN_ROOTS, keyOf(new Sender.Sequencer(block.chain())));
+  }
+
+  /** Returns the head signed by the rollup's sequencer. */
+  public static ChainHead signed(ChainId chain, ChainHead head) {
+    var key = keyOf(new Sender.Sequencer(chain));
+    return head.with(HEADS.sign(chain, head.ref(), HeadSignature.UNKNOWN_ROOTS, 0, key));
   }
 
   /** Returns what stands in for L1's registry: it knows {@link #keyOf} of every sender. */

@@ -23,6 +23,7 @@ import network.superblock.ethereum.Bytes;
 import network.superblock.ethereum.Hash32;
 import network.superblock.ethereum.signature.SigningKey;
 import network.superblock.ethereum.transaction.Wei;
+import network.superblock.protocol.NetworkId;
 import org.web3j.protocol.core.DefaultBlockParameter;
 
 /**
@@ -38,7 +39,7 @@ final class L1Setup {
 
   // These are upper bounds, since a node cannot estimate a call of a contract that is missing.
   private static final long KEY_GAS = 120_000;
-  private static final long ADMISSION_GAS = 450_000;
+  private static final long ADMISSION_GAS = 480_000;
   private static final long TRANSFER_GAS = 21_000;
 
   /** A transaction of the owner's key; it creates a contract if {@code to} is empty. */
@@ -73,10 +74,12 @@ final class L1Setup {
     var firstOwner = settings.find(Setting.OWNER).map(Address::fromHex).orElse(key.address());
     var publisher = KeyFiles.read(folder.secret("publisher.key")).address();
     var genesisHash = Hash32.fromHex(settings.get(Setting.GENESIS_HASH));
-    var creations = L1Deployment.creations(firstOwner, publisher, genesisHash);
-    registry = contract(Setting.REGISTRY, "the registry", creations.getFirst());
+    registry = contract(Setting.REGISTRY, "the registry", RegistryContract.creation(firstOwner));
     var hasRegistry = steps.isEmpty();
-    settlement = contract(Setting.SETTLEMENT, "the settlement contract", creations.getLast());
+    var network = new NetworkId(settings.get(Setting.NAME));
+    var creation =
+        SettlementContract.creation(publisher, firstOwner, genesisHash, registry, network);
+    settlement = contract(Setting.SETTLEMENT, "the settlement contract", creation);
     if (steps.isEmpty()
         && !l1.read(settlement, SettlementContract.publisher(), block).equals(publisher)) {
       throw new RefusedException(

@@ -13,7 +13,9 @@ import picocli.CommandLine.Option;
 import tools.jackson.databind.json.JsonMapper;
 
 /** Calls the settlement contract as its authority. With --settlement it needs only L1. */
-@Command(name = "rollback", description = "Voids the superblocks on L1 after the last valid one.")
+@Command(
+    name = "rollback",
+    description = "Voids the superblocks on L1 after the last valid one, within three days.")
 final class RollbackCommand implements Callable<Integer> {
   @Option(
       names = "--last-valid",
@@ -51,8 +53,13 @@ final class RollbackCommand implements Callable<Integer> {
 
   private void rollBack(Address contract) throws IOException {
     var head = l1.node().read(contract, SettlementContract.head()).number().value();
-    if (lastValid < 0 || lastValid >= head) {
+    // The contract takes a head that is too old to be void, so that a long halt can end.
+    if (lastValid < 0 || lastValid > head || (lastValid == head && isInWindow(contract, head))) {
       throw new RefusedException("the last superblock on L1 is " + head + ". Name an earlier one");
+    }
+    if (lastValid < head && !isInWindow(contract, lastValid + 1)) {
+      throw new RefusedException(
+          "superblock %d is too old to be rolled back. Name a later one".formatted(lastValid + 1));
     }
     var authority = l1.node().read(contract, SettlementContract.settlementAuthority());
     var key = keyFile == null ? null : KeyFiles.read(keyFile);
@@ -70,5 +77,12 @@ final class RollbackCommand implements Callable<Integer> {
       facts.put("transaction", l1.node().send(key, contract, data));
     }
     output.print(facts);
+  }
+
+  private boolean isInWindow(Address contract, long superblock) {
+    var call = SettlementContract.rollBackDeadline(new SuperblockNumber(superblock));
+    var deadline = l1.node().read(contract, call);
+    var latest = l1.node().call("eth_getBlockByNumber", "latest", false);
+    return Long.decode(latest.required("timestamp").asString()) <= deadline.getEpochSecond();
   }
 }

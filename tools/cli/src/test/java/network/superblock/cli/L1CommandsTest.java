@@ -7,7 +7,10 @@ import java.math.BigInteger;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.TreeMap;
 import java.util.stream.Stream;
 import network.superblock.contracts.PublisherKey;
 import network.superblock.contracts.PublisherRole;
@@ -17,6 +20,7 @@ import network.superblock.contracts.SettlementContract;
 import network.superblock.embedded.ethereum.EthereumNode;
 import network.superblock.embedded.ethereum.Mining;
 import network.superblock.embedded.ethereum.NodeOptions;
+import network.superblock.ethereum.Address;
 import network.superblock.ethereum.BlockNumber;
 import network.superblock.ethereum.Bytes;
 import network.superblock.ethereum.ChainId;
@@ -25,9 +29,13 @@ import network.superblock.ethereum.block.BlockRef;
 import network.superblock.ethereum.signature.SigningKey;
 import network.superblock.jsonrpc.JsonRpcClient;
 import network.superblock.messages.envelope.KeyFile;
+import network.superblock.protocol.NetworkId;
 import network.superblock.protocol.RollupKind;
 import network.superblock.protocol.Slot;
 import network.superblock.protocol.SuperblockNumber;
+import network.superblock.protocol.superblock.BlocksTree;
+import network.superblock.protocol.superblock.HeadDomain;
+import network.superblock.protocol.superblock.Publication;
 import network.superblock.protocol.superblock.SuperblockHeader;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -45,10 +53,24 @@ class L1CommandsTest {
     try (var l1 = EthereumNode.start(NodeOptions.l2(1).mining(new Mining.EveryTransaction()))) {
       var authority = SigningKey.fromHex(KEY).address();
       var hash = AbiWord.of(1);
-      var contract = send(l1, "", SettlementContract.creation(authority, authority, hash));
+      var registry = send(l1, "", RegistryContract.creation(authority));
+      var rollup = rollup(authority, authority);
+      send(l1, registry, RegistryContract.register(rollup));
+      var network = new NetworkId("test");
+      var contract =
+          send(
+              l1,
+              "",
+              SettlementContract.creation(
+                  authority, authority, hash, Address.fromHex(registry), network));
+      var signature =
+          new HeadDomain(network)
+              .sign(rollup.chain(), rollup.anchor(), hash, 0, SigningKey.fromHex(KEY));
+      var head = new Publication.SignedHead(rollup.chain(), rollup.anchor(), signature);
+      var root = BlocksTree.of(new TreeMap<>(Map.of(head.chain(), head.block()))).root();
       for (var n = 1; n <= 3; n++) {
-        var header = new SuperblockHeader(new SuperblockNumber(n), new Slot(n), hash, hash, hash);
-        send(l1, contract, SettlementContract.publish(header));
+        var header = new SuperblockHeader(new SuperblockNumber(n), new Slot(n), hash, root, hash);
+        send(l1, contract, SettlementContract.publish(new Publication(header, List.of(head))));
         hash = header.hash();
       }
       var command = "rollback --json --last-valid 1 --l1 " + l1.rpc() + " --settlement ";
@@ -63,6 +85,11 @@ class L1CommandsTest {
       assertThat(run(command + contract, "--dry-run", right).code()).isEqualTo(Exit.OK);
       assertThat(run(command + contract, right).out()).contains("\"lastVoid\":3", "transaction");
       assertThat(run(command + contract, right).err()).contains("the last superblock on L1 is 1");
+      JsonRpcClient.of(l1.rpc()).call("evm_increaseTime", Duration.ofDays(4).toSeconds());
+      JsonRpcClient.of(l1.rpc()).call("evm_mine");
+      assertThat(run(command.replace("valid 1", "valid 0") + contract, right).err())
+          .contains("superblock 1 is too old to be rolled back");
+      assertThat(run(command + contract, right).code()).isEqualTo(Exit.OK);
       l1.stop();
       assertThat(run(command + contract, right).code()).isEqualTo(Exit.UNREACHABLE);
     }
@@ -85,20 +112,7 @@ class L1CommandsTest {
           .contains("there is no service nobody");
 
       var next = KeyFile.read(directory.resolve("key.next")).address();
-      var anchor = new BlockRef(new BlockNumber(0), AbiWord.of(1));
-      var rollup =
-          new RegisteredRollup(
-              new ChainId(7),
-              RollupKind.OWN_CLOCK,
-              owner,
-              anchor,
-              next,
-              owner,
-              owner,
-              "http://a",
-              new Slot(1),
-              true);
-      send(l1, registry, RegistryContract.register(rollup));
+      send(l1, registry, RegistryContract.register(rollup(owner, next)));
       send(
           l1,
           registry,
@@ -118,6 +132,21 @@ class L1CommandsTest {
       assertThat(directory.resolve("key.old")).hasContent(KEY);
       assertThat(directory.resolve("key.next")).doesNotExist();
     }
+  }
+
+  private static RegisteredRollup rollup(Address owner, Address sequencer) {
+    var anchor = new BlockRef(new BlockNumber(0), AbiWord.of(1));
+    return new RegisteredRollup(
+        new ChainId(7),
+        RollupKind.OWN_CLOCK,
+        owner,
+        anchor,
+        sequencer,
+        owner,
+        owner,
+        "http://a",
+        new Slot(1),
+        true);
   }
 
   private static Terminal.Said run(String command, String... more) {

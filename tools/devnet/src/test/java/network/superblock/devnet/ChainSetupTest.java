@@ -20,6 +20,7 @@ import network.superblock.devnet.setup.Rollup;
 import network.superblock.embedded.ethereum.EthereumNode;
 import network.superblock.embedded.ethereum.NodeOptions;
 import network.superblock.ethereum.Hash32;
+import network.superblock.protocol.NetworkId;
 import network.superblock.protocol.RollupKind;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -71,12 +72,12 @@ class ChainSetupTest {
       assertThat(l2.codeAt(Create2Deployer.ADDRESS)).isEqualTo(Create2Deployer.CODE);
       assertThat(l2.codeAt(Permit2.ADDRESS).size()).isPositive();
 
-      var onL1 = ChainSetup.prepareL1(l1, GENESIS);
+      var onL1 = ChainSetup.prepareL1(l1, GENESIS, new NetworkId("test"));
       var entry =
           ChainSetup.registration(
               rollup, RollupKind.OWN_CLOCK, l2.genesis(), URI.create("http://first.invalid"));
       ChainSetup.register(l1, List.of(entry));
-      ChainSetup.prepareL1(l1, GENESIS);
+      ChainSetup.prepareL1(l1, GENESIS, new NetworkId("test"));
       var sent = l1.nonceOf(Accounts.owner().address());
       ChainSetup.register(l1, List.of(entry));
       assertThat(l1.nonceOf(Accounts.owner().address())).as("nothing to tell").isEqualTo(sent);

@@ -147,7 +147,17 @@ public final class L1Client {
 
   /** The events of a contract from one block to another, both included, in order. */
   public List<PlacedLog> logs(Address contract, long from, long to) {
+    return logs(new EthFilter(height(from), height(to), contract.toString()), to);
+  }
+
+  /** Works like {@link #logs(Address, long, long)}, for the events with these first topics. */
+  public List<PlacedLog> logs(Address contract, List<Hash32> events, long from, long to) {
     var filter = new EthFilter(height(from), height(to), contract.toString());
+    filter.addOptionalTopics(events.stream().map(Hash32::toString).toArray(String[]::new));
+    return logs(filter, to);
+  }
+
+  private List<PlacedLog> logs(EthFilter filter, long to) {
     // A lagging node may silently omit logs, so the same batch also asks for its head.
     var batch = List.of(Call.of("eth_blockNumber"), Call.of("eth_getLogs", filter));
     return ask(node -> {

@@ -7,10 +7,13 @@ import network.superblock.messages.Decoding;
 import network.superblock.messages.MessageCodec;
 import network.superblock.messages.MessageType;
 import network.superblock.messages.RecordKey;
+import network.superblock.messages.Sender;
 import network.superblock.messages.envelope.Verification.Fault;
 import network.superblock.messages.envelope.Verification.Refused;
 import network.superblock.messages.envelope.Verification.Verified;
 import network.superblock.protocol.NetworkId;
+import network.superblock.protocol.message.L2Block;
+import network.superblock.protocol.superblock.HeadDomain;
 
 /**
  * Verifies a record. It checks the signature before it parses the value. It is safe for many
@@ -77,14 +80,14 @@ public final class EnvelopeVerifier {
     return envelope.signature().signerOf(digest).filter(envelope.keyId()::equals).isPresent();
   }
 
-  private static Verification open(SignedRecord received, EnvelopeReading envelope) {
+  private Verification open(SignedRecord received, EnvelopeReading envelope) {
     return switch (MessageCodec.decode(received.value())) {
       case Decoding.Malformed(var reason) -> new Refused(Fault.MALFORMED, reason);
       case Decoding.Decoded decoded -> compare(received, envelope, decoded);
     };
   }
 
-  private static Verification compare(
+  private Verification compare(
       SignedRecord received, EnvelopeReading envelope, Decoding.Decoded decoded) {
     var message = decoded.message();
     if (!decoded.sender().equals(envelope.sender()) || MessageType.of(message) != envelope.type()) {
@@ -99,6 +102,22 @@ public final class EnvelopeVerifier {
     if (!RecordKey.of(message).equals(received.key())) {
       return new Refused(Fault.WRONG_RECORD_KEY, received.key().toString());
     }
+    if (message instanceof L2Block block && !hasSignedHead(envelope.sender(), block)) {
+      var detail = "%s has not signed the head %s".formatted(envelope.sender(), block.ref());
+      return new Refused(Fault.BAD_HEAD_SIGNATURE, detail);
+    }
     return new Verified(message, envelope.sender(), envelope.term());
+  }
+
+  /**
+   * L1 would refuse a whole superblock for one bad head. The blocks that the block store returns
+   * may be candidate blocks, or have a key that was replaced since.
+   */
+  private boolean hasSignedHead(Sender sender, L2Block block) {
+    return !(sender instanceof Sender.Sequencer)
+        || new HeadDomain(network)
+            .signerOf(block)
+            .filter(keys.keysOf(sender)::contains)
+            .isPresent();
   }
 }

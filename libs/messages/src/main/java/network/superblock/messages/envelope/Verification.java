@@ -35,6 +35,8 @@ public sealed interface Verification {
     HEADER_MISMATCH,
     /** The message speaks for another chain, replica or term than its sender's. */
     IMPERSONATION,
+    /** A sequencer's block comes without a head that a key of this sequencer has signed. */
+    BAD_HEAD_SIGNATURE,
     /** The record has the wrong key for its message, so it may be in the wrong partition. */
     WRONG_RECORD_KEY
   }

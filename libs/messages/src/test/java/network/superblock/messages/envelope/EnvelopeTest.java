@@ -21,6 +21,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import java.util.List;
 import java.util.stream.Stream;
 import network.superblock.ethereum.Bytes;
+import network.superblock.ethereum.Hash32;
 import network.superblock.messages.MessageType;
 import network.superblock.messages.RecordKey;
 import network.superblock.messages.Role;
@@ -30,14 +31,19 @@ import network.superblock.messages.envelope.Verification.Fault;
 import network.superblock.messages.envelope.Verification.Refused;
 import network.superblock.messages.envelope.Verification.Verified;
 import network.superblock.protocol.NetworkId;
+import network.superblock.protocol.message.HeadSignature;
+import network.superblock.protocol.message.L2Block;
 import network.superblock.protocol.message.ProtocolMessage;
 import network.superblock.protocol.message.SlotRecord.RequestSeal;
+import network.superblock.protocol.superblock.HeadDomain;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 import org.junit.jupiter.params.provider.MethodSource;
 
 class EnvelopeTest {
+
+  private static final HeadDomain HEADS = new HeadDomain(NETWORK);
 
   private final EnvelopeSigner sequencerA = new EnvelopeSigner(NETWORK, SEQUENCER_A, KEY_A);
   private final EnvelopeSigner slotService = new EnvelopeSigner(NETWORK, SLOT_SERVICE, SLOT_KEY);
@@ -52,7 +58,8 @@ class EnvelopeTest {
   @ParameterizedTest
   @MethodSource("names")
   void believesAMessageWhereItsSenderMayWriteIt(String name) {
-    var message = Samples.named(name);
+    var sample = Samples.named(name);
+    var message = sample instanceof L2Block block ? HEADS.sign(block, Hash32.ZERO, KEY_A) : sample;
     var places = 0;
     for (var topic : Topic.values()) {
       var term = topic.hasTerms() ? TERM : NO_TERM;
@@ -108,6 +115,27 @@ class EnvelopeTest {
         signed.with(EnvelopeHeader.SIGNATURE, text(other, EnvelopeHeader.SIGNATURE)),
         Fault.BAD_SIGNATURE);
     assertRefused(signed.with(EnvelopeHeader.TERM, "1"), Fault.BAD_SIGNATURE);
+  }
+
+  @Test
+  void refusesABlockWhoseHeadItsSequencerHasNotSigned() {
+    var block = Samples.block().withRewinds(2);
+    var good = HEADS.sign(block, Hash32.ZERO, ROTATED_KEY_A);
+    var signature = good.head().signature();
+    assertThat(VERIFIER.verify(sequencerA.sign(Topic.BLOCK, good))).isInstanceOf(Verified.class);
+
+    // L1 takes only an s in the lower half of the group's order.
+    var highS = signature.slice(0, 32).concat(Bytes.fromHex("7f" + "ff".repeat(31)));
+    for (var bad :
+        List.of(
+            block,
+            HEADS.sign(block, Hash32.ZERO, KEY_B),
+            new HeadDomain(new NetworkId("other")).sign(block, Hash32.ZERO, KEY_A),
+            block.withHead(new HeadSignature(3, Hash32.ZERO, signature)),
+            block.withHead(new HeadSignature(2, Samples.hash(1), signature)),
+            block.withHead(new HeadSignature(2, Hash32.ZERO, highS)))) {
+      assertRefused(sequencerA.sign(Topic.BLOCK, bad), Fault.BAD_HEAD_SIGNATURE);
+    }
   }
 
   @Test

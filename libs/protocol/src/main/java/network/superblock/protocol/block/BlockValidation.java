@@ -64,7 +64,7 @@ public final class BlockValidation implements BlockCheck {
               ? MailboxProofs.reduced(block.evidence(), proven, begins)
               : block.evidence();
       MailboxProofs.requireState(proven, begins, mailbox, ethereum.header(), evidence);
-      var head = new ChainHead(block.number(), block.hash(), ethereum.header().timestamp(), roots);
+      var head = headOf(block, ethereum, roots);
       return new Valid(
           head, messages.digests(), new PairChanges(messages.reset(), new TreeSet<>()));
     } catch (InvalidBlockException invalid) {
@@ -92,13 +92,17 @@ public final class BlockValidation implements BlockCheck {
           disturbed.add(access.peer());
         }
       }
-      var head =
-          new ChainHead(
-              block.number(), block.hash(), ethereum.header().timestamp(), MailboxRoots.EMPTY);
+      var head = headOf(block, ethereum, MailboxRoots.EMPTY);
       return new Valid(head, new TreeMap<>(), new PairChanges(new TreeSet<>(), disturbed));
     } catch (InvalidBlockException invalid) {
       return invalid.toValidity();
     }
+  }
+
+  /** The head's signature was checked with the record's envelope. */
+  private static ChainHead headOf(L2Block block, EthereumBlock ethereum, MailboxRoots roots) {
+    var timestamp = ethereum.header().timestamp();
+    return new ChainHead(block.number(), block.hash(), timestamp, roots, block.head());
   }
 
   /** Says whether the receipts that the evidence leaves out cannot have used the mailbox. */

@@ -96,8 +96,7 @@ final class ChainLogApplier {
     for (var accepted : rollup.accepted().values()) {
       mailbox = mailbox.updatedBy(accepted.mailbox());
     }
-    var head = rollup.head();
-    return new ChainHead(head.number(), head.hash(), head.timestamp(), mailbox);
+    return rollup.head().with(mailbox);
   }
 
   static Known fold(Known chain, SlotRecord record) {

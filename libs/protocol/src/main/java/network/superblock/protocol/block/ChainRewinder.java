@@ -73,7 +73,7 @@ final class ChainRewinder {
     var before = history.placements().isEmpty() ? now : history.placements().getFirst().before();
     var roots = new TreeMap<>(now.pairs());
     roots.replaceAll((peer, _) -> before.towards(peer));
-    var head = new ChainHead(base.number(), base.hash(), base.timestamp(), new MailboxRoots(roots));
+    var head = base.with(new MailboxRoots(roots));
     var after = chain.rewoundTo(head, owed);
     return Step.to(
         after,

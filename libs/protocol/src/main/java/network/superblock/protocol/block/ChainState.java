@@ -127,8 +127,7 @@ public sealed interface ChainState {
     }
 
     Known extendedBy(ChainHead block) {
-      var mailbox = head.mailbox().updatedBy(block.mailbox());
-      var top = new ChainHead(block.number(), block.hash(), block.timestamp(), mailbox);
+      var top = block.with(head.mailbox().updatedBy(block.mailbox()));
       return new Known(chain, term, since, top, next, xts, waiting, finalized, rewinds);
     }
   }

@@ -10,8 +10,27 @@ import network.superblock.protocol.mailbox.MailboxRoots;
  * A rollup's block and its mailbox there.
  *
  * @param timestamp the block's own, in whole seconds
+ * @param signature its sequencer's; only a head that has one can settle
  */
-public record ChainHead(BlockNumber number, Hash32 hash, Instant timestamp, MailboxRoots mailbox) {
+public record ChainHead(
+    BlockNumber number,
+    Hash32 hash,
+    Instant timestamp,
+    MailboxRoots mailbox,
+    HeadSignature signature) {
+
+  /** Makes a head that nobody has signed, such as an anchor. */
+  public ChainHead(BlockNumber number, Hash32 hash, Instant timestamp, MailboxRoots mailbox) {
+    this(number, hash, timestamp, mailbox, HeadSignature.NONE);
+  }
+
+  public ChainHead with(MailboxRoots roots) {
+    return new ChainHead(number, hash, timestamp, roots, signature);
+  }
+
+  public ChainHead with(HeadSignature signed) {
+    return new ChainHead(number, hash, timestamp, mailbox, signed);
+  }
 
   public BlockRef ref() {
     return new BlockRef(number, hash);

@@ -93,7 +93,17 @@ public record L2Block(
 
   public L2Block withHead(HeadSignature signed) {
     return new L2Block(
-        slot, chain, number, hash, parentHash, includedXts, block, requests, evidence, broken, signed);
+        slot,
+        chain,
+        number,
+        hash,
+        parentHash,
+        includedXts,
+        block,
+        requests,
+        evidence,
+        broken,
+        signed);
   }
 
   /** Counts the bytes that make up nearly all of the block's record. */

@@ -166,10 +166,15 @@ final class RollupLedgers {
             r.rewinds());
   }
 
-  /** Returns the newest block that may settle with the slot, with all its mailbox roots. */
+  /**
+   * Returns the newest block that may settle with the slot, with all its mailbox roots. A rewind or
+   * a rollback can lead to a block without a signature, such as the anchor. L1 would refuse the
+   * whole superblock for it, so the rollup settles only with its next block.
+   */
   static Optional<ChainHead> settlementPoint(RollupLedger r, Slot slot) {
     return r.accepted().headMap(slot.next()).values().stream()
         .reduce(RollupLedgers::followedBy)
+        .filter(point -> point.signature().isSigned())
         .map(point -> followedBy(r.settled(), point));
   }
 
@@ -256,10 +261,6 @@ final class RollupLedgers {
   }
 
   private static ChainHead followedBy(ChainHead earlier, ChainHead later) {
-    return new ChainHead(
-        later.number(),
-        later.hash(),
-        later.timestamp(),
-        earlier.mailbox().updatedBy(later.mailbox()));
+    return later.with(earlier.mailbox().updatedBy(later.mailbox()));
   }
 }

@@ -4,6 +4,7 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Collections;
 import java.util.List;
+import java.util.Map;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import network.superblock.ethereum.ChainId;
@@ -59,6 +60,14 @@ public final class BlocksTree {
 
   public Hash32 root() {
     return Hash32.of(nodes[0]);
+  }
+
+  /** Lists the chains by the ascending hashes of their leaves. */
+  List<ChainId> chainsByLeaf() {
+    return leaves.entrySet().stream()
+        .sorted(Map.Entry.<ChainId, Integer>comparingByValue().reversed())
+        .map(Map.Entry::getKey)
+        .toList();
   }
 
   /**

@@ -59,7 +59,9 @@ public final class HeadDomain {
     return new HeadSignature(rewinds, mailboxRoots, signature.bytes());
   }
 
-  /** Recovers who signed the block's head; see {@link #signerOf(ChainId, BlockRef, HeadSignature)}. */
+  /**
+   * Recovers who signed the block's head; see {@link #signerOf(ChainId, BlockRef, HeadSignature)}.
+   */
   public Optional<Address> signerOf(L2Block block) {
     return signerOf(block.chain(), block.ref(), block.head());
   }

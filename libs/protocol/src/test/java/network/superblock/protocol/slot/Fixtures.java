@@ -34,6 +34,7 @@ import network.superblock.protocol.message.ChainHead;
 import network.superblock.protocol.message.Decision;
 import network.superblock.protocol.message.Decision.AbortReason;
 import network.superblock.protocol.message.Decision.CountedVote;
+import network.superblock.protocol.message.HeadSignature;
 import network.superblock.protocol.message.L1BlockRef;
 import network.superblock.protocol.message.Lane;
 import network.superblock.protocol.message.Ledger;
@@ -91,8 +92,14 @@ final class Fixtures {
     return new BlockRef(new BlockNumber(number), hash("block " + number + " of " + chain));
   }
 
+  /** The publisher checks no signature, but it settles only heads that have one. */
   static ChainHead head(ChainId chain, long number, Instant at, MailboxRoots changed) {
-    return new ChainHead(new BlockNumber(number), block(chain, number).hash(), at, changed);
+    return new ChainHead(
+        new BlockNumber(number),
+        block(chain, number).hash(),
+        at,
+        changed,
+        new HeadSignature(0, Hash32.ZERO, Bytes.of(new byte[64])));
   }
 
   static XtRequest xt(String salt, ChainId... chains) {

@@ -34,6 +34,7 @@ import network.superblock.protocol.mailbox.PairRoots;
 import network.superblock.protocol.message.BlockVerdict;
 import network.superblock.protocol.message.BrokenXt;
 import network.superblock.protocol.message.ChainPair;
+import network.superblock.protocol.message.HeadSignature;
 import network.superblock.protocol.message.LostBundle;
 import network.superblock.protocol.message.PairChanges;
 import network.superblock.protocol.message.RollupLedger;
@@ -159,6 +160,20 @@ class RewindsTest {
     nextSlot();
 
     assertThat(suspended()).containsOnlyKeys(PAIR);
+  }
+
+  /** L1 would refuse the whole superblock. */
+  @Test
+  void settlesTheOthersWithoutARollupThatHasRewoundToABlockWithoutASignature() {
+    var head = Fixtures.head(A, 1, story.now(), roots(B, PairRoots.NONE)).with(HeadSignature.NONE);
+    story.when(new BlockVerdict.Rewound(A, head, ++rewinds, new TreeMap<>(), new TreeSet<>()));
+    trade(BC);
+    nextSlot();
+    assertThat(lastBuilt().heads()).containsOnlyKeys(B, C);
+
+    trade(xt("later", B, C));
+    nextSlot();
+    assertThat(lastBuilt().heads()).containsOnlyKeys(A, B, C);
   }
 
   @Test

@@ -25,6 +25,7 @@ import network.superblock.protocol.Term;
 import network.superblock.protocol.message.BlockEvidence;
 import network.superblock.protocol.message.BlockVerdict;
 import network.superblock.protocol.message.L2Block;
+import network.superblock.testkit.TestNetwork;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
@@ -71,16 +72,17 @@ class TopicReaderTest extends TopicReading {
     var noise = new byte[8 << 20];
     new Random(1).nextBytes(noise);
     var block =
-        new L2Block(
-            new Slot(1),
-            A,
-            new BlockNumber(1),
-            Hash32.ZERO,
-            Hash32.ZERO,
-            List.of(),
-            Bytes.of(noise),
-            List.of(),
-            BlockEvidence.NONE);
+        TestNetwork.signed(
+            new L2Block(
+                new Slot(1),
+                A,
+                new BlockNumber(1),
+                Hash32.ZERO,
+                Hash32.ZERO,
+                List.of(),
+                Bytes.of(noise),
+                List.of(),
+                BlockEvidence.NONE));
     var sequencer = factory.join(new Sender.Sequencer(A));
     closing(sequencer.writer("test")).append(OutgoingMessage.of(Topic.BLOCK, block)).get();
     var collecting = new Collecting();

@@ -4,7 +4,9 @@ import java.util.Collections;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import network.superblock.ethereum.Bytes;
 import network.superblock.ethereum.ChainId;
+import network.superblock.ethereum.Hash32;
 import network.superblock.protocol.InstanceId;
 import network.superblock.protocol.block.BlockCheck;
 import network.superblock.protocol.block.BlockFault;
@@ -14,6 +16,7 @@ import network.superblock.protocol.mailbox.Digests;
 import network.superblock.protocol.mailbox.MailboxRoots;
 import network.superblock.protocol.mailbox.PairRoots;
 import network.superblock.protocol.message.ChainHead;
+import network.superblock.protocol.message.HeadSignature;
 import network.superblock.protocol.message.L2Block;
 import network.superblock.protocol.message.PairChanges;
 import network.superblock.protocol.message.XtRequest;
@@ -22,6 +25,9 @@ import network.superblock.simulator.ethereum.ExecutedBlock;
 
 /** Reads simulated blocks as {@code BlockValidation} reads real ones: it executes nothing. */
 public final class SimulatedBlockCheck implements BlockCheck {
+
+  /** The simulator has no keys. This stands for the signature of each block that is sent. */
+  static final HeadSignature SIGNED = new HeadSignature(0, Hash32.ZERO, Bytes.of(new byte[64]));
 
   private final Blocks blocks;
 
@@ -50,7 +56,7 @@ public final class SimulatedBlockCheck implements BlockCheck {
     var disturbed = new TreeSet<>(after.pairs().keySet());
     disturbed.removeIf(peer -> after.towards(peer).equals(before.towards(peer)));
     return new BlockValidity.Valid(
-        new ChainHead(block.number(), block.hash(), block.timestamp(), MailboxRoots.EMPTY),
+        new ChainHead(block.number(), block.hash(), block.timestamp(), MailboxRoots.EMPTY, SIGNED),
         new TreeMap<>(),
         new PairChanges(new TreeSet<>(), disturbed));
   }
@@ -106,7 +112,8 @@ public final class SimulatedBlockCheck implements BlockCheck {
                 instance,
                 Digests.of(bundle.xts().stream().map(_ -> held.next().accesses()).toList())));
     var head =
-        new ChainHead(block.number(), block.hash(), block.timestamp(), new MailboxRoots(roots));
+        new ChainHead(
+            block.number(), block.hash(), block.timestamp(), new MailboxRoots(roots), SIGNED);
     return new BlockValidity.Valid(head, digests);
   }
 }

@@ -59,7 +59,8 @@ final class StoredRewinds {
         dropped.contains(report.dropped()),
         Optional.ofNullable(accepted.get(base.next()))
             .map(hash -> blocks.parentOf(blocks.of(hash)))
-            .map(it -> new ChainHead(it.number(), it.hash(), it.timestamp(), MailboxRoots.EMPTY)),
+            .map(it -> new ChainHead(it.number(), it.hash(), it.timestamp(), MailboxRoots.EMPTY))
+            .map(it -> isAccepted(it.ref()) ? it.with(SimulatedBlockCheck.SIGNED) : it),
         List.copyOf(placements.tailMap(base, false).values()),
         true);
   }

@@ -31,6 +31,7 @@ import network.superblock.protocol.message.BlockVerdict.CandidateAccepted;
 import network.superblock.protocol.message.BlockVerdict.CheckedBy;
 import network.superblock.protocol.message.CandidateRef;
 import network.superblock.protocol.message.ChainHead;
+import network.superblock.protocol.message.HeadSignature;
 import network.superblock.protocol.message.L1BlockRef;
 import network.superblock.protocol.message.Lane;
 import network.superblock.protocol.message.Ledger;
@@ -186,7 +187,12 @@ final class ManyRollups {
     var mailbox = roots.getOrDefault(chain, MailboxRoots.EMPTY);
     return new Accepted(
         chain,
-        new ChainHead(block.number(), block.hash(), now, mailbox),
+        new ChainHead(
+            block.number(),
+            block.hash(),
+            now,
+            mailbox,
+            new HeadSignature(0, Hash32.ZERO, Bytes.of(new byte[64]))),
         block(index(chain), height - 1).hash(),
         xts,
         CheckedBy.EVIDENCE);

@@ -8,7 +8,9 @@ import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CopyOnWriteArrayList;
 import network.superblock.bench.kafka.Clients;
+import network.superblock.ethereum.Bytes;
 import network.superblock.ethereum.ChainId;
+import network.superblock.ethereum.Hash32;
 import network.superblock.messages.Sender;
 import network.superblock.messages.Topic;
 import network.superblock.messages.envelope.EnvelopeSigner;
@@ -20,6 +22,7 @@ import network.superblock.protocol.message.BlockVerdict;
 import network.superblock.protocol.message.BlockVerdict.CheckedBy;
 import network.superblock.protocol.message.CandidateRef;
 import network.superblock.protocol.message.ChainHead;
+import network.superblock.protocol.message.HeadSignature;
 import network.superblock.protocol.message.SlotRecord.StartSc;
 import network.superblock.protocol.message.Vote;
 import network.superblock.protocol.message.XtOffer;
@@ -31,6 +34,10 @@ import org.apache.kafka.clients.producer.KafkaProducer;
  * block. Only the signing of offers may run outside the reader's thread.
  */
 final class ScriptedRollups implements AutoCloseable {
+
+  /** slot-service checks no head's signature, but it settles only heads that have one. */
+  private static final HeadSignature SIGNED =
+      new HeadSignature(0, Hash32.ZERO, Bytes.of(new byte[64]));
 
   private static final VoteNumber FIRST_VOTE = new VoteNumber(1);
 
@@ -96,7 +103,7 @@ final class ScriptedRollups implements AutoCloseable {
       var verdict =
           new BlockVerdict.Accepted(
               chain,
-              new ChainHead(block.number(), block.hash(), at, MailboxRoots.EMPTY),
+              new ChainHead(block.number(), block.hash(), at, MailboxRoots.EMPTY, SIGNED),
               Participants.block(chain, 0).hash(),
               List.of(),
               CheckedBy.EVIDENCE);

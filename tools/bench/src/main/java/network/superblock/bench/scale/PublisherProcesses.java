@@ -30,6 +30,7 @@ import network.superblock.embedded.ethereum.NodeOptions;
 import network.superblock.embedded.postgres.EmbeddedPostgres;
 import network.superblock.embedded.postgres.PostgresDatabase;
 import network.superblock.embedded.postgres.PostgresOptions;
+import network.superblock.protocol.NetworkId;
 
 /** Runs L1, Kafka, Postgres and the publisher's four services, each as a process of its own. */
 final class PublisherProcesses {
@@ -72,7 +73,7 @@ final class PublisherProcesses {
     var postgres = shutdown.add("Postgres", EmbeddedPostgres.start(PostgresOptions.keptIn(tables)));
     this.database = postgres.createDatabase("superblock");
     this.l1 = shutdown.add("L1", EthereumNode.start(NodeOptions.l1(Chains.L1_CHAIN, L1_INTERVAL)));
-    ChainSetup.prepareL1(l1Client(), facts.genesisHash());
+    ChainSetup.prepareL1(l1Client(), facts.genesisHash(), new NetworkId(facts.id()));
     // The services read only final blocks.
     l1Client().control("anvil_mine", "0x2");
     this.kafka = broker.awaitReady();

@@ -47,9 +47,11 @@ import network.superblock.protocol.RollupKind;
 import network.superblock.protocol.SlotSchedule;
 import network.superblock.protocol.binding.XtBuilder;
 import network.superblock.protocol.message.BlockVerdict;
+import network.superblock.protocol.message.HeadSignature;
 import network.superblock.protocol.message.L2Block;
 import network.superblock.protocol.message.ProtocolMessage;
 import network.superblock.protocol.message.SlotRecord;
+import network.superblock.protocol.superblock.HeadDomain;
 import network.superblock.service.kafka.TopicWriter;
 import org.apache.kafka.clients.consumer.ConsumerRecord;
 import org.apache.kafka.clients.producer.KafkaProducer;
@@ -177,9 +179,21 @@ final class ScriptedLoad implements AutoCloseable {
 
   private ScriptedSequencer start(Rollup rollup, Instant now) {
     var sender = new Sender.Sequencer(rollup.chain());
-    var signer = new EnvelopeSigner(network, sender, rollup.sequencer().signingKey());
+    var key = rollup.sequencer().signingKey();
+    var signer = new EnvelopeSigner(network, sender, key);
+    var heads = new HeadDomain(network);
     return new ScriptedSequencer(
-        rollup.chain(), ANCHOR, now, blocks, (topic, message) -> write(signer, topic, message));
+        rollup.chain(),
+        ANCHOR,
+        now,
+        blocks,
+        (topic, message) ->
+            write(
+                signer,
+                topic,
+                message instanceof L2Block block
+                    ? heads.sign(block, HeadSignature.UNKNOWN_ROOTS, key)
+                    : message));
   }
 
   private void write(EnvelopeSigner signer, Topic topic, ProtocolMessage message) {

@@ -4,12 +4,14 @@ import java.net.URI;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.Callable;
+import java.util.function.Supplier;
 import network.superblock.contracts.RegisteredRollup;
 import network.superblock.devnet.chain.ChainClient;
 import network.superblock.devnet.infrastructure.Chains;
 import network.superblock.devnet.setup.ChainSetup;
 import network.superblock.devnet.setup.Rollup;
 import network.superblock.ethereum.Hash32;
+import network.superblock.protocol.NetworkId;
 import network.superblock.protocol.RollupKind;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
@@ -57,6 +59,13 @@ final class PrepareCommand implements Callable<Integer> {
       description = "the parent of the first superblock")
   private String genesisHash = "";
 
+  @Option(
+      names = "--network-id",
+      paramLabel = "<id>",
+      required = true,
+      description = "the services' superblock.network.id, for which the rollups sign their heads")
+  private String networkId = "";
+
   @Override
   public Integer call() {
     if (spec == null) {
@@ -72,21 +81,25 @@ final class PrepareCommand implements Callable<Integer> {
       entries.add(rollup(Rollup.number(i), rollups.get(i), endpoints.get(i)));
     }
     var client = new ChainClient(l1, Chains.L1_CHAIN);
-    var contracts = ChainSetup.prepareL1(client, genesis());
+    var contracts =
+        ChainSetup.prepareL1(
+            client,
+            parsed("--genesis-hash", () -> Hash32.fromHex(genesisHash)),
+            parsed("--network-id", () -> new NetworkId(networkId)));
     ChainSetup.register(client, entries);
     var out = spec.commandLine().getOut();
     out.printf("registry %s%nsettlement %s%n", contracts.registry(), contracts.settlement());
     return 0;
   }
 
-  private Hash32 genesis() {
+  private <T> T parsed(String option, Supplier<T> value) {
     try {
-      return Hash32.fromHex(genesisHash);
+      return value.get();
     } catch (IllegalArgumentException e) {
       if (spec == null) {
         throw e;
       }
-      throw new ParameterException(spec.commandLine(), "--genesis-hash: " + e.getMessage(), e);
+      throw new ParameterException(spec.commandLine(), option + ": " + e.getMessage(), e);
     }
   }
 

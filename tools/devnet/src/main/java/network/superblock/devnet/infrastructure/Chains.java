@@ -23,6 +23,7 @@ import network.superblock.embedded.ethereum.GethOptions;
 import network.superblock.embedded.ethereum.NodeOptions;
 import network.superblock.embedded.opstack.OpChain;
 import network.superblock.embedded.opstack.OpChainOptions;
+import network.superblock.protocol.NetworkId;
 import network.superblock.protocol.RollupKind;
 
 /** Runs L1 and the rollups' execution clients, with the network's contracts on them. */
@@ -61,7 +62,7 @@ public final class Chains {
     this.l1 = shutdown.start("L1", () -> EthereumNode.start(options.on(ports.of(Use.L1))));
     this.rollups = facts.rollups().stream().map(this::startRollup).toList();
     var client = l1Client();
-    ChainSetup.prepareL1(client, facts.genesisHash());
+    ChainSetup.prepareL1(client, facts.genesisHash(), new NetworkId(facts.id()));
     ChainSetup.register(client, rollups.stream().map(this::registration).toList());
   }
 

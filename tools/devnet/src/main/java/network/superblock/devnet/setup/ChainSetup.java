@@ -14,6 +14,7 @@ import network.superblock.devnet.chain.ChainClient;
 import network.superblock.ethereum.ChainId;
 import network.superblock.ethereum.Hash32;
 import network.superblock.ethereum.block.BlockRef;
+import network.superblock.protocol.NetworkId;
 import network.superblock.protocol.RollupKind;
 import network.superblock.protocol.Slot;
 
@@ -35,14 +36,15 @@ public final class ChainSetup {
   private ChainSetup() {}
 
   /** Creates the contracts on L1 if they are not there yet. */
-  public static L1Deployment prepareL1(ChainClient l1, Hash32 genesisHash) {
+  public static L1Deployment prepareL1(ChainClient l1, Hash32 genesisHash, NetworkId network) {
     if (!l1.codeAt(ON_L1.settlement()).isEmpty()) {
       return ON_L1;
     }
     Accounts.fundOnL1(l1);
     var creations = new TransactionBatch(l1, Accounts.owner(), CREATION_GAS);
-    L1Deployment.creations(
-            Accounts.owner().address(), Accounts.l1Publisher().address(), genesisHash)
+    ON_L1
+        .creations(
+            Accounts.owner().address(), Accounts.l1Publisher().address(), genesisHash, network)
         .forEach(creations::create);
     creations.mine();
     var keys = new TransactionBatch(l1, Accounts.owner(), CALL_GAS);

@@ -42,6 +42,7 @@ class PrepareCommandTest {
         b.rpc().toString(),
         "--endpoint",
         "http://sequencer-b:8086",
+        "--network-id=test",
         "--genesis-hash",
         GENESIS
       };
@@ -66,6 +67,7 @@ class PrepareCommandTest {
       "http://b",
       "--endpoint",
       "http://c",
+      "--network-id=test",
       "--genesis-hash",
       GENESIS
     };

@@ -1,0 +1,40 @@
+package network.superblock.protocol.superblock;
+
+import java.util.List;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import network.superblock.ethereum.ChainId;
+import network.superblock.ethereum.block.BlockRef;
+import network.superblock.protocol.message.ChainHead;
+import network.superblock.protocol.message.HeadSignature;
+
+/**
+ * A superblock as the settlement contract takes it. See docs/protocol.md, "Signed heads".
+ *
+ * @param heads in the order of the leaves of the header's blocks root
+ */
+public record Publication(SuperblockHeader header, List<SignedHead> heads) {
+
+  /** A rollup's block, and what its sequencer has signed about it. */
+  public record SignedHead(ChainId chain, BlockRef block, HeadSignature signature) {}
+
+  public Publication {
+    heads = List.copyOf(heads);
+  }
+
+  /**
+   * Puts the heads of a superblock into the contract's order.
+   *
+   * @throws IllegalArgumentException if there is no head
+   */
+  public static Publication of(SuperblockHeader header, SortedMap<ChainId, ChainHead> heads) {
+    var blocks = new TreeMap<ChainId, BlockRef>();
+    var signed = new TreeMap<ChainId, SignedHead>();
+    heads.forEach((chain, head) -> {
+      blocks.put(chain, head.ref());
+      signed.put(chain, new SignedHead(chain, head.ref(), head.signature()));
+    });
+    return new Publication(
+        header, BlocksTree.of(blocks).chainsByLeaf().stream().map(signed::get).toList());
+  }
+}

@@ -1,0 +1,62 @@
+package network.superblock.sequencer.building;
+
+import java.util.List;
+import java.util.Optional;
+import network.superblock.clients.execution.ExecutionClient;
+import network.superblock.clients.l1.RegistryReader;
+import network.superblock.ethereum.signature.Signer;
+import network.superblock.protocol.NetworkId;
+import network.superblock.protocol.message.HeadSignature;
+import network.superblock.protocol.message.L2Block;
+import network.superblock.protocol.superblock.HeadDomain;
+import network.superblock.service.kafka.OutgoingMessage;
+import org.springframework.stereotype.Component;
+
+/**
+ * Signs the heads of the blocks that the sequencer sends. A block that is sent again is signed
+ * again, so it has the key that is in force then. See docs/protocol.md, "Signed heads".
+ */
+@Component
+public final class HeadSigner {
+
+  private final HeadDomain domain;
+  private final Signer signer;
+  private final Optional<MailboxRootsReader> roots;
+
+  /** Only L1's registry knows the mailbox's peers, so without it no head names the roots. */
+  HeadSigner(
+      NetworkId network,
+      Signer signer,
+      ExecutionClient client,
+      CoordinatorAccount coordinator,
+      Optional<RegistryReader> registry) {
+    this.domain = new HeadDomain(network);
+    this.signer = signer;
+    this.roots =
+        registry.map(l1 ->
+            new MailboxRootsReader(
+                client,
+                coordinator.mailbox(),
+                () -> List.copyOf(l1.finalized().rollups().keySet())));
+  }
+
+  /**
+   * Returns the messages, with the head of each block signed. It waits for the execution client and
+   * for a remote signer, so the sequencer's loop must not call it.
+   *
+   * @throws network.superblock.service.lifecycle.UnavailableException if a remote signer is away
+   */
+  public List<OutgoingMessage> signed(List<OutgoingMessage> messages) {
+    return messages.stream()
+        .map(each ->
+            each.message() instanceof L2Block block
+                ? new OutgoingMessage(each.topic(), each.term(), signed(block))
+                : each)
+        .toList();
+  }
+
+  private L2Block signed(L2Block block) {
+    var mailbox = roots.flatMap(reader -> reader.after(BlockBuilder.payload(block).header()));
+    return domain.sign(block, mailbox.orElse(HeadSignature.UNKNOWN_ROOTS), signer);
+  }
+}

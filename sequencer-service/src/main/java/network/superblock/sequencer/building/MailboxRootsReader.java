@@ -1,0 +1,140 @@
+package network.superblock.sequencer.building;
+
+import static java.util.concurrent.TimeUnit.MILLISECONDS;
+
+import java.time.Duration;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.SequencedMap;
+import java.util.TreeMap;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.Future;
+import java.util.concurrent.FutureTask;
+import java.util.concurrent.TimeoutException;
+import java.util.function.Supplier;
+import network.superblock.clients.execution.ExecutionClient;
+import network.superblock.ethereum.Address;
+import network.superblock.ethereum.Bytes;
+import network.superblock.ethereum.ChainId;
+import network.superblock.ethereum.Hash32;
+import network.superblock.ethereum.abi.AbiWord;
+import network.superblock.ethereum.block.BlockHeader;
+import network.superblock.protocol.mailbox.MailboxEvent;
+import network.superblock.protocol.mailbox.MailboxLayout;
+import network.superblock.protocol.mailbox.MailboxRoots;
+import network.superblock.protocol.mailbox.PairRoots;
+import network.superblock.service.lifecycle.Failures;
+import network.superblock.service.lifecycle.OutageLog;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Finds the hash of the mailbox's roots after a block, from the rollup's own client. It asks only
+ * if the block may have changed the roots, or if it does not know those of the block's parent. It
+ * goes by block hashes, so a rewind or a replaced block cannot mislead it. Safe for many threads.
+ */
+public final class MailboxRootsReader {
+
+  /** A block waits this long for a client that hangs, and the blocks behind it do not wait. */
+  private static final Duration PATIENCE = Duration.ofSeconds(2);
+
+  /** This is several times the number of blocks that may wait for a verdict. */
+  private static final int REMEMBERED_BLOCKS = 512;
+
+  /**
+   * This code returns the storage word for each word of its input. In place of the mailbox's code,
+   * it reads all roots in one call, and works also before the mailbox is deployed.
+   */
+  private static final String READ_SLOTS = "0x5f5b80355481526020018036116001575ff3";
+
+  private final ExecutionClient client;
+  private final Address mailbox;
+  private final Supplier<List<ChainId>> peers;
+  private final SequencedMap<Hash32, Hash32> known = new LinkedHashMap<>();
+  private final OutageLog outage =
+      new OutageLog(
+          LoggerFactory.getLogger(MailboxRootsReader.class),
+          "heads name the mailbox's roots again");
+  private Future<Hash32> lastRead = CompletableFuture.completedFuture(Hash32.ZERO);
+
+  /** {@code peers} lists every rollup that L1's registry has ever had. It may throw. */
+  public MailboxRootsReader(
+      ExecutionClient client, Address mailbox, Supplier<List<ChainId>> peers) {
+    this.client = client;
+    this.mailbox = mailbox;
+    this.peers = peers;
+  }
+
+  /**
+   * Returns {@link MailboxRoots#hash()} after an adopted block. It is empty if the client is away,
+   * or has forgotten the block's state.
+   */
+  public synchronized Optional<Hash32> after(BlockHeader block) {
+    var hash = block.hash();
+    var roots =
+        Optional.ofNullable(known.get(hash))
+            .or(() ->
+                Optional.ofNullable(mayChangeRoots(block) ? null : known.get(block.parentHash())))
+            .or(() -> readInTime(hash));
+    roots.ifPresent(found -> known.putLast(hash, found));
+    if (known.size() > REMEMBERED_BLOCKS) {
+      known.pollFirstEntry();
+    }
+    return roots;
+  }
+
+  /** The mailbox is closed without a call of {@code begin}. */
+  private boolean mayChangeRoots(BlockHeader block) {
+    return block.mayHaveLog(mailbox, MailboxEvent.BEGUN)
+        || block.mayHaveLog(mailbox, MailboxLayout.ROOTS_RESET);
+  }
+
+  private Optional<Hash32> readInTime(Hash32 block) {
+    if (!lastRead.isDone()) {
+      return Optional.empty();
+    }
+    var task = new FutureTask<>(() -> read(block).hash());
+    lastRead = task;
+    Thread.ofVirtual().name("mailbox-roots").start(task);
+    try {
+      var roots = task.get(PATIENCE.toMillis(), MILLISECONDS);
+      outage.worked();
+      return Optional.of(roots);
+    } catch (ExecutionException | TimeoutException e) {
+      outage.failed("heads are signed without the mailbox's roots: " + Failures.describe(e));
+    } catch (InterruptedException _) {
+      Thread.currentThread().interrupt();
+    }
+    return Optional.empty();
+  }
+
+  private MailboxRoots read(Hash32 block) {
+    var chains = peers.get();
+    if (chains.isEmpty()) {
+      return MailboxRoots.EMPTY;
+    }
+    var slots = new StringBuilder("0x");
+    for (var peer : chains) {
+      slots.append(MailboxLayout.inboxRoot(peer).bytes().toHex());
+      slots.append(MailboxLayout.outboxRoot(peer).bytes().toHex());
+    }
+    var answer =
+        client.read(
+            "eth_call",
+            Map.of("to", mailbox.toString(), "data", slots.toString()),
+            Map.of("blockHash", block.toString()),
+            Map.of(mailbox.toString(), Map.of("code", READ_SLOTS)));
+    var words = Bytes.fromHex(answer.asString());
+    var pairs = new TreeMap<ChainId, PairRoots>();
+    for (var i = 0; i < chains.size(); i++) {
+      pairs.put(chains.get(i), new PairRoots(word(words, 2 * i), word(words, 2 * i + 1)));
+    }
+    return new MailboxRoots(pairs);
+  }
+
+  private static Hash32 word(Bytes words, int index) {
+    return new Hash32(words.slice(index * AbiWord.SIZE, (index + 1) * AbiWord.SIZE));
+  }
+}
