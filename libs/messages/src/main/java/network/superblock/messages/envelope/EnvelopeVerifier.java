@@ -8,12 +8,15 @@ import network.superblock.messages.Decoding;
 import network.superblock.messages.MessageCodec;
 import network.superblock.messages.MessageType;
 import network.superblock.messages.RecordKey;
+import network.superblock.messages.Sender;
 import network.superblock.messages.envelope.Verification.Fault;
 import network.superblock.messages.envelope.Verification.Refused;
 import network.superblock.messages.envelope.Verification.Verified;
 import network.superblock.protocol.NetworkId;
 import network.superblock.protocol.message.SignedVote;
 import network.superblock.protocol.message.Vote;
+import network.superblock.protocol.message.L2Block;
+import network.superblock.protocol.superblock.HeadDomain;
 
 /**
  * Verifies a record. It checks the signature before it parses the value. It is safe for many
@@ -106,6 +109,10 @@ public final class EnvelopeVerifier {
     if (message instanceof Vote vote && !hasSignedBallot(vote, envelope.keyId())) {
       return new Refused(Fault.BAD_SIGNATURE, "the ballot is not signed by " + envelope.keyId());
     }
+    if (message instanceof L2Block block && !hasSignedHead(envelope.sender(), block)) {
+      var detail = "%s has not signed the head %s".formatted(envelope.sender(), block.ref());
+      return new Refused(Fault.BAD_HEAD_SIGNATURE, detail);
+    }
     return new Verified(message, envelope.sender(), envelope.term());
   }
 
@@ -114,5 +121,17 @@ public final class EnvelopeVerifier {
         || new VoteSignatures(network)
             .signerOf(SignedVote.statementOf(vote, ballot), ballot.signature())
             .equals(Optional.of(key));
+  }
+
+  /**
+   * L1 would refuse a whole superblock for one bad head. The blocks that the block store returns
+   * may be candidate blocks, or have a key that was replaced since.
+   */
+  private boolean hasSignedHead(Sender sender, L2Block block) {
+    return !(sender instanceof Sender.Sequencer)
+        || new HeadDomain(network)
+            .signerOf(block)
+            .filter(keys.keysOf(sender)::contains)
+            .isPresent();
   }
 }
