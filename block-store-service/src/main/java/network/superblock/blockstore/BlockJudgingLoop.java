@@ -85,6 +85,7 @@ final class BlockJudgingLoop extends LeaderLoop<BlockJudgingLoop.Input> {
   private final LogPosition start;
   private final ChainStates chains;
   private final VerdictOutbox outbox;
+  private final WasteLimit waste;
   private final CompletableFuture<Void> caughtUp = new CompletableFuture<>();
   private LogPosition position;
   private boolean resumed;
@@ -119,6 +120,7 @@ final class BlockJudgingLoop extends LeaderLoop<BlockJudgingLoop.Input> {
     this.position = start;
     this.chains = new ChainStates(judges, stored);
     this.outbox = new VerdictOutbox(store, lease, stored, archive, sender, metrics);
+    this.waste = new WasteLimit(chains, metrics, clock);
   }
 
   /** The slot topic says what blocks must hold, so it is read to its end before any block. */
@@ -172,6 +174,7 @@ final class BlockJudgingLoop extends LeaderLoop<BlockJudgingLoop.Input> {
       switch (input) {
         case SlotRead(var entry) -> batch.slot(entry);
         case TopicRead(var record) when batch.position().isPast(record) -> {}
+        case TopicRead(var record) when !waste.admits(record.message()) -> batch.skip(record);
         case TopicRead(var record) -> {
           var answer = lookedUp(batch, record);
           batch.topic(record);
@@ -193,6 +196,9 @@ final class BlockJudgingLoop extends LeaderLoop<BlockJudgingLoop.Input> {
       }
     }
     finish(batch);
+    if (isBacklogRead) {
+      waste.backlogRead();
+    }
     if (isBacklogRead && chains.known().stream().noneMatch(chains::isCatchingUp)) {
       caughtUp.complete(null);
     }
@@ -268,7 +274,9 @@ final class BlockJudgingLoop extends LeaderLoop<BlockJudgingLoop.Input> {
   }
 
   private void carryOut(ChainId chain, ChainEffect effect) {
+    waste.note(chain, effect);
     switch (effect) {
+      case ChainEffect.Discard _ -> metrics.ignored(chain, BlockMetrics.Limit.WINDOW);
       case PublishVerdict(var block, var verdict) ->
           outbox.add(new BlockWithVerdict(block, verdict));
       case ChainEffect.Announce(var verdict) -> outbox.add(verdict);

@@ -7,7 +7,9 @@ import io.micrometer.core.instrument.Timer;
 import java.time.Duration;
 import java.time.InstantSource;
 import java.util.List;
+import java.util.Locale;
 import java.util.function.Supplier;
+import network.superblock.ethereum.ChainId;
 import network.superblock.protocol.block.ChainEffect.PublishVerdict;
 import network.superblock.protocol.message.BlockVerdict;
 import network.superblock.protocol.message.BlockVerdict.Accepted;
@@ -19,6 +21,13 @@ import org.springframework.stereotype.Component;
 /** The block store's metrics. Safe for many threads. */
 @Component
 final class BlockMetrics {
+
+  /** A rollup can exceed these limits. The names are labels of a metric. */
+  enum Limit {
+    WINDOW,
+    REQUESTS,
+    WASTE
+  }
 
   private final MeterRegistry meters;
   private final InstantSource clock;
@@ -91,6 +100,13 @@ final class BlockMetrics {
 
   void requested(boolean found) {
     (found ? recovered : unrecoverable).increment();
+  }
+
+  void ignored(ChainId chain, Limit limit) {
+    var name = limit.name().toLowerCase(Locale.ROOT);
+    meters
+        .counter("superblock.blocks.ignored", "chain", chain.toString(), "limit", name)
+        .increment();
   }
 
   void pruned(long blocks) {

@@ -1,41 +1,83 @@
 package network.superblock.blockstore;
 
-import java.util.ArrayList;
+import static java.util.Objects.requireNonNull;
+
+import java.time.InstantSource;
 import java.util.List;
+import java.util.Map;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
 import network.superblock.blockstore.postgres.BlockArchive;
+import network.superblock.ethereum.ChainId;
+import network.superblock.protocol.block.RollupAllowances;
 import network.superblock.protocol.message.BlockRequest;
-import network.superblock.protocol.message.L2Block;
+import network.superblock.service.lifecycle.Failures;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import org.springframework.stereotype.Component;
 
-/** Gives sequencers the stored blocks that they ask for. */
+/**
+ * Gives sequencers the stored blocks that they ask for. It has its own thread, so no verdict waits
+ * for it, and the rollups take turns. A sequencer that gets no answer asks again after a second.
+ */
 @Component
-final class BlockRequestResponder {
+final class BlockRequestResponder implements AutoCloseable {
 
   private static final Logger log = LoggerFactory.getLogger(BlockRequestResponder.class);
 
   private final BlockArchive archive;
   private final VerdictSender sender;
   private final BlockMetrics metrics;
+  private final InstantSource clock;
+  private final RollupAllowances allowances = RollupAllowances.forRequests();
+  private final ExecutorService turns =
+      Executors.newSingleThreadExecutor(Thread.ofVirtual().name("block-requests").factory());
 
-  BlockRequestResponder(BlockArchive archive, VerdictSender sender, BlockMetrics metrics) {
+  /** A sequencer asks for one block at a time, so only its last request counts. */
+  private final Map<ChainId, BlockRequest> waiting = new ConcurrentHashMap<>();
+
+  BlockRequestResponder(
+      BlockArchive archive, VerdictSender sender, BlockMetrics metrics, InstantSource clock) {
     this.archive = archive;
     this.sender = sender;
     this.metrics = metrics;
+    this.clock = clock;
   }
 
-  /** Sends the blocks to the verdict topic. A request for an unknown block gets no answer. */
-  void answer(List<BlockRequest> requests) throws InterruptedException {
-    var blocks = new ArrayList<L2Block>();
+  /** Has the blocks sent to the verdict topic. A request for an unknown block gets no answer. */
+  void answer(List<BlockRequest> requests) {
     for (var request : requests) {
-      var found = archive.find(request.chain(), request.block().hash());
+      var chain = request.chain();
+      if (waiting.put(chain, request) == null) {
+        turns.execute(() -> answer(requireNonNull(waiting.remove(chain))));
+      }
+    }
+  }
+
+  private void answer(BlockRequest request) {
+    var chain = request.chain();
+    if (allowances.isUsedUp(chain, clock.instant())) {
+      metrics.ignored(chain, BlockMetrics.Limit.REQUESTS);
+      return;
+    }
+    try {
+      var found = archive.find(chain, request.block().hash());
+      allowances.charge(chain, found, clock.instant());
       metrics.requested(found.isPresent());
       if (found.isEmpty()) {
         log.warn("no stored block matches the request {}", request);
       }
-      found.ifPresent(blocks::add);
+      sender.send(found.stream().toList());
+    } catch (InterruptedException _) {
+      Thread.currentThread().interrupt();
+    } catch (RuntimeException e) {
+      log.warn("cannot answer the request {}: {}", request, Failures.describe(e));
     }
-    sender.send(blocks);
+  }
+
+  @Override
+  public void close() {
+    var _ = turns.shutdownNow();
   }
 }

@@ -122,6 +122,11 @@ final class InputRouter {
     return all;
   }
 
+  /** Moves past a record without acting on it. */
+  void skip(ReceivedRecord record) {
+    position = position.after(record);
+  }
+
   void topic(ReceivedRecord record) {
     if (position.isPast(record)) {
       return;

@@ -14,6 +14,7 @@ import java.util.List;
 import java.util.Random;
 import network.superblock.ethereum.Address;
 import network.superblock.ethereum.Bytes;
+import network.superblock.ethereum.ChainId;
 import network.superblock.ethereum.block.BlockRef;
 import network.superblock.ethereum.hash.Keccak256;
 import network.superblock.messages.MessageCodec;
@@ -194,7 +195,57 @@ class BlockStoreTest {
     assertThat(verdicts.on(block)).isInstanceOf(Accepted.class);
     var ref = new BlockRef(block.number(), block.hash());
     store.send(A, new BlockRequest(A, ref));
-    assertThat(verdicts.recovered(1)).containsExactly(block);
+    assertThat(verdicts.recovered(block, 1)).containsExactly(block);
+  }
+
+  @Test
+  void answersOnlySoManyRequestsOfARollupAndGoesOnWithTheOthers() {
+    var large = b.adopt(b.next().local(Bytes.of(new byte[7 << 20])));
+    var small = a.moveOn("asked for by another rollup");
+    store.submit(large);
+    store.submit(small);
+    assertThat(verdicts.on(large)).isInstanceOf(Accepted.class);
+
+    // Ten such blocks are more than the 64 MiB that a rollup gets at once.
+    for (var answered = 1; answered <= 10; answered++) {
+      store.send(B, new BlockRequest(B, large.ref()));
+      verdicts.recovered(large, answered);
+    }
+    store.send(B, new BlockRequest(B, large.ref()));
+    eventually(() -> assertThat(ignored(B, "requests")).isEqualTo(1));
+    store.send(A, new BlockRequest(A, small.ref()));
+    verdicts.recovered(small, 1);
+
+    store.network.clock().advance(Duration.ofSeconds(20));
+    store.send(B, new BlockRequest(B, large.ref()));
+    assertThat(verdicts.recovered(large, 11)).hasSize(11);
+  }
+
+  @Test
+  void ignoresARollupForAWhileAfterAFloodOfInvalidBlocks() {
+    var lie = withSlot(b.next().local(Bytes.of(new byte[8 << 20])).seal(), publisher.slot().next());
+    store.network.clock().advance(Duration.ofMinutes(1));
+    // Sixteen such blocks are more than the 128 MiB that a rollup may waste at once.
+    for (var rejected = 1; rejected <= 16; rejected++) {
+      store.submit(lie);
+      verdicts.on(lie, rejected);
+    }
+    store.submit(lie);
+    eventually(() -> assertThat(ignored(B, "waste")).isEqualTo(1));
+    var other = a.moveOn("during the flood");
+    store.submit(other);
+    assertThat(verdicts.on(other)).isInstanceOf(Accepted.class);
+
+    store.network.clock().advance(Duration.ofMinutes(1));
+    var honest = b.moveOn("after the flood");
+    store.submit(honest);
+    assertThat(verdicts.on(honest)).isInstanceOf(Accepted.class);
+  }
+
+  private double ignored(ChainId chain, String limit) {
+    return meters()
+        .counter("superblock.blocks.ignored", "chain", chain.toString(), "limit", limit)
+        .count();
   }
 
   /** What its chain has not signed does not get as far as a verdict. */

@@ -71,9 +71,9 @@ final class VerdictReader implements AutoCloseable {
     return on(block, 1).getFirst();
   }
 
-  /** The recovered blocks so far; waits until there are {@code count}. */
-  List<L2Block> recovered(int count) {
-    return await(L2Block.class, _ -> true, count);
+  /** The answers with this block so far; waits until there are {@code count}. */
+  List<L2Block> recovered(L2Block block, int count) {
+    return await(L2Block.class, each -> each.hash().equals(block.hash()), count);
   }
 
   <T extends ProtocolMessage> List<T> await(Class<T> type, Predicate<T> wanted, int count) {

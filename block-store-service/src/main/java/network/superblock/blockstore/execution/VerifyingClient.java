@@ -1,9 +1,12 @@
 package network.superblock.blockstore.execution;
 
+import static java.util.Objects.requireNonNull;
+
 import java.util.ArrayDeque;
 import java.util.Optional;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
+import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import network.superblock.blockstore.postgres.BlockArchive;
@@ -29,6 +32,8 @@ import org.slf4j.LoggerFactory;
  */
 final class VerifyingClient implements AutoCloseable {
 
+  private record Question(L2Block block, Consumer<ChainInput> answer) {}
+
   private static final Logger log = LoggerFactory.getLogger(VerifyingClient.class);
 
   private final ChainId chain;
@@ -37,6 +42,9 @@ final class VerifyingClient implements AutoCloseable {
   private final ExecutorService tasks;
   private volatile Optional<String> trouble = Optional.empty();
   private volatile boolean hasAnswered;
+
+  /** The judge waits for one answer only, and each rewind makes it ask anew. */
+  private final AtomicReference<Question> newest = new AtomicReference<>();
 
   VerifyingClient(ChainId chain, ExecutionClient client, BlockArchive archive) {
     this.chain = chain;
@@ -56,14 +64,21 @@ final class VerifyingClient implements AutoCloseable {
     return hasAnswered;
   }
 
+  /** Replaces a question that still waits, so a rollup cannot fill the queue with blocks. */
   void execute(L2Block block, Consumer<ChainInput> answer) {
-    tasks.execute(() ->
-        untilAnswered(block, client::execute)
-            .ifPresent(status ->
-                answer.accept(
-                    status instanceof PayloadStatus.Invalid(var reason)
-                        ? new FoundInvalid(block.hash(), reason)
-                        : new FoundValid(block.hash()))));
+    if (newest.getAndSet(new Question(block, answer)) == null) {
+      tasks.execute(() -> execute(requireNonNull(newest.getAndSet(null))));
+    }
+  }
+
+  private void execute(Question question) {
+    var hash = question.block().hash();
+    untilAnswered(question.block(), client::execute)
+        .<ChainInput>map(status ->
+            status instanceof PayloadStatus.Invalid(var reason)
+                ? new FoundInvalid(hash, reason)
+                : new FoundValid(hash))
+        .ifPresent(question.answer());
   }
 
   void adopt(L2Block block) {

@@ -50,6 +50,11 @@ public final class BlockJudge {
   private record When(ChainState state, ChainInput input) {}
 
   public Step<ChainState, ChainEffect> on(ChainState state, ChainInput input) {
+    var step = apply(state, input);
+    return input instanceof BlockSent ? step.then(BlockWindow::enforce) : step;
+  }
+
+  private Step<ChainState, ChainEffect> apply(ChainState state, ChainInput input) {
     return switch (new When(state, input)) {
       case When(var s, SequencerClaimed(var term)) when term.compareTo(s.term()) > 0 ->
           Step.to(withTerm(s, term));

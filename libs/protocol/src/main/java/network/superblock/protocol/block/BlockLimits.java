@@ -20,6 +20,12 @@ public final class BlockLimits {
    */
   public static final long MAX_BYTES = MAX_GAS_LIMIT / GAS_OF_A_BYTE + (1 << 19);
 
+  /** At most this many blocks of a rollup wait for a verdict. See docs/protocol.md, Q10. */
+  public static final int WINDOW = 64;
+
+  /** A sequencer also sends no further block while the waiting ones have this many bytes. */
+  public static final long WINDOW_BYTES = 32 << 20;
+
   private BlockLimits() {}
 
   /** Says why a chain with this gas limit gets no xTs; empty if all its blocks fit. */

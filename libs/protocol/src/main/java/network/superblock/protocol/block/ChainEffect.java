@@ -23,6 +23,9 @@ public sealed interface ChainEffect {
    */
   record Announce(BlockVerdict verdict) implements ChainEffect {}
 
+  /** Note that the block gets no verdict, because the rollup has sent more than its window. */
+  record Discard(L2Block block) implements ChainEffect {}
+
   /** Store the placement together with the verdict that accepts its block. */
   record Keep(Placement placement) implements ChainEffect {}
 

@@ -10,6 +10,7 @@ import java.util.stream.Stream;
 import network.superblock.ethereum.BlockNumber;
 import network.superblock.ethereum.block.BlockRef;
 import network.superblock.protocol.XtId;
+import network.superblock.protocol.block.BlockLimits;
 import network.superblock.protocol.message.BlockVerdict.Rejected;
 import network.superblock.protocol.message.L2Block;
 
@@ -18,12 +19,6 @@ import network.superblock.protocol.message.L2Block;
  * The sequencer reads the others from the execution client when their turn comes.
  */
 final class BlockOutbox {
-
-  /** At most this many sent blocks wait for a verdict: the block store holds them in memory. */
-  private static final int WINDOW = 64;
-
-  /** The window also ends at this many bytes, since users can fill each block with megabytes. */
-  private static final long WINDOW_BYTES = 32 << 20;
 
   private BlockRef accepted;
   private BlockRef sent;
@@ -169,8 +164,8 @@ final class BlockOutbox {
   }
 
   private static boolean fillsWindow(Map<BlockNumber, L2Block> blocks) {
-    return blocks.size() >= WINDOW
-        || blocks.values().stream().mapToLong(L2Block::size).sum() >= WINDOW_BYTES;
+    return blocks.size() >= BlockLimits.WINDOW
+        || blocks.values().stream().mapToLong(L2Block::size).sum() >= BlockLimits.WINDOW_BYTES;
   }
 
   /** Says whether the unsent block of this number holds the xT. */

@@ -5,12 +5,14 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import io.micrometer.core.instrument.Counter;
 import io.micrometer.core.instrument.MeterRegistry;
 import java.time.Duration;
+import java.time.InstantSource;
 import java.util.Arrays;
 import java.util.Locale;
 import java.util.Objects;
 import network.superblock.messages.Topic;
 import network.superblock.messages.envelope.EnvelopeHeader;
 import network.superblock.messages.envelope.Verification;
+import network.superblock.protocol.ByteAllowance;
 import network.superblock.service.lifecycle.Failures;
 import org.apache.kafka.clients.consumer.ConsumerRecord;
 import org.apache.kafka.clients.producer.ProducerRecord;
@@ -32,8 +34,14 @@ final class DeadLetters implements AutoCloseable {
 
   private final KafkaTemplate<byte[], byte[]> template;
   private final MeterRegistry meters;
+  private final InstantSource clock;
 
-  DeadLetters(ClientSettings settings, MeterRegistry meters) {
+  /** Without a limit, one rollup's flood of bad records would use up every reader's Kafka quota. */
+  private final ByteAllowance allowance =
+      new ByteAllowance(new ByteAllowance.Rate(1 << 20, 64 << 20, 16 << 10));
+
+  DeadLetters(ClientSettings settings, MeterRegistry meters, InstantSource clock) {
+    this.clock = clock;
     var producer = settings.producer("dead-letters", Duration.ofSeconds(30), 5);
     this.template = new KafkaTemplate<>(new DefaultKafkaProducerFactory<>(producer));
     this.meters = meters;
@@ -49,8 +57,11 @@ final class DeadLetters implements AutoCloseable {
   /** Does not wait for Kafka, because the next reader of the record writes the letter again. */
   void put(Topic topic, ConsumerRecord<byte[], byte[]> record, Verification.Refused why) {
     var origin = record.topic() + "-" + record.partition() + "-" + record.offset();
-    log.warn("refused {}: {}, {}", origin, why.reason(), why.detail());
     counter(topic, why.reason()).increment();
+    if (!mayCopy(record)) {
+      return;
+    }
+    log.warn("refused {}: {}, {}", origin, why.reason(), why.detail());
     // Compaction would take a null value for a deletion.
     var value = Objects.requireNonNullElse(record.value(), new byte[0]);
     var content = Arrays.copyOf(value, Math.min(value.length, topic.maxMessageBytes()));
@@ -72,6 +83,19 @@ final class DeadLetters implements AutoCloseable {
   @Override
   public void close() {
     template.getProducerFactory().reset();
+  }
+
+  private synchronized boolean mayCopy(ConsumerRecord<byte[], byte[]> record) {
+    var now = clock.instant();
+    if (allowance.isUsedUp(now)) {
+      return false;
+    }
+    long size = record.serializedKeySize() + record.serializedValueSize();
+    for (var header : record.headers()) {
+      size += header.key().length() + (header.value() == null ? 0 : header.value().length);
+    }
+    allowance.charge(size, now);
+    return true;
   }
 
   private Counter counter(Topic topic, Verification.Fault reason) {

@@ -48,7 +48,7 @@ final class ClientFactory {
   TopicClients clients(Sender sender, Signer key) {
     var settings = settings(sender);
     var clock = network.clock();
-    var deadLetters = closing(new DeadLetters(settings, meters));
+    var deadLetters = closing(new DeadLetters(settings, meters, clock));
     return new TopicClients(
         new EnvelopeSigner(TestNetwork.ID, sender, key),
         settings,

@@ -20,6 +20,7 @@ import network.superblock.protocol.block.ChainEffect;
 import network.superblock.protocol.block.ChainInput;
 import network.superblock.protocol.block.ChainRules;
 import network.superblock.protocol.block.ChainState;
+import network.superblock.protocol.block.RollupAllowances;
 import network.superblock.protocol.leadership.LeaderFilter;
 import network.superblock.protocol.leadership.LeaderFilter.Reading;
 import network.superblock.protocol.message.BlockRequest;
@@ -73,6 +74,7 @@ public final class BlockStore {
   private final Map<ChainId, Rollup> rollups = new TreeMap<>();
   private final Map<Hash32, L2Block> blocks = new HashMap<>();
   private final List<ReadingOn> readingOn = new ArrayList<>();
+  private final RollupAllowances requests = RollupAllowances.forRequests();
   private LeaderFilter filter = LeaderFilter.atStart();
   private long place;
   private Optional<RunningProcess> process = Optional.empty();
@@ -150,9 +152,7 @@ public final class BlockStore {
     rollup.place = offset + 1;
     switch (signed.message()) {
       case SequencerClaim claim -> on(chain, new ChainInput.SequencerClaimed(claim.term()));
-      case BlockRequest request ->
-          Optional.ofNullable(blocks.get(request.block().hash()))
-              .ifPresent(block -> topics.verdicts().of(chain).send(running(), block));
+      case BlockRequest request -> answer(request);
       case L2Block block -> judge(rollup, signed, block);
       case CandidateBlock candidate -> judge(rollup, signed, candidate.block());
       case RewindReport report -> {
@@ -171,6 +171,15 @@ public final class BlockStore {
         readingOn.remove(waiting);
         on(chain, waiting.answer());
       }
+    }
+  }
+
+  private void answer(BlockRequest request) {
+    var chain = request.chain();
+    if (!requests.isUsedUp(chain, running().now())) {
+      var found = Optional.ofNullable(blocks.get(request.block().hash()));
+      requests.charge(chain, found, running().now());
+      found.ifPresent(block -> topics.verdicts().of(chain).send(running(), block));
     }
   }
 
@@ -206,6 +215,7 @@ public final class BlockStore {
         case ChainEffect.Announce(var verdict) -> announce(rollup, verdict);
         case ChainEffect.Keep(var placement) -> rollup.rewinds.keep(placement);
         case ChainEffect.Adopt _ -> {}
+        case ChainEffect.Discard(var block) -> rollup.received.remove(block);
         case ChainEffect.ReadToEnd(var record) -> {
           var answer = new ChainInput.ReadUpTo(record);
           var end = topics.blocks().of(chain).end();

@@ -1,0 +1,77 @@
+package network.superblock.blockstore;
+
+import java.time.InstantSource;
+import java.util.Optional;
+import network.superblock.ethereum.ChainId;
+import network.superblock.protocol.block.ChainEffect;
+import network.superblock.protocol.block.ChainState;
+import network.superblock.protocol.block.RollupAllowances;
+import network.superblock.protocol.message.CandidateBlock;
+import network.superblock.protocol.message.FinalityReport;
+import network.superblock.protocol.message.L2Block;
+import network.superblock.protocol.message.ProtocolMessage;
+import network.superblock.protocol.message.RewindReport;
+
+/**
+ * Ignores a rollup's blocks and reports for as long as too many of them have led to nothing.
+ * Confined to the loop's thread. See docs/protocol.md, "Limits for each rollup".
+ */
+final class WasteLimit {
+
+  private final RollupAllowances allowances = RollupAllowances.forWaste();
+  private final ChainStates chains;
+  private final BlockMetrics metrics;
+  private final InstantSource clock;
+  private boolean isOn;
+
+  WasteLimit(ChainStates chains, BlockMetrics metrics, InstantSource clock) {
+    this.chains = chains;
+    this.metrics = metrics;
+    this.clock = clock;
+  }
+
+  /** The backlog of an outage is free: it holds all that an honest rollup has sent again. */
+  void backlogRead() {
+    isOn = true;
+  }
+
+  /** Says whether the store acts on the message, and charges for it if it is a report. */
+  boolean admits(ProtocolMessage message) {
+    return !isOn
+        || switch (message) {
+          case L2Block block -> admits(block.chain());
+          case CandidateBlock candidate -> admits(candidate.block().chain());
+          case FinalityReport report -> admitsReport(report.chain(), Optional.empty());
+          // A rewind interrupts the verifying client, so the judge checks that block again.
+          case RewindReport report ->
+              admitsReport(
+                  report.chain(),
+                  chains.of(report.chain()) instanceof ChainState.Executing executing
+                      ? Optional.of(executing.sent().block())
+                      : Optional.empty());
+          default -> true;
+        };
+  }
+
+  void note(ChainId chain, ChainEffect effect) {
+    if (isOn) {
+      allowances.chargeIfWasted(chain, effect, clock.instant());
+    }
+  }
+
+  private boolean admitsReport(ChainId chain, Optional<L2Block> checkedAgain) {
+    if (!admits(chain)) {
+      return false;
+    }
+    allowances.charge(chain, checkedAgain, clock.instant());
+    return true;
+  }
+
+  private boolean admits(ChainId chain) {
+    if (allowances.isUsedUp(chain, clock.instant())) {
+      metrics.ignored(chain, BlockMetrics.Limit.WASTE);
+      return false;
+    }
+    return true;
+  }
+}
