@@ -56,6 +56,7 @@ kafka:
     create: true # -- A Job creates missing topics before each install and upgrade that has slot-service
     acls: false # -- The Job also gives each service's Kafka user its rights
     users: false # -- The Job also creates the SCRAM users, with the passwords of the entries `<user>.jaas`
+    rollupQuotaMiB: 32 # -- With acls, the MiB a second that each rollup may write to a broker; 0 sets no quota
     replicationFactor: 3 # -- Copies of each record
     minInsyncReplicas: 2 # -- Copies that must acknowledge a record
     retentionDays: 7 # -- Must be longer than L1 takes to finalize

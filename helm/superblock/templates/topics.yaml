@@ -115,6 +115,7 @@ spec:
             {{- end }}
             {{- if $topics.acls }}
             - --acls={{ .Values.network.id }}
+            - --rollup-quota-mib={{ int $topics.rollupQuotaMiB }}
             {{- end }}
             {{- if $topics.users }}
             - --users=/etc/superblock/keys

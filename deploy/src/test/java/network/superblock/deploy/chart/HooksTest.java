@@ -39,11 +39,12 @@ class HooksTest {
     assertThat(words(job.findValue("args")))
         .startsWith("topics")
         .contains("--retention-days=14", "--partitions=sbcp.vote=16", "--acls=example-mainnet")
-        .contains("--users=/etc/superblock/keys", "--rollup=900", "--rollup=902");
+        .contains("--users=/etc/superblock/keys", "--rollup=900", "--rollup=902")
+        .contains("--rollup-quota-mib=32");
     var plain =
         Chart.render(Chart.PRODUCTION, "kafka.topics.acls=false", "kafka.topics.users=false");
     assertThat(plain.named("Job", TOPICS).toString())
-        .doesNotContain("--acls", "--users", "slot-service.jaas");
+        .doesNotContain("--acls", "--rollup-quota-mib", "--users", "slot-service.jaas");
   }
 
   @Test

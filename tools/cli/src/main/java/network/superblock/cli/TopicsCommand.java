@@ -33,7 +33,7 @@ import picocli.CommandLine.Spec;
 /** Prepares Kafka for a network. The chart runs it before each install and upgrade. */
 @Command(
     name = "topics",
-    description = "Creates the missing Kafka topics, and on request the services' users and ACLs.")
+    description = "Creates the missing Kafka topics, and on request users, ACLs and quotas.")
 final class TopicsCommand implements Callable<Integer> {
 
   @Spec private CommandSpec spec = CommandSpec.create();
@@ -89,6 +89,13 @@ final class TopicsCommand implements Callable<Integer> {
   private @Nullable NetworkId network;
 
   @Option(
+      names = "--rollup-quota-mib",
+      paramLabel = "<n>",
+      description =
+          "with --acls, the MiB a second that a rollup may write; 0 sets no quota (${DEFAULT-VALUE})")
+  private int rollupQuotaMib = 32;
+
+  @Option(
       names = "--rollup",
       paramLabel = "<chain id>",
       description = "--users and --acls also cover sequencer-<chain id>; may be repeated")
@@ -129,10 +136,30 @@ final class TopicsCommand implements Callable<Integer> {
         for (var user : users().entrySet()) {
           setup.allow(user.getKey(), KafkaRight.of(user.getValue(), user.getKey(), network));
           out.println("granted the rights of " + user.getKey());
+          if (user.getValue() == Role.SEQUENCER && rollupQuotaMib > 0) {
+            limit(setup, user.getKey());
+            out.println("set the quotas of " + user.getKey());
+          }
         }
       }
     }
     return Exit.OK;
+  }
+
+  /**
+   * Any rollup can write to the partitions that a sequencer reads. So a sequencer may read all that
+   * the rollups and the publisher can write, or a flood would make Kafka throttle its victims.
+   */
+  private void limit(KafkaSetup setup, String user) throws IOException {
+    var writes = (long) rollupQuotaMib << 20;
+    try {
+      setup.limit(user, writes, writes * (rollups.size() + 1));
+    } catch (IOException e) {
+      throw new IOException(
+          "cannot set the quotas of %s: %s. The admin needs AlterConfigs on the cluster"
+              .formatted(user, e.getMessage()),
+          e);
+    }
   }
 
   /** All networks use the same user names, so a second one would lock the first one out. */
@@ -152,6 +179,9 @@ final class TopicsCommand implements Callable<Integer> {
   private TopicLayout layout() {
     if (retentionDays < 1 || deadLetterRetentionDays < 1) {
       throw new ParameterException(spec.commandLine(), "a retention must be a day or longer");
+    }
+    if (rollupQuotaMib < 0) {
+      throw new ParameterException(spec.commandLine(), "a quota must not be negative");
     }
     try {
       return new TopicLayout(

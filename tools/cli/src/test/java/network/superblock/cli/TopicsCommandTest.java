@@ -13,11 +13,18 @@ import java.util.Map;
 import java.util.TreeMap;
 import network.superblock.cli.topic.Broker;
 import network.superblock.embedded.kafka.EmbeddedKafka;
+import network.superblock.messages.Topic;
+import network.superblock.protocol.block.BlockLimits;
 import network.superblock.testkit.ScramUsers;
 import network.superblock.testkit.TestNetwork;
 import org.apache.kafka.clients.admin.Admin;
+import org.apache.kafka.clients.producer.KafkaProducer;
+import org.apache.kafka.clients.producer.ProducerConfig;
+import org.apache.kafka.clients.producer.ProducerRecord;
 import org.apache.kafka.common.acl.AclBindingFilter;
 import org.apache.kafka.common.config.ConfigResource;
+import org.apache.kafka.common.quota.ClientQuotaFilter;
+import org.apache.kafka.common.serialization.ByteArraySerializer;
 import org.awaitility.Awaitility;
 import org.awaitility.core.ThrowingRunnable;
 import org.junit.jupiter.api.BeforeEach;
@@ -32,6 +39,8 @@ import org.junit.jupiter.params.provider.ValueSource;
 /** Runs {@code superblock topics} as the chart's Job does. */
 @Timeout(180)
 class TopicsCommandTest {
+
+  private static final int MIB = 1 << 20;
 
   @TempDir private Path keys = Path.of("");
   private String servers = "127.0.0.1:1";
@@ -78,13 +87,24 @@ class TopicsCommandTest {
                   "User:xt-queue-service WRITE LITERAL sbcp.xt")
               .doesNotContain("User:sequencer-901 WRITE LITERAL sbcp.slot"));
       var granted = rights();
+      soon(() ->
+          assertThat(quotas())
+              .containsOnlyKeys("sequencer-901", "sequencer-902")
+              .containsEntry(
+                  "sequencer-901",
+                  Map.of(
+                      "producer_byte_rate", 32.0 * MIB,
+                      "consumer_byte_rate", 96.0 * MIB,
+                      "request_percentage", 200.0)));
+      // A whole window of the largest blocks, and two candidate blocks of that size, come at once.
+      assertThat(throttleAfter(7)).isZero();
 
       writeLogin("slot-service", "second");
       var other =
           Terminal.run("topics", "--kafka=" + servers, config(), "--acls=other", "--users=" + keys);
       assertThat(other.err()).contains("another network", "ours-slot-service-");
       assertThat(other.out()).doesNotContain("set the password");
-      var again = topics("--partitions=sbcp.vote=4");
+      var again = topics("--partitions=sbcp.vote=4", "--rollup-quota-mib=1");
       assertThat(again.code()).as(again.err()).isZero();
       assertThat(again.lines()).contains("created 0 of the 20 topics");
       soon(() -> assertThat(as("slot-service", "second").topics()).hasSize(20));
@@ -98,6 +118,7 @@ class TopicsCommandTest {
       assertThat(configs("sbcp.slot"))
           .containsEntry("retention.ms", "-1")
           .containsEntry("retention.bytes", "17179869184");
+      soon(() -> assertThat(throttleAfter(1)).isPositive());
     }
   }
 
@@ -119,7 +140,8 @@ class TopicsCommandTest {
   @CsvSource({
     "--partitions=sbcp.slot=2, one total order",
     "--partitions=votes=2, no topic is named votes",
-    "--retention-days=0, a day or longer"
+    "--retention-days=0, a day or longer",
+    "--rollup-quota-mib=-1, must not be negative"
   })
   void aWrongOptionIsRefused(String option, String message) {
     var said = topics(option);
@@ -158,6 +180,37 @@ class TopicsCommandTest {
                       acl.pattern().patternType(),
                       acl.pattern().name()))
           .toList();
+    }
+  }
+
+  private Map<String, Map<String, Double>> quotas() throws IOException {
+    var quotas = new TreeMap<String, Map<String, Double>>();
+    try (var admin = Admin.create(as("admin", "root").settings(Map.of()))) {
+      await(admin.describeClientQuotas(ClientQuotaFilter.all()).entities())
+          .forEach(
+              (entity, values) -> quotas.put(String.join("", entity.entries().values()), values));
+    }
+    return quotas;
+  }
+
+  /** Writes the largest blocks as a sequencer, and returns the broker's longest delay in ms. */
+  private double throttleAfter(int blocks) {
+    var settings =
+        as("sequencer-901", "rollup")
+            .settings(
+                Map.of(ProducerConfig.MAX_REQUEST_SIZE_CONFIG, Topic.BLOCK.maxMessageBytes()));
+    var block = new byte[(int) BlockLimits.MAX_BYTES];
+    try (var producer =
+        new KafkaProducer<>(settings, new ByteArraySerializer(), new ByteArraySerializer())) {
+      for (var i = 0; i < blocks; i++) {
+        assertThat(producer.send(new ProducerRecord<>(Topic.BLOCK.topicName(), block)))
+            .succeedsWithin(TestNetwork.PATIENCE);
+      }
+      return producer.metrics().values().stream()
+          .filter(metric -> metric.metricName().name().equals("produce-throttle-time-max"))
+          .mapToDouble(metric -> (double) metric.metricValue())
+          .findAny()
+          .orElseThrow();
     }
   }
 

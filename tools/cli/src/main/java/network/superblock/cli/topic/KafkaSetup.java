@@ -19,16 +19,21 @@ import org.apache.kafka.common.acl.AclBindingFilter;
 import org.apache.kafka.common.acl.AclOperation;
 import org.apache.kafka.common.acl.AclPermissionType;
 import org.apache.kafka.common.errors.TopicExistsException;
+import org.apache.kafka.common.quota.ClientQuotaAlteration;
+import org.apache.kafka.common.quota.ClientQuotaEntity;
 import org.apache.kafka.common.resource.PatternType;
 import org.apache.kafka.common.resource.ResourcePattern;
 import org.apache.kafka.common.resource.ResourcePatternFilter;
 import org.apache.kafka.common.resource.ResourceType;
 
-/** Creates topics, users and ACLs. Each call may be repeated, and none removes anything. */
+/** Creates topics, users, ACLs and quotas. Each call may be repeated, and none removes anything. */
 public final class KafkaSetup implements AutoCloseable {
 
   /** Kafka's own tools use as many. */
   private static final int SCRAM_ITERATIONS = 4096;
+
+  /** This is the time of two of a broker's threads. By default a broker has eleven. */
+  private static final double REQUEST_PERCENTAGE = 200;
 
   private final Admin admin;
 
@@ -64,6 +69,22 @@ public final class KafkaSetup implements AutoCloseable {
 
   public void allow(String user, List<KafkaRight> rights) throws IOException {
     await(admin.createAcls(rights.stream().map(right -> acl(user, right)).toList()).all());
+  }
+
+  /**
+   * Sets the quotas that each broker enforces for all clients of a user together.
+   *
+   * @param writes bytes a second
+   * @param reads bytes a second
+   */
+  public void limit(String user, long writes, long reads) throws IOException {
+    var quotas =
+        List.of(
+            new ClientQuotaAlteration.Op("producer_byte_rate", (double) writes),
+            new ClientQuotaAlteration.Op("consumer_byte_rate", (double) reads),
+            new ClientQuotaAlteration.Op("request_percentage", REQUEST_PERCENTAGE));
+    var entity = new ClientQuotaEntity(Map.of(ClientQuotaEntity.USER, user));
+    await(admin.alterClientQuotas(List.of(new ClientQuotaAlteration(entity, quotas))).all());
   }
 
   /** Returns the prefixes of the consumer groups that the user's ACLs name. */
