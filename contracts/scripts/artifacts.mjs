@@ -18,7 +18,7 @@ function compiled(sources) {
 /** Each source file holds one contract of its own name. Interfaces and internal libraries get no artifact. */
 function artifactOf(contract) {
   const output = readFileSync(join(root, `target/out/${contract}.sol/${contract}.json`), 'utf8');
-  const { abi, bytecode, metadata, methodIdentifiers, storageLayout } = JSON.parse(output);
+  const { abi, bytecode, deployedBytecode, metadata, methodIdentifiers, storageLayout } = JSON.parse(output);
   if (bytecode.object === '0x' || Object.keys(methodIdentifiers).length === 0) return [];
   const artifact = {
     contract,
@@ -27,8 +27,19 @@ function artifactOf(contract) {
     abi,
     bytecode: bytecode.object,
   };
-  if (contract === 'Mailbox') artifact.storageLayout = layoutOf(storageLayout);
+  if (contract === 'Mailbox') {
+    artifact.deployedBytecode = deployedBytecode.object;
+    artifact.ownerOffsets = ownerOffsetsOf(deployedBytecode);
+    artifact.storageLayout = layoutOf(storageLayout);
+  }
   return [[`${contract}.json`, `${JSON.stringify(artifact, null, 2)}\n`]];
+}
+
+/** The places in the mailbox's code where its constructor puts the owner. The block store computes the code from them. */
+function ownerOffsetsOf({ immutableReferences }) {
+  const immutables = Object.values(immutableReferences);
+  if (immutables.length !== 1) throw new Error('MailboxContract.code expects that owner is the only immutable');
+  return immutables[0].map(({ start }) => start);
 }
 
 /** The part of solc's storage layout that is stable: its type ids count syntax nodes. */

@@ -66,6 +66,7 @@ contract RollupRegistry is Ownable2Step {
     event RollupDeactivated(uint256 indexed chainId);
     event VerificationRequired(uint256 indexed chainId, bool required);
     event XtsHalted(bool halted);
+    event MailboxOwnerNamed(address indexed account);
     event PublisherKeyAdded(PublisherRole indexed role, address indexed key);
     event PublisherKeyRemoved(PublisherRole indexed role, address indexed key);
 
@@ -79,7 +80,14 @@ contract RollupRegistry is Ownable2Step {
     /// @notice While this is true the publisher starts no cross-chain transaction.
     bool public xtsHalted;
 
-    constructor(address initialOwner) Ownable(initialOwner) {}
+    /// @notice The account that deployed this registry. Every rollup's mailbox names it as its owner for ever, whoever
+    /// owns the registry, so the mailbox's address and code follow from it.
+    address public immutable mailboxOwner;
+
+    constructor(address initialOwner) Ownable(initialOwner) {
+        mailboxOwner = msg.sender;
+        emit MailboxOwnerNamed(msg.sender);
+    }
 
     /// @notice Admits a rollup, or brings a deactivated one back, with a new anchor. The admin can do neither: the
     /// partners trust the state at the anchor and the code at `mailbox`, and the publisher calls `endpoint`.

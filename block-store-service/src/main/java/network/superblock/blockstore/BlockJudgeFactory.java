@@ -6,6 +6,7 @@ import network.superblock.clients.l1.RegistryReader;
 import network.superblock.contracts.RegisteredRollup;
 import network.superblock.ethereum.Address;
 import network.superblock.ethereum.ChainId;
+import network.superblock.ethereum.Hash32;
 import network.superblock.protocol.NetworkId;
 import network.superblock.protocol.RollupKind;
 import network.superblock.protocol.SlotSchedule;
@@ -15,6 +16,7 @@ import network.superblock.protocol.block.BlockValidity;
 import network.superblock.protocol.block.BoundXtsCheck;
 import network.superblock.protocol.block.ChainRules;
 import network.superblock.protocol.block.ExpectedBlock;
+import network.superblock.protocol.block.MailboxCodeCheck;
 import network.superblock.protocol.message.BlockVerdict.CheckedBy;
 import network.superblock.protocol.message.L2Block;
 import network.superblock.service.binding.BindingCache;
@@ -62,8 +64,9 @@ final class BlockJudgeFactory {
 
   private BlockValidity check(ExpectedBlock expected, L2Block block) {
     var mailbox = mailboxOf(expected.chain());
-    var validation =
-        new BoundXtsCheck(new BlockValidation(mailbox, schedule), bindings.forMailbox(mailbox));
+    var evidence =
+        new MailboxCodeCheck(new BlockValidation(mailbox, schedule), mailbox, mailboxCode());
+    var validation = new BoundXtsCheck(evidence, bindings.forMailbox(mailbox));
     return metrics.timed(() -> validation.check(expected, block));
   }
 
@@ -73,6 +76,16 @@ final class BlockJudgeFactory {
       registry.refresh();
     }
     return registry.finalized().rollup(chain);
+  }
+
+  private Hash32 mailboxCode() {
+    return registry
+        .finalized()
+        .mailboxCode()
+        .orElseThrow(() ->
+            new IllegalStateException(
+                "the mailbox's code is unknown, because superblock.l1.deployed-at lies after the"
+                    + " block in which the registry was deployed"));
   }
 
   private Address mailboxOf(ChainId chain) {

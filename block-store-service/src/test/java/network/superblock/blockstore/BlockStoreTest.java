@@ -12,6 +12,7 @@ import io.micrometer.core.instrument.MeterRegistry;
 import java.time.Duration;
 import java.util.List;
 import java.util.Random;
+import network.superblock.contracts.MailboxContract;
 import network.superblock.ethereum.Address;
 import network.superblock.ethereum.Bytes;
 import network.superblock.ethereum.ChainId;
@@ -139,6 +140,17 @@ class BlockStoreTest {
     assertCandidateRefused(TestRollup.builder("x", a, partner, tooFar).sign(), "unbound_xt");
     assertCandidateRefused(
         TestRollup.builder("x", a, partner, timestamp.minusSeconds(1)).sign(), "deadline_passed");
+  }
+
+  @Test
+  void refusesACandidateWhoseMailboxNamesAnotherOwner() {
+    var xt = TestRollup.xt("forged mailbox " + publisher.slot(), a, partner);
+    var instance = publisher.start(xt);
+    var forged = a.next().withCode(MailboxContract.codeHash(Address.ZERO));
+    var candidate = forged.holding(xt).ended().seal();
+    store.vote(instance, 1, candidate);
+    assertThat(verdicts.on(candidate)).returns("wrong_mailbox_code", BlockStoreTest::reason);
+    publisher.abort(instance, xt);
   }
 
   private void assertCandidateRefused(XtRequest xt, String reason) {

@@ -3,6 +3,7 @@ package network.superblock.blockstore;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import java.time.Instant;
+import network.superblock.contracts.MailboxContract;
 import network.superblock.ethereum.Address;
 import network.superblock.ethereum.BlockNumber;
 import network.superblock.ethereum.Bytes;
@@ -18,6 +19,7 @@ import network.superblock.protocol.mailbox.MailboxRoots;
 import network.superblock.protocol.message.ChainHead;
 import network.superblock.protocol.message.L2Block;
 import network.superblock.protocol.message.XtRequest;
+import network.superblock.testkit.TestL1;
 import network.superblock.testkit.TestNetwork;
 
 /** A rollup whose sequencer makes valid blocks, one on the other. */
@@ -65,7 +67,7 @@ final class TestRollup {
 
   /** A block on the head. */
   SyntheticBlock next() {
-    return new SyntheticBlock(chain, head);
+    return new SyntheticBlock(chain, head).withCode(MailboxContract.codeHash(TestL1.OWNER));
   }
 
   /** Makes the block the head. */

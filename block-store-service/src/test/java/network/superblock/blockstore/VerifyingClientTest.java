@@ -22,7 +22,6 @@ import network.superblock.clients.l1.RegistryReader;
 import network.superblock.contracts.Create2Deployer;
 import network.superblock.contracts.MailboxContract;
 import network.superblock.contracts.RegistryContract;
-import network.superblock.contracts.RollupDeployment;
 import network.superblock.embedded.ethereum.Genesis;
 import network.superblock.embedded.ethereum.Geth;
 import network.superblock.embedded.ethereum.GethOptions;
@@ -53,6 +52,7 @@ import network.superblock.protocol.message.L2Block;
 import network.superblock.protocol.sequencer.BlockAttributes;
 import network.superblock.testkit.RecordedMetrics;
 import network.superblock.testkit.RunningService;
+import network.superblock.testkit.TestL1;
 import network.superblock.testkit.TestNetwork;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
@@ -75,7 +75,7 @@ class VerifyingClientTest {
   private static final SigningKey KEY =
       SigningKey.fromHex("ac0974bec39a17e36ba4a6b4d238ff944bacb478cbed5efcae784d7bf4f2ff80");
 
-  private static final Address MAILBOX = RollupDeployment.by(KEY.address()).mailbox();
+  private static final Address MAILBOX = MailboxContract.address(TestL1.OWNER);
 
   private final Geth builder = start();
   private final Geth verifier = start();
@@ -157,14 +157,18 @@ class VerifyingClientTest {
       verifier.node().start();
       assertThat(verdicts.on(third)).isInstanceOf(Accepted.class);
 
+      var permit = TestL1.OWNER_KEY.sign(MailboxContract.permitHash(CHAIN, KEY.address()));
       var withMailbox =
           adopt(
               client,
               sign(
                   0,
                   Optional.of(Create2Deployer.ADDRESS),
-                  MailboxContract.deployment(KEY.address())),
-              sign(1, Optional.of(MAILBOX), MailboxContract.activate(KEY.address(), Bytes.EMPTY)));
+                  MailboxContract.deployment(TestL1.OWNER)),
+              sign(
+                  1,
+                  Optional.of(MAILBOX),
+                  MailboxContract.activate(KEY.address(), permit.bytes())));
       store.submit(withMailbox);
       assertThat(verdicts.on(withMailbox)).isInstanceOf(Accepted.class);
       refusesACandidateWithAnInventedBalance(client, store);

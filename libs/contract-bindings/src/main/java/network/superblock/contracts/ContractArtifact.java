@@ -2,12 +2,14 @@ package network.superblock.contracts;
 
 import static java.util.Objects.requireNonNull;
 
+import java.nio.ByteBuffer;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Optional;
 import java.util.StringJoiner;
 import java.util.function.Function;
 import java.util.stream.Stream;
+import network.superblock.ethereum.Address;
 import network.superblock.ethereum.Bytes;
 import network.superblock.ethereum.Hash32;
 import network.superblock.ethereum.block.ContractLog;
@@ -65,6 +67,16 @@ enum ContractArtifact {
   /** Returns the data of the transaction that deploys the contract. */
   Bytes creation(Object... arguments) {
     return Bytes.fromHex(json.required("bytecode").stringValue()).concat(Abi.encode(arguments));
+  }
+
+  /** Returns the code that the constructor leaves. Only the mailbox's artifact has it. */
+  Bytes code(Address owner) {
+    var code =
+        ByteBuffer.wrap(Bytes.fromHex(json.required("deployedBytecode").stringValue()).toArray());
+    for (var offset : json.required("ownerOffsets")) {
+      code.put(offset.intValue(), Abi.encode(owner).toArray());
+    }
+    return Bytes.of(code.array());
   }
 
   Bytes selector(String function) {

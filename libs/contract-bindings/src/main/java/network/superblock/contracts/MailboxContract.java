@@ -40,6 +40,16 @@ public final class MailboxContract {
     return Create2Deployer.addressOf(creation(owner));
   }
 
+  /** Returns the code that {@link #creation} leaves at the mailbox's address. */
+  public static Bytes code(Address owner) {
+    return MAILBOX.code(owner);
+  }
+
+  /** Returns the hash of {@link #code}, which an account proof of the mailbox must show. */
+  public static Hash32 codeHash(Address owner) {
+    return Keccak256.hash(code(owner));
+  }
+
   /** Returns the digest (EIP-191) that the owner signs to let an admin activate a mailbox. */
   public static Hash32 permitHash(ChainId chain, Address admin) {
     var content = Abi.encode(Abi.hash("Superblock mailbox permit v1"), chain, admin);

@@ -62,6 +62,11 @@ public final class RegistryContract {
     return REGISTRY.query(AbiValues::flag, "requiresVerification", chain);
   }
 
+  /** The account that every mailbox names as its owner: the one that deployed the registry. */
+  public static ContractCall<Address> mailboxOwner() {
+    return REGISTRY.query(AbiValues::address, "mailboxOwner");
+  }
+
   /** Halts cross-chain transactions, or lets them go on. */
   public static Bytes haltXts(boolean halted) {
     return REGISTRY.call("haltXts", halted);

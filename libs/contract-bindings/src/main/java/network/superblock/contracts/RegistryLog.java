@@ -1,6 +1,7 @@
 package network.superblock.contracts;
 
 import java.util.Optional;
+import network.superblock.ethereum.Address;
 import network.superblock.ethereum.ChainId;
 import network.superblock.ethereum.block.ContractLog;
 
@@ -16,6 +17,9 @@ public sealed interface RegistryLog {
 
   /** The owner demands a verifying client for a rollup, or lifts the demand. */
   record VerificationRequired(ChainId chain, boolean required) implements RegistryLog {}
+
+  /** The registry was deployed by this account, which every mailbox names as its owner. */
+  record MailboxOwnerNamed(Address account) implements RegistryLog {}
 
   record PublisherKeyAdded(PublisherKey key) implements RegistryLog {}
 
@@ -33,6 +37,7 @@ public sealed interface RegistryLog {
           case "RollupUpdated" -> new RollupUpdated(RegisteredRollup.of(v.nested()));
           case "RollupDeactivated" -> new RollupDeactivated(v.chainId());
           case "VerificationRequired" -> new VerificationRequired(v.chainId(), v.flag());
+          case "MailboxOwnerNamed" -> new MailboxOwnerNamed(v.address());
           case "PublisherKeyAdded" -> new PublisherKeyAdded(PublisherKey.of(v));
           case "PublisherKeyRemoved" -> new PublisherKeyRemoved(PublisherKey.of(v));
           default -> null;

@@ -66,6 +66,13 @@ class MailboxTest {
   }
 
   @Test
+  void itsCodeFollowsFromTheArtifactAndTheOwner() {
+    assertThat(chain.codeAt(mailbox))
+        .isEqualTo(MailboxContract.code(coordinator))
+        .isNotEqualTo(MailboxContract.code(APP));
+  }
+
+  @Test
   void theLegsOfAnXtReadWhatWasDeliveredAndWrite() {
     var block = succeeding(begin(XT, incoming("PONG")), read("PONG"), write("PING"), end());
 

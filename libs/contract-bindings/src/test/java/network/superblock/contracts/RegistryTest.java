@@ -178,6 +178,14 @@ class RegistryTest {
   }
 
   @Test
+  void theMailboxNamesWhoeverDeployedTheRegistryAndNotItsOwner() {
+    var deployer = l1.newAccount();
+    var ofAMultisig = l1.deploy(deployer, RegistryContract.creation(owner));
+
+    assertThat(l1.read(ofAMultisig, RegistryContract.mailboxOwner())).isEqualTo(deployer);
+  }
+
+  @Test
   void knowsEveryRole() {
     for (var role : PublisherRole.values()) {
       send(RegistryContract.addPublisherKey(new PublisherKey(role, account(0x70))));

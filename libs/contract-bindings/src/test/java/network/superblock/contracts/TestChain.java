@@ -85,6 +85,10 @@ final class TestChain implements AutoCloseable {
     return mailbox;
   }
 
+  Bytes codeAt(Address contract) {
+    return Bytes.fromHex(rpc.call("eth_getCode", contract.toString(), "latest").stringValue());
+  }
+
   void run(Address owner, RollupDeployment.Step step) {
     step.to().ifPresentOrElse(to -> send(owner, to, step.data()), () -> deploy(owner, step.data()));
   }

@@ -11,14 +11,17 @@ import network.superblock.embedded.ethereum.EthereumNode;
 import network.superblock.embedded.ethereum.NodeOptions;
 import network.superblock.ethereum.Address;
 import network.superblock.ethereum.Bytes;
+import network.superblock.ethereum.signature.SigningKey;
 import network.superblock.jsonrpc.JsonRpcClient;
 import tools.jackson.databind.JsonNode;
 
 /** A real L1 with the rollup registry, whose blocks are made by the test alone. */
 public final class TestL1 implements AutoCloseable {
 
-  /** Owns the registry. */
-  public static final Address OWNER = Address.fromHex("0x" + "ac".repeat(20));
+  /** Deploys and owns the registry, so it is also the owner that a mailbox must name. */
+  public static final SigningKey OWNER_KEY = SigningKey.fromHex("ac".repeat(32));
+
+  public static final Address OWNER = OWNER_KEY.address();
 
   // A block is final when two stand on it.
   private static final int TO_FINALITY = 2;

@@ -3,13 +3,11 @@ package network.superblock.cli;
 import java.net.URI;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import network.superblock.contracts.MailboxContract;
 import network.superblock.contracts.RegisteredRollup;
 import network.superblock.contracts.RegistryContract;
 import network.superblock.ethereum.Address;
-import network.superblock.ethereum.Bytes;
 import network.superblock.ethereum.ChainId;
 import network.superblock.ethereum.block.BlockRef;
 import network.superblock.ethereum.signature.Signature;
@@ -56,6 +54,11 @@ record Admission(
           "this key gives the mailbox %s, but the network uses %s"
               .formatted(mailbox, rollups.getFirst().mailbox()));
     }
+    var named = registry.l1().read(registry.address(), RegistryContract.mailboxOwner());
+    if (!named.equals(owner)) {
+      throw new RefusedException(
+          "the network's mailbox names the key of " + named + ", not this one");
+    }
     var known = registry.active(chain);
     var entry = known.orElseGet(() -> entry(owner, node, anchor));
     if (!entry.admin().equals(admin) || entry.kind() != kind) {
@@ -89,12 +92,10 @@ record Admission(
     if (!node.chain().equals(chain)) {
       throw new RefusedException(node.option() + " belongs to the chain " + node.chain().value());
     }
-    // A genesis can put any code at any address. Running the init code shows the right one.
+    // A genesis can put any code at any address.
     var mailbox = MailboxContract.address(owner);
     var code = node.codeAt(mailbox);
-    var creation = Map.of("data", MailboxContract.creation(owner).toString());
-    if (!code.isEmpty()
-        && !code.equals(Bytes.fromHex(node.call("eth_call", creation, "latest").asString()))) {
+    if (!code.isEmpty() && !code.equals(MailboxContract.code(owner))) {
       throw new RefusedException("the contract at " + mailbox + " is not the network's mailbox");
     }
     return new RegisteredRollup(

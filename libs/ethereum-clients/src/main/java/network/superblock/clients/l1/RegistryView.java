@@ -8,6 +8,7 @@ import java.util.SortedSet;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.function.BiConsumer;
+import network.superblock.contracts.MailboxContract;
 import network.superblock.contracts.PublisherKey;
 import network.superblock.contracts.PublisherRole;
 import network.superblock.contracts.RegisteredRollup;
@@ -20,6 +21,7 @@ import network.superblock.contracts.RegistryLog.RollupUpdated;
 import network.superblock.contracts.RegistryLog.VerificationRequired;
 import network.superblock.ethereum.Address;
 import network.superblock.ethereum.ChainId;
+import network.superblock.ethereum.Hash32;
 import network.superblock.protocol.Slot;
 import network.superblock.protocol.message.L1BlockRef;
 
@@ -29,12 +31,15 @@ import network.superblock.protocol.message.L1BlockRef;
  * @param rollups every rollup ever registered, the inactive ones too
  * @param publisherKeys who may sign for each of the publisher's services
  * @param mustBeVerified the rollups whose blocks a verifying client must execute
+ * @param mailboxCode the hash of the code that every rollup's mailbox must have; empty if the
+ *     events were read from a block after the registry's deployment
  */
 public record RegistryView(
     L1BlockRef at,
     SortedMap<ChainId, RegisteredRollup> rollups,
     SortedMap<PublisherRole, SortedSet<Address>> publisherKeys,
-    SortedSet<ChainId> mustBeVerified) {
+    SortedSet<ChainId> mustBeVerified,
+    Optional<Hash32> mailboxCode) {
 
   public RegistryView {
     rollups = Collections.unmodifiableSortedMap(new TreeMap<>(rollups));
@@ -43,7 +48,8 @@ public record RegistryView(
   }
 
   static RegistryView empty(L1BlockRef at) {
-    return new RegistryView(at, new TreeMap<>(), new TreeMap<>(), new TreeSet<>());
+    return new RegistryView(
+        at, new TreeMap<>(), new TreeMap<>(), new TreeSet<>(), Optional.empty());
   }
 
   /** The rollups that take part in {@code slot}. */
@@ -63,7 +69,7 @@ public record RegistryView(
   }
 
   RegistryView at(L1BlockRef block) {
-    return new RegistryView(block, rollups, publisherKeys, mustBeVerified);
+    return new RegistryView(block, rollups, publisherKeys, mustBeVerified, mailboxCode);
   }
 
   /** The registry after an event of {@code block}. */
@@ -71,7 +77,10 @@ public record RegistryView(
     var chains = new TreeMap<>(rollups);
     var keys = new TreeMap<>(publisherKeys);
     var verified = new TreeSet<>(mustBeVerified);
+    var code = mailboxCode;
     switch (change) {
+      case RegistryLog.MailboxOwnerNamed(var owner) ->
+          code = Optional.of(MailboxContract.codeHash(owner));
       case RollupRegistered(var rollup) -> chains.put(rollup.chain(), rollup);
       case RollupUpdated(var rollup) -> chains.put(known(rollup.chain()).chain(), rollup);
       case RollupDeactivated(var chain) -> chains.put(chain, known(chain).deactivated());
@@ -80,7 +89,7 @@ public record RegistryView(
       case PublisherKeyAdded(var key) -> keys.put(key.role(), keysAfter(key, Set::add));
       case PublisherKeyRemoved(var key) -> keys.put(key.role(), keysAfter(key, Set::remove));
     }
-    return new RegistryView(block, chains, keys, verified);
+    return new RegistryView(block, chains, keys, verified, code);
   }
 
   private SortedSet<Address> keysAfter(PublisherKey key, BiConsumer<Set<Address>, Address> change) {

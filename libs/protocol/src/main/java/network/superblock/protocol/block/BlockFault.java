@@ -51,6 +51,9 @@ public enum BlockFault {
   INVALID_PROOF,
   /** The mailbox folded other messages than those of the xTs. */
   WRONG_MAILBOX,
+  /** It holds xTs, and the account at the mailbox's address does not have the mailbox's code. */
+  WRONG_MAILBOX_CODE,
+
   /** The verifying client executed the block and got a different result. */
   INVALID_EXECUTION,
   /** A rewind names a common block below the rollup's finalized block. */
@@ -96,6 +99,7 @@ public enum BlockFault {
           WRONG_RECEIPTS_ROOT,
           WRONG_PROOFS,
           INVALID_PROOF,
+          WRONG_MAILBOX_CODE,
           INVALID_EXECUTION,
           BELOW_FINALIZED,
           INVALID_REWIND ->

@@ -76,6 +76,7 @@ public final class SyntheticBlock {
   SortedMap<ChainId, PairRoots> mailbox;
   Address mailboxContract = MAILBOX;
   Address provenContract = MAILBOX;
+  Hash32 codeHash = Vectors.hash("code");
   Bytes bloom = Bytes.of(new byte[256]);
 
   /** The evidence holds at most this many receipts. */
@@ -122,6 +123,12 @@ public final class SyntheticBlock {
   public SyntheticBlock at(Instant time) {
     timestamp = time;
     slot = SCHEDULE.slotAt(time);
+    return this;
+  }
+
+  /** Gives the mailbox's account the code with this hash. */
+  public SyntheticBlock withCode(Hash32 hash) {
+    codeHash = hash;
     return this;
   }
 
@@ -248,12 +255,9 @@ public final class SyntheticBlock {
         .toList();
   }
 
-  private static Bytes account(Hash32 storageRoot) {
+  private Bytes account(Hash32 storageRoot) {
     return RlpList.of(
-            RlpString.of(1),
-            RlpString.of(2),
-            RlpString.of(storageRoot),
-            RlpString.of(Vectors.hash("code")))
+            RlpString.of(1), RlpString.of(2), RlpString.of(storageRoot), RlpString.of(codeHash))
         .encoded();
   }
 

@@ -6,6 +6,8 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.ThreadLocalRandom;
 import java.util.function.BiConsumer;
+import network.superblock.contracts.MailboxContract;
+import network.superblock.devnet.setup.Accounts;
 import network.superblock.embedded.ethereum.Genesis;
 import network.superblock.ethereum.Address;
 import network.superblock.ethereum.Bytes;
@@ -46,7 +48,7 @@ final class ScriptedBlocks {
   private final Address mailbox;
   private final SlotSchedule schedule;
 
-  /** The state trie has only this leaf, which is a mailbox with empty storage. */
+  /** The state trie has only this leaf, which is the devnet's mailbox with empty storage. */
   private final RlpList state;
 
   ScriptedBlocks(Address mailbox, SlotSchedule schedule) {
@@ -57,7 +59,7 @@ final class ScriptedBlocks {
             RlpString.of(1),
             RlpString.of(0),
             RlpString.of(PatriciaTrie.EMPTY_ROOT),
-            RlpString.of(Hash32.ZERO));
+            RlpString.of(MailboxContract.codeHash(Accounts.owner().address())));
     // The byte 0x20 marks a leaf's path of even length.
     var path = Bytes.fromHex("20").concat(Keccak256.hash(mailbox.bytes()).bytes());
     this.state = RlpList.of(RlpString.of(path), RlpString.of(account.encoded()));

@@ -8,6 +8,8 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
+import network.superblock.contracts.MailboxContract;
+import network.superblock.devnet.setup.Accounts;
 import network.superblock.ethereum.Address;
 import network.superblock.ethereum.BlockNumber;
 import network.superblock.ethereum.Bytes;
@@ -20,6 +22,7 @@ import network.superblock.protocol.SlotSchedule;
 import network.superblock.protocol.block.BlockValidation;
 import network.superblock.protocol.block.BlockValidity;
 import network.superblock.protocol.block.ExpectedBlock;
+import network.superblock.protocol.block.MailboxCodeCheck;
 import network.superblock.protocol.mailbox.MailboxRoots;
 import network.superblock.protocol.message.Bundle;
 import network.superblock.protocol.message.ChainHead;
@@ -88,7 +91,9 @@ class ScriptedSequencerTest {
   private static ChainHead requireValid(
       L2Block block, ChainHead parent, Map<InstanceId, Bundle> xts) {
     var expected = new ExpectedBlock(CHAIN, parent, new TreeMap<>(xts), START.plusSeconds(30));
-    var validity = new BlockValidation(MAILBOX, SCHEDULE).check(expected, block);
+    var code = MailboxContract.codeHash(Accounts.owner().address());
+    var evidence = new BlockValidation(MAILBOX, SCHEDULE);
+    var validity = new MailboxCodeCheck(evidence, MAILBOX, code).check(expected, block);
     assertThat(validity).isInstanceOf(BlockValidity.Valid.class);
     return ((BlockValidity.Valid) validity).head();
   }
