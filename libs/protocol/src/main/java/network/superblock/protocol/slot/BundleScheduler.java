@@ -53,12 +53,15 @@ final class BundleScheduler {
   private final SlotRules rules;
   private final BundleHistory pastBundles;
   private final LaneShares shares;
+  private final WithheldVotes withheld;
   private boolean hasPausedOffers;
 
-  BundleScheduler(SlotRules rules, BundleHistory pastBundles, LaneShares shares) {
+  BundleScheduler(
+      SlotRules rules, BundleHistory pastBundles, LaneShares shares, WithheldVotes withheld) {
     this.rules = rules;
     this.pastBundles = pastBundles;
     this.shares = shares;
+    this.withheld = withheld;
   }
 
   /** Says whether a pause kept an offer back the last time. No timer ends a pause. */
@@ -109,11 +112,17 @@ final class BundleScheduler {
   }
 
   /**
-   * Leaves out the offers of paused lanes, and moves newcomers to the front, so that they get their
-   * share at once. No offer overtakes one of its wallet, or one that reserves its chains.
+   * Leaves out the offers of paused lanes and rollups, and moves newcomers to the front, so that
+   * they get their share at once. No offer overtakes one of its wallet, or one that reserves its
+   * chains.
    */
   private List<XtOffer> inOrderOfLanes(List<XtOffer> byRank, OpenSlotState openSlot, Instant now) {
-    var isPaused = shares.pausedAmong(byRank, now).or(offer -> isTooEarly(offer, openSlot, now));
+    var yields = withheld.pausedAmong(byRank, now);
+    // No lane pauses for an offer that yields, or both would wait for each other.
+    var isPaused =
+        yields
+            .or(shares.pausedAmong(byRank.stream().filter(yields.negate()).toList(), now))
+            .or(offer -> isTooEarly(offer, openSlot, now));
     hasPausedOffers = byRank.stream().anyMatch(isPaused);
     if (!hasPausedOffers && byRank.stream().noneMatch(offer -> offer.lane() == Lane.NEWCOMER)) {
       return byRank;

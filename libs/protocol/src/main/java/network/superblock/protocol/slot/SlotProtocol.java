@@ -53,18 +53,23 @@ final class SlotProtocol {
   private final SlotRules rules;
   private final BundleHistory pastBundles;
   private final LaneShares shares;
+  private final WithheldVotes withheld;
   private final BundleScheduler scheduler;
 
   SlotProtocol(SlotRules rules) {
     this.rules = rules;
     this.pastBundles = new BundleHistory(rules);
     this.shares = new LaneShares(rules);
-    this.scheduler = new BundleScheduler(rules, pastBundles, shares);
+    this.withheld = new WithheldVotes(rules);
+    this.scheduler = new BundleScheduler(rules, pastBundles, shares, withheld);
   }
 
   private record When(SlotState state, SlotEvent event) {}
 
   Step<SlotState, SlotRecord> on(SlotState state, SlotEvent event, Instant now) {
+    if (event instanceof Received(var message)) {
+      withheld.heard(message, now);
+    }
     return switch (new When(state, event)) {
       // P0
       case When(InSlot s, TookLead _) -> abortRunning(s, new AbortReason.LeaderChanged(), now);
@@ -165,6 +170,7 @@ final class SlotProtocol {
           next = write(next, new StartSc(instance, start.bundle()));
           pastBundles.started(instance, start.lane(), now);
           shares.started(instance, start.lane(), now);
+          withheld.started(instance, now);
           instance = new InstanceId(instance.slot(), instance.sequence().next());
         }
         yield next;
@@ -213,6 +219,7 @@ final class SlotProtocol {
       Step<SlotState, SlotRecord> step, InstanceId id, Decision decision, Instant now) {
     var instance = ((InSlot) step.state()).instance(id);
     pastBundles.decided(instance, decision, step.state().ledger(), now);
+    withheld.decided(instance.start(), decision, step.state().ledger(), now);
     var end = new Decided(id, instance.voting().xts(), decision);
     var offers = ((InSlot) step.state()).openSlot().offers();
     shares.decided(end, instance.start().bundle().chains(), offers, now);

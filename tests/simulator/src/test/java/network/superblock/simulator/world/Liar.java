@@ -18,6 +18,7 @@ import network.superblock.protocol.mailbox.MailboxMessage;
 import network.superblock.protocol.message.CandidateBlock;
 import network.superblock.protocol.message.CircBatch;
 import network.superblock.protocol.message.CircMessage;
+import network.superblock.protocol.message.IdleReport;
 import network.superblock.protocol.message.L2Block;
 import network.superblock.protocol.message.ProtocolMessage;
 import network.superblock.protocol.message.Vote;
@@ -42,7 +43,9 @@ final class Liar implements Speech {
     /** It votes for a block that it shows to nobody. */
     HIDDEN_CANDIDATE,
     /** It votes twice under one number. */
-    SECOND_VOTE
+    SECOND_VOTE,
+    /** It sends its blocks, and says nothing about any xT. */
+    NO_VOTE
   }
 
   private static final Bytes INVENTION = AbiWord.of(900).bytes();
@@ -91,6 +94,11 @@ final class Liar implements Speech {
               ? List.of(block, forgery.emptySibling(block))
               : List.of(honest);
       case HIDDEN_CANDIDATE -> honest instanceof CandidateBlock ? List.of() : List.of(honest);
+      case NO_VOTE ->
+          switch (honest) {
+            case Vote _, IdleReport _, CandidateBlock _, CircBatch _ -> List.of();
+            default -> List.of(honest);
+          };
       case SECOND_VOTE ->
           honest instanceof Vote vote && vote.ballot() instanceof Ballot.Commit commit
               ? List.of(vote, with(vote, new Ballot.Commit(commit.candidate(), Digests.NONE)))
