@@ -64,14 +64,14 @@ contract RollupRegistry is Ownable2Step {
     /// @notice The rollup's keys or its endpoint have changed. The event holds the whole new entry.
     event RollupUpdated(Rollup rollup);
     event RollupDeactivated(uint256 indexed chainId);
-    event VerificationRequired(uint256 indexed chainId, bool required);
+    event VerificationWaived(uint256 indexed chainId, bool waived);
     event XtsHalted(bool halted);
     event MailboxOwnerNamed(address indexed account);
     event PublisherKeyAdded(PublisherRole indexed role, address indexed key);
     event PublisherKeyRemoved(PublisherRole indexed role, address indexed key);
 
-    /// @notice Whether a verifying client must execute a rollup's blocks before they are accepted.
-    mapping(uint256 chainId => bool) public requiresVerification;
+    /// @notice A verifying client must execute a rollup's blocks before they are accepted, unless this is true.
+    mapping(uint256 chainId => bool) public verificationWaived;
 
     uint256[] private _chainIds;
     mapping(uint256 chainId => Rollup) private _rollups;
@@ -135,11 +135,11 @@ contract RollupRegistry is Ownable2Step {
         emit RollupDeactivated(chainId);
     }
 
-    /// @notice Demands a verifying client for a rollup, or lifts the demand. Call it before
-    /// `register`, so that no block of the rollup is ever accepted without one.
-    function requireVerification(uint256 chainId, bool required) external onlyOwner {
-        requiresVerification[chainId] = required;
-        emit VerificationRequired(chainId, required);
+    /// @notice Lets a rollup go without a verifying client, or demands one again. With a waiver the partners must
+    /// believe the rollup's state. Call it before `register`, so that the rollup's first block need not wait.
+    function waiveVerification(uint256 chainId, bool waived) external onlyOwner {
+        verificationWaived[chainId] = waived;
+        emit VerificationWaived(chainId, waived);
     }
 
     /// @notice Halts cross-chain transactions, or lets them go on. Blocks and settlement are not affected.

@@ -129,7 +129,7 @@ contract RollupRegistryTest is InvariantTest {
         bytes[8] memory calls = [
             registration(1, stranger),
             abi.encodeCall(RollupRegistry.setEndpoint, (1, "url")),
-            abi.encodeCall(RollupRegistry.requireVerification, (1, false)),
+            abi.encodeCall(RollupRegistry.waiveVerification, (1, true)),
             abi.encodeCall(RollupRegistry.haltXts, (true)),
             abi.encodeCall(RollupRegistry.addPublisherKey, (role, stranger)),
             abi.encodeCall(RollupRegistry.removePublisherKey, (role, stranger)),

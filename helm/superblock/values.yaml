@@ -28,6 +28,7 @@ l1:
 #   "901": { mailbox: "0x...", engine: "http://geth:8551", verifier: "http://second-geth:8551" }
 # A second geth takes users' calls off the first: secondClient: { node: "http://rpc:8545", engine: "http://rpc:8551" }
 #   "902": { sequencerUrl: "https://rpc.other-team.example", verifier: "http://third-geth:8551" }
+# A rollup needs runClients or a verifier, unless `superblock rollup admit --unverified` has waived that.
 # `opStack: { members: 1 }` puts the sequencer between op-node and the client: see examples/op-stack.yaml.
 # `trustedNode` is the JSON-RPC of your own replica of an OP Stack rollup. It says which blocks are finalized.
 # `explorer` is the rollup's own block explorer. The console links to it.

@@ -4,7 +4,6 @@ import java.util.Optional;
 import network.superblock.blockstore.execution.VerifyingClients;
 import network.superblock.clients.l1.RegistryReader;
 import network.superblock.contracts.RegisteredRollup;
-import network.superblock.ethereum.Address;
 import network.superblock.ethereum.ChainId;
 import network.superblock.ethereum.Hash32;
 import network.superblock.protocol.NetworkId;
@@ -50,9 +49,15 @@ final class BlockJudgeFactory {
   }
 
   BlockJudge of(ChainId chain) {
+    // A waiver comes before the rollup's entry, so only a registry with that entry has both.
+    var isRegistered = registered(chain).isPresent();
     var checkedBy = clients.isRequiredFor(chain) ? CheckedBy.VERIFYING_CLIENT : CheckedBy.EVIDENCE;
     return new BlockJudge(
-        new ChainRules(this::check, checkedBy, settings.clockTolerance(), kindOf(chain)));
+        new ChainRules(
+            isRegistered ? this::check : BlockJudgeFactory::postpone,
+            checkedBy,
+            settings.clockTolerance(),
+            kindOf(chain)));
   }
 
   /**
@@ -63,7 +68,7 @@ final class BlockJudgeFactory {
   }
 
   private BlockValidity check(ExpectedBlock expected, L2Block block) {
-    var mailbox = mailboxOf(expected.chain());
+    var mailbox = registered(expected.chain()).orElseThrow().mailbox();
     var evidence =
         new MailboxCodeCheck(new BlockValidation(mailbox, schedule), mailbox, mailboxCode());
     var validation = new BoundXtsCheck(evidence, bindings.forMailbox(mailbox));
@@ -78,6 +83,10 @@ final class BlockJudgeFactory {
     return registry.finalized().rollup(chain);
   }
 
+  private static BlockValidity postpone(ExpectedBlock expected, L2Block block) {
+    throw new UnavailableException("L1 does not know chain " + expected.chain() + " yet");
+  }
+
   private Hash32 mailboxCode() {
     return registry
         .finalized()
@@ -86,13 +95,5 @@ final class BlockJudgeFactory {
             new IllegalStateException(
                 "the mailbox's code is unknown, because superblock.l1.deployed-at lies after the"
                     + " block in which the registry was deployed"));
-  }
-
-  private Address mailboxOf(ChainId chain) {
-    var rollup = registered(chain);
-    if (rollup.isEmpty()) {
-      throw new UnavailableException("L1 does not know chain " + chain + " yet");
-    }
-    return rollup.get().mailbox();
   }
 }

@@ -9,6 +9,7 @@ import java.util.List;
 import java.util.Set;
 import java.util.stream.Stream;
 import network.superblock.contracts.RegisteredRollup;
+import network.superblock.contracts.RegistryContract;
 import network.superblock.ethereum.ChainId;
 import network.superblock.messages.Role;
 import network.superblock.messages.Sender;
@@ -69,6 +70,8 @@ final class TestStore {
         network.startL1(
             List.of(SLOTS, SUPERBLOCKS, identityOf("a"), identityOf("b")),
             Stream.of(rollups).map(each -> registered(each)).toList());
+    Stream.of(rollups)
+        .forEach(each -> l1.own(RegistryContract.waiveVerification(each.chain(), true)));
     l1.mine((int) TestPublisher.L1_BLOCK.number());
     this.publisher =
         new TestPublisher(record -> network.send(SLOTS, Topic.SLOT, TERM, record), rollups);

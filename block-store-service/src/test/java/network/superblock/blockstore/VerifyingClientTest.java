@@ -111,13 +111,11 @@ class VerifyingClientTest {
       var health = RunningService.of(alone).get(HEALTH).body();
       assertThat(health).contains("\"77777\":{\"required\":false,\"state\":\"NOT_CONFIGURED\"");
 
-      // Once the registry demands a client, blocks wait for one.
-      store.l1.own(RegistryContract.requireVerification(CHAIN, true));
+      // Once the owner takes the waiver back, blocks wait for a client.
+      store.l1.own(RegistryContract.waiveVerification(CHAIN, false));
       store.l1.mine(2);
       var registry = alone.getBean(RegistryReader.class);
-      await()
-          .atMost(TestNetwork.PATIENCE)
-          .until(() -> registry.finalized().mustBeVerified().contains(CHAIN));
+      await().atMost(TestNetwork.PATIENCE).until(() -> registry.finalized().mustBeVerified(CHAIN));
       var second = adopt(client);
       store.submit(second);
       var waiting = RunningService.of(alone);

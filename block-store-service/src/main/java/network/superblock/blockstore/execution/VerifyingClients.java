@@ -20,6 +20,7 @@ import network.superblock.clients.execution.geth.GethClient;
 import network.superblock.clients.jsonrpc.CallGuardFactory;
 import network.superblock.clients.l1.RegistryReader;
 import network.superblock.clients.l1.RegistryView;
+import network.superblock.contracts.RegisteredRollup;
 import network.superblock.ethereum.ChainId;
 import network.superblock.jsonrpc.JsonRpcClient;
 import network.superblock.protocol.block.ChainInput;
@@ -40,7 +41,7 @@ public final class VerifyingClients implements HealthIndicator, AutoCloseable {
   private static final long LARGEST_ANSWER = 1 << 20;
   private static final String MISSING =
       "the registry demands a verifying client, so no block is accepted: add one to"
-          + " block-store.verifying-clients, or lift the demand with rollup admit --unverified;"
+          + " block-store.verifying-clients, or waive it with rollup admit --unverified;"
           + " then restart the service";
 
   /** Only the leader asks its clients, so those of another replica stay {@code UNASKED}. */
@@ -92,7 +93,7 @@ public final class VerifyingClients implements HealthIndicator, AutoCloseable {
 
   /** Says whether the rollup has a client, or the registry demands one. */
   public boolean isRequiredFor(ChainId chain) {
-    return clients.containsKey(chain) || registry.finalized().mustBeVerified().contains(chain);
+    return clients.containsKey(chain) || registry.finalized().mustBeVerified(chain);
   }
 
   /**
@@ -114,15 +115,20 @@ public final class VerifyingClients implements HealthIndicator, AutoCloseable {
     Objects.requireNonNull(clients.get(block.chain())).adopt(block);
   }
 
-  /** Is always up, because the store also works without verifying clients. */
+  /** Is always up, because the store goes on with the other rollups. */
   @Override
   public Health health() {
     var registered = registered();
     var chains = new TreeSet<>(clients.keySet());
-    registered.ifPresent(view -> chains.addAll(view.rollups().keySet()));
-    var required = registered.map(RegistryView::mustBeVerified).orElseGet(TreeSet::new);
+    registered.stream()
+        .flatMap(view -> view.rollups().values().stream())
+        .filter(RegisteredRollup::active)
+        .forEach(rollup -> chains.add(rollup.chain()));
     var rollups = new LinkedHashMap<String, ClientReport>();
-    chains.forEach(chain -> rollups.put(chain.toString(), report(chain, required.contains(chain))));
+    for (var chain : chains) {
+      var required = registered.map(view -> view.mustBeVerified(chain)).orElse(true);
+      rollups.put(chain.toString(), report(chain, required));
+    }
     return Health.up().withDetail("rollups", rollups).build();
   }
 

@@ -52,14 +52,15 @@ public final class RegistryContract {
   }
 
   /**
-   * Demands a verifying client for a rollup, which need not be registered yet, or lifts the demand.
+   * Lets a rollup go without a verifying client, or demands one again. The rollup need not be
+   * registered yet.
    */
-  public static Bytes requireVerification(ChainId chain, boolean required) {
-    return REGISTRY.call("requireVerification", chain, required);
+  public static Bytes waiveVerification(ChainId chain, boolean waived) {
+    return REGISTRY.call("waiveVerification", chain, waived);
   }
 
-  public static ContractCall<Boolean> requiresVerification(ChainId chain) {
-    return REGISTRY.query(AbiValues::flag, "requiresVerification", chain);
+  public static ContractCall<Boolean> verificationWaived(ChainId chain) {
+    return REGISTRY.query(AbiValues::flag, "verificationWaived", chain);
   }
 
   /** The account that every mailbox names as its owner: the one that deployed the registry. */

@@ -15,8 +15,8 @@ public sealed interface RegistryLog {
 
   record RollupDeactivated(ChainId chain) implements RegistryLog {}
 
-  /** The owner demands a verifying client for a rollup, or lifts the demand. */
-  record VerificationRequired(ChainId chain, boolean required) implements RegistryLog {}
+  /** The owner lets a rollup go without a verifying client, or demands one again. */
+  record VerificationWaived(ChainId chain, boolean waived) implements RegistryLog {}
 
   /** The registry was deployed by this account, which every mailbox names as its owner. */
   record MailboxOwnerNamed(Address account) implements RegistryLog {}
@@ -36,7 +36,7 @@ public sealed interface RegistryLog {
           case "RollupRegistered" -> new RollupRegistered(RegisteredRollup.of(v.nested()));
           case "RollupUpdated" -> new RollupUpdated(RegisteredRollup.of(v.nested()));
           case "RollupDeactivated" -> new RollupDeactivated(v.chainId());
-          case "VerificationRequired" -> new VerificationRequired(v.chainId(), v.flag());
+          case "VerificationWaived" -> new VerificationWaived(v.chainId(), v.flag());
           case "MailboxOwnerNamed" -> new MailboxOwnerNamed(v.address());
           case "PublisherKeyAdded" -> new PublisherKeyAdded(PublisherKey.of(v));
           case "PublisherKeyRemoved" -> new PublisherKeyRemoved(PublisherKey.of(v));

@@ -88,10 +88,13 @@ class RegistryTest {
   }
 
   @Test
-  void demandsAVerifyingClientAndLiftsTheDemand() {
-    for (var required : List.of(true, false)) {
-      assertThat(RegistryLog.of(send(RegistryContract.requireVerification(A, required)).getFirst()))
-          .contains(new RegistryLog.VerificationRequired(A, required));
+  void demandsAVerifyingClientUnlessTheOwnerWaivesIt() {
+    send(RegistryContract.register(rollup(A)));
+    assertThat(l1.read(registry, RegistryContract.verificationWaived(A))).isFalse();
+    for (var waived : List.of(true, false)) {
+      assertThat(RegistryLog.of(send(RegistryContract.waiveVerification(A, waived)).getFirst()))
+          .contains(new RegistryLog.VerificationWaived(A, waived));
+      assertThat(l1.read(registry, RegistryContract.verificationWaived(A))).isEqualTo(waived);
     }
   }
 
@@ -204,7 +207,7 @@ class RegistryTest {
         List.of(
             RegistryContract.register(rollup(B)),
             RegistryContract.setEndpoint(A, "x"),
-            RegistryContract.requireVerification(A, false),
+            RegistryContract.waiveVerification(A, true),
             RegistryContract.addPublisherKey(key),
             RegistryContract.removePublisherKey(key))) {
       assertThat(l1.refusal(stranger, registry, input).text())

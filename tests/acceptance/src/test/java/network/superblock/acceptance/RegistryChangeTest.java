@@ -69,6 +69,7 @@ class RegistryChangeTest {
                 .lines()
                 .anyMatch(line -> line.matches("superblock_dead_letters_total.*} [1-9].*")));
     saysThatItIsNotRegistered(new RunningService(servicesOf(joining).getLast().http()));
+    send(RegistryContract.waiveVerification(C, true));
     var registered = send(RegistryContract.register(entry(ROLLUP, "http://first.invalid")));
     awaitRegistry(rollup -> rollup.get("active").asBoolean());
     commitsAnXtWith(starting.join(), Accounts.user(10));

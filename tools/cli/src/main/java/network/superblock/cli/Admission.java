@@ -66,14 +66,14 @@ record Admission(
           "the rollup is active as %s with the admin %s. Take it out first with 'rollup leave'"
               .formatted(entry.kind(), entry.admin()));
     }
-    var wasVerified =
-        registry.l1().read(registry.address(), RegistryContract.requiresVerification(chain));
+    var wasWaived =
+        registry.l1().read(registry.address(), RegistryContract.verificationWaived(chain));
     // A run that only repeats the permit must not stop a rollup that has no verifying client.
-    var isVerified = !unverified && (wasVerified || known.isEmpty());
+    var isWaived = unverified || (wasWaived && known.isPresent());
     var calls = new ArrayList<Registry.Call>();
-    if (isVerified != wasVerified) {
-      var what = (isVerified ? "require a" : "require no") + " verifying client for " + chain;
-      calls.add(new Registry.Call(what, RegistryContract.requireVerification(chain, isVerified)));
+    if (isWaived != wasWaived) {
+      var what = (isWaived ? "waive the" : "require a") + " verifying client for " + chain;
+      calls.add(new Registry.Call(what, RegistryContract.waiveVerification(chain, isWaived)));
     }
     if (known.isEmpty()) {
       var what =
@@ -81,7 +81,7 @@ record Admission(
               .formatted(chain, entry.anchor().number().value());
       calls.add(new Registry.Call(what, RegistryContract.register(entry)));
     }
-    return new Plan(entry, isVerified, calls);
+    return new Plan(entry, !isWaived, calls);
   }
 
   Signature permit(SigningKey owner) {

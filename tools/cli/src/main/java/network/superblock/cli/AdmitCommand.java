@@ -63,7 +63,7 @@ final class AdmitCommand implements Callable<Integer> {
           "a block's number; by default the node's finalized block, or its latest for own_clock")
   private @Nullable Long anchor;
 
-  @Option(names = "--unverified", description = "accept blocks without a verifying client")
+  @Option(names = "--unverified", description = "waive the verifying client: believe its state")
   private boolean unverified;
 
   @Option(
@@ -98,8 +98,8 @@ final class AdmitCommand implements Callable<Integer> {
     facts.put(
         "verifier",
         plan.isVerified()
-            ? "required: block-store-service accepts no block without one. --unverified lifts that"
-            : "not required");
+            ? "required: block-store-service accepts no block without one. --unverified waives it"
+            : "waived: the partners must believe what the rollup says of its state");
     facts.put("permit", admission.permit(key).bytes().toString());
     output.print(facts.put("next", "the admin runs 'rollup join' again, with --permit"));
     return Exit.OK;

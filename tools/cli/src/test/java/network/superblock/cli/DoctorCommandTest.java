@@ -161,7 +161,7 @@ class DoctorCommandTest {
     assertThat(bad("{\"services\":[{\"name\":\"block-store-service\",\"kind\":\"BLOCKS\"}]}"))
         .containsExactly(
             "the verifying client of rollup 2 is required and is not configured: add one",
-            "the verifying client of rollup 3 is not required and is configured, but gives no"
+            "the verifying client of rollup 3 is waived and is configured, but gives no"
                 + " verdict: 403");
   }
 

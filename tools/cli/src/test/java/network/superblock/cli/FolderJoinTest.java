@@ -101,8 +101,8 @@ class FolderJoinTest {
         .returns(mailbox, RegisteredRollup::mailbox)
         .returns(network.address("secret/sequencer-901.key"), RegisteredRollup::sequencer)
         .returns("http://superblock-sequencer-901:8080", RegisteredRollup::endpoint);
-    assertThat(network.l1.read(registry.address(), RegistryContract.requiresVerification(CHAIN)))
-        .isTrue();
+    assertThat(network.l1.read(registry.address(), RegistryContract.verificationWaived(CHAIN)))
+        .isFalse();
     assertThat(l2.read(mailbox, MailboxContract.coordinator()))
         .isEqualTo(network.address("secret/sequencer-901.coordinator.key"));
     assertThat(SharedContract.of(mailbox)).noneMatch(it -> l2.codeAt(it.address()).isEmpty());

@@ -86,10 +86,10 @@ class RollupCommandsTest {
         .contains("rollup admit --chain 7 --kind OWN_CLOCK --admin " + ADMIN.address());
     var permit = permit("own_clock");
     assertThat(permit("own_clock")).isEqualTo(permit);
-    var isVerified = RegistryContract.requiresVerification(new ChainId(7));
-    assertThat(l1.read(registry, isVerified)).isTrue();
+    var isWaived = RegistryContract.verificationWaived(new ChainId(7));
+    assertThat(l1.read(registry, isWaived)).isFalse();
     assertThat(permit("own_clock --unverified")).isEqualTo(permit("own_clock"));
-    assertThat(l1.read(registry, isVerified)).isFalse();
+    assertThat(l1.read(registry, isWaived)).isTrue();
     assertThat(l1.read(registry, RegistryContract.rollups()))
         .singleElement()
         .returns(MAILBOX, RegisteredRollup::mailbox);

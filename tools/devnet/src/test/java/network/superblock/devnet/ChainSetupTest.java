@@ -7,6 +7,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Set;
 import network.superblock.contracts.Create2Deployer;
 import network.superblock.contracts.MailboxContract;
 import network.superblock.contracts.Multicall3;
@@ -75,10 +76,10 @@ class ChainSetupTest {
       var entry =
           ChainSetup.registration(
               rollup, RollupKind.OWN_CLOCK, l2.genesis(), URI.create("http://first.invalid"));
-      ChainSetup.register(l1, List.of(entry));
+      ChainSetup.register(l1, List.of(entry), Set.of());
       ChainSetup.prepareL1(l1, GENESIS);
       var sent = l1.nonceOf(Accounts.owner().address());
-      ChainSetup.register(l1, List.of(entry));
+      ChainSetup.register(l1, List.of(entry), Set.of());
       assertThat(l1.nonceOf(Accounts.owner().address())).as("nothing to tell").isEqualTo(sent);
       assertThat(l1.call(onL1.registry(), RegistryContract.rollups()))
           .singleElement()
@@ -86,10 +87,14 @@ class ChainSetupTest {
           .extracting(RegisteredRollup::endpoint)
           .isEqualTo(entry.endpoint());
 
+      assertThat(l1.call(onL1.registry(), RegistryContract.verificationWaived(rollup.chain())))
+          .isTrue();
+
       var moved = URI.create("http://second.invalid");
       ChainSetup.register(
           l1,
-          List.of(ChainSetup.registration(rollup, RollupKind.OWN_CLOCK, entry.anchor(), moved)));
+          List.of(ChainSetup.registration(rollup, RollupKind.OWN_CLOCK, entry.anchor(), moved)),
+          Set.of());
       assertThat(l1.call(onL1.registry(), RegistryContract.rollups()))
           .singleElement()
           .extracting(RegisteredRollup::endpoint)

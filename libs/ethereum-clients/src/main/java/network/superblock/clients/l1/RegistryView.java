@@ -18,7 +18,7 @@ import network.superblock.contracts.RegistryLog.PublisherKeyRemoved;
 import network.superblock.contracts.RegistryLog.RollupDeactivated;
 import network.superblock.contracts.RegistryLog.RollupRegistered;
 import network.superblock.contracts.RegistryLog.RollupUpdated;
-import network.superblock.contracts.RegistryLog.VerificationRequired;
+import network.superblock.contracts.RegistryLog.VerificationWaived;
 import network.superblock.ethereum.Address;
 import network.superblock.ethereum.ChainId;
 import network.superblock.ethereum.Hash32;
@@ -30,7 +30,7 @@ import network.superblock.protocol.message.L1BlockRef;
  *
  * @param rollups every rollup ever registered, the inactive ones too
  * @param publisherKeys who may sign for each of the publisher's services
- * @param mustBeVerified the rollups whose blocks a verifying client must execute
+ * @param waived the rollups that may go without a verifying client
  * @param mailboxCode the hash of the code that every rollup's mailbox must have; empty if the
  *     events were read from a block after the registry's deployment
  */
@@ -38,13 +38,13 @@ public record RegistryView(
     L1BlockRef at,
     SortedMap<ChainId, RegisteredRollup> rollups,
     SortedMap<PublisherRole, SortedSet<Address>> publisherKeys,
-    SortedSet<ChainId> mustBeVerified,
+    SortedSet<ChainId> waived,
     Optional<Hash32> mailboxCode) {
 
   public RegistryView {
     rollups = Collections.unmodifiableSortedMap(new TreeMap<>(rollups));
     publisherKeys = Collections.unmodifiableSortedMap(new TreeMap<>(publisherKeys));
-    mustBeVerified = Collections.unmodifiableSortedSet(new TreeSet<>(mustBeVerified));
+    waived = Collections.unmodifiableSortedSet(new TreeSet<>(waived));
   }
 
   static RegistryView empty(L1BlockRef at) {
@@ -64,19 +64,24 @@ public record RegistryView(
     return Optional.ofNullable(rollups.get(chain));
   }
 
+  /** Says whether a verifying client must execute the rollup's blocks before they are accepted. */
+  public boolean mustBeVerified(ChainId chain) {
+    return !waived.contains(chain);
+  }
+
   public Set<Address> keysOf(PublisherRole role) {
     return publisherKeys.getOrDefault(role, Collections.emptySortedSet());
   }
 
   RegistryView at(L1BlockRef block) {
-    return new RegistryView(block, rollups, publisherKeys, mustBeVerified, mailboxCode);
+    return new RegistryView(block, rollups, publisherKeys, waived, mailboxCode);
   }
 
   /** The registry after an event of {@code block}. */
   RegistryView after(RegistryLog change, L1BlockRef block) {
     var chains = new TreeMap<>(rollups);
     var keys = new TreeMap<>(publisherKeys);
-    var verified = new TreeSet<>(mustBeVerified);
+    var waivers = new TreeSet<>(waived);
     var code = mailboxCode;
     switch (change) {
       case RegistryLog.MailboxOwnerNamed(var owner) ->
@@ -84,12 +89,12 @@ public record RegistryView(
       case RollupRegistered(var rollup) -> chains.put(rollup.chain(), rollup);
       case RollupUpdated(var rollup) -> chains.put(known(rollup.chain()).chain(), rollup);
       case RollupDeactivated(var chain) -> chains.put(chain, known(chain).deactivated());
-      case VerificationRequired(var chain, var required) when required -> verified.add(chain);
-      case VerificationRequired(var chain, _) -> verified.remove(chain);
+      case VerificationWaived(var chain, var isWaived) when isWaived -> waivers.add(chain);
+      case VerificationWaived(var chain, _) -> waivers.remove(chain);
       case PublisherKeyAdded(var key) -> keys.put(key.role(), keysAfter(key, Set::add));
       case PublisherKeyRemoved(var key) -> keys.put(key.role(), keysAfter(key, Set::remove));
     }
-    return new RegistryView(block, chains, keys, verified, code);
+    return new RegistryView(block, chains, keys, waivers, code);
   }
 
   private SortedSet<Address> keysAfter(PublisherKey key, BiConsumer<Set<Address>, Address> change) {

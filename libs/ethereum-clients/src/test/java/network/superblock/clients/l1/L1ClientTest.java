@@ -35,7 +35,7 @@ class L1ClientTest {
           Transaction.createEthCallTransaction(
               STRANGER,
               chain.registry().toString(),
-              RegistryContract.requireVerification(new ChainId(77777), true).toString());
+              RegistryContract.waiveVerification(new ChainId(77777), true).toString());
       assertThatThrownBy(() -> l1.get(web3 -> web3.ethCall(call, DefaultBlockParameterName.LATEST)))
           .isInstanceOf(UnavailableException.class)
           .cause()

@@ -78,6 +78,7 @@ class RegistryReaderTest {
     assertThat(reader.finalized().rollups()).containsOnlyKeys(A);
     assertThat(l1.block(reader.finalized().at().number())).isEqualTo(reader.finalized().at());
     assertThat(reader.finalized().rollup(A)).contains(rollup(1, address(1), true));
+    assertThat(reader.finalized().mustBeVerified(A)).as("without a waiver").isTrue();
   }
 
   @Test

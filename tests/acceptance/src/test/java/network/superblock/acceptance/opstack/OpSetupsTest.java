@@ -13,6 +13,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.UnaryOperator;
 import network.superblock.acceptance.Await;
 import network.superblock.acceptance.TestDevnet;
@@ -185,7 +186,8 @@ class OpSetupsTest {
     var endpoint = sequencers.getFirst().http();
     ChainSetup.register(
         network.l1(),
-        List.of(ChainSetup.registration(rollup, RollupKind.OP_STACK, client.genesis(), endpoint)));
+        List.of(ChainSetup.registration(rollup, RollupKind.OP_STACK, client.genesis(), endpoint)),
+        Set.of());
   }
 
   private void sequenceAlone() {

@@ -8,6 +8,7 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.Executors;
@@ -109,7 +110,7 @@ final class ScriptedLoad implements AutoCloseable {
   void growTo(int count) {
     var added = IntStream.range(registered.size(), count).mapToObj(Rollup::number).toList();
     registered.addAll(added);
-    ChainSetup.register(l1, added.stream().map(this::registration).toList());
+    ChainSetup.register(l1, added.stream().map(this::registration).toList(), Set.of());
     if (!Polling.until(JOINING, () -> sequencers.size() == count)) {
       throw new IllegalStateException(
           "no slot names all %d rollups".formatted(count), failure.get());

@@ -157,7 +157,7 @@ public final class NetworkChecks {
 
   private static Finding verifyingClient(String chain, JsonNode client) {
     var place = "the verifying client of rollup " + chain;
-    var need = client.path("required").asBoolean(false) ? "is required" : "is not required";
+    var need = client.path("required").asBoolean(false) ? "is required" : "is waived";
     var state = client.path("state").asString("");
     var what =
         switch (state) {

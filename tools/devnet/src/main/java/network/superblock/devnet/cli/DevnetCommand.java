@@ -160,6 +160,9 @@ final class DevnetCommand implements Callable<Integer> {
   private static void welcome(Devnet devnet, Instant begin, Terminal terminal) {
     var seconds = Duration.between(begin, terminal.now()).toMillis() / 1000.0;
     terminal.say("the network %s is up, after %.1f s".formatted(devnet.facts().id(), seconds));
+    if (devnet.facts().clients().contains(RollupClient.ANVIL)) {
+      terminal.say("rollups on anvil have no verifying client, so the registry waives it for them");
+    }
     Banner.print(devnet.endpoints(), terminal);
   }
 

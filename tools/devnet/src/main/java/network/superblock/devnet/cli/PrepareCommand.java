@@ -3,6 +3,7 @@ package network.superblock.devnet.cli;
 import java.net.URI;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Set;
 import java.util.concurrent.Callable;
 import network.superblock.contracts.RegisteredRollup;
 import network.superblock.devnet.chain.ChainClient;
@@ -24,7 +25,8 @@ import picocli.CommandLine.Spec;
     mixinStandardHelpOptions = true,
     sortOptions = false,
     description =
-        "Sets up external anvil nodes for a trial:" + " contracts, accounts and registry.")
+        "Sets up external anvil nodes for a trial:"
+            + " contracts, accounts and registry. It waives the verifying clients.")
 final class PrepareCommand implements Callable<Integer> {
 
   @Spec private @Nullable CommandSpec spec;
@@ -73,7 +75,7 @@ final class PrepareCommand implements Callable<Integer> {
     }
     var client = new ChainClient(l1, Chains.L1_CHAIN);
     var contracts = ChainSetup.prepareL1(client, genesis());
-    ChainSetup.register(client, entries);
+    ChainSetup.register(client, entries, Set.of());
     var out = spec.commandLine().getOut();
     out.printf("registry %s%nsettlement %s%n", contracts.registry(), contracts.settlement());
     return 0;

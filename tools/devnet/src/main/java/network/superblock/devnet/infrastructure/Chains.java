@@ -1,5 +1,7 @@
 package network.superblock.devnet.infrastructure;
 
+import static java.util.stream.Collectors.toSet;
+
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
@@ -62,7 +64,10 @@ public final class Chains {
     this.rollups = facts.rollups().stream().map(this::startRollup).toList();
     var client = l1Client();
     ChainSetup.prepareL1(client, facts.genesisHash());
-    ChainSetup.register(client, rollups.stream().map(this::registration).toList());
+    var verified =
+        rollups.stream().filter(on -> on.verifier().isPresent()).map(on -> on.rollup().chain());
+    ChainSetup.register(
+        client, rollups.stream().map(this::registration).toList(), verified.collect(toSet()));
   }
 
   public EthereumNode l1() {

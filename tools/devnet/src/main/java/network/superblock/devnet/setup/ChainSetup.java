@@ -4,6 +4,7 @@ import java.net.URI;
 import java.nio.file.Path;
 import java.util.HashMap;
 import java.util.List;
+import java.util.Set;
 import network.superblock.contracts.L1Deployment;
 import network.superblock.contracts.PublisherKey;
 import network.superblock.contracts.PublisherRole;
@@ -74,8 +75,13 @@ public final class ChainSetup {
     GenesisState.save(l2, state);
   }
 
-  /** Registers new rollups, updates changed endpoints, and mines until the changes are final. */
-  public static void register(ChainClient l1, List<RegisteredRollup> rollups) {
+  /**
+   * Registers new rollups, updates changed endpoints, and mines until the changes are final.
+   *
+   * @param verified the rollups that have a verifying client; the others get a waiver
+   */
+  public static void register(
+      ChainClient l1, List<RegisteredRollup> rollups, Set<ChainId> verified) {
     var registered = new HashMap<ChainId, RegisteredRollup>();
     for (var rollup : l1.call(ON_L1.registry(), RegistryContract.rollups())) {
       registered.put(rollup.chain(), rollup);
@@ -84,6 +90,9 @@ public final class ChainSetup {
     for (var rollup : rollups) {
       var known = registered.get(rollup.chain());
       if (known == null) {
+        if (!verified.contains(rollup.chain())) {
+          batch.call(ON_L1.registry(), RegistryContract.waiveVerification(rollup.chain(), true));
+        }
         batch.call(ON_L1.registry(), RegistryContract.register(rollup));
       } else if (known.active() && !known.endpoint().equals(rollup.endpoint())) {
         batch.call(
