@@ -64,13 +64,14 @@ contract RollupRegistry is Ownable2Step {
     /// @notice The rollup's keys or its endpoint have changed. The event holds the whole new entry.
     event RollupUpdated(Rollup rollup);
     event RollupDeactivated(uint256 indexed chainId);
-    event VerificationRequired(uint256 indexed chainId, bool required);
+    event VerificationWaived(uint256 indexed chainId, bool waived);
     event XtsHalted(bool halted);
+    event MailboxOwnerNamed(address indexed account);
     event PublisherKeyAdded(PublisherRole indexed role, address indexed key);
     event PublisherKeyRemoved(PublisherRole indexed role, address indexed key);
 
-    /// @notice Whether a verifying client must execute a rollup's blocks before they are accepted.
-    mapping(uint256 chainId => bool) public requiresVerification;
+    /// @notice A verifying client must execute a rollup's blocks before they are accepted, unless this is true.
+    mapping(uint256 chainId => bool) public verificationWaived;
 
     uint256[] private _chainIds;
     mapping(uint256 chainId => Rollup) private _rollups;
@@ -83,7 +84,14 @@ contract RollupRegistry is Ownable2Step {
     /// value if it does now. No entry is ever removed, so a rollup cannot disown a head that it has signed.
     mapping(uint256 chainId => mapping(address key => uint256)) public sequencerUntil;
 
-    constructor(address initialOwner) Ownable(initialOwner) {}
+    /// @notice The account that deployed this registry. Every rollup's mailbox names it as its owner for ever, whoever
+    /// owns the registry, so the mailbox's address and code follow from it.
+    address public immutable mailboxOwner;
+
+    constructor(address initialOwner) Ownable(initialOwner) {
+        mailboxOwner = msg.sender;
+        emit MailboxOwnerNamed(msg.sender);
+    }
 
     /// @notice Admits a rollup, or brings a deactivated one back, with a new anchor. The admin can do neither: the
     /// partners trust the state at the anchor and the code at `mailbox`, and the publisher calls `endpoint`.
@@ -135,11 +143,11 @@ contract RollupRegistry is Ownable2Step {
         emit RollupDeactivated(chainId);
     }
 
-    /// @notice Demands a verifying client for a rollup, or lifts the demand. Call it before
-    /// `register`, so that no block of the rollup is ever accepted without one.
-    function requireVerification(uint256 chainId, bool required) external onlyOwner {
-        requiresVerification[chainId] = required;
-        emit VerificationRequired(chainId, required);
+    /// @notice Lets a rollup go without a verifying client, or demands one again. With a waiver the partners must
+    /// believe the rollup's state. Call it before `register`, so that the rollup's first block need not wait.
+    function waiveVerification(uint256 chainId, bool waived) external onlyOwner {
+        verificationWaived[chainId] = waived;
+        emit VerificationWaived(chainId, waived);
     }
 
     /// @notice Halts cross-chain transactions, or lets them go on. Blocks and settlement are not affected.

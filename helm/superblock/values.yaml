@@ -28,6 +28,7 @@ l1:
 #   "901": { mailbox: "0x...", engine: "http://geth:8551", verifier: "http://second-geth:8551" }
 # A second geth takes users' calls off the first: secondClient: { node: "http://rpc:8545", engine: "http://rpc:8551" }
 #   "902": { sequencerUrl: "https://rpc.other-team.example", verifier: "http://third-geth:8551" }
+# A rollup needs runClients or a verifier, unless `superblock rollup admit --unverified` has waived that.
 # `opStack: { members: 1 }` puts the sequencer between op-node and the client: see examples/op-stack.yaml.
 # `trustedNode` is the JSON-RPC of your own replica of an OP Stack rollup. It says which blocks are finalized.
 # `explorer` is the rollup's own block explorer. The console links to it.
@@ -56,6 +57,7 @@ kafka:
     create: true # -- A Job creates missing topics before each install and upgrade that has slot-service
     acls: false # -- The Job also gives each service's Kafka user its rights
     users: false # -- The Job also creates the SCRAM users, with the passwords of the entries `<user>.jaas`
+    rollupQuotaMiB: 32 # -- With acls, the MiB a second that each rollup may write to a broker; 0 sets no quota
     replicationFactor: 3 # -- Copies of each record
     minInsyncReplicas: 2 # -- Copies that must acknowledge a record
     retentionDays: 7 # -- Must be longer than L1 takes to finalize

@@ -8,6 +8,7 @@ import java.util.SortedSet;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.function.BiConsumer;
+import network.superblock.contracts.MailboxContract;
 import network.superblock.contracts.PublisherKey;
 import network.superblock.contracts.PublisherRole;
 import network.superblock.contracts.RegisteredRollup;
@@ -17,9 +18,10 @@ import network.superblock.contracts.RegistryLog.PublisherKeyRemoved;
 import network.superblock.contracts.RegistryLog.RollupDeactivated;
 import network.superblock.contracts.RegistryLog.RollupRegistered;
 import network.superblock.contracts.RegistryLog.RollupUpdated;
-import network.superblock.contracts.RegistryLog.VerificationRequired;
+import network.superblock.contracts.RegistryLog.VerificationWaived;
 import network.superblock.ethereum.Address;
 import network.superblock.ethereum.ChainId;
+import network.superblock.ethereum.Hash32;
 import network.superblock.protocol.Slot;
 import network.superblock.protocol.message.L1BlockRef;
 
@@ -28,22 +30,26 @@ import network.superblock.protocol.message.L1BlockRef;
  *
  * @param rollups every rollup ever registered, the inactive ones too
  * @param publisherKeys who may sign for each of the publisher's services
- * @param mustBeVerified the rollups whose blocks a verifying client must execute
+ * @param waived the rollups that may go without a verifying client
+ * @param mailboxCode the hash of the code that every rollup's mailbox must have; empty if the
+ *     events were read from a block after the registry's deployment
  */
 public record RegistryView(
     L1BlockRef at,
     SortedMap<ChainId, RegisteredRollup> rollups,
     SortedMap<PublisherRole, SortedSet<Address>> publisherKeys,
-    SortedSet<ChainId> mustBeVerified) {
+    SortedSet<ChainId> waived,
+    Optional<Hash32> mailboxCode) {
 
   public RegistryView {
     rollups = Collections.unmodifiableSortedMap(new TreeMap<>(rollups));
     publisherKeys = Collections.unmodifiableSortedMap(new TreeMap<>(publisherKeys));
-    mustBeVerified = Collections.unmodifiableSortedSet(new TreeSet<>(mustBeVerified));
+    waived = Collections.unmodifiableSortedSet(new TreeSet<>(waived));
   }
 
   static RegistryView empty(L1BlockRef at) {
-    return new RegistryView(at, new TreeMap<>(), new TreeMap<>(), new TreeSet<>());
+    return new RegistryView(
+        at, new TreeMap<>(), new TreeMap<>(), new TreeSet<>(), Optional.empty());
   }
 
   /** The rollups that take part in {@code slot}. */
@@ -58,29 +64,37 @@ public record RegistryView(
     return Optional.ofNullable(rollups.get(chain));
   }
 
+  /** Says whether a verifying client must execute the rollup's blocks before they are accepted. */
+  public boolean mustBeVerified(ChainId chain) {
+    return !waived.contains(chain);
+  }
+
   public Set<Address> keysOf(PublisherRole role) {
     return publisherKeys.getOrDefault(role, Collections.emptySortedSet());
   }
 
   RegistryView at(L1BlockRef block) {
-    return new RegistryView(block, rollups, publisherKeys, mustBeVerified);
+    return new RegistryView(block, rollups, publisherKeys, waived, mailboxCode);
   }
 
   /** The registry after an event of {@code block}. */
   RegistryView after(RegistryLog change, L1BlockRef block) {
     var chains = new TreeMap<>(rollups);
     var keys = new TreeMap<>(publisherKeys);
-    var verified = new TreeSet<>(mustBeVerified);
+    var waivers = new TreeSet<>(waived);
+    var code = mailboxCode;
     switch (change) {
+      case RegistryLog.MailboxOwnerNamed(var owner) ->
+          code = Optional.of(MailboxContract.codeHash(owner));
       case RollupRegistered(var rollup) -> chains.put(rollup.chain(), rollup);
       case RollupUpdated(var rollup) -> chains.put(known(rollup.chain()).chain(), rollup);
       case RollupDeactivated(var chain) -> chains.put(chain, known(chain).deactivated());
-      case VerificationRequired(var chain, var required) when required -> verified.add(chain);
-      case VerificationRequired(var chain, _) -> verified.remove(chain);
+      case VerificationWaived(var chain, var isWaived) when isWaived -> waivers.add(chain);
+      case VerificationWaived(var chain, _) -> waivers.remove(chain);
       case PublisherKeyAdded(var key) -> keys.put(key.role(), keysAfter(key, Set::add));
       case PublisherKeyRemoved(var key) -> keys.put(key.role(), keysAfter(key, Set::remove));
     }
-    return new RegistryView(block, chains, keys, verified);
+    return new RegistryView(block, chains, keys, waivers, code);
   }
 
   private SortedSet<Address> keysAfter(PublisherKey key, BiConsumer<Set<Address>, Address> change) {

@@ -3,6 +3,7 @@ package network.superblock.devnet.cli;
 import java.net.URI;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Set;
 import java.util.concurrent.Callable;
 import java.util.function.Supplier;
 import network.superblock.contracts.RegisteredRollup;
@@ -26,7 +27,8 @@ import picocli.CommandLine.Spec;
     mixinStandardHelpOptions = true,
     sortOptions = false,
     description =
-        "Sets up external anvil nodes for a trial:" + " contracts, accounts and registry.")
+        "Sets up external anvil nodes for a trial:"
+            + " contracts, accounts and registry. It waives the verifying clients.")
 final class PrepareCommand implements Callable<Integer> {
 
   @Spec private @Nullable CommandSpec spec;
@@ -86,7 +88,7 @@ final class PrepareCommand implements Callable<Integer> {
             client,
             parsed("--genesis-hash", () -> Hash32.fromHex(genesisHash)),
             parsed("--network-id", () -> new NetworkId(networkId)));
-    ChainSetup.register(client, entries);
+    ChainSetup.register(client, entries, Set.of());
     var out = spec.commandLine().getOut();
     out.printf("registry %s%nsettlement %s%n", contracts.registry(), contracts.settlement());
     return 0;
