@@ -1,6 +1,7 @@
 package network.superblock.slot.http;
 
 import io.swagger.v3.oas.annotations.Operation;
+import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
 import java.util.Optional;
@@ -46,11 +47,14 @@ class SlotController {
   /**
    * The slot in progress.
    *
+   * @param genesis when slot 1 started
    * @param slotNow the slot that the clock shows; in its last third the log is one ahead
    * @param slot the last slot of the log; absent before the first
    */
   record Current(
       Instant now,
+      Instant genesis,
+      Duration slotDuration,
       Slot slotNow,
       Term term,
       String leader,
@@ -64,6 +68,8 @@ class SlotController {
     var leader = reports.leader();
     return new Current(
         now,
+        schedule.genesis(),
+        schedule.duration(),
         schedule.slotAt(now),
         leader.term(),
         leader.leader(),

@@ -4,6 +4,8 @@ import java.io.IOException;
 import java.net.URI;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.time.Instant;
+import java.time.format.DateTimeParseException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -171,6 +173,7 @@ final class DoctorCommand implements Callable<Integer> {
     }
     if (isGiven("--l1", "SUPERBLOCK_L1")) {
       findings.add(node("L1", l1.url(), Optional.empty()));
+      findings.add(slots());
     }
     l2.forEach(each -> findings.add(node("L2", each, Optional.of(STANDSTILL))));
     if (postgres != null) {
@@ -178,6 +181,18 @@ final class DoctorCommand implements Callable<Integer> {
     }
     keys.forEach(each -> findings.add(Doctor.key(each)));
     return findings;
+  }
+
+  private Finding slots() {
+    try {
+      var current = network.service("slot-service").get("/api/v1/slots/current");
+      return L1Slots.check(
+          l1.node(),
+          Instant.parse(current.path("genesis").asString("")),
+          Duration.parse(current.path("slotDuration").asString("")));
+    } catch (RefusedException | UnreachableException | DateTimeParseException e) {
+      return Finding.bad(L1Slots.PLACE, "cannot be compared with L1's", e);
+    }
   }
 
   /** The defaults of these options name the devnet, which says nothing about another network. */

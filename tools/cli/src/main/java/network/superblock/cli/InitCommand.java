@@ -4,6 +4,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.Callable;
@@ -182,6 +183,13 @@ final class InitCommand implements Callable<Integer> {
     folder.writeIfMissing(l1Url, settings.get(Setting.L1));
     if (!Files.readString(l1Url).strip().equals(settings.get(Setting.L1))) {
       output.say("note", "the pods reach L1 at the URL in " + l1Url + ", which differs from --l1");
+    }
+    var genesis = Instant.parse(settings.get(Setting.GENESIS));
+    var slots = L1Slots.check(l1, genesis, L1Setup.SLOT_DURATION);
+    if (slots.good()) {
+      output.say("slots", slots.what());
+    } else {
+      output.say("warning", "%s %s: %s".formatted(slots.place(), slots.what(), slots.remedy()));
     }
     ChartValues.write(folder, settings);
     folder.writeSecret();

@@ -6,6 +6,7 @@ import java.io.IOException;
 import java.math.BigDecimal;
 import java.math.BigInteger;
 import java.math.RoundingMode;
+import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
@@ -34,7 +35,8 @@ import org.web3j.protocol.core.DefaultBlockParameter;
  */
 final class L1Setup {
 
-  private static final long L1_SLOT_SECONDS = 12;
+  /** This is the chart's default, which the values of a new network keep. */
+  static final Duration SLOT_DURATION = Duration.ofSeconds(12);
 
   // These are upper bounds, since a node cannot estimate a call of a contract that is missing.
   private static final long KEY_GAS = 120_000;
@@ -158,8 +160,7 @@ final class L1Setup {
 
   /** Each L1 block bears the start of its slot. A test chain's clock may be ahead of ours. */
   private Instant slotStart() {
-    var ahead = Math.max(0, headTime.getEpochSecond() - ThisMachine.now().getEpochSecond());
-    return headTime.minusSeconds(Math.ceilDiv(ahead, L1_SLOT_SECONDS) * L1_SLOT_SECONDS);
+    return L1Slots.of(l1).orElse(new L1Slots(headTime, SLOT_DURATION)).startBy(ThisMachine.now());
   }
 
   private Address contract(Setting setting, String name, Bytes creation) {

@@ -16,6 +16,7 @@ import java.util.concurrent.atomic.AtomicBoolean;
 import network.superblock.ethereum.jsonrpc.JsonRpcException;
 import network.superblock.jsonrpc.JsonRpcClient;
 import tools.jackson.databind.json.JsonMapper;
+import tools.jackson.databind.node.ObjectNode;
 
 /** Passes the {@code eth_} methods on to real nodes by path, as a network's address does. */
 final class NodeProxy implements AutoCloseable {
@@ -27,6 +28,9 @@ final class NodeProxy implements AutoCloseable {
 
   /** While this is set, the node takes each transaction and the caller gets an error. */
   final AtomicBoolean losesAnswers = new AtomicBoolean();
+
+  /** While this is set, blocks name a beacon block, which anvil's never do. */
+  final AtomicBoolean showsBeaconChain = new AtomicBoolean();
 
   final List<String> requests = new CopyOnWriteArrayList<>();
 
@@ -72,6 +76,9 @@ final class NodeProxy implements AutoCloseable {
       var result = JsonRpcClient.of(node).call(method, call.path("params").valueStream().toArray());
       if (method.equals("eth_sendRawTransaction") && losesAnswers.get()) {
         throw JsonRpcException.internal("the answer is lost");
+      }
+      if (showsBeaconChain.get() && result instanceof ObjectNode block && block.has("miner")) {
+        block.set("parentBeaconBlockRoot", block.get("hash"));
       }
       answer.set("result", result);
     } catch (JsonRpcException e) {

@@ -153,6 +153,7 @@ class WalletsOnAnvilTest extends WalletsTest {
         .singleElement()
         .asString()
         .contains(service, direction);
+    assertThat(said).contains("ok   the slots need no alignment");
   }
 
   @Test
