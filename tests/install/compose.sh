@@ -60,6 +60,8 @@ new_xt_becomes_final() {
   echo "$id" >>"$notes/xts"
   local chain number hash
   for chain in "$url"/rpc/{77777,88888} http://127.0.0.1:18545; do
+    # A sequencer reads L1 at its own pace, so it may not know the first final superblock yet.
+    await 60 block "$chain" finalized number
     number=$(block "$chain" finalized number)
     hash=$(block "$chain" "$number" hash)
     echo "$chain $number $hash" >>"$notes/blocks"

@@ -68,7 +68,7 @@ class JsonRpcTest {
         sequencer.call("eth_getTransactionCount", TestRollup.BOB.address().toString(), "pending");
     assertThat(nonce.path("result").asString()).isEqualTo("0x0");
     fails(-32603, sequencer.call("eth_sendXTransaction", Map.of("transactions", List.of())));
-    fails(-32603, sequencer.call("eth_getBlockByNumber", "finalized", false));
+    fails(-32000, sequencer.call("eth_getBlockByNumber", "finalized", false));
     fails(-32602, sequencer.call("eth_sendXTransaction", "0xzz"));
   }
 

@@ -19,6 +19,7 @@ import network.superblock.protocol.NetworkId;
 import network.superblock.protocol.binding.XtBinding;
 import network.superblock.sequencer.SequencerProperties;
 import network.superblock.sequencer.calls.PublicCalls;
+import network.superblock.sequencer.l1.SettledTags;
 import network.superblock.service.security.Caller;
 import network.superblock.service.simulation.AccountsJson;
 import network.superblock.service.simulation.SimulateLegRequest;
@@ -36,7 +37,6 @@ import tools.jackson.databind.node.ObjectNode;
 final class RpcMethods {
 
   private static final JsonNodeFactory NODES = JsonNodeFactory.instance;
-  private static final List<String> SETTLED_TAGS = List.of("safe", "finalized");
 
   /** Other methods sign with the client's keys, steer the client, or can keep it busy for long. */
   private static final Pattern PUBLIC =
@@ -45,6 +45,7 @@ final class RpcMethods {
   private final PublicCalls calls;
   private final SimulateLegRpcMethod simulations;
   private final WalletPublisherClient publisher;
+  private final SettledTags tags;
   private final Set<String> extraMethods;
   private final NetworkId network;
   private final ChainId chain;
@@ -54,6 +55,7 @@ final class RpcMethods {
       PublicCalls calls,
       SimulateLegRpcMethod simulations,
       WalletPublisherClient publisher,
+      SettledTags tags,
       SequencerProperties settings,
       NetworkId network,
       ChainId chain) {
@@ -63,6 +65,7 @@ final class RpcMethods {
     this.calls = calls;
     this.simulations = simulations;
     this.publisher = publisher;
+    this.tags = tags;
     this.extraMethods = settings.extraMethods();
   }
 
@@ -107,12 +110,12 @@ final class RpcMethods {
     }
     // A filter would keep the number that the tag has now, and never report anything.
     if (method.equals("eth_newFilter")
-        && SETTLED_TAGS.contains(given.at("/0/toBlock").asString(""))) {
+        && SettledTags.NAMES.contains(given.at("/0/toBlock").asString(""))) {
       throw JsonRpcException.invalidParams("a filter cannot end at this tag; use eth_getLogs");
     }
-    // The client knows nothing of L1, so replace the tags. No other value looks like a tag.
+    // A client may know nothing of L1, so replace the tags. No other value looks like a tag.
     var text = Mono.just(given.toString());
-    for (var tag : SETTLED_TAGS) {
+    for (var tag : SettledTags.NAMES) {
       text = text.flatMap(json -> resolve(caller, tag, json));
     }
     return text.map(JsonMapper.shared()::readTree)
@@ -125,17 +128,9 @@ final class RpcMethods {
     if (!quoted.find()) {
       return Mono.just(json);
     }
-    return publisher
-        .settledHead(tag)
-        // A rollup that was cut off for long may have another block at that height.
-        .filterWhen(head -> calls.read(caller, client -> holds(client, head)))
-        .map(head -> quoted.replaceAll(Hex.of(head.number().value())))
-        .switchIfEmpty(Mono.error(() -> JsonRpcException.refused(tag + " block not found")));
-  }
-
-  private static boolean holds(ExecutionClient client, BlockRef block) {
-    var own = client.read("eth_getBlockByNumber", Hex.of(block.number().value()), false);
-    return own.path("hash").asString("").equals(block.hash().toString());
+    return calls
+        .read(caller, client -> tags.numberOf(tag, client))
+        .map(number -> quoted.replaceAll(Hex.of(number.value())));
   }
 
   /** Returns the first nonce, from the client's on, that no xT leg or waiting transaction uses. */

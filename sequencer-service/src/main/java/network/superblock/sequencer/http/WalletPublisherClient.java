@@ -72,16 +72,6 @@ final class WalletPublisherClient {
         .onErrorReturn(List.of());
   }
 
-  /** Finds the rollup's {@code safe} or {@code finalized} block; empty before the first. */
-  Mono<BlockRef> settledHead(String tag) {
-    return http.get()
-        .uri("/api/v1/superblocks/heads/{chain}/{tag}", chain, tag)
-        .retrieve()
-        .bodyToMono(BlockRef.class)
-        .onErrorComplete(WebClientResponseException.NotFound.class)
-        .transform(WalletPublisherClient::inTime);
-  }
-
   private static Mono<JsonRpcException> refusal(ClientResponse response) {
     return response
         .bodyToMono(JsonNode.class)

@@ -156,9 +156,11 @@ public final class SequencerMonitor {
   }
 
   private void tell(String kind, List<XtId> xts, String detail, Instant now) {
-    events.add(
-        new StreamEvent<>(
-            lastNews.incrementAndGet(), kind, new SequencerStreamEvent(now, xts, detail)));
+    var event = new SequencerStreamEvent(now, xts, detail);
+    // Alarms also come from other threads, and the ids must be added in their order.
+    synchronized (events) {
+      events.add(new StreamEvent<>(lastNews.incrementAndGet(), kind, event));
+    }
     news.tell();
   }
 

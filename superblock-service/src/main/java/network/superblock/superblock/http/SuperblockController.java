@@ -80,23 +80,6 @@ class SuperblockController {
             (found, blocks) -> proof(found, blocks, chain));
   }
 
-  @GetMapping("/heads/{chainId}/{tag}")
-  @Operation(summary = "A rollup's newest block that L1 has included (safe) or finalized")
-  Mono<BlockRef> head(@PathVariable long chainId, @PathVariable String tag) {
-    var atLeast =
-        switch (tag) {
-          case "safe" -> SuperblockState.INCLUDED;
-          case "finalized" -> SuperblockState.FINALIZED;
-          default -> throw ProblemType.INVALID_PARAMETER.exception("The tag is safe or finalized");
-        };
-    return queries
-        .head(chain(chainId), atLeast)
-        .switchIfEmpty(
-            Mono.error(() ->
-                ProblemType.NOT_FOUND.exception(
-                    "Chain %d has no %s block yet".formatted(chainId, tag))));
-  }
-
   @GetMapping(path = "/events", produces = MediaType.TEXT_EVENT_STREAM_VALUE)
   @Operation(
       summary = "What happens to superblocks, from Last-Event-ID on, or from the first on",

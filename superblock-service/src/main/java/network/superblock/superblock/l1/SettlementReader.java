@@ -58,7 +58,7 @@ public final class SettlementReader {
   public L1View look(long followed, long seen) {
     // Ask for the final block first, so that it is not newer than the latest one.
     var finalized = ref(client.block(FINALIZED));
-    var latest = latest(seen);
+    var latest = client.latestSince(seen);
     var at = ref(latest);
     var head = call(SettlementContract.head(), at);
     var said = events(followed + 1, at.number());
@@ -113,17 +113,6 @@ public final class SettlementReader {
       }
     }
     return events;
-  }
-
-  private EthBlock.Block latest(long seen) {
-    return client.ask(rpc -> {
-      var block = rpc.call(web3 -> web3.ethGetBlockByNumber(LATEST, false)).getBlock();
-      var head = block == null ? -1 : ref(block).number();
-      if (head < seen || block == null) {
-        throw L1Client.behind("eth_getBlockByNumber", head, seen);
-      }
-      return block;
-    });
   }
 
   private GasMarket market(EthBlock.Block latest) {

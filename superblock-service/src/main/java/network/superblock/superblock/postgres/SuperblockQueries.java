@@ -51,14 +51,6 @@ public interface SuperblockQueries extends Repository<Details, Slot> {
       """)
   Flux<SuperblockSummary> list(long beforeSlot, int limit);
 
-  /** Finds a rollup's newest block in a superblock that has this state or is final. */
-  @Query(
-      """
-      SELECT b.number, b.hash FROM superblock_block b JOIN superblock s USING (slot)
-      WHERE b.chain_id = :chain AND s.status IN (:state, 'FINALIZED') ORDER BY b.slot DESC LIMIT 1
-      """)
-  Mono<BlockRef> head(ChainId chain, SuperblockState state);
-
   @Query("SELECT * FROM superblock_event WHERE id > :after ORDER BY id LIMIT :limit")
   Flux<SuperblockEvent> events(long after, int limit);
 

@@ -45,6 +45,7 @@ class DoctorTest {
             "ok   the key of sequencer-77777 is registered",
             "ok   rollup 88888 is registered, and takes part in this slot",
             "ok   the verifying client of rollup 77777 is not required",
+            "ok   rollup 88888: follows its settlement on L1",
             "ok   the L1 publisher has ",
             "ok   the coordinator of rollup 88888 has ",
             "ok   the relayer's poorest key on rollup 77777 has ether for ",

@@ -30,8 +30,7 @@ public final class TestL1 implements AutoCloseable {
   private TestL1() {
     rpc.call("anvil_setBalance", OWNER.toString(), "0xde0b6b3a7640000");
     rpc.call("anvil_impersonateAccount", OWNER.toString());
-    var creation = send(Map.of("data", RegistryContract.creation(OWNER).toString()));
-    this.registry = Address.fromHex(creation.get("contractAddress").asString());
+    this.registry = deploy(RegistryContract.creation(OWNER));
   }
 
   /** Starts one whose registry names these keys and rollups in a final block. */
@@ -53,7 +52,18 @@ public final class TestL1 implements AutoCloseable {
 
   /** Has the owner call the registry, in a block of its own. */
   public void own(Bytes input) {
-    var _ = send(Map.of("to", registry.toString(), "data", input.toString()));
+    own(registry, input);
+  }
+
+  /** Has the owner call a contract, in a block of its own. */
+  public void own(Address contract, Bytes input) {
+    var _ = send(Map.of("to", contract.toString(), "data", input.toString()));
+  }
+
+  /** Has the owner create a contract, in a block of its own. */
+  public Address deploy(Bytes creation) {
+    var receipt = send(Map.of("data", creation.toString()));
+    return Address.fromHex(receipt.get("contractAddress").asString());
   }
 
   public void mine(int blocks) {

@@ -116,13 +116,15 @@ class DoctorCommandTest {
     actuator("sequencer-2", "health/dependencies", group.formatted("l2", down.formatted("403")));
     actuator("sequencer-2", "health/registration", down.formatted("join\\u001b[2J"));
     actuator("sequencer-2", "health/progress", group.formatted("blocks", down.formatted("old")));
+    actuator("sequencer-2", "health/settlement", down.formatted("foreign"));
 
     assertThat(bad(ONE_SEQUENCER))
         .containsExactly(
             "sequencer-2 is not ready, or lacks a dependency: sequencer-2 answers 503: l2: 403",
             "the key of sequencer-2 is not registered: sequencer-2 answers 503: join [2J",
             "rollup 2: blocks stand still, are not accepted, or hold no xTs: sequencer-2 answers"
-                + " 503: blocks: old");
+                + " 503: blocks: old",
+            "rollup 2: cannot confirm its heads on L1: sequencer-2 answers 503: foreign");
   }
 
   @Test

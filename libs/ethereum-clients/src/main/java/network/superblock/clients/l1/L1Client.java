@@ -4,6 +4,8 @@ import static org.web3j.protocol.core.DefaultBlockParameterName.FINALIZED;
 import static org.web3j.protocol.core.DefaultBlockParameterName.LATEST;
 
 import java.math.BigInteger;
+import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Function;
@@ -105,6 +107,18 @@ public final class L1Client {
     return ref(block(LATEST));
   }
 
+  /** Reads the newest block from a node that has reached the height {@code seen}. */
+  public EthBlock.Block latestSince(long seen) {
+    return ask(node -> {
+      var block = node.call(web3 -> web3.ethGetBlockByNumber(LATEST, false)).getBlock();
+      var head = block == null ? -1 : ref(block).number();
+      if (head < seen || block == null) {
+        throw behind("eth_getBlockByNumber", head, seen);
+      }
+      return block;
+    });
+  }
+
   /** Reads a canonical block that exists, without its transactions. */
   public EthBlock.Block block(DefaultBlockParameter which) {
     return get(web3 -> web3.ethGetBlockByNumber(which, false));
@@ -147,9 +161,25 @@ public final class L1Client {
 
   /** The events of a contract from one block to another, both included, in order. */
   public List<PlacedLog> logs(Address contract, long from, long to) {
-    var filter = new EthFilter(height(from), height(to), contract.toString());
+    return logs(contract, from, to, List.of(List.of()));
+  }
+
+  /**
+   * Does the same for the events that match one of the filters, which must not overlap.
+   *
+   * @param filters each gives an event's first topics; an empty one matches any value
+   */
+  public List<PlacedLog> logs(
+      Address contract, long from, long to, List<List<Optional<Hash32>>> filters) {
     // A lagging node may silently omit logs, so the same batch also asks for its head.
-    var batch = List.of(Call.of("eth_blockNumber"), Call.of("eth_getLogs", filter));
+    var batch = new ArrayList<>(List.of(Call.of("eth_blockNumber")));
+    for (var topics : filters) {
+      var filter = new EthFilter(height(from), height(to), contract.toString());
+      for (var topic : topics) {
+        topic.ifPresentOrElse(it -> filter.addSingleTopic(it.toString()), filter::addNullTopic);
+      }
+      batch.add(Call.of("eth_getLogs", filter));
+    }
     return ask(node -> {
       var results = node.callAll(batch);
       var head =
@@ -161,7 +191,12 @@ public final class L1Client {
       if (head < to) {
         throw behind("eth_getLogs", head, to);
       }
-      return placed(results.get(1));
+      return results.stream()
+          .skip(1)
+          .flatMap(L1Client::parsed)
+          .sorted(Comparator.comparing(Log::getBlockNumber).thenComparing(Log::getLogIndex))
+          .map(L1Client::placed)
+          .toList();
     });
   }
 
@@ -173,13 +208,11 @@ public final class L1Client {
     return DefaultBlockParameter.valueOf(BigInteger.valueOf(number));
   }
 
-  private static List<PlacedLog> placed(JsonNode logs) {
+  private static Stream<Log> parsed(JsonNode logs) {
     if (!logs.isArray()) {
       throw noResult("eth_getLogs");
     }
-    return Stream.of(ObjectMapperFactory.getObjectReader().treeToValue(logs, Log[].class))
-        .map(L1Client::placed)
-        .toList();
+    return Stream.of(ObjectMapperFactory.getObjectReader().treeToValue(logs, Log[].class));
   }
 
   private static PlacedLog placed(Log log) {

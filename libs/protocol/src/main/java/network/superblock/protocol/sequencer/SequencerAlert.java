@@ -16,6 +16,9 @@ public sealed interface SequencerAlert {
   /** The publisher speaks a newer protocol: this rollup makes blocks and takes no xT. */
   record Outdated(int publishersVersion) implements SequencerAlert {}
 
+  /** L1 has settled a block of this rollup that its execution client does not have. */
+  record ForeignHead(BlockRef head) implements SequencerAlert {}
+
   /** The execution client did not do what it was told. */
   record ClientFailed(String detail) implements SequencerAlert {}
 
@@ -37,6 +40,8 @@ public sealed interface SequencerAlert {
           "the block store rejected block %s for %s: %s"
               .formatted(verdict.block().number(), verdict.reason(), verdict.detail());
       case Outdated(var version) -> "the publisher speaks the newer protocol version " + version;
+      case ForeignHead(var head) ->
+          "L1 has settled block %s, which is not on the rollup's chain".formatted(head);
       case Restarted _ -> "the sequencer has failed and starts again; see its log";
       case ClientFailed(var detail) -> "a call to the execution client failed: " + detail;
       case MailboxFailed(var detail) -> "the coordinator cannot open the mailbox: " + detail;

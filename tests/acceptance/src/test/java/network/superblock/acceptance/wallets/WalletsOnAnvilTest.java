@@ -97,7 +97,8 @@ class WalletsOnAnvilTest extends WalletsTest {
 
   @Test
   void safeAndFinalizedFollowTheSuperblocksOnL1() {
-    awaitEvent(submit(5), "FINALIZED");
+    var first = awaitEvent(submit(5), "FINALIZED").at("/blocks/0/number").asLong();
+    await().atMost(LIMIT).ignoreExceptions().until(() -> height("finalized") >= first);
     var l1 = devnet.chains().l1Client();
     l1.control("evm_setIntervalMining", 0);
     try {
@@ -110,16 +111,33 @@ class WalletsOnAnvilTest extends WalletsTest {
           .atMost(LIMIT)
           .until(() -> l1.control("txpool_status").get("pending").asString().equals("0x1"));
       assertThat(awaitEvent(xt, "SETTLED").get("status").asString()).isEqualTo("SETTLED");
-      l1.control("evm_mine");
-      awaitEvent(xt, "PUBLISHED");
-      await().atMost(LIMIT).until(() -> height("safe") >= block);
-      assertThat(height("finalized")).isLessThan(block);
-
-      l1.control("anvil_mine", 2);
-      await().atMost(LIMIT).until(() -> height("finalized") >= block);
+      devnet.stop("superblock-service");
+      try {
+        followsL1Alone(block);
+      } finally {
+        devnet.restart("superblock-service");
+      }
+      awaitEvent(xt, "FINALIZED");
     } finally {
       l1.control("evm_setIntervalMining", 1);
     }
+  }
+
+  /** L1 includes the waiting superblock, drops it in a reorg, and includes it again. */
+  private void followsL1Alone(long block) {
+    var l1 = devnet.chains().l1Client();
+    l1.control("evm_mine");
+    await().atMost(LIMIT).until(() -> height("safe") >= block);
+    assertThat(height("finalized")).isLessThan(block);
+    var sent = l1.control("eth_getBlockByNumber", "latest", false).requiredAt("/transactions/0");
+    var raw = l1.control("eth_getRawTransactionByHash", sent);
+
+    l1.control("anvil_reorg", 1, List.of());
+    await().atMost(LIMIT).until(() -> height("safe") < block);
+
+    l1.control("eth_sendRawTransaction", raw);
+    l1.control("anvil_mine", 3);
+    await().atMost(LIMIT).until(() -> height("finalized") >= block);
   }
 
   @ParameterizedTest

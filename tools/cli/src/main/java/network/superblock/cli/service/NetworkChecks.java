@@ -61,6 +61,7 @@ public final class NetworkChecks {
         var rollup = "rollup " + listed.path("chainId").asLong(0);
         funds("the coordinator of " + rollup, rollup, service);
         blocks(rollup + ":", service);
+        settledHeads(rollup + ":", service);
       }
       default -> {}
     }
@@ -232,6 +233,17 @@ public final class NetworkChecks {
         place,
         "blocks come and are accepted",
         "blocks stand still, are not accepted, or hold no xTs");
+  }
+
+  private void settledHeads(String place, ServiceClient sequencer) {
+    try {
+      // A sequencer behind op-node has no such check.
+      sequencer
+          .find(HEALTH + "settlement")
+          .ifPresent(_ -> findings.add(Finding.good(place, "follows its settlement on L1")));
+    } catch (RefusedException | UnreachableException e) {
+      findings.add(Finding.bad(place, "cannot confirm its heads on L1", e));
+    }
   }
 
   private void progress(ServiceClient service, String place, String up, String down) {

@@ -1,0 +1,191 @@
+package network.superblock.sequencer.l1;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
+import network.superblock.clients.l1.L1Client;
+import network.superblock.clients.l1.L1Client.PlacedLog;
+import network.superblock.clients.l1.L1Properties;
+import network.superblock.contracts.HeadSettled;
+import network.superblock.contracts.SettlementContract;
+import network.superblock.ethereum.Address;
+import network.superblock.ethereum.ChainId;
+import network.superblock.ethereum.block.BlockRef;
+import network.superblock.protocol.message.L1BlockRef;
+import network.superblock.protocol.publishing.SettlementLog.RolledBack;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Reads one rollup's settled heads from the settlement contract's events. It keeps only the events
+ * that are not final. It searches the final ones backwards, so a start costs the same however old
+ * the network is. Only one thread may use it. See docs/protocol.md, "Sequencers follow L1".
+ */
+final class SettledHeadReader {
+
+  /** A search begins with this many blocks, which hold a head unless the rollup was away. */
+  private static final long FIRST_RANGE = 64;
+
+  private static final long NO_ROLLBACK = Long.MAX_VALUE;
+
+  /**
+   * The rollup's heads on L1. Neither tag names a head that a rollback has voided.
+   *
+   * @param safe the newest head in any L1 block
+   * @param finalized the newest head in a final L1 block
+   */
+  record Heads(Optional<BlockRef> safe, Optional<BlockRef> finalized) {
+
+    static final Heads NONE = new Heads(Optional.empty(), Optional.empty());
+
+    List<BlockRef> both() {
+      return Stream.concat(safe.stream(), finalized.stream()).toList();
+    }
+  }
+
+  /** The heads, and those that L1 has settled since the last reading, oldest first. */
+  record Reading(Heads heads, List<BlockRef> added) {}
+
+  /** The newest head up to a final L1 block, if the superblocks above {@code lastValid} are void. */
+  private record Search(long l1Block, long lastValid, Optional<HeadSettled> found) {
+
+    boolean holdsFor(long otherLastValid) {
+      return otherLastValid <= lastValid
+          && found.stream().allMatch(head -> head.superblock().value() <= otherLastValid);
+    }
+  }
+
+  private final L1Client l1;
+  private final L1Properties settings;
+  private final Address contract;
+  private final ChainId chain;
+  private @Nullable L1BlockRef seen;
+  private List<PlacedLog> notFinal = List.of();
+  private Search last;
+  private Heads heads = Heads.NONE;
+
+  SettledHeadReader(L1Client l1, L1Properties settings, ChainId chain) {
+    this.l1 = l1;
+    this.settings = settings;
+    this.contract = settings.settlementAddress();
+    this.chain = chain;
+    this.last = new Search(settings.deployedAt() - 1, NO_ROLLBACK, Optional.empty());
+  }
+
+  /**
+   * Reads what is new on L1. It blocks, and changes nothing if it fails.
+   *
+   * @throws network.superblock.service.lifecycle.UnavailableException if L1's node does not answer,
+   *     or is behind a block that was read before
+   * @throws IllegalStateException if the settings name no settlement contract of this network
+   */
+  Reading read() {
+    var before = seen;
+    if (before == null) {
+      requireContract();
+    }
+    var finalized = Math.max(last.l1Block(), l1.finalizedBlock().map(L1BlockRef::number).orElse(0L));
+    var reached = Math.max(finalized, before == null ? 0 : before.number());
+    var latest = L1Client.ref(l1.latestSince(reached));
+    if (latest.equals(before) && finalized == last.l1Block()) {
+      return new Reading(heads, List.of());
+    }
+    var continues = before != null && isCanonical(before);
+    var readUpTo = before != null && continues ? before.number() : last.l1Block();
+    // After a long absence it skips the old blocks, because the search finds the head among them.
+    var added = events(Math.max(readUpTo, finalized - FIRST_RANGE) + 1, latest.number());
+    if (!isCanonical(latest)) {
+      return new Reading(heads, List.of());
+    }
+    var recent =
+        Stream.concat(continues ? notFinal.stream() : Stream.empty(), added.stream())
+            .filter(event -> event.block().number() > finalized)
+            .toList();
+    // A rollback counts before it is final, or else finalized would be ahead of safe.
+    var lastValid = lastValid(recent, NO_ROLLBACK);
+    last = new Search(finalized, lastValid, search(finalized, lastValid));
+    seen = latest;
+    notFinal = recent;
+    heads =
+        new Heads(
+            newest(recent, NO_ROLLBACK).or(last::found).map(HeadSettled::block),
+            last.found().map(HeadSettled::block));
+    return new Reading(heads, blocksOf(added));
+  }
+
+  /** With a wrong address no event would ever come, and nobody would learn why. */
+  private void requireContract() {
+    var hasCode = !l1.get("eth_getCode", contract.toString(), "latest").equals("0x");
+    if (!hasCode || !l1.read(contract, SettlementContract.registry()).equals(settings.registry())) {
+      throw new IllegalStateException(
+          "L1 has no settlement contract of this network at %s: check superblock.l1.settlement"
+              .formatted(contract));
+    }
+  }
+
+  private boolean isCanonical(L1BlockRef block) {
+    return l1.block(block.number()).equals(block);
+  }
+
+  /** Goes back from a final block in growing ranges, until it finds a head or the last search. */
+  private Optional<HeadSettled> search(long finalized, long lastValidSince) {
+    var lastValid = lastValidSince;
+    var range = FIRST_RANGE;
+    var to = finalized;
+    while (to >= settings.deployedAt() && lastValid > 0) {
+      if (to == last.l1Block() && last.holdsFor(lastValid)) {
+        return last.found();
+      }
+      var lowest = to > last.l1Block() ? last.l1Block() + 1 : settings.deployedAt();
+      var from = Math.max(lowest, to - range + 1);
+      var events = events(from, to);
+      var found = newest(events, lastValid);
+      if (found.isPresent()) {
+        return found;
+      }
+      lastValid = lastValid(events, lastValid);
+      range = Math.min(2 * range, settings.logRange());
+      to = from - 1;
+    }
+    return Optional.empty();
+  }
+
+  private List<PlacedLog> events(long first, long end) {
+    var events = new ArrayList<PlacedLog>();
+    for (var from = first; from <= end; from += settings.logRange()) {
+      var to = Math.min(end, from + settings.logRange() - 1);
+      events.addAll(l1.logs(contract, from, to, HeadSettled.filtersOf(chain)));
+    }
+    return events;
+  }
+
+  /** Finds the last head that no later rollback voids, among the events or after them. */
+  private static Optional<HeadSettled> newest(List<PlacedLog> events, long lastValidSince) {
+    var lastValid = lastValidSince;
+    for (var event : events.reversed()) {
+      var head = HeadSettled.of(event.log());
+      if (head.isPresent() && head.get().superblock().value() <= lastValid) {
+        return head;
+      }
+      lastValid = Math.min(lastValid, lastValid(event));
+    }
+    return Optional.empty();
+  }
+
+  private static long lastValid(List<PlacedLog> events, long lastValidSince) {
+    return events.stream().mapToLong(SettledHeadReader::lastValid).reduce(lastValidSince, Math::min);
+  }
+
+  private static long lastValid(PlacedLog event) {
+    return SettlementContract.event(event.log()).orElse(null) instanceof RolledBack rollback
+        ? rollback.lastValid().value()
+        : NO_ROLLBACK;
+  }
+
+  private static List<BlockRef> blocksOf(List<PlacedLog> events) {
+    return events.stream()
+        .flatMap(event -> HeadSettled.of(event.log()).stream())
+        .map(HeadSettled::block)
+        .toList();
+  }
+}

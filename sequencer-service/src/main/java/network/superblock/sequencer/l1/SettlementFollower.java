@@ -1,0 +1,129 @@
+package network.superblock.sequencer.l1;
+
+import java.time.Duration;
+import java.time.Instant;
+import java.time.InstantSource;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.stream.Stream;
+import network.superblock.clients.execution.ExecutionClient;
+import network.superblock.ethereum.block.BlockRef;
+import network.superblock.protocol.sequencer.SequencerAlert;
+import network.superblock.sequencer.l1.SettledHeadReader.Heads;
+import network.superblock.sequencer.status.SequencerMonitor;
+import network.superblock.service.lifecycle.Failures;
+import network.superblock.service.lifecycle.OutageLog;
+import network.superblock.service.lifecycle.Threads;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+import org.springframework.boot.health.contributor.Health;
+import org.springframework.boot.health.contributor.HealthIndicator;
+
+/**
+ * Reads the rollup's heads from L1 on a thread of its own, and compares them with the rollup's
+ * chain. It is no {@code Dependency}, because nothing else in the sequencer may wait for it.
+ */
+final class SettlementFollower implements HealthIndicator, AutoCloseable {
+
+  private static final Logger log = LoggerFactory.getLogger(SettlementFollower.class);
+
+  /** A client that has lost a few blocks has them back from the network within this time. */
+  private static final Duration GRACE = Duration.ofSeconds(30);
+
+  /** Heads pile up while the client is away. */
+  private static final int MOST_UNCONFIRMED = 1_024;
+
+  private final SettledHeadReader reader;
+  private final ExecutionClient client;
+  private final SequencerMonitor monitor;
+  private final InstantSource clock;
+  private final OutageLog outage = new OutageLog(log, "settlement on L1 is followed again");
+  private final Thread thread;
+
+  /** The heads that the client has not shown yet, and since when. */
+  private final Map<BlockRef, Instant> unconfirmed = new LinkedHashMap<>();
+
+  private volatile Heads heads = Heads.NONE;
+  private volatile Optional<String> fault = Optional.of("the sequencer has not read L1 yet");
+
+  SettlementFollower(
+      SettledHeadReader reader,
+      ExecutionClient client,
+      SequencerMonitor monitor,
+      InstantSource clock,
+      Duration poll) {
+    this.reader = reader;
+    this.client = client;
+    this.monitor = monitor;
+    this.clock = clock;
+    this.thread = Thread.ofPlatform().daemon().name("settlement").start(() -> run(poll));
+  }
+
+  /** Returns the heads as L1 last showed them. They may be no blocks of the rollup's chain. */
+  Heads heads() {
+    return heads;
+  }
+
+  static boolean holds(ExecutionClient client, BlockRef head) {
+    return client.block(head.number()).filter(own -> own.ref().equals(head)).isPresent();
+  }
+
+  private void run(Duration poll) {
+    try {
+      while (true) {
+        follow();
+        Thread.sleep(poll);
+      }
+    } catch (InterruptedException _) {
+      // The service stops.
+    }
+  }
+
+  private void follow() {
+    try {
+      var reading = reader.read();
+      heads = reading.heads();
+      compare(reading.added());
+      outage.worked();
+    } catch (RuntimeException e) {
+      var reason = "settlement on L1 cannot be followed: " + Failures.describe(e);
+      fault = Optional.of(reason);
+      if (!Thread.currentThread().isInterrupted()) {
+        outage.failed(reason);
+      }
+    }
+  }
+
+  /** The tags' heads are compared each time, so the alarm repeats for as long as one is foreign. */
+  private void compare(List<BlockRef> added) {
+    var now = clock.instant();
+    for (var head : Stream.concat(heads.both().stream(), added.stream()).toList()) {
+      if (unconfirmed.size() < MOST_UNCONFIRMED) {
+        unconfirmed.putIfAbsent(head, now);
+      }
+    }
+    unconfirmed.keySet().removeIf(head -> holds(client, head));
+    var foreign = unconfirmed.keySet().stream().findFirst().map(SequencerAlert.ForeignHead::new);
+    fault = foreign.map(SequencerAlert::text);
+    var overdue = now.minus(GRACE);
+    if (unconfirmed.values().removeIf(since -> !since.isAfter(overdue))) {
+      log.error("alarm: {}", foreign.orElseThrow().text());
+      monitor.alarmed(foreign.orElseThrow(), now);
+    }
+  }
+
+  @Override
+  public Health health() {
+    return fault
+        .map(reason -> Health.down().withDetail("reason", reason))
+        .orElseGet(Health::up)
+        .build();
+  }
+
+  @Override
+  public void close() {
+    Threads.stop(thread);
+  }
+}
