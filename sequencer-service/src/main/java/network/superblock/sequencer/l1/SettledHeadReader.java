@@ -154,7 +154,7 @@ final class SettledHeadReader {
     var events = new ArrayList<PlacedLog>();
     for (var from = first; from <= end; from += settings.logRange()) {
       var to = Math.min(end, from + settings.logRange() - 1);
-      events.addAll(l1.logs(contract, from, to, HeadSettled.filtersOf(chain)));
+      events.addAll(l1.logsMatching(contract, HeadSettled.filtersOf(chain), from, to));
     }
     return events;
   }

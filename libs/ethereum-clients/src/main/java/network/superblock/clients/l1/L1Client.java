@@ -161,25 +161,20 @@ public final class L1Client {
 
   /** The events of a contract from one block to another, both included, in order. */
   public List<PlacedLog> logs(Address contract, long from, long to) {
-    return logs(contract, from, to, List.of(List.of()));
+    return logs(List.of(new EthFilter(height(from), height(to), contract.toString())), to);
   }
 
-  /**
-   * Does the same for the events that match one of the filters, which must not overlap.
-   *
-   * @param filters each gives an event's first topics; an empty one matches any value
-   */
-  public List<PlacedLog> logs(
-      Address contract, long from, long to, List<List<Optional<Hash32>>> filters) {
+  /** Works like {@link #logs(Address, long, long)}, for the events with these first topics. */
+  public List<PlacedLog> logs(Address contract, List<Hash32> events, long from, long to) {
+    var filter = new EthFilter(height(from), height(to), contract.toString());
+    filter.addOptionalTopics(events.stream().map(Hash32::toString).toArray(String[]::new));
+    return logs(List.of(filter), to);
+  }
+
+  private List<PlacedLog> logs(List<EthFilter> filters, long to) {
     // A lagging node may silently omit logs, so the same batch also asks for its head.
     var batch = new ArrayList<>(List.of(Call.of("eth_blockNumber")));
-    for (var topics : filters) {
-      var filter = new EthFilter(height(from), height(to), contract.toString());
-      for (var topic : topics) {
-        topic.ifPresentOrElse(it -> filter.addSingleTopic(it.toString()), filter::addNullTopic);
-      }
-      batch.add(Call.of("eth_getLogs", filter));
-    }
+    filters.forEach(filter -> batch.add(Call.of("eth_getLogs", filter)));
     return ask(node -> {
       var results = node.callAll(batch);
       var head =
@@ -198,6 +193,25 @@ public final class L1Client {
           .map(L1Client::placed)
           .toList();
     });
+  }
+
+  /**
+   * Works like {@link #logs(Address, long, long)}, for the events that match one of the filters.
+   *
+   * @param filters each lists an event's topics, of which an empty one matches any value. No event
+   *     may match two filters
+   */
+  public List<PlacedLog> logsMatching(
+      Address contract, List<List<Optional<Hash32>>> filters, long from, long to) {
+    var all = new ArrayList<EthFilter>();
+    for (var topics : filters) {
+      var filter = new EthFilter(height(from), height(to), contract.toString());
+      for (var topic : topics) {
+        topic.ifPresentOrElse(it -> filter.addSingleTopic(it.toString()), filter::addNullTopic);
+      }
+      all.add(filter);
+    }
+    return logs(all, to);
   }
 
   private static JsonRpcException noResult(String method) {
