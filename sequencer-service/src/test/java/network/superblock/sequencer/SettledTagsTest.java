@@ -128,7 +128,7 @@ class SettledTagsTest {
     var service = new RunningService(sequencer.base());
     await()
         .atMost(PATIENCE)
-        .untilAsserted(() ->
-            assertThat(service.get("/actuator/health/settlement").body()).contains(words));
+        .untilAsserted(
+            () -> assertThat(service.get("/actuator/health/settlement").body()).contains(words));
   }
 }

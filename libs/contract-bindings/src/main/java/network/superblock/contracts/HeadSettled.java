@@ -15,7 +15,9 @@ import network.superblock.protocol.SuperblockNumber;
 /** The settlement contract's event that a superblock holds a rollup's signed head. */
 public record HeadSettled(SuperblockNumber superblock, ChainId chain, BlockRef block) {
 
-  /** Returns two filters of topics: for one rollup's heads, and for the rollbacks that void them. */
+  /**
+   * Returns two filters of topics: for one rollup's heads, and for the rollbacks that void them.
+   */
   public static List<List<Optional<Hash32>>> filtersOf(ChainId chain) {
     return List.of(
         List.of(
@@ -33,6 +35,8 @@ public record HeadSettled(SuperblockNumber superblock, ChainId chain, BlockRef b
     var v = new AbiValues(log);
     return Optional.of(
         new HeadSettled(
-            v.superblockNumber(), v.chainId(), new BlockRef(new BlockNumber(v.number()), v.word())));
+            v.superblockNumber(),
+            v.chainId(),
+            new BlockRef(new BlockNumber(v.number()), v.word())));
   }
 }

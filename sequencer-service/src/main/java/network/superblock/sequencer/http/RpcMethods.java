@@ -10,7 +10,6 @@ import network.superblock.clients.execution.rpc.Hex;
 import network.superblock.ethereum.Address;
 import network.superblock.ethereum.Bytes;
 import network.superblock.ethereum.ChainId;
-import network.superblock.ethereum.block.BlockRef;
 import network.superblock.ethereum.hash.Keccak256;
 import network.superblock.ethereum.jsonrpc.JsonRpcException;
 import network.superblock.ethereum.transaction.TransactionDecoder;

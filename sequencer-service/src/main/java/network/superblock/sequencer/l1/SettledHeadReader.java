@@ -46,7 +46,9 @@ final class SettledHeadReader {
   /** The heads, and those that L1 has settled since the last reading, oldest first. */
   record Reading(Heads heads, List<BlockRef> added) {}
 
-  /** The newest head up to a final L1 block, if the superblocks above {@code lastValid} are void. */
+  /**
+   * The newest head up to a final L1 block, if the superblocks above {@code lastValid} are void.
+   */
   private record Search(long l1Block, long lastValid, Optional<HeadSettled> found) {
 
     boolean holdsFor(long otherLastValid) {
@@ -84,7 +86,8 @@ final class SettledHeadReader {
     if (before == null) {
       requireContract();
     }
-    var finalized = Math.max(last.l1Block(), l1.finalizedBlock().map(L1BlockRef::number).orElse(0L));
+    var finalized =
+        Math.max(last.l1Block(), l1.finalizedBlock().map(L1BlockRef::number).orElse(0L));
     var reached = Math.max(finalized, before == null ? 0 : before.number());
     var latest = L1Client.ref(l1.latestSince(reached));
     if (latest.equals(before) && finalized == last.l1Block()) {
@@ -173,7 +176,9 @@ final class SettledHeadReader {
   }
 
   private static long lastValid(List<PlacedLog> events, long lastValidSince) {
-    return events.stream().mapToLong(SettledHeadReader::lastValid).reduce(lastValidSince, Math::min);
+    return events.stream()
+        .mapToLong(SettledHeadReader::lastValid)
+        .reduce(lastValidSince, Math::min);
   }
 
   private static long lastValid(PlacedLog event) {

@@ -2,7 +2,6 @@ package network.superblock.superblock.l1;
 
 import static network.superblock.clients.l1.L1Client.ref;
 import static org.web3j.protocol.core.DefaultBlockParameterName.FINALIZED;
-import static org.web3j.protocol.core.DefaultBlockParameterName.LATEST;
 
 import java.math.BigInteger;
 import java.util.ArrayList;

@@ -1,12 +1,9 @@
 package network.superblock.superblock.postgres;
 
-import network.superblock.ethereum.ChainId;
 import network.superblock.ethereum.Hash32;
-import network.superblock.ethereum.block.BlockRef;
 import network.superblock.protocol.Slot;
 import network.superblock.protocol.SuperblockNumber;
 import network.superblock.protocol.XtId;
-import network.superblock.superblock.SuperblockState;
 import network.superblock.superblock.http.SuperblockEvent;
 import network.superblock.superblock.http.SuperblockReport.Details;
 import network.superblock.superblock.http.SuperblockReport.RollupBlock;
