@@ -105,6 +105,11 @@ public final class SettlementContract {
     return SETTLEMENT.query(AbiValues::address, "publisher");
   }
 
+  /** The registry whose keys must have signed the heads. */
+  public static ContractCall<Address> registry() {
+    return SETTLEMENT.query(AbiValues::address, "registry");
+  }
+
   public static ContractCall<Address> settlementAuthority() {
     return SETTLEMENT.query(AbiValues::address, "settlementAuthority");
   }

@@ -4,7 +4,6 @@ import java.time.Duration;
 import java.util.List;
 import network.superblock.ethereum.Address;
 import network.superblock.ethereum.ChainId;
-import network.superblock.ethereum.block.BlockRef;
 import network.superblock.ethereum.jsonrpc.JsonRpcException;
 import network.superblock.sequencer.SequencerProperties;
 import network.superblock.service.security.Caller;
@@ -12,7 +11,6 @@ import org.springframework.http.HttpStatusCode;
 import org.springframework.stereotype.Component;
 import org.springframework.web.reactive.function.client.ClientResponse;
 import org.springframework.web.reactive.function.client.WebClient;
-import org.springframework.web.reactive.function.client.WebClientResponseException;
 import reactor.core.publisher.Mono;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.ObjectNode;
@@ -70,16 +68,6 @@ final class WalletPublisherClient {
         .map(List::of)
         .timeout(NONCE_TIMEOUT)
         .onErrorReturn(List.of());
-  }
-
-  /** Finds the rollup's {@code safe} or {@code finalized} block; empty before the first. */
-  Mono<BlockRef> settledHead(String tag) {
-    return http.get()
-        .uri("/api/v1/superblocks/heads/{chain}/{tag}", chain, tag)
-        .retrieve()
-        .bodyToMono(BlockRef.class)
-        .onErrorComplete(WebClientResponseException.NotFound.class)
-        .transform(WalletPublisherClient::inTime);
   }
 
   private static Mono<JsonRpcException> refusal(ClientResponse response) {

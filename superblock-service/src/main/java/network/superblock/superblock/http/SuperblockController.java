@@ -6,7 +6,6 @@ import network.superblock.clients.l1.L1Properties;
 import network.superblock.ethereum.Address;
 import network.superblock.ethereum.ChainId;
 import network.superblock.ethereum.Hash32;
-import network.superblock.ethereum.block.BlockRef;
 import network.superblock.protocol.SuperblockNumber;
 import network.superblock.protocol.superblock.BlocksTree;
 import network.superblock.service.http.Cursor;
@@ -18,7 +17,6 @@ import network.superblock.service.http.ProblemException;
 import network.superblock.service.http.ProblemType;
 import network.superblock.service.http.StreamEvent;
 import network.superblock.service.postgres.PrunedEvents;
-import network.superblock.superblock.SuperblockState;
 import network.superblock.superblock.http.SuperblockReport.Details;
 import network.superblock.superblock.http.SuperblockReport.RollupBlock;
 import network.superblock.superblock.postgres.SuperblockQueries;
@@ -78,23 +76,6 @@ class SuperblockController {
         .zipWhen(
             found -> queries.blocksOf(found.slot()).collectList(),
             (found, blocks) -> proof(found, blocks, chain));
-  }
-
-  @GetMapping("/heads/{chainId}/{tag}")
-  @Operation(summary = "A rollup's newest block that L1 has included (safe) or finalized")
-  Mono<BlockRef> head(@PathVariable long chainId, @PathVariable String tag) {
-    var atLeast =
-        switch (tag) {
-          case "safe" -> SuperblockState.INCLUDED;
-          case "finalized" -> SuperblockState.FINALIZED;
-          default -> throw ProblemType.INVALID_PARAMETER.exception("The tag is safe or finalized");
-        };
-    return queries
-        .head(chain(chainId), atLeast)
-        .switchIfEmpty(
-            Mono.error(() ->
-                ProblemType.NOT_FOUND.exception(
-                    "Chain %d has no %s block yet".formatted(chainId, tag))));
   }
 
   @GetMapping(path = "/events", produces = MediaType.TEXT_EVENT_STREAM_VALUE)

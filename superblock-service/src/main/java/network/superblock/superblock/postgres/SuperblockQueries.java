@@ -1,12 +1,9 @@
 package network.superblock.superblock.postgres;
 
-import network.superblock.ethereum.ChainId;
 import network.superblock.ethereum.Hash32;
-import network.superblock.ethereum.block.BlockRef;
 import network.superblock.protocol.Slot;
 import network.superblock.protocol.SuperblockNumber;
 import network.superblock.protocol.XtId;
-import network.superblock.superblock.SuperblockState;
 import network.superblock.superblock.http.SuperblockEvent;
 import network.superblock.superblock.http.SuperblockReport.Details;
 import network.superblock.superblock.http.SuperblockReport.RollupBlock;
@@ -50,14 +47,6 @@ public interface SuperblockQueries extends Repository<Details, Slot> {
       FROM superblock s WHERE slot < :beforeSlot ORDER BY slot DESC LIMIT :limit
       """)
   Flux<SuperblockSummary> list(long beforeSlot, int limit);
-
-  /** Finds a rollup's newest block in a superblock that has this state or is final. */
-  @Query(
-      """
-      SELECT b.number, b.hash FROM superblock_block b JOIN superblock s USING (slot)
-      WHERE b.chain_id = :chain AND s.status IN (:state, 'FINALIZED') ORDER BY b.slot DESC LIMIT 1
-      """)
-  Mono<BlockRef> head(ChainId chain, SuperblockState state);
 
   @Query("SELECT * FROM superblock_event WHERE id > :after ORDER BY id LIMIT :limit")
   Flux<SuperblockEvent> events(long after, int limit);

@@ -4,6 +4,8 @@ import static org.web3j.protocol.core.DefaultBlockParameterName.FINALIZED;
 import static org.web3j.protocol.core.DefaultBlockParameterName.LATEST;
 
 import java.math.BigInteger;
+import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Function;
@@ -105,6 +107,18 @@ public final class L1Client {
     return ref(block(LATEST));
   }
 
+  /** Reads the newest block from a node that has reached the height {@code seen}. */
+  public EthBlock.Block latestSince(long seen) {
+    return ask(node -> {
+      var block = node.call(web3 -> web3.ethGetBlockByNumber(LATEST, false)).getBlock();
+      var head = block == null ? -1 : ref(block).number();
+      if (head < seen || block == null) {
+        throw behind("eth_getBlockByNumber", head, seen);
+      }
+      return block;
+    });
+  }
+
   /** Reads a canonical block that exists, without its transactions. */
   public EthBlock.Block block(DefaultBlockParameter which) {
     return get(web3 -> web3.ethGetBlockByNumber(which, false));
@@ -147,19 +161,20 @@ public final class L1Client {
 
   /** The events of a contract from one block to another, both included, in order. */
   public List<PlacedLog> logs(Address contract, long from, long to) {
-    return logs(new EthFilter(height(from), height(to), contract.toString()), to);
+    return logs(List.of(new EthFilter(height(from), height(to), contract.toString())), to);
   }
 
   /** Works like {@link #logs(Address, long, long)}, for the events with these first topics. */
   public List<PlacedLog> logs(Address contract, List<Hash32> events, long from, long to) {
     var filter = new EthFilter(height(from), height(to), contract.toString());
     filter.addOptionalTopics(events.stream().map(Hash32::toString).toArray(String[]::new));
-    return logs(filter, to);
+    return logs(List.of(filter), to);
   }
 
-  private List<PlacedLog> logs(EthFilter filter, long to) {
+  private List<PlacedLog> logs(List<EthFilter> filters, long to) {
     // A lagging node may silently omit logs, so the same batch also asks for its head.
-    var batch = List.of(Call.of("eth_blockNumber"), Call.of("eth_getLogs", filter));
+    var batch = new ArrayList<>(List.of(Call.of("eth_blockNumber")));
+    filters.forEach(filter -> batch.add(Call.of("eth_getLogs", filter)));
     return ask(node -> {
       var results = node.callAll(batch);
       var head =
@@ -171,8 +186,32 @@ public final class L1Client {
       if (head < to) {
         throw behind("eth_getLogs", head, to);
       }
-      return placed(results.get(1));
+      return results.stream()
+          .skip(1)
+          .flatMap(L1Client::parsed)
+          .sorted(Comparator.comparing(Log::getBlockNumber).thenComparing(Log::getLogIndex))
+          .map(L1Client::placed)
+          .toList();
     });
+  }
+
+  /**
+   * Works like {@link #logs(Address, long, long)}, for the events that match one of the filters.
+   *
+   * @param filters each lists an event's topics, of which an empty one matches any value. No event
+   *     may match two filters
+   */
+  public List<PlacedLog> logsMatching(
+      Address contract, List<List<Optional<Hash32>>> filters, long from, long to) {
+    var all = new ArrayList<EthFilter>();
+    for (var topics : filters) {
+      var filter = new EthFilter(height(from), height(to), contract.toString());
+      for (var topic : topics) {
+        topic.ifPresentOrElse(it -> filter.addSingleTopic(it.toString()), filter::addNullTopic);
+      }
+      all.add(filter);
+    }
+    return logs(all, to);
   }
 
   private static JsonRpcException noResult(String method) {
@@ -183,13 +222,11 @@ public final class L1Client {
     return DefaultBlockParameter.valueOf(BigInteger.valueOf(number));
   }
 
-  private static List<PlacedLog> placed(JsonNode logs) {
+  private static Stream<Log> parsed(JsonNode logs) {
     if (!logs.isArray()) {
       throw noResult("eth_getLogs");
     }
-    return Stream.of(ObjectMapperFactory.getObjectReader().treeToValue(logs, Log[].class))
-        .map(L1Client::placed)
-        .toList();
+    return Stream.of(ObjectMapperFactory.getObjectReader().treeToValue(logs, Log[].class));
   }
 
   private static PlacedLog placed(Log log) {
