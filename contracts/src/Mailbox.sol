@@ -29,6 +29,9 @@ contract Mailbox is IMailbox {
     /// @notice begin() was called in another block than the one that it was built for.
     error WrongBlock(uint256 named, uint256 current);
 
+    /// @notice begin() names each partner once, in ascending order.
+    error PartnersOutOfOrder();
+
     /// @notice The mailbox has an admin already.
     error AlreadyActive(address admin);
 
@@ -50,8 +53,8 @@ contract Mailbox is IMailbox {
     /// @param count how often they have been reset, this time included
     event RootsReset(uint256 indexed partner, uint256 count);
 
-    /// @notice The transactions that follow are the legs of this xT.
-    event XtBegun(bytes32 indexed xtId);
+    /// @notice The transactions that follow are the legs of this xT. Its id is folded into both roots for each partner.
+    event XtBegun(bytes32 indexed xtId, uint256[] partners);
 
     /// @notice The block's last leg has run.
     event XtsEnded();
@@ -77,10 +80,10 @@ contract Mailbox is IMailbox {
     /// @dev How many entries of _folded belong to the running xT. Storage slot 0, the top 2 bytes.
     uint16 private _foldedCount;
 
-    /// @notice The fold of all messages consumed from a chain, by its chain id. Storage slot 1.
+    /// @notice The fold of all xTs with a chain and all messages consumed from it, by its chain id. Storage slot 1.
     mapping(uint256 chainMessageSender => bytes32) public inboxRoot;
 
-    /// @notice The fold of all messages written to a chain, by its chain id. Storage slot 2.
+    /// @notice The fold of all xTs with a chain and all messages written to it, by its chain id. Storage slot 2.
     mapping(uint256 chainMessageRecipient => bytes32) public outboxRoot;
 
     /// @dev The keys of the messages that the running xT has written or read. The next xT overwrites them, so the
@@ -141,7 +144,9 @@ contract Mailbox is IMailbox {
     /// did not read is void.
     /// @param blockNumber the only block in which this call succeeds: a client may put the transactions of an
     /// abandoned block back into its mempool
-    function begin(uint256 blockNumber, bytes32 xtId, Message[] calldata messages)
+    /// @param partners the xT's other rollups, ascending. The roots for each take the xT's id, so they differ from
+    /// the partner's if only one of the two runs the xT, even one without messages.
+    function begin(uint256 blockNumber, bytes32 xtId, uint256[] calldata partners, Message[] calldata messages)
         external
         onlyCoordinator
     {
@@ -154,7 +159,8 @@ contract Mailbox is IMailbox {
         _isOpen = true;
         _delivered = uint16(packed.length);
         _foldedCount = 0;
-        emit XtBegun(xtId);
+        _foldXt(xtId, partners);
+        emit XtBegun(xtId, partners);
     }
 
     /// @notice Closes the mailbox, behind the last leg of a block.
@@ -187,11 +193,7 @@ contract Mailbox is IMailbox {
         bytes calldata label,
         bytes calldata data
     ) external whenOpen {
-        require(
-            chainMessageRecipient != 0 && chainMessageRecipient < 1 << 63
-                && chainMessageRecipient != block.chainid,
-            InvalidRecipientChain(chainMessageRecipient)
-        );
+        _requireOtherChain(chainMessageRecipient);
         bytes32 key = messageKey(
             block.chainid, chainMessageRecipient, msg.sender, receiver, sessionId, label
         );
@@ -215,7 +217,7 @@ contract Mailbox is IMailbox {
     /// @notice Sets both roots for a partner to zero. A suspended pair resumes when both admins have done that.
     function resetRoots(uint256 partner) external onlyAdmin {
         require(!_isOpen || _lastBlock != block.number, XtRunning());
-        require(partner != 0 && partner < 1 << 63 && partner != block.chainid, InvalidRecipientChain(partner));
+        _requireOtherChain(partner);
         delete inboxRoot[partner];
         delete outboxRoot[partner];
         emit RootsReset(partner, ++resets[partner]);
@@ -242,6 +244,22 @@ contract Mailbox is IMailbox {
                 chainMessageSender, chainMessageRecipient, sender, receiver, sessionId, label
             )
         );
+    }
+
+    function _foldXt(bytes32 xtId, uint256[] calldata partners) private {
+        uint256 last = 0;
+        for (uint256 i = 0; i < partners.length; i++) {
+            uint256 partner = partners[i];
+            _requireOtherChain(partner);
+            require(partner > last, PartnersOutOfOrder());
+            inboxRoot[partner] = keccak256(abi.encode(inboxRoot[partner], xtId));
+            outboxRoot[partner] = keccak256(abi.encode(outboxRoot[partner], xtId));
+            last = partner;
+        }
+    }
+
+    function _requireOtherChain(uint256 chainId) private view {
+        require(chainId != 0 && chainId < 1 << 63 && chainId != block.chainid, InvalidRecipientChain(chainId));
     }
 
     function _pack(Message[] calldata messages) private view returns (bytes memory packed) {

@@ -20,10 +20,23 @@ function activeMailbox() returns (Mailbox mailbox) {
 
 /// @notice Sends the coordinator's transactions.
 library Coordinator {
-    function open(Mailbox mailbox, Mailbox.Message[] memory messages) internal {
+    function open(Mailbox mailbox, bytes32 xtId, uint256[] memory partners, Mailbox.Message[] memory messages)
+        internal
+    {
         uint256 number = vm.getBlockNumber();
         vm.prank(COORDINATOR, COORDINATOR);
-        mailbox.begin(number, "xT", messages);
+        mailbox.begin(number, xtId, partners, messages);
+    }
+
+    function open(Mailbox mailbox, bytes32 xtId, uint256 partner, Mailbox.Message[] memory messages) internal {
+        uint256[] memory partners = new uint256[](1);
+        partners[0] = partner;
+        open(mailbox, xtId, partners, messages);
+    }
+
+    /// @dev Names no partner, so the roots show only the messages.
+    function open(Mailbox mailbox, Mailbox.Message[] memory messages) internal {
+        open(mailbox, "xT", new uint256[](0), messages);
     }
 
     function open(Mailbox mailbox, Mailbox.Message memory message) internal {

@@ -32,6 +32,30 @@ contract MailboxTest {
         vm.assertEq(onB.inboxRoot(CHAIN_A), onA.outboxRoot(CHAIN_B));
     }
 
+    function testFuzz_AnXtWithoutMessagesLeavesATraceOnBothSides(bytes32 xtId) external {
+        vm.chainId(CHAIN_A);
+        onA.open(xtId, CHAIN_B, new Mailbox.Message[](0));
+        vm.assertEq(onA.outboxRoot(CHAIN_B), keccak256(abi.encode(0, xtId)));
+        vm.assertNotEq(onA.outboxRoot(CHAIN_B), onB.inboxRoot(CHAIN_A));
+
+        vm.chainId(CHAIN_B);
+        onB.open(xtId, CHAIN_A, new Mailbox.Message[](0));
+        vm.assertEq(onA.outboxRoot(CHAIN_B), onB.inboxRoot(CHAIN_A));
+        vm.assertEq(onA.inboxRoot(CHAIN_B), onB.outboxRoot(CHAIN_A));
+    }
+
+    function test_PartnersAreOtherChainsInAscendingOrder() external {
+        vm.chainId(CHAIN_B);
+        uint256[5] memory second = [CHAIN_A, CHAIN_A - 1, CHAIN_B, 0, 1 << 63];
+        for (uint256 i = 0; i < second.length; i++) {
+            uint256[] memory partners = new uint256[](2);
+            (partners[0], partners[1]) = (CHAIN_A, second[i]);
+            vm.expectPartialRevert(i < 2 ? Mailbox.PartnersOutOfOrder.selector : IMailbox.InvalidRecipientChain.selector);
+            vm.prank(COORDINATOR, COORDINATOR);
+            onB.begin(block.number, "xT", partners, new Mailbox.Message[](0));
+        }
+    }
+
     function testFuzz_ASecondReadReverts(uint16 size, uint256 seed) external {
         onB.open(_message(0, noise(size % 2_000, seed)));
         _read(0);
@@ -66,7 +90,7 @@ contract MailboxTest {
         tooLarge[0] = _message(0, new bytes(24_542));
         vm.expectRevert(abi.encodeWithSelector(Mailbox.DeliveryTooLarge.selector, 24_576));
         vm.prank(COORDINATOR, COORDINATOR);
-        onB.begin(block.number, "xT", tooLarge);
+        onB.begin(block.number, "xT", new uint256[](0), tooLarge);
     }
 
     /// @dev The earlier data could be taken for a second message if the mailbox read beyond the xT's own bytes.
@@ -109,7 +133,7 @@ contract MailboxTest {
 
         vm.expectRevert(abi.encodeWithSelector(IMailbox.NotCoordinator.selector, stranger));
         vm.prank(stranger, stranger);
-        onA.begin(block.number, "xT", new Mailbox.Message[](0));
+        onA.begin(block.number, "xT", new uint256[](0), new Mailbox.Message[](0));
     }
 
     /// @dev With EIP-7702 a user's transaction can run code in the name of an account that has delegated.
@@ -117,7 +141,7 @@ contract MailboxTest {
         vm.assume(user != COORDINATOR);
         onB.open();
         bytes[2] memory calls = [
-            abi.encodeCall(Mailbox.begin, (block.number, "xT", new Mailbox.Message[](0))),
+            abi.encodeCall(Mailbox.begin, (block.number, "xT", new uint256[](0), new Mailbox.Message[](0))),
             abi.encodeCall(Mailbox.end, ())
         ];
 

@@ -22,7 +22,7 @@ contract MailboxAdminTest {
     function test_StaysClosedUntilItIsActivated() external {
         vm.expectPartialRevert(IMailbox.NotCoordinator.selector);
         vm.prank(COORDINATOR, COORDINATOR);
-        mailbox.begin(block.number, "xT", new Mailbox.Message[](0));
+        mailbox.begin(block.number, "xT", new uint256[](0), new Mailbox.Message[](0));
 
         _activate();
 

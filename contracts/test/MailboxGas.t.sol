@@ -20,7 +20,7 @@ contract MailboxGasTest {
 
     function setUp() external {
         vm.chainId(CHAIN_B);
-        // The first message to or from a chain pays for new slots, once in the life of a rollup.
+        // The first xT with a chain pays for new slots, once in the life of a rollup.
         _runXt("");
     }
 
@@ -37,7 +37,9 @@ contract MailboxGasTest {
 
     /// @dev Returns the gas of `begin`, `read` and `write`.
     function _runXt(bytes memory data) private returns (bytes memory) {
-        mailbox.open(Mailbox.Message(CHAIN_A, address(this), address(this), 1, "M", data));
+        Mailbox.Message[] memory messages = new Mailbox.Message[](1);
+        messages[0] = Mailbox.Message(CHAIN_A, address(this), address(this), 1, "M", data);
+        mailbox.open("xT", CHAIN_A, messages);
         bytes memory gas = _lastGas();
         mailbox.read(CHAIN_A, address(this), 1, "M");
         gas = bytes.concat(gas, _lastGas());

@@ -31,8 +31,9 @@ contract MailboxModel {
             dataHash[i] = keccak256(data);
             messages[i] = Mailbox.Message(CHAIN_A, address(this), address(this), i, "M", data);
         }
-        mailbox.open(messages);
-        xt++;
+        mailbox.open(bytes32(++xt), CHAIN_A, messages);
+        inboxRoot = keccak256(abi.encode(inboxRoot, xt));
+        outboxRoot = keccak256(abi.encode(outboxRoot, xt));
         isOpen = true;
     }
 
@@ -94,7 +95,7 @@ contract MailboxInvariants is InvariantTest {
         target = address(model);
     }
 
-    function invariant_TheRootsFoldEachMessageOnce() external view {
+    function invariant_TheRootsFoldEachXtAndMessageOnce() external view {
         vm.assertEq(model.mailbox().inboxRoot(CHAIN_A), model.inboxRoot());
         vm.assertEq(model.mailbox().outboxRoot(CHAIN_A), model.outboxRoot());
         vm.assertEq(model.mailbox().coordinator(), COORDINATOR);

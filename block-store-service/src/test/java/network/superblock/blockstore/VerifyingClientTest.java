@@ -10,6 +10,7 @@ import java.time.InstantSource;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.TreeSet;
 import network.superblock.clients.execution.BuildResult;
 import network.superblock.clients.execution.ExecutionClient;
@@ -185,7 +186,9 @@ class VerifyingClientTest {
             .add(SyntheticBlock.PEER, KEY, call)
             .sign();
     var leg = xt.transactionsOn(CHAIN).getFirst();
-    var begin = MailboxContract.begin(client.head().number().next(), xt.id(), List.of());
+    var begin =
+        MailboxContract.begin(
+            client.head().number().next(), xt.id(), Set.of(SyntheticBlock.PEER), List.of());
     var top =
         List.of(
             sign(2, Optional.of(MAILBOX), begin),

@@ -5,7 +5,7 @@ import { declare, decode, isHex } from './abi.js';
 const EVENTS = new Map([
   'MessageWritten(bytes32 indexed key, uint256 indexed chainId, address indexed sender, address receiver, uint256 sessionId, bytes label, bytes data)',
   'MessageConsumed(bytes32 indexed key, uint256 indexed chainId, address indexed receiver, address sender, uint256 sessionId, bytes label, bytes data)',
-  'XtBegun(bytes32 indexed xtId)',
+  'XtBegun(bytes32 indexed xtId, uint256[] partners)',
   'XtsEnded()',
   'ProxyCreated(uint256 indexed chainId, address indexed account, address proxy)',
   'OrderExecuted(address indexed user, uint256 indexed nonce, address indexed app, bytes result)',

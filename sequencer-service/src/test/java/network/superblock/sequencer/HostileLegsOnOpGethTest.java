@@ -66,8 +66,8 @@ class HostileLegsOnOpGethTest extends HostileLegsContract {
     var baseFee = start.baseFee();
     var generous = new SimulateLegRequest(legs.sign(BOB, legs.program()), NOTHING);
     var gas = legs.simulate(generous).transactions().getFirst().gasUsed();
-    var forGas = CoordinatorCost.sufficientTip(NOTHING, gas, baseFee, L1Fees.NONE);
-    var forAll = CoordinatorCost.sufficientTip(NOTHING, gas, baseFee, start.l1Fees());
+    var forGas = CoordinatorCost.sufficientTip(1, NOTHING, gas, baseFee, L1Fees.NONE);
+    var forAll = CoordinatorCost.sufficientTip(1, NOTHING, gas, baseFee, start.l1Fees());
     var low = legs.sign(BOB, 0, 100_000, baseFee.plus(forGas), legs.program());
     var enough = legs.sign(BOB, 0, 100_000, baseFee.plus(forAll), legs.program());
 

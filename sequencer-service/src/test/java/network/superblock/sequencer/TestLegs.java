@@ -6,6 +6,7 @@ import java.lang.reflect.InvocationTargetException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.TreeSet;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.function.Consumer;
@@ -144,7 +145,9 @@ final class TestLegs {
   SimulatedLeg simulate(SimulateLegRequest request) {
     calls.clear();
     var head = rollup.client().head();
-    return new LegSimulator(client, rollup.coordinator(), head, next(), request).run();
+    return new LegSimulator(
+            client, rollup.coordinator(), head, next(), request.with(Set.of(PingPongXts.PEER)))
+        .run();
   }
 
   BlockAttributes next() {

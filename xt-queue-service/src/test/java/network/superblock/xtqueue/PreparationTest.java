@@ -75,7 +75,7 @@ class PreparationTest {
     var tip = first.get("maxPriorityFeePerGas").asLong();
     assertThat(
             CoordinatorCost.checkTips(
-                List.of(), Wei.of(tip * USED), USED, Wei.of(1_500), L1Fees.NONE))
+                1, List.of(), Wei.of(tip * USED), USED, Wei.of(1_500), L1Fees.NONE))
         .isEmpty();
     assertThat(first.get("maxFeePerGas").asLong()).isEqualTo(2 * BASE_FEE + tip);
     assertThat(first.at("/accessList/0/storageKeys/0")).isEqualTo(body.at("/binding/hash"));
@@ -91,7 +91,7 @@ class PreparationTest {
 
     var tip = prepare(call).body().at("/legs/0/transactions/0/maxPriorityFeePerGas").asLong();
 
-    var owed = CoordinatorCost.of(List.of(), Wei.of(1_500), prices.times(2));
+    var owed = CoordinatorCost.of(1, List.of(), Wei.of(1_500), prices.times(2));
     assertThat(Wei.of(tip * USED)).isBetween(owed, owed.times(2));
   }
 

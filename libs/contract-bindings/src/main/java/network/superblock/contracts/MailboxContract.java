@@ -5,6 +5,7 @@ import static network.superblock.contracts.ContractArtifact.MAILBOX;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
+import java.util.Set;
 import network.superblock.ethereum.Address;
 import network.superblock.ethereum.BlockNumber;
 import network.superblock.ethereum.Bytes;
@@ -82,9 +83,12 @@ public final class MailboxContract {
    * Only the coordinator may.
    *
    * @param block the only one in which the call succeeds
+   * @param partners the xT's other rollups; the roots for each take the xT's id
    */
-  public static Bytes begin(BlockNumber block, XtId xt, List<MailboxMessage> messages) {
-    return MAILBOX.call("begin", block.value(), xt.hash(), messages);
+  public static Bytes begin(
+      BlockNumber block, XtId xt, Set<ChainId> partners, List<MailboxMessage> messages) {
+    var ascending = partners.stream().sorted().toList();
+    return MAILBOX.call("begin", block.value(), xt.hash(), ascending, messages);
   }
 
   /** Returns the input of an earlier {@link #begin} with another block's number. */

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.tuple;
 
 import java.util.List;
+import java.util.Set;
 import java.util.stream.Stream;
 import network.superblock.ethereum.ChainId;
 import network.superblock.ethereum.Hash32;
@@ -32,7 +33,7 @@ class MailboxStorageTest {
       var sent = message(new MailboxHeader(chain.id(), PEER, app, app, SESSION, text("PING")));
       var received = message(new MailboxHeader(PEER, chain.id(), app, app, SESSION, text("PONG")));
       var xt = new XtId(Hash32.ZERO);
-      var begin = MailboxContract.begin(chain.nextBlock(), xt, List.of(received));
+      var begin = MailboxContract.begin(chain.nextBlock(), xt, Set.of(PEER), List.of(received));
       chain.block(
           Stream.of(
                   begin,
@@ -42,13 +43,14 @@ class MailboxStorageTest {
               .map(input -> new TestChain.Sending(app, mailbox, input))
               .toList());
 
+      var begun = MailboxFold.fold(Hash32.ZERO, xt);
       assertThat(MailboxLayout.provenSlots(List.of(PEER)))
           .extracting(slot -> chain.prove(mailbox, slot))
           .containsExactlyInAnyOrder(
-              new ProofResult.Present<>(MailboxFold.fold(Hash32.ZERO, sent)),
-              new ProofResult.Present<>(MailboxFold.fold(Hash32.ZERO, received)));
+              new ProofResult.Present<>(MailboxFold.fold(begun, sent)),
+              new ProofResult.Present<>(MailboxFold.fold(begun, received)));
       assertThat(chain.prove(mailbox, MailboxLayout.outboxRoot(PEER)))
-          .isEqualTo(new ProofResult.Present<>(MailboxFold.fold(Hash32.ZERO, sent)));
+          .isEqualTo(new ProofResult.Present<>(MailboxFold.fold(begun, sent)));
       assertThat(chain.prove(mailbox, MailboxLayout.inboxRoot(chain.id())))
           .isEqualTo(new ProofResult.Absent<>());
     }
@@ -61,7 +63,7 @@ class MailboxStorageTest {
       var mailbox = chain.deployMailbox(app);
       for (var tops : List.of(2, 1)) {
         var block = chain.nextBlock();
-        var begin = MailboxContract.begin(block, new XtId(Hash32.ZERO), List.of());
+        var begin = MailboxContract.begin(block, new XtId(Hash32.ZERO), Set.of(), List.of());
         chain.block(
             Stream.generate(() -> List.of(begin, MailboxContract.end()))
                 .limit(tops)

@@ -6,6 +6,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import java.util.Arrays;
 import java.util.List;
+import java.util.Set;
+import java.util.TreeSet;
 import network.superblock.contracts.TestChain.Outcome;
 import network.superblock.contracts.TestChain.Sending;
 import network.superblock.ethereum.Address;
@@ -74,12 +76,28 @@ class MailboxTest {
         .flatExtracting(Outcome::logs)
         .extracting(log -> event(own, log))
         .containsExactly(
-            new Begun(XT),
+            new Begun(XT, new TreeSet<>()),
             new Consumed(incoming("PONG")),
             new Written(outgoing("PING")),
             new Ended());
     assertThat(inboxRoot()).isEqualTo(MailboxFold.fold(Hash32.ZERO, incoming("PONG")));
     assertThat(outboxRoot()).isEqualTo(FOLDED_ONCE);
+  }
+
+  @Test
+  void anXtWithoutMessagesChangesBothRootsForEachPartner() {
+    var third = new ChainId(5);
+    var partners = new TreeSet<>(Set.of(PEER, third));
+    var begin = MailboxContract.begin(chain.nextBlock(), XT, partners, List.of());
+
+    var log = succeeding(new Sending(coordinator, mailbox, begin)).getFirst().logs().getFirst();
+
+    assertThat(event(own, log)).isEqualTo(new Begun(XT, partners));
+    assertThat(log).isEqualTo(new Begun(XT, partners).toLog(mailbox));
+    assertThat(inboxRoot())
+        .isEqualTo(MailboxFold.fold(Hash32.ZERO, XT))
+        .isEqualTo(outboxRoot())
+        .isEqualTo(chain.read(mailbox, MailboxContract.inboxRoot(third)));
   }
 
   @Test
@@ -138,7 +156,7 @@ class MailboxTest {
   @Test
   void beginsInNoBlockButTheOneItNames() {
     var next = chain.nextBlock();
-    var late = MailboxContract.begin(next, XT, List.of(incoming("PONG")));
+    var late = MailboxContract.begin(next, XT, Set.of(), List.of(incoming("PONG")));
     succeeding(begin(XT), end());
 
     var block = mined(new Sending(coordinator, mailbox, late), read("PONG"));
@@ -150,7 +168,7 @@ class MailboxTest {
 
   @Test
   void obeysItsCoordinatorOnly() {
-    var begin = MailboxContract.begin(chain.nextBlock(), XT, List.of(incoming("PONG")));
+    var begin = MailboxContract.begin(chain.nextBlock(), XT, Set.of(), List.of(incoming("PONG")));
     for (var input : List.of(begin, MailboxContract.end())) {
       assertThat(chain.refusal(APP, mailbox, input).text())
           .isEqualTo("NotCoordinator(caller: " + APP + ")");
@@ -167,7 +185,8 @@ class MailboxTest {
   @Test
   void aLegCannotBeginOrEnd() {
     var contract = chain.deploy(APP, forwarder(mailbox));
-    var begin = MailboxContract.begin(chain.nextBlock(), NEXT_XT, List.of(incoming("FORGED")));
+    var begin =
+        MailboxContract.begin(chain.nextBlock(), NEXT_XT, Set.of(), List.of(incoming("FORGED")));
 
     var block =
         mined(
@@ -241,11 +260,12 @@ class MailboxTest {
         .containsExactly("", "InvalidRecipientChain(chainId: 77777)");
   }
 
+  /** Names no partner, so the roots show only the messages. */
   private Sending begin(XtId xt, MailboxMessage... messages) {
     return new Sending(
         coordinator,
         mailbox,
-        MailboxContract.begin(chain.nextBlock(), xt, Arrays.asList(messages)));
+        MailboxContract.begin(chain.nextBlock(), xt, Set.of(), Arrays.asList(messages)));
   }
 
   private Sending end() {

@@ -6,6 +6,7 @@ import java.math.BigInteger;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
+import java.util.Set;
 import java.util.stream.Stream;
 import network.superblock.contracts.MailboxView.MissingRead;
 import network.superblock.contracts.TestChain.Outcome;
@@ -115,7 +116,8 @@ final class TwoRollups {
     var chain = legs[0].chain();
     var mailbox = contracts.mailbox();
     var block = new ArrayList<Sending>();
-    var begin = MailboxContract.begin(chain.nextBlock(), xt, messages);
+    // It names no partner, so the roots show only the messages.
+    var begin = MailboxContract.begin(chain.nextBlock(), xt, Set.of(), messages);
     block.add(new Sending(coordinator, mailbox, begin));
     for (var leg : legs) {
       block.add(new Sending(leg.from(), leg.to(), leg.input()));

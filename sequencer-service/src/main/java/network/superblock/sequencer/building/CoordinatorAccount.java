@@ -77,12 +77,18 @@ public final class CoordinatorAccount {
    * Refuses a leg whose tips do not cover what this account pays for it, unless the operator has
    * switched that off. Votes and simulations must both ask.
    *
+   * @param partners counts the xT's other rollups
    * @param gasUsed the gas that each transaction of the leg used
    */
   public Optional<VoteRefusal> checkTips(
-      List<MailboxMessage> inbox, List<Bytes> leg, List<Long> gasUsed, BlockStart prices) {
+      int partners,
+      List<MailboxMessage> inbox,
+      List<Bytes> leg,
+      List<Long> gasUsed,
+      BlockStart prices) {
     return requiresTips
-        ? CoordinatorCost.checkTips(inbox, leg, gasUsed, prices.baseFee(), prices.l1Fees())
+        ? CoordinatorCost.checkTips(
+            partners, inbox, leg, gasUsed, prices.baseFee(), prices.l1Fees())
         : Optional.empty();
   }
 
@@ -95,9 +101,12 @@ public final class CoordinatorAccount {
     var transactions = new ArrayList<Bytes>();
     var next = nonce + ownDeposits(block);
     for (var xt : xts) {
-      var begin = MailboxContract.begin(block.number(), xt.leg().xt(), xt.inbox());
-      transactions.add(
-          sign(next++, limitFor(CoordinatorCost.beginGas(xt.inbox())), baseFee, begin));
+      var partners = xt.leg().peers();
+      var begin = MailboxContract.begin(block.number(), xt.leg().xt(), partners, xt.inbox());
+      var gas =
+          limitFor(CoordinatorCost.beginGas(partners.size(), xt.inbox()))
+              + CoordinatorCost.NEW_PARTNER_GAS * partners.size();
+      transactions.add(sign(next++, gas, baseFee, begin));
       transactions.addAll(xt.leg().transactions());
     }
     if (!xts.isEmpty()) {

@@ -6,12 +6,15 @@ import static network.superblock.protocol.message.VoteRefusal.Cause.NONCE_TOO_HI
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.SortedSet;
+import java.util.TreeSet;
 import network.superblock.clients.execution.ExecutionClient;
 import network.superblock.clients.execution.TracedTransaction;
 import network.superblock.clients.execution.rpc.BlockSimulation;
 import network.superblock.contracts.MailboxContract;
 import network.superblock.contracts.MailboxView;
 import network.superblock.ethereum.Address;
+import network.superblock.ethereum.ChainId;
 import network.superblock.ethereum.Hash32;
 import network.superblock.ethereum.block.BlockHeader;
 import network.superblock.ethereum.transaction.Transaction;
@@ -43,6 +46,7 @@ public final class LegSimulator {
 
   private final CoordinatorAccount coordinator;
   private final SimulateLegRequest leg;
+  private final SortedSet<ChainId> partners;
   private final BlockAttributes attributes;
   private final Wei baseFee;
   private final BlockSimulation block;
@@ -57,6 +61,8 @@ public final class LegSimulator {
       SimulateLegRequest leg) {
     this.coordinator = coordinator;
     this.leg = leg;
+    this.partners = new TreeSet<>(leg.partners());
+    partners.remove(coordinator.chain());
     this.attributes = attributes;
     this.block = client.simulation(head, attributes);
     this.baseFee = block.start().baseFee();
@@ -86,7 +92,7 @@ public final class LegSimulator {
     }
     var gasUsed = read.transactions().stream().map(Usage::gasUsed).toList();
     return coordinator
-        .checkTips(leg.inbox(), leg.transactions(), gasUsed, block.start())
+        .checkTips(partners.size(), leg.inbox(), leg.transactions(), gasUsed, block.start())
         .map(LegSimulator::failed)
         .orElse(read);
   }
@@ -119,7 +125,8 @@ public final class LegSimulator {
 
   private void begin() {
     var sender = coordinator.address();
-    var input = MailboxContract.begin(attributes.number(), new XtId(Hash32.ZERO), leg.inbox());
+    var input =
+        MailboxContract.begin(attributes.number(), new XtId(Hash32.ZERO), partners, leg.inbox());
     var call =
         Transaction.call(
             block.nonce(sender),

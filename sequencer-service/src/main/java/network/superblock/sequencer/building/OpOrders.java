@@ -17,7 +17,6 @@ import network.superblock.ethereum.jsonrpc.JsonRpcException;
 import network.superblock.ethereum.transaction.Deposit;
 import network.superblock.ethereum.transaction.TransactionSender;
 import network.superblock.protocol.block.BlockLimits;
-import network.superblock.protocol.mailbox.MailboxAccess;
 import network.superblock.protocol.mailbox.MailboxEvent;
 import network.superblock.protocol.mailbox.MailboxLayout;
 import network.superblock.protocol.message.BlockEvidence;
@@ -261,9 +260,7 @@ final class OpOrders {
       for (var event :
           ExecutedTop.eventsOf(coordinator.chain(), coordinator.mailbox(), receipt).toList()) {
         end = i + 1;
-        if (event instanceof MailboxAccess access) {
-          peers.add(access.peer());
-        }
+        peers.addAll(event.peers());
       }
     }
     // Anybody can make the bloom filter show a begin that is not there.

@@ -179,7 +179,7 @@ public final class TrialRunner {
     }
     var gasUsed = read.transactions().stream().map(Usage::gasUsed).toList();
     return coordinator
-        .checkTips(xt.inbox(), xt.leg().transactions(), gasUsed, prices)
+        .checkTips(xt.leg().peers().size(), xt.inbox(), xt.leg().transactions(), gasUsed, prices)
         .<SimulationResult>map(SimulationResult.Failed::new)
         .orElse(read.result());
   }

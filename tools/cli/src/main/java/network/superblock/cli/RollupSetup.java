@@ -28,7 +28,7 @@ final class RollupSetup {
   private static final long CALL_GAS = 150_000;
 
   /** The largest {@code begin} uses less. See docs/protocol.md, "The mailbox". */
-  private static final long COORDINATOR_GAS = 6_000_000;
+  private static final long COORDINATOR_GAS = 7_000_000;
 
   private final NodeClient client;
   private final Registry registry;

@@ -14,6 +14,7 @@ import java.util.stream.IntStream;
 import network.superblock.clients.execution.rpc.Hex;
 import network.superblock.ethereum.Address;
 import network.superblock.ethereum.Bytes;
+import network.superblock.ethereum.ChainId;
 import network.superblock.ethereum.Hash32;
 import network.superblock.ethereum.transaction.Transaction;
 import network.superblock.ethereum.transaction.Wei;
@@ -59,6 +60,7 @@ final class LegPreparation {
   record Nonces(long pending, Set<Long> waiting) {}
 
   private final UnsignedLeg leg;
+  private final Set<ChainId> partners;
   private final List<MailboxMessage> inbox;
   private final SimulatedLeg first;
   private final Map<Address, Nonces> known;
@@ -70,8 +72,13 @@ final class LegPreparation {
    * @param known the nonces of each of its senders
    */
   LegPreparation(
-      UnsignedLeg leg, List<MailboxMessage> inbox, SimulatedLeg first, Map<Address, Nonces> known) {
+      UnsignedLeg leg,
+      Set<ChainId> partners,
+      List<MailboxMessage> inbox,
+      SimulatedLeg first,
+      Map<Address, Nonces> known) {
     this.leg = leg;
+    this.partners = partners;
     this.inbox = inbox;
     this.first = first;
     this.known = known;
@@ -105,7 +112,9 @@ final class LegPreparation {
 
   private SimulatedLeg tryWith(JsonRpcClient sequencer, long[] limits) {
     var calls = indexes().mapToObj(i -> call(i).toSimulate(limits[i])).toList();
-    var question = SimulationJson.write(SimulateLegRequest.unsigned(calls, inbox).inBlockOf(first));
+    var question =
+        SimulationJson.write(
+            SimulateLegRequest.unsigned(calls, inbox).with(partners).inBlockOf(first));
     return SimulationJson.answer(sequencer.forward(SimulateLegRequest.METHOD, question));
   }
 
@@ -155,7 +164,8 @@ final class LegPreparation {
     // The L1 fees follow the prices on L1, which may jump between two blocks.
     var l1Fees = first.l1Fees().times(2);
     var covering =
-        CoordinatorCost.sufficientTip(inbox, leastGas, Wei.of(baseFee * 3 / 2 + 1), l1Fees);
+        CoordinatorCost.sufficientTip(
+            partners.size(), inbox, leastGas, Wei.of(baseFee * 3 / 2 + 1), l1Fees);
     var nonces = nonces();
     var transactions = new ArrayList<XtBinding.Unsigned>();
     for (var i = 0; i < limits.length; i++) {

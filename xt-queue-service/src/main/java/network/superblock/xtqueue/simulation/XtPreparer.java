@@ -154,7 +154,7 @@ public final class XtPreparer {
         .distinct()
         .concatMap(sender -> noncesOf(chain, sender).map(nonces -> Map.entry(sender, nonces)))
         .collectMap(Map.Entry::getKey, Map.Entry::getValue)
-        .map(nonces -> new LegPreparation(leg, inbox, first, nonces))
+        .map(nonces -> new LegPreparation(leg, machine.partnersOf(chain), inbox, first, nonces))
         .flatMap(preparation -> simulator.ask(chain, SimulationPurpose.USER, preparation::run));
   }
 

@@ -245,6 +245,10 @@ final class XtSimulationStateMachine {
     return participants.get(chain) instanceof Executed leg ? leg.exchange().delivered() : List.of();
   }
 
+  SortedSet<ChainId> partnersOf(ChainId chain) {
+    return legOf(chain, participants.keySet()).peers();
+  }
+
   SimulatedLeg lastAnswerOf(ChainId chain) {
     return requireNonNull(lastAnswers.get(chain));
   }

@@ -129,7 +129,9 @@ public final class XtSimulator {
     return Flux.fromIterable(questions.entrySet())
         // Errors are raised in chain order, so the result does not depend on who answers first.
         .flatMapSequential(leg -> {
-          var question = legs.question(leg.getKey(), leg.getValue().exchange().delivered());
+          var question =
+              legs.question(leg.getKey(), leg.getValue().exchange().delivered())
+                  .with(machine.partnersOf(leg.getKey()));
           return execute(leg.getKey(), machine.inSameBlock(leg.getKey(), question), purpose)
               .materialize();
         })

@@ -1,6 +1,8 @@
 package network.superblock.ethereum.abi;
 
 import java.math.BigInteger;
+import java.util.ArrayList;
+import java.util.List;
 import network.superblock.ethereum.Address;
 import network.superblock.ethereum.Bytes;
 import network.superblock.ethereum.ChainId;
@@ -42,6 +44,21 @@ public final class AbiReader {
     var place = size(word(index));
     var length = size(new Hash32(slice(place, AbiWord.SIZE)));
     return slice((long) place + AbiWord.SIZE, length);
+  }
+
+  /**
+   * Reads the array of chain ids at {@code index}.
+   *
+   * @throws MalformedAbiException if it reaches beyond the encoding, or holds another number
+   */
+  public List<ChainId> chains(int index) throws MalformedAbiException {
+    long place = size(word(index));
+    var length = size(new Hash32(slice(place, AbiWord.SIZE)));
+    var chains = new ArrayList<ChainId>();
+    for (long i = 1; i <= length; i++) {
+      chains.add(chain(new Hash32(slice(place + i * AbiWord.SIZE, AbiWord.SIZE))));
+    }
+    return chains;
   }
 
   /**

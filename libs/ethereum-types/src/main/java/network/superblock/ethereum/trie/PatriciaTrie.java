@@ -52,6 +52,35 @@ public final class PatriciaTrie {
     return WHOLE.rootOf(entries);
   }
 
+  /**
+   * Returns the nodes from the root to the leaf of {@code key}, as {@code eth_getProof} does. The
+   * hash of the first is the root.
+   *
+   * @throws IllegalArgumentException if no entry has that key
+   */
+  public static List<Bytes> proof(SortedMap<Bytes, Bytes> entries, Bytes key) {
+    if (!entries.containsKey(key)) {
+      throw new IllegalArgumentException("no entry has the key " + key);
+    }
+    var path = Nibbles.of(key);
+    var below = entries.entrySet().stream().map(Entry::of).toList();
+    var nodes = new ArrayList<Bytes>();
+    for (var depth = 0; ; ) {
+      var node = WHOLE.node(below, depth);
+      if (depth == 0 || node.encodedSize() >= HASH_SIZE) {
+        nodes.add(node.encoded());
+      }
+      if (below.size() == 1) {
+        return nodes;
+      }
+      var shared = below.getFirst().path().sharedWith(below.getLast().path(), depth);
+      if (shared == depth) {
+        below = below.stream().filter(entry -> entry.path().at(shared) == path.at(shared)).toList();
+      }
+      depth = Math.max(shared, depth + 1);
+    }
+  }
+
   Hash32 rootOf(SortedMap<Bytes, Bytes> entries) {
     var sorted = entries.entrySet().stream().map(Entry::of).toList();
     return sorted.isEmpty() ? EMPTY_ROOT : node(sorted, 0).hash();

@@ -75,10 +75,21 @@ final class BlockTop {
     next++;
   }
 
+  private void requireBegin(Begun begin) throws InvalidBlockException {
+    var events = next < transactions.size() ? transactions.get(next).events() : List.of();
+    if (events.size() == 1 && events.getFirst() instanceof Begun(var xt, var partners)) {
+      require(
+          !xt.equals(begin.xt()) || partners.equals(begin.partners()),
+          BlockFault.WRONG_MAILBOX,
+          "the begin of xT " + xt + " does not name exactly its partners");
+    }
+    requireCall(begin, BlockFault.MISSING_XT);
+  }
+
   /** Reads the xT's {@code begin} and transactions, and returns their mailbox accesses. */
   private List<MailboxAccess> leg(XtRequest xt) throws InvalidBlockException {
     var id = xt.id();
-    requireCall(new Begun(id), BlockFault.MISSING_XT);
+    requireBegin(Begun.of(xt, expected.chain()));
     var accesses = new ArrayList<MailboxAccess>();
     for (var own : xt.transactionsOn(expected.chain())) {
       require(

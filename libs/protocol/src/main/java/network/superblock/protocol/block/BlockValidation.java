@@ -21,7 +21,6 @@ import network.superblock.ethereum.trie.OrderedRoot;
 import network.superblock.protocol.RollupKind;
 import network.superblock.protocol.SlotSchedule;
 import network.superblock.protocol.block.BlockValidity.Valid;
-import network.superblock.protocol.mailbox.MailboxAccess;
 import network.superblock.protocol.mailbox.MailboxEvent;
 import network.superblock.protocol.mailbox.MailboxRoots;
 import network.superblock.protocol.message.ChainHead;
@@ -87,9 +86,10 @@ public final class BlockValidation implements BlockCheck {
               .toList();
       var disturbed = new TreeSet<>(showsAllEvents(block, ethereum, events) ? Set.of() : known);
       for (var event : events) {
-        if (event instanceof MailboxAccess access
-            && (known.contains(access.peer()) || disturbed.size() < XtMessages.MAX_STRANGERS)) {
-          disturbed.add(access.peer());
+        for (var peer : event.peers()) {
+          if (known.contains(peer) || disturbed.size() < XtMessages.MAX_STRANGERS) {
+            disturbed.add(peer);
+          }
         }
       }
       var head =
@@ -118,19 +118,10 @@ public final class BlockValidation implements BlockCheck {
     }
   }
 
-  /**
-   * Returns the roots that the block must prove. An OP sequencer may know a block only from its
-   * client, and so only the peers with which it has exchanged messages.
-   */
+  /** Returns the roots that the block must prove. A reset may have changed others, too. */
   private static MailboxRoots toProve(ExpectedBlock expected, XtMessages messages) {
-    var peers =
-        expected.kind() == RollupKind.OP_STACK
-            ? messages.digests().values().stream()
-                .flatMap(each -> each.byPeer().keySet().stream())
-                .toList()
-            : expected.peers();
     var roots = new TreeMap<>(messages.roots().pairs());
-    roots.keySet().retainAll(new TreeSet<>(peers));
+    roots.keySet().retainAll(expected.peers());
     return new MailboxRoots(roots);
   }
 

@@ -9,14 +9,11 @@ import network.superblock.ethereum.ChainId;
 import network.superblock.protocol.InstanceId;
 import network.superblock.protocol.mailbox.Digests;
 import network.superblock.protocol.mailbox.MailboxAccess;
-import network.superblock.protocol.mailbox.MailboxAccess.Consumed;
-import network.superblock.protocol.mailbox.MailboxAccess.Written;
-import network.superblock.protocol.mailbox.MailboxFold;
 import network.superblock.protocol.mailbox.MailboxRoots;
 import network.superblock.protocol.mailbox.PairRoots;
 import network.superblock.protocol.message.Bundle;
 
-/** Folds the messages of a block's xTs into mailbox roots and into the digests of votes. */
+/** Folds a block's xTs and their messages into mailbox roots, and the messages into digests. */
 final class XtMessages {
 
   /** A verdict names at most this many chains with which the rollup has never run an xT. */
@@ -65,8 +62,13 @@ final class XtMessages {
   /** Takes the mailbox accesses of each xT of a bundle, in order. */
   void add(InstanceId instance, Bundle bundle, List<List<MailboxAccess>> xts)
       throws InvalidBlockException {
-    for (var accesses : xts) {
-      for (var access : accesses) {
+    for (var place = 0; place < xts.size(); place++) {
+      var xt = bundle.xts().get(place);
+      var id = xt.id();
+      for (var chain : xt.chains()) {
+        roots.computeIfPresent(chain, (_, pair) -> pair.begun(id));
+      }
+      for (var access : xts.get(place)) {
         var peer = access.peer();
         var pair = roots.get(peer);
         if (pair == null || !bundle.concerns(peer)) {
@@ -78,18 +80,9 @@ final class XtMessages {
                   + peer
                   + ", which takes no part in it");
         }
-        roots.put(peer, folded(pair, access));
+        roots.put(peer, pair.after(access));
       }
     }
     digests.put(instance, Digests.of(xts));
-  }
-
-  private static PairRoots folded(PairRoots pair, MailboxAccess access) {
-    return switch (access) {
-      case Written(var message) ->
-          new PairRoots(pair.inbox(), MailboxFold.fold(pair.outbox(), message));
-      case Consumed(var message) ->
-          new PairRoots(MailboxFold.fold(pair.inbox(), message), pair.outbox());
-    };
   }
 }

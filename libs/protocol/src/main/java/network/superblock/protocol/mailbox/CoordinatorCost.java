@@ -15,14 +15,22 @@ import network.superblock.protocol.message.VoteRefusal;
  * See docs/protocol.md, "Tips".
  *
  * <p>The numbers are upper bounds for the contract {@code Mailbox} from Cancun to Osaka. They
- * depend only on the sizes of the messages, so a user who signs again owes the same.
+ * depend only on the number of the leg's partners and the sizes of its messages, so a user who
+ * signs again owes the same.
  */
 public final class CoordinatorCost {
 
   /** The gas that {@code end} uses at most. */
   public static final long END_GAS = 28_000;
 
-  private static final long BEGIN_GAS = 30_000;
+  /**
+   * The first xT of a pair fills two empty slots, which costs {@code begin} this much more for that
+   * partner. The coordinator pays it, because a leg's price must not depend on earlier xTs.
+   */
+  public static final long NEW_PARTNER_GAS = 34_200;
+
+  private static final long BEGIN_GAS = 31_500;
+  private static final long PARTNER_GAS = 11_500;
   private static final long MESSAGE_GAS = 5_500;
   // A label is only call data, for which EIP-7623 charges up to 40 gas a byte.
   private static final long LABEL_BYTE_GAS = 40;
@@ -40,19 +48,20 @@ public final class CoordinatorCost {
   private static final long ENVELOPE_BYTES = 160;
   private static final long SELECTOR_BYTES = 4;
   private static final long WORD = 32;
-  private static final long BEGIN_WORDS = 4;
+  private static final long BEGIN_WORDS = 6;
   private static final long MESSAGE_WORDS = 9;
 
   private CoordinatorCost() {}
 
-  /** Returns the gas that {@code begin} uses at most to deliver these messages. */
-  public static long beginGas(List<MailboxMessage> inbox) {
+  /** Returns the gas that {@code begin} uses at most, without {@link #NEW_PARTNER_GAS}. */
+  public static long beginGas(int partners, List<MailboxMessage> inbox) {
     var labels = inbox.stream().mapToLong(message -> message.header().label().size()).sum();
     var data = inbox.stream().mapToLong(message -> message.data().size()).sum();
     var packed = (long) ENTRY_HEAD * inbox.size() + data;
     var slots = Math.ceilDiv(packed, SLOT_SIZE);
     var storing = slots <= SLOTS ? SLOT_GAS * slots : CREATE_GAS + CODE_BYTE_GAS * packed;
     return BEGIN_GAS
+        + PARTNER_GAS * partners
         + MESSAGE_GAS * inbox.size()
         + LABEL_BYTE_GAS * labels
         + DATA_BYTE_GAS * data
@@ -60,8 +69,8 @@ public final class CoordinatorCost {
   }
 
   /** Returns the bytes that a signed {@code begin} with these messages has at most. */
-  public static long beginSize(List<MailboxMessage> inbox) {
-    var words = BEGIN_WORDS;
+  public static long beginSize(int partners, List<MailboxMessage> inbox) {
+    var words = BEGIN_WORDS + partners;
     for (var message : inbox) {
       words +=
           MESSAGE_WORDS
@@ -72,11 +81,11 @@ public final class CoordinatorCost {
   }
 
   /** Returns what a leg that reads these messages must pay in tips, in total. */
-  public static Wei of(List<MailboxMessage> inbox, Wei baseFee, L1Fees l1Fees) {
-    var beginGas = beginGas(inbox);
+  public static Wei of(int partners, List<MailboxMessage> inbox, Wei baseFee, L1Fees l1Fees) {
+    var beginGas = beginGas(partners, inbox);
     return baseFee
         .times(beginGas + END_GAS)
-        .plus(l1Fees.atMost(beginSize(inbox), beginGas))
+        .plus(l1Fees.atMost(beginSize(partners, inbox), beginGas))
         .plus(l1Fees.atMost(ENVELOPE_BYTES + SELECTOR_BYTES, END_GAS));
   }
 
@@ -88,10 +97,14 @@ public final class CoordinatorCost {
    * @param baseFee the highest base fee at which the leg should still commit
    */
   public static Wei sufficientTip(
-      List<MailboxMessage> inbox, long gasUsed, Wei baseFee, L1Fees l1Fees) {
+      int partners, List<MailboxMessage> inbox, long gasUsed, Wei baseFee, L1Fees l1Fees) {
     var gas = BigInteger.valueOf(gasUsed);
     return new Wei(
-        of(inbox, baseFee, l1Fees).amount().add(gas).subtract(BigInteger.ONE).divide(gas));
+        of(partners, inbox, baseFee, l1Fees)
+            .amount()
+            .add(gas)
+            .subtract(BigInteger.ONE)
+            .divide(gas));
   }
 
   /**
@@ -102,6 +115,7 @@ public final class CoordinatorCost {
    * @param baseFee the base fee of their block
    */
   public static Optional<VoteRefusal> checkTips(
+      int partners,
       List<MailboxMessage> inbox,
       List<Bytes> transactions,
       List<Long> gasUsed,
@@ -112,19 +126,25 @@ public final class CoordinatorCost {
       paid =
           paid.plus(TransactionDecoder.tipOf(transactions.get(i), baseFee).times(gasUsed.get(i)));
     }
-    return checkTips(inbox, paid, gasUsed.stream().mapToLong(gas -> gas).sum(), baseFee, l1Fees);
+    return checkTips(
+        partners, inbox, paid, gasUsed.stream().mapToLong(gas -> gas).sum(), baseFee, l1Fees);
   }
 
   /** Refuses a leg that used {@code gasUsed} and {@code paid} less in tips than it must. */
   public static Optional<VoteRefusal> checkTips(
-      List<MailboxMessage> inbox, Wei paid, long gasUsed, Wei baseFee, L1Fees l1Fees) {
-    var missing = of(inbox, baseFee, l1Fees).amount().subtract(paid.amount());
+      int partners,
+      List<MailboxMessage> inbox,
+      Wei paid,
+      long gasUsed,
+      Wei baseFee,
+      L1Fees l1Fees) {
+    var missing = of(partners, inbox, baseFee, l1Fees).amount().subtract(paid.amount());
     if (missing.signum() <= 0) {
       return Optional.empty();
     }
     var advice =
         "at a base fee of %s wei the leg needs a tip of %s wei per gas"
-            .formatted(baseFee, sufficientTip(inbox, gasUsed, baseFee, l1Fees));
+            .formatted(baseFee, sufficientTip(partners, inbox, gasUsed, baseFee, l1Fees));
     return Optional.of(
         new VoteRefusal(VoteRefusal.Cause.TIPS_TOO_LOW, advice).withMissingTip(new Wei(missing)));
   }

@@ -2,34 +2,76 @@ package network.superblock.protocol.mailbox;
 
 import static java.nio.charset.StandardCharsets.US_ASCII;
 
+import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
+import java.util.SortedSet;
+import java.util.TreeSet;
+import network.superblock.ethereum.Address;
 import network.superblock.ethereum.Bytes;
 import network.superblock.ethereum.ChainId;
 import network.superblock.ethereum.Hash32;
 import network.superblock.ethereum.abi.AbiReader;
+import network.superblock.ethereum.abi.AbiWord;
 import network.superblock.ethereum.abi.MalformedAbiException;
+import network.superblock.ethereum.block.ContractLog;
 import network.superblock.ethereum.hash.Keccak256;
 import network.superblock.protocol.XtId;
+import network.superblock.protocol.message.XtRequest;
 
 /** An event that the Mailbox contract logs. See docs/protocol.md, "The mailbox". */
 public sealed interface MailboxEvent permits MailboxAccess, MailboxEvent.Begun, MailboxEvent.Ended {
 
   Hash32 WRITTEN = messageTopic("MessageWritten");
-  Hash32 BEGUN = topic("XtBegun(bytes32)");
+  Hash32 BEGUN = topic("XtBegun(bytes32,uint256[])");
   Hash32 ENDED = topic("XtsEnded()");
   Hash32 CONSUMED = messageTopic("MessageConsumed");
 
-  /** The coordinator has opened the mailbox for an xT. */
-  record Begun(XtId xt) implements MailboxEvent {}
+  /**
+   * The coordinator has opened the mailbox for an xT.
+   *
+   * @param partners the chains whose roots have taken the xT's id
+   */
+  record Begun(XtId xt, SortedSet<ChainId> partners) implements MailboxEvent {
+
+    public Begun {
+      partners = Collections.unmodifiableSortedSet(new TreeSet<>(partners));
+    }
+
+    /** Returns what the mailbox of {@code chain} must log for this xT. */
+    public static Begun of(XtRequest xt, ChainId chain) {
+      var partners = new TreeSet<>(xt.chains());
+      partners.remove(chain);
+      return new Begun(xt.id(), partners);
+    }
+
+    /** Returns the log entry that {@link MailboxEvent#read} reads as this event. */
+    public ContractLog toLog(Address mailbox) {
+      var data = AbiWord.of(AbiWord.SIZE).bytes().concat(AbiWord.of(partners.size()).bytes());
+      for (var partner : partners) {
+        data = data.concat(AbiWord.of(partner).bytes());
+      }
+      return new ContractLog(mailbox, List.of(BEGUN, xt.hash()), data);
+    }
+  }
 
   /** The coordinator has closed the mailbox. */
   record Ended() implements MailboxEvent {}
 
+  /** Lists the chains whose roots the event has changed. */
+  default Set<ChainId> peers() {
+    return switch (this) {
+      case Begun(_, var partners) -> partners;
+      case Ended _ -> Set.of();
+      case MailboxAccess access -> Set.of(access.peer());
+    };
+  }
+
   /** Names the event in a few words, to stand in a sentence. */
   default String text() {
     return switch (this) {
-      case Begun(var xt) -> "the begin of xT " + xt;
+      case Begun(var xt, _) -> "the begin of xT " + xt;
       case Ended _ -> "the end of the xTs";
       case MailboxAccess.Written(var message) -> "the write of " + message.header().text();
       case MailboxAccess.Consumed(var message) -> "the read of " + message.header().text();
@@ -52,7 +94,8 @@ public sealed interface MailboxEvent permits MailboxAccess, MailboxEvent.Begun, 
     }
     if (kind.equals(BEGUN)) {
       requireSize(topics, 2);
-      return Optional.of(new Begun(new XtId(topics.get(1))));
+      var partners = new TreeSet<>(new AbiReader(data).chains(0));
+      return Optional.of(new Begun(new XtId(topics.get(1)), partners));
     }
     if (kind.equals(ENDED)) {
       return Optional.of(new Ended());

@@ -4,14 +4,20 @@ import network.superblock.ethereum.Bytes;
 import network.superblock.ethereum.Hash32;
 import network.superblock.ethereum.abi.AbiWord;
 import network.superblock.ethereum.hash.Keccak256;
+import network.superblock.protocol.XtId;
 
-/** Folds a message into a mailbox root. See docs/protocol.md, "The mailbox". */
+/** Folds a message or an xT into a mailbox root. See docs/protocol.md, "The mailbox". */
 public final class MailboxFold {
 
   /** In {@code abi.encode(root, key, data)} the data follows three words. */
   private static final Hash32 DATA_OFFSET = AbiWord.of(3 * AbiWord.SIZE);
 
   private MailboxFold() {}
+
+  /** The root after the {@code begin} of an xT. */
+  public static Hash32 fold(Hash32 root, XtId xt) {
+    return Keccak256.hash(root.bytes().concat(xt.hash().bytes()));
+  }
 
   /** The root after {@code message}. */
   public static Hash32 fold(Hash32 root, MailboxMessage message) {

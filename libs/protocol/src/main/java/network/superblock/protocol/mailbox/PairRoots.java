@@ -1,13 +1,29 @@
 package network.superblock.protocol.mailbox;
 
 import network.superblock.ethereum.Hash32;
+import network.superblock.protocol.XtId;
 
 /** A chain's running mailbox roots towards one other chain, as its contract stores them. */
 public record PairRoots(Hash32 inbox, Hash32 outbox) {
 
   public static final PairRoots NONE = new PairRoots(Hash32.ZERO, Hash32.ZERO);
 
-  /** Says whether each side has consumed everything that the other wrote. */
+  /** Returns the roots after the {@code begin} of an xT in which the other chain takes part. */
+  public PairRoots begun(XtId xt) {
+    return new PairRoots(MailboxFold.fold(inbox, xt), MailboxFold.fold(outbox, xt));
+  }
+
+  /** Returns the roots after a message to or from the other chain. */
+  public PairRoots after(MailboxAccess access) {
+    return switch (access) {
+      case MailboxAccess.Written(var message) ->
+          new PairRoots(inbox, MailboxFold.fold(outbox, message));
+      case MailboxAccess.Consumed(var message) ->
+          new PairRoots(MailboxFold.fold(inbox, message), outbox);
+    };
+  }
+
+  /** Says whether both sides ran the same xTs, and each consumed all that the other wrote. */
   public boolean mirrors(PairRoots peers) {
     return inbox.equals(peers.outbox) && outbox.equals(peers.inbox);
   }

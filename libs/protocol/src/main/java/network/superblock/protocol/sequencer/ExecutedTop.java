@@ -67,7 +67,7 @@ public record ExecutedTop(List<Run> runs, int end) {
     var index = start;
     while (index < receipts.size()
         && eventsOf(chain, mailbox, receipts.get(index)).findFirst().orElse(null)
-            instanceof MailboxEvent.Begun(var xt)) {
+            instanceof MailboxEvent.Begun(var xt, _)) {
       var begin = index++;
       var failed = OptionalInt.empty();
       var accesses = new ArrayList<MailboxAccess>();

@@ -143,8 +143,9 @@ class BlockJudgeTest {
       var block = ping(story).local("pool").seal();
       story.sends(block).thenNothing().commits(FIRST, xt).thenAccepts(block);
       assertThat(story.known().xts()).isEmpty();
+      var begun = MailboxFold.fold(Hash32.ZERO, xt.id());
       assertThat(story.known().head().mailbox().towards(PEER))
-          .isEqualTo(new PairRoots(fold(PONG), fold(PING)));
+          .isEqualTo(new PairRoots(MailboxFold.fold(begun, PONG), MailboxFold.fold(begun, PING)));
     }
 
     /** Both are in the next block, in the order of the log, and the second vote says so. */

@@ -89,11 +89,12 @@ final class BlockScenario {
   Valid valid() {
     var sealed = block.seal();
     var changed = new TreeMap<ChainId, PairRoots>();
+    var begun = BEFORE.begun(first.id());
     changed.put(
         PEER,
-        new PairRoots(
-            MailboxFold.fold(BEFORE.inbox(), IN), MailboxFold.fold(BEFORE.outbox(), OUT)));
-    changed.put(THIRD, new PairRoots(Hash32.ZERO, MailboxFold.fold(Hash32.ZERO, FURTHER)));
+        new PairRoots(MailboxFold.fold(begun.inbox(), IN), MailboxFold.fold(begun.outbox(), OUT)));
+    var fresh = MailboxFold.fold(Hash32.ZERO, second.id());
+    changed.put(THIRD, new PairRoots(fresh, MailboxFold.fold(fresh, FURTHER)));
     var ofFirst =
         new MailboxDigest(MailboxFold.fold(Hash32.ZERO, OUT), MailboxFold.fold(Hash32.ZERO, IN));
     var ofSecond = new MailboxDigest(MailboxFold.fold(Hash32.ZERO, FURTHER), Hash32.ZERO);

@@ -178,6 +178,16 @@ class BlockValidationTest {
                     PairRoots.NONE,
                     (old, _) ->
                         new PairRoots(old.inbox(), MailboxFold.fold(old.outbox(), FURTHER)))),
+        spoiled(
+            WRONG_MAILBOX,
+            "a begin without its partner",
+            s -> s.block.receipts.set(SECOND_BEGIN, Receipts.success(begun(s.second, PEER)))),
+        spoiled(
+            WRONG_MAILBOX,
+            "a begin that also changes a stranger's roots",
+            s ->
+                s.block.receipts.set(
+                    SECOND_BEGIN, Receipts.success(begun(s.second, THIRD, new ChainId(5))))),
         spoiled(WRONG_MAILBOX, "a root gone", s -> s.block.mailbox.remove(PEER)),
         logs(WRONG_MAILBOX, "a log without its fold", SECOND_XT, Receipts.of(new Written(TWICE))));
   }

@@ -84,10 +84,10 @@ class OpJudgeTest {
   }
 
   @Test
-  void needsNoProofForAPeerWithoutMessagesAndIgnoresFurtherOnes() {
+  void ignoresProofsForOtherPeers() {
     commit(0, story.next().holding(Z), Z);
     var block = story.next().holding(Z).ended();
-    block.provenPeers = new TreeSet<>(Set.of(PEER));
+    block.provenPeers = new TreeSet<>(Set.of(PEER, THIRD));
 
     send(block);
 

@@ -2,6 +2,7 @@ package network.superblock.protocol.block;
 
 import java.util.Arrays;
 import java.util.List;
+import java.util.TreeSet;
 import network.superblock.ethereum.Address;
 import network.superblock.ethereum.Bytes;
 import network.superblock.ethereum.ChainId;
@@ -34,8 +35,12 @@ final class Receipts {
   }
 
   static ContractLog begun(XtRequest xt) {
-    return new ContractLog(
-        SyntheticBlock.MAILBOX, List.of(MailboxEvent.BEGUN, xt.id().hash()), Bytes.EMPTY);
+    return MailboxEvent.Begun.of(xt, SyntheticBlock.CHAIN).toLog(SyntheticBlock.MAILBOX);
+  }
+
+  static ContractLog begun(XtRequest xt, ChainId... partners) {
+    return new MailboxEvent.Begun(xt.id(), new TreeSet<>(List.of(partners)))
+        .toLog(SyntheticBlock.MAILBOX);
   }
 
   static ContractLog reset(ChainId peer) {

@@ -34,6 +34,7 @@ import network.superblock.protocol.SlotSchedule;
 import network.superblock.protocol.XtId;
 import network.superblock.protocol.mailbox.MailboxAccess;
 import network.superblock.protocol.mailbox.MailboxAccess.Written;
+import network.superblock.protocol.mailbox.MailboxEvent;
 import network.superblock.protocol.mailbox.MailboxFold;
 import network.superblock.protocol.mailbox.MailboxHeader;
 import network.superblock.protocol.mailbox.MailboxLayout;
@@ -105,7 +106,11 @@ public final class SyntheticBlock {
 
   /** Opens the mailbox for the xT and runs its leg, whose last transaction does this to it. */
   public SyntheticBlock holding(XtRequest xt, MailboxAccess... accesses) {
-    add(transaction("begin " + xt.id()), Receipts.success(Receipts.begun(xt)));
+    var begun = MailboxEvent.Begun.of(xt, chain);
+    add(transaction("begin " + xt.id()), Receipts.success(begun.toLog(MAILBOX)));
+    for (var peer : begun.partners()) {
+      mailbox.put(peer, mailbox.getOrDefault(peer, PairRoots.NONE).begun(xt.id()));
+    }
     for (var own : xt.transactionsOn(chain)) {
       add(own, Receipts.success());
     }
@@ -115,7 +120,7 @@ public final class SyntheticBlock {
       fold(access);
     }
     includedXts.add(xt.id());
-    xt.chains().stream().filter(peer -> !peer.equals(chain)).forEach(provenPeers::add);
+    provenPeers.addAll(begun.partners());
     return this;
   }
 

@@ -20,7 +20,7 @@ class TipsTest {
   private static final SigningKey KEY = SigningKey.fromHex("11".repeat(32));
   private static final Wei BASE_FEE = Wei.of(100);
   private static final long GAS_USED = 21_000;
-  private static final Wei OWED = CoordinatorCost.of(List.of(), BASE_FEE, L1Fees.NONE);
+  private static final Wei OWED = CoordinatorCost.of(1, List.of(), BASE_FEE, L1Fees.NONE);
 
   @Test
   void aLegWithoutMessagesPaysForBeginAndEndToo() {
@@ -34,7 +34,7 @@ class TipsTest {
   @Test
   void theSufficientTipIsTheLowestThatPasses() {
     var tip =
-        CoordinatorCost.sufficientTip(List.of(), GAS_USED, BASE_FEE, L1Fees.NONE)
+        CoordinatorCost.sufficientTip(1, List.of(), GAS_USED, BASE_FEE, L1Fees.NONE)
             .amount()
             .longValue();
 
@@ -59,7 +59,7 @@ class TipsTest {
   private static Optional<VoteRefusal> check(Bytes... leg) {
     var transactions = List.of(leg);
     var gasUsed = transactions.stream().map(_ -> GAS_USED).toList();
-    return CoordinatorCost.checkTips(List.of(), transactions, gasUsed, BASE_FEE, L1Fees.NONE);
+    return CoordinatorCost.checkTips(1, List.of(), transactions, gasUsed, BASE_FEE, L1Fees.NONE);
   }
 
   private static Bytes signed(Transaction.Type type, long feeCap, long tipCap) {

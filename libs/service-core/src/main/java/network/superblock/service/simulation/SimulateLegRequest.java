@@ -1,10 +1,15 @@
 package network.superblock.service.simulation;
 
+import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
+import java.util.SortedSet;
+import java.util.TreeSet;
 import java.util.stream.Stream;
 import network.superblock.ethereum.Address;
 import network.superblock.ethereum.Bytes;
+import network.superblock.ethereum.ChainId;
 import network.superblock.ethereum.transaction.Wei;
 import network.superblock.protocol.mailbox.InboxLimits;
 import network.superblock.protocol.mailbox.MailboxMessage;
@@ -16,6 +21,7 @@ import network.superblock.protocol.queue.RequestLimits;
  *
  * @param transactions the leg's signed transactions, in order
  * @param calls the leg's unsigned calls, in order
+ * @param partners the xT's other rollups, which change the leg's gas and the tips that it owes
  * @param inbox the messages to put before them, in order
  * @param block the block of an earlier answer. The leg runs in it again if the sequencer still
  *     knows it, and otherwise in the next block
@@ -23,6 +29,7 @@ import network.superblock.protocol.queue.RequestLimits;
 public record SimulateLegRequest(
     List<Bytes> transactions,
     List<Call> calls,
+    SortedSet<ChainId> partners,
     List<MailboxMessage> inbox,
     Optional<SimulatedLeg.NextBlock> block) {
 
@@ -47,6 +54,11 @@ public record SimulateLegRequest(
     transactions = List.copyOf(transactions);
     inbox = List.copyOf(inbox);
     calls = List.copyOf(calls);
+    partners = Collections.unmodifiableSortedSet(new TreeSet<>(partners));
+    if (partners.size() >= RequestLimits.MAX_CHAINS) {
+      throw new IllegalArgumentException(
+          "an xT has at most " + RequestLimits.MAX_CHAINS + " chains");
+    }
     if (!transactions.isEmpty() && !calls.isEmpty()) {
       throw new IllegalArgumentException("a leg has either transactions or calls");
     }
@@ -68,16 +80,22 @@ public record SimulateLegRequest(
 
   /** Asks about a leg of signed transactions. */
   public SimulateLegRequest(List<Bytes> transactions, List<MailboxMessage> inbox) {
-    this(transactions, List.of(), inbox, Optional.empty());
+    this(transactions, List.of(), new TreeSet<>(), inbox, Optional.empty());
   }
 
   /** Asks about a leg of unsigned calls. */
   public static SimulateLegRequest unsigned(List<Call> calls, List<MailboxMessage> inbox) {
-    return new SimulateLegRequest(List.of(), calls, inbox, Optional.empty());
+    return new SimulateLegRequest(List.of(), calls, new TreeSet<>(), inbox, Optional.empty());
+  }
+
+  /** Asks about the same leg in an xT with these other rollups. */
+  public SimulateLegRequest with(Set<ChainId> others) {
+    return new SimulateLegRequest(transactions, calls, new TreeSet<>(others), inbox, block);
   }
 
   /** Asks for the block of an earlier answer, so that both runs start from the same state. */
   public SimulateLegRequest inBlockOf(SimulatedLeg earlier) {
-    return new SimulateLegRequest(transactions, calls, inbox, Optional.of(earlier.block()));
+    return new SimulateLegRequest(
+        transactions, calls, partners, inbox, Optional.of(earlier.block()));
   }
 }

@@ -120,7 +120,7 @@ final class BlockExecution {
         if (!begin.number().equals(number)) {
           return new Result.Reverted("WrongBlock");
         }
-        mailbox.begin(begin.messages());
+        mailbox.begin(begin);
       }
       case Call.End _ -> mailbox.end();
       case Call.Script script -> {

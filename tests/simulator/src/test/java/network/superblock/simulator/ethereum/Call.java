@@ -1,7 +1,9 @@
 package network.superblock.simulator.ethereum;
 
 import java.util.List;
+import java.util.SortedSet;
 import network.superblock.ethereum.BlockNumber;
+import network.superblock.ethereum.ChainId;
 import network.superblock.protocol.XtId;
 import network.superblock.protocol.mailbox.MailboxMessage;
 
@@ -21,7 +23,9 @@ public sealed interface Call {
   }
 
   /** The mailbox's {@code begin}: it opens for the xT and holds these messages. */
-  record Begin(BlockNumber number, XtId xt, List<MailboxMessage> messages) implements Call {
+  record Begin(
+      BlockNumber number, XtId xt, SortedSet<ChainId> partners, List<MailboxMessage> messages)
+      implements Call {
 
     public Begin {
       messages = List.copyOf(messages);

@@ -167,7 +167,7 @@ public final class ExecutionClient {
     for (var xt : order.xts()) {
       var place = first.xts().indexOf(xt);
       var leg = legs.get(place);
-      call(execution, new Call.Begin(number, xt, leg.begin().messages()));
+      call(execution, new Call.Begin(number, xt, leg.begin().partners(), leg.begin().messages()));
       if (!runsAs(first.top().get(place), leg, execution)) {
         return new ClientAnswer.Unrepeatable(xt, "it fails, or sends other messages");
       }
@@ -272,7 +272,7 @@ public final class ExecutionClient {
   /** Why a transaction of the xT can stand in no block here; empty if all can. */
   private Optional<VoteRefusal> run(
       BlockExecution execution, BlockNumber number, TopXt xt, List<SimulationResult> results) {
-    call(execution, new Call.Begin(number, xt.leg().xt(), xt.inbox()));
+    call(execution, new Call.Begin(number, xt.leg().xt(), xt.leg().peers(), xt.inbox()));
     var accesses = new ArrayList<MailboxAccess>();
     long gasUsed = 0;
     var tips = Wei.ZERO;
@@ -299,7 +299,13 @@ public final class ExecutionClient {
       }
     }
     results.add(
-        CoordinatorCost.checkTips(xt.inbox(), tips, gasUsed, Transaction.BASE_FEE, L1Fees.NONE)
+        CoordinatorCost.checkTips(
+                xt.leg().peers().size(),
+                xt.inbox(),
+                tips,
+                gasUsed,
+                Transaction.BASE_FEE,
+                L1Fees.NONE)
             .<SimulationResult>map(SimulationResult.Failed::new)
             .orElseGet(() -> new SimulationResult.Succeeded(accesses)));
     return Optional.empty();

@@ -49,11 +49,14 @@ final class Mailbox {
   }
 
   /** Opens for an xT. What the one before did not read is void. */
-  void begin(List<MailboxMessage> messages) {
+  void begin(Call.Begin call) {
+    for (var partner : call.partners()) {
+      put(partner, roots.towards(partner).begun(call.xt()));
+    }
     isOpen = true;
     consumed.clear();
     delivered = new HashMap<>();
-    for (var message : messages) {
+    for (var message : call.messages()) {
       delivered.put(message.header(), message.data());
     }
   }

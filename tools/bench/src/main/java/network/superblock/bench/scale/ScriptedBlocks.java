@@ -4,6 +4,8 @@ import java.math.BigInteger;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
 import java.util.concurrent.ThreadLocalRandom;
 import java.util.function.BiConsumer;
 import network.superblock.embedded.ethereum.Genesis;
@@ -24,6 +26,8 @@ import network.superblock.ethereum.trie.PatriciaTrie;
 import network.superblock.protocol.SlotSchedule;
 import network.superblock.protocol.mailbox.MailboxEvent;
 import network.superblock.protocol.mailbox.MailboxLayout;
+import network.superblock.protocol.mailbox.MailboxRoots;
+import network.superblock.protocol.mailbox.PairRoots;
 import network.superblock.protocol.message.BlockEvidence;
 import network.superblock.protocol.message.L2Block;
 import network.superblock.protocol.message.XtRequest;
@@ -46,25 +50,26 @@ final class ScriptedBlocks {
   private final Address mailbox;
   private final SlotSchedule schedule;
 
-  /** The state trie has only this leaf, which is a mailbox with empty storage. */
-  private final RlpList state;
-
   ScriptedBlocks(Address mailbox, SlotSchedule schedule) {
     this.mailbox = mailbox;
     this.schedule = schedule;
-    var account =
-        RlpList.of(
-            RlpString.of(1),
-            RlpString.of(0),
-            RlpString.of(PatriciaTrie.EMPTY_ROOT),
-            RlpString.of(Hash32.ZERO));
-    // The byte 0x20 marks a leaf's path of even length.
-    var path = Bytes.fromHex("20").concat(Keccak256.hash(mailbox.bytes()).bytes());
-    this.state = RlpList.of(RlpString.of(path), RlpString.of(account.encoded()));
+  }
+
+  /** Returns the roots that these xTs change, as they are afterwards. */
+  static MailboxRoots changedBy(ChainId chain, MailboxRoots before, List<XtRequest> xts) {
+    var roots = new TreeMap<ChainId, PairRoots>();
+    for (var xt : xts) {
+      var begun = MailboxEvent.Begun.of(xt, chain);
+      for (var peer : begun.partners()) {
+        roots.put(peer, roots.getOrDefault(peer, before.towards(peer)).begun(begun.xt()));
+      }
+    }
+    return new MailboxRoots(roots);
   }
 
   /** Makes a block with these xTs in its top and some local transactions after them. */
-  L2Block on(ChainId chain, BlockRef parent, Instant timestamp, List<XtRequest> xts) {
+  L2Block on(
+      ChainId chain, BlockRef parent, MailboxRoots roots, Instant timestamp, List<XtRequest> xts) {
     var transactions = new ArrayList<Bytes>();
     var receipts = new ArrayList<Bytes>();
     BiConsumer<Bytes, List<ContractLog>> add =
@@ -74,7 +79,7 @@ final class ScriptedBlocks {
           receipts.add(new Receipt(TYPE, true, gas, BLOOM, logs, List.of()).encoded());
         };
     for (var xt : xts) {
-      add.accept(randomTransaction(), logOf(MailboxEvent.BEGUN, xt.id().hash()));
+      add.accept(randomTransaction(), List.of(MailboxEvent.Begun.of(xt, chain).toLog(mailbox)));
       xt.transactionsOn(chain).forEach(own -> add.accept(own, List.of()));
     }
     if (!xts.isEmpty()) {
@@ -83,7 +88,10 @@ final class ScriptedBlocks {
     for (var i = 0; i < LOCAL_TRANSACTIONS; i++) {
       add.accept(randomTransaction(), List.of());
     }
-    var header = header(parent, timestamp, transactions, receipts);
+    var evidence =
+        xts.isEmpty() ? BlockEvidence.NONE : evidence(changedBy(chain, roots, xts), receipts);
+    var stateRoot = xts.isEmpty() ? PatriciaTrie.EMPTY_ROOT : rootOf(evidence.mailboxAccount());
+    var header = header(parent, timestamp, stateRoot, transactions, receipts);
     return new L2Block(
         schedule.slotAt(timestamp),
         chain,
@@ -93,25 +101,56 @@ final class ScriptedBlocks {
         xts.stream().map(XtRequest::id).toList(),
         new EthereumBlock(header, transactions).encoded(),
         List.of(),
-        xts.isEmpty() ? BlockEvidence.NONE : evidence(chain, xts, receipts));
+        evidence);
   }
 
-  private BlockEvidence evidence(ChainId chain, List<XtRequest> xts, List<Bytes> receipts) {
-    var peers =
-        xts.stream().flatMap(xt -> xt.chains().stream()).filter(each -> !each.equals(chain));
-    var proofs =
-        MailboxLayout.provenSlots(peers.toList()).stream()
-            .map(slot -> new BlockEvidence.StorageProof(slot, Hash32.ZERO, List.of()))
-            .toList();
-    return new BlockEvidence(receipts, List.of(state.encoded()), proofs);
+  /** The state holds only the mailbox, and its storage only the roots that the block changes. */
+  private BlockEvidence evidence(MailboxRoots changed, List<Bytes> receipts) {
+    var words = new TreeMap<Hash32, Hash32>();
+    changed
+        .pairs()
+        .forEach((peer, roots) -> {
+          words.put(MailboxLayout.inboxRoot(peer), roots.inbox());
+          words.put(MailboxLayout.outboxRoot(peer), roots.outbox());
+        });
+    var storage = new TreeMap<Bytes, Bytes>();
+    words.forEach((slot, word) ->
+        storage.put(
+            keyOf(slot.bytes()), RlpString.of(new BigInteger(1, word.toArray())).encoded()));
+    var proofs = new ArrayList<BlockEvidence.StorageProof>();
+    words.forEach((slot, word) ->
+        proofs.add(
+            new BlockEvidence.StorageProof(
+                slot, word, PatriciaTrie.proof(storage, keyOf(slot.bytes())))));
+    var account =
+        RlpList.of(
+            RlpString.of(1),
+            RlpString.of(0),
+            RlpString.of(rootOf(proofs.getFirst().nodes())),
+            RlpString.of(Hash32.ZERO));
+    var key = keyOf(mailbox.bytes());
+    var state = new TreeMap<>(Map.of(key, account.encoded()));
+    return new BlockEvidence(receipts, PatriciaTrie.proof(state, key), proofs);
+  }
+
+  private static Bytes keyOf(Bytes slotOrAddress) {
+    return Keccak256.hash(slotOrAddress).bytes();
+  }
+
+  private static Hash32 rootOf(List<Bytes> proof) {
+    return Keccak256.hash(proof.getFirst());
   }
 
   private BlockHeader header(
-      BlockRef parent, Instant timestamp, List<Bytes> transactions, List<Bytes> receipts) {
+      BlockRef parent,
+      Instant timestamp,
+      Hash32 stateRoot,
+      List<Bytes> transactions,
+      List<Bytes> receipts) {
     return new BlockHeader(
         parent.hash(),
         mailbox,
-        state.hash(),
+        stateRoot,
         OrderedRoot.of(transactions),
         OrderedRoot.of(receipts),
         BLOOM,
@@ -131,8 +170,8 @@ final class ScriptedBlocks {
         Hash32.ZERO);
   }
 
-  private List<ContractLog> logOf(Hash32... topics) {
-    return List.of(new ContractLog(mailbox, List.of(topics), Bytes.EMPTY));
+  private List<ContractLog> logOf(Hash32 topic) {
+    return List.of(new ContractLog(mailbox, List.of(topic), Bytes.EMPTY));
   }
 
   /** The content is random, so that compression does not make a block smaller than a real one. */

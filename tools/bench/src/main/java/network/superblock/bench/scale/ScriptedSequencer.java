@@ -14,6 +14,7 @@ import network.superblock.messages.Topic;
 import network.superblock.protocol.InstanceId;
 import network.superblock.protocol.VoteNumber;
 import network.superblock.protocol.mailbox.Digests;
+import network.superblock.protocol.mailbox.MailboxRoots;
 import network.superblock.protocol.message.Bundle;
 import network.superblock.protocol.message.CandidateBlock;
 import network.superblock.protocol.message.CandidateRef;
@@ -36,6 +37,7 @@ final class ScriptedSequencer {
   private final List<XtRequest> committed = new ArrayList<>();
   private final Map<InstanceId, Bundle> undecided = new HashMap<>();
   private BlockRef head;
+  private MailboxRoots roots = MailboxRoots.EMPTY;
   private Instant due;
 
   ScriptedSequencer(
@@ -53,8 +55,9 @@ final class ScriptedSequencer {
 
   synchronized void sendDueBlocks(Instant now) {
     while (undecided.isEmpty() && !due.isAfter(now)) {
-      var block = blocks.on(chain, head, due, committed);
+      var block = blocks.on(chain, head, roots, due, committed);
       kafka.accept(Topic.BLOCK, block);
+      roots = roots.updatedBy(ScriptedBlocks.changedBy(chain, roots, committed));
       committed.clear();
       head = block.ref();
       due = due.plusSeconds(1);
@@ -64,7 +67,7 @@ final class ScriptedSequencer {
   synchronized void vote(SlotRecord.StartSc start) {
     var bundle = start.bundle();
     var xts = Stream.concat(committed.stream(), bundle.xts().stream()).toList();
-    var block = blocks.on(chain, head, due, xts);
+    var block = blocks.on(chain, head, roots, due, xts);
     var candidate = new CandidateRef(block.number(), block.hash(), head.hash());
     var ballot = new Vote.Ballot.Commit(candidate, Digests.NONE);
     kafka.accept(Topic.BLOCK, new CandidateBlock(start.instance(), FIRST_VOTE, block));
