@@ -534,3 +534,27 @@ tests:
               summary: A key of the relayer has ether for fewer than 20 orders on a rollup, or its balance is unknown.
               action: Send ether to the senders that GET /api/v1/relayer lists, unless its log says that it cannot read.
               runbook: docs/operators/alerts.md#relayerfundslow
+  - name: the audit reads for three minutes, finds a split, and is gone later
+    interval: 1m
+    input_series:
+      - { series: 'superblock_audit_findings{finding="split-xt"}', values: '0x7 1x2 stale' }
+      - { series: 'superblock_audit_unchecked', values: '1x3 0x6 stale' }
+    alert_rule_test:
+      - { eval_time: 7m, alertname: AuditFinding, exp_alerts: [] }
+      - { eval_time: 7m, alertname: AuditIncomplete, exp_alerts: [] }
+      - eval_time: 9m
+        alertname: AuditFinding
+        exp_alerts:
+          - exp_labels: { severity: page, finding: split-xt }
+            exp_annotations:
+              summary: The audit has found that the network broke a promise.
+              action: Read the watchdog's log, which names the rollups and the xT or the head.
+              runbook: docs/operators/alerts.md#auditfinding
+      - eval_time: 18m
+        alertname: AuditIncomplete
+        exp_alerts:
+          - exp_labels: { severity: warn }
+            exp_annotations:
+              summary: The audit cannot check everything, or its watchdog is gone.
+              action: Read the lines of the watchdog's log that start with unchecked.
+              runbook: docs/operators/alerts.md#auditincomplete

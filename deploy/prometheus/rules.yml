@@ -294,3 +294,23 @@ groups:
           summary: A key of the relayer has ether for fewer than 20 orders on a rollup, or its balance is unknown.
           action: Send ether to the senders that GET /api/v1/relayer lists, unless its log says that it cannot read.
           runbook: docs/operators/alerts.md#relayerfundslow
+  - name: superblock-audit
+    rules:
+      - alert: AuditFinding
+        expr: max by (finding) (superblock_audit_findings) > 0
+        labels: { severity: page }
+        annotations:
+          summary: The audit has found that the network broke a promise.
+          action: Read the watchdog's log, which names the rollups and the xT or the head.
+          runbook: docs/operators/alerts.md#auditfinding
+      - alert: AuditIncomplete
+        # A network needs no watchdog, so the rule misses one only if it was there in the last day.
+        expr: >-
+          max(superblock_audit_unchecked) > 0
+          or (count(last_over_time(superblock_audit_unchecked[1d])) unless count(superblock_audit_unchecked))
+        for: 5m
+        labels: { severity: warn }
+        annotations:
+          summary: The audit cannot check everything, or its watchdog is gone.
+          action: Read the lines of the watchdog's log that start with unchecked.
+          runbook: docs/operators/alerts.md#auditincomplete

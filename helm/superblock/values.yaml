@@ -129,7 +129,12 @@ dashboards: { enabled: false, label: grafana_dashboard } # -- ConfigMaps for Gra
 checks:
   secrets: true # -- Helm refuses to go on while an entry is missing. Set to false for Secrets that come later
   imagePullSeconds: 180 # -- An upgrade fails before it replaces a pod if its images do not start within this time
-# The topics Job and `helm test` run the image superblock-cli.
+# With any rollup here, a pod runs `superblock audit --follow`; see docs/rollups/audit.md.
+audit:
+  rollups: [] # -- The JSON-RPC URL of each rollup that a watchdog audits; needs the entry `audit-l1-url`
+  patience: 15m # -- How long a rollup may go on without an xT that its partner has run
+  fromL1Block: 0 # -- The watchdog skips the heads before this L1 block, and before `l1.deployedAt`
+# The topics Job, the watchdog and `helm test` run the image superblock-cli.
 cli:
   image: {} # -- As `defaults.image`, and merged over it
   resources: { requests: { cpu: 100m, memory: 256Mi }, limits: { memory: 768Mi } } # -- Resources of these pods

@@ -47,6 +47,7 @@ a cluster answers with a list even if that is empty, and `helm template` gets no
   {{- $entries = concat $entries (include "superblock.kafkaLogin" (list . "admin") | fromYaml | values) }}
 {{- end }}
 {{- if and .Values.test.sendXt $services }}{{ $entries = concat $entries (list "test.key" "test-api-key") }}{{ end }}
+{{- if .Values.audit.rollups }}{{ $entries = append $entries "audit-l1-url" }}{{ end }}
 {{- $needed := dict }}
 {{- range $entries | default list | uniq | sortAlpha }}{{ with include "superblock.key" (list $ .) | fromJson }}
   {{- $_ := set $needed .name (append (get $needed .name | default list) .key) }}

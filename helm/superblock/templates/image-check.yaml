@@ -1,6 +1,6 @@
 {{- $services := include "superblock.services" . | fromJson }}
 {{- $programs := values $services }}
-{{- if and .Values.kafka.topics.create (hasKey $services "slot-service") }}
+{{- if or .Values.audit.rollups (and .Values.kafka.topics.create (hasKey $services "slot-service")) }}
   {{- $programs = append $programs (include "superblock.cli" . | fromJson) }}
 {{- end }}
 {{- $policies := dict }}

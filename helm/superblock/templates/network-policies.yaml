@@ -11,7 +11,11 @@
 {{- range append $own "superblock-service" }}
   {{- $_ := set $hosts (include "superblock.nameOf" (list $root .)) true }}
 {{- end }}
-{{- range last . }}
+{{- $pods := values (last .) }}
+{{- with $root.Values.audit.rollups }}
+  {{- $pods = append $pods (dict "config" . "variables" (list "audit-l1-url")) }}
+{{- end }}
+{{- range $pods }}
   {{- $texts = append $texts (list .config .extraEnv | toJson) }}
   {{- range .variables }}{{ if hasSuffix "-url" . }}
     {{- $key := include "superblock.key" (list $root .) | fromJson }}

@@ -27,12 +27,19 @@ final class ExportedMetrics {
   private static final Pattern BRIDGE = Pattern.compile("counter\\(\"(p2p_[a-z_]+)\"");
   private static final Pattern UNIT = Pattern.compile("\\.baseUnit\\(\"([a-z]+)\"\\)");
 
+  /** The command line writes its metrics as text. */
+  private static final Path AUDIT =
+      Path.of("../tools/cli/src/main/java/network/superblock/cli/audit/AuditMetrics.java");
+
+  private static final Pattern TYPE_LINE = Pattern.compile("# TYPE (\\w+)");
+
   private ExportedMetrics() {}
 
   /** The names of all series. */
   static Set<String> names() {
     var names = new TreeSet<>(ofPreconfirmation());
     names.add(KAFKA_LAG);
+    TYPE_LINE.matcher(text(AUDIT)).results().forEach(line -> names.add(line.group(1)));
     sourcesOfServices()
         .flatMap(file -> METER.matcher(text(file)).results())
         .flatMap(ExportedMetrics::series)

@@ -53,6 +53,7 @@ public final class SuperblockCli {
         .addSubcommand(RollbackCommand.class)
         .addSubcommand(KeysCommand.class)
         .addSubcommand(DoctorCommand.class)
+        .addSubcommand(AuditCommand.class)
         .addSubcommand(TopicsCommand.class)
         .addSubcommand(TailCommand.class)
         .addSubcommand(ReplayCommand.class);

@@ -15,6 +15,7 @@ import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.atomic.AtomicBoolean;
 import network.superblock.ethereum.jsonrpc.JsonRpcException;
 import network.superblock.jsonrpc.JsonRpcClient;
+import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
 
 /** Passes the {@code eth_} methods on to real nodes by path, as a network's address does. */
@@ -27,6 +28,13 @@ final class NodeProxy implements AutoCloseable {
 
   /** While this is set, the node takes each transaction and the caller gets an error. */
   final AtomicBoolean losesAnswers = new AtomicBoolean();
+
+  /** Changes a node's result, or throws a {@link JsonRpcException} in its place. */
+  interface Change {
+    JsonNode of(JsonNode call, JsonNode result);
+  }
+
+  volatile Change change = (_, result) -> result;
 
   final List<String> requests = new CopyOnWriteArrayList<>();
 
@@ -73,7 +81,7 @@ final class NodeProxy implements AutoCloseable {
       if (method.equals("eth_sendRawTransaction") && losesAnswers.get()) {
         throw JsonRpcException.internal("the answer is lost");
       }
-      answer.set("result", result);
+      answer.set("result", change.of(call, result));
     } catch (JsonRpcException e) {
       answer.putObject("error").put("code", e.code()).put("message", e.nodeMessage());
     }

@@ -20,7 +20,7 @@ import network.superblock.protocol.mailbox.MailboxMessage;
 import network.superblock.protocol.message.XtRequest;
 
 /** Receipts of EIP-1559 transactions, and the logs of a mailbox as its contract encodes them. */
-final class Receipts {
+public final class Receipts {
 
   private static final int TYPE = 2;
 
@@ -43,7 +43,7 @@ final class Receipts {
         .toLog(SyntheticBlock.MAILBOX);
   }
 
-  static ContractLog reset(ChainId peer) {
+  public static ContractLog reset(ChainId peer) {
     return new ContractLog(
         SyntheticBlock.MAILBOX,
         List.of(MailboxLayout.ROOTS_RESET, AbiWord.of(peer)),
@@ -54,7 +54,7 @@ final class Receipts {
     return new ContractLog(SyntheticBlock.MAILBOX, List.of(MailboxEvent.ENDED), Bytes.EMPTY);
   }
 
-  static ContractLog of(MailboxAccess access) {
+  public static ContractLog of(MailboxAccess access) {
     var header = access.message().header();
     return switch (access) {
       case Written(var message) ->

@@ -1,0 +1,213 @@
+package network.superblock.cli.audit;
+
+import static java.util.Objects.requireNonNull;
+import static java.util.stream.Collectors.joining;
+
+import java.net.URI;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.TreeSet;
+import java.util.function.BooleanSupplier;
+import java.util.stream.Stream;
+import network.superblock.cli.clock.ThisMachine;
+import network.superblock.ethereum.Address;
+import network.superblock.ethereum.ChainId;
+import network.superblock.protocol.audit.Auditor;
+import network.superblock.protocol.audit.Auditor.UnreadException;
+import network.superblock.protocol.audit.Observation;
+import network.superblock.protocol.audit.Observation.Kind;
+import network.superblock.protocol.audit.Observation.Level;
+
+/**
+ * Reads L1 and the rollups in rounds, and lets the {@link Auditor} judge them. The nodes take
+ * turns, so a slow one cannot keep the others from being read. Confined to one thread.
+ */
+public final class Audit {
+
+  private static final Duration ROUND = Duration.ofSeconds(10);
+  private static final Duration TURN = Duration.ofSeconds(1);
+
+  /** L1 waits for a rollup that has this many heads to compare. */
+  private static final int BACKLOG = 1_000;
+
+  /**
+   * The state of the audit after a round.
+   *
+   * @param isReading says that the time was over before the round had read everything
+   * @param progress says how far each node was read
+   */
+  public record Report(
+      List<Observation> observations, long checkedHeads, boolean isReading, String progress) {
+
+    public long count(Level level) {
+      return observations.stream().filter(each -> each.kind().level() == level).count();
+    }
+  }
+
+  private final UntrustedNode l1Node;
+  private final Address settlement;
+  private final long fromL1Block;
+  private final Duration patience;
+  private final List<UntrustedNode> unnamed = new ArrayList<>();
+  private final SortedMap<ChainId, UntrustedNode> nodes = new TreeMap<>();
+  private final SortedMap<ChainId, RollupReader> readers = new TreeMap<>();
+
+  /** Holds what has failed in this round. */
+  private final List<Observation> unread = new ArrayList<>();
+
+  private Auditor auditor;
+  private SettlementReader l1;
+
+  /**
+   * Prepares an audit, and asks no node yet.
+   *
+   * @param fromL1Block the first L1 block whose heads count
+   * @param patience how long a rollup may go on without an xT that its partner has run
+   */
+  public Audit(URI l1, Address settlement, long fromL1Block, List<URI> rollups, Duration patience) {
+    this.l1Node = new UntrustedNode("L1's node", l1);
+    this.settlement = settlement;
+    this.fromL1Block = fromL1Block;
+    this.patience = patience;
+    start();
+    for (var url : rollups) {
+      var name = "The node of --rollup number %d (%s)".formatted(unnamed.size() + 1, url.getHost());
+      unnamed.add(new UntrustedNode(name, url));
+    }
+  }
+
+  private void start() {
+    auditor = new Auditor(patience);
+    nodes.keySet().forEach(auditor::hasNode);
+    l1 = new SettlementReader(l1Node, settlement, fromL1Block, auditor);
+    readers.clear();
+  }
+
+  /** Reads on for about ten seconds at most, or longer if a node is slow. It never fails. */
+  public Report round() {
+    unread.clear();
+    // The auditor has kept no heads for a node that answers only now.
+    if (unnamed.removeIf(node -> attempt(() -> name(node)))) {
+      start();
+    }
+    var isL1Up = attempt(l1::aim);
+    var working = new TreeMap<ChainId, RollupReader>();
+    for (var chain : nodes.keySet()) {
+      attempt(() -> {
+        var reader = readerOf(chain);
+        reader.aim(l1.rollups().keySet(), nodes.keySet());
+        working.put(chain, reader);
+      });
+    }
+    var isReading = read(isL1Up, working);
+
+    attempt(l1::verify);
+    var tips = new TreeMap<ChainId, Instant>();
+    working.forEach((chain, reader) -> {
+      if (reader.isThrough()) {
+        attempt(() -> tips.put(chain, reader.verify()));
+      }
+    });
+    var progress =
+        Stream.concat(
+                Stream.of(l1.progress()), readers.values().stream().map(RollupReader::progress))
+            .collect(joining(", "));
+    if (isReading) {
+      unread.add(new Observation(Kind.UNREAD, "The audit is still reading."));
+    }
+    var found = new ArrayList<>(unread);
+    found.addAll(auditor.report(ThisMachine.now(), l1.finalizedTime(), tips, times()));
+    found.sort(Comparator.comparing(Observation::kind));
+    return new Report(found, auditor.checkedHeads(), isReading, progress);
+  }
+
+  private void name(UntrustedNode node) {
+    var chain = node.chain();
+    if (nodes.putIfAbsent(chain, node) != null) {
+      throw node.unread(
+          "serves chain %s, like another --rollup. Give one for each rollup.".formatted(chain));
+    }
+  }
+
+  private RollupReader readerOf(ChainId chain) {
+    var node = requireNonNull(nodes.get(chain));
+    var rollup = l1.rollups().get(chain);
+    if (rollup == null) {
+      throw node.unread(
+          "serves chain %s, which the audit has not found in the registry.".formatted(chain));
+    }
+    return readers.computeIfAbsent(chain, _ -> new RollupReader(node, rollup, auditor));
+  }
+
+  /**
+   * Keeps the rollups near L1's time, because the auditor remembers only so many heads and blocks.
+   *
+   * @return whether there is more to read
+   */
+  private boolean read(boolean isL1Up, SortedMap<ChainId, RollupReader> working) {
+    var end = ThisMachine.now().plus(ROUND);
+    var readsL1 = isL1Up;
+    while (ThisMachine.now().isBefore(end)) {
+      readsL1 = readsL1 && !l1.isThrough();
+      var open = new TreeSet<>(working.keySet());
+      open.removeIf(chain -> requireNonNull(working.get(chain)).isThrough());
+      if (!readsL1 && open.isEmpty()) {
+        return false;
+      }
+      if (readsL1) {
+        readsL1 =
+            turn(l1::step, () -> !l1.isThrough() && open.stream().noneMatch(this::hasBacklog));
+      }
+      var waitsForL1 = readsL1;
+      for (var chain : open) {
+        var reader = requireNonNull(working.get(chain));
+        BooleanSupplier isDue =
+            () ->
+                !reader.isThrough()
+                    && (!waitsForL1 || reader.isBehind(l1.time()) || hasBacklog(chain));
+        if (!turn(reader::step, isDue)) {
+          working.remove(chain);
+        }
+      }
+    }
+    return true;
+  }
+
+  private boolean hasBacklog(ChainId chain) {
+    return auditor.waitingHeads(chain) >= BACKLOG;
+  }
+
+  /** Takes steps for one turn's time; false if one has failed. */
+  private boolean turn(Runnable step, BooleanSupplier isDue) {
+    var end = ThisMachine.now().plus(TURN);
+    return attempt(() -> {
+      while (isDue.getAsBoolean() && ThisMachine.now().isBefore(end)) {
+        step.run();
+      }
+    });
+  }
+
+  private Auditor.BlockTimes times() {
+    var known = new HashMap<Map.Entry<ChainId, Long>, Instant>();
+    return (chain, block) ->
+        known.computeIfAbsent(
+            Map.entry(chain, block), _ -> requireNonNull(readers.get(chain)).timeOf(block));
+  }
+
+  private boolean attempt(Runnable work) {
+    try {
+      work.run();
+      return true;
+    } catch (UnreadException e) {
+      unread.add(new Observation(Kind.UNREAD, String.valueOf(e.getMessage())));
+      return false;
+    }
+  }
+}

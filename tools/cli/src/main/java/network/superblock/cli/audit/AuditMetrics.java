@@ -1,0 +1,78 @@
+package network.superblock.cli.audit;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import com.sun.net.httpserver.HttpExchange;
+import com.sun.net.httpserver.HttpServer;
+import java.io.IOException;
+import java.net.InetSocketAddress;
+import java.util.List;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
+import network.superblock.protocol.audit.Observation;
+import network.superblock.protocol.audit.Observation.Kind;
+import network.superblock.protocol.audit.Observation.Level;
+
+/**
+ * Serves the last report to Prometheus, at the path that the services use. The command line has
+ * neither Spring nor Micrometer. Safe for many threads.
+ */
+public final class AuditMetrics implements AutoCloseable {
+
+  private final HttpServer server;
+  private final ExecutorService threads = Executors.newVirtualThreadPerTaskExecutor();
+  private volatile String text =
+      textOf(new Audit.Report(List.of(new Observation(Kind.UNREAD, "")), 0, true, ""));
+
+  /**
+   * Listens on all interfaces.
+   *
+   * @throws IOException if the port is taken
+   */
+  public AuditMetrics(int port) throws IOException {
+    server = HttpServer.create(new InetSocketAddress(port), 0);
+    server.createContext("/actuator/prometheus", this::answer);
+    server.setExecutor(threads);
+    server.start();
+  }
+
+  public int port() {
+    return server.getAddress().getPort();
+  }
+
+  public void show(Audit.Report report) {
+    text = textOf(report);
+  }
+
+  private static String textOf(Audit.Report report) {
+    var lines = new StringBuilder("# TYPE superblock_audit_findings gauge\n");
+    for (var kind : Kind.values()) {
+      if (kind.level() == Level.FINDING) {
+        var count = report.observations().stream().filter(each -> each.kind() == kind).count();
+        lines.append(
+            "superblock_audit_findings{finding=\"%s\"} %d\n".formatted(kind.label(), count));
+      }
+    }
+    return lines
+        .append("# TYPE superblock_audit_unchecked gauge\n")
+        .append("superblock_audit_unchecked " + report.count(Level.UNCHECKED) + "\n")
+        .append("# TYPE superblock_audit_heads_total counter\n")
+        .append("superblock_audit_heads_total " + report.checkedHeads() + "\n")
+        .toString();
+  }
+
+  private void answer(HttpExchange exchange) throws IOException {
+    try (exchange) {
+      var body = text.getBytes(UTF_8);
+      exchange.getResponseHeaders().set("Content-Type", "text/plain; version=0.0.4");
+      exchange.sendResponseHeaders(200, body.length);
+      exchange.getResponseBody().write(body);
+    }
+  }
+
+  @Override
+  public void close() {
+    server.stop(0);
+    threads.shutdownNow();
+  }
+}

@@ -1,0 +1,153 @@
+package network.superblock.cli.audit;
+
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import network.superblock.cli.audit.UntrustedNode.Block;
+import network.superblock.contracts.AbiMismatchException;
+import network.superblock.contracts.RegisteredRollup;
+import network.superblock.contracts.RegistryContract;
+import network.superblock.contracts.SettledHeads;
+import network.superblock.contracts.SettlementContract;
+import network.superblock.ethereum.Address;
+import network.superblock.ethereum.ChainId;
+import network.superblock.ethereum.block.ContractLog;
+import network.superblock.protocol.audit.Auditor;
+import network.superblock.protocol.publishing.SettlementLog;
+
+/**
+ * Tells the auditor the registry and the settlement contract's logs. It reads finalized logs only.
+ */
+final class SettlementReader {
+
+  private final UntrustedNode node;
+  private final Address settlement;
+  private final Auditor auditor;
+  private final SortedMap<ChainId, RegisteredRollup> rollups = new TreeMap<>();
+
+  /** These blocks' logs were fetched, and wait for their timestamp. */
+  private final TreeMap<Long, List<ContractLog>> fetched = new TreeMap<>();
+
+  private Optional<Block> target = Optional.empty();
+  private long superblockAtTarget;
+  private long next;
+  private Instant time = Instant.MIN;
+  private Instant fetchedTime = Instant.MIN;
+  private Optional<Long> lastSuperblock;
+
+  /** Starts at the L1 block {@code from}. */
+  SettlementReader(UntrustedNode node, Address settlement, long from, Auditor auditor) {
+    this.node = node;
+    this.settlement = settlement;
+    this.next = from;
+    this.auditor = auditor;
+    this.lastSuperblock = from == 0 ? Optional.of(0L) : Optional.empty();
+  }
+
+  /** Finds the block up to which this round reads. */
+  void aim() {
+    target = Optional.empty();
+    var finalized = node.block("finalized");
+    var registry = node.read(settlement, SettledHeads.registry(), finalized);
+    for (var rollup : node.read(registry, RegistryContract.rollups(), finalized)) {
+      rollups.put(rollup.chain(), rollup);
+      auditor.registered(rollup.chain(), rollup.kind(), rollup.active());
+    }
+    superblockAtTarget =
+        node.read(settlement, SettlementContract.head(), finalized).number().value();
+    target = Optional.of(finalized);
+  }
+
+  /** Asks the node for one more piece. */
+  void step() {
+    if (fetched.isEmpty()) {
+      node.logs(settlement, next, target.orElseThrow().number())
+          .ifPresent(range -> {
+            fetched.putAll(range.logs());
+            next = range.last().number() + 1;
+            fetchedTime = range.last().time();
+          });
+    } else {
+      time = node.block(fetched.firstKey()).time();
+      tell(fetched.firstEntry().getValue());
+      fetched.pollFirstEntry();
+    }
+    if (fetched.isEmpty()) {
+      time = fetchedTime;
+    }
+  }
+
+  /** Tells all of a block's logs or none, because a round that fails gives them again. */
+  private void tell(List<ContractLog> logs) {
+    var news = new ArrayList<Runnable>();
+    var last = lastSuperblock;
+    try {
+      for (var log : logs) {
+        SettledHeads.read(log, time)
+            .ifPresent(head -> {
+              if (!rollups.containsKey(head.chain())) {
+                throw node.unread(
+                    "shows a head of rollup %s, which the registry lacks.".formatted(head.chain()));
+              }
+              news.add(() -> auditor.settled(head));
+            });
+        var event = SettlementContract.event(log).orElse(null);
+        if (event instanceof SettlementLog.Published published) {
+          var number = published.header().number().value();
+          if (last.isPresent() && last.get() + 1 != number) {
+            throw lacksLogs(last.get() + 1);
+          }
+          last = Optional.of(number);
+        } else if (event instanceof SettlementLog.RolledBack back) {
+          last = Optional.of(back.lastValid().value());
+          news.add(() -> auditor.rolledBack(back.lastValid()));
+        }
+      }
+    } catch (AbiMismatchException | IllegalArgumentException _) {
+      throw node.unread("shows a log that the settlement contract cannot have written.");
+    }
+    news.forEach(Runnable::run);
+    lastSuperblock = last;
+  }
+
+  /** Checks that the logs have led to the contract's last superblock, once they are all told. */
+  void verify() {
+    var isAtTarget =
+        fetched.isEmpty() && target.filter(block -> next == block.number() + 1).isPresent();
+    if (isAtTarget && lastSuperblock.filter(last -> last != superblockAtTarget).isPresent()) {
+      throw lacksLogs(superblockAtTarget);
+    }
+  }
+
+  private RuntimeException lacksLogs(long superblock) {
+    return node.unread(
+        "has no logs of superblock %d. Use a node that has them, or a later --from-l1-block."
+            .formatted(superblock));
+  }
+
+  boolean isThrough() {
+    return fetched.isEmpty() && target.filter(block -> next > block.number()).isPresent();
+  }
+
+  /** Returns the timestamp of the finalized block, once all logs up to it are told. */
+  Optional<Instant> finalizedTime() {
+    return target.filter(_ -> isThrough()).map(Block::time);
+  }
+
+  /** Returns the timestamp up to which the logs are told. */
+  Instant time() {
+    return time;
+  }
+
+  SortedMap<ChainId, RegisteredRollup> rollups() {
+    return rollups;
+  }
+
+  String progress() {
+    var at = fetched.isEmpty() ? next - 1 : fetched.firstKey();
+    return "L1 block %d of %d".formatted(at, target.map(Block::number).orElse(at));
+  }
+}

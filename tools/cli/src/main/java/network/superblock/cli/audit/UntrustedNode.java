@@ -1,0 +1,263 @@
+package network.superblock.cli.audit;
+
+import io.github.resilience4j.retry.Retry;
+import io.github.resilience4j.retry.RetryConfig;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.net.URI;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.function.Supplier;
+import network.superblock.contracts.AbiMismatchException;
+import network.superblock.contracts.ContractCall;
+import network.superblock.ethereum.Address;
+import network.superblock.ethereum.Bytes;
+import network.superblock.ethereum.ChainId;
+import network.superblock.ethereum.Hash32;
+import network.superblock.ethereum.block.ContractLog;
+import network.superblock.ethereum.jsonrpc.JsonRpcException;
+import network.superblock.ethereum.jsonrpc.MalformedResponseException;
+import network.superblock.ethereum.jsonrpc.ResponseTooLargeException;
+import network.superblock.jsonrpc.CallGuard;
+import network.superblock.jsonrpc.JsonRpcClient;
+import network.superblock.protocol.UntrustedText;
+import network.superblock.protocol.audit.Auditor.UnreadException;
+import okhttp3.Interceptor;
+import okhttp3.Response;
+import tools.jackson.databind.JsonNode;
+
+/**
+ * Asks a node that may be slow, limited or hostile. Each method blocks, and throws an {@link
+ * UnreadException} unless the answer is well-formed. No message shows the URL, which may hold a
+ * key.
+ */
+final class UntrustedNode {
+
+  /** Our sequencers, and many providers, search at most this many blocks at once. */
+  private static final int MAX_RANGE = 10_000;
+
+  private static final int SUCCESSES_TO_GROW = 8;
+  private static final int MAX_BYTES = 16 << 20;
+
+  /** A parsed value takes up to 100 bytes of heap, and only 2 or 3 in the answer. */
+  private static final int MAX_VALUES = 600_000;
+
+  private static final Duration TIMEOUT = Duration.ofSeconds(20);
+  private static final int LIMIT_EXCEEDED = -32005;
+  private static final Retry WHEN_LIMITED =
+      Retry.of(
+          "audit",
+          RetryConfig.custom()
+              .maxAttempts(5)
+              .waitDuration(Duration.ofSeconds(1))
+              .retryOnException(UntrustedNode::isRateLimit)
+              .build());
+
+  record Block(long number, Hash32 hash, Instant time) {}
+
+  /**
+   * The logs of some blocks.
+   *
+   * @param last the last of these blocks
+   * @param logs by block number; a block without any has no entry
+   */
+  record Range(Block last, SortedMap<Long, List<ContractLog>> logs) {}
+
+  private final String name;
+  private final JsonRpcClient rpc;
+  private int range = MAX_RANGE;
+  private int successes;
+
+  /** Takes the name that stands for the node at the start of a sentence. */
+  UntrustedNode(String name, URI url) {
+    this.name = name;
+    this.rpc = new JsonRpcClient(url, TIMEOUT, MAX_BYTES, CallGuard.NONE, UntrustedNode::bounded);
+  }
+
+  ChainId chain() {
+    return explained("eth_chainId", () -> new ChainId(quantity(call("eth_chainId"), 16)));
+  }
+
+  /** Returns the block of a tag such as {@code finalized}. */
+  Block block(String tag) {
+    return find(tag).orElseThrow(() -> unread("has no block " + tag + "."));
+  }
+
+  Block block(long number) {
+    return find(number).orElseThrow(() -> unread("has no block " + number + "."));
+  }
+
+  /** Says whether the node's chain still holds the block. */
+  boolean holds(Block block) {
+    return find(block.number()).filter(block::equals).isPresent();
+  }
+
+  private Optional<Block> find(long number) {
+    return find(hex(number)).filter(block -> block.number() == number);
+  }
+
+  private Optional<Block> find(String tag) {
+    return explained(
+        "eth_getBlockByNumber",
+        () ->
+            Optional.of(call("eth_getBlockByNumber", tag, false))
+                .filter(JsonNode::isObject)
+                .map(block ->
+                    new Block(
+                        quantity(block.path("number")),
+                        new Hash32(bytes(block.path("hash"))),
+                        Instant.ofEpochSecond(quantity(block.path("timestamp"))))));
+  }
+
+  <R> R read(Address contract, ContractCall<R> function, Block block) {
+    var call = Map.of("to", contract.toString(), "data", function.input().toString());
+    return explained(
+        "eth_call",
+        () -> {
+          try {
+            return function.read(bytes(call("eth_call", call, hex(block.number()))));
+          } catch (AbiMismatchException _) {
+            throw unread(
+                "has no contract of a network at %s. Check --settlement.".formatted(contract));
+          }
+        });
+  }
+
+  Hash32 storage(Address contract, Hash32 slot, Block block) {
+    return explained(
+        "eth_getStorageAt",
+        () ->
+            new Hash32(
+                bytes(
+                    call(
+                        "eth_getStorageAt",
+                        contract.toString(),
+                        slot.toString(),
+                        hex(block.number())))));
+  }
+
+  /**
+   * Reads a contract's logs from one block on, as far towards {@code to} as the node allows. Nodes
+   * word their limits in many ways, so any failure halves the range.
+   *
+   * @return empty if the caller must ask again
+   */
+  Optional<Range> logs(Address contract, long from, long to) {
+    var last = block(Math.min(to, from + range - 1));
+    var filter =
+        Map.of(
+            "address", contract.toString(), "fromBlock", hex(from), "toBlock", hex(last.number()));
+    try {
+      var logs =
+          explained(
+              "eth_getLogs",
+              () -> {
+                var answer =
+                    from == last.number()
+                        ? call("eth_getLogs", filter)
+                        : rpc.call("eth_getLogs", filter);
+                return byBlock(answer, contract, from, last.number());
+              });
+      if (++successes % SUCCESSES_TO_GROW == 0) {
+        range = Math.min(MAX_RANGE, 2 * range);
+      }
+      return Optional.of(new Range(last, logs));
+    } catch (UnreadException e) {
+      if (from == last.number()) {
+        throw new UnreadException(
+            e.getMessage() + " Use a node that has the logs of block " + from + ".");
+      }
+      range = (int) (last.number() - from + 1) / 2;
+      successes = 0;
+      return Optional.empty();
+    }
+  }
+
+  private static SortedMap<Long, List<ContractLog>> byBlock(
+      JsonNode answer, Address contract, long from, long to) {
+    if (!answer.isArray()) {
+      throw new MalformedResponseException("no list of logs");
+    }
+    var blocks = new TreeMap<Long, List<ContractLog>>();
+    for (var log : answer) {
+      var block = quantity(log.path("blockNumber"));
+      if (block < (blocks.isEmpty() ? from : blocks.lastKey())
+          || block > to
+          || !bytes(log.path("address")).equals(contract.bytes())) {
+        throw new MalformedResponseException("a log that was not asked for, or is out of order");
+      }
+      var topics = log.path("topics").valueStream().map(topic -> new Hash32(bytes(topic))).toList();
+      blocks
+          .computeIfAbsent(block, _ -> new ArrayList<>())
+          .add(new ContractLog(contract, topics, bytes(log.path("data"))));
+    }
+    return blocks;
+  }
+
+  UnreadException unread(String what) {
+    return new UnreadException(name + " " + what);
+  }
+
+  private JsonNode call(String method, Object... parameters) {
+    return WHEN_LIMITED.executeSupplier(() -> rpc.call(method, parameters));
+  }
+
+  private static boolean isRateLimit(Throwable failure) {
+    return failure instanceof JsonRpcException error
+        ? error.code() == LIMIT_EXCEEDED || error.code() == 429
+        : String.valueOf(failure.getMessage()).contains("HTTP status 429");
+  }
+
+  private <T> T explained(String method, Supplier<T> call) {
+    try {
+      return call.get();
+    } catch (JsonRpcException e) {
+      throw unread("refuses %s: %s.".formatted(method, UntrustedText.clean(e.nodeMessage())));
+    } catch (UncheckedIOException | MalformedResponseException | IllegalArgumentException e) {
+      var why = UntrustedText.clean(String.valueOf(e.getMessage()));
+      throw unread("gives no usable answer to %s: %s.".formatted(method, why));
+    }
+  }
+
+  private static Response bounded(Interceptor.Chain chain) throws IOException {
+    var response = chain.proceed(chain.request());
+    var values = 0;
+    for (var each : response.peekBody(MAX_BYTES).bytes()) {
+      values += each == ',' || each == '{' || each == '[' ? 1 : 0;
+    }
+    if (values > MAX_VALUES) {
+      response.close();
+      throw new ResponseTooLargeException("the answer has too many values");
+    }
+    return response;
+  }
+
+  /** Twelve digits are enough for heights and times, and leave room for sums. */
+  private static long quantity(JsonNode hex) {
+    return quantity(hex, 12);
+  }
+
+  private static long quantity(JsonNode hex, int digits) {
+    if (!hex.isString() || !hex.stringValue().matches("0x\\p{XDigit}{1," + digits + "}")) {
+      throw new MalformedResponseException("a number is missing or too large");
+    }
+    return Long.decode(hex.stringValue());
+  }
+
+  private static Bytes bytes(JsonNode hex) {
+    if (!hex.isString()) {
+      throw new MalformedResponseException("bytes are missing");
+    }
+    return Bytes.fromHex(hex.stringValue());
+  }
+
+  private static String hex(long number) {
+    return "0x" + Long.toHexString(number);
+  }
+}
