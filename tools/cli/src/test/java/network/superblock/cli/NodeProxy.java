@@ -15,6 +15,7 @@ import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.atomic.AtomicBoolean;
 import network.superblock.ethereum.jsonrpc.JsonRpcException;
 import network.superblock.jsonrpc.JsonRpcClient;
+import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
 import tools.jackson.databind.node.ObjectNode;
 
@@ -31,6 +32,13 @@ final class NodeProxy implements AutoCloseable {
 
   /** While this is set, blocks name a beacon block, which anvil's never do. */
   final AtomicBoolean showsBeaconChain = new AtomicBoolean();
+
+  /** Changes a node's result, or throws a {@link JsonRpcException} in its place. */
+  interface Change {
+    JsonNode of(JsonNode call, JsonNode result);
+  }
+
+  volatile Change change = (_, result) -> result;
 
   final List<String> requests = new CopyOnWriteArrayList<>();
 
@@ -80,7 +88,7 @@ final class NodeProxy implements AutoCloseable {
       if (showsBeaconChain.get() && result instanceof ObjectNode block && block.has("miner")) {
         block.set("parentBeaconBlockRoot", block.get("hash"));
       }
-      answer.set("result", result);
+      answer.set("result", change.of(call, result));
     } catch (JsonRpcException e) {
       answer.putObject("error").put("code", e.code()).put("message", e.nodeMessage());
     }

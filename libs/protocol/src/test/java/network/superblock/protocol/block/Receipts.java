@@ -2,6 +2,7 @@ package network.superblock.protocol.block;
 
 import java.util.Arrays;
 import java.util.List;
+import java.util.TreeSet;
 import network.superblock.ethereum.Address;
 import network.superblock.ethereum.Bytes;
 import network.superblock.ethereum.ChainId;
@@ -19,7 +20,7 @@ import network.superblock.protocol.mailbox.MailboxMessage;
 import network.superblock.protocol.message.XtRequest;
 
 /** Receipts of EIP-1559 transactions, and the logs of a mailbox as its contract encodes them. */
-final class Receipts {
+public final class Receipts {
 
   private static final int TYPE = 2;
 
@@ -34,11 +35,15 @@ final class Receipts {
   }
 
   static ContractLog begun(XtRequest xt) {
-    return new ContractLog(
-        SyntheticBlock.MAILBOX, List.of(MailboxEvent.BEGUN, xt.id().hash()), Bytes.EMPTY);
+    return MailboxEvent.Begun.of(xt, SyntheticBlock.CHAIN).toLog(SyntheticBlock.MAILBOX);
   }
 
-  static ContractLog reset(ChainId peer) {
+  static ContractLog begun(XtRequest xt, ChainId... partners) {
+    return new MailboxEvent.Begun(xt.id(), new TreeSet<>(List.of(partners)))
+        .toLog(SyntheticBlock.MAILBOX);
+  }
+
+  public static ContractLog reset(ChainId peer) {
     return new ContractLog(
         SyntheticBlock.MAILBOX,
         List.of(MailboxLayout.ROOTS_RESET, AbiWord.of(peer)),
@@ -49,7 +54,7 @@ final class Receipts {
     return new ContractLog(SyntheticBlock.MAILBOX, List.of(MailboxEvent.ENDED), Bytes.EMPTY);
   }
 
-  static ContractLog of(MailboxAccess access) {
+  public static ContractLog of(MailboxAccess access) {
     var header = access.message().header();
     return switch (access) {
       case Written(var message) ->
