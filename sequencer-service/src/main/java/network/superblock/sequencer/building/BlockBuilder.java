@@ -36,7 +36,6 @@ import network.superblock.protocol.scp.SimulationResult;
 import network.superblock.protocol.sequencer.BlockAttributes;
 import network.superblock.protocol.sequencer.BuiltBlock;
 import network.superblock.protocol.sequencer.ClientAnswer;
-import network.superblock.protocol.sequencer.ClientAnswer.BlockRead;
 import network.superblock.protocol.sequencer.ClientAnswer.Built;
 import network.superblock.protocol.sequencer.ClientAnswer.Failed;
 import network.superblock.protocol.sequencer.ClientAnswer.HeadIs;
@@ -343,9 +342,7 @@ public final class BlockBuilder {
     if (adopted.isEmpty()) {
       return new NoBlock();
     }
-    return client instanceof OpClient
-        ? opOrders().read(adopted.get())
-        : new BlockRead(block(adopted.get()));
+    return new BlockReader(client, coordinator).read(adopted.get());
   }
 
   static Payload payload(L2Block block) {

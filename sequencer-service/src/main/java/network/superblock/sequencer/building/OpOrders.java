@@ -4,25 +4,17 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
-import java.util.TreeSet;
 import java.util.function.BiFunction;
 import java.util.stream.Stream;
 import network.superblock.clients.execution.BuildResult;
 import network.superblock.clients.execution.Payload;
 import network.superblock.clients.execution.opstack.OpClient;
 import network.superblock.ethereum.Bytes;
-import network.superblock.ethereum.ChainId;
 import network.superblock.ethereum.hash.Keccak256;
-import network.superblock.ethereum.jsonrpc.JsonRpcException;
 import network.superblock.ethereum.transaction.Deposit;
 import network.superblock.ethereum.transaction.TransactionSender;
-import network.superblock.protocol.block.BlockLimits;
-import network.superblock.protocol.mailbox.MailboxEvent;
-import network.superblock.protocol.mailbox.MailboxLayout;
-import network.superblock.protocol.message.BlockEvidence;
 import network.superblock.protocol.message.L2Block;
 import network.superblock.protocol.sequencer.ClientAnswer;
-import network.superblock.protocol.sequencer.ClientAnswer.BlockRead;
 import network.superblock.protocol.sequencer.ClientAnswer.Built;
 import network.superblock.protocol.sequencer.ClientAnswer.Failed;
 import network.superblock.protocol.sequencer.ClientAnswer.Traced;
@@ -39,40 +31,19 @@ final class OpOrders {
   private final BlockBuilder builder;
   private final CoordinatorAccount coordinator;
   private final EvidenceReader evidence;
+  private final BlockReader blocks;
 
   OpOrders(OpClient client, BlockBuilder builder, CoordinatorAccount coordinator) {
     this.client = client;
     this.builder = builder;
     this.coordinator = coordinator;
     this.evidence = new EvidenceReader(client, coordinator.mailbox());
-  }
-
-  /** Finds the block's xTs, because an earlier process or op-node's derivation may have made it. */
-  ClientAnswer read(Payload block) {
-    if (!block.header().mayHaveLog(coordinator.mailbox(), MailboxEvent.BEGUN)) {
-      return new BlockRead(BlockBuilder.block(block, evidence.withoutTop(block)));
-    }
-    var receipts = client.receipts(block);
-    var xts =
-        topOf(block, receipts).filter(ExecutedTop::hasSucceeded).stream()
-            .flatMap(top -> top.runs().stream())
-            .map(ExecutedTop.Run::xt)
-            .toList();
-    BlockEvidence shown;
-    try {
-      shown = evidenceOf(block, receipts);
-    } catch (JsonRpcException _) {
-      // The client has forgotten the state of an old block, but it keeps the receipts.
-      shown = new BlockEvidence(receipts, List.of(), List.of());
-    }
-    return new BlockRead(
-        BlockBuilder.block(block, isTooLarge(block, shown) ? evidence.withoutTop(block) : shown),
-        xts);
+    this.blocks = new BlockReader(client, coordinator);
   }
 
   ClientAnswer trace(L2Block block) {
     var payload = BlockBuilder.payload(block);
-    var top = topOf(block);
+    var top = blocks.topOf(block);
     var deposits = Deposit.countIn(payload.block().transactions());
     var all = client.footprints(payload, Set.of(coordinator.mailbox(), coordinator.address()));
     var named = new ArrayList<Footprint>();
@@ -95,7 +66,7 @@ final class OpOrders {
 
   ClientAnswer repeat(Repeat order) {
     var first =
-        topOf(order.first()).stream()
+        blocks.topOf(order.first()).stream()
             .flatMap(top -> top.runs().stream())
             .filter(run -> order.xts().contains(run.xt()))
             .toList();
@@ -130,8 +101,8 @@ final class OpOrders {
         order.attributes().depositCount(),
         (payload, receipts) -> {
           var shown =
-              first.isEmpty() ? evidence.withoutTop(payload) : evidenceOf(payload, receipts);
-          if (!isTooLarge(payload, shown)) {
+              first.isEmpty() ? evidence.withoutTop(payload) : blocks.evidenceOf(payload, receipts);
+          if (!BlockReader.isTooLarge(payload, shown)) {
             return new Built(BlockBuilder.block(payload, shown), List.of());
           }
           return pool.isEmpty()
@@ -183,7 +154,7 @@ final class OpOrders {
       return next.apply(payload, List.of());
     }
     var receipts = client.receipts(payload);
-    var runs = topOf(payload, receipts, start).map(ExecutedTop::runs).orElse(List.of());
+    var runs = blocks.topOf(payload, receipts, start).map(ExecutedTop::runs).orElse(List.of());
     if (runs.size() != first.size()) {
       return new Failed(
           "the coordinator cannot open the mailbox in block " + payload.header().ref());
@@ -234,43 +205,7 @@ final class OpOrders {
   private List<Bytes> poolOf(L2Block block) {
     var all = BlockBuilder.payload(block).block().transactions();
     return all.subList(
-        topOf(block).map(ExecutedTop::end).orElseGet(() -> Deposit.countIn(all)), all.size());
-  }
-
-  private Optional<ExecutedTop> topOf(L2Block block) {
-    return topOf(BlockBuilder.payload(block), block.evidence().receipts());
-  }
-
-  private Optional<ExecutedTop> topOf(Payload block, List<Bytes> receipts) {
-    return topOf(block, receipts, Deposit.countIn(block.block().transactions()));
-  }
-
-  private Optional<ExecutedTop> topOf(Payload block, List<Bytes> receipts, int start) {
-    var decoded = receipts.stream().map(BlockBuilder::receipt).toList();
-    return ExecutedTop.read(
-        coordinator.chain(), coordinator.mailbox(), block.block().transactions(), decoded, start);
-  }
-
-  /** Shows the receipts up to the mailbox's last event, and the roots that these have changed. */
-  private BlockEvidence evidenceOf(Payload block, List<Bytes> receipts) {
-    var peers = new TreeSet<ChainId>();
-    var end = 0;
-    for (var i = 0; i < receipts.size(); i++) {
-      var receipt = BlockBuilder.receipt(receipts.get(i));
-      for (var event :
-          ExecutedTop.eventsOf(coordinator.chain(), coordinator.mailbox(), receipt).toList()) {
-        end = i + 1;
-        peers.addAll(event.peers());
-      }
-    }
-    // Anybody can make the bloom filter show a begin that is not there.
-    return end == 0
-        ? evidence.withoutTop(block)
-        : evidence.withTop(block, receipts, end, MailboxLayout.provenSlots(peers));
-  }
-
-  private static boolean isTooLarge(Payload block, BlockEvidence shown) {
-    return !shown.receipts().isEmpty()
-        && shown.sizeWith(block.block().encoded(), block.requests()) > BlockLimits.MAX_BYTES;
+        blocks.topOf(block).map(ExecutedTop::end).orElseGet(() -> Deposit.countIn(all)),
+        all.size());
   }
 }

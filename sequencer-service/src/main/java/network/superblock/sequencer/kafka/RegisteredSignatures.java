@@ -6,6 +6,7 @@ import network.superblock.ethereum.Address;
 import network.superblock.ethereum.Bytes;
 import network.superblock.ethereum.ChainId;
 import network.superblock.ethereum.Hash32;
+import network.superblock.ethereum.block.BlockRef;
 import network.superblock.messages.Sender;
 import network.superblock.messages.envelope.KeyRing;
 import network.superblock.messages.envelope.VoteSignatures;
@@ -14,7 +15,7 @@ import network.superblock.protocol.NetworkId;
 import network.superblock.protocol.XtId;
 import network.superblock.protocol.message.Bundle;
 import network.superblock.protocol.message.CommitProof;
-import network.superblock.protocol.message.L2Block;
+import network.superblock.protocol.message.HeadSignature;
 import network.superblock.protocol.sequencer.SequencerSignatures;
 import network.superblock.protocol.superblock.HeadDomain;
 import network.superblock.service.lifecycle.UnavailableException;
@@ -40,8 +41,8 @@ public final class RegisteredSignatures implements SequencerSignatures {
   }
 
   @Override
-  public boolean isSignedHead(L2Block block) {
-    return isKeyOf(block.chain(), heads.signerOf(block));
+  public boolean isHeadOf(ChainId chain, BlockRef block, HeadSignature head) {
+    return isKeyOf(chain, heads.signerOf(chain, block, head));
   }
 
   /**

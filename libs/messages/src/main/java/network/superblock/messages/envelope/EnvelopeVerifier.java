@@ -13,9 +13,9 @@ import network.superblock.messages.envelope.Verification.Fault;
 import network.superblock.messages.envelope.Verification.Refused;
 import network.superblock.messages.envelope.Verification.Verified;
 import network.superblock.protocol.NetworkId;
+import network.superblock.protocol.message.L2Block;
 import network.superblock.protocol.message.SignedVote;
 import network.superblock.protocol.message.Vote;
-import network.superblock.protocol.message.L2Block;
 import network.superblock.protocol.superblock.HeadDomain;
 
 /**

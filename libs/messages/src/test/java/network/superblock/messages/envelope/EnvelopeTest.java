@@ -22,6 +22,7 @@ import java.util.List;
 import java.util.stream.Stream;
 import network.superblock.ethereum.Bytes;
 import network.superblock.ethereum.Hash32;
+import network.superblock.ethereum.signature.SigningKey;
 import network.superblock.messages.MessageType;
 import network.superblock.messages.RecordKey;
 import network.superblock.messages.Role;
@@ -31,10 +32,11 @@ import network.superblock.messages.envelope.Verification.Fault;
 import network.superblock.messages.envelope.Verification.Refused;
 import network.superblock.messages.envelope.Verification.Verified;
 import network.superblock.protocol.NetworkId;
+import network.superblock.protocol.mailbox.Digests;
 import network.superblock.protocol.message.HeadSignature;
 import network.superblock.protocol.message.L2Block;
-import network.superblock.protocol.message.ProtocolMessage;
 import network.superblock.protocol.message.SlotRecord.RequestSeal;
+import network.superblock.protocol.message.Vote;
 import network.superblock.protocol.superblock.HeadDomain;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -48,7 +50,7 @@ class EnvelopeTest {
   private final EnvelopeSigner sequencerA = new EnvelopeSigner(NETWORK, SEQUENCER_A, KEY_A);
   private final EnvelopeSigner slotService = new EnvelopeSigner(NETWORK, SLOT_SERVICE, SLOT_KEY);
 
-  private final ProtocolMessage vote = Samples.named("vote-commit");
+  private final Vote vote = signedBy(KEY_A, (Vote) Samples.named("vote-commit"));
 
   static Stream<String> names() {
     return Samples.all().keySet().stream();
@@ -59,7 +61,12 @@ class EnvelopeTest {
   @MethodSource("names")
   void believesAMessageWhereItsSenderMayWriteIt(String name) {
     var sample = Samples.named(name);
-    var message = sample instanceof L2Block block ? HEADS.sign(block, Hash32.ZERO, KEY_A) : sample;
+    var message =
+        switch (sample) {
+          case L2Block block -> HEADS.sign(block, Hash32.ZERO, KEY_A);
+          case Vote cast -> signedBy(KEY_A, cast);
+          default -> sample;
+        };
     var places = 0;
     for (var topic : Topic.values()) {
       var term = topic.hasTerms() ? TERM : NO_TERM;
@@ -136,6 +143,37 @@ class EnvelopeTest {
             block.withHead(new HeadSignature(2, Hash32.ZERO, highS)))) {
       assertRefused(sequencerA.sign(Topic.BLOCK, bad), Fault.BAD_HEAD_SIGNATURE);
     }
+  }
+
+  @Test
+  void signsAVoteThatHasNoSignatureYet() {
+    var unsigned = vote.with(((Vote.Ballot.Commit) vote.ballot()).signed(Bytes.EMPTY));
+
+    assertThat(VERIFIER.verify(sequencerA.sign(Topic.VOTE, unsigned)))
+        .isEqualTo(new Verified(vote, SEQUENCER_A, NO_TERM));
+  }
+
+  /** A partner would refuse the commit, and the voter would have split the xT. */
+  @Test
+  void refusesAVoteWhoseOwnSignatureWouldNotProveIt() {
+    var ballot = (Vote.Ballot.Commit) vote.ballot();
+    for (var bad :
+        List.of(
+            signedBy(KEY_B, vote),
+            signedBy(ROTATED_KEY_A, vote),
+            vote.with(new VoteSignatures(new NetworkId("other")).sign(vote, ballot, KEY_A)),
+            vote.with(
+                new Vote.Ballot.Commit(
+                    ballot.candidate(), Digests.NONE, ballot.bundle(), ballot.signature())),
+            vote.with(ballot.signed(Bytes.of((byte) 1))))) {
+      assertRefused(sequencerA.sign(Topic.VOTE, bad), Fault.BAD_SIGNATURE);
+    }
+  }
+
+  private static Vote signedBy(SigningKey key, Vote vote) {
+    return vote.ballot() instanceof Vote.Ballot.Commit ballot
+        ? vote.with(new VoteSignatures(NETWORK).sign(vote, ballot, key))
+        : vote;
   }
 
   @Test

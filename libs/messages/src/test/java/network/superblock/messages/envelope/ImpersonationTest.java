@@ -31,6 +31,7 @@ import network.superblock.messages.envelope.Verification.Fault;
 import network.superblock.messages.envelope.Verification.Verified;
 import network.superblock.protocol.message.ProtocolMessage;
 import network.superblock.protocol.message.SlotRecord.LeaderClaim;
+import network.superblock.protocol.message.Vote;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -80,7 +81,10 @@ class ImpersonationTest {
 
   @Test
   void believesEitherKeyWhileOneIsRotated() {
-    var rotated = new EnvelopeSigner(NETWORK, SEQUENCER_A, ROTATED_KEY_A).sign(Topic.VOTE, vote);
+    var signed = (Vote) vote;
+    var unsigned = signed.with(((Vote.Ballot.Commit) signed.ballot()).signed(Bytes.EMPTY));
+    var rotated =
+        new EnvelopeSigner(NETWORK, SEQUENCER_A, ROTATED_KEY_A).sign(Topic.VOTE, unsigned);
     assertThat(VERIFIER.verify(rotated)).isInstanceOf(Verified.class);
     assertThat(VERIFIER.verify(sequencerA.sign(Topic.VOTE, vote))).isInstanceOf(Verified.class);
   }

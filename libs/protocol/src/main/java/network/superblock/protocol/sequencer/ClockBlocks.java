@@ -49,7 +49,7 @@ final class ClockBlocks implements RollupBlocks {
   private final NextBlock next;
   private final BlockProduction production;
   private final BlockOutbox outbox;
-  private final ForeignHead foreign;
+  private final HeadInquiry foreign;
 
   private boolean isJoined;
 
@@ -75,7 +75,7 @@ final class ClockBlocks implements RollupBlocks {
     this.next = new NextBlock(head, timestamp, Duration.ZERO);
     this.production = new BlockProduction(rules, next);
     this.outbox = new BlockOutbox(head);
-    this.foreign = new ForeignHead(rules, topics, alerts);
+    this.foreign = new HeadInquiry(rules, topics, alerts);
     this.floor = head.number();
   }
 

@@ -6,6 +6,7 @@ import java.util.TreeMap;
 import network.superblock.ethereum.BlockNumber;
 import network.superblock.ethereum.Hash32;
 import network.superblock.ethereum.block.BlockRef;
+import network.superblock.protocol.message.HeadSignature;
 import network.superblock.protocol.message.L2Block;
 
 /**
@@ -50,6 +51,11 @@ final class SentHeads {
     if (block.head().rewinds() >= rewinds) {
       note(block);
     }
+  }
+
+  /** Takes the count of a head that the rollup has signed. Its own records may be gone. */
+  void countFrom(HeadSignature signed) {
+    rewinds = Math.max(rewinds, signed.rewinds());
   }
 
   /** Notes a block that goes out now, and returns it with its count of rewinds. */

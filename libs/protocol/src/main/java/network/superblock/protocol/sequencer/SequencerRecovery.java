@@ -7,6 +7,7 @@ import network.superblock.ethereum.ChainId;
 import network.superblock.protocol.Term;
 import network.superblock.protocol.message.CandidateBlock;
 import network.superblock.protocol.message.L2Block;
+import network.superblock.protocol.message.RollupLedger;
 import network.superblock.protocol.message.SlotOpening;
 import network.superblock.protocol.message.SlotRecord;
 import network.superblock.protocol.message.SlotRecord.Decided;
@@ -31,6 +32,7 @@ import network.superblock.protocol.sequencer.SequencerInput.OwnRecordRead;
 final class SequencerRecovery {
 
   private final ChainId chain;
+  private final SequencerSignatures signatures;
   private final RollupBlocks blocks;
   private final OutstandingXts outstanding;
   private final Consumer<SequencerEffect> effects;
@@ -45,6 +47,7 @@ final class SequencerRecovery {
       OutstandingXts outstanding,
       Consumer<SequencerEffect> effects) {
     this.chain = rules.chain();
+    this.signatures = rules.signatures();
     this.blocks = blocks;
     this.outstanding = outstanding;
     this.effects = effects;
@@ -126,6 +129,11 @@ final class SequencerRecovery {
     if (!wasReading || !election.isHeld()) {
       return Optional.empty();
     }
+    opening
+        .map(slot -> slot.ledger().rollups().get(chain))
+        .map(RollupLedger::head)
+        .filter(head -> signatures.isHeadOf(chain, head.ref(), head.signature()))
+        .ifPresent(head -> blocks.outbox().history().countFrom(head.signature()));
     opening.flatMap(slot -> slot.headOf(chain)).ifPresent(blocks::join);
     return Optional.of(new Recovered(opening, opening.flatMap(slot -> votes.running(slot.slot()))));
   }

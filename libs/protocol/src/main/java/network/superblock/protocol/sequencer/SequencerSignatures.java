@@ -3,6 +3,8 @@ package network.superblock.protocol.sequencer;
 import network.superblock.ethereum.Bytes;
 import network.superblock.ethereum.ChainId;
 import network.superblock.ethereum.Hash32;
+import network.superblock.ethereum.block.BlockRef;
+import network.superblock.protocol.message.HeadSignature;
 import network.superblock.protocol.message.L2Block;
 import network.superblock.protocol.message.SignedVote;
 
@@ -15,6 +17,10 @@ public interface SequencerSignatures {
   /** Says whether the chain's sequencer has signed a {@link SignedVote#statement statement}. */
   boolean isVoteOf(ChainId chain, Hash32 statement, Bytes signature);
 
-  /** Says whether the sequencer of the block's chain has signed the block as its head. */
-  boolean isSignedHead(L2Block block);
+  /** Says whether the chain's sequencer has signed the block as its head. */
+  boolean isHeadOf(ChainId chain, BlockRef block, HeadSignature head);
+
+  default boolean isSignedHead(L2Block block) {
+    return isHeadOf(block.chain(), block.ref(), block.head());
+  }
 }

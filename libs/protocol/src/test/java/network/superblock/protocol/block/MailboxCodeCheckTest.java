@@ -27,12 +27,12 @@ class MailboxCodeCheckTest {
   }
 
   @Test
-  void otherCodeIsRejectedAndTheRollupKeepsItsChain() {
+  void otherCodeIsRejectedAndBreaksNoXt() {
     assertThat(check.check(scenario.expected(), scenario.block.seal()))
         .isInstanceOfSatisfying(
             BlockValidity.Invalid.class,
             invalid -> assertThat(invalid.fault()).isEqualTo(BlockFault.WRONG_MAILBOX_CODE));
-    assertThat(BlockFault.costsTheBlock("wrong_mailbox_code")).isFalse();
+    assertThat(BlockFault.WRONG_MAILBOX_CODE.breaksAnXt()).isFalse();
   }
 
   @Test

@@ -4,6 +4,7 @@ import network.superblock.ethereum.Bytes;
 import network.superblock.ethereum.ChainId;
 import network.superblock.ethereum.Hash32;
 import network.superblock.ethereum.abi.AbiWord;
+import network.superblock.ethereum.block.BlockRef;
 import network.superblock.protocol.message.Decision.CountedVote;
 import network.superblock.protocol.message.HeadSignature;
 import network.superblock.protocol.message.L2Block;
@@ -31,8 +32,8 @@ final class TestSignatures implements SequencerSignatures {
   }
 
   @Override
-  public boolean isSignedHead(L2Block block) {
-    return block.head().signature().equals(signature(block.chain(), block.hash()));
+  public boolean isHeadOf(ChainId chain, BlockRef block, HeadSignature head) {
+    return head.signature().equals(signature(chain, block.hash()));
   }
 
   private static Bytes signature(ChainId signer, Hash32 signed) {

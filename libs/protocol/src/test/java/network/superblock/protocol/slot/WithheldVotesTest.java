@@ -20,9 +20,9 @@ import network.superblock.protocol.InstanceId;
 import network.superblock.protocol.message.Decision;
 import network.superblock.protocol.message.IdleReport;
 import network.superblock.protocol.message.SlotRecord;
+import network.superblock.protocol.message.TransactionRequest;
 import network.superblock.protocol.message.XtOffer;
 import network.superblock.protocol.message.XtRequest;
-import network.superblock.protocol.message.XtRequest.TransactionRequest;
 import network.superblock.protocol.scp.LegBudget;
 import org.junit.jupiter.api.Test;
 

@@ -5,6 +5,8 @@ import java.util.Set;
 import network.superblock.ethereum.Bytes;
 import network.superblock.ethereum.ChainId;
 import network.superblock.ethereum.Hash32;
+import network.superblock.ethereum.block.BlockRef;
+import network.superblock.protocol.message.HeadSignature;
 import network.superblock.protocol.message.L2Block;
 import network.superblock.protocol.message.SignedVote;
 import network.superblock.protocol.message.Vote;
@@ -39,7 +41,7 @@ public final class SimulatedSignatures implements SequencerSignatures {
   }
 
   @Override
-  public boolean isSignedHead(L2Block block) {
-    return heads.contains(new Said(block.chain(), block.hash()));
+  public boolean isHeadOf(ChainId chain, BlockRef block, HeadSignature head) {
+    return heads.contains(new Said(chain, block.hash()));
   }
 }

@@ -131,6 +131,9 @@ final class DishonestPublisher {
   SequencerBrain deceiving(ChainId chain, SequencerBrain brain) {
     // The ledger's timestamp says how far back a new process reads its own blocks.
     var hidesHistory = lies.contains(Lie.LEDGER) && dice.chance(0.5);
+    if (hidesHistory) {
+      world.invariants().expectLostHistory(chain);
+    }
     return new SequencerBrain() {
       @Override
       public List<SequencerEffect> on(SequencerInput input, Instant now) {

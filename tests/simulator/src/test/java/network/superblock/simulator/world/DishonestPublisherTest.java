@@ -10,7 +10,8 @@ import java.util.stream.LongStream;
 import network.superblock.ethereum.Bytes;
 import network.superblock.ethereum.ChainId;
 import network.superblock.ethereum.Hash32;
-import network.superblock.protocol.message.L2Block;
+import network.superblock.ethereum.block.BlockRef;
+import network.superblock.protocol.message.HeadSignature;
 import network.superblock.protocol.sequencer.SequencerAlert;
 import network.superblock.protocol.sequencer.SequencerSignatures;
 import network.superblock.simulator.Parts;
@@ -59,7 +60,7 @@ class DishonestPublisherTest {
               }
 
               @Override
-              public boolean isSignedHead(L2Block block) {
+              public boolean isHeadOf(ChainId chain, BlockRef block, HeadSignature head) {
                 return true;
               }
             });

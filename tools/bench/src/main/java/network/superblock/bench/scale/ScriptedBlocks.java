@@ -129,7 +129,7 @@ final class ScriptedBlocks {
             RlpString.of(1),
             RlpString.of(0),
             RlpString.of(rootOf(proofs.getFirst().nodes())),
-            RlpString.of(Hash32.ZERO));
+            RlpString.of(MailboxContract.codeHash(Accounts.owner().address())));
     var key = keyOf(mailbox.bytes());
     var state = new TreeMap<>(Map.of(key, account.encoded()));
     return new BlockEvidence(receipts, PatriciaTrie.proof(state, key), proofs);

@@ -14,7 +14,7 @@ import network.superblock.protocol.message.ProtocolMessage;
  * A block that the publisher calls the rollup's last accepted one, although the client lacks it and
  * the sequencer does not remember sending it. It must prove itself. See docs/protocol.md, Q1.
  */
-final class ForeignHead {
+final class HeadInquiry {
 
   private static final Duration BETWEEN_REQUESTS = Duration.ofSeconds(1);
 
@@ -30,7 +30,7 @@ final class ForeignHead {
   private Instant askAt = Instant.MIN;
   private boolean isReported;
 
-  ForeignHead(
+  HeadInquiry(
       SequencerRules rules, Consumer<ProtocolMessage> topics, Consumer<SequencerAlert> alerts) {
     this.rules = rules;
     this.topics = topics;

@@ -1,0 +1,93 @@
+package network.superblock.sequencer.building;
+
+import java.util.List;
+import java.util.Optional;
+import java.util.TreeSet;
+import network.superblock.clients.execution.ExecutionClient;
+import network.superblock.clients.execution.Payload;
+import network.superblock.ethereum.Bytes;
+import network.superblock.ethereum.ChainId;
+import network.superblock.ethereum.jsonrpc.JsonRpcException;
+import network.superblock.ethereum.transaction.Deposit;
+import network.superblock.protocol.block.BlockLimits;
+import network.superblock.protocol.mailbox.MailboxEvent;
+import network.superblock.protocol.mailbox.MailboxLayout;
+import network.superblock.protocol.message.BlockEvidence;
+import network.superblock.protocol.message.L2Block;
+import network.superblock.protocol.sequencer.ClientAnswer;
+import network.superblock.protocol.sequencer.ClientAnswer.BlockRead;
+import network.superblock.protocol.sequencer.ExecutedTop;
+
+/** Finds the xTs in a block that this process has not built. Every call waits for the client. */
+final class BlockReader {
+
+  private final ExecutionClient client;
+  private final CoordinatorAccount coordinator;
+  private final EvidenceReader evidence;
+
+  BlockReader(ExecutionClient client, CoordinatorAccount coordinator) {
+    this.client = client;
+    this.coordinator = coordinator;
+    this.evidence = new EvidenceReader(client, coordinator.mailbox());
+  }
+
+  /** Returns an adopted block with its xTs and their evidence. */
+  ClientAnswer read(Payload block) {
+    if (!block.header().mayHaveLog(coordinator.mailbox(), MailboxEvent.BEGUN)) {
+      return new BlockRead(BlockBuilder.block(block, evidence.withoutTop(block)));
+    }
+    var receipts = client.receipts(block);
+    var xts =
+        topOf(block, receipts).filter(ExecutedTop::hasSucceeded).stream()
+            .flatMap(top -> top.runs().stream())
+            .map(ExecutedTop.Run::xt)
+            .toList();
+    BlockEvidence shown;
+    try {
+      shown = evidenceOf(block, receipts);
+    } catch (JsonRpcException _) {
+      // The client has forgotten the state of an old block, but it keeps the receipts.
+      shown = new BlockEvidence(receipts, List.of(), List.of());
+    }
+    return new BlockRead(
+        BlockBuilder.block(block, isTooLarge(block, shown) ? evidence.withoutTop(block) : shown),
+        xts);
+  }
+
+  Optional<ExecutedTop> topOf(L2Block block) {
+    return topOf(BlockBuilder.payload(block), block.evidence().receipts());
+  }
+
+  Optional<ExecutedTop> topOf(Payload block, List<Bytes> receipts) {
+    return topOf(block, receipts, Deposit.countIn(block.block().transactions()));
+  }
+
+  Optional<ExecutedTop> topOf(Payload block, List<Bytes> receipts, int start) {
+    var decoded = receipts.stream().map(BlockBuilder::receipt).toList();
+    return ExecutedTop.read(
+        coordinator.chain(), coordinator.mailbox(), block.block().transactions(), decoded, start);
+  }
+
+  /** Shows the receipts up to the mailbox's last event, and the roots that these have changed. */
+  BlockEvidence evidenceOf(Payload block, List<Bytes> receipts) {
+    var peers = new TreeSet<ChainId>();
+    var end = 0;
+    for (var i = 0; i < receipts.size(); i++) {
+      var receipt = BlockBuilder.receipt(receipts.get(i));
+      for (var event :
+          ExecutedTop.eventsOf(coordinator.chain(), coordinator.mailbox(), receipt).toList()) {
+        end = i + 1;
+        peers.addAll(event.peers());
+      }
+    }
+    // Anybody can make the bloom filter show a begin that is not there.
+    return end == 0
+        ? evidence.withoutTop(block)
+        : evidence.withTop(block, receipts, end, MailboxLayout.provenSlots(peers));
+  }
+
+  static boolean isTooLarge(Payload block, BlockEvidence shown) {
+    return !shown.receipts().isEmpty()
+        && shown.sizeWith(block.block().encoded(), block.requests()) > BlockLimits.MAX_BYTES;
+  }
+}
