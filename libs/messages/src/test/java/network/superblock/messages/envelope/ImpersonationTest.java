@@ -86,7 +86,7 @@ class ImpersonationTest {
     var rotated =
         new EnvelopeSigner(NETWORK, SEQUENCER_A, ROTATED_KEY_A).sign(Topic.VOTE, unsigned);
     assertThat(VERIFIER.verify(rotated)).isInstanceOf(Verified.class);
-    assertThat(VERIFIER.verify(sequencerA.sign(Topic.VOTE, vote))).isInstanceOf(Verified.class);
+    assertThat(VERIFIER.verify(sequencerA.sign(Topic.VOTE, unsigned))).isInstanceOf(Verified.class);
   }
 
   @Test
