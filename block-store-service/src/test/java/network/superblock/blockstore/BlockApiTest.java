@@ -190,7 +190,9 @@ class BlockApiTest {
     assertThat(raw("/v3/api-docs")).contains("/api/v1/chains/{chainId}/blocks/{block}");
     assertThat(raw("/actuator/health/readiness")).contains("\"status\":\"UP\"", "postgres");
     assertThat(raw("/actuator/health")).contains("verifyingClients", "NOT_CONFIGURED");
-    assertThat(raw("/actuator/prometheus")).contains("superblock_block_validation_seconds");
+    assertThat(raw("/actuator/prometheus"))
+        .contains("superblock_block_validation_seconds")
+        .containsPattern("superblock_inbox_step_seconds_sum\\{inbox=\"blocks\"");
   }
 
   /** The copied records hold the legs of undecided xTs. */

@@ -35,7 +35,8 @@ public final class Inboxes {
     return inbox;
   }
 
-  private <E> Inbox.BatchConsumer<E> measured(InboxOptions options, Inbox.BatchConsumer<E> step) {
+  /** Times the steps of an inbox whose owner deals with its failure. */
+  public <E> Inbox.BatchConsumer<E> measured(InboxOptions options, Inbox.BatchConsumer<E> step) {
     var duration =
         Timer.builder("superblock.inbox.step")
             .tag("inbox", options.name())

@@ -12,6 +12,7 @@ import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.TimeUnit;
 import network.superblock.service.http.NewEventSignal;
+import network.superblock.service.inbox.Inboxes;
 import network.superblock.service.lifecycle.BackOff;
 import network.superblock.service.lifecycle.Failures;
 import network.superblock.service.lifecycle.Outage;
@@ -55,6 +56,7 @@ public final class LeaderElection implements ServiceTask {
   private final ObjectProvider<LeaderLoop<?>> loops;
   private final NewEventSignal news;
   private final InstantSource clock;
+  private final Inboxes inboxes;
   private final ServiceStop serviceStop;
   private final OutageLog outage = new OutageLog(log, "this replica works again");
   private final CountDownLatch atWork = new CountDownLatch(1);
@@ -66,11 +68,13 @@ public final class LeaderElection implements ServiceTask {
       ObjectProvider<LeaderLoop<?>> loops,
       NewEventSignal news,
       InstantSource clock,
+      Inboxes inboxes,
       ServiceStop serviceStop) {
     this.connections = connections instanceof ConnectionPool pool ? pool.unwrap() : connections;
     this.loops = loops;
     this.news = news;
     this.clock = clock;
+    this.inboxes = inboxes;
     this.serviceStop = serviceStop;
   }
 
@@ -135,7 +139,7 @@ public final class LeaderElection implements ServiceTask {
 
   private Throwable lead(LockSession session) throws InterruptedException {
     var loop = loops.getObject();
-    loop.start(clock);
+    loop.start(clock, inboxes);
     leader = loop;
     try {
       loop.inbox().ended().thenAccept(failure -> failure.ifPresent(session.failures::add));

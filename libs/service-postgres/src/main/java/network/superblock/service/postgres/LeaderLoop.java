@@ -9,6 +9,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import network.superblock.service.inbox.Inbox;
 import network.superblock.service.inbox.InboxOptions;
+import network.superblock.service.inbox.Inboxes;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -56,7 +57,8 @@ public abstract class LeaderLoop<E> {
     }
   }
 
-  final void start(InstantSource clock) {
+  final void start(InstantSource clock, Inboxes inboxes) {
+    var measured = inboxes.measured(options, this::step);
     // Closing skips the waiting inputs, because the next leader reads them again.
     inbox =
         Inbox.start(
@@ -64,7 +66,7 @@ public abstract class LeaderLoop<E> {
             clock,
             inputs -> {
               if (!closed) {
-                step(inputs);
+                measured.accept(inputs);
               }
             });
   }
