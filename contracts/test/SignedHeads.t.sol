@@ -38,7 +38,9 @@ contract SignedHeadsTest is SignedHeads {
         if (field == 7) (heads[0].r, heads[0].vs) = (0, 0);
         SuperblockSettlement.Publication memory next = publication(heads, 5);
 
-        vm.expectRevert(abi.encodeWithSelector(SuperblockSettlement.HeadNotSigned.selector, heads[0].chainId, heads[0].number));
+        vm.expectRevert(
+            abi.encodeWithSelector(SuperblockSettlement.HeadNotSigned.selector, heads[0].chainId, heads[0].number)
+        );
         settlement.publish(next.header, heads);
     }
 
@@ -53,7 +55,8 @@ contract SignedHeadsTest is SignedHeads {
     }
 
     function test_RefusesTheHeadsOfAnotherNetwork() external {
-        SuperblockSettlement other = new SuperblockSettlement(address(this), address(this), "genesis", registry, "other");
+        SuperblockSettlement other =
+            new SuperblockSettlement(address(this), address(this), "genesis", registry, "other");
         SuperblockSettlement.Publication memory next = publication(2, 5);
 
         vm.expectPartialRevert(SuperblockSettlement.HeadNotSigned.selector);
@@ -61,7 +64,7 @@ contract SignedHeadsTest is SignedHeads {
     }
 
     /// @dev The rollup rotates its key, returns to an old one, leaves or comes back, and any time passes.
-    function testFuzz_NothingThatARollupDoesStopsTheOthers(uint8[6] calldata moves, uint24[6] calldata pauses) external {
+    function testFuzz_NoRollupStopsTheOthers(uint8[6] calldata moves, uint24[6] calldata pauses) external {
         SuperblockSettlement.Publication memory next = publication(2, 5);
         for (uint256 i = 0; i < moves.length; i++) {
             uint256 key = 1 + moves[i] % 4;
