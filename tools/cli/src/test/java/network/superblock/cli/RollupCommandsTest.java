@@ -25,6 +25,7 @@ import network.superblock.embedded.ethereum.Mining;
 import network.superblock.embedded.ethereum.NodeOptions;
 import network.superblock.ethereum.Address;
 import network.superblock.ethereum.ChainId;
+import network.superblock.ethereum.abi.AbiWord;
 import network.superblock.ethereum.signature.SigningKey;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.AutoClose;
@@ -142,8 +143,12 @@ class RollupCommandsTest {
   @Test
   void theOwnerAdmitsNoForgedMailboxAndNoUnfinalizedAnchor() throws IOException {
     assertThat(admit("op_stack --anchor 5", OWNER).err()).contains("the finalized block 0");
-    assertThat(admit("own_clock", STRANGER).out())
-        .contains("the registry's owner " + OWNER.address());
+    assertThat(admit("own_clock", STRANGER).err()).contains("names the key of " + OWNER.address());
+    // The first storage slot holds the registry's owner, which is now a multisig.
+    var multisig = AbiWord.of(STRANGER.address()).toString();
+    var _ = l1.call("anvil_setStorageAt", registry.toString(), "0x0", multisig);
+    assertThat(admit("own_clock", OWNER).out())
+        .contains("the registry's owner " + STRANGER.address());
     assertThat(directory.resolve("admit-7.safe.json")).content().contains("register the rollup 7");
     var _ = l2.call("anvil_setCode", MAILBOX.toString(), "0x00");
     assertThat(admit("own_clock", OWNER).err()).contains("is not the network's mailbox");

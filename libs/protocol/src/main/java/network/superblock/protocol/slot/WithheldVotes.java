@@ -37,7 +37,7 @@ final class WithheldVotes {
   private static final int OFTEN = 3 * PENALTY;
   private static final int MOST = 5 * PENALTY;
 
-  /** The rollup then wastes an eighth of its partners' time at most. */
+  /** The rollup then wastes about an eighth of its partners' time. */
   private static final int PAUSE_IN_TIMERS = 7;
 
   /** A score is forgotten after this many SCP timers without a withheld vote: two minutes. */

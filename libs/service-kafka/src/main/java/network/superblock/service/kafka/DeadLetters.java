@@ -90,7 +90,7 @@ final class DeadLetters implements AutoCloseable {
     if (allowance.isUsedUp(now)) {
       return false;
     }
-    long size = record.serializedKeySize() + record.serializedValueSize();
+    var size = (long) record.serializedKeySize() + record.serializedValueSize();
     for (var header : record.headers()) {
       size += header.key().length() + (header.value() == null ? 0 : header.value().length);
     }

@@ -1,0 +1,66 @@
+package network.superblock.simulator.world;
+
+import static network.superblock.simulator.world.Scene.A;
+import static network.superblock.simulator.world.Scene.B;
+import static network.superblock.simulator.world.Scene.C;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import network.superblock.ethereum.ChainId;
+import network.superblock.protocol.message.Decision.Abort;
+import network.superblock.protocol.message.Decision.AbortReason;
+import network.superblock.protocol.message.SlotRecord.Decided;
+import network.superblock.simulator.Parts;
+import network.superblock.simulator.Plan;
+import network.superblock.simulator.world.Liar.Lie;
+import org.junit.jupiter.api.Test;
+
+/** See docs/protocol.md, "Withheld votes". Every run also checks all invariants. */
+class SilentRollupTest {
+
+  /**
+   * The last two slots in which the rollup is silent. The leader needs the time before to learn.
+   */
+  private static final Duration MEASURED = Duration.ofSeconds(24);
+
+  @Test
+  void aRollupThatNeverVotesLeavesItsPartnerMostOfItsTimeAndRecovers() {
+    var world = new World(Plan.quiet(1, 3), Parts.SOUND, Settings.SHIPPED);
+    var clock = world.stage().clock();
+    var end = world.endOfFaults();
+    world.xts().trustAllSigners();
+    clock.at(
+        end.minusSeconds(42), () -> world.liars().lie(world.rollups().getFirst(), Lie.NO_VOTE));
+    for (var at = end.minusSeconds(40); at.isBefore(end); at = at.plusSeconds(1)) {
+      clock.at(at, () -> submit(world, A));
+      clock.at(at, () -> submit(world, C));
+    }
+    var decisions = new ArrayList<Decided>();
+    world
+        .stage()
+        .topics()
+        .slot()
+        .watch(entry -> {
+          if (entry.record() instanceof Decided decided
+              && !world.isCalm()
+              && clock.now().isAfter(end.minus(MEASURED))) {
+            decisions.add(decided);
+          }
+        });
+
+    world.run();
+
+    assertThat(decisions)
+        .filteredOn(each -> each.decision() instanceof Abort(AbortReason.TimedOut _, _))
+        .hasSizeLessThanOrEqualTo(2);
+    assertThat(decisions).filteredOn(each -> each.decision().isCommit()).hasSizeGreaterThan(12);
+    assertThat(world.xts().statuses().values()).allMatch(FinalChecks::isSettled);
+  }
+
+  private static void submit(World world, ChainId partner) {
+    var xt = world.users().request(XtKind.PING_PONG, List.of(partner, B));
+    world.users().submit(xt, Duration.ofMinutes(5));
+  }
+}
