@@ -94,6 +94,13 @@ class OpModesTest {
     assertThat(sequencer.get("/actuator/health/progress").path("status").asString())
         .isEqualTo("UP");
     sequencer.awaitMetric("superblock_sequencer_block_delay_seconds_count\\S* [1-9]");
+    await()
+        .atMost(PATIENCE)
+        .ignoreExceptions()
+        .untilAsserted(() ->
+            assertThat(sequencer.call("eth_getBlockByNumber", "safe", false).at("/result/hash"))
+                .as("op-node's safe block")
+                .isEqualTo(rollup.client().read("eth_getBlockByNumber", "safe", false).get("hash")));
   }
 
   @Test
