@@ -100,7 +100,8 @@ class OpModesTest {
         .untilAsserted(() ->
             assertThat(sequencer.call("eth_getBlockByNumber", "safe", false).at("/result/hash"))
                 .as("op-node's safe block")
-                .isEqualTo(rollup.client().read("eth_getBlockByNumber", "safe", false).get("hash")));
+                .isEqualTo(
+                    rollup.client().read("eth_getBlockByNumber", "safe", false).get("hash")));
   }
 
   @Test
