@@ -2,6 +2,7 @@ package network.superblock.contracts;
 
 import static network.superblock.contracts.ContractArtifact.SETTLEMENT;
 
+import java.math.BigInteger;
 import java.util.List;
 import java.util.Optional;
 import network.superblock.ethereum.BlockNumber;
@@ -33,10 +34,11 @@ public record HeadSettled(SuperblockNumber superblock, ChainId chain, BlockRef b
       return Optional.empty();
     }
     var v = new AbiValues(log);
+    var superblock = v.superblockNumber();
+    var chain = v.chainId();
+    // A sequencer's key can sign any 64 bits, and such a head must not stop the reader.
+    var number = v.integer().min(BigInteger.valueOf(Long.MAX_VALUE)).longValueExact();
     return Optional.of(
-        new HeadSettled(
-            v.superblockNumber(),
-            v.chainId(),
-            new BlockRef(new BlockNumber(v.number()), v.word())));
+        new HeadSettled(superblock, chain, new BlockRef(new BlockNumber(number), v.word())));
   }
 }
