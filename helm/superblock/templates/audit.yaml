@@ -16,6 +16,7 @@ kind: Deployment
 {{ $metadata }}
 spec:
   replicas: {{ min 1 (int $cli.replicas) }}
+  strategy: { type: RollingUpdate, rollingUpdate: { maxUnavailable: 0, maxSurge: 1 } }
   selector: { matchLabels: {{ toJson $selector }} }
   template:
     metadata:

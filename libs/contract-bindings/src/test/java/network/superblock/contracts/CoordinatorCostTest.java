@@ -88,7 +88,10 @@ class CoordinatorCostTest {
           var predicted = CoordinatorCost.beginGas(count, inbox);
           var input = MailboxContract.begin(CHAIN.nextBlock(), new XtId(ONES), partners, inbox);
           softly.assertThat(InboxLimits.allow(inbox)).isTrue();
-          softly.assertThat(begin(partners, inbox)).isBetween(predicted * 7 / 10, predicted);
+          // Long labels cost EIP-7623's floor, which hides what further partners cost.
+          var close =
+              inbox.isEmpty() ? predicted * 9 / 10 : CoordinatorCost.beginGas(1, inbox) * 7 / 10;
+          softly.assertThat(begin(partners, inbox)).isBetween(close, predicted);
           softly
               .assertThat(2 * predicted + CoordinatorCost.NEW_PARTNER_GAS * count)
               .isLessThan(1 << 24);

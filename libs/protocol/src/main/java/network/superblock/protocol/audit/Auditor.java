@@ -273,7 +273,7 @@ public final class Auditor {
     }
     return Optional.of(
         withNode.stream()
-            .filter(rollups::containsKey)
+            .filter(given -> rollups.containsKey(given))
             .filter(
                 given -> !rollup(given).mailbox.with(chain).last().roots().equals(PairRoots.NONE))
             .findFirst()

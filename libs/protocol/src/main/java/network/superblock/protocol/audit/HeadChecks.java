@@ -113,9 +113,14 @@ final class HeadChecks {
     return !head.mailboxRoots().equals(HeadSignature.UNKNOWN_ROOTS);
   }
 
-  /** The order on L1 counts too, because a publisher can settle a head that was dropped long ago. */
+  /**
+   * The order on L1 counts too, because a publisher can settle a head that was dropped long ago.
+   */
   private boolean isReplaced(SettledHead head) {
-    return good.stream().anyMatch(later -> later.rewinds() > head.rewinds() && later.superblock().value() > head.superblock().value());
+    return good.stream()
+        .anyMatch(later ->
+            later.rewinds() > head.rewinds()
+                && later.superblock().value() > head.superblock().value());
   }
 
   private static void keep(List<SettledHead> faults, SettledHead head) {
