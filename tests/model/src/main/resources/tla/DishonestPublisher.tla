@@ -16,11 +16,12 @@ VARIABLES
   chain,     \* per rollup: the blocks of its execution client
   sent,      \* per rollup: the chain that it has sent; it has signed each of these blocks as a head
   floor,     \* per rollup: the client's blocks up to here may have been sent, as the process knows
+  knows,     \* per rollup: whether the process knows which chain was sent
   open,      \* per rollup: its votes after which the process knows that no block was sent
   votes,     \* all signed votes
   accidents  \* counts restarts and losses of blocks
 
-vars == <<chain, sent, floor, open, votes, accidents>>
+vars == <<chain, sent, floor, knows, open, votes, accidents>>
 
 Versions == {1, 2}   \* what an xT's messages may come out as
 Peer(r) == CHOOSE s \in Rollups : s # r
@@ -36,13 +37,14 @@ VotesOf(r) == {v \in votes : v.by = r}
 Init ==
   /\ chain = [r \in Rollups |-> <<>>] /\ sent = chain
   /\ floor = [r \in Rollups |-> 0]
+  /\ knows = [r \in Rollups |-> TRUE]
   /\ open = [r \in Rollups |-> {}]
   /\ votes = {} /\ accidents = 0
 
 MakeBlock(r) ==
   /\ Len(chain[r]) < MaxBlocks
   /\ chain' = [chain EXCEPT ![r] = Append(@, PoolBlock)]
-  /\ UNCHANGED <<sent, floor, open, votes, accidents>>
+  /\ UNCHANGED <<sent, floor, knows, open, votes, accidents>>
 
 (* The thief decides when a vote is answered, so blocks may go out at any    *)
 (* moment.                                                                   *)
@@ -50,6 +52,7 @@ Send(r) ==
   /\ IsPrefix(sent[r], chain[r]) /\ sent[r] # chain[r]
   /\ sent' = [sent EXCEPT ![r] = chain[r]]
   /\ floor' = [floor EXCEPT ![r] = Len(chain[r])]
+  /\ knows' = [knows EXCEPT ![r] = TRUE]
   /\ open' = [open EXCEPT ![r] = {}]
   /\ UNCHANGED <<chain, votes, accidents>>
 
@@ -58,7 +61,7 @@ Q3_Vote(r) ==
   /\ \E x \in Xts, m \in Versions :
        LET v == [by |-> r, xt |-> x, messages |-> m, base |-> chain[r]]
        IN votes' = votes \cup {v} /\ open' = [open EXCEPT ![r] = @ \cup {v}]
-  /\ UNCHANGED <<chain, sent, floor, accidents>>
+  /\ UNCHANGED <<chain, sent, floor, knows, accidents>>
 
 Proves(own) ==
   \/ Fault = "signatures are not checked"
@@ -69,14 +72,16 @@ Proves(own) ==
 Adopt(r, blocks) ==
   /\ chain' = [chain EXCEPT ![r] = blocks]
   /\ floor' = [floor EXCEPT ![r] = Len(blocks)]
-  /\ UNCHANGED <<sent, open, votes, accidents>>
+  /\ UNCHANGED <<sent, knows, open, votes, accidents>>
 
 (* The commit comes in a decision or in a ledger, and may rest on any vote   *)
 (* that was ever cast.                                                       *)
 Q5_ReadCommit(r) ==
   \E v \in VotesOf(r) :
     /\ Proves(v) /\ IsPrefix(v.base, chain[r])
-    /\ Len(v.base) >= floor[r] \/ v \in open[r] \/ Fault = "every valid commit replaces blocks"
+    /\ \/ /\ knows[r] => v.base = sent[r]
+          /\ Len(v.base) >= floor[r] \/ v \in open[r]
+       \/ Fault = "every valid commit replaces blocks"
     /\ Adopt(r, Candidate(v))
 
 Q1_ReadOpening(r) ==
@@ -92,7 +97,9 @@ Q9_ReadRejection(r) ==
 Restart(r) ==
   /\ accidents < MaxAccidents /\ accidents' = accidents + 1
   /\ floor' = [floor EXCEPT ![r] = IF Fault = "a new process believes the ledger" THEN 0 ELSE Len(chain[r])]
-  /\ \E known \in {open[r], {}} : open' = [open EXCEPT ![r] = known]
+  /\ \E isShown \in BOOLEAN :
+       /\ knows' = [knows EXCEPT ![r] = isShown]
+       /\ open' = [open EXCEPT ![r] = IF isShown THEN @ ELSE {}]
   /\ UNCHANGED <<chain, sent, votes>>
 
 LoseBlocks(r) ==
@@ -100,7 +107,7 @@ LoseBlocks(r) ==
   /\ \E n \in 0..(Len(chain[r]) - 1) :
        /\ chain' = [chain EXCEPT ![r] = UpTo(@, n)]
        /\ floor' = [floor EXCEPT ![r] = n]
-  /\ UNCHANGED <<sent, open, votes>>
+  /\ UNCHANGED <<sent, knows, open, votes>>
 
 Next ==
   \E r \in Rollups :
