@@ -13,8 +13,14 @@ import network.superblock.ethereum.block.BlockRef;
 import network.superblock.ethereum.block.ContractLog;
 import network.superblock.protocol.SuperblockNumber;
 
-/** The settlement contract's event that a superblock holds a rollup's signed head. */
-public record HeadSettled(SuperblockNumber superblock, ChainId chain, BlockRef block) {
+/**
+ * The settlement contract's event that a superblock holds a rollup's signed head.
+ *
+ * @param mailboxRoots the hash of all of the mailbox's roots after the block; zero if unknown
+ * @param rewinds how often the sequencer says that it had abandoned blocks
+ */
+public record HeadSettled(
+    SuperblockNumber superblock, ChainId chain, BlockRef block, Hash32 mailboxRoots, long rewinds) {
 
   /**
    * Returns two filters of topics: for one rollup's heads, and for the rollbacks that void them.
@@ -34,11 +40,17 @@ public record HeadSettled(SuperblockNumber superblock, ChainId chain, BlockRef b
       return Optional.empty();
     }
     var v = new AbiValues(log);
-    var superblock = v.superblockNumber();
-    var chain = v.chainId();
-    // A sequencer's key can sign any 64 bits, and such a head must not stop the reader.
-    var number = v.integer().min(BigInteger.valueOf(Long.MAX_VALUE)).longValueExact();
     return Optional.of(
-        new HeadSettled(superblock, chain, new BlockRef(new BlockNumber(number), v.word())));
+        new HeadSettled(
+            v.superblockNumber(),
+            v.chainId(),
+            new BlockRef(new BlockNumber(capped(v.integer())), v.word()),
+            v.word(),
+            capped(v.integer())));
+  }
+
+  /** A sequencer's key can sign any 64 bits, and such a head must not stop the reader. */
+  private static long capped(BigInteger number) {
+    return number.min(BigInteger.valueOf(Long.MAX_VALUE)).longValueExact();
   }
 }

@@ -17,7 +17,10 @@ class HeadSettledTest {
   void readsAHeadWhoseNumberNoChainCanReach() {
     var event = ContractArtifact.SETTLEMENT.topic("HeadSettled");
     var hash = AbiWord.of(7);
-    var data = Bytes.fromHex("00".repeat(24) + "ff".repeat(8)).concat(hash.bytes());
+    var data =
+        Bytes.fromHex("00".repeat(24) + "ff".repeat(8))
+            .concat(hash.bytes())
+            .concat(Bytes.fromHex("00".repeat(64)));
     var log = new ContractLog(Address.ZERO, List.of(event, AbiWord.of(1), AbiWord.of(2)), data);
 
     assertThat(HeadSettled.of(log).map(HeadSettled::block))

@@ -8,14 +8,15 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 import network.superblock.cli.audit.UntrustedNode.Block;
 import network.superblock.contracts.AbiMismatchException;
+import network.superblock.contracts.HeadSettled;
 import network.superblock.contracts.RegisteredRollup;
 import network.superblock.contracts.RegistryContract;
-import network.superblock.contracts.SettledHeads;
 import network.superblock.contracts.SettlementContract;
 import network.superblock.ethereum.Address;
 import network.superblock.ethereum.ChainId;
 import network.superblock.ethereum.block.ContractLog;
 import network.superblock.protocol.audit.Auditor;
+import network.superblock.protocol.audit.SettledHead;
 import network.superblock.protocol.publishing.SettlementLog;
 
 /**
@@ -51,7 +52,7 @@ final class SettlementReader {
   void aim() {
     target = Optional.empty();
     var finalized = node.block("finalized");
-    var registry = node.read(settlement, SettledHeads.registry(), finalized);
+    var registry = node.read(settlement, SettlementContract.registry(), finalized);
     for (var rollup : node.read(registry, RegistryContract.rollups(), finalized)) {
       rollups.put(rollup.chain(), rollup);
       auditor.registered(rollup.chain(), rollup.kind(), rollup.active());
@@ -80,13 +81,25 @@ final class SettlementReader {
     }
   }
 
+  private SettledHead settled(HeadSettled head) {
+    return new SettledHead(
+        head.superblock(),
+        head.chain(),
+        head.block().number().value(),
+        head.block().hash(),
+        head.mailboxRoots(),
+        head.rewinds(),
+        time);
+  }
+
   /** Tells all of a block's logs or none, because a round that fails gives them again. */
   private void tell(List<ContractLog> logs) {
     var news = new ArrayList<Runnable>();
     var last = lastSuperblock;
     try {
       for (var log : logs) {
-        SettledHeads.read(log, time)
+        HeadSettled.of(log)
+            .map(this::settled)
             .ifPresent(head -> {
               if (!rollups.containsKey(head.chain())) {
                 throw node.unread(

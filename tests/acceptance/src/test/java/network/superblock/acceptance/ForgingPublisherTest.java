@@ -14,12 +14,19 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.concurrent.Callable;
 import java.util.concurrent.atomic.AtomicBoolean;
 import network.superblock.cli.Exit;
 import network.superblock.contracts.PublisherRole;
 import network.superblock.devnet.chain.ChainClient;
+import network.superblock.devnet.chain.DevKey;
+import network.superblock.devnet.rest.RestClient;
 import network.superblock.devnet.setup.Accounts;
+import network.superblock.ethereum.BlockNumber;
 import network.superblock.ethereum.Bytes;
+import network.superblock.ethereum.Hash32;
+import network.superblock.ethereum.block.BlockRef;
+import network.superblock.ethereum.hash.Keccak256;
 import network.superblock.messages.Decoding;
 import network.superblock.messages.MessageCodec;
 import network.superblock.messages.Topic;
@@ -27,8 +34,10 @@ import network.superblock.messages.envelope.EnvelopeHeader;
 import network.superblock.messages.envelope.EnvelopeSigner;
 import network.superblock.protocol.NetworkId;
 import network.superblock.protocol.Term;
+import network.superblock.protocol.message.CandidateRef;
 import network.superblock.protocol.message.Decision;
 import network.superblock.protocol.message.SlotRecord.Decided;
+import network.superblock.protocol.message.XtRequest;
 import network.superblock.testkit.RunningService;
 import org.apache.kafka.clients.consumer.ConsumerInterceptor;
 import org.apache.kafka.clients.consumer.ConsumerRecord;
@@ -36,21 +45,40 @@ import org.apache.kafka.clients.consumer.ConsumerRecords;
 import org.apache.kafka.clients.consumer.OffsetAndMetadata;
 import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.header.internals.RecordHeaders;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.MethodOrderer;
+import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.TestMethodOrder;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
- * The publisher tells A that an xT has committed, and B that it has aborted. That ruins the pair,
- * so the test has a network of its own.
+ * The publisher lies with its real keys. That ruins the network, so the tests have one of their
+ * own, and the lie that stops slot-service comes last. {@link CommittedXtTest} forges a head.
  */
+@TestMethodOrder(MethodOrderer.OrderAnnotation.class)
 @Timeout(400)
 @WholeNetwork
 @Tag(WholeNetwork.UNTIMED)
-public class XtSplitTest {
+public class ForgingPublisherTest {
 
   private static final String NETWORK = "test.network";
+
+  @TempDir private static Path data;
+  private static TestDevnet network;
+
+  @BeforeAll
+  static void start() {
+    network = TestDevnet.start(data);
+  }
+
+  @AfterAll
+  static void stop() {
+    network.close();
+  }
 
   /**
    * Stands for a publisher that owns the brokers. In place of the first {@code Decided} 1 it shows
@@ -122,46 +150,87 @@ public class XtSplitTest {
     public void close() {}
   }
 
+  /** The publisher tells A that an xT has committed, and B that it has aborted. */
   @Test
-  void theAuditNamesTheXtThatOnlyOneRollupHasRun(@TempDir Path data) {
-    try (var network = TestDevnet.start(data)) {
-      var devnet = network.devnet();
-      var sequencer = devnet.plan().service("sequencer-" + B);
-      var consumers = "spring.kafka.consumer.properties.";
-      devnet.services().stop(sequencer);
-      devnet
-          .services()
-          .start(
-              List.of(
-                  sequencer
-                      .with(consumers + "interceptor.classes", TwoFacedBroker.class.getName())
-                      .with(consumers + NETWORK, devnet.facts().id())));
-      var user = Accounts.user(0);
-      var payment =
-          ChainClient.unsigned(BigInteger.ZERO, Optional.of(user.address()), Bytes.EMPTY, 50_000);
-      var xt =
-          network
-              .demos()
-              .newXt()
-              .add(A, user.signingKey(), payment)
-              .add(B, user.signingKey(), payment)
-              .sign();
+  @Order(1)
+  void theAuditNamesTheXtThatOnlyOneRollupHasRun() {
+    var devnet = network.devnet();
+    var sequencer = devnet.plan().service("sequencer-" + B);
+    var consumers = "spring.kafka.consumer.properties.";
+    devnet.services().stop(sequencer);
+    devnet
+        .services()
+        .start(
+            List.of(
+                sequencer
+                    .with(consumers + "interceptor.classes", TwoFacedBroker.class.getName())
+                    .with(consumers + NETWORK, devnet.facts().id())));
+    var user = Accounts.user(0);
+    var xt = payments(user);
 
-      network.queue().submit(xt);
+    network.queue().submit(xt);
 
-      Await.within(LIMIT).until(() -> !network.rollup(A).blocksOf(xt.transactionsOn(A)).isEmpty());
+    Await.within(LIMIT).until(() -> !network.rollup(A).blocksOf(xt.transactionsOn(A)).isEmpty());
+    Await.within(LIMIT)
+        .pollInterval(Duration.ofSeconds(1))
+        .untilAsserted(() ->
+            assertThat(AuditTest.audit(network, Exit.NO, "--patience=5s"))
+                .contains("split-xt: Rollup %s has run xT %s".formatted(A, xt.id()))
+                .contains("rollup %s went on without it".formatted(B)));
+    assertThat(network.rollup(B).minedNonce(user)).isZero();
+    var metrics = new RunningService(sequencer.http()).get("/actuator/prometheus").body();
+    assertThat(metrics)
+        .as("B has taken the 0 for genuine")
+        .containsPattern("superblock_dead_letters_total\\{")
+        .doesNotContainPattern("superblock_dead_letters_total\\{.*} [1-9]");
+  }
+
+  @Test
+  @Order(2)
+  void aSequencerRefusesAnInventedCommitAndAnInventedOpening() throws Exception {
+    var devnet = network.devnet();
+    var rollup = network.rollup(A);
+    var user = Accounts.user(1);
+    var xt = payments(user);
+    var height = rollup.height();
+    var kept = rollup.block(height).get("hash");
+    var number = new BlockNumber(height.longValueExact());
+    var invented = Keccak256.hash(Bytes.EMPTY);
+    devnet.stop("slot-service");
+
+    try (var thief =
+            new StolenSlotKey(new NetworkId(devnet.facts().id()), devnet.endpoints().kafka());
+        var sequencer = new RestClient(devnet.plan().service("sequencer-" + A).http())) {
+      Callable<String> alarms =
+          () -> sequencer.get("/api/v1/sequencer").required().get("alarms").toString();
+      assertThat(alarms.call()).doesNotContain("Refused");
+
+      thief.commit(xt, new CandidateRef(number.next(), invented, Hash32.fromHex(kept.asString())));
       Await.within(LIMIT)
-          .pollInterval(Duration.ofSeconds(1))
+          .untilAsserted(
+              () -> assertThat(alarms.call()).contains("CommitRefused", "has signed no such vote"));
+
+      thief.open(A, new BlockRef(number, invented));
+      Await.within(LIMIT)
           .untilAsserted(() ->
-              assertThat(AuditTest.audit(network, Exit.NO, "--patience=5s"))
-                  .contains("split-xt: Rollup %s has run xT %s".formatted(A, xt.id()))
-                  .contains("rollup %s went on without it".formatted(B)));
-      assertThat(network.rollup(B).minedNonce(user)).isZero();
-      var metrics = new RunningService(sequencer.http()).get("/actuator/prometheus").body();
-      assertThat(metrics)
-          .as("B has taken the 0 for genuine")
-          .containsPattern("superblock_dead_letters_total\\{")
-          .doesNotContainPattern("superblock_dead_letters_total\\{.*} [1-9]");
+              assertThat(alarms.call())
+                  .contains("HeadRefused", "has another block of that height"));
     }
+
+    var afterTheLies = rollup.height();
+    Await.within(LIMIT).until(() -> rollup.height().compareTo(afterTheLies) > 0);
+    assertThat(rollup.block(height).get("hash")).isEqualTo(kept);
+    assertThat(rollup.minedNonce(user)).isZero();
+  }
+
+  private static XtRequest payments(DevKey user) {
+    var payment =
+        ChainClient.unsigned(BigInteger.ZERO, Optional.of(user.address()), Bytes.EMPTY, 50_000);
+    return network
+        .demos()
+        .newXt()
+        .add(A, user.signingKey(), payment)
+        .add(B, user.signingKey(), payment)
+        .sign();
   }
 }
