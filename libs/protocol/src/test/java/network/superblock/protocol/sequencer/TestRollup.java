@@ -367,7 +367,7 @@ final class TestRollup {
     var ballot = (Vote.Ballot.Commit) own.ballot();
     var mirrored =
         ballot.digests().byPeer().getOrDefault(PEER, List.of()).stream()
-            .map(digest -> new MailboxDigest(digest.received(), digest.sent()))
+            .map(digest -> new MailboxDigest(/* sent= */ digest.received(), /* received= */ digest.sent()))
             .toList();
     var peers =
         new Vote.Ballot.Commit(

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import java.util.EnumSet;
 import java.util.HashSet;
+import java.util.List;
 import java.util.Set;
 import java.util.stream.LongStream;
 import network.superblock.ethereum.Bytes;
@@ -38,7 +39,7 @@ class DishonestPublisherTest {
       var lies =
           seed % 3 == 0
               ? EnumSet.allOf(Lie.class)
-              : EnumSet.of(Lie.values()[seed / 3 % Lie.values().length]);
+              : EnumSet.of(List.of(Lie.values()).get(seed / 3 % Lie.values().length));
       var publisher = play(seed, Parts.SOUND, lies);
       told.addAll(publisher.told());
       alarms.addAll(publisher.alarms());
