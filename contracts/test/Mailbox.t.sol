@@ -50,7 +50,9 @@ contract MailboxTest {
         for (uint256 i = 0; i < second.length; i++) {
             uint256[] memory partners = new uint256[](2);
             (partners[0], partners[1]) = (CHAIN_A, second[i]);
-            vm.expectPartialRevert(i < 2 ? Mailbox.PartnersOutOfOrder.selector : IMailbox.InvalidRecipientChain.selector);
+            vm.expectPartialRevert(
+                i < 2 ? Mailbox.PartnersOutOfOrder.selector : IMailbox.InvalidRecipientChain.selector
+            );
             vm.prank(COORDINATOR, COORDINATOR);
             onB.begin(block.number, "xT", partners, new Mailbox.Message[](0));
         }
