@@ -241,7 +241,8 @@ final class ScriptedPublisher implements AutoCloseable {
   private Decision.CountedVote peersVote(Vote own, Vote.Ballot.Commit ballot) {
     var mirrored =
         ballot.digests().byPeer().getOrDefault(PingPongXts.PEER, List.of()).stream()
-            .map(digest -> new MailboxDigest(digest.received(), digest.sent()))
+            .map(digest ->
+                new MailboxDigest(/* sent= */ digest.received(), /* received= */ digest.sent()))
             .toList();
     var peers =
         new Vote.Ballot.Commit(

@@ -8,6 +8,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ExecutionException;
+import network.superblock.clients.execution.engine.ExecutionPayloadV3;
 import network.superblock.ethereum.ChainId;
 import network.superblock.ethereum.block.EthereumBlock;
 import network.superblock.ethereum.rlp.MalformedRlpException;
@@ -204,6 +205,8 @@ public final class SequencerInputReader implements AutoCloseable {
       if (header.ref().equals(claimed.ref())
           && header.parentHash().equals(claimed.parentHash())
           && header.transactionsRoot().equals(block.transactionsRoot())
+          && claimed.requests().stream().allMatch(request -> request.size() > 1)
+          && header.requestsHash().equals(ExecutionPayloadV3.requestsHash(claimed.requests()))
           && (evidence.receipts().isEmpty()
               || OrderedRoot.ofFirst(
                       evidence.receipts(), block.transactions().size(), evidence.laterReceipts())

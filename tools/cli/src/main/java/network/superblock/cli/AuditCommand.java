@@ -4,6 +4,7 @@ import java.io.IOException;
 import java.net.URI;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Locale;
 import java.util.concurrent.Callable;
@@ -99,9 +100,16 @@ final class AuditCommand implements Callable<Integer> {
     return report.observations().stream().anyMatch(each -> each.kind() == Kind.UNREAD);
   }
 
+  /** A node can make the reading endless, so a finding does not wait for the end. */
   private Audit.Report readToTheEnd(Audit audit) {
+    var told = new HashSet<Observation>();
     var report = audit.round();
     while (report.isReading()) {
+      for (var each : report.observations()) {
+        if (each.kind().level() == Level.FINDING && told.add(each)) {
+          output.note("Found so far: %s: %s".formatted(each.kind().label(), each.text()));
+        }
+      }
       output.note("Reading: " + report.progress());
       report = audit.round();
     }

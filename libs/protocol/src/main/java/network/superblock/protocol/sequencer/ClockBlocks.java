@@ -41,6 +41,11 @@ import network.superblock.protocol.sequencer.SequencerState.WaitReason;
  */
 final class ClockBlocks implements RollupBlocks {
 
+  /**
+   * Only the brokers say that an earlier process kept its blocks back, so their word has a limit.
+   */
+  private static final int MOST_INHERITED_REPLACED = 256;
+
   private final SequencerRules rules;
   private final OutstandingXts outstanding;
   private final Consumer<ProtocolMessage> topics;
@@ -137,7 +142,9 @@ final class ClockBlocks implements RollupBlocks {
   @Override
   public void hold(BlockRef accepted) {
     accept(accepted);
-    if (outbox.holds(accepted) && !isAdrift) {
+    if (outbox.history().contradicts(accepted) && outbox.holds(accepted)) {
+      foreign.name(accepted);
+    } else if (outbox.holds(accepted) && !isAdrift) {
       foreign.forget();
       outbox.probe().ifPresent(topics);
     } else if (restoration.isIdle()) {
@@ -215,9 +222,10 @@ final class ClockBlocks implements RollupBlocks {
   }
 
   private boolean replacesNoSentBlock(Outstanding owed) {
+    var inherited = floor.value() - owed.candidate().number().value() + 1;
     return owed.parentHash().equals(outbox.sent().hash())
-        && (owed.candidate().number().compareTo(floor) > 0
-            || outbox.history().isOpen(owed.candidate()));
+        && (inherited <= 0
+            || (inherited <= MOST_INHERITED_REPLACED && outbox.history().isOpen(owed.candidate())));
   }
 
   /** Returns the last xT that the next block owes, unless the draft or a block holds it. */

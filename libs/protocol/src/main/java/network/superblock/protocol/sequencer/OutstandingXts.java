@@ -57,6 +57,7 @@ final class OutstandingXts {
   private static final CommitProof NO_VOTES = new CommitProof(Collections.emptySortedMap());
 
   private final ChainId chain;
+  private final boolean canRewind;
   private final CommitCheck check;
   private final Consumer<SequencerAlert> alerts;
   private final TreeMap<InstanceId, Outstanding> xts = new TreeMap<>();
@@ -72,6 +73,7 @@ final class OutstandingXts {
 
   OutstandingXts(SequencerRules rules, Consumer<SequencerAlert> alerts) {
     this.chain = rules.chain();
+    this.canRewind = rules.op().isPresent();
     this.check = new CommitCheck(chain, rules.signatures());
     this.alerts = alerts;
   }
@@ -83,13 +85,14 @@ final class OutstandingXts {
     if (rollup == null) {
       return;
     }
+    var lost = believable(rollup.rewinds().lost());
     for (var instance : rollup.outstanding().keySet()) {
       var bundle = slot.ledger().unsettled().get(instance);
-      if (bundle != null && !rollup.rewinds().lost().containsKey(instance)) {
+      if (bundle != null && !lost.containsKey(instance)) {
         owe(instance, bundle.ids(), slot.ledger().commits().getOrDefault(instance, NO_VOTES));
       }
     }
-    rollup.rewinds().lost().forEach((instance, lost) -> xts.put(instance, new Outstanding(lost)));
+    lost.forEach((instance, bundle) -> xts.put(instance, new Outstanding(bundle)));
     judged.forEach(this::apply);
   }
 
@@ -144,7 +147,15 @@ final class OutstandingXts {
 
   /** A rewind has made these bundles outstanding again. */
   void lose(SortedMap<InstanceId, LostBundle> bundles) {
-    bundles.forEach((instance, lost) -> judge(instance, Optional.of(new Outstanding(lost))));
+    believable(bundles)
+        .forEach((instance, lost) -> judge(instance, Optional.of(new Outstanding(lost))));
+  }
+
+  /** Nothing proves a lost bundle. But only an OP rollup has any, and none is empty. */
+  private SortedMap<InstanceId, LostBundle> believable(SortedMap<InstanceId, LostBundle> bundles) {
+    var believable = new TreeMap<>(bundles);
+    believable.values().removeIf(lost -> !canRewind || lost.xts().isEmpty());
+    return believable;
   }
 
   private void judge(InstanceId instance, Optional<Outstanding> word) {

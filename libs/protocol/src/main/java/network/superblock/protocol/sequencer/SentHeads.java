@@ -35,15 +35,24 @@ final class SentHeads {
   }
 
   /**
-   * Says whether it is certain that the rollup has sent no block of this candidate's height. A
-   * process that has read the candidate in the block topic has also read all that followed it.
+   * Says whether the block topic shows that the rollup has sent no block of this candidate's
+   * height. A process that has read the candidate there has also read all that followed it, unless
+   * the brokers lie.
    */
   boolean isOpen(BlockRef candidate) {
     return candidates.containsKey(candidate.hash());
   }
 
+  /** Notes a candidate block. Anybody who may write to the topic can repeat an old one. */
   void votedWith(L2Block candidate) {
-    candidates.put(candidate.hash(), candidate.number());
+    if (hashes.ceilingKey(candidate.number()) == null) {
+      candidates.put(candidate.hash(), candidate.number());
+    }
+  }
+
+  /** Says whether the rollup has sent another block of this height. */
+  boolean contradicts(BlockRef block) {
+    return hashes.containsKey(block.number()) && !holds(block);
   }
 
   /** Notes a block that an earlier process has sent. */

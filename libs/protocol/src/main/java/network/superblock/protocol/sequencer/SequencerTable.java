@@ -11,6 +11,7 @@ import java.util.Optional;
 import java.util.SequencedMap;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
+import network.superblock.ethereum.Hash32;
 import network.superblock.protocol.InstanceId;
 import network.superblock.protocol.VoteNumber;
 import network.superblock.protocol.XtId;
@@ -70,6 +71,10 @@ final class SequencerTable {
   private final VerdictApplier verdicts;
   private final EarlyMessages early = new EarlyMessages();
   private final VoteMargin margin = new VoteMargin();
+
+  /** The hash of the candidate block of this process's last vote 1. */
+  private Hash32 lastCandidate = Hash32.ZERO;
+
   private SequencerState state = new Waiting(WaitReason.READING);
 
   SequencerTable(
@@ -211,12 +216,18 @@ final class SequencerTable {
         && release.number().equals(withdrawal.number());
   }
 
-  /** Only an open vote can commit: after any other the rollup may have sent its next block. */
+  /**
+   * Only an open vote can commit: after any other the rollup may have sent its next block. The
+   * number alone does not name that vote, because the publisher can start an instance twice.
+   */
   private boolean restsOnAnotherVote(BundleParticipation participation, Decided decided) {
     if (!(decided.decision() instanceof Decision.Commit(var votes))) {
       return false;
     }
-    var counted = Optional.ofNullable(votes.get(rules.chain())).map(CountedVote::number);
+    var counted =
+        Optional.ofNullable(votes.get(rules.chain()))
+            .filter(vote -> vote.ballot().candidate().hash().equals(lastCandidate))
+            .map(CountedVote::number);
     return switch (participation) {
       case Voted p -> !counted.equals(Optional.of(p.number()));
       case Withdrawn p -> !counted.equals(Optional.of(p.number()));
@@ -304,6 +315,7 @@ final class SequencerTable {
     }
     var candidate = rules.block(executed.built().block(), executed.trial().top());
     blocks.votedWith(new CandidateBlock(done.instance(), done.number().next(), candidate));
+    lastCandidate = candidate.hash();
     margin.voted(legs, now);
     return new BuildingLocked(voting.vote(done, digests.get(), candidate));
   }

@@ -7,9 +7,11 @@ import static network.superblock.protocol.sequencer.TestRollup.xt;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.InstanceOfAssertFactories.type;
 
+import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
+import java.util.TreeSet;
 import java.util.function.UnaryOperator;
 import network.superblock.ethereum.BlockNumber;
 import network.superblock.ethereum.Hash32;
@@ -20,8 +22,12 @@ import network.superblock.protocol.SequenceNumber;
 import network.superblock.protocol.Slot;
 import network.superblock.protocol.mailbox.Digests;
 import network.superblock.protocol.mailbox.MailboxDigest;
+import network.superblock.protocol.mailbox.MailboxRoots;
+import network.superblock.protocol.message.BlockVerdict;
 import network.superblock.protocol.message.Bundle;
+import network.superblock.protocol.message.ChainHead;
 import network.superblock.protocol.message.Decision;
+import network.superblock.protocol.message.LostBundle;
 import network.superblock.protocol.message.SlotRecord;
 import network.superblock.protocol.message.Vote.Ballot;
 import network.superblock.protocol.sequencer.SequencerAlert.CommitRefused;
@@ -122,6 +128,37 @@ class DishonestPublisherTest {
   }
 
   @Test
+  void anInstanceThatStartsTwiceCommitsNoOtherXt() {
+    rollup.start("x");
+    var votes = rollup.votesFor("x");
+    rollup.startSlot();
+    rollup.blocksDue(1);
+    rollup.read(new SlotRecord.StartSc(rollup.instanceOf("x"), Bundle.of(xt("y"))));
+
+    rollup.commit("x", votes);
+
+    assertRefused("this rollup has no such vote open");
+  }
+
+  @Test
+  void aRewindOfARollupThatNeverRewindsChangesNothing() {
+    var block = new BlockRef(new BlockNumber(1L << 40), AbiWord.of(1));
+    var head = new ChainHead(block.number(), block.hash(), Instant.EPOCH, MailboxRoots.EMPTY);
+    var lost =
+        Map.of(
+            new InstanceId(new Slot(9), new SequenceNumber(0)), new LostBundle(block, List.of()));
+
+    rollup.on(
+        new SequencerInput.VerdictRead(
+            new BlockVerdict.Rewound(US, head, 1, new TreeMap<>(lost), new TreeSet<>())));
+
+    rollup.start("x");
+    rollup.commit("x");
+    rollup.blocksDue(1);
+    assertThat(rollup.client.contentOf(1)).isEqualTo("x");
+  }
+
+  @Test
   void aLedgerNeedsTheProofToo() {
     rollup.start("x");
     var votes = rollup.votesFor("x");
@@ -156,6 +193,37 @@ class DishonestPublisherTest {
     rollup.blocksDue(1);
 
     assertKeeps("a", 4);
+  }
+
+  @Test
+  void brokersThatHideTheSentBlocksCannotReplaceALongChain() {
+    rollup.client.offer("a");
+    rollup.start("x");
+    var votes = rollup.votesFor("x");
+    rollup.abort("x");
+    rollup.blocksDue(257);
+    rollup.noteCommit("x", votes);
+    rollup.startSlot();
+    rollup.restart();
+    rollup.hideOwnBlocks();
+
+    rollup.readTopics();
+    rollup.blocksDue(1);
+
+    assertKeeps("a", 258);
+  }
+
+  @Test
+  void anInventedHeadBelowTheAcceptedOneRaisesTheAlarm() {
+    rollup.blocksDue(3);
+    rollup.acceptAll();
+
+    rollup.nameAsAccepted(new BlockRef(new BlockNumber(2), AbiWord.of(1)));
+    rollup.startSlot();
+    rollup.blocksDue(1);
+
+    assertHeadRefused("the rollup has another block of that height");
+    rollup.assertSentUpTo(4);
   }
 
   @Test

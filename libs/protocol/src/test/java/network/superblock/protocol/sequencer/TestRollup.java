@@ -221,6 +221,12 @@ final class TestRollup {
     ownTopics.clear();
   }
 
+  /** The brokers show the candidate blocks, but none of the blocks. */
+  void hideOwnBlocks() {
+    ownTopics.removeIf(input ->
+        input instanceof SequencerInput.OwnRecordRead own && own.message() instanceof L2Block);
+  }
+
   void loseStore() {
     isStoreAway = true;
   }
@@ -367,7 +373,8 @@ final class TestRollup {
     var ballot = (Vote.Ballot.Commit) own.ballot();
     var mirrored =
         ballot.digests().byPeer().getOrDefault(PEER, List.of()).stream()
-            .map(digest -> new MailboxDigest(/* sent= */ digest.received(), /* received= */ digest.sent()))
+            .map(digest ->
+                new MailboxDigest(/* sent= */ digest.received(), /* received= */ digest.sent()))
             .toList();
     var peers =
         new Vote.Ballot.Commit(
