@@ -149,8 +149,8 @@ public sealed interface BlockVerdict extends ProtocolMessage {
   }
 
   /**
-   * Committed xTs of one instance will never be in an OP rollup's chain. Each pair of the
-   * participants is suspended.
+   * Committed xTs of one instance will never be in the chain of an OP rollup, or of a rollup that
+   * has left. Each pair of the participants is suspended.
    *
    * @param hash the dropped block or the candidate block in which the xTs ran first
    * @param isWhole whether the rollup owes nothing more of the instance. If not, the verdict that

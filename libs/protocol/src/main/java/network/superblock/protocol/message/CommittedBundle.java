@@ -13,7 +13,7 @@ import network.superblock.protocol.XtId;
 /**
  * The xTs of an instance that was decided 1, in order, and the rollups that take part in them.
  *
- * @param broken those of the xTs that an OP rollup has given up. The ledger lists them only while
+ * @param broken those of the xTs that a rollup will never run. The ledger lists them only while
  *     another rollup still owes them, and no superblock holds them
  */
 public record CommittedBundle(

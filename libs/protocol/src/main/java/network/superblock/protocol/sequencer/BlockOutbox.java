@@ -226,7 +226,7 @@ final class BlockOutbox {
   }
 
   /**
-   * Returns the block to build on after a rejection; empty if the rejected block was not waiting.
+   * Returns the last accepted block after a rejection; empty if the rejected block was not waiting.
    * Verdicts come in order, so the blocks between the two were rejected too.
    */
   Optional<BlockRef> parentOfRejected(BlockRef block) {
