@@ -3,6 +3,7 @@ package network.superblock.simulator.world;
 import static network.superblock.simulator.world.Scene.A;
 import static network.superblock.simulator.world.Scene.B;
 
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Predicate;
 import network.superblock.protocol.message.BlockVerdict.Accepted;
 import network.superblock.protocol.message.CandidateBlock;
@@ -40,16 +41,22 @@ class SequencerFaultsTest {
     strikesUpon(message -> message instanceof Accepted block && !block.xts().isEmpty());
   }
 
-  /** The client has the block, and nobody else knows it. */
+  /**
+   * The client has the block, and nobody else knows it. The next process dies at the same point.
+   */
   @Test
   void betweenTheBlocksAdoptionAndItsSending() {
-    Scene.play(s ->
-        s.world()
-            .onAdoption(block -> {
-              if (block.chain().equals(A) && block.xts().contains(s.xt())) {
-                s.fault(() -> strike(s));
-              }
-            }));
+    Scene.play(s -> {
+      var adoptions = new AtomicInteger();
+      s.world()
+          .onAdoption(block -> {
+            if (block.chain().equals(A)
+                && block.xts().contains(s.xt())
+                && adoptions.incrementAndGet() <= 2) {
+              s.fault(() -> strike(s));
+            }
+          });
+    });
   }
 
   @Test
