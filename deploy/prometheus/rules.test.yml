@@ -226,7 +226,7 @@ tests:
               action: The rollup's sequencer lies, or one of the two clients has a fault. superblock tail block-verdict names the block.
               runbook: docs/operators/alerts.md#executiondisputed
       - { eval_time: 8m, alertname: ExecutionDisputed, exp_alerts: [] }
-  - name: a committed xT is missing from an OP rollup and cannot be put back
+  - name: a committed xT is missing from a rollup and cannot be put back
     interval: 5s
     input_series:
       - { series: 'superblock_blocks_verdicts_total{verdict="broken",reason="none"}', values: '_x12 1x100' }
@@ -237,7 +237,7 @@ tests:
         exp_alerts:
           - exp_labels: { severity: page }
             exp_annotations:
-              summary: A committed xT is missing from an OP rollup and cannot be put back.
+              summary: A committed xT is missing from a rollup and cannot be put back.
               action: superblock tail block-verdict names it. Tell the teams of its rollups.
               runbook: docs/operators/alerts.md#xtbroken
   - name: two rollups run no xT with each other

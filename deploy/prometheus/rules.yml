@@ -117,7 +117,7 @@ groups:
         expr: sum(superblock_blocks_verdicts_total{verdict="broken"}) - (sum(superblock_blocks_verdicts_total{verdict="broken"} offset 5m) or vector(0)) > 0
         labels: { severity: page }
         annotations:
-          summary: A committed xT is missing from an OP rollup and cannot be put back.
+          summary: A committed xT is missing from a rollup and cannot be put back.
           action: superblock tail block-verdict names it. Tell the teams of its rollups.
           runbook: docs/operators/alerts.md#xtbroken
       - alert: PairSuspended

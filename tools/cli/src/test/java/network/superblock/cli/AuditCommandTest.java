@@ -184,6 +184,8 @@ class AuditCommandTest {
     rollBackTo(2);
     assertThat(audit(Exit.NO)).contains("two-heads").doesNotContain("head-off-chain");
     audit(Exit.OK, "--from-l1-block=" + l1.head().number().value());
+    assertThat(audit(Exit.UNREACHABLE, "--from-l1-block=21000000"))
+        .contains("has no block 21000000 yet");
   }
 
   /** Anvil keeps 128 states, so the first heads have none any more. */

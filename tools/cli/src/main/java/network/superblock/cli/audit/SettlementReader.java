@@ -16,6 +16,7 @@ import network.superblock.ethereum.Address;
 import network.superblock.ethereum.ChainId;
 import network.superblock.ethereum.block.ContractLog;
 import network.superblock.protocol.audit.Auditor;
+import network.superblock.protocol.audit.Auditor.UnreadException;
 import network.superblock.protocol.audit.SettledHead;
 import network.superblock.protocol.publishing.SettlementLog;
 
@@ -52,7 +53,10 @@ final class SettlementReader {
   void aim() {
     target = Optional.empty();
     var finalized = node.block("finalized");
-    var registry = node.read(settlement, SettlementContract.registry(), finalized);
+    if (next > finalized.number() + 1 && next > node.block("latest").number()) {
+      throw node.unread("has no block %d yet. Check --from-l1-block.".formatted(next));
+    }
+    var registry = registryAt(finalized);
     for (var rollup : node.read(registry, RegistryContract.rollups(), finalized)) {
       rollups.put(rollup.chain(), rollup);
       auditor.registered(rollup.chain(), rollup.kind(), rollup.active());
@@ -60,6 +64,15 @@ final class SettlementReader {
     superblockAtTarget =
         node.read(settlement, SettlementContract.head(), finalized).number().value();
     target = Optional.of(finalized);
+  }
+
+  private Address registryAt(Block block) {
+    try {
+      return node.read(settlement, SettlementContract.registry(), block);
+    } catch (UnreadException e) {
+      throw new UnreadException(
+          e.getMessage() + " Is --settlement the settlement contract of this L1?");
+    }
   }
 
   /** Asks the node for one more piece. */
