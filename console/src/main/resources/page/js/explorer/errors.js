@@ -62,6 +62,7 @@ const WORDS = {
   'InvalidRecipientChain(uint256 chainId)': 'A message must go to another rollup, and {chainId} is none.',
   'NotCoordinator(address caller)': 'Only the rollup’s coordinator may do this, and {caller} is not it.',
   'NoCoordinator()': 'The coordinator cannot be the zero address.',
+  'PartnersOutOfOrder()': 'The coordinator must name each of an xT’s partners once, in ascending order.',
   'NotAdmin(address caller)': 'Only the rollup’s admin may do this, and {caller} is not it.',
   'NoAdmin()': 'The admin cannot be the zero address.',
   'AlreadyActive(address admin)': 'The mailbox already has the admin {admin}.',
