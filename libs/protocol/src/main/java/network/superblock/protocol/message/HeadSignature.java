@@ -4,8 +4,8 @@ import network.superblock.ethereum.Bytes;
 import network.superblock.ethereum.Hash32;
 
 /**
- * What a sequencer signs about a block beside its chain, number and hash, and the signature. See
- * docs/protocol.md, "Signed heads".
+ * A sequencer signs each block's head. This record holds the signature and the two signed values
+ * that the block itself lacks. See docs/protocol.md, "Signed heads".
  *
  * @param rewinds how often the sequencer had abandoned blocks that it had sent, before this one
  * @param mailboxRoots the {@link network.superblock.protocol.mailbox.MailboxRoots#hash() hash} of

@@ -36,8 +36,8 @@ import network.superblock.protocol.sequencer.SequencerState.BuildingLocked;
 import network.superblock.protocol.sequencer.SequencerState.WaitReason;
 
 /**
- * The chain of a rollup on our own clock. We choose its head, so we also restore lost blocks.
- * Nothing that the publisher says replaces a sent block: see docs/protocol.md, "Sent blocks stay".
+ * The chain of a rollup on our own clock. We choose its head, so we also restore lost blocks. The
+ * publisher's keys alone replace no sent block: see docs/protocol.md, "Sent blocks stay".
  */
 final class ClockBlocks implements RollupBlocks {
 
