@@ -45,8 +45,14 @@ services:
     build: { <<: *image, args: [SERVICE=p2p-gateway] }
     volumes: [*settings, "p2p-gateway:/var/lib/superblock"]
   relayer-service: { <<: *service, build: { <<: *image, args: [SERVICE=relayer-service] } }
-  sequencer-a: { <<: *sequencer, command: --spring.profiles.active=sequencer-a }
-  sequencer-b: { <<: *sequencer, command: --spring.profiles.active=sequencer-b }
+  sequencer-a:
+    <<: *sequencer
+    command: --spring.profiles.active=sequencer-a
+    volumes: [*settings, "sequencer-a:/var/lib/superblock"]
+  sequencer-b:
+    <<: *sequencer
+    command: --spring.profiles.active=sequencer-b
+    volumes: [*settings, "sequencer-b:/var/lib/superblock"]
 
   kafka:
     <<: *server
@@ -114,4 +120,13 @@ services:
       - ./deploy/grafana:/var/lib/grafana/dashboards:ro
 
 # These hold one network. Keep all of them or none.
-volumes: { kafka: {}, postgres: {}, l1: {}, rollup-a: {}, rollup-b: {}, p2p-gateway: {}, prometheus: {} }
+volumes:
+  kafka: {}
+  postgres: {}
+  l1: {}
+  rollup-a: {}
+  rollup-b: {}
+  sequencer-a: {}
+  sequencer-b: {}
+  p2p-gateway: {}
+  prometheus: {}

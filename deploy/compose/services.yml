@@ -40,12 +40,14 @@ superblock.sequencer.publisher: http://console:8080
 spring.config.activate.on-profile: sequencer-a
 superblock:
   identity: { sender: sequencer/77777, key: "0xf2554da5ff875b03f9a0dddabc775bcebf68adbcf114222af50648d32a56685d" }
+  sequencer.data-dir: /var/lib/superblock
   sequencer.node: http://rollup-a:8545
   sequencer.coordinator-key: "0xf5cadcb02cd0601f2da9a47380329aecd3332c515098ec007f0fb010f76cbb68"
 ---
 spring.config.activate.on-profile: sequencer-b
 superblock:
   identity: { sender: sequencer/88888, key: "0xc8d3bb66004322ce0689a40684a94f25fb411708c65471da7fb56809809065d7" }
+  sequencer.data-dir: /var/lib/superblock
   sequencer.node: http://rollup-b:8545
   sequencer.coordinator-key: "0xb0d9f47f81762d68d46c65a6534258ffbf552d89e1d31ff8104b4e8426a1c828"
 ---

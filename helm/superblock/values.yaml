@@ -31,6 +31,7 @@ l1:
 # A rollup needs runClients or a verifier, unless `superblock rollup admit --unverified` has waived that.
 # `opStack: { members: 1 }` puts the sequencer between op-node and the client: see examples/op-stack.yaml.
 # `trustedNode` is the JSON-RPC of your own replica of an OP Stack rollup. It says which blocks are finalized.
+# `storageClass` is for the sequencer's small volume, which holds the heads that it has sent last.
 # `explorer` is the rollup's own block explorer. The console links to it.
 rollups: {} # -- By chain id: `mailbox` with `runClients` or `engine`, or `sequencerUrl`; values.yaml has the rest
 

@@ -21,6 +21,7 @@ superblock:
   {{- with get $values.rollups (.service.chain | default "") }}
   sequencer:
     mailbox: {{ required "A rollup's mailbox is empty." .mailbox | quote }}
+    data-dir: /var/lib/superblock
     {{- if hasKey $.all "console" }}
     publisher: {{ include "superblock.url" (list $.root "console") }}
     {{- else if not (dig "sequencer" "publisher" "" $own) }}
@@ -41,7 +42,7 @@ superblock:
     {{- end }}
     {{- if .opStack }}
     block-time: 2s
-    op-stack: { port: 8551, mode-file: /var/lib/superblock/mode }
+    op-stack: { port: 8551 }
     {{- end }}
     {{- with .secondClient }}
     second-client: {{ toJson . }}

@@ -105,7 +105,7 @@ spec:
             {{- if .files }}
             - { name: keys, mountPath: /etc/superblock/keys, readOnly: true }
             {{- end }}
-            {{- if or $gateway $devnet .opStack }}
+            {{- if or $gateway $devnet .chain }}
             - { name: data, mountPath: /var/lib/superblock }
             {{- end }}
             {{- with .extraVolumeMounts }}{{ toYaml . | nindent 12 }}{{ end }}
@@ -124,13 +124,13 @@ spec:
         - { name: identities, secret: { secretName: {{ $.Values.p2p.identitiesSecret }}, defaultMode: 0440 } }
         {{- end }}
         {{- with .extraVolumes }}{{ toYaml . | nindent 8 }}{{ end }}
-{{- if or $gateway .opStack }}
+{{- if or $gateway .chain }}
   volumeClaimTemplates:
     - metadata: { name: data }
       spec:
         accessModes: [ReadWriteOnce]
         resources: { requests: { storage: 1Gi } }
-        {{- with $gateway | ternary $.Values.p2p.storageClass (dig "opStack" "storageClass" "" .) }}
+        {{- with $gateway | ternary $.Values.p2p.storageClass (dig (.chain | default "") "storageClass" "" $.Values.rollups) }}
         storageClassName: {{ . }}
         {{- end }}
 {{- end }}

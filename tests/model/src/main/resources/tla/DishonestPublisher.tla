@@ -5,7 +5,7 @@
 (* The thief needs no state. At any moment it may show a sequencer any       *)
 (* commit, name any chain as accepted, and reject any block. It cannot sign  *)
 (* for a sequencer. It may also hide from a new process what the old one has *)
-(* sent, because the ledger says how far back that process reads.            *)
+(* sent, and show it old votes. Only its own file then tells it the truth.   *)
 EXTENDS Naturals, Sequences, FiniteSets, TLC
 
 CONSTANTS
@@ -94,12 +94,14 @@ Q9_ReadRejection(r) ==
   /\ Fault = "a rejection costs blocks" /\ chain[r] # <<>>
   /\ Adopt(r, UpTo(chain[r], Len(chain[r]) - 1))
 
+IsAboveFile(v) == Len(v.base) >= Len(sent[v.by]) \/ Fault = "sent heads are not stored"
+
 Restart(r) ==
   /\ accidents < MaxAccidents /\ accidents' = accidents + 1
   /\ floor' = [floor EXCEPT ![r] = IF Fault = "a new process believes the ledger" THEN 0 ELSE Len(chain[r])]
   /\ \E isShown \in BOOLEAN :
        /\ knows' = [knows EXCEPT ![r] = isShown]
-       /\ open' = [open EXCEPT ![r] = IF isShown THEN @ ELSE {}]
+       /\ open' = [open EXCEPT ![r] = IF isShown THEN @ ELSE {v \in VotesOf(r) : IsAboveFile(v)}]
   /\ UNCHANGED <<chain, sent, votes>>
 
 LoseBlocks(r) ==

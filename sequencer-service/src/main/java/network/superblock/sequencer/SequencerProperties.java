@@ -26,6 +26,7 @@ import org.springframework.validation.annotation.Validated;
  * @param engine its Engine API; without it the client is an anvil
  * @param jwtSecretFile the secret that the Engine API asks for
  * @param mailbox the mailbox contract's address
+ * @param dataDir a folder on a lasting disk, for the recent heads and an OP rollup's mode
  * @param coordinatorKey the private key of the mailbox's coordinator in hex, from the environment
  *     alone; else {@code coordinatorKeyFile}
  * @param coordinatorKeyFile a file that holds it
@@ -46,6 +47,7 @@ public record SequencerProperties(
     @Nullable URI engine,
     @Nullable Path jwtSecretFile,
     @NotNull Address mailbox,
+    @NotNull Path dataDir,
     @Nullable String coordinatorKey,
     @Nullable Path coordinatorKeyFile,
     @Valid @Nullable SignerProperties coordinatorSigner,

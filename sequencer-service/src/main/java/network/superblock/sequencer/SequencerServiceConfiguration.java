@@ -21,6 +21,7 @@ import network.superblock.protocol.sequencer.SequencerRules;
 import network.superblock.protocol.sequencer.SequencerSignatures;
 import network.superblock.sequencer.building.CoordinatorAccount;
 import network.superblock.sequencer.building.ExecutionClientHealthCheck;
+import network.superblock.sequencer.disk.DataDirectory;
 import network.superblock.sequencer.proxy.EngineProxy;
 import network.superblock.sequencer.proxy.OpStackProperties;
 import network.superblock.sequencer.status.SequencerMonitor;
@@ -138,5 +139,10 @@ class SequencerServiceConfiguration {
     return AccessRules.of(
         AccessRule.open(HttpMethod.POST, "/"),
         AccessRule.needs(ApiRole.OPERATE, HttpMethod.POST, "/api/v1/sequencer/mode"));
+  }
+
+  @Bean
+  DataDirectory dataDirectory(SequencerProperties sequencer) {
+    return new DataDirectory(sequencer.dataDir());
   }
 }

@@ -17,6 +17,8 @@ import network.superblock.sequencer.building.BlockBuilder;
 import network.superblock.sequencer.building.ClientThreads;
 import network.superblock.sequencer.building.HeadSigner;
 import network.superblock.sequencer.building.TrialRunner;
+import network.superblock.sequencer.disk.DataDirectory;
+import network.superblock.sequencer.disk.RecentHeadsFile;
 import network.superblock.sequencer.kafka.RegisteredSignatures;
 import network.superblock.sequencer.kafka.SequencerInputReader;
 import network.superblock.sequencer.kafka.SequencerWriter;
@@ -33,7 +35,7 @@ import org.springframework.stereotype.Component;
 
 /**
  * Starts runs of the sequencer. A run begins as soon as the execution client answers, and makes
- * blocks even while Kafka is away. It keeps nothing for the next run.
+ * blocks even while Kafka is away. Only the recent heads outlive it.
  */
 @Component
 public final class SequencerStarter {
@@ -49,6 +51,7 @@ public final class SequencerStarter {
   private final TrialRunner trials;
   private final TopicClients topics;
   private final HeadSigner heads;
+  private final RecentHeadsFile recent;
   private final BlockPreconfirmer preconfirmer;
   private final InstantSource clock;
   private final SequencerMonitor monitor;
@@ -61,6 +64,7 @@ public final class SequencerStarter {
       TrialRunner trials,
       TopicClients topics,
       HeadSigner heads,
+      DataDirectory data,
       BlockPreconfirmer preconfirmer,
       InstantSource clock,
       SequencerMonitor monitor) {
@@ -71,6 +75,7 @@ public final class SequencerStarter {
     this.trials = trials;
     this.topics = topics;
     this.heads = heads;
+    this.recent = new RecentHeadsFile(data);
     this.preconfirmer = preconfirmer;
     this.clock = clock;
     this.monitor = monitor;
@@ -118,7 +123,7 @@ public final class SequencerStarter {
     try {
       var head = head();
       log.info("the execution client's head is block {}", head.head());
-      var outbox = run.opened(new SequencerWriter(topics, heads));
+      var outbox = run.opened(new SequencerWriter(topics, heads, recent));
       var loop = new CompletableFuture<SequencerLoop>();
       var inbox = Inbox.<SequencerInput>start(INBOX, clock, batch -> loop.join().accept(batch));
       inbox
@@ -136,7 +141,7 @@ public final class SequencerStarter {
                           clock.instant(), new SequencerInput.ClientAnswered(number, answer))));
       // The inbox closes before the other two, because its last step still uses them.
       run.opened(inbox);
-      var sequencer = new Sequencer(rules, head.head(), head.timestamp());
+      var sequencer = new Sequencer(rules, head.head(), head.timestamp(), recent.stored());
       loop.complete(
           new SequencerLoop(sequencer, source, inbox, threads::give, outbox, clock, monitor));
       source.begin(head, inbox::at);
@@ -153,8 +158,8 @@ public final class SequencerStarter {
     var code = client.read("eth_getCode", Deposit.L1_BLOCK.toString(), "latest");
     if (!code.asString().equals("0x")) {
       throw new WrongClientException(
-          "the execution client runs an OP Stack rollup: set superblock.sequencer.op-stack.port and"
-              + " op-stack.mode-file, as docs/rollups/op-stack.md says");
+          "the execution client runs an OP Stack rollup: set superblock.sequencer.op-stack.port,"
+              + " as docs/rollups/op-stack.md says");
     }
   }
 

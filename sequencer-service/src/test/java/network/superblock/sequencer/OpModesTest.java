@@ -198,7 +198,7 @@ class OpModesTest {
   private RunningSequencer start(Map<String, ?> different) {
     var settings = new HashMap<String, Object>(different);
     settings.put("superblock.sequencer.op-stack.port", port.number());
-    settings.put("superblock.sequencer.op-stack.mode-file", modeFile);
+    settings.put("superblock.sequencer.data-dir", modeFile.getParent());
     // A busy machine must not make the test's own decision late.
     settings.putIfAbsent(MAX_DELAY, "unlimited");
     return RunningSequencer.start(network, rollup, settings);

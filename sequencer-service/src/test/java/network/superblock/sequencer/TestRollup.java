@@ -8,12 +8,14 @@ import static org.junit.jupiter.api.Assumptions.assumeTrue;
 import java.lang.reflect.InvocationHandler;
 import java.lang.reflect.Proxy;
 import java.math.BigInteger;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.time.InstantSource;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.UUID;
 import network.superblock.clients.execution.BuildResult;
 import network.superblock.clients.execution.CallSummary;
 import network.superblock.clients.execution.ExecutionClient;
@@ -47,6 +49,7 @@ import network.superblock.protocol.scp.LegBudget;
 import network.superblock.protocol.sequencer.BlockAttributes;
 import network.superblock.sequencer.building.BlockBuilder;
 import network.superblock.sequencer.building.CoordinatorAccount;
+import network.superblock.sequencer.disk.DataDirectory;
 import network.superblock.service.clock.WallClock;
 import network.superblock.testkit.TestNetwork;
 import org.springframework.boot.context.properties.bind.Binder;
@@ -96,6 +99,8 @@ public final class TestRollup implements AutoCloseable {
     this.settings.put("superblock.sequencer.node", process.rpc());
     this.settings.put("superblock.sequencer.mailbox", contracts.mailbox());
     this.settings.put("superblock.sequencer.coordinator-key", COORDINATOR.exportHex());
+    this.settings.put(
+        DataDirectory.SETTING, Path.of("target", "data", UUID.randomUUID().toString()));
     this.anchor = deploy();
   }
 

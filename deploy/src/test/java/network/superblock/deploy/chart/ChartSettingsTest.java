@@ -73,8 +73,7 @@ class ChartSettingsTest {
     var member = environment(Chart.render(Chart.OP_STACK), "sequencer-902");
     assertThat(member.get("superblock.sequencer.engine"))
         .isEqualTo("http://op-geth-0.op-geth:8551");
-    assertThat(member.get("superblock.sequencer.op-stack.mode-file"))
-        .isEqualTo("/var/lib/superblock/mode");
+    assertThat(member.get("superblock.sequencer.data-dir")).isEqualTo("/var/lib/superblock");
   }
 
   @Test

@@ -21,6 +21,7 @@ import network.superblock.protocol.message.Vote;
 import network.superblock.protocol.message.VoteWithdrawn;
 import network.superblock.protocol.sequencer.OwnTopic;
 import network.superblock.sequencer.building.HeadSigner;
+import network.superblock.sequencer.disk.RecentHeadsFile;
 import network.superblock.service.failpoint.Failpoints;
 import network.superblock.service.kafka.OutgoingMessage;
 import network.superblock.service.kafka.TopicClients;
@@ -42,11 +43,13 @@ public final class SequencerWriter implements AutoCloseable {
 
   private final TopicWriter writer;
   private final HeadSigner heads;
+  private final RecentHeadsFile recent;
   private final List<OutgoingMessage> pending = new ArrayList<>();
   private final ExecutorService thread =
       Executors.newSingleThreadExecutor(Thread.ofPlatform().daemon().name("outbox").factory());
 
-  public SequencerWriter(TopicClients topics, HeadSigner heads) {
+  public SequencerWriter(TopicClients topics, HeadSigner heads, RecentHeadsFile recent) {
+    this.recent = recent;
     this.heads = heads;
     this.writer = topics.writer("sequencer", PATIENCE);
   }
@@ -77,7 +80,7 @@ public final class SequencerWriter implements AutoCloseable {
 
   /**
    * Hands the batch to the producer, which retries by itself. This fails while no broker's name
-   * resolves, or while a remote signer is away.
+   * resolves, while a remote signer is away, and while the disk refuses the recent heads.
    */
   private void write(List<OutgoingMessage> batch) throws InterruptedException {
     var messages = batch.stream().map(OutgoingMessage::message).toList();
@@ -111,6 +114,12 @@ public final class SequencerWriter implements AutoCloseable {
 
   private CompletableFuture<?> begin(List<OutgoingMessage> batch) {
     try {
+      recent.add(
+          batch.stream()
+              .map(OutgoingMessage::message)
+              .filter(L2Block.class::isInstance)
+              .map(L2Block.class::cast)
+              .toList());
       return writer.append(heads.signed(batch));
     } catch (RuntimeException e) {
       return CompletableFuture.failedFuture(e);

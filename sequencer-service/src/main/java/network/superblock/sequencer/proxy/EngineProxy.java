@@ -42,8 +42,12 @@ public final class EngineProxy implements AutoCloseable {
    * @throws IllegalArgumentException if the mode's file is malformed
    */
   EngineProxy(
-      InetSocketAddress address, URI engine, EngineToken token, OpStackProperties settings) {
-    this.firstMode = new ModeFile(settings.modeFile()).read();
+      InetSocketAddress address,
+      URI engine,
+      EngineToken token,
+      OpStackProperties settings,
+      ModeFile mode) {
+    this.firstMode = mode.read();
     this.longestHold = settings.longestHold();
     this.follower =
         firstMode == Mode.ON ? new StartingSequencer(longestHold) : OpNodeFollower.FORWARDING;

@@ -5,6 +5,7 @@ import java.net.URI;
 import java.nio.file.Path;
 import network.superblock.clients.execution.geth.EngineToken;
 import network.superblock.sequencer.SequencerServiceApplication;
+import network.superblock.sequencer.disk.DataDirectory;
 import network.superblock.service.clock.WallClock;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -46,8 +47,9 @@ final class EngineProxyInitializer
             .bind("server.address", String.class)
             .map(host -> new InetSocketAddress(host, settings.port()))
             .orElseGet(() -> new InetSocketAddress(settings.port()));
+    var mode = new ModeFile(new DataDirectory(required(binder, "data-dir", Path.class)));
     try {
-      var proxy = new EngineProxy(address, engine, token, settings);
+      var proxy = new EngineProxy(address, engine, token, settings, mode);
       log.info("forwards op-node's calls on port {}", settings.port());
       return proxy;
     } catch (ChannelBindException e) {

@@ -15,6 +15,7 @@ import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
 import network.superblock.protocol.sequencer.SequencerAlert;
 import network.superblock.sequencer.SequencerStarter;
+import network.superblock.sequencer.disk.DataDirectory;
 import network.superblock.sequencer.status.SequencerMonitor;
 import network.superblock.service.lifecycle.Phases;
 import org.slf4j.Logger;
@@ -61,13 +62,14 @@ public final class ModeSwitch implements SmartLifecycle {
   ModeSwitch(
       EngineProxy proxy,
       OpStackProperties settings,
+      DataDirectory data,
       SequencerStarter starter,
       BlockTranslator blocks,
       SequencerMonitor monitor,
       MeterRegistry meters,
       InstantSource clock) {
     this.proxy = proxy;
-    this.file = new ModeFile(settings.modeFile());
+    this.file = new ModeFile(data);
     this.maxBlockDelay = settings.maxBlockDelay();
     this.starter = starter;
     this.blocks = blocks;
@@ -141,7 +143,7 @@ public final class ModeSwitch implements SmartLifecycle {
     try {
       file.write(mode);
     } catch (IOException e) {
-      throw new UncheckedIOException("cannot write " + file.file(), e);
+      throw new UncheckedIOException("cannot write the mode into " + file.directory().path(), e);
     }
   }
 

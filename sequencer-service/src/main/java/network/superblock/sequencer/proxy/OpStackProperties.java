@@ -1,6 +1,5 @@
 package network.superblock.sequencer.proxy;
 
-import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Optional;
 import network.superblock.protocol.sequencer.OpRules;
@@ -12,7 +11,6 @@ import org.springframework.boot.convert.DurationStyle;
  *
  * @param port where op-node finds the Engine API, on the service's {@code server.address}. It asks
  *     for the client's JWT secret
- * @param modeFile keeps the mode over a restart. Without that file the mode is {@code observe}
  * @param maxBlockDelay how long a block may wait for the publisher: a duration, or {@code
  *     unlimited}
  * @param maxSafeLag the sequencer does not vote while the safe head is older than this
@@ -21,7 +19,6 @@ import org.springframework.boot.convert.DurationStyle;
  */
 public record OpStackProperties(
     int port,
-    Path modeFile,
     @DefaultValue("3s") String maxBlockDelay,
     @DefaultValue("30m") Duration maxSafeLag,
     @DefaultValue("2m") Duration maxDoubt,
@@ -33,9 +30,9 @@ public record OpStackProperties(
   private static final String UNLIMITED = "unlimited";
 
   public OpStackProperties {
-    if (port < 1 || port > 65_535 || modeFile == null) {
+    if (port < 1 || port > 65_535) {
       throw new IllegalArgumentException(
-          "superblock.sequencer.op-stack needs a port from 1 to 65535 and a mode-file");
+          "superblock.sequencer.op-stack needs a port from 1 to 65535");
     }
     var _ = parse(maxBlockDelay);
   }

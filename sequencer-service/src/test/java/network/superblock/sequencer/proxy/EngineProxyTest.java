@@ -36,6 +36,7 @@ import network.superblock.embedded.Port;
 import network.superblock.ethereum.Hash32;
 import network.superblock.jsonrpc.CallGuard;
 import network.superblock.jsonrpc.JsonRpcClient;
+import network.superblock.sequencer.disk.DataDirectory;
 import network.superblock.service.clock.WallClock;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -256,16 +257,16 @@ class EngineProxyTest {
 
   private void restartOn(String maxBlockDelay) throws IOException {
     proxy.close();
-    new ModeFile(folder.resolve("mode")).write(Mode.ON);
+    new ModeFile(new DataDirectory(folder)).write(Mode.ON);
     proxy = open(maxBlockDelay);
   }
 
   private EngineProxy open(String maxBlockDelay) {
     var any = Duration.ofMinutes(1);
-    var settings =
-        new OpStackProperties(port, folder.resolve("mode"), maxBlockDelay, any, any, any);
+    var settings = new OpStackProperties(port, maxBlockDelay, any, any, any);
     var address = new InetSocketAddress(InetAddress.getLoopbackAddress(), port);
-    return new EngineProxy(address, engine(), token, settings);
+    return new EngineProxy(
+        address, engine(), token, settings, new ModeFile(new DataDirectory(folder)));
   }
 
   private URI engine() {

@@ -89,6 +89,7 @@ class ContinuousBlocksTest {
     "a signed candidate counts as a head, OnlyVotedLegs",
     "every valid commit replaces blocks, SentBlocksStay",
     "a new process believes the ledger, SentBlocksStay",
+    "sent heads are not stored, SentBlocksStay",
     "a rejection costs blocks, SentBlocksStay",
   })
   void everyRuleAgainstThePublisherIsNeeded(String fault, String property) {

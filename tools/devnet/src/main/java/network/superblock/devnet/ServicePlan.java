@@ -184,6 +184,7 @@ public final class ServicePlan {
         .with("superblock.sequencer.node", node.node().rpc())
         .with("superblock.sequencer.publisher", ports.of(Use.CONSOLE).http())
         .with("superblock.sequencer.mailbox", ChainSetup.ON_ROLLUPS.mailbox())
+        .with("superblock.sequencer.data-dir", infrastructure.chains().sequencerData(rollup))
         .with("superblock.sequencer.coordinator-key", rollup.coordinator().privateKey())
         .with("superblock.sequencer.preconfirmation.slasher", SLASHER);
   }
@@ -196,8 +197,7 @@ public final class ServicePlan {
   private ServiceSpec behindOpNode(ServiceSpec sequencer, Rollup rollup) {
     return sequencer
         .with("superblock.sequencer.block-time", OpChainOptions.BLOCK_TIME)
-        .with("superblock.sequencer.op-stack.port", proxy(rollup).number())
-        .with("superblock.sequencer.op-stack.mode-file", infrastructure.chains().modeFile(rollup));
+        .with("superblock.sequencer.op-stack.port", proxy(rollup).number());
   }
 
   private static ServiceSpec withEngine(ServiceSpec service, String prefix, Optional<Geth> geth) {

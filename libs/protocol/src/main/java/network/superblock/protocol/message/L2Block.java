@@ -111,6 +111,11 @@ public record L2Block(
     return evidence.sizeWith(block, requests);
   }
 
+  /** Names the block before this one. Block 0 has none, and is never sent. */
+  public BlockRef parent() {
+    return new BlockRef(new BlockNumber(number.value() - 1), parentHash);
+  }
+
   public BlockRef ref() {
     return new BlockRef(number, hash);
   }

@@ -5,7 +5,6 @@ import java.time.Instant;
 import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.Optional;
-import network.superblock.ethereum.BlockNumber;
 import network.superblock.ethereum.block.BlockRef;
 import network.superblock.protocol.message.L2Block;
 import network.superblock.protocol.sequencer.ClientOrder.Adopt;
@@ -61,7 +60,12 @@ final class BlockRestorer {
   Optional<ClientOrder> order() {
     return unchecked
         .<ClientOrder>map(block -> new ReadBlock(block.number()))
-        .or(() -> way.isEmpty() ? Optional.empty() : known.find(way.getLast()).map(Adopt::new));
+        .or(() -> next().map(Adopt::new));
+  }
+
+  /** Returns the block that the client must adopt next, if it is at hand. */
+  Optional<L2Block> next() {
+    return Optional.ofNullable(way.peekLast()).flatMap(known::find);
   }
 
   Optional<BlockRef> checking() {
@@ -93,7 +97,7 @@ final class BlockRestorer {
       way.removeFirst();
       way.addFirst(target);
     }
-    lead(new BlockRef(new BlockNumber(block.number().value() - 1), block.parentHash()));
+    lead(block.parent());
   }
 
   private void lead(BlockRef block) {

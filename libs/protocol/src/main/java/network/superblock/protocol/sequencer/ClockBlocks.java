@@ -37,12 +37,13 @@ import network.superblock.protocol.sequencer.SequencerState.WaitReason;
 
 /**
  * The chain of a rollup on our own clock. We choose its head, so we also restore lost blocks. The
- * publisher's keys alone replace no sent block: see docs/protocol.md, "Sent blocks stay".
+ * publisher can replace no sent block: see docs/protocol.md, "Sent blocks stay".
  */
 final class ClockBlocks implements RollupBlocks {
 
   /**
-   * Only the brokers say that an earlier process kept its blocks back, so their word has a limit.
+   * If the {@link RecentHeads} are lost, only the brokers say that an earlier process kept its
+   * blocks back. So their word has a limit.
    */
   private static final int MOST_INHERITED_REPLACED = 256;
 
@@ -200,6 +201,7 @@ final class ClockBlocks implements RollupBlocks {
     }
     production.expire(now);
     foreign.proven(known, floor, outbox.history().rewinds(), now).ifPresent(this::restore);
+    refuseFork();
     include();
     if (maySend(state)) {
       send();
@@ -207,6 +209,16 @@ final class ClockBlocks implements RollupBlocks {
     restoration
         .request(now)
         .ifPresent(block -> topics.accept(new BlockRequest(rules.chain(), block)));
+  }
+
+  /** The thief of a key that still counts can sign a longer chain, but must not get it adopted. */
+  private void refuseFork() {
+    var parent = restoration.next().map(L2Block::parent);
+    if (parent.filter(outbox.history()::contradicts).isPresent()) {
+      restoration.clear();
+      isAdrift = true;
+      foreign.refuse(outbox.sent());
+    }
   }
 
   /**

@@ -17,6 +17,7 @@ import network.superblock.protocol.message.ProtocolMessage;
 final class HeadInquiry {
 
   private static final Duration BETWEEN_REQUESTS = Duration.ofSeconds(1);
+  private static final String FORK = "its chain lacks a block that the rollup has sent";
 
   private final SequencerRules rules;
   private final Consumer<ProtocolMessage> topics;
@@ -26,6 +27,9 @@ final class HeadInquiry {
 
   /** The time of the first request that is still without a block. */
   private Optional<Instant> askedSince = Optional.empty();
+
+  /** This block has a valid signature, but its chain leaves the one that was sent. */
+  private Optional<BlockRef> forked = Optional.empty();
 
   private Instant askAt = Instant.MIN;
   private boolean isReported;
@@ -47,6 +51,13 @@ final class HeadInquiry {
     isReported = false;
   }
 
+  /** The block had passed as proven, but its ancestors would replace a sent block. */
+  void refuse(BlockRef block) {
+    name(block);
+    forked = named;
+    report(block, FORK);
+  }
+
   void forget() {
     named = Optional.empty();
     askedSince = Optional.empty();
@@ -66,6 +77,8 @@ final class HeadInquiry {
     var block = known.find(ref);
     if (ref.number().compareTo(floor) <= 0) {
       report(ref, "the rollup has another block of that height");
+    } else if (named.equals(forked)) {
+      report(ref, FORK);
     } else if (block.isEmpty()) {
       ask(ref, now);
     } else if (!block.get().ref().equals(ref) || !rules.signatures().isSignedHead(block.get())) {

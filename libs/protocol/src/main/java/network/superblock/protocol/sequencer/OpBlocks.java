@@ -331,7 +331,7 @@ final class OpBlocks implements RollupBlocks {
 
   @Override
   public void hold(BlockRef accepted) {
-    chain.hold(accepted);
+    chain.hold(accepted, head());
   }
 
   @Override

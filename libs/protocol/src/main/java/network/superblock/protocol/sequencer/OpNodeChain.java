@@ -65,6 +65,12 @@ final class OpNodeChain {
   private Optional<BlockRef> fetching = Optional.empty();
   private Instant fetchAgainAt = Instant.MIN;
 
+  /** An opening has named this new anchor, and the client has yet to show it. */
+  private Optional<BlockRef> anchor = Optional.empty();
+
+  /** Since then the search for the last common block has waited without an alarm. */
+  private Optional<Instant> waitingSince = Optional.empty();
+
   OpNodeChain(
       SequencerRules rules,
       BlockRef head,
@@ -141,13 +147,11 @@ final class OpNodeChain {
   }
 
   /** Takes a slot's accepted block. Only a new anchor can lie above all that we have sent. */
-  void hold(BlockRef accepted) {
+  void hold(BlockRef accepted, BlockRef head) {
     accept(accepted);
-    if (accepted.number().compareTo(highestSent) > 0) {
-      outbox.restartAfter(accepted);
-      followed.startAt(accepted);
-      highestSent = accepted.number();
-      reports.clear();
+    anchor = Optional.of(accepted).filter(block -> block.number().compareTo(highestSent) > 0);
+    refuseAnchorAbove(head);
+    if (anchor.isPresent()) {
       return;
     }
     // Without the report, the store rejects each new block because its height is taken.
@@ -160,6 +164,30 @@ final class OpNodeChain {
           reports.forEach(topics);
           topics.accept(block);
         });
+  }
+
+  private void refuseAnchorAbove(BlockRef head) {
+    if (anchor.filter(block -> block.number().compareTo(head.number()) > 0).isPresent()) {
+      refuseAnchor("the rollup's chain has not reached it");
+    }
+  }
+
+  private void refuseAnchor(String reason) {
+    alerts.accept(new SequencerAlert.HeadRefused(anchor.orElseThrow(), reason));
+    anchor = Optional.empty();
+  }
+
+  /** Goes on after the new anchor if that is the block which the client has at its height. */
+  private void checkAnchor(BlockRef own) {
+    if (!anchor.orElseThrow().equals(own)) {
+      refuseAnchor("the rollup has another block of that height");
+      return;
+    }
+    anchor = Optional.empty();
+    outbox.restartAfter(own);
+    followed.startAt(own);
+    highestSent = own.number();
+    reports.clear();
   }
 
   void accept(BlockRef block) {
@@ -203,6 +231,7 @@ final class OpNodeChain {
    */
   void moveTo(HeadChosen choice, Optional<L2Block> ours, Optional<Repeat> repeat) {
     followed.moveTo(choice.head(), choice.parentHash());
+    refuseAnchorAbove(choice.head());
     if (isJoined && ours.isPresent() && choice.parentHash().equals(followed.tip().hash())) {
       append(ours.get(), repeat);
     }
@@ -219,11 +248,12 @@ final class OpNodeChain {
     }
     while (followed.isTipDropped() && stepBack()) {}
     fetch(followed.isTipDropped() ? Optional.of(followed.tip()) : owed.missing(), now);
+    reportMissingTip(now);
     if (!followed.isTipInChain()) {
       return;
     }
     endRewind();
-    if (maySend) {
+    if (maySend && anchor.isEmpty()) {
       send();
     }
   }
@@ -257,6 +287,17 @@ final class OpNodeChain {
     }
   }
 
+  /** An opening may have named a block that the rollup never had. The alarm repeats each slot. */
+  private void reportMissingTip(Instant now) {
+    var since = waitingSince.orElse(now);
+    if (followed.isTipDropped() && now.isAfter(since.plus(rules.schedule().duration()))) {
+      alerts.accept(
+          new SequencerAlert.HeadRefused(followed.tip(), "the block store does not hand it out"));
+      since = now;
+    }
+    waitingSince = Optional.of(since).filter(_ -> followed.isTipDropped());
+  }
+
   private void fetch(Optional<BlockRef> missing, Instant now) {
     if (missing.isPresent() && (!missing.equals(fetching) || !now.isBefore(fetchAgainAt))) {
       topics.accept(new BlockRequest(rules.chain(), missing.get()));
@@ -288,8 +329,9 @@ final class OpNodeChain {
     if (!isJoined) {
       return Optional.empty();
     }
-    return followed
-        .toRead()
+    return anchor
+        .map(BlockRef::number)
+        .or(followed::toRead)
         .or(() -> maySend && followed.isAtHead() ? outbox.next(followed.tip()) : Optional.empty())
         .map(ReadBlock::new);
   }
@@ -297,6 +339,10 @@ final class OpNodeChain {
   /** Takes a block of the client's chain. Returns false if that chain has moved on meanwhile. */
   boolean read(BlockRead answer, BlockRef head) {
     var block = rules.blockWith(answer.block(), answer.xts());
+    if (anchor.filter(it -> it.number().equals(block.number())).isPresent()) {
+      checkAnchor(block.ref());
+      return true;
+    }
     if (followed.contradicts(block.ref())
         || (block.number().equals(head.number()) && !block.ref().equals(head))) {
       return false;

@@ -21,6 +21,7 @@ final class OpPlanner {
   private Optional<CandidateBlock> lastVote = Optional.empty();
   private Optional<Doubt> doubt = Optional.empty();
   private Optional<Instant> restoringSince = Optional.empty();
+  private Optional<Instant> joinedAt = Optional.empty();
 
   OpPlanner(SequencerRules rules, NextBlock next, OpNodeChain chain) {
     this.rules = rules;
@@ -34,6 +35,13 @@ final class OpPlanner {
 
   /** Looks at the chain and the state after an input. The other methods answer for that moment. */
   void advance(SequencerState state, boolean isInDoubt, Instant now) {
+    if (chain.isJoined()) {
+      joinedAt = joinedAt.or(() -> Optional.of(now));
+    }
+    // By now the verdicts on an earlier process's rewinds have come, or are too late to help.
+    if (!isRestoring() && isMaxRestoreOver(joinedAt, now)) {
+      chain.owed().stopBelieving();
+    }
     owed = chain.owed().all();
     if (chain.isRewinding() || (chain.isRead() && !owed.isEmpty() && candidate().isEmpty())) {
       restoringSince = restoringSince.or(() -> Optional.of(now));
@@ -52,8 +60,12 @@ final class OpPlanner {
   }
 
   private boolean hasRestoredTooLong(Instant now) {
+    return isMaxRestoreOver(restoringSince, now);
+  }
+
+  private boolean isMaxRestoreOver(Optional<Instant> start, Instant now) {
     var limit = rules.op().orElseThrow().maxRestore();
-    return restoringSince.filter(since -> !now.isBefore(since.plus(limit))).isPresent();
+    return start.filter(since -> !now.isBefore(since.plus(limit))).isPresent();
   }
 
   /** The candidate block ends with the bundle in doubt. Its earlier xTs have committed. */

@@ -55,6 +55,9 @@ final class OwedXts {
   /** The next block gives up all that is owed. */
   private boolean hasExpired;
 
+  /** A new process needs the publisher's word for what its predecessors have lost. */
+  private boolean believesPublisher = true;
+
   OwedXts(
       OutstandingXts outstanding,
       FollowedChain chain,
@@ -80,7 +83,7 @@ final class OwedXts {
       if (bundle.xts().stream().anyMatch(chain::hasEnded)) {
         // The chain has passed all earlier bundles, so they can no longer come in order.
         later.clear();
-      } else if (bundle.xts().stream().noneMatch(known::contains)) {
+      } else if (bundle.xts().stream().noneMatch(known::contains) && isBelievable(bundle)) {
         add(later, new Source(bundle.candidate(), bundle.xts()));
       }
     }
@@ -90,6 +93,16 @@ final class OwedXts {
       sources.removeLast();
     }
     return sources;
+  }
+
+  /** From now on only what this process has seen itself keeps the mempool out of a block. */
+  void stopBelieving() {
+    believesPublisher = false;
+  }
+
+  private boolean isBelievable(OutstandingXts.Outstanding bundle) {
+    return believesPublisher
+        || (!bundle.wasDropped() && blocks.apply(bundle.candidate()).isPresent());
   }
 
   /** A candidate block also holds the bundles that committed before it on the same parent. */

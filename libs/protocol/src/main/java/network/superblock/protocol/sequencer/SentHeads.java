@@ -35,9 +35,9 @@ final class SentHeads {
   }
 
   /**
-   * Says whether the block topic shows that the rollup has sent no block of this candidate's
-   * height. A process that has read the candidate there has also read all that followed it, unless
-   * the brokers lie.
+   * Says whether the rollup has sent no block of this candidate's height. A process that has read
+   * the candidate in the block topic has also read all that followed it. If the brokers hide those
+   * blocks, the {@link RecentHeads} still show them.
    */
   boolean isOpen(BlockRef candidate) {
     return candidates.containsKey(candidate.hash());
@@ -53,6 +53,12 @@ final class SentHeads {
   /** Says whether the rollup has sent another block of this height. */
   boolean contradicts(BlockRef block) {
     return hashes.containsKey(block.number()) && !holds(block);
+  }
+
+  /** Starts from what an earlier process has stored. Call it before anything is read. */
+  void recall(RecentHeads stored) {
+    rewinds = stored.rewinds();
+    hashes.putAll(stored.hashes());
   }
 
   /** Notes a block that an earlier process has sent. */

@@ -61,14 +61,18 @@ public final class Sequencer {
   /**
    * Starts from the execution client's head and that block's timestamp. It makes blocks at once,
    * and sends them after it has read the topics.
+   *
+   * @param sent what earlier processes have stored. The caller must add each block to it, durably,
+   *     before it sends that block
    */
-  public Sequencer(SequencerRules rules, BlockRef head, Instant timestamp) {
+  public Sequencer(SequencerRules rules, BlockRef head, Instant timestamp, RecentHeads sent) {
     this.rules = rules;
     this.outstanding = new OutstandingXts(rules, this::report);
     this.blocks =
         rules.op().isPresent()
             ? new OpBlocks(rules, head, timestamp, outstanding, this::send, effects::add)
             : new ClockBlocks(rules, head, timestamp, outstanding, this::send, this::report);
+    blocks.outbox().history().recall(sent);
     this.recovery = new SequencerRecovery(rules, blocks, outstanding, effects::add);
     this.table = new SequencerTable(rules, blocks, outstanding, this::send, this::report);
     this.client = new ClientScheduler(blocks, effects::add);

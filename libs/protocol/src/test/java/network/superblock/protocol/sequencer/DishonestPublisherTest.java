@@ -37,6 +37,7 @@ import network.superblock.protocol.sequencer.SequencerState.WaitReason;
 import network.superblock.protocol.sequencer.SequencerState.Waiting;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /**
@@ -195,22 +196,58 @@ class DishonestPublisherTest {
     assertKeeps("a", 4);
   }
 
-  @Test
-  void brokersThatHideTheSentBlocksCannotReplaceALongChain() {
+  @ParameterizedTest
+  @CsvSource({"1, false", "100, false", "257, true"})
+  void brokersThatHideTheSentBlocksCannotReplaceThem(int blocks, boolean losesFile) {
     rollup.client.offer("a");
     rollup.start("x");
     var votes = rollup.votesFor("x");
     rollup.abort("x");
-    rollup.blocksDue(257);
+    rollup.blocksDue(blocks);
     rollup.noteCommit("x", votes);
     rollup.startSlot();
+    if (losesFile) {
+      rollup.loseFile();
+    }
     rollup.restart();
     rollup.hideOwnBlocks();
 
     rollup.readTopics();
     rollup.blocksDue(1);
 
-    assertKeeps("a", 258);
+    assertKeeps("a", blocks + 1);
+  }
+
+  @Test
+  void blocksThatNeverReachedTheBrokersAreNoRewind() {
+    rollup.blocksDue(5);
+
+    rollup.restart();
+    rollup.hideOwnBlocks();
+    rollup.readTopics();
+
+    assertThat(rollup.blocksSent()).hasSize(10).allMatch(block -> block.head().rewinds() == 0);
+  }
+
+  @Test
+  void aLongerChainThatAStolenKeyHasSignedReplacesNoSentBlock() {
+    rollup.client.offer("a");
+    rollup.blocksDue(2);
+    var own = rollup.blocksSent().getLast().ref();
+    var thief = TestRollup.inStep();
+    thief.blocksDue(9);
+    thief.blocksSent().forEach(rollup::storeSigned);
+
+    rollup.nameAsAccepted(thief.blocksSent().getLast().ref());
+    rollup.startSlot();
+    rollup.blocksDue(1);
+
+    assertKeeps("a", 3);
+    assertHeadRefused("its chain lacks a block that the rollup has sent");
+    rollup.nameAsAccepted(own);
+    rollup.startSlot();
+    assertThat(rollup.status().state()).isEqualTo(new BuildingFree());
+    rollup.assertSentUpTo(3);
   }
 
   @Test

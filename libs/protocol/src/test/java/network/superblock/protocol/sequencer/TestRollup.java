@@ -97,6 +97,7 @@ final class TestRollup {
   private final TreeMap<InstanceId, Hash32> outstanding = new TreeMap<>();
 
   private final TreeMap<InstanceId, CommitProof> commits = new TreeMap<>();
+  private RecentHeads stored = RecentHeads.NONE;
   private Sequencer sequencer;
   private Optional<BlockAttributes> next = Optional.empty();
   private BlockRef accepted = client.head().ref();
@@ -149,7 +150,8 @@ final class TestRollup {
             new TestSignatures(),
             op),
         client.head().ref(),
-        client.head().timestamp());
+        client.head().timestamp(),
+        stored);
   }
 
   private LegBinding bindingOf(XtRequest xt, ChainId chain) {
@@ -225,6 +227,16 @@ final class TestRollup {
   void hideOwnBlocks() {
     ownTopics.removeIf(input ->
         input instanceof SequencerInput.OwnRecordRead own && own.message() instanceof L2Block);
+  }
+
+  /** The next process starts on a new disk. */
+  void loseFile() {
+    stored = RecentHeads.NONE;
+  }
+
+  /** The block store hands this block out, with a signature that counts. */
+  void storeSigned(L2Block block) {
+    store.put(block.hash(), TestSignatures.sign(block));
   }
 
   void loseStore() {
@@ -569,6 +581,7 @@ final class TestRollup {
     }
     sent.add(message);
     if (message instanceof L2Block block) {
+      stored = stored.with(block);
       store.put(block.hash(), TestSignatures.sign(block));
     }
     if (message instanceof CandidateBlock candidate) {

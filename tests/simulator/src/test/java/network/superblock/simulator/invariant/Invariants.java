@@ -112,13 +112,6 @@ public final class Invariants {
     all.add(new KeptChain(blocks, opNodes.keySet()));
   }
 
-  /**
-   * A new process is shown none of the rollup's earlier records, so it may miscount the rewinds.
-   */
-  public void expectLostHistory(ChainId chain) {
-    heads.distrust(chain);
-  }
-
   /** The rollup's verifying client may reject honest blocks. They must stay all the same. */
   public void expectMisjudgement(ChainId chain) {
     sentBlocks.expectMisjudgement(chain);

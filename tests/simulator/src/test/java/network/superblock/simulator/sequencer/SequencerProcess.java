@@ -5,6 +5,7 @@ import java.time.Instant;
 import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.Optional;
+import java.util.concurrent.atomic.AtomicReference;
 import network.superblock.ethereum.ChainId;
 import network.superblock.protocol.Term;
 import network.superblock.protocol.leadership.LeaderFilter;
@@ -25,6 +26,7 @@ import network.superblock.protocol.message.VoteWithdrawn;
 import network.superblock.protocol.sequencer.BlockAttributes;
 import network.superblock.protocol.sequencer.BlockClock;
 import network.superblock.protocol.sequencer.OwnTopic;
+import network.superblock.protocol.sequencer.RecentHeads;
 import network.superblock.protocol.sequencer.SequencerAlert;
 import network.superblock.protocol.sequencer.SequencerEffect;
 import network.superblock.protocol.sequencer.SequencerInput;
@@ -52,6 +54,7 @@ public final class SequencerProcess {
   private final Speech speech;
   private final BlockClock blockClock;
   private final ClientConnection client;
+  private final AtomicReference<RecentHeads> file;
   private final Optional<EngineProxy> proxy;
   private final Deque<SequencerInput> waiting = new ArrayDeque<>();
   private Optional<Instant> wakeAt = Optional.empty();
@@ -62,6 +65,7 @@ public final class SequencerProcess {
    * Starts to make blocks, and to read the topics as soon as they can be reached.
    *
    * @param node takes the place of {@code blockClock} on an OP rollup
+   * @param file outlives the process
    * @param head the client's
    */
   public SequencerProcess(
@@ -74,6 +78,7 @@ public final class SequencerProcess {
       BlockClock blockClock,
       Optional<OpNode> node,
       ClientConnection client,
+      AtomicReference<RecentHeads> file,
       ExecutedBlock head) {
     this.process = process;
     this.topics = topics;
@@ -82,6 +87,7 @@ public final class SequencerProcess {
     this.speech = speech;
     this.blockClock = blockClock;
     this.client = client;
+    this.file = file;
     this.proxy = node.map(it -> it.connect(process, this::on));
     plan(blockClock.after(head.ref(), head.timestamp(), process.now()));
     kafka.whenReachedBy(process, this::readTopics);
@@ -212,8 +218,12 @@ public final class SequencerProcess {
       case SequencerEffect.GiveOrder(var number, var order) ->
           client.give(
               process, order, answer -> on(new SequencerInput.ClientAnswered(number, answer)));
-      case SequencerEffect.Send(var term, var message) ->
-          speech.instead(message).forEach(said -> send(term, said));
+      case SequencerEffect.Send(var term, var message) -> {
+        if (message instanceof L2Block block) {
+          file.set(file.get().with(block));
+        }
+        speech.instead(message).forEach(said -> send(term, said));
+      }
       case SequencerEffect.Claim(var topic, var claim) ->
           partitionOf(topic).send(process, new Signed(chain, claim.term(), claim));
       case SequencerEffect.HeadMoved(var head, var timestamp) ->

@@ -129,15 +129,15 @@ final class DishonestPublisher {
 
   /** Stands between the topics and one process of a sequencer. */
   SequencerBrain deceiving(ChainId chain, SequencerBrain brain) {
-    // The ledger's timestamp says how far back a new process reads its own blocks.
+    // The brokers hide all of the rollup's earlier records, or only its blocks.
     var hidesHistory = lies.contains(Lie.LEDGER) && dice.chance(0.5);
-    if (hidesHistory) {
-      world.invariants().expectLostHistory(chain);
-    }
+    var showsVotes = dice.chance(0.5);
     return new SequencerBrain() {
       @Override
       public List<SequencerEffect> on(SequencerInput input, Instant now) {
-        if (hidesHistory && input instanceof SequencerInput.OwnRecordRead) {
+        if (hidesHistory
+            && input instanceof SequencerInput.OwnRecordRead own
+            && (own.message() instanceof L2Block || !showsVotes)) {
           return List.of();
         }
         var effects =

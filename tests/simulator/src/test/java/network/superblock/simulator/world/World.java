@@ -10,6 +10,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Consumer;
 import network.superblock.ethereum.ChainId;
 import network.superblock.ethereum.Hash32;
@@ -23,6 +24,7 @@ import network.superblock.protocol.message.BlockVerdict.Accepted;
 import network.superblock.protocol.message.Ledger;
 import network.superblock.protocol.sequencer.BlockClock;
 import network.superblock.protocol.sequencer.OpRules;
+import network.superblock.protocol.sequencer.RecentHeads;
 import network.superblock.protocol.sequencer.Sequencer;
 import network.superblock.protocol.sequencer.SequencerRules;
 import network.superblock.protocol.sequencer.SequencerSignatures;
@@ -325,6 +327,7 @@ public final class World {
     node.ifPresent(it -> invariants.follow(chain, it));
     var schedule = stage.rules().schedule();
     var starts = new AtomicInteger();
+    var file = new AtomicReference<>(RecentHeads.NONE);
     var sequencer =
         service(process ->
             connection.findHead(
@@ -341,7 +344,9 @@ public final class World {
                           signatures,
                           node.map(_ -> OpRules.DEFAULT));
                   var brain =
-                      parts.sequencer().apply(new Sequencer(rules, head.ref(), head.timestamp()));
+                      parts
+                          .sequencer()
+                          .apply(new Sequencer(rules, head.ref(), head.timestamp(), file.get()));
                   new SequencerProcess(
                       process,
                       stage.kafka(),
@@ -352,6 +357,7 @@ public final class World {
                       blockClock,
                       node,
                       connection,
+                      file,
                       head);
                 }));
     return new Rollup(chain, blockClock, connection, sequencer, node);

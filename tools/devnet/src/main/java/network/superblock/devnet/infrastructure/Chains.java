@@ -135,7 +135,15 @@ public final class Chains {
 
   /** Returns the file in which an OP rollup's sequencer keeps its mode. */
   public Path modeFile(Rollup rollup) {
-    return data.resolve("rollup-" + rollup.chain(), "mode");
+    return sequencerData(rollup).resolve("mode");
+  }
+
+  /**
+   * Returns the folder of the sequencer's own files. They belong to the chain, so they lie beside
+   * it.
+   */
+  public Path sequencerData(Rollup rollup) {
+    return data.resolve("rollup-" + rollup.chain());
   }
 
   /** Without the file a sequencer would only observe. A mode that a user has chosen stays. */

@@ -1,0 +1,97 @@
+package network.superblock.sequencer.disk;
+
+import java.io.IOException;
+import java.util.List;
+import java.util.Optional;
+import java.util.TreeMap;
+import network.superblock.ethereum.BlockNumber;
+import network.superblock.ethereum.Hash32;
+import network.superblock.protocol.message.L2Block;
+import network.superblock.protocol.sequencer.RecentHeads;
+import network.superblock.service.lifecycle.UnavailableException;
+
+/**
+ * Keeps the {@link RecentHeads} over a restart. The first line has the count of rewinds, and each
+ * further line a block's number and hash. Safe for many threads.
+ */
+public final class RecentHeadsFile {
+
+  private static final String NAME = "recent-heads";
+
+  private final DataDirectory directory;
+  private RecentHeads stored;
+
+  /**
+   * Reads the file. A new sequencer has none, and proves here that it can write one.
+   *
+   * @throws IllegalArgumentException if the file is malformed, or the folder cannot be used
+   */
+  public RecentHeadsFile(DataDirectory directory) {
+    this.directory = directory;
+    try {
+      Optional<RecentHeads> found = directory.read(NAME).map(RecentHeadsFile::parse);
+      this.stored = found.orElse(RecentHeads.NONE);
+      if (found.isEmpty()) {
+        directory.write(NAME, format(stored));
+      }
+    } catch (IOException e) {
+      throw new IllegalArgumentException(
+          "%s: cannot read and write %s".formatted(DataDirectory.SETTING, this), e);
+    } catch (IllegalArgumentException | IndexOutOfBoundsException e) {
+      throw new IllegalArgumentException(
+          "%s: %s is damaged. Delete it to go on with what Kafka holds"
+              .formatted(DataDirectory.SETTING, this),
+          e);
+    }
+  }
+
+  public synchronized RecentHeads stored() {
+    return stored;
+  }
+
+  /**
+   * Stores blocks that are about to be sent. It waits for the disk.
+   *
+   * @throws UnavailableException if the disk refuses; the blocks must not be sent then
+   */
+  public synchronized void add(List<L2Block> blocks) {
+    var next = stored;
+    for (var block : blocks) {
+      next = next.with(block);
+    }
+    if (next.equals(stored)) {
+      return;
+    }
+    try {
+      directory.write(NAME, format(next));
+    } catch (IOException e) {
+      throw new UnavailableException("cannot write " + this, e);
+    }
+    stored = next;
+  }
+
+  private static String format(RecentHeads heads) {
+    var text = new StringBuilder().append(heads.rewinds()).append('\n');
+    heads
+        .hashes()
+        .forEach(
+            (number, hash) -> text.append(number.value()).append(' ').append(hash).append('\n'));
+    return text.toString();
+  }
+
+  private static RecentHeads parse(String text) {
+    var lines = text.lines().toList();
+    var rewinds = Long.parseLong(lines.get(0));
+    var hashes = new TreeMap<BlockNumber, Hash32>();
+    for (var line : lines.subList(1, lines.size())) {
+      var words = line.split(" ", 2);
+      hashes.put(new BlockNumber(Long.parseLong(words[0])), Hash32.fromHex(words[1]));
+    }
+    return new RecentHeads(rewinds, hashes);
+  }
+
+  @Override
+  public String toString() {
+    return directory.path().resolve(NAME).toString();
+  }
+}
