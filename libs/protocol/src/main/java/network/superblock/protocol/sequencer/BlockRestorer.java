@@ -83,6 +83,11 @@ final class BlockRestorer {
     askAt = Instant.MIN;
   }
 
+  /** Says whether this block is the one that the client must adopt last. */
+  boolean leadsTo(BlockRef block) {
+    return block.equals(way.peekFirst());
+  }
+
   boolean isAdopting(BlockRef block) {
     return block.equals(way.peekLast());
   }

@@ -213,8 +213,11 @@ final class ClockBlocks implements RollupBlocks {
 
   /** The thief of a key that still counts can sign a longer chain, but must not get it adopted. */
   private void refuseFork() {
+    var history = outbox.history();
     var parent = restoration.next().map(L2Block::parent);
-    if (parent.filter(outbox.history()::contradicts).isPresent()) {
+    if (restoration.leadsTo(outbox.sent())
+        && !history.holds(outbox.sent())
+        && parent.filter(history::contradicts).isPresent()) {
       restoration.clear();
       isAdrift = true;
       foreign.refuse(outbox.sent());
