@@ -197,7 +197,7 @@ public final class SequencerInputReader implements AutoCloseable {
   /**
    * The client would adopt whatever the bytes are, so they must be the block that was asked for.
    */
-  private static boolean isIntact(L2Block claimed) {
+  static boolean isIntact(L2Block claimed) {
     try {
       var block = EthereumBlock.decode(claimed.block());
       var header = block.header();

@@ -15,6 +15,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.concurrent.locks.LockSupport;
 import java.util.regex.Pattern;
 import network.superblock.contracts.L1Deployment;
 import network.superblock.contracts.MailboxContract;
@@ -211,6 +212,36 @@ class AuditCommandTest {
             Exit.OK);
 
     assertThat(said).contains("result clean");
+  }
+
+  @Test
+  void aSlowNodeDoesNotHoldAFindingBack() throws IOException {
+    publish(OP, new BlockRef(op.head().number(), AbiWord.of(666)), op.roots(), 0);
+    l1.mine(2);
+    a.mine(100);
+    var said = new StringWriter();
+    var out = new PrintWriter(said, true);
+
+    try (var proxy = new NodeProxy()) {
+      proxy.nodes.put("/a", a.node.rpc());
+      proxy.change =
+          (call, result) -> {
+            var filter = call.at("/params/0");
+            if (filter.has("toBlock") && !said.toString().contains("Reading: ")) {
+              if (number(filter, "toBlock") - number(filter, "fromBlock") >= 2) {
+                throw JsonRpcException.invalidParams("at most 2 blocks");
+              }
+              LockSupport.parkNanos(Duration.ofMillis(500).toNanos());
+            }
+            return result;
+          };
+      var words = words(List.of(), URI.create(proxy.url() + "/a"), op.node.rpc());
+      assertThat(SuperblockCli.commandLine().setOut(out).setErr(out).execute(words))
+          .isEqualTo(Exit.NO);
+    }
+
+    assertThat(said.toString())
+        .containsSubsequence("Found so far: two-heads", "Reading: ", "result finding");
   }
 
   @Test

@@ -211,7 +211,7 @@ final class ClockBlocks implements RollupBlocks {
         .ifPresent(block -> topics.accept(new BlockRequest(rules.chain(), block)));
   }
 
-  /** The thief of a key that still counts can sign a longer chain, but must not get it adopted. */
+  /** The thief of a key that still counts can sign a longer chain, and an opening can name it. */
   private void refuseFork() {
     var history = outbox.history();
     var parent = restoration.next().map(L2Block::parent);
@@ -372,6 +372,7 @@ final class ClockBlocks implements RollupBlocks {
     var checked = restoration.checking();
     if (checked.isEmpty()) {
       outbox.fill(rules.blockWith(block, answer.xts()));
+      lowerFloorIfLost(block.ref());
     } else if (checked.get().equals(block.ref())) {
       restoration.found();
       // Blocks up to a new anchor get no verdict, so they must not fill the outbox's window.
@@ -380,6 +381,14 @@ final class ClockBlocks implements RollupBlocks {
       }
     } else {
       bringBack(checked.get());
+    }
+  }
+
+  /** A client that has another block in place of a sent one has no later sent block either. */
+  private void lowerFloorIfLost(BlockRef own) {
+    var above = floor.value() - own.number().value();
+    if (outbox.history().contradicts(own) && above >= 0 && above < MOST_INHERITED_REPLACED) {
+      floor = new BlockNumber(own.number().value() - 1);
     }
   }
 

@@ -81,7 +81,7 @@ final class HeadInquiry {
       report(ref, FORK);
     } else if (block.isEmpty()) {
       ask(ref, now);
-    } else if (!block.get().ref().equals(ref) || !rules.signatures().isSignedHead(block.get())) {
+    } else if (!rules.signatures().isSignedHead(block.get())) {
       report(ref, "the sequencer has not signed it");
     } else if (block.get().head().rewinds() < rewinds) {
       report(ref, "the rollup has rewound since");

@@ -19,7 +19,11 @@ final class KnownBlocks {
 
   private final LinkedHashMap<Hash32, L2Block> blocks = new LinkedHashMap<>();
 
+  /** Block 0 is left out: nobody sends it, and a walk back could not go on from it. */
   void add(L2Block block) {
+    if (block.number().value() == 0) {
+      return;
+    }
     blocks.putLast(block.hash(), block);
     while (blocks.size() > CAPACITY
         || blocks.values().stream().mapToLong(L2Block::size).sum() > CAPACITY_BYTES) {
@@ -27,7 +31,8 @@ final class KnownBlocks {
     }
   }
 
+  /** The number must match too, because an opening or a child can claim any height for a hash. */
   Optional<L2Block> find(BlockRef ref) {
-    return Optional.ofNullable(blocks.get(ref.hash()));
+    return Optional.ofNullable(blocks.get(ref.hash())).filter(block -> block.ref().equals(ref));
   }
 }

@@ -27,13 +27,14 @@ public record RecentHeads(long rewinds, SortedMap<BlockNumber, Hash32> hashes) {
     hashes = Collections.unmodifiableSortedMap(new TreeMap<>(hashes));
   }
 
-  /** Adds a block that goes out now. A block that is only sent again changes nothing. */
+  /** Adds a block that goes out now. Only another block of a known height erases heads. */
   public RecentHeads with(L2Block block) {
     var count = block.head().rewinds();
     if (count < rewinds) {
       return this;
     }
-    var kept = new TreeMap<>(count > rewinds ? hashes.headMap(block.number()) : hashes);
+    var replaces = !hashes.getOrDefault(block.number(), block.hash()).equals(block.hash());
+    var kept = new TreeMap<>(replaces ? hashes.headMap(block.number()) : hashes);
     kept.put(block.number(), block.hash());
     if (kept.size() > BlockLimits.WINDOW) {
       kept.pollFirstEntry();

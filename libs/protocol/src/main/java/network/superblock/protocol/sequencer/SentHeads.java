@@ -2,6 +2,7 @@ package network.superblock.protocol.sequencer;
 
 import java.util.HashMap;
 import java.util.Map;
+import java.util.Optional;
 import java.util.TreeMap;
 import network.superblock.ethereum.BlockNumber;
 import network.superblock.ethereum.Hash32;
@@ -24,6 +25,9 @@ final class SentHeads {
   private final Map<Hash32, BlockNumber> candidates = new HashMap<>();
 
   private long rewinds;
+
+  /** This process has raised the count, and then sent the blocks up to this one in a row. */
+  private Optional<Hash32> recounted = Optional.empty();
 
   long rewinds() {
     return rewinds;
@@ -63,6 +67,11 @@ final class SentHeads {
 
   /** Notes a block that an earlier process has sent. */
   void inherit(L2Block block) {
+    // The file is out of date: a process with another disk has rewound.
+    if (block.head().rewinds() > rewinds) {
+      hashes.tailMap(block.number(), true).clear();
+      candidates.clear();
+    }
     if (block.head().rewinds() >= rewinds) {
       note(block);
     }
@@ -73,17 +82,25 @@ final class SentHeads {
     rewinds = Math.max(rewinds, signed.rewinds());
   }
 
-  /** Notes a block that goes out now, and returns it with its count of rewinds. */
+  /**
+   * Notes a block that goes out now, and returns it with its count of rewinds. A block whose height
+   * is forgotten may replace another, so it gets a new count. But it erases no head, because the
+   * publisher can ask for old blocks again.
+   */
   L2Block send(L2Block block) {
-    var replaces = hashes.ceilingKey(block.number()) != null && !holds(block.ref());
-    var counted = block.withRewinds(replaces ? rewinds + 1 : rewinds);
+    var isRecounted = recounted.equals(Optional.of(block.parentHash()));
+    var mayReplace = hashes.ceilingKey(block.number()) != null && !holds(block.ref());
+    // The thief of an old key can have pushed the count to its end.
+    var raises = mayReplace && !isRecounted && rewinds < Long.MAX_VALUE;
+    var counted = block.withRewinds(raises ? rewinds + 1 : rewinds);
+    recounted = Optional.of(block.hash()).filter(_ -> raises || isRecounted);
     note(counted);
     return counted;
   }
 
   private void note(L2Block block) {
-    if (block.head().rewinds() > rewinds) {
-      rewinds = block.head().rewinds();
+    rewinds = block.head().rewinds();
+    if (contradicts(block.ref())) {
       hashes.tailMap(block.number(), true).clear();
       candidates.clear();
     }

@@ -75,6 +75,9 @@ final class SequencerTable {
   /** The hash of the candidate block of this process's last vote 1. */
   private Hash32 lastCandidate = Hash32.ZERO;
 
+  /** The highest instance in which this process has voted 1. */
+  private Optional<InstanceId> highestVoted = Optional.empty();
+
   private SequencerState state = new Waiting(WaitReason.READING);
 
   SequencerTable(
@@ -158,6 +161,8 @@ final class SequencerTable {
           addToDraft(p, r, now);
       case When(BuildingLocked(var p), SlotRecordRead(Decided r)) when isOf(p, r.instance()) ->
           end(r, now);
+      case When(_, SlotRecordRead(Decided r)) when outstanding.commitsHere(r) && isPassed(r) ->
+          refuseLateCommit(r);
       case When(_, SlotRecordRead(Decided r)) when outstanding.commitsHere(r) -> owe(r);
 
       // Q7
@@ -234,6 +239,11 @@ final class SequencerTable {
       case Inherited _ -> false;
       case Unvoted _, BundleParticipation.Refused _ -> true;
     };
+  }
+
+  /** The publisher must not save this process's votes up, and commit them when it likes. */
+  private boolean isPassed(Decided commit) {
+    return highestVoted.filter(it -> commit.instance().compareTo(it) <= 0).isPresent();
   }
 
   /** The bundle does not fit behind the draft, and the next block comes in time for another try. */
@@ -316,6 +326,10 @@ final class SequencerTable {
     var candidate = rules.block(executed.built().block(), executed.trial().top());
     blocks.votedWith(new CandidateBlock(done.instance(), done.number().next(), candidate));
     lastCandidate = candidate.hash();
+    highestVoted =
+        highestVoted
+            .filter(it -> it.compareTo(done.instance()) > 0)
+            .or(() -> Optional.of(done.instance()));
     margin.voted(legs, now);
     return new BuildingLocked(voting.vote(done, digests.get(), candidate));
   }
@@ -352,9 +366,18 @@ final class SequencerTable {
   }
 
   private SequencerState refuseCommit(Decided commit, Instant now) {
+    reportNoOpenVote(commit);
+    return readiness.idle(now);
+  }
+
+  private SequencerState refuseLateCommit(Decided commit) {
+    reportNoOpenVote(commit);
+    return state;
+  }
+
+  private void reportNoOpenVote(Decided commit) {
     alerts.accept(
         new SequencerAlert.CommitRefused(commit.instance(), "this rollup has no such vote open"));
-    return readiness.idle(now);
   }
 
   private SequencerState addToDraft(Taken voted, Decided decided, Instant now) {

@@ -14,6 +14,7 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.function.UnaryOperator;
 import network.superblock.ethereum.BlockNumber;
+import network.superblock.ethereum.Bytes;
 import network.superblock.ethereum.Hash32;
 import network.superblock.ethereum.abi.AbiWord;
 import network.superblock.ethereum.block.BlockRef;
@@ -27,6 +28,7 @@ import network.superblock.protocol.message.BlockVerdict;
 import network.superblock.protocol.message.Bundle;
 import network.superblock.protocol.message.ChainHead;
 import network.superblock.protocol.message.Decision;
+import network.superblock.protocol.message.L2Block;
 import network.superblock.protocol.message.LostBundle;
 import network.superblock.protocol.message.SlotRecord;
 import network.superblock.protocol.message.Vote.Ballot;
@@ -216,6 +218,92 @@ class DishonestPublisherTest {
     rollup.blocksDue(1);
 
     assertKeeps("a", blocks + 1);
+  }
+
+  @Test
+  void sendingOldBlocksAgainErasesNoRecentHead() {
+    rollup.blocksDue(40);
+    rollup.acceptAll();
+    rollup.blocksDue(25);
+    rollup.acceptAll();
+    rollup.client.offer("a");
+    rollup.start("x");
+    var votes = rollup.votesFor("x");
+    rollup.abort("x");
+    rollup.blocksDue(35);
+    var sent = rollup.blocksSent();
+
+    restartBlindAfter(sent.getFirst());
+    rollup.noteCommit("x", votes);
+    restartBlindAfter(sent.get(64));
+    rollup.blocksDue(1);
+
+    assertThat(rollup.client.contentOf(66)).isEqualTo("a");
+    assertThat(rollup.blocksSent()).allMatch(block -> block.head().rewinds() <= 1);
+  }
+
+  private void restartBlindAfter(L2Block accepted) {
+    rollup.restart();
+    rollup.nameAsAccepted(accepted.ref());
+    rollup.startSlot();
+    rollup.hideOwnBlocks();
+    rollup.hideVerdicts();
+    rollup.readTopics();
+  }
+
+  /** The child's height says that its parent lies above all sent blocks. */
+  @ParameterizedTest
+  @ValueSource(longs = {0, 1})
+  void aStolenKeyCannotPassALowBlockOffAsAHighOne(long height) {
+    rollup.client.offer("a");
+    rollup.blocksDue(2);
+    var first = rollup.blocksSent().getFirst();
+    var low = forged(first, height, first.parentHash());
+    var high = forged(first, 100, low.hash());
+    rollup.storeSigned(low);
+    rollup.storeSigned(high);
+
+    rollup.holdClient();
+    rollup.nameAsAccepted(high.ref());
+    rollup.startSlot();
+    // A client that is not held would adopt the low block again and again.
+    for (var i = 0; i < 5 && rollup.hasHeldOrder(); i++) {
+      rollup.answerHeld(rollup.client.answer(rollup.heldOrder()));
+    }
+
+    assertThat(rollup.client.contentOf(1)).isEqualTo("a");
+  }
+
+  @Test
+  void aChainWithAnotherBlock0StopsNothing() {
+    rollup.blocksDue(1);
+    var first = rollup.blocksSent().getFirst();
+    var zero = forged(first, 0, Hash32.ZERO);
+    var one = forged(first, 1, zero.hash());
+    var two = forged(first, 2, one.hash());
+    List.of(zero, one, two).forEach(rollup::storeSigned);
+    rollup.loseFile();
+    rollup.nameAsAccepted(two.ref());
+    rollup.startSlot();
+
+    rollup.restart();
+    rollup.forgetOwnTopics();
+    rollup.readTopics();
+
+    assertThat(rollup.client.head().ref()).isEqualTo(first.ref());
+  }
+
+  private static L2Block forged(L2Block like, long number, Hash32 parent) {
+    return new L2Block(
+        like.slot(),
+        US,
+        new BlockNumber(number),
+        AbiWord.of(1_000 + number),
+        parent,
+        List.of(),
+        Bytes.EMPTY,
+        like.requests(),
+        like.evidence());
   }
 
   @Test

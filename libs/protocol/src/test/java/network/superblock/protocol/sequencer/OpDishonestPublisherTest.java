@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import java.time.Duration;
 import java.time.Instant;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -16,6 +17,7 @@ import network.superblock.ethereum.block.BlockRef;
 import network.superblock.protocol.InstanceId;
 import network.superblock.protocol.SequenceNumber;
 import network.superblock.protocol.Slot;
+import network.superblock.protocol.Term;
 import network.superblock.protocol.mailbox.MailboxRoots;
 import network.superblock.protocol.message.BlockVerdict;
 import network.superblock.protocol.message.ChainHead;
@@ -94,6 +96,20 @@ class OpDishonestPublisherTest {
   }
 
   @Test
+  void aSentBlockThatIsCalledBlock0StopsNothing() {
+    rollup.nameAsAccepted(new BlockRef(new BlockNumber(0), node.lastBlockSent().hash()));
+    rollup.startSlot();
+
+    rollup.restart();
+    rollup.hideVerdicts();
+    rollup.readTopics();
+    node.startJob();
+    makeBlocksFor(MAX_RESTORE);
+
+    assertServesUsers();
+  }
+
+  @Test
   void aProcessThatHasRunForLongTakesNoListOfLostXts() {
     makeBlocksFor(MAX_RESTORE);
     rollup.acceptAll();
@@ -108,6 +124,28 @@ class OpDishonestPublisherTest {
                 US, head, 1, new TreeMap<>(Map.of(instance, lost)), new TreeSet<>())));
 
     assertServesUsers();
+  }
+
+  /** Each of these xTs would take a block of its own, without the mempool. */
+  @Test
+  void votesThatThePublisherHasSavedUpCommitNothing() {
+    makeBlocksFor(MAX_RESTORE);
+    var saved = List.of("x", "y", "z");
+    for (var xt : saved) {
+      rollup.start(xt);
+      rollup.startSlot();
+    }
+    node.makeBlock();
+    node.client.offer("payment");
+
+    var blocks = new ArrayList<String>();
+    for (var xt : saved) {
+      rollup.commit(xt);
+      blocks.add(node.makeBlock());
+    }
+
+    assertThat(blocks).containsExactly("payment", "", "");
+    assertThat(rollup.alarms).hasSize(3).hasOnlyElementsOfType(SequencerAlert.CommitRefused.class);
   }
 
   @Test
@@ -138,6 +176,20 @@ class OpDishonestPublisherTest {
     node.makeBlock();
 
     assertThat(rollup.blocksSent()).map(it -> it.head().rewinds()).containsExactly(0L, 1L, 2L);
+  }
+
+  @Test
+  void theHighestCountOfRewindsFromAStolenKeyStopsNothing() {
+    rollup.restart();
+    var forged = node.lastBlockSent().withRewinds(Long.MAX_VALUE);
+    rollup.on(new SequencerInput.OwnRecordRead(new Term(1), forged));
+    rollup.readTopics();
+    node.startJob();
+
+    node.rewindTo(0);
+
+    assertServesUsers();
+    rollup.assertSentUpTo(1);
   }
 
   /** Block 2 is sent and rejected, so the blocks 3 to 5 stay with the rollup. */

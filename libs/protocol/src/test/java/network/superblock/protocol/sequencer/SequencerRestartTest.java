@@ -236,4 +236,24 @@ class SequencerRestartTest {
     assertThat(rollup.heldOrder()).isInstanceOf(Adopt.class);
     rollup.client.answer(rollup.heldOrder());
   }
+
+  /** The power fails while Kafka is away, so only the file knows the block with the xT. */
+  @Test
+  void anXtSurvivesTheLossOfItsBlockAndTwoRestarts() {
+    var rollup = TestRollup.inStep();
+    rollup.start("x");
+    rollup.commit("x");
+    rollup.client.offer("a");
+    rollup.blocksDue(1);
+    rollup.hideOwnBlocks();
+    rollup.client.lose(1);
+    rollup.restart();
+    rollup.blocksDue(2);
+
+    rollup.restart();
+    rollup.readTopics();
+    rollup.blocksDue(1);
+
+    assertThat(rollup.client.contentOf(1)).isEqualTo("x");
+  }
 }

@@ -214,6 +214,10 @@ final class TestRollup {
     on(new SequencerInput.ClientAnswered(answered, answer));
   }
 
+  boolean hasHeldOrder() {
+    return order.isPresent();
+  }
+
   ClientOrder heldOrder() {
     return order.orElseThrow().order();
   }
@@ -227,6 +231,10 @@ final class TestRollup {
   void hideOwnBlocks() {
     ownTopics.removeIf(input ->
         input instanceof SequencerInput.OwnRecordRead own && own.message() instanceof L2Block);
+  }
+
+  void hideVerdicts() {
+    ownTopics.removeIf(SequencerInput.VerdictRead.class::isInstance);
   }
 
   /** The next process starts on a new disk. */
