@@ -30,6 +30,8 @@ import network.superblock.protocol.message.CandidateRef;
 import network.superblock.protocol.message.CircBatch;
 import network.superblock.protocol.message.CircMessage;
 import network.superblock.protocol.message.Decision;
+import network.superblock.protocol.message.DoneReport;
+import network.superblock.protocol.message.MessageVersion;
 import network.superblock.protocol.message.SlotRecord.Decided;
 import network.superblock.protocol.message.SlotRecord.StartSc;
 import network.superblock.protocol.message.SlotRecord.VoteReleased;
@@ -286,7 +288,9 @@ final class InstanceCodec {
         .setXtId(XtCodec.toWire(message.xt()))
         .setLabelBytes(write(header.label()))
         .addData(write(message.message().data()))
-        .setSessionId(write(header.session()));
+        .setSessionId(write(header.session()))
+        .setRound(message.version().round())
+        .setDepth(message.version().depth());
   }
 
   static CircBatch fromWire(RollupV1.CIRCMessage in) {
@@ -307,7 +311,25 @@ final class InstanceCodec {
             bytes(in.getLabelBytes()));
     return new CircMessage(
         XtCodec.fromWire(in.getXtId()),
-        new MailboxMessage(header, bytes(only(in.getDataList(), "data"))));
+        new MailboxMessage(header, bytes(only(in.getDataList(), "data"))),
+        new MessageVersion(in.getRound(), in.getDepth()));
+  }
+
+  static RollupV1.DoneReport toWire(DoneReport report) {
+    return RollupV1.DoneReport.newBuilder()
+        .setInstance(write(report.instance()))
+        .setSourceChain(write(report.source()))
+        .setDestinationChain(write(report.destination()))
+        .setRevisions(report.revisions())
+        .build();
+  }
+
+  static DoneReport fromWire(RollupV1.DoneReport in) {
+    return new DoneReport(
+        instance(in.getInstance()),
+        chainId(in.getSourceChain(), "source_chain"),
+        chainId(in.getDestinationChain(), "destination_chain"),
+        in.getRevisions());
   }
 
   private static ByteString only(List<ByteString> values, String field) {

@@ -10,6 +10,7 @@ import network.superblock.protocol.message.BlockRequest;
 import network.superblock.protocol.message.BlockVerdict;
 import network.superblock.protocol.message.CandidateBlock;
 import network.superblock.protocol.message.CircBatch;
+import network.superblock.protocol.message.DoneReport;
 import network.superblock.protocol.message.FinalityReport;
 import network.superblock.protocol.message.IdleReport;
 import network.superblock.protocol.message.L2Block;
@@ -126,6 +127,7 @@ public final class MessageCodec {
       case PreconfirmationRecord.Commitment m -> out.setPreconfCommitment(PreconfCodec.toWire(m));
       case PreconfirmationRecord.TxList m -> out.setPreconfTxlist(PreconfCodec.toWire(m));
       case VoteWithdrawn m -> out.setVoteWithdrawn(InstanceCodec.toWire(m));
+      case DoneReport m -> out.setDoneReport(InstanceCodec.toWire(m));
       case IdleReport m -> out.setIdleReport(IdleReportCodec.toWire(m));
       case RewindReport m -> out.setRewindReport(RewindCodec.toWire(m));
       case FinalityReport m -> out.setFinalityReport(RewindCodec.toWire(m));
@@ -157,6 +159,7 @@ public final class MessageCodec {
       case PRECONF_COMMITMENT -> PreconfCodec.fromWire(in.getPreconfCommitment());
       case PRECONF_TXLIST -> PreconfCodec.fromWire(in.getPreconfTxlist());
       case VOTE_WITHDRAWN -> InstanceCodec.fromWire(in.getVoteWithdrawn());
+      case DONE_REPORT -> InstanceCodec.fromWire(in.getDoneReport());
       case IDLE_REPORT -> IdleReportCodec.fromWire(in.getIdleReport());
       case VOTE_RELEASED -> InstanceCodec.fromWire(in.getVoteReleased());
       case SEQUENCER_CLAIM -> SlotCodec.fromWire(in.getSequencerClaim());

@@ -9,6 +9,7 @@ import network.superblock.protocol.message.BlockRequest;
 import network.superblock.protocol.message.BlockVerdict;
 import network.superblock.protocol.message.CandidateBlock;
 import network.superblock.protocol.message.CircBatch;
+import network.superblock.protocol.message.DoneReport;
 import network.superblock.protocol.message.FinalityReport;
 import network.superblock.protocol.message.IdleReport;
 import network.superblock.protocol.message.L2Block;
@@ -60,7 +61,8 @@ public enum MessageType {
   XTS_OVERDUE("xts_overdue"),
   IDLE_REPORT("idle_report"),
   REWIND_REPORT("rewind_report"),
-  FINALITY_REPORT("finality_report");
+  FINALITY_REPORT("finality_report"),
+  DONE_REPORT("done_report");
 
   private static final Map<String, MessageType> BY_NAME =
       Arrays.stream(values()).collect(toUnmodifiableMap(MessageType::wireName, type -> type));
@@ -102,6 +104,7 @@ public enum MessageType {
       case PreconfirmationRecord.Commitment _ -> PRECONF_COMMITMENT;
       case PreconfirmationRecord.TxList _ -> PRECONF_TXLIST;
       case VoteWithdrawn _ -> VOTE_WITHDRAWN;
+      case DoneReport _ -> DONE_REPORT;
       case IdleReport _ -> IDLE_REPORT;
       case RewindReport _ -> REWIND_REPORT;
       case FinalityReport _ -> FINALITY_REPORT;

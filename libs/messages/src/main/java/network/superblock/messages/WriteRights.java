@@ -44,7 +44,7 @@ final class WriteRights {
               MessageType.VOTE_WITHDRAWN,
               MessageType.IDLE_REPORT,
               MessageType.SEQUENCER_CLAIM);
-      case MAILBOX -> grant(role == SEQUENCER, MessageType.CIRC_MESSAGE);
+      case MAILBOX -> grant(role == SEQUENCER, MessageType.CIRC_MESSAGE, MessageType.DONE_REPORT);
       case BLOCK ->
           grant(
               role == SEQUENCER,

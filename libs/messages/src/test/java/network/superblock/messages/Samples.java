@@ -40,6 +40,7 @@ import network.superblock.protocol.message.ChainHead;
 import network.superblock.protocol.message.CircBatch;
 import network.superblock.protocol.message.CircMessage;
 import network.superblock.protocol.message.CommittedBundle;
+import network.superblock.protocol.message.DoneReport;
 import network.superblock.protocol.message.HeadSignature;
 import network.superblock.protocol.message.IdleReport;
 import network.superblock.protocol.message.InputOffsets;
@@ -47,6 +48,7 @@ import network.superblock.protocol.message.L1BlockRef;
 import network.superblock.protocol.message.L2Block;
 import network.superblock.protocol.message.Lane;
 import network.superblock.protocol.message.Ledger;
+import network.superblock.protocol.message.MessageVersion;
 import network.superblock.protocol.message.PreconfirmationRecord;
 import network.superblock.protocol.message.ProtocolMessage;
 import network.superblock.protocol.message.RollupLedger;
@@ -203,6 +205,12 @@ public final class Samples {
     var counts = new TreeMap<>(Map.of(B, new IdleReport.Counts(1, 2)));
     all.put(
         "idle_report-succeeded", new IdleReport(INSTANCE, A, counts, new IdleReport.Succeeded()));
+    all.put("done_report", new DoneReport(INSTANCE, A, B, 5));
+    var revised = circMessage().messages().getFirst().message();
+    all.put(
+        "circ_message-revised",
+        new CircBatch(
+            INSTANCE, List.of(new CircMessage(XT.id(), revised, new MessageVersion(1, 3)))));
     var party = Address.fromHex("11".repeat(20));
     var missing = new MailboxHeader(B, A, party, party, Hash32.ZERO, Bytes.fromHex("41"));
     var waiting = new IdleReport.Waiting(List.of(XT.id()), VoteRefusal.waitingFor(missing));

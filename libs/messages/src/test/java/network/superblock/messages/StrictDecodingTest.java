@@ -145,6 +145,8 @@ class StrictDecodingTest {
   @Test
   void refusesAMailboxMessageWithoutExactlyOneSender() {
     var circ = InstanceCodec.toWire(Samples.circMessage());
+    assertMalformed(out -> out.setCircMessage(circ.toBuilder().setRound(3)), "round");
+    assertMalformed(out -> out.setCircMessage(circ.toBuilder().setDepth(-1)), "depth");
     assertMalformed(out -> out.setCircMessage(circ.toBuilder().clearSource()), "source has 0");
     assertMalformed(
         out -> out.setCircMessage(circ.toBuilder().addData(ByteString.EMPTY)), "data has 2");

@@ -20,10 +20,10 @@ import network.superblock.messages.log.SlotLogPosition;
 import network.superblock.protocol.binding.BindingSource;
 import network.superblock.protocol.message.BlockVerdict;
 import network.superblock.protocol.message.CandidateBlock;
-import network.superblock.protocol.message.CircBatch;
 import network.superblock.protocol.message.CommitProof;
 import network.superblock.protocol.message.Decision;
 import network.superblock.protocol.message.L2Block;
+import network.superblock.protocol.message.MailboxRecord;
 import network.superblock.protocol.message.SequencerClaim;
 import network.superblock.protocol.message.SlotRecord;
 import network.superblock.protocol.message.Vote;
@@ -251,7 +251,7 @@ public final class SequencerInputReader implements AutoCloseable {
           Optional.of(
               new SequencerInput.ClaimRead(
                   received.topic() == Topic.VOTE ? OwnTopic.VOTES : OwnTopic.BLOCKS, claim));
-      case CircBatch circ when circ.destination().equals(chain) ->
+      case MailboxRecord circ when circ.destination().equals(chain) ->
           Optional.of(new SequencerInput.CircReceived(circ));
       case BlockVerdict verdict when verdict.chain().equals(chain) ->
           Optional.of(new SequencerInput.VerdictRead(verdict));

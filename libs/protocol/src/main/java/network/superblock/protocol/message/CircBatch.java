@@ -9,8 +9,7 @@ import network.superblock.ethereum.ChainId;
 import network.superblock.protocol.InstanceId;
 
 /** The mailbox messages that one execution of a bundle sends to one other participant. */
-public record CircBatch(InstanceId instance, List<CircMessage> messages)
-    implements ProtocolMessage {
+public record CircBatch(InstanceId instance, List<CircMessage> messages) implements MailboxRecord {
 
   public static final int MAX_MESSAGES = 1024;
 
@@ -60,10 +59,12 @@ public record CircBatch(InstanceId instance, List<CircMessage> messages)
     return taken;
   }
 
+  @Override
   public ChainId source() {
     return messages.getFirst().message().header().source();
   }
 
+  @Override
   public ChainId destination() {
     return messages.getFirst().message().header().destination();
   }

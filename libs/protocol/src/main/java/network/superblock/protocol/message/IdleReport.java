@@ -12,7 +12,7 @@ import network.superblock.protocol.XtId;
  * A rollup has nothing to execute for an instance until another message arrives. The leader finds
  * deadlocks by these reports. See docs/protocol.md, "Deadlock".
  *
- * @param counts for each peer, the different messages of the whole bundle so far; a peer without
+ * @param counts for each peer, the versions of all messages of the bundle so far; a peer without
  *     messages may be left out
  */
 public record IdleReport(

@@ -5,7 +5,7 @@ public sealed interface ProtocolMessage
     permits BlockRequest,
         BlockVerdict,
         CandidateBlock,
-        CircBatch,
+        MailboxRecord,
         FinalityReport,
         IdleReport,
         L2Block,

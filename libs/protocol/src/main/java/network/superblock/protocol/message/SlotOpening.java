@@ -27,7 +27,7 @@ public record SlotOpening(
     Ledger ledger) {
 
   /** This code implements this version of the protocol. */
-  public static final int VERSION = 4;
+  public static final int VERSION = 5;
 
   public SlotOpening {
     heads = Collections.unmodifiableSortedMap(new TreeMap<>(heads));

@@ -16,6 +16,7 @@ import network.superblock.ethereum.Bytes;
 import network.superblock.protocol.mailbox.InboxLimits;
 import network.superblock.protocol.mailbox.MailboxHeader;
 import network.superblock.protocol.mailbox.MailboxMessage;
+import network.superblock.protocol.message.MessageVersion;
 import network.superblock.protocol.message.VoteRefusal;
 import network.superblock.protocol.scp.ParticipantState.Executing;
 import network.superblock.protocol.scp.SimulationResult.Failed;
@@ -32,13 +33,13 @@ final class LegChecks {
   private LegChecks() {}
 
   /**
-   * Returns the refusal that {@code result} forces, if any.
+   * Returns the refusal that {@code result} forces on a leg whose messages must not change.
    *
    * @param isUndisturbed whether all executions of the leg have started from the same state
    */
   static Optional<VoteRefusal> to(Executing s, SimulationResult result, boolean isUndisturbed) {
     var isOwnFault = isUndisturbed && !(result instanceof Failed);
-    return to(s, result).map(why -> isOwnFault ? withoutExcuse(why) : why);
+    return to(s, result, 0).map(why -> isOwnFault ? withoutExcuse(why) : why);
   }
 
   /** Only the leg itself can have changed its messages, and it would do so in every attempt. */
@@ -48,15 +49,19 @@ final class LegChecks {
         : why;
   }
 
-  private static Optional<VoteRefusal> to(Executing s, SimulationResult result) {
+  /** Returns the refusal that {@code result} forces if a message has rounds up to {@code last}. */
+  static Optional<VoteRefusal> to(Executing s, SimulationResult result, int last) {
     return switch (result) {
       case Failed failed -> Optional.of(failed.refusal());
       case Succeeded succeeded ->
           toWrites(s, succeeded.written())
+              .or(() -> toChanges(s.exchange(), result, last))
               .or(() -> toSilence(s.exchange(), succeeded.written()))
               .or(() -> toReads(s.exchange(), succeeded.consumed()));
       case MissingMessage missing ->
-          toWrites(s, missing.written()).or(() -> toMiss(s, missing.header()));
+          toWrites(s, missing.written())
+              .or(() -> toChanges(s.exchange(), result, last))
+              .or(() -> toMiss(s, missing.header()));
     };
   }
 
@@ -78,20 +83,38 @@ final class LegChecks {
     if (!s.leg().peers().contains(header.destination())) {
       return refusal(WRITE_TO_NON_PARTICIPANT, "it writes " + header.text());
     }
-    if (!isUtf8(header.label())) {
-      return refusal(LABEL_NOT_UTF8, "it writes " + header.text());
+    return isUtf8(header.label())
+        ? Optional.empty()
+        : refusal(LABEL_NOT_UTF8, "it writes " + header.text());
+  }
+
+  /** Refuses a leg that would need another version of a message that may not change any more. */
+  private static Optional<VoteRefusal> toChanges(
+      LegMessages exchange, SimulationResult result, int last) {
+    for (var write : exchange.unsent(result)) {
+      var header = write.message().header();
+      // A depth that stopped growing would hide a cycle. Only a lying peer can push it this far.
+      if (write.depth() > MessageVersion.MAX_DEPTH) {
+        return refusal(OVER_BUDGET, header.text() + " follows too many other messages");
+      }
+      var sent = exchange.sentUnder(header).filter(it -> exchange.versionOf(it).round() >= last);
+      if (sent.isPresent()) {
+        return refusal(
+            HEAD_MOVED,
+            header.text()
+                + (sent.get().equals(write.message())
+                    ? " was sent before a message that the leg now reads first"
+                    : " was sent with other data"));
+      }
     }
-    return s.exchange()
-        .sentUnder(header)
-        .filter(sent -> !sent.equals(message))
-        .flatMap(_ -> refusal(HEAD_MOVED, header.text() + " was sent with other data"));
+    return Optional.empty();
   }
 
   /** Refuses a leg that no longer writes a message that was sent: a peer may have consumed it. */
   private static Optional<VoteRefusal> toSilence(
       LegMessages exchange, List<MailboxMessage> written) {
     return exchange.sent().stream()
-        .filter(sent -> !written.contains(sent))
+        .filter(sent -> written.stream().noneMatch(each -> each.header().equals(sent.header())))
         .findFirst()
         .flatMap(sent -> refusal(HEAD_MOVED, "it no longer writes " + sent.header().text()));
   }

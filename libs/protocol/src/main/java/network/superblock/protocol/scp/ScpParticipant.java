@@ -1,9 +1,12 @@
 package network.superblock.protocol.scp;
 
-import java.util.List;
+import java.util.ArrayList;
+import java.util.Optional;
 import network.superblock.protocol.Step;
 import network.superblock.protocol.mailbox.MailboxMessage;
 import network.superblock.protocol.message.CircMessage;
+import network.superblock.protocol.message.MessageVersion;
+import network.superblock.protocol.message.VoteRefusal;
 import network.superblock.protocol.scp.ParticipantState.AwaitingMessage;
 import network.superblock.protocol.scp.ParticipantState.Executed;
 import network.superblock.protocol.scp.ParticipantState.Executing;
@@ -29,19 +32,27 @@ public final class ScpParticipant {
     return new Executing(leg, LegMessages.NONE);
   }
 
-  /** Takes a peer's message, and delivers it if the leg waits for it. */
+  /** Takes the first version of a message that follows no other. */
   public static Running receive(Running s, MailboxMessage message) {
+    return receive(s, message, MessageVersion.FIRST);
+  }
+
+  /**
+   * Takes a peer's message. The leg must run again if it waits for that message, or has read an
+   * earlier version.
+   */
+  public static Running receive(Running s, MailboxMessage message, MessageVersion version) {
     if (!s.leg().expects(message.header())) {
       return s;
     }
-    if (!(s instanceof AwaitingMessage waiting && waiting.awaits(message))) {
-      return s.with(s.exchange().keeping(message));
+    var exchange = s.exchange().receiving(message, version);
+    if (s instanceof AwaitingMessage waiting && waiting.awaits(message)) {
+      // If the message is too large, the leg misses it once more and is then refused.
+      return new Executing(
+          s.leg(), exchange.hasRoomFor(message) ? exchange.delivering(message) : exchange);
     }
-    // If the message is too large, the leg misses it once more and is then refused.
-    var exchange = s.exchange();
-    return new Executing(
-        s.leg(),
-        exchange.hasRoomFor(message) ? exchange.delivering(message) : exchange.keeping(message));
+    var isStale = s.exchange().hasDelivered(message.header()) && !exchange.equals(s.exchange());
+    return isStale ? new Executing(s.leg(), exchange) : s.with(exchange);
   }
 
   /** Forgets the leg's result, because the state before it has changed. */
@@ -58,12 +69,23 @@ public final class ScpParticipant {
   public static Step<ParticipantState, CircMessage> executed(
       Running before, SimulationResult result, boolean isUndisturbed) {
     var s = again(before);
-    var objection = LegChecks.to(s, result, isUndisturbed).<SimulationResult>map(Failed::new);
-    return switch (objection.orElse(result)) {
+    return take(s, result, LegChecks.to(s, result, isUndisturbed));
+  }
+
+  /** Takes the result of a leg that shares its trial with others, and revises its messages. */
+  public static Step<ParticipantState, CircMessage> revised(
+      Running before, SimulationResult result) {
+    var s = again(before);
+    return take(s, result, LegChecks.to(s, result, MessageVersion.MAX_ROUND));
+  }
+
+  private static Step<ParticipantState, CircMessage> take(
+      Executing s, SimulationResult result, Optional<VoteRefusal> objection) {
+    return switch (objection.<SimulationResult>map(Failed::new).orElse(result)) {
       case Failed(var refusal) -> Step.to(new Refused(s.leg(), refusal));
       case Succeeded r ->
-          send(s, r.written()).then(sent -> Step.to(new Executed(s.leg(), sent, r.accesses())));
-      case MissingMessage r -> send(s, r.written()).then(sent -> Step.to(deliver(s.with(sent), r)));
+          send(s, r).then(sent -> Step.to(new Executed(s.leg(), sent, r.accesses())));
+      case MissingMessage r -> send(s, r).then(sent -> Step.to(deliver(s.with(sent), r)));
     };
   }
 
@@ -76,10 +98,17 @@ public final class ScpParticipant {
         .orElseGet(() -> new AwaitingMessage(s.leg(), s.exchange(), r.header()));
   }
 
-  /** Sends each written message once, however often the leg is executed. */
-  private static Step<LegMessages, CircMessage> send(Executing s, List<MailboxMessage> written) {
-    var unsent = s.exchange().unsent(written);
-    var messages = unsent.stream().map(message -> new CircMessage(s.leg().xt(), message)).toList();
-    return new Step<>(s.exchange().sending(unsent), messages);
+  /** Sends each version of a message once, however often the leg is executed. */
+  private static Step<LegMessages, CircMessage> send(Executing s, SimulationResult result) {
+    var exchange = s.exchange();
+    var messages = new ArrayList<CircMessage>();
+    for (var write : s.exchange().unsent(result)) {
+      var earlier = exchange.sentUnder(write.message().header());
+      var round = earlier.isPresent() ? exchange.versionOf(earlier.get()).round() + 1 : 0;
+      var version = new MessageVersion(round, write.depth());
+      messages.add(new CircMessage(s.leg().xt(), write.message(), version));
+      exchange = exchange.sending(messages.getLast());
+    }
+    return new Step<>(exchange, messages);
   }
 }

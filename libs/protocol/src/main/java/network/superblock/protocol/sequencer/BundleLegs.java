@@ -1,21 +1,27 @@
 package network.superblock.protocol.sequencer;
 
 import java.time.Instant;
-import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.Optional;
 import java.util.SequencedMap;
 import java.util.Set;
+import java.util.SortedMap;
+import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.function.ToIntFunction;
+import network.superblock.ethereum.ChainId;
 import network.superblock.ethereum.Hash32;
 import network.superblock.protocol.XtId;
 import network.superblock.protocol.binding.LegBinding;
 import network.superblock.protocol.mailbox.Digests;
-import network.superblock.protocol.mailbox.MailboxAccess;
 import network.superblock.protocol.message.Bundle;
+import network.superblock.protocol.message.CircBatch;
 import network.superblock.protocol.message.CircMessage;
+import network.superblock.protocol.message.DoneReport;
+import network.superblock.protocol.message.IdleReport.Counts;
+import network.superblock.protocol.message.MailboxRecord;
+import network.superblock.protocol.message.MessageVersion;
 import network.superblock.protocol.message.SlotRecord.StartSc;
 import network.superblock.protocol.message.VoteRefusal;
 import network.superblock.protocol.scp.Leg;
@@ -39,7 +45,8 @@ public record BundleLegs(
     boolean inTurn,
     Instant deadline,
     List<LegBinding> bindings,
-    Set<BlockAttributes> triedIn) {
+    Set<BlockAttributes> triedIn,
+    DoneReports reports) {
 
   public BundleLegs {
     all = List.copyOf(all);
@@ -55,7 +62,12 @@ public record BundleLegs(
     var deadline = now.plus(timer.dividedBy(4).multipliedBy(inTurn ? 3 : 2));
     var legs = start.bundle().xts().stream().map(xt -> Leg.of(start.instance(), chain, xt));
     return new BundleLegs(
-        legs.<Running>map(ScpParticipant::start).toList(), inTurn, deadline, bindings, Set.of());
+        legs.<Running>map(ScpParticipant::start).toList(),
+        inTurn,
+        deadline,
+        bindings,
+        Set.of(),
+        DoneReports.NONE);
   }
 
   /** Returns the {@link Bundle#hash() hash} of the bundle whose legs these are. */
@@ -66,6 +78,16 @@ public record BundleLegs(
     return Bundle.hashOf(chains, all.stream().map(each -> each.leg().xt()).toList());
   }
 
+  /** Takes a peer's messages or its report. */
+  BundleLegs receiving(MailboxRecord record) {
+    return switch (record) {
+      case CircBatch batch -> receiving(batch.messages());
+      case DoneReport report when all.getFirst().leg().peers().contains(report.source()) ->
+          with(reports.receiving(report));
+      case DoneReport _ -> this;
+    };
+  }
+
   /** Hands each message to the leg of its xT. */
   BundleLegs receiving(List<CircMessage> messages) {
     var byXt = new LinkedHashMap<XtId, Running>();
@@ -73,7 +95,8 @@ public record BundleLegs(
       byXt.put(leg.leg().xt(), leg);
     }
     for (var circ : messages) {
-      byXt.computeIfPresent(circ.xt(), (_, leg) -> ScpParticipant.receive(leg, circ.message()));
+      byXt.computeIfPresent(
+          circ.xt(), (_, leg) -> ScpParticipant.receive(leg, circ.message(), circ.version()));
     }
     return with(List.copyOf(byXt.values()));
   }
@@ -85,18 +108,27 @@ public record BundleLegs(
   }
 
   BundleLegs with(List<Running> legs) {
-    return new BundleLegs(legs, inTurn, deadline, bindings, triedIn);
+    return new BundleLegs(legs, inTurn, deadline, bindings, triedIn, reports);
+  }
+
+  BundleLegs with(DoneReports next) {
+    return new BundleLegs(all, inTurn, deadline, bindings, triedIn, next);
   }
 
   BundleLegs afterTrialIn(BlockAttributes block) {
     var blocks = new HashSet<>(triedIn);
     blocks.add(block);
-    return new BundleLegs(all, inTurn, deadline, bindings, blocks);
+    return new BundleLegs(all, inTurn, deadline, bindings, blocks, reports);
   }
 
   /** Says whether neither a new head nor another leg can have changed what a leg does. */
   boolean areUndisturbed() {
-    return triedIn.size() == 1 && (inTurn || all.size() == 1);
+    return triedIn.size() == 1 && !runTogether();
+  }
+
+  /** Says whether a leg may run while an earlier one waits, so that its messages can be stale. */
+  boolean runTogether() {
+    return !inTurn && all.size() > 1;
   }
 
   /** Finds the xTs whose binding keeps them out of a block with this timestamp, in order. */
@@ -133,15 +165,37 @@ public record BundleLegs(
         || !leg.exchange().sent().isEmpty();
   }
 
-  /** Returns the digests to vote with; empty until every leg has succeeded. */
-  Optional<Digests> digests() {
-    var accesses = new ArrayList<List<MailboxAccess>>();
-    for (var leg : all) {
-      if (leg instanceof Executed done) {
-        accesses.add(done.accesses());
-      }
-    }
-    return accesses.size() == all.size() ? Optional.of(Digests.of(accesses)) : Optional.empty();
+  /** Adds up the weights of all legs' messages for each peer. */
+  SortedMap<ChainId, Counts> count(ToIntFunction<MessageVersion> weights) {
+    var counts = new TreeMap<ChainId, Counts>();
+    all.forEach(leg -> leg.exchange().countInto(counts, weights));
+    return counts;
+  }
+
+  /** Lists a report for each peer that has revised a message since the last one. */
+  List<DoneReport> owedReports() {
+    var leg = all.getFirst().leg();
+    return count(MessageVersion::round).entrySet().stream()
+        .filter(peer -> peer.getValue().received() > reports.sent().getOrDefault(peer.getKey(), 0))
+        .map(peer ->
+            new DoneReport(leg.instance(), leg.chain(), peer.getKey(), peer.getValue().received()))
+        .toList();
+  }
+
+  /** Says whether a peer may still have a vote open that rests on a stale message of these legs. */
+  boolean awaitReport() {
+    return count(MessageVersion::round).entrySet().stream()
+        .anyMatch(
+            peer -> peer.getValue().sent() > reports.received().getOrDefault(peer.getKey(), 0));
+  }
+
+  boolean haveSucceeded() {
+    return all.stream().allMatch(Executed.class::isInstance);
+  }
+
+  /** Returns the digests to vote with. Call it only when the legs {@link #haveSucceeded()}. */
+  Digests digests() {
+    return Digests.of(all.stream().map(leg -> ((Executed) leg).accesses()).toList());
   }
 
   /** Lists the xTs that wait for a message after the deadline. If most do, a peer is just slow. */

@@ -4,12 +4,10 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Optional;
-import java.util.TreeMap;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
 import network.superblock.ethereum.ChainId;
 import network.superblock.protocol.message.IdleReport;
-import network.superblock.protocol.message.IdleReport.Counts;
 import network.superblock.protocol.message.ProtocolMessage;
 import network.superblock.protocol.message.VoteRefusal;
 import network.superblock.protocol.scp.ParticipantState.AwaitingMessage;
@@ -76,10 +74,8 @@ final class IdleReporter {
   }
 
   private IdleReport reportOn(Taken taken) {
-    var counts = new TreeMap<ChainId, Counts>();
     var waiting = new ArrayList<AwaitingMessage>();
     for (var leg : taken.legs().all()) {
-      leg.exchange().countInto(counts);
       if (leg instanceof AwaitingMessage awaiting) {
         waiting.add(awaiting);
       }
@@ -90,6 +86,8 @@ final class IdleReporter {
             : new IdleReport.Waiting(
                 waiting.stream().map(each -> each.leg().xt()).toList(),
                 VoteRefusal.waitingFor(waiting.getFirst().missing()));
+    // A version stands for all before it, so both sides count alike once the latest has arrived.
+    var counts = taken.legs().count(version -> version.round() + 1);
     return new IdleReport(taken.instance(), chain, counts, legs);
   }
 }

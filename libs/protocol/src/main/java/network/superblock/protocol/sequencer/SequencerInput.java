@@ -6,8 +6,8 @@ import network.superblock.ethereum.Hash32;
 import network.superblock.ethereum.block.BlockRef;
 import network.superblock.protocol.Term;
 import network.superblock.protocol.message.BlockVerdict;
-import network.superblock.protocol.message.CircBatch;
 import network.superblock.protocol.message.L2Block;
+import network.superblock.protocol.message.MailboxRecord;
 import network.superblock.protocol.message.ProtocolMessage;
 import network.superblock.protocol.message.SequencerClaim;
 import network.superblock.protocol.message.SlotRecord;
@@ -19,7 +19,7 @@ public sealed interface SequencerInput {
   record SlotRecordRead(SlotRecord record) implements SequencerInput, SequencerEvent {}
 
   /** The sequencer of another chain sent messages to this rollup. */
-  record CircReceived(CircBatch circ) implements SequencerInput, SequencerEvent {}
+  record CircReceived(MailboxRecord circ) implements SequencerInput, SequencerEvent {}
 
   record VerdictRead(BlockVerdict verdict) implements SequencerInput, SequencerEvent {}
 

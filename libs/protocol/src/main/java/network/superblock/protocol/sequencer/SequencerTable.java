@@ -20,6 +20,7 @@ import network.superblock.protocol.message.CandidateBlock;
 import network.superblock.protocol.message.CircBatch;
 import network.superblock.protocol.message.Decision;
 import network.superblock.protocol.message.Decision.CountedVote;
+import network.superblock.protocol.message.MailboxRecord;
 import network.superblock.protocol.message.ProtocolMessage;
 import network.superblock.protocol.message.SlotOpening;
 import network.superblock.protocol.message.SlotRecord.Decided;
@@ -60,6 +61,9 @@ import network.superblock.protocol.sequencer.SequencerState.Waiting;
  */
 final class SequencerTable {
 
+  /** Each vote costs a verdict, so a peer's revisions must not cause any number of them. */
+  private static final int MOST_VOTES = 8;
+
   private record When(SequencerState state, SequencerEvent event) {}
 
   private final SequencerRules rules;
@@ -78,6 +82,7 @@ final class SequencerTable {
   /** The highest instance in which this process has voted 1. */
   private Optional<InstanceId> highestVoted = Optional.empty();
 
+  private Optional<TrialExecuted> lastTrial = Optional.empty();
   private SequencerState state = new Waiting(WaitReason.READING);
 
   SequencerTable(
@@ -127,13 +132,15 @@ final class SequencerTable {
       case When(Ready _, SlotRecordRead(StartSc r)) when outstanding.startsHere(r) -> start(r, now);
       case When(Waiting s, SlotRecordRead(StartSc r)) when outstanding.startsHere(r) ->
           refuseAtOnce(s, r);
+      case When(BuildingLocked(Voted p), CircReceived(var circ)) when isOf(p, circ.instance()) ->
+          withdrawIfRevised(p, circ);
       case When(BuildingLocked(Taken p), CircReceived(var circ)) when isOf(p, circ.instance()) ->
-          new BuildingLocked(p.with(p.legs().receiving(circ.messages())));
-      case When(_, CircReceived(var circ)) when outstanding.isOpen(circ.instance()) ->
+          new BuildingLocked(p.with(p.legs().receiving(circ)));
+      case When(_, CircReceived(CircBatch circ)) when outstanding.isOpen(circ.instance()) ->
           keepEarly(circ);
 
       // Q3, or Q4 if a leg has failed
-      case When(BuildingLocked(Unvoted p), TrialExecuted e) -> voteIfDone(p, e, now);
+      case When(BuildingLocked(Unvoted p), TrialExecuted e) -> takeResults(p, e, now);
 
       // Q4
       case When(BuildingLocked(Unvoted p), TrialRefused e) when mayFitNextBlock(p, e) ->
@@ -147,6 +154,9 @@ final class SequencerTable {
           refuseForNow(p, now);
       case When(BuildingLocked(Unvoted p), Ticked _) when !barred(p, now).isEmpty() ->
           blameBarred(p, now);
+      // Q3, if the legs have waited for a peer's report
+      case When(BuildingLocked(Unvoted p), Ticked _) when p.legs().haveSucceeded() ->
+          voteIfDone(p, now);
       case When(BuildingLocked(Unvoted p), Ticked _) -> blameOverdue(p, now);
 
       // Q5
@@ -176,6 +186,10 @@ final class SequencerTable {
 
       // Q7, Q8: the answer. Until it comes, ClientScheduler keeps blocks back.
       case When(BuildingLocked(Withdrawn p), SlotRecordRead(VoteReleased r)) when answers(p, r) ->
+          executeAgain(p);
+
+      case When(BuildingLocked(Voted p), SlotRecordRead(VoteReleased r))
+          when isRevised(p) && releases(r, p.instance(), p.number()) ->
           executeAgain(p);
 
       // Submission
@@ -216,9 +230,16 @@ final class SequencerTable {
   }
 
   private boolean answers(Unanswered withdrawal, VoteReleased release) {
-    return release.chain().equals(rules.chain())
-        && isOf(withdrawal, release.instance())
-        && release.number().equals(withdrawal.number());
+    return releases(release, withdrawal.instance(), withdrawal.number());
+  }
+
+  private boolean releases(VoteReleased release, InstanceId instance, VoteNumber number) {
+    return release.equals(new VoteReleased(instance, rules.chain(), number));
+  }
+
+  /** A peer has revised a message since the vote. */
+  private static boolean isRevised(Voted voted) {
+    return !voted.legs().owedReports().isEmpty();
   }
 
   /**
@@ -303,35 +324,56 @@ final class SequencerTable {
     return waiting;
   }
 
+  /**
+   * The vote stays open until the leader answers, because the peer may have lied and voted too. So
+   * the state stays as it is, and a commit still joins the draft.
+   */
+  private SequencerState withdrawIfRevised(Voted voted, MailboxRecord record) {
+    var next = voted.with(voted.legs().receiving(record));
+    if (isRevised(next) && !isRevised(voted) && voted.number().value() < MOST_VOTES) {
+      voting.withdraw(voted.instance(), voted.number());
+    }
+    return new BuildingLocked(next);
+  }
+
   private SequencerState keepEarly(CircBatch messages) {
     early.add(messages);
     return state;
   }
 
-  /** Sends the legs' new messages. Votes 1 if all legs have succeeded and no block is near. */
-  private SequencerState voteIfDone(Unvoted unvoted, TrialExecuted executed, Instant now) {
+  /** Sends the legs' new messages, and votes if that is all. */
+  private SequencerState takeResults(Unvoted unvoted, TrialExecuted executed, Instant now) {
+    lastTrial = Optional.of(executed);
     var results = executed.built().results();
     var ofBundle = results.subList(results.size() - unvoted.legs().top().size(), results.size());
     var tried = unvoted.legs().afterTrialIn(executed.trial().attributes());
     var next = voting.executed(unvoted.with(tried), ofBundle);
+    return next instanceof Unvoted running && running.legs().haveSucceeded()
+        ? voteIfDone(running, now)
+        : new BuildingLocked(next);
+  }
+
+  /** All legs have succeeded. Votes 1, unless a peer's report is missing or a block is near. */
+  private SequencerState voteIfDone(Unvoted unvoted, Instant now) {
+    var reported = voting.reportDone(unvoted);
+    // A new head or a new version takes a leg's success back, so the last trial still holds.
+    var executed = lastTrial.orElseThrow();
     var legs = executed.trial().top().size();
-    var needed = margin.before(legs, legs - ofBundle.size());
-    if (!(next instanceof Unvoted done) || !blocks.next().isDueAfter(now.plus(needed))) {
-      return new BuildingLocked(next);
-    }
-    var digests = done.legs().digests();
-    if (digests.isEmpty()) {
-      return new BuildingLocked(done);
+    var needed = margin.before(legs, legs - reported.legs().all().size());
+    if (reported.legs().awaitReport()
+        || !blocks.canVote()
+        || !blocks.next().isDueAfter(now.plus(needed))) {
+      return new BuildingLocked(reported);
     }
     var candidate = rules.block(executed.built().block(), executed.trial().top());
-    blocks.votedWith(new CandidateBlock(done.instance(), done.number().next(), candidate));
+    blocks.votedWith(new CandidateBlock(reported.instance(), reported.number().next(), candidate));
     lastCandidate = candidate.hash();
     highestVoted =
         highestVoted
-            .filter(it -> it.compareTo(done.instance()) > 0)
-            .or(() -> Optional.of(done.instance()));
+            .filter(it -> it.compareTo(reported.instance()) > 0)
+            .or(() -> Optional.of(reported.instance()));
     margin.voted(legs, now);
-    return new BuildingLocked(voting.vote(done, digests.get(), candidate));
+    return new BuildingLocked(voting.vote(reported, candidate));
   }
 
   private SequencerState awaitNextBlock() {
@@ -383,7 +425,9 @@ final class SequencerTable {
   private SequencerState addToDraft(Taken voted, Decided decided, Instant now) {
     if (outstanding.read(decided)) {
       margin.committed(now);
-      blocks.next().commit(voted.legs().top());
+      // The legs may have received a revision since, but the commit is for what the vote has shown.
+      var top = lastTrial.orElseThrow().trial().top();
+      blocks.next().commit(top.subList(top.size() - voted.legs().all().size(), top.size()));
     }
     return readiness.idle(now);
   }

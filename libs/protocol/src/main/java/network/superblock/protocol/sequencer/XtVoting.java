@@ -9,7 +9,6 @@ import network.superblock.ethereum.ChainId;
 import network.superblock.protocol.InstanceId;
 import network.superblock.protocol.VoteNumber;
 import network.superblock.protocol.XtId;
-import network.superblock.protocol.mailbox.Digests;
 import network.superblock.protocol.message.CandidateBlock;
 import network.superblock.protocol.message.CandidateRef;
 import network.superblock.protocol.message.CircBatch;
@@ -56,7 +55,10 @@ final class XtVoting {
         continue;
       }
       var step =
-          ScpParticipant.executed(before, results.get(i), participation.legs().areUndisturbed());
+          participation.legs().runTogether()
+              ? ScpParticipant.revised(before, results.get(i))
+              : ScpParticipant.executed(
+                  before, results.get(i), participation.legs().areUndisturbed());
       counts = !participation.legs().inTurn() || step.state() instanceof ParticipantState.Executed;
       messages.addAll(step.effects());
       switch (step.state()) {
@@ -71,8 +73,18 @@ final class XtVoting {
     return participation.with(participation.legs().with(running));
   }
 
+  /** Tells each peer that has revised a message that the legs have succeeded on that version. */
+  Unvoted reportDone(Unvoted participation) {
+    var reports = participation.legs().reports();
+    for (var report : participation.legs().owedReports()) {
+      topics.accept(report);
+      reports = reports.sending(report);
+    }
+    return participation.with(participation.legs().with(reports));
+  }
+
   /** Votes for the bundle with the block that holds it. */
-  Voted vote(Unvoted participation, Digests digests, L2Block candidate) {
+  Voted vote(Unvoted participation, L2Block candidate) {
     var number = participation.number().next();
     var ref = new CandidateRef(candidate.number(), candidate.hash(), candidate.parentHash());
     topics.accept(new CandidateBlock(participation.instance(), number, candidate));
@@ -82,7 +94,7 @@ final class XtVoting {
             participation.xt(),
             chain,
             number,
-            new Ballot.Commit(ref, digests, participation.legs().hash())));
+            new Ballot.Commit(ref, participation.legs().digests(), participation.legs().hash())));
     return new Voted(participation.legs(), number);
   }
 

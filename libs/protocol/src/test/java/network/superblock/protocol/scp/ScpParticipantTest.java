@@ -35,6 +35,7 @@ import network.superblock.protocol.mailbox.MailboxHeader;
 import network.superblock.protocol.mailbox.MailboxMessage;
 import network.superblock.protocol.mailbox.UnreadMessages;
 import network.superblock.protocol.message.CircMessage;
+import network.superblock.protocol.message.MessageVersion;
 import network.superblock.protocol.message.VoteRefusal;
 import network.superblock.protocol.scp.ParticipantState.AwaitingMessage;
 import network.superblock.protocol.scp.ParticipantState.Executed;
@@ -96,7 +97,7 @@ class ScpParticipantTest {
         .when(missing(PONG, PING))
         .when(arrival(PONG))
         .when(missing(PONG2, PING, PING2))
-        .then(circ(PING2))
+        .then(new CircMessage(XT, PING2, new MessageVersion(0, 1)))
         .when(arrival(PONG2))
         .where(executes(PONG, PONG2));
   }
@@ -157,6 +158,13 @@ class ScpParticipantTest {
     assertRefused(sent, succeeded(new Written(other)), HEAD_MOVED);
     assertRefused(sent, missing(PONG, other), HEAD_MOVED);
     assertRefused(sent, succeeded(), HEAD_MOVED);
+  }
+
+  @Test
+  void refusesALegThatNowReadsTheAnswerBeforeItAsks() {
+    var answered = started().when(missing(PONG, PING)).when(arrival(PONG)).state();
+
+    assertRefused(answered, succeeded(new Consumed(PONG), new Written(PING)), HEAD_MOVED);
   }
 
   @Test

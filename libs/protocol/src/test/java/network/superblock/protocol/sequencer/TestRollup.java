@@ -377,6 +377,13 @@ final class TestRollup {
     read(new SlotRecord.Decided(instanceOf(name), List.of(xt(name).id()), noteCommit(name, votes)));
   }
 
+  /** Decided 1 for a bundle, on the rollup's last vote. */
+  void commitBundle(InstanceId instance, String... names) {
+    var xts = Stream.of(names).map(name -> xt(name).id()).toList();
+    instances.put(xts.getFirst(), instance);
+    read(new SlotRecord.Decided(instance, xts, new Decision.Commit(votesFor(names[0]))));
+  }
+
   /** Puts the commit into the ledger of the next opening, without a record of its own. */
   Decision.Commit noteCommit(String name, Map<ChainId, Decision.CountedVote> votes) {
     var instance = instanceOf(name);

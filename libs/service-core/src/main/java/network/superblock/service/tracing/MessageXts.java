@@ -11,6 +11,7 @@ import network.superblock.protocol.message.BrokenXt;
 import network.superblock.protocol.message.CandidateBlock;
 import network.superblock.protocol.message.CircBatch;
 import network.superblock.protocol.message.CommittedBundle;
+import network.superblock.protocol.message.DoneReport;
 import network.superblock.protocol.message.FinalityReport;
 import network.superblock.protocol.message.IdleReport;
 import network.superblock.protocol.message.L2Block;
@@ -72,6 +73,7 @@ final class MessageXts {
       // These messages name only an instance, or concern no xT.
       case VoteWithdrawn _,
           IdleReport _,
+          DoneReport _,
           VoteReleased _,
           XtsOverdue _,
           SlotClosed _,

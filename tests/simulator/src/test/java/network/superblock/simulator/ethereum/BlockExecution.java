@@ -163,6 +163,12 @@ final class BlockExecution {
         }
         yield mailbox.read(header).isPresent() ? Optional.empty() : Optional.of(missed(header));
       }
+      case Op.ReadCount(var from, var label) -> {
+        var header = mailbox.received(from, session, label);
+        var count = mailbox.read(header).map(word -> new BigInteger(1, word.toArray()));
+        count.ifPresent(it -> state = state.with(COUNTER, new Account(it.longValueExact(), 0)));
+        yield count.isPresent() ? Optional.empty() : Optional.of(missed(header));
+      }
       case Op.PretendToMiss(var from, var label) ->
           Optional.of(missed(mailbox.received(from, session, label)));
       case Op.Burn(var to, var label, var tokens) -> {

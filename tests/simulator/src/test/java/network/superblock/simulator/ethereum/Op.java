@@ -17,6 +17,9 @@ public sealed interface Op {
   /** Reverts if the message is not there. */
   record Read(ChainId from, Bytes label) implements Op {}
 
+  /** Reads a number, and sets the shared counter to it. */
+  record ReadCount(ChainId from, Bytes label) implements Op {}
+
   /** Reverts as a read does that finds no message, whether it is there or not. */
   record PretendToMiss(ChainId from, Bytes label) implements Op {}
 

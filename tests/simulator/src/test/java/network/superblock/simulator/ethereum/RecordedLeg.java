@@ -56,7 +56,8 @@ record RecordedLeg(Call.Begin begin, List<Bytes> transactions) {
     var keys = new HashSet<Footprint.Key>();
     keys.add(new Footprint.Key(transaction.sender(), Optional.empty()));
     if (transaction.call() instanceof Call.Script script
-        && script.ops().stream().anyMatch(Op.WriteCount.class::isInstance)) {
+        && script.ops().stream()
+            .anyMatch(op -> op instanceof Op.WriteCount || op instanceof Op.ReadCount)) {
       keys.add(new Footprint.Key(BlockExecution.COUNTER, Optional.of(Hash32.ZERO)));
     }
     return new Footprint(raw, transaction.sender(), xt, keys, keys);

@@ -13,10 +13,10 @@ import network.superblock.protocol.leadership.LeaderFilter.Reading;
 import network.superblock.protocol.message.BlockRequest;
 import network.superblock.protocol.message.BlockVerdict;
 import network.superblock.protocol.message.CandidateBlock;
-import network.superblock.protocol.message.CircBatch;
 import network.superblock.protocol.message.FinalityReport;
 import network.superblock.protocol.message.IdleReport;
 import network.superblock.protocol.message.L2Block;
+import network.superblock.protocol.message.MailboxRecord;
 import network.superblock.protocol.message.ProtocolMessage;
 import network.superblock.protocol.message.RewindReport;
 import network.superblock.protocol.message.SequencerClaim;
@@ -169,7 +169,7 @@ public final class SequencerProcess {
   }
 
   private void readMessage(long offset, Signed signed) {
-    if (signed.message() instanceof CircBatch circ) {
+    if (signed.message() instanceof MailboxRecord circ) {
       on(new SequencerInput.CircReceived(circ));
     }
   }
@@ -255,7 +255,7 @@ public final class SequencerProcess {
           case Vote _, VoteWithdrawn _, IdleReport _ -> topics.votes().of(chain);
           case L2Block _, CandidateBlock _, BlockRequest _, RewindReport _, FinalityReport _ ->
               topics.blocks().of(chain);
-          case CircBatch circ -> topics.mailbox().of(circ.destination());
+          case MailboxRecord circ -> topics.mailbox().of(circ.destination());
           default -> throw new IllegalArgumentException("no sequencer sends " + message);
         };
     partition.send(process, new Signed(chain, term, message));

@@ -20,6 +20,7 @@ import network.superblock.protocol.message.CircBatch;
 import network.superblock.protocol.message.CircMessage;
 import network.superblock.protocol.message.IdleReport;
 import network.superblock.protocol.message.L2Block;
+import network.superblock.protocol.message.MailboxRecord;
 import network.superblock.protocol.message.ProtocolMessage;
 import network.superblock.protocol.message.Vote;
 import network.superblock.protocol.message.Vote.Ballot;
@@ -96,7 +97,7 @@ final class Liar implements Speech {
       case HIDDEN_CANDIDATE -> honest instanceof CandidateBlock ? List.of() : List.of(honest);
       case NO_VOTE ->
           switch (honest) {
-            case Vote _, IdleReport _, CandidateBlock _, CircBatch _ -> List.of();
+            case Vote _, IdleReport _, CandidateBlock _, MailboxRecord _ -> List.of();
             default -> List.of(honest);
           };
       case SECOND_VOTE ->
@@ -117,7 +118,7 @@ final class Liar implements Speech {
             circ.xt(),
             MailboxFold.fold(Hash32.ZERO, message),
             (before, _) -> MailboxFold.fold(before, message));
-    return new CircMessage(circ.xt(), message);
+    return new CircMessage(circ.xt(), message, circ.version());
   }
 
   private Ballot confirming(InstanceId instance, Ballot.Commit honest) {

@@ -75,13 +75,13 @@ class RowCoverageTest {
   }
 
   @Test
-  void xtsThatShareACounterRunInTurn() {
+  void requestsThatDependOnTheLastAnswerRunInTurn() {
     afterTheDecision(
         0,
         s -> {
           var users = s.world().users();
           for (var i = 0; i < 8; i++) {
-            users.submit(users.request(XtKind.HOT, List.of(A, Scene.B)), Duration.ofMinutes(5));
+            users.submit(users.request(XtKind.CHAINED, List.of(A, Scene.B)), Duration.ofMinutes(5));
           }
         });
 

@@ -35,8 +35,12 @@ public enum XtKind {
   LONG,
   /** One burns tokens, the other mints as many. */
   BRIDGE,
-  /** Sends a shared counter and waits for an answer, so two of them conflict in a bundle. */
+  /** Sends a shared counter and waits for an answer, so its message changes in a bundle. */
   HOT,
+  /** Sends a shared counter round a ring, so each message changes with the one before. */
+  HOT_RING,
+  /** Each request depends on the answer to the xT before, so many of them conflict in a bundle. */
+  CHAINED,
   /** One leg fails. */
   REVERTING,
   /** A write that nobody reads. */
@@ -82,7 +86,7 @@ public enum XtKind {
   /** Whether nothing but an accident can keep it from committing. */
   public boolean isGood() {
     return switch (this) {
-      case SILENT, ONE_WAY, PING_PONG, DEEP, RING, LONG, BRIDGE, HOT -> true;
+      case SILENT, ONE_WAY, PING_PONG, DEEP, RING, LONG, BRIDGE, HOT, HOT_RING, CHAINED -> true;
       case REVERTING,
           UNREAD,
           OUT_OF_ORDER,
@@ -124,7 +128,7 @@ public enum XtKind {
       Dice dice,
       Transactions transactions) {
     var members = new ArrayList<>(chains);
-    while (members.size() > (this == RING ? 3 : 2)) {
+    while (members.size() > (this == RING || this == HOT_RING ? 3 : 2)) {
       members.remove(dice.between(0, members.size() - 1));
     }
     if (dice.chance(0.5)) {
@@ -181,6 +185,13 @@ public enum XtKind {
           isFirst
               ? List.of(new Op.WriteCount(next, label("C")), read(last, "M"))
               : List.of(read(last, "C"), write(next, "M"));
+      case HOT_RING, CHAINED -> {
+        var send = new Op.WriteCount(next, label("C"));
+        var take = new Op.ReadCount(last, label("C"));
+        yield isFirst
+            ? List.of(send, this == CHAINED ? take : read(last, "C"))
+            : List.of(take, send);
+      }
       case MINTING_TWICE ->
           isFirst
               ? List.of(new Op.Burn(next, label("B"), 10))

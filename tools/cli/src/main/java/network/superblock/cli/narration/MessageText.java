@@ -14,6 +14,7 @@ import network.superblock.protocol.message.CandidateBlock;
 import network.superblock.protocol.message.CircBatch;
 import network.superblock.protocol.message.CommittedBundle;
 import network.superblock.protocol.message.Decision;
+import network.superblock.protocol.message.DoneReport;
 import network.superblock.protocol.message.FinalityReport;
 import network.superblock.protocol.message.IdleReport;
 import network.superblock.protocol.message.L2Block;
@@ -72,6 +73,9 @@ public final class MessageText {
                   m.from(),
                   m.legs() instanceof IdleReport.Waiting ? "waits for a message" : "is done",
                   m.instance());
+      case DoneReport m ->
+          "slot %s   %s tells %s that it is done with the revisions of instance %s"
+              .formatted(m.instance().slot(), m.source(), m.destination(), m.instance());
       case SequencerClaim m ->
           "%s is the sequencer of %s, term %s".formatted(m.process(), m.chain(), m.term());
       case CircBatch m -> message(m);
@@ -150,11 +154,12 @@ public final class MessageText {
     var circ = batch.messages().getFirst();
     var more = batch.messages().size() - 1;
     var header = circ.message().header();
-    return "slot %s   xT %s message %s from %s to %s%s"
+    return "slot %s   xT %s message %s%s from %s to %s%s"
         .formatted(
             batch.instance().slot(),
             brief(circ.xt()),
             label(header.label().toArray()),
+            circ.version().round() == 0 ? "" : " in round " + circ.version().round(),
             header.source(),
             header.destination(),
             more == 0 ? "" : ", and " + more + " more");

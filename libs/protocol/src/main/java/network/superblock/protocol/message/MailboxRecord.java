@@ -1,0 +1,14 @@
+package network.superblock.protocol.message;
+
+import network.superblock.ethereum.ChainId;
+import network.superblock.protocol.InstanceId;
+
+/** What one participant of an instance sends to another through the mailbox topic. */
+public sealed interface MailboxRecord extends ProtocolMessage permits CircBatch, DoneReport {
+
+  InstanceId instance();
+
+  ChainId source();
+
+  ChainId destination();
+}
