@@ -44,27 +44,44 @@ class BundlesTest {
   @Test
   void eachXtEndsAsItWouldAlone() {
     var demos = new Demos(network.devnet().endpoints().sequencers(), new SecureRandom());
-    var creation = Fixtures.numberedPingCreation();
-    var numbered =
-        demos
-            .rollup(A)
-            .transact(Accounts.user(1), Optional.empty(), creation, GAS)
-            .getContractAddress();
-    var plain = pings(demos, Accounts.user(0), PING_PONG, 12);
-    var conflicting = pings(demos, Accounts.user(1), Address.fromHex(numbered), 8);
+    var numbered = create(demos, A, Fixtures.numberedPingCreation());
+    var chainedOnA = create(demos, A, Fixtures.chainedPingCreation());
+    var chainedOnB = create(demos, B, Fixtures.chainedPingCreation());
+    var plain = pings(demos, Accounts.user(0), PING_PONG, PING_PONG, 12);
+    var hot = pings(demos, Accounts.user(1), numbered, PING_PONG, 8);
+    var chained = pings(demos, Accounts.user(2), chainedOnA, chainedOnB, 8);
     var failing = network.sign(Demo.BRIDGE_NO_FUNDS, Accounts.user(14));
 
-    Stream.of(plain, List.of(failing), conflicting)
+    Stream.of(plain, List.of(failing), hot, chained)
         .flatMap(List::stream)
         .forEach(network.queue()::submit);
 
     assertThat(network.queue().end(failing.id()).get("status").asString()).isEqualTo("ABORTED");
     assertThat(finalized(plain)).anyMatch(report -> !report.at("/bundles/0/ranWith").isEmpty());
-    assertThat(finalized(conflicting))
+    var hotIds = hot.stream().map(xt -> xt.id().toString()).toList();
+    var hotReports = finalized(hot);
+    assertThat(hotReports)
+        .as("hot xTs have committed together")
+        .anyMatch(report ->
+            report
+                .get("bundles")
+                .valueStream()
+                .toList()
+                .getLast()
+                .get("ranWith")
+                .valueStream()
+                .anyMatch(other -> hotIds.contains(other.asString())));
+    assertThat(hotReports)
         .flatMap(report -> report.get("timeline").findValues("reason"))
-        .anyMatch(reason ->
+        .noneMatch(reason ->
             reason.path("blamed").asBoolean(false)
-                && reason.path("cause").asString().equals("HEAD_MOVED"));
+                && reason.path("cause").asString("").equals("HEAD_MOVED"));
+    assertThat(finalized(chained)).hasSameSizeAs(chained);
+  }
+
+  private static Address create(Demos demos, ChainId chain, Bytes creation) {
+    var receipt = demos.rollup(chain).transact(Accounts.user(1), Optional.empty(), creation, GAS);
+    return Address.fromHex(receipt.getContractAddress());
   }
 
   private List<JsonNode> finalized(List<XtRequest> xts) {
@@ -78,15 +95,16 @@ class BundlesTest {
   }
 
   /** Signs xTs of one wallet with consecutive nonces. */
-  private static List<XtRequest> pings(Demos demos, DevKey user, Address pinger, int count) {
-    var ping = PingPongContract.ping(B, PING_PONG, Hash32.ZERO, Bytes.EMPTY).input();
+  private static List<XtRequest> pings(
+      Demos demos, DevKey user, Address pinger, Address ponger, int count) {
+    var ping = PingPongContract.ping(B, ponger, Hash32.ZERO, Bytes.EMPTY).input();
     var pong = PingPongContract.pong(A, pinger, Hash32.ZERO, Bytes.EMPTY).input();
     return IntStream.range(0, count)
         .mapToObj(i ->
             demos
                 .newXt()
                 .add(A, user.signingKey(), call(demos.rollup(A), user, i, pinger, ping))
-                .add(B, user.signingKey(), call(demos.rollup(B), user, i, PING_PONG, pong))
+                .add(B, user.signingKey(), call(demos.rollup(B), user, i, ponger, pong))
                 .sign())
         .toList();
   }

@@ -6,6 +6,7 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.EnumSet;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.Callable;
 import network.superblock.bench.report.JsonReport;
@@ -40,6 +41,12 @@ public final class BenchCommand implements Callable<Integer> {
       description = "where the numbers are written as JSON (${DEFAULT-VALUE})")
   private Path out = Path.of("bench.json");
 
+  @Option(
+      names = "--baseline",
+      paramLabel = "<folder>",
+      description = "a built checkout of another commit, with which 'cost' compares this one")
+  private Optional<Path> baseline = Optional.empty();
+
   public static void main(String[] args) {
     System.exit(new CommandLine(new BenchCommand()).execute(args));
   }
@@ -67,7 +74,7 @@ public final class BenchCommand implements Callable<Integer> {
   private void measure(Suite each, Results results) {
     results.tell(each.toString());
     try {
-      each.benchmark().run(brief ? RunFraction.SHORT : RunFraction.FULL, results);
+      each.benchmark(baseline).run(brief ? RunFraction.SHORT : RunFraction.FULL, results);
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
       results.failed(each.toString(), e);

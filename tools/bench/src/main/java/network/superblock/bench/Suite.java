@@ -1,6 +1,8 @@
 package network.superblock.bench;
 
+import java.nio.file.Path;
 import java.util.Locale;
+import java.util.Optional;
 import network.superblock.bench.admission.AdmissionBenchmark;
 import network.superblock.bench.assembly.AssemblyBenchmark;
 import network.superblock.bench.attacks.BlockDelayBenchmark;
@@ -9,6 +11,7 @@ import network.superblock.bench.decision.DecisionBenchmark;
 import network.superblock.bench.network.IdleBenchmark;
 import network.superblock.bench.preconfirmation.GossipBenchmark;
 import network.superblock.bench.rollups.BundlesBenchmark;
+import network.superblock.bench.rollups.CostBenchmark;
 import network.superblock.bench.rollups.OpStackBenchmark;
 import network.superblock.bench.rollups.OrdersBenchmark;
 import network.superblock.bench.rollups.RollupsBenchmark;
@@ -22,6 +25,7 @@ enum Suite {
   IDLE,
   ROLLUPS,
   BUNDLES,
+  COST,
   OP_STACK,
   ORDERS,
   STARVATION,
@@ -29,7 +33,8 @@ enum Suite {
   GOSSIP,
   SCALE;
 
-  Benchmark benchmark() {
+  /** Only {@link #COST} compares itself with the build in {@code baseline}. */
+  Benchmark benchmark(Optional<Path> baseline) {
     return switch (this) {
       case DECISION -> new DecisionBenchmark();
       case ASSEMBLY -> new AssemblyBenchmark();
@@ -37,6 +42,7 @@ enum Suite {
       case IDLE -> new IdleBenchmark();
       case ROLLUPS -> new RollupsBenchmark();
       case BUNDLES -> new BundlesBenchmark();
+      case COST -> new CostBenchmark(baseline);
       case OP_STACK -> new OpStackBenchmark();
       case ORDERS -> new OrdersBenchmark();
       case STARVATION -> new StarvationBenchmark();

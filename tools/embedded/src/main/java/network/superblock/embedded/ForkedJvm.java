@@ -32,13 +32,32 @@ public final class ForkedJvm implements AutoCloseable {
   public static ForkedJvm start(
       List<String> flags, Map<String, String> environment, Class<?> main, String... arguments)
       throws IOException {
+    return startIn(
+        Path.of("."),
+        System.getProperty("java.class.path", ""),
+        flags,
+        environment,
+        main,
+        arguments);
+  }
+
+  /** Runs the class of this name in another folder and from another class path. */
+  public static ForkedJvm startIn(
+      Path directory,
+      String classPath,
+      List<String> flags,
+      Map<String, String> environment,
+      Class<?> main,
+      String... arguments)
+      throws IOException {
     var command = new ArrayList<>(flags);
     command.addFirst(Path.of(System.getProperty("java.home"), "bin", "java").toString());
     command.add("-cp");
-    command.add(System.getProperty("java.class.path", ""));
+    command.add(classPath);
     command.add(main.getName());
     command.addAll(List.of(arguments));
-    var builder = new ProcessBuilder(command).redirectError(Redirect.INHERIT);
+    var builder =
+        new ProcessBuilder(command).directory(directory.toFile()).redirectError(Redirect.INHERIT);
     builder.environment().putAll(environment);
     return new ForkedJvm(builder.start());
   }

@@ -1,7 +1,9 @@
 package network.superblock.bench.network;
 
+import java.io.File;
 import java.io.IOException;
 import java.net.URI;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
@@ -57,8 +59,12 @@ public final class DevnetProcess implements AutoCloseable {
   private final ForkedJvm jvm;
   private final JsonNode endpoints;
 
-  private DevnetProcess(List<String> flags) throws IOException {
-    this.jvm = ForkedJvm.start(flags, Map.of(), DevnetHost.class, data.root().toString());
+  /** The devnet takes the services' jars from the checkout around {@code directory}. */
+  private DevnetProcess(Path directory, String classPath, List<String> options) throws IOException {
+    var flags = Stream.concat(FLAGS.stream(), options.stream()).toList();
+    this.jvm =
+        ForkedJvm.startIn(
+            directory, classPath, flags, Map.of(), DevnetHost.class, data.root().toString());
     try {
       this.endpoints = JsonMapper.shared().readTree(jvm.awaitReady());
     } catch (IOException e) {
@@ -74,7 +80,21 @@ public final class DevnetProcess implements AutoCloseable {
   public static DevnetProcess start(List<String> options, Consumer<String> progress)
       throws IOException {
     progress.accept("  starting a devnet " + String.join(" ", options));
-    return new DevnetProcess(Stream.concat(FLAGS.stream(), options.stream()).toList());
+    return new DevnetProcess(Path.of("."), System.getProperty("java.class.path", ""), options);
+  }
+
+  /** Starts the devnet of another checkout, which must have been built. */
+  public static DevnetProcess startFrom(
+      Path checkout, List<String> options, Consumer<String> progress) throws IOException {
+    progress.accept("  starting the devnet of " + checkout);
+    var jars = new StringJoiner(File.pathSeparator);
+    for (var name : List.of("tools/bench/target/bench.jar", "tools/devnet/target/devnet.jar")) {
+      if (!Files.exists(checkout.resolve(name))) {
+        throw new IOException("run './mvnw package -DskipTests' in " + checkout + " first");
+      }
+      jars.add(name);
+    }
+    return new DevnetProcess(checkout, jars.toString(), options);
   }
 
   public ProcessHandle handle() {

@@ -21,7 +21,7 @@ public final class BundlesBenchmark implements Benchmark {
 
   private static final Duration LOAD = Duration.ofSeconds(30);
   private static final Map<Workload, Integer> SPEED_UPS =
-      Map.of(Workload.TRANSFER, 10, Workload.PINGPONG, 6, Workload.CONFLICTING, 1);
+      new EnumMap<>(Map.of(Workload.TRANSFER, 10, Workload.PINGPONG, 6, Workload.CHAINED, 1));
 
   /** The numbers of one network. Rates are committed xTs a second. */
   private record Run(Map<Workload, Double> rates, double lightLoad, double medianMillis) {
@@ -35,7 +35,7 @@ public final class BundlesBenchmark implements Benchmark {
   public void run(RunFraction fraction, Results results) throws Exception {
     var single = run(1, Optional.empty(), fraction, results);
     var bundled = run(256, Optional.of(single.lightLoad()), fraction, results);
-    for (var workload : Workload.values()) {
+    for (var workload : SPEED_UPS.keySet()) {
       var what =
           "%s: %.1f xTs/s, in bundles of one %.1f"
               .formatted(workload, bundled.rate(workload), single.rate(workload));
@@ -65,15 +65,9 @@ public final class BundlesBenchmark implements Benchmark {
       results.tell("  warms up");
       wallets.saturate(Workload.TRANSFER, fraction.of(LOAD));
       var rates = new EnumMap<Workload, Double>(Workload.class);
-      for (var workload : Workload.values()) {
-        var before = devnet.processorMillis();
-        var begin = System.nanoTime();
-        var count = wallets.saturate(workload, fraction.of(LOAD));
-        rates.put(workload, count * 1e9 / (System.nanoTime() - begin));
-        var costs = devnet.describeProcessorMillis(before, count);
-        results.tell(
-            "  %s: %.1f xTs/s; processor ms for each: %s"
-                .formatted(workload, rates.get(workload), costs));
+      for (var workload : SPEED_UPS.keySet()) {
+        rates.put(
+            workload, wallets.measure(workload, fraction.of(LOAD), results::tell).perSecond());
       }
       // A tenth of the slower network's rate, so that neither network has a backlog.
       var light = lightLoad.orElse(requireNonNull(rates.get(Workload.PINGPONG)) / 10);

@@ -48,6 +48,11 @@ public final class Fixtures {
     return withWords(bytecode("NumberedPing"), MAILBOX);
   }
 
+  /** Creates a ChainedPing, which takes both calls of PingPong. */
+  public static Bytes chainedPingCreation() {
+    return withWords(bytecode("ChainedPing"), MAILBOX);
+  }
+
   /** Lets the bridge burn the caller's tokens and read the other chain's acknowledgement. */
   static Bytes send(ChainId destination, Address to, long amount, Hash32 session) {
     return withWords(

@@ -209,7 +209,7 @@ public final class RollupsBenchmark implements Benchmark {
   }
 
   /** Sums the processor time of the descendants that were started with {@code argument}. */
-  private static Duration processorTime(ProcessHandle parent, String argument) {
+  static Duration processorTime(ProcessHandle parent, String argument) {
     return parent
         .descendants()
         .map(ProcessHandle::info)

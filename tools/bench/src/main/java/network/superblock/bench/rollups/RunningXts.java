@@ -4,6 +4,8 @@ import static java.util.Objects.requireNonNull;
 
 import java.security.SecureRandom;
 import java.time.Duration;
+import java.time.Instant;
+import java.time.temporal.ChronoUnit;
 import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.ExecutionException;
@@ -69,6 +71,18 @@ final class RunningXts implements AutoCloseable {
   void send(int count) throws InterruptedException, ExecutionException, TimeoutException {
     for (var i = 0; i < count; i++) {
       Thread.sleep(PAUSE.plusMillis(random.nextLong(PAUSE.toMillis())));
+      sendOne();
+    }
+  }
+
+  /**
+   * Sends {@code count} xTs one after the other, at moments that are spread evenly over a second.
+   * They are the same in every run, so two runs meet the blocks alike.
+   */
+  void sendEvenly(int count) throws InterruptedException, ExecutionException, TimeoutException {
+    for (var i = 0; i < count; i++) {
+      var second = Instant.now().truncatedTo(ChronoUnit.SECONDS).plusSeconds(1);
+      Thread.sleep(Duration.between(Instant.now(), second.plusMillis(1000L * i / count)));
       sendOne();
     }
   }

@@ -7,6 +7,7 @@ import java.time.Instant;
 import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Random;
 import java.util.concurrent.Callable;
@@ -15,6 +16,7 @@ import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.Consumer;
 import java.util.stream.Stream;
 import network.superblock.bench.network.Decisions;
 import network.superblock.bench.network.DevnetProcess;
@@ -44,7 +46,12 @@ public final class XtWallets implements AutoCloseable {
   public enum Workload {
     TRANSFER,
     PINGPONG,
-    CONFLICTING
+    /** Each request holds one shared counter. */
+    HOT,
+    /** One xT in ten is hot, and the others are transfers. */
+    MIXED,
+    /** Each request depends on the answer before. */
+    CHAINED
   }
 
   private static final int WALLETS = 200;
@@ -53,16 +60,25 @@ public final class XtWallets implements AutoCloseable {
   private static final RollupDeployment CONTRACTS = RollupDeployment.by(Accounts.owner().address());
   private static final Address BRIDGE = Fixtures.BRIDGE.address();
 
+  private final DevnetProcess devnet;
   private final ChainId a;
   private final ChainId b;
   private final Demos demos;
   private final XtApi queue;
   private final Decisions decisions;
   private final Address numberedPing;
+  private final Address chainedPing;
+  private final Address chainedPong;
+  private final AtomicInteger requests = new AtomicInteger();
   private final List<Account> wallets = Stream.generate(Account::new).limit(WALLETS).toList();
 
   /** Holds the commits a second while too many xTs were offered, and after the offers had ended. */
   public record Overload(double whileOffered, double afterwards) {}
+
+  /**
+   * Holds how many xTs have committed, how fast, and the processor time of all processes for each.
+   */
+  record Throughput(int count, double perSecond, double processorMillis) {}
 
   private static final class Account {
     final SigningKey key = SigningKey.generate(new SecureRandom());
@@ -71,6 +87,7 @@ public final class XtWallets implements AutoCloseable {
 
   /** Deploys the fixtures and funds the wallets. */
   public XtWallets(DevnetProcess devnet) {
+    this.devnet = devnet;
     this.a = devnet.sequencers().firstKey();
     this.b = devnet.sequencers().lastKey();
     this.queue = new XtApi(devnet.xtQueueService());
@@ -79,13 +96,15 @@ public final class XtWallets implements AutoCloseable {
     for (var chain : List.of(a, b)) {
       fund(demos.rollup(chain), chain);
     }
-    var creation = Fixtures.numberedPingCreation();
-    this.numberedPing =
-        Address.fromHex(
-            demos
-                .rollup(a)
-                .transact(Accounts.user(1), Optional.empty(), creation, 2 * GAS)
-                .getContractAddress());
+    this.numberedPing = create(a, Fixtures.numberedPingCreation());
+    this.chainedPing = create(a, Fixtures.chainedPingCreation());
+    this.chainedPong = create(b, Fixtures.chainedPingCreation());
+  }
+
+  private Address create(ChainId chain, Bytes creation) {
+    var receipt =
+        demos.rollup(chain).transact(Accounts.user(1), Optional.empty(), creation, 2 * GAS);
+    return Address.fromHex(receipt.getContractAddress());
   }
 
   private void fund(ChainClient rollup, ChainId chain) {
@@ -137,6 +156,22 @@ public final class XtWallets implements AutoCloseable {
     }
     runAll(tasks);
     return committed.get();
+  }
+
+  /** Saturates the network, and tells what each kind of process has spent on one xT. */
+  Throughput measure(Workload workload, Duration time, Consumer<String> progress) throws Exception {
+    var before = devnet.processorMillis();
+    var begin = System.nanoTime();
+    var count = saturate(workload, time);
+    var rate = count * 1e9 / (System.nanoTime() - begin);
+    var used = sum(devnet.processorMillis()) - sum(before);
+    var costs = devnet.describeProcessorMillis(before, count);
+    progress.accept("  %s: %.1f xTs/s; processor ms for each: %s".formatted(workload, rate, costs));
+    return new Throughput(count, rate, used / count);
+  }
+
+  private static double sum(Map<String, Long> millis) {
+    return millis.values().stream().mapToLong(Long::longValue).sum();
   }
 
   /** Lets each wallet commit this many transfers. */
@@ -222,6 +257,32 @@ public final class XtWallets implements AutoCloseable {
     return latencies;
   }
 
+  /**
+   * Sends transfers at a steady rate, and times each decision from the moment at which its xT was
+   * due. So a wallet that is still waiting does not hide the delay.
+   */
+  Latencies pace(double perSecond, Duration time) throws Exception {
+    var begin = Instant.now();
+    var turn = Duration.ofNanos((long) (1e9 / perSecond));
+    var latencies = new Latencies();
+    var tasks = new ArrayList<Callable<Account>>();
+    for (var wallet : wallets) {
+      var first = begin.plus(turn.multipliedBy(tasks.size()));
+      tasks.add(() -> {
+        for (var at = first;
+            at.isBefore(begin.plus(time));
+            at = at.plus(turn.multipliedBy(WALLETS))) {
+          Thread.sleep(Duration.between(Instant.now(), at));
+          send(wallet, Workload.TRANSFER);
+          latencies.add(Duration.between(at, Instant.now()).toNanos());
+        }
+        return wallet;
+      });
+    }
+    runAll(tasks);
+    return latencies;
+  }
+
   private static void runAll(List<Callable<Account>> tasks) throws Exception {
     try (var threads = Executors.newVirtualThreadPerTaskExecutor()) {
       for (var task : threads.invokeAll(tasks)) {
@@ -241,13 +302,22 @@ public final class XtWallets implements AutoCloseable {
 
   private XtRequest request(Account wallet, Workload workload) {
     var session = AbiWord.of(wallet.nonce);
+    if (workload == Workload.MIXED) {
+      return request(
+          wallet, requests.incrementAndGet() % 10 == 0 ? Workload.HOT : Workload.TRANSFER);
+    }
     if (workload == Workload.TRANSFER) {
       var send = Fixtures.send(b, wallet.key.address(), 1, session);
       var receive = Fixtures.receiveTokens(a, session);
       return xt(wallet, call(wallet.nonce, BRIDGE, send), call(wallet.nonce, BRIDGE, receive));
     }
-    var pong = CONTRACTS.pingPong();
-    var ping = workload == Workload.CONFLICTING ? numberedPing : pong;
+    var pong = workload == Workload.CHAINED ? chainedPong : CONTRACTS.pingPong();
+    var ping =
+        switch (workload) {
+          case HOT -> numberedPing;
+          case CHAINED -> chainedPing;
+          default -> pong;
+        };
     var data = wallet.key.address().bytes();
     return xt(
         wallet,
