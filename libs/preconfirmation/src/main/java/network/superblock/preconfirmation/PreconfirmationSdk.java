@@ -31,8 +31,43 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * A node of one chain's preconfirmation network. It is safe for any thread and fails with an {@link
- * SdkException}. The module's README has an example.
+ * A node of one chain's preconfirmation network. It is safe for any thread. The module's README has
+ * an example. The messages and their rules are those of {@code docs/specification.md} in the
+ * package {@code preconfirmation-p2p} of taikoxyz/taiko-mono. Numbers below are the defaults of
+ * {@link SdkConfig}.
+ *
+ * <p>Each future fails with an {@link SdkException}, which {@code join} wraps in a {@code
+ * CompletionException}.
+ *
+ * <h2>Publishing</h2>
+ *
+ * <p>The node checks a message as its peers would, stores it, and then sends it. The receipt counts
+ * the peers for which it was queued; gossip has no acknowledgement. The future fails with:
+ *
+ * <ul>
+ *   <li>{@link SdkException.Validation} if the message breaks a rule, its parent or its turn is
+ *       unknown, or its slot is over. Nothing was sent, and {@code reason()} names the rule.
+ *   <li>{@link SdkException.MissingPeer} if no peer listened in 3 attempts, 500 ms apart. The
+ *       message is stored, and peers can fetch it.
+ *   <li>{@link SdkException.Backpressure} if the node's queue, its room for lists or the queues of
+ *       all peers are full. Publish it again later.
+ *   <li>{@link SdkException.Timeout} if the slot ended before a peer got it. It is stored.
+ *   <li>{@link SdkException.Storage}, {@link SdkException.Network}, {@link SdkException.Shutdown}
+ *       or {@link SdkException.Join} if the storage, the host or the node has failed or stopped.
+ * </ul>
+ *
+ * <h2>Requests</h2>
+ *
+ * <p>A request asks one peer once, and stores nothing. The node sends a peer at most 6 requests of
+ * one kind in 10 seconds. Further ones wait for their turn. The future fails with:
+ *
+ * <ul>
+ *   <li>{@link SdkException.MissingPeer} if the peer is not connected.
+ *   <li>{@link SdkException.Timeout} if no answer came within 10 seconds of sending.
+ *   <li>{@link SdkException.Network} if the peer does not carry this chain or drops the request.
+ *   <li>{@link SdkException.Decode} if the answer is malformed, too large or does not match the
+ *       request. This lowers the peer's score.
+ * </ul>
  */
 public final class PreconfirmationSdk implements AutoCloseable {
 
@@ -122,28 +157,77 @@ public final class PreconfirmationSdk implements AutoCloseable {
         };
   }
 
+  /**
+   * Publishes a commitment alone, on {@code /taiko/<chainId>/0/preconfirmationCommitments}. Use it
+   * for one that only ends a turn, or whose list is already published. The class comment lists the
+   * failures.
+   *
+   * @param commitment must be signed by the signer of its slot. Its {@code timestamp} and {@code
+   *     submissionWindowEnd} are seconds since 1970.
+   * @return a receipt with the commitment's message id and the number of peers, at least 1
+   */
   public CompletableFuture<PublishReceipt> publish(SignedCommitment commitment) {
     return execute(new SdkCommand.PublishCommitment(commitment));
   }
 
+  /**
+   * Publishes a block's transactions alone, on {@code /taiko/<chainId>/0/rawTxLists}. The node
+   * forgets a list that no commitment names after 10 minutes. The class comment lists the failures.
+   *
+   * @param txList holds 1 byte to 2 MiB, which the node does not parse, and their keccak256. {@link
+   *     RawTxList#of} computes the hash.
+   * @return a receipt with the list's message id and the number of peers, at least 1
+   */
   public CompletableFuture<PublishReceipt> publish(RawTxList txList) {
     return execute(new SdkCommand.PublishTxList(txList));
   }
 
-  /** Publishes both, the list first, and neither when one of them is wrong. */
+  /**
+   * Publishes a block: first its list, then its commitment. It sends neither if one of them is
+   * wrong. The class comment lists the failures.
+   *
+   * @param commitment as for {@link #publish(SignedCommitment)}
+   * @param txList as for {@link #publish(RawTxList)}. Its hash must be the commitment's {@code
+   *     rawTxListHash}.
+   * @return a receipt with both message ids and the lower of the two numbers of peers
+   */
   public CompletableFuture<PublishReceipt> publish(SignedCommitment commitment, RawTxList txList) {
     return execute(new SdkCommand.PublishBlock(commitment, txList));
   }
 
+  /**
+   * Asks a peer for its highest block, by {@code /taiko/<chainId>/preconf/1/get_head}. The answer
+   * has no signature, so it is only the peer's claim. The class comment lists the failures.
+   *
+   * @return the block's number, and the end of its slot in seconds since 1970. Both are zero if the
+   *     peer knows no block.
+   */
   public CompletableFuture<PreconfHead> requestHead(PeerId peer) {
     return execute(new SdkCommand.RequestHead(Optional.of(peer)));
   }
 
+  /**
+   * Asks a peer for commitments, by {@code /taiko/<chainId>/preconf/1/get_commitments_by_number}.
+   * It checks their count and order, but not their signatures or parents: {@link #startCatchUp}
+   * does that for the blocks that it fetches. The class comment lists the failures.
+   *
+   * @param request names the first block, which is included, and the most commitments wanted
+   * @return at most 256 commitments with rising block numbers. The page may be short, empty or have
+   *     gaps.
+   */
   public CompletableFuture<CommitmentsPage> requestCommitments(
       PeerId peer, CommitmentsRequest request) {
     return execute(new SdkCommand.RequestCommitments(Optional.of(peer), request));
   }
 
+  /**
+   * Asks a peer for a block's transactions, by {@code /taiko/<chainId>/preconf/1/get_raw_txlist}.
+   * It fails with {@link SdkException.MissingData} if the peer does not have them. The class
+   * comment lists the other failures.
+   *
+   * @param hash the {@code rawTxListHash} of a commitment
+   * @return 1 byte to 2 MiB, whose keccak256 is {@code hash}
+   */
   public CompletableFuture<RawTxList> requestTxList(PeerId peer, Hash32 hash) {
     return execute(new SdkCommand.RequestTxList(Optional.of(peer), hash));
   }
