@@ -1,7 +1,5 @@
 package network.superblock.gateway;
 
-import io.micrometer.core.instrument.MeterRegistry;
-import io.micrometer.observation.ObservationRegistry;
 import java.time.InstantSource;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -50,13 +48,12 @@ public final class GatewayNode implements ServiceTask {
       GatewayProperties properties,
       BeanFactory repositories,
       InstantSource clock,
-      MeterRegistry meters,
-      ObservationRegistry observations,
+      SdkMetrics metrics,
       ServiceStop serviceStop) {
     this.properties = properties;
     this.repositories = repositories;
     this.clock = clock;
-    this.metrics = new SdkMetrics(meters, observations);
+    this.metrics = metrics;
     this.serviceStop = serviceStop;
   }
 
