@@ -31,12 +31,12 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
 /**
- * A peer that serves as the Rust nodes do: it reads requests strictly, serves eight in a window and
- * drops the rest without a word. A node that asks it for more than that, as it may by accident,
- * still learns everything. Here a window lasts twelve requests, so a slow node meets its end too.
+ * The peer of this test reads requests strictly, serves eight in a window and drops the rest
+ * without a word. A node that asks it for more than that, as it may by accident, still learns
+ * everything. Here a window lasts twelve requests, so a slow node meets its end too.
  */
 @Timeout(120)
-class RustPeerTest {
+class DroppedRequestsTest {
 
   private static final int WINDOW = 12;
   private static final int SERVED = 8;
@@ -50,7 +50,7 @@ class RustPeerTest {
           .collect(
               Collectors.toMap(list -> new TxListRequest(list.hash()).encode(), RawTxList::encode));
   private final AtomicInteger strange = new AtomicInteger();
-  private final Libp2pHost rust =
+  private final Libp2pHost peer =
       Libp2pHost.start(
           HostConfig.listeningOn("/ip4/127.0.0.1/tcp/0"),
           Identity.generate(),
@@ -61,7 +61,7 @@ class RustPeerTest {
   @AfterEach
   void stop() {
     node.close();
-    rust.close();
+    peer.close();
   }
 
   @Test
@@ -70,7 +70,7 @@ class RustPeerTest {
     serve(protocols.head(), "04000000"::equals, _ -> head());
     serve(protocols.commitments(), hex -> hex.length() == 72, this::page);
     serve(protocols.txList(), hex -> hex.length() == 64, lists::get);
-    node.node().host().dial(rust.addresses().getFirst()).toCompletableFuture().join();
+    node.node().host().dial(peer.addresses().getFirst()).toCompletableFuture().join();
     node.sdk().startCatchUp().join();
     eventually("every block", () -> node.headNumber() == BLOCKS);
     eventually("every list", () -> node.sdk().storage().missingTxLists(10).isEmpty());
@@ -90,7 +90,7 @@ class RustPeerTest {
       Function<String, Boolean> isStrict,
       Function<ByteString, ByteString> answer) {
     var requests = new AtomicInteger();
-    rust.serve(
+    peer.serve(
         protocol,
         (_, request) -> {
           if (!isStrict.apply(TestBytes.hex(request))) {
