@@ -9,6 +9,7 @@ import network.superblock.clients.execution.opstack.OpClient;
 import network.superblock.sequencer.SequencerProperties;
 import network.superblock.sequencer.SequencerStarter;
 import network.superblock.sequencer.building.CoordinatorAccount;
+import network.superblock.sequencer.disk.DataDirectory;
 import network.superblock.sequencer.status.SequencerMonitor;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnProperty;
 import org.springframework.context.annotation.Bean;
@@ -23,6 +24,7 @@ class ProxyConfiguration {
   ModeSwitch modeSwitch(
       EngineProxy proxy,
       SequencerProperties settings,
+      DataDirectory data,
       SequencerStarter starter,
       ExecutionClient client,
       CoordinatorAccount coordinator,
@@ -31,6 +33,6 @@ class ProxyConfiguration {
       InstantSource clock) {
     var blocks = new BlockTranslator((OpClient) client, coordinator);
     var opStack = requireNonNull(settings.opStack());
-    return new ModeSwitch(proxy, opStack, starter, blocks, monitor, meters, clock);
+    return new ModeSwitch(proxy, opStack, data, starter, blocks, monitor, meters, clock);
   }
 }
