@@ -54,7 +54,7 @@ final class QueueLeader extends LeaderLoop<QueueLeader.Input> {
 
   private record Simulated(OfferWriter.Simulated result) implements Input {}
 
-  private record HeldBackChecked() implements Input {}
+  private record HeldBackChecked(boolean foundAny) implements Input {}
 
   /** A timer cannot be cancelled, so it says for when it was set. */
   private record Ticked(Instant due) implements Input {}
@@ -168,9 +168,15 @@ final class QueueLeader extends LeaderLoop<QueueLeader.Input> {
         case StoreChanged _ -> {
           isNoticePending.set(false);
           mayHaveWaiting = true;
+          offers.lookAgain();
         }
         case Simulated(var result) -> offers.simulated(result, clock.instant());
-        case HeldBackChecked _ -> isChecking = false;
+        case HeldBackChecked(var foundAny) -> {
+          isChecking = false;
+          if (foundAny) {
+            offers.lookAgain();
+          }
+        }
         case SlotRead _, TopicRead _, Ticked _ -> {}
       }
     }
@@ -199,7 +205,7 @@ final class QueueLeader extends LeaderLoop<QueueLeader.Input> {
     }
     if (!isChecking) {
       isChecking = true;
-      var round = heldBack.round().thenReturn(new HeldBackChecked());
+      var round = heldBack.round().map(HeldBackChecked::new);
       checking.replace(round.subscribe(checked -> inbox().at(Instant.EPOCH, checked)));
     }
   }
@@ -217,6 +223,7 @@ final class QueueLeader extends LeaderLoop<QueueLeader.Input> {
     if (!batch.withResults.isEmpty()) {
       fold();
     }
+    offers.lookAgain();
     var hasMore = false;
     if (mayHaveWaiting) {
       mayHaveWaiting = store.hasWaiting();
