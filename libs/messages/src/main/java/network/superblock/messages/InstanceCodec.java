@@ -170,6 +170,7 @@ final class InstanceCodec {
         .setInstance(write(withdrawn.instance()))
         .setChainId(write(withdrawn.from()))
         .setVoteNumber(withdrawn.number().value())
+        .setForRevision(withdrawn.isForRevision())
         .build();
   }
 
@@ -177,7 +178,8 @@ final class InstanceCodec {
     return new VoteWithdrawn(
         instance(in.getInstance()),
         chainId(in.getChainId(), "chain_id"),
-        voteNumber(in.getVoteNumber()));
+        voteNumber(in.getVoteNumber()),
+        in.getForRevision());
   }
 
   static RollupV1.VoteReleased toWire(VoteReleased released) {

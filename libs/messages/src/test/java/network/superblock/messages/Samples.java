@@ -205,6 +205,7 @@ public final class Samples {
     var counts = new TreeMap<>(Map.of(B, new IdleReport.Counts(1, 2)));
     all.put(
         "idle_report-succeeded", new IdleReport(INSTANCE, A, counts, new IdleReport.Succeeded()));
+    all.put("vote_withdrawn-revision", new VoteWithdrawn(INSTANCE, A, new VoteNumber(2), true));
     all.put("done_report", new DoneReport(INSTANCE, A, B, 5));
     var revised = circMessage().messages().getFirst().message();
     all.put(

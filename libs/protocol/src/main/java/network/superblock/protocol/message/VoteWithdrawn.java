@@ -5,10 +5,19 @@ import network.superblock.protocol.InstanceId;
 import network.superblock.protocol.VoteNumber;
 
 /**
- * A rollup takes its votes back because its next block is due before the decision. The vote still
- * counts, and may commit the xT, until the publisher answers with {@link SlotRecord.VoteReleased}.
+ * A rollup takes its votes back, mostly because its next block is due before the decision. The vote
+ * still counts, and may commit the xT, until the publisher answers with {@link
+ * SlotRecord.VoteReleased}.
  *
  * @param number every vote up to this one is withdrawn, also one that is read later
+ * @param isForRevision a peer has revised a message, so the bundle need not be too large
  */
-public record VoteWithdrawn(InstanceId instance, ChainId from, VoteNumber number)
-    implements ProtocolMessage {}
+public record VoteWithdrawn(
+    InstanceId instance, ChainId from, VoteNumber number, boolean isForRevision)
+    implements ProtocolMessage {
+
+  /** Makes a withdrawal for a block that is due, or after a restart. */
+  public VoteWithdrawn(InstanceId instance, ChainId from, VoteNumber number) {
+    this(instance, from, number, false);
+  }
+}

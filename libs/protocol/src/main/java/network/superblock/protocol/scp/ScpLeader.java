@@ -67,7 +67,7 @@ public record ScpLeader(
 
   /** Says whether a block came due for some participant while its vote was open. */
   public boolean hasLostAVote() {
-    return participants.values().stream().anyMatch(Participant::hasWithdrawn);
+    return participants.values().stream().anyMatch(Participant::hasLostAVote);
   }
 
   /** Says whether the withdrawal comes from a participant and was not answered yet. */
@@ -77,7 +77,7 @@ public record ScpLeader(
   }
 
   public ScpLeader withdrawn(VoteWithdrawn withdrawal) {
-    return with(withdrawal.from(), participant -> participant.withdrawn(withdrawal.number()));
+    return with(withdrawal.from(), participant -> participant.withdrawn(withdrawal));
   }
 
   public ScpLeader accepted(CandidateAccepted verdict) {
@@ -177,12 +177,14 @@ public record ScpLeader(
    * The votes and verdicts of one participant.
    *
    * @param withdrawn its votes up to this one do not count
+   * @param hasLostAVote whether it has withdrawn one for another reason than a revised message
    * @param votes those after it; the last one counts
    * @param accepted the verdicts on its valid candidate blocks, by the number of the vote
    * @param rejected its invalid blocks, each with the rule that it breaks
    */
   public record Participant(
       VoteNumber withdrawn,
+      boolean hasLostAVote,
       SortedMap<VoteNumber, Vote> votes,
       SortedMap<VoteNumber, CandidateAccepted> accepted,
       SortedMap<Hash32, String> rejected) {
@@ -190,6 +192,7 @@ public record ScpLeader(
     private static final Participant SILENT =
         new Participant(
             VoteNumber.NONE,
+            false,
             Collections.emptySortedMap(),
             Collections.emptySortedMap(),
             Collections.emptySortedMap());
@@ -204,22 +207,33 @@ public record ScpLeader(
 
     private Participant voted(Vote vote) {
       return vote.number().isAfter(withdrawn)
-          ? new Participant(withdrawn, and(votes, vote.number(), vote), accepted, rejected)
+          ? new Participant(
+              withdrawn, hasLostAVote, and(votes, vote.number(), vote), accepted, rejected)
           : this;
     }
 
-    private Participant withdrawn(VoteNumber number) {
-      var later = new TreeMap<>(votes.tailMap(number.next()));
-      return new Participant(number, later, accepted, rejected);
+    private Participant withdrawn(VoteWithdrawn withdrawal) {
+      var later = new TreeMap<>(votes.tailMap(withdrawal.number().next()));
+      return new Participant(
+          withdrawal.number(),
+          hasLostAVote || !withdrawal.isForRevision(),
+          later,
+          accepted,
+          rejected);
     }
 
     private Participant accepted(CandidateAccepted verdict) {
-      return new Participant(withdrawn, votes, and(accepted, verdict.vote(), verdict), rejected);
+      return new Participant(
+          withdrawn, hasLostAVote, votes, and(accepted, verdict.vote(), verdict), rejected);
     }
 
     private Participant rejected(Rejected verdict) {
       return new Participant(
-          withdrawn, votes, accepted, and(rejected, verdict.hash(), verdict.reason()));
+          withdrawn,
+          hasLostAVote,
+          votes,
+          accepted,
+          and(rejected, verdict.hash(), verdict.reason()));
     }
 
     /** Returns why the participant's current vote rules out a 1, if it does. */

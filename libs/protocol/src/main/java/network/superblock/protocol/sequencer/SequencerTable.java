@@ -331,7 +331,7 @@ final class SequencerTable {
   private SequencerState withdrawIfRevised(Voted voted, MailboxRecord record) {
     var next = voted.with(voted.legs().receiving(record));
     if (isRevised(next) && !isRevised(voted) && voted.number().value() < MOST_VOTES) {
-      voting.withdraw(voted.instance(), voted.number());
+      voting.withdrawForRevision(voted);
     }
     return new BuildingLocked(next);
   }

@@ -118,6 +118,10 @@ final class XtVoting {
     return new Withdrawn(participation.legs(), participation.number(), until);
   }
 
+  void withdrawForRevision(Voted participation) {
+    topics.accept(new VoteWithdrawn(participation.instance(), chain, participation.number(), true));
+  }
+
   void withdraw(InstanceId instance, VoteNumber number) {
     topics.accept(new VoteWithdrawn(instance, chain, number));
   }

@@ -18,6 +18,7 @@ import network.superblock.protocol.message.SlotRecord.Decided;
 import network.superblock.protocol.message.SlotRecord.StartSc;
 import network.superblock.protocol.message.Vote;
 import network.superblock.protocol.message.VoteRefusal;
+import network.superblock.protocol.message.VoteWithdrawn;
 import network.superblock.protocol.message.XtOffer;
 import network.superblock.protocol.message.XtRequest;
 import org.junit.jupiter.api.Test;
@@ -165,6 +166,17 @@ class BundlesTest {
       commit();
     }
     assertThat(commit()).as("after the pause").hasSize(15);
+  }
+
+  @Test
+  void aVoteThatIsWithdrawnForARevisionDoesNotShrinkTheBundles() {
+    offerMany(90);
+    assertThat(commit()).hasSize(16);
+
+    var withdrawal = new VoteWithdrawn(running.instance(), A, new VoteNumber(1), true);
+    leader.at(leader.now().plusMillis(1500)).when(withdrawal);
+
+    assertThat(commit(2)).hasSize(16);
   }
 
   @Test
