@@ -12,8 +12,8 @@ import network.superblock.ethereum.ChainId;
  */
 public record UnreadMessages(SortedMap<MailboxHeader, MailboxMessage> messages) {
 
-  /** Further messages of a source are dropped, which harms only that source's xT. */
-  public static final int CAPACITY_PER_SOURCE = 1024;
+  /** No honest source sends more for one leg. Further ones are dropped, which harms only its xT. */
+  private static final int CAPACITY_PER_SOURCE = InboxLimits.MAX_MESSAGES;
 
   public static final UnreadMessages EMPTY = new UnreadMessages(Collections.emptySortedMap());
 

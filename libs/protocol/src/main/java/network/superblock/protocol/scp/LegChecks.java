@@ -10,8 +10,10 @@ import static network.superblock.protocol.message.VoteRefusal.Cause.WRITE_TO_NON
 
 import java.nio.ByteBuffer;
 import java.nio.charset.CharacterCodingException;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
 import network.superblock.ethereum.Bytes;
 import network.superblock.protocol.mailbox.InboxLimits;
 import network.superblock.protocol.mailbox.MailboxHeader;
@@ -61,12 +63,14 @@ final class LegChecks {
       case MissingMessage missing ->
           toWrites(s, missing.written())
               .or(() -> toChanges(s.exchange(), result, last))
+              .or(() -> toPileUp(s.exchange(), missing.written()))
               .or(() -> toMiss(s, missing.header()));
     };
   }
 
   private static Optional<VoteRefusal> toWrites(Executing s, List<MailboxMessage> written) {
     return toSize(written)
+        .or(() -> toRepeats(written))
         .or(() -> written.stream().flatMap(message -> toWrite(s, message).stream()).findFirst());
   }
 
@@ -76,6 +80,33 @@ final class LegChecks {
     return byPeer.values().stream().allMatch(InboxLimits::allow)
         ? Optional.empty()
         : refusal(OVER_BUDGET, "it writes too much, for " + InboxLimits.TEXT);
+  }
+
+  /** The mailbox refuses a second write, but a contract can forge a miss that lists one. */
+  private static Optional<VoteRefusal> toRepeats(List<MailboxMessage> written) {
+    var headers = new HashSet<MailboxHeader>();
+    for (var message : written) {
+      if (!headers.add(message.header())) {
+        return refusal(EXECUTION_FAILED, "it writes " + message.header().text() + " twice");
+      }
+    }
+    return Optional.empty();
+  }
+
+  /**
+   * In the end the leg must write all that it has sent. So a peer need not keep more messages than
+   * one execution may write.
+   */
+  private static Optional<VoteRefusal> toPileUp(
+      LegMessages exchange, List<MailboxMessage> written) {
+    var byPeer =
+        Stream.concat(exchange.sent().stream(), written.stream())
+            .map(MailboxMessage::header)
+            .distinct()
+            .collect(groupingBy(MailboxHeader::destination));
+    return byPeer.values().stream().allMatch(all -> all.size() <= InboxLimits.MAX_MESSAGES)
+        ? Optional.empty()
+        : toSilence(exchange, written);
   }
 
   private static Optional<VoteRefusal> toWrite(Executing s, MailboxMessage message) {

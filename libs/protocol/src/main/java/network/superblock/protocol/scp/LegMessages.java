@@ -50,22 +50,25 @@ public record LegMessages(
     if (known != null && version.round() <= known.round()) {
       return this;
     }
-    var revised = replaced(delivered, message);
-    if (hasDelivered(header) && InboxLimits.allow(revised)) {
-      return new LegMessages(arrived, revised, sent, noting(header, version));
+    if (hasDelivered(header) && hasRoomFor(message)) {
+      return new LegMessages(arrived, replaced(delivered, message), sent, noting(header, version));
     }
     var kept = arrived.without(header).with(message);
+    if (kept.find(header).isEmpty()) {
+      return this;
+    }
     var others = delivered.stream().filter(each -> !each.header().equals(header)).toList();
-    return kept.find(header).isEmpty()
-        ? this
-        : new LegMessages(kept, others, sent, noting(header, version));
+    return new LegMessages(kept, others, sent, noting(header, version));
   }
 
-  /** Adds the weights of the latest versions to the counts for each peer. */
-  public void countInto(Map<ChainId, Counts> counts, ToIntFunction<MessageVersion> weights) {
+  /**
+   * Adds the weights of the latest versions to the counts for each peer of the chain {@code own}.
+   */
+  public void countInto(
+      Map<ChainId, Counts> counts, ChainId own, ToIntFunction<MessageVersion> weights) {
     versions.forEach((header, version) -> {
       var weight = weights.applyAsInt(version);
-      if (sentUnder(header).isPresent()) {
+      if (header.source().equals(own)) {
         counts.merge(header.destination(), new Counts(weight, 0), Counts::plus);
       } else {
         counts.merge(header.source(), new Counts(0, weight), Counts::plus);

@@ -88,15 +88,17 @@ public record BundleLegs(
     };
   }
 
-  /** Hands each message to the leg of its xT. */
+  /** Hands each message to the leg of its xT. Only legs that run together take a revision. */
   BundleLegs receiving(List<CircMessage> messages) {
     var byXt = new LinkedHashMap<XtId, Running>();
     for (var leg : all) {
       byXt.put(leg.leg().xt(), leg);
     }
     for (var circ : messages) {
-      byXt.computeIfPresent(
-          circ.xt(), (_, leg) -> ScpParticipant.receive(leg, circ.message(), circ.version()));
+      if (runTogether() || circ.version().round() == 0) {
+        byXt.computeIfPresent(
+            circ.xt(), (_, leg) -> ScpParticipant.receive(leg, circ.message(), circ.version()));
+      }
     }
     return with(List.copyOf(byXt.values()));
   }
@@ -168,7 +170,7 @@ public record BundleLegs(
   /** Adds up the weights of all legs' messages for each peer. */
   SortedMap<ChainId, Counts> count(ToIntFunction<MessageVersion> weights) {
     var counts = new TreeMap<ChainId, Counts>();
-    all.forEach(leg -> leg.exchange().countInto(counts, weights));
+    all.forEach(leg -> leg.exchange().countInto(counts, leg.leg().chain(), weights));
     return counts;
   }
 

@@ -47,6 +47,7 @@ public sealed interface BundleParticipation {
     }
   }
 
+  /** The vote is open. If it was withdrawn for a revision, it stays so until the answer comes. */
   record Voted(BundleLegs legs, VoteNumber number) implements Taken {
     @Override
     public Voted with(BundleLegs next) {

@@ -1,10 +1,13 @@
 package network.superblock.protocol.sequencer;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
 import static network.superblock.protocol.sequencer.TestRollup.PEER;
 import static network.superblock.protocol.sequencer.TestRollup.US;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.util.List;
+import java.util.Optional;
+import java.util.stream.IntStream;
 import network.superblock.ethereum.Address;
 import network.superblock.ethereum.Bytes;
 import network.superblock.ethereum.ChainId;
@@ -44,6 +47,9 @@ class RevisedMessagesTest {
   private final InstanceId instance;
   private int counter = 1;
   private boolean readsFirst;
+
+  /** What y lists as its writes in a miss. A contract can forge that list. */
+  private Optional<List<MailboxMessage>> forgedWrites = Optional.empty();
 
   RevisedMessagesTest() {
     rollup.client.execution = this::execute;
@@ -199,11 +205,68 @@ class RevisedMessagesTest {
     assertThat(rollup.lastSent(IdleReport.class).towards(PEER)).isEqualTo(new Counts(3, 2));
   }
 
+  /** Each entry would get the next round, and there is no round 3. */
+  @Test
+  void aForgedMissCannotWriteOneMessageManyTimes() {
+    forgedWrites = Optional.of(List.of(request(2), request(3), request(4), request(5)));
+
+    receive(new CircMessage(X, answer(0)));
+
+    assertBlamesY(Cause.EXECUTION_FAILED);
+  }
+
+  /** The peer would drop a message, and the leader would take that one to be under way. */
+  @Test
+  void aLegSendsNoMoreMessagesInAllItsTrialsThanThePeerKeeps() {
+    forgedWrites = Optional.of(numbered(request(0), InboxLimits.MAX_MESSAGES));
+
+    receive(new CircMessage(X, answer(0)));
+
+    assertBlamesY(Cause.HEAD_MOVED);
+  }
+
+  @Test
+  void keepsNoMoreMessagesOfAPeerThanALegCanRead() {
+    receive(
+        numbered(answer(0), CircBatch.MAX_MESSAGES).stream()
+            .map(message -> new CircMessage(Y, message))
+            .toArray(CircMessage[]::new));
+
+    rollup.advance(IdleReporter.PATIENCE);
+
+    assertThat(rollup.lastSent(IdleReport.class).towards(PEER).received())
+        .isEqualTo(InboxLimits.MAX_MESSAGES);
+  }
+
+  /** The leg would change its answer, and the rollup would call that the leg's own fault. */
+  @Test
+  void anXtThatRunsAloneTakesNoRevision() {
+    var alone = TestRollup.inStep();
+    alone.client.execution = this::execute;
+    alone.start("y");
+
+    for (var version : List.of(answerOfY(0, 1, 0), answerOfY(1, 1, 7))) {
+      alone.on(
+          new SequencerInput.CircReceived(new CircBatch(alone.instanceOf("y"), List.of(version))));
+    }
+
+    assertThat(alone.lastSent(Vote.class).ballot()).isInstanceOf(Ballot.Commit.class);
+    assertThat(alone.sent).noneMatch(VoteWithdrawn.class::isInstance);
+  }
+
+  private static List<MailboxMessage> numbered(MailboxMessage like, int count) {
+    return IntStream.range(0, count)
+        .mapToObj(i -> like.header().withLabel(Bytes.of(Integer.toString(i).getBytes(UTF_8))))
+        .map(header -> new MailboxMessage(header, like.data()))
+        .toList();
+  }
+
   private SimulationResult execute(TopXt xt) {
     var isY = xt.leg().xt().equals(Y);
     var request = request(isY ? counter : 1);
     if (xt.inbox().isEmpty()) {
-      return new MissingMessage(answer(0).header(), List.of(request));
+      return new MissingMessage(
+          answer(0).header(), forgedWrites.filter(_ -> isY).orElse(List.of(request)));
     }
     var accesses = List.of(new Written(request), new Consumed(xt.inbox().getFirst()));
     return new Succeeded(List.copyOf(isY && readsFirst ? accesses.reversed() : accesses));
