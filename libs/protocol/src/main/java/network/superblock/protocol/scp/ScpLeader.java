@@ -65,7 +65,7 @@ public record ScpLeader(
         : this;
   }
 
-  /** Says whether some participant has withdrawn a vote, for a due block or for a revision. */
+  /** Says whether a block came due for some participant while its vote was open. */
   public boolean hasLostAVote() {
     return participants.values().stream().anyMatch(Participant::hasLostAVote);
   }
