@@ -220,7 +220,7 @@ public final class SequencerProcess {
               process, order, answer -> on(new SequencerInput.ClientAnswered(number, answer)));
       case SequencerEffect.Send(var term, var message) -> {
         if (message instanceof L2Block block) {
-          file.set(file.get().with(block));
+          file.updateAndGet(stored -> stored.with(block));
         }
         speech.instead(message).forEach(said -> send(term, said));
       }

@@ -1,6 +1,7 @@
 package network.superblock.simulator.world;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
+import static java.util.Objects.requireNonNull;
 
 import java.time.Duration;
 import java.time.Instant;
@@ -346,7 +347,9 @@ public final class World {
                   var brain =
                       parts
                           .sequencer()
-                          .apply(new Sequencer(rules, head.ref(), head.timestamp(), file.get()));
+                          .apply(
+                              new Sequencer(
+                                  rules, head.ref(), head.timestamp(), requireNonNull(file.get())));
                   new SequencerProcess(
                       process,
                       stage.kafka(),

@@ -62,13 +62,11 @@ public record CostBenchmark(Optional<Path> baseline) implements Benchmark {
     shareOfTransfers(ours, Workload.MIXED, "one hot xT in ten", 80, results);
     var transfers = requireNonNull(ours.loads().get(Workload.TRANSFER));
     var alone = ours.blocks().stream().mapToDouble(BlockReplay::millis).sum() / transfers.count();
-    var what = "processor time of a transfer: %.1f ms, of the clients alone %.1f";
+    var what =
+        "processor time of a transfer: %.1f ms, of the clients alone %.1f"
+            .formatted(transfers.processorMillis(), alone);
     results.add(
-        Measurement.of(
-                "cost.processor",
-                what.formatted(transfers.processorMillis(), alone),
-                transfers.processorMillis() / alone,
-                "x")
+        Measurement.of("cost.processor", what, transfers.processorMillis() / alone, "x")
             .against(Target.atMost(3)));
     if (baseline.isPresent()) {
       try (var devnet = DevnetProcess.startFrom(baseline.get(), OPTIONS, results::tell);
@@ -82,7 +80,8 @@ public record CostBenchmark(Optional<Path> baseline) implements Benchmark {
       DevnetProcess devnet, XtWallets wallets, RunFraction fraction, Results results)
       throws Exception {
     results.tell("  warms up");
-    wallets.saturate(Workload.TRANSFER, fraction.of(LOAD));
+    // The first half goes to the simulation of each new wallet, and the second to the compiler.
+    wallets.saturate(Workload.TRANSFER, fraction.of(LOAD.multipliedBy(2)));
     var loads = new EnumMap<Workload, Throughput>(Workload.class);
     var blocks = new ArrayList<BlockReplay>();
     for (var node : devnet.nodes().entrySet()) {
