@@ -84,8 +84,8 @@ public record CostBenchmark(Optional<Path> baseline) implements Benchmark {
     wallets.saturate(Workload.TRANSFER, fraction.of(LOAD.multipliedBy(2)));
     var loads = new EnumMap<Workload, Throughput>(Workload.class);
     var blocks = new ArrayList<BlockReplay>();
-    for (var node : devnet.nodes().entrySet()) {
-      blocks.add(new BlockReplay(node.getKey(), node.getValue()));
+    for (var chain : devnet.nodes().keySet()) {
+      blocks.add(new BlockReplay(devnet, chain));
     }
     loads.put(
         Workload.TRANSFER, wallets.measure(Workload.TRANSFER, fraction.of(LOAD), results::tell));
