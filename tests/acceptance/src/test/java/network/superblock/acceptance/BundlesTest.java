@@ -58,19 +58,13 @@ class BundlesTest {
 
     assertThat(network.queue().end(failing.id()).get("status").asString()).isEqualTo("ABORTED");
     assertThat(finalized(plain)).anyMatch(report -> !report.at("/bundles/0/ranWith").isEmpty());
-    var hotIds = hot.stream().map(xt -> xt.id().toString()).toList();
     var hotReports = finalized(hot);
-    assertThat(hotReports)
-        .as("hot xTs have committed together")
-        .anyMatch(report ->
-            report
-                .get("bundles")
-                .valueStream()
-                .toList()
-                .getLast()
-                .get("ranWith")
-                .valueStream()
-                .anyMatch(other -> hotIds.contains(other.asString())));
+    assertThat(
+            hotReports.stream()
+                .map(report -> List.of(report.required("slot"), report.required("sequence")))
+                .distinct())
+        .as("the instances that have committed the hot xTs")
+        .hasSizeLessThan(hot.size());
     assertThat(hotReports)
         .flatMap(report -> report.get("timeline").findValues("reason"))
         .noneMatch(reason ->
