@@ -39,19 +39,15 @@ final class HeldBackChecks {
     this.clock = clock;
   }
 
-  /**
-   * Pauses, and then checks a portion of the xTs that are due. It says whether there were any, and
-   * never fails.
-   */
-  Mono<Boolean> round() {
+  /** Pauses, and then checks a portion of the xTs that are due. It never fails. */
+  Mono<Void> round() {
     return Mono.delay(PAUSE)
         .flatMap(_ -> store.heldBack(clock.instant(), PER_ROUND))
         .filter(xts -> !xts.isEmpty())
-        .flatMap(xts -> check(xts).thenReturn(true))
+        .flatMap(this::check)
         .doOnSuccess(_ -> outage.worked())
         .doOnError(e -> outage.failed("cannot check held-back xTs: " + Failures.describe(e)))
-        .onErrorReturn(true)
-        .defaultIfEmpty(false);
+        .onErrorComplete();
   }
 
   private Mono<Void> check(List<HeldBackXt> xts) {

@@ -72,10 +72,6 @@ final class OfferWriter {
     planner.folded(changes);
   }
 
-  void lookAgain() {
-    planner.lookAgain();
-  }
-
   /** The end of a simulation; see {@link OfferPlanner#simulated}. */
   record Simulated(XtId xt, Optional<Decision.AbortReason> failure) {}
 

@@ -54,7 +54,7 @@ final class QueueLeader extends LeaderLoop<QueueLeader.Input> {
 
   private record Simulated(OfferWriter.Simulated result) implements Input {}
 
-  private record HeldBackChecked(boolean foundAny) implements Input {}
+  private record HeldBackChecked() implements Input {}
 
   /** A timer cannot be cancelled, so it says for when it was set. */
   private record Ticked(Instant due) implements Input {}
@@ -168,15 +168,9 @@ final class QueueLeader extends LeaderLoop<QueueLeader.Input> {
         case StoreChanged _ -> {
           isNoticePending.set(false);
           mayHaveWaiting = true;
-          offers.lookAgain();
         }
         case Simulated(var result) -> offers.simulated(result, clock.instant());
-        case HeldBackChecked(var foundAny) -> {
-          isChecking = false;
-          if (foundAny) {
-            offers.lookAgain();
-          }
-        }
+        case HeldBackChecked _ -> isChecking = false;
         case SlotRead _, TopicRead _, Ticked _ -> {}
       }
     }
@@ -205,7 +199,7 @@ final class QueueLeader extends LeaderLoop<QueueLeader.Input> {
     }
     if (!isChecking) {
       isChecking = true;
-      var round = heldBack.round().map(HeldBackChecked::new);
+      var round = heldBack.round().thenReturn(new HeldBackChecked());
       checking.replace(round.subscribe(checked -> inbox().at(Instant.EPOCH, checked)));
     }
   }
@@ -223,7 +217,6 @@ final class QueueLeader extends LeaderLoop<QueueLeader.Input> {
     if (!batch.withResults.isEmpty()) {
       fold();
     }
-    offers.lookAgain();
     var hasMore = false;
     if (mayHaveWaiting) {
       mayHaveWaiting = store.hasWaiting();

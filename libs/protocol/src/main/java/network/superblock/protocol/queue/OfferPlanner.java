@@ -69,11 +69,6 @@ public final class OfferPlanner {
   private final Set<XtId> withdrawn = new HashSet<>();
   private boolean mustResend = true;
 
-  /** The last look has found no candidate, and nothing has changed since. */
-  private boolean isUpToDate;
-
-  private XtTraffic lastTraffic = XtTraffic.NOT_READ_YET;
-
   public OfferPlanner(OfferRules rules, Store store) {
     this.store = store;
     this.maxPerChain = rules.maxPerChain();
@@ -84,7 +79,6 @@ public final class OfferPlanner {
 
   /** Frees the places of the offers that a fold has ended, by a decision or by a new slot. */
   public void folded(List<XtEventApplier.XtChange> changes) {
-    lookAgain();
     for (var change : changes) {
       if (change.after().offeredIn().isEmpty()) {
         free(change.after().id());
@@ -92,11 +86,6 @@ public final class OfferPlanner {
         withdrawn.remove(change.after().id());
       }
     }
-  }
-
-  /** Notes that an xT may have entered the store, got its lane, or been withdrawn. */
-  public void lookAgain() {
-    isUpToDate = false;
   }
 
   /** Notes that some of the messages so far may not have reached the topic. */
@@ -118,7 +107,6 @@ public final class OfferPlanner {
    *     and also if the simulation gave no answer, because that is never the xT's fault
    */
   public void simulated(XtId xt, Optional<Decision.AbortReason> failure, Instant now) {
-    lookAgain();
     simulations.ended(xt, failure.isPresent(), now);
     if (failure.isPresent()) {
       free(xt);
@@ -133,12 +121,6 @@ public final class OfferPlanner {
     if (open.chains().isEmpty() || traffic == XtTraffic.NOT_READ_YET) {
       return List.of();
     }
-    // Most of the leader's steps change nothing, and each look costs two statements.
-    if (isUpToDate && !mustResend && traffic == lastTraffic) {
-      return List.of();
-    }
-    isUpToDate = true;
-    lastTraffic = traffic;
     var halted = traffic != XtTraffic.OPEN;
     var messages = new ArrayList<ProtocolMessage>();
     if (mustResend) {
@@ -163,7 +145,6 @@ public final class OfferPlanner {
         // Otherwise a user could fill the window with withdrawn offers until the slot ends.
         free(xt);
         if (withdrawn.add(xt)) {
-          lookAgain();
           messages.add(new XtWithdrawal(open.slot(), xt));
         }
       }
@@ -181,10 +162,6 @@ public final class OfferPlanner {
         (needsSimulation(chosen) ? toSimulate : toOffer).add(chosen.id());
       }
     });
-    if (!candidates.isEmpty()) {
-      // More may wait behind these, or for a simulation's turn, which comes with time alone.
-      lookAgain();
-    }
     if (toOffer.isEmpty()) {
       return List.of();
     }

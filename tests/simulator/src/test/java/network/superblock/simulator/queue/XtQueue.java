@@ -108,7 +108,7 @@ public final class XtQueue {
     }
 
     void storeChanged() {
-      process.run(() -> step(offers::lookAgain));
+      process.run(() -> step(() -> {}));
     }
 
     private <T> void read(Partition<T> partition, BiConsumer<T, Instant> receiver) {
@@ -125,7 +125,6 @@ public final class XtQueue {
     private void tick() {
       step(() -> {
         store.expire(process.now());
-        offers.lookAgain();
         process.after(TICK_MILLIS, this::tick);
       });
     }
