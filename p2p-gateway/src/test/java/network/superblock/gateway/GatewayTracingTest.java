@@ -29,7 +29,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
-/** What a gateway sends to a collector by OTLP. */
+/** A gateway sends its spans to a collector by OTLP. */
 @Timeout(300)
 class GatewayTracingTest {
 

@@ -3,7 +3,7 @@ package network.superblock.protocol.message;
 import network.superblock.ethereum.ChainId;
 import network.superblock.protocol.InstanceId;
 
-/** What one participant of an instance sends to another through the mailbox topic. */
+/** One participant of an instance sends such a record to another, through the mailbox topic. */
 public sealed interface MailboxRecord extends ProtocolMessage permits CircBatch, DoneReport {
 
   InstanceId instance();

@@ -82,7 +82,9 @@ final class SequencerTable {
   /** The highest instance in which this process has voted 1. */
   private Optional<InstanceId> highestVoted = Optional.empty();
 
+  /** A vote rests on this trial, and so does the draft after a commit. */
   private Optional<TrialExecuted> lastTrial = Optional.empty();
+
   private SequencerState state = new Waiting(WaitReason.READING);
 
   SequencerTable(

@@ -48,7 +48,7 @@ class RevisedMessagesTest {
   private int counter = 1;
   private boolean readsFirst;
 
-  /** What y lists as its writes in a miss. A contract can forge that list. */
+  /** The leg of y lists these writes when it misses a message. A contract can forge that list. */
   private Optional<List<MailboxMessage>> forgedWrites = Optional.empty();
 
   RevisedMessagesTest() {

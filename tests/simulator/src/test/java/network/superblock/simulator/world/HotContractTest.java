@@ -9,6 +9,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import network.superblock.ethereum.ChainId;
+import network.superblock.protocol.XtId;
 import network.superblock.protocol.message.CircBatch;
 import network.superblock.protocol.message.SlotRecord.Decided;
 import network.superblock.protocol.message.XtRequest;
@@ -30,13 +31,15 @@ class HotContractTest {
   }
 
   private static void assertCommitTogether(XtKind kind, List<ChainId> chains) {
+    var hot = new ArrayList<XtId>();
     Scene.playFor(
         0,
-        s -> s.upon(Decided.class::isInstance, () -> submit(s, kind, chains)),
+        s -> s.upon(Decided.class::isInstance, () -> hot.addAll(submit(s, kind, chains))),
         s -> {
           var decisions = s.said(Decided.class);
           assertThat(decisions).allMatch(each -> each.decision().isCommit());
-          assertThat(decisions).flatMap(Decided::xts).hasSizeGreaterThan(XTS);
+          assertThat(decisions).flatMap(Decided::xts).containsAll(hot);
+          hot.clear();
           assertThat(decisions).anyMatch(each -> each.xts().size() >= XTS / 2);
           assertThat(s.said(CircBatch.class))
               .flatMap(CircBatch::messages)
@@ -45,7 +48,7 @@ class HotContractTest {
         });
   }
 
-  private static void submit(Scene scene, XtKind kind, List<ChainId> chains) {
+  private static List<XtId> submit(Scene scene, XtKind kind, List<ChainId> chains) {
     var users = scene.world().users();
     var xts = new ArrayList<XtRequest>();
     while (xts.size() < XTS) {
@@ -56,5 +59,6 @@ class HotContractTest {
       }
     }
     xts.forEach(xt -> users.submit(xt, Duration.ofMinutes(5)));
+    return xts.stream().map(XtRequest::id).toList();
   }
 }

@@ -22,8 +22,8 @@ import network.superblock.bench.rollups.XtWallets.Workload;
 import network.superblock.ethereum.ChainId;
 
 /**
- * What xTs cost on two geths with verifying geths: their rate on a hot contract, their processor
- * time against that of bare clients, and their latency.
+ * Measures what xTs cost on two geths with verifying geths: their rate on a hot contract, their
+ * processor time against that of bare clients, and their latency.
  *
  * @param baseline a built checkout of another commit, which gets the same load afterwards
  */
