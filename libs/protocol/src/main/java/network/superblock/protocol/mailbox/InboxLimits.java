@@ -25,9 +25,6 @@ public final class InboxLimits {
   /** Says whether one {@code begin} may deliver all these messages. */
   public static boolean allow(List<MailboxMessage> messages) {
     return messages.size() <= MAX_MESSAGES
-        && messages.stream()
-                .mapToLong(it -> it.header().label().size() + (long) it.data().size())
-                .sum()
-            <= MAX_BYTES;
+        && messages.stream().mapToLong(MailboxMessage::size).sum() <= MAX_BYTES;
   }
 }

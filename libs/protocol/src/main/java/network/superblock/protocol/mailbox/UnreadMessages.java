@@ -4,7 +4,6 @@ import java.util.Collections;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
-import network.superblock.ethereum.ChainId;
 
 /**
  * Holds the messages of one instance that have arrived and that no execution has read yet. If two
@@ -15,16 +14,19 @@ public record UnreadMessages(SortedMap<MailboxHeader, MailboxMessage> messages) 
   /** No honest source sends more for one leg. Further ones are dropped, which harms only its xT. */
   private static final int CAPACITY_PER_SOURCE = InboxLimits.MAX_MESSAGES;
 
+  /** While an honest source revises its messages, some may be old and the others new. */
+  private static final int BYTES_PER_SOURCE = 2 * InboxLimits.MAX_BYTES;
+
   public static final UnreadMessages EMPTY = new UnreadMessages(Collections.emptySortedMap());
 
   public UnreadMessages {
     messages = Collections.unmodifiableSortedMap(new TreeMap<>(messages));
   }
 
-  /** Adds a message, unless it is a duplicate or its source has too many waiting. */
+  /** Adds a message, unless it is a duplicate or its source has too much waiting. */
   public UnreadMessages with(MailboxMessage message) {
     var header = message.header();
-    if (messages.containsKey(header) || countFrom(header.source()) >= CAPACITY_PER_SOURCE) {
+    if (messages.containsKey(header) || !hasRoomFor(message)) {
       return this;
     }
     var more = new TreeMap<>(messages);
@@ -45,7 +47,11 @@ public record UnreadMessages(SortedMap<MailboxHeader, MailboxMessage> messages) 
     return Optional.ofNullable(messages.get(header));
   }
 
-  private long countFrom(ChainId source) {
-    return messages.keySet().stream().filter(header -> header.source().equals(source)).count();
+  private boolean hasRoomFor(MailboxMessage message) {
+    var source = message.header().source();
+    var held =
+        messages.values().stream().filter(it -> it.header().source().equals(source)).toList();
+    return held.size() < CAPACITY_PER_SOURCE
+        && held.stream().mapToLong(MailboxMessage::size).sum() + message.size() <= BYTES_PER_SOURCE;
   }
 }

@@ -52,8 +52,7 @@ public record CircBatch(InstanceId instance, List<CircMessage> messages) impleme
   private static List<CircMessage> take(Deque<CircMessage> rest) {
     var taken = new ArrayList<CircMessage>();
     for (var bytes = 0; bytes < FULL_BYTES && taken.size() < MAX_MESSAGES && !rest.isEmpty(); ) {
-      var message = rest.getFirst().message();
-      bytes += HEADER_BYTES + message.header().label().size() + message.data().size();
+      bytes += HEADER_BYTES + rest.getFirst().message().size();
       taken.add(rest.removeFirst());
     }
     return taken;

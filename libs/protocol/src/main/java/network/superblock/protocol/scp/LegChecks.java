@@ -11,6 +11,7 @@ import static network.superblock.protocol.message.VoteRefusal.Cause.WRITE_TO_NON
 import java.nio.ByteBuffer;
 import java.nio.charset.CharacterCodingException;
 import java.util.HashSet;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
@@ -94,19 +95,15 @@ final class LegChecks {
   }
 
   /**
-   * In the end the leg must write all that it has sent. So a peer need not keep more messages than
-   * one execution may write.
+   * In the end the leg must write all that it has sent. So a peer need not keep more than one
+   * execution may write.
    */
   private static Optional<VoteRefusal> toPileUp(
       LegMessages exchange, List<MailboxMessage> written) {
-    var byPeer =
-        Stream.concat(exchange.sent().stream(), written.stream())
-            .map(MailboxMessage::header)
-            .distinct()
-            .collect(groupingBy(MailboxHeader::destination));
-    return byPeer.values().stream().allMatch(all -> all.size() <= InboxLimits.MAX_MESSAGES)
-        ? Optional.empty()
-        : toSilence(exchange, written);
+    var latest = new LinkedHashMap<MailboxHeader, MailboxMessage>();
+    Stream.concat(exchange.sent().stream(), written.stream())
+        .forEach(message -> latest.put(message.header(), message));
+    return toSize(List.copyOf(latest.values())).flatMap(_ -> toSilence(exchange, written));
   }
 
   private static Optional<VoteRefusal> toWrite(Executing s, MailboxMessage message) {

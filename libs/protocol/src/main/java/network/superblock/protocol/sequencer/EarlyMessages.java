@@ -19,15 +19,26 @@ final class EarlyMessages {
 
   private static final int MESSAGES_PER_SOURCE = 2 * CircBatch.MAX_MESSAGES;
 
+  /** This holds all that the legs of a bundle of 256 xTs may write. */
+  private static final int BYTES_PER_SOURCE = 6 << 20;
+
   private final SortedMap<ChainId, Deque<CircBatch>> bySource = new TreeMap<>();
 
   void add(CircBatch batch) {
     var batches = bySource.computeIfAbsent(batch.source(), _ -> new ArrayDeque<>());
     batches.add(batch);
-    var held = batches.stream().mapToInt(each -> each.messages().size()).sum();
-    while (held > MESSAGES_PER_SOURCE) {
-      held -= batches.removeFirst().messages().size();
+    while (areTooMuch(batches)) {
+      batches.removeFirst();
     }
+  }
+
+  private static boolean areTooMuch(Deque<CircBatch> batches) {
+    var sizes =
+        batches.stream()
+            .flatMap(batch -> batch.messages().stream())
+            .mapToInt(circ -> circ.message().size())
+            .summaryStatistics();
+    return sizes.getCount() > MESSAGES_PER_SOURCE || sizes.getSum() > BYTES_PER_SOURCE;
   }
 
   /** Returns the messages of an instance that starts now, and forgets those of earlier ones. */

@@ -231,6 +231,28 @@ class ScpParticipantTest {
         started().state(), ended(new MissingMessage(PONG.header(), written)), OVER_BUDGET);
   }
 
+  @Test
+  void keepsTheBytesThatAnHonestPeerMaySendAndNoMore() {
+    var large = "00".repeat(InboxLimits.MAX_BYTES - 2);
+    var leg = started();
+    for (var i = 0; i < 4; i++) {
+      leg = leg.when(arrival(message(B, A, "M" + i, large)));
+    }
+    leg = leg.when(arrival(message(C, A, "M0", large)));
+
+    assertThat(((Executing) leg.state()).exchange().arrived().messages().keySet())
+        .extracting(MailboxHeader::source)
+        .containsExactly(B, B, C);
+  }
+
+  @Test
+  void doesNotPileUpBytesAtAPeerOverSeveralExecutions() {
+    var large = "00".repeat(InboxLimits.MAX_BYTES / 2);
+    var sent = started().when(missing(PONG, message(A, B, "M0", large))).state();
+
+    assertRefused(sent, missing(PONG, message(A, B, "M1", large)), HEAD_MOVED);
+  }
+
   private static void assertRefused(ParticipantState state, Event event, VoteRefusal.Cause cause) {
     var step = event.apply((ParticipantState.Running) state);
     assertThat(step.state())
