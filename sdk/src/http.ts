@@ -19,11 +19,25 @@ export function relayerOf(network: Network): Server {
   return { url: network.relayerUrl ?? network.url };
 }
 
-/** Gets a path below /api/v1, or posts the body to it. The caller must check the answer. */
+/**
+ * Gets a path below /api/v1, or posts the body to it. It waits for its turn if the network runs too many simulations.
+ * The caller must check the answer.
+ */
 export async function request(server: Server, path: string, body?: object, signal?: AbortSignal): Promise<any> {
-  const ask = async (limit: AbortSignal) => json(await open(server, path, body, limit));
+  let busy: RequestFailedError | undefined;
+  const ask = async (limit: AbortSignal) => {
+    for (;;) {
+      try {
+        return await json(await open(server, path, body, limit));
+      } catch (error) {
+        if (!(error instanceof RequestFailedError) || error.problem !== 'simulation-busy') throw error;
+        busy = error;
+        await pause(limit);
+      }
+    }
+  };
   return limited({ timeout: REQUEST_MILLIS, signal }, ask, () =>
-    new RequestFailedError(`${server.url} did not answer in time.`, {}));
+    busy ?? new RequestFailedError(`${server.url} did not answer in time.`, {}));
 }
 
 /** Yields the data of each server-sent event until the server ends the stream. */

@@ -2,7 +2,7 @@ import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import { encodeErrorResult, encodeFunctionData, parseAbi, parseTransaction, toHex } from 'viem';
 import { bindingHash, ordersAbi, routerAbi } from '../dist/index.js';
-import { A, B, abi, account, addresses, app, id, problem, seatTaken, start } from './network.mjs';
+import { A, B, abi, account, addresses, app, id, inTurn, problem, seatTaken, start } from './network.mjs';
 
 const calls = [{ to: app, abi, functionName: 'buy', args: [7n] }];
 const serve = { to: addresses.router, data: encodeFunctionData({ abi: routerAbi, functionName: 'serve', args: [[A]] }) };
@@ -45,6 +45,15 @@ test('sendXt signs the call and the added leg, bound to its own mailbox', async 
   const hash = bindingHash('devnet', deadline, sent.map((each) => ({ ...each, from: account.address })));
   const entry = { address: addresses.mailbox.toLowerCase(), storageKeys: [hash, toHex(deadline, { size: 32 })] };
   for (const { accessList } of sent) assert.deepEqual(accessList, [entry]);
+});
+
+test('prepareXt waits for its turn while the network runs too many simulations', async (t) => {
+  const next = inTurn(() => problem(503, 'simulation-busy'), preparing());
+  const { client, sentTo } = await start(t, { 'xts/prepare': (request) => next()(request) });
+
+  await client.prepareXt({ calls });
+
+  assert.equal(sentTo('xts/prepare').length, 2);
 });
 
 const own = (fields) => ({ legs }) => Object.assign(legs[0].transactions[0], fields);
