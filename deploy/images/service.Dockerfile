@@ -25,4 +25,6 @@ ENV SPRING_CONFIG_ADDITIONALLOCATION=optional:file:/etc/superblock/config/config
 EXPOSE 8080
 HEALTHCHECK --interval=10s --timeout=5s --start-period=90s --retries=3 \
     CMD ["bash", "/opt/superblock/healthcheck.sh", "/actuator/health/readiness"]
-ENTRYPOINT ["java", "--enable-native-access=ALL-UNNAMED", "--sun-misc-unsafe-memory-access=allow", "-jar", "service.jar"]
+# By default G1 shrinks the heap so far that it must mark all objects again and again.
+ENTRYPOINT ["java", "-XX:MinHeapFreeRatio=70", "-XX:MaxHeapFreeRatio=80", \
+    "--enable-native-access=ALL-UNNAMED", "--sun-misc-unsafe-memory-access=allow", "-jar", "service.jar"]

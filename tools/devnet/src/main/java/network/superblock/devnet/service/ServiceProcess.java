@@ -26,6 +26,9 @@ public final class ServiceProcess implements ServiceHost.StartedService {
           "-XX:TieredStopAtLevel=1",
           "-Xmx320m",
           "-XX:G1HeapRegionSize=4m",
+          // By default G1 shrinks the heap so far that it must mark all objects again and again.
+          "-XX:MinHeapFreeRatio=70",
+          "-XX:MaxHeapFreeRatio=80",
           // These five flags lower the cost of an idle service. Huge pages need Linux.
           "-XX:CompileThresholdScaling=0.25",
           "-XX:ReservedCodeCacheSize=240m",
