@@ -81,7 +81,9 @@ final class RollupMetrics implements SlotObserver {
       voted(vote, clock.instant());
     }
     if (message instanceof VoteWithdrawn withdrawn) {
-      meters.counter("superblock.scp.withdrawn", "chain", withdrawn.from().toString()).increment();
+      var chain = withdrawn.from().toString();
+      var reason = withdrawn.isForRevision() ? "revision" : "block";
+      meters.counter("superblock.scp.withdrawn", "chain", chain, "reason", reason).increment();
     }
   }
 

@@ -74,6 +74,7 @@ class SlotMetersTest {
     var candidate = new CandidateRef(new BlockNumber(1), hash(7), hash(6));
     vote(instance, A, new Vote.Ballot.Commit(candidate, Digests.NONE, Bundle.of(XT).hash()));
     rollups.received(new VoteWithdrawn(instance, A, VoteNumber.NONE.next()));
+    rollups.received(new VoteWithdrawn(instance, B, VoteNumber.NONE.next(), true));
     clock.advance(Duration.ofMillis(30));
     var refusal = new VoteRefusal(VoteRefusal.Cause.MESSAGE_MISSING, "");
     vote(instance, B, new Vote.Ballot.Abort(refusal));
@@ -86,7 +87,9 @@ class SlotMetersTest {
     assertThat(count("superblock.scp.votes", "chain", "77777", "ballot", "commit")).isEqualTo(1);
     assertThat(count("superblock.scp.votes", "chain", "88888", "ballot", "message_missing"))
         .isEqualTo(1);
-    assertThat(count("superblock.scp.withdrawn", "chain", "77777")).isEqualTo(1);
+    assertThat(count("superblock.scp.withdrawn", "chain", "77777", "reason", "block")).isEqualTo(1);
+    assertThat(count("superblock.scp.withdrawn", "chain", "88888", "reason", "revision"))
+        .isEqualTo(1);
   }
 
   @Test

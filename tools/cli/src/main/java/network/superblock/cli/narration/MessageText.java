@@ -53,8 +53,12 @@ public final class MessageText {
       case LeaderClaim m -> "%s leads, term %s".formatted(m.leader(), m.term());
       case Opens m -> "slot %s starts: %s".formatted(m.slot(), blocks(m));
       case StartSc m ->
-          "slot %s   %s starts on %s"
-              .formatted(m.slot(), xts(m.bundle().ids()), list(m.bundle().chains()));
+          "slot %s   %s %s on %s"
+              .formatted(
+                  m.slot(),
+                  xts(m.bundle().ids()),
+                  m.bundle().size() == 1 ? "starts" : "start",
+                  list(m.bundle().chains()));
       case VoteReleased m ->
           "slot %s   %s may vote again on instance %s".formatted(m.slot(), m.chain(), m.instance());
       case XtsOverdue m ->
