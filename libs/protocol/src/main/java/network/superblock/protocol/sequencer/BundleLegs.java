@@ -39,6 +39,7 @@ import network.superblock.protocol.scp.ScpParticipant;
  * @param deadline from when on the finished legs no longer wait for the others' messages
  * @param bindings one for each leg, in the same order
  * @param triedIn the blocks for which trials have executed the legs so far
+ * @param revisingTrials how many of these trials have revised a message
  */
 public record BundleLegs(
     List<Running> all,
@@ -46,7 +47,11 @@ public record BundleLegs(
     Instant deadline,
     List<LegBinding> bindings,
     Set<BlockAttributes> triedIn,
+    int revisingTrials,
     DoneReports reports) {
+
+  /** A change can pass from each leg to the next, one in each trial, until the timer runs out. */
+  static final int MAX_REVISING_TRIALS = 3;
 
   public BundleLegs {
     all = List.copyOf(all);
@@ -67,6 +72,7 @@ public record BundleLegs(
         deadline,
         bindings,
         Set.of(),
+        0,
         DoneReports.NONE);
   }
 
@@ -110,17 +116,28 @@ public record BundleLegs(
   }
 
   BundleLegs with(List<Running> legs) {
-    return new BundleLegs(legs, inTurn, deadline, bindings, triedIn, reports);
+    return new BundleLegs(legs, inTurn, deadline, bindings, triedIn, revisingTrials, reports);
   }
 
   BundleLegs with(DoneReports next) {
-    return new BundleLegs(all, inTurn, deadline, bindings, triedIn, next);
+    return new BundleLegs(all, inTurn, deadline, bindings, triedIn, revisingTrials, next);
   }
 
   BundleLegs afterTrialIn(BlockAttributes block) {
     var blocks = new HashSet<>(triedIn);
     blocks.add(block);
-    return new BundleLegs(all, inTurn, deadline, bindings, blocks, reports);
+    return new BundleLegs(all, inTurn, deadline, bindings, blocks, revisingTrials, reports);
+  }
+
+  /** Counts the trial if a message that it sends is a revision. */
+  BundleLegs sending(List<CircMessage> messages) {
+    return messages.stream().anyMatch(circ -> circ.version().round() > 0)
+        ? new BundleLegs(all, inTurn, deadline, bindings, triedIn, revisingTrials + 1, reports)
+        : this;
+  }
+
+  boolean mayRevise() {
+    return runTogether() && revisingTrials < MAX_REVISING_TRIALS;
   }
 
   /** Says whether neither a new head nor another leg can have changed what a leg does. */

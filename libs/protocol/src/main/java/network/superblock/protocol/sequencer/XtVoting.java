@@ -55,7 +55,7 @@ final class XtVoting {
         continue;
       }
       var step =
-          participation.legs().runTogether()
+          participation.legs().mayRevise()
               ? ScpParticipant.revised(before, results.get(i))
               : ScpParticipant.executed(
                   before, results.get(i), participation.legs().areUndisturbed());
@@ -70,7 +70,7 @@ final class XtVoting {
       return refuse(participation, refused.firstEntry().getValue(), List.copyOf(refused.keySet()));
     }
     CircBatch.pack(participation.instance(), messages).forEach(topics);
-    return participation.with(participation.legs().with(running));
+    return participation.with(participation.legs().with(running).sending(messages));
   }
 
   /** Tells each peer that has revised a message that the legs have succeeded on that version. */

@@ -7,6 +7,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import java.util.List;
 import java.util.Optional;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.IntStream;
 import network.superblock.ethereum.Address;
 import network.superblock.ethereum.Bytes;
@@ -156,6 +157,43 @@ class RevisedMessagesTest {
     receive(answerOfY(2, 1, 2));
 
     assertBlamesY(Cause.HEAD_MOVED);
+  }
+
+  /** Each leg sends the answer to the leg before it, so no message changes more than once. */
+  @Test
+  void blamesALegThatAChangeReachesOnlyAfterManyTrials() {
+    var names = List.of("a", "b", "c", "d", "e", "f");
+    var ids = names.stream().map(name -> TestRollup.xt(name).id()).toList();
+    var row = TestRollup.inStep();
+    var lastAnswer = new AtomicInteger();
+    row.client.execution =
+        xt -> {
+          var request = request(xt.leg().xt().equals(ids.getFirst()) ? 7 : lastAnswer.get());
+          if (xt.inbox().isEmpty()) {
+            return new MissingMessage(answer(0).header(), List.of(request));
+          }
+          lastAnswer.set(xt.inbox().getFirst().data().get(0));
+          return new Succeeded(List.of(new Written(request), new Consumed(xt.inbox().getFirst())));
+        };
+    row.startBundle(false, names.toArray(String[]::new));
+
+    for (var trip = 0; trip <= BundleLegs.MAX_REVISING_TRIALS; trip++) {
+      assertThat(row.sent).noneMatch(Vote.class::isInstance);
+      var requests = row.lastSent(CircBatch.class);
+      var echoes =
+          requests.messages().stream()
+              .map(circ ->
+                  new CircMessage(
+                      circ.xt(),
+                      answer(circ.message().data().get(0)),
+                      new MessageVersion(circ.version().round(), 1)))
+              .toList();
+      row.on(new SequencerInput.CircReceived(new CircBatch(requests.instance(), echoes)));
+    }
+
+    var abort = (Ballot.Abort) row.lastSent(Vote.class).ballot();
+    assertThat(abort.refusal().cause()).isEqualTo(Cause.HEAD_MOVED);
+    assertThat(abort.blamed()).containsExactly(ids.get(4));
   }
 
   /** Behind x, the leg reads the answer first. The peer still answers only after the request. */
