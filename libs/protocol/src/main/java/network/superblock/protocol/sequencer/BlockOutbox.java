@@ -93,6 +93,9 @@ final class BlockOutbox {
 
   /** Notes a block that an earlier process sent. */
   void inherit(L2Block block) {
+    if (history.isForged(block)) {
+      return;
+    }
     history.inherit(block);
     unjudged.put(block.number(), block);
   }

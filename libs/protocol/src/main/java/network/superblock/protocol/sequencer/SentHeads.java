@@ -24,6 +24,12 @@ final class SentHeads {
   /** The heights of the candidate blocks that came after the last sent block, by hash. */
   private final Map<Hash32, BlockNumber> candidates = new HashMap<>();
 
+  /** The recent heads with which this process has started. */
+  private RecentHeads recalled = RecentHeads.NONE;
+
+  /** For each recalled head that the block topic has shown too, its count of rewinds there. */
+  private final Map<BlockNumber, Long> confirmed = new HashMap<>();
+
   private long rewinds;
 
   /** This process has raised the count, and then sent the blocks up to this one in a row. */
@@ -61,12 +67,29 @@ final class SentHeads {
 
   /** Starts from what an earlier process has stored. Call it before anything is read. */
   void recall(RecentHeads stored) {
+    recalled = stored;
     rewinds = stored.rewinds();
     hashes.putAll(stored.hashes());
   }
 
+  /**
+   * Says whether the recent heads and the block topic both have another block of this height, with
+   * this count. A process that replaces a block of the topic raises the count, so none sent this.
+   */
+  boolean isForged(L2Block block) {
+    var count = confirmed.get(block.number());
+    return count != null && count == block.head().rewinds() && !isRecalled(block);
+  }
+
+  private boolean isRecalled(L2Block block) {
+    return block.hash().equals(recalled.hashes().get(block.number()));
+  }
+
   /** Notes a block that an earlier process has sent. */
   void inherit(L2Block block) {
+    if (isRecalled(block)) {
+      confirmed.put(block.number(), block.head().rewinds());
+    }
     // The file is out of date: a process with another disk has rewound.
     if (block.head().rewinds() > rewinds) {
       hashes.tailMap(block.number(), true).clear();

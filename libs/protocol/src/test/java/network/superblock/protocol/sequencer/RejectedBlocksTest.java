@@ -99,6 +99,35 @@ class RejectedBlocksTest {
     assertThat(rollup.client.contentOf(1)).isEqualTo("x");
   }
 
+  @ParameterizedTest
+  @ValueSource(booleans = {false, true})
+  void goesOnAfterARestartIfTheTopicHasASecondBlockOfOneHeight(boolean isJudgedBefore) {
+    rollup.client.offer("a");
+    rollup.blocksDue(1);
+    var own = rollup.lastSent(L2Block.class);
+    var thief = TestRollup.inStep();
+    thief.blocksDue(1);
+    var second = thief.lastSent(L2Block.class);
+    rollup.addToTopic(second);
+
+    if (!isJudgedBefore) {
+      rollup.restart();
+      rollup.readTopics();
+    }
+    rollup.accept(own);
+    rollup.reject(second, "height_taken");
+    if (isJudgedBefore) {
+      rollup.restart();
+      rollup.readTopics();
+    }
+    rollup.startSlot();
+    rollup.blocksDue(1);
+
+    assertThat(rollup.status().state()).isEqualTo(new BuildingFree());
+    assertThat(rollup.client.contentOf(1)).isEqualTo("a");
+    rollup.assertSentUpTo(2);
+  }
+
   @Test
   void sendsOnlyAFewLargeBlocksAheadOfTheVerdicts() {
     for (var i = 0; i < 6; i++) {

@@ -233,6 +233,19 @@ final class TestRollup {
         input instanceof SequencerInput.OwnRecordRead own && own.message() instanceof L2Block);
   }
 
+  /**
+   * Somebody with the rollup's key adds a block to the topic, under the term of the last record.
+   */
+  void addToTopic(L2Block block) {
+    var last =
+        ownTopics.stream()
+            .filter(SequencerInput.OwnRecordRead.class::isInstance)
+            .map(SequencerInput.OwnRecordRead.class::cast)
+            .toList()
+            .getLast();
+    own(new SequencerInput.OwnRecordRead(last.term(), block));
+  }
+
   void hideVerdicts() {
     ownTopics.removeIf(SequencerInput.VerdictRead.class::isInstance);
   }
