@@ -1,7 +1,9 @@
 package network.superblock.simulator.ethereum;
 
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.List;
+import java.util.Set;
 import network.superblock.ethereum.Bytes;
 import network.superblock.ethereum.Hash32;
 import network.superblock.ethereum.block.BlockRef;
@@ -12,6 +14,7 @@ import network.superblock.protocol.message.L2Block;
 public final class Forgery {
 
   private final Blocks blocks;
+  private final Set<Hash32> made = new HashSet<>();
 
   public Forgery(Blocks blocks) {
     this.blocks = blocks;
@@ -32,6 +35,10 @@ public final class Forgery {
     return forged(block, honest, List.of(), List.of(), parent.after(), parent.isSound());
   }
 
+  public boolean hasMade(Hash32 hash) {
+    return made.contains(hash);
+  }
+
   private L2Block forged(
       L2Block block,
       ExecutedBlock honest,
@@ -41,6 +48,7 @@ public final class Forgery {
       boolean isSound) {
     var seed = new Keccak256().update(honest.hash().bytes()).update((byte) transactions.size());
     var ref = new BlockRef(honest.number(), Hash32.of(seed.digest()));
+    made.add(ref.hash());
     var forged =
         blocks.put(
             new ExecutedBlock(

@@ -5,6 +5,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import network.superblock.ethereum.ChainId;
+import network.superblock.ethereum.Hash32;
+import network.superblock.protocol.message.BlockVerdict.Rejected;
 import network.superblock.protocol.message.ProtocolMessage;
 import network.superblock.simulator.Dice;
 import network.superblock.simulator.ethereum.Forgery;
@@ -69,7 +71,36 @@ final class Liars {
           rollup.client().rewindToSound();
         }
         rollup.sequencer().crashFor(0);
+        world
+            .stage()
+            .topics()
+            .verdicts()
+            .of(rollup.chain())
+            .watch(verdict -> {
+              if (verdict instanceof Rejected rejected && forgery.hasMade(rejected.hash())) {
+                world.stage().clock().after(0, () -> giveUp(rollup, rejected.hash()));
+              }
+            });
       }
     }
+  }
+
+  /**
+   * A new process continues from the last block that the old one sent. So it adopts a forged block
+   * that has no verdict yet, and then keeps it until the operator rewinds the client (Q9).
+   */
+  private void giveUp(Rollup rollup, Hash32 hash) {
+    var blocks = world.stage().blocks();
+    var forged = blocks.of(hash);
+    var head = rollup.client().head();
+    if (!blocks.isInChainOf(head, forged)) {
+      return;
+    }
+    world.tell("the operator of chain " + rollup.chain() + " gives up block " + forged.ref());
+    world.invariants().excuseDelay(rollup.chain(), world.stage().clock().now().plusSeconds(2));
+    rollup.sequencer().crashFor(0);
+    rollup
+        .client()
+        .loseBlocks(Math.toIntExact(head.number().value() - forged.number().value() + 1));
   }
 }

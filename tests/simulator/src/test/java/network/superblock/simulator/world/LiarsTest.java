@@ -10,6 +10,7 @@ import java.util.List;
 import network.superblock.protocol.message.BlockVerdict.Rejected;
 import network.superblock.protocol.message.Decision.Abort;
 import network.superblock.protocol.message.Decision.AbortReason.CandidateRejected;
+import network.superblock.protocol.message.L2Block;
 import network.superblock.protocol.message.SlotRecord.Decided;
 import network.superblock.simulator.world.Liar.Lie;
 import org.junit.jupiter.api.Test;
@@ -40,6 +41,24 @@ class LiarsTest {
   @Test
   void sendsASecondBlockAtAHeight() {
     assertThat(reasonsFor(Lie.SECOND_BLOCK, XtKind.PING_PONG)).contains("height_taken");
+  }
+
+  @Test
+  void deliversTheLegEvenIfANewProcessHasAdoptedTheForgedBlock() {
+    Scene.playFor(
+        1_200,
+        s -> {
+          s.upon(
+              Decided.class::isInstance,
+              () -> {
+                s.world().liars().lie(s.rollup(A), Lie.MISSING_LEG);
+                s.world().store().crashFor(s.downtime());
+                s.upon(
+                    said -> said instanceof L2Block block && block.chain().equals(A),
+                    () -> s.rollup(A).sequencer().crashFor(0));
+              });
+        },
+        s -> assertThat(FinalChecks.isSettled(s.status())).isTrue());
   }
 
   /** Why the others refused what A said while it lied. */
