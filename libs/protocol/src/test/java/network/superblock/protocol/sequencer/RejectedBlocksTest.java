@@ -129,6 +129,21 @@ class RejectedBlocksTest {
   }
 
   @Test
+  void takesTheLossOfARejectedBlockForAnOperatorsRewind() {
+    var withXt = rejectedBlockWithAnXt();
+
+    rollup.client.lose(2);
+    rollup.blocksDue(2);
+    rollup.startSlot();
+
+    var sibling = rollup.lastSent(L2Block.class);
+    assertThat(sibling.number()).isEqualTo(withXt.number());
+    assertThat(sibling.head().rewinds()).isEqualTo(withXt.head().rewinds() + 1);
+    assertThat(sibling.includedXts()).isEqualTo(withXt.includedXts());
+    assertThat(rollup.client.contentOf(1)).isEqualTo("x");
+  }
+
+  @Test
   void sendsOnlyAFewLargeBlocksAheadOfTheVerdicts() {
     for (var i = 0; i < 6; i++) {
       rollup.client.offer(String.valueOf(i).repeat(8 << 20));

@@ -106,14 +106,20 @@ public final class ExecutionClient {
     }
   }
 
-  /** Loses its last blocks, as a hard kill can do it. Their transactions are journalled. */
-  public void loseBlocks(int count) {
+  /**
+   * Loses its last blocks, as a hard kill can do it, and returns their hashes. Their transactions
+   * are journalled.
+   */
+  public List<Hash32> loseBlocks(int count) {
+    var lost = new ArrayList<Hash32>();
     var kept = head;
     for (var i = 0; i < count && kept.number().value() > 0; i++) {
       executed.remove(kept.hash());
+      lost.add(kept.hash());
       kept = blocks.parentOf(kept);
     }
     moveTo(kept);
+    return lost;
   }
 
   /** What a healthy client answers at once. */

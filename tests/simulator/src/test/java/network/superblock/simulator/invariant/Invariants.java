@@ -89,6 +89,11 @@ public final class Invariants {
     all.forEach(each -> each.adopted(block));
   }
 
+  /** A client has lost these blocks by itself. */
+  public void lost(List<Hash32> hashes) {
+    sentBlocks.lost(hashes);
+  }
+
   /** A fault of the rollup's own may delay its blocks until then. */
   public void excuseDelay(ChainId chain, Instant until) {
     blocksOnTime.excuse(chain, until);

@@ -98,7 +98,9 @@ final class Accidents {
       var lost = dice.between(0, 3);
       rollup
           .node()
-          .ifPresentOrElse(node -> node.deriveAgain(lost), () -> rollup.client().loseBlocks(lost));
+          .ifPresentOrElse(
+              node -> node.deriveAgain(lost),
+              () -> world.invariants().lost(rollup.client().loseBlocks(lost)));
     } else {
       int slowness = dice.pick(List.of(80, 300, 5_000));
       rollup.connection().becomeSlowerFor(duration, slowness);

@@ -165,7 +165,7 @@ final class Users {
     }
   }
 
-  private void sendLocal(Rollup rollup) {
+  void sendLocal(Rollup rollup) {
     var sent = locals.computeIfAbsent(rollup.chain(), _ -> new ArrayList<>());
     var call = new Call.Script(0, List.of());
     var transaction = new Transaction(Transaction.account(0), sent.size(), GAS, call);
