@@ -21,7 +21,8 @@ import network.superblock.simulator.ethereum.Blocks;
 
 /**
  * Each xT decided 1 is in exactly one accepted block of each participant, whole, before any xT
- * decided later there, and no other xT is. {@link OpChains} covers OP rollups.
+ * decided later there, and no other xT is. {@link OpChains} covers OP rollups, and says when an xT
+ * may break.
  */
 final class CommittedXts extends Invariant {
 
@@ -59,6 +60,10 @@ final class CommittedXts extends Invariant {
 
   @Override
   void judged(BlockVerdict verdict) {
+    if (verdict instanceof BlockVerdict.Broken report && !opStack.contains(report.chain())) {
+      var asked = committed.computeIfAbsent(report.chain(), _ -> new ArrayList<>());
+      report.xts().forEach(broken -> asked.remove(broken.xt()));
+    }
     if (!(verdict instanceof Accepted block)
         || opStack.contains(block.chain())
         || !judged.add(block.hash())) {

@@ -36,6 +36,10 @@ final class OpChains extends Invariant {
   private final Map<ChainId, ExecutedBlock> heads = new HashMap<>();
   private final Set<Hash32> accepted = new HashSet<>();
   private final Set<ChainPair> brokenPairs = new HashSet<>();
+
+  /** These have left the registry with overdue xTs, which then break on any kind of rollup. */
+  private final Set<ChainId> leftOverdue = new HashSet<>();
+
   private Set<ChainPair> suspended = Set.of();
 
   OpChains(Blocks blocks, Map<ChainId, OpNode> nodes, int patience) {
@@ -62,6 +66,9 @@ final class OpChains extends Invariant {
           });
       require(brokenPairs.containsAll(suspended), () -> suspended + " are suspended for nothing");
     }
+    if (record instanceof SlotRecord.XtsOverdue overdue && overdue.hasLeft()) {
+      leftOverdue.add(overdue.chain());
+    }
     if (record instanceof SlotRecord.StartSc start) {
       var chains = start.bundle().chains();
       participants.put(start.instance(), chains);
@@ -84,7 +91,9 @@ final class OpChains extends Invariant {
       accepted.add(verdict.hash());
     }
     if (verdict instanceof BlockVerdict.Broken report) {
-      require(node != null, () -> on(chain, "is on our own clock, and breaks " + report));
+      require(
+          node != null || leftOverdue.contains(chain),
+          () -> on(chain, "is on our own clock, and breaks " + report));
       report.xts().forEach(xt -> brokenOn(chain).add(xt.xt()));
       brokenPairs.addAll(ChainPair.among(report.participants()));
     }

@@ -6,6 +6,7 @@ import java.util.Map;
 import java.util.Optional;
 import network.superblock.ethereum.ChainId;
 import network.superblock.ethereum.Hash32;
+import network.superblock.protocol.message.BlockVerdict.Accepted;
 import network.superblock.protocol.message.BlockVerdict.Rejected;
 import network.superblock.protocol.message.ProtocolMessage;
 import network.superblock.simulator.Dice;
@@ -71,16 +72,21 @@ final class Liars {
           rollup.client().rewindToSound();
         }
         rollup.sequencer().crashFor(0);
-        world
-            .stage()
-            .topics()
-            .verdicts()
-            .of(rollup.chain())
-            .watch(verdict -> {
-              if (verdict instanceof Rejected rejected && forgery.hasMade(rejected.hash())) {
-                world.stage().clock().after(0, () -> giveUp(rollup, rejected.hash()));
-              }
-            });
+        var verdicts = world.stage().topics().verdicts().of(rollup.chain());
+        for (var i = verdicts.end() - 1; i >= 0; i--) {
+          if (verdicts.at(i) instanceof Accepted last) {
+            yieldTo(rollup, last.hash());
+            break;
+          }
+        }
+        verdicts.watch(verdict -> {
+          if (verdict instanceof Accepted accepted && forgery.hasMade(accepted.hash())) {
+            world.stage().clock().after(0, () -> yieldTo(rollup, accepted.hash()));
+          }
+          if (verdict instanceof Rejected rejected && forgery.hasMade(rejected.hash())) {
+            world.stage().clock().after(0, () -> giveUp(rollup, rejected.hash()));
+          }
+        });
       }
     }
   }
@@ -90,17 +96,32 @@ final class Liars {
    * that has no verdict yet, and then keeps it until the operator rewinds the client (Q9).
    */
   private void giveUp(Rollup rollup, Hash32 hash) {
-    var blocks = world.stage().blocks();
-    var forged = blocks.of(hash);
-    var head = rollup.client().head();
-    if (!blocks.isInChainOf(head, forged)) {
-      return;
+    if (holds(rollup, hash)) {
+      rewindBelow(rollup, hash);
     }
-    world.tell("the operator of chain " + rollup.chain() + " gives up block " + forged.ref());
+  }
+
+  /**
+   * The block store accepts a second block if it has misjudged the first one. The rollup keeps the
+   * first until the operator rewinds the client.
+   */
+  private void yieldTo(Rollup rollup, Hash32 accepted) {
+    if (forgery.hasMade(accepted) && !holds(rollup, accepted)) {
+      rewindBelow(rollup, accepted);
+    }
+  }
+
+  private boolean holds(Rollup rollup, Hash32 hash) {
+    var blocks = world.stage().blocks();
+    return blocks.isInChainOf(rollup.client().head(), blocks.of(hash));
+  }
+
+  private void rewindBelow(Rollup rollup, Hash32 hash) {
+    var height = world.stage().blocks().of(hash).number().value();
+    var head = rollup.client().head();
+    world.tell("the operator of chain " + rollup.chain() + " rewinds it below block " + height);
     world.invariants().excuseDelay(rollup.chain(), world.stage().clock().now().plusSeconds(2));
     rollup.sequencer().crashFor(0);
-    rollup
-        .client()
-        .loseBlocks(Math.toIntExact(head.number().value() - forged.number().value() + 1));
+    rollup.client().loseBlocks(Math.toIntExact(Math.max(0, head.number().value() - height + 1)));
   }
 }
