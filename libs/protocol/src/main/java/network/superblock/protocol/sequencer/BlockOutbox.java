@@ -228,6 +228,19 @@ final class BlockOutbox {
     return again;
   }
 
+  /** Notes an accepted block that was sent, then taken back, and has not gone out again. */
+  void skipTo(BlockRef block) {
+    if (block.number().compareTo(sent.number()) <= 0 || !history.holds(block)) {
+      return;
+    }
+    accepted = block;
+    sent = block;
+    rejection = Optional.empty();
+    unjudged.clear();
+    unsent.headMap(block.number(), true).clear();
+    disputed.headMap(block.number(), true).clear();
+  }
+
   /**
    * Returns the last accepted block after a rejection; empty if the rejected block was not waiting.
    * Verdicts come in order, so the blocks between the two were rejected too.

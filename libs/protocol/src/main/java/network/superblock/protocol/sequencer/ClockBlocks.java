@@ -141,7 +141,7 @@ final class ClockBlocks implements RollupBlocks {
   }
 
   @Override
-  public void hold(BlockRef accepted) {
+  public void hold(BlockRef accepted, long rewinds) {
     accept(accepted);
     if (outbox.history().contradicts(accepted) && outbox.holds(accepted)) {
       foreign.name(accepted);

@@ -330,8 +330,8 @@ final class OpBlocks implements RollupBlocks {
   }
 
   @Override
-  public void hold(BlockRef accepted) {
-    chain.hold(accepted, head());
+  public void hold(BlockRef accepted, long rewinds) {
+    chain.hold(accepted, rewinds, head());
   }
 
   @Override
@@ -345,8 +345,8 @@ final class OpBlocks implements RollupBlocks {
   }
 
   @Override
-  public void rewound(BlockRef accepted) {
-    chain.rewound(accepted);
+  public void rewound(BlockRef accepted, long rewinds) {
+    chain.rewound(accepted, rewinds);
   }
 
   @Override

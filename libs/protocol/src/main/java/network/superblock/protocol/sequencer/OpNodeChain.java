@@ -52,8 +52,14 @@ final class OpNodeChain {
 
   private boolean isJoined;
 
-  /** A verdict has dropped blocks, so the opening may name one that is no longer accepted. */
-  private boolean hasStoreRewound;
+  /** The count of the last verdict that has dropped blocks. An opening may not know of it yet. */
+  private long storeRewinds;
+
+  /**
+   * The last sent block that a verdict has taken back and the chain still holds. The verdict may be
+   * older than that sending, so the block store may still accept all blocks up to this one.
+   */
+  private Optional<BlockRef> takenBack = Optional.empty();
 
   private BlockNumber highestSent = new BlockNumber(0);
 
@@ -140,15 +146,21 @@ final class OpNodeChain {
 
   void join(BlockRef named) {
     isJoined = true;
-    outbox.join(hasStoreRewound ? outbox.accepted() : named);
+    outbox.join(storeRewinds > 0 ? outbox.accepted() : named);
     followed.startAt(outbox.accepted());
     outbox.unjudged().forEach(followed::append);
     highestSent = Collections.max(List.of(named.number(), outbox.sent().number()));
   }
 
-  /** Takes a slot's accepted block. Only a new anchor can lie above all that we have sent. */
-  void hold(BlockRef accepted, BlockRef head) {
-    accept(accepted);
+  /**
+   * Takes a slot's accepted block. Only a new anchor can lie above all that we have sent.
+   *
+   * @param rewinds how many of the block store's rewinds the opening knows of
+   */
+  void hold(BlockRef accepted, long rewinds, BlockRef head) {
+    if (rewinds >= storeRewinds) {
+      accept(accepted);
+    }
     anchor = Optional.of(accepted).filter(block -> block.number().compareTo(highestSent) > 0);
     refuseAnchorAbove(head);
     if (anchor.isPresent()) {
@@ -187,6 +199,7 @@ final class OpNodeChain {
     outbox.restartAfter(own);
     followed.startAt(own);
     highestSent = own.number();
+    takenBack = Optional.empty();
     reports.clear();
   }
 
@@ -196,6 +209,9 @@ final class OpNodeChain {
       return;
     }
     var before = outbox.accepted();
+    if (takenBack.filter(last -> !isAbove(block, last)).isPresent()) {
+      outbox.skipTo(block);
+    }
     outbox.accept(block).forEach(topics);
     if (!outbox.accepted().equals(before)) {
       reports.removeIf(report -> report.common().number().compareTo(block.number()) < 0);
@@ -204,14 +220,24 @@ final class OpNodeChain {
   }
 
   /** The block store's last accepted block is now this earlier one. */
-  void rewound(BlockRef block) {
-    hasStoreRewound = true;
+  void rewound(BlockRef block, long rewinds) {
+    storeRewinds = rewinds;
     if (!isJoined) {
       outbox.rewind(block);
       outbox.start(block);
-    } else if (block.number().compareTo(outbox.accepted().number()) < 0) {
+    } else if (isAbove(outbox.accepted(), block)) {
+      takenBack = Optional.of(furthestSent());
       outbox.rewind(block);
     }
+  }
+
+  /** Returns the highest block that the block store has, or may yet accept. */
+  private BlockRef furthestSent() {
+    return takenBack.filter(block -> isAbove(block, outbox.sent())).orElse(outbox.sent());
+  }
+
+  private static boolean isAbove(BlockRef block, BlockRef other) {
+    return block.number().compareTo(other.number()) > 0;
   }
 
   /** Q9: op-node has gossiped the block, so the rollup keeps it whatever the reason is. */
@@ -279,12 +305,17 @@ final class OpNodeChain {
     var common = followed.tip();
     alerts.accept(new SequencerAlert.BlocksReplaced(abandoned.get(), common));
     abandoned = Optional.empty();
-    if (outbox.sent().number().compareTo(common.number()) > 0) {
-      var report = new RewindReport(rules.chain(), common, outbox.sent().hash());
+    // The store ignores a report whose block it has dropped, as it may have done with takenBack.
+    var last = isAbove(outbox.sent(), common) ? outbox.sent() : furthestSent();
+    if (isAbove(last, common)) {
+      var report = new RewindReport(rules.chain(), common, last.hash());
       reports.add(report);
       topics.accept(report);
+    }
+    if (isAbove(outbox.sent(), common)) {
       outbox.rewind(common);
     }
+    takenBack = takenBack.map(block -> isAbove(block, common) ? common : block);
   }
 
   /** An opening may have named a block that the rollup never had. The alarm repeats each slot. */

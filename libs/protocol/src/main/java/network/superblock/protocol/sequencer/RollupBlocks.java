@@ -55,8 +55,12 @@ sealed interface RollupBlocks permits ClockBlocks, OpBlocks {
   /** Begins to send the blocks after the last sent or accepted one. */
   void join(BlockRef accepted);
 
-  /** Takes a slot's accepted block, and catches up with it or resends lost blocks (Q1, Q10). */
-  void hold(BlockRef accepted);
+  /**
+   * Takes a slot's accepted block, and catches up with it or resends lost blocks (Q1, Q10).
+   *
+   * @param rewinds how many of the block store's rewinds the opening knows of
+   */
+  void hold(BlockRef accepted, long rewinds);
 
   void accept(BlockRef block);
 
@@ -64,7 +68,7 @@ sealed interface RollupBlocks permits ClockBlocks, OpBlocks {
   void reject(Rejected verdict);
 
   /** The block store has dropped the blocks above this one. Only OP rollups rewind. */
-  default void rewound(BlockRef accepted) {}
+  default void rewound(BlockRef accepted, long rewinds) {}
 
   /** The block store has given these xTs up. Only OP rollups lose xTs. */
   default void broken(List<XtId> xts) {}

@@ -303,7 +303,8 @@ final class SequencerTable {
     readiness.open(slot);
     var accepted = slot.headOf(rules.chain());
     if (accepted.isPresent() && blocks.isJoined()) {
-      blocks.hold(accepted.get());
+      var rollup = slot.ledger().rollups().get(rules.chain());
+      blocks.hold(accepted.get(), rollup == null ? 0 : rollup.rewinds().count());
     } else if (accepted.isPresent()) {
       outstanding.read(slot);
       blocks.join(accepted.get());

@@ -40,7 +40,7 @@ final class VerdictApplier {
         blocks.reject(v);
       }
       case Rewound v -> {
-        blocks.rewound(v.head().ref());
+        blocks.rewound(v.head().ref(), v.rewinds());
         outstanding.lose(v.lost());
       }
       case Broken v -> {

@@ -155,6 +155,62 @@ class OpRewindTest {
   }
 
   @Test
+  void takesTheVerdictsOnBlocksThatALateRewoundHasTakenBack() {
+    var again = deriveAgainAheadOfTheVerdicts();
+    var before = rollup.blocksSent().size();
+
+    again.forEach(rollup::accept);
+    rollup.releaseClient();
+    node.makeBlock();
+
+    assertThat(rollup.blocksSent().stream().skip(before))
+        .map(L2Block::parent)
+        .containsExactly(oldHead.ref());
+  }
+
+  @Test
+  void reportsTheLossOfBlocksThatALateRewoundHasTakenBack() {
+    deriveAgainAheadOfTheVerdicts();
+
+    node.rewindTo(3);
+
+    assertThat(rollup.lastSent(RewindReport.class))
+        .isEqualTo(new RewindReport(TestRollup.US, node.client.head().ref(), oldHead.ref().hash()));
+  }
+
+  @Test
+  void takesNoAcceptedBlockFromAnOpeningThatIsOlderThanARewind() {
+    var again = deriveAgain();
+    rollup.dropBlocks();
+
+    rollup.startSlotBeforeRewind(oldHead.ref());
+    var before = rollup.blocksSent().size();
+    rollup.startSlot();
+
+    assertThat(rollup.blocksSent().stream().skip(before)).containsExactly(again.getFirst());
+  }
+
+  /** op-node drops the blocks 3 to 5 and brings them back. Returns them as they are sent again. */
+  private List<L2Block> deriveAgain() {
+    var before = rollup.blocksSent().size();
+    node.rewindTo(2);
+    node.choose(oldHead);
+    node.startJob();
+    var again = rollup.blocksSent().stream().skip(before).toList();
+    assertThat(again).map(it -> it.number().value()).containsExactly(3L, 4L, 5L);
+    return again;
+  }
+
+  /** An opening still names block 5, and only then does the block store apply the report. */
+  private List<L2Block> deriveAgainAheadOfTheVerdicts() {
+    var again = deriveAgain();
+    rollup.startSlot();
+    rollup.holdClient();
+    rollup.dropBlocks();
+    return again;
+  }
+
+  @Test
   void letsTheMempoolInAfterMaxRestore() {
     rollup.startSlot();
     rollup.forgetOwnTopics();

@@ -51,6 +51,7 @@ import network.superblock.protocol.message.Ledger;
 import network.superblock.protocol.message.LostBundle;
 import network.superblock.protocol.message.ProtocolMessage;
 import network.superblock.protocol.message.RewindReport;
+import network.superblock.protocol.message.Rewinds;
 import network.superblock.protocol.message.RollupLedger;
 import network.superblock.protocol.message.RollupLedger.Membership;
 import network.superblock.protocol.message.SequencerClaim;
@@ -105,6 +106,10 @@ final class TestRollup {
   private int processes;
   private int sequence;
   private long slot;
+
+  /** How many of the block store's rewinds the leader has read. */
+  private long rewinds;
+
   private boolean isStoreAway;
 
   private boolean isClientHeld;
@@ -314,7 +319,14 @@ final class TestRollup {
     var head = new ChainHead(accepted.number(), accepted.hash(), acceptedAt, MailboxRoots.EMPTY);
     var ledger = Ledger.genesis(Hash32.ZERO);
     var rollup =
-        new RollupLedger(accepted, Membership.ACTIVE, head, new TreeMap<>(), outstanding, 0);
+        new RollupLedger(
+            accepted,
+            Membership.ACTIVE,
+            head,
+            new TreeMap<>(),
+            outstanding,
+            0,
+            new Rewinds(rewinds, new Slot(0), new TreeMap<>()));
     read(
         new SlotRecord.StartSlot(
             new SlotOpening(
@@ -339,6 +351,16 @@ final class TestRollup {
   /** The next opening names this block as accepted, whatever it is. */
   void nameAsAccepted(BlockRef block) {
     accepted = block;
+  }
+
+  /** Opens a slot as a leader does who has yet to read the last rewind. */
+  void startSlotBeforeRewind(BlockRef named) {
+    var current = accepted;
+    accepted = named;
+    rewinds--;
+    startSlot();
+    rewinds++;
+    accepted = current;
   }
 
   /** The registry names the client's head as the rollup's new anchor. */
@@ -492,7 +514,7 @@ final class TestRollup {
     var head = new ChainHead(common.number(), common.hash(), acceptedAt, MailboxRoots.EMPTY);
     own(
         new SequencerInput.VerdictRead(
-            new BlockVerdict.Rewound(US, head, 1, lost, new TreeSet<>())));
+            new BlockVerdict.Rewound(US, head, ++rewinds, lost, new TreeSet<>())));
   }
 
   /** Calls the candidate block of an xT the rollup's block, as no honest store does. */
