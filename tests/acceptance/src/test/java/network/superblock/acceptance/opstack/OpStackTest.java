@@ -266,6 +266,10 @@ class OpStackTest extends OnOpDevnet {
       awaitMined(xt);
       assertResultsMatchReceipts(xt);
     } else {
+      // The pause after a held block begins only when the sequencer has read the decision.
+      Await.within(LIMIT)
+          .until(
+              () -> !sequencerOfA.status().required("state").asString().equals("BUILDING_LOCKED"));
       awaitBothInStep();
       commitsAnXt();
       assertThat(network.client(A).blockOf(hashOf(xt.transactionsOn(A).getFirst()))).isEmpty();
