@@ -5,6 +5,7 @@ import java.util.function.Consumer;
 import network.superblock.devnet.service.ServiceHost.StartedService;
 import network.superblock.embedded.StartFailedException;
 import network.superblock.service.lifecycle.ServiceApplication;
+import org.slf4j.bridge.SLF4JBridgeHandler;
 import org.springframework.boot.logging.LoggingSystem;
 import org.springframework.context.ApplicationListener;
 import org.springframework.context.ConfigurableApplicationContext;
@@ -16,6 +17,9 @@ public record SharedJvm() implements ServiceHost {
   /** Keeps each new Spring context from resetting the logging of this JVM. */
   public SharedJvm {
     System.setProperty(LoggingSystem.SYSTEM_PROPERTY, LoggingSystem.NONE);
+    // Spring would do this. Without it, OpenTelemetry writes to the terminal.
+    SLF4JBridgeHandler.removeHandlersForRootLogger();
+    SLF4JBridgeHandler.install();
   }
 
   private static ConfigurableApplicationContext context(ServiceSpec service) {
