@@ -63,7 +63,8 @@ class RealTimeOutageTest {
   @Tag("nightly")
   @Timeout(600)
   void sendsAllBlocksAfterALongOutageWithAFullBlock() throws InterruptedException {
-    try (var rollup = TestRollup.onGeth(71_016);
+    // In the handbook's 200 ms, a busy machine would put only some of the payments into the block.
+    try (var rollup = TestRollup.onGeth(71_016, "--miner.recommit=30s");
         var network = TestNetwork.startWithOwnBroker().inRealTime(ScriptedPublisher.longSlots());
         var sequencer = RunningSequencer.start(network, rollup)) {
       var publisher = ScriptedPublisher.start(network);

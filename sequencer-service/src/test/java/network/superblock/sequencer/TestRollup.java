@@ -113,10 +113,10 @@ public final class TestRollup implements AutoCloseable {
   }
 
   /** Starts a rollup in real time: geth compares the time in our tokens with its own clock. */
-  static TestRollup onGeth(long number) {
+  static TestRollup onGeth(long number, String... overrides) {
     assumeTrue(Geth.isInstalled(), "geth is missing: CONTRIBUTING.md says how to build it");
     var chain = new ChainId(number);
-    var geth = Geth.start(GethOptions.of(genesis(number, new WallClock())));
+    var geth = Geth.start(GethOptions.of(genesis(number, new WallClock())).overriding(overrides));
     var settings =
         Map.of(
             "superblock.sequencer.engine", geth.engine(),

@@ -53,6 +53,7 @@ record GethCommand(
     }
     var line = new ArrayList<>(List.of(program.toString(), data));
     line.addAll(OPTIONS);
+    line.addAll(options.overrides());
     Collections.addAll(
         line,
         "--networkid=" + options.genesis().chainId(),

@@ -3,6 +3,7 @@ package network.superblock.embedded.ethereum;
 import java.math.BigInteger;
 import java.nio.file.Path;
 import java.util.Collections;
+import java.util.List;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import network.superblock.embedded.DataDirectory;
@@ -19,13 +20,15 @@ import network.superblock.ethereum.Hash32;
  * @param data where the chain is kept; one node at a time may use a directory
  * @param port where JSON-RPC is served, over HTTP and WebSocket
  * @param enginePort where the Engine API is served
+ * @param overrides follow the handbook's options on the command line, and so replace them
  */
 public record GethOptions(
     Genesis genesis,
     SortedMap<Address, Account> accounts,
     DataDirectory data,
     Port port,
-    Port enginePort) {
+    Port enginePort,
+    List<String> overrides) {
 
   /**
    * An account of the genesis.
@@ -42,23 +45,29 @@ public record GethOptions(
 
   public GethOptions {
     accounts = Collections.unmodifiableSortedMap(new TreeMap<>(accounts));
+    overrides = List.copyOf(overrides);
   }
 
   /** Temporary, on free ports, with the test accounts alone. */
   public static GethOptions of(Genesis genesis) {
     return new GethOptions(
-        genesis, new TreeMap<>(), DataDirectory.temporary(), Port.FREE, Port.FREE);
+        genesis, new TreeMap<>(), DataDirectory.temporary(), Port.FREE, Port.FREE, List.of());
   }
 
   public GethOptions with(SortedMap<Address, Account> others) {
-    return new GethOptions(genesis, others, data, port, enginePort);
+    return new GethOptions(genesis, others, data, port, enginePort, overrides);
   }
 
   public GethOptions keptIn(Path directory) {
-    return new GethOptions(genesis, accounts, DataDirectory.kept(directory), port, enginePort);
+    return new GethOptions(
+        genesis, accounts, DataDirectory.kept(directory), port, enginePort, overrides);
   }
 
   public GethOptions on(Port rpc, Port engine) {
-    return new GethOptions(genesis, accounts, data, rpc, engine);
+    return new GethOptions(genesis, accounts, data, rpc, engine, overrides);
+  }
+
+  public GethOptions overriding(String... options) {
+    return new GethOptions(genesis, accounts, data, port, enginePort, List.of(options));
   }
 }
