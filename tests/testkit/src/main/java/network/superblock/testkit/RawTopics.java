@@ -53,6 +53,9 @@ public final class RawTopics implements AutoCloseable {
                 bootstrapServers,
                 ProducerConfig.LINGER_MS_CONFIG,
                 0,
+                // A scripted service must outlast the tests' longest outage of the broker.
+                ProducerConfig.DELIVERY_TIMEOUT_MS_CONFIG,
+                300_000,
                 ProducerConfig.MAX_REQUEST_SIZE_CONFIG,
                 LARGEST),
             new ByteArraySerializer(),
