@@ -2,11 +2,11 @@ package network.superblock.protocol.sequencer;
 
 import java.time.Duration;
 import java.time.Instant;
-import java.util.ArrayDeque;
 import java.util.Collections;
-import java.util.Deque;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Optional;
+import java.util.SequencedSet;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
 import network.superblock.ethereum.BlockNumber;
@@ -47,8 +47,7 @@ final class OpNodeChain {
    */
   private final KnownBlocks dropped = new KnownBlocks();
 
-  /** The block store may not have these, because it has accepted no block since. */
-  private final Deque<RewindReport> reports = new ArrayDeque<>();
+  private final PendingReports reports = new PendingReports();
 
   private boolean isJoined;
 
@@ -63,8 +62,8 @@ final class OpNodeChain {
 
   private BlockNumber highestSent = new BlockNumber(0);
 
-  /** The tip from which the search for the last common block began. */
-  private Optional<BlockRef> abandoned = Optional.empty();
+  /** The search for the last common block has passed these blocks, from the old tip down. */
+  private final SequencedSet<BlockRef> abandoned = new LinkedHashSet<>();
 
   private Optional<BlockRef> finalized = Optional.empty();
   private BlockNumber reportedFinal = new BlockNumber(0);
@@ -214,7 +213,7 @@ final class OpNodeChain {
     }
     outbox.accept(block).forEach(topics);
     if (!outbox.accepted().equals(before)) {
-      reports.removeIf(report -> report.common().number().compareTo(block.number()) < 0);
+      reports.accept(block);
       followed.forgetOlderThan(block);
     }
   }
@@ -222,6 +221,7 @@ final class OpNodeChain {
   /** The block store's last accepted block is now this earlier one. */
   void rewound(BlockRef block, long rewinds) {
     storeRewinds = rewinds;
+    reports.rewound(block);
     if (!isJoined) {
       outbox.rewind(block);
       outbox.start(block);
@@ -287,7 +287,7 @@ final class OpNodeChain {
   /** Returns false if the dropped tip is not at hand. */
   private boolean stepBack() {
     var tip = followed.tip();
-    abandoned = abandoned.or(() -> Optional.of(tip));
+    abandoned.add(tip);
     outbox.held(tip).filter(block -> !block.includedXts().isEmpty()).ifPresent(dropped::add);
     var link = followed.last().or(() -> find(tip).map(FollowedChain.Link::of));
     link.ifPresent(last -> {
@@ -303,15 +303,15 @@ final class OpNodeChain {
       return;
     }
     var common = followed.tip();
-    alerts.accept(new SequencerAlert.BlocksReplaced(abandoned.get(), common));
-    abandoned = Optional.empty();
+    alerts.accept(new SequencerAlert.BlocksReplaced(abandoned.getFirst(), common));
     // The store ignores a report whose block it has dropped, as it may have done with takenBack.
     var last = isAbove(outbox.sent(), common) ? outbox.sent() : furthestSent();
     if (isAbove(last, common)) {
       var report = new RewindReport(rules.chain(), common, last.hash());
-      reports.add(report);
+      reports.add(report, abandoned);
       topics.accept(report);
     }
+    abandoned.clear();
     if (isAbove(outbox.sent(), common)) {
       outbox.rewind(common);
     }

@@ -155,6 +155,45 @@ class OpRewindTest {
   }
 
   @Test
+  void repeatsALostReportAlthoughAnOlderVerdictAcceptsABlockThatCameBack() {
+    node.makeBlock();
+    var comesBack = node.client.head();
+    node.makeBlock();
+    var unjudged = rollup.blocksSent().reversed().stream().limit(2).toList().reversed();
+    node.rewindTo(5);
+    var report = rollup.lastSent(RewindReport.class);
+    node.choose(comesBack);
+    node.startJob();
+    node.client.offer("other");
+    node.makeBlock();
+
+    unjudged.forEach(rollup::accept);
+    rollup.reject(node.lastBlockSent(), "height_taken");
+    var before = rollup.sent.size();
+    rollup.startSlot();
+
+    assertThat(rollup.sent.stream().skip(before)).startsWith(report);
+    var blocks = rollup.blocksSent().size();
+    rollup.dropBlocks();
+    assertThat(rollup.blocksSent().stream().skip(blocks))
+        .map(L2Block::ref)
+        .containsExactly(comesBack.ref(), node.client.head().ref());
+  }
+
+  @Test
+  void repeatsNoReportThatTheBlockStoreHasApplied() {
+    var again = deriveAgain();
+    rollup.dropBlocks();
+    rollup.accept(again.getFirst());
+
+    rollup.startSlot();
+    rollup.startSlot();
+
+    assertThat(rollup.sent).endsWith(again.get(1));
+    assertThat(rollup.sent).filteredOn(RewindReport.class::isInstance).hasSize(1);
+  }
+
+  @Test
   void takesTheVerdictsOnBlocksThatALateRewoundHasTakenBack() {
     var again = deriveAgainAheadOfTheVerdicts();
     var before = rollup.blocksSent().size();
