@@ -67,7 +67,7 @@ final class KnownRecords {
     }
     recent.values().removeIf(now.minus(retention)::isAfter);
     table.ifPresent(it -> it.prune(chain, now.minus(retention)).block());
-    nextPruning = now.plus(Duration.ofHours(1));
+    nextPruning = now.plus(Duration.ofMinutes(1));
   }
 
   /** Returns the ids that are not known, in their order. */
