@@ -28,8 +28,6 @@ import tools.jackson.databind.JsonNode;
 final class SoakLoad implements AutoCloseable {
 
   private static final Duration LONGEST = Duration.ofMinutes(5);
-  // The queue's own limit is ten minutes.
-  private static final Duration EXPIRY = Duration.ofMinutes(12);
   private static final Duration PAUSE = Duration.ofMillis(500);
 
   private final Endpoints devnet;
@@ -42,9 +40,10 @@ final class SoakLoad implements AutoCloseable {
   private int submitted;
   private volatile boolean isOver;
 
-  SoakLoad(Endpoints devnet) {
+  /** The queue keeps an xT at least until its deadline, which lies {@code lifetime} ahead. */
+  SoakLoad(Endpoints devnet, Duration lifetime) {
     this.devnet = devnet;
-    this.demos = new Demos(devnet.sequencers(), new SecureRandom());
+    this.demos = new Demos(devnet.sequencers(), new SecureRandom(), lifetime);
   }
 
   void start() {
@@ -62,7 +61,7 @@ final class SoakLoad implements AutoCloseable {
       note("users who do not come to an end");
     }
     try (var queue = new XtApi(devnet.xtQueueService())) {
-      Polling.until(EXPIRY, () -> haveEnded(queue));
+      Polling.until(LONGEST, () -> haveEnded(queue));
     }
     open().forEach((xt, kind) -> note(kind + " " + xt + " is unfinished"));
   }

@@ -23,16 +23,22 @@ import org.junit.jupiter.api.io.TempDir;
 @Tag("nightly")
 @WholeNetwork
 class SoakTest {
+  /** The tables must be full after the first third of the run, which is not judged. */
+  private static final Duration KEPT = Duration.ofMinutes(3);
+
   private static final List<String> RETENTIONS =
       List.of(
-          "superblock.queue.retention", "superblock.publishing.retention", "block-store.retention");
+          "superblock.queue.retention",
+          "superblock.publishing.retention",
+          "block-store.retention",
+          "superblock.kafka.retention");
 
   @Test
   void nothingGrowsUnderLoad(@TempDir Path data) throws Exception {
-    RETENTIONS.forEach(setting -> System.setProperty(setting, "3m"));
+    RETENTIONS.forEach(setting -> System.setProperty(setting, KEPT.toString()));
     var options = DevnetOptions.keptIn(data).slot(Duration.ofSeconds(2)).on(ListenAddress.FREE);
     try (var devnet = Devnet.start(options, _ -> {});
-        var load = new SoakLoad(devnet.endpoints())) {
+        var load = new SoakLoad(devnet.endpoints(), KEPT)) {
       var samples = new ArrayList<SoakSample>();
       load.start();
       while (samples.size() < Integer.getInteger("soak", 30)) {

@@ -28,19 +28,24 @@ public final class Demos {
 
   private final Map<ChainId, ChainClient> rollups = new TreeMap<>();
   private final RandomGenerator random;
+  private final Duration lifetime;
   private volatile @Nullable JsonNode network;
 
   /**
-   * Connects to the sequencers when it needs them.
+   * Connects to the sequencers when it needs them. Each xT gets a deadline in ten minutes.
    *
    * @param sequencers the JSON-RPC of each
    * @param random gives each xT a session of its own
    */
   public Demos(Map<ChainId, URI> sequencers, RandomGenerator random) {
+    this(sequencers, random, LIFETIME);
+  }
 
+  /** Gives each xT a deadline that lies {@code lifetime} after its signing. */
+  public Demos(Map<ChainId, URI> sequencers, RandomGenerator random, Duration lifetime) {
     sequencers.forEach((chain, uri) -> rollups.put(chain, new ChainClient(uri, chain.value())));
-
     this.random = random;
+    this.lifetime = lifetime;
   }
 
   public ChainClient rollup(ChainId chain) {
@@ -60,7 +65,7 @@ public final class Demos {
         .sign();
   }
 
-  /** Starts an xT for this network, with a deadline in ten minutes. Safe for many threads. */
+  /** Starts an xT for this network, with its deadline. Safe for many threads. */
   public XtBuilder newXt() {
     var known = network;
     if (known == null) {
@@ -70,7 +75,7 @@ public final class Demos {
     return new XtBuilder(
         new NetworkId(known.get("networkId").asString()),
         Address.fromHex(known.get("mailbox").asString()),
-        new WallClock().instant().plus(LIFETIME));
+        new WallClock().instant().plus(lifetime));
   }
 
   /** Asks one sequencer after the other, because some may be down. */
