@@ -23,11 +23,15 @@ import network.superblock.protocol.XtId;
 import tools.jackson.databind.JsonNode;
 
 /**
- * Users who submit all kinds of demo xTs, one after the other, each when the one before has ended.
+ * Users who submit all kinds of demo xTs at a constant rate, each when the one before has ended.
  */
 final class SoakLoad implements AutoCloseable {
 
   private static final Duration LONGEST = Duration.ofMinutes(5);
+
+  /** Without a fixed pace, the size of the tables would follow the speed of the machine. */
+  private static final Duration PACE = Duration.ofSeconds(8);
+
   private static final Duration PAUSE = Duration.ofMillis(500);
 
   private final Endpoints devnet;
@@ -85,8 +89,11 @@ final class SoakLoad implements AutoCloseable {
     var kinds = Demo.values();
     var chains = List.copyOf(devnet.sequencers().keySet());
     try (var queue = new XtApi(devnet.xtQueueService())) {
+      var due = System.nanoTime();
       for (var turn = number; !isOver; turn++) {
         submit(kinds[turn % kinds.length], user, chains, queue);
+        due += PACE.toNanos();
+        TimeUnit.NANOSECONDS.sleep(due - System.nanoTime());
       }
     } catch (InterruptedException _) {
       Thread.currentThread().interrupt();
