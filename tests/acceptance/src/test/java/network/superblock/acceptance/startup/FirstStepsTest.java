@@ -70,6 +70,20 @@ class FirstStepsTest {
   }
 
   @Test
+  void aRelativeDataFolderLiesInTheCallersFolder() throws Exception {
+    // The devnet refuses to clean a folder that holds other files, and names it.
+    var notes = Files.createDirectory(directory.resolve("my notes"));
+    Files.createFile(notes.resolve("diary.txt"));
+    var start =
+        "timeout 120 '%s/superblock' devnet --clean --free-ports --listen 127.0.0.1:%d "
+            .formatted(ROOT, port.number());
+    for (var data : List.of("--data 'my notes'", "'--data=my notes'")) {
+      assertThat(run(directory, start + data + " || true"))
+          .contains(notes.toRealPath() + " is not a devnet's folder");
+    }
+  }
+
+  @Test
   void beforeTheFirstBuildHelpNamesTheBuildCommandAndBuildsNothing() throws Exception {
     run(ROOT, "cp -R superblock .mvn '" + directory + "'");
     for (var words : List.of("--help", "devnet --help", "generate-completion || true")) {
