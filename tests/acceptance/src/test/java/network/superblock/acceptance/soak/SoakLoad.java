@@ -142,7 +142,12 @@ final class SoakLoad implements AutoCloseable {
     }
   }
 
-  synchronized int submitted() {
+  /** How many xTs the users submit in that time if the network keeps up with them. */
+  static long plannedIn(Duration time) {
+    return Accounts.USERS * time.dividedBy(PACE);
+  }
+
+  synchronized long submitted() {
     return submitted;
   }
 

@@ -49,7 +49,9 @@ class SoakTest {
       var verdict = new SoakVerdict(samples, load.wrong());
       var last =
           await().atMost(TestDevnet.LIMIT).until(() -> SoakSample.of(devnet), verdict::hasCaughtUp);
-      assertThat(load.submitted()).isPositive();
+      assertThat(load.submitted())
+          .as("xTs submitted; sizes prove nothing unless the load held its rate: %s", load.ends())
+          .isGreaterThan(SoakLoad.plannedIn(Duration.ofMinutes(samples.size())) * 95 / 100);
       assertThat(verdict.isGood(last))
           .as("%s%n%s", String.join("\n", verdict.lines(last)), load.ends())
           .isTrue();
