@@ -27,7 +27,6 @@
     <dependency>
       <groupId>network.superblock</groupId>
       <artifactId>json-rpc</artifactId>
-      <scope>test</scope>
     </dependency>
   </dependencies>
 

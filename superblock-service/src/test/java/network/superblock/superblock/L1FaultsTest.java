@@ -125,7 +125,7 @@ class L1FaultsTest {
 
   @Test
   void namesAStrangersTransactionUnderItsNonce(CapturedOutput log) {
-    var nonce = Long.decode(l1.call("eth_getTransactionCount", PUBLISHER, "latest").asString());
+    var nonce = l1.rpc().minedNonce(TestL1.publisher());
     l1.call(
         "eth_sendTransaction",
         Map.of(

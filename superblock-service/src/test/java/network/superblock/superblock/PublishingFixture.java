@@ -145,7 +145,7 @@ final class PublishingFixture implements AutoCloseable {
    * may be overdue at once, and is then replaced.
    */
   void awaitNewestBlock() {
-    long newest = Long.decode(l1.call("eth_blockNumber").asString());
+    var newest = l1.rpc().height();
     await().until(() -> (long) metric("superblock_l1_block_number", "") == newest);
   }
 

@@ -2,12 +2,17 @@ package network.superblock.contracts;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assertions.assertThrows;
+import static org.web3j.protocol.core.DefaultBlockParameterName.LATEST;
 
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
+import network.superblock.contracts.node.MinedTransaction;
+import network.superblock.contracts.node.NodeClient;
+import network.superblock.contracts.node.NodeException;
 import network.superblock.ethereum.Address;
 import network.superblock.ethereum.BlockNumber;
 import network.superblock.ethereum.Bytes;
@@ -24,10 +29,10 @@ import tools.jackson.databind.JsonNode;
 /** A node as the tests use it: any address may send, and a block holds what the test says. */
 final class TestChain implements AutoCloseable {
 
-  private static final String GAS = "0x989680";
+  private static final long GAS = 10_000_000;
 
   /** Twenty of these fit into a block. */
-  private static final String SHARED_GAS = "0x16e360";
+  private static final long SHARED_GAS = 1_500_000;
 
   /** A transaction to be mined. */
   record Sending(Address from, Address to, Bytes input) {}
@@ -43,13 +48,13 @@ final class TestChain implements AutoCloseable {
 
   private final ChainId id;
   private final AnvilNode node;
-  private final JsonRpcClient rpc;
+  private final NodeClient rpc;
   private int accounts;
 
   private TestChain(ChainId id, AnvilNode node) {
     this.id = id;
     this.node = node;
-    this.rpc = JsonRpcClient.of(node.endpoint());
+    this.rpc = new NodeClient(node.endpoint());
   }
 
   static TestChain start(long id) {
@@ -74,9 +79,7 @@ final class TestChain implements AutoCloseable {
   }
 
   Address deploy(Address from, Bytes creation) {
-    var receipt = mine(Map.of("from", from.toString(), "data", creation.toString(), "gas", GAS));
-    return Address.fromHex(receipt.required("contractAddress").stringValue());
-  }
+    return mine(from, Optional.empty(), creation).created().orElseThrow(); }
 
   /** Creates a mailbox whose owner, admin and coordinator is one account. */
   Address deployMailbox(Address coordinator) {
@@ -86,7 +89,7 @@ final class TestChain implements AutoCloseable {
   }
 
   Bytes codeAt(Address contract) {
-    return Bytes.fromHex(rpc.call("eth_getCode", contract.toString(), "latest").stringValue());
+    return rpc.codeAt(contract);
   }
 
   void run(Address owner, RollupDeployment.Step step) {
@@ -95,38 +98,28 @@ final class TestChain implements AutoCloseable {
 
   /** Sends a transaction that must succeed; its logs. */
   List<ContractLog> send(Address from, Address to, Bytes input) {
-    return logs(receiptOf(from, to, input));
+    return mine(from, Optional.of(to), input).logs();
   }
 
   /** Sends a transaction that must succeed; the gas in its receipt. */
   long gasUsedBy(Address from, Address to, Bytes input) {
-    return number(receiptOf(from, to, input).required("gasUsed"));
+    return mine(from, Optional.of(to), input).gasUsed();
   }
 
-  private JsonNode receiptOf(Address from, Address to, Bytes input) {
-    return mine(
-        Map.of(
-            "from", from.toString(),
-            "to", to.toString(),
-            "data", input.toString(),
-            "gas", GAS));
-  }
+  
 
   /** Mines one block of these transactions, in this order; they may fail. */
   List<Outcome> block(List<Sending> transactions) {
-    var hashes = new ArrayList<String>();
+    var hashes = new ArrayList<Hash32>();
     for (var sending : transactions) {
-      var transaction = new HashMap<>(request(sending.from(), sending.to(), sending.input()));
-      transaction.put("gas", SHARED_GAS);
-      hashes.add(rpc.call("eth_sendTransaction", transaction).stringValue());
-    }
+      hashes.add(rpc.sendAs(sending.from(), Optional.of(sending.to()), sending.input(), SHARED_GAS)); }
     rpc.call("evm_mine");
     return hashes.stream().map(this::outcome).toList();
   }
 
   /** The number of the block that is mined next. */
   BlockNumber nextBlock() {
-    return new BlockNumber(number(rpc.call("eth_blockNumber"))).next();
+    return new BlockNumber(rpc.height()).next();
   }
 
   /** The state now, for {@link #revertTo}. */
@@ -140,7 +133,7 @@ final class TestChain implements AutoCloseable {
   }
 
   boolean hasCode(Address account) {
-    return !bytes(rpc.call("eth_getCode", account.toString(), "latest")).isEmpty();
+    return !rpc.codeAt(account).isEmpty();
   }
 
   <R> R read(Address contract, ContractCall<R> call) {
@@ -148,17 +141,12 @@ final class TestChain implements AutoCloseable {
   }
 
   <R> R readAs(Address from, Address to, ContractCall<R> call) {
-    return call.read(bytes(rpc.call("eth_call", request(from, to, call.input()), "latest")));
+    return call.read(rpc.simulate(from, to, call.input(), LATEST));
   }
 
   /** Why a call that must revert does so. */
   Revert refusal(Address from, Address to, Bytes input) {
-    var error =
-        assertThrows(
-            JsonRpcException.class, () -> rpc.call("eth_call", request(from, to, input), "latest"));
-    var data = error.data();
-    return Revert.of(data == null ? Bytes.EMPTY : Bytes.fromHex(data));
-  }
+    return assertThrows(NodeException.Refused.class, () -> rpc.simulate(from, to, input, LATEST)).revert().orElseGet(() -> Revert.of(Bytes.EMPTY)); }
 
   /** The outermost frame of a simulated call. */
   JsonNode trace(Address from, Address to, Bytes input) {
@@ -185,37 +173,14 @@ final class TestChain implements AutoCloseable {
     node.close();
   }
 
-  private JsonNode mine(Map<String, String> transaction) {
-    var hash = rpc.call("eth_sendTransaction", transaction).stringValue();
-    rpc.call("evm_mine");
-    var receipt = rpc.call("eth_getTransactionReceipt", hash);
-    assertThat(receipt.required("status").stringValue()).as("receipt %s", receipt).isEqualTo("0x1");
-    return receipt;
-  }
+  private MinedTransaction mine(Address from, Optional<Address> to, Bytes input) { var hash = rpc.sendAs(from, to, input, GAS); rpc.call("evm_mine"); return rpc.awaitSuccess(hash); }
 
-  private Outcome outcome(String hash) {
-    var receipt = rpc.call("eth_getTransactionReceipt", hash);
-    var trace = rpc.call("debug_traceTransaction", hash, Map.of("tracer", "callTracer"));
+  private Outcome outcome(Hash32 hash) {
+    var receipt = rpc.receipt(hash).orElseThrow();
+    var trace = rpc.call("debug_traceTransaction", hash.toString(), Map.of("tracer", "callTracer"));
     var output = trace.has("output") ? bytes(trace.required("output")) : Bytes.EMPTY;
     return new Outcome(
-        trace.has("error"), output, logs(receipt), number(receipt.required("gasUsed")));
-  }
-
-  private static List<ContractLog> logs(JsonNode receipt) {
-    var logs = new ArrayList<ContractLog>();
-    for (var log : receipt.required("logs")) {
-      var topics = new ArrayList<Hash32>();
-      for (var topic : log.required("topics")) {
-        topics.add(hash(topic));
-      }
-      logs.add(
-          new ContractLog(address(log.required("address")), topics, bytes(log.required("data"))));
-    }
-    return logs;
-  }
-
-  private static long number(JsonNode quantity) {
-    return Long.decode(quantity.stringValue());
+        trace.has("error"), output, receipt.logs(), receipt.gasUsed());
   }
 
   private static Map<String, String> request(Address from, Address to, Bytes input) {

@@ -6,6 +6,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.concurrent.atomic.AtomicBoolean;
 import network.superblock.clients.jsonrpc.TestNodes;
 import network.superblock.clients.l1.L1Client;
@@ -13,6 +14,7 @@ import network.superblock.contracts.L1Deployment;
 import network.superblock.contracts.PublisherKey;
 import network.superblock.contracts.RegistryContract;
 import network.superblock.contracts.SettlementContract;
+import network.superblock.contracts.node.NodeClient;
 import network.superblock.embedded.ethereum.EthereumNode;
 import network.superblock.embedded.ethereum.Mining;
 import network.superblock.embedded.ethereum.NodeOptions;
@@ -50,13 +52,15 @@ public final class TestL1 implements AutoCloseable {
   // Where the contract's storage has its mapping of superblocks.
   private static final long SUPERBLOCKS_SLOT = 2;
 
+private static final long GAS = 10_000_000;
+
   private final EthereumNode node;
-  private final JsonRpcClient rpc;
+  private final NodeClient rpc;
   private final L1Deployment contracts = L1Deployment.by(AUTHORITY);
 
   private TestL1(EthereumNode node) {
     this.node = node;
-    this.rpc = JsonRpcClient.of(node.rpc());
+    this.rpc = new NodeClient(node.rpc());
   }
 
   public static TestL1 start() {
@@ -75,9 +79,7 @@ public final class TestL1 implements AutoCloseable {
             usual.genesis(), mining, usual.sequenced(), usual.data(), usual.port(), epoch);
     var l1 = new TestL1(EthereumNode.start(options));
     for (var creation : l1.contracts.creations(AUTHORITY, publisher(), GENESIS, TestNetwork.ID)) {
-      l1.call(
-          "eth_sendTransaction",
-          Map.of("from", AUTHORITY.toString(), "data", creation.toString(), "gas", "0x989680"));
+      l1.rpc.sendAs(AUTHORITY, Optional.empty(), creation, GAS);
     }
     l1.mine(1);
     for (var chain : List.of(SlotScript.A, SlotScript.B)) {
@@ -96,7 +98,9 @@ public final class TestL1 implements AutoCloseable {
     return node;
   }
 
-  public L1Client client() {
+  public NodeClient rpc() { return rpc; }
+
+public L1Client client() {
     return client(node.rpc().toString());
   }
 
@@ -171,7 +175,7 @@ public final class TestL1 implements AutoCloseable {
 
   /** Whether the transaction was mined and reverted. */
   public boolean failed(String transaction) {
-    return call("eth_getTransactionReceipt", transaction).path("status").asString("").equals("0x0");
+    return rpc.receipt(Hash32.fromHex(transaction)).filter(it -> !it.succeeded()).isPresent();
   }
 
   /** Has the contract hold another hash of a superblock from the next block on. */
@@ -191,15 +195,7 @@ public final class TestL1 implements AutoCloseable {
     send(registry(), RegistryContract.addPublisherKey(key));
   }
 
-  private void send(Address contract, Bytes input) {
-    call(
-        "eth_sendTransaction",
-        Map.of(
-            "from", AUTHORITY.toString(),
-            "to", contract.toString(),
-            "data", input.toString(),
-            "gas", "0x989680"));
-  }
+  private void send(Address contract, Bytes input) { rpc.sendAs(AUTHORITY, Optional.of(contract), input, GAS); }
 
   public JsonNode call(String method, Object... parameters) {
     return rpc.call(method, parameters);

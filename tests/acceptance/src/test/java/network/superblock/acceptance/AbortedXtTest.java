@@ -45,7 +45,7 @@ class AbortedXtTest {
   }
 
   /** What was sent, and what its user had before. */
-  private record Case(SentXt xt, DevKey user, List<BigInteger> before) {}
+  private record Case(SentXt xt, DevKey user, List<Number> before) {}
 
   private Case send(Demo demo, DevKey user) {
     var before = holdings(user);
@@ -117,11 +117,10 @@ class AbortedXtTest {
   }
 
   /** Tokens, ether and nonce on both chains: whatever an xT would change. */
-  private List<BigInteger> holdings(DevKey user) {
+  private List<Number> holdings(DevKey user) {
     return network.bothRollups().stream()
         .flatMap(rollup ->
-            List.of(
-                rollup.tokens(user.address(), rollup.adoptedHeight()),
+            List.<Number>of(rollup.tokens(user.address(), rollup.adoptedHeight()),
                 rollup.ether(user.address(), rollup.adoptedHeight()),
                 rollup.minedNonce(user),
                 rollup.nextNonce(user))

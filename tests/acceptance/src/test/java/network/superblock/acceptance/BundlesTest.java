@@ -10,7 +10,7 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import network.superblock.bench.rollups.Fixtures;
 import network.superblock.contracts.PingPongContract;
-import network.superblock.devnet.chain.ChainClient;
+import network.superblock.contracts.node.NodeClient;
 import network.superblock.devnet.chain.DevKey;
 import network.superblock.devnet.demo.Demo;
 import network.superblock.devnet.demo.Demos;
@@ -74,8 +74,8 @@ class BundlesTest {
   }
 
   private static Address create(Demos demos, ChainId chain, Bytes creation) {
-    var receipt = demos.rollup(chain).transact(Accounts.user(1), Optional.empty(), creation, GAS);
-    return Address.fromHex(receipt.getContractAddress());
+    var receipt = Accounts.user(1).transact(demos.rollup(chain), Optional.empty(), creation, GAS);
+    return receipt.created().orElseThrow();
   }
 
   private List<JsonNode> finalized(List<XtRequest> xts) {
@@ -104,8 +104,8 @@ class BundlesTest {
   }
 
   private static Transaction call(
-      ChainClient rollup, DevKey user, int ahead, Address to, Bytes input) {
-    var nonce = rollup.nonceOf(user.address()).add(BigInteger.valueOf(ahead));
-    return ChainClient.unsigned(nonce, Optional.of(to), input, GAS);
+      NodeClient rollup, DevKey user, int ahead, Address to, Bytes input) {
+    var nonce = rollup.nextNonce(user.address()) + ahead;
+    return DevKey.unsigned(nonce, Optional.of(to), input, GAS);
   }
 }

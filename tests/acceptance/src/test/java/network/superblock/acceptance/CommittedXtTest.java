@@ -16,6 +16,8 @@ import java.util.TreeMap;
 import network.superblock.acceptance.EventReader.Event;
 import network.superblock.contracts.Revert;
 import network.superblock.contracts.SettlementContract;
+import network.superblock.contracts.node.NodeClient;
+import network.superblock.contracts.node.NodeException;
 import network.superblock.devnet.chain.DevKey;
 import network.superblock.devnet.demo.Demo;
 import network.superblock.devnet.setup.Accounts;
@@ -198,7 +200,7 @@ class CommittedXtTest {
     var filter =
         Map.of("address", ON_L1.settlement().toString(), "fromBlock", "0x0", "topics", topics);
     // A rollback may have freed the number before.
-    var events = network.l1().control("eth_getLogs", filter).valueStream().toList();
+    var events = network.l1().call("eth_getLogs", filter).valueStream().toList();
     var data = Bytes.fromHex(events.getLast().get("data").asString());
     var block = blockOf(network.superblock(number), A);
     assertThat(data.slice(32, 64)).isEqualTo(block.hash().bytes());
@@ -206,7 +208,7 @@ class CommittedXtTest {
         .isNotIn(HeadSignature.UNKNOWN_ROOTS, MailboxRoots.EMPTY.hash());
 
     // The call names a block, because the real publisher goes on meanwhile.
-    var at = "0x" + network.l1().blockNumber().toString(16);
+    var at = network.l1().height();
     var last =
         SettlementContract.head().read(callAsPublisher(SettlementContract.head().input(), at));
     var invented = new BlockRef(block.number(), flip(block.hash()));
@@ -225,17 +227,13 @@ class CommittedXtTest {
 
     assertThatThrownBy(() -> callAsPublisher(SettlementContract.publish(forged), at))
         .isInstanceOfSatisfying(
-            JsonRpcException.class,
+            NodeException.Refused.class,
             refusal ->
-                assertThat(Revert.of(Bytes.fromHex(String.valueOf(refusal.data()))).text())
+                assertThat(refusal.revert().orElseThrow().text())
                     .startsWith("HeadNotSigned(chainId: " + A));
   }
 
-  private Bytes callAsPublisher(Bytes input, String block) {
-    var from = Accounts.l1Publisher().address().toString();
-    var call = Map.of("from", from, "to", ON_L1.settlement().toString(), "data", input.toString());
-    return Bytes.fromHex(network.l1().control("eth_call", call, block).asString());
-  }
+  private Bytes callAsPublisher(Bytes input, long block) { var from = Accounts.l1Publisher().address(); return network.l1().simulate(from, ON_L1.settlement(), input, NodeClient.at(block)); }
 
   private void assertIsFinal(SentXt sentXt) {
     var report = sentXt.end();
@@ -264,9 +262,9 @@ class CommittedXtTest {
   private void assertRanIn(JsonNode superblock, ChainId chain, Bytes transaction) {
     var rollup = network.rollup(chain);
     var receipt = rollup.receipt(transaction).orElseThrow();
-    assertThat(receipt.get("status").asString()).isEqualTo("0x1");
-    var number = RollupView.quantity(receipt.get("blockNumber"));
-    assertThat(number.longValueExact())
+    assertThat(receipt.succeeded()).isTrue();
+    var number = receipt.height();
+    assertThat(number)
         .isLessThanOrEqualTo(blockOf(superblock, chain).number().value());
     // The block store may hear of the finality later than the queue.
     var stored =
@@ -274,7 +272,7 @@ class CommittedXtTest {
             .until(
                 () -> network.storedBlock(chain, number),
                 block -> block.get("finality").asString().equals("FINALIZED"));
-    assertThat(stored.get("hash")).isEqualTo(receipt.get("blockHash"));
+    assertThat(hash(stored.get("hash"))).isEqualTo(receipt.blockHash());
     assertThat(stored.get("superblock").asLong()).isEqualTo(superblock.get("number").asLong());
   }
 

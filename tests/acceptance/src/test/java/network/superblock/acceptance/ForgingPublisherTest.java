@@ -18,7 +18,6 @@ import java.util.concurrent.Callable;
 import java.util.concurrent.atomic.AtomicBoolean;
 import network.superblock.cli.Exit;
 import network.superblock.contracts.PublisherRole;
-import network.superblock.devnet.chain.ChainClient;
 import network.superblock.devnet.chain.DevKey;
 import network.superblock.devnet.rest.RestClient;
 import network.superblock.devnet.setup.Accounts;
@@ -194,7 +193,7 @@ public class ForgingPublisherTest {
     var xt = payments(user);
     var height = rollup.height();
     var kept = rollup.block(height).get("hash");
-    var number = new BlockNumber(height.longValueExact());
+    var number = new BlockNumber(height);
     var invented = Keccak256.hash(Bytes.EMPTY);
     devnet.stop("slot-service");
 
@@ -218,14 +217,14 @@ public class ForgingPublisherTest {
     }
 
     var afterTheLies = rollup.height();
-    Await.within(LIMIT).until(() -> rollup.height().compareTo(afterTheLies) > 0);
+    Await.within(LIMIT).until(() -> rollup.height() > afterTheLies);
     assertThat(rollup.block(height).get("hash")).isEqualTo(kept);
     assertThat(rollup.minedNonce(user)).isZero();
   }
 
   private static XtRequest payments(DevKey user) {
     var payment =
-        ChainClient.unsigned(BigInteger.ZERO, Optional.of(user.address()), Bytes.EMPTY, 50_000);
+        DevKey.unsigned(0, Optional.of(user.address()), Bytes.EMPTY, 50_000);
     return network
         .demos()
         .newXt()

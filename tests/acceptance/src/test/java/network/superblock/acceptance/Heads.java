@@ -13,11 +13,11 @@ import network.superblock.ethereum.ChainId;
 import tools.jackson.databind.JsonNode;
 
 /** The number of each chain's last block in the superblocks up to one. */
-record Heads(BigInteger a, BigInteger b) {
+record Heads(long a, long b) {
 
-  private static final Heads GENESIS = new Heads(BigInteger.ZERO, BigInteger.ZERO);
+  private static final Heads GENESIS = new Heads(0, 0);
 
-  BigInteger of(ChainId chain) {
+  long of(ChainId chain) {
     return chain.equals(A) ? a : b;
   }
 
@@ -42,15 +42,15 @@ record Heads(BigInteger a, BigInteger b) {
     return heads;
   }
 
-  private boolean reach(BigInteger heightOfA, BigInteger heightOfB) {
-    return a.compareTo(heightOfA) >= 0 && b.compareTo(heightOfB) >= 0;
+  private boolean reach(long heightOfA, long heightOfB) {
+    return a >= heightOfA && b >= heightOfB;
   }
 
   /** A chain that has no block in a superblock stays where it was. */
   private Heads after(JsonNode superblock) {
     var next = this;
     for (var block : superblock.get("blocks")) {
-      var number = BigInteger.valueOf(block.get("number").asLong());
+      var number = block.get("number").asLong();
       if (block.get("chainId").asLong() == A.value()) {
         next = new Heads(number, next.b);
       }

@@ -42,13 +42,13 @@ class LocalTransactionTest {
     var outbox = outbox();
     var nonce = rollup.nextNonce(USER);
     var writing = rollup.sign(USER, nonce, CONTRACTS.relay(), write());
-    var after = nonce.add(BigInteger.ONE);
+    var after = nonce + 1;
     var paying = rollup.sign(USER, after, CONTRACTS.token(), payment());
     send(writing);
     send(paying);
     await("both are in blocks", () -> rollup.receipt(paying).isPresent());
-    assertThat(statusOf(writing)).isEqualTo("0x0");
-    assertThat(statusOf(paying)).isEqualTo("0x1");
+    assertThat(succeeded(writing)).isFalse();
+    assertThat(succeeded(paying)).isTrue();
     assertThat(outbox()).isEqualTo(outbox);
   }
 
@@ -58,7 +58,7 @@ class LocalTransactionTest {
     var first = rollup.nextNonce(USER);
     for (var n = 0; n < IN_A_ROW; n++) {
       var nonce = rollup.nextNonce(USER);
-      assertThat(nonce).isEqualTo(first.add(BigInteger.valueOf(n)));
+      assertThat(nonce).isEqualTo(first + n);
       sent.add(rollup.sign(USER, nonce, CONTRACTS.token(), payment()));
       send(sent.getLast());
     }
@@ -67,14 +67,12 @@ class LocalTransactionTest {
         () -> sent.stream().allMatch(each -> rollup.receipt(each).isPresent()));
   }
 
-  private String statusOf(Bytes transaction) {
-    return rollup.receipt(transaction).orElseThrow().get("status").asString();
+  private boolean succeeded(Bytes transaction) {
+    return rollup.receipt(transaction).orElseThrow().succeeded();
   }
 
   private void send(Bytes transaction) {
-    var hash = rollup.sequencer().call("eth_sendRawTransaction", transaction.toString());
-    assertThat(hash.asString()).isEqualTo(RollupView.hashOf(transaction).toString());
-  }
+    assertThat(rollup.sequencer().send(transaction)).isEqualTo(RollupView.hashOf(transaction)); }
 
   private Hash32 outbox() {
     return rollup.read(CONTRACTS.mailbox(), MailboxContract.outboxRoot(B));

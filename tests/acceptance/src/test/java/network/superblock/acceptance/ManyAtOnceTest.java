@@ -52,7 +52,7 @@ class ManyAtOnceTest {
   private final TestDevnet network;
   private final List<SentXt> sentXts = new ArrayList<>();
   private final List<Payments> payments;
-  private final List<List<BigInteger>> noncesBefore;
+  private final List<List<Long>> noncesBefore;
   private final int superblocksBefore;
   private List<Heads> heads = List.of();
 
@@ -126,17 +126,17 @@ class ManyAtOnceTest {
   }
 
   private static boolean isOk(RollupView rollup, Bytes transaction) {
-    return rollup.receipt(transaction).orElseThrow().get("status").asString().equals("0x1");
+    return rollup.receipt(transaction).orElseThrow().succeeded();
   }
 
   @Test
   void noncesCountWhatWasIncludedAndNothingElse() {
     var after = nonces();
     for (var i = 0; i < XTS; i++) {
-      assertThat(used(i, after)).containsOnly(commits(sentXts.get(i)) ? ONE : ZERO);
+      assertThat(used(i, after)).containsOnly(commits(sentXts.get(i)) ? 1L : 0L);
     }
     for (var i = XTS; i < XTS + PAYERS; i++) {
-      assertThat(used(i, after)).containsOnly(BigInteger.valueOf(PAYMENTS_EACH));
+      assertThat(used(i, after)).containsOnly((long) PAYMENTS_EACH);
     }
   }
 
@@ -164,7 +164,7 @@ class ManyAtOnceTest {
       var from = heads.get(superblocksBefore).of(rollup.chain());
       var to = heads.getLast().of(rollup.chain());
       var burnt = ZERO;
-      for (var n = from.add(ONE); n.compareTo(to) <= 0; n = n.add(ONE)) {
+      for (var n = from + 1; n <= to; n++) {
         var block = rollup.block(n);
         var used = quantity(block.get("gasUsed"));
         burnt = burnt.add(quantity(block.get("baseFeePerGas")).multiply(used));
@@ -224,16 +224,16 @@ class ManyAtOnceTest {
   }
 
   /** Of every user on A and on B. */
-  private List<List<BigInteger>> nonces() {
+  private List<List<Long>> nonces() {
     return IntStream.range(0, XTS + PAYERS)
         .mapToObj(
             i -> network.bothRollups().stream().map(rollup -> rollup.minedNonce(user(i))).toList())
         .toList();
   }
 
-  private List<BigInteger> used(int user, List<List<BigInteger>> after) {
+  private List<Long> used(int user, List<List<Long>> after) {
     return IntStream.range(0, 2)
-        .mapToObj(i -> after.get(user).get(i).subtract(noncesBefore.get(user).get(i)))
+        .mapToObj(i -> after.get(user).get(i) - noncesBefore.get(user).get(i))
         .toList();
   }
 

@@ -21,7 +21,7 @@ record Payments(RollupView rollup, List<Bytes> signed) {
     var signed = new ArrayList<Bytes>();
     for (var n = 0; n < each; n++) {
       for (var i = 0; i < payers.size(); i++) {
-        var nonce = first.get(i).add(BigInteger.valueOf(n));
+        var nonce = first.get(i) + n;
         signed.add(rollup.sign(payers.get(i), nonce, CONTRACTS.token(), transfer));
       }
     }
@@ -30,7 +30,7 @@ record Payments(RollupView rollup, List<Bytes> signed) {
 
   void send(int from, int to) {
     for (var payment : signed.subList(from, to)) {
-      rollup.sequencer().call("eth_sendRawTransaction", payment.toString());
+      rollup.sequencer().send(payment);
     }
   }
 

@@ -94,7 +94,7 @@ class PreconfirmationTest {
   }
 
   private JsonNode blockOf(ChainId chain, JsonNode promise) {
-    return network.rollup(chain).block(number(promise, "blockNumber"));
+    return network.rollup(chain).block(number(promise, "blockNumber").longValueExact());
   }
 
   private static List<String> hashesIn(byte[] compressed) {

@@ -16,7 +16,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.function.Predicate;
 import network.superblock.contracts.RegisteredRollup;
 import network.superblock.contracts.RegistryContract;
-import network.superblock.devnet.chain.ChainClient;
+import network.superblock.contracts.node.NodeClient;
 import network.superblock.devnet.chain.DevKey;
 import network.superblock.devnet.demo.Demo;
 import network.superblock.devnet.demo.Demos;
@@ -190,7 +190,7 @@ class RegistryChangeTest {
   }
 
   private static BlockRef genesisOf(RollupNode on) {
-    var client = new ChainClient(on.node().rpc(), C.value());
+    var client = new NodeClient(on.node().rpc());
     return client.genesis();
   }
 
@@ -202,8 +202,8 @@ class RegistryChangeTest {
   /** The L1 block that holds the transaction. */
   private long send(Bytes input) {
     var receipt =
-        network.l1().transact(Accounts.owner(), Optional.of(ON_L1.registry()), input, GAS);
-    return receipt.getBlockNumber().longValueExact();
+        Accounts.owner().transact(network.l1(), Optional.of(ON_L1.registry()), input, GAS);
+    return receipt.height();
   }
 
   /** Waits until the registry, as of a final block, shows it; the slot in which it does. */

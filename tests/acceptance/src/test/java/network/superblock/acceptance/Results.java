@@ -4,8 +4,12 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import java.util.List;
 import java.util.function.BiFunction;
+import network.superblock.contracts.node.MinedTransaction;
+import network.superblock.ethereum.Address;
 import network.superblock.ethereum.Bytes;
 import network.superblock.ethereum.ChainId;
+import network.superblock.ethereum.Hash32;
+import network.superblock.ethereum.block.ContractLog;
 import network.superblock.protocol.message.XtRequest;
 import tools.jackson.databind.JsonNode;
 
@@ -16,7 +20,7 @@ public final class Results {
 
   /** {@code receipts} asks a rollup for the receipt of a signed transaction. */
   public static void assertMatchReceipts(
-      JsonNode results, XtRequest xt, BiFunction<ChainId, Bytes, JsonNode> receipts) {
+      JsonNode results, XtRequest xt, BiFunction<ChainId, Bytes, MinedTransaction> receipts) {
     assertThat(results.valueStream().map(Results::chainOf)).containsExactlyElementsOf(xt.chains());
     for (var leg : results) {
       var signed = xt.transactionsOn(chainOf(leg));
@@ -27,21 +31,19 @@ public final class Results {
     }
   }
 
-  private static void assertMatches(JsonNode result, JsonNode receipt) {
-    assertThat(receipt.path("status").asString("")).isEqualTo("0x1");
+  private static void assertMatches(JsonNode result, MinedTransaction receipt) {
+    assertThat(receipt.succeeded()).isTrue();
     assertThat(result.get("status").asString()).isEqualTo("success");
-    assertThat(result.get("hash")).isEqualTo(receipt.get("transactionHash"));
-    assertThat(result.get("gasUsed").asBigInteger())
-        .isEqualTo(RollupView.quantity(receipt.get("gasUsed")));
+    assertThat(result.get("hash").asString()).isEqualTo(receipt.hash().toString());
+    assertThat(result.get("gasUsed").asLong()).isEqualTo(receipt.gasUsed());
     assertThat(result.get("logsCut").asBoolean()).isFalse();
-    assertThat(logsOf(result)).isEqualTo(logsOf(receipt));
+    assertThat(logsOf(result)).isEqualTo(receipt.logs());
   }
 
-  private static List<List<JsonNode>> logsOf(JsonNode receipt) {
-    return receipt
+  private static List<ContractLog> logsOf(JsonNode result) { return result
         .get("logs")
         .valueStream()
-        .map(log -> List.of(log.get("address"), log.get("topics"), log.get("data")))
+        .map(log -> new ContractLog(Address.fromHex(log.get("address").asString()), log.get("topics").valueStream().map(it -> Hash32.fromHex(it.asString())).toList(), Bytes.fromHex(log.get("data").asString())))
         .toList();
   }
 

@@ -58,7 +58,7 @@ class RollBackTest {
 
   private void rollBackTo(long lastValid) {
     var input = SettlementContract.rollBack(number(lastValid));
-    network.l1().transact(Accounts.owner(), Optional.of(ON_L1.settlement()), input, GAS);
+    Accounts.owner().transact(network.l1(), Optional.of(ON_L1.settlement()), input, GAS);
   }
 
   private void settlesAgain(Settled before) {
@@ -73,7 +73,7 @@ class RollBackTest {
         .anyMatch(xt -> xt.asString().equals(before.xt().toString()));
     for (var block : before.blocks()) {
       var chain = new ChainId(block.get("chainId").asLong());
-      var number = BigInteger.valueOf(block.get("number").asLong());
+      var number = block.get("number").asLong();
       assertThat(network.rollup(chain).block(number).get("hash")).isEqualTo(block.get("hash"));
     }
   }

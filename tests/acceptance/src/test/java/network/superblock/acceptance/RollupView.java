@@ -10,7 +10,8 @@ import java.util.TreeSet;
 import network.superblock.contracts.ContractCall;
 import network.superblock.contracts.RollupDeployment;
 import network.superblock.contracts.TokenContract;
-import network.superblock.devnet.chain.ChainClient;
+import network.superblock.contracts.node.MinedTransaction;
+import network.superblock.contracts.node.NodeClient;
 import network.superblock.devnet.chain.DevKey;
 import network.superblock.devnet.setup.Accounts;
 import network.superblock.ethereum.Address;
@@ -30,16 +31,16 @@ final class RollupView {
 
   private final ChainId chain;
   private final Address coordinator;
-  private final JsonRpcClient sequencer;
-  private final JsonRpcClient node;
-  private final ChainClient signer;
+  private final NodeClient sequencer;
+  private final NodeClient node;
+  
 
   RollupView(ChainId chain, URI sequencer, URI node) {
     this.chain = chain;
     this.coordinator = DevKey.named("coordinator " + chain).address();
-    this.sequencer = JsonRpcClient.of(sequencer);
-    this.node = JsonRpcClient.of(node);
-    this.signer = new ChainClient(sequencer, chain.value());
+    this.sequencer = new NodeClient(sequencer);
+    this.node = new NodeClient(node);
+    
   }
 
   ChainId chain() {
@@ -47,7 +48,7 @@ final class RollupView {
   }
 
   /** The sequencer's JSON-RPC. */
-  JsonRpcClient sequencer() {
+  NodeClient sequencer() {
     return sequencer;
   }
 
@@ -56,26 +57,24 @@ final class RollupView {
   }
 
   /** A signed call of a contract, not sent. */
-  Bytes sign(DevKey user, BigInteger nonce, Address contract, Bytes input) {
-    return signer.sign(user, nonce, Optional.of(contract), input, GAS);
+  Bytes sign(DevKey user, long nonce, Address contract, Bytes input) {
+    return user.sign(chain, nonce, Optional.of(contract), input, GAS);
   }
 
   /** The nonce of the user's next transaction, after those that wait or are in the draft. */
-  BigInteger nextNonce(DevKey user) {
-    return signer.nonceOf(user.address());
+  long nextNonce(DevKey user) {
+    return sequencer.nextNonce(user.address());
   }
 
   /** The nonce after those in blocks. */
-  BigInteger minedNonce(DevKey user) {
-    return quantity(sequencer.call("eth_getTransactionCount", user.address().toString(), "latest"));
-  }
+  long minedNonce(DevKey user) { return sequencer.minedNonce(user.address()); }
 
-  BigInteger ether(Address account, BigInteger block) {
-    return quantity(node.call("eth_getBalance", account.toString(), hex(block)));
+  BigInteger ether(Address account, long block) {
+    return node.balance(account, NodeClient.at(block)).amount();
   }
 
   /** Of everyone who can gain or lose any on this chain. */
-  BigInteger allEther(BigInteger block) {
+  BigInteger allEther(long block) {
     var accounts = new TreeSet<>(Accounts.users());
     accounts.add(Accounts.owner().address());
     accounts.add(coordinator);
@@ -89,31 +88,24 @@ final class RollupView {
     return read(CONTRACTS.token(), TokenContract.balanceOf(account));
   }
 
-  BigInteger tokens(Address account, BigInteger block) {
+  BigInteger tokens(Address account, long block) {
     return read(CONTRACTS.token(), TokenContract.balanceOf(account), block);
   }
 
-  <R> R read(Address contract, ContractCall<R> call, BigInteger block) {
-    return read(contract, call, hex(block));
+  <R> R read(Address contract, ContractCall<R> call, long block) {
+    return node.read(contract, call, NodeClient.at(block));
   }
 
   <R> R read(Address contract, ContractCall<R> call) {
-    return read(contract, call, "latest");
+    return node.read(contract, call);
   }
 
-  private <R> R read(Address contract, ContractCall<R> call, String block) {
-    var transaction = Map.of("to", contract.toString(), "input", call.input().toString());
-    return call.read(Bytes.fromHex(node.call("eth_call", transaction, block).asString()));
-  }
+  
 
   /** Asks the sequencer, because anvil's own head may be a trial block. */
-  BigInteger adoptedHeight() {
-    return quantity(sequencer.call("eth_blockNumber"));
-  }
+  long adoptedHeight() { return sequencer.height(); }
 
-  BigInteger height() {
-    return quantity(node.call("eth_blockNumber"));
-  }
+  long height() { return node.height(); }
 
   /** The node's last blocks are gone; nobody must be using it. It can go back by 128. */
   void loseBlocks(int number) {
@@ -121,24 +113,21 @@ final class RollupView {
   }
 
   /** A block with the hashes of its transactions. */
-  JsonNode block(BigInteger number) {
-    return node.call("eth_getBlockByNumber", hex(number), false);
+  JsonNode block(long number) {
+    return node.call("eth_getBlockByNumber", NodeClient.at(number).getValue(), false);
   }
 
   /**
    * The receipt of a transaction that is in a block; empty for any other. This asks the sequencer,
    * because anvil itself also has receipts for a trial block.
    */
-  Optional<JsonNode> receipt(Bytes transaction) {
-    var receipt = sequencer.call("eth_getTransactionReceipt", hashOf(transaction).toString());
-    return Optional.of(receipt).filter(JsonNode::isObject);
-  }
+  Optional<MinedTransaction> receipt(Bytes transaction) { return sequencer.receipt(hashOf(transaction)); }
 
   /** The numbers of the blocks that hold any of the transactions. */
-  SortedSet<BigInteger> blocksOf(List<Bytes> transactions) {
-    var numbers = new TreeSet<BigInteger>();
+  SortedSet<Long> blocksOf(List<Bytes> transactions) {
+    var numbers = new TreeSet<Long>();
     for (var transaction : transactions) {
-      receipt(transaction).ifPresent(receipt -> numbers.add(quantity(receipt.get("blockNumber"))));
+      receipt(transaction).ifPresent(receipt -> numbers.add(receipt.height()));
     }
     return numbers;
   }
@@ -147,7 +136,5 @@ final class RollupView {
     return new BigInteger(hex.asString().substring(2), 16);
   }
 
-  static String hex(BigInteger number) {
-    return "0x" + number.toString(16);
-  }
+  
 }

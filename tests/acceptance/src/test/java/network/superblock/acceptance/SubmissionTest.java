@@ -5,7 +5,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import java.math.BigInteger;
 import java.util.Optional;
-import network.superblock.devnet.chain.ChainClient;
 import network.superblock.devnet.chain.DevKey;
 import network.superblock.devnet.demo.Demo;
 import network.superblock.devnet.rest.RestClient.Answer;
@@ -67,12 +66,12 @@ class SubmissionTest {
   private XtRequest behindANonceGap() {
     var xt = network.demos().newXt();
     for (var rollup : network.bothRollups()) {
-      var nonce = rollup.nextNonce(UNDECIDED).add(BigInteger.ONE);
+      var nonce = rollup.nextNonce(UNDECIDED) + 1;
       var toItself = Optional.of(UNDECIDED.address());
       xt.add(
           rollup.chain(),
           UNDECIDED.signingKey(),
-          ChainClient.unsigned(nonce, toItself, Bytes.EMPTY, 100_000));
+          DevKey.unsigned(nonce, toItself, Bytes.EMPTY, 100_000));
     }
     return xt.sign();
   }

@@ -9,10 +9,10 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 import network.superblock.contracts.ContractCall;
 import network.superblock.contracts.L1Deployment;
+import network.superblock.contracts.node.NodeClient;
 import network.superblock.devnet.Devnet;
 import network.superblock.devnet.DevnetOptions;
 import network.superblock.devnet.DevnetOptions.ListenAddress;
-import network.superblock.devnet.chain.ChainClient;
 import network.superblock.devnet.chain.DevKey;
 import network.superblock.devnet.demo.Demo;
 import network.superblock.devnet.demo.Demos;
@@ -49,7 +49,7 @@ public class TestDevnet implements AutoCloseable {
   private final RestClient slots;
   private final RestClient superblocks;
   private final RestClient blocks;
-  private final ChainClient l1;
+  private final NodeClient l1;
   private final SortedMap<ChainId, GatewayView> gateways = new TreeMap<>();
   private final SortedMap<ChainId, RollupView> rollups = new TreeMap<>();
 
@@ -183,7 +183,7 @@ public class TestDevnet implements AutoCloseable {
         .required();
   }
 
-  public JsonNode storedBlock(ChainId chain, BigInteger number) {
+  public JsonNode storedBlock(ChainId chain, long number) {
     return blocks.get("/api/v1/chains/%s/blocks/%s".formatted(chain, number)).required();
   }
 
@@ -191,13 +191,13 @@ public class TestDevnet implements AutoCloseable {
     return blocks.get("/api/v1/chains/%s/blocks/latest".formatted(chain)).required();
   }
 
-  public ChainClient l1() {
+  public NodeClient l1() {
     return l1;
   }
 
   /** Asks the settlement contract. */
   <R> R settlement(ContractCall<R> call) {
-    return l1.call(ON_L1.settlement(), call);
+    return l1.read(ON_L1.settlement(), call);
   }
 
   @Override

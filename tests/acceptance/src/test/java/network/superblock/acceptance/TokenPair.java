@@ -15,7 +15,7 @@ import java.util.UUID;
 import network.superblock.contracts.OrdersContract;
 import network.superblock.contracts.Permit2;
 import network.superblock.contracts.TokenContract;
-import network.superblock.devnet.chain.ChainClient;
+import network.superblock.contracts.node.NodeClient;
 import network.superblock.devnet.chain.DevKey;
 import network.superblock.devnet.rest.RestClient;
 import network.superblock.devnet.setup.Accounts;
@@ -44,7 +44,7 @@ public final class TokenPair {
 
   private final TestDevnet network;
   private final DevKey owner;
-  private final Map<ChainId, ChainClient> clients = new HashMap<>();
+  private final Map<ChainId, NodeClient> clients = new HashMap<>();
   private final Map<ChainId, Address> addresses = new HashMap<>();
 
   /** The owner gets the supply on A. */
@@ -53,7 +53,7 @@ public final class TokenPair {
     this.owner = owner;
     for (var chain : List.of(A, B)) {
       var url = network.devnet().endpoints().console().resolve("/rpc/" + chain);
-      clients.put(chain, new ChainClient(url, chain.value()));
+      clients.put(chain, new NodeClient(url));
       addresses.put(chain, deploy(chain, creation(chain.equals(A) ? SUPPLY : 0)));
     }
     send(A, TokenContract.setPeer(B, on(B), BigInteger.ZERO));
@@ -61,8 +61,8 @@ public final class TokenPair {
   }
 
   Address deploy(ChainId chain, Bytes creation) {
-    var receipt = client(chain).transact(owner, Optional.empty(), creation, GAS);
-    return Address.fromHex(receipt.getContractAddress());
+    var receipt = owner.transact(client(chain), Optional.empty(), creation, GAS);
+    return receipt.created().orElseThrow();
   }
 
   Address on(ChainId chain) {
@@ -70,7 +70,7 @@ public final class TokenPair {
   }
 
   public long balance(ChainId chain, Address account) {
-    return client(chain).call(on(chain), TokenContract.balanceOf(account)).longValueExact();
+    return client(chain).read(on(chain), TokenContract.balanceOf(account)).longValueExact();
   }
 
   static Bytes transferTo(ChainId chain, Address receiver, long amount) {
@@ -174,12 +174,12 @@ public final class TokenPair {
         "Token", "T", MAILBOX, owner.address(), BigInteger.valueOf(supply));
   }
 
-  private ChainClient client(ChainId chain) {
+  private NodeClient client(ChainId chain) {
     return requireNonNull(clients.get(chain));
   }
 
   private void send(ChainId chain, Bytes input) {
-    var _ = client(chain).transact(owner, Optional.of(on(chain)), input, 200_000);
+    var _ = owner.transact(client(chain), Optional.of(on(chain)), input, 200_000);
   }
 
   private static String sign(DevKey user, String typedData) {

@@ -30,12 +30,12 @@ class WipedSequencerTest {
 
   @Test
   void theClientGetsItsBlocksBackAndTheRollupTakesPartAgain() {
-    Await.within(LIMIT).until(() -> rollup.height().intValue() > MANY);
+    Await.within(LIMIT).until(() -> rollup.height() > MANY);
     network.devnet().stop(SEQUENCER);
     // The block store may lag, and it must have a block that the client will lose.
-    var kept = rollup.height().longValueExact() - MANY;
+    var kept = rollup.height() - MANY;
     Await.within(LIMIT).until(() -> network.lastStoredBlock(A).get("number").asLong() > kept);
-    var head = BigInteger.valueOf(network.lastStoredBlock(A).get("number").asLong());
+    var head = network.lastStoredBlock(A).get("number").asLong();
     var blocks = hashesTo(head);
 
     rollup.loseBlocks(MANY);
@@ -50,9 +50,9 @@ class WipedSequencerTest {
     assertThat(xt.end().get("status").asString()).isEqualTo("FINALIZED");
   }
 
-  private List<String> hashesTo(BigInteger head) {
+  private List<String> hashesTo(long head) {
     var hashes = new ArrayList<String>();
-    for (var n = BigInteger.ZERO; n.compareTo(head) <= 0; n = n.add(BigInteger.ONE)) {
+    for (var n = 0L; n <= head; n++) {
       hashes.add(rollup.block(n).get("hash").asString());
     }
     return hashes;

@@ -4,9 +4,12 @@ import java.net.URI;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import network.superblock.contracts.PublisherKey;
 import network.superblock.contracts.RegisteredRollup;
 import network.superblock.contracts.RegistryContract;
+import network.superblock.contracts.node.MinedTransaction;
+import network.superblock.contracts.node.NodeClient;
 import network.superblock.embedded.ethereum.EthereumNode;
 import network.superblock.embedded.ethereum.NodeOptions;
 import network.superblock.ethereum.Address;
@@ -27,7 +30,7 @@ public final class TestL1 implements AutoCloseable {
   private static final int TO_FINALITY = 2;
 
   private final EthereumNode node = EthereumNode.start(NodeOptions.l2(1));
-  private final JsonRpcClient rpc = JsonRpcClient.of(node.rpc());
+  private final NodeClient rpc = new NodeClient(node.rpc());
   private final Address registry;
 
   private TestL1() {
@@ -60,14 +63,12 @@ public final class TestL1 implements AutoCloseable {
 
   /** Has the owner call a contract, in a block of its own. */
   public void own(Address contract, Bytes input) {
-    var _ = send(Map.of("to", contract.toString(), "data", input.toString()));
+    var _ = send(Optional.of(contract), input);
   }
 
   /** Has the owner create a contract, in a block of its own. */
   public Address deploy(Bytes creation) {
-    var receipt = send(Map.of("data", creation.toString()));
-    return Address.fromHex(receipt.get("contractAddress").asString());
-  }
+    return send(Optional.empty(), creation).created().orElseThrow(); }
 
   public void mine(int blocks) {
     for (var block = 0; block < blocks; block++) {
@@ -80,16 +81,6 @@ public final class TestL1 implements AutoCloseable {
     node.close();
   }
 
-  private JsonNode send(Map<String, String> transaction) {
-    var sent = new HashMap<>(transaction);
-    sent.put("from", OWNER.toString());
-    sent.put("gas", "0x989680");
-    var hash = rpc.call("eth_sendTransaction", sent);
-    mine(1);
-    var receipt = rpc.call("eth_getTransactionReceipt", hash);
-    if (!"0x1".equals(receipt.path("status").asString(""))) {
-      throw new IllegalStateException("" + receipt);
-    }
-    return receipt;
+  private MinedTransaction send(Optional<Address> to, Bytes input) { var hash = rpc.sendAs(OWNER, to, input, 10_000_000); mine(1); return rpc.awaitSuccess(hash);
   }
 }

@@ -7,6 +7,7 @@ import java.util.Optional;
 import network.superblock.contracts.MailboxContract;
 import network.superblock.contracts.RegisteredRollup;
 import network.superblock.contracts.RegistryContract;
+import network.superblock.contracts.node.NodeClient;
 import network.superblock.ethereum.Address;
 import network.superblock.ethereum.ChainId;
 import network.superblock.ethereum.block.BlockRef;
@@ -14,6 +15,7 @@ import network.superblock.ethereum.signature.Signature;
 import network.superblock.ethereum.signature.SigningKey;
 import network.superblock.protocol.RollupKind;
 import network.superblock.protocol.Slot;
+import org.web3j.protocol.core.DefaultBlockParameter;
 
 /**
  * The network owner's half of joining, for one rollup.
@@ -90,7 +92,7 @@ record Admission(
 
   private RegisteredRollup entry(Address owner, NodeClient node, Optional<Long> anchor) {
     if (!node.chain().equals(chain)) {
-      throw new RefusedException(node.option() + " belongs to the chain " + node.chain().value());
+      throw new RefusedException(node.source() + " belongs to the chain " + node.chain().value());
     }
     // A genesis can put any code at any address.
     var mailbox = MailboxContract.address(owner);
@@ -115,8 +117,8 @@ record Admission(
   private BlockRef anchorAt(NodeClient node, Optional<Long> wanted) {
     var tag = kind == RollupKind.OP_STACK ? "finalized" : "latest";
     var last =
-        node.block(tag)
-            .orElseThrow(() -> new RefusedException(node.option() + " has no " + tag + " block"));
+        node.block(DefaultBlockParameter.valueOf(tag))
+            .orElseThrow(() -> new RefusedException(node.source() + " has no " + tag + " block"));
     if (wanted.isEmpty()) {
       return last;
     }
@@ -126,7 +128,7 @@ record Admission(
           "the anchor must lie between 0 and the %s block %d"
               .formatted(tag, last.number().value()));
     }
-    return node.block("0x" + Long.toHexString(anchor))
-        .orElseThrow(() -> new RefusedException(node.option() + " lacks the block " + anchor));
+    return node.block(NodeClient.at(anchor))
+        .orElseThrow(() -> new RefusedException(node.source() + " lacks the block " + anchor));
   }
 }

@@ -6,6 +6,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Optional;
 import java.util.concurrent.Callable;
+import network.superblock.contracts.node.NodeClient;
 import network.superblock.ethereum.Address;
 import network.superblock.ethereum.ChainId;
 import network.superblock.protocol.RollupKind;
@@ -91,7 +92,7 @@ final class AdmitCommand implements Callable<Integer> {
       output.print(facts.put("next", SafeBatch.write(batch, registry, plan.calls())));
       return Exit.NO;
     }
-    plan.calls().forEach(call -> registry.l1().send(key, registry.address(), call.input()));
+    plan.calls().forEach(call -> registry.l1().transact(key, registry.address(), call.input()));
     Files.deleteIfExists(batch);
     var entry = plan.entry();
     facts.put("anchor", entry.anchor().number().value()).put("mailbox", entry.mailbox().toString());

@@ -16,6 +16,7 @@ import network.superblock.cli.replay.LostRecords;
 import network.superblock.cli.service.Doctor;
 import network.superblock.cli.service.Finding;
 import network.superblock.cli.service.NetworkChecks;
+import network.superblock.contracts.node.NodeException;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -190,7 +191,7 @@ final class DoctorCommand implements Callable<Integer> {
           l1.node(),
           Instant.parse(current.path("genesis").asString("")),
           Duration.parse(current.path("slotDuration").asString("")));
-    } catch (RefusedException | UnreachableException | DateTimeParseException e) {
+    } catch (RefusedException | UnreachableException | NodeException | DateTimeParseException e) {
       return Finding.bad(L1Slots.PLACE, "cannot be compared with L1's", e);
     }
   }

@@ -1,5 +1,7 @@
 package network.superblock.cli;
 
+import static org.web3j.protocol.core.DefaultBlockParameterName.LATEST;
+
 import java.io.IOException;
 import java.net.URI;
 import java.nio.file.Files;
@@ -13,6 +15,8 @@ import java.util.concurrent.atomic.AtomicReference;
 import network.superblock.cli.NetworkSettings.Setting;
 import network.superblock.cli.service.Finding;
 import network.superblock.cli.service.ServiceClient;
+import network.superblock.contracts.node.NodeClient;
+import network.superblock.contracts.node.NodeException;
 import network.superblock.ethereum.BlockNumber;
 import network.superblock.ethereum.ChainId;
 import network.superblock.ethereum.signature.SigningKey;
@@ -50,7 +54,7 @@ final class FolderJoin {
   }
 
   int run(Optional<ChainId> only, boolean dryRun, Duration wait) throws IOException {
-    registry.l1().awaitPending(owner.address(), output);
+    Waiting.forPending(registry.l1(), owner.address(), output);
     var chains = only.map(this::named).orElseGet(this::notTakenOut);
     var setups = new ArrayList<RollupSetup>();
     var calls = new ArrayList<Registry.Call>();
@@ -89,7 +93,7 @@ final class FolderJoin {
     for (var setup : setups) {
       output.say("rollup", setup.chain().toString());
       setup.send(output);
-      heads.put(setup.chain(), node(setup.chain()).block("latest").orElseThrow().number());
+      heads.put(setup.chain(), node(setup.chain()).block(LATEST).orElseThrow().number());
     }
     var batch = folder.file("join.safe.json");
     if (!isOwner && !calls.isEmpty()) {
@@ -97,7 +101,7 @@ final class FolderJoin {
     }
     Files.deleteIfExists(batch);
     for (var call : calls) {
-      var hash = registry.l1().send(owner, registry.address(), call.input());
+      var hash = registry.l1().transact(owner, registry.address(), call.input());
       output.say("sent", hash + " to " + call.what());
     }
     return awaitNetwork(heads, wait)
@@ -178,8 +182,8 @@ final class FolderJoin {
             limit,
             () -> {
               try {
-                return node.block("latest").isPresent();
-              } catch (RefusedException | UnreachableException _) {
+                return node.block(LATEST).isPresent();
+              } catch (NodeException _) {
                 return false;
               }
             });

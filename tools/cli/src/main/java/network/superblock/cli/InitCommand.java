@@ -12,6 +12,7 @@ import java.util.stream.Stream;
 import network.superblock.cli.KeysCommand.RoleOption;
 import network.superblock.cli.NetworkSettings.Setting;
 import network.superblock.contracts.PublisherRole;
+import network.superblock.contracts.node.NodeClient;
 import network.superblock.ethereum.Address;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -119,7 +120,7 @@ final class InitCommand implements Callable<Integer> {
           folder.ownerKey() + " must be the key of " + settings.get(Setting.DEPLOYER));
     }
     if (yes) {
-      l1.awaitPending(deployer, output);
+      Waiting.forPending(l1, deployer, output);
     }
     var plan = new L1Setup(folder, settings, l1);
     if (!plan.steps().isEmpty()) {

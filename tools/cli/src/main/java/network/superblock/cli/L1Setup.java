@@ -19,6 +19,7 @@ import network.superblock.contracts.PublisherKey;
 import network.superblock.contracts.PublisherRole;
 import network.superblock.contracts.RegistryContract;
 import network.superblock.contracts.SettlementContract;
+import network.superblock.contracts.node.NodeClient;
 import network.superblock.ethereum.Address;
 import network.superblock.ethereum.Bytes;
 import network.superblock.ethereum.Hash32;
@@ -67,10 +68,7 @@ final class L1Setup {
     this.settings = settings;
     this.l1 = l1;
     key = KeyFiles.read(folder.ownerKey());
-    var latest = l1.call("eth_getBlockByNumber", "latest", false);
-    head = Long.decode(latest.required("number").asString());
-    headTime = Instant.ofEpochSecond(Long.decode(latest.required("timestamp").asString()));
-    block = DefaultBlockParameter.valueOf(BigInteger.valueOf(head));
+    head = l1.height(); headTime = l1.timestampOf(head); block = NodeClient.at(head);
     firstNonce = l1.nonce(key.address(), block);
 
     var firstOwner = settings.find(Setting.OWNER).map(Address::fromHex).orElse(key.address());
@@ -124,9 +122,9 @@ final class L1Setup {
     var gas = steps.stream().mapToLong(Step::gas).sum() + admissions * ADMISSION_GAS;
     var largest = steps.stream().mapToLong(Step::gas).max().orElse(0);
     // Each transaction offers twice its gas at twice the price, and gets the rest back.
-    var fees = new Wei(l1.gasPrice()).times(2 * (gas + largest));
+    var fees = l1.gasPrice().times(2 * (gas + largest));
     var needed = steps.stream().map(Step::value).reduce(fees, Wei::plus);
-    var balance = l1.balance(key.address(), block);
+    var balance = l1.balance(key.address(), block).amount();
     if (balance.compareTo(needed.amount()) >= 0) {
       return Optional.empty();
     }
@@ -150,7 +148,7 @@ final class L1Setup {
     settings.save();
     var nonce = firstNonce;
     for (var step : steps) {
-      var hash = l1.send(key, nonce++, step.to(), step.value(), step.input());
+      var hash = l1.transact(key, nonce++, step.to(), step.value(), step.input());
       output.say("sent", hash + " to " + step.what());
     }
   }
@@ -202,7 +200,7 @@ final class L1Setup {
   /** A publisher that has sent a transaction has had its first funds. */
   private void planFunds(Address publisher) {
     var funds = new BigDecimal(settings.get(Setting.PUBLISHER_FUNDS)).movePointRight(18);
-    var lacks = funds.toBigInteger().subtract(l1.balance(publisher, block));
+    var lacks = funds.toBigInteger().subtract(l1.balance(publisher, block).amount());
     if (lacks.signum() > 0 && l1.nonce(publisher, block) == 0) {
       var what = "give the L1 publisher %s %s".formatted(publisher, ether(lacks));
       steps.add(new Step(what, Optional.of(publisher), new Wei(lacks), Bytes.EMPTY, TRANSFER_GAS));

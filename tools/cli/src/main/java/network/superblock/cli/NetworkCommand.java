@@ -173,7 +173,7 @@ final class NetworkCommand {
     var contract = L1Option.address(registry);
     var key = KeyFiles.read(keyFile);
     if (l1.node().read(contract, RegistryContract.xtsHalted()) == lift) {
-      l1.node().send(key, contract, RegistryContract.haltXts(!lift));
+      l1.node().transact(key, contract, RegistryContract.haltXts(!lift));
     }
     if (output.isJson()) {
       output.print(JsonMapper.shared().createObjectNode().put("halted", !lift));

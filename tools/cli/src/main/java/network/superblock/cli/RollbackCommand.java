@@ -74,7 +74,7 @@ final class RollbackCommand implements Callable<Integer> {
     facts.put("from", authority.toString()).put("to", contract.toString());
     facts.put("data", data.toString()).put("gas", gas);
     if (key != null && !dryRun) {
-      facts.put("transaction", l1.node().send(key, contract, data));
+      facts.put("transaction", l1.node().transact(key, contract, data).toString());
     }
     output.print(facts);
   }
@@ -82,7 +82,5 @@ final class RollbackCommand implements Callable<Integer> {
   private boolean isInWindow(Address contract, long superblock) {
     var call = SettlementContract.rollBackDeadline(new SuperblockNumber(superblock));
     var deadline = l1.node().read(contract, call);
-    var latest = l1.node().call("eth_getBlockByNumber", "latest", false);
-    return Long.decode(latest.required("timestamp").asString()) <= deadline.getEpochSecond();
-  }
+    var node = l1.node(); return !node.timestampOf(node.height()).isAfter(deadline); }
 }

@@ -7,6 +7,8 @@ import java.util.Map;
 import java.util.Optional;
 import network.superblock.cli.service.Finding;
 import network.superblock.contracts.Create2Deployer;
+import network.superblock.contracts.node.NodeClient;
+import network.superblock.contracts.node.NodeException;
 import network.superblock.ethereum.ChainId;
 import network.superblock.ethereum.transaction.Deposit;
 import network.superblock.protocol.RollupKind;
@@ -140,7 +142,7 @@ final class RollupChecks {
   private static boolean hasConductor(NodeClient opNode) {
     try {
       return opNode.call("admin_conductorEnabled").asBoolean(false);
-    } catch (RefusedException _) {
+    } catch (NodeException.Refused _) {
       return false;
     }
   }
@@ -150,7 +152,7 @@ final class RollupChecks {
     try {
       var _ = client.call(method, parameters);
       return Finding.good("client", "answers " + method);
-    } catch (RefusedException _) {
+    } catch (NodeException.Refused _) {
       return Finding.bad("client", "refuses " + method, remedy);
     }
   }

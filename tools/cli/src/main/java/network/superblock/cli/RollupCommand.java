@@ -7,6 +7,7 @@ import java.util.List;
 import java.util.Optional;
 import network.superblock.contracts.MailboxContract;
 import network.superblock.contracts.RegistryContract;
+import network.superblock.contracts.node.NodeClient;
 import network.superblock.ethereum.Address;
 import network.superblock.ethereum.ChainId;
 import picocli.CommandLine.Command;
@@ -66,7 +67,7 @@ final class RollupCommand {
             "only the admin %s or the owner %s takes this rollup out"
                 .formatted(entry.admin(), owner));
       }
-      var sent = l1.send(key, registry.address(), RegistryContract.deactivate(chain));
+      var sent = l1.transact(key, registry.address(), RegistryContract.deactivate(chain));
       output.note("Deactivated the rollup in the L1 transaction " + sent);
     }
     var left =
@@ -123,7 +124,7 @@ final class RollupCommand {
       if (!admin.equals(key.address())) {
         throw new RefusedException("only the admin " + admin + " resets this mailbox");
       }
-      facts.put("transaction", node.send(key, mailbox, MailboxContract.resetRoots(partner)));
+      facts.put("transaction", node.transact(key, mailbox, MailboxContract.resetRoots(partner)).toString());
     }
     var next =
         lists(pair.path("resetBy"), partner)

@@ -9,6 +9,7 @@ import network.superblock.contracts.MailboxContract;
 import network.superblock.contracts.RegisteredRollup;
 import network.superblock.contracts.RegistryContract;
 import network.superblock.contracts.SharedContract;
+import network.superblock.contracts.node.NodeClient;
 import network.superblock.ethereum.Address;
 import network.superblock.ethereum.Bytes;
 import network.superblock.ethereum.ChainId;
@@ -113,7 +114,7 @@ final class RollupSetup {
 
   void send(Output output) {
     for (var step : steps) {
-      output.say("sent", step.at().send(key, step.to(), step.input()) + " to " + step.what());
+      output.say("sent", step.at().transact(key, step.to(), step.input()) + " to " + step.what());
     }
   }
 
@@ -131,7 +132,7 @@ final class RollupSetup {
     findings.add(
         Finding.of(
             client
-                .block("0x" + Long.toHexString(anchor.number().value()))
+                .block(NodeClient.at(anchor.number().value()))
                 .filter(anchor::equals)
                 .isPresent(),
             "registry",

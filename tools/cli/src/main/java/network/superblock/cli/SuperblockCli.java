@@ -4,6 +4,7 @@ import java.io.IOException;
 import java.net.URI;
 import java.nio.file.AccessDeniedException;
 import java.nio.file.NoSuchFileException;
+import network.superblock.contracts.node.NodeException;
 import network.superblock.ethereum.Address;
 import network.superblock.ethereum.Bytes;
 import network.superblock.ethereum.ChainId;
@@ -75,8 +76,8 @@ public final class SuperblockCli {
         .setExecutionExceptionHandler((e, line, _) -> {
           line.getErr().println("superblock: " + words(e));
           return switch (e) {
-            case UnreachableException _, KafkaException _ -> Exit.UNREACHABLE;
-            case RefusedException _, IOException _ -> Exit.NO;
+            case UnreachableException _, NodeException.Unreachable _, KafkaException _ -> Exit.UNREACHABLE;
+            case RefusedException _, NodeException.Refused _, IOException _ -> Exit.NO;
             default -> throw e;
           };
         });

@@ -9,6 +9,8 @@ import java.util.function.Consumer;
 import network.superblock.cli.clock.ThisMachine;
 import network.superblock.cli.service.Finding;
 import network.superblock.cli.service.ServiceClient;
+import network.superblock.contracts.node.NodeClient;
+import network.superblock.contracts.node.NodeException;
 import network.superblock.ethereum.jsonrpc.JsonRpcException;
 import network.superblock.ethereum.jsonrpc.MalformedResponseException;
 import network.superblock.ethereum.signature.SigningKey;
@@ -95,11 +97,7 @@ final class TestXt {
 
   private boolean hasEther(long chain) {
     try {
-      return JsonRpcClient.of(queue.at().resolve("/rpc/" + chain), TIMEOUT)
-          .call("eth_getBalance", key.address().toString(), "latest")
-          .asString("")
-          .matches("0x0*[1-9a-fA-F]\\p{XDigit}*");
-    } catch (JsonRpcException | MalformedResponseException | UncheckedIOException _) {
+      var node = new NodeClient(JsonRpcClient.of(queue.at().resolve("/rpc/" + chain), TIMEOUT)); return !node.balance(key.address()).equals(Wei.ZERO); } catch (NodeException _) {
       progress.accept("Rollup %d does not answer at /rpc/%d: left out".formatted(chain, chain));
       return false;
     }

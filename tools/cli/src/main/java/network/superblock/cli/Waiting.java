@@ -7,6 +7,8 @@ import java.util.Optional;
 import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
 import network.superblock.cli.clock.ThisMachine;
+import network.superblock.contracts.node.NodeClient;
+import network.superblock.ethereum.Address;
 import picocli.CommandLine.ITypeConverter;
 import picocli.CommandLine.TypeConversionException;
 
@@ -28,18 +30,23 @@ final class Waiting {
   }
 
   static boolean until(Duration limit, BooleanSupplier condition) {
-    return forValue(limit, () -> Optional.of(condition.getAsBoolean()).filter(it -> it))
-        .isPresent();
+    var end = ThisMachine.now().plus(limit);
+var config = RetryConfig.<Boolean>custom().maxAttempts(Integer.MAX_VALUE).waitDuration(Duration.ofSeconds(1)).retryOnResult(holds -> !holds && ThisMachine.now().isBefore(end)).retryOnException(_ -> false);
+return Retry.of("waiting", config.build()).executeSupplier(condition::getAsBoolean); }
+
+  /** Waits for what an interrupted run has sent, so that the next plan knows its effect. */
+  static void forPending(NodeClient node, Address account, Output output) {
+    if (!node.hasPending(account)) {
+      return;
+    }
+    output.say("waiting", "for a pending transaction of %s on %s".formatted(account, node.name()));
+    if (!until(Duration.ofMinutes(5), () -> !node.hasPending(account))) {
+      throw new RefusedException(
+          "the transaction of %s with the nonce %d is still pending. Wait for lower fees, or cancel"
+                  .formatted(account, node.minedNonce(account))
+              + " it with a wallet. Then run this again");
+    }
   }
 
-  static <T> Optional<T> forValue(Duration limit, Supplier<Optional<T>> question) {
-    var end = ThisMachine.now().plus(limit);
-    var config =
-        RetryConfig.<Optional<T>>custom()
-            .maxAttempts(Integer.MAX_VALUE)
-            .waitDuration(Duration.ofSeconds(1))
-            .retryOnResult(answer -> answer.isEmpty() && ThisMachine.now().isBefore(end))
-            .retryOnException(_ -> false);
-    return Retry.of("waiting", config.build()).executeSupplier(question);
-  }
+  
 }

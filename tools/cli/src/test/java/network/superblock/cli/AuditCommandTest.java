@@ -2,6 +2,7 @@ package network.superblock.cli;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
+import static org.web3j.protocol.core.DefaultBlockParameterName.LATEST;
 
 import java.io.IOException;
 import java.io.PrintWriter;
@@ -12,6 +13,7 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.concurrent.atomic.AtomicBoolean;
@@ -22,6 +24,7 @@ import network.superblock.contracts.MailboxContract;
 import network.superblock.contracts.RegisteredRollup;
 import network.superblock.contracts.RegistryContract;
 import network.superblock.contracts.SettlementContract;
+import network.superblock.contracts.node.NodeClient;
 import network.superblock.embedded.ethereum.EthereumNode;
 import network.superblock.embedded.ethereum.NodeOptions;
 import network.superblock.ethereum.Address;
@@ -78,22 +81,14 @@ class AuditCommandTest {
     Chain(ChainId id) {
       this.id = id;
       node = EthereumNode.start(NodeOptions.l2(id.value()));
-      rpc = new NodeClient("node", "", node.rpc());
+      rpc = new NodeClient(node.rpc());
       var _ = rpc.call("anvil_setBalance", OWNER.toString(), "0xde0b6b3a76400000");
       var _ = rpc.call("anvil_impersonateAccount", OWNER.toString());
     }
 
     /** Mines a block with one call, or with a creation if {@code to} is zero. */
     void send(Address to, Bytes data) {
-      var call = new HashMap<>(Map.of("from", OWNER.toString(), "data", data.toString()));
-      call.put("gas", "0x989680");
-      if (!to.equals(Address.ZERO)) {
-        call.put("to", to.toString());
-      }
-      var hash = rpc.call("eth_sendTransaction", call);
-      mine(1);
-      assertThat(rpc.call("eth_getTransactionReceipt", hash).path("status").asString())
-          .isEqualTo("0x1");
+      var recipient = Optional.of(to).filter(_ -> !to.equals(Address.ZERO)); var hash = rpc.sendAs(OWNER, recipient, data, 10_000_000); mine(1); rpc.awaitSuccess(hash);
     }
 
     void mine(int blocks) {
@@ -101,7 +96,7 @@ class AuditCommandTest {
     }
 
     BlockRef head() {
-      return rpc.block("latest").orElseThrow();
+      return rpc.block(LATEST).orElseThrow();
     }
 
     ChainId partner() {

@@ -10,6 +10,7 @@ import network.superblock.contracts.MailboxContract;
 import network.superblock.contracts.RegisteredRollup;
 import network.superblock.contracts.RegistryContract;
 import network.superblock.contracts.SharedContract;
+import network.superblock.contracts.node.NodeClient;
 import network.superblock.embedded.ethereum.EthereumNode;
 import network.superblock.ethereum.ChainId;
 import org.junit.jupiter.api.AutoClose;
@@ -25,7 +26,7 @@ class FolderJoinTest {
 
   @TempDir private Path directory;
   @AutoClose private final EthereumNode l2Node = NewNetwork.anvil(CHAIN.value());
-  private final NodeClient l2 = new NodeClient("L2", "", l2Node.rpc());
+  private final NodeClient l2 = new NodeClient(l2Node.rpc());
   @AutoClose private NewNetwork network;
 
   @BeforeEach
@@ -47,15 +48,15 @@ class FolderJoinTest {
     assertThat(join("").out()).contains("waiting until L1 has finalized", "the wait has ended");
 
     assertHasJoined();
-    var sent = network.l1.nonce(network.address("owner.key"), LATEST);
+    var sent = network.l1.minedNonce(network.address("owner.key"));
     theNetworkHasBlock(1);
     assertThat(join("").out()).contains("waiting until the network has verified");
     theNetworkHasBlock(100);
     assertThat(join("").code()).isZero();
-    assertThat(network.l1.nonce(network.address("owner.key"), LATEST)).isEqualTo(sent);
+    assertThat(network.l1.minedNonce(network.address("owner.key"))).isEqualTo(sent);
 
     var owner = KeyFiles.read(directory.resolve("owner.key"));
-    network.l1.send(owner, network.registry().address(), RegistryContract.deactivate(CHAIN));
+    network.l1.transact(owner, network.registry().address(), RegistryContract.deactivate(CHAIN));
     assertThat(join("").out()).contains("was taken out");
     assertThat(network.registry().active(CHAIN)).isEmpty();
     assertThat(join(" --chain 901").code()).isZero();
@@ -97,7 +98,7 @@ class FolderJoinTest {
     var registry = network.registry();
     assertThat(network.read("values.yaml")).contains(mailbox.toString());
     assertThat(registry.active(CHAIN).orElseThrow())
-        .returns(l2.block("0x0").orElseThrow(), RegisteredRollup::anchor)
+        .returns(l2.genesis(), RegisteredRollup::anchor)
         .returns(mailbox, RegisteredRollup::mailbox)
         .returns(network.address("secret/sequencer-901.key"), RegisteredRollup::sequencer)
         .returns("http://superblock-sequencer-901:8080", RegisteredRollup::endpoint);

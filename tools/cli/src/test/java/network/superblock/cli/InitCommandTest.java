@@ -23,6 +23,7 @@ import network.superblock.contracts.PublisherKey;
 import network.superblock.contracts.PublisherRole;
 import network.superblock.contracts.RegistryContract;
 import network.superblock.contracts.SettlementContract;
+import network.superblock.contracts.node.NodeClient;
 import network.superblock.ethereum.Bytes;
 import network.superblock.testkit.SharedKafka;
 import org.junit.jupiter.api.AutoClose;
@@ -61,7 +62,7 @@ class InitCommandTest {
     var wei = new BigDecimal(asked.group(1)).movePointRight(18).toBigInteger();
     var _ = l1.call("anvil_setBalance", owner.toString(), "0x" + wei.toString(16));
     assertThat(network.init("").out()).contains("will deploy").doesNotContain("funds send");
-    assertThat(l1.nonce(owner, LATEST)).isZero();
+    assertThat(l1.minedNonce(owner)).isZero();
 
     var done = network.init("--yes");
 
@@ -106,7 +107,7 @@ class InitCommandTest {
     for (var run = 1; run <= TRANSACTIONS; run++) {
       assertThat(network.init("--yes").err()).contains("the answer is lost");
       var sent = run;
-      await().until(() -> l1.nonce(owner, LATEST) == sent);
+      await().until(() -> l1.minedNonce(owner) == sent);
     }
 
     network.complete();
@@ -144,7 +145,7 @@ class InitCommandTest {
     var _ = l1.call("anvil_dropAllTransactions");
     var _ = l1.call("evm_setAutomine", true);
     var key = KeyFiles.read(network.root.resolve("owner.key"));
-    l1.send(key, key.address(), Bytes.EMPTY);
+    l1.transact(key, key.address(), Bytes.EMPTY);
 
     network.complete();
 
@@ -160,13 +161,13 @@ class InitCommandTest {
     var key = KeyFiles.read(network.root.resolve("owner.key"));
     var leaked =
         new PublisherKey(PublisherRole.SLOT_SERVICE, network.address("secret/slot-service.key"));
-    l1.send(key, network.registry().address(), RegistryContract.removePublisherKey(leaked));
+    l1.transact(key, network.registry().address(), RegistryContract.removePublisherKey(leaked));
     var _ = l1.call("anvil_setBalance", network.address("secret/publisher.key").toString(), "0x0");
     Files.writeString(network.root.resolve("secret/slot-service.key.old"), "old");
 
     assertThat(network.init("--rollup 902 --yes").code()).isZero();
 
-    assertThat(l1.nonce(key.address(), LATEST)).isEqualTo(TRANSACTIONS + 1);
+    assertThat(l1.minedNonce(key.address())).isEqualTo(TRANSACTIONS + 1);
     assertThat(secret())
         .containsAllEntriesOf(before)
         .containsEntry("l1-url", "http://a:8546,https://b/token")
@@ -187,7 +188,7 @@ class InitCommandTest {
 
       var _ = slow.l1.call("anvil_mine", 2);
       assertThat(slow.init("--wait 0s").code()).isZero();
-      assertThat(slow.l1.nonce(slow.address("owner.key"), LATEST)).isEqualTo(TRANSACTIONS);
+      assertThat(slow.l1.minedNonce(slow.address("owner.key"))).isEqualTo(TRANSACTIONS);
     }
   }
 
@@ -213,7 +214,7 @@ class InitCommandTest {
     try (var other = NewNetwork.anvil(5)) {
       assertThat(network.init("--yes --l1 " + other.rpc()).err()).contains("is on the chain 1");
       network.complete();
-      var _ = new NodeClient("L1", "", other.rpc()).call("anvil_setChainId", 1);
+      var _ = new NodeClient(other.rpc()).call("anvil_setChainId", 1);
       assertThat(network.init("--yes --l1 " + other.rpc()).err()).contains("L1 has no contract");
     }
   }
@@ -281,8 +282,8 @@ class InitCommandTest {
     var publisher = network.address("secret/publisher.key");
     var settings = network.settings();
     var settlement = settings.address(Setting.SETTLEMENT);
-    assertThat(l1.nonce(network.address("owner.key"), LATEST)).isEqualTo(transactions);
-    assertThat(l1.balance(publisher, LATEST)).isEqualTo(HALF_AN_ETHER);
+    assertThat(l1.minedNonce(network.address("owner.key"))).isEqualTo(transactions);
+    assertThat(l1.balance(publisher, LATEST).amount()).isEqualTo(HALF_AN_ETHER);
     assertThat(l1.read(settlement, SettlementContract.publisher())).isEqualTo(publisher);
     assertThat(l1.read(settlement, SettlementContract.head()).hash())
         .hasToString(settings.get(Setting.GENESIS_HASH));

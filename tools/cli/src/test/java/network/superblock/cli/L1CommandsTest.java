@@ -17,6 +17,7 @@ import network.superblock.contracts.PublisherRole;
 import network.superblock.contracts.RegisteredRollup;
 import network.superblock.contracts.RegistryContract;
 import network.superblock.contracts.SettlementContract;
+import network.superblock.contracts.node.NodeClient;
 import network.superblock.embedded.ethereum.EthereumNode;
 import network.superblock.embedded.ethereum.Mining;
 import network.superblock.embedded.ethereum.NodeOptions;
@@ -156,25 +157,9 @@ class L1CommandsTest {
 
   /** Returns the address of the contract that it creates, if any. */
   private static String send(EthereumNode l1, String to, Bytes data) {
-    var rpc = JsonRpcClient.of(l1.rpc());
-    // Anvil holds the account's key, and signs for it.
-    var from = SigningKey.fromHex(KEY).address().toString();
-    var call =
-        new Transaction(
-            from,
-            null,
-            null,
-            BigInteger.TEN.pow(7),
-            to.isEmpty() ? null : to,
-            null,
-            data.toString());
-    var hash = rpc.call(web3 -> web3.ethSendTransaction(call)).getTransactionHash();
-    return await()
-        .atMost(Duration.ofMinutes(1))
-        .until(
-            () -> rpc.call(web3 -> web3.ethGetTransactionReceipt(hash)).getTransactionReceipt(),
-            Optional::isPresent)
-        .orElseThrow()
-        .getContractAddress();
+    var node = new NodeClient(l1.rpc());
+// Anvil holds the account's key, and signs for it.
+var from = SigningKey.fromHex(KEY).address(); var recipient = Optional.of(to).filter(_ -> !to.isEmpty()).map(Address::fromHex);
+var mined = node.awaitSuccess(node.sendAs(from, recipient, data, 10_000_000)); return mined.created().map(Address::toString).orElse("");
   }
 }

@@ -7,11 +7,14 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Map;
+import java.util.Optional;
 import network.superblock.cli.NetworkSettings.Setting;
+import network.superblock.contracts.node.NodeClient;
 import network.superblock.embedded.ethereum.EthereumNode;
 import network.superblock.embedded.ethereum.Mining;
 import network.superblock.embedded.ethereum.NodeOptions;
 import network.superblock.ethereum.Address;
+import network.superblock.ethereum.Bytes;
 import tools.jackson.databind.json.JsonMapper;
 
 /** Runs 'network init' in a folder, with an anvil as L1 behind a proxy. */
@@ -32,7 +35,7 @@ final class NewNetwork implements AutoCloseable {
   NewNetwork(Path root, int blocksInAnEpoch) throws IOException {
     this.root = root;
     this.node = EthereumNode.start(options(1).withEpochOf(blocksInAnEpoch));
-    this.l1 = new NodeClient("L1", "", node.rpc());
+    this.l1 = new NodeClient(node.rpc());
     proxy.nodes.put("/l1-token", node.rpc());
   }
 
@@ -95,9 +98,7 @@ final class NewNetwork implements AutoCloseable {
     fund(l1, Address.fromHex(safe));
     var _ = l1.call("anvil_impersonateAccount", safe);
     for (var each : batch.required("transactions")) {
-      var call = Map.of("from", safe, "to", each.required("to"), "data", each.required("data"));
-      var hash = l1.call("eth_sendTransaction", call);
-      await().until(() -> l1.call("eth_getTransactionReceipt", hash).isObject());
+      var to = Optional.of(Address.fromHex(each.required("to").asString())); var data = Bytes.fromHex(each.required("data").asString()); l1.awaitSuccess(l1.sendAs(Address.fromHex(safe), to, data, 1_000_000));
     }
   }
 

@@ -20,6 +20,7 @@ import network.superblock.contracts.Permit2;
 import network.superblock.contracts.RegisteredRollup;
 import network.superblock.contracts.RegistryContract;
 import network.superblock.contracts.SharedContract;
+import network.superblock.contracts.node.NodeClient;
 import network.superblock.embedded.ethereum.EthereumNode;
 import network.superblock.embedded.ethereum.Mining;
 import network.superblock.embedded.ethereum.NodeOptions;
@@ -49,8 +50,8 @@ class RollupCommandsTest {
   @TempDir private Path directory;
   @AutoClose private final EthereumNode l1Node = anvil(1);
   @AutoClose private final EthereumNode l2Node = anvil(CHAIN.value());
-  private final NodeClient l1 = new NodeClient("L1", "", l1Node.rpc());
-  private final NodeClient l2 = new NodeClient("L2", "", l2Node.rpc());
+  private final NodeClient l1 = new NodeClient(l1Node.rpc());
+  private final NodeClient l2 = new NodeClient(l2Node.rpc());
 
   /** These are the answers by path, or by method for JSON-RPC. */
   private final Map<String, String> canned = new ConcurrentHashMap<>();
@@ -134,7 +135,7 @@ class RollupCommandsTest {
     var next = Address.fromHex("c1".repeat(20));
     fund(l2, next);
     var keys = KEYS.replace(COORDINATOR.toString(), next.toString());
-    assertThat(run("join --node " + l2.url() + keys + onL1(), ADMIN).code()).isZero();
+    assertThat(run("join --node " + l2Node.rpc() + keys + onL1(), ADMIN).code()).isZero();
     assertThat(l2.read(MAILBOX, MailboxContract.coordinator())).isEqualTo(next);
     assertThat(l1.read(registry, RegistryContract.rollups()).getFirst().coordinator())
         .isEqualTo(next);
@@ -195,7 +196,7 @@ class RollupCommandsTest {
   }
 
   private void resumes() throws IOException {
-    var resume = "resume --partner 8 --node " + l2.url() + " --url " + url();
+    var resume = "resume --partner 8 --node " + l2Node.rpc() + " --url " + url();
     theNetworkSees(true);
     canned.put("/api/v1/rollups/suspended-pairs", "[{'chainIds':[7,9],'resetBy':[]}]");
     assertThat(run(resume, ADMIN).err()).contains("is not suspended");
@@ -224,12 +225,12 @@ class RollupCommandsTest {
   }
 
   private Terminal.Said join(SigningKey key, String more) throws IOException {
-    return run("join --node " + l2.url() + KEYS + onL1() + more, key);
+    return run("join --node " + l2Node.rpc() + KEYS + onL1() + more, key);
   }
 
   private Terminal.Said admit(String kind, SigningKey key) throws IOException {
     var rollup =
-        " --chain 7 --endpoint http://a --admin " + ADMIN.address() + " --node " + l2.url();
+        " --chain 7 --endpoint http://a --admin " + ADMIN.address() + " --node " + l2Node.rpc();
     return run("admit --json --kind " + kind + rollup + KEYS + onL1(), key);
   }
 
@@ -245,7 +246,7 @@ class RollupCommandsTest {
   }
 
   private String onL1() {
-    return " --registry " + registry + " --l1 " + l1.url();
+    return " --registry " + registry + " --l1 " + l1Node.rpc();
   }
 
   private String url() {

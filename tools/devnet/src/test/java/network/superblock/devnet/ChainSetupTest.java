@@ -14,7 +14,7 @@ import network.superblock.contracts.Multicall3;
 import network.superblock.contracts.Permit2;
 import network.superblock.contracts.RegisteredRollup;
 import network.superblock.contracts.RegistryContract;
-import network.superblock.devnet.chain.ChainClient;
+import network.superblock.contracts.node.NodeClient;
 import network.superblock.devnet.setup.Accounts;
 import network.superblock.devnet.setup.ChainSetup;
 import network.superblock.devnet.setup.Rollup;
@@ -46,12 +46,12 @@ class ChainSetupTest {
     var roots = new ArrayList<String>();
     for (var start = 0; start < 2; start++) {
       try (var node = EthereumNode.start(options)) {
-        var l2 = new ChainClient(node.rpc(), rollup.chain().value());
+        var l2 = new NodeClient(node.rpc());
         ChainSetup.prepareRollup(l2, rollup, directory.resolve("state.json"));
         for (var block = 0; block < 2; block++) {
-          l2.control("evm_mine");
+          l2.call("evm_mine");
           roots.add(
-              l2.control("eth_getBlockByNumber", "latest", false).required("stateRoot").asString());
+              l2.call("eth_getBlockByNumber", "latest", false).required("stateRoot").asString());
         }
       }
     }
@@ -63,11 +63,11 @@ class ChainSetupTest {
     var rollup = Rollup.number(0);
     try (var l1Node = EthereumNode.start(NodeOptions.l1(1337, Duration.ofSeconds(1)));
         var l2Node = EthereumNode.start(NodeOptions.l2(rollup.chain().value()))) {
-      var l1 = new ChainClient(l1Node.rpc(), 1337);
-      var l2 = new ChainClient(l2Node.rpc(), rollup.chain().value());
+      var l1 = new NodeClient(l1Node.rpc());
+      var l2 = new NodeClient(l2Node.rpc());
       var onRollup = ChainSetup.prepareRollup(l2, rollup);
-      assertThat(l2.blockNumber()).isZero();
-      assertThat(l2.call(onRollup.mailbox(), MailboxContract.coordinator()))
+      assertThat(l2.height()).isZero();
+      assertThat(l2.read(onRollup.mailbox(), MailboxContract.coordinator()))
           .isEqualTo(rollup.coordinator().address());
       assertThat(l2.codeAt(Multicall3.ADDRESS)).isEqualTo(Multicall3.code());
       assertThat(l2.codeAt(Create2Deployer.ADDRESS)).isEqualTo(Create2Deployer.CODE);
@@ -79,16 +79,16 @@ class ChainSetupTest {
               rollup, RollupKind.OWN_CLOCK, l2.genesis(), URI.create("http://first.invalid"));
       ChainSetup.register(l1, List.of(entry), Set.of());
       ChainSetup.prepareL1(l1, GENESIS, new NetworkId("test"));
-      var sent = l1.nonceOf(Accounts.owner().address());
+      var sent = l1.nextNonce(Accounts.owner().address());
       ChainSetup.register(l1, List.of(entry), Set.of());
-      assertThat(l1.nonceOf(Accounts.owner().address())).as("nothing to tell").isEqualTo(sent);
-      assertThat(l1.call(onL1.registry(), RegistryContract.rollups()))
+      assertThat(l1.nextNonce(Accounts.owner().address())).as("nothing to tell").isEqualTo(sent);
+      assertThat(l1.read(onL1.registry(), RegistryContract.rollups()))
           .singleElement()
           .satisfies(known -> assertThat(known.chain()).isEqualTo(rollup.chain()))
           .extracting(RegisteredRollup::endpoint)
           .isEqualTo(entry.endpoint());
 
-      assertThat(l1.call(onL1.registry(), RegistryContract.verificationWaived(rollup.chain())))
+      assertThat(l1.read(onL1.registry(), RegistryContract.verificationWaived(rollup.chain())))
           .isTrue();
 
       var moved = URI.create("http://second.invalid");
@@ -96,7 +96,7 @@ class ChainSetupTest {
           l1,
           List.of(ChainSetup.registration(rollup, RollupKind.OWN_CLOCK, entry.anchor(), moved)),
           Set.of());
-      assertThat(l1.call(onL1.registry(), RegistryContract.rollups()))
+      assertThat(l1.read(onL1.registry(), RegistryContract.rollups()))
           .singleElement()
           .extracting(RegisteredRollup::endpoint)
           .isEqualTo(moved.toString());

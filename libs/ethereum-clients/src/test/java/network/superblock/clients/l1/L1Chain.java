@@ -3,8 +3,11 @@ package network.superblock.clients.l1;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import network.superblock.clients.jsonrpc.TestNodes;
 import network.superblock.contracts.RegistryContract;
+import network.superblock.contracts.node.MinedTransaction;
+import network.superblock.contracts.node.NodeClient;
 import network.superblock.embedded.ethereum.EthereumNode;
 import network.superblock.ethereum.Address;
 import network.superblock.ethereum.Bytes;
@@ -16,18 +19,14 @@ public final class L1Chain {
 
   public static final Address OWNER = Address.fromHex("0x" + "ac".repeat(20));
 
-  private final JsonRpcClient rpc;
+  private final NodeClient rpc;
   private final Address registry;
 
   public L1Chain(EthereumNode node) {
-    this.rpc = TestNodes.client(node.rpc());
+    this.rpc = new NodeClient(node.rpc());
     rpc.call("anvil_setBalance", OWNER.toString(), "0xde0b6b3a7640000");
     rpc.call("anvil_impersonateAccount", OWNER.toString());
-    this.registry =
-        Address.fromHex(
-            receipt(Map.of("data", RegistryContract.creation(OWNER).toString()))
-                .get("contractAddress")
-                .asString());
+    this.registry = send(Optional.empty(), RegistryContract.creation(OWNER)).created().orElseThrow();
   }
 
   public Address registry() {
@@ -36,7 +35,7 @@ public final class L1Chain {
 
   /** Sends the owner's transaction and mines it. */
   public void own(Bytes input) {
-    receipt(Map.of("to", registry.toString(), "data", input.toString()));
+    send(Optional.of(registry), input);
   }
 
   public void mine(int blocks) {
@@ -50,16 +49,6 @@ public final class L1Chain {
     rpc.call("anvil_reorg", depth, List.of());
   }
 
-  private JsonNode receipt(Map<String, String> transaction) {
-    var sent = new HashMap<>(transaction);
-    sent.put("from", OWNER.toString());
-    sent.put("gas", "0x989680");
-    var hash = rpc.callOnce("eth_sendTransaction", sent).asString();
-    mine(1);
-    var receipt = rpc.call("eth_getTransactionReceipt", hash);
-    if (!receipt.get("status").asString().equals("0x1")) {
-      throw new IllegalStateException("reverted: " + receipt);
-    }
-    return receipt;
+  private MinedTransaction send(Optional<Address> to, Bytes input) { var hash = rpc.sendAs(OWNER, to, input, 10_000_000); mine(1); return rpc.awaitSuccess(hash);
   }
 }

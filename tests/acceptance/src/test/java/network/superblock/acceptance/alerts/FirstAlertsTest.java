@@ -15,8 +15,8 @@ import java.util.Optional;
 import java.util.function.Predicate;
 import network.superblock.acceptance.TestDevnet;
 import network.superblock.acceptance.WholeNetwork;
+import network.superblock.contracts.node.NodeClient;
 import network.superblock.devnet.Devnet;
-import network.superblock.devnet.chain.ChainClient;
 import network.superblock.devnet.chain.DevKey;
 import network.superblock.devnet.demo.Demo;
 import network.superblock.devnet.setup.Accounts;
@@ -77,11 +77,11 @@ class FirstAlertsTest {
       leaveOneEther(Accounts.relayerKeys().getLast(), network.demos().rollup(other));
       network.finalizePingPong(Accounts.user(0));
 
-      var nonce = l1.nonceOf(publisher);
+      var nonce = l1.nextNonce(publisher);
       var slots = sum(at.superblockService(), "superblock_assembly_slots_total", "");
       metrics.scrape(14);
       awaitAbove(at.superblockService(), "superblock_assembly_slots_total", slots + 2);
-      assertThat(l1.nonceOf(publisher)).as("after three idle slots").isEqualTo(nonce);
+      assertThat(l1.nextNonce(publisher)).as("after three idle slots").isEqualTo(nonce);
       metrics.expect(ALERTS + "|RollupSilent|L1Away|DependencyAway");
       assertThat(new RunningService(sequencer).get("/actuator/prometheus").body())
           .as("counters exist from the start")
@@ -95,8 +95,8 @@ class FirstAlertsTest {
       awaitAbove(at.superblockService(), "superblock_l1_reorged_total", 0);
       raw.write(new ProducerRecord<>("sbcp.block-verdict", new byte[] {42}));
       awaitAbove(at.xtQueueService(), "superblock_dead_letters_total", 0);
-      l1.control("anvil_setBalance", publisher.toString(), "0xde0b6b3a7640000");
-      l1.control("evm_mine");
+      l1.call("anvil_setBalance", publisher.toString(), "0xde0b6b3a7640000");
+      l1.call("evm_mine");
       awaitAbove(at.superblockService(), "superblock_account_spent_eth_total", 1);
       var node = Files.readString(data.resolve("rollup-" + chain + "/anvil.pid")).strip();
       signal("STOP", node);
@@ -161,11 +161,10 @@ class FirstAlertsTest {
     metrics.expectAmong(down, "{alertname='ServiceDown'}");
   }
 
-  private static void leaveOneEther(DevKey key, ChainClient rollup) {
-    var balance = rollup.control("eth_getBalance", key.address().toString(), "latest").asString();
-    var rest = new BigInteger(balance.substring(2), 16).subtract(BigInteger.TEN.pow(18));
+  private static void leaveOneEther(DevKey key, NodeClient rollup) {
+    var rest = rollup.balance(key.address()).amount().subtract(BigInteger.TEN.pow(18));
     var to = Optional.of(Accounts.owner().address());
-    var usual = ChainClient.unsigned(rollup.nonceOf(key.address()), to, Bytes.EMPTY, 21_000);
+    var usual = DevKey.unsigned(rollup.nextNonce(key.address()), to, Bytes.EMPTY, 21_000);
     var transfer =
         new Transaction(
             usual.type(),
@@ -177,8 +176,8 @@ class FirstAlertsTest {
             new Wei(rest),
             Bytes.EMPTY,
             List.of());
-    var chain = new ChainId(rollup.chainId());
-    rollup.receipt(rollup.send(SignedTransaction.sign(transfer, key.signingKey(), chain).raw()));
+    var chain = rollup.chain();
+    rollup.awaitSuccess(rollup.send(SignedTransaction.sign(transfer, key.signingKey(), chain).raw()));
   }
 
   private static void awaitFunds(URI relayer, ChainId chain, Predicate<Double> wanted) {
@@ -204,13 +203,13 @@ class FirstAlertsTest {
   }
 
   /** L1 stops making blocks by itself, so that the superblock cannot become final first. */
-  private static void reorgASuperblock(TestDevnet network, ChainClient l1) {
-    l1.control("evm_setIntervalMining", 0);
+  private static void reorgASuperblock(TestDevnet network, NodeClient l1) {
+    l1.call("evm_setIntervalMining", 0);
     network.queue().submit(network.sign(Demo.PINGPONG, Accounts.user(1)));
     awaitLatest(network, "SENT");
-    l1.control("evm_mine");
+    l1.call("evm_mine");
     awaitLatest(network, "INCLUDED");
-    l1.control("anvil_reorg", 1, List.of());
+    l1.call("anvil_reorg", 1, List.of());
   }
 
   private static void signal(String name, String pid) throws Exception {

@@ -19,12 +19,15 @@ import java.util.Map;
 import java.util.UUID;
 import network.superblock.acceptance.Await;
 import network.superblock.acceptance.TestDevnet;
-import network.superblock.devnet.chain.ChainClient;
+import network.superblock.contracts.TokenContract;
+import network.superblock.contracts.node.NodeClient;
 import network.superblock.devnet.chain.DevKey;
 import network.superblock.devnet.rest.RestClient;
 import network.superblock.embedded.DataDirectory;
 import network.superblock.embedded.Port;
+import network.superblock.ethereum.Address;
 import network.superblock.ethereum.ChainId;
+import network.superblock.ethereum.transaction.Wei;
 import network.superblock.protocol.XtId;
 import org.openqa.selenium.By;
 import tools.jackson.databind.JsonNode;
@@ -136,8 +139,7 @@ public final class FirstApp implements AutoCloseable {
     awaitTwoBlocks();
     assertThat(balances()).isEqualTo(before);
     for (var chain : List.of(A, B)) {
-      var ether = rollup(chain).control("eth_getBalance", user.address().toString(), "latest");
-      assertThat(ether.asString()).as("ether on %s", chain).isEqualTo("0x0");
+      assertThat(rollup(chain).balance(user.address())).as("ether on %s", chain).isEqualTo(Wei.ZERO);
     }
 
     browser.visit(refused);
@@ -201,27 +203,23 @@ public final class FirstApp implements AutoCloseable {
     }
   }
 
-  private List<String> balances() {
+  private List<BigInteger> balances() {
     var deployment = JsonMapper.shared().readTree(folder.resolve("web/deployment.json"));
     return List.of(balance(A, deployment.get("gold")), balance(B, deployment.get("silver")));
   }
 
-  private String balance(ChainId chain, JsonNode token) {
-    var balanceOf = "0x70a08231" + "00".repeat(12) + user.address().toString().substring(2);
-    var call = Map.of("to", token.asString(), "data", balanceOf);
-    return rollup(chain).control("eth_call", call, "latest").asString();
-  }
+  private BigInteger balance(ChainId chain, JsonNode token) { var contract = Address.fromHex(token.asString()); return rollup(chain).read(contract, TokenContract.balanceOf(user.address())); }
 
   private void awaitTwoBlocks() {
     for (var chain : List.of(A, B)) {
       var rollup = rollup(chain);
-      var goal = rollup.blockNumber().add(BigInteger.TWO);
-      Await.within(TestDevnet.LIMIT).until(() -> rollup.blockNumber().compareTo(goal) >= 0);
+      var goal = rollup.height() + 2;
+      Await.within(TestDevnet.LIMIT).until(() -> rollup.height() >= goal);
     }
   }
 
-  private ChainClient rollup(ChainId chain) {
-    return new ChainClient(console().resolve("/rpc/" + chain), chain.value());
+  private NodeClient rollup(ChainId chain) {
+    return new NodeClient(console().resolve("/rpc/" + chain));
   }
 
   private URI console() {

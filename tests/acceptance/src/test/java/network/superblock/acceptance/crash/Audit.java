@@ -17,7 +17,7 @@ import network.superblock.cli.replay.SlotTopic;
 import network.superblock.cli.topic.Broker;
 import network.superblock.contracts.L1Deployment;
 import network.superblock.contracts.SettlementContract;
-import network.superblock.devnet.chain.ChainClient;
+import network.superblock.contracts.node.NodeClient;
 import network.superblock.devnet.setup.Accounts;
 import network.superblock.ethereum.ChainId;
 import network.superblock.ethereum.Hash32;
@@ -149,10 +149,10 @@ final class Audit {
   private void everySuperblockIsOnL1AsItWasBuilt() {
     var settlement = L1Deployment.by(Accounts.owner().address()).settlement();
     var l1 = network.devnet().chains().l1Client();
-    var head = l1.call(settlement, SettlementContract.head()).number();
+    var head = l1.read(settlement, SettlementContract.head()).number();
     for (var built : valid()) {
       if (built.number().compareTo(head) <= 0) {
-        assertThat(l1.call(settlement, SettlementContract.superblock(built.number())).hash())
+        assertThat(l1.read(settlement, SettlementContract.superblock(built.number())).hash())
             .as("superblock %s on L1", built.number())
             .isEqualTo(built.hash());
       }
@@ -169,7 +169,7 @@ final class Audit {
     }
     for (var built : settling) {
       for (var chain : xt.chains()) {
-        assertThat(requireNonNull(blocks.get(chain), "a leg is missing").longValueExact())
+        assertThat(requireNonNull(blocks.get(chain), "a leg is missing"))
             .isLessThanOrEqualTo(requireNonNull(built.heads().get(chain)).number().value());
       }
     }
@@ -179,11 +179,11 @@ final class Audit {
     return built.xts().values().stream().anyMatch(settled -> settled.ids().contains(xt));
   }
 
-  private Map<ChainId, BigInteger> blocksOf(XtRequest xt) {
-    var blocks = new HashMap<ChainId, BigInteger>();
+  private Map<ChainId, Long> blocksOf(XtRequest xt) {
+    var blocks = new HashMap<ChainId, Long>();
     for (var leg : xt.transactions()) {
       var uri = requireNonNull(network.devnet().endpoints().nodes().get(leg.chain()));
-      var node = new ChainClient(uri, leg.chain().value());
+      var node = new NodeClient(uri);
       for (var transaction : leg.transactions()) {
         node.blockOf(Hash32.of(Keccak256.hash(transaction.toArray())))
             .ifPresent(number -> blocks.put(leg.chain(), number));

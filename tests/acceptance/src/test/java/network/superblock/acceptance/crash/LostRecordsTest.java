@@ -27,8 +27,8 @@ import network.superblock.cli.SuperblockCli;
 import network.superblock.cli.replay.LogLine;
 import network.superblock.cli.replay.SlotTopic;
 import network.superblock.cli.topic.Broker;
+import network.superblock.contracts.node.NodeClient;
 import network.superblock.devnet.Endpoints;
-import network.superblock.devnet.chain.ChainClient;
 import network.superblock.devnet.rest.RestClient;
 import network.superblock.embedded.DataDirectory;
 import network.superblock.ethereum.block.BlockRef;
@@ -87,7 +87,7 @@ class LostRecordsTest {
   }
 
   /** Loses the records of a committed xT, and returns the rollups' heads before the loss. */
-  private Map<ChainClient, BlockRef> loseRecords(Path old, Duration outage) {
+  private Map<NodeClient, BlockRef> loseRecords(Path old, Duration outage) {
     network.devnet().infrastructure().withoutKafka(() -> copy(network.slotTopic(), old));
     network.commitAnXt();
     var heads = heads();
@@ -135,7 +135,7 @@ class LostRecordsTest {
   }
 
   /** The alert's gauge and the doctor name the loss until the command has repaired it. */
-  private void repairs(Map<ChainClient, BlockRef> heads, String... command) {
+  private void repairs(Map<NodeClient, BlockRef> heads, String... command) {
     await().atMost(TestDevnet.LIMIT).until(() -> lostRecordsGauge() > 0);
     RecordedMetrics.assertRaises("SlotTopicLostRecords", at.blockStoreService());
     assertThat(doctor())
@@ -147,7 +147,7 @@ class LostRecordsTest {
     await().atMost(TestDevnet.LIMIT).until(() -> lostRecordsGauge() == 0);
     network.commitAnXt();
     heads.forEach((rollup, head) ->
-        assertThat(rollup.blockAt(BigInteger.valueOf(head.number().value())))
+        assertThat(rollup.blockAt(head.number().value()))
             .as("a block that was there before")
             .isEqualTo(head));
     var _ = Audit.of(network);
@@ -192,11 +192,11 @@ class LostRecordsTest {
   }
 
   /** The last blocks that hold what was decided in the lost records. */
-  private Map<ChainClient, BlockRef> heads() {
-    var heads = new HashMap<ChainClient, BlockRef>();
+  private Map<NodeClient, BlockRef> heads() {
+    var heads = new HashMap<NodeClient, BlockRef>();
     for (var chain : network.devnet().endpoints().sequencers().keySet()) {
       var rollup = network.demos().rollup(chain);
-      heads.put(rollup, rollup.blockAt(rollup.blockNumber()));
+      heads.put(rollup, rollup.blockAt(rollup.height()));
     }
     return heads;
   }

@@ -13,7 +13,7 @@ import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
 import network.superblock.contracts.RollupDeployment;
 import network.superblock.contracts.TokenContract;
-import network.superblock.devnet.chain.ChainClient;
+import network.superblock.contracts.node.NodeClient;
 import network.superblock.devnet.setup.Accounts;
 import network.superblock.ethereum.Hash32;
 
@@ -23,28 +23,28 @@ final class Payer implements AutoCloseable {
   private static final long INTERVAL_MILLIS = 50;
   private static final long GAS = 120_000;
 
-  private final ChainClient sequencer;
+  private final NodeClient sequencer;
   private final ScheduledExecutorService thread = Executors.newSingleThreadScheduledExecutor();
   private final List<Hash32> sent = new CopyOnWriteArrayList<>();
   private final Future<?> paying;
-  private BigInteger nonce;
+  private long nonce;
 
-  private Payer(ChainClient sequencer) {
+  private Payer(NodeClient sequencer) {
     this.sequencer = sequencer;
-    this.nonce = sequencer.nonceOf(PAYER.address());
+    this.nonce = sequencer.nextNonce(PAYER.address());
     this.paying = thread.scheduleAtFixedRate(this::pay, 0, INTERVAL_MILLIS, TimeUnit.MILLISECONDS);
   }
 
   /** Pays until {@link #requireAllInBlocks} is called. */
-  static Payer start(ChainClient sequencer) {
+  static Payer start(NodeClient sequencer) {
     return new Payer(sequencer);
   }
 
   private void pay() {
     var token = RollupDeployment.by(Accounts.owner().address()).token();
     var transfer = TokenContract.transfer(Accounts.owner().address(), BigInteger.ONE);
-    sent.add(sequencer.send(sequencer.sign(PAYER, nonce, Optional.of(token), transfer, GAS)));
-    nonce = nonce.add(BigInteger.ONE);
+    sent.add(sequencer.send(PAYER.sign(sequencer.chain(), nonce, Optional.of(token), transfer, GAS)));
+    nonce++;
   }
 
   /** How many payments the sequencer has taken. */
@@ -65,7 +65,7 @@ final class Payer implements AutoCloseable {
     close();
     assertThat(sent).hasSizeGreaterThan(20);
     // The nonces are consecutive, so the last payment comes after all others.
-    sequencer.receipt(sent.getLast());
+    sequencer.awaitSuccess(sent.getLast());
   }
 
   @Override

@@ -7,7 +7,7 @@ import java.math.BigInteger;
 import java.util.Optional;
 import network.superblock.contracts.RollupDeployment;
 import network.superblock.contracts.TokenContract;
-import network.superblock.devnet.chain.ChainClient;
+import network.superblock.contracts.node.NodeClient;
 import network.superblock.devnet.chain.DevKey;
 import network.superblock.devnet.setup.Accounts;
 import network.superblock.ethereum.Hash32;
@@ -25,15 +25,15 @@ record Payment(ProcessDevnet network, Hash32 transaction) {
     var sequencer = network.demos().rollup(A);
     var token = RollupDeployment.by(Accounts.owner().address()).token();
     var transfer = TokenContract.transfer(Accounts.owner().address(), BigInteger.ONE);
-    var nonce = sequencer.nonceOf(PAYER.address());
-    var signed = sequencer.sign(PAYER, nonce, Optional.of(token), transfer, GAS);
+    var nonce = sequencer.nextNonce(PAYER.address());
+    var signed = PAYER.sign(sequencer.chain(), nonce, Optional.of(token), transfer, GAS);
     return new Payment(network, sequencer.send(signed));
   }
 
   /** It is in a block of the chain, where it succeeded, or gets there. */
   void arrives() {
     var node = requireNonNull(network.devnet().endpoints().nodes().get(A));
-    var chain = new ChainClient(node, A.value());
-    chain.receipt(transaction);
+    var chain = new NodeClient(node);
+    chain.awaitSuccess(transaction);
   }
 }

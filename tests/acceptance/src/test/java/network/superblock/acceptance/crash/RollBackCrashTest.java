@@ -87,6 +87,6 @@ class RollBackCrashTest {
     var settlement = L1Deployment.by(Accounts.owner().address()).settlement();
     var input = SettlementContract.rollBack(new SuperblockNumber(lastValid));
     var l1 = network.devnet().chains().l1Client();
-    l1.transact(Accounts.owner(), Optional.of(settlement), input, GAS);
+    Accounts.owner().transact(l1, Optional.of(settlement), input, GAS);
   }
 }

@@ -16,7 +16,7 @@ import network.superblock.bench.attacks.Bytecode;
 import network.superblock.bench.attacks.Bytecode.Op;
 import network.superblock.bench.attacks.FreshKeys;
 import network.superblock.contracts.RollupDeployment;
-import network.superblock.devnet.chain.ChainClient;
+import network.superblock.contracts.node.NodeClient;
 import network.superblock.devnet.setup.Accounts;
 import network.superblock.ethereum.Address;
 import network.superblock.ethereum.Bytes;
@@ -71,8 +71,8 @@ final class Fuzzer {
             .op(Op.CREATE)
             .require();
     var creation = Bytecode.creationOf(code.bytes());
-    var receipt = rollup(chain).transact(Accounts.user(2), Optional.empty(), creation, 200_000);
-    return Address.fromHex(receipt.getContractAddress());
+    var receipt = Accounts.user(2).transact(rollup(chain), Optional.empty(), creation, 200_000);
+    return receipt.created().orElseThrow();
   }
 
   Sent sendOrdinary() {
@@ -88,8 +88,8 @@ final class Fuzzer {
     var tip = TIP.times(10);
     var call = Transaction.call(0, 1 << 24, tip, tip, runner, programs.next(peerOf(chain)));
     var node =
-        new ChainClient(
-            requireNonNull(network.devnet().endpoints().nodes().get(chain)), chain.value());
+        new NodeClient(
+            requireNonNull(network.devnet().endpoints().nodes().get(chain)));
     node.send(BlobTransaction.sign(call, keys.next(), chain));
   }
 
@@ -171,7 +171,7 @@ final class Fuzzer {
     return chain.equals(A) ? B : A;
   }
 
-  private ChainClient rollup(ChainId chain) {
+  private NodeClient rollup(ChainId chain) {
     return network.demos().rollup(chain);
   }
 }

@@ -20,7 +20,7 @@ import java.util.regex.Pattern;
 import network.superblock.acceptance.Await;
 import network.superblock.contracts.CallRouterContract;
 import network.superblock.contracts.SharedContract;
-import network.superblock.devnet.chain.ChainClient;
+import network.superblock.contracts.node.NodeClient;
 import network.superblock.devnet.chain.DevKey;
 import network.superblock.devnet.demo.Demo;
 import network.superblock.devnet.demo.Demos;
@@ -44,7 +44,7 @@ final class LiveChain {
 
   private final OpDevnet network;
   private final OpChain chain;
-  private final ChainClient client;
+  private final NodeClient client;
   private final ServiceSpec sequencer;
   private final List<BlockRef> seen = new ArrayList<>();
 
@@ -56,22 +56,22 @@ final class LiveChain {
     SharedContract.of(ChainSetup.ON_ROLLUPS.mailbox()).forEach(it -> accounts.remove(it.address()));
     accounts.remove(CallRouterContract.proxyCode(ChainSetup.ON_ROLLUPS.mailbox()));
     accounts.put(ADMIN.address(), new Account(FUNDS, 0, Bytes.EMPTY, new TreeMap<>()));
-    network.l1().control("anvil_setBalance", ADMIN.address().toString(), "0x" + FUNDS.toString(16));
+    network.l1().call("anvil_setBalance", ADMIN.address().toString(), "0x" + FUNDS.toString(16));
     var chains = network.devnet().chains();
     var node =
         chains.startOpRollup(ROLLUP, OpChainOptions.of(ROLLUP.chain().value()).with(accounts));
     Files.delete(chains.modeFile(ROLLUP));
     this.sequencer = network.devnet().plan().sequencer(node);
     this.chain = chains.opChain(ROLLUP).orElseThrow();
-    this.client = new ChainClient(node.node().rpc(), chain.chainId());
+    this.client = new NodeClient(node.node().rpc());
     chain.sequence(chain.client().engine());
   }
 
   /** Mines a user's payment, and notes the hash of its block. */
   void pay() {
     var payee = Optional.of(ADMIN.address());
-    var receipt = client.transact(network.nextUser(), payee, Bytes.EMPTY, 21_000);
-    seen.add(client.blockAt(receipt.getBlockNumber()));
+    var receipt = network.nextUser().transact(client, payee, Bytes.EMPTY, 21_000);
+    seen.add(client.blockAt(receipt.height()));
   }
 
   void putTheSequencerInBetween() {
@@ -134,7 +134,7 @@ final class LiveChain {
 
   void assertNoBlockWasReplaced() throws IOException {
     for (var block : seen) {
-      assertThat(client.blockAt(BigInteger.valueOf(block.number().value()))).isEqualTo(block);
+      assertThat(client.blockAt(block.number().value())).isEqualTo(block);
     }
     assertThat(chain.isDerivedFromL1(seen.getLast())).isTrue();
     // op-node logs this when derivation replaces an unsafe block.

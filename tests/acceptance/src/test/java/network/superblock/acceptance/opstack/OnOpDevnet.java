@@ -14,7 +14,6 @@ import network.superblock.acceptance.TestDevnet;
 import network.superblock.acceptance.WholeNetwork;
 import network.superblock.bench.attacks.Bytecode;
 import network.superblock.contracts.RelayContract;
-import network.superblock.devnet.chain.ChainClient;
 import network.superblock.devnet.chain.DevKey;
 import network.superblock.devnet.demo.Demo;
 import network.superblock.devnet.rest.RestClient;
@@ -108,8 +107,8 @@ abstract class OnOpDevnet {
 
   Address deployOnA(Bytes code) {
     var creation = Bytecode.creationOf(code);
-    var receipt = network.client(A).transact(network.nextUser(), Optional.empty(), creation, GAS);
-    return Address.fromHex(receipt.getContractAddress());
+    var receipt = network.nextUser().transact(network.client(A), Optional.empty(), creation, GAS);
+    return receipt.created().orElseThrow();
   }
 
   /**
@@ -121,8 +120,8 @@ abstract class OnOpDevnet {
     var relay = ChainSetup.ON_ROLLUPS.relay();
     var labels = List.of(Bytes.of((byte) 1));
     var session = AbiWord.of(committed.size());
-    var onA = network.client(A).nonceOf(user.address());
-    var onB = network.client(B).nonceOf(user.address());
+    var onA = network.client(A).nextNonce(user.address());
+    var onB = network.client(B).nextNonce(user.address());
     var send = RelayContract.send(B, relay, session, labels, Bytes.EMPTY);
     var receive =
         commits ? RelayContract.receiveAll(A, relay, session, labels) : Bytes.fromHex("0xbad0");
@@ -131,9 +130,9 @@ abstract class OnOpDevnet {
     return network
         .demos()
         .newXt()
-        .add(A, key, ChainClient.unsigned(onA, Optional.of(guard), input, GAS))
-        .add(A, key, ChainClient.unsigned(onA.add(BigInteger.ONE), Optional.of(relay), send, GAS))
-        .add(B, key, ChainClient.unsigned(onB, Optional.of(relay), receive, GAS))
+        .add(A, key, DevKey.unsigned(onA, Optional.of(guard), input, GAS))
+        .add(A, key, DevKey.unsigned(onA + 1, Optional.of(relay), send, GAS))
+        .add(B, key, DevKey.unsigned(onB, Optional.of(relay), receive, GAS))
         .sign();
   }
 }

@@ -19,7 +19,7 @@ import java.util.concurrent.Callable;
 import java.util.stream.Stream;
 import network.superblock.acceptance.Await;
 import network.superblock.acceptance.TestDevnet;
-import network.superblock.devnet.chain.ChainClient;
+import network.superblock.contracts.node.NodeClient;
 import network.superblock.devnet.chain.DevKey;
 import network.superblock.devnet.cli.SuperblockCommand;
 import network.superblock.devnet.network.RollupClient;
@@ -85,12 +85,12 @@ final class OpDevnet extends TestDevnet {
   }
 
   /** Talks to an OP rollup's op-geth, past our sequencer. */
-  ChainClient client(ChainId id) {
-    return new ChainClient(chain(id).client().node().rpc(), id.value());
+  NodeClient client(ChainId id) {
+    return new NodeClient(chain(id).client().node().rpc());
   }
 
   long height(ChainId id) {
-    return client(id).blockNumber().longValueExact();
+    return client(id).height();
   }
 
   void awaitBlocks(ChainId id, int count) {
@@ -107,8 +107,8 @@ final class OpDevnet extends TestDevnet {
             assertThat(client.blockOf(legs.getLast()))
                 .as(() -> "block of the leg on %s: %s".formatted(id, queue().report(xt.id())))
                 .isPresent());
-    legs.forEach(client::receipt);
-    return client.blockOf(legs.getLast()).orElseThrow().longValueExact();
+    legs.forEach(client::awaitSuccess);
+    return client.blockOf(legs.getLast()).orElseThrow();
   }
 
   /** Asks an op-node that reads only L1 for the rollup's newest block. */

@@ -122,7 +122,7 @@ class OpFaultsTest extends OnOpDevnet {
           network.chain(A).deposit(Accounts.owner().address(), Wei.of(1), GAS, Bytes.EMPTY);
           var height = network.awaitMined(submit(Demo.PINGPONG, A, B), A);
           var block =
-              network.client(A).control("eth_getBlockByNumber", "0x%x".formatted(height), true);
+              network.client(A).call("eth_getBlockByNumber", "0x%x".formatted(height), true);
           return block.at("/transactions/1/type").asString().equals("0x7e");
         });
   }
@@ -144,12 +144,12 @@ class OpFaultsTest extends OnOpDevnet {
 
     // A begin has no tip, so op-geth takes it only if its operator has allowed that.
     assertThatThrownBy(() -> client.send(top.getFirst())).hasMessageContaining("below minimum");
-    client.control("miner_setGasPrice", "0x0");
+    client.call("miner_setGasPrice", "0x0");
     top.forEach(client::send);
 
     var send = hashOf(xt.transactionsOn(A).getLast());
     Await.within(LIMIT).until(() -> client.blockOf(send).isPresent());
-    assertThatThrownBy(() -> client.receipt(send)).hasMessageStartingWith("failed");
+    assertThatThrownBy(() -> client.awaitSuccess(send)).hasMessageContaining("reverted the transaction");
     commitsAnXt();
     assertThat(client.blockOf(hashOf(top.getFirst()))).isEmpty();
   }
@@ -159,7 +159,7 @@ class OpFaultsTest extends OnOpDevnet {
     var xt = submit(Demo.PINGPONG, A, B);
     network.queue().finalized(xt.id());
     var client = network.client(A);
-    var height = BigInteger.valueOf(network.awaitMined(xt, A));
+    var height = network.awaitMined(xt, A);
     var dropped = Hash32.fromHex(network.lastStoredBlock(A).get("hash").asString());
 
     network.sendAsSequencerOfA(new RewindReport(A, client.genesis(), dropped));
@@ -208,13 +208,13 @@ class OpFaultsTest extends OnOpDevnet {
         .until(() -> {
           var xt = submit(guardedBy(ambush, 0, network.nextUser(), true));
           var user = network.nextUser();
-          var nonce = client.nonceOf(user.address());
-          var slow = client.sign(user, nonce, Optional.of(ambush), Bytes.EMPTY, 45 * GAS);
+          var nonce = client.nextNonce(user.address());
+          var slow = user.sign(client.chain(), nonce, Optional.of(ambush), Bytes.EMPTY, 45 * GAS);
           network.queue().reached(xt.id(), "COMMITTED");
           client.send(slow);
           var sent = Instant.now();
-          var height = BigInteger.valueOf(network.awaitMined(xt, A));
-          assertThat(client.receipt(hashOf(slow)).getBlockNumber()).isGreaterThan(height);
+          var height = network.awaitMined(xt, A);
+          assertThat(client.awaitSuccess(hashOf(slow)).height()).isGreaterThan(height);
           return sent.plusMillis(600).isBefore(client.timestampOf(height));
         });
 

@@ -18,8 +18,8 @@ import java.util.function.UnaryOperator;
 import network.superblock.acceptance.Await;
 import network.superblock.acceptance.TestDevnet;
 import network.superblock.acceptance.WholeNetwork;
+import network.superblock.contracts.node.NodeClient;
 import network.superblock.devnet.Devnet;
-import network.superblock.devnet.chain.ChainClient;
 import network.superblock.devnet.demo.Demo;
 import network.superblock.devnet.demo.Demos;
 import network.superblock.devnet.service.ServiceSpec;
@@ -62,7 +62,7 @@ class OpSetupsTest {
 
   private Rollup rollup;
   private OpChain chain;
-  private ChainClient client;
+  private NodeClient client;
 
   private static final class Network extends TestDevnet {
     Network(Path data) {
@@ -83,7 +83,7 @@ class OpSetupsTest {
   void everyXtIsFinalAndL1GivesTheSameChain() {
     try {
       sent.forEach(xt -> network.queue().finalized(xt.id()));
-      assertThat(chain.isDerivedFromL1(client.blockAt(client.blockNumber()))).isTrue();
+      assertThat(chain.isDerivedFromL1(client.blockAt(client.height()))).isTrue();
     } finally {
       sequencers.forEach(devnet.services()::stop);
       sequencers.clear();
@@ -104,7 +104,7 @@ class OpSetupsTest {
     var jovianAfter = Duration.ofSeconds(60);
     addRollup(options -> options.jovianAfter(jovianAfter));
     sequenceAlone();
-    var fork = client.timestampOf(BigInteger.ZERO).plus(jovianAfter);
+    var fork = client.timestampOf(0).plus(jovianAfter);
 
     assertThat(client.timestampOf(awaitMined(submit()))).isBefore(fork);
     Await.within(LIMIT).until(() -> client.timestampOf(awaitMined(submit())).isAfter(fork));
@@ -117,17 +117,17 @@ class OpSetupsTest {
     var sender = Accounts.user(Accounts.USERS - 1);
     var payee = Optional.of(Accounts.owner().address());
     var zeros = Bytes.of(new byte[120_000]);
-    var nonce = client.nonceOf(sender.address());
+    var nonce = client.nextNonce(sender.address());
     var large = new ArrayList<Bytes>();
     for (var i = 0; i < 18; i++) {
-      large.add(client.sign(sender, nonce.add(BigInteger.valueOf(i)), payee, zeros, 1_300_000));
+      large.add(sender.sign(client.chain(), nonce + i, payee, zeros, 1_300_000));
     }
 
     // The first nonce goes last, so that all become ready at once.
     var hashes = large.reversed().stream().map(client::send).toList();
     awaitMined(submit());
 
-    assertThat(hashes.stream().map(hash -> client.receipt(hash).getBlockNumber()).distinct())
+    assertThat(hashes.stream().map(hash -> client.awaitSuccess(hash).height()).distinct())
         .hasSize(1);
   }
 
@@ -181,7 +181,7 @@ class OpSetupsTest {
     var options = OpChainOptions.of(rollup.chain().value()).with(GenesisState.of(rollup));
     var node = devnet.chains().startOpRollup(rollup, rules.apply(options));
     chain = devnet.chains().opChain(rollup).orElseThrow();
-    client = new ChainClient(node.node().rpc(), chain.chainId());
+    client = new NodeClient(node.node().rpc());
     sequencers.add(devnet.plan().sequencer(node));
     var endpoint = sequencers.getFirst().http();
     ChainSetup.register(
@@ -223,13 +223,13 @@ class OpSetupsTest {
   }
 
   /** Returns the number of the block in which the OP rollup's leg has succeeded. */
-  private BigInteger awaitMined(XtRequest xt) {
+  private long awaitMined(XtRequest xt) {
     var leg = OpDevnet.hashOf(xt.transactionsOn(rollup.chain()).getFirst());
     Await.within(LIMIT)
         .untilAsserted(() ->
             assertThat(client.blockOf(leg))
                 .as(() -> network.queue().report(xt.id()).toString())
                 .isPresent());
-    return client.receipt(leg).getBlockNumber();
+    return client.awaitSuccess(leg).height();
   }
 }

@@ -60,8 +60,8 @@ class OpStackTest extends OnOpDevnet {
     var xt = submit(Demo.PINGPONG, A, B);
     try {
       network.queue().reached(xt.id(), "PUBLISHED");
-      var finalOnL1 = network.l1().blockNumber().longValue() + OpDevnet.OPEN_L1_BLOCKS + 2;
-      Await.within(LIMIT).until(() -> network.l1().blockNumber().longValue() > finalOnL1);
+      var finalOnL1 = network.l1().height() + OpDevnet.OPEN_L1_BLOCKS + 2;
+      Await.within(LIMIT).until(() -> network.l1().height() > finalOnL1);
       assertThat(network.queue().report(xt.id()).get("status").asString()).isEqualTo("PUBLISHED");
     } finally {
       network.chain(B).batcher().start();
@@ -111,7 +111,7 @@ class OpStackTest extends OnOpDevnet {
   @Test
   void anL1ReorgCostsNoLegItsNonce() {
     var xt = submit(Demo.PINGPONG, A, B);
-    var height = BigInteger.valueOf(network.awaitMined(xt, A));
+    var height = network.awaitMined(xt, A);
     network.awaitMined(xt, B);
     var mailbox = mailboxStorage();
     var replaced = network.client(A).blockAt(height);
@@ -215,7 +215,7 @@ class OpStackTest extends OnOpDevnet {
     var xt = guardedBy(counter, 0, trustedUser(), commits);
     var user = network.nextUser();
     var rival =
-        client.sign(user, client.nonceOf(user.address()), Optional.of(counter), Bytes.EMPTY, GAS);
+        user.sign(client.chain(), client.nextNonce(user.address()), Optional.of(counter), Bytes.EMPTY, GAS);
 
     withoutTheDecisionOn(
         xt,
@@ -223,14 +223,14 @@ class OpStackTest extends OnOpDevnet {
         () -> {
           client.send(rival);
           var stranger = Optional.of(Accounts.l1Publisher().address());
-          client.transact(network.nextUser(), stranger, Bytes.EMPTY, GAS);
+          network.nextUser().transact(client, stranger, Bytes.EMPTY, GAS);
           sleep(Duration.ofSeconds(seconds));
           assertThat(client.blockOf(hashOf(rival))).isEmpty();
           assertThat(sequencerOfA.status().get("waitingTransactions").findValuesAsString("account"))
               .containsExactly(counter.toString());
         });
 
-    client.receipt(hashOf(rival));
+    client.awaitSuccess(hashOf(rival));
     assertEnded(xt, commits);
   }
 
@@ -286,7 +286,7 @@ class OpStackTest extends OnOpDevnet {
                 (chain, transaction) ->
                     network
                         .client(chain)
-                        .control("eth_getTransactionReceipt", hashOf(transaction).toString())));
+                        .receipt(hashOf(transaction)).orElseThrow(() -> new AssertionError("no receipt on " + chain))));
   }
 
   /** Returns the hash of all that A's mailbox stores, which is mainly its roots. */
@@ -294,7 +294,7 @@ class OpStackTest extends OnOpDevnet {
     var mailbox = ChainSetup.ON_ROLLUPS.mailbox().toString();
     return network
         .client(A)
-        .control("eth_getProof", mailbox, List.of(), "latest")
+        .call("eth_getProof", mailbox, List.of(), "latest")
         .required("storageHash")
         .asString();
   }

@@ -11,6 +11,7 @@ import java.util.TreeMap;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.TimeUnit;
+import network.superblock.contracts.node.NodeException;
 import network.superblock.devnet.Endpoints;
 import network.superblock.devnet.chain.DevKey;
 import network.superblock.devnet.demo.Demo;
@@ -106,7 +107,7 @@ final class SoakLoad implements AutoCloseable {
       var xt = queue.submit(demos.sign(kind, user, chains.getFirst(), chains.getLast()));
       begun(kind, xt);
       ended(kind, xt, queue.follow(xt, LONGEST, _ -> {}));
-    } catch (UncheckedIOException | IllegalStateException e) {
+    } catch (UncheckedIOException | IllegalStateException | NodeException e) {
       failed(e);
       Thread.sleep(PAUSE);
     }

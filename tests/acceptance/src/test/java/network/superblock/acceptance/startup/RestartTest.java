@@ -9,6 +9,7 @@ import java.util.concurrent.TimeUnit;
 import network.superblock.acceptance.Await;
 import network.superblock.acceptance.TestDevnet;
 import network.superblock.acceptance.WholeNetwork;
+import network.superblock.contracts.node.NodeException;
 import network.superblock.devnet.chain.DevKey;
 import network.superblock.devnet.setup.Accounts;
 import network.superblock.embedded.ForkedJvm;
@@ -75,8 +76,8 @@ class RestartTest {
   /** Waits until the client has the block with the user's first xT again. */
   private static void awaitBlocksOfA(TestDevnet network) {
     Await.within(TestDevnet.LIMIT)
-        .ignoreException(IllegalStateException.class)
-        .until(() -> network.demos().rollup(TestDevnet.A).nonceOf(USER.address()).signum() > 0);
+        .ignoreException(NodeException.Refused.class)
+        .until(() -> network.demos().rollup(TestDevnet.A).nextNonce(USER.address()) > 0);
   }
 
   private static String statusOf(TestDevnet network, XtId xt) {

@@ -19,7 +19,7 @@ import java.util.regex.Pattern;
 import network.superblock.cli.SuperblockCli;
 import network.superblock.contracts.L1Deployment;
 import network.superblock.contracts.RollupDeployment;
-import network.superblock.devnet.chain.ChainClient;
+import network.superblock.devnet.chain.DevKey;
 import network.superblock.devnet.demo.Demo;
 import network.superblock.devnet.demo.Demos;
 import network.superblock.devnet.network.RollupClient;
@@ -54,7 +54,7 @@ class WalletsOnAnvilTest extends WalletsTest {
     assertThat(refusal(leg -> leg.putArray("rawTransactions").add("0x1234")))
         .contains("Transaction 0 of chain 88888");
     var key = Accounts.user(4).signingKey();
-    var body = ChainClient.unsigned(BigInteger.ZERO, Optional.empty(), Bytes.EMPTY, 60_000);
+    var body = DevKey.unsigned(0, Optional.empty(), Bytes.EMPTY, 60_000);
     var demos = new Demos(devnet.endpoints().sequencers(), new SecureRandom());
     var unknown = demos.newXt().add(A, key, body).add(new ChainId(5), key, body).sign();
     assertThat(refusal(XtApi.body(unknown))).contains("Chain 5 is not registered");
@@ -100,7 +100,7 @@ class WalletsOnAnvilTest extends WalletsTest {
     var first = awaitEvent(submit(5), "FINALIZED").at("/blocks/0/number").asLong();
     await().atMost(LIMIT).ignoreExceptions().until(() -> height("finalized") >= first);
     var l1 = devnet.chains().l1Client();
-    l1.control("evm_setIntervalMining", 0);
+    l1.call("evm_setIntervalMining", 0);
     try {
       var xt = submit(5);
       var block = awaitEvent(xt, "SETTLED").at("/blocks/0/number").asLong();
@@ -109,7 +109,7 @@ class WalletsOnAnvilTest extends WalletsTest {
 
       await()
           .atMost(LIMIT)
-          .until(() -> l1.control("txpool_status").get("pending").asString().equals("0x1"));
+          .until(() -> l1.call("txpool_status").get("pending").asString().equals("0x1"));
       assertThat(awaitEvent(xt, "SETTLED").get("status").asString()).isEqualTo("SETTLED");
       devnet.stop("superblock-service");
       try {
@@ -119,24 +119,24 @@ class WalletsOnAnvilTest extends WalletsTest {
       }
       awaitEvent(xt, "FINALIZED");
     } finally {
-      l1.control("evm_setIntervalMining", 1);
+      l1.call("evm_setIntervalMining", 1);
     }
   }
 
   /** L1 includes the waiting superblock, drops it in a reorg, and includes it again. */
   private void followsL1Alone(long block) {
     var l1 = devnet.chains().l1Client();
-    l1.control("evm_mine");
+    l1.call("evm_mine");
     await().atMost(LIMIT).until(() -> height("safe") >= block);
     assertThat(height("finalized")).isLessThan(block);
-    var sent = l1.control("eth_getBlockByNumber", "latest", false).requiredAt("/transactions/0");
-    var raw = l1.control("eth_getRawTransactionByHash", sent);
+    var sent = l1.call("eth_getBlockByNumber", "latest", false).requiredAt("/transactions/0");
+    var raw = l1.call("eth_getRawTransactionByHash", sent);
 
-    l1.control("anvil_reorg", 1, List.of());
+    l1.call("anvil_reorg", 1, List.of());
     await().atMost(LIMIT).until(() -> height("safe") < block);
 
-    l1.control("eth_sendRawTransaction", raw);
-    l1.control("anvil_mine", 3);
+    l1.send(Bytes.fromHex(raw.asString()));
+    l1.call("anvil_mine", 3);
     await().atMost(LIMIT).until(() -> height("finalized") >= block);
   }
 

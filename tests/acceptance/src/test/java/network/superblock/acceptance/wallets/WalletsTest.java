@@ -18,8 +18,8 @@ import java.util.function.BiFunction;
 import network.superblock.acceptance.TestDevnet;
 import network.superblock.acceptance.WholeNetwork;
 import network.superblock.cli.SuperblockCli;
+import network.superblock.contracts.node.NodeClient;
 import network.superblock.devnet.Devnet;
-import network.superblock.devnet.chain.ChainClient;
 import network.superblock.devnet.chain.DevKey;
 import network.superblock.devnet.demo.Demos;
 import network.superblock.devnet.network.RollupClient;
@@ -109,13 +109,12 @@ abstract class WalletsTest {
   void anXtAndALocalTransactionWaitForEachOthersNonces() {
     var user = Accounts.user(3);
     try (var queue = new XtApi(devnet.endpoints().console())) {
-      var a = new ChainClient(rpc(A), A.value());
-      var b = new ChainClient(rpc(B), B.value());
-      BiFunction<ChainClient, Integer, Bytes> pay =
+      var a = new NodeClient(rpc(A));
+      var b = new NodeClient(rpc(B));
+      BiFunction<NodeClient, Integer, Bytes> pay =
           (rollup, nonce) ->
-              rollup.sign(
-                  user,
-                  BigInteger.valueOf(nonce),
+              user.sign(rollup.chain(),
+                  nonce,
                   Optional.of(user.address()),
                   Bytes.EMPTY,
                   21_000);
@@ -128,18 +127,18 @@ abstract class WalletsTest {
                   .add(
                       A,
                       user.signingKey(),
-                      ChainClient.unsigned(BigInteger.ONE, self, Bytes.EMPTY, gas))
+                      DevKey.unsigned(1, self, Bytes.EMPTY, gas))
                   .add(
                       B,
                       user.signingKey(),
-                      ChainClient.unsigned(BigInteger.ZERO, self, Bytes.EMPTY, gas))
+                      DevKey.unsigned(0, self, Bytes.EMPTY, gas))
                   .sign());
       await().atMost(LIMIT).until(() -> queue.report(xt).path("heldBack").asBoolean(false));
 
       // The sequencer leaves the xT's nonce out if the queue takes over 2 s to answer.
-      await().atMost(LIMIT).untilAsserted(() -> assertThat(b.nonceOf(user.address())).isEqualTo(1));
+      await().atMost(LIMIT).untilAsserted(() -> assertThat(b.nextNonce(user.address())).isEqualTo(1));
       var after = b.send(pay.apply(b, 1));
-      await().atMost(LIMIT).untilAsserted(() -> assertThat(b.nonceOf(user.address())).isEqualTo(2));
+      await().atMost(LIMIT).untilAsserted(() -> assertThat(b.nextNonce(user.address())).isEqualTo(2));
       a.send(pay.apply(a, 0));
 
       await().atMost(LIMIT).until(() -> b.blockOf(after).isPresent());
@@ -150,9 +149,9 @@ abstract class WalletsTest {
   @Test
   void theCommandLineSendsCallsThatNestDeeply() throws Exception {
     var user = Accounts.user(9);
-    var a = new ChainClient(rpc(A), A.value());
-    var nonce = a.nonceOf(user.address());
-    var creation = a.send(a.sign(user, nonce, Optional.empty(), Bytes.fromHex(NESTING), 200_000));
+    var a = new NodeClient(rpc(A));
+    var nonce = a.nextNonce(user.address());
+    var creation = a.send(user.sign(a.chain(), nonce, Optional.empty(), Bytes.fromHex(NESTING), 200_000));
     await().atMost(LIMIT).until(() -> a.blockOf(creation).isPresent());
     var contract = ContractUtils.generateContractAddress(user.address().toString(), nonce);
     var calls =

@@ -20,7 +20,7 @@ import network.superblock.bench.report.Results;
 import network.superblock.bench.report.Target;
 import network.superblock.bench.rollups.BareClient;
 import network.superblock.bench.rollups.HeadMonitor;
-import network.superblock.devnet.chain.ChainClient;
+import network.superblock.contracts.node.NodeClient;
 import network.superblock.devnet.demo.Demos;
 import network.superblock.devnet.rest.RestClient;
 import network.superblock.devnet.setup.Accounts;
@@ -62,7 +62,7 @@ public final class BlockDelayBenchmark implements Benchmark {
       throws Exception {
     results.tell("  on a bare geth");
     try (var bare = BareClient.start(ATTACKED);
-        var heads = new HeadMonitor(ATTACKED.chain(), bare.rpc())) {
+        var heads = new HeadMonitor(bare.rpc())) {
       var rollup = entrances(bare.users(), heads, FreshKeys.funded(KEYS, List.of(bare.users())));
       return delays(
           heads,
@@ -81,7 +81,7 @@ public final class BlockDelayBenchmark implements Benchmark {
         List.of("-D" + DevnetHost.CLIENT + "=GETH", "-D" + DevnetHost.HOSTING + "=PROCESSES");
     try (var devnet = DevnetProcess.start(options, results::tell);
         var queue = new RestClient(devnet.xtQueueService());
-        var heads = new HeadMonitor(chain, requireNonNull(devnet.nodes().get(chain)))) {
+        var heads = new HeadMonitor(requireNonNull(devnet.nodes().get(chain)))) {
       var demos = new Demos(devnet.sequencers(), new SecureRandom());
       var keys =
           FreshKeys.funded(KEYS, devnet.sequencers().keySet().stream().map(demos::rollup).toList());
@@ -102,11 +102,11 @@ public final class BlockDelayBenchmark implements Benchmark {
   }
 
   private static HostileInput.Entrances entrances(
-      ChainClient sequencer, HeadMonitor heads, FreshKeys keys) {
+      NodeClient sequencer, HeadMonitor heads, FreshKeys keys) {
     var creation = Bytecode.creationOf(new Bytecode().op(Op.INVALID).bytes());
-    var burner = sequencer.transact(Accounts.owner(), Optional.empty(), creation, 100_000);
+    var burner = Accounts.owner().transact(sequencer, Optional.empty(), creation, 100_000);
     return new HostileInput.Entrances(
-        sequencer, heads.node(), keys, Address.fromHex(burner.getContractAddress()));
+        sequencer, heads.node(), keys, burner.created().orElseThrow());
   }
 
   private static Map<HostileInput, Double> delays(
@@ -120,7 +120,7 @@ public final class BlockDelayBenchmark implements Benchmark {
       var delays = new Latencies();
       heads.delaysSince(from, delays);
       // A rollup that stands still has no late block to show, so the wait for the next one counts.
-      var next = heads.node().timestampOf(heads.node().blockNumber()).plusSeconds(1);
+      var next = heads.node().timestampOf(heads.node().height()).plusSeconds(1);
       delays.add(Math.max(0, Duration.between(next, Instant.now()).toNanos()));
       worst.put(input, delays.percentile(99));
     }

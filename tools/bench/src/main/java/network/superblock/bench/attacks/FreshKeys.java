@@ -10,7 +10,8 @@ import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.stream.Gatherers;
 import java.util.stream.Stream;
 import network.superblock.bench.attacks.Bytecode.Op;
-import network.superblock.devnet.chain.ChainClient;
+import network.superblock.contracts.node.NodeClient;
+import network.superblock.devnet.chain.DevKey;
 import network.superblock.devnet.setup.Accounts;
 import network.superblock.ethereum.Bytes;
 import network.superblock.ethereum.ChainId;
@@ -35,7 +36,7 @@ public final class FreshKeys {
   }
 
   /** Returns when the devnet's owner has paid {@code count} accounts on each of the rollups. */
-  public static FreshKeys funded(int count, Collection<ChainClient> rollups) {
+  public static FreshKeys funded(int count, Collection<NodeClient> rollups) {
     var keys = Stream.generate(FreshKeys::unfunded).limit(count).toList();
     for (var rollup : rollups) {
       keys.stream()
@@ -49,14 +50,14 @@ public final class FreshKeys {
     return SigningKey.generate(new SecureRandom());
   }
 
-  private static void pay(List<SigningKey> keys, ChainClient rollup) {
+  private static void pay(List<SigningKey> keys, NodeClient rollup) {
     var program = new Bytecode();
     keys.forEach(key -> program.call(key.address(), BALANCE, 0).op(Op.POP));
     var payer = Accounts.owner();
     var payment =
         new Transaction(
             Transaction.Type.DYNAMIC_FEE,
-            rollup.nonceOf(payer.address()).longValueExact(),
+            rollup.nextNonce(payer.address()),
             GAS_FOR_EACH * (keys.size() + 2),
             GWEI.times(20),
             GWEI,
@@ -64,8 +65,8 @@ public final class FreshKeys {
             Wei.of(BALANCE).times(keys.size()),
             program.bytes(),
             List.of());
-    var chain = new ChainId(rollup.chainId());
-    rollup.receipt(rollup.send(SignedTransaction.sign(payment, payer.signingKey(), chain).raw()));
+    var chain = rollup.chain();
+    rollup.awaitSuccess(rollup.send(SignedTransaction.sign(payment, payer.signingKey(), chain).raw()));
   }
 
   /**
@@ -79,6 +80,6 @@ public final class FreshKeys {
 
   /** Returns an account's first transaction, which runs {@code program}. */
   public static Transaction running(Bytes program, long gas) {
-    return ChainClient.unsigned(BigInteger.ZERO, Optional.empty(), program, gas);
+    return DevKey.unsigned(0, Optional.empty(), program, gas);
   }
 }

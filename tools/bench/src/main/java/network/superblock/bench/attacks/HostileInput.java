@@ -12,7 +12,7 @@ import java.util.Locale;
 import java.util.function.BiConsumer;
 import java.util.function.Function;
 import network.superblock.bench.attacks.Bytecode.Op;
-import network.superblock.devnet.chain.ChainClient;
+import network.superblock.contracts.node.NodeClient;
 import network.superblock.devnet.demo.Demos;
 import network.superblock.devnet.rest.RestClient;
 import network.superblock.devnet.rest.XtApi;
@@ -47,10 +47,10 @@ public enum HostileInput {
    * @param node the client's own JSON-RPC, which stands for the mempool's other entrances
    * @param burner a contract that uses all the gas that it gets
    */
-  public record Entrances(ChainClient sequencer, ChainClient node, FreshKeys keys, Address burner) {
+  public record Entrances(NodeClient sequencer, NodeClient node, FreshKeys keys, Address burner) {
 
     ChainId chain() {
-      return new ChainId(node.chainId());
+      return node.chain();
     }
   }
 

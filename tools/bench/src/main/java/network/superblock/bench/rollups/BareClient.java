@@ -10,7 +10,7 @@ import network.superblock.clients.execution.BuildResult.Built;
 import network.superblock.clients.execution.geth.EngineToken;
 import network.superblock.clients.execution.geth.GethClient;
 import network.superblock.clients.jsonrpc.CallGuardFactory;
-import network.superblock.devnet.chain.ChainClient;
+import network.superblock.contracts.node.NodeClient;
 import network.superblock.devnet.setup.GenesisState;
 import network.superblock.devnet.setup.Rollup;
 import network.superblock.embedded.ethereum.Genesis;
@@ -30,7 +30,7 @@ public final class BareClient implements AutoCloseable {
 
   private final Geth geth;
   private final GethClient client;
-  private final ChainClient users;
+  private final NodeClient users;
   private final Thread thread;
 
   private BareClient(Rollup rollup) {
@@ -38,7 +38,7 @@ public final class BareClient implements AutoCloseable {
     this.geth = Geth.start(GethOptions.of(Genesis.of(chain.value())).with(GenesisState.of(rollup)));
     var token = EngineToken.of(geth.jwtSecret(), InstantSource.system());
     this.client = new GethClient(rpc(geth.engine(), token), rpc(geth.node().rpc()), chain);
-    this.users = new ChainClient(geth.node().rpc(), chain.value());
+    this.users = new NodeClient(geth.node().rpc());
     // Geth answers no question for a receipt until it has indexed a block.
     makeBlock(Instant.now().truncatedTo(ChronoUnit.SECONDS));
     this.thread = Thread.ofVirtual().start(this::makeBlocks);
@@ -54,7 +54,7 @@ public final class BareClient implements AutoCloseable {
   }
 
   /** Where people send their transactions. */
-  public ChainClient users() {
+  public NodeClient users() {
     return users;
   }
 

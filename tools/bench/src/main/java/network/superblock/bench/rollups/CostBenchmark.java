@@ -101,7 +101,7 @@ public record CostBenchmark(Optional<Path> baseline) implements Benchmark {
   private static double commitMillis(DevnetProcess devnet, RunFraction fraction, Results results)
       throws Exception {
     var heads = new TreeMap<ChainId, HeadMonitor>();
-    devnet.nodes().forEach((chain, node) -> heads.put(chain, new HeadMonitor(chain, node)));
+    devnet.nodes().forEach((chain, node) -> heads.put(chain, new HeadMonitor(node)));
     try (var xts = new RunningXts(devnet, heads)) {
       xts.sendEvenly(fraction.of(SINGLE_XTS));
       results.tell("  one xT sent -> COMMITTED, p50: %.0f ms".formatted(xts.committed.median()));

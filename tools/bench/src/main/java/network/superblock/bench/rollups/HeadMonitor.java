@@ -9,7 +9,8 @@ import java.util.NavigableMap;
 import java.util.Optional;
 import java.util.concurrent.ConcurrentSkipListMap;
 import network.superblock.bench.report.Latencies;
-import network.superblock.devnet.chain.ChainClient;
+import network.superblock.contracts.node.NodeClient;
+import network.superblock.contracts.node.NodeException;
 import network.superblock.ethereum.ChainId;
 
 /** Looks at an execution client all the time, and notes when it has each new head. */
@@ -17,16 +18,16 @@ public final class HeadMonitor implements AutoCloseable {
 
   private static final Duration INTERVAL = Duration.ofMillis(25);
 
-  private final ChainClient node;
-  private final NavigableMap<BigInteger, Instant> seen = new ConcurrentSkipListMap<>();
+  private final NodeClient node;
+  private final NavigableMap<Long, Instant> seen = new ConcurrentSkipListMap<>();
   private final Thread thread;
 
-  public HeadMonitor(ChainId chain, URI node) {
-    this.node = new ChainClient(node, chain.value());
+  public HeadMonitor(URI node) {
+    this.node = new NodeClient(node);
     this.thread = Thread.ofVirtual().start(this::watch);
   }
 
-  public ChainClient node() {
+  public NodeClient node() {
     return node;
   }
 
@@ -36,24 +37,22 @@ public final class HeadMonitor implements AutoCloseable {
         look();
         Thread.sleep(INTERVAL);
       }
-    } catch (InterruptedException | UncheckedIOException _) {
+    } catch (InterruptedException | NodeException.Unreachable _) {
       // It was closed, or the client was.
     }
   }
 
   private void look() {
-    var head = node.blockNumber();
+    var head = node.height();
     var now = Instant.now();
-    var last = seen.isEmpty() ? head.subtract(BigInteger.ONE) : seen.lastKey();
-    for (var next = last.add(BigInteger.ONE);
-        next.compareTo(head) <= 0;
-        next = next.add(BigInteger.ONE)) {
+    var last = seen.isEmpty() ? head - 1 : seen.lastKey();
+    for (var next = last + 1; next <= head; next++) {
       seen.put(next, now);
     }
   }
 
   /** When the client had the block; empty for one that was not seen. */
-  Optional<Instant> at(BigInteger block) {
+  Optional<Instant> at(long block) {
     return Optional.ofNullable(seen.get(block));
   }
 

@@ -210,7 +210,7 @@ public final class OpStackBenchmark implements Benchmark {
     private final Duration time;
 
     LoadedRollups(Map<ChainId, URI> nodes, Duration time) {
-      nodes.forEach((chain, node) -> heads.put(chain, new HeadMonitor(chain, node)));
+      nodes.forEach((chain, node) -> heads.put(chain, new HeadMonitor(node)));
       this.time = time;
     }
 

@@ -159,7 +159,7 @@ public final class OrdersBenchmark implements Benchmark {
       return app.wrongBalances(
           users,
           (chain, token, account) ->
-              rollups.rollup(chain).call(token, TokenContract.balanceOf(account)));
+              rollups.rollup(chain).read(token, TokenContract.balanceOf(account)));
     }
 
     private int committed() {

@@ -13,7 +13,7 @@ import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
 import network.superblock.contracts.RollupDeployment;
 import network.superblock.contracts.TokenContract;
-import network.superblock.devnet.chain.ChainClient;
+import network.superblock.contracts.node.NodeClient;
 import network.superblock.devnet.chain.DevKey;
 import network.superblock.devnet.setup.Accounts;
 import network.superblock.ethereum.Bytes;
@@ -32,16 +32,16 @@ final class Payments implements AutoCloseable {
 
   private record Sent(Hash32 transaction, Instant at) {}
 
-  private final ChainClient sequencer;
+  private final NodeClient sequencer;
   private final ScheduledExecutorService threads = Executors.newScheduledThreadPool(PAYERS);
   private final Queue<Sent> sent = new ConcurrentLinkedQueue<>();
 
-  private Payments(ChainClient sequencer) {
+  private Payments(NodeClient sequencer) {
     this.sequencer = sequencer;
   }
 
   /** Signs enough payments for {@code time} in advance, and starts sending them. */
-  static Payments start(ChainClient sequencer, int perSecond, Duration time) {
+  static Payments start(NodeClient sequencer, int perSecond, Duration time) {
     var payments = new Payments(sequencer);
     var interval = TimeUnit.SECONDS.toNanos(PAYERS) / perSecond;
     var each = (int) (time.toNanos() / interval) + 1;
@@ -65,11 +65,10 @@ final class Payments implements AutoCloseable {
     Payer(DevKey key, int payments) {
       var token = RollupDeployment.by(Accounts.owner().address()).token();
       var transfer = TokenContract.transfer(Accounts.owner().address(), BigInteger.ONE);
-      var nonce = sequencer.nonceOf(key.address());
+      var nonce = sequencer.nextNonce(key.address());
       for (var i = 0; i < payments; i++) {
         signed.add(
-            sequencer.sign(
-                key, nonce.add(BigInteger.valueOf(i)), Optional.of(token), transfer, GAS));
+            key.sign(sequencer.chain(), nonce + i, Optional.of(token), transfer, GAS));
       }
     }
 
@@ -98,7 +97,7 @@ final class Payments implements AutoCloseable {
   }
 
   private static boolean wasInBlock(Sent payment, Instant at, HeadMonitor heads) {
-    var block = heads.node().receipt(payment.transaction()).getBlockNumber();
+    var block = heads.node().awaitSuccess(payment.transaction()).height();
     return !heads.at(block).orElse(Instant.MAX).isAfter(at);
   }
 

@@ -91,7 +91,7 @@ public final class RollupsBenchmark implements Benchmark {
     final RunningXts xts;
 
     MeasuredNetwork(DevnetProcess devnet) {
-      devnet.nodes().forEach((chain, node) -> heads.put(chain, new HeadMonitor(chain, node)));
+      devnet.nodes().forEach((chain, node) -> heads.put(chain, new HeadMonitor(node)));
       this.xts = new RunningXts(devnet, heads);
     }
 

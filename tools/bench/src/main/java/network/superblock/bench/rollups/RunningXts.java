@@ -14,7 +14,7 @@ import java.util.concurrent.TimeoutException;
 import network.superblock.bench.network.Decisions;
 import network.superblock.bench.network.DevnetProcess;
 import network.superblock.bench.report.Latencies;
-import network.superblock.devnet.chain.ChainClient;
+import network.superblock.contracts.node.NodeClient;
 import network.superblock.devnet.demo.Demo;
 import network.superblock.devnet.demo.Demos;
 import network.superblock.devnet.rest.XtApi;
@@ -57,7 +57,7 @@ final class RunningXts implements AutoCloseable {
     this.heads = heads;
   }
 
-  ChainClient sequencer(ChainId chain) {
+  NodeClient sequencer(ChainId chain) {
     return demos.rollup(chain);
   }
 

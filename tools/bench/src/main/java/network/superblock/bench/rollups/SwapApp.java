@@ -6,7 +6,7 @@ import java.util.List;
 import java.util.Optional;
 import network.superblock.contracts.CallRouterContract;
 import network.superblock.contracts.TokenContract;
-import network.superblock.devnet.chain.ChainClient;
+import network.superblock.contracts.node.NodeClient;
 import network.superblock.devnet.chain.DevKey;
 import network.superblock.devnet.setup.Accounts;
 import network.superblock.devnet.setup.ChainSetup;
@@ -31,23 +31,23 @@ record SwapApp(ChainId from, Address gold, Address swap, ChainId to, Address sil
   private static final long CREATION_GAS = 4_000_000;
   private static final long CALL_GAS = 300_000;
 
-  static SwapApp deploy(ChainClient a, ChainClient b) {
-    var from = new ChainId(a.chainId());
-    var to = new ChainId(b.chainId());
+  static SwapApp deploy(NodeClient a, NodeClient b) {
+    var from = a.chain();
+    var to = b.chain();
     var router = CallRouterContract.address(MAILBOX);
     var gold = create(a, token(GOLD));
     var silver = create(b, token("SILVER"));
     var pool = create(b, Fixtures.poolCreation(silver));
     send(a, router, List.of(Fixtures.createProxy(to, pool)));
-    var swap = create(a, Fixtures.swapCreation(gold, a.call(router, Fixtures.proxyOf(to, pool))));
-    var swapProxy = b.call(router, Fixtures.proxyOf(from, swap));
+    var swap = create(a, Fixtures.swapCreation(gold, a.read(router, Fixtures.proxyOf(to, pool))));
+    var swapProxy = b.read(router, Fixtures.proxyOf(from, swap));
     send(b, pool, List.of(Fixtures.transferOwnership(swapProxy)));
     send(b, silver, List.of(TokenContract.transfer(pool, SUPPLY)));
     return new SwapApp(from, gold, swap, to, silver, pool);
   }
 
   /** Gives gold to the users, and sends their approvals of Permit2. They get no ether. */
-  void fund(ChainClient a, List<SwapUser> users) {
+  void fund(NodeClient a, List<SwapUser> users) {
     var calls = new ArrayList<Bytes>();
     for (var user : users) {
       calls.add(TokenContract.transfer(user.address(), BigInteger.valueOf(SwapUser.FUNDS)));
@@ -87,18 +87,18 @@ record SwapApp(ChainId from, Address gold, Address swap, ChainId to, Address sil
     return TokenContract.creation(name, name, MAILBOX, OWNER.address(), SUPPLY);
   }
 
-  private static Address create(ChainClient rollup, Bytes creation) {
-    var receipt = rollup.transact(OWNER, Optional.empty(), creation, CREATION_GAS);
-    return Address.fromHex(receipt.getContractAddress());
+  private static Address create(NodeClient rollup, Bytes creation) {
+    var receipt = OWNER.transact(rollup, Optional.empty(), creation, CREATION_GAS);
+    return receipt.created().orElseThrow();
   }
 
-  private static void send(ChainClient rollup, Address contract, List<Bytes> calls) {
-    var nonce = rollup.nonceOf(OWNER.address());
+  private static void send(NodeClient rollup, Address contract, List<Bytes> calls) {
+    var nonce = rollup.nextNonce(OWNER.address());
     var sent = new ArrayList<Hash32>();
     for (var call : calls) {
-      sent.add(rollup.send(rollup.sign(OWNER, nonce, Optional.of(contract), call, CALL_GAS)));
-      nonce = nonce.add(BigInteger.ONE);
+      sent.add(rollup.send(OWNER.sign(rollup.chain(), nonce, Optional.of(contract), call, CALL_GAS)));
+      nonce++;
     }
-    sent.forEach(rollup::receipt);
+    sent.forEach(rollup::awaitSuccess);
   }
 }

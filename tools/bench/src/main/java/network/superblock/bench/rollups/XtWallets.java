@@ -25,7 +25,7 @@ import network.superblock.contracts.Create2Deployer;
 import network.superblock.contracts.PingPongContract;
 import network.superblock.contracts.RollupDeployment;
 import network.superblock.contracts.TokenContract;
-import network.superblock.devnet.chain.ChainClient;
+import network.superblock.contracts.node.NodeClient;
 import network.superblock.devnet.demo.Demos;
 import network.superblock.devnet.rest.XtApi;
 import network.superblock.devnet.setup.Accounts;
@@ -103,16 +103,16 @@ public final class XtWallets implements AutoCloseable {
 
   private Address create(ChainId chain, Bytes creation) {
     var receipt =
-        demos.rollup(chain).transact(Accounts.user(1), Optional.empty(), creation, 2 * GAS);
-    return Address.fromHex(receipt.getContractAddress());
+        Accounts.user(1).transact(demos.rollup(chain), Optional.empty(), creation, 2 * GAS);
+    return receipt.created().orElseThrow();
   }
 
-  private void fund(ChainClient rollup, ChainId chain) {
+  private void fund(NodeClient rollup, ChainId chain) {
     var payer = SigningKey.fromHex(Accounts.user(0).privateKey());
     var bridge = Fixtures.BRIDGE;
     var deployer = Optional.of(Create2Deployer.ADDRESS);
-    var _ = rollup.transact(Accounts.user(0), deployer, bridge.deployment(), bridge.gas());
-    var nonce = rollup.nonceOf(payer.address()).longValueExact();
+    var _ = Accounts.user(0).transact(rollup, deployer, bridge.deployment(), bridge.gas());
+    var nonce = rollup.nextNonce(payer.address());
     var last = Hash32.ZERO;
     for (var wallet : wallets) {
       var to = wallet.key.address();
@@ -137,7 +137,7 @@ public final class XtWallets implements AutoCloseable {
                   Fixtures.BRIDGED_TOKEN,
                   TokenContract.transfer(to, BigInteger.TEN.pow(6))));
     }
-    rollup.receipt(last);
+    rollup.awaitSuccess(last);
   }
 
   /** Lets all wallets send for this long, waits for the last decisions, and counts the commits. */

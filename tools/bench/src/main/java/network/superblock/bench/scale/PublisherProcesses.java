@@ -12,7 +12,7 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.function.Consumer;
 import network.superblock.contracts.PublisherRole;
-import network.superblock.devnet.chain.ChainClient;
+import network.superblock.contracts.node.NodeClient;
 import network.superblock.devnet.infrastructure.Chains;
 import network.superblock.devnet.infrastructure.ShutdownSequence;
 import network.superblock.devnet.network.NetworkFacts;
@@ -75,7 +75,7 @@ final class PublisherProcesses {
     this.l1 = shutdown.add("L1", EthereumNode.start(NodeOptions.l1(Chains.L1_CHAIN, L1_INTERVAL)));
     ChainSetup.prepareL1(l1Client(), facts.genesisHash(), new NetworkId(facts.id()));
     // The services read only final blocks.
-    l1Client().control("anvil_mine", "0x2");
+    l1Client().call("anvil_mine", "0x2");
     this.kafka = broker.awaitReady();
     ROLES.forEach(role -> services.put(role, service(role)));
     new ServiceRunner(
@@ -123,8 +123,8 @@ final class PublisherProcesses {
         : stored;
   }
 
-  ChainClient l1Client() {
-    return new ChainClient(l1.rpc(), Chains.L1_CHAIN);
+  NodeClient l1Client() {
+    return new NodeClient(l1.rpc());
   }
 
   String kafka() {

@@ -22,7 +22,7 @@ import network.superblock.bench.kafka.BackgroundConsumer;
 import network.superblock.bench.kafka.Clients;
 import network.superblock.contracts.PublisherRole;
 import network.superblock.contracts.RegisteredRollup;
-import network.superblock.devnet.chain.ChainClient;
+import network.superblock.contracts.node.NodeClient;
 import network.superblock.devnet.chain.DevKey;
 import network.superblock.devnet.network.NetworkFacts;
 import network.superblock.devnet.rest.XtApi;
@@ -74,7 +74,7 @@ final class ScriptedLoad implements AutoCloseable {
   private final NetworkId network;
   private final SlotSchedule schedule;
   private final ScriptedBlocks blocks;
-  private final ChainClient l1;
+  private final NodeClient l1;
   private final XtApi queue;
   private final KafkaProducer<byte[], byte[]> producer;
   private final BackgroundConsumer reader;

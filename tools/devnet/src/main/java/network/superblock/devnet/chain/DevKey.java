@@ -3,17 +3,30 @@ package network.superblock.devnet.chain;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import java.util.HexFormat;
+import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
+import network.superblock.contracts.node.MinedTransaction;
+import network.superblock.contracts.node.NodeClient;
 import network.superblock.ethereum.Address;
+import network.superblock.ethereum.Bytes;
+import network.superblock.ethereum.ChainId;
 import network.superblock.ethereum.hash.Keccak256;
 import network.superblock.ethereum.signature.SigningKey;
+import network.superblock.ethereum.transaction.SignedTransaction;
+import network.superblock.ethereum.transaction.Transaction;
+import network.superblock.ethereum.transaction.Wei;
 
 /** A public test key, derived from its name. Never use it outside a devnet. */
 public record DevKey(String name, String privateKey) {
 
   // Each signature needs the address, which is derived from the key.
   private static final Map<String, SigningKey> KEYS = new ConcurrentHashMap<>();
+
+  // Even a plain payment then covers what the coordinator spends on a leg, at a base fee of 1 gwei.
+  private static final Wei TIP = Wei.of(3_000_000_000L);
+  private static final Wei MAX_FEE = Wei.of(20_000_000_000L);
 
   public static DevKey named(String name) {
     var secret = Keccak256.hash(("superblock devnet " + name).getBytes(UTF_8));
@@ -26,5 +39,22 @@ public record DevKey(String name, String privateKey) {
 
   public SigningKey signingKey() {
     return KEYS.computeIfAbsent(privateKey, SigningKey::fromHex);
+  }
+
+  /** Returns a transaction with the devnet's usual fees; it creates a contract without {@code to}. */
+  public static Transaction unsigned(long nonce, Optional<Address> to, Bytes data, long gas) {
+    return new Transaction(
+        Transaction.Type.DYNAMIC_FEE, nonce, gas, MAX_FEE, TIP, to, Wei.ZERO, data, List.of());
+  }
+
+  /** Signs an {@link #unsigned} transaction, and does not send it. */
+  public Bytes sign(ChainId chain, long nonce, Optional<Address> to, Bytes data, long gas) {
+    return SignedTransaction.sign(unsigned(nonce, to, data, gas), signingKey(), chain).raw();
+  }
+
+  /** Signs with the next nonce, sends, and waits as {@link NodeClient#awaitSuccess} does. */
+  public MinedTransaction transact(NodeClient node, Optional<Address> to, Bytes data, long gas) {
+    var signed = sign(node.chain(), node.nextNonce(address()), to, data, gas);
+    return node.awaitSuccess(node.send(signed));
   }
 }

@@ -1,2 +1,2 @@
-/** Signs transactions and sends them to one of the devnet's Ethereum nodes. */
+/** Holds the devnet's public test keys, which sign transactions with its usual fees. */
 package network.superblock.devnet.chain;

@@ -7,7 +7,7 @@ import java.util.Set;
 import java.util.concurrent.Callable;
 import java.util.function.Supplier;
 import network.superblock.contracts.RegisteredRollup;
-import network.superblock.devnet.chain.ChainClient;
+import network.superblock.contracts.node.NodeClient;
 import network.superblock.devnet.infrastructure.Chains;
 import network.superblock.devnet.setup.ChainSetup;
 import network.superblock.devnet.setup.Rollup;
@@ -82,7 +82,7 @@ final class PrepareCommand implements Callable<Integer> {
     for (var i = 0; i < rollups.size(); i++) {
       entries.add(rollup(Rollup.number(i), rollups.get(i), endpoints.get(i)));
     }
-    var client = new ChainClient(l1, Chains.L1_CHAIN);
+    var client = new NodeClient(l1);
     var contracts =
         ChainSetup.prepareL1(
             client,
@@ -106,7 +106,7 @@ final class PrepareCommand implements Callable<Integer> {
   }
 
   private static RegisteredRollup rollup(Rollup rollup, URI node, URI endpoint) {
-    var client = new ChainClient(node, rollup.chain().value());
+    var client = new NodeClient(node);
     ChainSetup.prepareRollup(client, rollup);
     return ChainSetup.registration(rollup, RollupKind.OWN_CLOCK, client.genesis(), endpoint);
   }

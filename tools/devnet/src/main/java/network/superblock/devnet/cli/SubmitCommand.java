@@ -5,6 +5,7 @@ import java.util.concurrent.Callable;
 import network.superblock.cli.RefusedException;
 import network.superblock.cli.UnreachableException;
 import network.superblock.cli.UrlOption;
+import network.superblock.contracts.node.NodeException;
 import network.superblock.devnet.demo.Demo;
 import network.superblock.devnet.setup.Accounts;
 import network.superblock.service.clock.WallClock;
@@ -59,9 +60,9 @@ final class SubmitCommand implements Callable<Integer> {
       }
       run.print(demo, Accounts.user(user));
       return 0;
-    } catch (UncheckedIOException e) {
+    } catch (UncheckedIOException | NodeException.Unreachable e) {
       throw new UnreachableException(e.getMessage() + ". Run 'superblock doctor'");
-    } catch (IllegalStateException e) {
+    } catch (IllegalStateException | NodeException.Refused e) {
       throw new RefusedException("the demo failed: " + e.getMessage() + ". Demos need a devnet");
     }
   }

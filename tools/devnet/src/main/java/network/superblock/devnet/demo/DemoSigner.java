@@ -15,6 +15,7 @@ import java.util.SortedMap;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.atomic.AtomicInteger;
+import network.superblock.contracts.node.NodeException;
 import network.superblock.devnet.chain.DevKey;
 import network.superblock.devnet.rest.RestClient.Answer;
 import network.superblock.devnet.rest.XtApi;
@@ -97,7 +98,7 @@ public final class DemoSigner implements AutoCloseable {
       return new Answer(200, XtApi.body(request));
     } catch (IllegalArgumentException e) {
       return problem(404, String.valueOf(e.getMessage()));
-    } catch (UncheckedIOException | IllegalStateException e) {
+    } catch (NodeException | IllegalStateException e) {
       log.warn("{} was not signed: {}", name, e.getMessage());
       return problem(503, "A sequencer does not answer. Try again in a moment.");
     }

@@ -7,7 +7,8 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.random.RandomGenerator;
-import network.superblock.devnet.chain.ChainClient;
+import network.superblock.contracts.node.NodeClient;
+import network.superblock.contracts.node.NodeException;
 import network.superblock.devnet.chain.DevKey;
 import network.superblock.ethereum.Address;
 import network.superblock.ethereum.ChainId;
@@ -26,7 +27,7 @@ public final class Demos {
   private static final long GAS = 1_000_000;
   private static final Duration LIFETIME = Duration.ofMinutes(10);
 
-  private final Map<ChainId, ChainClient> rollups = new TreeMap<>();
+  private final Map<ChainId, NodeClient> rollups = new TreeMap<>();
   private final RandomGenerator random;
   private final Duration lifetime;
   private volatile @Nullable JsonNode network;
@@ -43,12 +44,12 @@ public final class Demos {
 
   /** Gives each xT a deadline that lies {@code lifetime} after its signing. */
   public Demos(Map<ChainId, URI> sequencers, RandomGenerator random, Duration lifetime) {
-    sequencers.forEach((chain, uri) -> rollups.put(chain, new ChainClient(uri, chain.value())));
+    sequencers.forEach((chain, uri) -> rollups.put(chain, new NodeClient(uri)));
     this.random = random;
     this.lifetime = lifetime;
   }
 
-  public ChainClient rollup(ChainId chain) {
+  public NodeClient rollup(ChainId chain) {
     var client = rollups.get(chain);
     if (client == null) {
       throw new IllegalArgumentException("no rollup " + chain);
@@ -83,8 +84,8 @@ public final class Demos {
     RuntimeException failure = new IllegalStateException("there is no sequencer to ask");
     for (var rollup : rollups.values()) {
       try {
-        return rollup.control("superblock_getNetwork");
-      } catch (UncheckedIOException e) {
+        return rollup.call("superblock_getNetwork");
+      } catch (NodeException.Unreachable e) {
         failure = e;
       }
     }
@@ -92,8 +93,8 @@ public final class Demos {
   }
 
   private Transaction unsigned(DemoCalls.Invocation call, DevKey user, ChainId chain) {
-    var nonce = rollup(chain).nonceOf(user.address());
-    return ChainClient.unsigned(nonce, Optional.of(call.contract()), call.input(), GAS);
+    var nonce = rollup(chain).nextNonce(user.address());
+    return DevKey.unsigned(nonce, Optional.of(call.contract()), call.input(), GAS);
   }
 
   private Hash32 session() {

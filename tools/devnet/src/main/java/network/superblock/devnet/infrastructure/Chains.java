@@ -11,7 +11,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
 import network.superblock.contracts.RegisteredRollup;
-import network.superblock.devnet.chain.ChainClient;
+import network.superblock.contracts.node.NodeClient;
 import network.superblock.devnet.network.NetworkFacts;
 import network.superblock.devnet.network.Ports;
 import network.superblock.devnet.network.Ports.Use;
@@ -75,8 +75,8 @@ public final class Chains {
     return l1;
   }
 
-  public ChainClient l1Client() {
-    return new ChainClient(l1.rpc(), L1_CHAIN);
+  public NodeClient l1Client() {
+    return new NodeClient(l1.rpc());
   }
 
   /** Returns the rollups that the network started with. */
@@ -104,7 +104,7 @@ public final class Chains {
     var name = "rollup-" + rollup.chain();
     var options = NodeOptions.l2(genesis.chainId()).from(genesis).on(ports.of(Use.NODE, rollup));
     var node = shutdown.start(name, () -> EthereumNode.start(options.keptIn(data.resolve(name))));
-    var client = new ChainClient(node.rpc(), genesis.chainId());
+    var client = new NodeClient(node.rpc());
     ChainSetup.prepareRollup(client, rollup, data.resolve(name, "state.json"));
     return new RollupNode(rollup, node, Optional.empty(), Optional.empty());
   }
@@ -165,7 +165,7 @@ public final class Chains {
 
   private RegisteredRollup registration(RollupNode on) {
     var endpoint = ports.of(Use.SEQUENCER, on.rollup()).http();
-    var client = new ChainClient(on.node().rpc(), on.node().chainId());
+    var client = new NodeClient(on.node().rpc());
     var kind = opChains.containsKey(on.rollup()) ? RollupKind.OP_STACK : RollupKind.OWN_CLOCK;
     return ChainSetup.registration(on.rollup(), kind, client.genesis(), endpoint);
   }

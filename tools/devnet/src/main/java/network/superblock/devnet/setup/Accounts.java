@@ -5,7 +5,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.IntStream;
 import network.superblock.contracts.PublisherRole;
-import network.superblock.devnet.chain.ChainClient;
+import network.superblock.contracts.node.NodeClient;
 import network.superblock.devnet.chain.DevKey;
 import network.superblock.ethereum.Address;
 
@@ -49,7 +49,7 @@ public final class Accounts {
     return IntStream.range(0, USERS).mapToObj(i -> user(i).address()).toList();
   }
 
-  static void fundOnL1(ChainClient chain) {
+  static void fundOnL1(NodeClient chain) {
     for (var key : List.of(owner(), l1Publisher())) {
       fund(chain, key.address());
     }
@@ -64,7 +64,7 @@ public final class Accounts {
     return accounts;
   }
 
-  static void fund(ChainClient chain, Address account) {
-    chain.control("anvil_setBalance", account.toString(), "0x" + BALANCE.toString(16));
+  static void fund(NodeClient chain, Address account) {
+    chain.call("anvil_setBalance", account.toString(), "0x" + BALANCE.toString(16));
   }
 }

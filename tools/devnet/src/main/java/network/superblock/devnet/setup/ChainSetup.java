@@ -11,7 +11,7 @@ import network.superblock.contracts.PublisherRole;
 import network.superblock.contracts.RegisteredRollup;
 import network.superblock.contracts.RegistryContract;
 import network.superblock.contracts.RollupDeployment;
-import network.superblock.devnet.chain.ChainClient;
+import network.superblock.contracts.node.NodeClient;
 import network.superblock.ethereum.ChainId;
 import network.superblock.ethereum.Hash32;
 import network.superblock.ethereum.block.BlockRef;
@@ -37,7 +37,7 @@ public final class ChainSetup {
   private ChainSetup() {}
 
   /** Creates the contracts on L1 if they are not there yet. */
-  public static L1Deployment prepareL1(ChainClient l1, Hash32 genesisHash, NetworkId network) {
+  public static L1Deployment prepareL1(NodeClient l1, Hash32 genesisHash, NetworkId network) {
     if (!l1.codeAt(ON_L1.settlement()).isEmpty()) {
       return ON_L1;
     }
@@ -59,18 +59,18 @@ public final class ChainSetup {
   }
 
   /** Puts contracts and accounts into the genesis of its anvil. */
-  public static RollupDeployment prepareRollup(ChainClient l2, Rollup rollup) {
-    if (l2.blockNumber().signum() == 0) {
+  public static RollupDeployment prepareRollup(NodeClient l2, Rollup rollup) {
+    if (l2.height() == 0) {
       GenesisState.apply(GenesisState.of(rollup), l2);
       // Anvil saves 128 whole states, and this contract would add up to 8,191 hashes to each.
-      l2.control("anvil_setCode", BLOCK_HASH_HISTORY, STOP);
+      l2.call("anvil_setCode", BLOCK_HASH_HISTORY, STOP);
     }
     return ON_ROLLUPS;
   }
 
   /** Prepares a rollup and writes anvil's state file at once, so that a kill cannot undo it. */
-  public static void prepareRollup(ChainClient l2, Rollup rollup, Path state) {
-    if (l2.blockNumber().signum() > 0) {
+  public static void prepareRollup(NodeClient l2, Rollup rollup, Path state) {
+    if (l2.height() > 0) {
       return;
     }
     prepareRollup(l2, rollup);
@@ -83,9 +83,9 @@ public final class ChainSetup {
    * @param verified the rollups that have a verifying client; the others get a waiver
    */
   public static void register(
-      ChainClient l1, List<RegisteredRollup> rollups, Set<ChainId> verified) {
+      NodeClient l1, List<RegisteredRollup> rollups, Set<ChainId> verified) {
     var registered = new HashMap<ChainId, RegisteredRollup>();
-    for (var rollup : l1.call(ON_L1.registry(), RegistryContract.rollups())) {
+    for (var rollup : l1.read(ON_L1.registry(), RegistryContract.rollups())) {
       registered.put(rollup.chain(), rollup);
     }
     var batch = new TransactionBatch(l1, Accounts.owner(), CALL_GAS);
@@ -103,7 +103,7 @@ public final class ChainSetup {
     }
     batch.mine();
     if (!batch.isEmpty()) {
-      l1.control("anvil_mine", "0x2");
+      l1.call("anvil_mine", "0x2");
     }
   }
 

@@ -17,7 +17,7 @@ import network.superblock.contracts.Create2Deployer;
 import network.superblock.contracts.Multicall3;
 import network.superblock.contracts.SharedContract;
 import network.superblock.contracts.TokenContract;
-import network.superblock.devnet.chain.ChainClient;
+import network.superblock.contracts.node.NodeClient;
 import network.superblock.embedded.ethereum.EthereumNode;
 import network.superblock.embedded.ethereum.GethOptions.Account;
 import network.superblock.embedded.ethereum.Mining;
@@ -49,7 +49,7 @@ public final class GenesisState {
     var chainId = rollup.chain().value();
     var options = NodeOptions.l2(chainId).mining(new Mining.EveryTransaction());
     try (var node = EthereumNode.start(options)) {
-      var chain = new ChainClient(node.rpc(), chainId);
+      var chain = new NodeClient(node.rpc());
       var funded = Accounts.fundedOn(rollup);
       for (var account : funded) {
         Accounts.fund(chain, account);
@@ -58,7 +58,7 @@ public final class GenesisState {
       var contracts = ChainSetup.ON_ROLLUPS;
       var coordinator = rollup.coordinator().address();
       for (var step : contracts.steps(coordinator, SUPPLY)) {
-        chain.transact(owner, step.to(), step.data(), CREATION_GAS);
+        owner.transact(chain, step.to(), step.data(), CREATION_GAS);
       }
       var wanted = new HashSet<>(funded);
       wanted.addAll(
@@ -69,8 +69,7 @@ public final class GenesisState {
               contracts.token(),
               contracts.relay()));
       for (var shared : SharedContract.of(contracts.mailbox())) {
-        chain.transact(
-            owner, Optional.of(Create2Deployer.ADDRESS), shared.deployment(), shared.gas());
+        owner.transact(chain, Optional.of(Create2Deployer.ADDRESS), shared.deployment(), shared.gas());
         wanted.add(shared.address());
       }
       wanted.add(CallRouterContract.proxyCode(contracts.mailbox()));
@@ -84,7 +83,7 @@ public final class GenesisState {
   }
 
   /** Names the demo token's peers, and gives its supply to the users. */
-  private static void setUpToken(ChainClient chain, Rollup rollup) {
+  private static void setUpToken(NodeClient chain, Rollup rollup) {
     var token = ChainSetup.ON_ROLLUPS.token();
     var batch = new TransactionBatch(chain, Accounts.owner(), CALL_GAS);
     for (var index = 0; index < TOKEN_PEERS; index++) {
@@ -99,23 +98,23 @@ public final class GenesisState {
   }
 
   /** Puts the accounts on an anvil that has no block yet. */
-  static void apply(SortedMap<Address, Account> accounts, ChainClient anvil) {
+  static void apply(SortedMap<Address, Account> accounts, NodeClient anvil) {
     accounts.forEach((address, account) -> {
       var at = address.toString();
-      anvil.control("anvil_setBalance", at, "0x" + account.balance().toString(16));
-      anvil.control("anvil_setNonce", at, "0x" + Long.toHexString(account.nonce()));
+      anvil.call("anvil_setBalance", at, "0x" + account.balance().toString(16));
+      anvil.call("anvil_setNonce", at, "0x" + Long.toHexString(account.nonce()));
       if (!account.code().isEmpty()) {
-        anvil.control("anvil_setCode", at, account.code().toString());
+        anvil.call("anvil_setCode", at, account.code().toString());
       }
       account
           .storage()
           .forEach((slot, value) ->
-              anvil.control("anvil_setStorageAt", at, slot.toString(), value.toString()));
+              anvil.call("anvil_setStorageAt", at, slot.toString(), value.toString()));
     });
   }
 
   /** Writes an anvil's state where it looks for it when it starts again. */
-  static void save(ChainClient anvil, Path file) {
+  static void save(NodeClient anvil, Path file) {
     try {
       Files.write(file, unzipped(anvil));
     } catch (IOException e) {
@@ -123,7 +122,7 @@ public final class GenesisState {
     }
   }
 
-  private static SortedMap<Address, Account> dump(ChainClient chain) {
+  private static SortedMap<Address, Account> dump(NodeClient chain) {
     var accounts = new TreeMap<Address, Account>();
     for (var entry : JsonMapper.shared().readTree(unzipped(chain)).get("accounts").properties()) {
       accounts.put(Address.fromHex(entry.getKey()), account(entry.getValue()));
@@ -148,8 +147,8 @@ public final class GenesisState {
     return Hash32.fromHex("0x%064x".formatted(Numeric.toBigInt(hex)));
   }
 
-  private static byte[] unzipped(ChainClient anvil) {
-    var dump = Bytes.fromHex(anvil.control("anvil_dumpState").asString()).toArray();
+  private static byte[] unzipped(NodeClient anvil) {
+    var dump = Bytes.fromHex(anvil.call("anvil_dumpState").asString()).toArray();
     try (var json = new GZIPInputStream(new ByteArrayInputStream(dump))) {
       return json.readAllBytes();
     } catch (IOException e) {

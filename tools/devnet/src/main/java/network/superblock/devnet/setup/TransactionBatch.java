@@ -4,7 +4,7 @@ import java.math.BigInteger;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import network.superblock.devnet.chain.ChainClient;
+import network.superblock.contracts.node.NodeClient;
 import network.superblock.devnet.chain.DevKey;
 import network.superblock.ethereum.Address;
 import network.superblock.ethereum.Bytes;
@@ -13,17 +13,17 @@ import network.superblock.ethereum.Hash32;
 /** Mines the transactions of one key in one block, because each block takes seconds. */
 final class TransactionBatch {
 
-  private final ChainClient chain;
+  private final NodeClient chain;
   private final DevKey from;
   private final long gas;
   private final List<Hash32> sent = new ArrayList<>();
-  private BigInteger nonce;
+  private long nonce;
 
-  TransactionBatch(ChainClient chain, DevKey from, long gas) {
+  TransactionBatch(NodeClient chain, DevKey from, long gas) {
     this.chain = chain;
     this.from = from;
     this.gas = gas;
-    this.nonce = chain.nonceOf(from.address());
+    this.nonce = chain.nextNonce(from.address());
   }
 
   void create(Bytes creation) {
@@ -41,18 +41,18 @@ final class TransactionBatch {
   /**
    * Makes a block of what was sent.
    *
-   * @throws IllegalStateException if one of them failed
+   * @throws network.superblock.contracts.node.NodeException if one of them failed
    */
   void mine() {
     if (isEmpty()) {
       return;
     }
-    chain.control("anvil_mine", "0x1");
-    sent.forEach(chain::receipt);
+    chain.call("anvil_mine", "0x1");
+    sent.forEach(chain::awaitSuccess);
   }
 
   private void send(Optional<Address> to, Bytes data) {
-    sent.add(chain.send(chain.sign(from, nonce, to, data, gas)));
-    nonce = nonce.add(BigInteger.ONE);
+    sent.add(chain.send(from.sign(chain.chain(), nonce, to, data, gas)));
+    nonce++;
   }
 }

@@ -9,7 +9,7 @@ import java.util.stream.IntStream;
 import network.superblock.contracts.L1Deployment;
 import network.superblock.contracts.RegisteredRollup;
 import network.superblock.contracts.RegistryContract;
-import network.superblock.devnet.chain.ChainClient;
+import network.superblock.contracts.node.NodeClient;
 import network.superblock.devnet.setup.Accounts;
 import network.superblock.devnet.setup.Rollup;
 import network.superblock.embedded.ethereum.EthereumNode;
@@ -29,7 +29,7 @@ class PrepareCommandTest {
     try (var l1 = EthereumNode.start(NodeOptions.l1(1337, Duration.ofSeconds(1)));
         var a = EthereumNode.start(NodeOptions.l2(Rollup.number(0).chain().value()));
         var b = EthereumNode.start(NodeOptions.l2(Rollup.number(1).chain().value()))) {
-      var client = new ChainClient(l1.rpc(), 1337);
+      var client = new NodeClient(l1.rpc());
       String[] line = {
         "prepare",
         "--l1",
@@ -49,7 +49,7 @@ class PrepareCommandTest {
       // The second run finds everything there.
       IntStream.range(0, 2).forEach(_ -> assertThat(run(line)).as(err.toString()).isZero());
       assertThat(out.toString()).contains("registry " + contracts.registry());
-      assertThat(client.call(contracts.registry(), RegistryContract.rollups()))
+      assertThat(client.read(contracts.registry(), RegistryContract.rollups()))
           .extracting(RegisteredRollup::endpoint)
           .containsExactly("http://sequencer-a:8085", "http://sequencer-b:8086");
     }

@@ -11,7 +11,7 @@ import network.superblock.contracts.L1Deployment;
 import network.superblock.contracts.MailboxContract;
 import network.superblock.contracts.RegistryContract;
 import network.superblock.contracts.RollupDeployment;
-import network.superblock.devnet.chain.ChainClient;
+import network.superblock.contracts.node.NodeClient;
 import network.superblock.devnet.network.NetworkFacts;
 import network.superblock.devnet.network.Ports;
 import network.superblock.devnet.network.RollupClient;
@@ -51,10 +51,10 @@ class InfrastructureTest {
 
   private static BlockRef genesisOf(Infrastructure parts) {
     var on = parts.chains().rollups().getFirst();
-    var l2 = new ChainClient(on.node().rpc(), on.rollup().chain().value());
-    assertThat(l2.blockNumber()).isZero();
+    var l2 = new NodeClient(on.node().rpc());
+    assertThat(l2.height()).isZero();
     var mailbox = RollupDeployment.by(Accounts.owner().address()).mailbox();
-    assertThat(l2.call(mailbox, MailboxContract.coordinator()))
+    assertThat(l2.read(mailbox, MailboxContract.coordinator()))
         .isEqualTo(on.rollup().coordinator().address());
     return l2.genesis();
   }
@@ -62,9 +62,9 @@ class InfrastructureTest {
   private static void assertIsSetUp(Infrastructure parts, NetworkFacts facts) {
     var l1 = parts.chains().l1Client();
     var contracts = L1Deployment.by(Accounts.owner().address());
-    assertThat(l1.call(contracts.registry(), RegistryContract.rollups()))
+    assertThat(l1.read(contracts.registry(), RegistryContract.rollups()))
         .extracting(rollup -> rollup.chain())
         .containsExactlyElementsOf(facts.rollups().stream().map(rollup -> rollup.chain()).toList());
-    assertThat(l1.call(contracts.registry(), RegistryContract.publisherKeys())).hasSize(5);
+    assertThat(l1.read(contracts.registry(), RegistryContract.publisherKeys())).hasSize(5);
   }
 }

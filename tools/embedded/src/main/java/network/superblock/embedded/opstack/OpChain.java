@@ -10,6 +10,7 @@ import java.util.Deque;
 import java.util.List;
 import java.util.Optional;
 import network.superblock.contracts.OpStackStubs;
+import network.superblock.contracts.node.NodeClient;
 import network.superblock.embedded.DataDirectory;
 import network.superblock.embedded.DataDirectory.LockedDirectory;
 import network.superblock.embedded.Polling;
@@ -170,21 +171,17 @@ public final class OpChain implements AutoCloseable {
       throw new IllegalStateException(
           "L1 gives only %s, not %s".formatted(reader.node().safeHead(), block));
     }
-    var derived =
-        JsonRpcClient.of(reader.client().node().rpc())
-            .call("eth_getBlockByNumber", "0x" + Long.toHexString(height), false);
-    return Hash32.fromHex(derived.required("hash").asString()).equals(block.hash());
+    return new NodeClient(reader.client().node().rpc()).blockAt(height).equals(block);
   }
 
   /** Sends a user's deposit to L1. The rollup mints {@code value} and calls {@code to} with it. */
   public void deposit(Address to, Wei value, long gasLimit, Bytes input) {
     var key = config.key("depositor");
-    var l1 = JsonRpcClient.of(config.l1().rpc());
-    var nonce = l1.call("eth_getTransactionCount", key.address().toString(), "pending");
+    var l1 = new NodeClient(config.l1().rpc());
     var call =
         new Transaction(
             Transaction.Type.DYNAMIC_FEE,
-            Long.decode(nonce.asString()),
+            l1.nextNonce(key.address()),
             DEPOSIT_GAS_ON_L1,
             DEPOSIT_FEE,
             DEPOSIT_FEE,
@@ -192,8 +189,7 @@ public final class OpChain implements AutoCloseable {
             value,
             OpStackStubs.deposit(to, gasLimit, input),
             List.of());
-    var signed = SignedTransaction.sign(call, key, new ChainId(config.l1().chainId()));
-    l1.callOnce("eth_sendRawTransaction", signed.raw().toString());
+    l1.send(SignedTransaction.sign(call, key, l1.chain()).raw());
   }
 
   /**

@@ -9,7 +9,11 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.Map;
+import network.superblock.contracts.node.NodeClient;
 import network.superblock.embedded.StartFailedException;
+import network.superblock.ethereum.Address;
+import network.superblock.ethereum.transaction.Wei;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -25,22 +29,22 @@ class EthereumNodeTest {
     var genesis = Genesis.of(77_777).at(Instant.ofEpochSecond(1_700_000_000));
     var options = NodeOptions.l2(77_777).from(genesis).keptIn(directory);
     try (var node = EthereumNode.start(options)) {
-      var user = new NodeUser(node);
+      var user = new NodeClient(node.rpc());
       for (var i = 0; i < 3; i++) {
-        user.pay(RECEIVER);
+        pay(user, RECEIVER);
       }
       options = options.on(node.port());
     }
 
     try (var node = EthereumNode.start(options)) {
-      var user = new NodeUser(node);
+      var user = new NodeClient(node.rpc());
 
       assertThat(node.chainId()).isEqualTo(77_777);
-      assertThat(user.height()).isEqualTo("0x3");
-      assertThat(user.balance(RECEIVER)).isEqualTo("0x3");
-      user.rpc().call("anvil_rollback", 2);
-      assertThat(user.balance(RECEIVER)).isEqualTo("0x1");
-      assertThat(user.rpc().call("eth_getBlockByNumber", "0x0", false).get("timestamp").asString())
+      assertThat(user.height()).isEqualTo(3);
+      assertThat(user.balance(Address.fromHex(RECEIVER))).isEqualTo(Wei.of(3));
+      user.call("anvil_rollback", 2);
+      assertThat(user.balance(Address.fromHex(RECEIVER))).isEqualTo(Wei.of(1));
+      assertThat(user.call("eth_getBlockByNumber", "0x0", false).get("timestamp").asString())
           .isEqualTo("0x6553f100");
     }
   }
@@ -49,14 +53,14 @@ class EthereumNodeTest {
   void comesBackAfterAKillAndCanBePausedAndStopped() throws Exception {
     var options = NodeOptions.l2(88_888).mining(new Mining.EveryTransaction()).keptIn(directory);
     try (var node = EthereumNode.start(options)) {
-      var user = new NodeUser(node);
-      user.pay(RECEIVER);
+      var user = new NodeClient(node.rpc());
+      pay(user, RECEIVER);
       var state = directory.resolve("state.json");
       await().atMost(LIMIT).pollInSameThread().until(() -> contains(state, RECEIVER.substring(2)));
 
       node.kill();
       node.awaitAnswer();
-      assertThat(user.balance(RECEIVER)).isEqualTo("0x1");
+      assertThat(user.balance(Address.fromHex(RECEIVER))).isEqualTo(Wei.of(1));
 
       node.pause();
 
@@ -70,16 +74,16 @@ class EthereumNodeTest {
           .isThrownBy(node::kill)
           .withMessage("the node is stopped");
       node.start();
-      assertThat(user.balance(RECEIVER)).isEqualTo("0x1");
+      assertThat(user.balance(Address.fromHex(RECEIVER))).isEqualTo(Wei.of(1));
     }
   }
 
   @Test
   void minesByItselfAtTheGivenPace() throws Exception {
     try (var node = EthereumNode.start(NodeOptions.l1(900, Duration.ofMillis(100)))) {
-      var user = new NodeUser(node);
+      var user = new NodeClient(node.rpc());
 
-      await().atMost(LIMIT).pollInSameThread().until(() -> Long.decode(user.height()) >= 3);
+      await().atMost(LIMIT).pollInSameThread().until(() -> user.height() >= 3);
     }
   }
 
@@ -112,5 +116,12 @@ class EthereumNodeTest {
     } catch (IOException e) {
       throw new AssertionError(e);
     }
+  }
+
+  /** Mines a block that sends one wei to the account. */
+  static void pay(NodeClient node, String to) {
+    var from = node.call("eth_accounts").get(0).asString();
+    node.call("eth_sendTransaction", Map.of("from", from, "to", to, "value", "0x1"));
+    node.call("evm_mine");
   }
 }

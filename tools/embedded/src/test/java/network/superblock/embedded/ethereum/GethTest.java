@@ -16,10 +16,12 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
+import network.superblock.contracts.node.NodeClient;
 import network.superblock.embedded.ForkedJvm;
 import network.superblock.ethereum.Address;
 import network.superblock.ethereum.Bytes;
 import network.superblock.ethereum.Hash32;
+import network.superblock.ethereum.transaction.Wei;
 import network.superblock.jsonrpc.JsonRpcClient;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
@@ -51,21 +53,20 @@ class GethTest {
             BigInteger.TWO, 5, Bytes.fromHex("6001"), new TreeMap<>(Map.of(SLOT, SLOT)));
     var accounts = new TreeMap<>(Map.of(CONTRACT, contract));
     try (var geth = Geth.start(options().with(accounts))) {
-      var user = new NodeUser(geth.node());
+      var user = new NodeClient(geth.node().rpc());
 
-      assertThat(user.balance(FIRST_TEST_ACCOUNT)).isEqualTo("0xd3c21bcecceda1000000");
-      assertThat(user.balance(CONTRACT.toString())).isEqualTo("0x2");
-      var rpc = user.rpc();
+      assertThat(user.balance(Address.fromHex(FIRST_TEST_ACCOUNT))).isEqualTo(new Wei(BigInteger.TEN.pow(24)));
+      assertThat(user.balance(CONTRACT)).isEqualTo(Wei.of(2));
       var contractAddress = CONTRACT.toString();
-      assertThat(rpc.call("eth_getCode", contractAddress, "latest").asString()).isEqualTo("0x6001");
+      assertThat(user.call("eth_getCode", contractAddress, "latest").asString()).isEqualTo("0x6001");
       assertThat(
-              rpc.call("eth_getStorageAt", contractAddress, SLOT.toString(), "latest").asString())
+              user.call("eth_getStorageAt", contractAddress, SLOT.toString(), "latest").asString())
           .isEqualTo(SLOT.toString());
-      var genesis = rpc.call("eth_getBlockByNumber", "0x0", false);
+      var genesis = user.call("eth_getBlockByNumber", "0x0", false);
       assertThat(genesis.get("timestamp").asString()).isEqualTo("0x6553f100");
       assertThat(genesis.get("gasLimit").asString()).isEqualTo("0x3938700");
       // Osaka has added this precompile (EIP-7951).
-      assertThat(rpc.call("eth_config").at("/current/precompiles").has("P256VERIFY")).isTrue();
+      assertThat(user.call("eth_config").at("/current/precompiles").has("P256VERIFY")).isTrue();
     }
   }
 
@@ -75,7 +76,7 @@ class GethTest {
       makeBlock(geth, 1);
       geth.node().stop();
       geth.node().start();
-      assertThat(new NodeUser(geth.node()).height()).isEqualTo("0x1");
+      assertThat(new NodeClient(geth.node().rpc()).height()).isEqualTo(1);
 
       geth.node().kill();
       geth.node().awaitAnswer();

@@ -7,8 +7,11 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import network.superblock.contracts.node.NodeClient;
 import network.superblock.embedded.ForkedJvm;
 import network.superblock.embedded.Port;
+import network.superblock.ethereum.Address;
+import network.superblock.ethereum.transaction.Wei;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -50,14 +53,14 @@ class NodeKillTest {
     }
 
     try (var node = EthereumNode.start(NodeOptions.l2(77_777).keptIn(directory).on(port))) {
-      assertThat(new NodeUser(node).balance(RECEIVER)).isEqualTo("0x1");
+      assertThat(new NodeClient(node.rpc()).balance(Address.fromHex(RECEIVER))).isEqualTo(Wei.of(1));
     }
   }
 
   /** Runs in the JVM that is killed. */
   public static void main(String[] arguments) throws Exception {
     var node = EthereumNode.start(NodeOptions.l2(77_777).keptIn(Path.of(arguments[0])));
-    new NodeUser(node).pay(RECEIVER);
+    EthereumNodeTest.pay(new NodeClient(node.rpc()), RECEIVER);
     ForkedJvm.reportReady(Integer.toString(node.port().number()));
     ForkedJvm.awaitKill();
   }

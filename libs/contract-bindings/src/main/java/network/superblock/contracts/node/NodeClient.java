@@ -1,0 +1,391 @@
+package network.superblock.contracts.node;
+
+import static org.web3j.protocol.core.DefaultBlockParameterName.LATEST;
+import static org.web3j.protocol.core.DefaultBlockParameterName.PENDING;
+
+import java.io.UncheckedIOException;
+import java.math.BigInteger;
+import java.net.URI;
+import java.time.DateTimeException;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.locks.LockSupport;
+import java.util.function.Function;
+import network.superblock.contracts.AbiMismatchException;
+import network.superblock.contracts.ContractCall;
+import network.superblock.ethereum.Address;
+import network.superblock.ethereum.BlockNumber;
+import network.superblock.ethereum.Bytes;
+import network.superblock.ethereum.ChainId;
+import network.superblock.ethereum.Hash32;
+import network.superblock.ethereum.block.BlockRef;
+import network.superblock.ethereum.block.ContractLog;
+import network.superblock.ethereum.jsonrpc.JsonRpcException;
+import network.superblock.ethereum.jsonrpc.MalformedResponseException;
+import network.superblock.ethereum.signature.SigningKey;
+import network.superblock.ethereum.transaction.SignedTransaction;
+import network.superblock.ethereum.transaction.Transaction;
+import network.superblock.ethereum.transaction.Wei;
+import network.superblock.jsonrpc.JsonRpcClient;
+import network.superblock.protocol.UntrustedText;
+import org.jspecify.annotations.Nullable;
+import org.web3j.protocol.core.DefaultBlockParameter;
+import tools.jackson.databind.JsonNode;
+
+/**
+ * Reads accounts and contracts, and sends transactions, at one node's JSON-RPC. Its methods block,
+ * and many threads may share it. A method that takes no block reads the latest one.
+ *
+ * <p>Each method throws {@link NodeException.Refused} if the node answers with an error, and {@link
+ * NodeException.Unreachable} if its answer is missing or malformed. No message shows the URL, which
+ * may hold an API key.
+ */
+public final class NodeClient {
+
+  private final String name;
+  private final String source;
+  private final JsonRpcClient rpc;
+  private volatile @Nullable ChainId chain;
+
+  /** Makes a client that waits 30 s for each answer. */
+  public NodeClient(URI url) {
+    this(JsonRpcClient.of(url));
+  }
+
+  /** Makes a client with the limits of {@code rpc}. */
+  public NodeClient(JsonRpcClient rpc) {
+    this("the node", "its address", rpc);
+  }
+
+  /**
+   * Makes a client whose errors tell a user which node has failed.
+   *
+   * @param name stands for the node at the start of a sentence, such as {@code L1}
+   * @param source the option or setting that gave the URL, such as {@code --l1}
+   */
+  public NodeClient(String name, String source, URI url) {
+    this(name, source, JsonRpcClient.of(url));
+  }
+
+  private NodeClient(String name, String source, JsonRpcClient rpc) {
+    this.name = name;
+    this.source = source;
+    this.rpc = rpc;
+  }
+
+  /** Names the block of a number, for the methods that also take a tag. */
+  public static DefaultBlockParameter at(long height) {
+    return DefaultBlockParameter.valueOf(BigInteger.valueOf(height));
+  }
+
+  /** Returns the words that stand for the node in messages. */
+  public String name() {
+    return name;
+  }
+
+  /** Returns the option or setting that gave the URL. */
+  public String source() {
+    return source;
+  }
+
+  /** Returns the node's chain. Only the first call asks. */
+  public ChainId chain() {
+    var known = chain;
+    if (known == null) {
+      known = ask(id -> new ChainId(number(id)), "eth_chainId");
+      chain = known;
+    }
+    return known;
+  }
+
+  /** Returns the number of the latest block. */
+  public long height() {
+    return ask(NodeClient::number, "eth_blockNumber");
+  }
+
+  /** Finds a block; empty if the node has none of this tag or number. */
+  public Optional<BlockRef> block(DefaultBlockParameter block) {
+    return header(
+        block,
+        it -> new BlockRef(new BlockNumber(number(it.path("number"))), hash(it.path("hash"))));
+  }
+
+  /** Returns the block of a number, and is refused if the node lacks it. */
+  public BlockRef blockAt(long height) {
+    return block(at(height)).orElseThrow(() -> lacks(height));
+  }
+
+  public BlockRef genesis() {
+    return blockAt(0);
+  }
+
+  /** Returns the time that a block bears, and is refused if the node lacks the block. */
+  public Instant timestampOf(long height) {
+    return header(at(height), it -> Instant.ofEpochSecond(number(it.path("timestamp"))))
+        .orElseThrow(() -> lacks(height));
+  }
+
+  /** Returns the nonce that follows the account's transactions in blocks and in the mempool. */
+  public long nextNonce(Address account) {
+    return nonce(account, PENDING);
+  }
+
+  /** Returns the nonce that follows the account's transactions in blocks. */
+  public long minedNonce(Address account) {
+    return nonce(account, LATEST);
+  }
+
+  public long nonce(Address account, DefaultBlockParameter block) {
+    return ask(NodeClient::number, "eth_getTransactionCount", account.toString(), block.getValue());
+  }
+
+  /** Says whether the account's next transaction waits in the mempool. */
+  public boolean hasPending(Address account) {
+    return nextNonce(account) > minedNonce(account);
+  }
+
+  public Wei balance(Address account) {
+    return balance(account, LATEST);
+  }
+
+  public Wei balance(Address account, DefaultBlockParameter block) {
+    return ask(NodeClient::wei, "eth_getBalance", account.toString(), block.getValue());
+  }
+
+  /** Returns a contract's code; no bytes if the address has none. */
+  public Bytes codeAt(Address address) {
+    return codeAt(address, LATEST);
+  }
+
+  public Bytes codeAt(Address address, DefaultBlockParameter block) {
+    return ask(NodeClient::bytes, "eth_getCode", address.toString(), block.getValue());
+  }
+
+  /** Calls a contract without a transaction. It is refused if the contract reverts or is missing. */
+  public <R> R read(Address contract, ContractCall<R> function) {
+    return read(contract, function, LATEST);
+  }
+
+  public <R> R read(Address contract, ContractCall<R> function, DefaultBlockParameter block) {
+    var call = Map.of("to", contract.toString(), "data", function.input().toString());
+    try {
+      return function.read(ask(NodeClient::bytes, "eth_call", call, block.getValue()));
+    } catch (AbiMismatchException _) {
+      throw new NodeException.Refused(
+          "%s has no contract at %s. Check %s".formatted(name, contract, source));
+    }
+  }
+
+  /** Runs a sender's call without a transaction, and returns what the contract returns. */
+  public Bytes simulate(Address from, Address contract, Bytes data, DefaultBlockParameter block) {
+    var call = request(from, Optional.of(contract), data);
+    return ask(NodeClient::bytes, "eth_call", call, block.getValue());
+  }
+
+  /** Returns what the node suggests to pay for one gas, with the tip. */
+  public Wei gasPrice() {
+    return ask(NodeClient::wei, "eth_gasPrice");
+  }
+
+  /** Returns the gas that a call needs, and is refused if the call reverts. */
+  public long estimate(Address from, Address contract, Bytes data) {
+    return estimate(from, Optional.of(contract), Wei.ZERO, data);
+  }
+
+  /** Estimates a call, or a contract's creation if {@code to} is empty. */
+  public long estimate(Address from, Optional<Address> to, Wei value, Bytes data) {
+    var call = request(from, to, data);
+    call.put("value", "0x" + value.amount().toString(16));
+    return ask(NodeClient::number, "eth_estimateGas", call);
+  }
+
+  /** Returns how many wei an account lacks to {@link #transact} with this gas now; 0 if none. */
+  public BigInteger shortfall(Address account, long gas) {
+    var cost = gasPrice().times(4 * gas).amount();
+    return cost.subtract(balance(account).amount()).max(BigInteger.ZERO);
+  }
+
+  /** Hands a signed transaction to the node, and returns its hash without waiting for a block. */
+  public Hash32 send(Bytes signed) {
+    return ask(NodeClient::hash, "eth_sendRawTransaction", signed.toString());
+  }
+
+  /**
+   * Has a test node sign and send for an account that it holds or impersonates. The transaction
+   * creates a contract if {@code to} is empty.
+   */
+  public Hash32 sendAs(Address from, Optional<Address> to, Bytes data, long gas) {
+    var call = request(from, to, data);
+    call.put("gas", "0x" + Long.toHexString(gas));
+    return ask(NodeClient::hash, "eth_sendTransaction", call);
+  }
+
+  /**
+   * Calls a contract with twice the gas and the price that the node asks now, and waits five
+   * minutes for a block. It is refused if the key lacks the funds, or the call reverts.
+   *
+   * @return the transaction's hash
+   */
+  public Hash32 transact(SigningKey key, Address contract, Bytes data) {
+    // The pending nonce would let a repeated command queue a second call behind the first.
+    return transact(key, minedNonce(key.address()), Optional.of(contract), Wei.ZERO, data);
+  }
+
+  /** Transacts with a given nonce, and creates a contract if {@code to} is empty. */
+  public Hash32 transact(SigningKey key, long nonce, Optional<Address> to, Wei value, Bytes data) {
+    var gas = 2 * estimate(key.address(), to, value, data);
+    var price = gasPrice().times(2);
+    var missing = price.times(gas).plus(value).amount().subtract(balance(key.address()).amount());
+    if (missing.signum() > 0) {
+      throw new NodeException.Refused(
+          "%s needs %d more wei on %s".formatted(key.address(), missing, name));
+    }
+    // A higher tip would raise a quiet node's next suggestion, and so double with each transaction.
+    var tip = ask(NodeClient::wei, "eth_maxPriorityFeePerGas");
+    var body =
+        new Transaction(
+            Transaction.Type.DYNAMIC_FEE, nonce, gas, price, tip, to, value, data, List.of());
+    var hash = send(SignedTransaction.sign(body, key, chain()).raw());
+    // Providers of L1 limit the calls in a second.
+    return awaitSuccess(hash, Duration.ofMinutes(5), Duration.ofSeconds(1)).hash();
+  }
+
+  /** Returns what a transaction has done; empty while no block holds it. */
+  public Optional<MinedTransaction> receipt(Hash32 transaction) {
+    try {
+      return find(NodeClient::mined, "eth_getTransactionReceipt", transaction.toString());
+    } catch (NodeException.Refused e) {
+      // A new geth answers so for an unknown transaction until it has indexed its blocks.
+      if (String.valueOf(e.getMessage()).contains("transaction indexing is in progress")) {
+        return Optional.empty();
+      }
+      throw e;
+    }
+  }
+
+  /** Returns the number of the block that holds a transaction; empty while none does. */
+  public Optional<Long> blockOf(Hash32 transaction) {
+    return receipt(transaction).map(MinedTransaction::height);
+  }
+
+  /** Waits 30 s for a transaction's success, which suits a rollup or a test node. */
+  public MinedTransaction awaitSuccess(Hash32 transaction) {
+    return awaitSuccess(transaction, Duration.ofSeconds(30), Duration.ofMillis(50));
+  }
+
+  /**
+   * Asks for a transaction's receipt after each {@code pause}, until a block holds it.
+   *
+   * @throws NodeException.Refused if it has reverted
+   * @throws NodeException.Unreachable if its fate is unknown, because the limit has passed, a call
+   *     has failed or the thread is interrupted
+   */
+  public MinedTransaction awaitSuccess(Hash32 transaction, Duration limit, Duration pause) {
+    var unseen = "sent %s, but saw no receipt. Look it up at %s".formatted(transaction, name);
+    var end = System.nanoTime() + limit.toNanos();
+    Optional<MinedTransaction> found;
+    try {
+      found = receipt(transaction);
+      while (found.isEmpty()
+          && System.nanoTime() - end < 0
+          && !Thread.currentThread().isInterrupted()) {
+        LockSupport.parkNanos(pause.toNanos());
+        found = receipt(transaction);
+      }
+    } catch (NodeException e) {
+      throw new NodeException.Unreachable(unseen, e);
+    }
+    var mined = found.orElseThrow(() -> new NodeException.Unreachable(unseen, null));
+    if (!mined.succeeded()) {
+      throw new NodeException.Refused(name + " reverted the transaction " + transaction);
+    }
+    return mined;
+  }
+
+  /** Calls any other method, such as one of anvil's or op-node's own, and returns its result. */
+  public JsonNode call(String method, Object... parameters) {
+    return ask(Function.identity(), method, parameters);
+  }
+
+  private <T> Optional<T> header(DefaultBlockParameter block, Function<JsonNode, T> reader) {
+    return find(reader, "eth_getBlockByNumber", block.getValue(), false);
+  }
+
+  private NodeException lacks(long height) {
+    return new NodeException.Refused(name + " has no block " + height);
+  }
+
+  private <T> Optional<T> find(Function<JsonNode, T> reader, String method, Object... parameters) {
+    return ask(it -> Optional.of(it).filter(_ -> !it.isNull()).map(reader), method, parameters);
+  }
+
+  private <T> T ask(Function<JsonNode, T> reader, String method, Object... parameters) {
+    try {
+      return reader.apply(rpc.call(method, parameters));
+    } catch (JsonRpcException e) {
+      throw new NodeException.Refused(name, e);
+    } catch (UncheckedIOException
+        | MalformedResponseException
+        | IllegalArgumentException
+        | ArithmeticException
+        | DateTimeException e) {
+      var why = UntrustedText.clean(String.valueOf(e.getMessage()));
+      throw new NodeException.Unreachable(
+          "%s does not answer (%s). Check %s".formatted(name, why, source), e);
+    }
+  }
+
+  private static Map<String, String> request(Address from, Optional<Address> to, Bytes data) {
+    var call = new HashMap<>(Map.of("from", from.toString(), "data", data.toString()));
+    to.ifPresent(address -> call.put("to", address.toString()));
+    return call;
+  }
+
+  private static MinedTransaction mined(JsonNode receipt) {
+    return new MinedTransaction(
+        hash(receipt.path("transactionHash")),
+        number(receipt.path("blockNumber")),
+        hash(receipt.path("blockHash")),
+        number(receipt.path("status")) == 1,
+        number(receipt.path("gasUsed")),
+        receipt.path("contractAddress").stringValueOpt().map(Address::fromHex),
+        receipt.path("logs").valueStream().map(NodeClient::log).toList());
+  }
+
+  private static ContractLog log(JsonNode log) {
+    return new ContractLog(
+        new Address(bytes(log.path("address"))),
+        log.path("topics").valueStream().map(NodeClient::hash).toList(),
+        bytes(log.path("data")));
+  }
+
+  private static long number(JsonNode hex) {
+    return quantity(hex).longValueExact();
+  }
+
+  private static Wei wei(JsonNode hex) {
+    return new Wei(quantity(hex));
+  }
+
+  private static BigInteger quantity(JsonNode hex) {
+    if (!hex.isString() || !hex.stringValue().matches("0x\\p{XDigit}{1,64}")) {
+      throw new MalformedResponseException("a number is missing or too large");
+    }
+    return new BigInteger(hex.stringValue().substring(2), 16);
+  }
+
+  private static Hash32 hash(JsonNode hex) {
+    return new Hash32(bytes(hex));
+  }
+
+  private static Bytes bytes(JsonNode hex) {
+    if (!hex.isString()) {
+      throw new MalformedResponseException("bytes are missing");
+    }
+    return Bytes.fromHex(hex.stringValue());
+  }
+}

@@ -1,0 +1,53 @@
+package network.superblock.contracts.node;
+
+import java.util.Optional;
+import network.superblock.contracts.Revert;
+import network.superblock.ethereum.Bytes;
+import network.superblock.ethereum.jsonrpc.JsonRpcException;
+import network.superblock.protocol.UntrustedText;
+import org.jspecify.annotations.Nullable;
+
+/** A call of a {@link NodeClient} has failed. The message names the node, and is safe to show. */
+public abstract sealed class NodeException extends RuntimeException {
+
+  private NodeException(String message, @Nullable Throwable cause) {
+    super(message, cause);
+  }
+
+  /** The node has answered with an error, or lacks what the call needs. */
+  public static final class Refused extends NodeException {
+
+    Refused(String message) {
+      super(message, null);
+    }
+
+    Refused(String node, JsonRpcException error) {
+      super(node + " refuses: " + inWords(error), error);
+    }
+
+    /** Returns the contract's reason; empty if the node has sent no data of a revert. */
+    public Optional<Revert> revert() {
+      return getCause() instanceof JsonRpcException error ? revertOf(error) : Optional.empty();
+    }
+
+    private static String inWords(JsonRpcException error) {
+      return revertOf(error)
+          .map(Revert::text)
+          .orElseGet(() -> UntrustedText.clean(error.nodeMessage()));
+    }
+
+    private static Optional<Revert> revertOf(JsonRpcException error) {
+      return Optional.ofNullable(error.data())
+          .filter(data -> data.length() % 2 == 0 && data.matches("0x\\p{XDigit}*"))
+          .map(data -> Revert.of(Bytes.fromHex(data)));
+    }
+  }
+
+  /** No usable answer has come in time. A transaction that was sent may still run. */
+  public static final class Unreachable extends NodeException {
+
+    Unreachable(String message, @Nullable Throwable cause) {
+      super(message, cause);
+    }
+  }
+}
