@@ -29,6 +29,8 @@
     <module>libs/messages</module>
     <module>libs/json-rpc</module>
     <module>libs/contract-bindings</module>
+    <module>libs/api</module>
+    <module>libs/client</module>
     <module>libs/service-core</module>
     <module>libs/service-kafka</module>
     <module>libs/service-postgres</module>
@@ -125,6 +127,16 @@
       <dependency>
         <groupId>network.superblock</groupId>
         <artifactId>contract-bindings</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>network.superblock</groupId>
+        <artifactId>api</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>network.superblock</groupId>
+        <artifactId>client</artifactId>
         <version>${project.version}</version>
       </dependency>
       <dependency>

@@ -33,6 +33,10 @@
     </dependency>
     <dependency>
       <groupId>network.superblock</groupId>
+      <artifactId>client</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>network.superblock</groupId>
       <artifactId>testkit</artifactId>
       <scope>test</scope>
     </dependency>

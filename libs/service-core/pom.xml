@@ -21,6 +21,10 @@
       <artifactId>messages</artifactId>
     </dependency>
     <dependency>
+      <groupId>network.superblock</groupId>
+      <artifactId>api</artifactId>
+    </dependency>
+    <dependency>
       <groupId>org.springframework.boot</groupId>
       <artifactId>spring-boot-starter-webflux</artifactId>
     </dependency>

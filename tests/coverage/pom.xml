@@ -32,6 +32,14 @@
     </dependency>
     <dependency>
       <groupId>network.superblock</groupId>
+      <artifactId>api</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>network.superblock</groupId>
+      <artifactId>client</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>network.superblock</groupId>
       <artifactId>contract-bindings</artifactId>
     </dependency>
     <dependency>

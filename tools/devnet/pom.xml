@@ -26,6 +26,10 @@
     </dependency>
     <dependency>
       <groupId>network.superblock</groupId>
+      <artifactId>client</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>network.superblock</groupId>
       <artifactId>cli</artifactId>
     </dependency>
     <dependency>

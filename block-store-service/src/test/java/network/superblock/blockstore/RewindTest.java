@@ -7,6 +7,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import java.util.List;
 import java.util.Objects;
+import network.superblock.api.block.BlockReport;
 import network.superblock.blockstore.postgres.BlockArchive;
 import network.superblock.blockstore.postgres.BlockQueries;
 import network.superblock.ethereum.Hash32;

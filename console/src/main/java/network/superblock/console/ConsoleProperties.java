@@ -7,7 +7,7 @@ import jakarta.validation.constraints.Positive;
 import java.net.URI;
 import java.util.ArrayList;
 import java.util.List;
-import network.superblock.console.Upstream.Kind;
+import network.superblock.api.network.NetworkReport.Kind;
 import org.jspecify.annotations.Nullable;
 import org.springframework.boot.context.properties.ConfigurationProperties;
 import org.springframework.boot.context.properties.bind.DefaultValue;

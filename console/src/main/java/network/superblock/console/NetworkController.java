@@ -7,6 +7,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
+import network.superblock.api.network.NetworkReport;
 import org.springframework.core.io.ClassPathResource;
 import org.springframework.core.io.Resource;
 import org.springframework.http.MediaType;
@@ -23,15 +24,9 @@ class NetworkController {
 
   private static final Duration TIMEOUT = Duration.ofSeconds(5);
 
-  record Network(
-      String name,
-      List<Upstream> services,
-      boolean relayer,
-      boolean demos,
-      Map<Long, URI> explorers) {}
-
-  private final Network network;
-  private final WebClient client;
+  private final NetworkReport network;
+  private final List<Upstream> services;
+private final WebClient client;
 
   NetworkController(ConsoleProperties properties, WebClient client) {
     var explorers = new TreeMap<Long, URI>();
@@ -40,10 +35,11 @@ class NetworkController {
         explorers.put(each.chain(), each.explorer());
       }
     }
-    this.network =
-        new Network(
+    this.services = properties.services();
+this.network =
+        new NetworkReport(
             properties.network(),
-            properties.services(),
+            services.stream().map(Upstream::report).toList(),
             properties.relayerService() != null,
             properties.demos() != null,
             explorers);
@@ -78,14 +74,14 @@ class NetworkController {
 
   @GetMapping("/api/v1/network")
   @Operation(summary = "The network's name and services, and the rollups' own explorers")
-  Network network() {
+  NetworkReport network() {
     return network;
   }
 
   @GetMapping("/api/v1/network/readiness")
   @Operation(summary = "Which services are ready; the status is 503 unless all are")
   Mono<ResponseEntity<Map<String, Boolean>>> readiness() {
-    return Flux.fromIterable(network.services())
+    return Flux.fromIterable(services)
         .flatMap(service -> isReady(service).map(ready -> Map.entry(service.name(), ready)))
         .collectMap(Map.Entry::getKey, Map.Entry::getValue, TreeMap::new)
         .map(all -> ResponseEntity.status(all.containsValue(false) ? 503 : 200).body(all));

@@ -5,6 +5,7 @@ import java.net.URI;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import network.superblock.api.network.NetworkReport.Kind;
 import network.superblock.service.http.ProblemType;
 import org.springframework.cloud.gateway.filter.GatewayFilter;
 import org.springframework.cloud.gateway.filter.headers.HttpHeadersFilter;
@@ -78,7 +79,7 @@ class Routes {
   /** Another team may run a sequencer, and could use a caller's key at the other services. */
   private static GatewayFilter hideCredentials(Upstream service) {
     return (exchange, chain) -> {
-      if (service.kind() != Upstream.Kind.SEQUENCER) {
+      if (service.kind() != Kind.SEQUENCER) {
         return chain.filter(exchange);
       }
       var request = exchange.getRequest().mutate().headers(all -> CREDENTIALS.forEach(all::remove));

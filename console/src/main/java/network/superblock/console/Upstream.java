@@ -1,10 +1,11 @@
 package network.superblock.console;
 
-import com.fasterxml.jackson.annotation.JsonIgnore;
-import com.fasterxml.jackson.annotation.JsonInclude;
 import java.net.URI;
 import java.util.List;
 import java.util.stream.Stream;
+import network.superblock.api.network.NetworkReport.Kind;
+import network.superblock.api.network.NetworkReport.ServiceReport;
+import network.superblock.ethereum.ChainId;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -12,18 +13,7 @@ import org.jspecify.annotations.Nullable;
  *
  * @param chainId the rollup, if the service is a sequencer
  */
-@JsonInclude(JsonInclude.Include.NON_NULL)
-record Upstream(Kind kind, String name, @Nullable Long chainId, @JsonIgnore URI url) {
-
-  enum Kind {
-    SLOTS,
-    XTS,
-    BLOCKS,
-    SUPERBLOCKS,
-    SEQUENCER,
-    GATEWAY,
-    RELAYER
-  }
+record Upstream(Kind kind, String name, @Nullable Long chainId, URI url) {
 
   /** Returns the paths that are the same at the console and at the service. */
   List<String> paths() {
@@ -62,5 +52,9 @@ record Upstream(Kind kind, String name, @Nullable Long chainId, @JsonIgnore URI 
           case GATEWAY -> "/api/v1/events";
           case RELAYER -> throw new IllegalStateException("the relayer has no events");
         });
+  }
+
+  ServiceReport report() {
+    return new ServiceReport(kind, name, chainId == null ? null : new ChainId(chainId));
   }
 }

@@ -3,6 +3,7 @@ package network.superblock.relayer;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Optional;
+import network.superblock.api.order.SignedOrder;
 import network.superblock.ethereum.Address;
 import network.superblock.ethereum.ChainId;
 import network.superblock.relayer.RelayResult.Refusal;

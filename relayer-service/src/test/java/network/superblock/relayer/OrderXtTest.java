@@ -19,6 +19,7 @@ import static org.assertj.core.api.Assertions.tuple;
 import java.math.BigInteger;
 import java.time.Instant;
 import java.util.List;
+import network.superblock.api.order.SignedOrder;
 import network.superblock.contracts.CallRouterContract;
 import network.superblock.contracts.OrdersContract;
 import network.superblock.contracts.Permit2;

@@ -4,6 +4,7 @@ import java.math.BigInteger;
 import java.net.URI;
 import java.time.Instant;
 import java.util.List;
+import network.superblock.api.order.SignedOrder;
 import network.superblock.contracts.OrdersContract.Order;
 import network.superblock.contracts.Permit2.Permit;
 import network.superblock.contracts.Permit2.TokenPermissions;

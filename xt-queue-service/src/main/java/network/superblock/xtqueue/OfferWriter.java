@@ -8,6 +8,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Consumer;
+import network.superblock.api.xt.SimulationReport;
 import network.superblock.messages.Topic;
 import network.superblock.protocol.Slot;
 import network.superblock.protocol.XtId;
@@ -28,8 +29,8 @@ import network.superblock.service.postgres.JsonRows;
 import network.superblock.service.postgres.TopicPositions.Lease;
 import network.superblock.xtqueue.postgres.OfferRepository;
 import network.superblock.xtqueue.postgres.QueueStore;
-import network.superblock.xtqueue.simulation.SimulationReport;
 import network.superblock.xtqueue.simulation.XtSimulator;
+import network.superblock.xtqueue.xt.XtReasons;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import reactor.core.publisher.Flux;
@@ -84,7 +85,7 @@ final class OfferWriter {
     return rows.request(xt)
         .timeout(TIMEOUT)
         .flatMap(simulator::beforeOffer)
-        .map(SimulationReport::finalFailure)
+        .map(OfferWriter::finalFailure)
         .doOnNext(failure -> meters.simulatedBeforeOffer(failure.isEmpty() ? "passed" : "failed"))
         .doOnError(failure -> {
           meters.simulatedBeforeOffer("unanswered");
@@ -158,5 +159,10 @@ final class OfferWriter {
     private static <T> List<T> list(Flux<T> rows) {
       return requireNonNull(rows.collectList().block(TIMEOUT));
     }
+  }
+
+  /** Returns why the xT would be aborted for good. A missing earlier nonce may still come. */
+  private static Optional<Decision.AbortReason> finalFailure(SimulationReport report) {
+    return Optional.ofNullable(report.reason()).map(XtReasons::toAbortReason).filter(why -> !why.mayRunAgain());
   }
 }

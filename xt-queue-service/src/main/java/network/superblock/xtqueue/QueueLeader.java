@@ -25,7 +25,7 @@ import network.superblock.service.postgres.TopicPositions.Lease;
 import network.superblock.xtqueue.postgres.OfferRepository;
 import network.superblock.xtqueue.postgres.QueueStore;
 import network.superblock.xtqueue.simulation.XtSimulator;
-import network.superblock.xtqueue.xt.XtReason;
+import network.superblock.xtqueue.xt.XtReasons;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import org.slf4j.event.Level;
@@ -241,7 +241,7 @@ final class QueueLeader extends LeaderLoop<QueueLeader.Input> {
   private void report(XtTransition transition) {
     meters.happened(transition);
     // A busy queue has thousands of ordinary transitions a second.
-    log.atLevel(XtReason.of(transition).isPresent() ? Level.INFO : Level.DEBUG)
+    log.atLevel(XtReasons.of(transition).isPresent() ? Level.INFO : Level.DEBUG)
         .log("{} {} {}", transition.name(), transition.xt().id(), transition.xt().status());
   }
 }

@@ -37,7 +37,7 @@ import network.superblock.service.simulation.SimulatedLeg.Usage;
 import network.superblock.service.simulation.SimulationPurpose;
 import network.superblock.xtqueue.QueueClient.Answer;
 import network.superblock.xtqueue.simulation.SimulationException;
-import network.superblock.xtqueue.xt.XtReason;
+import network.superblock.xtqueue.xt.XtReasons;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -143,8 +143,8 @@ class SimulationTest {
     assertThat(reason.get("revertData").asString()).isEqualTo("0xdeadbeef");
     assertThat(reason.at("/missingMessage/source").asLong()).isEqualTo(B.value());
     assertThat(reason.get("missingTip").stringValue()).isEqualTo("9223372036854775807");
-    assertThat(XtReason.fromJson(reason.toString()))
-        .extracting(XtReason::toAbortReason)
+    assertThat(XtReasons.fromJson(reason.toString()))
+        .extracting(XtReasons::toAbortReason)
         .isEqualTo(new AbortReason.VotedDown(A, refusal));
   }
 

@@ -4,8 +4,9 @@ import io.swagger.v3.oas.annotations.Operation;
 import io.swagger.v3.oas.annotations.Parameter;
 import java.util.function.Function;
 import java.util.function.Supplier;
-import network.superblock.blockstore.BlockEvent;
-import network.superblock.blockstore.BlockReport;
+import network.superblock.api.Page;
+import network.superblock.api.block.BlockEvent;
+import network.superblock.api.block.BlockReport;
 import network.superblock.blockstore.postgres.BlockQueries;
 import network.superblock.ethereum.BlockNumber;
 import network.superblock.ethereum.ChainId;
@@ -14,9 +15,9 @@ import network.superblock.service.http.Cursor;
 import network.superblock.service.http.EventHistory;
 import network.superblock.service.http.EventStreams;
 import network.superblock.service.http.NewEventSignal;
-import network.superblock.service.http.Page;
 import network.superblock.service.http.PageRequest;
 import network.superblock.service.http.ProblemType;
+import network.superblock.service.http.StreamEvent;
 import network.superblock.service.postgres.PrunedEvents;
 import org.jspecify.annotations.Nullable;
 import org.springframework.http.MediaType;
@@ -80,7 +81,7 @@ class BlockController {
     return blocks
         .list(chain(chainId), before, request.fetch())
         .collectList()
-        .map(found -> Page.of(found, request, block -> Cursor.of(block.number().value())));
+        .map(found -> request.page(found, block -> Cursor.of(block.number().value())));
   }
 
   @GetMapping("/blocks/{block}")
@@ -97,7 +98,7 @@ class BlockController {
             hash -> blocks.allByHash(hash, after, request.fetch()),
             number -> blocks.allByNumber(number, after, request.fetch()))
         .collectList()
-        .map(found -> Page.of(found, request, each -> Cursor.of(each.chainId().value())));
+        .map(found -> request.page(found, each -> Cursor.of(each.chainId().value())));
   }
 
   @GetMapping("/chains/{chainId}/blocks/events")
@@ -107,14 +108,14 @@ class BlockController {
       @RequestHeader(name = "Last-Event-ID", required = false) @Nullable String lastEventId) {
     var chain = chain(chainId);
     return stream(
-        lastEventId, (id, limit) -> blocks.eventsOf(chain, id, limit).map(BlockEvent::streamed));
+        lastEventId, (id, limit) -> blocks.eventsOf(chain, id, limit).map(BlockController::streamed));
   }
 
   @GetMapping("/blocks/events")
   @Operation(summary = "Stream the block events of all chains")
   Flux<ServerSentEvent<BlockEvent>> events(
       @RequestHeader(name = "Last-Event-ID", required = false) @Nullable String lastEventId) {
-    return stream(lastEventId, (id, limit) -> blocks.events(id, limit).map(BlockEvent::streamed));
+    return stream(lastEventId, (id, limit) -> blocks.events(id, limit).map(BlockController::streamed));
   }
 
   private Flux<ServerSentEvent<BlockEvent>> stream(
@@ -166,5 +167,9 @@ class BlockController {
       throw ProblemType.INVALID_PARAMETER.exception(
           "a block is named by a number, a 32-byte hash in 0x-hex, or latest");
     }
+  }
+
+  private static StreamEvent<BlockEvent> streamed(BlockEvent event) {
+    return new StreamEvent<>(event.id(), event.kind().name(), event);
   }
 }

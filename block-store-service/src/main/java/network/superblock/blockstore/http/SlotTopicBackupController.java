@@ -2,8 +2,9 @@ package network.superblock.blockstore.http;
 
 import io.swagger.v3.oas.annotations.Operation;
 import io.swagger.v3.oas.annotations.Parameter;
+import network.superblock.api.block.CopiedRecord;
+import network.superblock.api.block.SlotLogExtent;
 import network.superblock.blockstore.postgres.SlotLogRepository;
-import network.superblock.blockstore.postgres.SlotLogRepository.CopiedRecord;
 import network.superblock.service.http.PageRequest;
 import network.superblock.service.http.ProblemType;
 import org.jspecify.annotations.Nullable;
@@ -28,7 +29,7 @@ class SlotTopicBackupController {
 
   @GetMapping
   @Operation(summary = "Which records of the slot topic are copied here")
-  Mono<SlotLogRepository.Extent> extent() {
+  Mono<SlotLogExtent> extent() {
     return copy.extent();
   }
 

@@ -1,7 +1,7 @@
 package network.superblock.blockstore.postgres;
 
-import network.superblock.blockstore.BlockEvent;
-import network.superblock.blockstore.BlockReport;
+import network.superblock.api.block.BlockEvent;
+import network.superblock.api.block.BlockReport;
 import network.superblock.ethereum.BlockNumber;
 import network.superblock.ethereum.ChainId;
 import network.superblock.ethereum.Hash32;

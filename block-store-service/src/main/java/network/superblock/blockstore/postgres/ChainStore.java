@@ -8,7 +8,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
-import network.superblock.blockstore.BlockEvent;
+import network.superblock.api.block.BlockEvent;
 import network.superblock.blockstore.BlockWithVerdict;
 import network.superblock.blockstore.Judgements;
 import network.superblock.blockstore.SettlementChange;

@@ -1,7 +1,7 @@
 package network.superblock.blockstore.postgres;
 
-import java.time.Instant;
-import network.superblock.ethereum.Bytes;
+import network.superblock.api.block.CopiedRecord;
+import network.superblock.api.block.SlotLogExtent;
 import network.superblock.service.postgres.JsonRows;
 import org.springframework.data.r2dbc.repository.Query;
 import org.springframework.data.repository.Repository;
@@ -12,20 +12,14 @@ import reactor.core.publisher.Mono;
  * Holds a copy of the slot topic's last records, in case Kafka loses them. See docs/protocol.md,
  * "When the log has lost records".
  */
-public interface SlotLogRepository extends Repository<SlotLogRepository.CopiedRecord, Long> {
-
-  /** A record in Kafka's own format, with key, value and headers. Its signature is not checked. */
-  record CopiedRecord(long offset, Instant at, Bytes record) {}
-
-  /** The offset of the first copied record, and the offset after the last; both 0 without any. */
-  record Extent(long oldest, long next) {}
+public interface SlotLogRepository extends Repository<CopiedRecord, Long> {
 
   @Query(
       """
       SELECT coalesce(min(log_offset), 0) AS oldest, coalesce(max(log_offset) + 1, 0) AS next
       FROM slot_record
       """)
-  Mono<Extent> extent();
+  Mono<SlotLogExtent> extent();
 
   @Query(
       """

@@ -2,10 +2,16 @@ package network.superblock.gateway.http;
 
 import com.google.protobuf.ByteString;
 import io.swagger.v3.oas.annotations.Operation;
-import java.math.BigInteger;
 import java.util.List;
 import java.util.Objects;
 import java.util.concurrent.Callable;
+import network.superblock.api.Page;
+import network.superblock.api.gateway.CommitmentView;
+import network.superblock.api.gateway.GatewayEvent;
+import network.superblock.api.gateway.HeadView;
+import network.superblock.api.gateway.PeerView;
+import network.superblock.api.gateway.Publication;
+import network.superblock.api.gateway.PublishResponse;
 import network.superblock.ethereum.ChainId;
 import network.superblock.ethereum.Hash32;
 import network.superblock.gateway.GatewayNode;
@@ -16,7 +22,6 @@ import network.superblock.preconfirmation.ssz.SignedCommitment;
 import network.superblock.preconfirmation.ssz.UInt256;
 import network.superblock.service.http.Cursor;
 import network.superblock.service.http.EventStreams;
-import network.superblock.service.http.Page;
 import network.superblock.service.http.PageRequest;
 import network.superblock.service.http.ProblemType;
 import org.jspecify.annotations.Nullable;
@@ -40,16 +45,6 @@ import reactor.core.scheduler.Schedulers;
 @RestController
 @RequestMapping("/api/v1")
 class GatewayController {
-
-  record PeerView(String id, List<String> addresses, double score, double conduct, String agent) {}
-
-  record HeadView(
-      ChainId chainId, BigInteger blockNumber, BigInteger submissionWindowEnd, String status) {}
-
-  /** Holds a commitment, its list, or both, in hex. */
-  record Publication(@Nullable String commitment, @Nullable String txList) {}
-
-  record PublishResponse(int peers) {}
 
   private final GatewayNode gateway;
   private final GatewayEvents events;
@@ -105,8 +100,8 @@ class GatewayController {
             .orElse(UInt256.of(from == null ? 0 : from));
     return asking(() -> {
       var known = chain(chainId).storage().commitments(start, request.fetch());
-      var views = known.stream().map(CommitmentView::of).toList();
-      return Page.of(views, request, view -> new Cursor(view.blockNumber().toString()));
+      var views = known.stream().map(CommitmentViews::of).toList();
+      return request.page(views, view -> new Cursor(view.blockNumber().toString()));
     });
   }
 
@@ -117,7 +112,7 @@ class GatewayController {
         chain(chainId)
             .storage()
             .commitment(Hash32.fromHex(hash))
-            .map(CommitmentView::of)
+            .map(CommitmentViews::of)
             .orElseThrow(() -> ProblemType.NOT_FOUND.exception("No commitment " + hash)));
   }
 

@@ -2,6 +2,8 @@ package network.superblock.gateway.http;
 
 import java.time.InstantSource;
 import java.util.concurrent.atomic.AtomicLong;
+import network.superblock.api.gateway.CommitmentView;
+import network.superblock.api.gateway.GatewayEvent;
 import network.superblock.ethereum.ChainId;
 import network.superblock.gateway.GatewayNode;
 import network.superblock.preconfirmation.SdkEvent;
@@ -70,10 +72,10 @@ final class GatewayEvents {
 
   private static @Nullable CommitmentView commitmentOf(SdkEvent event) {
     if (event instanceof SdkEvent.CommitmentAccepted e) {
-      return CommitmentView.of(e.commitment());
+      return CommitmentViews.of(e.commitment());
     }
     if (event instanceof SdkEvent.CommitmentPending e) {
-      return CommitmentView.of(e.commitment());
+      return CommitmentViews.of(e.commitment());
     }
     return null;
   }

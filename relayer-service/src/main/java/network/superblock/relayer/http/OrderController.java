@@ -4,18 +4,19 @@ import io.micrometer.core.instrument.MeterRegistry;
 import io.swagger.v3.oas.annotations.Operation;
 import io.swagger.v3.oas.annotations.responses.ApiResponse;
 import java.net.URI;
-import java.util.List;
 import java.util.Locale;
+import network.superblock.api.order.RelayedOrder;
+import network.superblock.api.order.RelayerTerms;
+import network.superblock.api.order.RelayerTerms.TokenFee;
+import network.superblock.api.order.SignedOrder;
 import network.superblock.contracts.OrdersContract;
 import network.superblock.ethereum.Address;
 import network.superblock.ethereum.jsonrpc.JsonRpcException;
-import network.superblock.protocol.XtId;
 import network.superblock.relayer.KeyPool;
 import network.superblock.relayer.OrderRelay;
 import network.superblock.relayer.RelayResult;
 import network.superblock.relayer.RelayResult.Refusal;
 import network.superblock.relayer.RelayerProperties;
-import network.superblock.relayer.SignedOrder;
 import network.superblock.service.http.ProblemException;
 import network.superblock.service.http.ProblemType;
 import network.superblock.service.security.Caller;
@@ -37,34 +38,14 @@ class OrderController {
   private static final ProblemType BUSY =
       new ProblemType("relayer-busy", HttpStatus.SERVICE_UNAVAILABLE, "The relayer is busy");
 
-  /**
-   * What a client needs before it signs.
-   *
-   * @param address gets the fees, and so is the {@code relayer} of an order
-   * @param orders the spender of the permit
-   * @param senders sign the xTs and pay their gas
-   */
-  record Terms(
-      Address address,
-      Address orders,
-      List<Long> chains,
-      List<TokenFee> fees,
-      boolean otherTokensFree,
-      List<Address> senders) {}
-
-  /** The fee is a decimal string, in the token's smallest unit. */
-  record TokenFee(long chainId, Address token, String fee) {}
-
-  record RelayedOrder(XtId xtId) {}
-
-  private final Terms terms;
+  private final RelayerTerms terms;
   private final OrderRelay relay;
   private final MeterRegistry meters;
 
   OrderController(
       RelayerProperties settings, KeyPool keys, OrderRelay relay, MeterRegistry meters) {
     this.terms =
-        new Terms(
+        new RelayerTerms(
             Address.fromHex(settings.feeRecipient()),
             OrdersContract.address(Address.fromHex(settings.mailbox())),
             settings.chains(),
@@ -81,7 +62,7 @@ class OrderController {
 
   @GetMapping("/api/v1/relayer")
   @Operation(summary = "The relayer's addresses, and its fee for each token")
-  Terms terms() {
+  RelayerTerms terms() {
     return terms;
   }
 

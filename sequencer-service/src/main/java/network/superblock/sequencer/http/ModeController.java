@@ -3,11 +3,11 @@ package network.superblock.sequencer.http;
 import io.swagger.v3.oas.annotations.Operation;
 import java.io.UncheckedIOException;
 import java.util.Optional;
-import network.superblock.sequencer.proxy.Mode;
-import network.superblock.sequencer.proxy.ModeReport;
+import network.superblock.api.sequencer.Mode;
+import network.superblock.api.sequencer.ModeReport;
+import network.superblock.api.sequencer.ModeRequest;
 import network.superblock.sequencer.proxy.ModeSwitch;
 import network.superblock.service.http.ProblemType;
-import org.jspecify.annotations.Nullable;
 import org.springframework.web.bind.annotation.GetMapping;
 import org.springframework.web.bind.annotation.PostMapping;
 import org.springframework.web.bind.annotation.RequestBody;
@@ -21,14 +21,6 @@ import reactor.core.publisher.Mono;
 class ModeController {
 
   private final Optional<ModeSwitch> modes;
-
-  /**
-   * Asks for a mode.
-   *
-   * @param mode {@code off}, {@code observe} or {@code on}
-   * @param force leaves {@code on} without waiting for committed xTs, which may break them
-   */
-  record ModeRequest(@Nullable String mode, @Nullable Boolean force) {}
 
   ModeController(Optional<ModeSwitch> modes) {
     this.modes = modes;

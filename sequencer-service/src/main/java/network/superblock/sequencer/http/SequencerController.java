@@ -1,9 +1,9 @@
 package network.superblock.sequencer.http;
 
 import io.swagger.v3.oas.annotations.Operation;
+import network.superblock.api.sequencer.SequencerReport;
+import network.superblock.api.sequencer.SequencerStreamEvent;
 import network.superblock.sequencer.status.SequencerMonitor;
-import network.superblock.sequencer.status.SequencerReport;
-import network.superblock.sequencer.status.SequencerStreamEvent;
 import network.superblock.service.http.EventStreams;
 import org.jspecify.annotations.Nullable;
 import org.springframework.http.codec.ServerSentEvent;

@@ -11,6 +11,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Supplier;
+import network.superblock.api.sequencer.ModeReport;
 import network.superblock.clients.execution.Payload;
 import network.superblock.clients.execution.opstack.OpJson;
 import network.superblock.sequencer.proxy.ForkChoice.Job;
@@ -106,7 +107,7 @@ final class BlockObserver implements OpNodeFollower, AutoCloseable {
         same,
         different,
         seen - same - different,
-        ModeReport.Times.of("trial", trialTime),
+        EngineMeters.times("trial", trialTime),
         List.copyOf(differences));
   }
 

@@ -11,7 +11,9 @@ import java.util.EnumMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
+import network.superblock.api.sequencer.ModeReport;
 import network.superblock.sequencer.status.SequencerMonitor;
 
 /** Measures op-node's calls in every mode. Safe for many threads. */
@@ -63,7 +65,7 @@ final class EngineMeters {
 
   List<ModeReport.Times> addedTimes() {
     return reported.entrySet().stream()
-        .map(entry -> ModeReport.Times.of(entry.getKey().label(), entry.getValue()))
+        .map(entry -> times(entry.getKey().label(), entry.getValue()))
         .toList();
   }
 
@@ -84,4 +86,19 @@ final class EngineMeters {
     }
     return timers;
   }
+
+    static ModeReport.Times times(String what, Timer timer) {
+      var snapshot = timer.takeSnapshot();
+      var max = snapshot.max(TimeUnit.MILLISECONDS);
+      var percentiles =
+          Stream.of(snapshot.percentileValues())
+              .map(it -> rounded(Math.min(max, it.value(TimeUnit.MILLISECONDS))))
+              .toList();
+      return new ModeReport.Times(
+          what, snapshot.count(), percentiles.getFirst(), percentiles.getLast(), rounded(max));
+    }
+
+    private static double rounded(double millis) {
+      return Math.round(millis * 100) / 100.0;
+    }
 }

@@ -9,6 +9,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Consumer;
+import network.superblock.api.sequencer.Mode;
 import network.superblock.clients.execution.geth.EngineToken;
 import network.superblock.ethereum.Hash32;
 import network.superblock.sequencer.proxy.ForkChoice.Job;

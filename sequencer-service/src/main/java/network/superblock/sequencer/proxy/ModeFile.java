@@ -1,6 +1,7 @@
 package network.superblock.sequencer.proxy;
 
 import java.io.IOException;
+import network.superblock.api.sequencer.Mode;
 import network.superblock.sequencer.disk.DataDirectory;
 
 /** Keeps the mode over a restart, as one word in a file. */

@@ -13,6 +13,8 @@ import java.util.concurrent.Executors;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
+import network.superblock.api.sequencer.Mode;
+import network.superblock.api.sequencer.ModeReport;
 import network.superblock.protocol.sequencer.SequencerAlert;
 import network.superblock.sequencer.SequencerStarter;
 import network.superblock.sequencer.disk.DataDirectory;

@@ -3,6 +3,7 @@ package network.superblock.sequencer.status;
 import java.time.Duration;
 import java.time.InstantSource;
 import java.util.Optional;
+import network.superblock.api.sequencer.SequencerReport;
 import network.superblock.sequencer.building.BlockBuilder;
 import network.superblock.service.kafka.Registration;
 import org.springframework.boot.health.contributor.Health;

@@ -13,6 +13,9 @@ import java.util.Locale;
 import java.util.Optional;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.ToDoubleFunction;
+import network.superblock.api.sequencer.SequencerReport;
+import network.superblock.api.sequencer.SequencerReport.AlarmReport;
+import network.superblock.api.sequencer.SequencerStreamEvent;
 import network.superblock.ethereum.ChainId;
 import network.superblock.protocol.XtId;
 import network.superblock.protocol.message.L2Block;
@@ -22,7 +25,6 @@ import network.superblock.protocol.message.VoteWithdrawn;
 import network.superblock.protocol.sequencer.BlockClock;
 import network.superblock.protocol.sequencer.SequencerAlert;
 import network.superblock.protocol.sequencer.SequencerStatus;
-import network.superblock.sequencer.status.SequencerReport.AlarmReport;
 import network.superblock.service.http.NewEventSignal;
 import network.superblock.service.http.RecentEvents;
 import network.superblock.service.http.StreamEvent;
@@ -143,8 +145,8 @@ public final class SequencerMonitor {
       last = List.copyOf(alarms);
     }
     return status
-        .map(s -> SequencerReport.of(chain, blockTime, s, registration.fault(), last))
-        .orElseGet(() -> SequencerReport.waiting(chain, blockTime, waiting, last));
+        .map(s -> SequencerReports.of(chain, blockTime, s, registration.fault(), last))
+        .orElseGet(() -> SequencerReports.waiting(chain, blockTime, waiting, last));
   }
 
   public RecentEvents<SequencerStreamEvent> events() {

@@ -31,6 +31,7 @@ import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 import javax.crypto.Mac;
 import javax.crypto.spec.SecretKeySpec;
+import network.superblock.api.sequencer.Mode;
 import network.superblock.clients.execution.geth.EngineToken;
 import network.superblock.embedded.Port;
 import network.superblock.ethereum.Hash32;

@@ -1,21 +1,18 @@
 package network.superblock.slot.http;
 
 import io.swagger.v3.oas.annotations.Operation;
-import java.time.Duration;
-import java.time.Instant;
 import java.time.InstantSource;
-import java.util.Optional;
+import network.superblock.api.Page;
+import network.superblock.api.slot.CurrentSlot;
+import network.superblock.api.slot.SlotReport;
+import network.superblock.api.slot.SlotStreamEvent;
 import network.superblock.protocol.Slot;
 import network.superblock.protocol.SlotSchedule;
-import network.superblock.protocol.Term;
 import network.superblock.service.http.Cursor;
 import network.superblock.service.http.EventStreams;
-import network.superblock.service.http.Page;
 import network.superblock.service.http.PageRequest;
 import network.superblock.service.http.ProblemType;
 import network.superblock.slot.status.RecentSlotReports;
-import network.superblock.slot.status.SlotReport;
-import network.superblock.slot.status.SlotStreamEvent;
 import org.jspecify.annotations.Nullable;
 import org.springframework.http.codec.ServerSentEvent;
 import org.springframework.web.bind.annotation.GetMapping;
@@ -44,29 +41,12 @@ class SlotController {
     this.streams = streams;
   }
 
-  /**
-   * The slot in progress.
-   *
-   * @param genesis when slot 1 started
-   * @param slotNow the slot that the clock shows; in its last third the log is one ahead
-   * @param slot the last slot of the log; absent before the first
-   */
-  record Current(
-      Instant now,
-      Instant genesis,
-      Duration slotDuration,
-      Slot slotNow,
-      Term term,
-      String leader,
-      String replica,
-      Optional<SlotReport> slot) {}
-
   @GetMapping("/current")
   @Operation(summary = "The slot in progress and who leads")
-  Current current() {
+  CurrentSlot current() {
     var now = clock.instant();
     var leader = reports.leader();
-    return new Current(
+    return new CurrentSlot(
         now,
         schedule.genesis(),
         schedule.duration(),
@@ -98,9 +78,8 @@ class SlotController {
     var request = PageRequest.of(limit, cursor);
     var before =
         request.after().map(Cursor::asLong).map(Slot::new).orElse(new Slot(Long.MAX_VALUE));
-    return Page.of(
+    return request.page(
         reports.before(before, request.fetch()),
-        request,
         report -> Cursor.of(report.slot().value()));
   }
 

@@ -7,6 +7,9 @@ import java.util.Optional;
 import java.util.SortedMap;
 import java.util.SortedSet;
 import java.util.TreeMap;
+import network.superblock.api.slot.InstanceReport;
+import network.superblock.api.slot.SlotReport;
+import network.superblock.api.slot.SlotStreamEvent;
 import network.superblock.ethereum.ChainId;
 import network.superblock.messages.log.SlotEntry;
 import network.superblock.protocol.InstanceId;
@@ -165,7 +168,7 @@ public final class RecentSlotReports implements SlotObserver {
         new StreamEvent<>(
             entry.offset() + 1,
             entry.record().getClass().getSimpleName(),
-            SlotStreamEvent.of(slot, shown, entry)));
+            SlotStreamEvents.of(slot, shown, entry)));
     return true;
   }
 

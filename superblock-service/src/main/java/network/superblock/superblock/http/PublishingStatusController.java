@@ -1,6 +1,9 @@
 package network.superblock.superblock.http;
 
 import io.swagger.v3.oas.annotations.Operation;
+import network.superblock.api.superblock.SettlementReport;
+import network.superblock.api.superblock.SettlementReport.PublishingFacts;
+import network.superblock.api.superblock.SettlementReport.PublishingState;
 import network.superblock.clients.l1.L1Properties;
 import network.superblock.ethereum.Address;
 import network.superblock.superblock.PublishingStatus;
@@ -15,6 +18,7 @@ import network.superblock.superblock.metrics.PublishingHealth;
 import org.springframework.web.bind.annotation.GetMapping;
 import org.springframework.web.bind.annotation.RequestMapping;
 import org.springframework.web.bind.annotation.RestController;
+import tools.jackson.databind.json.JsonMapper;
 
 @RestController
 @RequestMapping("/api/v1/settlement")
@@ -22,37 +26,30 @@ class PublishingStatusController {
 
   private final PublishingHealth health;
   private final Address contract;
+private final JsonMapper json;
 
-  PublishingStatusController(PublishingHealth health, L1Properties l1) {
+  PublishingStatusController(PublishingHealth health, L1Properties l1, JsonMapper json) {
     this.health = health;
     this.contract = l1.settlementAddress();
+this.json = json;
   }
-
-  /**
-   * How publishing goes.
-   *
-   * @param contract the settlement contract on L1
-   * @param status STARTING, WORKING, HELD, BEHIND, STUCK, HALTED or AWAY
-   * @param publishing what belongs to that status
-   */
-  record SettlementReport(Address contract, String status, PublishingStatus publishing) {}
 
   @GetMapping
   @Operation(summary = "Get the status of publishing to L1, and what blocks it")
   SettlementReport settlement() {
     var publishing = health.status();
-    return new SettlementReport(contract, nameOf(publishing), publishing);
+    return new SettlementReport(contract, nameOf(publishing), json.convertValue(publishing, PublishingFacts.class));
   }
 
-  private static String nameOf(PublishingStatus publishing) {
+  private static PublishingState nameOf(PublishingStatus publishing) {
     return switch (publishing) {
-      case Starting _ -> "STARTING";
-      case Working _ -> "WORKING";
-      case Held _ -> "HELD";
-      case Behind _ -> "BEHIND";
-      case Stuck _ -> "STUCK";
-      case Halted _ -> "HALTED";
-      case Away _ -> "AWAY";
+      case Starting _ -> PublishingState.STARTING;
+      case Working _ -> PublishingState.WORKING;
+      case Held _ -> PublishingState.HELD;
+      case Behind _ -> PublishingState.BEHIND;
+      case Stuck _ -> PublishingState.STUCK;
+      case Halted _ -> PublishingState.HALTED;
+      case Away _ -> PublishingState.AWAY;
     };
   }
 }

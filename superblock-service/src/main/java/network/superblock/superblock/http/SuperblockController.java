@@ -2,6 +2,12 @@ package network.superblock.superblock.http;
 
 import io.swagger.v3.oas.annotations.Operation;
 import java.util.List;
+import network.superblock.api.Page;
+import network.superblock.api.superblock.BlockProof;
+import network.superblock.api.superblock.SuperblockEvent;
+import network.superblock.api.superblock.SuperblockReport;
+import network.superblock.api.superblock.SuperblockReport.RollupBlock;
+import network.superblock.api.superblock.SuperblockSummary;
 import network.superblock.clients.l1.L1Properties;
 import network.superblock.ethereum.Address;
 import network.superblock.ethereum.ChainId;
@@ -11,15 +17,13 @@ import network.superblock.protocol.superblock.BlocksTree;
 import network.superblock.service.http.Cursor;
 import network.superblock.service.http.EventStreams;
 import network.superblock.service.http.NewEventSignal;
-import network.superblock.service.http.Page;
 import network.superblock.service.http.PageRequest;
 import network.superblock.service.http.ProblemException;
 import network.superblock.service.http.ProblemType;
 import network.superblock.service.http.StreamEvent;
 import network.superblock.service.postgres.PrunedEvents;
-import network.superblock.superblock.http.SuperblockReport.Details;
-import network.superblock.superblock.http.SuperblockReport.RollupBlock;
 import network.superblock.superblock.postgres.SuperblockQueries;
+import network.superblock.superblock.postgres.SuperblockQueries.Details;
 import org.jspecify.annotations.Nullable;
 import org.springframework.http.MediaType;
 import org.springframework.http.codec.ServerSentEvent;
@@ -64,7 +68,7 @@ class SuperblockController {
     return queries
         .list(request.after().map(Cursor::asLong).orElse(Long.MAX_VALUE), request.fetch())
         .collectList()
-        .map(found -> Page.of(found, request, item -> Cursor.of(item.slot().value())));
+        .map(found -> request.page(found, item -> Cursor.of(item.slot().value())));
   }
 
   @GetMapping("/{id}/proofs/{chainId}")
@@ -115,7 +119,7 @@ class SuperblockController {
     return queries
         .blocksOf(superblock.slot())
         .collectList()
-        .zipWith(xts, (blocks, ids) -> new SuperblockReport(superblock, blocks, ids));
+        .zipWith(xts, superblock::report);
   }
 
   private BlockProof proof(Details superblock, List<RollupBlock> all, ChainId chain) {

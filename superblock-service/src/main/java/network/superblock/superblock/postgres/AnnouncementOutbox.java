@@ -4,6 +4,7 @@ import static java.util.Objects.requireNonNull;
 
 import java.time.Duration;
 import java.util.TreeMap;
+import network.superblock.api.superblock.SuperblockEvent;
 import network.superblock.protocol.InstanceId;
 import network.superblock.protocol.message.CommittedBundle;
 import network.superblock.protocol.message.L1BlockRef;
@@ -15,7 +16,6 @@ import network.superblock.protocol.message.SlotRecord.Outcome;
 import network.superblock.protocol.message.SuperblockStatus;
 import network.superblock.service.postgres.TopicPositions.Lease;
 import network.superblock.superblock.EventType;
-import network.superblock.superblock.http.SuperblockEvent;
 import org.springframework.stereotype.Component;
 import reactor.core.publisher.Flux;
 import reactor.core.publisher.Mono;

@@ -2,12 +2,12 @@ package network.superblock.superblock.postgres;
 
 import java.time.InstantSource;
 import java.util.Optional;
+import network.superblock.api.superblock.SuperblockReport.RollupBlock;
 import network.superblock.protocol.SuperblockNumber;
 import network.superblock.service.postgres.TopicPositions.Lease;
 import network.superblock.superblock.DamagedSuperblockException;
 import network.superblock.superblock.SuperblockFault;
 import network.superblock.superblock.check.StoredSuperblock;
-import network.superblock.superblock.http.SuperblockReport.RollupBlock;
 import org.springframework.core.convert.ConversionException;
 import org.springframework.stereotype.Component;
 import reactor.core.publisher.Flux;

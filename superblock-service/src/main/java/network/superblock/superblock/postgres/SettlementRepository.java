@@ -1,11 +1,11 @@
 package network.superblock.superblock.postgres;
 
 import java.time.Instant;
+import network.superblock.api.superblock.SuperblockEvent;
 import network.superblock.ethereum.Bytes;
 import network.superblock.ethereum.Hash32;
 import network.superblock.protocol.SuperblockNumber;
 import network.superblock.service.postgres.JsonRows;
-import network.superblock.superblock.http.SuperblockEvent;
 import org.jspecify.annotations.Nullable;
 import org.springframework.data.r2dbc.repository.Query;
 import org.springframework.data.repository.Repository;

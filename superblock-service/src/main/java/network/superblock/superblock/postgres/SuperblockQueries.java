@@ -1,22 +1,49 @@
 package network.superblock.superblock.postgres;
 
+import java.time.Instant;
+import java.util.List;
+import network.superblock.api.superblock.SuperblockEvent;
+import network.superblock.api.superblock.SuperblockReport;
+import network.superblock.api.superblock.SuperblockReport.OnL1;
+import network.superblock.api.superblock.SuperblockReport.RollupBlock;
+import network.superblock.api.superblock.SuperblockState;
+import network.superblock.api.superblock.SuperblockSummary;
 import network.superblock.ethereum.Hash32;
 import network.superblock.protocol.Slot;
 import network.superblock.protocol.SuperblockNumber;
 import network.superblock.protocol.XtId;
-import network.superblock.superblock.http.SuperblockEvent;
-import network.superblock.superblock.http.SuperblockReport.Details;
-import network.superblock.superblock.http.SuperblockReport.RollupBlock;
-import network.superblock.superblock.http.SuperblockSummary;
+import org.jspecify.annotations.Nullable;
 import org.springframework.data.r2dbc.repository.Query;
+import org.springframework.data.relational.core.mapping.Embedded;
 import org.springframework.data.repository.Repository;
 import reactor.core.publisher.Flux;
 import reactor.core.publisher.Mono;
 
 /** The queries behind the REST API. */
-public interface SuperblockQueries extends Repository<Details, Slot> {
+public interface SuperblockQueries extends Repository<SuperblockQueries.Details, Slot> {
 
   String DETAILS = "SELECT refusal, closed_at, included_at, finalized_at," + SuperblockRow.COLUMNS;
+
+  /** The columns of a superblock's report. */
+  record Details(
+      SuperblockNumber number,
+      Hash32 hash,
+      Hash32 parentHash,
+      Slot slot,
+      Hash32 blocksRoot,
+      Hash32 xtsHash,
+      SuperblockState status,
+      @Nullable String refusal,
+      @Nullable String fault,
+      @Embedded(onEmpty = Embedded.OnEmpty.USE_NULL, prefix = "l1_") @Nullable OnL1 l1,
+      Instant closedAt,
+      @Nullable Instant includedAt,
+      @Nullable Instant finalizedAt) {
+
+    public SuperblockReport report(List<RollupBlock> blocks, List<XtId> xts) {
+      return new SuperblockReport(number, hash, parentHash, slot, blocksRoot, xtsHash, status, refusal, fault, l1, closedAt, includedAt, finalizedAt, blocks, xts);
+    }
+  }
 
   record IncludedXt(XtId xtId) {}
 

@@ -1,12 +1,12 @@
 package network.superblock.superblock.postgres;
 
 import java.time.Instant;
+import network.superblock.api.superblock.SuperblockState;
 import network.superblock.ethereum.Hash32;
 import network.superblock.protocol.Slot;
 import network.superblock.protocol.SuperblockNumber;
 import network.superblock.service.postgres.JsonRows;
 import network.superblock.superblock.SuperblockFault;
-import network.superblock.superblock.SuperblockState;
 import org.jspecify.annotations.Nullable;
 import org.springframework.data.r2dbc.repository.Query;
 import org.springframework.data.repository.Repository;

@@ -5,6 +5,7 @@ import static java.util.Objects.requireNonNull;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.function.Supplier;
+import network.superblock.api.superblock.SuperblockState;
 import network.superblock.ethereum.Bytes;
 import network.superblock.ethereum.ChainId;
 import network.superblock.ethereum.Hash32;
@@ -23,7 +24,6 @@ import network.superblock.protocol.publishing.UnfinalizedSuperblock;
 import network.superblock.protocol.superblock.SuperblockHeader;
 import network.superblock.service.postgres.ProtocolConverters;
 import network.superblock.superblock.DamagedSuperblockException;
-import network.superblock.superblock.SuperblockState;
 import org.jspecify.annotations.Nullable;
 
 /**

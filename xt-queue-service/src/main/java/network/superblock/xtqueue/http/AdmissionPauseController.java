@@ -1,13 +1,11 @@
 package network.superblock.xtqueue.http;
 
 import io.swagger.v3.oas.annotations.Operation;
-import java.time.Instant;
 import java.time.InstantSource;
-import network.superblock.protocol.queue.XtTraffic;
+import network.superblock.api.xt.AdmissionReport;
 import network.superblock.xtqueue.XtHaltSwitch;
 import network.superblock.xtqueue.postgres.QueueStore;
 import network.superblock.xtqueue.postgres.ReportRepository;
-import org.jspecify.annotations.Nullable;
 import org.springframework.web.bind.annotation.GetMapping;
 import org.springframework.web.bind.annotation.PostMapping;
 import org.springframework.web.bind.annotation.RequestMapping;
@@ -31,14 +29,6 @@ class AdmissionPauseController {
     this.queue = queue;
     this.reader = reader;
   }
-
-  /**
-   * Whether xTs enter.
-   *
-   * @param pausedSince absent while the admission is open
-   * @param traffic whether the registry on L1 halts all xTs, also those that wait
-   */
-  record AdmissionReport(boolean paused, @Nullable Instant pausedSince, XtTraffic traffic) {}
 
   @GetMapping
   @Operation(summary = "Show whether the queue admits new xTs")

@@ -3,13 +3,13 @@ package network.superblock.xtqueue.http;
 import com.google.protobuf.InvalidProtocolBufferException;
 import java.math.BigInteger;
 import java.util.Optional;
+import network.superblock.api.xt.XtSubmission;
 import network.superblock.ethereum.Bytes;
 import network.superblock.ethereum.ChainId;
 import network.superblock.messages.MessageCodec;
 import network.superblock.messages.XtDecoding;
 import network.superblock.messages.v1.RollupV1;
 import network.superblock.service.http.ProblemType;
-import network.superblock.xtqueue.admission.XtSubmission;
 import network.superblock.xtqueue.admission.XtValidator;
 
 /**

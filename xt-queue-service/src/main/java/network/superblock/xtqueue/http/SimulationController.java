@@ -1,19 +1,19 @@
 package network.superblock.xtqueue.http;
 
 import io.swagger.v3.oas.annotations.Operation;
+import network.superblock.api.xt.PreparedXt;
+import network.superblock.api.xt.SimulationReport;
+import network.superblock.api.xt.UnsignedXt;
+import network.superblock.api.xt.XtSubmission;
 import network.superblock.protocol.message.XtRequest;
 import network.superblock.service.http.ProblemException;
 import network.superblock.service.http.ProblemType;
 import network.superblock.service.security.Caller;
 import network.superblock.xtqueue.QueueMeters;
 import network.superblock.xtqueue.admission.AdmissionResult;
-import network.superblock.xtqueue.admission.XtSubmission;
 import network.superblock.xtqueue.admission.XtValidation;
 import network.superblock.xtqueue.admission.XtValidator;
-import network.superblock.xtqueue.simulation.PreparedXt;
 import network.superblock.xtqueue.simulation.SimulationException;
-import network.superblock.xtqueue.simulation.SimulationReport;
-import network.superblock.xtqueue.simulation.UnsignedXt;
 import network.superblock.xtqueue.simulation.XtPreparer;
 import network.superblock.xtqueue.simulation.XtSimulator;
 import org.springframework.web.bind.annotation.PostMapping;

@@ -3,11 +3,11 @@ package network.superblock.xtqueue.http;
 import io.swagger.v3.oas.annotations.Operation;
 import io.swagger.v3.oas.annotations.responses.ApiResponse;
 import java.time.InstantSource;
-import network.superblock.ethereum.Bytes;
+import network.superblock.api.xt.SignedWithdrawal;
+import network.superblock.api.xt.StatusResponse;
 import network.superblock.protocol.XtId;
 import network.superblock.protocol.binding.WithdrawalSignature;
 import network.superblock.service.http.ProblemType;
-import network.superblock.xtqueue.http.XtController.StatusResponse;
 import network.superblock.xtqueue.postgres.QueueStore;
 import network.superblock.xtqueue.postgres.ReportRepository;
 import network.superblock.xtqueue.postgres.ReportRepository.SignedBy;
@@ -47,16 +47,6 @@ class WithdrawalController {
     this.queue = queue;
     this.rows = rows;
     this.clock = clock;
-  }
-
-  /** The body of a signer's withdrawal. See {@link WithdrawalSignature}. */
-  record SignedWithdrawal(Bytes signature) {
-
-    SignedWithdrawal {
-      if (signature == null) {
-        throw new IllegalArgumentException("signature is missing or null");
-      }
-    }
   }
 
   @PostMapping(path = "/withdrawal", consumes = "application/json")

@@ -8,23 +8,24 @@ import java.util.List;
 import java.util.Objects;
 import java.util.function.Function;
 import java.util.stream.Stream;
+import network.superblock.api.Page;
+import network.superblock.api.xt.LegCalls;
+import network.superblock.api.xt.StatusResponse;
+import network.superblock.api.xt.XtReport;
+import network.superblock.api.xt.XtSubmission;
 import network.superblock.ethereum.Address;
 import network.superblock.ethereum.ChainId;
 import network.superblock.ethereum.Hash32;
 import network.superblock.protocol.XtId;
 import network.superblock.protocol.queue.StatusName;
-import network.superblock.service.http.Page;
 import network.superblock.service.http.PageRequest;
 import network.superblock.service.http.ProblemException;
 import network.superblock.service.http.ProblemType;
 import network.superblock.xtqueue.AdmissionBatcher;
 import network.superblock.xtqueue.admission.AdmissionResult;
-import network.superblock.xtqueue.admission.XtSubmission;
 import network.superblock.xtqueue.postgres.ReportRepository;
 import network.superblock.xtqueue.postgres.XtCalls;
 import network.superblock.xtqueue.postgres.XtReports;
-import network.superblock.xtqueue.xt.LegCalls;
-import network.superblock.xtqueue.xt.XtReport;
 import org.jspecify.annotations.Nullable;
 import org.springframework.http.HttpStatus;
 import org.springframework.http.ResponseEntity;
@@ -54,8 +55,6 @@ class XtController {
     this.calls = calls;
     this.rows = rows;
   }
-
-  record StatusResponse(XtId xtId, StatusName status) {}
 
   @PostMapping(consumes = "application/json")
   @Operation(

@@ -2,6 +2,7 @@ package network.superblock.xtqueue.http;
 
 import io.swagger.v3.oas.annotations.Operation;
 import java.util.function.Function;
+import network.superblock.api.xt.EventReport;
 import network.superblock.protocol.XtId;
 import network.superblock.service.http.EventHistory;
 import network.superblock.service.http.EventStreams;
@@ -10,7 +11,6 @@ import network.superblock.service.http.StreamEvent;
 import network.superblock.service.postgres.PrunedEvents;
 import network.superblock.xtqueue.postgres.ReportRepository;
 import network.superblock.xtqueue.postgres.ReportRepository.EventRow;
-import network.superblock.xtqueue.xt.XtReport.EventReport;
 import org.jspecify.annotations.Nullable;
 import org.springframework.http.MediaType;
 import org.springframework.http.codec.ServerSentEvent;

@@ -38,7 +38,7 @@ import network.superblock.xtqueue.XtQueueProperties;
 import network.superblock.xtqueue.admission.AdmissionResult;
 import network.superblock.xtqueue.admission.BatchAdmission;
 import network.superblock.xtqueue.xt.RollupContracts;
-import network.superblock.xtqueue.xt.XtReason;
+import network.superblock.xtqueue.xt.XtReasons;
 import network.superblock.xtqueue.xt.XtStatusColumns;
 import org.springframework.stereotype.Component;
 import org.springframework.transaction.reactive.TransactionalOperator;
@@ -308,7 +308,7 @@ public final class QueueStore {
 
     static NewEvent of(XtTransition event) {
       var columns = XtStatusColumns.of(event.xt().status());
-      var reason = XtReason.of(event).map(XtReason::toJson);
+      var reason = XtReasons.of(event).map(XtReasons::toJson);
       return new NewEvent(event.xt().seq(), event.at(), event.name(), columns, reason);
     }
   }
@@ -338,13 +338,13 @@ public final class QueueStore {
         }
       }
       var last = change.transitions().reversed().stream().findFirst();
-      var reason = last.flatMap(XtReason::of);
+      var reason = last.flatMap(XtReasons::of);
       return new XtUpdate(
           xt.seq(),
           columns,
           xt.offeredIn(),
           last.map(XtTransition::at),
-          reason.map(XtReason::toJson),
+          reason.map(XtReasons::toJson),
           (xt.isWaiting() ? 1 : 0) - (change.before().isWaiting() ? 1 : 0));
     }
   }

@@ -3,6 +3,8 @@ package network.superblock.xtqueue.postgres;
 import java.time.Instant;
 import java.util.List;
 import java.util.SortedSet;
+import network.superblock.api.xt.EventReport;
+import network.superblock.api.xt.XtReport;
 import network.superblock.ethereum.Address;
 import network.superblock.ethereum.Bytes;
 import network.superblock.ethereum.ChainId;
@@ -10,10 +12,8 @@ import network.superblock.ethereum.Hash32;
 import network.superblock.protocol.XtId;
 import network.superblock.protocol.message.Lane;
 import network.superblock.service.http.StreamEvent;
-import network.superblock.xtqueue.xt.LegReport;
-import network.superblock.xtqueue.xt.XtReason;
-import network.superblock.xtqueue.xt.XtReport;
-import network.superblock.xtqueue.xt.XtReport.EventReport;
+import network.superblock.xtqueue.xt.LegReports;
+import network.superblock.xtqueue.xt.XtReasons;
 import network.superblock.xtqueue.xt.XtStatusColumns;
 import org.jspecify.annotations.Nullable;
 import org.springframework.data.r2dbc.repository.Query;
@@ -60,7 +60,7 @@ public interface ReportRepository extends Repository<ReportRepository.ReportRow,
 
     EventReport report() {
       return new EventReport(
-          id, xtId, at, name, columns, XtReason.fromJson(reason), LegReport.fromJson(results));
+          id, xtId, at, name, columns.status(), columns.attempts(), columns.slot(), columns.sequence(), columns.superblock(), columns.l1Transaction(), columns.hasEnded(), XtReasons.fromJson(reason), LegReports.fromJson(results));
     }
 
     public StreamEvent<EventReport> streamed() {

@@ -12,7 +12,7 @@ import network.superblock.protocol.XtId;
 import network.superblock.protocol.message.BlockVerdict;
 import network.superblock.protocol.message.LegResult;
 import network.superblock.service.postgres.JsonRows;
-import network.superblock.xtqueue.xt.LegReport;
+import network.superblock.xtqueue.xt.LegReports;
 import org.springframework.data.r2dbc.repository.Query;
 import org.springframework.data.repository.Repository;
 import reactor.core.publisher.Flux;
@@ -65,7 +65,7 @@ interface ResultRepository extends Repository<ResultRepository.ResultRow, Long> 
                   leg.instance().slot(),
                   leg.instance().sequence(),
                   run,
-                  LegReport.of(chain, leg).toJson(),
+                  LegReports.toJson(chain, leg),
                   OrderLog.of(leg)));
     }
   }

@@ -1,15 +1,15 @@
 package network.superblock.xtqueue.postgres;
 
 import java.util.List;
+import network.superblock.api.xt.LegCalls;
 import network.superblock.ethereum.ChainId;
 import network.superblock.ethereum.transaction.Wei;
 import network.superblock.protocol.XtId;
 import network.superblock.protocol.queue.StatusName;
 import network.superblock.xtqueue.RollupMailboxes;
 import network.superblock.xtqueue.postgres.ReportRepository.ReportRow;
-import network.superblock.xtqueue.xt.LegCalls;
 import network.superblock.xtqueue.xt.RollupContracts;
-import network.superblock.xtqueue.xt.XtReason;
+import network.superblock.xtqueue.xt.XtReasons;
 import org.springframework.stereotype.Component;
 import reactor.core.publisher.Flux;
 import reactor.core.publisher.Mono;
@@ -42,10 +42,10 @@ public final class XtCalls {
   }
 
   private Flux<TransactionRow> publicTransactions(ReportRow xt) {
-    if (xt.columns().wasCommitted()) {
+    if (xt.columns().status().wasCommitted()) {
       return reports.transactions(xt.seq());
     }
-    var reason = XtReason.fromJson(xt.reason());
+    var reason = XtReasons.fromJson(xt.reason());
     var blamed = reason == null ? null : reason.transaction();
     if (xt.columns().status() != StatusName.ABORTED || reason == null || blamed == null) {
       return Flux.empty();
@@ -67,7 +67,7 @@ public final class XtCalls {
                     row.sender(),
                     row.recipient(),
                     row.selector(),
-                    xt.columns().wasCommitted() ? new Wei(row.value()) : null));
+                    xt.columns().status().wasCommitted() ? new Wei(row.value()) : null));
     return new LegCalls(
         chain, mailboxes.mailboxOf(chain).map(contracts::beside).orElse(null), calls.toList());
   }

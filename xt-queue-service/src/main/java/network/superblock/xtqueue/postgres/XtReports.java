@@ -4,6 +4,12 @@ import static java.util.stream.Collectors.groupingBy;
 
 import java.util.List;
 import java.util.Map;
+import network.superblock.api.Page;
+import network.superblock.api.xt.EventReport;
+import network.superblock.api.xt.LegReport;
+import network.superblock.api.xt.XtReason;
+import network.superblock.api.xt.XtReport;
+import network.superblock.api.xt.XtSubmission;
 import network.superblock.ethereum.Address;
 import network.superblock.ethereum.ChainId;
 import network.superblock.ethereum.Hash32;
@@ -12,16 +18,11 @@ import network.superblock.protocol.XtId;
 import network.superblock.protocol.queue.Inclusion;
 import network.superblock.protocol.queue.StatusName;
 import network.superblock.service.http.Cursor;
-import network.superblock.service.http.Page;
 import network.superblock.service.http.PageRequest;
 import network.superblock.service.postgres.JsonRows;
-import network.superblock.xtqueue.admission.XtSubmission;
 import network.superblock.xtqueue.postgres.ReportRepository.EventRow;
 import network.superblock.xtqueue.postgres.ReportRepository.ReportRow;
-import network.superblock.xtqueue.xt.LegReport;
-import network.superblock.xtqueue.xt.XtReason;
-import network.superblock.xtqueue.xt.XtReport;
-import network.superblock.xtqueue.xt.XtReport.EventReport;
+import network.superblock.xtqueue.xt.XtReasons;
 import org.jspecify.annotations.Nullable;
 import org.springframework.stereotype.Component;
 import reactor.core.publisher.Flux;
@@ -80,7 +81,7 @@ public final class XtReports {
         .zipWhen(
             this::inclusions,
             (found, blocks) -> {
-              var page = Page.of(found, request, row -> Cursor.of(row.seq()));
+              var page = request.page(found, row -> Cursor.of(row.seq()));
               return new Page<>(
                   page.items().stream().map(row -> report(row, blocks, null, null)).toList(),
                   page.next());
@@ -112,7 +113,7 @@ public final class XtReports {
       Map<InstanceId, List<Inclusion>> inclusions,
       @Nullable List<XtReport.SharedInstance> bundles,
       @Nullable List<EventReport> timeline) {
-    var reason = XtReason.fromJson(row.reason());
+    var reason = XtReasons.fromJson(row.reason());
     // The rest of a broken xT's bundle may be in a block of the rollup on which it broke.
     var brokenOn =
         reason != null && reason.kind() == XtReason.Kind.BROKEN
@@ -124,14 +125,13 @@ public final class XtReports {
             .map(each -> new XtReport.XtBlock(each.chain(), each.number(), each.hash()))
             .toList();
     var legs =
-        row.request() != null && row.columns().wasCommitted()
+        row.request() != null && row.columns().status().wasCommitted()
             ? XtSubmission.of(XtRow.request(row.request())).transactions()
             : null;
     var isQueued = row.columns().status() == StatusName.QUEUED;
     return new XtReport(
         row.id(),
-        row.binding(),
-        row.columns(),
+        row.binding(), row.columns().status(), row.columns().attempts(), row.columns().slot(), row.columns().sequence(), row.columns().superblock(), row.columns().l1Transaction(), row.columns().hasEnded(), 
         row.chains(),
         row.signers(),
         row.queuedAt(),
@@ -142,7 +142,7 @@ public final class XtReports {
         reason,
         blocks.isEmpty() ? null : blocks,
         legs,
-        timeline != null && row.columns().wasCommitted() ? results(timeline, brokenOn) : null,
+        timeline != null && row.columns().status().wasCommitted() ? results(timeline, brokenOn) : null,
         bundles,
         timeline);
   }

@@ -18,7 +18,7 @@ import network.superblock.protocol.message.XtRequest;
 import network.superblock.protocol.queue.Inclusion;
 import network.superblock.protocol.queue.XtEntry;
 import network.superblock.protocol.queue.XtLifecycle;
-import network.superblock.xtqueue.xt.XtReason;
+import network.superblock.xtqueue.xt.XtReasons;
 import network.superblock.xtqueue.xt.XtStatusColumns;
 import org.jspecify.annotations.Nullable;
 
@@ -50,7 +50,7 @@ record XtRow(
     for (var each : columns.instance().map(inclusions::get).orElse(List.of())) {
       blocks.put(each.chain(), each.block());
     }
-    var status = columns.toStatus(XtReason.fromJson(reason), blocks);
+    var status = columns.toStatus(XtReasons.fromJson(reason), blocks);
     return new XtEntry(
         seq,
         id,

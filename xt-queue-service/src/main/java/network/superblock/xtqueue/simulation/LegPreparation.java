@@ -11,6 +11,9 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.IntStream;
+import network.superblock.api.xt.UnsignedXt;
+import network.superblock.api.xt.UnsignedXt.UnsignedCall;
+import network.superblock.api.xt.UnsignedXt.UnsignedLeg;
 import network.superblock.clients.execution.rpc.Hex;
 import network.superblock.ethereum.Address;
 import network.superblock.ethereum.Bytes;
@@ -28,8 +31,6 @@ import network.superblock.service.simulation.SimulateLegRequest;
 import network.superblock.service.simulation.SimulatedLeg;
 import network.superblock.service.simulation.SimulationJson;
 import network.superblock.xtqueue.simulation.SimulationException.Kind;
-import network.superblock.xtqueue.simulation.UnsignedXt.UnsignedCall;
-import network.superblock.xtqueue.simulation.UnsignedXt.UnsignedLeg;
 
 /**
  * Finds the gas limits, fees and nonces of a leg whose calls have succeeded in a simulation. It
@@ -89,7 +90,7 @@ final class LegPreparation {
     // Half as much again covers the largest refund (EIP-3529) and a dozen nested calls (EIP-150).
     var limits =
         indexes()
-            .mapToLong(i -> call(i).gas() == null ? used(first, i) * 3 / 2 : call(i).ownGas())
+            .mapToLong(i -> call(i).gas() == null ? used(first, i) * 3 / 2 : ownGas(call(i)))
             .toArray();
     for (var trial = 1; ; trial++) {
       var answer = tryWith(sequencer, limits);
@@ -111,7 +112,7 @@ final class LegPreparation {
   }
 
   private SimulatedLeg tryWith(JsonRpcClient sequencer, long[] limits) {
-    var calls = indexes().mapToObj(i -> call(i).toSimulate(limits[i])).toList();
+    var calls = indexes().mapToObj(i -> toSimulate(call(i), limits[i])).toList();
     var question =
         SimulationJson.write(
             SimulateLegRequest.unsigned(calls, inbox).with(partners).inBlockOf(first));
@@ -169,7 +170,7 @@ final class LegPreparation {
     var nonces = nonces();
     var transactions = new ArrayList<XtBinding.Unsigned>();
     for (var i = 0; i < limits.length; i++) {
-      var call = call(i).toSimulate(limits[i]);
+      var call = toSimulate(call(i), limits[i]);
       var own = requireNonNullElse(call(i).maxPriorityFeePerGas(), 0L);
       var tip = Math.max(own, number(covering.amount()));
       var body =
@@ -266,5 +267,15 @@ final class LegPreparation {
 
   private IntStream indexes() {
     return IntStream.range(0, leg.calls().size());
+  }
+
+  /** The sequencer runs a call without the binding, so {@code gasLimit} leaves that out. */
+  static SimulateLegRequest.Call toSimulate(UnsignedCall call, long gasLimit) {
+    return new SimulateLegRequest.Call(call.from(), Optional.ofNullable(call.to()), call.wei(), call.input(), gasLimit);
+  }
+
+  /** Returns the user's own limit without the binding's gas, or 0 if there is none. */
+  static long ownGas(UnsignedCall call) {
+    return call.gas() == null ? 0 : call.gas() - XtBinding.ENTRY_GAS;
   }
 }

@@ -14,6 +14,9 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
+import network.superblock.api.xt.UnsignedXt;
+import network.superblock.api.xt.UnsignedXt.UnsignedCall;
+import network.superblock.api.xt.UnsignedXt.UnsignedLeg;
 import network.superblock.contracts.CallRouterContract;
 import network.superblock.contracts.OrdersContract;
 import network.superblock.ethereum.Address;
@@ -27,8 +30,6 @@ import network.superblock.protocol.message.VoteRefusal;
 import network.superblock.protocol.scp.SimulationResult;
 import network.superblock.service.simulation.SimulateLegRequest;
 import network.superblock.service.simulation.SimulatedLeg;
-import network.superblock.xtqueue.simulation.UnsignedXt.UnsignedCall;
-import network.superblock.xtqueue.simulation.UnsignedXt.UnsignedLeg;
 
 /**
  * Adds a {@code serve} leg for each rollup that a user's calls reach through the router. The legs
@@ -77,7 +78,7 @@ final class ServeLegs implements XtSimulator.Legs {
   @Override
   public SimulateLegRequest question(ChainId chain, List<MailboxMessage> inbox) {
     var leg = given.containsKey(chain) ? given.get(chain) : added(chain);
-    var calls = leg.calls().stream().map(call -> call.toSimulate(call.ownGas())).toList();
+    var calls = leg.calls().stream().map(call -> LegPreparation.toSimulate(call, LegPreparation.ownGas(call))).toList();
     return SimulateLegRequest.unsigned(calls, inbox);
   }
 

@@ -10,7 +10,16 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeSet;
+import network.superblock.api.xt.PreparedXt;
+import network.superblock.api.xt.PreparedXt.Format;
+import network.superblock.api.xt.PreparedXt.PreparedLeg;
+import network.superblock.api.xt.PreparedXt.PreparedTransaction;
+import network.superblock.api.xt.UnsignedXt;
+import network.superblock.api.xt.UnsignedXt.UnsignedCall;
+import network.superblock.api.xt.UnsignedXt.UnsignedLeg;
+import network.superblock.api.xt.XtSubmission;
 import network.superblock.ethereum.Address;
+import network.superblock.ethereum.Bytes;
 import network.superblock.ethereum.ChainId;
 import network.superblock.protocol.NetworkId;
 import network.superblock.protocol.binding.XtBinding;
@@ -22,12 +31,7 @@ import network.superblock.xtqueue.RollupMailboxes;
 import network.superblock.xtqueue.admission.AdmissionResult;
 import network.superblock.xtqueue.admission.XtValidator;
 import network.superblock.xtqueue.postgres.ReportRepository;
-import network.superblock.xtqueue.simulation.PreparedXt.Format;
-import network.superblock.xtqueue.simulation.PreparedXt.PreparedLeg;
-import network.superblock.xtqueue.simulation.PreparedXt.PreparedTransaction;
-import network.superblock.xtqueue.simulation.UnsignedXt.UnsignedCall;
-import network.superblock.xtqueue.simulation.UnsignedXt.UnsignedLeg;
-import network.superblock.xtqueue.xt.XtReason;
+import network.superblock.xtqueue.xt.XtReasons;
 import org.springframework.stereotype.Component;
 import reactor.core.publisher.Flux;
 import reactor.core.publisher.Mono;
@@ -40,6 +44,9 @@ import reactor.core.publisher.Mono;
 public final class XtPreparer {
 
   private static final Duration LIFETIME = Duration.ofMinutes(10);
+
+  /** A signature, the binding and the other fields add at most this many bytes to the data. */
+  private static final int ENVELOPE = 288;
 
   /** The queue would refuse the xT, whatever its calls do. */
   public static final class RefusedException extends RuntimeException {
@@ -95,7 +102,7 @@ public final class XtPreparer {
   }
 
   private void requireAdmissible(List<UnsignedLeg> legs, Instant deadline, boolean mayGrow) {
-    var refusal = validator.refusalOfUnsigned(UnsignedXt.outline(legs), deadline, mayGrow);
+    var refusal = validator.refusalOfUnsigned(outline(legs), deadline, mayGrow);
     if (refusal.isPresent()) {
       throw new RefusedException(refusal.get());
     }
@@ -110,7 +117,7 @@ public final class XtPreparer {
         .play(new XtSimulationStateMachine(new TreeSet<>(chains)), SimulationPurpose.USER, legs)
         .flatMap(machine ->
             legs.objection(machine)
-                .map(reason -> Mono.just(PreparedXt.refused(XtReason.of(reason))))
+                .map(reason -> Mono.just(PreparedXt.refused(XtReasons.of(reason))))
                 .orElseGet(() -> complete(legs.all(), deadlineOf(xt), machine, format)));
   }
 
@@ -127,7 +134,7 @@ public final class XtPreparer {
               case LegPreparation.Ready(var transactions) -> all.addAll(transactions);
               case LegPreparation.Refused(var refusal) -> {
                 var chain = legs.get(i).chainId();
-                return PreparedXt.refused(XtReason.of(new AbortReason.VotedDown(chain, refusal)));
+                return PreparedXt.refused(XtReasons.of(new AbortReason.VotedDown(chain, refusal)));
               }
             }
           }
@@ -185,5 +192,19 @@ public final class XtPreparer {
     return xt.deadline() == null
         ? clock.instant().plus(LIFETIME).truncatedTo(ChronoUnit.SECONDS)
         : Instant.ofEpochSecond(xt.deadline());
+  }
+
+  /** Returns a submission with the same chains and sizes, to check against the queue's limits. */
+  private static XtSubmission outline(List<UnsignedLeg> legs) {
+    var sizes =
+        legs.stream()
+            .map(leg ->
+                new XtSubmission.SubmittedLeg(
+                    leg.chainId(),
+                    leg.calls().stream()
+                        .map(
+                            call -> Bytes.of(new byte[call.input().size() + ENVELOPE]))
+                        .toList()));
+    return new XtSubmission(sizes.toList());
   }
 }

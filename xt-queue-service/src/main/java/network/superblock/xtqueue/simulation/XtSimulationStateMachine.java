@@ -15,6 +15,7 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
+import network.superblock.api.xt.TransactionPlace;
 import network.superblock.ethereum.ChainId;
 import network.superblock.ethereum.Hash32;
 import network.superblock.protocol.InstanceId;
@@ -38,7 +39,6 @@ import network.superblock.protocol.scp.SimulationResult;
 import network.superblock.service.simulation.SimulateLegRequest;
 import network.superblock.service.simulation.SimulatedLeg;
 import network.superblock.xtqueue.simulation.SimulationException.Kind;
-import network.superblock.xtqueue.simulation.SimulationReport.TransactionPlace;
 
 /**
  * Simulates an xT with all its participants in memory. In each round the caller has every sequencer

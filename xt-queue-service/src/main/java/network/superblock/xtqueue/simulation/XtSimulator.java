@@ -8,15 +8,20 @@ import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.function.Function;
+import network.superblock.api.xt.SimulationReport;
+import network.superblock.api.xt.SimulationReport.VoteReport;
 import network.superblock.ethereum.ChainId;
 import network.superblock.jsonrpc.JsonRpcClient;
 import network.superblock.protocol.mailbox.MailboxMessage;
+import network.superblock.protocol.message.VoteRefusal;
 import network.superblock.protocol.message.XtRequest;
 import network.superblock.service.simulation.SimulateLegRequest;
 import network.superblock.service.simulation.SimulatedLeg;
 import network.superblock.service.simulation.SimulationJson;
 import network.superblock.service.simulation.SimulationPurpose;
 import network.superblock.xtqueue.simulation.SimulationException.Kind;
+import network.superblock.xtqueue.xt.XtReasons;
+import org.jspecify.annotations.Nullable;
 import org.springframework.stereotype.Component;
 import reactor.core.publisher.Flux;
 import reactor.core.publisher.Mono;
@@ -97,7 +102,7 @@ public final class XtSimulator {
             new XtSimulationStateMachine(xt.chains()),
             purpose,
             (chain, inbox) -> new SimulateLegRequest(xt.transactionsOn(chain), inbox))
-        .map(machine -> SimulationReport.of(xt, machine));
+        .map(machine -> report(xt, machine));
   }
 
   /** Makes the question for a leg that gets these messages. */
@@ -183,5 +188,27 @@ public final class XtSimulator {
     private synchronized void leave(String caller) {
       taken.computeIfPresent(caller, (_, count) -> count == 1 ? null : count - 1);
     }
+  }
+
+  private static SimulationReport report(XtRequest xt, XtSimulationStateMachine machine) {
+    var reason = machine.objection().map(XtReasons::of).orElse(null);
+    var refusals = machine.refusals();
+    var votes =
+        xt.chains().stream()
+            .map(chain -> vote(chain, machine.hasSucceeded(chain), refusals.get(chain)))
+            .toList();
+    if (reason != null) {
+      return new SimulationReport(xt.id(), false, reason, votes, null);
+    }
+    var unsafe =
+        xt.transactions().stream()
+            .flatMap(leg -> machine.unsafeAlone(leg.chain(), leg.transactions().size()));
+    return new SimulationReport(xt.id(), true, null, votes, unsafe.toList());
+  }
+
+  private static VoteReport vote(ChainId chain, boolean succeeded, @Nullable VoteRefusal refusal) {
+    return refusal == null
+        ? new VoteReport(chain, succeeded, null, null)
+        : new VoteReport(chain, false, refusal.cause(), refusal.detail());
   }
 }

@@ -2,6 +2,7 @@ package network.superblock.xtqueue.xt;
 
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
+import network.superblock.api.xt.LegCalls.ContractAddresses;
 import network.superblock.contracts.CallRouterContract;
 import network.superblock.contracts.OrdersContract;
 import network.superblock.ethereum.Address;
@@ -10,10 +11,6 @@ import org.springframework.stereotype.Component;
 /** Remembers the addresses of the network's contracts, because each takes a hash of its code. */
 @Component
 public final class RollupContracts {
-
-  /** The network's contracts on one rollup. */
-  public record ContractAddresses(
-      Address mailbox, Address router, Address adapter, Address orders) {}
 
   private final Map<Address, ContractAddresses> byMailbox = new ConcurrentHashMap<>();
 

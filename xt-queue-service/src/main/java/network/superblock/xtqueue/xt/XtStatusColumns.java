@@ -4,6 +4,7 @@ import com.fasterxml.jackson.annotation.JsonInclude;
 import com.fasterxml.jackson.annotation.JsonProperty;
 import java.util.Optional;
 import java.util.SortedMap;
+import network.superblock.api.xt.XtReason;
 import network.superblock.ethereum.ChainId;
 import network.superblock.ethereum.Hash32;
 import network.superblock.ethereum.block.BlockRef;
@@ -16,7 +17,7 @@ import network.superblock.protocol.queue.XtStatus;
 import network.superblock.protocol.queue.XtStatus.XtBlocks;
 import org.jspecify.annotations.Nullable;
 
-/** A status as plain columns, for tables and JSON. A column that the status lacks is null. */
+/** A status as the plain columns of a table. A column that the status lacks is null. */
 @JsonInclude(JsonInclude.Include.NON_NULL)
 public record XtStatusColumns(
     StatusName status,
@@ -86,7 +87,7 @@ public record XtStatusColumns(
       case PUBLISHED -> new XtStatus.Published(in(blocks), known(superblock), known(l1Transaction));
       case FINALIZED -> new XtStatus.Finalized(in(blocks), known(superblock), known(l1Transaction));
       case BROKEN -> new XtStatus.Broken(in(blocks));
-      case ABORTED -> new XtStatus.Aborted(known(reason).toAbortReason());
+      case ABORTED -> new XtStatus.Aborted(XtReasons.toAbortReason(known(reason)));
       case EXPIRED -> new XtStatus.Expired();
       case WITHDRAWN -> new XtStatus.Withdrawn();
       case REPLACED -> new XtStatus.Replaced();
@@ -121,20 +122,9 @@ public record XtStatusColumns(
         l1Transaction);
   }
 
-  /** Says whether only a settlement rollback can still change the status. */
+  /** Tells the query that stores a status whether the xT has ended with it. */
   @JsonProperty("final")
   public boolean hasEnded() {
-    return switch (status) {
-      case FINALIZED, BROKEN, ABORTED, EXPIRED, WITHDRAWN, REPLACED -> true;
-      case QUEUED, WITHDRAWING, STARTED, COMMITTED, INCLUDED, SETTLED, PUBLISHED -> false;
-    };
-  }
-
-  /** Says whether the xT was decided 1, which makes its transactions public. */
-  public boolean wasCommitted() {
-    return switch (status) {
-      case COMMITTED, INCLUDED, SETTLED, PUBLISHED, FINALIZED, BROKEN -> true;
-      case QUEUED, WITHDRAWING, STARTED, ABORTED, EXPIRED, WITHDRAWN, REPLACED -> false;
-    };
+    return status.hasEnded();
   }
 }

@@ -13,6 +13,9 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.function.Function;
 import java.util.stream.LongStream;
+import network.superblock.api.xt.UnsignedXt;
+import network.superblock.api.xt.UnsignedXt.UnsignedCall;
+import network.superblock.api.xt.UnsignedXt.UnsignedLeg;
 import network.superblock.contracts.CallRouterContract;
 import network.superblock.contracts.OrdersContract;
 import network.superblock.ethereum.Address;
@@ -27,8 +30,6 @@ import network.superblock.protocol.message.ReasonText;
 import network.superblock.protocol.message.VoteRefusal;
 import network.superblock.protocol.scp.SimulationResult;
 import network.superblock.service.simulation.SimulatedLeg;
-import network.superblock.xtqueue.simulation.UnsignedXt.UnsignedCall;
-import network.superblock.xtqueue.simulation.UnsignedXt.UnsignedLeg;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 

@@ -1,5 +1,7 @@
 package network.superblock.protocol.queue;
 
+import java.util.List;
+
 /** The names of an xT's statuses, in the API and in the tables. */
 public enum StatusName {
   QUEUED,
@@ -32,5 +34,27 @@ public enum StatusName {
       case XtStatus.Withdrawn _ -> WITHDRAWN;
       case XtStatus.Replaced _ -> REPLACED;
     };
+  }
+
+  /** Says whether only a settlement rollback can still change the status. */
+  public boolean hasEnded() {
+    return switch (this) {
+      case FINALIZED, BROKEN, ABORTED, EXPIRED, WITHDRAWN, REPLACED -> true;
+      case QUEUED, WITHDRAWING, STARTED, COMMITTED, INCLUDED, SETTLED, PUBLISHED -> false;
+    };
+  }
+
+  /** Says whether the xT was decided 1, which makes its transactions public. */
+  public boolean wasCommitted() {
+    return switch (this) {
+      case COMMITTED, INCLUDED, SETTLED, PUBLISHED, FINALIZED, BROKEN -> true;
+      case QUEUED, WITHDRAWING, STARTED, ABORTED, EXPIRED, WITHDRAWN, REPLACED -> false;
+    };
+  }
+
+  /** Says whether this is {@code goal}, or comes after it on the way from the queue to L1. */
+  public boolean hasReached(StatusName goal) {
+    var way = List.of(QUEUED, STARTED, COMMITTED, INCLUDED, SETTLED, PUBLISHED, FINALIZED);
+    return this == goal || (way.contains(goal) && way.indexOf(this) > way.indexOf(goal));
   }
 }

@@ -2,6 +2,7 @@ package network.superblock.service.http;
 
 import java.time.Duration;
 import java.util.List;
+import network.superblock.api.ProtocolJson;
 import org.springframework.boot.autoconfigure.AutoConfiguration;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnMissingBean;
 import org.springframework.boot.context.properties.EnableConfigurationProperties;
@@ -21,7 +22,7 @@ import reactor.core.publisher.Mono;
 
 /** Sets up error responses, event streams, body limits, CORS and JSON formats. */
 @AutoConfiguration
-@Import({ProtocolJson.class, ProblemResponder.class, KeepAliveReads.class, EventStreams.class})
+@Import({ProtocolJson.class, ProtocolSchemas.class, ProblemResponder.class, KeepAliveReads.class, EventStreams.class})
 @EnableConfigurationProperties({HttpProperties.class, CorsProperties.class})
 public class HttpAutoConfiguration {
 

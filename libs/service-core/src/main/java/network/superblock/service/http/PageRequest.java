@@ -1,6 +1,9 @@
 package network.superblock.service.http;
 
+import java.util.List;
 import java.util.Optional;
+import java.util.function.Function;
+import network.superblock.api.Page;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -27,8 +30,22 @@ public record PageRequest(int limit, Optional<Cursor> after) {
         limit == null ? DEFAULT_LIMIT : limit, Optional.ofNullable(cursor).map(Cursor::parse));
   }
 
-  /** Returns the limit plus one, so that {@link Page#of} sees whether there are more items. */
+  /** Returns the limit plus one, so that {@link #page} sees whether there are more items. */
   public int fetch() {
     return limit + 1;
+  }
+
+  /**
+   * Cuts the page that was asked for.
+   *
+   * @param fetched up to {@link #fetch} items
+   * @param key an item's place in the list
+   */
+  public <T> Page<T> page(List<T> fetched, Function<? super T, Cursor> key) {
+    if (fetched.size() <= limit) {
+      return new Page<>(fetched, null);
+    }
+    var items = fetched.subList(0, limit);
+    return new Page<>(items, key.apply(items.getLast()).text());
   }
 }

@@ -1,6 +1,7 @@
 package network.superblock.service.http;
 
 import java.net.URI;
+import network.superblock.api.Problem;
 import org.springframework.http.HttpStatus;
 import org.springframework.http.ProblemDetail;
 
@@ -54,7 +55,7 @@ public record ProblemType(String name, HttpStatus status, String title) {
           "internal", HttpStatus.INTERNAL_SERVER_ERROR, "The request could not be served");
 
   public URI uri() {
-    return URI.create("urn:superblock:problem:" + name);
+    return URI.create(Problem.TYPE_PREFIX + name);
   }
 
   /** Describes one occurrence. The detail says what is wrong and what would be right. */

@@ -2,9 +2,9 @@ package network.superblock.service.simulation;
 
 import com.fasterxml.jackson.annotation.JsonSubTypes;
 import com.fasterxml.jackson.annotation.JsonTypeInfo;
+import network.superblock.api.ProtocolJson;
 import network.superblock.protocol.mailbox.MailboxAccess;
 import network.superblock.protocol.scp.SimulationResult;
-import network.superblock.service.http.ProtocolJson;
 import tools.jackson.core.JacksonException;
 import tools.jackson.databind.DeserializationFeature;
 import tools.jackson.databind.JsonNode;

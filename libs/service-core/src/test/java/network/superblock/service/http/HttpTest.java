@@ -11,6 +11,7 @@ import java.net.http.HttpResponse;
 import java.net.http.HttpResponse.BodyHandlers;
 import java.util.List;
 import java.util.Map;
+import network.superblock.api.Page;
 import network.superblock.ethereum.Bytes;
 import network.superblock.ethereum.ChainId;
 import network.superblock.service.lifecycle.ServiceApplication;
@@ -79,9 +80,8 @@ class HttpTest {
       var request = PageRequest.of(limit, cursor);
       var from = request.after().map(Cursor::asLong).orElse(0L).intValue();
       var all = List.of(1, 2, 3, 4, 5);
-      return Page.of(
+      return request.page(
           all.stream().filter(i -> i > from).limit(request.fetch()).toList(),
-          request,
           i -> Cursor.of(i));
     }
 

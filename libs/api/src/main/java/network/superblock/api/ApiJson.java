@@ -1,0 +1,49 @@
+package network.superblock.api;
+
+import com.fasterxml.jackson.annotation.JsonSetter;
+import com.fasterxml.jackson.annotation.Nulls;
+import java.util.Optional;
+import org.jspecify.annotations.Nullable;
+import tools.jackson.databind.DeserializationFeature;
+import tools.jackson.databind.cfg.MapperConfig;
+import tools.jackson.databind.introspect.Annotated;
+import tools.jackson.databind.introspect.AnnotatedParameter;
+import tools.jackson.databind.introspect.JacksonAnnotationIntrospector;
+import tools.jackson.databind.json.JsonMapper;
+
+/** Reads and writes the API's records outside the services. */
+public final class ApiJson {
+
+  /**
+   * This mapper skips unknown fields, so that a client outlives an upgrade of its network. It fails
+   * if a required field is missing or null, so that a renamed field never reads as a default.
+   */
+  public static final JsonMapper MAPPER =
+      JsonMapper.builder()
+          .addModule(new ProtocolJson())
+          .annotationIntrospector(new RequiredFields())
+          // RequiredFields covers primitives too, and knows which of them JSON leaves out.
+          .disable(DeserializationFeature.FAIL_ON_NULL_FOR_PRIMITIVES)
+          .build();
+
+  private ApiJson() {}
+
+  private static final class RequiredFields extends JacksonAnnotationIntrospector {
+
+    @Override
+    public JsonSetter.Value findSetterInfo(MapperConfig<?> config, Annotated member) {
+      var declared = super.findSetterInfo(config, member);
+      if (!(member instanceof AnnotatedParameter parameter)
+          || !parameter.getDeclaringClass().isRecord()
+          || hasIgnoreMarker(config, parameter)) {
+        return declared;
+      }
+      var field = parameter.getDeclaringClass().getRecordComponents()[parameter.getIndex()];
+      if (field.getType() == Optional.class) {
+        return declared;
+      }
+      var mayLack = field.getAnnotatedType().isAnnotationPresent(Nullable.class);
+      return JsonSetter.Value.construct(mayLack ? Nulls.DEFAULT : Nulls.FAIL, Nulls.FAIL).withOverrides(declared);
+    }
+  }
+}

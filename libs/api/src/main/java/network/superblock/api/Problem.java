@@ -1,0 +1,26 @@
+package network.superblock.api;
+
+import com.fasterxml.jackson.annotation.JsonInclude;
+import network.superblock.api.xt.XtReason;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The body of an answer with a status of 400 or more (RFC 9457).
+ *
+ * @param type {@link #TYPE_PREFIX} and the problem's name, which never changes
+ * @param title the same for every occurrence, for people
+ * @param status the HTTP status
+ * @param detail what is wrong and what would be right, for people
+ * @param reason only in the problem {@code would-fail}: why the order would revert
+ * @param reference only in the problem {@code internal}: finds the fault in the service's log
+ */
+@JsonInclude(JsonInclude.Include.NON_NULL)
+public record Problem(String type, String title, int status, String detail, @Nullable XtReason reason, @Nullable String reference) {
+
+  public static final String TYPE_PREFIX = "urn:superblock:problem:";
+
+  /** Returns the type without its prefix, such as {@code not-found}. */
+  public String name() {
+    return type.replace(TYPE_PREFIX, "");
+  }
+}

@@ -1,0 +1,52 @@
+package network.superblock.api.block;
+
+import com.fasterxml.jackson.annotation.JsonInclude;
+import java.time.Instant;
+import java.util.List;
+import network.superblock.ethereum.BlockNumber;
+import network.superblock.ethereum.ChainId;
+import network.superblock.ethereum.Hash32;
+import network.superblock.protocol.Slot;
+import network.superblock.protocol.SuperblockNumber;
+import network.superblock.protocol.XtId;
+import network.superblock.protocol.message.BlockVerdict.CheckedBy;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * A stored block, without its body.
+ *
+ * @param slot the slot of its timestamp
+ * @param transactions how many
+ * @param size of its RLP, in bytes
+ * @param checkedBy {@code EVIDENCE} where no second client has executed it: then its state is what
+ *     its sequencer says
+ * @param superblock the one that settles it; absent until there is one
+ */
+@JsonInclude(JsonInclude.Include.NON_NULL)
+public record BlockReport(
+    ChainId chainId,
+    BlockNumber number,
+    Hash32 hash,
+    Hash32 parentHash,
+    Slot slot,
+    Instant timestamp,
+    Hash32 stateRoot,
+    Hash32 transactionsRoot,
+    Hash32 receiptsRoot,
+    int transactions,
+    int size,
+    List<XtId> includedXts,
+    CheckedBy checkedBy,
+    Finality finality,
+    @Nullable SuperblockNumber superblock,
+    Instant storedAt) {
+
+  /** Says how far a block has settled. The names are part of the API. */
+  public enum Finality {
+    /** No superblock settles it yet. */
+    ACCEPTED,
+    /** It is in a superblock that is not final on L1 yet. */
+    INCLUDED,
+    FINALIZED
+  }
+}

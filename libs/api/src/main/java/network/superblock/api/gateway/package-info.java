@@ -1,0 +1,2 @@
+/** A gateway's records: peers and preconfirmations. */
+package network.superblock.api.gateway;

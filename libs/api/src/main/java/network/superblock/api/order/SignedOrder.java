@@ -1,0 +1,101 @@
+package network.superblock.api.order;
+
+import java.math.BigInteger;
+import java.time.Instant;
+import java.util.stream.Stream;
+import network.superblock.contracts.OrdersContract;
+import network.superblock.contracts.OrdersContract.Order;
+import network.superblock.contracts.Permit2;
+import network.superblock.ethereum.Address;
+import network.superblock.ethereum.Bytes;
+import network.superblock.ethereum.ChainId;
+import network.superblock.ethereum.Hash32;
+import network.superblock.ethereum.abi.AbiWord;
+import network.superblock.ethereum.hash.Keccak256;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * An order as its user posts it. See docs/apps/orders.md.
+ *
+ * @param chainId the rollup that holds the tokens
+ * @param signature of Permit2's {@code PermitWitnessTransferFrom}, by ECDSA or ERC-1271
+ * @param approval needed while the user has not allowed Permit2 to spend the token
+ */
+public record SignedOrder(
+    ChainId chainId,
+    Address user,
+    Permit2.Permit permit,
+    Order order,
+    Bytes signature,
+    @Nullable Approval approval) {
+
+  /** An OP rollup charges for each byte beside the gas, so the limit on gas does not bound it. */
+  private static final int MAX_BYTES = 8 << 10;
+
+  private static final BigInteger LAST_SECOND = BigInteger.valueOf(Instant.MAX.getEpochSecond());
+
+  /** An ERC-2612 permit for Permit2. The signature has 65 bytes: r, s and v. */
+  public record Approval(BigInteger value, BigInteger deadline, Bytes signature) {
+    public Approval {
+      requireFields("value, deadline and signature", value, deadline, signature);
+      if (signature.size() != 65) {
+        throw new IllegalArgumentException("the signature must have 65 bytes");
+      }
+    }
+  }
+
+  public SignedOrder {
+    requireFields(
+        "chainId, user, permit, order and signature", chainId, user, permit, order, signature);
+    requireFields(
+        "the permit's permitted, nonce and deadline",
+        permit.permitted(),
+        permit.nonce(),
+        permit.deadline());
+    requireFields(
+        "the permitted token and amount", permit.permitted().token(), permit.permitted().amount());
+    requireFields(
+        "the order's app, data, receiveChainId, receiveToken, receiveAtLeast, relayer and fee",
+        order.app(),
+        order.data(),
+        order.receiveChainId(),
+        order.receiveToken(),
+        order.receiveAtLeast(),
+        order.relayer(),
+        order.fee());
+    if (order.data().size() + signature.size() > MAX_BYTES) {
+      throw new IllegalArgumentException(
+          "data and signature may have " + MAX_BYTES + " bytes together");
+    }
+  }
+
+  /** Returns the input of {@code Orders.execute}. */
+  public Bytes execution() {
+    return OrdersContract.execute(user, permit, order, signature);
+  }
+
+  /** Names the order. It covers the signature, so a forgery is never taken for the real order. */
+  public Hash32 id() {
+    return Keccak256.hash(AbiWord.of(chainId.value()).bytes().concat(execution()));
+  }
+
+  public Instant deadline() {
+    return Instant.ofEpochSecond(permit.deadline().min(LAST_SECOND).longValueExact());
+  }
+
+  public SignedOrder withoutApproval() {
+    return new SignedOrder(chainId, user, permit, order, signature, null);
+  }
+
+  // JSON may leave out anything, and its numbers have any size.
+  private static void requireFields(String names, @Nullable Object... values) {
+    if (Stream.of(values).anyMatch(value -> value == null)) {
+      throw new IllegalArgumentException("it needs " + names);
+    }
+    for (var value : values) {
+      if (value instanceof BigInteger number && (number.signum() < 0 || number.bitLength() > 256)) {
+        throw new IllegalArgumentException("the numbers among " + names + " must fit a uint256");
+      }
+    }
+  }
+}

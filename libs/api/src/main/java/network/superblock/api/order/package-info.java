@@ -1,0 +1,2 @@
+/** The relayer's records. See docs/apps/orders.md. */
+package network.superblock.api.order;

@@ -1,0 +1,62 @@
+package network.superblock.api.slot;
+
+import com.fasterxml.jackson.annotation.JsonInclude;
+import java.time.Instant;
+import java.util.Optional;
+import java.util.SortedSet;
+import network.superblock.ethereum.ChainId;
+import network.superblock.protocol.SequenceNumber;
+import network.superblock.protocol.XtId;
+import network.superblock.protocol.message.Decision;
+import network.superblock.protocol.message.ReasonText;
+import network.superblock.protocol.message.SlotRecord;
+import network.superblock.protocol.message.SlotRecord.StartSc;
+
+/**
+ * One attempt at a bundle.
+ *
+ * @param xtId its first xT
+ * @param xtCount how many xTs it has
+ * @param sequence its place in the slot
+ * @param decision VOTING, COMMITTED, ABORTED, or PUT_OFF if its xTs run again in other bundles
+ * @param reason of an abort, for people
+ */
+@JsonInclude(JsonInclude.Include.NON_ABSENT)
+public record InstanceReport(
+    XtId xtId,
+    int xtCount,
+    SequenceNumber sequence,
+    SortedSet<ChainId> chains,
+    Instant startedAt,
+    String decision,
+    Optional<String> reason,
+    Optional<Instant> decidedAt) {
+
+  public static InstanceReport started(StartSc start, Instant at) {
+    return new InstanceReport(
+        start.bundle().firstId(),
+        start.bundle().size(),
+        start.instance().sequence(),
+        start.bundle().chains(),
+        at,
+        "VOTING",
+        Optional.empty(),
+        Optional.empty());
+  }
+
+  public InstanceReport decided(SlotRecord.Decided end, Instant at) {
+    var why =
+        end.decision() instanceof Decision.Abort abort
+            ? Optional.of(ReasonText.of(abort.reason()))
+            : Optional.<String>empty();
+    return new InstanceReport(
+        xtId, xtCount, sequence, chains, startedAt, decisionOf(end), why, Optional.of(at));
+  }
+
+  public static String decisionOf(SlotRecord.Decided end) {
+    if (end.putsOff()) {
+      return "PUT_OFF";
+    }
+    return end.decision().isCommit() ? "COMMITTED" : "ABORTED";
+  }
+}

@@ -1,0 +1,11 @@
+package network.superblock.api.slot;
+
+import java.util.List;
+import network.superblock.protocol.message.L1BlockRef;
+
+/**
+ * The registry as of a finalized L1 block.
+ *
+ * @param at that block
+ */
+public record RegistryReport(L1BlockRef at, List<RollupReport> rollups) {}

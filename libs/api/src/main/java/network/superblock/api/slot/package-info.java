@@ -1,0 +1,2 @@
+/** The publisher's records: slots, their instances, and the registered rollups. */
+package network.superblock.api.slot;

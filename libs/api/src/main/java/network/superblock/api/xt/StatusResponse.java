@@ -1,0 +1,7 @@
+package network.superblock.api.xt;
+
+import network.superblock.protocol.XtId;
+import network.superblock.protocol.queue.StatusName;
+
+/** An xT's status just after a submission or a withdrawal. */
+public record StatusResponse(XtId xtId, StatusName status) {}

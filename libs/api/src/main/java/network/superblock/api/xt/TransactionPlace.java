@@ -1,0 +1,10 @@
+package network.superblock.api.xt;
+
+import network.superblock.ethereum.ChainId;
+
+/**
+ * Names a transaction of an xT.
+ *
+ * @param index its place in the rollup's leg, from 0
+ */
+public record TransactionPlace(ChainId chainId, int index) {}

@@ -1,0 +1,120 @@
+package network.superblock.api.xt;
+
+import static java.util.Objects.requireNonNullElse;
+
+import java.math.BigInteger;
+import java.util.List;
+import network.superblock.ethereum.Address;
+import network.superblock.ethereum.Bytes;
+import network.superblock.ethereum.ChainId;
+import network.superblock.ethereum.transaction.Wei;
+import network.superblock.protocol.binding.XtBinding;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The calls of an xT that a user wants prepared for signing.
+ *
+ * @param deadline in seconds since 1970; absent for ten minutes from now
+ * @param serveFrom signs the legs that are added for called rollups; absent to have none added
+ */
+public record UnsignedXt(
+    List<UnsignedLeg> legs, @Nullable Long deadline, @Nullable Address serveFrom) {
+
+  /** Each sender costs two calls to a sequencer. */
+  private static final int MAX_CALLS = 64;
+
+  /** JavaScript's numbers are exact up to this one. */
+  public static final long MAX_NUMBER = (1L << 53) - 1;
+
+  /** The calls for one rollup, in order. */
+  public record UnsignedLeg(ChainId chainId, List<UnsignedCall> calls) {
+    public UnsignedLeg {
+      require(chainId, "chainId");
+      require(calls, "calls");
+      calls.forEach(call -> require(call, "calls"));
+    }
+  }
+
+  /**
+   * One call. Only {@code from} is required.
+   *
+   * @param to absent to create a contract
+   * @param value in wei, in decimal or 0x-hex
+   * @param gas the gas limit, with the binding's 6,200; absent to have it found
+   * @param nonce absent for the sender's next free one
+   * @param maxPriorityFeePerGas the lowest tip in wei; the answer has a higher one if it must
+   */
+  public record UnsignedCall(
+      Address from,
+      @Nullable Address to,
+      @Nullable String value,
+      @Nullable Bytes data,
+      @Nullable Long gas,
+      @Nullable Long nonce,
+      @Nullable Long maxPriorityFeePerGas) {
+
+    public UnsignedCall {
+      require(from, "from");
+      var _ = amount(value);
+      requireRange(gas, 21_000 + XtBinding.ENTRY_GAS, 1 << 24, "gas");
+      requireRange(nonce, 0, MAX_NUMBER, "nonce");
+      requireRange(maxPriorityFeePerGas, 0, MAX_NUMBER / 2, "maxPriorityFeePerGas");
+    }
+
+    /** Makes a call without ether, and leaves its gas, nonce and fees to the network. */
+    public static UnsignedCall of(Address from, Address to, Bytes data) {
+      return new UnsignedCall(from, to, null, data, null, null, null);
+    }
+
+    /** Returns {@link #value} as an amount, which is zero if it is absent. */
+    public Wei wei() {
+      return amount(value);
+    }
+
+    /** Returns {@link #data}, which is empty if it is absent. */
+    public Bytes input() {
+      return requireNonNullElse(data, Bytes.EMPTY);
+    }
+
+  }
+
+  public UnsignedXt {
+    require(legs, "legs");
+    legs.forEach(leg -> require(leg, "legs"));
+    if (legs.stream().mapToInt(leg -> leg.calls().size()).sum() > MAX_CALLS) {
+      throw new IllegalArgumentException("at most " + MAX_CALLS + " calls can be prepared");
+    }
+    requireRange(deadline, 0, 9_999_999_999L, "deadline");
+  }
+
+  /** Makes an xT of one call. Its sender also serves it on each rollup that it reaches. */
+  public static UnsignedXt of(ChainId chain, UnsignedCall call) {
+    return new UnsignedXt(List.of(new UnsignedLeg(chain, List.of(call))), null, call.from());
+  }
+
+  private static Wei amount(@Nullable String text) {
+    if (text == null) {
+      return Wei.ZERO;
+    }
+    if (text.matches("0x\\p{XDigit}{1,64}")) {
+      return new Wei(new BigInteger(text.substring(2), 16));
+    }
+    if (text.matches("[0-9]{1,77}")) {
+      return new Wei(new BigInteger(text));
+    }
+    throw new IllegalArgumentException("value must be a whole number of wei, in decimal or 0x-hex");
+  }
+
+  private static void requireRange(@Nullable Long number, long least, long most, String field) {
+    if (number != null && (number < least || number > most)) {
+      throw new IllegalArgumentException("%s must be from %d to %d".formatted(field, least, most));
+    }
+  }
+
+  // JSON may leave out anything, or say null.
+  private static void require(@Nullable Object value, String field) {
+    if (value == null) {
+      throw new IllegalArgumentException(field + " is missing or null");
+    }
+  }
+}

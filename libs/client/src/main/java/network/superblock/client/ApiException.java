@@ -1,0 +1,71 @@
+package network.superblock.client;
+
+import network.superblock.api.Problem;
+import org.jspecify.annotations.Nullable;
+
+/** A call of the REST API has failed. The message is safe to show on a terminal. */
+public abstract sealed class ApiException extends RuntimeException {
+
+  private ApiException(String message, @Nullable Throwable cause) {
+    super(printable(message), cause);
+  }
+
+  /** Says whether the fault is not the request's own, so that the same call may soon succeed. */
+  public abstract boolean isTemporary();
+
+  /** The server has answered with a status of 300 or more. */
+  public static final class Refused extends ApiException {
+    private final transient Problem problem;
+
+    Refused(Problem problem) {
+      super("%s (%d): %s".formatted(problem.title(), problem.status(), problem.detail()), null);
+      this.problem = problem;
+    }
+
+    /** Returns the problem. Its type is {@code about:blank} if the answer held none. */
+    public Problem problem() {
+      return problem;
+    }
+
+    /** Says whether the problem has this name, such as {@code not-found}. */
+    public boolean is(String name) {
+      return problem.name().equals(name);
+    }
+
+    @Override
+    public boolean isTemporary() {
+      return problem.status() >= 500 || is("rate-limited");
+    }
+  }
+
+  /** No whole answer has come in time. The request may still have had its effect. */
+  public static final class Unreachable extends ApiException {
+
+    Unreachable(String message, @Nullable Throwable cause) {
+      super(message, cause);
+    }
+
+    @Override
+    public boolean isTemporary() {
+      return true;
+    }
+  }
+
+  /** The answer is too large, or is not the record that the API promises. */
+  public static final class BadAnswer extends ApiException {
+
+    BadAnswer(String message, @Nullable Throwable cause) {
+      super(message, cause);
+    }
+
+    @Override
+    public boolean isTemporary() {
+      return false;
+    }
+  }
+
+  /** Shortens a message that quotes a server, and removes what could control a terminal. */
+  static String printable(String message) {
+    return message.substring(0, Math.min(message.length(), 2_000)).replaceAll("\\p{C}", " ");
+  }
+}

@@ -1,0 +1,35 @@
+package network.superblock.client;
+
+import java.util.List;
+import network.superblock.api.Page;
+import network.superblock.api.block.BlockReport;
+import network.superblock.api.block.CopiedRecord;
+import network.superblock.api.block.SlotLogExtent;
+import network.superblock.ethereum.ChainId;
+import org.jspecify.annotations.Nullable;
+import org.springframework.web.bind.annotation.PathVariable;
+import org.springframework.web.bind.annotation.RequestParam;
+import org.springframework.web.service.annotation.GetExchange;
+import org.springframework.web.service.annotation.HttpExchange;
+import org.springframework.web.service.annotation.PostExchange;
+
+/** Calls the block store. */
+@HttpExchange("/api/v1")
+public interface BlockApi {
+
+  /** Returns an accepted block by its number, its 0x-hash or {@code latest}. */
+  @GetExchange("/chains/{chain}/blocks/{block}")
+  BlockReport get(@PathVariable ChainId chain, @PathVariable String block);
+
+  /** Lists a rollup's accepted blocks, newest first. */
+  @GetExchange("/chains/{chain}/blocks")
+  Page<BlockReport> list(@PathVariable ChainId chain, @RequestParam(required = false) @Nullable Integer limit, @RequestParam(required = false) @Nullable String cursor);
+
+  /** Says which records of the slot topic the store has copied. */
+  @GetExchange("/slot-log")
+  SlotLogExtent slotLog();
+
+  /** Reads copied records from an offset on. It needs an operator's API key. */
+  @PostExchange("/slot-log/records")
+  List<CopiedRecord> slotRecords(@RequestParam long from, @RequestParam int limit);
+}

@@ -1,0 +1,47 @@
+package network.superblock.client;
+
+import java.util.List;
+import network.superblock.api.Page;
+import network.superblock.api.gateway.CommitmentView;
+import network.superblock.api.gateway.HeadView;
+import network.superblock.api.gateway.PeerView;
+import network.superblock.api.gateway.Publication;
+import network.superblock.api.gateway.PublishResponse;
+import network.superblock.ethereum.ChainId;
+import network.superblock.ethereum.Hash32;
+import org.jspecify.annotations.Nullable;
+import org.springframework.web.bind.annotation.PathVariable;
+import org.springframework.web.bind.annotation.RequestBody;
+import org.springframework.web.bind.annotation.RequestParam;
+import org.springframework.web.service.annotation.GetExchange;
+import org.springframework.web.service.annotation.HttpExchange;
+import org.springframework.web.service.annotation.PostExchange;
+
+/** Calls a gateway of the preconfirmation network. */
+@HttpExchange("/api/v1")
+public interface GatewayApi {
+
+  /** Lists the connected peers. */
+  @GetExchange("/peers")
+  List<PeerView> peers();
+
+  /** Returns the highest block of a rollup that the gateway knows. */
+  @GetExchange("/chains/{chain}/head")
+  HeadView head(@PathVariable ChainId chain);
+
+  /** Lists one commitment for each block, from the block number {@code from} on. */
+  @GetExchange("/chains/{chain}/commitments")
+  Page<CommitmentView> commitments(@PathVariable ChainId chain, @RequestParam long from, @RequestParam(required = false) @Nullable Integer limit, @RequestParam(required = false) @Nullable String cursor);
+
+  /** Returns a commitment by the hash of its preconfirmation. */
+  @GetExchange("/chains/{chain}/commitments/{hash}")
+  CommitmentView commitment(@PathVariable ChainId chain, @PathVariable Hash32 hash);
+
+  /** Returns a transaction list by its hash, as it is gossiped. */
+  @GetExchange(url = "/chains/{chain}/txlists/{hash}", accept = "application/octet-stream")
+  byte[] txList(@PathVariable ChainId chain, @PathVariable Hash32 hash);
+
+  /** Has the gateway check, keep and gossip a commitment, its list, or both. */
+  @PostExchange("/chains/{chain}/preconfirmations")
+  PublishResponse publish(@PathVariable ChainId chain, @RequestBody Publication publication);
+}

@@ -1,0 +1,128 @@
+package network.superblock.client;
+
+import java.io.IOException;
+import java.net.URI;
+import java.net.http.HttpClient;
+import java.time.Duration;
+import java.util.concurrent.TimeoutException;
+import network.superblock.api.ApiJson;
+import network.superblock.api.Problem;
+import org.jspecify.annotations.Nullable;
+import org.springframework.core.NestedExceptionUtils;
+import org.springframework.core.ParameterizedTypeReference;
+import org.springframework.core.convert.support.DefaultConversionService;
+import org.springframework.http.HttpHeaders;
+import org.springframework.http.HttpStatus;
+import org.springframework.http.MediaType;
+import org.springframework.http.ResponseEntity;
+import org.springframework.http.client.reactive.JdkClientHttpConnector;
+import org.springframework.http.codec.ClientCodecConfigurer;
+import org.springframework.http.codec.json.JacksonJsonDecoder;
+import org.springframework.http.codec.json.JacksonJsonEncoder;
+import org.springframework.web.reactive.function.client.ClientResponse;
+import org.springframework.web.reactive.function.client.WebClient;
+import org.springframework.web.reactive.function.client.WebClientRequestException;
+import org.springframework.web.reactive.function.client.support.WebClientAdapter;
+import org.springframework.web.service.invoker.HttpRequestValues;
+import org.springframework.web.service.invoker.HttpServiceProxyFactory;
+import org.springframework.web.service.invoker.ReactorHttpExchangeAdapterDecorator;
+import reactor.core.publisher.Flux;
+import reactor.core.publisher.Mono;
+import tools.jackson.core.JacksonException;
+
+/**
+ * Carries out the calls of the HTTP interfaces. It bounds each answer in time and size, and turns
+ * each failure into an {@link ApiException}.
+ */
+final class HttpExchanges extends ReactorHttpExchangeAdapterDecorator {
+
+  /** All clients share its connections. It follows no redirect, which could leak an API key. */
+  private static final HttpClient HTTP = HttpClient.newBuilder().version(HttpClient.Version.HTTP_1_1).build();
+
+  private final String server;
+  private final Duration timeout;
+
+  private HttpExchanges(WebClient web, URI url, Duration timeout) {
+    super(WebClientAdapter.create(web));
+    // The rest of the address may hold a password.
+    this.server = url.getHost() + (url.getPort() < 0 ? "" : ":" + url.getPort());
+    this.timeout = timeout;
+  }
+
+  static HttpServiceProxyFactory proxies(URI url, @Nullable String apiKey, Duration timeout, int maxAnswer) {
+    var web =
+        WebClient.builder()
+            .baseUrl(url.toString())
+            .clientConnector(new JdkClientHttpConnector(HTTP))
+            .codecs(codecs -> configure(codecs.defaultCodecs(), maxAnswer))
+            .defaultHeader(HttpHeaders.ACCEPT, MediaType.APPLICATION_JSON_VALUE)
+            .defaultStatusHandler(status -> !status.is2xxSuccessful(), HttpExchanges::refusal);
+    if (apiKey != null) {
+      web.defaultHeaders(headers -> headers.setBearerAuth(apiKey));
+    }
+    // The protocol's value types are records whose text is their form in a URL.
+    var arguments = new DefaultConversionService();
+    arguments.addConverter(Record.class, String.class, Record::toString);
+    return HttpServiceProxyFactory.builderFor(new HttpExchanges(web.build(), url, timeout))
+        .conversionService(arguments)
+        .build();
+  }
+
+  private static void configure(ClientCodecConfigurer.ClientDefaultCodecs codecs, int maxAnswer) {
+    codecs.jacksonJsonEncoder(new JacksonJsonEncoder(ApiJson.MAPPER));
+    codecs.jacksonJsonDecoder(new JacksonJsonDecoder(ApiJson.MAPPER));
+    codecs.maxInMemorySize(maxAnswer);
+  }
+
+  @Override
+  public <T> Mono<T> exchangeForBodyMono(HttpRequestValues request, ParameterizedTypeReference<T> type) {
+    return whole(super.exchangeForBodyMono(request, type));
+  }
+
+  @Override
+  public <T> Mono<ResponseEntity<T>> exchangeForEntityMono(HttpRequestValues request, ParameterizedTypeReference<T> type) {
+    return whole(super.exchangeForEntityMono(request, type).filter(ResponseEntity::hasBody));
+  }
+
+  /** Limits the silence between two items of a stream, and not the stream's whole time. */
+  @Override
+  public <T> Flux<T> exchangeForBodyFlux(HttpRequestValues request, ParameterizedTypeReference<T> type) {
+    return super.exchangeForBodyFlux(request, type).timeout(timeout).onErrorMap(this::explained);
+  }
+
+  private <T> Mono<T> whole(Mono<T> answer) {
+    return answer
+        .switchIfEmpty(Mono.error(() -> unreadable("it is empty", null)))
+        .timeout(timeout)
+        .onErrorMap(this::explained);
+  }
+
+  private ApiException explained(Throwable failure) {
+    if (failure instanceof ApiException known) {
+      return known;
+    }
+    var cause = NestedExceptionUtils.getMostSpecificCause(failure);
+    if (failure instanceof WebClientRequestException
+        || cause instanceof IOException
+        || cause instanceof TimeoutException) {
+      return new ApiException.Unreachable(server + " does not answer", failure);
+    }
+    return unreadable(cause instanceof JacksonException json ? json.getOriginalMessage() : cause.getMessage(), failure);
+  }
+
+  private ApiException unreadable(@Nullable String why, @Nullable Throwable cause) {
+    return new ApiException.BadAnswer("the answer of " + server + " cannot be read: " + why, cause);
+  }
+
+  /** Reads the problem of an answer. It is empty for a failing health check, which is a result. */
+  private static Mono<ApiException.Refused> refusal(ClientResponse response) {
+    var status = response.statusCode().value();
+    if (status == HttpStatus.SERVICE_UNAVAILABLE.value()
+        && response.request().getURI().getPath().contains("/actuator/health/")
+        && response.headers().contentType().filter(MediaType.APPLICATION_JSON::includes).isPresent()) {
+      return Mono.empty();
+    }
+    var unexplained = new Problem("about:blank", "The request has failed", status, "it gave no reason. Check the address", null, null);
+    return response.bodyToMono(Problem.class).onErrorComplete().defaultIfEmpty(unexplained).map(ApiException.Refused::new);
+  }
+}

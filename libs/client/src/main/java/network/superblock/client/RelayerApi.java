@@ -1,0 +1,26 @@
+package network.superblock.client;
+
+import network.superblock.api.order.RelayedOrder;
+import network.superblock.api.order.RelayerTerms;
+import network.superblock.api.order.SignedOrder;
+import org.springframework.http.ResponseEntity;
+import org.springframework.web.bind.annotation.RequestBody;
+import org.springframework.web.service.annotation.GetExchange;
+import org.springframework.web.service.annotation.HttpExchange;
+import org.springframework.web.service.annotation.PostExchange;
+
+/** Calls the relayer. See docs/apps/orders.md. */
+@HttpExchange("/api/v1")
+public interface RelayerApi {
+
+  /** Returns the relayer's addresses and fees. */
+  @GetExchange("/relayer")
+  RelayerTerms terms();
+
+  /**
+   * Relays an order. If its xT ends without a commit, post the order again to learn of the next.
+   * The status is 202 for a new xT, and 200 for one that was under way or committed already.
+   */
+  @PostExchange("/orders")
+  ResponseEntity<RelayedOrder> relay(@RequestBody SignedOrder order);
+}

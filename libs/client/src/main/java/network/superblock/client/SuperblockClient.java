@@ -1,0 +1,216 @@
+package network.superblock.client;
+
+import java.net.URI;
+import java.time.Duration;
+import java.util.Map;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Consumer;
+import java.util.function.Supplier;
+import network.superblock.api.network.NetworkReport;
+import network.superblock.api.xt.EventReport;
+import network.superblock.api.xt.UnsignedXt;
+import network.superblock.api.xt.XtReport;
+import network.superblock.api.xt.XtSubmission;
+import network.superblock.ethereum.ChainId;
+import network.superblock.protocol.XtId;
+import network.superblock.protocol.message.XtRequest;
+import network.superblock.protocol.queue.StatusName;
+import org.jspecify.annotations.Nullable;
+import org.springframework.util.function.SingletonSupplier;
+import org.springframework.web.service.annotation.GetExchange;
+import org.springframework.web.service.invoker.HttpServiceProxyFactory;
+import org.springframework.web.util.UriComponentsBuilder;
+import reactor.core.publisher.Flux;
+
+/**
+ * Calls a Superblock network. Its methods block, many threads may share it, and it needs no
+ * closing. A call that fails throws an {@link ApiException}, and only the waits repeat one.
+ *
+ * <p>A method that lists takes a {@code limit} from 1 to 500, or null for 50. Its {@code cursor} is
+ * the {@code next} of the page before, or null for the first page.
+ */
+public final class SuperblockClient {
+
+  /** The queue may take 20 s to prepare an xT, and the relayer 25 s to answer. */
+  private static final Duration TIMEOUT = Duration.ofSeconds(30);
+
+  private static final int MAX_ANSWER = 32 << 20;
+
+  interface ConsoleApi {
+    @GetExchange("/api/v1/network")
+    NetworkReport network();
+  }
+
+  private final URI url;
+  private final @Nullable String apiKey;
+  private final Duration timeout;
+  private final int maxAnswer;
+  private final Supplier<HttpServiceProxyFactory> proxies;
+  private final Map<Class<?>, Object> apis = new ConcurrentHashMap<>();
+
+  /**
+   * Makes a client without an API key. It connects at its first call.
+   *
+   * @param url the network's one address, or the own address of one service
+   * @throws IllegalArgumentException if that is no http or https address
+   */
+  public SuperblockClient(URI url) {
+    this(url, null, TIMEOUT, MAX_ANSWER);
+  }
+
+  private SuperblockClient(URI url, @Nullable String apiKey, Duration timeout, int maxAnswer) {
+    if (url.getHost() == null || !String.valueOf(url.getScheme()).matches("(?i)https?")) {
+      throw new IllegalArgumentException("the address must begin with http:// or https:// and a host");
+    }
+    this.url = url;
+    this.apiKey = apiKey;
+    this.timeout = timeout;
+    this.maxAnswer = maxAnswer;
+    this.proxies = SingletonSupplier.of(() -> HttpExchanges.proxies(url, apiKey, timeout, maxAnswer))::obtain;
+  }
+
+  /** Returns a client that sends this API key with each call. */
+  public SuperblockClient withApiKey(String key) {
+    return new SuperblockClient(url, key, timeout, maxAnswer);
+  }
+
+  /** Returns a client that waits this long for each whole answer, instead of 30 s. */
+  public SuperblockClient withTimeout(Duration limit) {
+    return new SuperblockClient(url, apiKey, limit, maxAnswer);
+  }
+
+  /** Returns a client that reads at most this many bytes of an answer, instead of 32 MiB. */
+  public SuperblockClient withMaxAnswer(int bytes) {
+    return new SuperblockClient(url, apiKey, timeout, bytes);
+  }
+
+  /**
+   * Returns a client of one service behind the network's address.
+   *
+   * @param name as {@link #network} lists it, such as {@code sequencer-77777}
+   */
+  public SuperblockClient service(String name) {
+    return new SuperblockClient(below("services", name), apiKey, timeout, maxAnswer);
+  }
+
+  /** Returns the address that this client calls. */
+  public URI url() {
+    return url;
+  }
+
+  /** Returns the address of a rollup's JSON-RPC behind the network's address. */
+  public URI rpcUrl(ChainId rollup) {
+    return below("rpc", rollup.toString());
+  }
+
+  /** Asks the network for its name, its services and its rollups. */
+  public NetworkReport network() {
+    return api(ConsoleApi.class).network();
+  }
+
+  /** Returns the calls of the queue. */
+  public XtApi xts() {
+    return api(XtApi.class);
+  }
+
+  /** Returns the calls of the relayer, which a network need not have. */
+  public RelayerApi relayer() {
+    return api(RelayerApi.class);
+  }
+
+  /** Returns the calls of the publisher. */
+  public SlotApi slots() {
+    return api(SlotApi.class);
+  }
+
+  /** Returns the calls of the block store. */
+  public BlockApi blocks() {
+    return api(BlockApi.class);
+  }
+
+  /** Returns the calls of superblock-service. */
+  public SuperblockApi superblocks() {
+    return api(SuperblockApi.class);
+  }
+
+  /** Returns the calls of a gateway. At a network's address, its first gateway answers. */
+  public GatewayApi gateway() {
+    return api(GatewayApi.class);
+  }
+
+  /** Returns the calls of the sequencer at this client's address. See {@link #service}. */
+  public SequencerApi sequencer() {
+    return api(SequencerApi.class);
+  }
+
+  /** Returns the health and meters of the service at this client's address. See {@link #service}. */
+  public ActuatorApi actuator() {
+    return api(ActuatorApi.class);
+  }
+
+  /**
+   * Has the network prepare calls, signs them, and submits the xT. It does not wait for a decision.
+   *
+   * @throws XtException as {@link XtSigner#sign} does
+   */
+  public XtId send(UnsignedXt calls, XtSigner signer) {
+    return submit(signer.sign(calls, xts().prepare(calls)));
+  }
+
+  /** Submits a signed xT, and returns its id once the queue has stored it. It may be repeated. */
+  public XtId submit(XtRequest xt) {
+    xts().submit(XtSubmission.of(xt));
+    return xt.id();
+  }
+
+  /**
+   * Waits until an xT has the status {@code goal}, or a later one on its way to L1. It follows the
+   * xT's event stream, and reconnects as long as the time lasts.
+   *
+   * @return the xT's report at that moment
+   * @throws XtException.Ended with the reason, if the xT ends in another way
+   * @throws XtException.TimedOut with the last status, if the time runs out first
+   * @throws ApiException if the network does not know the xT, or its answer cannot be read
+   */
+  public XtReport waitFor(XtId xt, StatusName goal, Duration timeout) {
+    return waitFor(xt, goal, timeout, _ -> {});
+  }
+
+  /**
+   * Waits in the same way, and tells each event since the xT's last submission.
+   *
+   * @param onEvent runs on one of the client's threads, once for each event and in their order
+   */
+  public XtReport waitFor(XtId xt, StatusName goal, Duration timeout, Consumer<EventReport> onEvent) {
+    var report = follower(xt).until(status -> status.hasReached(goal) || status.hasEnded(), timeout, onEvent);
+    if (!report.status().hasReached(goal)) {
+      throw new XtException.Ended(report);
+    }
+    return report;
+  }
+
+  /** Waits as {@link #waitFor} does, for any end: a failed xT is a result here. */
+  public XtReport waitForEnd(XtId xt, Duration timeout, Consumer<EventReport> onEvent) {
+    return follower(xt).until(StatusName::hasEnded, timeout, onEvent);
+  }
+
+  /**
+   * Streams an xT's events since its last submission, without blocking. The stream reconnects by
+   * itself. It never completes, because a settlement rollback can change even a final xT.
+   */
+  public Flux<EventReport> events(XtId xt) {
+    return Flux.defer(() -> follower(xt).events());
+  }
+
+  private XtFollower follower(XtId xt) {
+    return new XtFollower(api(XtFollower.Calls.class), xt);
+  }
+
+  private <T> T api(Class<T> type) {
+    return type.cast(apis.computeIfAbsent(type, _ -> proxies.get().createClient(type)));
+  }
+
+  private URI below(String folder, String name) {
+    return UriComponentsBuilder.fromUri(url).pathSegment(folder, "{name}").build(name);
+  }
+}

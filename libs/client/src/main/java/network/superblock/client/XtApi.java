@@ -1,0 +1,90 @@
+package network.superblock.client;
+
+import java.util.List;
+import network.superblock.api.Page;
+import network.superblock.api.xt.AdmissionReport;
+import network.superblock.api.xt.LegCalls;
+import network.superblock.api.xt.PreparedXt;
+import network.superblock.api.xt.SignedWithdrawal;
+import network.superblock.api.xt.SimulationReport;
+import network.superblock.api.xt.StatusResponse;
+import network.superblock.api.xt.UnsignedXt;
+import network.superblock.api.xt.XtReport;
+import network.superblock.api.xt.XtSubmission;
+import network.superblock.ethereum.Address;
+import network.superblock.ethereum.ChainId;
+import network.superblock.protocol.XtId;
+import network.superblock.protocol.queue.StatusName;
+import org.jspecify.annotations.Nullable;
+import org.springframework.http.ResponseEntity;
+import org.springframework.web.bind.annotation.PathVariable;
+import org.springframework.web.bind.annotation.RequestBody;
+import org.springframework.web.bind.annotation.RequestParam;
+import org.springframework.web.service.annotation.DeleteExchange;
+import org.springframework.web.service.annotation.GetExchange;
+import org.springframework.web.service.annotation.HttpExchange;
+import org.springframework.web.service.annotation.PostExchange;
+
+/** Calls the queue. See docs/rollups/submit.md. */
+@HttpExchange("/api/v1")
+public interface XtApi {
+
+  /** Runs unsigned calls together, and finds their nonces, gas and fees. It reserves nothing. */
+  @PostExchange("/xts/prepare")
+  PreparedXt prepare(@RequestBody UnsignedXt calls);
+
+  /** Predicts whether a signed xT would commit on the rollups' newest blocks. */
+  @PostExchange("/xts/simulate")
+  SimulationReport simulate(@RequestBody XtSubmission xt);
+
+  /**
+   * Submits a signed xT, and may be repeated. The status is 202 if this call has queued the xT, and
+   * 200 if it was under way or committed already.
+   */
+  @PostExchange("/xts")
+  ResponseEntity<StatusResponse> submit(@RequestBody XtSubmission xt);
+
+  /** Reports on an xT, with its timeline. */
+  @GetExchange("/xts/{xt}")
+  XtReport get(@PathVariable XtId xt);
+
+  /** Lists the calls of a committed xT, or the failed call of an aborted one. */
+  @GetExchange("/xts/{xt}/calls")
+  List<LegCalls> calls(@PathVariable XtId xt);
+
+  /** Lists all xTs, newest first. */
+  @GetExchange("/xts")
+  Page<XtReport> list(@RequestParam(required = false) @Nullable Integer limit, @RequestParam(required = false) @Nullable String cursor);
+
+  /** Lists the xTs that have a status now, newest first. */
+  @GetExchange("/xts")
+  Page<XtReport> withStatus(@RequestParam StatusName status, @RequestParam(required = false) @Nullable Integer limit, @RequestParam(required = false) @Nullable String cursor);
+
+  /** Lists the xTs that an account has signed, or that have run its order, newest first. */
+  @GetExchange("/xts")
+  Page<XtReport> ofAccount(@RequestParam Address address, @RequestParam(required = false) @Nullable Integer limit, @RequestParam(required = false) @Nullable String cursor);
+
+  /** Lists an account's nonces, from {@code from} on, in xTs that wait, run or are committed. */
+  @GetExchange("/xts/nonces")
+  List<Long> nonces(@RequestParam ChainId chain, @RequestParam Address signer, @RequestParam long from);
+
+  /** Withdraws an xT as one of its signers. An xT that is {@code STARTED} may still commit. */
+  @PostExchange("/xts/{xt}/withdrawal")
+  StatusResponse withdraw(@PathVariable XtId xt, @RequestBody SignedWithdrawal signature);
+
+  /** Withdraws anybody's xT. It needs an operator's API key. */
+  @DeleteExchange("/xts/{xt}")
+  StatusResponse withdrawAsOperator(@PathVariable XtId xt);
+
+  /** Says whether the queue admits new xTs. */
+  @GetExchange("/admission")
+  AdmissionReport admission();
+
+  /** Stops admitting xTs, while the queued ones go on. It needs an operator's API key. */
+  @PostExchange("/admission/pause")
+  AdmissionReport pause();
+
+  /** Admits xTs again. It needs an operator's API key. */
+  @PostExchange("/admission/resume")
+  AdmissionReport resume();
+}

@@ -1,0 +1,83 @@
+package network.superblock.client;
+
+import java.time.Duration;
+import network.superblock.api.xt.XtReason;
+import network.superblock.api.xt.XtReport;
+import network.superblock.protocol.XtId;
+import network.superblock.protocol.queue.StatusName;
+import org.jspecify.annotations.Nullable;
+
+/** An xT has not come as far as its caller wanted. The message is safe to show on a terminal. */
+public abstract sealed class XtException extends RuntimeException {
+
+  private XtException(String message) {
+    super(ApiException.printable(message));
+  }
+
+  /** The network's simulation says that the calls would not commit. Nothing was signed. */
+  public static final class WouldFail extends XtException {
+    private final transient XtReason reason;
+
+    WouldFail(XtReason reason) {
+      super("the xT would not commit, so nothing was signed. " + reason.summary());
+      this.reason = reason;
+    }
+
+    public XtReason reason() {
+      return reason;
+    }
+  }
+
+  /** The {@link XtSigner} refuses what the network has prepared. */
+  public static final class NotSigned extends XtException {
+
+    /** Names the check that has failed. */
+    public enum Objection {
+      /** The answer is not about the caller's calls, or adds a call that no signer should sign. */
+      WRONG_ANSWER,
+      /** The network names another mailbox than the signer's. */
+      OTHER_MAILBOX,
+      /** The gas may cost more than the signer allows. */
+      FEE_TOO_HIGH,
+      /** A transaction could also run without the rest of the xT. */
+      UNSAFE_ALONE
+    }
+
+    private final Objection objection;
+
+    NotSigned(Objection objection, String why) {
+      super(why + ". Nothing was signed");
+      this.objection = objection;
+    }
+
+    public Objection objection() {
+      return objection;
+    }
+  }
+
+  /** The xT has ended in another way than the caller waited for. */
+  public static final class Ended extends XtException {
+    private final transient XtReport report;
+
+    Ended(XtReport report) {
+      super("the xT ended " + inWords(report.status(), report.reason()));
+      this.report = report;
+    }
+
+    public XtReport report() {
+      return report;
+    }
+  }
+
+  /** The caller's time has run out. The xT goes on, and may still commit. */
+  public static final class TimedOut extends XtException {
+
+    TimedOut(XtId xt, Duration timeout, String lastNews) {
+      super("gave up waiting for xT %s after %d s: %s".formatted(xt, timeout.toSeconds(), lastNews));
+    }
+  }
+
+  static String inWords(StatusName status, @Nullable XtReason reason) {
+    return status + (reason == null ? "." : ". " + reason.summary());
+  }
+}

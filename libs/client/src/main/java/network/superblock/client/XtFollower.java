@@ -1,0 +1,84 @@
+package network.superblock.client;
+
+import java.time.Duration;
+import java.util.function.Consumer;
+import java.util.function.Predicate;
+import network.superblock.api.xt.EventReport;
+import network.superblock.api.xt.XtReport;
+import network.superblock.protocol.XtId;
+import network.superblock.protocol.queue.StatusName;
+import org.jspecify.annotations.Nullable;
+import org.springframework.http.codec.ServerSentEvent;
+import org.springframework.web.bind.annotation.PathVariable;
+import org.springframework.web.bind.annotation.RequestHeader;
+import org.springframework.web.service.annotation.GetExchange;
+import org.springframework.web.service.annotation.HttpExchange;
+import reactor.core.publisher.Flux;
+import reactor.core.publisher.Mono;
+import reactor.util.retry.Retry;
+
+/** Follows one xT's event stream for one waiting caller, across outages of the network. */
+final class XtFollower {
+
+  private static final Duration FIRST_PAUSE = Duration.ofMillis(200);
+  private static final Duration LONGEST_PAUSE = Duration.ofSeconds(1);
+
+  /** These calls do not block, so that one timeout can end them all. */
+  @HttpExchange("/api/v1/xts/{xt}")
+  interface Calls {
+
+    @GetExchange
+    Mono<XtReport> report(@PathVariable XtId xt);
+
+    @GetExchange(url = "/events", accept = "text/event-stream")
+    Flux<ServerSentEvent<EventReport>> events(@PathVariable XtId xt, @RequestHeader(name = "Last-Event-ID", required = false) @Nullable Long after);
+  }
+
+  private final Calls calls;
+  private final XtId xt;
+  private volatile @Nullable Long lastEvent;
+  private volatile String lastNews = "the network has sent no event";
+
+  XtFollower(Calls calls, XtId xt) {
+    this.calls = calls;
+    this.xt = xt;
+  }
+
+  /** Emits each event once. A server that stops ends its streams, so an end means to reconnect. */
+  Flux<EventReport> events() {
+    return Flux.defer(() -> calls.events(xt, lastEvent))
+        .retryWhen(whileTemporary())
+        .repeatWhen(ends -> ends.delayElements(FIRST_PAUSE))
+        .<EventReport>handle((frame, sink) -> {
+          var event = frame.data();
+          if (event != null) {
+            lastEvent = event.id();
+            lastNews = "it is " + XtException.inWords(event.status(), event.reason());
+            sink.next(event);
+          }
+        });
+  }
+
+  /**
+   * Returns the first report with a wanted status. The stream repeats the past, and a rollback may
+   * have undone it, so an event only tells when to ask for the report.
+   */
+  XtReport until(Predicate<StatusName> wanted, Duration timeout, Consumer<EventReport> onEvent) {
+    return events()
+        .doOnNext(onEvent)
+        .filter(event -> wanted.test(event.status()))
+        .concatMap(_ -> calls.report(xt).retryWhen(whileTemporary()))
+        .filter(report -> wanted.test(report.status()))
+        .next()
+        .timeout(timeout, Mono.empty())
+        .blockOptional()
+        .orElseThrow(() -> new XtException.TimedOut(xt, timeout, lastNews));
+  }
+
+  private Retry whileTemporary() {
+    return Retry.backoff(Long.MAX_VALUE, FIRST_PAUSE)
+        .maxBackoff(LONGEST_PAUSE)
+        .filter(failure -> failure instanceof ApiException known && known.isTemporary())
+        .doBeforeRetry(retry -> lastNews = String.valueOf(retry.failure().getMessage()));
+  }
+}

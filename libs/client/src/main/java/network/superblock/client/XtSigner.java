@@ -1,0 +1,235 @@
+package network.superblock.client;
+
+import static java.util.Objects.requireNonNullElse;
+
+import java.math.BigInteger;
+import java.time.Instant;
+import java.time.InstantSource;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import network.superblock.api.xt.PreparedXt;
+import network.superblock.api.xt.PreparedXt.PreparedLeg;
+import network.superblock.api.xt.PreparedXt.PreparedTransaction;
+import network.superblock.api.xt.TransactionPlace;
+import network.superblock.api.xt.UnsignedXt;
+import network.superblock.api.xt.UnsignedXt.UnsignedCall;
+import network.superblock.api.xt.UnsignedXt.UnsignedLeg;
+import network.superblock.client.XtException.NotSigned;
+import network.superblock.client.XtException.NotSigned.Objection;
+import network.superblock.contracts.CallRouterContract;
+import network.superblock.contracts.OrdersContract;
+import network.superblock.ethereum.Address;
+import network.superblock.ethereum.Hash32;
+import network.superblock.ethereum.signature.Signer;
+import network.superblock.ethereum.transaction.Transaction;
+import network.superblock.ethereum.transaction.Wei;
+import network.superblock.protocol.NetworkId;
+import network.superblock.protocol.binding.XtBinding;
+import network.superblock.protocol.binding.XtBuilder;
+import network.superblock.protocol.message.XtRequest;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Signs the xT that a network has prepared, without trusting that network with its keys. It builds
+ * each transaction from the caller's own call, takes only nonces, gas and fees from the answer, and
+ * computes the binding itself. It does no I/O, and many threads may share it.
+ *
+ * <p>It has to take one thing on the network's word: which transactions use the mailbox. Only their
+ * execution shows that. See docs/rollups/submit.md, "Prepare".
+ */
+public final class XtSigner {
+
+  /** The gas of one xT may cost this much unless the caller says otherwise: 0.1 ether. */
+  public static final Wei DEFAULT_MAX_FEE = Wei.of(100_000_000_000_000_000L);
+
+  /** An OP rollup charges for each byte, beside the gas. This is enough for 250 calls. */
+  private static final int MAX_SERVE_BYTES = 8 << 10;
+
+  /** These addresses are the same on every rollup. Deriving them hashes the contracts' code. */
+  private record Contracts(Address mailbox, Address router, Address orders) {}
+
+  private final Contracts contracts;
+  private final List<Signer> keys;
+  private final InstantSource clock;
+  private final Wei maxFee;
+  private final boolean allowsUnsafeAlone;
+
+  /**
+   * Makes a signer for one network.
+   *
+   * @param mailbox the network's mailbox, from a source that you trust. A rollup runs a transaction
+   *     that is bound to any other address as an ordinary one, without the rest of its xT.
+   * @param keys one for each sender of the calls, and for {@code serveFrom}
+   * @param clock checks that the deadline is at most an hour away
+   */
+  public XtSigner(Address mailbox, List<? extends Signer> keys, InstantSource clock) {
+    this(new Contracts(mailbox, CallRouterContract.address(mailbox), OrdersContract.address(mailbox)), List.copyOf(keys), clock, DEFAULT_MAX_FEE, false);
+  }
+
+  private XtSigner(Contracts contracts, List<Signer> keys, InstantSource clock, Wei maxFee, boolean allowsUnsafeAlone) {
+    this.contracts = contracts;
+    this.keys = keys;
+    this.clock = clock;
+    this.maxFee = maxFee;
+    this.allowsUnsafeAlone = allowsUnsafeAlone;
+  }
+
+  /** Returns a signer that lets the gas of all transactions of an xT cost this much together. */
+  public XtSigner withMaxFee(Wei limit) {
+    return new XtSigner(contracts, keys, clock, limit, allowsUnsafeAlone);
+  }
+
+  /**
+   * Returns a signer that also signs transactions that do not use the mailbox. Nothing in such a
+   * transaction fails if somebody gets it into a block without its xT, so do not pay with one.
+   */
+  public XtSigner allowingUnsafeAlone() {
+    return new XtSigner(contracts, keys, clock, maxFee, true);
+  }
+
+  /**
+   * Checks the network's answer against the calls, and signs the whole xT.
+   *
+   * @param prepared the answer of {@link XtApi#prepare} to {@code calls}
+   * @throws XtException.WouldFail if the calls would not commit
+   * @throws XtException.NotSigned if the answer fails a check
+   * @throws IllegalArgumentException if this signer lacks the key of a sender
+   */
+  public XtRequest sign(UnsignedXt calls, PreparedXt prepared) {
+    if (!prepared.wouldCommit()) {
+      throw new XtException.WouldFail(present(prepared.reason(), "reason"));
+    }
+    var answers = present(prepared.legs(), "legs");
+    var binding = present(prepared.binding(), "binding");
+    var legs = withAddedLegs(calls, answers);
+    var xt = builder(binding.networkId(), requireNonNullElse(calls.deadline(), binding.deadline()));
+    var fee = BigInteger.ZERO;
+    for (var i = 0; i < legs.size(); i++) {
+      var leg = legs.get(i);
+      var transactions = answers.get(i).transactions();
+      if (!leg.chainId().equals(answers.get(i).chainId()) || leg.calls().size() != transactions.size()) {
+        throw wrong("its leg for rollup " + leg.chainId() + " has other transactions");
+      }
+      for (var j = 0; j < transactions.size(); j++) {
+        var call = leg.calls().get(j);
+        checkMailbox(transactions.get(j));
+        var body = body(call, transactions.get(j));
+        xt.add(leg.chainId(), keyOf(call.from()), body);
+        fee = fee.add(body.feeCap().times(body.gasLimit()).amount());
+      }
+    }
+    checkBinding(xt.binding(), binding.hash());
+    if (fee.compareTo(maxFee.amount()) > 0) {
+      throw new NotSigned(Objection.FEE_TOO_HIGH, "its gas may cost %s wei, and the limit is %s".formatted(fee, maxFee));
+    }
+    checkSafeAlone(present(prepared.unsafeAlone(), "unsafeAlone"));
+    return xt.sign();
+  }
+
+  /** Returns the caller's legs, and then those that the network adds for the called rollups. */
+  private List<UnsignedLeg> withAddedLegs(UnsignedXt calls, List<PreparedLeg> answers) {
+    var chains = answers.stream().map(PreparedLeg::chainId).distinct().count();
+    if (chains != answers.size() || chains < Math.max(2, calls.legs().size())) {
+      throw wrong("it lacks a leg, or has two for one rollup");
+    }
+    var legs = new ArrayList<>(calls.legs());
+    for (var added : answers.subList(legs.size(), answers.size())) {
+      var sender = calls.serveFrom();
+      if (sender == null || added.transactions().size() != 1) {
+        throw wrong("it adds transactions on rollup " + added.chainId());
+      }
+      legs.add(new UnsignedLeg(added.chainId(), List.of(serve(sender, added.transactions().getFirst()))));
+    }
+    return legs;
+  }
+
+  /** Rebuilds an added call. It may only serve other rollups' calls, and sends no ether. */
+  private UnsignedCall serve(Address sender, PreparedTransaction added) {
+    checkMailbox(added);
+    var data = added.data();
+    var isRouters = CallRouterContract.isServe(data);
+    var to = isRouters ? contracts.router() : contracts.orders();
+    if (!(isRouters || OrdersContract.isServe(data))
+        || !to.toString().equalsIgnoreCase(added.to())
+        || data.size() > MAX_SERVE_BYTES) {
+      throw wrong("it adds a call that is no serve, or too long");
+    }
+    return UnsignedCall.of(sender, to, data);
+  }
+
+  private XtBuilder builder(String networkId, long deadline) {
+    var latest = clock.instant().plus(XtBinding.MAX_LIFETIME).getEpochSecond();
+    if (notNegative(deadline, "deadline") > latest) {
+      throw wrong("its deadline is over an hour away by this machine's clock");
+    }
+    try {
+      return new XtBuilder(new NetworkId(networkId), contracts.mailbox(), Instant.ofEpochSecond(deadline));
+    } catch (IllegalArgumentException _) {
+      throw wrong("its networkId is not valid");
+    }
+  }
+
+  /** Builds a call's transaction. The caller's own nonce and gas go before the network's. */
+  private static Transaction body(UnsignedCall call, PreparedTransaction answer) {
+    return new Transaction(
+        Transaction.Type.DYNAMIC_FEE,
+        notNegative(requireNonNullElse(call.nonce(), answer.nonce()), "nonce"),
+        notNegative(requireNonNullElse(call.gas(), present(answer.gas(), "gas")), "gas"),
+        Wei.of(notNegative(answer.maxFeePerGas(), "maxFeePerGas")),
+        Wei.of(notNegative(answer.maxPriorityFeePerGas(), "maxPriorityFeePerGas")),
+        Optional.ofNullable(call.to()),
+        call.wei(),
+        call.input(),
+        List.of());
+  }
+
+  private void checkMailbox(PreparedTransaction answer) {
+    var own = contracts.mailbox().toString();
+    for (var entry : answer.accessList()) {
+      if (!own.equalsIgnoreCase(entry.address())) {
+        throw new NotSigned(Objection.OTHER_MAILBOX, "the network names the mailbox %s, and yours is %s".formatted(entry.address(), own));
+      }
+    }
+  }
+
+  /** Compares the hashes. They cover every field, so they differ if the network changed a call. */
+  private static void checkBinding(XtBinding own, Hash32 named) {
+    if (!own.hash().equals(named)) {
+      throw wrong("its binding belongs to other transactions");
+    }
+  }
+
+  private void checkSafeAlone(List<TransactionPlace> unsafe) {
+    if (!allowsUnsafeAlone && !unsafe.isEmpty()) {
+      throw new NotSigned(
+          Objection.UNSAFE_ALONE,
+          "transaction %d on rollup %s does not use the mailbox, so it could also run alone".formatted(unsafe.getFirst().index(), unsafe.getFirst().chainId()));
+    }
+  }
+
+  private Signer keyOf(Address sender) {
+    return keys.stream()
+        .filter(key -> key.address().equals(sender))
+        .findFirst()
+        .orElseThrow(() -> new IllegalArgumentException("the signer has no key of " + sender));
+  }
+
+  private static long notNegative(long number, String field) {
+    if (number < 0) {
+      throw wrong("its " + field + " is negative");
+    }
+    return number;
+  }
+
+  private static <T> T present(@Nullable T value, String field) {
+    if (value == null) {
+      throw wrong("it lacks " + field);
+    }
+    return value;
+  }
+
+  private static NotSigned wrong(String how) {
+    return new NotSigned(Objection.WRONG_ANSWER, "the network's answer is not what you asked for: " + how);
+  }
+}

@@ -1,0 +1,67 @@
+package network.superblock.sequencer.status;
+
+import java.time.Duration;
+import java.util.List;
+import java.util.Locale;
+import java.util.Optional;
+import network.superblock.api.sequencer.SequencerReport;
+import network.superblock.api.sequencer.SequencerReport.AlarmReport;
+import network.superblock.ethereum.ChainId;
+import network.superblock.protocol.sequencer.SequencerState;
+import network.superblock.protocol.sequencer.SequencerStatus;
+
+/** Turns the protocol's status of a sequencer into the report of the API. */
+final class SequencerReports {
+
+  private SequencerReports() {}
+
+  static SequencerReport of(
+      ChainId chain,
+      Duration blockTime,
+      SequencerStatus status,
+      Optional<String> unregistered,
+      List<AlarmReport> alarms) {
+    return new SequencerReport(
+        chain,
+        nameOf(status.state()),
+        Optional.of(status.head()),
+        Optional.of(status.timestamp()),
+        blockTime.toSeconds(),
+        // Without its registration the sequencer cannot even read its own claim, and only waits.
+        status.outOfStep().map(reason -> unregistered.orElse(reason)),
+        status.outstanding(),
+        status.keptBack(),
+        status.unjudged(),
+        status
+            .rejection()
+            .map(
+                it -> "block %s (%s: %s)".formatted(it.block().number(), it.reason(), it.detail())),
+        status.waiting(),
+        alarms);
+  }
+
+  static SequencerReport waiting(
+      ChainId chain, Duration blockTime, String reason, List<AlarmReport> alarms) {
+    return new SequencerReport(
+        chain,
+        "WAITING",
+        Optional.empty(),
+        Optional.empty(),
+        blockTime.toSeconds(),
+        Optional.of(reason),
+        List.of(),
+        0,
+        0,
+        Optional.empty(),
+        List.of(),
+        alarms);
+  }
+
+  private static String nameOf(SequencerState state) {
+    return state
+        .getClass()
+        .getSimpleName()
+        .replaceAll("(?<=[a-z])(?=[A-Z])", "_")
+        .toUpperCase(Locale.ROOT);
+  }
+}

@@ -1,0 +1,151 @@
+package network.superblock.xtqueue.xt;
+
+import static java.util.Objects.requireNonNullElse;
+
+import java.util.Collection;
+import java.util.List;
+import java.util.Optional;
+import network.superblock.api.ProtocolJson;
+import network.superblock.api.xt.XtReason;
+import network.superblock.api.xt.XtReason.BlamedTransaction;
+import network.superblock.api.xt.XtReason.Kind;
+import network.superblock.ethereum.Bytes;
+import network.superblock.ethereum.ChainId;
+import network.superblock.ethereum.Hash32;
+import network.superblock.ethereum.transaction.Wei;
+import network.superblock.protocol.message.Decision;
+import network.superblock.protocol.message.Decision.AbortReason;
+import network.superblock.protocol.message.ReasonText;
+import network.superblock.protocol.message.VoteRefusal;
+import network.superblock.protocol.message.VoteRefusal.LegTransaction;
+import network.superblock.protocol.queue.XtEvent;
+import network.superblock.protocol.queue.XtTransition;
+import org.jspecify.annotations.Nullable;
+import tools.jackson.databind.json.JsonMapper;
+
+/** Converts between the protocol's reasons, the API's, and their text in the tables. */
+public final class XtReasons {
+
+  private static final JsonMapper JSON = JsonMapper.builder().addModule(new ProtocolJson()).build();
+
+  private XtReasons() {}
+
+  public static XtReason of(AbortReason reason) {
+    var words = ReasonText.of(reason);
+    return switch (reason) {
+      case AbortReason.VotedDown v -> votedDown(words, v.chain(), v.refusal());
+      case AbortReason.MailboxMismatch m ->
+          about(Kind.MAILBOX_MISMATCH, words, List.of(m.one(), m.other()), null);
+      case AbortReason.TimedOut t -> about(Kind.TIMEOUT, words, t.silent(), null);
+      case AbortReason.CutOff _ -> about(Kind.CUTOVER, words, List.of(), null);
+      case AbortReason.LeaderChanged _ -> about(Kind.LEADER_CHANGED, words, List.of(), null);
+      case AbortReason.CandidateRejected r ->
+          about(Kind.CANDIDATE_REJECTED, words, List.of(r.chain()), r.fault());
+    };
+  }
+
+  /** Returns why a transition aborted an xT or took it back; empty for an ordinary step. */
+  public static Optional<XtReason> of(XtTransition transition) {
+    var event = transition.event();
+    if (event instanceof XtEvent.PutOff(_, var abort)) {
+      return Optional.of(
+          inBundle(of(abort.reason()), abort.blamed().contains(transition.xt().id())));
+    }
+    if (event instanceof XtEvent.DecidedAs(_, Decision.Abort(var reason, _))) {
+      return Optional.of(of(reason));
+    }
+    if (event instanceof XtEvent.FailedSimulation(var reason)) {
+      return Optional.of(of(reason));
+    }
+    if (event instanceof XtEvent.LostOn(var chain)) {
+      return Optional.of(
+          about(Kind.REWOUND, "chain " + chain + " has dropped its block", List.of(chain), null));
+    }
+    if (event instanceof XtEvent.BrokeOn(_, var chain, var ranIn, var detail)) {
+      var words =
+          "it ran in block %s of chain %s, which cannot put it back: %s"
+              .formatted(ranIn, chain, detail);
+      return Optional.of(about(Kind.BROKEN, words, List.of(chain), detail));
+    }
+    if (event instanceof XtEvent.RolledBackTo) {
+      return Optional.of(
+          about(Kind.ROLLED_BACK, "its superblock was rolled back on L1", List.of(), null));
+    }
+    return Optional.empty();
+  }
+
+  /** A vote on a bundle may describe another user's xT, so only the cause is kept. */
+  private static XtReason inBundle(XtReason reason, boolean isBlamed) {
+    var words =
+        isBlamed
+            ? "It kept its bundle from committing, and will run again."
+            : "Its bundle did not commit, and it will run again.";
+    return new XtReason(reason.kind(), words, reason.chains(), reason.cause(), null, null, null, null, null, isBlamed);
+  }
+
+  /**
+   * Converts the reason back to an abort.
+   *
+   * @throws IllegalStateException if it did not come from a final abort
+   */
+  public static AbortReason toAbortReason(XtReason reason) {
+    return switch (reason.kind()) {
+      case VOTED_DOWN -> new AbortReason.VotedDown(reason.chains().getFirst(), toRefusal(reason));
+      case MAILBOX_MISMATCH -> new AbortReason.MailboxMismatch(reason.chains().get(0), reason.chains().get(1));
+      case TIMEOUT, CANDIDATE_REJECTED, CUTOVER, LEADER_CHANGED, ROLLED_BACK, REWOUND, BROKEN ->
+          throw new IllegalStateException(reason.kind() + " ends no xT");
+    };
+  }
+
+  /** Tables hold a reason as text, because no query looks inside it. */
+  public static String toJson(XtReason reason) {
+    return JSON.writeValueAsString(reason);
+  }
+
+  public static @Nullable XtReason fromJson(@Nullable String json) {
+    return json == null ? null : JSON.readValue(json, XtReason.class);
+  }
+
+  private static VoteRefusal toRefusal(XtReason reason) {
+    if (reason.cause() == null) {
+      throw new IllegalStateException("a vote against an xT has a cause");
+    }
+    return new VoteRefusal(
+        reason.cause(),
+        requireNonNullElse(reason.detail(), ""),
+        Optional.ofNullable(reason.transaction()).map(named -> new LegTransaction(named.index(), requireNonNullElse(named.hash(), Hash32.ZERO))),
+        requireNonNullElse(reason.revertData(), Bytes.EMPTY),
+        Optional.ofNullable(reason.missingMessage()),
+        requireNonNullElse(reason.missingTip(), Wei.ZERO));
+  }
+
+  private static XtReason votedDown(String words, ChainId chain, VoteRefusal refusal) {
+    return new XtReason(
+        Kind.VOTED_DOWN,
+        sentence(words),
+        List.of(chain),
+        refusal.cause(),
+        refusal.detail(),
+        refusal.transaction().map(XtReasons::blamed).orElse(null),
+        refusal.revertData().isEmpty() ? null : refusal.revertData(),
+        refusal.missingMessage().orElse(null),
+        refusal.missingTip().equals(Wei.ZERO) ? null : refusal.missingTip(),
+        null);
+  }
+
+  private static XtReason about(
+      Kind kind, String words, Collection<ChainId> chains, @Nullable String detail) {
+    return new XtReason(
+        kind, sentence(words), List.copyOf(chains), null, detail, null, null, null, null, null);
+  }
+
+  private static String sentence(String words) {
+    return Character.toUpperCase(words.charAt(0))
+        + words.substring(1)
+        + (words.endsWith(".") ? "" : ".");
+  }
+
+  private static BlamedTransaction blamed(LegTransaction named) {
+    return new BlamedTransaction(named.index(), named.hash().equals(Hash32.ZERO) ? null : named.hash());
+  }
+}
