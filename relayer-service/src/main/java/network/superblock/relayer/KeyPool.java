@@ -26,8 +26,7 @@ public final class KeyPool {
   private final OrderRepository orders;
 
   KeyPool(RelayerProperties settings, OrderRepository orders) {
-    for (var hex : settings.keys()) {
-      var key = SigningKey.fromHex(hex.strip());
+    for (var key : settings.signingKeys()) {
       keys.put(key.address(), key);
     }
     this.addresses = List.copyOf(keys.keySet());

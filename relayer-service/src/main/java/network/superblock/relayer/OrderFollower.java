@@ -10,7 +10,11 @@ import java.util.List;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Supplier;
-import network.superblock.relayer.network.NetworkClient;
+import network.superblock.client.SuperblockClient;
+import network.superblock.contracts.node.NodeClient;
+import network.superblock.ethereum.ChainId;
+import network.superblock.jsonrpc.CallGuard;
+import network.superblock.jsonrpc.JsonRpcClient;
 import network.superblock.relayer.postgres.OrderRepository;
 import network.superblock.relayer.postgres.OrderRepository.OrderRow;
 import network.superblock.relayer.postgres.OrderRepository.Status;
@@ -54,7 +58,7 @@ final class OrderFollower implements ServiceTask {
   private final OrderRelay relay;
   private final OrderRepository orders;
   private final KeyPool keys;
-  private final NetworkClient network;
+  private final SuperblockClient network;
   private final InstantSource clock;
   private volatile Instant lastLook = Instant.MIN;
 
@@ -63,7 +67,7 @@ final class OrderFollower implements ServiceTask {
       OrderRelay relay,
       OrderRepository orders,
       KeyPool keys,
-      NetworkClient network,
+      SuperblockClient network,
       InstantSource clock,
       MeterRegistry meters) {
     this.settings = settings;
@@ -129,9 +133,10 @@ final class OrderFollower implements ServiceTask {
   }
 
   private void readBalances(long chain) {
-    var lowest =
+    var node = new NodeClient(new JsonRpcClient(network.rpcUrl(new ChainId(chain)), BETWEEN_BALANCES, RelayerApplication.MAX_ANSWER, CallGuard.NONE));
+var lowest =
         keys.addresses().stream()
-            .map(key -> network.balanceOf(chain, key))
+            .map(key -> node.balance(key).amount())
             .reduce(BigInteger::min)
             .orElseThrow();
     affordable.put(chain, lowest.divide(settings.maxCost()).doubleValue());

@@ -14,11 +14,16 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Supplier;
 import network.superblock.api.order.SignedOrder;
+import network.superblock.api.xt.XtReason;
+import network.superblock.api.xt.XtSubmission;
+import network.superblock.client.ApiException;
+import network.superblock.client.SuperblockClient;
+import network.superblock.client.XtException;
 import network.superblock.ethereum.Address;
-import network.superblock.ethereum.ChainId;
 import network.superblock.ethereum.Hash32;
 import network.superblock.ethereum.signature.SigningKey;
 import network.superblock.protocol.XtId;
+import network.superblock.protocol.message.VoteRefusal;
 import network.superblock.protocol.message.XtRequest;
 import network.superblock.protocol.queue.StatusName;
 import network.superblock.relayer.RelayResult.Busy;
@@ -26,7 +31,6 @@ import network.superblock.relayer.RelayResult.Refusal;
 import network.superblock.relayer.RelayResult.Refused;
 import network.superblock.relayer.RelayResult.Relayed;
 import network.superblock.relayer.RelayResult.WouldFail;
-import network.superblock.relayer.network.NetworkClient;
 import network.superblock.relayer.postgres.OrderRepository;
 import network.superblock.relayer.postgres.OrderRepository.OrderRow;
 import network.superblock.relayer.postgres.OrderRepository.Status;
@@ -38,8 +42,6 @@ import org.slf4j.LoggerFactory;
 import org.springframework.dao.DuplicateKeyException;
 import org.springframework.stereotype.Component;
 import reactor.core.publisher.Mono;
-import tools.jackson.databind.JsonNode;
-import tools.jackson.databind.exc.JsonNodeException;
 import tools.jackson.databind.json.JsonMapper;
 
 /**
@@ -74,10 +76,10 @@ public final class OrderRelay {
   private final FailingCallers failing = new FailingCallers();
   private final Map<Object, CompletableFuture<Void>> running = new ConcurrentHashMap<>();
   private final OrderTerms terms;
-  private final OrderXt.Contracts contracts;
+  private final OrderXts xts;
   private final KeyPool keys;
   private final OrderRepository orders;
-  private final NetworkClient network;
+  private final SuperblockClient network;
   private final JsonMapper json;
   private final InstantSource clock;
   private final MeterRegistry meters;
@@ -86,12 +88,12 @@ public final class OrderRelay {
       RelayerProperties settings,
       KeyPool keys,
       OrderRepository orders,
-      NetworkClient network,
+      SuperblockClient network,
       JsonMapper json,
       InstantSource clock,
       MeterRegistry meters) {
     this.terms = new OrderTerms(settings);
-    this.contracts = OrderXt.Contracts.of(Address.fromHex(settings.mailbox()));
+    this.xts = new OrderXts(settings, clock);
     this.keys = keys;
     this.orders = orders;
     this.network = network;
@@ -161,9 +163,9 @@ public final class OrderRelay {
     if (row.status() != Status.RELAYING) {
       return row.status() == Status.COMMITTED ? new Relayed(row.xt(), false) : WILL_TRY_AGAIN;
     }
-    var status = network.statusOf(row.xt());
+    var status = statusOf(row.xt());
     if (status.isEmpty()) {
-      return submit(row.id(), row.sender(), row.xt(), row.signedXt());
+      return submit(row.id(), row.sender(), row.xt(), json.readValue(row.signedXt(), XtSubmission.class));
     }
     return switch (status.get()) {
       case QUEUED, WITHDRAWING, STARTED -> new Relayed(row.xt(), false);
@@ -178,6 +180,18 @@ public final class OrderRelay {
         yield failed(row.id(), row.sender(), row.xt(), status.get() == StatusName.ABORTED);
       }
     };
+  }
+
+  /** Returns nothing if the queue does not know the xT. */
+  private Optional<StatusName> statusOf(XtId xt) {
+    try {
+      return Optional.of(network.xts().get(xt).status());
+    } catch (ApiException.Refused e) {
+      if (e.is("not-found")) {
+        return Optional.empty();
+      }
+      throw e;
+    }
   }
 
   private RelayResult failed(Hash32 id, Address sender, XtId xt, boolean aborted) {
@@ -228,9 +242,6 @@ public final class OrderRelay {
         failing.passed(caller);
       }
       return result;
-    } catch (IllegalArgumentException | JsonNodeException e) {
-      log.warn("the relayer does not sign what the network has prepared: {}", e.getMessage());
-      return new Refused(Refusal.REFUSED_BY_NETWORK, "The network prepared a wrong xT");
     } finally {
       keys.giveBack(key.get());
     }
@@ -253,36 +264,38 @@ public final class OrderRelay {
   private RelayResult prepare(Attempt attempt, SignedOrder signed) {
     var latest = clock.instant().plus(XT_LIFETIME).truncatedTo(ChronoUnit.SECONDS);
     var deadline = signed.deadline().isBefore(latest) ? signed.deadline() : latest;
-    var xt = new OrderXt(signed, attempt.key(), deadline, contracts);
-    var answer = network.prepare(xt.request());
-    if (answer.is("single-chain")) {
-      return new Refused(Refusal.SINGLE_CHAIN, "The order's app calls no other rollup");
+    var calls = xts.calls(signed, attempt.key().address(), deadline);
+    XtRequest xt;
+    try {
+      xt = xts.sign(signed, calls, network.xts().prepare(calls));
+    } catch (ApiException.Refused e) {
+      return e.is("single-chain")
+          ? new Refused(Refusal.SINGLE_CHAIN, "The order's app calls no other rollup")
+          : new Refused(Refusal.REFUSED_BY_NETWORK, NetworkFailures.ofRequest(e).detail());
+    } catch (XtException.WouldFail e) {
+      return explain(attempt, signed, e.reason());
+    } catch (XtException.NotSigned e) {
+      return refusalOf(e);
     }
-    if (!answer.accepted()) {
-      return new Refused(Refusal.REFUSED_BY_NETWORK, answer.detail());
-    }
-    if (!answer.body().path("wouldCommit").asBoolean(false)) {
-      return explain(attempt, signed, answer.body().path("reason"));
-    }
-    var transactions = xt.transactions(answer.body());
-    for (var each : transactions) {
-      if (!terms.serves(each.chain())) {
-        return terms.notServed(each.chain());
+    for (var chain : xt.chains()) {
+      if (!terms.serves(chain)) {
+        return terms.notServed(chain);
       }
     }
-    var cost = OrderXt.costOf(transactions).amount();
-    if (cost.compareTo(terms.settings().maxCost()) > 0) {
-      return new Refused(
-          Refusal.TOO_MUCH_GAS,
-          "The order's gas may cost %s wei, and the relayer pays at most %s"
-              .formatted(cost, terms.settings().maxCost()));
-    }
-    return send(attempt, signed, xt.sign(answer.body(), transactions));
+    return send(attempt, signed, xt);
   }
 
-  private RelayResult explain(Attempt attempt, SignedOrder signed, JsonNode reason) {
-    var chain = new ChainId(reason.at("/chains/0").asLong(signed.chainId().value()));
-    if (reason.path("cause").asString("").equals("INVALID_TRANSACTION")) {
+  private static Refused refusalOf(XtException.NotSigned refusal) {
+    if (refusal.objection() == XtException.NotSigned.Objection.FEE_TOO_HIGH) {
+      return new Refused(Refusal.TOO_MUCH_GAS, "The order is too dear for the relayer: " + refusal.getMessage());
+    }
+    log.warn("the relayer does not sign what the network has prepared: {}", refusal.getMessage());
+    return new Refused(Refusal.REFUSED_BY_NETWORK, "The network prepared a wrong xT");
+  }
+
+  private RelayResult explain(Attempt attempt, SignedOrder signed, XtReason reason) {
+    var chain = reason.chains().stream().findFirst().orElse(signed.chainId());
+    if (reason.cause() == VoteRefusal.Cause.INVALID_TRANSACTION) {
       if (!terms.serves(chain)) {
         return terms.notServed(chain);
       }
@@ -293,7 +306,7 @@ public final class OrderRelay {
     var approvalFailed =
         signed.approval() != null
             && chain.equals(signed.chainId())
-            && reason.at("/transaction/index").asInt(-1) == 0;
+            && reason.transaction() != null && reason.transaction().index() == 0;
     if (approvalFailed) {
       return prepare(attempt, signed.withoutApproval());
     }
@@ -302,16 +315,13 @@ public final class OrderRelay {
 
   private RelayResult send(Attempt attempt, SignedOrder signed, XtRequest xt) {
     var sender = attempt.key().address();
-    var legs =
-        xt.transactions().stream()
-            .map(leg -> Map.of("chainId", leg.chain(), "rawTransactions", leg.transactions()));
-    var body = json.writeValueAsString(Map.of("transactions", legs.toList()));
+    var body = XtSubmission.of(xt);
     Failpoints.reach("relayer.xt-signed");
     if (attempt.followsAborts()) {
       // The prepared calls ran without fees, and a hostile app can tell that from the real xT.
-      var reason = network.simulate(body).body().path("reason");
-      if (reason.path("cause").asString("").equals("EXECUTION_FAILED")) {
-        return new WouldFail(reason);
+      var reason = revertOf(body);
+if (reason.isPresent()) {
+return new WouldFail(reason.get());
       }
     }
     // Other orders of the user may have been stored during the simulation.
@@ -324,9 +334,20 @@ public final class OrderRelay {
     return submit(signed.id(), sender, xt.id(), body);
   }
 
+  /** Simulates a signed xT, and returns the reason if one of its transactions reverts. */
+  private Optional<XtReason> revertOf(XtSubmission xt) {
+    try {
+      return Optional.ofNullable(network.xts().simulate(xt).reason()).filter(reason -> reason.cause() == VoteRefusal.Cause.EXECUTION_FAILED);
+    } catch (ApiException.Refused e) {
+      // The submission deals with a refusal of the xT itself.
+      var _ = NetworkFailures.ofRequest(e);
+      return Optional.empty();
+    }
+  }
+
   /** Returns why the xT was not stored. */
   private Optional<RelayResult> store(
-      String caller, SignedOrder signed, Address sender, XtId xt, String body) {
+      String caller, SignedOrder signed, Address sender, XtId xt, XtSubmission body) {
     var refusal = refusalOfUser(historyOf(caller, signed));
     if (refusal.isPresent()) {
       return Optional.of(refusal.get());
@@ -341,24 +362,24 @@ public final class OrderRelay {
                 nonceOf(signed),
                 json.writeValueAsString(signed),
                 sender,
-                xt,
-                body,
-                clock.instant())
+                xt, json.writeValueAsString(body), clock.instant())
             .onErrorReturn(DuplicateKeyException.class, false);
     return isTrue(stored)
         ? Optional.empty()
         : Optional.of(new Busy("Another request was faster. Ask again"));
   }
 
-  private RelayResult submit(Hash32 id, Address sender, XtId xt, String body) {
-    var answer = network.submit(body);
-    Failpoints.reach("relayer.xt-submitted");
-    if (answer.accepted()) {
-      return new Relayed(xt, true);
+  private RelayResult submit(Hash32 id, Address sender, XtId xt, XtSubmission body) {
+    try {
+      network.xts().submit(body);
+    } catch (ApiException.Refused e) {
+      var problem = NetworkFailures.ofRequest(e);
+      log.info("the queue refuses the xT {} of key {}: {}", xt, sender, problem.detail());
+      countXt("refused");
+      return failed(id, sender, xt, false);
     }
-    log.info("the queue refuses the xT {} of key {}: {}", xt, sender, answer.detail());
-    countXt("refused");
-    return failed(id, sender, xt, false);
+    Failpoints.reach("relayer.xt-submitted");
+    return new Relayed(xt, true);
   }
 
   private Optional<OrderRow> stored(Hash32 id) {

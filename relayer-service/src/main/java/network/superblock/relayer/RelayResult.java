@@ -1,7 +1,7 @@
 package network.superblock.relayer;
 
+import network.superblock.api.xt.XtReason;
 import network.superblock.protocol.XtId;
-import tools.jackson.databind.JsonNode;
 
 /** The relayer's answer to an order. */
 public sealed interface RelayResult {
@@ -10,7 +10,7 @@ public sealed interface RelayResult {
   record Relayed(XtId xt, boolean isNew) implements RelayResult {}
 
   /** The order would revert. The reason is the network's: docs/rollups/submit.md, "Reasons". */
-  record WouldFail(JsonNode reason) implements RelayResult {}
+  record WouldFail(XtReason reason) implements RelayResult {}
 
   /** The relayer sends no further xT for the order, unless it is posted again. */
   record Refused(Refusal refusal, String detail) implements RelayResult {}

@@ -1,5 +1,6 @@
 package network.superblock.relayer;
 
+import network.superblock.client.SuperblockClient;
 import network.superblock.service.lifecycle.ServiceApplication;
 import network.superblock.service.security.AccessRule;
 import network.superblock.service.security.AccessRules;
@@ -15,6 +16,9 @@ public class RelayerApplication {
 
   public static final String NAME = "relayer-service";
 
+  /** The relayer does not trust the network with its memory. This is in bytes. */
+  static final int MAX_ANSWER = 4 << 20;
+
   public static void main(String[] args) {
     ServiceApplication.run(RelayerApplication.class, NAME, args);
   }
@@ -22,5 +26,12 @@ public class RelayerApplication {
   @Bean
   AccessRules relayerAccessRules() {
     return AccessRules.of(AccessRule.submission(HttpMethod.POST, "/api/v1/orders"));
+  }
+
+  @Bean
+  SuperblockClient network(RelayerProperties settings) {
+    var client = new SuperblockClient(settings.network()).withMaxAnswer(MAX_ANSWER);
+    var key = settings.apiKey();
+    return key == null || key.isBlank() ? client : client.withApiKey(key.strip());
   }
 }

@@ -12,6 +12,7 @@ import java.util.List;
 import java.util.Optional;
 import network.superblock.ethereum.Address;
 import network.superblock.ethereum.ChainId;
+import network.superblock.ethereum.signature.SigningKey;
 import org.jspecify.annotations.Nullable;
 import org.springframework.boot.context.properties.ConfigurationProperties;
 import org.springframework.boot.context.properties.bind.DefaultValue;
@@ -58,6 +59,10 @@ public record RelayerProperties(
         .map(Fee::amount)
         .findFirst()
         .or(() -> otherTokensFree ? Optional.of(BigInteger.ZERO) : Optional.empty());
+  }
+
+  List<SigningKey> signingKeys() {
+    return keys.stream().map(hex -> SigningKey.fromHex(hex.strip())).toList();
   }
 
   /** Leaves out the keys. */

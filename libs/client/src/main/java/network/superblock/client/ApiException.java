@@ -1,6 +1,7 @@
 package network.superblock.client;
 
 import network.superblock.api.Problem;
+import network.superblock.protocol.UntrustedText;
 import org.jspecify.annotations.Nullable;
 
 /** A call of the REST API has failed. The message is safe to show on a terminal. */
@@ -64,8 +65,8 @@ public abstract sealed class ApiException extends RuntimeException {
     }
   }
 
-  /** Shortens a message that quotes a server, and removes what could control a terminal. */
+  /** Cleans a message that quotes a server. A reason with its advice takes some hundred bytes. */
   static String printable(String message) {
-    return message.substring(0, Math.min(message.length(), 2_000)).replaceAll("\\p{C}", " ");
+    return UntrustedText.clean(message, 2_000);
   }
 }

@@ -19,12 +19,17 @@ public final class UntrustedText {
    * character that could start a new line, command a terminal or reverse the text around it.
    */
   public static String clean(String text) {
+    return clean(text, MAX_BYTES);
+  }
+
+  /** Cleans a text in the same way, and cuts it to this many bytes of UTF-8. */
+  public static String clean(String text, int maxBytes) {
     var cleaned = new StringBuilder();
     var bytes = 0;
     for (var i = 0; i < text.length(); i = text.offsetByCodePoints(i, 1)) {
       var character = isVisible(text.codePointAt(i)) ? text.codePointAt(i) : '?';
       bytes += character < 0x80 ? 1 : character < 0x800 ? 2 : character < 0x10000 ? 3 : 4;
-      if (bytes > MAX_BYTES) {
+      if (bytes > maxBytes) {
         break;
       }
       cleaned.appendCodePoint(character);

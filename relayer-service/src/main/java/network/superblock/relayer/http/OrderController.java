@@ -92,7 +92,7 @@ class OrderController {
             .body(new RelayedOrder(xt));
       }
       case RelayResult.WouldFail(var reason) -> {
-        var problem = refuse(WOULD_FAIL, reason.path("summary").asString(WOULD_FAIL.title()));
+        var problem = refuse(WOULD_FAIL, reason.summary());
         problem.getBody().setProperty("reason", reason);
         throw problem;
       }

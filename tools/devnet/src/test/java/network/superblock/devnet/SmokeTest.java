@@ -5,11 +5,12 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.nio.file.Path;
 import java.security.SecureRandom;
 import java.time.Duration;
+import network.superblock.client.SuperblockClient;
 import network.superblock.devnet.DevnetOptions.ListenAddress;
 import network.superblock.devnet.demo.Demo;
 import network.superblock.devnet.demo.Demos;
-import network.superblock.devnet.rest.XtApi;
 import network.superblock.devnet.setup.Accounts;
+import network.superblock.protocol.queue.StatusName;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
@@ -27,15 +28,15 @@ class SmokeTest {
             .blockTime(Duration.ofSeconds(4))
             .l1Interval(Duration.ofSeconds(1))
             .on(ListenAddress.FREE);
-    try (var devnet = Devnet.start(options, _ -> {});
-        var api = new XtApi(devnet.endpoints().console())) {
+    try (var devnet = Devnet.start(options, _ -> {})) {
+      var client = new SuperblockClient(devnet.endpoints().console());
       var demos = new Demos(devnet.endpoints().sequencers(), new SecureRandom());
-      var chains = devnet.endpoints().sequencers();
-      var xt = demos.sign(Demo.PINGPONG, Accounts.user(0), chains.firstKey(), chains.lastKey());
+      var chains = client.network().rollups();
+      var xt = demos.sign(Demo.PINGPONG, Accounts.user(0), chains.getFirst(), chains.getLast());
 
-      var report = api.follow(api.submit(xt), Duration.ofMinutes(8), System.out::println);
+      var report = client.waitFor(client.submit(xt), StatusName.FINALIZED, Duration.ofMinutes(8), System.out::println);
 
-      assertThat(report.get("status").asString()).as("%s", report).isEqualTo("FINALIZED");
+      assertThat(client.superblocks().get(String.valueOf(report.superblock())).includedXts()).containsExactly(xt.id());
     }
   }
 }

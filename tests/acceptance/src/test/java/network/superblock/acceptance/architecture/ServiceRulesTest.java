@@ -70,7 +70,7 @@ class ServiceRulesTest {
                 "ethereum",
                 "protocol",
                 "messages",
-                "clients",
+                "api", "client", "clients",
                 "jsonrpc",
                 "contracts",
                 "service",

@@ -32,7 +32,7 @@ final class Banner {
     for (var chain : endpoints.sequencers().keySet()) {
       out.line("    JSON-RPC    /rpc/" + chain);
     }
-    out.line("  Ctrl-C stops the network.");
+    out.line("  Ctrl-C stops the network. Start it with --verbose to see the protocol at work.");
     out.line("");
   }
 }

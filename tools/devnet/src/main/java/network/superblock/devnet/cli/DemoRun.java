@@ -3,93 +3,83 @@ package network.superblock.devnet.cli;
 import java.net.URI;
 import java.security.SecureRandom;
 import java.time.Duration;
-import java.time.Instant;
-import java.util.List;
-import java.util.SortedMap;
-import java.util.TreeMap;
+import java.util.Map;
+import network.superblock.api.ApiJson;
+import network.superblock.api.xt.EventReport;
+import network.superblock.api.xt.XtSubmission;
 import network.superblock.cli.RefusedException;
-import network.superblock.cli.service.ServiceClient;
+import network.superblock.client.SuperblockClient;
+import network.superblock.client.XtException;
 import network.superblock.devnet.chain.DevKey;
 import network.superblock.devnet.demo.Demo;
 import network.superblock.devnet.demo.Demos;
-import network.superblock.devnet.rest.XtApi;
 import network.superblock.ethereum.ChainId;
 import network.superblock.protocol.message.XtRequest;
-import tools.jackson.databind.JsonNode;
 
-/** Sends a demo xT from one user to the network's first two rollups and follows it to its end. */
-record DemoRun(URI url, SortedMap<ChainId, URI> rollups, Terminal terminal) {
+/**
+ * Sends a demo xT from one user to the network's first two rollups, and tells its steps in words
+ * that a newcomer knows.
+ */
+record DemoRun(SuperblockClient network, ChainId a, ChainId b, Terminal terminal) {
+
+  private static final Duration LIMIT = Duration.ofMinutes(3);
 
   /** Asks the network at this address for its rollups. */
   static DemoRun at(URI url, Terminal terminal) {
-    var rollups = new TreeMap<ChainId, URI>();
-    for (var id : new ServiceClient("console", url).get("/api/v1/network").findValues("chainId")) {
-      rollups.put(new ChainId(id.asLong()), url.resolve("/rpc/" + id));
-    }
+    var network = new SuperblockClient(url);
+    var rollups = network.network().rollups();
     if (rollups.size() < 2) {
       throw new RefusedException("a demo needs two rollups. Check console.sequencers at " + url);
     }
-    return new DemoRun(url, rollups, terminal);
+    return new DemoRun(network, rollups.get(0), rollups.get(1), terminal);
   }
-
-  private static final Duration LIMIT = Duration.ofMinutes(3);
-  private static final List<String> FACTS =
-      List.of("slot", "sequence", "superblock", "l1Transaction", "reason");
 
   /** Waits for the xT's end, and returns 0 if it ended as the demo expects, else 1. */
   int run(Demo demo, DevKey user) {
-    var status = report(demo, user).get("status").asString();
-    var asItShould = status.equals(demo.end());
-    say(
-        asItShould
-            ? "the xT ended %s, as expected. See it at %s".formatted(status, url)
-            : "the xT is %s, but should have ended %s. Run 'superblock doctor'"
-                .formatted(status, demo.end()));
-    return asItShould ? 0 : 1;
-  }
-
-  /** The last report on the xT. */
-  private JsonNode report(Demo demo, DevKey user) {
-    try (var api = new XtApi(url)) {
-      var demos = new Demos(rollups, new SecureRandom());
-      var xt = api.submit(sign(demo, user, demos));
-      say(
-          "sent %s to rollups %s (A) and %s (B): %s"
-              .formatted(demo, chain(0), chain(1), demo.description()));
-      say("see %s/api/v1/xts/%s".formatted(url, xt));
-      return api.follow(xt, LIMIT, this::tell);
+    terminal.say("sending the xT %s to the rollups %s (A) and %s (B): %s".formatted(demo, a, b, demo.description()));
+    var xt = network.submit(sign(demo, user));
+    terminal.say("watch it at " + network.url().resolve("/xt/" + xt));
+    try {
+      network.waitFor(xt, demo.end(), LIMIT, this::tell);
+      terminal.say("the xT ended %s, as expected".formatted(demo.end()));
+      return 0;
+    } catch (XtException e) {
+      terminal.say(String.valueOf(e.getMessage()));
+      terminal.say("it should have ended %s. Run 'superblock doctor'".formatted(demo.end()));
+      return 1;
     }
   }
 
   /** Prints a request to post by other means; nothing is sent. */
   void print(Demo demo, DevKey user) {
-    var demos = new Demos(rollups, new SecureRandom());
-    terminal.line(XtApi.body(sign(demo, user, demos)).toString());
+    terminal.line(ApiJson.MAPPER.writeValueAsString(XtSubmission.of(sign(demo, user))));
   }
 
-  private XtRequest sign(Demo demo, DevKey user, Demos demos) {
-    return demos.sign(demo, user, chain(0), chain(1));
+  private XtRequest sign(Demo demo, DevKey user) {
+    var rollups = Map.of(a, network.rpcUrl(a), b, network.rpcUrl(b));
+    return new Demos(rollups, new SecureRandom()).sign(demo, user, a, b);
   }
 
-  private ChainId chain(int index) {
-    return List.copyOf(rollups.keySet()).get(index);
-  }
-
-  private void tell(JsonNode change) {
-    var words = new StringBuilder(change.get("event").asString());
-    for (var fact : FACTS) {
-      if (change.hasNonNull(fact)) {
-        words.append(' ').append(fact).append(' ').append(text(change.get(fact)));
-      }
+  /** Tells a new status. The other events, such as a corrected result, are left to the explorer. */
+  private void tell(EventReport event) {
+    var reason = event.reason();
+    if (reason != null || event.event().equals(event.status().name())) {
+      terminal.say("  %-10s %s".formatted(event.status(), reason == null ? meaning(event) : reason.summary()));
     }
-    terminal.say(Instant.parse(change.get("at").asString()), "==> the xT is " + words);
   }
 
-  private static String text(JsonNode value) {
-    return value.isContainer() ? value.toString() : value.asString();
-  }
-
-  private void say(String text) {
-    terminal.say("==> " + text);
+  private static String meaning(EventReport event) {
+    return switch (event.status()) {
+      case QUEUED -> "the network has stored it";
+      case STARTED -> "each rollup tries its part";
+      case COMMITTED -> "both rollups have agreed to run it";
+      case INCLUDED -> "it is in a block of each rollup, and waits for the next superblock";
+      case SETTLED -> "superblock " + event.superblock() + " holds these blocks";
+      case PUBLISHED -> "the superblock is on L1";
+      case FINALIZED -> "the superblock is final on L1";
+      case WITHDRAWING -> "somebody has asked to withdraw it";
+      case ABORTED, EXPIRED, WITHDRAWN, REPLACED -> "it has run on no rollup";
+      case BROKEN -> "a rollup has lost its part";
+    };
   }
 }

@@ -105,6 +105,9 @@ final class DevnetCommand implements Callable<Integer> {
       description = "stop after the demo, with exit code 0 if it ended as expected")
   private boolean exitAfterSubmit;
 
+  @Option(names = "--verbose", description = "also show the protocol at work: slots, messages, votes and blocks")
+  private boolean verbose;
+
   @Override
   public Integer call() {
     if (spec != null && slot != null && slot.compareTo(NetworkFacts.SHORTEST_SLOT) < 0) {
@@ -139,7 +142,7 @@ final class DevnetCommand implements Callable<Integer> {
     if (clean) {
       new NetworkFile(data).deleteNetwork();
     }
-    // The terminal shows the narration, so the log goes to a file.
+    // The terminal is for the user, so the log goes to a file.
     System.setProperty("superblock.logs", data.resolve("logs").toString());
     var shutdown = new ShutdownSequence();
     var started = new CompletableFuture<Boolean>();
@@ -148,8 +151,9 @@ final class DevnetCommand implements Callable<Integer> {
       shutdown.add("data directory", lock);
       var devnet = Devnet.start(options(), shutdown, terminal::say);
       welcome(devnet, begin, terminal);
-      var narrator = new Narrator(begin, devnet.endpoints().kafka(), terminal);
-      shutdown.add("narrator", narrator);
+      if (verbose) {
+shutdown.add("narrator", new Narrator(begin, devnet.endpoints().kafka(), terminal));
+}
       shutdown.add("size limit", new ChainSizeLimit(data, devnet.services()::fail));
       return devnet;
     } finally {
@@ -157,10 +161,10 @@ final class DevnetCommand implements Callable<Integer> {
     }
   }
 
-  private static void welcome(Devnet devnet, Instant begin, Terminal terminal) {
+  private void welcome(Devnet devnet, Instant begin, Terminal terminal) {
     var seconds = Duration.between(begin, terminal.now()).toMillis() / 1000.0;
     terminal.say("the network %s is up, after %.1f s".formatted(devnet.facts().id(), seconds));
-    if (devnet.facts().clients().contains(RollupClient.ANVIL)) {
+    if (verbose && devnet.facts().clients().contains(RollupClient.ANVIL)) {
       terminal.say("rollups on anvil have no verifying client, so the registry waives it for them");
     }
     Banner.print(devnet.endpoints(), terminal);

@@ -1,10 +1,10 @@
 package network.superblock.devnet.cli;
 
-import java.io.UncheckedIOException;
 import java.util.concurrent.Callable;
 import network.superblock.cli.RefusedException;
 import network.superblock.cli.UnreachableException;
 import network.superblock.cli.UrlOption;
+import network.superblock.client.ApiException;
 import network.superblock.contracts.node.NodeException;
 import network.superblock.devnet.demo.Demo;
 import network.superblock.devnet.setup.Accounts;
@@ -60,9 +60,11 @@ final class SubmitCommand implements Callable<Integer> {
       }
       run.print(demo, Accounts.user(user));
       return 0;
-    } catch (UncheckedIOException | NodeException.Unreachable e) {
+    } catch (ApiException.Unreachable | ApiException.BadAnswer _) {
+      throw new UnreachableException("the network does not answer at %s. Start it, or correct the address (--url)".formatted(network.url()));
+    } catch (NodeException.Unreachable e) {
       throw new UnreachableException(e.getMessage() + ". Run 'superblock doctor'");
-    } catch (IllegalStateException | NodeException.Refused e) {
+    } catch (ApiException.Refused | NodeException.Refused e) {
       throw new RefusedException("the demo failed: " + e.getMessage() + ". Demos need a devnet");
     }
   }

@@ -3,6 +3,7 @@ package network.superblock.devnet.demo;
 import java.math.BigInteger;
 import java.util.Locale;
 import java.util.stream.Stream;
+import network.superblock.protocol.queue.StatusName;
 
 /** The demo xTs between two rollups, A and B, by their names on the command line. */
 public enum Demo {
@@ -26,11 +27,11 @@ public enum Demo {
   }
 
   /** Returns the status that the xT reaches on a healthy network. */
-  public String end() {
+  public StatusName end() {
     return switch (this) {
-      case PINGPONG, BRIDGE, RELAY -> "FINALIZED";
+      case PINGPONG, BRIDGE, RELAY -> StatusName.FINALIZED;
       case BRIDGE_NO_FUNDS, RECEIVE_WITHOUT_SEND, UNREAD_WRITE, OUT_OF_ORDER, NON_PARTICIPANT ->
-          "ABORTED";
+          StatusName.ABORTED;
     };
   }
 

@@ -1,7 +1,5 @@
 package network.superblock.devnet.demo;
 
-import static java.nio.charset.StandardCharsets.UTF_8;
-
 import com.sun.net.httpserver.HttpExchange;
 import com.sun.net.httpserver.HttpServer;
 import java.io.IOException;
@@ -15,10 +13,10 @@ import java.util.SortedMap;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.atomic.AtomicInteger;
+import network.superblock.api.ApiJson;
+import network.superblock.api.xt.XtSubmission;
 import network.superblock.contracts.node.NodeException;
 import network.superblock.devnet.chain.DevKey;
-import network.superblock.devnet.rest.RestClient.Answer;
-import network.superblock.devnet.rest.XtApi;
 import network.superblock.devnet.setup.Accounts;
 import network.superblock.embedded.Port;
 import network.superblock.ethereum.ChainId;
@@ -34,6 +32,8 @@ public final class DemoSigner implements AutoCloseable {
   private static final String DEMOS = "/api/v1/demos";
   // Users take turns, as a failed demo would delay its user's next. The CLI uses the lower ones.
   private static final int FIRST_USER = 8;
+
+  private record Answer(int status, Object body) {}
 
   private final HttpServer server;
   private final ExecutorService threads = Executors.newVirtualThreadPerTaskExecutor();
@@ -60,7 +60,7 @@ public final class DemoSigner implements AutoCloseable {
   private void handle(HttpExchange exchange) throws IOException {
     try (exchange) {
       var answer = answer(exchange);
-      var bytes = answer.body().toString().getBytes(UTF_8);
+      var bytes = ApiJson.MAPPER.writeValueAsBytes(answer.body());
       exchange.getResponseHeaders().set("Content-Type", "application/json");
       exchange.sendResponseHeaders(answer.status(), bytes.length);
       exchange.getResponseBody().write(bytes);
@@ -86,7 +86,7 @@ public final class DemoSigner implements AutoCloseable {
       list.addObject()
           .put("name", demo.toString())
           .put("description", demo.description())
-          .put("end", demo.end());
+          .put("end", demo.end().name());
     }
     return list;
   }
@@ -95,7 +95,7 @@ public final class DemoSigner implements AutoCloseable {
 
     try {
       var request = demos.sign(Demo.named(name), nextUser(), chains.get(0), chains.get(1));
-      return new Answer(200, XtApi.body(request));
+      return new Answer(200, XtSubmission.of(request));
     } catch (IllegalArgumentException e) {
       return problem(404, String.valueOf(e.getMessage()));
     } catch (NodeException | IllegalStateException e) {

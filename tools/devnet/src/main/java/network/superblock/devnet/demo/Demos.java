@@ -1,6 +1,5 @@
 package network.superblock.devnet.demo;
 
-import java.io.UncheckedIOException;
 import java.net.URI;
 import java.time.Duration;
 import java.util.Map;
@@ -10,7 +9,7 @@ import java.util.random.RandomGenerator;
 import network.superblock.contracts.node.NodeClient;
 import network.superblock.contracts.node.NodeException;
 import network.superblock.devnet.chain.DevKey;
-import network.superblock.ethereum.Address;
+import network.superblock.devnet.setup.ChainSetup;
 import network.superblock.ethereum.ChainId;
 import network.superblock.ethereum.Hash32;
 import network.superblock.ethereum.transaction.Transaction;
@@ -19,7 +18,6 @@ import network.superblock.protocol.binding.XtBuilder;
 import network.superblock.protocol.message.XtRequest;
 import network.superblock.service.clock.WallClock;
 import org.jspecify.annotations.Nullable;
-import tools.jackson.databind.JsonNode;
 
 /** Signs demo xTs against the running sequencers. */
 public final class Demos {
@@ -30,7 +28,7 @@ public final class Demos {
   private final Map<ChainId, NodeClient> rollups = new TreeMap<>();
   private final RandomGenerator random;
   private final Duration lifetime;
-  private volatile @Nullable JsonNode network;
+  private volatile @Nullable NetworkId network;
 
   /**
    * Connects to the sequencers when it needs them. Each xT gets a deadline in ten minutes.
@@ -74,17 +72,16 @@ public final class Demos {
       network = known;
     }
     return new XtBuilder(
-        new NetworkId(known.get("networkId").asString()),
-        Address.fromHex(known.get("mailbox").asString()),
+        known, ChainSetup.ON_ROLLUPS.mailbox(),
         new WallClock().instant().plus(lifetime));
   }
 
   /** Asks one sequencer after the other, because some may be down. */
-  private JsonNode askNetwork() {
+  private NetworkId askNetwork() {
     RuntimeException failure = new IllegalStateException("there is no sequencer to ask");
     for (var rollup : rollups.values()) {
       try {
-        return rollup.call("superblock_getNetwork");
+        return new NetworkId(rollup.call("superblock_getNetwork").required("networkId").asString());
       } catch (NodeException.Unreachable e) {
         failure = e;
       }

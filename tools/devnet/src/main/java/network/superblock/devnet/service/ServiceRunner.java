@@ -8,8 +8,11 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Consumer;
+import java.util.function.Function;
+import java.util.function.Supplier;
+import network.superblock.client.ApiException;
+import network.superblock.client.SuperblockClient;
 import network.superblock.devnet.infrastructure.ShutdownSequence;
-import network.superblock.devnet.rest.RestClient;
 import network.superblock.devnet.service.ServiceHost.StartedService;
 import network.superblock.embedded.Polling;
 import network.superblock.embedded.StartFailedException;
@@ -53,7 +56,7 @@ public final class ServiceRunner {
     }
     progress.accept("waiting until the services are ready");
     for (var service : services) {
-      await(service, "ready", "/actuator/health/readiness");
+      await(service, "ready", ServiceRunner::whyNotReady);
     }
   }
 
@@ -61,7 +64,7 @@ public final class ServiceRunner {
   public void awaitInStep(List<ServiceSpec> services) {
     for (var service : services) {
       if (service.program() == Program.SEQUENCER_SERVICE) {
-        await(service, "in step with the publisher", "/api/v1/sequencer");
+        await(service, "in step with the publisher", client -> client.sequencer().report().outOfStep());
       }
     }
   }
@@ -74,27 +77,28 @@ public final class ServiceRunner {
     }
   }
 
-  private void await(ServiceSpec service, String state, String path) {
-    try (var rest = new RestClient(service.http())) {
-      var reached = Polling.until(TIMEOUT, () -> failed.isDone() || problem(rest, path).isEmpty());
-      if (failed.isDone()) {
-        throw new StartFailedException(failed.join());
-      }
-      if (!reached) {
-        throw new StartFailedException(
-            "%s is not %s after %s: %s"
-                .formatted(service, state, TIMEOUT, problem(rest, path).orElse("")));
-      }
+  private void await(ServiceSpec service, String state, Function<SuperblockClient, Optional<String>> check) {
+    var client = new SuperblockClient(service.http());
+    Supplier<Optional<String>> problem =
+        () -> {
+          try {
+            return check.apply(client);
+          } catch (ApiException e) {
+            return Optional.of(String.valueOf(e.getMessage()));
+          }
+        };
+    var reached = Polling.until(TIMEOUT, () -> failed.isDone() || problem.get().isEmpty());
+    if (failed.isDone()) {
+      throw new StartFailedException(failed.join());
+    }
+    if (!reached) {
+      throw new StartFailedException("%s is not %s after %s: %s".formatted(service, state, TIMEOUT, problem.get().orElse("")));
     }
   }
 
-  private static Optional<String> problem(RestClient rest, String path) {
-    try {
-      var body = rest.get(path).required();
-      return body.hasNonNull("outOfStep") ? Optional.of(body.toString()) : Optional.empty();
-    } catch (RuntimeException e) {
-      return Optional.of(String.valueOf(e.getMessage()));
-    }
+  private static Optional<String> whyNotReady(SuperblockClient service) {
+    var health = service.actuator().health("readiness");
+    return health.isUp() ? Optional.empty() : Optional.of(health.status() + " " + health.reason());
   }
 
   /** Reports the failure of something that the services need. */

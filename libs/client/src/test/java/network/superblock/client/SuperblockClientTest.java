@@ -1,0 +1,251 @@
+package network.superblock.client;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+import static network.superblock.protocol.queue.StatusName.ABORTED;
+import static network.superblock.protocol.queue.StatusName.BROKEN;
+import static network.superblock.protocol.queue.StatusName.COMMITTED;
+import static network.superblock.protocol.queue.StatusName.FINALIZED;
+import static network.superblock.protocol.queue.StatusName.INCLUDED;
+import static network.superblock.protocol.queue.StatusName.QUEUED;
+import static network.superblock.protocol.queue.StatusName.SETTLED;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import com.sun.net.httpserver.HttpHandler;
+import com.sun.net.httpserver.HttpServer;
+import java.io.IOException;
+import java.net.InetSocketAddress;
+import java.net.URI;
+import java.time.Duration;
+import java.util.List;
+import java.util.Queue;
+import java.util.concurrent.ConcurrentLinkedQueue;
+import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.CountDownLatch;
+import network.superblock.api.Problem;
+import network.superblock.api.xt.AdmissionReport;
+import network.superblock.ethereum.Hash32;
+import network.superblock.protocol.XtId;
+import network.superblock.protocol.queue.StatusName;
+import network.superblock.protocol.queue.XtTraffic;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.EnumSource;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** Plays the faults of a server. The tests of the services and networks call real ones. */
+@Timeout(120)
+class SuperblockClientTest {
+
+  private static final XtId XT = new XtId(Hash32.ZERO);
+  private static final Duration LONG = Duration.ofMinutes(1);
+  private static final String JSON = "application/json";
+  private static final String EVENTS = "text/event-stream";
+
+  private final Queue<HttpHandler> answers = new ConcurrentLinkedQueue<>();
+  private final Queue<HttpHandler> streams = new ConcurrentLinkedQueue<>();
+  private final List<String> requests = new CopyOnWriteArrayList<>();
+  private final List<String> resumedAfter = new CopyOnWriteArrayList<>();
+  private final HttpServer server;
+  private final SuperblockClient client;
+
+  SuperblockClientTest() throws IOException {
+    server = HttpServer.create(new InetSocketAddress("127.0.0.1", 0), 0);
+    server.setExecutor(Thread::startVirtualThread);
+    server.createContext("/", exchange -> {
+      var headers = exchange.getRequestHeaders();
+      var isStream = exchange.getRequestURI().getPath().endsWith("/events");
+      if (isStream) {
+        resumedAfter.add(String.valueOf(headers.getFirst("Last-Event-ID")));
+      } else {
+        requests.add(exchange.getRequestURI() + " " + headers.getFirst("Authorization"));
+      }
+      (isStream ? streams : answers).remove().handle(exchange);
+    });
+    server.start();
+    client = new SuperblockClient(URI.create("http://127.0.0.1:" + server.getAddress().getPort() + "/"));
+  }
+
+  @AfterEach
+  void stop() {
+    server.stop(0);
+  }
+
+  @Test
+  void anUnknownFieldIsSkipped() {
+    answers.add(whole(200, JSON, "{'paused': true, 'traffic': 'OPEN', 'new': 1}"));
+
+    assertThat(client.xts().admission()).isEqualTo(new AdmissionReport(true, null, XtTraffic.OPEN));
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"{'isPaused': true, 'traffic': 'OPEN'}", "{'paused': true}", "{'paused': true, 'traffic': null}", "<html>", "null", ""})
+  void aMissingFieldNeverReadsAsADefault(String body) {
+    answers.add(whole(200, JSON, body));
+
+    assertThatThrownBy(client.xts()::admission).isInstanceOf(ApiException.BadAnswer.class);
+  }
+
+  @Test
+  void aListHoldsNoNull() {
+    answers.add(whole(200, JSON, "{'items': [null]}"));
+
+    assertThatThrownBy(() -> client.xts().list(null, null)).isInstanceOf(ApiException.BadAnswer.class);
+  }
+
+  @Test
+  void aRefusalHasItsProblemAndCannotControlATerminal() {
+    answers.add(problem(409, "nonce-taken", "Wait\\u001b[2J"));
+
+    assertThatExceptionOfType(ApiException.Refused.class)
+        .isThrownBy(() -> client.withApiKey("secret").xts().get(XT))
+        .withMessage("No (409): Wait?[2J")
+        .matches(refusal -> refusal.is("nonce-taken") && !refusal.isTemporary());
+    assertThat(requests).containsExactly("/api/v1/xts/" + XT + " Bearer secret");
+  }
+
+  @Test
+  void aProxysOwnErrorPageIsATemporaryRefusal() {
+    answers.add(whole(502, "text/html", "<h1>Bad Gateway</h1>"));
+
+    assertThatExceptionOfType(ApiException.Refused.class).isThrownBy(client::network).matches(ApiException::isTemporary);
+  }
+
+  @Test
+  void aFailingHealthCheckIsAResult() {
+    answers.add(whole(503, JSON, "{'status': 'DOWN', 'components': {'l1': {'status': 'DOWN', 'details': {'reason': 'away'}}}}"));
+
+    assertThat(client.service("slot-service").actuator().health("dependencies").reason()).isEqualTo("l1: away");
+    assertThat(requests).containsExactly("/services/slot-service/actuator/health/dependencies null");
+  }
+
+  @ParameterizedTest
+  @CsvSource({"200, application/json", "200, text/html", "500, application/json", "500, text/html"})
+  void anEndlessAnswerIsCutOff(int status, String type) throws InterruptedException {
+    var hungUp = new CountDownLatch(1);
+    answers.add(exchange -> {
+      try {
+        begun(status, type, "[").handle(exchange);
+        while (true) {
+          exchange.getResponseBody().write("1,".repeat(4_096).getBytes(UTF_8));
+        }
+      } finally {
+        hungUp.countDown();
+      }
+    });
+
+    assertThatThrownBy(client.withMaxAnswer(1 << 16)::network).isInstanceOf(status == 200 ? ApiException.BadAnswer.class : ApiException.Refused.class);
+    hungUp.await();
+  }
+
+  @Test
+  void theTimeoutCoversTheBody() {
+    answers.add(begun(200, JSON, "{"));
+
+    assertThatThrownBy(client.withTimeout(Duration.ofSeconds(1))::network).isInstanceOf(ApiException.Unreachable.class);
+  }
+
+  @Test
+  void aClosedPortIsUnreachable() {
+    var nobody = new SuperblockClient(URI.create("http://user:password@127.0.0.1:1"));
+
+    assertThatExceptionOfType(ApiException.Unreachable.class).isThrownBy(nobody::network).withMessage("127.0.0.1:1 does not answer");
+  }
+
+  @Test
+  void aWaitResumesAfterAnEndAndAnOutage() {
+    streams.add(whole(200, EVENTS, ":connected\n\n" + event(1, QUEUED)));
+    streams.add(problem(503, "unavailable", "Try again"));
+    streams.add(begun(200, EVENTS, event(2, COMMITTED) + event(3, INCLUDED)));
+    answers.add(problem(429, "rate-limited", "Slow down"));
+    answers.add(report(SETTLED));
+    var told = new CopyOnWriteArrayList<StatusName>();
+
+    var report = client.waitFor(XT, INCLUDED, LONG, event -> told.add(event.status()));
+
+    assertThat(report.status()).isEqualTo(SETTLED);
+    assertThat(told).containsExactly(QUEUED, COMMITTED, INCLUDED);
+    assertThat(resumedAfter).containsExactly("null", "1", "1");
+  }
+
+  @Test
+  void aWaitOutlivesAConnectionThatBreaksInAnEvent() {
+    streams.add(exchange -> {
+      begun(200, EVENTS, "id:1\ndata:{'id'").handle(exchange);
+      throw new IOException("the server drops the connection");
+    });
+    streams.add(begun(200, EVENTS, event(1, COMMITTED)));
+    answers.add(report(COMMITTED));
+
+    assertThat(client.waitFor(XT, COMMITTED, LONG).status()).isEqualTo(COMMITTED);
+  }
+
+  @Test
+  void aWaitDoesNotTakeAStatusThatARollbackHasUndone() {
+    streams.add(begun(200, EVENTS, event(1, FINALIZED) + event(2, INCLUDED) + event(3, FINALIZED)));
+    answers.addAll(List.of(report(INCLUDED), report(FINALIZED)));
+
+    assertThat(client.waitFor(XT, FINALIZED, LONG).status()).isEqualTo(FINALIZED);
+  }
+
+  @ParameterizedTest
+  @EnumSource(names = {"ABORTED", "EXPIRED", "WITHDRAWN", "REPLACED", "BROKEN"})
+  void aWaitThrowsWithTheReasonOfAnotherEnd(StatusName end) {
+    streams.add(begun(200, EVENTS, event(1, end)));
+    answers.add(report(end));
+
+    assertThatExceptionOfType(XtException.Ended.class).isThrownBy(() -> client.waitFor(XT, COMMITTED, LONG)).withMessage("the xT ended " + end + ". It was late.");
+  }
+
+  @Test
+  void aWaitEndsAtItsTimeout() {
+    streams.add(begun(200, EVENTS, event(1, QUEUED)));
+
+    assertThatThrownBy(() -> client.waitFor(XT, COMMITTED, Duration.ofSeconds(1))).isInstanceOf(XtException.TimedOut.class);
+  }
+
+  @Test
+  void aWaitForAnUnknownXtFailsAtOnce() {
+    streams.add(problem(404, "not-found", "No such xT"));
+
+    assertThatThrownBy(() -> client.waitFor(XT, COMMITTED, LONG)).isInstanceOf(ApiException.Refused.class);
+  }
+
+  private static String event(long id, StatusName status) {
+    return "id:%d\ndata:{'id': %d, 'xtId': '%s', 'at': 0, 'event': '%s', 'status': '%s', 'final': %b}\n\n".formatted(id, id, XT, status, status, status.hasEnded());
+  }
+
+  private static HttpHandler report(StatusName status) {
+    return whole(200, JSON,
+        """
+        {'xtId': '%s', 'bindingHash': '%s', 'status': '%s', 'final': %b, 'chains': [], 'signers': [],
+         'queuedAt': 0, 'deadline': 0, 'reason': {'kind': 'CUTOVER', 'summary': 'It was late.'}}
+        """.formatted(XT, XT, status, status.hasEnded()));
+  }
+
+  private static HttpHandler problem(int status, String name, String detail) {
+    var problem = "{'type': '%s', 'title': 'No', 'status': %d, 'detail': '%s'}".formatted(Problem.TYPE_PREFIX + name, status, detail);
+    return whole(status, "application/problem+json", problem);
+  }
+
+  private static HttpHandler whole(int status, String type, String body) {
+    return exchange -> {
+      begun(status, type, body).handle(exchange);
+      exchange.close();
+    };
+  }
+
+  /** Sends the start of an answer and leaves it open. Single quotes stand for double ones. */
+  private static HttpHandler begun(int status, String type, String body) {
+    return exchange -> {
+      exchange.getResponseHeaders().set("Content-Type", type);
+      exchange.sendResponseHeaders(status, 0);
+      exchange.getResponseBody().write(body.replace('\'', '"').getBytes(UTF_8));
+      exchange.getResponseBody().flush();
+    };
+  }
+}

@@ -1,0 +1,50 @@
+package network.superblock.relayer;
+
+import java.time.Instant;
+import java.time.InstantSource;
+import java.util.ArrayList;
+import java.util.List;
+import network.superblock.api.order.SignedOrder;
+import network.superblock.api.xt.PreparedXt;
+import network.superblock.api.xt.UnsignedXt;
+import network.superblock.api.xt.UnsignedXt.UnsignedCall;
+import network.superblock.api.xt.UnsignedXt.UnsignedLeg;
+import network.superblock.client.XtSigner;
+import network.superblock.contracts.OrdersContract;
+import network.superblock.contracts.Permit2;
+import network.superblock.ethereum.Address;
+import network.superblock.ethereum.transaction.Wei;
+import network.superblock.protocol.message.XtRequest;
+
+/** Turns orders into xTs that the relayer's keys sign and pay for. Safe for many threads. */
+final class OrderXts {
+
+  private final Address orders;
+  private final XtSigner signer;
+
+  OrderXts(RelayerProperties settings, InstantSource clock) {
+    var mailbox = Address.fromHex(settings.mailbox());
+    this.orders = OrdersContract.address(mailbox);
+    this.signer = new XtSigner(mailbox, settings.signingKeys(), clock).withMaxFee(new Wei(settings.maxCost()));
+  }
+
+  /** Returns the calls of an order. The network adds those of the rollups that its app calls. */
+  UnsignedXt calls(SignedOrder signed, Address sender, Instant deadline) {
+    var calls = new ArrayList<UnsignedCall>();
+    var approval = signed.approval();
+    if (approval != null) {
+      var permit = Permit2.approval(signed.user(), approval.value(), approval.deadline(), approval.signature());
+      calls.add(UnsignedCall.of(sender, signed.permit().permitted().token(), permit));
+    }
+    calls.add(UnsignedCall.of(sender, orders, signed.execution()));
+    return new UnsignedXt(List.of(new UnsignedLeg(signed.chainId(), calls)), deadline.getEpochSecond(), sender);
+  }
+
+  /**
+   * Signs as {@link XtSigner#sign} does. An approval does not use the mailbox, but it may run
+   * alone: it moves no token, and anybody could send it.
+   */
+  XtRequest sign(SignedOrder signed, UnsignedXt calls, PreparedXt prepared) {
+    return (signed.approval() == null ? signer : signer.allowingUnsafeAlone()).sign(calls, prepared);
+  }
+}

@@ -1,2 +1,0 @@
-/** Calls the network at its one address. */
-package network.superblock.relayer.network;

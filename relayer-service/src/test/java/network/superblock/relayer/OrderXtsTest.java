@@ -1,0 +1,93 @@
+package network.superblock.relayer;
+
+import static network.superblock.relayer.Samples.A;
+import static network.superblock.relayer.Samples.B;
+import static network.superblock.relayer.Samples.MAILBOX;
+import static network.superblock.relayer.Samples.NOW;
+import static network.superblock.relayer.Samples.ORDER;
+import static network.superblock.relayer.Samples.PERMIT;
+import static network.superblock.relayer.Samples.SIGNATURE;
+import static network.superblock.relayer.Samples.SIGNED;
+import static network.superblock.relayer.Samples.TOKEN;
+import static network.superblock.relayer.Samples.USER;
+import static network.superblock.relayer.Samples.key;
+import static network.superblock.relayer.Samples.settings;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import java.math.BigInteger;
+import java.time.Instant;
+import java.time.InstantSource;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import network.superblock.api.order.SignedOrder;
+import network.superblock.api.xt.PreparedXt;
+import network.superblock.api.xt.PreparedXt.PreparedLeg;
+import network.superblock.api.xt.PreparedXt.PreparedTransaction;
+import network.superblock.api.xt.TransactionPlace;
+import network.superblock.api.xt.UnsignedXt.UnsignedCall;
+import network.superblock.api.xt.UnsignedXt.UnsignedLeg;
+import network.superblock.contracts.OrdersContract;
+import network.superblock.contracts.Permit2;
+import network.superblock.ethereum.Address;
+import network.superblock.ethereum.signature.SigningKey;
+import network.superblock.ethereum.transaction.Transaction;
+import network.superblock.ethereum.transaction.Wei;
+import network.superblock.protocol.NetworkId;
+import network.superblock.protocol.binding.XtBinding;
+import network.superblock.protocol.message.XtRequest;
+import org.junit.jupiter.api.Test;
+
+/** Checks what the relayer asks of its signer. The client's XtSignerTest plays hostile networks. */
+class OrderXtsTest {
+
+  private static final Address SENDER = SigningKey.fromHex(key(1)).address();
+  private static final Address ORDERS = OrdersContract.address(MAILBOX);
+  private static final Instant DEADLINE = NOW.plusSeconds(60);
+  private static final SignedOrder WITH_APPROVAL = new SignedOrder(A, USER, PERMIT, ORDER, SIGNATURE, new SignedOrder.Approval(BigInteger.TEN, BigInteger.TWO, SIGNATURE));
+
+  private final OrderXts xts = new OrderXts(settings(false, key(1)), InstantSource.fixed(NOW));
+
+  @Test
+  void anApprovalRunsBeforeTheOrder() {
+    var approve = Permit2.approval(USER, BigInteger.TEN, BigInteger.TWO, SIGNATURE);
+
+    assertThat(xts.calls(WITH_APPROVAL, SENDER, DEADLINE).legs().getFirst().calls())
+        .containsExactly(UnsignedCall.of(SENDER, TOKEN, approve), UnsignedCall.of(SENDER, ORDERS, SIGNED.execution()));
+  }
+
+  @Test
+  void anApprovalMayBeUnsafeAloneButAPlainOrderMayNot() {
+    var first = List.of(new TransactionPlace(A, 0));
+
+    assertThat(sign(WITH_APPROVAL, 10, first).chains()).containsExactly(A, B);
+    assertThatThrownBy(() -> sign(SIGNED, 10, first)).hasMessageContaining("run alone");
+  }
+
+  @Test
+  void theGasOfAnOrderCostsAtMostWhatTheSettingsAllow() {
+    assertThat(sign(SIGNED, 1_000_000_000, List.of()).chains()).containsExactly(A, B);
+    assertThatThrownBy(() -> sign(SIGNED, 1_000_000_001, List.of())).hasMessageContaining("may cost");
+  }
+
+  /** Signs an answer in which each transaction has 500,000 gas at this price. */
+  private XtRequest sign(SignedOrder order, long feeCap, List<TransactionPlace> unsafeAlone) {
+    var calls = xts.calls(order, SENDER, DEADLINE);
+    var serve = UnsignedCall.of(SENDER, ORDERS, OrdersContract.serve(A, List.of(A)));
+    var all = new ArrayList<XtBinding.Unsigned>();
+    var legs = new ArrayList<PreparedLeg>();
+    for (var leg : List.of(calls.legs().getFirst(), new UnsignedLeg(B, List.of(serve)))) {
+      var prepared = new ArrayList<PreparedTransaction>();
+      for (var call : leg.calls()) {
+        var body = new Transaction(Transaction.Type.DYNAMIC_FEE, prepared.size(), 500_000, Wei.of(feeCap), Wei.ZERO, Optional.ofNullable(call.to()), Wei.ZERO, call.input(), List.of());
+        all.add(new XtBinding.Unsigned(leg.chainId(), SENDER, body));
+        prepared.add(PreparedTransaction.of(leg.chainId(), SENDER, body, PreparedXt.Format.STANDARD));
+      }
+      legs.add(new PreparedLeg(leg.chainId(), prepared));
+    }
+    var hash = XtBinding.of(new NetworkId("test"), DEADLINE, all).hash();
+    var binding = new PreparedXt.Binding("test", hash, DEADLINE.getEpochSecond());
+    return xts.sign(order, calls, new PreparedXt(true, null, binding, legs, unsafeAlone));
+  }
+}
