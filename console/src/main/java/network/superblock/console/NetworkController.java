@@ -26,7 +26,7 @@ class NetworkController {
 
   private final NetworkReport network;
   private final List<Upstream> services;
-private final WebClient client;
+  private final WebClient client;
 
   NetworkController(ConsoleProperties properties, WebClient client) {
     var explorers = new TreeMap<Long, URI>();
@@ -36,7 +36,7 @@ private final WebClient client;
       }
     }
     this.services = properties.services();
-this.network =
+    this.network =
         new NetworkReport(
             properties.network(),
             services.stream().map(Upstream::report).toList(),

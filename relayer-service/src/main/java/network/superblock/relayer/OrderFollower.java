@@ -133,8 +133,14 @@ final class OrderFollower implements ServiceTask {
   }
 
   private void readBalances(long chain) {
-    var node = new NodeClient(new JsonRpcClient(network.rpcUrl(new ChainId(chain)), BETWEEN_BALANCES, RelayerApplication.MAX_ANSWER, CallGuard.NONE));
-var lowest =
+    var node =
+        new NodeClient(
+            new JsonRpcClient(
+                network.rpcUrl(new ChainId(chain)),
+                BETWEEN_BALANCES,
+                RelayerApplication.MAX_ANSWER,
+                CallGuard.NONE));
+    var lowest =
         keys.addresses().stream()
             .map(key -> node.balance(key).amount())
             .reduce(BigInteger::min)

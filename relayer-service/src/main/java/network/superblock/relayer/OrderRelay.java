@@ -165,7 +165,8 @@ public final class OrderRelay {
     }
     var status = statusOf(row.xt());
     if (status.isEmpty()) {
-      return submit(row.id(), row.sender(), row.xt(), json.readValue(row.signedXt(), XtSubmission.class));
+      return submit(
+          row.id(), row.sender(), row.xt(), json.readValue(row.signedXt(), XtSubmission.class));
     }
     return switch (status.get()) {
       case QUEUED, WITHDRAWING, STARTED -> new Relayed(row.xt(), false);
@@ -287,7 +288,8 @@ public final class OrderRelay {
 
   private static Refused refusalOf(XtException.NotSigned refusal) {
     if (refusal.objection() == XtException.NotSigned.Objection.FEE_TOO_HIGH) {
-      return new Refused(Refusal.TOO_MUCH_GAS, "The order is too dear for the relayer: " + refusal.getMessage());
+      return new Refused(
+          Refusal.TOO_MUCH_GAS, "The order is too dear for the relayer: " + refusal.getMessage());
     }
     log.warn("the relayer does not sign what the network has prepared: {}", refusal.getMessage());
     return new Refused(Refusal.REFUSED_BY_NETWORK, "The network prepared a wrong xT");
@@ -306,7 +308,8 @@ public final class OrderRelay {
     var approvalFailed =
         signed.approval() != null
             && chain.equals(signed.chainId())
-            && reason.transaction() != null && reason.transaction().index() == 0;
+            && reason.transaction() != null
+            && reason.transaction().index() == 0;
     if (approvalFailed) {
       return prepare(attempt, signed.withoutApproval());
     }
@@ -320,8 +323,8 @@ public final class OrderRelay {
     if (attempt.followsAborts()) {
       // The prepared calls ran without fees, and a hostile app can tell that from the real xT.
       var reason = revertOf(body);
-if (reason.isPresent()) {
-return new WouldFail(reason.get());
+      if (reason.isPresent()) {
+        return new WouldFail(reason.get());
       }
     }
     // Other orders of the user may have been stored during the simulation.
@@ -337,7 +340,8 @@ return new WouldFail(reason.get());
   /** Simulates a signed xT, and returns the reason if one of its transactions reverts. */
   private Optional<XtReason> revertOf(XtSubmission xt) {
     try {
-      return Optional.ofNullable(network.xts().simulate(xt).reason()).filter(reason -> reason.cause() == VoteRefusal.Cause.EXECUTION_FAILED);
+      return Optional.ofNullable(network.xts().simulate(xt).reason())
+          .filter(reason -> reason.cause() == VoteRefusal.Cause.EXECUTION_FAILED);
     } catch (ApiException.Refused e) {
       // The submission deals with a refusal of the xT itself.
       var _ = NetworkFailures.ofRequest(e);
@@ -362,7 +366,9 @@ return new WouldFail(reason.get());
                 nonceOf(signed),
                 json.writeValueAsString(signed),
                 sender,
-                xt, json.writeValueAsString(body), clock.instant())
+                xt,
+                json.writeValueAsString(body),
+                clock.instant())
             .onErrorReturn(DuplicateKeyException.class, false);
     return isTrue(stored)
         ? Optional.empty()

@@ -25,7 +25,9 @@ final class OrderXts {
   OrderXts(RelayerProperties settings, InstantSource clock) {
     var mailbox = Address.fromHex(settings.mailbox());
     this.orders = OrdersContract.address(mailbox);
-    this.signer = new XtSigner(mailbox, settings.signingKeys(), clock).withMaxFee(new Wei(settings.maxCost()));
+    this.signer =
+        new XtSigner(mailbox, settings.signingKeys(), clock)
+            .withMaxFee(new Wei(settings.maxCost()));
   }
 
   /** Returns the calls of an order. The network adds those of the rollups that its app calls. */
@@ -33,11 +35,14 @@ final class OrderXts {
     var calls = new ArrayList<UnsignedCall>();
     var approval = signed.approval();
     if (approval != null) {
-      var permit = Permit2.approval(signed.user(), approval.value(), approval.deadline(), approval.signature());
+      var permit =
+          Permit2.approval(
+              signed.user(), approval.value(), approval.deadline(), approval.signature());
       calls.add(UnsignedCall.of(sender, signed.permit().permitted().token(), permit));
     }
     calls.add(UnsignedCall.of(sender, orders, signed.execution()));
-    return new UnsignedXt(List.of(new UnsignedLeg(signed.chainId(), calls)), deadline.getEpochSecond(), sender);
+    return new UnsignedXt(
+        List.of(new UnsignedLeg(signed.chainId(), calls)), deadline.getEpochSecond(), sender);
   }
 
   /**
@@ -45,6 +50,7 @@ final class OrderXts {
    * alone: it moves no token, and anybody could send it.
    */
   XtRequest sign(SignedOrder signed, UnsignedXt calls, PreparedXt prepared) {
-    return (signed.approval() == null ? signer : signer.allowingUnsafeAlone()).sign(calls, prepared);
+    return (signed.approval() == null ? signer : signer.allowingUnsafeAlone())
+        .sign(calls, prepared);
   }
 }

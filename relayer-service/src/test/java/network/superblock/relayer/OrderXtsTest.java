@@ -45,7 +45,14 @@ class OrderXtsTest {
   private static final Address SENDER = SigningKey.fromHex(key(1)).address();
   private static final Address ORDERS = OrdersContract.address(MAILBOX);
   private static final Instant DEADLINE = NOW.plusSeconds(60);
-  private static final SignedOrder WITH_APPROVAL = new SignedOrder(A, USER, PERMIT, ORDER, SIGNATURE, new SignedOrder.Approval(BigInteger.TEN, BigInteger.TWO, SIGNATURE));
+  private static final SignedOrder WITH_APPROVAL =
+      new SignedOrder(
+          A,
+          USER,
+          PERMIT,
+          ORDER,
+          SIGNATURE,
+          new SignedOrder.Approval(BigInteger.TEN, BigInteger.TWO, SIGNATURE));
 
   private final OrderXts xts = new OrderXts(settings(false, key(1)), InstantSource.fixed(NOW));
 
@@ -54,7 +61,9 @@ class OrderXtsTest {
     var approve = Permit2.approval(USER, BigInteger.TEN, BigInteger.TWO, SIGNATURE);
 
     assertThat(xts.calls(WITH_APPROVAL, SENDER, DEADLINE).legs().getFirst().calls())
-        .containsExactly(UnsignedCall.of(SENDER, TOKEN, approve), UnsignedCall.of(SENDER, ORDERS, SIGNED.execution()));
+        .containsExactly(
+            UnsignedCall.of(SENDER, TOKEN, approve),
+            UnsignedCall.of(SENDER, ORDERS, SIGNED.execution()));
   }
 
   @Test
@@ -68,7 +77,8 @@ class OrderXtsTest {
   @Test
   void theGasOfAnOrderCostsAtMostWhatTheSettingsAllow() {
     assertThat(sign(SIGNED, 1_000_000_000, List.of()).chains()).containsExactly(A, B);
-    assertThatThrownBy(() -> sign(SIGNED, 1_000_000_001, List.of())).hasMessageContaining("may cost");
+    assertThatThrownBy(() -> sign(SIGNED, 1_000_000_001, List.of()))
+        .hasMessageContaining("may cost");
   }
 
   /** Signs an answer in which each transaction has 500,000 gas at this price. */
@@ -80,9 +90,20 @@ class OrderXtsTest {
     for (var leg : List.of(calls.legs().getFirst(), new UnsignedLeg(B, List.of(serve)))) {
       var prepared = new ArrayList<PreparedTransaction>();
       for (var call : leg.calls()) {
-        var body = new Transaction(Transaction.Type.DYNAMIC_FEE, prepared.size(), 500_000, Wei.of(feeCap), Wei.ZERO, Optional.ofNullable(call.to()), Wei.ZERO, call.input(), List.of());
+        var body =
+            new Transaction(
+                Transaction.Type.DYNAMIC_FEE,
+                prepared.size(),
+                500_000,
+                Wei.of(feeCap),
+                Wei.ZERO,
+                Optional.ofNullable(call.to()),
+                Wei.ZERO,
+                call.input(),
+                List.of());
         all.add(new XtBinding.Unsigned(leg.chainId(), SENDER, body));
-        prepared.add(PreparedTransaction.of(leg.chainId(), SENDER, body, PreparedXt.Format.STANDARD));
+        prepared.add(
+            PreparedTransaction.of(leg.chainId(), SENDER, body, PreparedXt.Format.STANDARD));
       }
       legs.add(new PreparedLeg(leg.chainId(), prepared));
     }

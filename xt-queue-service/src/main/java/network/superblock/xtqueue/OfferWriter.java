@@ -163,6 +163,8 @@ final class OfferWriter {
 
   /** Returns why the xT would be aborted for good. A missing earlier nonce may still come. */
   private static Optional<Decision.AbortReason> finalFailure(SimulationReport report) {
-    return Optional.ofNullable(report.reason()).map(XtReasons::toAbortReason).filter(why -> !why.mayRunAgain());
+    return Optional.ofNullable(report.reason())
+        .map(XtReasons::toAbortReason)
+        .filter(why -> !why.mayRunAgain());
   }
 }

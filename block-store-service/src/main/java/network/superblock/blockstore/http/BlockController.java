@@ -108,14 +108,16 @@ class BlockController {
       @RequestHeader(name = "Last-Event-ID", required = false) @Nullable String lastEventId) {
     var chain = chain(chainId);
     return stream(
-        lastEventId, (id, limit) -> blocks.eventsOf(chain, id, limit).map(BlockController::streamed));
+        lastEventId,
+        (id, limit) -> blocks.eventsOf(chain, id, limit).map(BlockController::streamed));
   }
 
   @GetMapping("/blocks/events")
   @Operation(summary = "Stream the block events of all chains")
   Flux<ServerSentEvent<BlockEvent>> events(
       @RequestHeader(name = "Last-Event-ID", required = false) @Nullable String lastEventId) {
-    return stream(lastEventId, (id, limit) -> blocks.events(id, limit).map(BlockController::streamed));
+    return stream(
+        lastEventId, (id, limit) -> blocks.events(id, limit).map(BlockController::streamed));
   }
 
   private Flux<ServerSentEvent<BlockEvent>> stream(

@@ -43,7 +43,8 @@ public final class ApiJson {
         return declared;
       }
       var mayLack = field.getAnnotatedType().isAnnotationPresent(Nullable.class);
-      return JsonSetter.Value.construct(mayLack ? Nulls.DEFAULT : Nulls.FAIL, Nulls.FAIL).withOverrides(declared);
+      return JsonSetter.Value.construct(mayLack ? Nulls.DEFAULT : Nulls.FAIL, Nulls.FAIL)
+          .withOverrides(declared);
     }
   }
 }

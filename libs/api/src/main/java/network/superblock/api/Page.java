@@ -15,5 +15,4 @@ public record Page<T>(List<T> items, @Nullable String next) {
   public Page {
     items = List.copyOf(items);
   }
-
 }

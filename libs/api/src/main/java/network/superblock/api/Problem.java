@@ -15,7 +15,13 @@ import org.jspecify.annotations.Nullable;
  * @param reference only in the problem {@code internal}: finds the fault in the service's log
  */
 @JsonInclude(JsonInclude.Include.NON_NULL)
-public record Problem(String type, String title, int status, String detail, @Nullable XtReason reason, @Nullable String reference) {
+public record Problem(
+    String type,
+    String title,
+    int status,
+    String detail,
+    @Nullable XtReason reason,
+    @Nullable String reference) {
 
   public static final String TYPE_PREFIX = "urn:superblock:problem:";
 

@@ -21,5 +21,6 @@ public interface ActuatorApi {
    * @param tags each selects by one tag, as in {@code chain:77777}
    */
   @GetExchange("/metrics/{name}")
-  MetricReport metric(@PathVariable String name, @RequestParam(name = "tag", required = false) String... tags);
+  MetricReport metric(
+      @PathVariable String name, @RequestParam(name = "tag", required = false) String... tags);
 }

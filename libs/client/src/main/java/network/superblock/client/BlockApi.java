@@ -23,7 +23,10 @@ public interface BlockApi {
 
   /** Lists a rollup's accepted blocks, newest first. */
   @GetExchange("/chains/{chain}/blocks")
-  Page<BlockReport> list(@PathVariable ChainId chain, @RequestParam(required = false) @Nullable Integer limit, @RequestParam(required = false) @Nullable String cursor);
+  Page<BlockReport> list(
+      @PathVariable ChainId chain,
+      @RequestParam(required = false) @Nullable Integer limit,
+      @RequestParam(required = false) @Nullable String cursor);
 
   /** Says which records of the slot topic the store has copied. */
   @GetExchange("/slot-log")

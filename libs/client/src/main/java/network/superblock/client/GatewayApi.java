@@ -31,7 +31,11 @@ public interface GatewayApi {
 
   /** Lists one commitment for each block, from the block number {@code from} on. */
   @GetExchange("/chains/{chain}/commitments")
-  Page<CommitmentView> commitments(@PathVariable ChainId chain, @RequestParam long from, @RequestParam(required = false) @Nullable Integer limit, @RequestParam(required = false) @Nullable String cursor);
+  Page<CommitmentView> commitments(
+      @PathVariable ChainId chain,
+      @RequestParam long from,
+      @RequestParam(required = false) @Nullable Integer limit,
+      @RequestParam(required = false) @Nullable String cursor);
 
   /** Returns a commitment by the hash of its preconfirmation. */
   @GetExchange("/chains/{chain}/commitments/{hash}")

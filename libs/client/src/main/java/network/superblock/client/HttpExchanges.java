@@ -37,7 +37,8 @@ import tools.jackson.core.JacksonException;
 final class HttpExchanges extends ReactorHttpExchangeAdapterDecorator {
 
   /** All clients share its connections. It follows no redirect, which could leak an API key. */
-  private static final HttpClient HTTP = HttpClient.newBuilder().version(HttpClient.Version.HTTP_1_1).build();
+  private static final HttpClient HTTP =
+      HttpClient.newBuilder().version(HttpClient.Version.HTTP_1_1).build();
 
   private final String server;
   private final Duration timeout;
@@ -49,7 +50,8 @@ final class HttpExchanges extends ReactorHttpExchangeAdapterDecorator {
     this.timeout = timeout;
   }
 
-  static HttpServiceProxyFactory proxies(URI url, @Nullable String apiKey, Duration timeout, int maxAnswer) {
+  static HttpServiceProxyFactory proxies(
+      URI url, @Nullable String apiKey, Duration timeout, int maxAnswer) {
     var web =
         WebClient.builder()
             .baseUrl(url.toString())
@@ -75,18 +77,21 @@ final class HttpExchanges extends ReactorHttpExchangeAdapterDecorator {
   }
 
   @Override
-  public <T> Mono<T> exchangeForBodyMono(HttpRequestValues request, ParameterizedTypeReference<T> type) {
+  public <T> Mono<T> exchangeForBodyMono(
+      HttpRequestValues request, ParameterizedTypeReference<T> type) {
     return whole(super.exchangeForBodyMono(request, type));
   }
 
   @Override
-  public <T> Mono<ResponseEntity<T>> exchangeForEntityMono(HttpRequestValues request, ParameterizedTypeReference<T> type) {
+  public <T> Mono<ResponseEntity<T>> exchangeForEntityMono(
+      HttpRequestValues request, ParameterizedTypeReference<T> type) {
     return whole(super.exchangeForEntityMono(request, type).filter(ResponseEntity::hasBody));
   }
 
   /** Limits the silence between two items of a stream, and not the stream's whole time. */
   @Override
-  public <T> Flux<T> exchangeForBodyFlux(HttpRequestValues request, ParameterizedTypeReference<T> type) {
+  public <T> Flux<T> exchangeForBodyFlux(
+      HttpRequestValues request, ParameterizedTypeReference<T> type) {
     return super.exchangeForBodyFlux(request, type).timeout(timeout).onErrorMap(this::explained);
   }
 
@@ -107,7 +112,9 @@ final class HttpExchanges extends ReactorHttpExchangeAdapterDecorator {
         || cause instanceof TimeoutException) {
       return new ApiException.Unreachable(server + " does not answer", failure);
     }
-    return unreadable(cause instanceof JacksonException json ? json.getOriginalMessage() : cause.getMessage(), failure);
+    return unreadable(
+        cause instanceof JacksonException json ? json.getOriginalMessage() : cause.getMessage(),
+        failure);
   }
 
   private ApiException unreadable(@Nullable String why, @Nullable Throwable cause) {
@@ -119,10 +126,25 @@ final class HttpExchanges extends ReactorHttpExchangeAdapterDecorator {
     var status = response.statusCode().value();
     if (status == HttpStatus.SERVICE_UNAVAILABLE.value()
         && response.request().getURI().getPath().contains("/actuator/health/")
-        && response.headers().contentType().filter(MediaType.APPLICATION_JSON::includes).isPresent()) {
+        && response
+            .headers()
+            .contentType()
+            .filter(MediaType.APPLICATION_JSON::includes)
+            .isPresent()) {
       return Mono.empty();
     }
-    var unexplained = new Problem("about:blank", "The request has failed", status, "it gave no reason. Check the address", null, null);
-    return response.bodyToMono(Problem.class).onErrorComplete().defaultIfEmpty(unexplained).map(ApiException.Refused::new);
+    var unexplained =
+        new Problem(
+            "about:blank",
+            "The request has failed",
+            status,
+            "it gave no reason. Check the address",
+            null,
+            null);
+    return response
+        .bodyToMono(Problem.class)
+        .onErrorComplete()
+        .defaultIfEmpty(unexplained)
+        .map(ApiException.Refused::new);
   }
 }

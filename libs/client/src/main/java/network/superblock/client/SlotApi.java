@@ -27,7 +27,9 @@ public interface SlotApi {
 
   /** Lists the last slots, newest first. */
   @GetExchange("/slots")
-  Page<SlotReport> list(@RequestParam(required = false) @Nullable Integer limit, @RequestParam(required = false) @Nullable String cursor);
+  Page<SlotReport> list(
+      @RequestParam(required = false) @Nullable Integer limit,
+      @RequestParam(required = false) @Nullable String cursor);
 
   /** Returns the rollups that are registered as of the last finalized L1 block. */
   @GetExchange("/rollups")

@@ -22,7 +22,9 @@ public interface SuperblockApi {
 
   /** Lists the superblocks, newest first, with those that were rolled back. */
   @GetExchange("/superblocks")
-  Page<SuperblockSummary> list(@RequestParam(required = false) @Nullable Integer limit, @RequestParam(required = false) @Nullable String cursor);
+  Page<SuperblockSummary> list(
+      @RequestParam(required = false) @Nullable Integer limit,
+      @RequestParam(required = false) @Nullable String cursor);
 
   /** Proves that a superblock holds a rollup's block. */
   @GetExchange("/superblocks/{name}/proofs/{chain}")

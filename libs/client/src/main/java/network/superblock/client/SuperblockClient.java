@@ -60,13 +60,15 @@ public final class SuperblockClient {
 
   private SuperblockClient(URI url, @Nullable String apiKey, Duration timeout, int maxAnswer) {
     if (url.getHost() == null || !String.valueOf(url.getScheme()).matches("(?i)https?")) {
-      throw new IllegalArgumentException("the address must begin with http:// or https:// and a host");
+      throw new IllegalArgumentException(
+          "the address must begin with http:// or https:// and a host");
     }
     this.url = url;
     this.apiKey = apiKey;
     this.timeout = timeout;
     this.maxAnswer = maxAnswer;
-    this.proxies = SingletonSupplier.of(() -> HttpExchanges.proxies(url, apiKey, timeout, maxAnswer))::obtain;
+    this.proxies =
+        SingletonSupplier.of(() -> HttpExchanges.proxies(url, apiKey, timeout, maxAnswer))::obtain;
   }
 
   /** Returns a client that sends this API key with each call. */
@@ -143,7 +145,9 @@ public final class SuperblockClient {
     return api(SequencerApi.class);
   }
 
-  /** Returns the health and meters of the service at this client's address. See {@link #service}. */
+  /**
+   * Returns the health and meters of the service at this client's address. See {@link #service}.
+   */
   public ActuatorApi actuator() {
     return api(ActuatorApi.class);
   }
@@ -181,8 +185,11 @@ public final class SuperblockClient {
    *
    * @param onEvent runs on one of the client's threads, once for each event and in their order
    */
-  public XtReport waitFor(XtId xt, StatusName goal, Duration timeout, Consumer<EventReport> onEvent) {
-    var report = follower(xt).until(status -> status.hasReached(goal) || status.hasEnded(), timeout, onEvent);
+  public XtReport waitFor(
+      XtId xt, StatusName goal, Duration timeout, Consumer<EventReport> onEvent) {
+    var report =
+        follower(xt)
+            .until(status -> status.hasReached(goal) || status.hasEnded(), timeout, onEvent);
     if (!report.status().hasReached(goal)) {
       throw new XtException.Ended(report);
     }

@@ -54,19 +54,28 @@ public interface XtApi {
 
   /** Lists all xTs, newest first. */
   @GetExchange("/xts")
-  Page<XtReport> list(@RequestParam(required = false) @Nullable Integer limit, @RequestParam(required = false) @Nullable String cursor);
+  Page<XtReport> list(
+      @RequestParam(required = false) @Nullable Integer limit,
+      @RequestParam(required = false) @Nullable String cursor);
 
   /** Lists the xTs that have a status now, newest first. */
   @GetExchange("/xts")
-  Page<XtReport> withStatus(@RequestParam StatusName status, @RequestParam(required = false) @Nullable Integer limit, @RequestParam(required = false) @Nullable String cursor);
+  Page<XtReport> withStatus(
+      @RequestParam StatusName status,
+      @RequestParam(required = false) @Nullable Integer limit,
+      @RequestParam(required = false) @Nullable String cursor);
 
   /** Lists the xTs that an account has signed, or that have run its order, newest first. */
   @GetExchange("/xts")
-  Page<XtReport> ofAccount(@RequestParam Address address, @RequestParam(required = false) @Nullable Integer limit, @RequestParam(required = false) @Nullable String cursor);
+  Page<XtReport> ofAccount(
+      @RequestParam Address address,
+      @RequestParam(required = false) @Nullable Integer limit,
+      @RequestParam(required = false) @Nullable String cursor);
 
   /** Lists an account's nonces, from {@code from} on, in xTs that wait, run or are committed. */
   @GetExchange("/xts/nonces")
-  List<Long> nonces(@RequestParam ChainId chain, @RequestParam Address signer, @RequestParam long from);
+  List<Long> nonces(
+      @RequestParam ChainId chain, @RequestParam Address signer, @RequestParam long from);
 
   /** Withdraws an xT as one of its signers. An xT that is {@code STARTED} may still commit. */
   @PostExchange("/xts/{xt}/withdrawal")

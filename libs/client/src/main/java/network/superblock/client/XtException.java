@@ -73,7 +73,8 @@ public abstract sealed class XtException extends RuntimeException {
   public static final class TimedOut extends XtException {
 
     TimedOut(XtId xt, Duration timeout, String lastNews) {
-      super("gave up waiting for xT %s after %d s: %s".formatted(xt, timeout.toSeconds(), lastNews));
+      super(
+          "gave up waiting for xT %s after %d s: %s".formatted(xt, timeout.toSeconds(), lastNews));
     }
   }
 

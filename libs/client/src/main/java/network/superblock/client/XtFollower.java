@@ -31,7 +31,9 @@ final class XtFollower {
     Mono<XtReport> report(@PathVariable XtId xt);
 
     @GetExchange(url = "/events", accept = "text/event-stream")
-    Flux<ServerSentEvent<EventReport>> events(@PathVariable XtId xt, @RequestHeader(name = "Last-Event-ID", required = false) @Nullable Long after);
+    Flux<ServerSentEvent<EventReport>> events(
+        @PathVariable XtId xt,
+        @RequestHeader(name = "Last-Event-ID", required = false) @Nullable Long after);
   }
 
   private final Calls calls;

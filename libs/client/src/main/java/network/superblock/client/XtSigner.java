@@ -64,10 +64,21 @@ public final class XtSigner {
    * @param clock checks that the deadline is at most an hour away
    */
   public XtSigner(Address mailbox, List<? extends Signer> keys, InstantSource clock) {
-    this(new Contracts(mailbox, CallRouterContract.address(mailbox), OrdersContract.address(mailbox)), List.copyOf(keys), clock, DEFAULT_MAX_FEE, false);
+    this(
+        new Contracts(
+            mailbox, CallRouterContract.address(mailbox), OrdersContract.address(mailbox)),
+        List.copyOf(keys),
+        clock,
+        DEFAULT_MAX_FEE,
+        false);
   }
 
-  private XtSigner(Contracts contracts, List<Signer> keys, InstantSource clock, Wei maxFee, boolean allowsUnsafeAlone) {
+  private XtSigner(
+      Contracts contracts,
+      List<Signer> keys,
+      InstantSource clock,
+      Wei maxFee,
+      boolean allowsUnsafeAlone) {
     this.contracts = contracts;
     this.keys = keys;
     this.clock = clock;
@@ -108,7 +119,8 @@ public final class XtSigner {
     for (var i = 0; i < legs.size(); i++) {
       var leg = legs.get(i);
       var transactions = answers.get(i).transactions();
-      if (!leg.chainId().equals(answers.get(i).chainId()) || leg.calls().size() != transactions.size()) {
+      if (!leg.chainId().equals(answers.get(i).chainId())
+          || leg.calls().size() != transactions.size()) {
         throw wrong("its leg for rollup " + leg.chainId() + " has other transactions");
       }
       for (var j = 0; j < transactions.size(); j++) {
@@ -121,7 +133,9 @@ public final class XtSigner {
     }
     checkBinding(xt.binding(), binding.hash());
     if (fee.compareTo(maxFee.amount()) > 0) {
-      throw new NotSigned(Objection.FEE_TOO_HIGH, "its gas may cost %s wei, and the limit is %s".formatted(fee, maxFee));
+      throw new NotSigned(
+          Objection.FEE_TOO_HIGH,
+          "its gas may cost %s wei, and the limit is %s".formatted(fee, maxFee));
     }
     checkSafeAlone(present(prepared.unsafeAlone(), "unsafeAlone"));
     return xt.sign();
@@ -139,7 +153,9 @@ public final class XtSigner {
       if (sender == null || added.transactions().size() != 1) {
         throw wrong("it adds transactions on rollup " + added.chainId());
       }
-      legs.add(new UnsignedLeg(added.chainId(), List.of(serve(sender, added.transactions().getFirst()))));
+      legs.add(
+          new UnsignedLeg(
+              added.chainId(), List.of(serve(sender, added.transactions().getFirst()))));
     }
     return legs;
   }
@@ -164,7 +180,8 @@ public final class XtSigner {
       throw wrong("its deadline is over an hour away by this machine's clock");
     }
     try {
-      return new XtBuilder(new NetworkId(networkId), contracts.mailbox(), Instant.ofEpochSecond(deadline));
+      return new XtBuilder(
+          new NetworkId(networkId), contracts.mailbox(), Instant.ofEpochSecond(deadline));
     } catch (IllegalArgumentException _) {
       throw wrong("its networkId is not valid");
     }
@@ -188,7 +205,9 @@ public final class XtSigner {
     var own = contracts.mailbox().toString();
     for (var entry : answer.accessList()) {
       if (!own.equalsIgnoreCase(entry.address())) {
-        throw new NotSigned(Objection.OTHER_MAILBOX, "the network names the mailbox %s, and yours is %s".formatted(entry.address(), own));
+        throw new NotSigned(
+            Objection.OTHER_MAILBOX,
+            "the network names the mailbox %s, and yours is %s".formatted(entry.address(), own));
       }
     }
   }
@@ -204,7 +223,8 @@ public final class XtSigner {
     if (!allowsUnsafeAlone && !unsafe.isEmpty()) {
       throw new NotSigned(
           Objection.UNSAFE_ALONE,
-          "transaction %d on rollup %s does not use the mailbox, so it could also run alone".formatted(unsafe.getFirst().index(), unsafe.getFirst().chainId()));
+          "transaction %d on rollup %s does not use the mailbox, so it could also run alone"
+              .formatted(unsafe.getFirst().index(), unsafe.getFirst().chainId()));
     }
   }
 
@@ -230,6 +250,7 @@ public final class XtSigner {
   }
 
   private static NotSigned wrong(String how) {
-    return new NotSigned(Objection.WRONG_ANSWER, "the network's answer is not what you asked for: " + how);
+    return new NotSigned(
+        Objection.WRONG_ANSWER, "the network's answer is not what you asked for: " + how);
   }
 }

@@ -1,8 +1,6 @@
 package network.superblock.client;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
-import static network.superblock.protocol.queue.StatusName.ABORTED;
-import static network.superblock.protocol.queue.StatusName.BROKEN;
 import static network.superblock.protocol.queue.StatusName.COMMITTED;
 import static network.superblock.protocol.queue.StatusName.FINALIZED;
 import static network.superblock.protocol.queue.StatusName.INCLUDED;
@@ -56,18 +54,21 @@ class SuperblockClientTest {
   SuperblockClientTest() throws IOException {
     server = HttpServer.create(new InetSocketAddress("127.0.0.1", 0), 0);
     server.setExecutor(Thread::startVirtualThread);
-    server.createContext("/", exchange -> {
-      var headers = exchange.getRequestHeaders();
-      var isStream = exchange.getRequestURI().getPath().endsWith("/events");
-      if (isStream) {
-        resumedAfter.add(String.valueOf(headers.getFirst("Last-Event-ID")));
-      } else {
-        requests.add(exchange.getRequestURI() + " " + headers.getFirst("Authorization"));
-      }
-      (isStream ? streams : answers).remove().handle(exchange);
-    });
+    server.createContext(
+        "/",
+        exchange -> {
+          var headers = exchange.getRequestHeaders();
+          var isStream = exchange.getRequestURI().getPath().endsWith("/events");
+          if (isStream) {
+            resumedAfter.add(String.valueOf(headers.getFirst("Last-Event-ID")));
+          } else {
+            requests.add(exchange.getRequestURI() + " " + headers.getFirst("Authorization"));
+          }
+          (isStream ? streams : answers).remove().handle(exchange);
+        });
     server.start();
-    client = new SuperblockClient(URI.create("http://127.0.0.1:" + server.getAddress().getPort() + "/"));
+    client =
+        new SuperblockClient(URI.create("http://127.0.0.1:" + server.getAddress().getPort() + "/"));
   }
 
   @AfterEach
@@ -83,7 +84,15 @@ class SuperblockClientTest {
   }
 
   @ParameterizedTest
-  @ValueSource(strings = {"{'isPaused': true, 'traffic': 'OPEN'}", "{'paused': true}", "{'paused': true, 'traffic': null}", "<html>", "null", ""})
+  @ValueSource(
+      strings = {
+        "{'isPaused': true, 'traffic': 'OPEN'}",
+        "{'paused': true}",
+        "{'paused': true, 'traffic': null}",
+        "<html>",
+        "null",
+        ""
+      })
   void aMissingFieldNeverReadsAsADefault(String body) {
     answers.add(whole(200, JSON, body));
 
@@ -94,7 +103,8 @@ class SuperblockClientTest {
   void aListHoldsNoNull() {
     answers.add(whole(200, JSON, "{'items': [null]}"));
 
-    assertThatThrownBy(() -> client.xts().list(null, null)).isInstanceOf(ApiException.BadAnswer.class);
+    assertThatThrownBy(() -> client.xts().list(null, null))
+        .isInstanceOf(ApiException.BadAnswer.class);
   }
 
   @Test
@@ -112,15 +122,23 @@ class SuperblockClientTest {
   void aProxysOwnErrorPageIsATemporaryRefusal() {
     answers.add(whole(502, "text/html", "<h1>Bad Gateway</h1>"));
 
-    assertThatExceptionOfType(ApiException.Refused.class).isThrownBy(client::network).matches(ApiException::isTemporary);
+    assertThatExceptionOfType(ApiException.Refused.class)
+        .isThrownBy(client::network)
+        .matches(ApiException::isTemporary);
   }
 
   @Test
   void aFailingHealthCheckIsAResult() {
-    answers.add(whole(503, JSON, "{'status': 'DOWN', 'components': {'l1': {'status': 'DOWN', 'details': {'reason': 'away'}}}}"));
+    answers.add(
+        whole(
+            503,
+            JSON,
+            "{'status': 'DOWN', 'components': {'l1': {'status': 'DOWN', 'details': {'reason': 'away'}}}}"));
 
-    assertThat(client.service("slot-service").actuator().health("dependencies").reason()).isEqualTo("l1: away");
-    assertThat(requests).containsExactly("/services/slot-service/actuator/health/dependencies null");
+    assertThat(client.service("slot-service").actuator().health("dependencies").reason())
+        .isEqualTo("l1: away");
+    assertThat(requests)
+        .containsExactly("/services/slot-service/actuator/health/dependencies null");
   }
 
   @ParameterizedTest
@@ -138,7 +156,8 @@ class SuperblockClientTest {
       }
     });
 
-    assertThatThrownBy(client.withMaxAnswer(1 << 16)::network).isInstanceOf(status == 200 ? ApiException.BadAnswer.class : ApiException.Refused.class);
+    assertThatThrownBy(client.withMaxAnswer(1 << 16)::network)
+        .isInstanceOf(status == 200 ? ApiException.BadAnswer.class : ApiException.Refused.class);
     hungUp.await();
   }
 
@@ -146,14 +165,17 @@ class SuperblockClientTest {
   void theTimeoutCoversTheBody() {
     answers.add(begun(200, JSON, "{"));
 
-    assertThatThrownBy(client.withTimeout(Duration.ofSeconds(1))::network).isInstanceOf(ApiException.Unreachable.class);
+    assertThatThrownBy(client.withTimeout(Duration.ofSeconds(1))::network)
+        .isInstanceOf(ApiException.Unreachable.class);
   }
 
   @Test
   void aClosedPortIsUnreachable() {
     var nobody = new SuperblockClient(URI.create("http://user:password@127.0.0.1:1"));
 
-    assertThatExceptionOfType(ApiException.Unreachable.class).isThrownBy(nobody::network).withMessage("127.0.0.1:1 does not answer");
+    assertThatExceptionOfType(ApiException.Unreachable.class)
+        .isThrownBy(nobody::network)
+        .withMessage("127.0.0.1:1 does not answer");
   }
 
   @Test
@@ -198,37 +220,47 @@ class SuperblockClientTest {
     streams.add(begun(200, EVENTS, event(1, end)));
     answers.add(report(end));
 
-    assertThatExceptionOfType(XtException.Ended.class).isThrownBy(() -> client.waitFor(XT, COMMITTED, LONG)).withMessage("the xT ended " + end + ". It was late.");
+    assertThatExceptionOfType(XtException.Ended.class)
+        .isThrownBy(() -> client.waitFor(XT, COMMITTED, LONG))
+        .withMessage("the xT ended " + end + ". It was late.");
   }
 
   @Test
   void aWaitEndsAtItsTimeout() {
     streams.add(begun(200, EVENTS, event(1, QUEUED)));
 
-    assertThatThrownBy(() -> client.waitFor(XT, COMMITTED, Duration.ofSeconds(1))).isInstanceOf(XtException.TimedOut.class);
+    assertThatThrownBy(() -> client.waitFor(XT, COMMITTED, Duration.ofSeconds(1)))
+        .isInstanceOf(XtException.TimedOut.class);
   }
 
   @Test
   void aWaitForAnUnknownXtFailsAtOnce() {
     streams.add(problem(404, "not-found", "No such xT"));
 
-    assertThatThrownBy(() -> client.waitFor(XT, COMMITTED, LONG)).isInstanceOf(ApiException.Refused.class);
+    assertThatThrownBy(() -> client.waitFor(XT, COMMITTED, LONG))
+        .isInstanceOf(ApiException.Refused.class);
   }
 
   private static String event(long id, StatusName status) {
-    return "id:%d\ndata:{'id': %d, 'xtId': '%s', 'at': 0, 'event': '%s', 'status': '%s', 'final': %b}\n\n".formatted(id, id, XT, status, status, status.hasEnded());
+    return "id:%d\ndata:{'id': %d, 'xtId': '%s', 'at': 0, 'event': '%s', 'status': '%s', 'final': %b}\n\n"
+        .formatted(id, id, XT, status, status, status.hasEnded());
   }
 
   private static HttpHandler report(StatusName status) {
-    return whole(200, JSON,
+    return whole(
+        200,
+        JSON,
         """
         {'xtId': '%s', 'bindingHash': '%s', 'status': '%s', 'final': %b, 'chains': [], 'signers': [],
          'queuedAt': 0, 'deadline': 0, 'reason': {'kind': 'CUTOVER', 'summary': 'It was late.'}}
-        """.formatted(XT, XT, status, status.hasEnded()));
+        """
+            .formatted(XT, XT, status, status.hasEnded()));
   }
 
   private static HttpHandler problem(int status, String name, String detail) {
-    var problem = "{'type': '%s', 'title': 'No', 'status': %d, 'detail': '%s'}".formatted(Problem.TYPE_PREFIX + name, status, detail);
+    var problem =
+        "{'type': '%s', 'title': 'No', 'status': %d, 'detail': '%s'}"
+            .formatted(Problem.TYPE_PREFIX + name, status, detail);
     return whole(status, "application/problem+json", problem);
   }
 

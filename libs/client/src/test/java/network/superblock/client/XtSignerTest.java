@@ -76,8 +76,12 @@ class XtSignerTest {
         .extracting(BindingCheck.BoundLeg::chain, BindingCheck.BoundLeg::mailbox)
         .containsExactly(tuple(A, MAILBOX), tuple(B, MAILBOX), tuple(C, MAILBOX));
     assertThat(bound.legs().stream().flatMap(leg -> leg.transactions().stream()))
-        .extracting(each -> each.body().recipient().orElseThrow(), each -> each.body().data(), each -> each.body().nonce())
-        .containsExactly(tuple(APP, DATA, 5L), tuple(ROUTER, SERVE, 5L), tuple(ORDERS, ORDERS_SERVE, 5L));
+        .extracting(
+            each -> each.body().recipient().orElseThrow(),
+            each -> each.body().data(),
+            each -> each.body().nonce())
+        .containsExactly(
+            tuple(APP, DATA, 5L), tuple(ROUTER, SERVE, 5L), tuple(ORDERS, ORDERS_SERVE, 5L));
   }
 
   @Test
@@ -137,7 +141,9 @@ class XtSignerTest {
   @ValueSource(ints = {0, 1})
   void anotherMailboxIsRefused(int leg) {
     var answer = answer(OWN, ADDED);
-    answer.withObject("/legs/" + leg + "/transactions/0/accessList/0").put("address", THIEF.toString());
+    answer
+        .withObject("/legs/" + leg + "/transactions/0/accessList/0")
+        .put("address", THIEF.toString());
 
     assertRefused(answer, Objection.OTHER_MAILBOX, THIEF.toString());
   }
@@ -165,9 +171,22 @@ class XtSignerTest {
   @Test
   void theFeeDoesNotOverflow() {
     var most = Long.MAX_VALUE;
-    var dear = new Transaction(Transaction.Type.DYNAMIC_FEE, 5, most, Wei.of(most), Wei.ZERO, Optional.of(APP), Wei.ZERO, DATA, List.of());
+    var dear =
+        new Transaction(
+            Transaction.Type.DYNAMIC_FEE,
+            5,
+            most,
+            Wei.of(most),
+            Wei.ZERO,
+            Optional.of(APP),
+            Wei.ZERO,
+            DATA,
+            List.of());
 
-    assertRefused(answer(new XtBinding.Unsigned(A, KEY.address(), dear), ADDED), Objection.FEE_TOO_HIGH, "may cost");
+    assertRefused(
+        answer(new XtBinding.Unsigned(A, KEY.address(), dear), ADDED),
+        Objection.FEE_TOO_HIGH,
+        "may cost");
   }
 
   @Test
@@ -202,14 +221,18 @@ class XtSignerTest {
     var answer = ApiJson.MAPPER.createObjectNode().put("wouldCommit", false);
     answer.putObject("reason").put("kind", "VOTED_DOWN").put("summary", "Too little out.");
 
-    assertThatExceptionOfType(XtException.WouldFail.class).isThrownBy(() -> sign(answer)).withMessageContaining("Too little out.");
+    assertThatExceptionOfType(XtException.WouldFail.class)
+        .isThrownBy(() -> sign(answer))
+        .withMessageContaining("Too little out.");
   }
 
   @Test
   void aSenderWithoutAKeyIsTheCallersMistake() {
     calls = UnsignedXt.of(A, UnsignedCall.of(THIEF, APP, DATA));
 
-    assertThatIllegalArgumentException().isThrownBy(() -> sign(answer(OWN, ADDED))).withMessageContaining("no key of " + THIEF);
+    assertThatIllegalArgumentException()
+        .isThrownBy(() -> sign(answer(OWN, ADDED)))
+        .withMessageContaining("no key of " + THIEF);
   }
 
   private void assertWrong(JsonNode answer, String words) {
@@ -235,13 +258,28 @@ class XtSignerTest {
       var bound = binding.attachTo(each.body(), MAILBOX);
       legs.computeIfAbsent(each.chain(), chain -> new PreparedLeg(chain, new ArrayList<>()))
           .transactions()
-          .add(PreparedTransaction.of(each.chain(), each.sender(), bound, PreparedXt.Format.STANDARD));
+          .add(
+              PreparedTransaction.of(
+                  each.chain(), each.sender(), bound, PreparedXt.Format.STANDARD));
     }
     var named = new PreparedXt.Binding(NETWORK.value(), binding.hash(), deadline.getEpochSecond());
-    return ApiJson.MAPPER.valueToTree(new PreparedXt(true, null, named, List.copyOf(legs.values()), List.of()));
+    return ApiJson.MAPPER.valueToTree(
+        new PreparedXt(true, null, named, List.copyOf(legs.values()), List.of()));
   }
 
   private static XtBinding.Unsigned transaction(ChainId chain, Address to, Bytes data, long wei) {
-    return new XtBinding.Unsigned(chain, KEY.address(), new Transaction(Transaction.Type.DYNAMIC_FEE, 5, 300_000, Wei.of(10), Wei.of(2), Optional.of(to), Wei.of(wei), data, List.of()));
+    return new XtBinding.Unsigned(
+        chain,
+        KEY.address(),
+        new Transaction(
+            Transaction.Type.DYNAMIC_FEE,
+            5,
+            300_000,
+            Wei.of(10),
+            Wei.of(2),
+            Optional.of(to),
+            Wei.of(wei),
+            data,
+            List.of()));
   }
 }

@@ -14,7 +14,6 @@ import java.util.Optional;
 import network.superblock.contracts.node.NodeClient;
 import network.superblock.contracts.node.NodeException;
 import network.superblock.ethereum.Address;
-import network.superblock.ethereum.Bytes;
 import network.superblock.ethereum.ChainId;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;

@@ -6,7 +6,6 @@ import static org.web3j.protocol.core.DefaultBlockParameterName.LATEST;
 
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
-import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -19,11 +18,9 @@ import network.superblock.ethereum.Bytes;
 import network.superblock.ethereum.ChainId;
 import network.superblock.ethereum.Hash32;
 import network.superblock.ethereum.block.ContractLog;
-import network.superblock.ethereum.jsonrpc.JsonRpcException;
 import network.superblock.ethereum.trie.AccountState;
 import network.superblock.ethereum.trie.ProofResult;
 import network.superblock.ethereum.trie.StateProof;
-import network.superblock.jsonrpc.JsonRpcClient;
 import tools.jackson.databind.JsonNode;
 
 /** A node as the tests use it: any address may send, and a block holds what the test says. */
@@ -79,7 +76,8 @@ final class TestChain implements AutoCloseable {
   }
 
   Address deploy(Address from, Bytes creation) {
-    return mine(from, Optional.empty(), creation).created().orElseThrow(); }
+    return mine(from, Optional.empty(), creation).created().orElseThrow();
+  }
 
   /** Creates a mailbox whose owner, admin and coordinator is one account. */
   Address deployMailbox(Address coordinator) {
@@ -106,13 +104,13 @@ final class TestChain implements AutoCloseable {
     return mine(from, Optional.of(to), input).gasUsed();
   }
 
-  
-
   /** Mines one block of these transactions, in this order; they may fail. */
   List<Outcome> block(List<Sending> transactions) {
     var hashes = new ArrayList<Hash32>();
     for (var sending : transactions) {
-      hashes.add(rpc.sendAs(sending.from(), Optional.of(sending.to()), sending.input(), SHARED_GAS)); }
+      hashes.add(
+          rpc.sendAs(sending.from(), Optional.of(sending.to()), sending.input(), SHARED_GAS));
+    }
     rpc.call("evm_mine");
     return hashes.stream().map(this::outcome).toList();
   }
@@ -146,7 +144,10 @@ final class TestChain implements AutoCloseable {
 
   /** Why a call that must revert does so. */
   Revert refusal(Address from, Address to, Bytes input) {
-    return assertThrows(NodeException.Refused.class, () -> rpc.simulate(from, to, input, LATEST)).revert().orElseGet(() -> Revert.of(Bytes.EMPTY)); }
+    return assertThrows(NodeException.Refused.class, () -> rpc.simulate(from, to, input, LATEST))
+        .revert()
+        .orElseGet(() -> Revert.of(Bytes.EMPTY));
+  }
 
   /** The outermost frame of a simulated call. */
   JsonNode trace(Address from, Address to, Bytes input) {
@@ -173,14 +174,17 @@ final class TestChain implements AutoCloseable {
     node.close();
   }
 
-  private MinedTransaction mine(Address from, Optional<Address> to, Bytes input) { var hash = rpc.sendAs(from, to, input, GAS); rpc.call("evm_mine"); return rpc.awaitSuccess(hash); }
+  private MinedTransaction mine(Address from, Optional<Address> to, Bytes input) {
+    var hash = rpc.sendAs(from, to, input, GAS);
+    rpc.call("evm_mine");
+    return rpc.awaitSuccess(hash);
+  }
 
   private Outcome outcome(Hash32 hash) {
     var receipt = rpc.receipt(hash).orElseThrow();
     var trace = rpc.call("debug_traceTransaction", hash.toString(), Map.of("tracer", "callTracer"));
     var output = trace.has("output") ? bytes(trace.required("output")) : Bytes.EMPTY;
-    return new Outcome(
-        trace.has("error"), output, receipt.logs(), receipt.gasUsed());
+    return new Outcome(trace.has("error"), output, receipt.logs(), receipt.gasUsed());
   }
 
   private static Map<String, String> request(Address from, Address to, Bytes input) {

@@ -87,18 +87,18 @@ final class EngineMeters {
     return timers;
   }
 
-    static ModeReport.Times times(String what, Timer timer) {
-      var snapshot = timer.takeSnapshot();
-      var max = snapshot.max(TimeUnit.MILLISECONDS);
-      var percentiles =
-          Stream.of(snapshot.percentileValues())
-              .map(it -> rounded(Math.min(max, it.value(TimeUnit.MILLISECONDS))))
-              .toList();
-      return new ModeReport.Times(
-          what, snapshot.count(), percentiles.getFirst(), percentiles.getLast(), rounded(max));
-    }
+  static ModeReport.Times times(String what, Timer timer) {
+    var snapshot = timer.takeSnapshot();
+    var max = snapshot.max(TimeUnit.MILLISECONDS);
+    var percentiles =
+        Stream.of(snapshot.percentileValues())
+            .map(it -> rounded(Math.min(max, it.value(TimeUnit.MILLISECONDS))))
+            .toList();
+    return new ModeReport.Times(
+        what, snapshot.count(), percentiles.getFirst(), percentiles.getLast(), rounded(max));
+  }
 
-    private static double rounded(double millis) {
-      return Math.round(millis * 100) / 100.0;
-    }
+  private static double rounded(double millis) {
+    return Math.round(millis * 100) / 100.0;
+  }
 }

@@ -49,18 +49,18 @@ class RollupController {
         .toList();
   }
 
-    private static RollupReport report(RegisteredRollup rollup, List<ChainId> current) {
-      return new RollupReport(
-          rollup.chain(),
-          rollup.kind(),
-          rollup.admin(),
-          rollup.active(),
-          current.contains(rollup.chain()),
-          rollup.startingSlot(),
-          rollup.anchor(),
-          rollup.sequencer(),
-          rollup.coordinator(),
-          rollup.mailbox(),
-          rollup.endpoint());
-    }
+  private static RollupReport report(RegisteredRollup rollup, List<ChainId> current) {
+    return new RollupReport(
+        rollup.chain(),
+        rollup.kind(),
+        rollup.admin(),
+        rollup.active(),
+        current.contains(rollup.chain()),
+        rollup.startingSlot(),
+        rollup.anchor(),
+        rollup.sequencer(),
+        rollup.coordinator(),
+        rollup.mailbox(),
+        rollup.endpoint());
+  }
 }

@@ -79,8 +79,7 @@ class SlotController {
     var before =
         request.after().map(Cursor::asLong).map(Slot::new).orElse(new Slot(Long.MAX_VALUE));
     return request.page(
-        reports.before(before, request.fetch()),
-        report -> Cursor.of(report.slot().value()));
+        reports.before(before, request.fetch()), report -> Cursor.of(report.slot().value()));
   }
 
   @GetMapping("/events")

@@ -26,19 +26,20 @@ class PublishingStatusController {
 
   private final PublishingHealth health;
   private final Address contract;
-private final JsonMapper json;
+  private final JsonMapper json;
 
   PublishingStatusController(PublishingHealth health, L1Properties l1, JsonMapper json) {
     this.health = health;
     this.contract = l1.settlementAddress();
-this.json = json;
+    this.json = json;
   }
 
   @GetMapping
   @Operation(summary = "Get the status of publishing to L1, and what blocks it")
   SettlementReport settlement() {
     var publishing = health.status();
-    return new SettlementReport(contract, nameOf(publishing), json.convertValue(publishing, PublishingFacts.class));
+    return new SettlementReport(
+        contract, nameOf(publishing), json.convertValue(publishing, PublishingFacts.class));
   }
 
   private static PublishingState nameOf(PublishingStatus publishing) {

@@ -116,10 +116,7 @@ class SuperblockController {
   private Mono<SuperblockReport> report(Details superblock) {
     var xts =
         queries.xtsOf(superblock.slot()).map(SuperblockQueries.IncludedXt::xtId).collectList();
-    return queries
-        .blocksOf(superblock.slot())
-        .collectList()
-        .zipWith(xts, superblock::report);
+    return queries.blocksOf(superblock.slot()).collectList().zipWith(xts, superblock::report);
   }
 
   private BlockProof proof(Details superblock, List<RollupBlock> all, ChainId chain) {

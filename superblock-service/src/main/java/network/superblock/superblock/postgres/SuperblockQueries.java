@@ -41,7 +41,22 @@ public interface SuperblockQueries extends Repository<SuperblockQueries.Details,
       @Nullable Instant finalizedAt) {
 
     public SuperblockReport report(List<RollupBlock> blocks, List<XtId> xts) {
-      return new SuperblockReport(number, hash, parentHash, slot, blocksRoot, xtsHash, status, refusal, fault, l1, closedAt, includedAt, finalizedAt, blocks, xts);
+      return new SuperblockReport(
+          number,
+          hash,
+          parentHash,
+          slot,
+          blocksRoot,
+          xtsHash,
+          status,
+          refusal,
+          fault,
+          l1,
+          closedAt,
+          includedAt,
+          finalizedAt,
+          blocks,
+          xts);
     }
   }
 

@@ -25,7 +25,6 @@ import network.superblock.ethereum.Hash32;
 import network.superblock.ethereum.abi.AbiWord;
 import network.superblock.ethereum.hash.Keccak256;
 import network.superblock.ethereum.signature.SigningKey;
-import network.superblock.jsonrpc.JsonRpcClient;
 import network.superblock.protocol.SuperblockNumber;
 import network.superblock.superblock.check.SlotScript;
 import network.superblock.testkit.ManualPublisher;
@@ -52,7 +51,7 @@ public final class TestL1 implements AutoCloseable {
   // Where the contract's storage has its mapping of superblocks.
   private static final long SUPERBLOCKS_SLOT = 2;
 
-private static final long GAS = 10_000_000;
+  private static final long GAS = 10_000_000;
 
   private final EthereumNode node;
   private final NodeClient rpc;
@@ -98,9 +97,11 @@ private static final long GAS = 10_000_000;
     return node;
   }
 
-  public NodeClient rpc() { return rpc; }
+  public NodeClient rpc() {
+    return rpc;
+  }
 
-public L1Client client() {
+  public L1Client client() {
     return client(node.rpc().toString());
   }
 
@@ -195,7 +196,9 @@ public L1Client client() {
     send(registry(), RegistryContract.addPublisherKey(key));
   }
 
-  private void send(Address contract, Bytes input) { rpc.sendAs(AUTHORITY, Optional.of(contract), input, GAS); }
+  private void send(Address contract, Bytes input) {
+    rpc.sendAs(AUTHORITY, Optional.of(contract), input, GAS);
+  }
 
   public JsonNode call(String method, Object... parameters) {
     return rpc.call(method, parameters);

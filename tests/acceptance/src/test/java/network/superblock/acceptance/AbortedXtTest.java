@@ -4,7 +4,6 @@ import static network.superblock.acceptance.TestDevnet.A;
 import static network.superblock.acceptance.TestDevnet.B;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import java.math.BigInteger;
 import java.util.List;
 import java.util.stream.IntStream;
 import network.superblock.devnet.chain.DevKey;
@@ -80,14 +79,14 @@ class AbortedXtTest {
   }
 
   private JsonNode assertRanAndLeftNoTrace(Case sent) {
-    assertThat(Queue.namesOf(sent.xt().end())).contains("STARTED");
+    assertThat(Queue.namesOf(sent.xt().end().name())).contains("STARTED");
     return assertLeftNoTrace(sent);
   }
 
   /** The reason that the user reads, of an xT that nothing is left of. */
   private JsonNode assertLeftNoTrace(Case sent) {
-    var report = sent.xt().end();
-    var end = sent.xt().demo().end();
+    var report = sent.xt().end().name();
+    var end = sent.xt().demo().end().name();
     assertThat(report.get("status").asString()).as("%s", report).isEqualTo(end);
     assertThat(Queue.namesOf(report)).doesNotContain("COMMITTED").endsWith(end);
     for (var rollup : network.bothRollups()) {
@@ -120,7 +119,8 @@ class AbortedXtTest {
   private List<Number> holdings(DevKey user) {
     return network.bothRollups().stream()
         .flatMap(rollup ->
-            List.<Number>of(rollup.tokens(user.address(), rollup.adoptedHeight()),
+            List.<Number>of(
+                rollup.tokens(user.address(), rollup.adoptedHeight()),
                 rollup.ether(user.address(), rollup.adoptedHeight()),
                 rollup.minedNonce(user),
                 rollup.nextNonce(user))

@@ -14,7 +14,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import network.superblock.acceptance.EventReader.Event;
-import network.superblock.contracts.Revert;
 import network.superblock.contracts.SettlementContract;
 import network.superblock.contracts.node.NodeClient;
 import network.superblock.contracts.node.NodeException;
@@ -28,7 +27,6 @@ import network.superblock.ethereum.Hash32;
 import network.superblock.ethereum.abi.AbiWord;
 import network.superblock.ethereum.block.BlockRef;
 import network.superblock.ethereum.hash.Keccak256;
-import network.superblock.ethereum.jsonrpc.JsonRpcException;
 import network.superblock.protocol.NetworkId;
 import network.superblock.protocol.Slot;
 import network.superblock.protocol.SuperblockNumber;
@@ -233,7 +231,10 @@ class CommittedXtTest {
                     .startsWith("HeadNotSigned(chainId: " + A));
   }
 
-  private Bytes callAsPublisher(Bytes input, long block) { var from = Accounts.l1Publisher().address(); return network.l1().simulate(from, ON_L1.settlement(), input, NodeClient.at(block)); }
+  private Bytes callAsPublisher(Bytes input, long block) {
+    var from = Accounts.l1Publisher().address();
+    return network.l1().simulate(from, ON_L1.settlement(), input, NodeClient.at(block));
+  }
 
   private void assertIsFinal(SentXt sentXt) {
     var report = sentXt.end();
@@ -264,8 +265,7 @@ class CommittedXtTest {
     var receipt = rollup.receipt(transaction).orElseThrow();
     assertThat(receipt.succeeded()).isTrue();
     var number = receipt.height();
-    assertThat(number)
-        .isLessThanOrEqualTo(blockOf(superblock, chain).number().value());
+    assertThat(number).isLessThanOrEqualTo(blockOf(superblock, chain).number().value());
     // The block store may hear of the finality later than the queue.
     var stored =
         Await.within(LIMIT)

@@ -5,7 +5,6 @@ import static network.superblock.acceptance.TestDevnet.B;
 import static network.superblock.acceptance.TestDevnet.LIMIT;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import java.math.BigInteger;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -223,8 +222,7 @@ public class ForgingPublisherTest {
   }
 
   private static XtRequest payments(DevKey user) {
-    var payment =
-        DevKey.unsigned(0, Optional.of(user.address()), Bytes.EMPTY, 50_000);
+    var payment = DevKey.unsigned(0, Optional.of(user.address()), Bytes.EMPTY, 50_000);
     return network
         .demos()
         .newXt()

@@ -72,7 +72,8 @@ class LocalTransactionTest {
   }
 
   private void send(Bytes transaction) {
-    assertThat(rollup.sequencer().send(transaction)).isEqualTo(RollupView.hashOf(transaction)); }
+    assertThat(rollup.sequencer().send(transaction)).isEqualTo(RollupView.hashOf(transaction));
+  }
 
   private Hash32 outbox() {
     return rollup.read(CONTRACTS.mailbox(), MailboxContract.outboxRoot(B));

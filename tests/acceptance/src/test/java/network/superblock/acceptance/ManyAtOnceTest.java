@@ -1,6 +1,5 @@
 package network.superblock.acceptance;
 
-import static java.math.BigInteger.ONE;
 import static java.math.BigInteger.ZERO;
 import static network.superblock.acceptance.RollupView.CONTRACTS;
 import static network.superblock.acceptance.RollupView.quantity;

@@ -40,10 +40,15 @@ public final class Results {
     assertThat(logsOf(result)).isEqualTo(receipt.logs());
   }
 
-  private static List<ContractLog> logsOf(JsonNode result) { return result
+  private static List<ContractLog> logsOf(JsonNode result) {
+    return result
         .get("logs")
         .valueStream()
-        .map(log -> new ContractLog(Address.fromHex(log.get("address").asString()), log.get("topics").valueStream().map(it -> Hash32.fromHex(it.asString())).toList(), Bytes.fromHex(log.get("data").asString())))
+        .map(log ->
+            new ContractLog(
+                Address.fromHex(log.get("address").asString()),
+                log.get("topics").valueStream().map(it -> Hash32.fromHex(it.asString())).toList(),
+                Bytes.fromHex(log.get("data").asString())))
         .toList();
   }
 

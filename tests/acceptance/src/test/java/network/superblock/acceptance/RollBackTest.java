@@ -3,7 +3,6 @@ package network.superblock.acceptance;
 import static network.superblock.acceptance.TestDevnet.ON_L1;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import java.math.BigInteger;
 import java.util.Optional;
 import network.superblock.contracts.SettlementContract;
 import network.superblock.devnet.demo.Demo;

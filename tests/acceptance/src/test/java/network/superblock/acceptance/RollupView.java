@@ -3,7 +3,6 @@ package network.superblock.acceptance;
 import java.math.BigInteger;
 import java.net.URI;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.SortedSet;
 import java.util.TreeSet;
@@ -19,7 +18,6 @@ import network.superblock.ethereum.Bytes;
 import network.superblock.ethereum.ChainId;
 import network.superblock.ethereum.Hash32;
 import network.superblock.ethereum.hash.Keccak256;
-import network.superblock.jsonrpc.JsonRpcClient;
 import tools.jackson.databind.JsonNode;
 
 /** One rollup: its sequencer as users reach it, and its chain as its node has it. */
@@ -33,14 +31,12 @@ final class RollupView {
   private final Address coordinator;
   private final NodeClient sequencer;
   private final NodeClient node;
-  
 
   RollupView(ChainId chain, URI sequencer, URI node) {
     this.chain = chain;
     this.coordinator = DevKey.named("coordinator " + chain).address();
     this.sequencer = new NodeClient(sequencer);
     this.node = new NodeClient(node);
-    
   }
 
   ChainId chain() {
@@ -67,7 +63,9 @@ final class RollupView {
   }
 
   /** The nonce after those in blocks. */
-  long minedNonce(DevKey user) { return sequencer.minedNonce(user.address()); }
+  long minedNonce(DevKey user) {
+    return sequencer.minedNonce(user.address());
+  }
 
   BigInteger ether(Address account, long block) {
     return node.balance(account, NodeClient.at(block)).amount();
@@ -100,12 +98,14 @@ final class RollupView {
     return node.read(contract, call);
   }
 
-  
-
   /** Asks the sequencer, because anvil's own head may be a trial block. */
-  long adoptedHeight() { return sequencer.height(); }
+  long adoptedHeight() {
+    return sequencer.height();
+  }
 
-  long height() { return node.height(); }
+  long height() {
+    return node.height();
+  }
 
   /** The node's last blocks are gone; nobody must be using it. It can go back by 128. */
   void loseBlocks(int number) {
@@ -121,7 +121,9 @@ final class RollupView {
    * The receipt of a transaction that is in a block; empty for any other. This asks the sequencer,
    * because anvil itself also has receipts for a trial block.
    */
-  Optional<MinedTransaction> receipt(Bytes transaction) { return sequencer.receipt(hashOf(transaction)); }
+  Optional<MinedTransaction> receipt(Bytes transaction) {
+    return sequencer.receipt(hashOf(transaction));
+  }
 
   /** The numbers of the blocks that hold any of the transactions. */
   SortedSet<Long> blocksOf(List<Bytes> transactions) {
@@ -135,6 +137,4 @@ final class RollupView {
   static BigInteger quantity(JsonNode hex) {
     return new BigInteger(hex.asString().substring(2), 16);
   }
-
-  
 }

@@ -3,7 +3,6 @@ package network.superblock.acceptance;
 import static network.superblock.acceptance.TestDevnet.A;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import java.math.BigInteger;
 import java.util.Optional;
 import network.superblock.devnet.chain.DevKey;
 import network.superblock.devnet.demo.Demo;

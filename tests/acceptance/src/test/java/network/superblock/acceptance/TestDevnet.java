@@ -1,6 +1,5 @@
 package network.superblock.acceptance;
 
-import java.math.BigInteger;
 import java.nio.file.Path;
 import java.security.SecureRandom;
 import java.time.Duration;

@@ -1,9 +1,7 @@
 package network.superblock.testkit;
 
 import java.net.URI;
-import java.util.HashMap;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import network.superblock.contracts.PublisherKey;
 import network.superblock.contracts.RegisteredRollup;
@@ -15,8 +13,6 @@ import network.superblock.embedded.ethereum.NodeOptions;
 import network.superblock.ethereum.Address;
 import network.superblock.ethereum.Bytes;
 import network.superblock.ethereum.signature.SigningKey;
-import network.superblock.jsonrpc.JsonRpcClient;
-import tools.jackson.databind.JsonNode;
 
 /** A real L1 with the rollup registry, whose blocks are made by the test alone. */
 public final class TestL1 implements AutoCloseable {
@@ -68,7 +64,8 @@ public final class TestL1 implements AutoCloseable {
 
   /** Has the owner create a contract, in a block of its own. */
   public Address deploy(Bytes creation) {
-    return send(Optional.empty(), creation).created().orElseThrow(); }
+    return send(Optional.empty(), creation).created().orElseThrow();
+  }
 
   public void mine(int blocks) {
     for (var block = 0; block < blocks; block++) {
@@ -81,6 +78,9 @@ public final class TestL1 implements AutoCloseable {
     node.close();
   }
 
-  private MinedTransaction send(Optional<Address> to, Bytes input) { var hash = rpc.sendAs(OWNER, to, input, 10_000_000); mine(1); return rpc.awaitSuccess(hash);
+  private MinedTransaction send(Optional<Address> to, Bytes input) {
+    var hash = rpc.sendAs(OWNER, to, input, 10_000_000);
+    mine(1);
+    return rpc.awaitSuccess(hash);
   }
 }

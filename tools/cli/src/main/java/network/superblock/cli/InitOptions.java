@@ -13,6 +13,7 @@ import java.util.Optional;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import network.superblock.cli.NetworkSettings.Setting;
+import network.superblock.contracts.node.NodeClient;
 import network.superblock.ethereum.Address;
 import network.superblock.ethereum.ChainId;
 import network.superblock.protocol.NetworkId;

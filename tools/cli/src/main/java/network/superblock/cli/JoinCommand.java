@@ -12,6 +12,7 @@ import java.util.function.Predicate;
 import java.util.stream.Stream;
 import network.superblock.cli.service.Finding;
 import network.superblock.cli.service.ServiceClient;
+import network.superblock.contracts.node.NodeClient;
 import network.superblock.ethereum.Address;
 import network.superblock.ethereum.ChainId;
 import network.superblock.ethereum.signature.Signature;

@@ -1,6 +1,7 @@
 package network.superblock.cli;
 
 import java.net.URI;
+import network.superblock.contracts.node.NodeClient;
 import network.superblock.ethereum.Address;
 import picocli.CommandLine.Option;
 

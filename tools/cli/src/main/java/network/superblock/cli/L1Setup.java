@@ -68,7 +68,9 @@ final class L1Setup {
     this.settings = settings;
     this.l1 = l1;
     key = KeyFiles.read(folder.ownerKey());
-    head = l1.height(); headTime = l1.timestampOf(head); block = NodeClient.at(head);
+    head = l1.height();
+    headTime = l1.timestampOf(head);
+    block = NodeClient.at(head);
     firstNonce = l1.nonce(key.address(), block);
 
     var firstOwner = settings.find(Setting.OWNER).map(Address::fromHex).orElse(key.address());

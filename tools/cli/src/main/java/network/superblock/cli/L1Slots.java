@@ -5,6 +5,7 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.Optional;
 import network.superblock.cli.service.Finding;
+import network.superblock.contracts.node.NodeClient;
 import network.superblock.ethereum.Hash32;
 import tools.jackson.databind.JsonNode;
 

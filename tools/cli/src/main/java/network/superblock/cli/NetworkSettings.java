@@ -11,6 +11,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Properties;
 import java.util.TreeSet;
+import network.superblock.contracts.node.NodeClient;
 import network.superblock.ethereum.Address;
 import network.superblock.ethereum.ChainId;
 

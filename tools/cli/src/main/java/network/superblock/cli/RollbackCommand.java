@@ -82,5 +82,7 @@ final class RollbackCommand implements Callable<Integer> {
   private boolean isInWindow(Address contract, long superblock) {
     var call = SettlementContract.rollBackDeadline(new SuperblockNumber(superblock));
     var deadline = l1.node().read(contract, call);
-    var node = l1.node(); return !node.timestampOf(node.height()).isAfter(deadline); }
+    var node = l1.node();
+    return !node.timestampOf(node.height()).isAfter(deadline);
+  }
 }

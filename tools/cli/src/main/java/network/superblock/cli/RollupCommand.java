@@ -124,7 +124,9 @@ final class RollupCommand {
       if (!admin.equals(key.address())) {
         throw new RefusedException("only the admin " + admin + " resets this mailbox");
       }
-      facts.put("transaction", node.transact(key, mailbox, MailboxContract.resetRoots(partner)).toString());
+      facts.put(
+          "transaction",
+          node.transact(key, mailbox, MailboxContract.resetRoots(partner)).toString());
     }
     var next =
         lists(pair.path("resetBy"), partner)

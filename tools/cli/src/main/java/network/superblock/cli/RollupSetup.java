@@ -131,10 +131,7 @@ final class RollupSetup {
         Finding.of(entry.kind() == kind, "registry", "names the kind " + entry.kind(), again));
     findings.add(
         Finding.of(
-            client
-                .block(NodeClient.at(anchor.number().value()))
-                .filter(anchor::equals)
-                .isPresent(),
+            client.block(NodeClient.at(anchor.number().value())).filter(anchor::equals).isPresent(),
             "registry",
             "names the anchor %d, %s".formatted(anchor.number().value(), anchor.hash()),
             "Your client has no such block. " + again));

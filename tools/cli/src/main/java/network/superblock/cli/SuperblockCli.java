@@ -76,7 +76,8 @@ public final class SuperblockCli {
         .setExecutionExceptionHandler((e, line, _) -> {
           line.getErr().println("superblock: " + words(e));
           return switch (e) {
-            case UnreachableException _, NodeException.Unreachable _, KafkaException _ -> Exit.UNREACHABLE;
+            case UnreachableException _, NodeException.Unreachable _, KafkaException _ ->
+                Exit.UNREACHABLE;
             case RefusedException _, NodeException.Refused _, IOException _ -> Exit.NO;
             default -> throw e;
           };

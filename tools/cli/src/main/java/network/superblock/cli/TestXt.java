@@ -1,6 +1,5 @@
 package network.superblock.cli;
 
-import java.io.UncheckedIOException;
 import java.security.SecureRandom;
 import java.time.Duration;
 import java.util.HexFormat;
@@ -11,8 +10,6 @@ import network.superblock.cli.service.Finding;
 import network.superblock.cli.service.ServiceClient;
 import network.superblock.contracts.node.NodeClient;
 import network.superblock.contracts.node.NodeException;
-import network.superblock.ethereum.jsonrpc.JsonRpcException;
-import network.superblock.ethereum.jsonrpc.MalformedResponseException;
 import network.superblock.ethereum.signature.SigningKey;
 import network.superblock.ethereum.transaction.Wei;
 import network.superblock.jsonrpc.JsonRpcClient;
@@ -97,7 +94,9 @@ final class TestXt {
 
   private boolean hasEther(long chain) {
     try {
-      var node = new NodeClient(JsonRpcClient.of(queue.at().resolve("/rpc/" + chain), TIMEOUT)); return !node.balance(key.address()).equals(Wei.ZERO); } catch (NodeException _) {
+      var node = new NodeClient(JsonRpcClient.of(queue.at().resolve("/rpc/" + chain), TIMEOUT));
+      return !node.balance(key.address()).equals(Wei.ZERO);
+    } catch (NodeException _) {
       progress.accept("Rollup %d does not answer at /rpc/%d: left out".formatted(chain, chain));
       return false;
     }

@@ -3,9 +3,7 @@ package network.superblock.cli;
 import io.github.resilience4j.retry.Retry;
 import io.github.resilience4j.retry.RetryConfig;
 import java.time.Duration;
-import java.util.Optional;
 import java.util.function.BooleanSupplier;
-import java.util.function.Supplier;
 import network.superblock.cli.clock.ThisMachine;
 import network.superblock.contracts.node.NodeClient;
 import network.superblock.ethereum.Address;
@@ -31,8 +29,14 @@ final class Waiting {
 
   static boolean until(Duration limit, BooleanSupplier condition) {
     var end = ThisMachine.now().plus(limit);
-var config = RetryConfig.<Boolean>custom().maxAttempts(Integer.MAX_VALUE).waitDuration(Duration.ofSeconds(1)).retryOnResult(holds -> !holds && ThisMachine.now().isBefore(end)).retryOnException(_ -> false);
-return Retry.of("waiting", config.build()).executeSupplier(condition::getAsBoolean); }
+    var config =
+        RetryConfig.<Boolean>custom()
+            .maxAttempts(Integer.MAX_VALUE)
+            .waitDuration(Duration.ofSeconds(1))
+            .retryOnResult(holds -> !holds && ThisMachine.now().isBefore(end))
+            .retryOnException(_ -> false);
+    return Retry.of("waiting", config.build()).executeSupplier(condition::getAsBoolean);
+  }
 
   /** Waits for what an interrupted run has sent, so that the next plan knows its effect. */
   static void forPending(NodeClient node, Address account, Output output) {
@@ -47,6 +51,4 @@ return Retry.of("waiting", config.build()).executeSupplier(condition::getAsBoole
               + " it with a wallet. Then run this again");
     }
   }
-
-  
 }

@@ -10,7 +10,6 @@ import java.io.StringWriter;
 import java.net.URI;
 import java.time.Duration;
 import java.util.ArrayList;
-import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -88,7 +87,10 @@ class AuditCommandTest {
 
     /** Mines a block with one call, or with a creation if {@code to} is zero. */
     void send(Address to, Bytes data) {
-      var recipient = Optional.of(to).filter(_ -> !to.equals(Address.ZERO)); var hash = rpc.sendAs(OWNER, recipient, data, 10_000_000); mine(1); rpc.awaitSuccess(hash);
+      var recipient = Optional.of(to).filter(_ -> !to.equals(Address.ZERO));
+      var hash = rpc.sendAs(OWNER, recipient, data, 10_000_000);
+      mine(1);
+      rpc.awaitSuccess(hash);
     }
 
     void mine(int blocks) {

@@ -1,7 +1,6 @@
 package network.superblock.cli;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.web3j.protocol.core.DefaultBlockParameterName.LATEST;
 
 import java.io.IOException;
 import java.nio.file.Files;

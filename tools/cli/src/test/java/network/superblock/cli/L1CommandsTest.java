@@ -1,9 +1,7 @@
 package network.superblock.cli;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.awaitility.Awaitility.await;
 
-import java.math.BigInteger;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -42,7 +40,6 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
-import org.web3j.protocol.core.methods.request.Transaction;
 
 class L1CommandsTest {
   /** The key of anvil's second account is public knowledge. */
@@ -158,8 +155,10 @@ class L1CommandsTest {
   /** Returns the address of the contract that it creates, if any. */
   private static String send(EthereumNode l1, String to, Bytes data) {
     var node = new NodeClient(l1.rpc());
-// Anvil holds the account's key, and signs for it.
-var from = SigningKey.fromHex(KEY).address(); var recipient = Optional.of(to).filter(_ -> !to.isEmpty()).map(Address::fromHex);
-var mined = node.awaitSuccess(node.sendAs(from, recipient, data, 10_000_000)); return mined.created().map(Address::toString).orElse("");
+    // Anvil holds the account's key, and signs for it.
+    var from = SigningKey.fromHex(KEY).address();
+    var recipient = Optional.of(to).filter(_ -> !to.isEmpty()).map(Address::fromHex);
+    var mined = node.awaitSuccess(node.sendAs(from, recipient, data, 10_000_000));
+    return mined.created().map(Address::toString).orElse("");
   }
 }

@@ -1,12 +1,10 @@
 package network.superblock.cli;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.awaitility.Awaitility.await;
 
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.Map;
 import java.util.Optional;
 import network.superblock.cli.NetworkSettings.Setting;
 import network.superblock.contracts.node.NodeClient;
@@ -98,7 +96,9 @@ final class NewNetwork implements AutoCloseable {
     fund(l1, Address.fromHex(safe));
     var _ = l1.call("anvil_impersonateAccount", safe);
     for (var each : batch.required("transactions")) {
-      var to = Optional.of(Address.fromHex(each.required("to").asString())); var data = Bytes.fromHex(each.required("data").asString()); l1.awaitSuccess(l1.sendAs(Address.fromHex(safe), to, data, 1_000_000));
+      var to = Optional.of(Address.fromHex(each.required("to").asString()));
+      var data = Bytes.fromHex(each.required("data").asString());
+      l1.awaitSuccess(l1.sendAs(Address.fromHex(safe), to, data, 1_000_000));
     }
   }
 

@@ -125,7 +125,7 @@ class RollupCommandsTest {
   @Test
   void goesOnFromADeployedMailboxAndChangesKeys() throws IOException {
     fund(l2, STRANGER.address());
-    l2.send(STRANGER, Create2Deployer.ADDRESS, MailboxContract.deployment(OWNER.address()));
+    l2.transact(STRANGER, Create2Deployer.ADDRESS, MailboxContract.deployment(OWNER.address()));
     var _ = l2.call("anvil_setCode", Permit2.ADDRESS.toString(), "0x00");
 
     assertThat(join(ADMIN, permit("own_clock")).out())

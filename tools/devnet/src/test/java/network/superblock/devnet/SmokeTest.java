@@ -34,9 +34,12 @@ class SmokeTest {
       var chains = client.network().rollups();
       var xt = demos.sign(Demo.PINGPONG, Accounts.user(0), chains.getFirst(), chains.getLast());
 
-      var report = client.waitFor(client.submit(xt), StatusName.FINALIZED, Duration.ofMinutes(8), System.out::println);
+      var report =
+          client.waitFor(
+              client.submit(xt), StatusName.FINALIZED, Duration.ofMinutes(8), System.out::println);
 
-      assertThat(client.superblocks().get(String.valueOf(report.superblock())).includedXts()).containsExactly(xt.id());
+      assertThat(client.superblocks().get(String.valueOf(report.superblock())).includedXts())
+          .containsExactly(xt.id());
     }
   }
 }

@@ -60,7 +60,19 @@ public interface ReportRepository extends Repository<ReportRepository.ReportRow,
 
     EventReport report() {
       return new EventReport(
-          id, xtId, at, name, columns.status(), columns.attempts(), columns.slot(), columns.sequence(), columns.superblock(), columns.l1Transaction(), columns.hasEnded(), XtReasons.fromJson(reason), LegReports.fromJson(results));
+          id,
+          xtId,
+          at,
+          name,
+          columns.status(),
+          columns.attempts(),
+          columns.slot(),
+          columns.sequence(),
+          columns.superblock(),
+          columns.l1Transaction(),
+          columns.hasEnded(),
+          XtReasons.fromJson(reason),
+          LegReports.fromJson(results));
     }
 
     public StreamEvent<EventReport> streamed() {

@@ -131,7 +131,14 @@ public final class XtReports {
     var isQueued = row.columns().status() == StatusName.QUEUED;
     return new XtReport(
         row.id(),
-        row.binding(), row.columns().status(), row.columns().attempts(), row.columns().slot(), row.columns().sequence(), row.columns().superblock(), row.columns().l1Transaction(), row.columns().hasEnded(), 
+        row.binding(),
+        row.columns().status(),
+        row.columns().attempts(),
+        row.columns().slot(),
+        row.columns().sequence(),
+        row.columns().superblock(),
+        row.columns().l1Transaction(),
+        row.columns().hasEnded(),
         row.chains(),
         row.signers(),
         row.queuedAt(),
@@ -142,7 +149,9 @@ public final class XtReports {
         reason,
         blocks.isEmpty() ? null : blocks,
         legs,
-        timeline != null && row.columns().status().wasCommitted() ? results(timeline, brokenOn) : null,
+        timeline != null && row.columns().status().wasCommitted()
+            ? results(timeline, brokenOn)
+            : null,
         bundles,
         timeline);
   }

@@ -271,7 +271,8 @@ final class LegPreparation {
 
   /** The sequencer runs a call without the binding, so {@code gasLimit} leaves that out. */
   static SimulateLegRequest.Call toSimulate(UnsignedCall call, long gasLimit) {
-    return new SimulateLegRequest.Call(call.from(), Optional.ofNullable(call.to()), call.wei(), call.input(), gasLimit);
+    return new SimulateLegRequest.Call(
+        call.from(), Optional.ofNullable(call.to()), call.wei(), call.input(), gasLimit);
   }
 
   /** Returns the user's own limit without the binding's gas, or 0 if there is none. */

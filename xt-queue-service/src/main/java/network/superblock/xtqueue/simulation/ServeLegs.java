@@ -78,7 +78,10 @@ final class ServeLegs implements XtSimulator.Legs {
   @Override
   public SimulateLegRequest question(ChainId chain, List<MailboxMessage> inbox) {
     var leg = given.containsKey(chain) ? given.get(chain) : added(chain);
-    var calls = leg.calls().stream().map(call -> LegPreparation.toSimulate(call, LegPreparation.ownGas(call))).toList();
+    var calls =
+        leg.calls().stream()
+            .map(call -> LegPreparation.toSimulate(call, LegPreparation.ownGas(call)))
+            .toList();
     return SimulateLegRequest.unsigned(calls, inbox);
   }
 

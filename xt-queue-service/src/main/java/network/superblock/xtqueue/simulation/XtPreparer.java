@@ -202,8 +202,7 @@ public final class XtPreparer {
                 new XtSubmission.SubmittedLeg(
                     leg.chainId(),
                     leg.calls().stream()
-                        .map(
-                            call -> Bytes.of(new byte[call.input().size() + ENVELOPE]))
+                        .map(call -> Bytes.of(new byte[call.input().size() + ENVELOPE]))
                         .toList()));
     return new XtSubmission(sizes.toList());
   }

@@ -19,7 +19,8 @@ public final class LegReports {
 
   /** Writes one leg as a JSON object. */
   public static String toJson(ChainId chain, LegResult leg) {
-    return JSON.writeValueAsString(new LegReport(chain, leg.transactions().stream().map(LegReports::report).toList()));
+    return JSON.writeValueAsString(
+        new LegReport(chain, leg.transactions().stream().map(LegReports::report).toList()));
   }
 
   private static TransactionReport report(LegResult.TransactionResult result) {

@@ -80,7 +80,17 @@ public final class XtReasons {
         isBlamed
             ? "It kept its bundle from committing, and will run again."
             : "Its bundle did not commit, and it will run again.";
-    return new XtReason(reason.kind(), words, reason.chains(), reason.cause(), null, null, null, null, null, isBlamed);
+    return new XtReason(
+        reason.kind(),
+        words,
+        reason.chains(),
+        reason.cause(),
+        null,
+        null,
+        null,
+        null,
+        null,
+        isBlamed);
   }
 
   /**
@@ -91,7 +101,8 @@ public final class XtReasons {
   public static AbortReason toAbortReason(XtReason reason) {
     return switch (reason.kind()) {
       case VOTED_DOWN -> new AbortReason.VotedDown(reason.chains().getFirst(), toRefusal(reason));
-      case MAILBOX_MISMATCH -> new AbortReason.MailboxMismatch(reason.chains().get(0), reason.chains().get(1));
+      case MAILBOX_MISMATCH ->
+          new AbortReason.MailboxMismatch(reason.chains().get(0), reason.chains().get(1));
       case TIMEOUT, CANDIDATE_REJECTED, CUTOVER, LEADER_CHANGED, ROLLED_BACK, REWOUND, BROKEN ->
           throw new IllegalStateException(reason.kind() + " ends no xT");
     };
@@ -113,7 +124,9 @@ public final class XtReasons {
     return new VoteRefusal(
         reason.cause(),
         requireNonNullElse(reason.detail(), ""),
-        Optional.ofNullable(reason.transaction()).map(named -> new LegTransaction(named.index(), requireNonNullElse(named.hash(), Hash32.ZERO))),
+        Optional.ofNullable(reason.transaction())
+            .map(named ->
+                new LegTransaction(named.index(), requireNonNullElse(named.hash(), Hash32.ZERO))),
         requireNonNullElse(reason.revertData(), Bytes.EMPTY),
         Optional.ofNullable(reason.missingMessage()),
         requireNonNullElse(reason.missingTip(), Wei.ZERO));
@@ -146,6 +159,7 @@ public final class XtReasons {
   }
 
   private static BlamedTransaction blamed(LegTransaction named) {
-    return new BlamedTransaction(named.index(), named.hash().equals(Hash32.ZERO) ? null : named.hash());
+    return new BlamedTransaction(
+        named.index(), named.hash().equals(Hash32.ZERO) ? null : named.hash());
   }
 }

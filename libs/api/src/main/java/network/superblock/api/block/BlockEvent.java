@@ -45,5 +45,4 @@ public record BlockEvent(
     /** Its superblock is final on L1. */
     FINALIZED
   }
-
 }

@@ -19,6 +19,4 @@ public record CommitmentView(
     Hash32 rawTxListHash,
     Hash32 parentPreconfirmationHash,
     Address signer,
-    String signed) {
-
-}
+    String signed) {}

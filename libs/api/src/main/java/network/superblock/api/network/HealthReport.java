@@ -14,7 +14,10 @@ import tools.jackson.databind.JsonNode;
  * @param components the checks of a group, by name
  * @param details the facts of one check; a failing one has a {@code reason}
  */
-public record HealthReport(String status, @JsonSetter(nulls = Nulls.AS_EMPTY) Map<String, HealthReport> components, @JsonSetter(nulls = Nulls.AS_EMPTY) Map<String, JsonNode> details) {
+public record HealthReport(
+    String status,
+    @JsonSetter(nulls = Nulls.AS_EMPTY) Map<String, HealthReport> components,
+    @JsonSetter(nulls = Nulls.AS_EMPTY) Map<String, JsonNode> details) {
 
   @JsonIgnore
   public boolean isUp() {

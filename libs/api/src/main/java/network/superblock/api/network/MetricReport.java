@@ -17,6 +17,9 @@ public record MetricReport(List<Measurement> measurements, List<MetricTag> avail
 
   /** Returns the first value that the meter has for this tag. */
   public Optional<String> tag(String name) {
-    return availableTags.stream().filter(each -> each.tag().equals(name)).flatMap(each -> each.values().stream()).findFirst();
+    return availableTags.stream()
+        .filter(each -> each.tag().equals(name))
+        .flatMap(each -> each.values().stream())
+        .findFirst();
   }
 }

@@ -15,7 +15,12 @@ import org.jspecify.annotations.Nullable;
  * @param demos whether it signs demo xTs, as a devnet does
  * @param explorers the rollups' own block explorers, by chain ID
  */
-public record NetworkReport(String name, List<ServiceReport> services, boolean relayer, boolean demos, Map<Long, URI> explorers) {
+public record NetworkReport(
+    String name,
+    List<ServiceReport> services,
+    boolean relayer,
+    boolean demos,
+    Map<Long, URI> explorers) {
 
   /**
    * One service. The network offers its whole API below {@code /services/<name>}.

@@ -26,9 +26,7 @@ public record ModeReport(
     Optional<Observed> observed) {
 
   /** Sums up durations, in milliseconds. */
-  public record Times(String of, long count, double p50Ms, double p99Ms, double maxMs) {
-
-  }
+  public record Times(String of, long count, double p50Ms, double p99Ms, double maxMs) {}
 
   /**
    * The results of the trials.

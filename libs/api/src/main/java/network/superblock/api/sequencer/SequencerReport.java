@@ -42,5 +42,4 @@ public record SequencerReport(
     List<AlarmReport> alarms) {
 
   public record AlarmReport(Instant at, String kind, String detail) {}
-
 }

@@ -23,6 +23,4 @@ public record RollupReport(
     Address sequencer,
     Address coordinator,
     Address mailbox,
-    String endpoint) {
-
-}
+    String endpoint) {}

@@ -28,6 +28,4 @@ public record SlotStreamEvent(
     List<ChainId> chains,
     Optional<String> decision,
     Optional<SuperblockNumber> superblock,
-    String detail) {
-
-}
+    String detail) {}

@@ -10,7 +10,8 @@ import org.jspecify.annotations.Nullable;
  *
  * @param contract the settlement contract on L1
  */
-public record SettlementReport(Address contract, PublishingState status, PublishingFacts publishing) {
+public record SettlementReport(
+    Address contract, PublishingState status, PublishingFacts publishing) {
 
   /** The state of publishing, as the answering replica sees it. */
   public enum PublishingState {
@@ -43,5 +44,13 @@ public record SettlementReport(Address contract, PublishingState status, Publish
    * @param reason STUCK, HALTED and AWAY: the cause, for people
    */
   @JsonInclude(JsonInclude.Include.NON_NULL)
-  public record PublishingFacts(@Nullable SuperblockNumber published, @Nullable Integer missing, @Nullable Long rollBack, @Nullable SuperblockNumber unknown, @Nullable SuperblockNumber next, @Nullable SuperblockNumber at, @Nullable SuperblockNumber lastValid, @Nullable String reason) {}
+  public record PublishingFacts(
+      @Nullable SuperblockNumber published,
+      @Nullable Integer missing,
+      @Nullable Long rollBack,
+      @Nullable SuperblockNumber unknown,
+      @Nullable SuperblockNumber next,
+      @Nullable SuperblockNumber at,
+      @Nullable SuperblockNumber lastValid,
+      @Nullable String reason) {}
 }

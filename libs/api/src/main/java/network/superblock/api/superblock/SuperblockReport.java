@@ -24,20 +24,21 @@ import org.jspecify.annotations.Nullable;
  */
 @JsonInclude(JsonInclude.Include.NON_NULL)
 public record SuperblockReport(
-    
-      SuperblockNumber number,
-      Hash32 hash,
-      Hash32 parentHash,
-      Slot slot,
-      Hash32 blocksRoot,
-      Hash32 xtsHash,
-      SuperblockState status,
-      @Nullable String refusal,
-      @Nullable String fault,
-      @Nullable OnL1 l1,
-      Instant closedAt,
-      @Nullable Instant includedAt,
-      @Nullable Instant finalizedAt, List<RollupBlock> blocks, List<XtId> includedXts) {
+    SuperblockNumber number,
+    Hash32 hash,
+    Hash32 parentHash,
+    Slot slot,
+    Hash32 blocksRoot,
+    Hash32 xtsHash,
+    SuperblockState status,
+    @Nullable String refusal,
+    @Nullable String fault,
+    @Nullable OnL1 l1,
+    Instant closedAt,
+    @Nullable Instant includedAt,
+    @Nullable Instant finalizedAt,
+    List<RollupBlock> blocks,
+    List<XtId> includedXts) {
 
   /** Its L1 transaction, and that transaction's block if it is mined. */
   @JsonInclude(JsonInclude.Include.NON_NULL)

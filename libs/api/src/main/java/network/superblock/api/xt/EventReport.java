@@ -25,6 +25,12 @@ public record EventReport(
     XtId xtId,
     Instant at,
     String event,
-    StatusName status, @Nullable Integer attempts, @Nullable Slot slot, @Nullable SequenceNumber sequence, @Nullable SuperblockNumber superblock, @Nullable Hash32 l1Transaction, @JsonProperty("final") boolean hasEnded,
+    StatusName status,
+    @Nullable Integer attempts,
+    @Nullable Slot slot,
+    @Nullable SequenceNumber sequence,
+    @Nullable SuperblockNumber superblock,
+    @Nullable Hash32 l1Transaction,
+    @JsonProperty("final") boolean hasEnded,
     @Nullable XtReason reason,
     @Nullable List<LegReport> results) {}

@@ -19,5 +19,4 @@ public record LegReport(ChainId chainId, List<TransactionReport> transactions) {
       Hash32 hash, String status, long gasUsed, List<LogReport> logs, boolean logsCut) {}
 
   public record LogReport(Address address, List<Hash32> topics, Bytes data) {}
-
 }

@@ -2,7 +2,6 @@ package network.superblock.api.xt;
 
 import com.fasterxml.jackson.annotation.JsonInclude;
 import java.util.List;
-import network.superblock.clients.execution.rpc.Hex;
 import network.superblock.ethereum.Address;
 import network.superblock.ethereum.Bytes;
 import network.superblock.ethereum.ChainId;
@@ -65,12 +64,13 @@ public record PreparedXt(
       long maxPriorityFeePerGas,
       List<AccessListItem> accessList) {
 
-    public static PreparedTransaction of(ChainId chain, Address sender, Transaction body, Format format) {
+    public static PreparedTransaction of(
+        ChainId chain, Address sender, Transaction body, Format format) {
       return new PreparedTransaction(
           chain,
           checksummed(sender),
           body.recipient().map(PreparedTransaction::checksummed).orElse(null),
-          body.value().equals(Wei.ZERO) ? null : Hex.of(body.value().amount()),
+          body.value().equals(Wei.ZERO) ? null : "0x" + body.value().amount().toString(16),
           body.data(),
           body.nonce(),
           format == Format.STANDARD ? body.gasLimit() : null,

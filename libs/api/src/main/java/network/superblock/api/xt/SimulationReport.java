@@ -32,5 +32,4 @@ public record SimulationReport(
       boolean commits,
       VoteRefusal.@Nullable Cause cause,
       @Nullable String detail) {}
-
 }

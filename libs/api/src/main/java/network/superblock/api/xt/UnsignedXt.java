@@ -75,7 +75,6 @@ public record UnsignedXt(
     public Bytes input() {
       return requireNonNullElse(data, Bytes.EMPTY);
     }
-
   }
 
   public UnsignedXt {

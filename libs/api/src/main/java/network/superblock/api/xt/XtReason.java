@@ -60,12 +60,9 @@ public record XtReason(
    * @param hash absent if the transaction is not signed yet
    */
   @JsonInclude(JsonInclude.Include.NON_NULL)
-  public record BlamedTransaction(int index, @Nullable Hash32 hash) {
-
-  }
+  public record BlamedTransaction(int index, @Nullable Hash32 hash) {}
 
   public XtReason {
     chains = List.copyOf(chains);
   }
-
 }

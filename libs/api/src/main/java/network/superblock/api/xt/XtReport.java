@@ -42,7 +42,13 @@ import org.jspecify.annotations.Nullable;
 public record XtReport(
     XtId xtId,
     Hash32 bindingHash,
-    StatusName status, @Nullable Integer attempts, @Nullable Slot slot, @Nullable SequenceNumber sequence, @Nullable SuperblockNumber superblock, @Nullable Hash32 l1Transaction, @JsonProperty("final") boolean hasEnded,
+    StatusName status,
+    @Nullable Integer attempts,
+    @Nullable Slot slot,
+    @Nullable SequenceNumber sequence,
+    @Nullable SuperblockNumber superblock,
+    @Nullable Hash32 l1Transaction,
+    @JsonProperty("final") boolean hasEnded,
     SortedSet<ChainId> chains,
     List<Address> signers,
     Instant queuedAt,
@@ -61,5 +67,4 @@ public record XtReport(
   public record SharedInstance(Slot slot, SequenceNumber sequence, List<XtId> ranWith) {}
 
   public record XtBlock(ChainId chainId, BlockNumber number, Hash32 hash) {}
-
 }

@@ -165,7 +165,9 @@ public final class NodeClient {
     return ask(NodeClient::bytes, "eth_getCode", address.toString(), block.getValue());
   }
 
-  /** Calls a contract without a transaction. It is refused if the contract reverts or is missing. */
+  /**
+   * Calls a contract without a transaction. It is refused if the contract reverts or is missing.
+   */
   public <R> R read(Address contract, ContractCall<R> function) {
     return read(contract, function, LATEST);
   }

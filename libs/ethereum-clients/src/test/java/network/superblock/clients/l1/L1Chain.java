@@ -1,18 +1,13 @@
 package network.superblock.clients.l1;
 
-import java.util.HashMap;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
-import network.superblock.clients.jsonrpc.TestNodes;
 import network.superblock.contracts.RegistryContract;
 import network.superblock.contracts.node.MinedTransaction;
 import network.superblock.contracts.node.NodeClient;
 import network.superblock.embedded.ethereum.EthereumNode;
 import network.superblock.ethereum.Address;
 import network.superblock.ethereum.Bytes;
-import network.superblock.jsonrpc.JsonRpcClient;
-import tools.jackson.databind.JsonNode;
 
 /** An L1 with a registry, whose blocks a test mines by hand; two blocks later they are final. */
 public final class L1Chain {
@@ -26,7 +21,8 @@ public final class L1Chain {
     this.rpc = new NodeClient(node.rpc());
     rpc.call("anvil_setBalance", OWNER.toString(), "0xde0b6b3a7640000");
     rpc.call("anvil_impersonateAccount", OWNER.toString());
-    this.registry = send(Optional.empty(), RegistryContract.creation(OWNER)).created().orElseThrow();
+    this.registry =
+        send(Optional.empty(), RegistryContract.creation(OWNER)).created().orElseThrow();
   }
 
   public Address registry() {
@@ -49,6 +45,9 @@ public final class L1Chain {
     rpc.call("anvil_reorg", depth, List.of());
   }
 
-  private MinedTransaction send(Optional<Address> to, Bytes input) { var hash = rpc.sendAs(OWNER, to, input, 10_000_000); mine(1); return rpc.awaitSuccess(hash);
+  private MinedTransaction send(Optional<Address> to, Bytes input) {
+    var hash = rpc.sendAs(OWNER, to, input, 10_000_000);
+    mine(1);
+    return rpc.awaitSuccess(hash);
   }
 }

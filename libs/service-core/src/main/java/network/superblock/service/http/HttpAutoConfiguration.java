@@ -22,7 +22,13 @@ import reactor.core.publisher.Mono;
 
 /** Sets up error responses, event streams, body limits, CORS and JSON formats. */
 @AutoConfiguration
-@Import({ProtocolJson.class, ProtocolSchemas.class, ProblemResponder.class, KeepAliveReads.class, EventStreams.class})
+@Import({
+  ProtocolJson.class,
+  ProtocolSchemas.class,
+  ProblemResponder.class,
+  KeepAliveReads.class,
+  EventStreams.class
+})
 @EnableConfigurationProperties({HttpProperties.class, CorsProperties.class})
 public class HttpAutoConfiguration {
 

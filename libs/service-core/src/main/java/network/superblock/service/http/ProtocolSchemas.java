@@ -12,7 +12,10 @@ final class ProtocolSchemas {
   static {
     var json = new ProtocolJson();
     var table = SpringDocUtils.getConfig();
-    json.strings().forEach((type, pattern) -> table.replaceWithSchema(type, new StringSchema().pattern(pattern)));
-    json.numbers().forEach(type -> table.replaceWithSchema(type, new IntegerSchema().format("int64")));
+    json.strings()
+        .forEach(
+            (type, pattern) -> table.replaceWithSchema(type, new StringSchema().pattern(pattern)));
+    json.numbers()
+        .forEach(type -> table.replaceWithSchema(type, new IntegerSchema().format("int64")));
   }
 }

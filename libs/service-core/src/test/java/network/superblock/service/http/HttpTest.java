@@ -81,8 +81,7 @@ class HttpTest {
       var from = request.after().map(Cursor::asLong).orElse(0L).intValue();
       var all = List.of(1, 2, 3, 4, 5);
       return request.page(
-          all.stream().filter(i -> i > from).limit(request.fetch()).toList(),
-          i -> Cursor.of(i));
+          all.stream().filter(i -> i > from).limit(request.fetch()).toList(), i -> Cursor.of(i));
     }
 
     @GetMapping("/broken")

@@ -177,7 +177,8 @@ class FirstAlertsTest {
             Bytes.EMPTY,
             List.of());
     var chain = rollup.chain();
-    rollup.awaitSuccess(rollup.send(SignedTransaction.sign(transfer, key.signingKey(), chain).raw()));
+    rollup.awaitSuccess(
+        rollup.send(SignedTransaction.sign(transfer, key.signingKey(), chain).raw()));
   }
 
   private static void awaitFunds(URI relayer, ChainId chain, Predicate<Double> wanted) {

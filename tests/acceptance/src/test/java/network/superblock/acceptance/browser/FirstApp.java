@@ -139,7 +139,9 @@ public final class FirstApp implements AutoCloseable {
     awaitTwoBlocks();
     assertThat(balances()).isEqualTo(before);
     for (var chain : List.of(A, B)) {
-      assertThat(rollup(chain).balance(user.address())).as("ether on %s", chain).isEqualTo(Wei.ZERO);
+      assertThat(rollup(chain).balance(user.address()))
+          .as("ether on %s", chain)
+          .isEqualTo(Wei.ZERO);
     }
 
     browser.visit(refused);
@@ -208,7 +210,10 @@ public final class FirstApp implements AutoCloseable {
     return List.of(balance(A, deployment.get("gold")), balance(B, deployment.get("silver")));
   }
 
-  private BigInteger balance(ChainId chain, JsonNode token) { var contract = Address.fromHex(token.asString()); return rollup(chain).read(contract, TokenContract.balanceOf(user.address())); }
+  private BigInteger balance(ChainId chain, JsonNode token) {
+    var contract = Address.fromHex(token.asString());
+    return rollup(chain).read(contract, TokenContract.balanceOf(user.address()));
+  }
 
   private void awaitTwoBlocks() {
     for (var chain : List.of(A, B)) {

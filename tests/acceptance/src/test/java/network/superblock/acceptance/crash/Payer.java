@@ -43,7 +43,8 @@ final class Payer implements AutoCloseable {
   private void pay() {
     var token = RollupDeployment.by(Accounts.owner().address()).token();
     var transfer = TokenContract.transfer(Accounts.owner().address(), BigInteger.ONE);
-    sent.add(sequencer.send(PAYER.sign(sequencer.chain(), nonce, Optional.of(token), transfer, GAS)));
+    sent.add(
+        sequencer.send(PAYER.sign(sequencer.chain(), nonce, Optional.of(token), transfer, GAS)));
     nonce++;
   }
 

@@ -87,9 +87,7 @@ final class Fuzzer {
     var chain = random.nextBoolean() ? A : B;
     var tip = TIP.times(10);
     var call = Transaction.call(0, 1 << 24, tip, tip, runner, programs.next(peerOf(chain)));
-    var node =
-        new NodeClient(
-            requireNonNull(network.devnet().endpoints().nodes().get(chain)));
+    var node = new NodeClient(requireNonNull(network.devnet().endpoints().nodes().get(chain)));
     node.send(BlobTransaction.sign(call, keys.next(), chain));
   }
 

@@ -11,7 +11,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import java.io.IOException;
-import java.math.BigInteger;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
@@ -149,7 +148,8 @@ class OpFaultsTest extends OnOpDevnet {
 
     var send = hashOf(xt.transactionsOn(A).getLast());
     Await.within(LIMIT).until(() -> client.blockOf(send).isPresent());
-    assertThatThrownBy(() -> client.awaitSuccess(send)).hasMessageContaining("reverted the transaction");
+    assertThatThrownBy(() -> client.awaitSuccess(send))
+        .hasMessageContaining("reverted the transaction");
     commitsAnXt();
     assertThat(client.blockOf(hashOf(top.getFirst()))).isEmpty();
   }

@@ -9,7 +9,6 @@ import static network.superblock.acceptance.opstack.OpDevnet.hashOf;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.io.IOException;
-import java.math.BigInteger;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
@@ -215,7 +214,12 @@ class OpStackTest extends OnOpDevnet {
     var xt = guardedBy(counter, 0, trustedUser(), commits);
     var user = network.nextUser();
     var rival =
-        user.sign(client.chain(), client.nextNonce(user.address()), Optional.of(counter), Bytes.EMPTY, GAS);
+        user.sign(
+            client.chain(),
+            client.nextNonce(user.address()),
+            Optional.of(counter),
+            Bytes.EMPTY,
+            GAS);
 
     withoutTheDecisionOn(
         xt,
@@ -286,7 +290,8 @@ class OpStackTest extends OnOpDevnet {
                 (chain, transaction) ->
                     network
                         .client(chain)
-                        .receipt(hashOf(transaction)).orElseThrow(() -> new AssertionError("no receipt on " + chain))));
+                        .receipt(hashOf(transaction))
+                        .orElseThrow(() -> new AssertionError("no receipt on " + chain))));
   }
 
   /** Returns the hash of all that A's mailbox stores, which is mainly its roots. */

@@ -113,32 +113,26 @@ abstract class WalletsTest {
       var b = new NodeClient(rpc(B));
       BiFunction<NodeClient, Integer, Bytes> pay =
           (rollup, nonce) ->
-              user.sign(rollup.chain(),
-                  nonce,
-                  Optional.of(user.address()),
-                  Bytes.EMPTY,
-                  21_000);
+              user.sign(rollup.chain(), nonce, Optional.of(user.address()), Bytes.EMPTY, 21_000);
       var gas = 21_000 + XtBinding.ENTRY_GAS;
       var self = Optional.of(user.address());
       var xt =
           queue.submit(
               new Demos(devnet.endpoints().sequencers(), new SecureRandom())
                   .newXt()
-                  .add(
-                      A,
-                      user.signingKey(),
-                      DevKey.unsigned(1, self, Bytes.EMPTY, gas))
-                  .add(
-                      B,
-                      user.signingKey(),
-                      DevKey.unsigned(0, self, Bytes.EMPTY, gas))
+                  .add(A, user.signingKey(), DevKey.unsigned(1, self, Bytes.EMPTY, gas))
+                  .add(B, user.signingKey(), DevKey.unsigned(0, self, Bytes.EMPTY, gas))
                   .sign());
       await().atMost(LIMIT).until(() -> queue.report(xt).path("heldBack").asBoolean(false));
 
       // The sequencer leaves the xT's nonce out if the queue takes over 2 s to answer.
-      await().atMost(LIMIT).untilAsserted(() -> assertThat(b.nextNonce(user.address())).isEqualTo(1));
+      await()
+          .atMost(LIMIT)
+          .untilAsserted(() -> assertThat(b.nextNonce(user.address())).isEqualTo(1));
       var after = b.send(pay.apply(b, 1));
-      await().atMost(LIMIT).untilAsserted(() -> assertThat(b.nextNonce(user.address())).isEqualTo(2));
+      await()
+          .atMost(LIMIT)
+          .untilAsserted(() -> assertThat(b.nextNonce(user.address())).isEqualTo(2));
       a.send(pay.apply(a, 0));
 
       await().atMost(LIMIT).until(() -> b.blockOf(after).isPresent());
@@ -151,9 +145,11 @@ abstract class WalletsTest {
     var user = Accounts.user(9);
     var a = new NodeClient(rpc(A));
     var nonce = a.nextNonce(user.address());
-    var creation = a.send(user.sign(a.chain(), nonce, Optional.empty(), Bytes.fromHex(NESTING), 200_000));
+    var creation =
+        a.send(user.sign(a.chain(), nonce, Optional.empty(), Bytes.fromHex(NESTING), 200_000));
     await().atMost(LIMIT).until(() -> a.blockOf(creation).isPresent());
-    var contract = ContractUtils.generateContractAddress(user.address().toString(), nonce);
+    var contract =
+        ContractUtils.generateContractAddress(user.address().toString(), BigInteger.valueOf(nonce));
     var calls =
         """
         {"legs": [{"chainId": %s, "calls": [{"to": "%s", "data": "0x%s"}]},

@@ -25,7 +25,6 @@ import network.superblock.devnet.demo.Demos;
 import network.superblock.devnet.rest.RestClient;
 import network.superblock.devnet.setup.Accounts;
 import network.superblock.devnet.setup.Rollup;
-import network.superblock.ethereum.Address;
 
 /**
  * Measures how late a rollup's blocks are under each {@link HostileInput}, beyond what a geth

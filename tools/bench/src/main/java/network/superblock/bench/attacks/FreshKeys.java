@@ -1,6 +1,5 @@
 package network.superblock.bench.attacks;
 
-import java.math.BigInteger;
 import java.security.SecureRandom;
 import java.util.Collection;
 import java.util.List;
@@ -14,7 +13,6 @@ import network.superblock.contracts.node.NodeClient;
 import network.superblock.devnet.chain.DevKey;
 import network.superblock.devnet.setup.Accounts;
 import network.superblock.ethereum.Bytes;
-import network.superblock.ethereum.ChainId;
 import network.superblock.ethereum.signature.SigningKey;
 import network.superblock.ethereum.transaction.SignedTransaction;
 import network.superblock.ethereum.transaction.Transaction;
@@ -66,7 +64,8 @@ public final class FreshKeys {
             program.bytes(),
             List.of());
     var chain = rollup.chain();
-    rollup.awaitSuccess(rollup.send(SignedTransaction.sign(payment, payer.signingKey(), chain).raw()));
+    rollup.awaitSuccess(
+        rollup.send(SignedTransaction.sign(payment, payer.signingKey(), chain).raw()));
   }
 
   /**

@@ -1,7 +1,5 @@
 package network.superblock.bench.rollups;
 
-import java.io.UncheckedIOException;
-import java.math.BigInteger;
 import java.net.URI;
 import java.time.Duration;
 import java.time.Instant;
@@ -11,7 +9,6 @@ import java.util.concurrent.ConcurrentSkipListMap;
 import network.superblock.bench.report.Latencies;
 import network.superblock.contracts.node.NodeClient;
 import network.superblock.contracts.node.NodeException;
-import network.superblock.ethereum.ChainId;
 
 /** Looks at an execution client all the time, and notes when it has each new head. */
 public final class HeadMonitor implements AutoCloseable {

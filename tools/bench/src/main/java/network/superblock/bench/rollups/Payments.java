@@ -67,8 +67,7 @@ final class Payments implements AutoCloseable {
       var transfer = TokenContract.transfer(Accounts.owner().address(), BigInteger.ONE);
       var nonce = sequencer.nextNonce(key.address());
       for (var i = 0; i < payments; i++) {
-        signed.add(
-            key.sign(sequencer.chain(), nonce + i, Optional.of(token), transfer, GAS));
+        signed.add(key.sign(sequencer.chain(), nonce + i, Optional.of(token), transfer, GAS));
       }
     }
 

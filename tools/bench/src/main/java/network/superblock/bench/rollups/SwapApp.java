@@ -96,7 +96,8 @@ record SwapApp(ChainId from, Address gold, Address swap, ChainId to, Address sil
     var nonce = rollup.nextNonce(OWNER.address());
     var sent = new ArrayList<Hash32>();
     for (var call : calls) {
-      sent.add(rollup.send(OWNER.sign(rollup.chain(), nonce, Optional.of(contract), call, CALL_GAS)));
+      sent.add(
+          rollup.send(OWNER.sign(rollup.chain(), nonce, Optional.of(contract), call, CALL_GAS)));
       nonce++;
     }
     sent.forEach(rollup::awaitSuccess);

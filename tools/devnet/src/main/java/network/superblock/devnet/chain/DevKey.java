@@ -41,7 +41,9 @@ public record DevKey(String name, String privateKey) {
     return KEYS.computeIfAbsent(privateKey, SigningKey::fromHex);
   }
 
-  /** Returns a transaction with the devnet's usual fees; it creates a contract without {@code to}. */
+  /**
+   * Returns a transaction with the devnet's usual fees; it creates a contract without {@code to}.
+   */
   public static Transaction unsigned(long nonce, Optional<Address> to, Bytes data, long gas) {
     return new Transaction(
         Transaction.Type.DYNAMIC_FEE, nonce, gas, MAX_FEE, TIP, to, Wei.ZERO, data, List.of());

@@ -36,7 +36,9 @@ record DemoRun(SuperblockClient network, ChainId a, ChainId b, Terminal terminal
 
   /** Waits for the xT's end, and returns 0 if it ended as the demo expects, else 1. */
   int run(Demo demo, DevKey user) {
-    terminal.say("sending the xT %s to the rollups %s (A) and %s (B): %s".formatted(demo, a, b, demo.description()));
+    terminal.say(
+        "sending the xT %s to the rollups %s (A) and %s (B): %s"
+            .formatted(demo, a, b, demo.description()));
     var xt = network.submit(sign(demo, user));
     terminal.say("watch it at " + network.url().resolve("/xt/" + xt));
     try {
@@ -64,7 +66,9 @@ record DemoRun(SuperblockClient network, ChainId a, ChainId b, Terminal terminal
   private void tell(EventReport event) {
     var reason = event.reason();
     if (reason != null || event.event().equals(event.status().name())) {
-      terminal.say("  %-10s %s".formatted(event.status(), reason == null ? meaning(event) : reason.summary()));
+      terminal.say(
+          "  %-10s %s"
+              .formatted(event.status(), reason == null ? meaning(event) : reason.summary()));
     }
   }
 

@@ -105,7 +105,9 @@ final class DevnetCommand implements Callable<Integer> {
       description = "stop after the demo, with exit code 0 if it ended as expected")
   private boolean exitAfterSubmit;
 
-  @Option(names = "--verbose", description = "also show the protocol at work: slots, messages, votes and blocks")
+  @Option(
+      names = "--verbose",
+      description = "also show the protocol at work: slots, messages, votes and blocks")
   private boolean verbose;
 
   @Override
@@ -152,8 +154,8 @@ final class DevnetCommand implements Callable<Integer> {
       var devnet = Devnet.start(options(), shutdown, terminal::say);
       welcome(devnet, begin, terminal);
       if (verbose) {
-shutdown.add("narrator", new Narrator(begin, devnet.endpoints().kafka(), terminal));
-}
+        shutdown.add("narrator", new Narrator(begin, devnet.endpoints().kafka(), terminal));
+      }
       shutdown.add("size limit", new ChainSizeLimit(data, devnet.services()::fail));
       return devnet;
     } finally {

@@ -8,7 +8,6 @@ import java.util.concurrent.Callable;
 import java.util.function.Supplier;
 import network.superblock.contracts.RegisteredRollup;
 import network.superblock.contracts.node.NodeClient;
-import network.superblock.devnet.infrastructure.Chains;
 import network.superblock.devnet.setup.ChainSetup;
 import network.superblock.devnet.setup.Rollup;
 import network.superblock.ethereum.Hash32;

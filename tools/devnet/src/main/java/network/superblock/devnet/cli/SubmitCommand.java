@@ -61,7 +61,9 @@ final class SubmitCommand implements Callable<Integer> {
       run.print(demo, Accounts.user(user));
       return 0;
     } catch (ApiException.Unreachable | ApiException.BadAnswer _) {
-      throw new UnreachableException("the network does not answer at %s. Start it, or correct the address (--url)".formatted(network.url()));
+      throw new UnreachableException(
+          "the network does not answer at %s. Start it, or correct the address (--url)"
+              .formatted(network.url()));
     } catch (NodeException.Unreachable e) {
       throw new UnreachableException(e.getMessage() + ". Run 'superblock doctor'");
     } catch (ApiException.Refused | NodeException.Refused e) {

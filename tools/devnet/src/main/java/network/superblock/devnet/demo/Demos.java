@@ -72,8 +72,7 @@ public final class Demos {
       network = known;
     }
     return new XtBuilder(
-        known, ChainSetup.ON_ROLLUPS.mailbox(),
-        new WallClock().instant().plus(lifetime));
+        known, ChainSetup.ON_ROLLUPS.mailbox(), new WallClock().instant().plus(lifetime));
   }
 
   /** Asks one sequencer after the other, because some may be down. */

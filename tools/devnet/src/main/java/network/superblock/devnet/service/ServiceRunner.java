@@ -64,7 +64,10 @@ public final class ServiceRunner {
   public void awaitInStep(List<ServiceSpec> services) {
     for (var service : services) {
       if (service.program() == Program.SEQUENCER_SERVICE) {
-        await(service, "in step with the publisher", client -> client.sequencer().report().outOfStep());
+        await(
+            service,
+            "in step with the publisher",
+            client -> client.sequencer().report().outOfStep());
       }
     }
   }
@@ -77,7 +80,8 @@ public final class ServiceRunner {
     }
   }
 
-  private void await(ServiceSpec service, String state, Function<SuperblockClient, Optional<String>> check) {
+  private void await(
+      ServiceSpec service, String state, Function<SuperblockClient, Optional<String>> check) {
     var client = new SuperblockClient(service.http());
     Supplier<Optional<String>> problem =
         () -> {
@@ -92,7 +96,8 @@ public final class ServiceRunner {
       throw new StartFailedException(failed.join());
     }
     if (!reached) {
-      throw new StartFailedException("%s is not %s after %s: %s".formatted(service, state, TIMEOUT, problem.get().orElse("")));
+      throw new StartFailedException(
+          "%s is not %s after %s: %s".formatted(service, state, TIMEOUT, problem.get().orElse("")));
     }
   }
 

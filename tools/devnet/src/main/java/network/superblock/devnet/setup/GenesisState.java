@@ -69,7 +69,8 @@ public final class GenesisState {
               contracts.token(),
               contracts.relay()));
       for (var shared : SharedContract.of(contracts.mailbox())) {
-        owner.transact(chain, Optional.of(Create2Deployer.ADDRESS), shared.deployment(), shared.gas());
+        owner.transact(
+            chain, Optional.of(Create2Deployer.ADDRESS), shared.deployment(), shared.gas());
         wanted.add(shared.address());
       }
       wanted.add(CallRouterContract.proxyCode(contracts.mailbox()));

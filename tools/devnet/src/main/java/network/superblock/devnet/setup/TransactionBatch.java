@@ -1,6 +1,5 @@
 package network.superblock.devnet.setup;
 
-import java.math.BigInteger;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;

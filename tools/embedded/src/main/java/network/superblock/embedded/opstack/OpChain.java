@@ -22,8 +22,6 @@ import network.superblock.embedded.ethereum.Geth;
 import network.superblock.embedded.ethereum.NodeOptions;
 import network.superblock.ethereum.Address;
 import network.superblock.ethereum.Bytes;
-import network.superblock.ethereum.ChainId;
-import network.superblock.ethereum.Hash32;
 import network.superblock.ethereum.block.BlockRef;
 import network.superblock.ethereum.transaction.SignedTransaction;
 import network.superblock.ethereum.transaction.Transaction;

@@ -55,10 +55,12 @@ class GethTest {
     try (var geth = Geth.start(options().with(accounts))) {
       var user = new NodeClient(geth.node().rpc());
 
-      assertThat(user.balance(Address.fromHex(FIRST_TEST_ACCOUNT))).isEqualTo(new Wei(BigInteger.TEN.pow(24)));
+      assertThat(user.balance(Address.fromHex(FIRST_TEST_ACCOUNT)))
+          .isEqualTo(new Wei(BigInteger.TEN.pow(24)));
       assertThat(user.balance(CONTRACT)).isEqualTo(Wei.of(2));
       var contractAddress = CONTRACT.toString();
-      assertThat(user.call("eth_getCode", contractAddress, "latest").asString()).isEqualTo("0x6001");
+      assertThat(user.call("eth_getCode", contractAddress, "latest").asString())
+          .isEqualTo("0x6001");
       assertThat(
               user.call("eth_getStorageAt", contractAddress, SLOT.toString(), "latest").asString())
           .isEqualTo(SLOT.toString());

@@ -53,7 +53,8 @@ class NodeKillTest {
     }
 
     try (var node = EthereumNode.start(NodeOptions.l2(77_777).keptIn(directory).on(port))) {
-      assertThat(new NodeClient(node.rpc()).balance(Address.fromHex(RECEIVER))).isEqualTo(Wei.of(1));
+      assertThat(new NodeClient(node.rpc()).balance(Address.fromHex(RECEIVER)))
+          .isEqualTo(Wei.of(1));
     }
   }
 
