@@ -3,7 +3,7 @@ package network.superblock.blockstore;
 import java.util.SortedMap;
 import network.superblock.ethereum.ChainId;
 import network.superblock.protocol.SuperblockNumber;
-import network.superblock.protocol.message.ChainHead;
+import network.superblock.protocol.message.block.ChainHead;
 
 /** A change of the superblocks that settle the stored blocks. */
 public sealed interface SettlementChange {

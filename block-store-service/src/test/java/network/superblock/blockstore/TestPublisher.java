@@ -20,16 +20,6 @@ import network.superblock.protocol.VoteNumber;
 import network.superblock.protocol.block.SyntheticBlock;
 import network.superblock.protocol.mailbox.Digests;
 import network.superblock.protocol.message.Bundle;
-import network.superblock.protocol.message.CandidateRef;
-import network.superblock.protocol.message.Decision;
-import network.superblock.protocol.message.Decision.AbortReason.CutOff;
-import network.superblock.protocol.message.Decision.CountedVote;
-import network.superblock.protocol.message.InputOffsets;
-import network.superblock.protocol.message.L1BlockRef;
-import network.superblock.protocol.message.Ledger;
-import network.superblock.protocol.message.RollupLedger;
-import network.superblock.protocol.message.RollupLedger.Membership;
-import network.superblock.protocol.message.SlotOpening;
 import network.superblock.protocol.message.SlotRecord;
 import network.superblock.protocol.message.SlotRecord.Decided;
 import network.superblock.protocol.message.SlotRecord.LeaderClaim;
@@ -39,8 +29,18 @@ import network.superblock.protocol.message.SlotRecord.SlotClosed;
 import network.superblock.protocol.message.SlotRecord.StartSc;
 import network.superblock.protocol.message.SlotRecord.StartSlot;
 import network.superblock.protocol.message.SlotRecord.XtsOverdue;
-import network.superblock.protocol.message.Vote;
 import network.superblock.protocol.message.XtRequest;
+import network.superblock.protocol.message.settlement.L1BlockRef;
+import network.superblock.protocol.message.settlement.Ledger;
+import network.superblock.protocol.message.settlement.RollupLedger;
+import network.superblock.protocol.message.settlement.RollupLedger.Membership;
+import network.superblock.protocol.message.slot.InputOffsets;
+import network.superblock.protocol.message.slot.SlotOpening;
+import network.superblock.protocol.message.vote.Ballot;
+import network.superblock.protocol.message.vote.CandidateRef;
+import network.superblock.protocol.message.vote.Decision;
+import network.superblock.protocol.message.vote.Decision.AbortReason.CutOff;
+import network.superblock.protocol.message.vote.Decision.CountedVote;
 import network.superblock.testkit.TestNetwork;
 
 /** The publisher as its log shows it: a test says what it decides. */
@@ -90,7 +90,7 @@ final class TestPublisher {
 
   void commit(InstanceId instance, XtRequest xt) {
     var candidate = new CandidateRef(new BlockNumber(1), GENESIS, GENESIS);
-    var ballot = new Vote.Ballot.Commit(candidate, Digests.NONE, Bundle.of(xt).hash());
+    var ballot = new Ballot.Commit(candidate, Digests.NONE, Bundle.of(xt).hash());
     var votes = new TreeMap<ChainId, CountedVote>();
     for (var chain : xt.chains()) {
       votes.put(chain, new CountedVote(new VoteNumber(1), ballot));

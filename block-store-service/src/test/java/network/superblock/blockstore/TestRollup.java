@@ -16,9 +16,9 @@ import network.superblock.protocol.binding.XtBinding;
 import network.superblock.protocol.binding.XtBuilder;
 import network.superblock.protocol.block.SyntheticBlock;
 import network.superblock.protocol.mailbox.MailboxRoots;
-import network.superblock.protocol.message.ChainHead;
 import network.superblock.protocol.message.L2Block;
 import network.superblock.protocol.message.XtRequest;
+import network.superblock.protocol.message.block.ChainHead;
 import network.superblock.testkit.TestL1;
 import network.superblock.testkit.TestNetwork;
 

@@ -14,9 +14,9 @@ import network.superblock.ethereum.transaction.Authorization;
 import network.superblock.ethereum.transaction.Transaction;
 import network.superblock.ethereum.transaction.Wei;
 import network.superblock.protocol.VoteNumber;
-import network.superblock.protocol.message.Vote;
-import network.superblock.protocol.message.VoteRefusal;
 import network.superblock.protocol.message.XtRequest;
+import network.superblock.protocol.message.vote.Ballot;
+import network.superblock.protocol.message.vote.VoteRefusal;
 import network.superblock.testkit.TestNetwork;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Tag;
@@ -64,7 +64,7 @@ class BindingTest {
         new XtRequest(List.of(xt.transactions().getFirst(), other.transactions().getLast()));
     var instance = publisher.start(cheat);
     var refusal =
-        ((Vote.Ballot.Abort) publisher.vote(instance, VoteNumber.NONE.next()).ballot()).refusal();
+        ((Ballot.Abort) publisher.vote(instance, VoteNumber.NONE.next()).ballot()).refusal();
     assertThat(refusal.cause()).isEqualTo(VoteRefusal.Cause.BAD_BINDING);
     publisher.abort(cheat, instance);
 

@@ -22,8 +22,8 @@ import network.superblock.protocol.SequenceNumber;
 import network.superblock.protocol.Slot;
 import network.superblock.protocol.VoteNumber;
 import network.superblock.protocol.block.BlockLimits;
-import network.superblock.protocol.message.Vote;
-import network.superblock.protocol.message.VoteRefusal;
+import network.superblock.protocol.message.vote.Ballot;
+import network.superblock.protocol.message.vote.VoteRefusal;
 import network.superblock.protocol.scp.Leg;
 import network.superblock.protocol.sequencer.BlockAttributes;
 import network.superblock.protocol.sequencer.ClientAnswer;
@@ -62,7 +62,7 @@ class ClientFaultsTest {
 
       assertThat(vote.ballot())
           .isInstanceOfSatisfying(
-              Vote.Ballot.Abort.class,
+              Ballot.Abort.class,
               abort ->
                   assertThat(abort.refusal().cause())
                       .isEqualTo(VoteRefusal.Cause.NODE_UNAVAILABLE));

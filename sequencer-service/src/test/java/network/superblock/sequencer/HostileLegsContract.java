@@ -1,10 +1,10 @@
 package network.superblock.sequencer;
 
-import static network.superblock.protocol.message.VoteRefusal.Cause.EXECUTION_FAILED;
-import static network.superblock.protocol.message.VoteRefusal.Cause.INVALID_TRANSACTION;
-import static network.superblock.protocol.message.VoteRefusal.Cause.NONCE_TOO_HIGH;
-import static network.superblock.protocol.message.VoteRefusal.Cause.OVER_BUDGET;
-import static network.superblock.protocol.message.VoteRefusal.Cause.TIPS_TOO_LOW;
+import static network.superblock.protocol.message.vote.VoteRefusal.Cause.EXECUTION_FAILED;
+import static network.superblock.protocol.message.vote.VoteRefusal.Cause.INVALID_TRANSACTION;
+import static network.superblock.protocol.message.vote.VoteRefusal.Cause.NONCE_TOO_HIGH;
+import static network.superblock.protocol.message.vote.VoteRefusal.Cause.OVER_BUDGET;
+import static network.superblock.protocol.message.vote.VoteRefusal.Cause.TIPS_TOO_LOW;
 import static network.superblock.sequencer.TestRollup.ALICE;
 import static network.superblock.sequencer.TestRollup.BOB;
 import static org.assertj.core.api.Assertions.assertThat;
@@ -24,7 +24,7 @@ import network.superblock.ethereum.transaction.Transaction;
 import network.superblock.ethereum.transaction.Wei;
 import network.superblock.protocol.mailbox.MailboxHeader;
 import network.superblock.protocol.mailbox.MailboxMessage;
-import network.superblock.protocol.message.VoteRefusal;
+import network.superblock.protocol.message.vote.VoteRefusal;
 import network.superblock.protocol.scp.LegBudget;
 import network.superblock.protocol.scp.SimulationResult;
 import network.superblock.protocol.scp.SimulationResult.Failed;

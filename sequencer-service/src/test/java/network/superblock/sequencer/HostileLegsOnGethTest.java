@@ -1,7 +1,7 @@
 package network.superblock.sequencer;
 
 import static java.util.Objects.requireNonNull;
-import static network.superblock.protocol.message.VoteRefusal.Cause.OVER_BUDGET;
+import static network.superblock.protocol.message.vote.VoteRefusal.Cause.OVER_BUDGET;
 import static network.superblock.sequencer.TestRollup.ALICE;
 import static org.assertj.core.api.Assertions.assertThat;
 

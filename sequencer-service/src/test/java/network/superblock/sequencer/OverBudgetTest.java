@@ -4,8 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import java.util.List;
 import network.superblock.protocol.VoteNumber;
-import network.superblock.protocol.message.Vote;
-import network.superblock.protocol.message.VoteRefusal;
+import network.superblock.protocol.message.vote.Ballot;
+import network.superblock.protocol.message.vote.VoteRefusal;
 import network.superblock.protocol.scp.LegBudget;
 import network.superblock.testkit.TestNetwork;
 import org.junit.jupiter.api.AutoClose;
@@ -51,12 +51,12 @@ class OverBudgetTest {
 
         assertThat(vote.ballot())
             .isInstanceOfSatisfying(
-                Vote.Ballot.Abort.class,
+                Ballot.Abort.class,
                 it -> assertThat(it.refusal().cause()).isEqualTo(VoteRefusal.Cause.OVER_BUDGET));
       }
 
       assertThat(publisher.startAndAwaitVote(PingPongXts.next(rollup), rollup).ballot())
-          .isInstanceOf(Vote.Ballot.Commit.class);
+          .isInstanceOf(Ballot.Commit.class);
       assertThat(sequencer.alarms()).isEmpty();
     }
   }

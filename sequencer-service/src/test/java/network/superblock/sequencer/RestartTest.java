@@ -4,8 +4,8 @@ import static network.superblock.testkit.TestNetwork.PATIENCE;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
-import network.superblock.protocol.message.Vote;
-import network.superblock.protocol.message.VoteRefusal;
+import network.superblock.protocol.message.vote.Ballot;
+import network.superblock.protocol.message.vote.VoteRefusal;
 import network.superblock.testkit.TestNetwork;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeAll;
@@ -94,7 +94,7 @@ class RestartTest {
     publisher.release(withdrawal);
     assertThat(publisher.vote(vote.instance(), withdrawal.number().next()).ballot())
         .isInstanceOfSatisfying(
-            Vote.Ballot.Abort.class,
+            Ballot.Abort.class,
             abort -> assertThat(abort.refusal().cause()).isEqualTo(VoteRefusal.Cause.RECOVERING));
     publisher.abort(xt, vote.instance());
 

@@ -41,23 +41,24 @@ import network.superblock.protocol.mailbox.MailboxRoots;
 import network.superblock.protocol.message.BlockVerdict;
 import network.superblock.protocol.message.Bundle;
 import network.superblock.protocol.message.CandidateBlock;
-import network.superblock.protocol.message.ChainHead;
 import network.superblock.protocol.message.CircBatch;
-import network.superblock.protocol.message.CircMessage;
-import network.superblock.protocol.message.Decision;
-import network.superblock.protocol.message.InputOffsets;
-import network.superblock.protocol.message.L1BlockRef;
 import network.superblock.protocol.message.L2Block;
-import network.superblock.protocol.message.Ledger;
 import network.superblock.protocol.message.ProtocolMessage;
-import network.superblock.protocol.message.RollupLedger;
-import network.superblock.protocol.message.RollupLedger.Membership;
 import network.superblock.protocol.message.SequencerClaim;
-import network.superblock.protocol.message.SlotOpening;
 import network.superblock.protocol.message.SlotRecord;
 import network.superblock.protocol.message.Vote;
 import network.superblock.protocol.message.VoteWithdrawn;
 import network.superblock.protocol.message.XtRequest;
+import network.superblock.protocol.message.block.ChainHead;
+import network.superblock.protocol.message.settlement.L1BlockRef;
+import network.superblock.protocol.message.settlement.Ledger;
+import network.superblock.protocol.message.settlement.RollupLedger;
+import network.superblock.protocol.message.settlement.RollupLedger.Membership;
+import network.superblock.protocol.message.slot.InputOffsets;
+import network.superblock.protocol.message.slot.SlotOpening;
+import network.superblock.protocol.message.vote.Ballot;
+import network.superblock.protocol.message.vote.CircMessage;
+import network.superblock.protocol.message.vote.Decision;
 import network.superblock.service.clock.WallClock;
 import network.superblock.service.kafka.ReadFrom;
 import network.superblock.service.kafka.TopicClients;
@@ -198,7 +199,7 @@ final class ScriptedPublisher implements AutoCloseable {
 
   /** The real publisher waits for this verdict too (P3). */
   void awaitCandidateAccepted(Vote vote) {
-    assertThat(vote.ballot()).isInstanceOf(Vote.Ballot.Commit.class);
+    assertThat(vote.ballot()).isInstanceOf(Ballot.Commit.class);
     var verdict =
         Awaitility.await()
             .atMost(PATIENCE)
@@ -212,7 +213,7 @@ final class ScriptedPublisher implements AutoCloseable {
   }
 
   static Hash32 candidateOf(Vote vote) {
-    return ((Vote.Ballot.Commit) vote.ballot()).candidate().hash();
+    return ((Ballot.Commit) vote.ballot()).candidate().hash();
   }
 
   /** Decides for the xT, as if its peer had voted for it too. */
@@ -223,7 +224,7 @@ final class ScriptedPublisher implements AutoCloseable {
   /** Decides for the xT, and judges no block until {@code meanwhile} has returned. */
   void commit(XtRequest xt, Vote vote, Runnable meanwhile) {
     awaitCandidateAccepted(vote);
-    var ballot = (Vote.Ballot.Commit) vote.ballot();
+    var ballot = (Ballot.Commit) vote.ballot();
     var counted =
         new TreeMap<>(
             Map.of(
@@ -238,14 +239,14 @@ final class ScriptedPublisher implements AutoCloseable {
   }
 
   /** Signs a vote of the peer that agrees with the rollup's. */
-  private Decision.CountedVote peersVote(Vote own, Vote.Ballot.Commit ballot) {
+  private Decision.CountedVote peersVote(Vote own, Ballot.Commit ballot) {
     var mirrored =
         ballot.digests().byPeer().getOrDefault(PingPongXts.PEER, List.of()).stream()
             .map(digest ->
                 new MailboxDigest(/* sent= */ digest.received(), /* received= */ digest.sent()))
             .toList();
     var peers =
-        new Vote.Ballot.Commit(
+        new Ballot.Commit(
             ballot.candidate(),
             new Digests(new TreeMap<>(Map.of(own.from(), mirrored))),
             ballot.bundle());

@@ -30,11 +30,7 @@ import network.superblock.protocol.mailbox.Digests;
 import network.superblock.protocol.mailbox.MailboxRoots;
 import network.superblock.protocol.message.BlockVerdict;
 import network.superblock.protocol.message.BlockVerdict.CheckedBy;
-import network.superblock.protocol.message.CandidateRef;
-import network.superblock.protocol.message.ChainHead;
-import network.superblock.protocol.message.Lane;
 import network.superblock.protocol.message.SettlementEvent;
-import network.superblock.protocol.message.SlotOpening;
 import network.superblock.protocol.message.SlotRecord;
 import network.superblock.protocol.message.SlotRecord.Decided;
 import network.superblock.protocol.message.SlotRecord.Outcome;
@@ -42,10 +38,15 @@ import network.superblock.protocol.message.SlotRecord.SlotClosed;
 import network.superblock.protocol.message.SlotRecord.StartSc;
 import network.superblock.protocol.message.TransactionRequest;
 import network.superblock.protocol.message.Vote;
-import network.superblock.protocol.message.VoteRefusal;
 import network.superblock.protocol.message.VoteWithdrawn;
 import network.superblock.protocol.message.XtOffer;
 import network.superblock.protocol.message.XtRequest;
+import network.superblock.protocol.message.block.ChainHead;
+import network.superblock.protocol.message.slot.Lane;
+import network.superblock.protocol.message.slot.SlotOpening;
+import network.superblock.protocol.message.vote.Ballot;
+import network.superblock.protocol.message.vote.CandidateRef;
+import network.superblock.protocol.message.vote.VoteRefusal;
 import network.superblock.service.kafka.TopicClients;
 import network.superblock.testkit.TestNetwork;
 
@@ -134,7 +135,7 @@ final class Participants {
     voteFor(start, A);
     network.send(sequencer, Topic.VOTE, new VoteWithdrawn(instance, A, FIRST_VOTE));
     var against =
-        new Vote.Ballot.Abort(new VoteRefusal(VoteRefusal.Cause.EXECUTION_FAILED, "reverted"));
+        new Ballot.Abort(new VoteRefusal(VoteRefusal.Cause.EXECUTION_FAILED, "reverted"));
     network.send(sequencer, Topic.VOTE, new Vote(instance, xt, A, FIRST_VOTE.next(), against));
   }
 
@@ -149,7 +150,7 @@ final class Participants {
         Topic.BLOCK_VERDICT,
         new BlockVerdict.CandidateAccepted(
             chain, instance, FIRST_VOTE, candidate.hash(), Digests.NONE, CheckedBy.EVIDENCE));
-    var ballot = new Vote.Ballot.Commit(candidate, Digests.NONE, start.bundle().hash());
+    var ballot = new Ballot.Commit(candidate, Digests.NONE, start.bundle().hash());
     network.send(
         new Sender.Sequencer(chain), Topic.VOTE, new Vote(instance, xt, chain, FIRST_VOTE, ballot));
   }

@@ -9,10 +9,10 @@ import network.superblock.ethereum.ChainId;
 import network.superblock.protocol.InstanceId;
 import network.superblock.protocol.VoteNumber;
 import network.superblock.protocol.message.BlockVerdict;
-import network.superblock.protocol.message.Decision;
-import network.superblock.protocol.message.InputOffsets;
 import network.superblock.protocol.message.ProtocolMessage;
 import network.superblock.protocol.message.SlotRecord;
+import network.superblock.protocol.message.slot.InputOffsets;
+import network.superblock.protocol.message.vote.Decision;
 
 /**
  * Lets the verdicts on candidate blocks reach the leader before the decision that rests on them, so

@@ -6,7 +6,7 @@ import java.time.Duration;
 import java.time.InstantSource;
 import java.util.Locale;
 import network.superblock.ethereum.ChainId;
-import network.superblock.protocol.message.Lane;
+import network.superblock.protocol.message.slot.Lane;
 import network.superblock.protocol.queue.XtTransition;
 import network.superblock.service.postgres.LeaderElection;
 import network.superblock.xtqueue.admission.AdmissionResult;

@@ -16,11 +16,11 @@ import network.superblock.protocol.VoteNumber;
 import network.superblock.protocol.XtId;
 import network.superblock.protocol.mailbox.Digests;
 import network.superblock.protocol.message.BlockVerdict;
-import network.superblock.protocol.message.CandidateRef;
-import network.superblock.protocol.message.Decision;
-import network.superblock.protocol.message.InputOffsets;
 import network.superblock.protocol.message.SlotRecord;
-import network.superblock.protocol.message.Vote;
+import network.superblock.protocol.message.slot.InputOffsets;
+import network.superblock.protocol.message.vote.Ballot;
+import network.superblock.protocol.message.vote.CandidateRef;
+import network.superblock.protocol.message.vote.Decision;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
@@ -85,7 +85,7 @@ class CandidateWaitTest {
     var candidate = new CandidateRef(new BlockNumber(1), Hash32.ZERO, Hash32.ZERO);
     var vote =
         new Decision.CountedVote(
-            new VoteNumber(2), new Vote.Ballot.Commit(candidate, Digests.NONE, Hash32.ZERO));
+            new VoteNumber(2), new Ballot.Commit(candidate, Digests.NONE, Hash32.ZERO));
     var decision = new Decision.Commit(new TreeMap<>(Map.of(A, vote)));
     return List.of(new SlotRecord.Decided(INSTANCE, List.of(new XtId(Hash32.ZERO)), decision));
   }

@@ -29,21 +29,22 @@ import network.superblock.protocol.VoteNumber;
 import network.superblock.protocol.XtId;
 import network.superblock.protocol.mailbox.MailboxRoots;
 import network.superblock.protocol.message.BlockVerdict;
-import network.superblock.protocol.message.ChainHead;
-import network.superblock.protocol.message.CommittedBundle;
-import network.superblock.protocol.message.LegResult;
-import network.superblock.protocol.message.LostBundle;
-import network.superblock.protocol.message.PairChanges;
 import network.superblock.protocol.message.ProtocolMessage;
-import network.superblock.protocol.message.RollupLedger;
 import network.superblock.protocol.message.SettlementEvent.RollBackFinalized;
 import network.superblock.protocol.message.SettlementEvent.SettledState;
 import network.superblock.protocol.message.SlotRecord.Outcome;
 import network.superblock.protocol.message.SlotRecord.SlotClosed;
 import network.superblock.protocol.message.SlotRecord.StartSc;
 import network.superblock.protocol.message.Vote;
-import network.superblock.protocol.message.VoteRefusal;
 import network.superblock.protocol.message.XtOffer;
+import network.superblock.protocol.message.block.ChainHead;
+import network.superblock.protocol.message.block.LegResult;
+import network.superblock.protocol.message.block.LostBundle;
+import network.superblock.protocol.message.block.PairChanges;
+import network.superblock.protocol.message.settlement.CommittedBundle;
+import network.superblock.protocol.message.settlement.RollupLedger;
+import network.superblock.protocol.message.vote.Ballot;
+import network.superblock.protocol.message.vote.VoteRefusal;
 import network.superblock.testkit.ManualPublisher;
 import network.superblock.testkit.TestNetwork;
 import org.apache.kafka.clients.consumer.KafkaConsumer;
@@ -268,7 +269,7 @@ final class TestPublisher implements AutoCloseable {
             xt,
             chain,
             VoteNumber.NONE.next(),
-            new Vote.Ballot.Abort(refusal, List.of(xt))));
+            new Ballot.Abort(refusal, List.of(xt))));
   }
 
   /** Nobody votes until the SCP timer runs out. */

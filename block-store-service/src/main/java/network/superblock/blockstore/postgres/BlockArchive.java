@@ -14,9 +14,9 @@ import network.superblock.protocol.block.RewindHistory;
 import network.superblock.protocol.mailbox.MailboxRoots;
 import network.superblock.protocol.message.BlockVerdict;
 import network.superblock.protocol.message.CandidateBlock;
-import network.superblock.protocol.message.ChainHead;
 import network.superblock.protocol.message.L2Block;
 import network.superblock.protocol.message.RewindReport;
+import network.superblock.protocol.message.block.ChainHead;
 import org.springframework.stereotype.Component;
 import reactor.core.publisher.Mono;
 

@@ -18,7 +18,7 @@ import network.superblock.protocol.block.ChainState.Known;
 import network.superblock.protocol.block.ChainState.Unknown;
 import network.superblock.protocol.message.BlockVerdict;
 import network.superblock.protocol.message.BlockVerdict.CheckedBy;
-import network.superblock.protocol.message.PairChanges;
+import network.superblock.protocol.message.block.PairChanges;
 import org.jspecify.annotations.Nullable;
 
 /**

@@ -15,9 +15,9 @@ import network.superblock.protocol.block.BundleProgress;
 import network.superblock.protocol.block.Placement;
 import network.superblock.protocol.message.BlockVerdict;
 import network.superblock.protocol.message.BlockVerdict.CheckedBy;
-import network.superblock.protocol.message.ChainHead;
-import network.superblock.protocol.message.PairChanges;
 import network.superblock.protocol.message.SlotRecord.StartSc;
+import network.superblock.protocol.message.block.ChainHead;
+import network.superblock.protocol.message.block.PairChanges;
 import org.jspecify.annotations.Nullable;
 
 /**

@@ -38,7 +38,7 @@ import network.superblock.protocol.mailbox.MailboxRoots;
 import network.superblock.protocol.mailbox.PairRoots;
 import network.superblock.protocol.message.Bundle;
 import network.superblock.protocol.message.CandidateBlock;
-import network.superblock.protocol.message.ChainHead;
+import network.superblock.protocol.message.block.ChainHead;
 import network.superblock.service.postgres.DeposedException;
 import network.superblock.service.postgres.TestRepositories;
 import network.superblock.service.postgres.TopicPositions;

@@ -14,7 +14,7 @@ import network.superblock.protocol.NetworkId;
 import network.superblock.protocol.RollupKind;
 import network.superblock.protocol.Slot;
 import network.superblock.protocol.mailbox.MailboxRoots;
-import network.superblock.protocol.message.ChainHead;
+import network.superblock.protocol.message.block.ChainHead;
 import network.superblock.protocol.superblock.HeadDomain;
 import network.superblock.protocol.superblock.Publication;
 import network.superblock.protocol.superblock.SuperblockHeader;

@@ -13,16 +13,16 @@ import network.superblock.ethereum.signature.Signature;
 import network.superblock.messages.v1.RollupV1;
 import network.superblock.protocol.Slot;
 import network.superblock.protocol.UntrustedText;
-import network.superblock.protocol.message.BlockEvidence;
-import network.superblock.protocol.message.BlockEvidence.StorageProof;
 import network.superblock.protocol.message.BlockRequest;
 import network.superblock.protocol.message.BlockVerdict;
 import network.superblock.protocol.message.BlockVerdict.CheckedBy;
 import network.superblock.protocol.message.CandidateBlock;
-import network.superblock.protocol.message.HeadSignature;
 import network.superblock.protocol.message.L2Block;
-import network.superblock.protocol.message.PairChanges;
 import network.superblock.protocol.message.ProtocolMessage;
+import network.superblock.protocol.message.block.BlockEvidence;
+import network.superblock.protocol.message.block.BlockEvidence.StorageProof;
+import network.superblock.protocol.message.block.HeadSignature;
+import network.superblock.protocol.message.block.PairChanges;
 
 /** Converts blocks, their evidence and their verdicts. */
 final class BlockCodec {

@@ -12,8 +12,8 @@ import java.util.List;
 import java.util.SortedMap;
 import network.superblock.messages.v1.RollupV1;
 import network.superblock.protocol.InstanceId;
-import network.superblock.protocol.message.CommitProof;
-import network.superblock.protocol.message.SignedVote;
+import network.superblock.protocol.message.vote.CommitProof;
+import network.superblock.protocol.message.vote.SignedVote;
 
 /** Converts the ledger's proofs of commits. */
 final class CommitProofCodec {

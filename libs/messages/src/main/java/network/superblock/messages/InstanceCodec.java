@@ -26,19 +26,19 @@ import network.superblock.protocol.mailbox.MailboxDigest;
 import network.superblock.protocol.mailbox.MailboxHeader;
 import network.superblock.protocol.mailbox.MailboxMessage;
 import network.superblock.protocol.message.Bundle;
-import network.superblock.protocol.message.CandidateRef;
 import network.superblock.protocol.message.CircBatch;
-import network.superblock.protocol.message.CircMessage;
-import network.superblock.protocol.message.Decision;
 import network.superblock.protocol.message.DoneReport;
-import network.superblock.protocol.message.MessageVersion;
 import network.superblock.protocol.message.SlotRecord.Decided;
 import network.superblock.protocol.message.SlotRecord.StartSc;
 import network.superblock.protocol.message.SlotRecord.VoteReleased;
 import network.superblock.protocol.message.SlotRecord.XtsOverdue;
 import network.superblock.protocol.message.Vote;
-import network.superblock.protocol.message.Vote.Ballot;
 import network.superblock.protocol.message.VoteWithdrawn;
+import network.superblock.protocol.message.vote.Ballot;
+import network.superblock.protocol.message.vote.CandidateRef;
+import network.superblock.protocol.message.vote.CircMessage;
+import network.superblock.protocol.message.vote.Decision;
+import network.superblock.protocol.message.vote.MessageVersion;
 
 /** Converts the start, messages, votes and decision of an instance. */
 final class InstanceCodec {

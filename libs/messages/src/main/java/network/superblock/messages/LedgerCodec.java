@@ -26,14 +26,14 @@ import network.superblock.protocol.Slot;
 import network.superblock.protocol.SuperblockNumber;
 import network.superblock.protocol.mailbox.MailboxRoots;
 import network.superblock.protocol.mailbox.PairRoots;
-import network.superblock.protocol.message.ChainHead;
-import network.superblock.protocol.message.CommittedBundle;
-import network.superblock.protocol.message.HeadSignature;
-import network.superblock.protocol.message.L1BlockRef;
-import network.superblock.protocol.message.Ledger;
-import network.superblock.protocol.message.Rewinds;
-import network.superblock.protocol.message.RollupLedger;
-import network.superblock.protocol.message.RollupLedger.Membership;
+import network.superblock.protocol.message.block.ChainHead;
+import network.superblock.protocol.message.block.HeadSignature;
+import network.superblock.protocol.message.settlement.CommittedBundle;
+import network.superblock.protocol.message.settlement.L1BlockRef;
+import network.superblock.protocol.message.settlement.Ledger;
+import network.superblock.protocol.message.settlement.Rewinds;
+import network.superblock.protocol.message.settlement.RollupLedger;
+import network.superblock.protocol.message.settlement.RollupLedger.Membership;
 
 /** Converts the ledger. */
 final class LedgerCodec {

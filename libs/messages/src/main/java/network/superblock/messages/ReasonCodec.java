@@ -15,9 +15,9 @@ import network.superblock.ethereum.transaction.Wei;
 import network.superblock.messages.v1.RollupV1;
 import network.superblock.protocol.UntrustedText;
 import network.superblock.protocol.mailbox.MailboxHeader;
-import network.superblock.protocol.message.Decision.AbortReason;
-import network.superblock.protocol.message.VoteRefusal;
-import network.superblock.protocol.message.VoteRefusal.LegTransaction;
+import network.superblock.protocol.message.vote.Decision.AbortReason;
+import network.superblock.protocol.message.vote.VoteRefusal;
+import network.superblock.protocol.message.vote.VoteRefusal.LegTransaction;
 
 /** Converts the reasons for votes against an xT and for aborts. */
 final class ReasonCodec {

@@ -7,8 +7,8 @@ import static network.superblock.messages.Scalars.write;
 import java.util.List;
 import network.superblock.ethereum.block.ContractLog;
 import network.superblock.messages.v1.RollupV1;
-import network.superblock.protocol.message.LegResult;
-import network.superblock.protocol.message.LegResult.TransactionResult;
+import network.superblock.protocol.message.block.LegResult;
+import network.superblock.protocol.message.block.LegResult.TransactionResult;
 
 /** Converts the results of xTs in a verdict. */
 final class ResultCodec {

@@ -15,11 +15,11 @@ import network.superblock.messages.v1.RollupV1;
 import network.superblock.protocol.InstanceId;
 import network.superblock.protocol.UntrustedText;
 import network.superblock.protocol.message.BlockVerdict;
-import network.superblock.protocol.message.BrokenXt;
-import network.superblock.protocol.message.ChainPair;
 import network.superblock.protocol.message.FinalityReport;
-import network.superblock.protocol.message.LostBundle;
 import network.superblock.protocol.message.RewindReport;
+import network.superblock.protocol.message.block.BrokenXt;
+import network.superblock.protocol.message.block.LostBundle;
+import network.superblock.protocol.message.settlement.ChainPair;
 
 /** Converts the messages about rewinds, broken xTs and suspended pairs. */
 final class RewindCodec {

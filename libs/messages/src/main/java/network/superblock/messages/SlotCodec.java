@@ -17,15 +17,15 @@ import network.superblock.ethereum.block.BlockRef;
 import network.superblock.messages.v1.RollupV1;
 import network.superblock.protocol.SuperblockNumber;
 import network.superblock.protocol.Term;
-import network.superblock.protocol.message.InputOffsets;
 import network.superblock.protocol.message.SequencerClaim;
-import network.superblock.protocol.message.SlotOpening;
 import network.superblock.protocol.message.SlotRecord.LeaderClaim;
 import network.superblock.protocol.message.SlotRecord.Outcome;
 import network.superblock.protocol.message.SlotRecord.RequestSeal;
 import network.superblock.protocol.message.SlotRecord.RollBackAndStartSlot;
 import network.superblock.protocol.message.SlotRecord.SlotClosed;
 import network.superblock.protocol.message.SlotRecord.StartSlot;
+import network.superblock.protocol.message.slot.InputOffsets;
+import network.superblock.protocol.message.slot.SlotOpening;
 
 /** Converts leader claims and the start, seal and close of a slot. */
 final class SlotCodec {

@@ -9,11 +9,11 @@ import static network.superblock.messages.Scalars.xtId;
 
 import network.superblock.messages.v1.RollupV1;
 import network.superblock.protocol.XtId;
-import network.superblock.protocol.message.Lane;
 import network.superblock.protocol.message.TransactionRequest;
 import network.superblock.protocol.message.XtOffer;
 import network.superblock.protocol.message.XtRequest;
 import network.superblock.protocol.message.XtWithdrawal;
+import network.superblock.protocol.message.slot.Lane;
 
 /** Converts xT requests, offers and withdrawals. */
 final class XtCodec {

@@ -15,8 +15,8 @@ import network.superblock.messages.Decoding.Decoded;
 import network.superblock.messages.Decoding.Malformed;
 import network.superblock.messages.v1.RollupV1;
 import network.superblock.messages.v1.RollupV1.Message;
-import network.superblock.protocol.message.BlockEvidence;
 import network.superblock.protocol.message.L2Block;
+import network.superblock.protocol.message.block.BlockEvidence;
 import org.junit.jupiter.api.Test;
 
 /** A small input cannot ask for much memory, whoever signed it. */

@@ -17,17 +17,18 @@ import network.superblock.protocol.mailbox.MailboxDigest;
 import network.superblock.protocol.mailbox.MailboxMessage;
 import network.superblock.protocol.message.Bundle;
 import network.superblock.protocol.message.CircBatch;
-import network.superblock.protocol.message.CircMessage;
-import network.superblock.protocol.message.Decision;
-import network.superblock.protocol.message.Decision.AbortReason;
-import network.superblock.protocol.message.Lane;
 import network.superblock.protocol.message.ProtocolMessage;
 import network.superblock.protocol.message.SlotRecord;
 import network.superblock.protocol.message.SlotRecord.StartSc;
 import network.superblock.protocol.message.Vote;
-import network.superblock.protocol.message.VoteRefusal;
 import network.superblock.protocol.message.XtOffer;
 import network.superblock.protocol.message.XtRequest;
+import network.superblock.protocol.message.slot.Lane;
+import network.superblock.protocol.message.vote.Ballot;
+import network.superblock.protocol.message.vote.CircMessage;
+import network.superblock.protocol.message.vote.Decision;
+import network.superblock.protocol.message.vote.Decision.AbortReason;
+import network.superblock.protocol.message.vote.VoteRefusal;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
@@ -48,9 +49,9 @@ class BundleMessagesTest {
         new StartSc(Samples.INSTANCE, new Bundle(BUNDLE.xts(), true)),
         new CircBatch(
             Samples.INSTANCE, List.of(message, new CircMessage(SECOND.id(), message.message()))),
-        vote(new Vote.Ballot.Abort(refusal, blamed)),
+        vote(new Ballot.Abort(refusal, blamed)),
         vote(
-            new Vote.Ballot.Commit(
+            new Ballot.Commit(
                 Samples.COMMIT.candidate(),
                 new Digests(new TreeMap<>(Map.of(Samples.B, digests))),
                 BUNDLE.hash())),
@@ -113,7 +114,7 @@ class BundleMessagesTest {
             batch -> MessageCodec.encode(SENDER, batch).size() < Topic.MAILBOX.maxMessageBytes());
   }
 
-  private static Vote vote(Vote.Ballot ballot) {
+  private static Vote vote(Ballot ballot) {
     return new Vote(Samples.INSTANCE, BUNDLE.firstId(), Samples.A, new VoteNumber(1), ballot);
   }
 }

@@ -8,7 +8,7 @@ import java.math.BigInteger;
 import java.util.List;
 import network.superblock.ethereum.Bytes;
 import network.superblock.ethereum.transaction.Wei;
-import network.superblock.protocol.message.VoteRefusal;
+import network.superblock.protocol.message.vote.VoteRefusal;
 import org.junit.jupiter.api.Test;
 
 class ReasonCodecTest {

@@ -21,22 +21,22 @@ import network.superblock.protocol.SequenceNumber;
 import network.superblock.protocol.SuperblockNumber;
 import network.superblock.protocol.VoteNumber;
 import network.superblock.protocol.message.BlockVerdict;
-import network.superblock.protocol.message.BrokenXt;
-import network.superblock.protocol.message.ChainPair;
-import network.superblock.protocol.message.CommitProof;
-import network.superblock.protocol.message.CommittedBundle;
 import network.superblock.protocol.message.FinalityReport;
-import network.superblock.protocol.message.InputOffsets;
-import network.superblock.protocol.message.Ledger;
-import network.superblock.protocol.message.LostBundle;
-import network.superblock.protocol.message.PairChanges;
 import network.superblock.protocol.message.ProtocolMessage;
 import network.superblock.protocol.message.RewindReport;
-import network.superblock.protocol.message.Rewinds;
-import network.superblock.protocol.message.RollupLedger;
-import network.superblock.protocol.message.SignedVote;
-import network.superblock.protocol.message.SlotOpening;
 import network.superblock.protocol.message.SlotRecord;
+import network.superblock.protocol.message.block.BrokenXt;
+import network.superblock.protocol.message.block.LostBundle;
+import network.superblock.protocol.message.block.PairChanges;
+import network.superblock.protocol.message.settlement.ChainPair;
+import network.superblock.protocol.message.settlement.CommittedBundle;
+import network.superblock.protocol.message.settlement.Ledger;
+import network.superblock.protocol.message.settlement.Rewinds;
+import network.superblock.protocol.message.settlement.RollupLedger;
+import network.superblock.protocol.message.slot.InputOffsets;
+import network.superblock.protocol.message.slot.SlotOpening;
+import network.superblock.protocol.message.vote.CommitProof;
+import network.superblock.protocol.message.vote.SignedVote;
 
 /** One sample of each message that tells of rewinds, broken xTs or suspended pairs. */
 final class RewindSamples {

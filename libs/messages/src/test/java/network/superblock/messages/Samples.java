@@ -31,30 +31,16 @@ import network.superblock.protocol.mailbox.MailboxHeader;
 import network.superblock.protocol.mailbox.MailboxMessage;
 import network.superblock.protocol.mailbox.MailboxRoots;
 import network.superblock.protocol.mailbox.PairRoots;
-import network.superblock.protocol.message.BlockEvidence;
 import network.superblock.protocol.message.BlockRequest;
 import network.superblock.protocol.message.Bundle;
 import network.superblock.protocol.message.CandidateBlock;
-import network.superblock.protocol.message.CandidateRef;
-import network.superblock.protocol.message.ChainHead;
 import network.superblock.protocol.message.CircBatch;
-import network.superblock.protocol.message.CircMessage;
-import network.superblock.protocol.message.CommittedBundle;
 import network.superblock.protocol.message.DoneReport;
-import network.superblock.protocol.message.HeadSignature;
 import network.superblock.protocol.message.IdleReport;
-import network.superblock.protocol.message.InputOffsets;
-import network.superblock.protocol.message.L1BlockRef;
 import network.superblock.protocol.message.L2Block;
-import network.superblock.protocol.message.Lane;
-import network.superblock.protocol.message.Ledger;
-import network.superblock.protocol.message.MessageVersion;
 import network.superblock.protocol.message.PreconfirmationRecord;
 import network.superblock.protocol.message.ProtocolMessage;
-import network.superblock.protocol.message.RollupLedger;
-import network.superblock.protocol.message.RollupLedger.Membership;
 import network.superblock.protocol.message.SequencerClaim;
-import network.superblock.protocol.message.SlotOpening;
 import network.superblock.protocol.message.SlotRecord.LeaderClaim;
 import network.superblock.protocol.message.SlotRecord.RequestSeal;
 import network.superblock.protocol.message.SlotRecord.RollBackAndStartSlot;
@@ -62,11 +48,26 @@ import network.superblock.protocol.message.SlotRecord.StartSc;
 import network.superblock.protocol.message.SlotRecord.StartSlot;
 import network.superblock.protocol.message.TransactionRequest;
 import network.superblock.protocol.message.Vote;
-import network.superblock.protocol.message.VoteRefusal;
 import network.superblock.protocol.message.VoteWithdrawn;
 import network.superblock.protocol.message.XtOffer;
 import network.superblock.protocol.message.XtRequest;
 import network.superblock.protocol.message.XtWithdrawal;
+import network.superblock.protocol.message.block.BlockEvidence;
+import network.superblock.protocol.message.block.ChainHead;
+import network.superblock.protocol.message.block.HeadSignature;
+import network.superblock.protocol.message.settlement.CommittedBundle;
+import network.superblock.protocol.message.settlement.L1BlockRef;
+import network.superblock.protocol.message.settlement.Ledger;
+import network.superblock.protocol.message.settlement.RollupLedger;
+import network.superblock.protocol.message.settlement.RollupLedger.Membership;
+import network.superblock.protocol.message.slot.InputOffsets;
+import network.superblock.protocol.message.slot.Lane;
+import network.superblock.protocol.message.slot.SlotOpening;
+import network.superblock.protocol.message.vote.Ballot;
+import network.superblock.protocol.message.vote.CandidateRef;
+import network.superblock.protocol.message.vote.CircMessage;
+import network.superblock.protocol.message.vote.MessageVersion;
+import network.superblock.protocol.message.vote.VoteRefusal;
 
 /** One message of every kind and of every variant of a kind, named as its golden file. */
 public final class Samples {
@@ -126,8 +127,8 @@ public final class Samples {
           sorted(Map.of(INSTANCE, COMMITTED)),
           1);
 
-  static final Vote.Ballot.Commit COMMIT =
-      new Vote.Ballot.Commit(
+  static final Ballot.Commit COMMIT =
+      new Ballot.Commit(
           CANDIDATE,
           new Digests(sorted(Map.of(B, List.of(new MailboxDigest(hash(0x31), Hash32.ZERO))))),
           hash(0x32),
@@ -198,9 +199,9 @@ public final class Samples {
   private static void addVotes(SortedMap<String, ProtocolMessage> all) {
     all.put("vote-commit", vote(COMMIT));
     for (var cause : VoteRefusal.Cause.values()) {
-      all.put("vote-abort-" + cause, vote(new Vote.Ballot.Abort(new VoteRefusal(cause, ""))));
+      all.put("vote-abort-" + cause, vote(new Ballot.Abort(new VoteRefusal(cause, ""))));
     }
-    all.put("vote-abort", vote(new Vote.Ballot.Abort(REVERTED)));
+    all.put("vote-abort", vote(new Ballot.Abort(REVERTED)));
     all.put("vote_withdrawn", new VoteWithdrawn(INSTANCE, A, new VoteNumber(2)));
     var counts = new TreeMap<>(Map.of(B, new IdleReport.Counts(1, 2)));
     all.put(
@@ -218,7 +219,7 @@ public final class Samples {
     all.put("idle_report-waiting", new IdleReport(INSTANCE, A, counts, waiting));
   }
 
-  private static Vote vote(Vote.Ballot ballot) {
+  private static Vote vote(Ballot ballot) {
     return new Vote(INSTANCE, XT.id(), A, new VoteNumber(2), ballot);
   }
 

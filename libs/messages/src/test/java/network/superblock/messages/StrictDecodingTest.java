@@ -17,9 +17,10 @@ import network.superblock.protocol.VoteNumber;
 import network.superblock.protocol.mailbox.MailboxHeader;
 import network.superblock.protocol.mailbox.MailboxMessage;
 import network.superblock.protocol.message.CircBatch;
-import network.superblock.protocol.message.CircMessage;
 import network.superblock.protocol.message.Vote;
-import network.superblock.protocol.message.VoteRefusal;
+import network.superblock.protocol.message.vote.Ballot;
+import network.superblock.protocol.message.vote.CircMessage;
+import network.superblock.protocol.message.vote.VoteRefusal;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -185,7 +186,7 @@ class StrictDecodingTest {
         Samples.XT.id(),
         Samples.A,
         new VoteNumber(1),
-        new Vote.Ballot.Abort(refusal));
+        new Ballot.Abort(refusal));
   }
 
   @Test

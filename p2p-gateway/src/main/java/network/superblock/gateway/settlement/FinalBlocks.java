@@ -11,11 +11,11 @@ import network.superblock.messages.Topic;
 import network.superblock.messages.log.LogPosition;
 import network.superblock.messages.log.SlotEntry;
 import network.superblock.messages.log.SlotLogPosition;
-import network.superblock.protocol.message.ChainHead;
-import network.superblock.protocol.message.InputOffsets;
 import network.superblock.protocol.message.SlotRecord;
 import network.superblock.protocol.message.SlotRecord.Outcome;
 import network.superblock.protocol.message.SuperblockStatus;
+import network.superblock.protocol.message.block.ChainHead;
+import network.superblock.protocol.message.slot.InputOffsets;
 
 /** Tracks each chain's last block that is final on L1. One thread at a time may use it. */
 final class FinalBlocks {

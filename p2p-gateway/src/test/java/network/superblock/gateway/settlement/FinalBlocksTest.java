@@ -21,16 +21,16 @@ import network.superblock.protocol.SuperblockNumber;
 import network.superblock.protocol.Term;
 import network.superblock.protocol.leadership.Leader;
 import network.superblock.protocol.mailbox.MailboxRoots;
-import network.superblock.protocol.message.ChainHead;
-import network.superblock.protocol.message.InputOffsets;
-import network.superblock.protocol.message.L1BlockRef;
-import network.superblock.protocol.message.Ledger;
-import network.superblock.protocol.message.RollupLedger;
-import network.superblock.protocol.message.RollupLedger.Membership;
-import network.superblock.protocol.message.SlotOpening;
 import network.superblock.protocol.message.SlotRecord;
 import network.superblock.protocol.message.SlotRecord.Outcome;
 import network.superblock.protocol.message.SuperblockStatus.Finalized;
+import network.superblock.protocol.message.block.ChainHead;
+import network.superblock.protocol.message.settlement.L1BlockRef;
+import network.superblock.protocol.message.settlement.Ledger;
+import network.superblock.protocol.message.settlement.RollupLedger;
+import network.superblock.protocol.message.settlement.RollupLedger.Membership;
+import network.superblock.protocol.message.slot.InputOffsets;
+import network.superblock.protocol.message.slot.SlotOpening;
 import org.junit.jupiter.api.Test;
 
 class FinalBlocksTest {

@@ -23,7 +23,7 @@ import network.superblock.ethereum.transaction.Wei;
 import network.superblock.libp2p.wire.LruMap;
 import network.superblock.protocol.mailbox.CoordinatorCost;
 import network.superblock.protocol.mailbox.MailboxMessage;
-import network.superblock.protocol.message.VoteRefusal;
+import network.superblock.protocol.message.vote.VoteRefusal;
 import network.superblock.protocol.sequencer.BlockAttributes;
 import network.superblock.protocol.sequencer.ExecutedTop;
 import network.superblock.protocol.sequencer.TopXt;

@@ -15,7 +15,7 @@ import network.superblock.ethereum.rlp.MalformedRlpException;
 import network.superblock.ethereum.trie.OrderedRoot;
 import network.superblock.protocol.mailbox.MailboxEvent;
 import network.superblock.protocol.mailbox.MailboxLayout;
-import network.superblock.protocol.message.BlockEvidence;
+import network.superblock.protocol.message.block.BlockEvidence;
 
 /**
  * Reads an executed block's evidence from the client. It leaves the pool part's receipts out, since

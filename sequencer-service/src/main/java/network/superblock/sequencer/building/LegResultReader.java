@@ -1,7 +1,7 @@
 package network.superblock.sequencer.building;
 
-import static network.superblock.protocol.message.VoteRefusal.Cause.EXECUTION_FAILED;
-import static network.superblock.protocol.message.VoteRefusal.Cause.MAILBOX_FAILED;
+import static network.superblock.protocol.message.vote.VoteRefusal.Cause.EXECUTION_FAILED;
+import static network.superblock.protocol.message.vote.VoteRefusal.Cause.MAILBOX_FAILED;
 
 import java.util.ArrayList;
 import java.util.List;
@@ -18,7 +18,7 @@ import network.superblock.protocol.mailbox.MailboxAccess;
 import network.superblock.protocol.mailbox.MailboxAccess.Consumed;
 import network.superblock.protocol.mailbox.MailboxAccess.Written;
 import network.superblock.protocol.mailbox.MailboxMessage;
-import network.superblock.protocol.message.VoteRefusal;
+import network.superblock.protocol.message.vote.VoteRefusal;
 import network.superblock.protocol.scp.LegBudget;
 import network.superblock.protocol.scp.SimulationResult;
 import network.superblock.protocol.scp.SimulationResult.Failed;

@@ -1,7 +1,7 @@
 package network.superblock.sequencer.building;
 
-import static network.superblock.protocol.message.VoteRefusal.Cause.INVALID_TRANSACTION;
-import static network.superblock.protocol.message.VoteRefusal.Cause.NONCE_TOO_HIGH;
+import static network.superblock.protocol.message.vote.VoteRefusal.Cause.INVALID_TRANSACTION;
+import static network.superblock.protocol.message.vote.VoteRefusal.Cause.NONCE_TOO_HIGH;
 
 import java.util.ArrayList;
 import java.util.List;
@@ -23,7 +23,7 @@ import network.superblock.ethereum.transaction.TransactionDecoding;
 import network.superblock.ethereum.transaction.Wei;
 import network.superblock.protocol.XtId;
 import network.superblock.protocol.mailbox.InboxLimits;
-import network.superblock.protocol.message.VoteRefusal;
+import network.superblock.protocol.message.vote.VoteRefusal;
 import network.superblock.protocol.scp.LegBudget;
 import network.superblock.protocol.scp.SimulationResult;
 import network.superblock.protocol.sequencer.BlockAttributes;

@@ -15,7 +15,7 @@ import network.superblock.clients.execution.Payload;
 import network.superblock.contracts.MailboxView;
 import network.superblock.ethereum.jsonrpc.ResponseTooLargeException;
 import network.superblock.protocol.XtId;
-import network.superblock.protocol.message.VoteRefusal;
+import network.superblock.protocol.message.vote.VoteRefusal;
 import network.superblock.protocol.scp.LegBudget;
 import network.superblock.protocol.scp.SimulationResult;
 import network.superblock.protocol.sequencer.ClientAnswer;

@@ -12,7 +12,7 @@ import network.superblock.contracts.SettlementContract;
 import network.superblock.ethereum.Address;
 import network.superblock.ethereum.ChainId;
 import network.superblock.ethereum.block.BlockRef;
-import network.superblock.protocol.message.L1BlockRef;
+import network.superblock.protocol.message.settlement.L1BlockRef;
 import network.superblock.protocol.publishing.SettlementLog.RolledBack;
 import org.jspecify.annotations.Nullable;
 

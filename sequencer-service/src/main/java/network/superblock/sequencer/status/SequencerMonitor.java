@@ -22,6 +22,7 @@ import network.superblock.protocol.message.L2Block;
 import network.superblock.protocol.message.ProtocolMessage;
 import network.superblock.protocol.message.Vote;
 import network.superblock.protocol.message.VoteWithdrawn;
+import network.superblock.protocol.message.vote.Ballot;
 import network.superblock.protocol.sequencer.BlockClock;
 import network.superblock.protocol.sequencer.SequencerAlert;
 import network.superblock.protocol.sequencer.SequencerStatus;
@@ -108,8 +109,8 @@ public final class SequencerMonitor {
       case Vote vote -> {
         var ballot =
             switch (vote.ballot()) {
-              case Vote.Ballot.Commit _ -> "commit";
-              case Vote.Ballot.Abort(var refusal, _) ->
+              case Ballot.Commit _ -> "commit";
+              case Ballot.Abort(var refusal, _) ->
                   refusal.cause().name().toLowerCase(Locale.ROOT);
             };
         meters.counter("superblock.sequencer.votes", "ballot", ballot).increment();

@@ -14,8 +14,8 @@ import network.superblock.ethereum.Hash32;
 import network.superblock.ethereum.block.BlockHeader;
 import network.superblock.ethereum.block.EthereumBlock;
 import network.superblock.protocol.Slot;
-import network.superblock.protocol.message.BlockEvidence;
 import network.superblock.protocol.message.L2Block;
+import network.superblock.protocol.message.block.BlockEvidence;
 import org.junit.jupiter.api.Test;
 
 class SequencerInputReaderTest {

@@ -8,7 +8,7 @@ import java.util.concurrent.Callable;
 import network.superblock.messages.Topic;
 import network.superblock.messages.log.ReceivedRecord;
 import network.superblock.protocol.Term;
-import network.superblock.protocol.message.InputOffsets;
+import network.superblock.protocol.message.slot.InputOffsets;
 import network.superblock.protocol.slot.PublisherInput;
 import network.superblock.service.inbox.Inbox;
 import network.superblock.service.kafka.ReadFrom;

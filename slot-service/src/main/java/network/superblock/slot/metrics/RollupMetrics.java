@@ -18,10 +18,7 @@ import network.superblock.ethereum.ChainId;
 import network.superblock.messages.log.SlotEntry;
 import network.superblock.protocol.InstanceId;
 import network.superblock.protocol.leadership.LeadershipState;
-import network.superblock.protocol.message.Ledger;
 import network.superblock.protocol.message.ProtocolMessage;
-import network.superblock.protocol.message.RollupLedger;
-import network.superblock.protocol.message.SlotOpening;
 import network.superblock.protocol.message.SlotRecord.Decided;
 import network.superblock.protocol.message.SlotRecord.LeaderClaim;
 import network.superblock.protocol.message.SlotRecord.Opens;
@@ -32,6 +29,10 @@ import network.superblock.protocol.message.SlotRecord.VoteReleased;
 import network.superblock.protocol.message.SlotRecord.XtsOverdue;
 import network.superblock.protocol.message.Vote;
 import network.superblock.protocol.message.VoteWithdrawn;
+import network.superblock.protocol.message.settlement.Ledger;
+import network.superblock.protocol.message.settlement.RollupLedger;
+import network.superblock.protocol.message.slot.SlotOpening;
+import network.superblock.protocol.message.vote.Ballot;
 import network.superblock.protocol.slot.SlotState;
 import network.superblock.slot.SlotObserver;
 import org.springframework.stereotype.Component;
@@ -149,8 +150,8 @@ final class RollupMetrics implements SlotObserver {
   private void voted(Vote vote, Instant now) {
     var ballot =
         switch (vote.ballot()) {
-          case Vote.Ballot.Commit _ -> "commit";
-          case Vote.Ballot.Abort(var refusal, _) -> refusal.cause().name().toLowerCase(Locale.ROOT);
+          case Ballot.Commit _ -> "commit";
+          case Ballot.Abort(var refusal, _) -> refusal.cause().name().toLowerCase(Locale.ROOT);
         };
     meters
         .counter("superblock.scp.votes", "chain", vote.from().toString(), "ballot", ballot)

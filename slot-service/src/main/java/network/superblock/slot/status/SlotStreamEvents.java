@@ -8,9 +8,6 @@ import network.superblock.api.slot.SlotStreamEvent;
 import network.superblock.messages.log.SlotEntry;
 import network.superblock.protocol.Slot;
 import network.superblock.protocol.XtId;
-import network.superblock.protocol.message.CommittedBundle;
-import network.superblock.protocol.message.Decision;
-import network.superblock.protocol.message.ReasonText;
 import network.superblock.protocol.message.SlotRecord.Decided;
 import network.superblock.protocol.message.SlotRecord.LeaderClaim;
 import network.superblock.protocol.message.SlotRecord.Opens;
@@ -20,6 +17,9 @@ import network.superblock.protocol.message.SlotRecord.SlotClosed;
 import network.superblock.protocol.message.SlotRecord.StartSc;
 import network.superblock.protocol.message.SlotRecord.VoteReleased;
 import network.superblock.protocol.message.SlotRecord.XtsOverdue;
+import network.superblock.protocol.message.settlement.CommittedBundle;
+import network.superblock.protocol.message.vote.Decision;
+import network.superblock.protocol.message.vote.ReasonText;
 
 /** Turns the records of the log into the events of the API. */
 final class SlotStreamEvents {

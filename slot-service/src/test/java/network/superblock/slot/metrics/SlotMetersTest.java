@@ -23,16 +23,17 @@ import network.superblock.protocol.VoteNumber;
 import network.superblock.protocol.leadership.LeadershipState;
 import network.superblock.protocol.mailbox.Digests;
 import network.superblock.protocol.message.Bundle;
-import network.superblock.protocol.message.CandidateRef;
-import network.superblock.protocol.message.Decision;
 import network.superblock.protocol.message.SlotRecord;
 import network.superblock.protocol.message.SlotRecord.Decided;
 import network.superblock.protocol.message.SlotRecord.StartSc;
 import network.superblock.protocol.message.TransactionRequest;
 import network.superblock.protocol.message.Vote;
-import network.superblock.protocol.message.VoteRefusal;
 import network.superblock.protocol.message.VoteWithdrawn;
 import network.superblock.protocol.message.XtRequest;
+import network.superblock.protocol.message.vote.Ballot;
+import network.superblock.protocol.message.vote.CandidateRef;
+import network.superblock.protocol.message.vote.Decision;
+import network.superblock.protocol.message.vote.VoteRefusal;
 import network.superblock.service.clock.ManualClock;
 import network.superblock.slot.SlotObserver;
 import org.junit.jupiter.api.Test;
@@ -72,12 +73,12 @@ class SlotMetersTest {
     read(rollups, new StartSc(instance, Bundle.of(XT)));
     clock.advance(Duration.ofMillis(20));
     var candidate = new CandidateRef(new BlockNumber(1), hash(7), hash(6));
-    vote(instance, A, new Vote.Ballot.Commit(candidate, Digests.NONE, Bundle.of(XT).hash()));
+    vote(instance, A, new Ballot.Commit(candidate, Digests.NONE, Bundle.of(XT).hash()));
     rollups.received(new VoteWithdrawn(instance, A, VoteNumber.NONE.next()));
     rollups.received(new VoteWithdrawn(instance, B, VoteNumber.NONE.next(), true));
     clock.advance(Duration.ofMillis(30));
     var refusal = new VoteRefusal(VoteRefusal.Cause.MESSAGE_MISSING, "");
-    vote(instance, B, new Vote.Ballot.Abort(refusal));
+    vote(instance, B, new Ballot.Abort(refusal));
     clock.advance(Duration.ofMillis(40));
     var aborted = Decision.abort(new Decision.AbortReason.CutOff());
     read(rollups, new Decided(instance, List.of(XT.id()), aborted));
@@ -115,7 +116,7 @@ class SlotMetersTest {
     assertThat(meters.get(ages).tag("chain", "88888").gauge().value()).isEqualTo(40);
   }
 
-  private void vote(InstanceId instance, ChainId from, Vote.Ballot ballot) {
+  private void vote(InstanceId instance, ChainId from, Ballot ballot) {
     rollups.received(new Vote(instance, XT.id(), from, VoteNumber.NONE.next(), ballot));
   }
 

@@ -17,7 +17,7 @@ import network.superblock.ethereum.jsonrpc.JsonRpcException;
 import network.superblock.ethereum.signature.Signer;
 import network.superblock.ethereum.transaction.SignedTransaction;
 import network.superblock.ethereum.transaction.Wei;
-import network.superblock.protocol.message.L1BlockRef;
+import network.superblock.protocol.message.settlement.L1BlockRef;
 import network.superblock.protocol.publishing.GasFee;
 import network.superblock.protocol.publishing.Nonce;
 import network.superblock.protocol.superblock.Publication;

@@ -3,7 +3,7 @@ package network.superblock.superblock.postgres;
 import java.time.Duration;
 import network.superblock.messages.log.LogPosition;
 import network.superblock.messages.log.SlotLogPosition;
-import network.superblock.protocol.message.InputOffsets;
+import network.superblock.protocol.message.slot.InputOffsets;
 import network.superblock.service.postgres.TopicPositions;
 import network.superblock.service.postgres.TopicPositions.Lease;
 import org.springframework.stereotype.Component;

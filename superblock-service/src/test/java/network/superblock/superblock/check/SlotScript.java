@@ -12,7 +12,6 @@ import network.superblock.ethereum.Hash32;
 import network.superblock.protocol.SlotSchedule;
 import network.superblock.protocol.mailbox.MailboxRoots;
 import network.superblock.protocol.mailbox.PairRoots;
-import network.superblock.protocol.message.Lane;
 import network.superblock.protocol.message.SettlementEvent;
 import network.superblock.protocol.message.SettlementEvent.SettledState;
 import network.superblock.protocol.message.SlotRecord;
@@ -21,6 +20,7 @@ import network.superblock.protocol.message.SlotRecord.SlotClosed;
 import network.superblock.protocol.message.TransactionRequest;
 import network.superblock.protocol.message.XtOffer;
 import network.superblock.protocol.message.XtRequest;
+import network.superblock.protocol.message.slot.Lane;
 import network.superblock.testkit.ManualPublisher;
 import network.superblock.testkit.TestNetwork;
 

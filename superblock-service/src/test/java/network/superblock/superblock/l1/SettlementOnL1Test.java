@@ -17,7 +17,7 @@ import network.superblock.ethereum.abi.AbiWord;
 import network.superblock.protocol.Slot;
 import network.superblock.protocol.SuperblockNumber;
 import network.superblock.protocol.mailbox.MailboxRoots;
-import network.superblock.protocol.message.ChainHead;
+import network.superblock.protocol.message.block.ChainHead;
 import network.superblock.protocol.publishing.GasFee;
 import network.superblock.protocol.publishing.L1View;
 import network.superblock.protocol.publishing.Nonce;

@@ -32,7 +32,7 @@ import network.superblock.protocol.Slot;
 import network.superblock.protocol.SuperblockNumber;
 import network.superblock.protocol.XtId;
 import network.superblock.protocol.mailbox.MailboxRoots;
-import network.superblock.protocol.message.HeadSignature;
+import network.superblock.protocol.message.block.HeadSignature;
 import network.superblock.protocol.superblock.HeadDomain;
 import network.superblock.protocol.superblock.Publication;
 import network.superblock.protocol.superblock.Superblock;

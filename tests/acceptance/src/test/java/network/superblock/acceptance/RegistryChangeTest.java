@@ -30,7 +30,7 @@ import network.superblock.ethereum.ChainId;
 import network.superblock.ethereum.block.BlockRef;
 import network.superblock.protocol.RollupKind;
 import network.superblock.protocol.Slot;
-import network.superblock.protocol.message.SlotOpening;
+import network.superblock.protocol.message.slot.SlotOpening;
 import network.superblock.testkit.RunningService;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;

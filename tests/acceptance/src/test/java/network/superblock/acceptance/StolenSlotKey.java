@@ -20,12 +20,13 @@ import network.superblock.protocol.Term;
 import network.superblock.protocol.VoteNumber;
 import network.superblock.protocol.mailbox.Digests;
 import network.superblock.protocol.message.Bundle;
-import network.superblock.protocol.message.CandidateRef;
-import network.superblock.protocol.message.Decision;
-import network.superblock.protocol.message.SlotOpening;
 import network.superblock.protocol.message.SlotRecord;
 import network.superblock.protocol.message.Vote;
 import network.superblock.protocol.message.XtRequest;
+import network.superblock.protocol.message.slot.SlotOpening;
+import network.superblock.protocol.message.vote.Ballot;
+import network.superblock.protocol.message.vote.CandidateRef;
+import network.superblock.protocol.message.vote.Decision;
 import network.superblock.service.clock.WallClock;
 import network.superblock.service.kafka.TopicWriter;
 import org.apache.kafka.clients.producer.KafkaProducer;
@@ -58,7 +59,7 @@ final class StolenSlotKey implements AutoCloseable {
   /** Commits an xT that never started. The thief signs the votes itself. */
   void commit(XtRequest xt, CandidateRef candidate) {
     var instance = new InstanceId(last.slot(), new SequenceNumber(1_000));
-    var ballot = new Vote.Ballot.Commit(candidate, Digests.NONE, Bundle.of(xt).hash());
+    var ballot = new Ballot.Commit(candidate, Digests.NONE, Bundle.of(xt).hash());
     var votes = new TreeMap<ChainId, Decision.CountedVote>();
     for (var chain : xt.chains()) {
       var vote = new Vote(instance, xt.id(), chain, VoteNumber.NONE.next(), ballot);

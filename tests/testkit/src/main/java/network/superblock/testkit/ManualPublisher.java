@@ -28,17 +28,18 @@ import network.superblock.protocol.mailbox.MailboxRoots;
 import network.superblock.protocol.message.BlockVerdict.Accepted;
 import network.superblock.protocol.message.BlockVerdict.CandidateAccepted;
 import network.superblock.protocol.message.BlockVerdict.CheckedBy;
-import network.superblock.protocol.message.CandidateRef;
-import network.superblock.protocol.message.ChainHead;
-import network.superblock.protocol.message.L1BlockRef;
-import network.superblock.protocol.message.Ledger;
-import network.superblock.protocol.message.PairChanges;
 import network.superblock.protocol.message.ProtocolMessage;
-import network.superblock.protocol.message.RollupLedger;
 import network.superblock.protocol.message.SettlementEvent.SettledState;
 import network.superblock.protocol.message.SlotRecord;
 import network.superblock.protocol.message.SlotRecord.StartSc;
 import network.superblock.protocol.message.Vote;
+import network.superblock.protocol.message.block.ChainHead;
+import network.superblock.protocol.message.block.PairChanges;
+import network.superblock.protocol.message.settlement.L1BlockRef;
+import network.superblock.protocol.message.settlement.Ledger;
+import network.superblock.protocol.message.settlement.RollupLedger;
+import network.superblock.protocol.message.vote.Ballot;
+import network.superblock.protocol.message.vote.CandidateRef;
 import network.superblock.protocol.slot.ActiveRollups;
 import network.superblock.protocol.slot.Publisher;
 import network.superblock.protocol.slot.PublisherEffect;
@@ -164,7 +165,7 @@ public final class ManualPublisher {
           new CandidateAccepted(
               chain, instance, number, candidate.hash(), Digests.NONE, CheckedBy.EVIDENCE));
       var ballot =
-          new Vote.Ballot.Commit(
+          new Ballot.Commit(
               candidate,
               Digests.NONE,
               requireNonNull(state().running().get(instance)).start().bundle().hash());

@@ -31,12 +31,13 @@ import network.superblock.protocol.Slot;
 import network.superblock.protocol.Term;
 import network.superblock.protocol.VoteNumber;
 import network.superblock.protocol.XtId;
-import network.superblock.protocol.message.Decision;
 import network.superblock.protocol.message.ProtocolMessage;
 import network.superblock.protocol.message.SlotRecord.Decided;
 import network.superblock.protocol.message.SlotRecord.LeaderClaim;
 import network.superblock.protocol.message.Vote;
-import network.superblock.protocol.message.VoteRefusal;
+import network.superblock.protocol.message.vote.Ballot;
+import network.superblock.protocol.message.vote.Decision;
+import network.superblock.protocol.message.vote.VoteRefusal;
 import network.superblock.testkit.RawTopics;
 import network.superblock.testkit.SharedKafka;
 import network.superblock.testkit.TestNetwork;
@@ -65,7 +66,7 @@ class TailTest {
           XT,
           new ChainId(77777),
           VoteNumber.NONE.next(),
-          new Vote.Ballot.Abort(new VoteRefusal(VoteRefusal.Cause.NODE_UNAVAILABLE, "away")));
+          new Ballot.Abort(new VoteRefusal(VoteRefusal.Cause.NODE_UNAVAILABLE, "away")));
 
   private static String broker = "";
   private static String topic = "";

@@ -12,7 +12,7 @@ import network.superblock.ethereum.Address;
 import network.superblock.ethereum.ChainId;
 import network.superblock.ethereum.Hash32;
 import network.superblock.protocol.XtId;
-import network.superblock.protocol.message.ChainPair;
+import network.superblock.protocol.message.settlement.ChainPair;
 import network.superblock.protocol.queue.AccountStates;
 import network.superblock.protocol.queue.AdmissionRefusal;
 import network.superblock.protocol.queue.Clearance;

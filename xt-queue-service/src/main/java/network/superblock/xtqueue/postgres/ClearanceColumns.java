@@ -1,7 +1,7 @@
 package network.superblock.xtqueue.postgres;
 
 import java.time.Instant;
-import network.superblock.protocol.message.Lane;
+import network.superblock.protocol.message.slot.Lane;
 import network.superblock.protocol.queue.Clearance;
 import org.jspecify.annotations.Nullable;
 

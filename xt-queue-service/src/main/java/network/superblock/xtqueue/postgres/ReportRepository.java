@@ -10,7 +10,7 @@ import network.superblock.ethereum.Bytes;
 import network.superblock.ethereum.ChainId;
 import network.superblock.ethereum.Hash32;
 import network.superblock.protocol.XtId;
-import network.superblock.protocol.message.Lane;
+import network.superblock.protocol.message.slot.Lane;
 import network.superblock.service.http.StreamEvent;
 import network.superblock.xtqueue.xt.LegReports;
 import network.superblock.xtqueue.xt.XtReasons;

@@ -10,7 +10,7 @@ import network.superblock.protocol.SequenceNumber;
 import network.superblock.protocol.Slot;
 import network.superblock.protocol.XtId;
 import network.superblock.protocol.message.BlockVerdict;
-import network.superblock.protocol.message.LegResult;
+import network.superblock.protocol.message.block.LegResult;
 import network.superblock.service.postgres.JsonRows;
 import network.superblock.xtqueue.xt.LegReports;
 import org.springframework.data.r2dbc.repository.Query;

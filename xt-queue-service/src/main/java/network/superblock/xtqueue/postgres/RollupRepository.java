@@ -2,7 +2,7 @@ package network.superblock.xtqueue.postgres;
 
 import network.superblock.ethereum.BlockNumber;
 import network.superblock.ethereum.ChainId;
-import network.superblock.protocol.message.ChainPair;
+import network.superblock.protocol.message.settlement.ChainPair;
 import network.superblock.protocol.queue.RollupFinality;
 import network.superblock.service.postgres.JsonRows;
 import org.springframework.data.r2dbc.repository.Query;

@@ -15,7 +15,7 @@ import java.util.SortedSet;
 import network.superblock.ethereum.Address;
 import network.superblock.ethereum.ChainId;
 import network.superblock.protocol.XtId;
-import network.superblock.protocol.message.ChainPair;
+import network.superblock.protocol.message.settlement.ChainPair;
 import network.superblock.protocol.queue.Account;
 import network.superblock.protocol.queue.AccountStates;
 import network.superblock.protocol.queue.NonceBook;

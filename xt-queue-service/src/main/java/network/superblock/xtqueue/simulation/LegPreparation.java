@@ -25,7 +25,7 @@ import network.superblock.jsonrpc.JsonRpcClient;
 import network.superblock.protocol.binding.XtBinding;
 import network.superblock.protocol.mailbox.CoordinatorCost;
 import network.superblock.protocol.mailbox.MailboxMessage;
-import network.superblock.protocol.message.VoteRefusal;
+import network.superblock.protocol.message.vote.VoteRefusal;
 import network.superblock.protocol.scp.SimulationResult;
 import network.superblock.service.simulation.SimulateLegRequest;
 import network.superblock.service.simulation.SimulatedLeg;

@@ -23,7 +23,7 @@ import network.superblock.ethereum.Bytes;
 import network.superblock.ethereum.ChainId;
 import network.superblock.protocol.NetworkId;
 import network.superblock.protocol.binding.XtBinding;
-import network.superblock.protocol.message.Decision.AbortReason;
+import network.superblock.protocol.message.vote.Decision.AbortReason;
 import network.superblock.service.simulation.SimulationPurpose;
 import network.superblock.xtqueue.RollupDirectory;
 import network.superblock.xtqueue.RollupDirectory.Registration;

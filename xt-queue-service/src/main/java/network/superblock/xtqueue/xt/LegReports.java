@@ -6,7 +6,7 @@ import network.superblock.api.xt.LegReport;
 import network.superblock.api.xt.LegReport.LogReport;
 import network.superblock.api.xt.LegReport.TransactionReport;
 import network.superblock.ethereum.ChainId;
-import network.superblock.protocol.message.LegResult;
+import network.superblock.protocol.message.block.LegResult;
 import org.jspecify.annotations.Nullable;
 import tools.jackson.databind.json.JsonMapper;
 

@@ -7,10 +7,10 @@ import java.util.SortedSet;
 import network.superblock.ethereum.ChainId;
 import network.superblock.protocol.SequenceNumber;
 import network.superblock.protocol.XtId;
-import network.superblock.protocol.message.Decision;
-import network.superblock.protocol.message.ReasonText;
 import network.superblock.protocol.message.SlotRecord;
 import network.superblock.protocol.message.SlotRecord.StartSc;
+import network.superblock.protocol.message.vote.Decision;
+import network.superblock.protocol.message.vote.ReasonText;
 
 /**
  * One attempt at a bundle.

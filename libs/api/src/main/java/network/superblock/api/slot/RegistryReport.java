@@ -1,7 +1,7 @@
 package network.superblock.api.slot;
 
 import java.util.List;
-import network.superblock.protocol.message.L1BlockRef;
+import network.superblock.protocol.message.settlement.L1BlockRef;
 
 /**
  * The registry as of a finalized L1 block.

@@ -12,8 +12,8 @@ import network.superblock.ethereum.block.BlockRef;
 import network.superblock.protocol.Slot;
 import network.superblock.protocol.SuperblockNumber;
 import network.superblock.protocol.XtId;
-import network.superblock.protocol.message.CommittedBundle;
 import network.superblock.protocol.message.SlotRecord.Outcome;
+import network.superblock.protocol.message.settlement.CommittedBundle;
 
 /**
  * One slot, as far as the log tells.

@@ -4,7 +4,7 @@ import com.fasterxml.jackson.annotation.JsonInclude;
 import java.util.List;
 import network.superblock.ethereum.ChainId;
 import network.superblock.protocol.XtId;
-import network.superblock.protocol.message.VoteRefusal;
+import network.superblock.protocol.message.vote.VoteRefusal;
 import org.jspecify.annotations.Nullable;
 
 /**

@@ -9,7 +9,7 @@ import network.superblock.ethereum.ChainId;
 import network.superblock.ethereum.Hash32;
 import network.superblock.ethereum.transaction.Wei;
 import network.superblock.protocol.mailbox.MailboxHeader;
-import network.superblock.protocol.message.VoteRefusal;
+import network.superblock.protocol.message.vote.VoteRefusal;
 import org.jspecify.annotations.Nullable;
 
 /**

@@ -13,7 +13,7 @@ import network.superblock.protocol.SequenceNumber;
 import network.superblock.protocol.Slot;
 import network.superblock.protocol.SuperblockNumber;
 import network.superblock.protocol.XtId;
-import network.superblock.protocol.message.Lane;
+import network.superblock.protocol.message.slot.Lane;
 import network.superblock.protocol.queue.StatusName;
 import org.jspecify.annotations.Nullable;
 

@@ -2,7 +2,7 @@ package network.superblock.clients.execution;
 
 import java.util.List;
 import network.superblock.ethereum.Bytes;
-import network.superblock.protocol.message.BlockEvidence.StorageProof;
+import network.superblock.protocol.message.block.BlockEvidence.StorageProof;
 
 /**
  * The proof of an account and its storage (EIP-1186).

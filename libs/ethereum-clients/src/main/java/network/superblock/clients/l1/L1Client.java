@@ -19,7 +19,7 @@ import network.superblock.ethereum.jsonrpc.JsonRpcException;
 import network.superblock.ethereum.jsonrpc.MalformedResponseException;
 import network.superblock.jsonrpc.JsonRpcClient;
 import network.superblock.jsonrpc.JsonRpcClient.Call;
-import network.superblock.protocol.message.L1BlockRef;
+import network.superblock.protocol.message.settlement.L1BlockRef;
 import network.superblock.service.lifecycle.UnavailableException;
 import org.web3j.protocol.ObjectMapperFactory;
 import org.web3j.protocol.Web3j;

@@ -11,7 +11,7 @@ import network.superblock.contracts.RegisteredRollup;
 import network.superblock.contracts.RegistryLog;
 import network.superblock.ethereum.Address;
 import network.superblock.messages.Sender;
-import network.superblock.protocol.message.L1BlockRef;
+import network.superblock.protocol.message.settlement.L1BlockRef;
 
 /**
  * The registry at every final L1 block, folded from its events. The map holds the registry after

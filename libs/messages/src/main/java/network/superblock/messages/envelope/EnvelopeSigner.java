@@ -18,6 +18,7 @@ import network.superblock.protocol.NetworkId;
 import network.superblock.protocol.Term;
 import network.superblock.protocol.message.ProtocolMessage;
 import network.superblock.protocol.message.Vote;
+import network.superblock.protocol.message.vote.Ballot;
 
 /** Signs what one sender writes. Safe for any number of threads. */
 public final class EnvelopeSigner {
@@ -82,7 +83,7 @@ public final class EnvelopeSigner {
 
   private ProtocolMessage withSignedBallot(ProtocolMessage message, Signer key) {
     return message instanceof Vote vote
-            && vote.ballot() instanceof Vote.Ballot.Commit ballot
+            && vote.ballot() instanceof Ballot.Commit ballot
             && ballot.signature().isEmpty()
         ? vote.with(votes.sign(vote, ballot, key))
         : message;

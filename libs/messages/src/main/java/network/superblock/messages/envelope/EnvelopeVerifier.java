@@ -14,8 +14,8 @@ import network.superblock.messages.envelope.Verification.Refused;
 import network.superblock.messages.envelope.Verification.Verified;
 import network.superblock.protocol.NetworkId;
 import network.superblock.protocol.message.L2Block;
-import network.superblock.protocol.message.SignedVote;
 import network.superblock.protocol.message.Vote;
+import network.superblock.protocol.message.vote.Ballot;
 import network.superblock.protocol.superblock.HeadDomain;
 
 /**
@@ -117,9 +117,9 @@ public final class EnvelopeVerifier {
   }
 
   private boolean hasSignedBallot(Vote vote, Address key) {
-    return !(vote.ballot() instanceof Vote.Ballot.Commit ballot)
+    return !(vote.ballot() instanceof Ballot.Commit ballot)
         || new VoteSignatures(network)
-            .signerOf(SignedVote.statementOf(vote, ballot), ballot.signature())
+            .signerOf(vote.statementWith(ballot), ballot.signature())
             .equals(Optional.of(key));
   }
 

@@ -1,6 +1,6 @@
 package network.superblock.messages.envelope;
 
-import network.superblock.protocol.message.SlotOpening;
+import network.superblock.protocol.message.slot.SlotOpening;
 
 /** Knows the signing keys that L1 has registered. See docs/protocol.md, "Envelopes". */
 public interface KeyRing {

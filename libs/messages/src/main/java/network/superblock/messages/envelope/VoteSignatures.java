@@ -10,8 +10,9 @@ import network.superblock.ethereum.hash.Keccak256;
 import network.superblock.ethereum.signature.Signature;
 import network.superblock.ethereum.signature.Signer;
 import network.superblock.protocol.NetworkId;
-import network.superblock.protocol.message.SignedVote;
 import network.superblock.protocol.message.Vote;
+import network.superblock.protocol.message.vote.Ballot;
+import network.superblock.protocol.message.vote.SignedVote;
 
 /**
  * Signs a network's votes 1 and recovers their signers. The signature outlives the vote's envelope,
@@ -27,8 +28,8 @@ public final class VoteSignatures {
   }
 
   /** Signs a vote 1. A remote signer blocks the caller, and throws if it does not answer. */
-  public Vote.Ballot.Commit sign(Vote vote, Vote.Ballot.Commit ballot, Signer signer) {
-    var statement = SignedVote.statementOf(vote, ballot);
+  public Ballot.Commit sign(Vote vote, Ballot.Commit ballot, Signer signer) {
+    var statement = vote.statementWith(ballot);
     return ballot.signed(signer.signHashOf(prefix.concat(statement.bytes())).bytes());
   }
 

@@ -1,7 +1,7 @@
 package network.superblock.messages.log;
 
 import java.util.TreeMap;
-import network.superblock.protocol.message.InputOffsets;
+import network.superblock.protocol.message.slot.InputOffsets;
 
 /**
  * How far a service has read the topics.

@@ -33,10 +33,11 @@ import network.superblock.messages.envelope.Verification.Refused;
 import network.superblock.messages.envelope.Verification.Verified;
 import network.superblock.protocol.NetworkId;
 import network.superblock.protocol.mailbox.Digests;
-import network.superblock.protocol.message.HeadSignature;
 import network.superblock.protocol.message.L2Block;
 import network.superblock.protocol.message.SlotRecord.RequestSeal;
 import network.superblock.protocol.message.Vote;
+import network.superblock.protocol.message.block.HeadSignature;
+import network.superblock.protocol.message.vote.Ballot;
 import network.superblock.protocol.superblock.HeadDomain;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -147,7 +148,7 @@ class EnvelopeTest {
 
   @Test
   void signsAVoteThatHasNoSignatureYet() {
-    var unsigned = vote.with(((Vote.Ballot.Commit) vote.ballot()).signed(Bytes.EMPTY));
+    var unsigned = vote.with(((Ballot.Commit) vote.ballot()).signed(Bytes.EMPTY));
 
     assertThat(VERIFIER.verify(sequencerA.sign(Topic.VOTE, unsigned)))
         .isEqualTo(new Verified(vote, SEQUENCER_A, NO_TERM));
@@ -156,14 +157,14 @@ class EnvelopeTest {
   /** A partner would refuse the commit, and the voter would have split the xT. */
   @Test
   void refusesAVoteWhoseOwnSignatureWouldNotProveIt() {
-    var ballot = (Vote.Ballot.Commit) vote.ballot();
+    var ballot = (Ballot.Commit) vote.ballot();
     for (var bad :
         List.of(
             signedBy(KEY_B, vote),
             signedBy(ROTATED_KEY_A, vote),
             vote.with(new VoteSignatures(new NetworkId("other")).sign(vote, ballot, KEY_A)),
             vote.with(
-                new Vote.Ballot.Commit(
+                new Ballot.Commit(
                     ballot.candidate(), Digests.NONE, ballot.bundle(), ballot.signature())),
             vote.with(ballot.signed(Bytes.of((byte) 1))))) {
       assertRefused(sequencerA.sign(Topic.VOTE, bad), Fault.BAD_SIGNATURE);
@@ -171,7 +172,7 @@ class EnvelopeTest {
   }
 
   private static Vote signedBy(SigningKey key, Vote vote) {
-    return vote.ballot() instanceof Vote.Ballot.Commit ballot
+    return vote.ballot() instanceof Ballot.Commit ballot
         ? vote.with(new VoteSignatures(NETWORK).sign(vote, ballot, key))
         : vote;
   }

@@ -32,6 +32,7 @@ import network.superblock.messages.envelope.Verification.Verified;
 import network.superblock.protocol.message.ProtocolMessage;
 import network.superblock.protocol.message.SlotRecord.LeaderClaim;
 import network.superblock.protocol.message.Vote;
+import network.superblock.protocol.message.vote.Ballot;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -82,7 +83,7 @@ class ImpersonationTest {
   @Test
   void believesEitherKeyWhileOneIsRotated() {
     var signed = (Vote) vote;
-    var unsigned = signed.with(((Vote.Ballot.Commit) signed.ballot()).signed(Bytes.EMPTY));
+    var unsigned = signed.with(((Ballot.Commit) signed.ballot()).signed(Bytes.EMPTY));
     var rotated =
         new EnvelopeSigner(NETWORK, SEQUENCER_A, ROTATED_KEY_A).sign(Topic.VOTE, unsigned);
     assertThat(VERIFIER.verify(rotated)).isInstanceOf(Verified.class);

@@ -21,7 +21,7 @@ import network.superblock.protocol.SuperblockNumber;
 import network.superblock.protocol.audit.Observation.Kind;
 import network.superblock.protocol.mailbox.MailboxRoots;
 import network.superblock.protocol.mailbox.PairRoots;
-import network.superblock.protocol.message.ChainPair;
+import network.superblock.protocol.message.settlement.ChainPair;
 
 /**
  * Decides what an audit finds. A reader tells it the settlement contract's finalized logs and each

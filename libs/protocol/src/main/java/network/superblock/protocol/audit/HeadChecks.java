@@ -18,7 +18,7 @@ import network.superblock.ethereum.Hash32;
 import network.superblock.protocol.RollupKind;
 import network.superblock.protocol.SuperblockNumber;
 import network.superblock.protocol.audit.Observation.Kind;
-import network.superblock.protocol.message.HeadSignature;
+import network.superblock.protocol.message.block.HeadSignature;
 
 /** Keeps one rollup's heads from L1, and what the comparison with its chain has shown. */
 final class HeadChecks {

@@ -1,14 +1,14 @@
 package network.superblock.protocol.binding;
 
-import static network.superblock.protocol.message.VoteRefusal.Cause.BAD_BINDING;
-import static network.superblock.protocol.message.VoteRefusal.Cause.DEADLINE_PASSED;
+import static network.superblock.protocol.message.vote.VoteRefusal.Cause.BAD_BINDING;
+import static network.superblock.protocol.message.vote.VoteRefusal.Cause.DEADLINE_PASSED;
 
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Optional;
 import network.superblock.ethereum.Address;
 import network.superblock.ethereum.ChainId;
-import network.superblock.protocol.message.VoteRefusal;
+import network.superblock.protocol.message.vote.VoteRefusal;
 
 /**
  * An xT's binding as one rollup sees it. The sequencer and the block store both decide by {@link

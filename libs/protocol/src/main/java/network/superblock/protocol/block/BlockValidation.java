@@ -23,10 +23,10 @@ import network.superblock.protocol.SlotSchedule;
 import network.superblock.protocol.block.BlockValidity.Valid;
 import network.superblock.protocol.mailbox.MailboxEvent;
 import network.superblock.protocol.mailbox.MailboxRoots;
-import network.superblock.protocol.message.ChainHead;
 import network.superblock.protocol.message.L2Block;
-import network.superblock.protocol.message.PairChanges;
 import network.superblock.protocol.message.XtRequest;
+import network.superblock.protocol.message.block.ChainHead;
+import network.superblock.protocol.message.block.PairChanges;
 
 /**
  * Checks a real block by the evidence that its sequencer sends with it: header, top, receipts and

@@ -5,8 +5,8 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 import network.superblock.protocol.InstanceId;
 import network.superblock.protocol.mailbox.Digests;
-import network.superblock.protocol.message.ChainHead;
-import network.superblock.protocol.message.PairChanges;
+import network.superblock.protocol.message.block.ChainHead;
+import network.superblock.protocol.message.block.PairChanges;
 
 /** The result of checking a block against the log. */
 public sealed interface BlockValidity {

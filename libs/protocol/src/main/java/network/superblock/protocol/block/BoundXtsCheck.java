@@ -2,7 +2,7 @@ package network.superblock.protocol.block;
 
 import network.superblock.protocol.binding.BindingSource;
 import network.superblock.protocol.message.L2Block;
-import network.superblock.protocol.message.VoteRefusal;
+import network.superblock.protocol.message.vote.VoteRefusal;
 
 /**
  * Adds to another check that each xT of the block is bound, and that the block does not come after

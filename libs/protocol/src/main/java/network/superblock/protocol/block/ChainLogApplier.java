@@ -18,12 +18,6 @@ import network.superblock.protocol.block.ChainState.Executing;
 import network.superblock.protocol.block.ChainState.Known;
 import network.superblock.protocol.block.ChainState.Unknown;
 import network.superblock.protocol.message.Bundle;
-import network.superblock.protocol.message.ChainHead;
-import network.superblock.protocol.message.Decision.Abort;
-import network.superblock.protocol.message.Decision.Commit;
-import network.superblock.protocol.message.Decision.CountedVote;
-import network.superblock.protocol.message.RollupLedger;
-import network.superblock.protocol.message.SlotOpening;
 import network.superblock.protocol.message.SlotRecord;
 import network.superblock.protocol.message.SlotRecord.Decided;
 import network.superblock.protocol.message.SlotRecord.LeaderClaim;
@@ -33,6 +27,12 @@ import network.superblock.protocol.message.SlotRecord.SlotClosed;
 import network.superblock.protocol.message.SlotRecord.StartSc;
 import network.superblock.protocol.message.SlotRecord.VoteReleased;
 import network.superblock.protocol.message.SlotRecord.XtsOverdue;
+import network.superblock.protocol.message.block.ChainHead;
+import network.superblock.protocol.message.settlement.RollupLedger;
+import network.superblock.protocol.message.slot.SlotOpening;
+import network.superblock.protocol.message.vote.Decision.Abort;
+import network.superblock.protocol.message.vote.Decision.Commit;
+import network.superblock.protocol.message.vote.Decision.CountedVote;
 
 /** Applies the slot topic to one rollup's chain. A repeated record changes nothing. */
 final class ChainLogApplier {

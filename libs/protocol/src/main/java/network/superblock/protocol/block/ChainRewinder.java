@@ -11,9 +11,9 @@ import network.superblock.protocol.InstanceId;
 import network.superblock.protocol.Step;
 import network.superblock.protocol.mailbox.MailboxRoots;
 import network.superblock.protocol.message.BlockVerdict;
-import network.superblock.protocol.message.ChainHead;
-import network.superblock.protocol.message.LostBundle;
 import network.superblock.protocol.message.RewindReport;
+import network.superblock.protocol.message.block.ChainHead;
+import network.superblock.protocol.message.block.LostBundle;
 
 /** Drops the blocks that an OP rollup has abandoned, and makes their xTs owed again. */
 final class ChainRewinder {

@@ -16,7 +16,7 @@ import network.superblock.protocol.block.BlockValidity.Valid;
 import network.superblock.protocol.block.BundleProgress.Owed;
 import network.superblock.protocol.block.BundleProgress.VotedOn;
 import network.superblock.protocol.block.ChainInput.Sent;
-import network.superblock.protocol.message.ChainHead;
+import network.superblock.protocol.message.block.ChainHead;
 
 public sealed interface ChainState {
 

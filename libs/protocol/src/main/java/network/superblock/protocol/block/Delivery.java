@@ -14,9 +14,9 @@ import network.superblock.protocol.InstanceId;
 import network.superblock.protocol.UntrustedText;
 import network.superblock.protocol.XtId;
 import network.superblock.protocol.message.BlockVerdict;
-import network.superblock.protocol.message.BrokenXt;
 import network.superblock.protocol.message.Bundle;
 import network.superblock.protocol.message.L2Block;
+import network.superblock.protocol.message.block.BrokenXt;
 
 /**
  * Says what a block does with the xTs that its rollup owes.

@@ -13,8 +13,8 @@ import network.superblock.ethereum.ChainId;
 import network.superblock.protocol.InstanceId;
 import network.superblock.protocol.RollupKind;
 import network.superblock.protocol.message.Bundle;
-import network.superblock.protocol.message.ChainHead;
 import network.superblock.protocol.message.XtRequest;
+import network.superblock.protocol.message.block.ChainHead;
 
 /**
  * What the log demands of a rollup's next block, or next candidate block.

@@ -15,8 +15,8 @@ import network.superblock.ethereum.rlp.MalformedRlpException;
 import network.superblock.protocol.InstanceId;
 import network.superblock.protocol.message.Bundle;
 import network.superblock.protocol.message.L2Block;
-import network.superblock.protocol.message.LegResult;
-import network.superblock.protocol.message.LegResult.TransactionResult;
+import network.superblock.protocol.message.block.LegResult;
+import network.superblock.protocol.message.block.LegResult.TransactionResult;
 
 /**
  * Reads the results of xTs from the receipts of a valid block, for its verdict. See

@@ -21,8 +21,8 @@ import network.superblock.ethereum.trie.ProofResult.Present;
 import network.superblock.ethereum.trie.StateProof;
 import network.superblock.protocol.mailbox.MailboxLayout;
 import network.superblock.protocol.mailbox.MailboxRoots;
-import network.superblock.protocol.message.BlockEvidence;
-import network.superblock.protocol.message.BlockEvidence.StorageProof;
+import network.superblock.protocol.message.block.BlockEvidence;
+import network.superblock.protocol.message.block.BlockEvidence.StorageProof;
 
 /** Checks a block's proofs of the mailbox against its state root. */
 final class MailboxProofs {

@@ -3,8 +3,8 @@ package network.superblock.protocol.block;
 import java.util.List;
 import java.util.Optional;
 import network.superblock.ethereum.BlockNumber;
-import network.superblock.protocol.message.ChainHead;
 import network.superblock.protocol.message.RewindReport;
+import network.superblock.protocol.message.block.ChainHead;
 
 /**
  * The stored facts that the judge needs for a rewind. They are too many to keep in memory.

@@ -7,7 +7,7 @@ import network.superblock.ethereum.Bytes;
 import network.superblock.ethereum.transaction.L1Fees;
 import network.superblock.ethereum.transaction.TransactionDecoder;
 import network.superblock.ethereum.transaction.Wei;
-import network.superblock.protocol.message.VoteRefusal;
+import network.superblock.protocol.message.vote.VoteRefusal;
 
 /**
  * Prices what the coordinator spends on one leg: its {@code begin} and one whole {@code end}. The

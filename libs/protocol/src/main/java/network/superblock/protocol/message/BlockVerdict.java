@@ -12,6 +12,11 @@ import network.superblock.ethereum.block.BlockRef;
 import network.superblock.protocol.InstanceId;
 import network.superblock.protocol.VoteNumber;
 import network.superblock.protocol.mailbox.Digests;
+import network.superblock.protocol.message.block.BrokenXt;
+import network.superblock.protocol.message.block.ChainHead;
+import network.superblock.protocol.message.block.LegResult;
+import network.superblock.protocol.message.block.LostBundle;
+import network.superblock.protocol.message.block.PairChanges;
 
 /** The block store's verdict on a block or a candidate block, or its word on an OP chain. */
 public sealed interface BlockVerdict extends ProtocolMessage {

@@ -7,6 +7,7 @@ import java.util.List;
 import java.util.TreeMap;
 import network.superblock.ethereum.ChainId;
 import network.superblock.protocol.InstanceId;
+import network.superblock.protocol.message.vote.CircMessage;
 
 /** The mailbox messages that one execution of a bundle sends to one other participant. */
 public record CircBatch(InstanceId instance, List<CircMessage> messages) implements MailboxRecord {

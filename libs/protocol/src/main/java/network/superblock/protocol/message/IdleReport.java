@@ -7,6 +7,7 @@ import java.util.TreeMap;
 import network.superblock.ethereum.ChainId;
 import network.superblock.protocol.InstanceId;
 import network.superblock.protocol.XtId;
+import network.superblock.protocol.message.vote.VoteRefusal;
 
 /**
  * A rollup has nothing to execute for an instance until another message arrives. The leader finds

@@ -8,6 +8,9 @@ import network.superblock.ethereum.Hash32;
 import network.superblock.ethereum.block.BlockRef;
 import network.superblock.protocol.Slot;
 import network.superblock.protocol.XtId;
+import network.superblock.protocol.message.block.BlockEvidence;
+import network.superblock.protocol.message.block.BrokenXt;
+import network.superblock.protocol.message.block.HeadSignature;
 
 /**
  * A rollup's block.

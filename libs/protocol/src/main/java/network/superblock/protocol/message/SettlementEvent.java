@@ -8,6 +8,8 @@ import network.superblock.ethereum.Hash32;
 import network.superblock.protocol.InstanceId;
 import network.superblock.protocol.Slot;
 import network.superblock.protocol.SuperblockNumber;
+import network.superblock.protocol.message.block.ChainHead;
+import network.superblock.protocol.message.settlement.CommittedBundle;
 
 /**
  * A rollback by the settlement contract: superblocks that were published are void. Rollbacks are

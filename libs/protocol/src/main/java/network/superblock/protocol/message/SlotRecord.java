@@ -14,6 +14,11 @@ import network.superblock.protocol.SuperblockNumber;
 import network.superblock.protocol.Term;
 import network.superblock.protocol.VoteNumber;
 import network.superblock.protocol.XtId;
+import network.superblock.protocol.message.block.ChainHead;
+import network.superblock.protocol.message.settlement.ChainPair;
+import network.superblock.protocol.message.settlement.CommittedBundle;
+import network.superblock.protocol.message.slot.SlotOpening;
+import network.superblock.protocol.message.vote.Decision;
 
 /** A record of the slot topic, which is the publisher's log and orders the whole protocol. */
 public sealed interface SlotRecord extends ProtocolMessage {

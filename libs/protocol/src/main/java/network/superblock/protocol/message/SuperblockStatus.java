@@ -3,6 +3,7 @@ package network.superblock.protocol.message;
 import network.superblock.ethereum.Hash32;
 import network.superblock.protocol.Slot;
 import network.superblock.protocol.SuperblockNumber;
+import network.superblock.protocol.message.settlement.L1BlockRef;
 
 /**
  * How far a superblock has come on L1. A fee bump replaces the transaction, so each status names

@@ -1,13 +1,12 @@
 package network.superblock.protocol.message;
 
-import java.util.List;
-import network.superblock.ethereum.Bytes;
 import network.superblock.ethereum.ChainId;
 import network.superblock.ethereum.Hash32;
 import network.superblock.protocol.InstanceId;
 import network.superblock.protocol.VoteNumber;
 import network.superblock.protocol.XtId;
-import network.superblock.protocol.mailbox.Digests;
+import network.superblock.protocol.message.vote.Ballot;
+import network.superblock.protocol.message.vote.SignedVote;
 
 /**
  * A participant's vote on an instance. The last one that was not withdrawn counts.
@@ -17,43 +16,9 @@ import network.superblock.protocol.mailbox.Digests;
 public record Vote(InstanceId instance, XtId xt, ChainId from, VoteNumber number, Ballot ballot)
     implements ProtocolMessage {
 
-  public sealed interface Ballot {
-
-    /**
-     * The rollup's execution client has built and executed the block that holds the bundle.
-     *
-     * @param bundle the {@link Bundle#hash() hash} of the bundle that the sequencer has run
-     * @param signature covers the vote's {@link SignedVote#statement statement}, and travels on in
-     *     the decision. It is empty until the vote's envelope is signed
-     */
-    record Commit(CandidateRef candidate, Digests digests, Hash32 bundle, Bytes signature)
-        implements Ballot {
-
-      /** Makes a ballot that is not signed yet. */
-      public Commit(CandidateRef candidate, Digests digests, Hash32 bundle) {
-        this(candidate, digests, bundle, Bytes.EMPTY);
-      }
-
-      public Commit signed(Bytes by) {
-        return new Commit(candidate, digests, bundle, by);
-      }
-    }
-
-    /**
-     * The rollup cannot execute the bundle.
-     *
-     * @param blamed the xTs that failed or conflicted in a bundle of several, if that is known
-     */
-    record Abort(VoteRefusal refusal, List<XtId> blamed) implements Ballot {
-
-      public Abort {
-        blamed = List.copyOf(blamed);
-      }
-
-      public Abort(VoteRefusal refusal) {
-        this(refusal, List.of());
-      }
-    }
+  /** Returns the {@link SignedVote#statement statement} of this vote with the given ballot. */
+  public Hash32 statementWith(Ballot.Commit commit) {
+    return SignedVote.of(from, number, commit).statement(instance, from, commit.bundle());
   }
 
   /** Returns this vote with another ballot. */

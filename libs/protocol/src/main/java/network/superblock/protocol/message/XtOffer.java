@@ -6,6 +6,7 @@ import java.util.List;
 import network.superblock.ethereum.Address;
 import network.superblock.protocol.Slot;
 import network.superblock.protocol.XtId;
+import network.superblock.protocol.message.slot.Lane;
 
 /**
  * The queue offers an xT for one slot; the publisher starts it or not.

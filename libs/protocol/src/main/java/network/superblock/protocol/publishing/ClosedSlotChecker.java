@@ -4,14 +4,14 @@ import java.time.Instant;
 import java.util.Optional;
 import java.util.TreeMap;
 import network.superblock.ethereum.ChainId;
-import network.superblock.protocol.message.ChainHead;
-import network.superblock.protocol.message.Ledger;
-import network.superblock.protocol.message.RollupLedger.Membership;
 import network.superblock.protocol.message.SettlementEvent.SettledState;
 import network.superblock.protocol.message.SlotRecord;
 import network.superblock.protocol.message.SlotRecord.Opens;
 import network.superblock.protocol.message.SlotRecord.SlotClosed;
 import network.superblock.protocol.message.SlotRecord.StartSlot;
+import network.superblock.protocol.message.block.ChainHead;
+import network.superblock.protocol.message.settlement.Ledger;
+import network.superblock.protocol.message.settlement.RollupLedger.Membership;
 
 /**
  * Follows the slot log and puts each slot's end through the {@link PrePublishCheck}. The ledger of

@@ -2,7 +2,7 @@ package network.superblock.protocol.publishing;
 
 import network.superblock.ethereum.Hash32;
 import network.superblock.protocol.SuperblockNumber;
-import network.superblock.protocol.message.L1BlockRef;
+import network.superblock.protocol.message.settlement.L1BlockRef;
 
 /** A difference between L1 and the stored state. */
 public sealed interface L1Change {

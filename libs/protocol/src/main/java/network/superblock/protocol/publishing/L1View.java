@@ -1,7 +1,7 @@
 package network.superblock.protocol.publishing;
 
 import java.util.List;
-import network.superblock.protocol.message.L1BlockRef;
+import network.superblock.protocol.message.settlement.L1BlockRef;
 
 /**
  * The state of L1 at one of its blocks; all of it belongs to the chain of {@code latest}.

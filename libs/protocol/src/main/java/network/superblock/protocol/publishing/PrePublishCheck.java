@@ -6,11 +6,11 @@ import java.util.TreeMap;
 import network.superblock.ethereum.ChainId;
 import network.superblock.ethereum.block.BlockRef;
 import network.superblock.protocol.Slot;
-import network.superblock.protocol.message.ChainPair;
-import network.superblock.protocol.message.CommittedBundle;
 import network.superblock.protocol.message.SettlementEvent.SettledState;
 import network.superblock.protocol.message.SlotRecord.Outcome;
 import network.superblock.protocol.message.SlotRecord.SlotClosed;
+import network.superblock.protocol.message.settlement.ChainPair;
+import network.superblock.protocol.message.settlement.CommittedBundle;
 import network.superblock.protocol.superblock.Superblock;
 
 /**

@@ -1,7 +1,7 @@
 package network.superblock.protocol.queue;
 
 import java.time.Instant;
-import network.superblock.protocol.message.Lane;
+import network.superblock.protocol.message.slot.Lane;
 
 /** Says whether a waiting xT may be offered. See docs/protocol.md, "Nonces". */
 public sealed interface Clearance {

@@ -15,7 +15,7 @@ import java.util.Optional;
 import java.util.Set;
 import network.superblock.ethereum.transaction.Wei;
 import network.superblock.protocol.XtId;
-import network.superblock.protocol.message.Lane;
+import network.superblock.protocol.message.slot.Lane;
 
 /**
  * Knows which xT holds which nonce, as far as one transaction has loaded that. It decides whether

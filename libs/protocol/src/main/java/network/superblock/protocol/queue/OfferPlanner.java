@@ -14,11 +14,11 @@ import java.util.Set;
 import network.superblock.ethereum.ChainId;
 import network.superblock.protocol.Slot;
 import network.superblock.protocol.XtId;
-import network.superblock.protocol.message.Decision;
-import network.superblock.protocol.message.Lane;
 import network.superblock.protocol.message.ProtocolMessage;
 import network.superblock.protocol.message.XtOffer;
 import network.superblock.protocol.message.XtWithdrawal;
+import network.superblock.protocol.message.slot.Lane;
+import network.superblock.protocol.message.vote.Decision;
 import network.superblock.protocol.queue.OfferWindow.WaitingXt;
 
 /**

@@ -14,7 +14,7 @@ import java.util.TreeSet;
 import java.util.function.Predicate;
 import network.superblock.ethereum.ChainId;
 import network.superblock.protocol.XtId;
-import network.superblock.protocol.message.Lane;
+import network.superblock.protocol.message.slot.Lane;
 
 /**
  * Tracks the open offers of one lane and spreads them over the chains, so that xTs for busy chains

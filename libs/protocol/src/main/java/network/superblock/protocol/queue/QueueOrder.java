@@ -2,7 +2,7 @@ package network.superblock.protocol.queue;
 
 import java.math.BigInteger;
 import java.time.Instant;
-import network.superblock.protocol.message.Lane;
+import network.superblock.protocol.message.slot.Lane;
 
 /**
  * Ranks xTs by a virtual arrival time, which is fixed at admission. A higher tip makes it earlier,

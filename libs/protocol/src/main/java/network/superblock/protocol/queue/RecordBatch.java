@@ -18,8 +18,6 @@ import network.superblock.protocol.InstanceId;
 import network.superblock.protocol.SuperblockNumber;
 import network.superblock.protocol.XtId;
 import network.superblock.protocol.message.BlockVerdict;
-import network.superblock.protocol.message.ChainPair;
-import network.superblock.protocol.message.CommittedBundle;
 import network.superblock.protocol.message.ProtocolMessage;
 import network.superblock.protocol.message.SlotRecord;
 import network.superblock.protocol.message.SlotRecord.Opens;
@@ -28,6 +26,8 @@ import network.superblock.protocol.message.SlotRecord.RollBackAndStartSlot;
 import network.superblock.protocol.message.SlotRecord.SlotClosed;
 import network.superblock.protocol.message.SlotRecord.StartSc;
 import network.superblock.protocol.message.SuperblockStatus;
+import network.superblock.protocol.message.settlement.ChainPair;
+import network.superblock.protocol.message.settlement.CommittedBundle;
 
 /** Collects the records for one fold, and the keys of all rows that they may change. */
 public final class RecordBatch {

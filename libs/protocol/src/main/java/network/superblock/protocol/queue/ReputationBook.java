@@ -17,8 +17,8 @@ import network.superblock.ethereum.Address;
 import network.superblock.ethereum.ChainId;
 import network.superblock.ethereum.Hash32;
 import network.superblock.protocol.InstanceId;
-import network.superblock.protocol.message.Decision;
-import network.superblock.protocol.message.Lane;
+import network.superblock.protocol.message.slot.Lane;
+import network.superblock.protocol.message.vote.Decision;
 import network.superblock.protocol.queue.XtEventApplier.XtChange;
 
 /**

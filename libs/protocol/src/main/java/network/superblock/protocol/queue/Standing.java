@@ -1,6 +1,6 @@
 package network.superblock.protocol.queue;
 
-import network.superblock.protocol.message.Lane;
+import network.superblock.protocol.message.slot.Lane;
 
 /**
  * How the queue treats a signer, from worst to best. An xT has the worst standing of its signers.

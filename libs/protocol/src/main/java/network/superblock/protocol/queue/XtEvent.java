@@ -5,8 +5,8 @@ import network.superblock.ethereum.Hash32;
 import network.superblock.ethereum.block.BlockRef;
 import network.superblock.protocol.InstanceId;
 import network.superblock.protocol.SuperblockNumber;
-import network.superblock.protocol.message.Decision;
 import network.superblock.protocol.message.SlotRecord;
+import network.superblock.protocol.message.vote.Decision;
 
 /** What can happen to an xT after it was queued. */
 public sealed interface XtEvent {

@@ -4,7 +4,7 @@ import java.time.Instant;
 import java.util.SortedSet;
 import network.superblock.ethereum.ChainId;
 import network.superblock.protocol.SuperblockNumber;
-import network.superblock.protocol.message.Decision;
+import network.superblock.protocol.message.vote.Decision;
 import network.superblock.protocol.queue.XtEvent.DecidedAs;
 import network.superblock.protocol.queue.XtEvent.ExpiryPassed;
 import network.superblock.protocol.queue.XtEvent.FinalizedOnL1;

@@ -8,7 +8,7 @@ import network.superblock.ethereum.Hash32;
 import network.superblock.ethereum.block.BlockRef;
 import network.superblock.protocol.InstanceId;
 import network.superblock.protocol.SuperblockNumber;
-import network.superblock.protocol.message.Decision.AbortReason;
+import network.superblock.protocol.message.vote.Decision.AbortReason;
 
 /** The status of an xT, as its user sees it. See docs/protocol.md, "The life of an xT". */
 public sealed interface XtStatus {

@@ -13,11 +13,11 @@ import java.util.TreeMap;
 import network.superblock.ethereum.ChainId;
 import network.superblock.protocol.XtId;
 import network.superblock.protocol.mailbox.MailboxHeader;
-import network.superblock.protocol.message.Decision;
-import network.superblock.protocol.message.Decision.AbortReason;
 import network.superblock.protocol.message.IdleReport;
 import network.superblock.protocol.message.IdleReport.Waiting;
-import network.superblock.protocol.message.VoteRefusal;
+import network.superblock.protocol.message.vote.Decision;
+import network.superblock.protocol.message.vote.Decision.AbortReason;
+import network.superblock.protocol.message.vote.VoteRefusal;
 
 /**
  * Finds out that an instance can make no progress. This is termination detection by counting the

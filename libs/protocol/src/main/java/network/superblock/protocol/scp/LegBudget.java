@@ -5,7 +5,7 @@ import java.util.List;
 import java.util.Optional;
 import network.superblock.ethereum.Bytes;
 import network.superblock.ethereum.transaction.TransactionDecoder;
-import network.superblock.protocol.message.VoteRefusal;
+import network.superblock.protocol.message.vote.VoteRefusal;
 
 /**
  * Limits the work that one leg may cause. No limit depends on a clock, so a leg gets the same

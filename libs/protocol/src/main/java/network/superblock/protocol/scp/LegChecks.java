@@ -2,11 +2,11 @@ package network.superblock.protocol.scp;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static java.util.stream.Collectors.groupingBy;
-import static network.superblock.protocol.message.VoteRefusal.Cause.EXECUTION_FAILED;
-import static network.superblock.protocol.message.VoteRefusal.Cause.HEAD_MOVED;
-import static network.superblock.protocol.message.VoteRefusal.Cause.LABEL_NOT_UTF8;
-import static network.superblock.protocol.message.VoteRefusal.Cause.OVER_BUDGET;
-import static network.superblock.protocol.message.VoteRefusal.Cause.WRITE_TO_NON_PARTICIPANT;
+import static network.superblock.protocol.message.vote.VoteRefusal.Cause.EXECUTION_FAILED;
+import static network.superblock.protocol.message.vote.VoteRefusal.Cause.HEAD_MOVED;
+import static network.superblock.protocol.message.vote.VoteRefusal.Cause.LABEL_NOT_UTF8;
+import static network.superblock.protocol.message.vote.VoteRefusal.Cause.OVER_BUDGET;
+import static network.superblock.protocol.message.vote.VoteRefusal.Cause.WRITE_TO_NON_PARTICIPANT;
 
 import java.nio.ByteBuffer;
 import java.nio.charset.CharacterCodingException;
@@ -19,8 +19,8 @@ import network.superblock.ethereum.Bytes;
 import network.superblock.protocol.mailbox.InboxLimits;
 import network.superblock.protocol.mailbox.MailboxHeader;
 import network.superblock.protocol.mailbox.MailboxMessage;
-import network.superblock.protocol.message.MessageVersion;
-import network.superblock.protocol.message.VoteRefusal;
+import network.superblock.protocol.message.vote.MessageVersion;
+import network.superblock.protocol.message.vote.VoteRefusal;
 import network.superblock.protocol.scp.ParticipantState.Executing;
 import network.superblock.protocol.scp.SimulationResult.Failed;
 import network.superblock.protocol.scp.SimulationResult.MissingMessage;

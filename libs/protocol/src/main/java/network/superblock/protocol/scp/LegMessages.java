@@ -15,9 +15,9 @@ import network.superblock.protocol.mailbox.MailboxAccess;
 import network.superblock.protocol.mailbox.MailboxHeader;
 import network.superblock.protocol.mailbox.MailboxMessage;
 import network.superblock.protocol.mailbox.UnreadMessages;
-import network.superblock.protocol.message.CircMessage;
 import network.superblock.protocol.message.IdleReport.Counts;
-import network.superblock.protocol.message.MessageVersion;
+import network.superblock.protocol.message.vote.CircMessage;
+import network.superblock.protocol.message.vote.MessageVersion;
 
 /**
  * The messages of one xT, as one participant sees them. It holds the latest version of each.

@@ -4,7 +4,7 @@ import java.util.List;
 import network.superblock.protocol.mailbox.MailboxAccess;
 import network.superblock.protocol.mailbox.MailboxHeader;
 import network.superblock.protocol.mailbox.MailboxMessage;
-import network.superblock.protocol.message.VoteRefusal;
+import network.superblock.protocol.message.vote.VoteRefusal;
 
 /** Where one sequencer stands with its leg in an instance. */
 public sealed interface ParticipantState {

@@ -20,13 +20,13 @@ import network.superblock.protocol.XtId;
 import network.superblock.protocol.message.BlockVerdict.CandidateAccepted;
 import network.superblock.protocol.message.BlockVerdict.Rejected;
 import network.superblock.protocol.message.Bundle;
-import network.superblock.protocol.message.Decision;
-import network.superblock.protocol.message.Decision.AbortReason;
-import network.superblock.protocol.message.Decision.CountedVote;
 import network.superblock.protocol.message.IdleReport;
 import network.superblock.protocol.message.Vote;
-import network.superblock.protocol.message.Vote.Ballot;
 import network.superblock.protocol.message.VoteWithdrawn;
+import network.superblock.protocol.message.vote.Ballot;
+import network.superblock.protocol.message.vote.Decision;
+import network.superblock.protocol.message.vote.Decision.AbortReason;
+import network.superblock.protocol.message.vote.Decision.CountedVote;
 
 /**
  * The leader's view of one undecided instance. Votes, withdrawals and verdicts come from different

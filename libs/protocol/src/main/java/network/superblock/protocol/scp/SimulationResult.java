@@ -6,7 +6,7 @@ import network.superblock.protocol.mailbox.MailboxAccess.Consumed;
 import network.superblock.protocol.mailbox.MailboxAccess.Written;
 import network.superblock.protocol.mailbox.MailboxHeader;
 import network.superblock.protocol.mailbox.MailboxMessage;
-import network.superblock.protocol.message.VoteRefusal;
+import network.superblock.protocol.message.vote.VoteRefusal;
 
 /** The result of executing a leg, read from the client's receipts and call traces. */
 public sealed interface SimulationResult {

@@ -5,7 +5,7 @@ import java.util.List;
 import network.superblock.ethereum.Bytes;
 import network.superblock.ethereum.Hash32;
 import network.superblock.ethereum.block.BlockRef;
-import network.superblock.protocol.message.BlockEvidence;
+import network.superblock.protocol.message.block.BlockEvidence;
 
 /**
  * A block that the execution client holds, with what others need to check it.

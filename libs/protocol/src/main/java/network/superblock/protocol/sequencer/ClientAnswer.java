@@ -7,7 +7,7 @@ import java.util.stream.Stream;
 import network.superblock.ethereum.block.BlockRef;
 import network.superblock.protocol.InstanceId;
 import network.superblock.protocol.XtId;
-import network.superblock.protocol.message.VoteRefusal;
+import network.superblock.protocol.message.vote.VoteRefusal;
 import network.superblock.protocol.scp.SimulationResult;
 
 /** The execution client's answer to an order. */

@@ -6,7 +6,7 @@ import network.superblock.ethereum.ChainId;
 import network.superblock.protocol.InstanceId;
 import network.superblock.protocol.XtId;
 import network.superblock.protocol.message.Bundle;
-import network.superblock.protocol.message.CommitProof;
+import network.superblock.protocol.message.vote.CommitProof;
 
 /**
  * Decides whether a sequencer may act on a commit. See docs/protocol.md, "A commit proves itself".

@@ -9,7 +9,7 @@ import java.util.TreeMap;
 import network.superblock.ethereum.ChainId;
 import network.superblock.protocol.InstanceId;
 import network.superblock.protocol.message.CircBatch;
-import network.superblock.protocol.message.CircMessage;
+import network.superblock.protocol.message.vote.CircMessage;
 
 /**
  * Holds mailbox messages that arrive before their instance starts. Each source has its own limit,

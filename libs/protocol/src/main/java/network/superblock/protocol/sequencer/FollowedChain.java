@@ -10,8 +10,8 @@ import network.superblock.ethereum.BlockNumber;
 import network.superblock.ethereum.Hash32;
 import network.superblock.ethereum.block.BlockRef;
 import network.superblock.protocol.XtId;
-import network.superblock.protocol.message.BrokenXt;
 import network.superblock.protocol.message.L2Block;
+import network.superblock.protocol.message.block.BrokenXt;
 
 /**
  * Follows op-node's head block by block, and so learns which xTs the chain holds. If the last block

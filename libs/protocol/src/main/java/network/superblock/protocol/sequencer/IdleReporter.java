@@ -9,7 +9,7 @@ import java.util.stream.Stream;
 import network.superblock.ethereum.ChainId;
 import network.superblock.protocol.message.IdleReport;
 import network.superblock.protocol.message.ProtocolMessage;
-import network.superblock.protocol.message.VoteRefusal;
+import network.superblock.protocol.message.vote.VoteRefusal;
 import network.superblock.protocol.scp.ParticipantState.AwaitingMessage;
 import network.superblock.protocol.sequencer.BundleParticipation.Taken;
 import network.superblock.protocol.sequencer.SequencerState.BuildingLocked;

@@ -20,13 +20,13 @@ import network.superblock.protocol.InstanceId;
 import network.superblock.protocol.SequenceNumber;
 import network.superblock.protocol.Slot;
 import network.superblock.protocol.XtId;
-import network.superblock.protocol.message.CandidateRef;
-import network.superblock.protocol.message.CommitProof;
-import network.superblock.protocol.message.Decision;
-import network.superblock.protocol.message.LostBundle;
-import network.superblock.protocol.message.SlotOpening;
 import network.superblock.protocol.message.SlotRecord.Decided;
 import network.superblock.protocol.message.SlotRecord.StartSc;
+import network.superblock.protocol.message.block.LostBundle;
+import network.superblock.protocol.message.slot.SlotOpening;
+import network.superblock.protocol.message.vote.CandidateRef;
+import network.superblock.protocol.message.vote.CommitProof;
+import network.superblock.protocol.message.vote.Decision;
 
 /**
  * The xTs decided 1 that no accepted block of the rollup holds yet, in the order of the log. It

@@ -4,7 +4,7 @@ import java.time.Instant;
 import java.util.Optional;
 import network.superblock.ethereum.ChainId;
 import network.superblock.protocol.Slot;
-import network.superblock.protocol.message.SlotOpening;
+import network.superblock.protocol.message.slot.SlotOpening;
 import network.superblock.protocol.sequencer.SequencerState.BuildingFree;
 import network.superblock.protocol.sequencer.SequencerState.Submission;
 import network.superblock.protocol.sequencer.SequencerState.WaitReason;

@@ -7,8 +7,8 @@ import java.util.TreeMap;
 import network.superblock.ethereum.BlockNumber;
 import network.superblock.ethereum.Hash32;
 import network.superblock.ethereum.block.BlockRef;
-import network.superblock.protocol.message.HeadSignature;
 import network.superblock.protocol.message.L2Block;
+import network.superblock.protocol.message.block.HeadSignature;
 
 /**
  * Remembers the blocks that the rollup has sent, whatever the publisher has said of them since. It

@@ -1,7 +1,7 @@
 package network.superblock.protocol.sequencer;
 
 import java.util.Optional;
-import network.superblock.protocol.message.SlotOpening;
+import network.superblock.protocol.message.slot.SlotOpening;
 import network.superblock.protocol.sequencer.BundleParticipation.Inherited;
 import network.superblock.protocol.sequencer.ClientAnswer.Built;
 import network.superblock.protocol.sequencer.ClientAnswer.TopRefused;

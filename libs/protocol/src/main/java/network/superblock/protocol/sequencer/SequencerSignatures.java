@@ -4,9 +4,9 @@ import network.superblock.ethereum.Bytes;
 import network.superblock.ethereum.ChainId;
 import network.superblock.ethereum.Hash32;
 import network.superblock.ethereum.block.BlockRef;
-import network.superblock.protocol.message.HeadSignature;
 import network.superblock.protocol.message.L2Block;
-import network.superblock.protocol.message.SignedVote;
+import network.superblock.protocol.message.block.HeadSignature;
+import network.superblock.protocol.message.vote.SignedVote;
 
 /**
  * Checks sequencers' signatures against the registry on L1. It answers at once, and never throws.

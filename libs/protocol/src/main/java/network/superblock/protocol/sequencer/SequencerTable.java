@@ -1,9 +1,9 @@
 package network.superblock.protocol.sequencer;
 
-import static network.superblock.protocol.message.VoteRefusal.Cause.BLOCK_FULL;
-import static network.superblock.protocol.message.VoteRefusal.Cause.MESSAGE_MISSING;
-import static network.superblock.protocol.message.VoteRefusal.Cause.NODE_UNAVAILABLE;
-import static network.superblock.protocol.message.VoteRefusal.Cause.RECOVERING;
+import static network.superblock.protocol.message.vote.VoteRefusal.Cause.BLOCK_FULL;
+import static network.superblock.protocol.message.vote.VoteRefusal.Cause.MESSAGE_MISSING;
+import static network.superblock.protocol.message.vote.VoteRefusal.Cause.NODE_UNAVAILABLE;
+import static network.superblock.protocol.message.vote.VoteRefusal.Cause.RECOVERING;
 
 import java.time.Instant;
 import java.util.List;
@@ -18,11 +18,8 @@ import network.superblock.protocol.XtId;
 import network.superblock.protocol.message.BlockVerdict;
 import network.superblock.protocol.message.CandidateBlock;
 import network.superblock.protocol.message.CircBatch;
-import network.superblock.protocol.message.Decision;
-import network.superblock.protocol.message.Decision.CountedVote;
 import network.superblock.protocol.message.MailboxRecord;
 import network.superblock.protocol.message.ProtocolMessage;
-import network.superblock.protocol.message.SlotOpening;
 import network.superblock.protocol.message.SlotRecord.Decided;
 import network.superblock.protocol.message.SlotRecord.LeaderClaim;
 import network.superblock.protocol.message.SlotRecord.Opens;
@@ -31,8 +28,11 @@ import network.superblock.protocol.message.SlotRecord.SlotClosed;
 import network.superblock.protocol.message.SlotRecord.StartSc;
 import network.superblock.protocol.message.SlotRecord.VoteReleased;
 import network.superblock.protocol.message.SlotRecord.XtsOverdue;
-import network.superblock.protocol.message.Vote;
-import network.superblock.protocol.message.VoteRefusal;
+import network.superblock.protocol.message.slot.SlotOpening;
+import network.superblock.protocol.message.vote.Ballot;
+import network.superblock.protocol.message.vote.Decision;
+import network.superblock.protocol.message.vote.Decision.CountedVote;
+import network.superblock.protocol.message.vote.VoteRefusal;
 import network.superblock.protocol.sequencer.BundleParticipation.Inherited;
 import network.superblock.protocol.sequencer.BundleParticipation.Taken;
 import network.superblock.protocol.sequencer.BundleParticipation.Unanswered;
@@ -294,7 +294,7 @@ final class SequencerTable {
   }
 
   private SequencerState refuseInherited(Inherited inherited) {
-    var why = new Vote.Ballot.Abort(new VoteRefusal(RECOVERING, "the sequencer was started again"));
+    var why = new Ballot.Abort(new VoteRefusal(RECOVERING, "the sequencer was started again"));
     return new BuildingLocked(
         voting.refuse(inherited.instance(), inherited.xt(), inherited.number(), why));
   }
@@ -322,7 +322,7 @@ final class SequencerTable {
   }
 
   private SequencerState refuseAtOnce(Waiting waiting, StartSc start) {
-    var why = new Vote.Ballot.Abort(new VoteRefusal(RECOVERING, waiting.reason().text()));
+    var why = new Ballot.Abort(new VoteRefusal(RECOVERING, waiting.reason().text()));
     voting.refuse(start.instance(), start.bundle().firstId(), VoteNumber.NONE, why);
     return waiting;
   }

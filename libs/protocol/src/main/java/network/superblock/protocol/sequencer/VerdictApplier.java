@@ -10,7 +10,7 @@ import network.superblock.protocol.message.BlockVerdict.CandidateAccepted;
 import network.superblock.protocol.message.BlockVerdict.Finalized;
 import network.superblock.protocol.message.BlockVerdict.Rejected;
 import network.superblock.protocol.message.BlockVerdict.Rewound;
-import network.superblock.protocol.message.BrokenXt;
+import network.superblock.protocol.message.block.BrokenXt;
 
 /** Applies the block store's verdicts to the rollup's blocks. See docs/protocol.md, Q9 and Q10. */
 final class VerdictApplier {

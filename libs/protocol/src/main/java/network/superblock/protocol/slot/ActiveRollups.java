@@ -5,7 +5,7 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 import network.superblock.ethereum.ChainId;
 import network.superblock.ethereum.block.BlockRef;
-import network.superblock.protocol.message.L1BlockRef;
+import network.superblock.protocol.message.settlement.L1BlockRef;
 
 /**
  * The rollups that take part in a slot.

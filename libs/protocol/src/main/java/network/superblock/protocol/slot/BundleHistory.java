@@ -18,11 +18,11 @@ import network.superblock.protocol.InstanceId;
 import network.superblock.protocol.Slot;
 import network.superblock.protocol.XtId;
 import network.superblock.protocol.message.Bundle;
-import network.superblock.protocol.message.Decision;
-import network.superblock.protocol.message.Decision.AbortReason;
-import network.superblock.protocol.message.Lane;
-import network.superblock.protocol.message.RollupLedger;
-import network.superblock.protocol.message.VoteRefusal;
+import network.superblock.protocol.message.settlement.RollupLedger;
+import network.superblock.protocol.message.slot.Lane;
+import network.superblock.protocol.message.vote.Decision;
+import network.superblock.protocol.message.vote.Decision.AbortReason;
+import network.superblock.protocol.message.vote.VoteRefusal;
 
 /**
  * Learns how many xTs each group of rollups gets through within the SCP timer, and which xTs

@@ -14,11 +14,11 @@ import java.util.function.Predicate;
 import network.superblock.ethereum.Address;
 import network.superblock.ethereum.ChainId;
 import network.superblock.protocol.message.Bundle;
-import network.superblock.protocol.message.CommittedBundle;
-import network.superblock.protocol.message.Lane;
-import network.superblock.protocol.message.RollupLedger.Membership;
 import network.superblock.protocol.message.XtOffer;
 import network.superblock.protocol.message.XtRequest;
+import network.superblock.protocol.message.settlement.CommittedBundle;
+import network.superblock.protocol.message.settlement.RollupLedger.Membership;
+import network.superblock.protocol.message.slot.Lane;
 import network.superblock.protocol.queue.RequestLimits;
 import network.superblock.protocol.slot.SlotState.Building;
 

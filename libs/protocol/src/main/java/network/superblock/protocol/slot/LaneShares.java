@@ -13,11 +13,11 @@ import java.util.stream.Stream;
 import network.superblock.ethereum.Address;
 import network.superblock.ethereum.ChainId;
 import network.superblock.protocol.InstanceId;
-import network.superblock.protocol.message.Decision;
-import network.superblock.protocol.message.Decision.AbortReason;
-import network.superblock.protocol.message.Lane;
 import network.superblock.protocol.message.SlotRecord.Decided;
 import network.superblock.protocol.message.XtOffer;
+import network.superblock.protocol.message.slot.Lane;
+import network.superblock.protocol.message.vote.Decision;
+import network.superblock.protocol.message.vote.Decision.AbortReason;
 
 /**
  * Bounds the part of a rollup's time that a lane takes from the lanes above it. After each of its

@@ -21,16 +21,16 @@ import network.superblock.protocol.Slot;
 import network.superblock.protocol.SuperblockNumber;
 import network.superblock.protocol.XtId;
 import network.superblock.protocol.mailbox.MailboxRoots;
-import network.superblock.protocol.message.ChainPair;
-import network.superblock.protocol.message.CommitProof;
-import network.superblock.protocol.message.CommittedBundle;
-import network.superblock.protocol.message.Decision;
-import network.superblock.protocol.message.Ledger;
-import network.superblock.protocol.message.RollupLedger;
-import network.superblock.protocol.message.RollupLedger.Membership;
 import network.superblock.protocol.message.SettlementEvent.RollBackFinalized;
 import network.superblock.protocol.message.SlotRecord.Outcome;
 import network.superblock.protocol.message.SlotRecord.SlotClosed;
+import network.superblock.protocol.message.settlement.ChainPair;
+import network.superblock.protocol.message.settlement.CommittedBundle;
+import network.superblock.protocol.message.settlement.Ledger;
+import network.superblock.protocol.message.settlement.RollupLedger;
+import network.superblock.protocol.message.settlement.RollupLedger.Membership;
+import network.superblock.protocol.message.vote.CommitProof;
+import network.superblock.protocol.message.vote.Decision;
 import org.pcollections.TreePMap;
 
 /**

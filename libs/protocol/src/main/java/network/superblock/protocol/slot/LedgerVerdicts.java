@@ -10,11 +10,11 @@ import network.superblock.protocol.Slot;
 import network.superblock.protocol.block.RewindHistory;
 import network.superblock.protocol.mailbox.PairRoots;
 import network.superblock.protocol.message.BlockVerdict;
-import network.superblock.protocol.message.ChainPair;
-import network.superblock.protocol.message.CommittedBundle;
-import network.superblock.protocol.message.LostBundle;
-import network.superblock.protocol.message.PairChanges;
-import network.superblock.protocol.message.RollupLedger;
+import network.superblock.protocol.message.block.LostBundle;
+import network.superblock.protocol.message.block.PairChanges;
+import network.superblock.protocol.message.settlement.ChainPair;
+import network.superblock.protocol.message.settlement.CommittedBundle;
+import network.superblock.protocol.message.settlement.RollupLedger;
 
 /**
  * Applies the block store's verdicts to the ledger. A verdict may come twice, and a new leader

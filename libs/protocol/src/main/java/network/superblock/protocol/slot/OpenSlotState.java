@@ -5,9 +5,9 @@ import network.superblock.ethereum.ChainId;
 import network.superblock.protocol.InstanceId;
 import network.superblock.protocol.SequenceNumber;
 import network.superblock.protocol.Slot;
-import network.superblock.protocol.message.Decision;
-import network.superblock.protocol.message.SlotOpening;
 import network.superblock.protocol.message.SlotRecord;
+import network.superblock.protocol.message.slot.SlotOpening;
+import network.superblock.protocol.message.vote.Decision;
 
 /**
  * The state of an open slot.

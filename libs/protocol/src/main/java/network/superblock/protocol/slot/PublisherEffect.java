@@ -3,8 +3,8 @@ package network.superblock.protocol.slot;
 import java.time.Instant;
 import java.util.List;
 import network.superblock.protocol.Term;
-import network.superblock.protocol.message.InputOffsets;
 import network.superblock.protocol.message.SlotRecord;
+import network.superblock.protocol.message.slot.InputOffsets;
 
 /** An action that the slot service must carry out, in order. */
 public sealed interface PublisherEffect {

@@ -16,11 +16,11 @@ import network.superblock.protocol.Slot;
 import network.superblock.protocol.mailbox.MailboxRoots;
 import network.superblock.protocol.mailbox.PairRoots;
 import network.superblock.protocol.message.BlockVerdict;
-import network.superblock.protocol.message.ChainHead;
-import network.superblock.protocol.message.LostBundle;
-import network.superblock.protocol.message.Rewinds;
-import network.superblock.protocol.message.RollupLedger;
-import network.superblock.protocol.message.RollupLedger.Membership;
+import network.superblock.protocol.message.block.ChainHead;
+import network.superblock.protocol.message.block.LostBundle;
+import network.superblock.protocol.message.settlement.Rewinds;
+import network.superblock.protocol.message.settlement.RollupLedger;
+import network.superblock.protocol.message.settlement.RollupLedger.Membership;
 
 /** Updates one rollup's part of the ledger. */
 final class RollupLedgers {

@@ -10,12 +10,12 @@ import java.util.TreeSet;
 import network.superblock.ethereum.ChainId;
 import network.superblock.ethereum.block.BlockRef;
 import network.superblock.protocol.InstanceId;
-import network.superblock.protocol.message.ChainHead;
-import network.superblock.protocol.message.ChainPair;
-import network.superblock.protocol.message.CommittedBundle;
-import network.superblock.protocol.message.RollupLedger;
 import network.superblock.protocol.message.SlotRecord.Outcome;
 import network.superblock.protocol.message.SlotRecord.SlotClosed;
+import network.superblock.protocol.message.block.ChainHead;
+import network.superblock.protocol.message.settlement.ChainPair;
+import network.superblock.protocol.message.settlement.CommittedBundle;
+import network.superblock.protocol.message.settlement.RollupLedger;
 import network.superblock.protocol.superblock.Superblock;
 
 /**

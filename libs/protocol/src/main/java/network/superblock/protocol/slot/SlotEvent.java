@@ -2,8 +2,8 @@ package network.superblock.protocol.slot;
 
 import network.superblock.protocol.InstanceId;
 import network.superblock.protocol.Slot;
-import network.superblock.protocol.message.InputOffsets;
 import network.superblock.protocol.message.ProtocolMessage;
+import network.superblock.protocol.message.slot.InputOffsets;
 
 /** What can happen to the publisher's leader. Time is an event like any other. */
 sealed interface SlotEvent {

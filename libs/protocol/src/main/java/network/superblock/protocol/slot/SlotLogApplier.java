@@ -1,7 +1,6 @@
 package network.superblock.protocol.slot;
 
 import java.util.TreeMap;
-import network.superblock.protocol.message.Ledger;
 import network.superblock.protocol.message.SlotRecord;
 import network.superblock.protocol.message.SlotRecord.Decided;
 import network.superblock.protocol.message.SlotRecord.LeaderClaim;
@@ -11,6 +10,7 @@ import network.superblock.protocol.message.SlotRecord.SlotClosed;
 import network.superblock.protocol.message.SlotRecord.StartSc;
 import network.superblock.protocol.message.SlotRecord.VoteReleased;
 import network.superblock.protocol.message.SlotRecord.XtsOverdue;
+import network.superblock.protocol.message.settlement.Ledger;
 import network.superblock.protocol.scp.ScpLeader;
 import network.superblock.protocol.slot.SlotState.Free;
 import network.superblock.protocol.slot.SlotState.InSlot;

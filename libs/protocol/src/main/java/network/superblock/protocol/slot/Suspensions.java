@@ -9,9 +9,9 @@ import java.util.SortedSet;
 import java.util.TreeSet;
 import java.util.stream.Stream;
 import network.superblock.ethereum.ChainId;
-import network.superblock.protocol.message.ChainPair;
-import network.superblock.protocol.message.CommittedBundle;
-import network.superblock.protocol.message.RollupLedger;
+import network.superblock.protocol.message.settlement.ChainPair;
+import network.superblock.protocol.message.settlement.CommittedBundle;
+import network.superblock.protocol.message.settlement.RollupLedger;
 import org.pcollections.TreePMap;
 
 /**

@@ -13,8 +13,8 @@ import network.superblock.ethereum.hash.Keccak256;
 import network.superblock.ethereum.signature.Signature;
 import network.superblock.ethereum.signature.Signer;
 import network.superblock.protocol.NetworkId;
-import network.superblock.protocol.message.HeadSignature;
 import network.superblock.protocol.message.L2Block;
+import network.superblock.protocol.message.block.HeadSignature;
 
 /**
  * A network's EIP-712 domain for the heads of its rollups, as {@code SuperblockSettlement} has it.

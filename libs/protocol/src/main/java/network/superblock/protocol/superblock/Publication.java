@@ -5,8 +5,8 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 import network.superblock.ethereum.ChainId;
 import network.superblock.ethereum.block.BlockRef;
-import network.superblock.protocol.message.ChainHead;
-import network.superblock.protocol.message.HeadSignature;
+import network.superblock.protocol.message.block.ChainHead;
+import network.superblock.protocol.message.block.HeadSignature;
 
 /**
  * A superblock as the settlement contract takes it. See docs/protocol.md, "Signed heads".

@@ -37,16 +37,16 @@ import network.superblock.protocol.mailbox.PairRoots;
 import network.superblock.protocol.message.BlockVerdict;
 import network.superblock.protocol.message.BlockVerdict.CheckedBy;
 import network.superblock.protocol.message.Bundle;
-import network.superblock.protocol.message.CandidateRef;
-import network.superblock.protocol.message.ChainHead;
-import network.superblock.protocol.message.Decision;
-import network.superblock.protocol.message.Decision.AbortReason.CutOff;
-import network.superblock.protocol.message.Decision.CountedVote;
 import network.superblock.protocol.message.L2Block;
-import network.superblock.protocol.message.LegResult;
 import network.superblock.protocol.message.SlotRecord.XtsOverdue;
-import network.superblock.protocol.message.Vote;
 import network.superblock.protocol.message.XtRequest;
+import network.superblock.protocol.message.block.ChainHead;
+import network.superblock.protocol.message.block.LegResult;
+import network.superblock.protocol.message.vote.Ballot;
+import network.superblock.protocol.message.vote.CandidateRef;
+import network.superblock.protocol.message.vote.Decision;
+import network.superblock.protocol.message.vote.Decision.AbortReason.CutOff;
+import network.superblock.protocol.message.vote.Decision.CountedVote;
 import org.junit.jupiter.api.Nested;
 import org.junit.jupiter.api.Test;
 
@@ -403,7 +403,7 @@ class BlockJudgeTest {
           new CandidateRef(new BlockNumber(41), Vectors.hash("candidate"), Vectors.hash("parent"));
       var vote =
           new CountedVote(
-              new VoteNumber(1), new Vote.Ballot.Commit(candidate, digests, Bundle.of(xt).hash()));
+              new VoteNumber(1), new Ballot.Commit(candidate, digests, Bundle.of(xt).hash()));
       return new Decision.Commit(new TreeMap<>(Map.of(CHAIN, vote)));
     }
   }

@@ -24,9 +24,9 @@ import network.superblock.protocol.mailbox.MailboxMessage;
 import network.superblock.protocol.mailbox.MailboxRoots;
 import network.superblock.protocol.mailbox.PairRoots;
 import network.superblock.protocol.message.Bundle;
-import network.superblock.protocol.message.ChainHead;
 import network.superblock.protocol.message.L2Block;
 import network.superblock.protocol.message.XtRequest;
+import network.superblock.protocol.message.block.ChainHead;
 
 /**
  * A valid block of two xTs and local transactions: the first xT reads one message and writes

@@ -24,9 +24,9 @@ import network.superblock.ethereum.rlp.RlpLimits;
 import network.superblock.ethereum.rlp.RlpList;
 import network.superblock.protocol.block.BlockValidity.Invalid;
 import network.superblock.protocol.block.BlockValidity.Valid;
-import network.superblock.protocol.message.BlockEvidence;
-import network.superblock.protocol.message.BlockEvidence.StorageProof;
 import network.superblock.protocol.message.L2Block;
+import network.superblock.protocol.message.block.BlockEvidence;
+import network.superblock.protocol.message.block.BlockEvidence.StorageProof;
 import org.junit.jupiter.api.Test;
 
 /** A message whose parts do not belong together is refused, whichever part was touched. */

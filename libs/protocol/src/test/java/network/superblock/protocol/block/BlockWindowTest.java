@@ -6,10 +6,10 @@ import java.util.List;
 import java.util.stream.Stream;
 import network.superblock.ethereum.Bytes;
 import network.superblock.protocol.block.ChainEffect.Discard;
-import network.superblock.protocol.message.BlockEvidence;
 import network.superblock.protocol.message.BlockVerdict.CheckedBy;
-import network.superblock.protocol.message.ChainHead;
 import network.superblock.protocol.message.L2Block;
+import network.superblock.protocol.message.block.BlockEvidence;
+import network.superblock.protocol.message.block.ChainHead;
 import org.junit.jupiter.api.Test;
 
 /** See docs/protocol.md, "Limits for each rollup". */

@@ -19,10 +19,10 @@ import network.superblock.ethereum.hash.Keccak256;
 import network.superblock.protocol.block.ChainEffect.PublishVerdict;
 import network.superblock.protocol.message.BlockVerdict;
 import network.superblock.protocol.message.Bundle;
-import network.superblock.protocol.message.LegResult;
-import network.superblock.protocol.message.LegResult.TransactionResult;
 import network.superblock.protocol.message.SlotRecord.StartSc;
 import network.superblock.protocol.message.XtRequest;
+import network.superblock.protocol.message.block.LegResult;
+import network.superblock.protocol.message.block.LegResult.TransactionResult;
 import org.junit.jupiter.api.Test;
 
 /** Checks the results that the judge puts into its verdicts. */

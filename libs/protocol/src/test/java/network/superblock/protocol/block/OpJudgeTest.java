@@ -36,14 +36,14 @@ import network.superblock.protocol.message.BlockVerdict.Broken;
 import network.superblock.protocol.message.BlockVerdict.CheckedBy;
 import network.superblock.protocol.message.BlockVerdict.Rejected;
 import network.superblock.protocol.message.BlockVerdict.Rewound;
-import network.superblock.protocol.message.BrokenXt;
 import network.superblock.protocol.message.Bundle;
-import network.superblock.protocol.message.ChainHead;
 import network.superblock.protocol.message.L2Block;
-import network.superblock.protocol.message.LostBundle;
 import network.superblock.protocol.message.RewindReport;
 import network.superblock.protocol.message.SlotRecord;
 import network.superblock.protocol.message.XtRequest;
+import network.superblock.protocol.message.block.BrokenXt;
+import network.superblock.protocol.message.block.ChainHead;
+import network.superblock.protocol.message.block.LostBundle;
 import org.junit.jupiter.api.Test;
 
 /** The judge of an OP rollup, which cannot replace a block and whose op-node may drop some. */

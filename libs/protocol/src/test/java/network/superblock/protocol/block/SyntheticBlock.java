@@ -41,12 +41,12 @@ import network.superblock.protocol.mailbox.MailboxLayout;
 import network.superblock.protocol.mailbox.MailboxMessage;
 import network.superblock.protocol.mailbox.MailboxRoots;
 import network.superblock.protocol.mailbox.PairRoots;
-import network.superblock.protocol.message.BlockEvidence;
-import network.superblock.protocol.message.BlockEvidence.StorageProof;
-import network.superblock.protocol.message.ChainHead;
 import network.superblock.protocol.message.L2Block;
 import network.superblock.protocol.message.TransactionRequest;
 import network.superblock.protocol.message.XtRequest;
+import network.superblock.protocol.message.block.BlockEvidence;
+import network.superblock.protocol.message.block.BlockEvidence.StorageProof;
+import network.superblock.protocol.message.block.ChainHead;
 
 /**
  * A block and its evidence, consistent in itself whatever a test sets here. Unless a test spoils

@@ -19,12 +19,12 @@ import network.superblock.protocol.SuperblockNumber;
 import network.superblock.protocol.XtId;
 import network.superblock.protocol.mailbox.MailboxRoots;
 import network.superblock.protocol.mailbox.PairRoots;
-import network.superblock.protocol.message.ChainHead;
-import network.superblock.protocol.message.CommittedBundle;
 import network.superblock.protocol.message.SettlementEvent.SettledState;
 import network.superblock.protocol.message.SlotRecord.Outcome;
 import network.superblock.protocol.message.SlotRecord.Outcome.Built;
 import network.superblock.protocol.message.SlotRecord.SlotClosed;
+import network.superblock.protocol.message.block.ChainHead;
+import network.superblock.protocol.message.settlement.CommittedBundle;
 import org.junit.jupiter.api.Test;
 
 /** The check names each way in which a slot's end can lie about its superblock. */

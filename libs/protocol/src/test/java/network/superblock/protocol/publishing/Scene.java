@@ -7,7 +7,7 @@ import network.superblock.ethereum.Hash32;
 import network.superblock.ethereum.abi.AbiWord;
 import network.superblock.protocol.Slot;
 import network.superblock.protocol.SuperblockNumber;
-import network.superblock.protocol.message.L1BlockRef;
+import network.superblock.protocol.message.settlement.L1BlockRef;
 import network.superblock.protocol.publishing.StoredSettlement.SuperblockRef;
 import network.superblock.protocol.superblock.SuperblockHeader;
 

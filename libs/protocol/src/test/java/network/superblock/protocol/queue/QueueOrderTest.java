@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import java.math.BigInteger;
 import java.time.Instant;
-import network.superblock.protocol.message.Lane;
+import network.superblock.protocol.message.slot.Lane;
 import org.junit.jupiter.api.Test;
 
 class QueueOrderTest {

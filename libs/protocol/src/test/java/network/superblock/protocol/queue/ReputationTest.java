@@ -17,10 +17,10 @@ import network.superblock.protocol.InstanceId;
 import network.superblock.protocol.SequenceNumber;
 import network.superblock.protocol.Slot;
 import network.superblock.protocol.XtId;
-import network.superblock.protocol.message.Decision;
-import network.superblock.protocol.message.Decision.AbortReason;
-import network.superblock.protocol.message.Lane;
-import network.superblock.protocol.message.VoteRefusal;
+import network.superblock.protocol.message.slot.Lane;
+import network.superblock.protocol.message.vote.Decision;
+import network.superblock.protocol.message.vote.Decision.AbortReason;
+import network.superblock.protocol.message.vote.VoteRefusal;
 import network.superblock.protocol.queue.ReputationBook.SignedXt;
 import org.junit.jupiter.api.Test;
 

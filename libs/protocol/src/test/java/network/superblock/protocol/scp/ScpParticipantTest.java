@@ -1,11 +1,11 @@
 package network.superblock.protocol.scp;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
-import static network.superblock.protocol.message.VoteRefusal.Cause.EXECUTION_FAILED;
-import static network.superblock.protocol.message.VoteRefusal.Cause.HEAD_MOVED;
-import static network.superblock.protocol.message.VoteRefusal.Cause.LABEL_NOT_UTF8;
-import static network.superblock.protocol.message.VoteRefusal.Cause.OVER_BUDGET;
-import static network.superblock.protocol.message.VoteRefusal.Cause.WRITE_TO_NON_PARTICIPANT;
+import static network.superblock.protocol.message.vote.VoteRefusal.Cause.EXECUTION_FAILED;
+import static network.superblock.protocol.message.vote.VoteRefusal.Cause.HEAD_MOVED;
+import static network.superblock.protocol.message.vote.VoteRefusal.Cause.LABEL_NOT_UTF8;
+import static network.superblock.protocol.message.vote.VoteRefusal.Cause.OVER_BUDGET;
+import static network.superblock.protocol.message.vote.VoteRefusal.Cause.WRITE_TO_NON_PARTICIPANT;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.util.ArrayList;
@@ -34,9 +34,9 @@ import network.superblock.protocol.mailbox.MailboxFold;
 import network.superblock.protocol.mailbox.MailboxHeader;
 import network.superblock.protocol.mailbox.MailboxMessage;
 import network.superblock.protocol.mailbox.UnreadMessages;
-import network.superblock.protocol.message.CircMessage;
-import network.superblock.protocol.message.MessageVersion;
-import network.superblock.protocol.message.VoteRefusal;
+import network.superblock.protocol.message.vote.CircMessage;
+import network.superblock.protocol.message.vote.MessageVersion;
+import network.superblock.protocol.message.vote.VoteRefusal;
 import network.superblock.protocol.scp.ParticipantState.AwaitingMessage;
 import network.superblock.protocol.scp.ParticipantState.Executed;
 import network.superblock.protocol.scp.ParticipantState.Executing;

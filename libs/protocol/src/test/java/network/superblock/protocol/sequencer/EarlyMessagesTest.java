@@ -14,7 +14,7 @@ import network.superblock.protocol.XtId;
 import network.superblock.protocol.mailbox.MailboxHeader;
 import network.superblock.protocol.mailbox.MailboxMessage;
 import network.superblock.protocol.message.CircBatch;
-import network.superblock.protocol.message.CircMessage;
+import network.superblock.protocol.message.vote.CircMessage;
 import org.junit.jupiter.api.Test;
 
 class EarlyMessagesTest {

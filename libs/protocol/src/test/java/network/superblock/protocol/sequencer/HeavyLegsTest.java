@@ -21,6 +21,7 @@ import network.superblock.protocol.InstanceId;
 import network.superblock.protocol.SequenceNumber;
 import network.superblock.protocol.Slot;
 import network.superblock.protocol.message.Vote;
+import network.superblock.protocol.message.vote.Ballot;
 import network.superblock.protocol.scp.Leg;
 import network.superblock.protocol.scp.LegBudget;
 import org.junit.jupiter.api.Test;
@@ -47,7 +48,7 @@ class HeavyLegsTest {
     assertThat(rollup.sent).doesNotHaveAnyElementsOfTypes(Vote.class);
     rollup.blockDue();
 
-    assertThat(rollup.lastSent(Vote.class).ballot()).isInstanceOf(Vote.Ballot.Commit.class);
+    assertThat(rollup.lastSent(Vote.class).ballot()).isInstanceOf(Ballot.Commit.class);
   }
 
   @Test
@@ -60,7 +61,7 @@ class HeavyLegsTest {
     rollup.advance(Duration.ofMillis(400));
     rollup.releaseClient();
 
-    assertThat(rollup.lastSent(Vote.class).ballot()).isInstanceOf(Vote.Ballot.Commit.class);
+    assertThat(rollup.lastSent(Vote.class).ballot()).isInstanceOf(Ballot.Commit.class);
   }
 
   @Test

@@ -20,8 +20,8 @@ import network.superblock.protocol.Slot;
 import network.superblock.protocol.Term;
 import network.superblock.protocol.mailbox.MailboxRoots;
 import network.superblock.protocol.message.BlockVerdict;
-import network.superblock.protocol.message.ChainHead;
-import network.superblock.protocol.message.LostBundle;
+import network.superblock.protocol.message.block.ChainHead;
+import network.superblock.protocol.message.block.LostBundle;
 import network.superblock.protocol.sequencer.SequencerAlert.HeadRefused;
 import org.junit.jupiter.api.Test;
 

@@ -8,7 +8,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import network.superblock.ethereum.Hash32;
-import network.superblock.protocol.message.BrokenXt;
+import network.superblock.protocol.message.block.BrokenXt;
 import org.junit.jupiter.api.Test;
 
 /** An OP rollup goes on while its vote on the xT "a" has no answer. */

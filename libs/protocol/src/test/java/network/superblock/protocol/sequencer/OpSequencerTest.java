@@ -8,7 +8,7 @@ import java.util.List;
 import java.util.Optional;
 import network.superblock.protocol.message.CandidateBlock;
 import network.superblock.protocol.message.FinalityReport;
-import network.superblock.protocol.message.Vote;
+import network.superblock.protocol.message.vote.Ballot;
 import network.superblock.protocol.sequencer.SequencerInput.LeavingChanged;
 import network.superblock.protocol.sequencer.SequencerState.BuildingFree;
 import network.superblock.protocol.sequencer.SequencerState.WaitReason;
@@ -211,7 +211,7 @@ class OpSequencerTest {
     node.safeLag = Duration.ofMinutes(31);
     node.makeBlock();
     rollup.start("a");
-    assertThat(node.votes().getLast().ballot()).isInstanceOf(Vote.Ballot.Abort.class);
+    assertThat(node.votes().getLast().ballot()).isInstanceOf(Ballot.Abort.class);
 
     node.safeLag = Duration.ZERO;
     node.makeBlock();
@@ -292,7 +292,7 @@ class OpSequencerTest {
     assertThat(rollup.mayLeave()).isFalse();
     rollup.commit("a");
     rollup.start("b");
-    assertThat(node.votes().getLast().ballot()).isInstanceOf(Vote.Ballot.Abort.class);
+    assertThat(node.votes().getLast().ballot()).isInstanceOf(Ballot.Abort.class);
     assertThat(node.makeBlock()).isEqualTo("a");
     assertThat(rollup.mayLeave()).isFalse();
 

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import network.superblock.protocol.message.L2Block;
 import network.superblock.protocol.message.Vote;
+import network.superblock.protocol.message.vote.Ballot;
 import network.superblock.protocol.sequencer.SequencerAlert.BlockRejected;
 import network.superblock.protocol.sequencer.SequencerState.BuildingFree;
 import org.junit.jupiter.api.Test;
@@ -42,7 +43,7 @@ class RejectedBlocksTest {
 
     rollup.start("x");
 
-    assertThat(rollup.lastSent(Vote.class).ballot()).isInstanceOf(Vote.Ballot.Abort.class);
+    assertThat(rollup.lastSent(Vote.class).ballot()).isInstanceOf(Ballot.Abort.class);
     assertThat(rollup.status().outOfStep()).isPresent();
   }
 

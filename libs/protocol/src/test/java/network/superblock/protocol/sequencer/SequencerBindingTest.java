@@ -8,7 +8,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import network.superblock.protocol.binding.LegBinding;
 import network.superblock.protocol.message.CandidateBlock;
 import network.superblock.protocol.message.Vote;
-import network.superblock.protocol.message.VoteRefusal.Cause;
+import network.superblock.protocol.message.vote.Ballot;
+import network.superblock.protocol.message.vote.VoteRefusal.Cause;
 import org.junit.jupiter.api.Test;
 
 /** The sequencer does not rely on the queue's checks. Its next block is due one second in. */
@@ -43,7 +44,7 @@ class SequencerBindingTest {
   void votesForTheLastBlockInTimeButNotAgainForTheNext() {
     rollup.bindings.put(xt("tight").id(), until(GENESIS.plusSeconds(1)));
     rollup.start("tight");
-    assertThat(rollup.lastSent(Vote.class).ballot()).isInstanceOf(Vote.Ballot.Commit.class);
+    assertThat(rollup.lastSent(Vote.class).ballot()).isInstanceOf(Ballot.Commit.class);
 
     rollup.blockDue();
     rollup.release();
@@ -52,7 +53,7 @@ class SequencerBindingTest {
     assertThat(abort().refusal().isForNow()).isFalse();
   }
 
-  private Vote.Ballot.Abort abort() {
-    return (Vote.Ballot.Abort) rollup.lastSent(Vote.class).ballot();
+  private Ballot.Abort abort() {
+    return (Ballot.Abort) rollup.lastSent(Vote.class).ballot();
   }
 }

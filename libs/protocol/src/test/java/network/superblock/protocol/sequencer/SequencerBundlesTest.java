@@ -16,11 +16,12 @@ import network.superblock.protocol.mailbox.MailboxHeader;
 import network.superblock.protocol.mailbox.MailboxMessage;
 import network.superblock.protocol.message.CandidateBlock;
 import network.superblock.protocol.message.CircBatch;
-import network.superblock.protocol.message.CircMessage;
 import network.superblock.protocol.message.IdleReport;
 import network.superblock.protocol.message.L2Block;
 import network.superblock.protocol.message.Vote;
-import network.superblock.protocol.message.VoteRefusal;
+import network.superblock.protocol.message.vote.Ballot;
+import network.superblock.protocol.message.vote.CircMessage;
+import network.superblock.protocol.message.vote.VoteRefusal;
 import network.superblock.protocol.scp.SimulationResult;
 import org.junit.jupiter.api.Test;
 
@@ -224,7 +225,7 @@ class SequencerBundlesTest {
     var honest = rollup.client.execution;
     rollup.client.execution = xt -> xt.leg().xt().equals(X) ? TestClient.SUCCESS : honest.apply(xt);
     answer(X);
-    return ((Vote.Ballot.Abort) rollup.lastSent(Vote.class).ballot()).refusal();
+    return ((Ballot.Abort) rollup.lastSent(Vote.class).ballot()).refusal();
   }
 
   private void pingBothAndAnswer(XtId... answered) {
@@ -255,7 +256,7 @@ class SequencerBundlesTest {
   }
 
   private List<XtId> blamed() {
-    return ((Vote.Ballot.Abort) rollup.lastSent(Vote.class).ballot()).blamed();
+    return ((Ballot.Abort) rollup.lastSent(Vote.class).ballot()).blamed();
   }
 
   private static MailboxMessage message(ChainId from, ChainId to) {

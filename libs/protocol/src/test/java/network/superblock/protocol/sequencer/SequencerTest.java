@@ -11,13 +11,13 @@ import network.superblock.protocol.message.BlockVerdict;
 import network.superblock.protocol.message.CandidateBlock;
 import network.superblock.protocol.message.IdleReport;
 import network.superblock.protocol.message.L2Block;
-import network.superblock.protocol.message.SlotOpening;
 import network.superblock.protocol.message.SlotRecord.VoteReleased;
 import network.superblock.protocol.message.Vote;
-import network.superblock.protocol.message.Vote.Ballot;
-import network.superblock.protocol.message.VoteRefusal;
-import network.superblock.protocol.message.VoteRefusal.Cause;
 import network.superblock.protocol.message.VoteWithdrawn;
+import network.superblock.protocol.message.slot.SlotOpening;
+import network.superblock.protocol.message.vote.Ballot;
+import network.superblock.protocol.message.vote.VoteRefusal;
+import network.superblock.protocol.message.vote.VoteRefusal.Cause;
 import network.superblock.protocol.scp.SimulationResult;
 import network.superblock.protocol.sequencer.SequencerState.BuildingFree;
 import network.superblock.protocol.sequencer.SequencerState.BuildingLocked;
@@ -198,7 +198,7 @@ class SequencerTest {
     rollup.startBundle(false, "y", "z");
 
     assertThat(rollup.lastSent(Vote.class).ballot())
-        .isEqualTo(new Vote.Ballot.Abort(why, List.of()));
+        .isEqualTo(new Ballot.Abort(why, List.of()));
     assertThat(why.isForNow()).isTrue();
     assertThat(rollup.alarms).containsExactly(new SequencerAlert.MailboxFailed("out of gas"));
   }

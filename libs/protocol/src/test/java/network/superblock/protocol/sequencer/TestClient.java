@@ -23,8 +23,8 @@ import network.superblock.ethereum.Hash32;
 import network.superblock.ethereum.block.BlockRef;
 import network.superblock.ethereum.hash.Keccak256;
 import network.superblock.protocol.XtId;
-import network.superblock.protocol.message.BlockEvidence;
 import network.superblock.protocol.message.L2Block;
+import network.superblock.protocol.message.block.BlockEvidence;
 import network.superblock.protocol.scp.SimulationResult;
 import network.superblock.protocol.sequencer.ClientOrder.Pool;
 

@@ -40,27 +40,28 @@ import network.superblock.protocol.message.BlockVerdict;
 import network.superblock.protocol.message.BlockVerdict.CheckedBy;
 import network.superblock.protocol.message.Bundle;
 import network.superblock.protocol.message.CandidateBlock;
-import network.superblock.protocol.message.ChainHead;
-import network.superblock.protocol.message.CommitProof;
-import network.superblock.protocol.message.CommittedBundle;
-import network.superblock.protocol.message.Decision;
-import network.superblock.protocol.message.InputOffsets;
-import network.superblock.protocol.message.L1BlockRef;
 import network.superblock.protocol.message.L2Block;
-import network.superblock.protocol.message.Ledger;
-import network.superblock.protocol.message.LostBundle;
 import network.superblock.protocol.message.ProtocolMessage;
 import network.superblock.protocol.message.RewindReport;
-import network.superblock.protocol.message.Rewinds;
-import network.superblock.protocol.message.RollupLedger;
-import network.superblock.protocol.message.RollupLedger.Membership;
 import network.superblock.protocol.message.SequencerClaim;
-import network.superblock.protocol.message.SlotOpening;
 import network.superblock.protocol.message.SlotRecord;
 import network.superblock.protocol.message.TransactionRequest;
 import network.superblock.protocol.message.Vote;
 import network.superblock.protocol.message.VoteWithdrawn;
 import network.superblock.protocol.message.XtRequest;
+import network.superblock.protocol.message.block.ChainHead;
+import network.superblock.protocol.message.block.LostBundle;
+import network.superblock.protocol.message.settlement.CommittedBundle;
+import network.superblock.protocol.message.settlement.L1BlockRef;
+import network.superblock.protocol.message.settlement.Ledger;
+import network.superblock.protocol.message.settlement.Rewinds;
+import network.superblock.protocol.message.settlement.RollupLedger;
+import network.superblock.protocol.message.settlement.RollupLedger.Membership;
+import network.superblock.protocol.message.slot.InputOffsets;
+import network.superblock.protocol.message.slot.SlotOpening;
+import network.superblock.protocol.message.vote.Ballot;
+import network.superblock.protocol.message.vote.CommitProof;
+import network.superblock.protocol.message.vote.Decision;
 import network.superblock.protocol.sequencer.SequencerInput.ClaimRead;
 import network.superblock.protocol.sequencer.SequencerInput.OwnRecordRead;
 
@@ -432,19 +433,19 @@ final class TestRollup {
   /** Returns the rollup's last vote 1 and one of the peer that agrees with it, both signed. */
   SortedMap<ChainId, Decision.CountedVote> votesFor(String name) {
     var own = lastVoteFor(name);
-    var ballot = (Vote.Ballot.Commit) own.ballot();
+    var ballot = (Ballot.Commit) own.ballot();
     var mirrored =
         ballot.digests().byPeer().getOrDefault(PEER, List.of()).stream()
             .map(digest ->
                 new MailboxDigest(/* sent= */ digest.received(), /* received= */ digest.sent()))
             .toList();
     var peers =
-        new Vote.Ballot.Commit(
+        new Ballot.Commit(
             ballot.candidate(), new Digests(new TreeMap<>(Map.of(US, mirrored))), ballot.bundle());
     return new TreeMap<>(Map.of(US, TestSignatures.sign(own), PEER, peersVote(name, peers)));
   }
 
-  Decision.CountedVote peersVote(String name, Vote.Ballot.Commit ballot) {
+  Decision.CountedVote peersVote(String name, Ballot.Commit ballot) {
     return TestSignatures.sign(
         new Vote(instanceOf(name), xt(name).id(), PEER, new VoteNumber(1), ballot));
   }
@@ -454,7 +455,7 @@ final class TestRollup {
         .filter(Vote.class::isInstance)
         .map(Vote.class::cast)
         .filter(cast -> cast.instance().equals(instanceOf(name)))
-        .filter(cast -> cast.ballot() instanceof Vote.Ballot.Commit)
+        .filter(cast -> cast.ballot() instanceof Ballot.Commit)
         .reduce((_, last) -> last)
         .orElseThrow();
   }

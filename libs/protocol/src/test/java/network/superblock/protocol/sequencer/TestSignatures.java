@@ -5,19 +5,19 @@ import network.superblock.ethereum.ChainId;
 import network.superblock.ethereum.Hash32;
 import network.superblock.ethereum.abi.AbiWord;
 import network.superblock.ethereum.block.BlockRef;
-import network.superblock.protocol.message.Decision.CountedVote;
-import network.superblock.protocol.message.HeadSignature;
 import network.superblock.protocol.message.L2Block;
-import network.superblock.protocol.message.SignedVote;
 import network.superblock.protocol.message.Vote;
+import network.superblock.protocol.message.block.HeadSignature;
+import network.superblock.protocol.message.vote.Ballot;
+import network.superblock.protocol.message.vote.Decision.CountedVote;
 
 /** Stands in for keys: a signature is the signer's chain id, followed by what it signs. */
 final class TestSignatures implements SequencerSignatures {
 
   static CountedVote sign(Vote vote) {
-    var ballot = (Vote.Ballot.Commit) vote.ballot();
+    var ballot = (Ballot.Commit) vote.ballot();
     return new CountedVote(
-        vote.number(), ballot.signed(signature(vote.from(), SignedVote.statementOf(vote, ballot))));
+        vote.number(), ballot.signed(signature(vote.from(), vote.statementWith(ballot))));
   }
 
   static L2Block sign(L2Block block) {

@@ -11,16 +11,17 @@ import java.util.stream.IntStream;
 import network.superblock.ethereum.Address;
 import network.superblock.ethereum.ChainId;
 import network.superblock.protocol.VoteNumber;
-import network.superblock.protocol.message.Decision;
-import network.superblock.protocol.message.Decision.AbortReason;
-import network.superblock.protocol.message.Lane;
 import network.superblock.protocol.message.SlotRecord.Decided;
 import network.superblock.protocol.message.SlotRecord.StartSc;
 import network.superblock.protocol.message.Vote;
-import network.superblock.protocol.message.VoteRefusal;
 import network.superblock.protocol.message.VoteWithdrawn;
 import network.superblock.protocol.message.XtOffer;
 import network.superblock.protocol.message.XtRequest;
+import network.superblock.protocol.message.slot.Lane;
+import network.superblock.protocol.message.vote.Ballot;
+import network.superblock.protocol.message.vote.Decision;
+import network.superblock.protocol.message.vote.Decision.AbortReason;
+import network.superblock.protocol.message.vote.VoteRefusal;
 import org.junit.jupiter.api.Test;
 
 /** The leader's rules of docs/protocol.md, "Bundles". */
@@ -286,7 +287,7 @@ class BundlesTest {
   }
 
   private List<XtRequest> refuse(VoteRefusal why, List<XtRequest> blamed) {
-    var ballot = new Vote.Ballot.Abort(why, blamed.stream().map(XtRequest::id).toList());
+    var ballot = new Ballot.Abort(why, blamed.stream().map(XtRequest::id).toList());
     leader.when(
         new Vote(running.instance(), running.bundle().firstId(), A, new VoteNumber(1), ballot));
     return next();

@@ -20,12 +20,12 @@ import network.superblock.ethereum.Hash32;
 import network.superblock.protocol.InstanceId;
 import network.superblock.protocol.mailbox.MailboxHeader;
 import network.superblock.protocol.message.Bundle;
-import network.superblock.protocol.message.Decision;
-import network.superblock.protocol.message.Decision.AbortReason;
 import network.superblock.protocol.message.IdleReport;
 import network.superblock.protocol.message.IdleReport.Counts;
-import network.superblock.protocol.message.VoteRefusal;
 import network.superblock.protocol.message.XtRequest;
+import network.superblock.protocol.message.vote.Decision;
+import network.superblock.protocol.message.vote.Decision.AbortReason;
+import network.superblock.protocol.message.vote.VoteRefusal;
 import network.superblock.protocol.scp.ScpLeader;
 import org.junit.jupiter.api.Test;
 

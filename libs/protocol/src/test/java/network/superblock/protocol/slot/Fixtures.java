@@ -29,24 +29,24 @@ import network.superblock.protocol.message.BlockVerdict.CandidateAccepted;
 import network.superblock.protocol.message.BlockVerdict.CheckedBy;
 import network.superblock.protocol.message.BlockVerdict.Rejected;
 import network.superblock.protocol.message.Bundle;
-import network.superblock.protocol.message.CandidateRef;
-import network.superblock.protocol.message.ChainHead;
-import network.superblock.protocol.message.Decision;
-import network.superblock.protocol.message.Decision.AbortReason;
-import network.superblock.protocol.message.Decision.CountedVote;
-import network.superblock.protocol.message.HeadSignature;
-import network.superblock.protocol.message.L1BlockRef;
-import network.superblock.protocol.message.Lane;
-import network.superblock.protocol.message.Ledger;
 import network.superblock.protocol.message.SlotRecord.Decided;
 import network.superblock.protocol.message.SlotRecord.StartSc;
 import network.superblock.protocol.message.TransactionRequest;
 import network.superblock.protocol.message.Vote;
-import network.superblock.protocol.message.Vote.Ballot;
-import network.superblock.protocol.message.VoteRefusal;
 import network.superblock.protocol.message.VoteWithdrawn;
 import network.superblock.protocol.message.XtOffer;
 import network.superblock.protocol.message.XtRequest;
+import network.superblock.protocol.message.block.ChainHead;
+import network.superblock.protocol.message.block.HeadSignature;
+import network.superblock.protocol.message.settlement.L1BlockRef;
+import network.superblock.protocol.message.settlement.Ledger;
+import network.superblock.protocol.message.slot.Lane;
+import network.superblock.protocol.message.vote.Ballot;
+import network.superblock.protocol.message.vote.CandidateRef;
+import network.superblock.protocol.message.vote.Decision;
+import network.superblock.protocol.message.vote.Decision.AbortReason;
+import network.superblock.protocol.message.vote.Decision.CountedVote;
+import network.superblock.protocol.message.vote.VoteRefusal;
 
 /** Three rollups, a 12 s slot and what can be said about them. */
 final class Fixtures {

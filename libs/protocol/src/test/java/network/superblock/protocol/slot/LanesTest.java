@@ -8,11 +8,11 @@ import java.util.stream.IntStream;
 import network.superblock.ethereum.Address;
 import network.superblock.ethereum.ChainId;
 import network.superblock.protocol.Slot;
-import network.superblock.protocol.message.Lane;
 import network.superblock.protocol.message.SlotRecord.StartSc;
-import network.superblock.protocol.message.VoteRefusal;
 import network.superblock.protocol.message.XtOffer;
 import network.superblock.protocol.message.XtRequest;
+import network.superblock.protocol.message.slot.Lane;
+import network.superblock.protocol.message.vote.VoteRefusal;
 import org.junit.jupiter.api.Test;
 
 /** The leader's rules of docs/protocol.md, "Lanes". */

@@ -27,12 +27,12 @@ import network.superblock.protocol.mailbox.MailboxRoots;
 import network.superblock.protocol.mailbox.PairRoots;
 import network.superblock.protocol.message.BlockVerdict.Accepted;
 import network.superblock.protocol.message.BlockVerdict.CheckedBy;
-import network.superblock.protocol.message.Decision;
 import network.superblock.protocol.message.SettlementEvent.RollBackFinalized;
 import network.superblock.protocol.message.SettlementEvent.SettledState;
 import network.superblock.protocol.message.SlotRecord.Outcome;
 import network.superblock.protocol.message.SlotRecord.SlotClosed;
 import network.superblock.protocol.message.XtRequest;
+import network.superblock.protocol.message.vote.Decision;
 import network.superblock.protocol.superblock.Superblock;
 import org.junit.jupiter.api.Test;
 

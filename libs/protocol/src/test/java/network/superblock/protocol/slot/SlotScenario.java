@@ -7,9 +7,9 @@ import java.util.List;
 import java.util.Map;
 import network.superblock.ethereum.ChainId;
 import network.superblock.protocol.Slot;
-import network.superblock.protocol.message.InputOffsets;
 import network.superblock.protocol.message.ProtocolMessage;
 import network.superblock.protocol.message.SlotRecord;
+import network.superblock.protocol.message.slot.InputOffsets;
 import network.superblock.protocol.slot.SlotEvent.Received;
 import network.superblock.protocol.slot.SlotEvent.SlotDue;
 

@@ -17,12 +17,12 @@ import network.superblock.ethereum.ChainId;
 import network.superblock.ethereum.rlp.RlpList;
 import network.superblock.ethereum.rlp.RlpString;
 import network.superblock.protocol.InstanceId;
-import network.superblock.protocol.message.Decision;
 import network.superblock.protocol.message.IdleReport;
 import network.superblock.protocol.message.SlotRecord;
 import network.superblock.protocol.message.TransactionRequest;
 import network.superblock.protocol.message.XtOffer;
 import network.superblock.protocol.message.XtRequest;
+import network.superblock.protocol.message.vote.Decision;
 import network.superblock.protocol.scp.LegBudget;
 import org.junit.jupiter.api.Test;
 

@@ -7,10 +7,8 @@ import network.superblock.ethereum.Hash32;
 import network.superblock.protocol.XtId;
 import network.superblock.protocol.message.BlockRequest;
 import network.superblock.protocol.message.BlockVerdict;
-import network.superblock.protocol.message.BrokenXt;
 import network.superblock.protocol.message.CandidateBlock;
 import network.superblock.protocol.message.CircBatch;
-import network.superblock.protocol.message.CommittedBundle;
 import network.superblock.protocol.message.DoneReport;
 import network.superblock.protocol.message.FinalityReport;
 import network.superblock.protocol.message.IdleReport;
@@ -35,6 +33,8 @@ import network.superblock.protocol.message.VoteWithdrawn;
 import network.superblock.protocol.message.XtOffer;
 import network.superblock.protocol.message.XtRequest;
 import network.superblock.protocol.message.XtWithdrawal;
+import network.superblock.protocol.message.block.BrokenXt;
+import network.superblock.protocol.message.settlement.CommittedBundle;
 
 /**
  * Finds the xTs that a message is about. Verdicts and superblock statuses name only a hash, so it

@@ -1,7 +1,7 @@
 package network.superblock.service.kafka;
 
 import java.time.Instant;
-import network.superblock.protocol.message.InputOffsets;
+import network.superblock.protocol.message.slot.InputOffsets;
 import org.apache.kafka.clients.admin.OffsetSpec;
 
 /** A reader starts each partition at {@code start}, or at its offset in {@code next} if later. */

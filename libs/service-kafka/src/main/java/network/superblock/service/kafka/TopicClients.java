@@ -20,7 +20,7 @@ import network.superblock.messages.envelope.SenderKeys;
 import network.superblock.messages.log.ReceivedRecord;
 import network.superblock.messages.log.SlotLogPosition;
 import network.superblock.protocol.NetworkId;
-import network.superblock.protocol.message.InputOffsets;
+import network.superblock.protocol.message.slot.InputOffsets;
 import network.superblock.service.kafka.TopicReader.OffsetRange;
 import network.superblock.service.lifecycle.ServiceStop;
 import network.superblock.service.lifecycle.UnavailableException;

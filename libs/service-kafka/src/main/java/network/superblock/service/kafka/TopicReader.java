@@ -17,7 +17,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.Function;
 import network.superblock.messages.log.ReceivedRecord;
-import network.superblock.protocol.message.InputOffsets;
+import network.superblock.protocol.message.slot.InputOffsets;
 import network.superblock.service.inbox.InboxStoppedException;
 import network.superblock.service.lifecycle.BackOff;
 import network.superblock.service.lifecycle.Failures;

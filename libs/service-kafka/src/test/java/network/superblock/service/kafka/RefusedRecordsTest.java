@@ -22,7 +22,8 @@ import network.superblock.protocol.SequenceNumber;
 import network.superblock.protocol.Slot;
 import network.superblock.protocol.VoteNumber;
 import network.superblock.protocol.message.Vote;
-import network.superblock.protocol.message.VoteRefusal;
+import network.superblock.protocol.message.vote.Ballot;
+import network.superblock.protocol.message.vote.VoteRefusal;
 import network.superblock.testkit.RawTopics;
 import org.apache.kafka.clients.admin.AlterConfigOp;
 import org.apache.kafka.clients.admin.ConfigEntry;
@@ -130,7 +131,7 @@ class RefusedRecordsTest extends TopicReading {
   @Test
   void aSequencerCannotVoteForAnotherChain() throws Exception {
     var writer = closing(factory.join(new Sender.Sequencer(A)).writer("test"));
-    var ballot = new Vote.Ballot.Abort(new VoteRefusal(VoteRefusal.Cause.MESSAGE_MISSING, ""));
+    var ballot = new Ballot.Abort(new VoteRefusal(VoteRefusal.Cause.MESSAGE_MISSING, ""));
     var vote =
         new Vote(
             new InstanceId(new Slot(1), new SequenceNumber(0)),

@@ -7,7 +7,7 @@ import network.superblock.messages.log.LogPosition;
 import network.superblock.messages.log.SlotLogPosition;
 import network.superblock.protocol.Term;
 import network.superblock.protocol.leadership.Leader;
-import network.superblock.protocol.message.InputOffsets;
+import network.superblock.protocol.message.slot.InputOffsets;
 import org.springframework.r2dbc.core.DatabaseClient;
 import org.springframework.r2dbc.core.DatabaseClient.GenericExecuteSpec;
 import reactor.core.publisher.Mono;

@@ -26,8 +26,6 @@ import network.superblock.messages.MessageCodec;
 import network.superblock.protocol.InstanceId;
 import network.superblock.protocol.Term;
 import network.superblock.protocol.XtId;
-import network.superblock.protocol.message.Decision;
-import network.superblock.protocol.message.Decision.AbortReason;
 import network.superblock.protocol.message.ProtocolMessage;
 import network.superblock.protocol.message.SlotRecord;
 import network.superblock.protocol.message.SlotRecord.Decided;
@@ -36,6 +34,8 @@ import network.superblock.protocol.message.SlotRecord.RollBackAndStartSlot;
 import network.superblock.protocol.message.SlotRecord.SlotClosed;
 import network.superblock.protocol.message.SlotRecord.StartSc;
 import network.superblock.protocol.message.XtRequest;
+import network.superblock.protocol.message.vote.Decision;
+import network.superblock.protocol.message.vote.Decision.AbortReason;
 
 /**
  * The invariants of docs/protocol.md, "Faults that must be survived", checked from outside: over

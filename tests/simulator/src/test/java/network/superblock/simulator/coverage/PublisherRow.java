@@ -1,11 +1,11 @@
 package network.superblock.simulator.coverage;
 
 import java.util.List;
-import network.superblock.protocol.message.Decision;
-import network.superblock.protocol.message.Decision.AbortReason;
 import network.superblock.protocol.message.SlotRecord;
 import network.superblock.protocol.message.SlotRecord.Outcome;
-import network.superblock.protocol.message.VoteRefusal;
+import network.superblock.protocol.message.vote.Decision;
+import network.superblock.protocol.message.vote.Decision.AbortReason;
+import network.superblock.protocol.message.vote.VoteRefusal;
 import network.superblock.protocol.slot.PublisherEffect;
 
 /** The rows of docs/protocol.md, "The publisher", told apart by the records that they write. */

@@ -14,8 +14,8 @@ import network.superblock.ethereum.hash.Keccak256;
 import network.superblock.protocol.mailbox.MailboxAccess;
 import network.superblock.protocol.mailbox.MailboxHeader;
 import network.superblock.protocol.mailbox.MailboxMessage;
-import network.superblock.protocol.message.VoteRefusal;
-import network.superblock.protocol.message.VoteRefusal.Cause;
+import network.superblock.protocol.message.vote.VoteRefusal;
+import network.superblock.protocol.message.vote.VoteRefusal.Cause;
 import network.superblock.simulator.ethereum.State.Account;
 
 /** Executes transactions one after the other, as they stand in a block. */

@@ -12,7 +12,7 @@ import network.superblock.ethereum.block.BlockRef;
 import network.superblock.ethereum.hash.Keccak256;
 import network.superblock.protocol.XtId;
 import network.superblock.protocol.mailbox.MailboxAccess;
-import network.superblock.protocol.message.BlockEvidence;
+import network.superblock.protocol.message.block.BlockEvidence;
 import network.superblock.protocol.sequencer.BuiltBlock;
 
 /**

@@ -13,10 +13,10 @@ import network.superblock.ethereum.Hash32;
 import network.superblock.protocol.XtId;
 import network.superblock.protocol.message.BlockVerdict;
 import network.superblock.protocol.message.BlockVerdict.Accepted;
-import network.superblock.protocol.message.Decision;
 import network.superblock.protocol.message.SlotRecord;
 import network.superblock.protocol.message.SlotRecord.Decided;
 import network.superblock.protocol.message.SlotRecord.StartSc;
+import network.superblock.protocol.message.vote.Decision;
 import network.superblock.simulator.ethereum.Blocks;
 
 /**

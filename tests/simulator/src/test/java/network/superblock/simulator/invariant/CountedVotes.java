@@ -13,13 +13,13 @@ import network.superblock.protocol.XtId;
 import network.superblock.protocol.message.BlockVerdict;
 import network.superblock.protocol.message.BlockVerdict.CandidateAccepted;
 import network.superblock.protocol.message.Bundle;
-import network.superblock.protocol.message.Decision.Commit;
-import network.superblock.protocol.message.Decision.CountedVote;
 import network.superblock.protocol.message.SlotRecord;
 import network.superblock.protocol.message.SlotRecord.Decided;
 import network.superblock.protocol.message.SlotRecord.StartSc;
 import network.superblock.protocol.message.SlotRecord.VoteReleased;
 import network.superblock.protocol.message.Vote;
+import network.superblock.protocol.message.vote.Decision.Commit;
+import network.superblock.protocol.message.vote.Decision.CountedVote;
 import network.superblock.simulator.kafka.Signed;
 
 /**

@@ -8,11 +8,11 @@ import java.util.Map;
 import java.util.Set;
 import network.superblock.protocol.InstanceId;
 import network.superblock.protocol.XtId;
-import network.superblock.protocol.message.Decision;
 import network.superblock.protocol.message.SlotRecord;
 import network.superblock.protocol.message.SlotRecord.Decided;
 import network.superblock.protocol.message.SlotRecord.Opens;
 import network.superblock.protocol.message.SlotRecord.StartSc;
+import network.superblock.protocol.message.vote.Decision;
 
 /** One decision for an instance, and no xT is decided 1 twice. */
 final class OneDecision extends Invariant {

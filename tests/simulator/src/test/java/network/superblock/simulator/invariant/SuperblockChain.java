@@ -7,12 +7,12 @@ import network.superblock.ethereum.ChainId;
 import network.superblock.ethereum.Hash32;
 import network.superblock.ethereum.block.BlockRef;
 import network.superblock.protocol.Slot;
-import network.superblock.protocol.message.CommittedBundle;
 import network.superblock.protocol.message.SlotRecord;
 import network.superblock.protocol.message.SlotRecord.Opens;
 import network.superblock.protocol.message.SlotRecord.Outcome.Built;
 import network.superblock.protocol.message.SlotRecord.RollBackAndStartSlot;
 import network.superblock.protocol.message.SlotRecord.SlotClosed;
+import network.superblock.protocol.message.settlement.CommittedBundle;
 import network.superblock.protocol.superblock.Superblock;
 
 /** Slots increase, and superblocks follow one another without a gap. */

@@ -8,6 +8,7 @@ import network.superblock.ethereum.ChainId;
 import network.superblock.protocol.XtId;
 import network.superblock.protocol.message.SlotRecord;
 import network.superblock.protocol.message.Vote;
+import network.superblock.protocol.message.vote.Ballot;
 import network.superblock.simulator.ethereum.Blocks;
 import network.superblock.simulator.ethereum.ExecutedBlock;
 import network.superblock.simulator.kafka.Signed;
@@ -34,7 +35,7 @@ final class VotedLegs extends Invariant {
   @Override
   void voted(Signed signed) {
     if (signed.message() instanceof Vote vote
-        && vote.ballot() instanceof Vote.Ballot.Commit ballot) {
+        && vote.ballot() instanceof Ballot.Commit ballot) {
       for (var xt : blocks.of(ballot.candidate().hash()).xts()) {
         voters.computeIfAbsent(xt, _ -> new HashSet<>()).add(vote.from());
       }

@@ -6,10 +6,10 @@ import network.superblock.ethereum.Bytes;
 import network.superblock.ethereum.ChainId;
 import network.superblock.ethereum.Hash32;
 import network.superblock.ethereum.block.BlockRef;
-import network.superblock.protocol.message.HeadSignature;
 import network.superblock.protocol.message.L2Block;
-import network.superblock.protocol.message.SignedVote;
 import network.superblock.protocol.message.Vote;
+import network.superblock.protocol.message.block.HeadSignature;
+import network.superblock.protocol.message.vote.Ballot;
 import network.superblock.protocol.sequencer.SequencerSignatures;
 
 /** Stands in for keys: a sequencer has signed exactly the votes and heads that it has written. */
@@ -27,8 +27,8 @@ public final class SimulatedSignatures implements SequencerSignatures {
 
   private void note(Signed signed) {
     if (signed.message() instanceof Vote vote
-        && vote.ballot() instanceof Vote.Ballot.Commit ballot) {
-      votes.add(new Said(signed.signer(), SignedVote.statementOf(vote, ballot)));
+        && vote.ballot() instanceof Ballot.Commit ballot) {
+      votes.add(new Said(signed.signer(), vote.statementWith(ballot)));
     }
     if (signed.message() instanceof L2Block block) {
       heads.add(new Said(signed.signer(), block.hash()));

@@ -5,7 +5,7 @@ import java.util.List;
 import network.superblock.ethereum.Hash32;
 import network.superblock.ethereum.abi.AbiWord;
 import network.superblock.protocol.SuperblockNumber;
-import network.superblock.protocol.message.L1BlockRef;
+import network.superblock.protocol.message.settlement.L1BlockRef;
 import network.superblock.protocol.publishing.GasMarket;
 import network.superblock.protocol.publishing.L1Event;
 import network.superblock.protocol.publishing.L1Inclusion;

@@ -15,11 +15,11 @@ import network.superblock.protocol.block.ExpectedBlock;
 import network.superblock.protocol.mailbox.Digests;
 import network.superblock.protocol.mailbox.MailboxRoots;
 import network.superblock.protocol.mailbox.PairRoots;
-import network.superblock.protocol.message.ChainHead;
-import network.superblock.protocol.message.HeadSignature;
 import network.superblock.protocol.message.L2Block;
-import network.superblock.protocol.message.PairChanges;
 import network.superblock.protocol.message.XtRequest;
+import network.superblock.protocol.message.block.ChainHead;
+import network.superblock.protocol.message.block.HeadSignature;
+import network.superblock.protocol.message.block.PairChanges;
 import network.superblock.simulator.ethereum.Blocks;
 import network.superblock.simulator.ethereum.ExecutedBlock;
 

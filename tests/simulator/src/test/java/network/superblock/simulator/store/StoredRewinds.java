@@ -13,8 +13,8 @@ import network.superblock.protocol.block.Placement;
 import network.superblock.protocol.block.RewindHistory;
 import network.superblock.protocol.mailbox.MailboxRoots;
 import network.superblock.protocol.message.BlockVerdict;
-import network.superblock.protocol.message.ChainHead;
 import network.superblock.protocol.message.RewindReport;
+import network.superblock.protocol.message.block.ChainHead;
 import network.superblock.simulator.ethereum.Blocks;
 
 /** Holds what the store's database knows about one rollup for the case of a rewind. */

@@ -23,22 +23,23 @@ import network.superblock.protocol.mailbox.MailboxRoots;
 import network.superblock.protocol.message.BlockVerdict;
 import network.superblock.protocol.message.Bundle;
 import network.superblock.protocol.message.CandidateBlock;
-import network.superblock.protocol.message.ChainHead;
-import network.superblock.protocol.message.CommitProof;
-import network.superblock.protocol.message.CommittedBundle;
-import network.superblock.protocol.message.Decision;
-import network.superblock.protocol.message.Decision.AbortReason;
-import network.superblock.protocol.message.Decision.CountedVote;
 import network.superblock.protocol.message.L2Block;
-import network.superblock.protocol.message.Ledger;
-import network.superblock.protocol.message.LostBundle;
-import network.superblock.protocol.message.RollupLedger;
-import network.superblock.protocol.message.SlotOpening;
 import network.superblock.protocol.message.SlotRecord.Decided;
 import network.superblock.protocol.message.SlotRecord.StartSc;
 import network.superblock.protocol.message.SlotRecord.StartSlot;
 import network.superblock.protocol.message.SlotRecord.VoteReleased;
 import network.superblock.protocol.message.Vote;
+import network.superblock.protocol.message.block.ChainHead;
+import network.superblock.protocol.message.block.LostBundle;
+import network.superblock.protocol.message.settlement.CommittedBundle;
+import network.superblock.protocol.message.settlement.Ledger;
+import network.superblock.protocol.message.settlement.RollupLedger;
+import network.superblock.protocol.message.slot.SlotOpening;
+import network.superblock.protocol.message.vote.Ballot;
+import network.superblock.protocol.message.vote.CommitProof;
+import network.superblock.protocol.message.vote.Decision;
+import network.superblock.protocol.message.vote.Decision.AbortReason;
+import network.superblock.protocol.message.vote.Decision.CountedVote;
 import network.superblock.protocol.sequencer.SequencerEffect;
 import network.superblock.protocol.sequencer.SequencerInput;
 import network.superblock.protocol.sequencer.SequencerInput.BlockFetched;
@@ -159,7 +160,7 @@ final class DishonestPublisher {
 
   private void collect(Signed signed) {
     if (signed.message() instanceof Vote vote
-        && vote.ballot() instanceof Vote.Ballot.Commit ballot) {
+        && vote.ballot() instanceof Ballot.Commit ballot) {
       votes
           .computeIfAbsent(vote.instance(), _ -> new TreeMap<>())
           .put(vote.from(), new CountedVote(vote.number(), ballot));

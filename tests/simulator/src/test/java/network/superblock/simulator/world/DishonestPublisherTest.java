@@ -12,7 +12,7 @@ import network.superblock.ethereum.Bytes;
 import network.superblock.ethereum.ChainId;
 import network.superblock.ethereum.Hash32;
 import network.superblock.ethereum.block.BlockRef;
-import network.superblock.protocol.message.HeadSignature;
+import network.superblock.protocol.message.block.HeadSignature;
 import network.superblock.protocol.sequencer.SequencerAlert;
 import network.superblock.protocol.sequencer.SequencerSignatures;
 import network.superblock.simulator.Parts;

@@ -17,13 +17,13 @@ import network.superblock.protocol.mailbox.MailboxFold;
 import network.superblock.protocol.mailbox.MailboxMessage;
 import network.superblock.protocol.message.CandidateBlock;
 import network.superblock.protocol.message.CircBatch;
-import network.superblock.protocol.message.CircMessage;
 import network.superblock.protocol.message.IdleReport;
 import network.superblock.protocol.message.L2Block;
 import network.superblock.protocol.message.MailboxRecord;
 import network.superblock.protocol.message.ProtocolMessage;
 import network.superblock.protocol.message.Vote;
-import network.superblock.protocol.message.Vote.Ballot;
+import network.superblock.protocol.message.vote.Ballot;
+import network.superblock.protocol.message.vote.CircMessage;
 import network.superblock.simulator.ethereum.Forgery;
 import network.superblock.simulator.sequencer.Speech;
 

@@ -8,10 +8,10 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import network.superblock.protocol.message.BlockVerdict.Rejected;
-import network.superblock.protocol.message.Decision.Abort;
-import network.superblock.protocol.message.Decision.AbortReason.CandidateRejected;
 import network.superblock.protocol.message.L2Block;
 import network.superblock.protocol.message.SlotRecord.Decided;
+import network.superblock.protocol.message.vote.Decision.Abort;
+import network.superblock.protocol.message.vote.Decision.AbortReason.CandidateRejected;
 import network.superblock.simulator.world.Liar.Lie;
 import org.junit.jupiter.api.Test;
 

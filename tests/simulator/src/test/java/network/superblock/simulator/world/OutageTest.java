@@ -6,10 +6,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.time.Duration;
 import java.util.List;
 import java.util.function.Predicate;
-import network.superblock.protocol.message.Decision;
 import network.superblock.protocol.message.SlotRecord.Decided;
 import network.superblock.protocol.message.SlotRecord.StartSc;
 import network.superblock.protocol.message.Vote;
+import network.superblock.protocol.message.vote.Decision;
 import network.superblock.protocol.queue.XtStatus;
 import org.junit.jupiter.api.Test;
 

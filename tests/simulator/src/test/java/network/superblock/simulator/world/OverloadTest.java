@@ -3,8 +3,8 @@ package network.superblock.simulator.world;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.util.stream.DoubleStream;
-import network.superblock.protocol.message.Decision;
-import network.superblock.protocol.message.Decision.AbortReason;
+import network.superblock.protocol.message.vote.Decision;
+import network.superblock.protocol.message.vote.Decision.AbortReason;
 import network.superblock.protocol.queue.XtStatus;
 import network.superblock.simulator.ethereum.Pace;
 import org.junit.jupiter.api.Tag;

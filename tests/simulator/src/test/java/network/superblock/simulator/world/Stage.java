@@ -3,7 +3,7 @@ package network.superblock.simulator.world;
 import java.util.List;
 import java.util.SortedSet;
 import network.superblock.ethereum.ChainId;
-import network.superblock.protocol.message.Ledger;
+import network.superblock.protocol.message.settlement.Ledger;
 import network.superblock.protocol.slot.SlotRules;
 import network.superblock.simulator.clock.VirtualClock;
 import network.superblock.simulator.ethereum.Blocks;

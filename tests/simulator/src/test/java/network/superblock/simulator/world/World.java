@@ -22,7 +22,7 @@ import network.superblock.protocol.SuperblockNumber;
 import network.superblock.protocol.block.BoundXtsCheck;
 import network.superblock.protocol.leadership.LeadershipRules;
 import network.superblock.protocol.message.BlockVerdict.Accepted;
-import network.superblock.protocol.message.Ledger;
+import network.superblock.protocol.message.settlement.Ledger;
 import network.superblock.protocol.sequencer.BlockClock;
 import network.superblock.protocol.sequencer.OpRules;
 import network.superblock.protocol.sequencer.RecentHeads;

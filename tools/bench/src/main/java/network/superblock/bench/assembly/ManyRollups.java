@@ -29,12 +29,6 @@ import network.superblock.protocol.mailbox.PairRoots;
 import network.superblock.protocol.message.BlockVerdict.Accepted;
 import network.superblock.protocol.message.BlockVerdict.CandidateAccepted;
 import network.superblock.protocol.message.BlockVerdict.CheckedBy;
-import network.superblock.protocol.message.CandidateRef;
-import network.superblock.protocol.message.ChainHead;
-import network.superblock.protocol.message.HeadSignature;
-import network.superblock.protocol.message.L1BlockRef;
-import network.superblock.protocol.message.Lane;
-import network.superblock.protocol.message.Ledger;
 import network.superblock.protocol.message.ProtocolMessage;
 import network.superblock.protocol.message.SettlementEvent.SettledState;
 import network.superblock.protocol.message.SlotRecord;
@@ -44,6 +38,13 @@ import network.superblock.protocol.message.TransactionRequest;
 import network.superblock.protocol.message.Vote;
 import network.superblock.protocol.message.XtOffer;
 import network.superblock.protocol.message.XtRequest;
+import network.superblock.protocol.message.block.ChainHead;
+import network.superblock.protocol.message.block.HeadSignature;
+import network.superblock.protocol.message.settlement.L1BlockRef;
+import network.superblock.protocol.message.settlement.Ledger;
+import network.superblock.protocol.message.slot.Lane;
+import network.superblock.protocol.message.vote.Ballot;
+import network.superblock.protocol.message.vote.CandidateRef;
 import network.superblock.protocol.slot.ActiveRollups;
 import network.superblock.protocol.slot.Publisher;
 import network.superblock.protocol.slot.PublisherEffect;
@@ -172,7 +173,7 @@ final class ManyRollups {
     hear(
         new CandidateAccepted(
             chain, instance, FIRST_VOTE, candidate.hash(), messages, CheckedBy.EVIDENCE));
-    var commit = new Vote.Ballot.Commit(ref, messages, start.bundle().hash());
+    var commit = new Ballot.Commit(ref, messages, start.bundle().hash());
     hear(new Vote(instance, start.bundle().firstId(), chain, FIRST_VOTE, commit));
   }
 

@@ -37,8 +37,8 @@ import network.superblock.ethereum.abi.AbiWord;
 import network.superblock.ethereum.signature.SigningKey;
 import network.superblock.ethereum.transaction.Transaction;
 import network.superblock.ethereum.transaction.Wei;
-import network.superblock.protocol.message.Decision;
 import network.superblock.protocol.message.XtRequest;
+import network.superblock.protocol.message.vote.Decision;
 
 /**
  * Measures what 200 honest wallets still commit on geth while an attacker who pays nothing sends

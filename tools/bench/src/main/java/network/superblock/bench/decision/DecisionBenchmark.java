@@ -27,12 +27,12 @@ import network.superblock.messages.Topic;
 import network.superblock.messages.envelope.SignedRecord;
 import network.superblock.protocol.Slot;
 import network.superblock.protocol.SlotSchedule;
-import network.superblock.protocol.message.Lane;
 import network.superblock.protocol.message.ProtocolMessage;
 import network.superblock.protocol.message.SlotRecord;
 import network.superblock.protocol.message.TransactionRequest;
 import network.superblock.protocol.message.XtOffer;
 import network.superblock.protocol.message.XtRequest;
+import network.superblock.protocol.message.slot.Lane;
 
 /** Measures how many xTs slot-service decides on real Kafka when the sequencers vote at once. */
 public final class DecisionBenchmark implements Benchmark {

@@ -21,7 +21,7 @@ import network.superblock.messages.envelope.EnvelopeSigner;
 import network.superblock.messages.envelope.KeyRing;
 import network.superblock.messages.envelope.SenderKeys;
 import network.superblock.protocol.NetworkId;
-import network.superblock.protocol.message.L1BlockRef;
+import network.superblock.protocol.message.settlement.L1BlockRef;
 import network.superblock.protocol.slot.ActiveRollupSource;
 import network.superblock.protocol.slot.ActiveRollups;
 

@@ -20,12 +20,13 @@ import network.superblock.protocol.mailbox.Digests;
 import network.superblock.protocol.mailbox.MailboxRoots;
 import network.superblock.protocol.message.BlockVerdict;
 import network.superblock.protocol.message.BlockVerdict.CheckedBy;
-import network.superblock.protocol.message.CandidateRef;
-import network.superblock.protocol.message.ChainHead;
-import network.superblock.protocol.message.HeadSignature;
 import network.superblock.protocol.message.SlotRecord.StartSc;
 import network.superblock.protocol.message.Vote;
 import network.superblock.protocol.message.XtOffer;
+import network.superblock.protocol.message.block.ChainHead;
+import network.superblock.protocol.message.block.HeadSignature;
+import network.superblock.protocol.message.vote.Ballot;
+import network.superblock.protocol.message.vote.CandidateRef;
 import network.superblock.service.kafka.TopicWriter;
 import org.apache.kafka.clients.producer.KafkaProducer;
 
@@ -76,7 +77,7 @@ final class ScriptedRollups implements AutoCloseable {
       var parent = Participants.block(chain, 1);
       var candidate = Participants.block(chain, 2);
       var ref = new CandidateRef(candidate.number(), candidate.hash(), parent.hash());
-      var commit = new Vote.Ballot.Commit(ref, Digests.NONE, start.bundle().hash());
+      var commit = new Ballot.Commit(ref, Digests.NONE, start.bundle().hash());
       var vote = new Vote(start.instance(), start.bundle().firstId(), chain, FIRST_VOTE, commit);
       signed.add(sequencer.sign(Topic.VOTE, vote));
       var verdict =

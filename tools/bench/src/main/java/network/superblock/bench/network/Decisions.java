@@ -11,8 +11,8 @@ import network.superblock.messages.Decoding;
 import network.superblock.messages.MessageCodec;
 import network.superblock.messages.Topic;
 import network.superblock.protocol.XtId;
-import network.superblock.protocol.message.Decision;
 import network.superblock.protocol.message.SlotRecord.Decided;
+import network.superblock.protocol.message.vote.Decision;
 import org.apache.kafka.clients.consumer.ConsumerRecord;
 
 /** Reads the decisions on a network's slot topic. */

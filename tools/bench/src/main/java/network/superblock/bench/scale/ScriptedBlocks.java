@@ -30,9 +30,9 @@ import network.superblock.protocol.mailbox.MailboxEvent;
 import network.superblock.protocol.mailbox.MailboxLayout;
 import network.superblock.protocol.mailbox.MailboxRoots;
 import network.superblock.protocol.mailbox.PairRoots;
-import network.superblock.protocol.message.BlockEvidence;
 import network.superblock.protocol.message.L2Block;
 import network.superblock.protocol.message.XtRequest;
+import network.superblock.protocol.message.block.BlockEvidence;
 
 /**
  * Makes up blocks whose evidence the block store accepts. Nothing executes them, and their xTs

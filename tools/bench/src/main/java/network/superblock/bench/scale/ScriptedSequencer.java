@@ -17,11 +17,12 @@ import network.superblock.protocol.mailbox.Digests;
 import network.superblock.protocol.mailbox.MailboxRoots;
 import network.superblock.protocol.message.Bundle;
 import network.superblock.protocol.message.CandidateBlock;
-import network.superblock.protocol.message.CandidateRef;
 import network.superblock.protocol.message.ProtocolMessage;
 import network.superblock.protocol.message.SlotRecord;
 import network.superblock.protocol.message.Vote;
 import network.superblock.protocol.message.XtRequest;
+import network.superblock.protocol.message.vote.Ballot;
+import network.superblock.protocol.message.vote.CandidateRef;
 
 /**
  * Sends a block for every second, and votes for every bundle. It withdraws no vote, so a block that
@@ -69,7 +70,7 @@ final class ScriptedSequencer {
     var xts = Stream.concat(committed.stream(), bundle.xts().stream()).toList();
     var block = blocks.on(chain, head, roots, due, xts);
     var candidate = new CandidateRef(block.number(), block.hash(), head.hash());
-    var ballot = new Vote.Ballot.Commit(candidate, Digests.NONE, bundle.hash());
+    var ballot = new Ballot.Commit(candidate, Digests.NONE, bundle.hash());
     kafka.accept(Topic.BLOCK, new CandidateBlock(start.instance(), FIRST_VOTE, block));
     kafka.accept(
         Topic.VOTE, new Vote(start.instance(), bundle.firstId(), chain, FIRST_VOTE, ballot));

@@ -25,12 +25,12 @@ import network.superblock.protocol.block.ExpectedBlock;
 import network.superblock.protocol.block.MailboxCodeCheck;
 import network.superblock.protocol.mailbox.MailboxRoots;
 import network.superblock.protocol.message.Bundle;
-import network.superblock.protocol.message.ChainHead;
-import network.superblock.protocol.message.Decision;
 import network.superblock.protocol.message.L2Block;
 import network.superblock.protocol.message.SlotRecord;
 import network.superblock.protocol.message.TransactionRequest;
 import network.superblock.protocol.message.XtRequest;
+import network.superblock.protocol.message.block.ChainHead;
+import network.superblock.protocol.message.vote.Decision;
 import org.junit.jupiter.api.Test;
 
 /** The block store's own check judges what a scripted sequencer sends. */

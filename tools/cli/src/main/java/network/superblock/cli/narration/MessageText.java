@@ -9,18 +9,14 @@ import network.superblock.protocol.InstanceId;
 import network.superblock.protocol.XtId;
 import network.superblock.protocol.message.BlockRequest;
 import network.superblock.protocol.message.BlockVerdict;
-import network.superblock.protocol.message.BrokenXt;
 import network.superblock.protocol.message.CandidateBlock;
 import network.superblock.protocol.message.CircBatch;
-import network.superblock.protocol.message.CommittedBundle;
-import network.superblock.protocol.message.Decision;
 import network.superblock.protocol.message.DoneReport;
 import network.superblock.protocol.message.FinalityReport;
 import network.superblock.protocol.message.IdleReport;
 import network.superblock.protocol.message.L2Block;
 import network.superblock.protocol.message.PreconfirmationRecord;
 import network.superblock.protocol.message.ProtocolMessage;
-import network.superblock.protocol.message.ReasonText;
 import network.superblock.protocol.message.RewindReport;
 import network.superblock.protocol.message.SequencerClaim;
 import network.superblock.protocol.message.SettlementEvent;
@@ -39,6 +35,11 @@ import network.superblock.protocol.message.VoteWithdrawn;
 import network.superblock.protocol.message.XtOffer;
 import network.superblock.protocol.message.XtRequest;
 import network.superblock.protocol.message.XtWithdrawal;
+import network.superblock.protocol.message.block.BrokenXt;
+import network.superblock.protocol.message.settlement.CommittedBundle;
+import network.superblock.protocol.message.vote.Ballot;
+import network.superblock.protocol.message.vote.Decision;
+import network.superblock.protocol.message.vote.ReasonText;
 
 /** Puts the network's messages into words, one line each. */
 public final class MessageText {
@@ -147,8 +148,8 @@ public final class MessageText {
   private static String vote(Vote vote) {
     var ballot =
         switch (vote.ballot()) {
-          case Vote.Ballot.Commit _ -> "for";
-          case Vote.Ballot.Abort abort -> "against: " + ReasonText.of(abort.refusal());
+          case Ballot.Commit _ -> "for";
+          case Ballot.Abort abort -> "against: " + ReasonText.of(abort.refusal());
         };
     return "slot %s   xT %s %s votes %s"
         .formatted(vote.instance().slot(), brief(vote.xt()), vote.from(), ballot.strip());

@@ -9,8 +9,8 @@ import network.superblock.messages.Decoding;
 import network.superblock.messages.MessageCodec;
 import network.superblock.messages.MessageType;
 import network.superblock.messages.envelope.EnvelopeHeader;
-import network.superblock.protocol.message.Decision;
 import network.superblock.protocol.message.SlotRecord.Decided;
+import network.superblock.protocol.message.vote.Decision;
 
 /** Looks for the publisher's decisions in the bytes that Kafka sends to a reader. */
 final class FetchedDecisions {

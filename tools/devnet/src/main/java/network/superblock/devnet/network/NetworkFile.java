@@ -15,7 +15,7 @@ import java.util.stream.Stream;
 import network.superblock.embedded.DataDirectory;
 import network.superblock.embedded.StartFailedException;
 import network.superblock.ethereum.Hash32;
-import network.superblock.protocol.message.SlotOpening;
+import network.superblock.protocol.message.slot.SlotOpening;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
 

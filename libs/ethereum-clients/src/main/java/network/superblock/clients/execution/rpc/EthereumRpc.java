@@ -23,7 +23,7 @@ import network.superblock.ethereum.transaction.Wei;
 import network.superblock.jsonrpc.JsonRpcClient;
 import network.superblock.jsonrpc.JsonRpcClient.Call;
 import network.superblock.jsonrpc.UnauthorizedException;
-import network.superblock.protocol.message.BlockEvidence.StorageProof;
+import network.superblock.protocol.message.block.BlockEvidence.StorageProof;
 import network.superblock.protocol.queue.Account;
 import network.superblock.protocol.queue.AccountStates;
 import network.superblock.service.lifecycle.UnavailableException;

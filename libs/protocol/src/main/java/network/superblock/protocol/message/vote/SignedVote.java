@@ -1,4 +1,4 @@
-package network.superblock.protocol.message;
+package network.superblock.protocol.message.vote;
 
 import java.util.Collections;
 import java.util.SortedMap;
@@ -31,21 +31,15 @@ public record SignedVote(
     exchanges = Collections.unmodifiableSortedMap(new TreeMap<>(exchanges));
   }
 
-  public static SignedVote of(ChainId from, VoteNumber number, Vote.Ballot.Commit ballot) {
+  public static SignedVote of(ChainId from, VoteNumber number, Ballot.Commit ballot) {
     return new SignedVote(
         number, ballot.candidate(), ballot.digests().exchanges(from), ballot.signature());
-  }
-
-  /** Returns the {@link #statement} of a vote with this ballot. */
-  public static Hash32 statementOf(Vote vote, Vote.Ballot.Commit ballot) {
-    return of(vote.from(), vote.number(), ballot)
-        .statement(vote.instance(), vote.from(), ballot.bundle());
   }
 
   /**
    * Hashes all that the vote says.
    *
-   * @param bundle the {@link Bundle#hash() hash} of the instance's bundle
+   * @param bundle the hash of the instance's bundle
    */
   public Hash32 statement(InstanceId instance, ChainId from, Hash32 bundle) {
     var hasher = new Keccak256();

@@ -1,4 +1,4 @@
-package network.superblock.protocol.message;
+package network.superblock.protocol.message.vote;
 
 import java.util.Collections;
 import java.util.List;
@@ -57,7 +57,7 @@ public sealed interface Decision {
     }
   }
 
-  record CountedVote(VoteNumber number, Vote.Ballot.Commit ballot) {}
+  record CountedVote(VoteNumber number, Ballot.Commit ballot) {}
 
   static Decision abort(AbortReason reason) {
     return new Abort(reason, List.of());

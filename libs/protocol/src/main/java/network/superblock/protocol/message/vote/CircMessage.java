@@ -1,4 +1,4 @@
-package network.superblock.protocol.message;
+package network.superblock.protocol.message.vote;
 
 import network.superblock.protocol.XtId;
 import network.superblock.protocol.mailbox.MailboxMessage;

@@ -1,4 +1,4 @@
-package network.superblock.protocol.message;
+package network.superblock.protocol.message.vote;
 
 /**
  * Says which version of a mailbox message this is. See docs/protocol.md, "Revised messages".

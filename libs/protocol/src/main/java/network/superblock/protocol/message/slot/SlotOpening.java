@@ -1,4 +1,4 @@
-package network.superblock.protocol.message;
+package network.superblock.protocol.message.slot;
 
 import java.time.Instant;
 import java.util.Collections;
@@ -8,6 +8,8 @@ import java.util.TreeMap;
 import network.superblock.ethereum.ChainId;
 import network.superblock.ethereum.block.BlockRef;
 import network.superblock.protocol.Slot;
+import network.superblock.protocol.message.settlement.L1BlockRef;
+import network.superblock.protocol.message.settlement.Ledger;
 
 /**
  * The state with which a slot starts.

@@ -1,4 +1,4 @@
-package network.superblock.protocol.message;
+package network.superblock.protocol.message.block;
 
 import java.util.List;
 import network.superblock.ethereum.Hash32;

@@ -1,4 +1,4 @@
-package network.superblock.protocol.message;
+package network.superblock.protocol.message.block;
 
 import network.superblock.ethereum.Bytes;
 import network.superblock.ethereum.Hash32;

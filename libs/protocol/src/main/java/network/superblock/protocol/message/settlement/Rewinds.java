@@ -1,10 +1,11 @@
-package network.superblock.protocol.message;
+package network.superblock.protocol.message.settlement;
 
 import java.util.Collections;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import network.superblock.protocol.InstanceId;
 import network.superblock.protocol.Slot;
+import network.superblock.protocol.message.block.LostBundle;
 
 /**
  * The ledger's record of an OP rollup's rewinds.

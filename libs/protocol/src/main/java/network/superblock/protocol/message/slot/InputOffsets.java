@@ -1,4 +1,4 @@
-package network.superblock.protocol.message;
+package network.superblock.protocol.message.slot;
 
 import java.util.Collections;
 import java.util.SortedMap;

@@ -1,4 +1,4 @@
-package network.superblock.protocol.message;
+package network.superblock.protocol.message.slot;
 
 /**
  * How far the queue trusts an offered xT, from least to most. A bundle holds xTs of one lane, and a

@@ -1,4 +1,4 @@
-package network.superblock.protocol.message;
+package network.superblock.protocol.message.settlement;
 
 import java.util.Collections;
 import java.util.SortedMap;
@@ -9,6 +9,7 @@ import network.superblock.ethereum.Hash32;
 import network.superblock.protocol.InstanceId;
 import network.superblock.protocol.Slot;
 import network.superblock.protocol.SuperblockNumber;
+import network.superblock.protocol.message.vote.CommitProof;
 
 /**
  * The state of settlement. Every StartSlot carries it, so a reader can start at any slot.

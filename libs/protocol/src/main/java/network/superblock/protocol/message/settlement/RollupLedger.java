@@ -1,4 +1,4 @@
-package network.superblock.protocol.message;
+package network.superblock.protocol.message.settlement;
 
 import java.util.Collections;
 import java.util.SortedMap;
@@ -7,6 +7,7 @@ import network.superblock.ethereum.Hash32;
 import network.superblock.ethereum.block.BlockRef;
 import network.superblock.protocol.InstanceId;
 import network.superblock.protocol.Slot;
+import network.superblock.protocol.message.block.ChainHead;
 
 /**
  * How far one rollup is accepted and settled.

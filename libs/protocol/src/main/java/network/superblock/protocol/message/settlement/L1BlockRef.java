@@ -1,4 +1,4 @@
-package network.superblock.protocol.message;
+package network.superblock.protocol.message.settlement;
 
 import network.superblock.ethereum.Hash32;
 

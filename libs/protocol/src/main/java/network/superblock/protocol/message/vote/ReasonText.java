@@ -1,9 +1,9 @@
-package network.superblock.protocol.message;
+package network.superblock.protocol.message.vote;
 
 import static java.util.stream.Collectors.joining;
 
 import network.superblock.protocol.UntrustedText;
-import network.superblock.protocol.message.Decision.AbortReason;
+import network.superblock.protocol.message.vote.Decision.AbortReason;
 
 /** Describes reasons in words, for every place that shows one to a person. */
 public final class ReasonText {

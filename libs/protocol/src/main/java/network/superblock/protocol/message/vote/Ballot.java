@@ -1,0 +1,47 @@
+package network.superblock.protocol.message.vote;
+
+import java.util.List;
+import network.superblock.ethereum.Bytes;
+import network.superblock.ethereum.Hash32;
+import network.superblock.protocol.XtId;
+import network.superblock.protocol.mailbox.Digests;
+
+/** A vote is for its bundle or against it, and the ballot says which and on what grounds. */
+public sealed interface Ballot {
+
+  /**
+   * The rollup's execution client has built and executed the block that holds the bundle.
+   *
+   * @param bundle the hash of the bundle that the sequencer has run
+   * @param signature covers the vote's {@link SignedVote#statement statement}, and travels on in
+   *     the decision. It is empty until the vote's envelope is signed
+   */
+  record Commit(CandidateRef candidate, Digests digests, Hash32 bundle, Bytes signature)
+      implements Ballot {
+
+    /** Makes a ballot that is not signed yet. */
+    public Commit(CandidateRef candidate, Digests digests, Hash32 bundle) {
+      this(candidate, digests, bundle, Bytes.EMPTY);
+    }
+
+    public Commit signed(Bytes by) {
+      return new Commit(candidate, digests, bundle, by);
+    }
+  }
+
+  /**
+   * The rollup cannot execute the bundle.
+   *
+   * @param blamed the xTs that failed or conflicted in a bundle of several, if that is known
+   */
+  record Abort(VoteRefusal refusal, List<XtId> blamed) implements Ballot {
+
+    public Abort {
+      blamed = List.copyOf(blamed);
+    }
+
+    public Abort(VoteRefusal refusal) {
+      this(refusal, List.of());
+    }
+  }
+}
