@@ -97,7 +97,7 @@ defaults:
 # Each takes the values of `defaults`.
 services:
   slot-service: {} # -- The publisher: decides xTs
-  xt-queue-service: {} # -- Admits and orders xTs
+  xt-queue-service: {} # -- Admits and ranks xTs
   block-store-service: {} # -- Checks and stores blocks
   superblock-service: {} # -- Publishes superblocks on L1
   console: {} # -- The web page and the one address of all APIs

@@ -5,7 +5,7 @@ import java.time.InstantSource;
 import java.util.List;
 import java.util.function.BiConsumer;
 import network.superblock.protocol.message.L2Block;
-import network.superblock.protocol.sequencer.ClientOrder;
+import network.superblock.protocol.sequencer.ClientCommand;
 import network.superblock.protocol.sequencer.Sequencer;
 import network.superblock.protocol.sequencer.SequencerAlert;
 import network.superblock.protocol.sequencer.SequencerEffect;
@@ -28,7 +28,7 @@ final class SequencerLoop {
   private final Sequencer sequencer;
   private final BlockSource source;
   private final Inbox<SequencerInput> inbox;
-  private final BiConsumer<Long, ClientOrder> client;
+  private final BiConsumer<Long, ClientCommand> client;
   private final SequencerWriter outbox;
   private final InstantSource clock;
   private final SequencerMonitor monitor;
@@ -39,7 +39,7 @@ final class SequencerLoop {
       Sequencer sequencer,
       BlockSource source,
       Inbox<SequencerInput> inbox,
-      BiConsumer<Long, ClientOrder> client,
+      BiConsumer<Long, ClientCommand> client,
       SequencerWriter outbox,
       InstantSource clock,
       SequencerMonitor monitor) {
@@ -81,18 +81,18 @@ final class SequencerLoop {
         });
   }
 
-  private static boolean isForCommittedXts(ClientOrder order) {
-    return (order instanceof ClientOrder.Build(_, var top, ClientOrder.Pool.Mempool _)
+  private static boolean isForCommittedXts(ClientCommand command) {
+    return (command instanceof ClientCommand.Build(_, var top, ClientCommand.Pool.Mempool _)
             && !top.isEmpty())
-        || (order instanceof ClientOrder.Adopt(var block) && !block.includedXts().isEmpty());
+        || (command instanceof ClientCommand.Adopt(var block) && !block.includedXts().isEmpty());
   }
 
   private void carryOut(SequencerEffect effect, Instant now) {
     switch (effect) {
-      case SequencerEffect.GiveOrder(var number, var order) -> {
-        client.accept(number, order);
-        if (isForCommittedXts(order)) {
-          Failpoints.reach("sequencer.xt-block-ordered");
+      case SequencerEffect.GiveCommand(var number, var command) -> {
+        client.accept(number, command);
+        if (isForCommittedXts(command)) {
+          Failpoints.reach("sequencer.xt-block-requested");
         }
       }
       case SequencerEffect.Send(var term, var message) -> {

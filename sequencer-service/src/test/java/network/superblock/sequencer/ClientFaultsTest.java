@@ -27,7 +27,7 @@ import network.superblock.protocol.message.vote.VoteRefusal;
 import network.superblock.protocol.scp.Leg;
 import network.superblock.protocol.sequencer.BlockAttributes;
 import network.superblock.protocol.sequencer.ClientAnswer;
-import network.superblock.protocol.sequencer.ClientOrder;
+import network.superblock.protocol.sequencer.ClientCommand;
 import network.superblock.protocol.sequencer.TopXt;
 import network.superblock.testkit.RecordedMetrics;
 import network.superblock.testkit.TestNetwork;
@@ -165,13 +165,13 @@ class ClientFaultsTest {
           BlockAttributes.after(head.ref(), head.timestamp().plusSeconds(1), rollup.mailbox());
       var instance = new InstanceId(new Slot(1), new SequenceNumber(0));
       var xt = new TopXt(Leg.of(instance, rollup.chain(), PingPongXts.next(rollup)), List.of());
-      var noPool = new ClientOrder.Pool.Empty();
+      var noPool = new ClientCommand.Pool.Empty();
 
-      assertThat(builder.carryOut(new ClientOrder.Build(next, List.of(), noPool)))
+      assertThat(builder.carryOut(new ClientCommand.Build(next, List.of(), noPool)))
           .isInstanceOf(ClientAnswer.Built.class);
       var objection = builder.objection().orElseThrow();
       assertThat(objection).contains("gets no xTs", "80000001", "--miner.gaslimit");
-      assertThat(builder.carryOut(new ClientOrder.Build(next, List.of(xt), noPool)))
+      assertThat(builder.carryOut(new ClientCommand.Build(next, List.of(xt), noPool)))
           .isEqualTo(new ClientAnswer.Failed(objection));
     }
   }
@@ -200,7 +200,7 @@ class ClientFaultsTest {
 
       assertThat(
               builder.carryOut(
-                  new ClientOrder.Build(next, List.of(), new ClientOrder.Pool.Empty())))
+                  new ClientCommand.Build(next, List.of(), new ClientCommand.Pool.Empty())))
           .isEqualTo(new ClientAnswer.Failed("it answers SYNCING"));
     }
   }

@@ -40,7 +40,7 @@ import network.superblock.protocol.scp.SimulationResult;
 import network.superblock.protocol.scp.SimulationResult.Succeeded;
 import network.superblock.protocol.sequencer.BlockAttributes;
 import network.superblock.protocol.sequencer.ClientAnswer;
-import network.superblock.protocol.sequencer.ClientOrder;
+import network.superblock.protocol.sequencer.ClientCommand;
 import network.superblock.protocol.sequencer.TopXt;
 import network.superblock.sequencer.building.BlockBuilder;
 import network.superblock.sequencer.building.CoordinatorAccount;
@@ -193,7 +193,7 @@ class DeliveryTest {
     var next =
         BlockAttributes.after(head.ref(), head.timestamp().plusSeconds(1), COORDINATOR.address());
     return runner
-        .run(new ClientOrder.Build(next, List.of(top), new ClientOrder.Pool.Empty()), () -> true)
+        .run(new ClientCommand.Build(next, List.of(top), new ClientCommand.Pool.Empty()), () -> true)
         .orElseThrow();
   }
 
@@ -203,7 +203,7 @@ class DeliveryTest {
     assertThat(built.results()).singleElement().isInstanceOf(Succeeded.class);
     var block = built.block();
     builder.carryOut(
-        new ClientOrder.Adopt(
+        new ClientCommand.Adopt(
             new L2Block(
                 new Slot(1),
                 rollup.chain(),

@@ -204,7 +204,7 @@ abstract class HostileLegsContract {
   @Test
   void aHeavyLegThatOutlastsItsBlockIsBlamedAndNotRunAgain() {
     var heavy = legs.sign(BOB, legs.program().fill(140));
-    var trial = legs.order(List.of(legs.sign(ALICE, legs.program().write(1)), heavy), NOTHING);
+    var trial = legs.command(List.of(legs.sign(ALICE, legs.program().write(1)), heavy), NOTHING);
     legs.afterCall = _ -> legs.clock.advance(Duration.ofSeconds(1));
     var _ = legs.runner.run(trial, () -> true);
     legs.calls.clear();
@@ -221,7 +221,7 @@ abstract class HostileLegsContract {
 
   @Test
   void aSlowClientBlamesNoLegAndImportsNothingThatWouldDelayTheBlock() {
-    var trial = legs.order(List.of(legs.sign(ALICE, legs.program().write(1))), NOTHING);
+    var trial = legs.command(List.of(legs.sign(ALICE, legs.program().write(1))), NOTHING);
     legs.afterCall =
         method -> {
           if (method.equals("build") || method.equals("trace")) {

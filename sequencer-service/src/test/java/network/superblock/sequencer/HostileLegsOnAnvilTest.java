@@ -7,7 +7,7 @@ import java.util.TreeSet;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.LinkedBlockingQueue;
 import network.superblock.protocol.sequencer.ClientAnswer;
-import network.superblock.protocol.sequencer.ClientOrder;
+import network.superblock.protocol.sequencer.ClientCommand;
 import network.superblock.sequencer.building.ClientThreads;
 import network.superblock.service.clock.ManualClock;
 import network.superblock.testkit.TestNetwork;
@@ -22,10 +22,10 @@ class HostileLegsOnAnvilTest extends HostileLegsContract {
 
   @Test
   void aBlockDoesNotWaitForTheTrialThatItReplaces() throws InterruptedException {
-    var trial = legs.order(List.of(legs.sign(TestRollup.ALICE, legs.program())), NOTHING);
+    var trial = legs.command(List.of(legs.sign(TestRollup.ALICE, legs.program())), NOTHING);
     var block =
-        new ClientOrder.Build(
-            legs.next(), List.of(), new ClientOrder.Pool.Mempool(new TreeSet<>()));
+        new ClientCommand.Build(
+            legs.next(), List.of(), new ClientCommand.Pool.Mempool(new TreeSet<>()));
     var isStuck = new CompletableFuture<Boolean>();
     var goesOn = new CompletableFuture<Boolean>();
     legs.afterCall =

@@ -16,7 +16,7 @@ import network.superblock.protocol.mailbox.CoordinatorCost;
 import network.superblock.protocol.message.vote.VoteRefusal;
 import network.superblock.protocol.scp.SimulationResult;
 import network.superblock.protocol.sequencer.ClientAnswer;
-import network.superblock.protocol.sequencer.ClientOrder;
+import network.superblock.protocol.sequencer.ClientCommand;
 import network.superblock.sequencer.building.BlockBuilder;
 import network.superblock.service.simulation.SimulateLegRequest;
 import org.junit.jupiter.api.Tag;
@@ -33,13 +33,13 @@ class HostileLegsOnOpGethTest extends HostileLegsContract {
 
   @Test
   void theEvidenceCoversTheDepositsAndTheTop() throws MalformedRlpException {
-    var trial = legs.order(List.of(legs.sign(ALICE, legs.program().write(1))), NOTHING);
+    var trial = legs.command(List.of(legs.sign(ALICE, legs.program().write(1))), NOTHING);
     var pool = legs.sign(BOB, legs.program());
-    var order =
-        new ClientOrder.Build(trial.attributes(), trial.top(), new ClientOrder.Pool.Listed(pool));
+    var command =
+        new ClientCommand.Build(trial.attributes(), trial.top(), new ClientCommand.Pool.Listed(pool));
 
     var builder = new BlockBuilder(rollup.client(), rollup.coordinator());
-    var block = ((ClientAnswer.Built) builder.carryOut(order)).block();
+    var block = ((ClientAnswer.Built) builder.carryOut(command)).block();
 
     assertThat(EthereumBlock.decode(block.rlp()).transactions())
         .hasSize(6)
@@ -51,11 +51,11 @@ class HostileLegsOnOpGethTest extends HostileLegsContract {
   void aDepositOfTheCoordinatorMovesItsNonce() {
     var node = rollup.opNode();
     var attributes = node.plan(node.deposit(COORDINATOR.address(), 100_000, Bytes.EMPTY));
-    var top = legs.order(List.of(legs.sign(ALICE, legs.program())), NOTHING).top();
+    var top = legs.command(List.of(legs.sign(ALICE, legs.program())), NOTHING).top();
 
     var answer =
         legs.runner.run(
-            new ClientOrder.Build(attributes, top, new ClientOrder.Pool.Empty()), () -> true);
+            new ClientCommand.Build(attributes, top, new ClientCommand.Pool.Empty()), () -> true);
 
     assertThat(answer).containsInstanceOf(ClientAnswer.Built.class);
   }

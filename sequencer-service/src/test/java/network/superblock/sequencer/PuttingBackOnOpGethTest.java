@@ -23,12 +23,12 @@ import network.superblock.protocol.sequencer.ClientAnswer.BlockRead;
 import network.superblock.protocol.sequencer.ClientAnswer.Built;
 import network.superblock.protocol.sequencer.ClientAnswer.Traced;
 import network.superblock.protocol.sequencer.ClientAnswer.Unrepeatable;
-import network.superblock.protocol.sequencer.ClientOrder.Around;
-import network.superblock.protocol.sequencer.ClientOrder.Build;
-import network.superblock.protocol.sequencer.ClientOrder.Pool;
-import network.superblock.protocol.sequencer.ClientOrder.ReadBlock;
-import network.superblock.protocol.sequencer.ClientOrder.Repeat;
-import network.superblock.protocol.sequencer.ClientOrder.Trace;
+import network.superblock.protocol.sequencer.ClientCommand.Around;
+import network.superblock.protocol.sequencer.ClientCommand.Build;
+import network.superblock.protocol.sequencer.ClientCommand.Pool;
+import network.superblock.protocol.sequencer.ClientCommand.ReadBlock;
+import network.superblock.protocol.sequencer.ClientCommand.Repeat;
+import network.superblock.protocol.sequencer.ClientCommand.Trace;
 import network.superblock.sequencer.building.BlockBuilder;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
@@ -152,14 +152,14 @@ class PuttingBackOnOpGethTest {
   }
 
   private ClientAnswer speculate(L2Block candidate, List<List<Bytes>> draft, List<Bytes> pool) {
-    var order = legs.order(draft, List.of());
-    var behind = new Around.Behind(build(order, pool));
+    var command = legs.command(draft, List.of());
+    var behind = new Around.Behind(build(command, pool));
     return builder.carryOut(
-        new Repeat(order.attributes(), candidate, candidate.includedXts(), behind));
+        new Repeat(command.attributes(), candidate, candidate.includedXts(), behind));
   }
 
   private L2Block build(List<List<Bytes>> top, List<MailboxMessage> inbox, List<Bytes> pool) {
-    return build(legs.order(top, inbox), pool);
+    return build(legs.command(top, inbox), pool);
   }
 
   private L2Block build(Build trial, List<Bytes> pool) {

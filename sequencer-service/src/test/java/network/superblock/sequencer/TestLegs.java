@@ -28,7 +28,7 @@ import network.superblock.protocol.scp.LegBudget;
 import network.superblock.protocol.scp.SimulationResult;
 import network.superblock.protocol.sequencer.BlockAttributes;
 import network.superblock.protocol.sequencer.ClientAnswer;
-import network.superblock.protocol.sequencer.ClientOrder;
+import network.superblock.protocol.sequencer.ClientCommand;
 import network.superblock.protocol.sequencer.TopXt;
 import network.superblock.sequencer.building.BlockBuilder;
 import network.superblock.sequencer.building.LegSimulator;
@@ -119,7 +119,7 @@ final class TestLegs {
 
   SimulationResult trial(List<Bytes> leg, List<MailboxMessage> inbox) {
     calls.clear();
-    var answer = runner.run(order(List.of(leg), inbox), () -> true).orElseThrow();
+    var answer = runner.run(command(List.of(leg), inbox), () -> true).orElseThrow();
     return switch (answer) {
       case ClientAnswer.Built built -> built.results().getFirst();
       case ClientAnswer.TopRefused refused -> new SimulationResult.Failed(refused.refusal());
@@ -128,14 +128,14 @@ final class TestLegs {
   }
 
   /** Returns the trial of a new instance with these legs. */
-  ClientOrder.Build order(List<List<Bytes>> legs, List<MailboxMessage> inbox) {
+  ClientCommand.Build command(List<List<Bytes>> legs, List<MailboxMessage> inbox) {
     var instance = new InstanceId(new Slot(1), new SequenceNumber(++instances));
     var peers = new TreeSet<>(List.of(PingPongXts.PEER));
     var top =
         legs.stream()
             .map(leg -> new TopXt(new Leg(instance, idOf(leg), rollup.chain(), peers, leg), inbox))
             .toList();
-    return new ClientOrder.Build(next(), top, new ClientOrder.Pool.Empty());
+    return new ClientCommand.Build(next(), top, new ClientCommand.Pool.Empty());
   }
 
   static XtId idOf(List<Bytes> leg) {

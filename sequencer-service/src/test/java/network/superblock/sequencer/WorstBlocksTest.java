@@ -46,7 +46,7 @@ import network.superblock.protocol.scp.Leg;
 import network.superblock.protocol.sequencer.BlockAttributes;
 import network.superblock.protocol.sequencer.BuiltBlock;
 import network.superblock.protocol.sequencer.ClientAnswer;
-import network.superblock.protocol.sequencer.ClientOrder;
+import network.superblock.protocol.sequencer.ClientCommand;
 import network.superblock.protocol.sequencer.TopXt;
 import network.superblock.sequencer.building.BlockBuilder;
 import network.superblock.testkit.TestNetwork;
@@ -139,20 +139,20 @@ class WorstBlocksTest {
     var top = List.of(new TopXt(Leg.of(instance, rollup.chain(), xt), inbox));
     sign(creations(1, EMPTY_LOGS, 14_000_000)).forEach(rollup.client()::submit);
     var parent = head();
-    var order = new ClientOrder.Build(next(), top, new ClientOrder.Pool.Mempool(new TreeSet<>()));
+    var command = new ClientCommand.Build(next(), top, new ClientCommand.Pool.Mempool(new TreeSet<>()));
 
     // A mempool takes some milliseconds to sort what it was given.
     var built =
         await()
             .atMost(TestNetwork.PATIENCE)
             .until(
-                () -> ((ClientAnswer.Built) builder.carryOut(order)).block(),
+                () -> ((ClientAnswer.Built) builder.carryOut(command)).block(),
                 it -> !it.evidence().laterReceipts().isEmpty());
 
     var block = accepted(parent, built, new TreeMap<>(Map.of(instance, Bundle.of(xt))));
     assertThat(block.evidence().receipts()).hasSize(3);
     assertThat(block.size()).isLessThan(20_000);
-    assertThat(builder.carryOut(new ClientOrder.Adopt(block)))
+    assertThat(builder.carryOut(new ClientCommand.Adopt(block)))
         .isInstanceOf(ClientAnswer.HeadIs.class);
   }
 
@@ -169,7 +169,7 @@ class WorstBlocksTest {
 
     var read =
         (ClientAnswer.BlockRead)
-            builder.carryOut(new ClientOrder.ReadBlock(payload.header().number()));
+            builder.carryOut(new ClientCommand.ReadBlock(payload.header().number()));
     var block = accepted(parent, read.block(), new TreeMap<>());
 
     assertThat(block.evidence().receipts()).hasSize(1);
@@ -190,7 +190,7 @@ class WorstBlocksTest {
     assertThat(rollup.client().adopt(payload)).isEqualTo(new PayloadStatus.Valid());
     assertThat(payload.header().gasUsed()).isGreaterThan(drafts.size() > 1 ? 50_000_000 : 0);
 
-    var read = builder.carryOut(new ClientOrder.ReadBlock(payload.header().number()));
+    var read = builder.carryOut(new ClientCommand.ReadBlock(payload.header().number()));
 
     assertThat(read).isInstanceOf(ClientAnswer.BlockRead.class);
     return accepted(parent, ((ClientAnswer.BlockRead) read).block(), new TreeMap<>());

@@ -19,7 +19,7 @@ import network.superblock.superblock.PublishingStatus.Stuck;
 import network.superblock.superblock.l1.GasAnswer;
 import network.superblock.superblock.l1.L1Receipt;
 import network.superblock.superblock.l1.SendAnswer;
-import network.superblock.superblock.l1.SettlementWriter;
+import network.superblock.superblock.l1.L1Writer;
 import network.superblock.superblock.metrics.SuperblockMetrics;
 import network.superblock.superblock.metrics.SuperblockMetrics.SendOutcome;
 import network.superblock.superblock.postgres.SettlementStore;
@@ -38,13 +38,13 @@ final class PublicationSender {
   private static final int MAX_HEADS = 500;
 
   private final SettlementStore store;
-  private final SettlementWriter l1;
+  private final L1Writer l1;
   private final GasRules gas;
   private final SuperblockMetrics metrics;
 
   PublicationSender(
       SettlementStore store,
-      SettlementWriter l1,
+      L1Writer l1,
       PublishingProperties settings,
       SuperblockMetrics metrics) {
     this.store = store;

@@ -26,7 +26,7 @@ import network.superblock.superblock.PublishingStatus.Behind;
 import network.superblock.superblock.PublishingStatus.Halted;
 import network.superblock.superblock.PublishingStatus.Held;
 import network.superblock.superblock.PublishingStatus.Working;
-import network.superblock.superblock.l1.SettlementReader;
+import network.superblock.superblock.l1.L1Reader;
 import network.superblock.superblock.metrics.PublishingHealth;
 import network.superblock.superblock.metrics.SuperblockMetrics;
 import network.superblock.superblock.postgres.SettlementStore;
@@ -51,7 +51,7 @@ final class SettlementDriver {
   private static final int POLLS_PER_IDLE_LOOK = 10;
 
   private final SettlementStore store;
-  private final SettlementReader l1;
+  private final L1Reader l1;
   private final PublishingPlanner planner;
   private final PublicationSender sender;
   private final SuperblockAuditor auditor;
@@ -66,7 +66,7 @@ final class SettlementDriver {
 
   SettlementDriver(
       SettlementStore store,
-      SettlementReader l1,
+      L1Reader l1,
       PublicationSender sender,
       SuperblockAuditor auditor,
       SuperblockMetrics metrics,

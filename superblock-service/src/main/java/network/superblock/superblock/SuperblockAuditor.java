@@ -8,7 +8,7 @@ import network.superblock.protocol.SuperblockNumber;
 import network.superblock.protocol.publishing.L1View;
 import network.superblock.service.postgres.TopicPositions.Lease;
 import network.superblock.superblock.check.PublishedCheck;
-import network.superblock.superblock.l1.SettlementReader;
+import network.superblock.superblock.l1.L1Reader;
 import network.superblock.superblock.metrics.SuperblockMetrics;
 import network.superblock.superblock.postgres.AuditStore;
 import network.superblock.superblock.postgres.AuditStore.Lookup;
@@ -36,7 +36,7 @@ final class SuperblockAuditor {
 
   private final AuditStore superblocks;
   private final SettlementStore settlement;
-  private final SettlementReader l1;
+  private final L1Reader l1;
   private final SuperblockMetrics metrics;
   private SuperblockNumber lastFaulty = GENESIS;
   private long next;
@@ -44,7 +44,7 @@ final class SuperblockAuditor {
   SuperblockAuditor(
       AuditStore superblocks,
       SettlementStore settlement,
-      SettlementReader l1,
+      L1Reader l1,
       SuperblockMetrics metrics) {
     this.superblocks = superblocks;
     this.settlement = settlement;

@@ -40,6 +40,6 @@ public class XtQueueApplication {
         // The signature is the proof. A signer may have no key, since others can submit the xT.
         AccessRule.open(HttpMethod.POST, "/api/v1/xts/{xtId}/withdrawal"),
         AccessRule.needs(ApiRole.OPERATE, HttpMethod.DELETE, "/api/v1/xts/{xtId}"),
-        AccessRule.needs(ApiRole.OPERATE, HttpMethod.POST, "/api/v1/admission/{order}"));
+        AccessRule.needs(ApiRole.OPERATE, HttpMethod.POST, "/api/v1/admission/{command}"));
   }
 }

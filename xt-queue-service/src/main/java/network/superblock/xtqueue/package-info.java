@@ -1,5 +1,5 @@
 /**
- * The queue admits and orders xTs, offers them to the publisher and tracks their status. See
+ * The queue admits and ranks xTs, offers them to the publisher and tracks their status. See
  * docs/protocol.md, "The life of an xT".
  *
  * <p>The queue stores each xT before answering the user, and stores each offer before writing it to

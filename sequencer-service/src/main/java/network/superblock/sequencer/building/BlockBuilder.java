@@ -42,8 +42,8 @@ import network.superblock.protocol.sequencer.ClientAnswer.HeadIs;
 import network.superblock.protocol.sequencer.ClientAnswer.NoBlock;
 import network.superblock.protocol.sequencer.ClientAnswer.ParentMissing;
 import network.superblock.protocol.sequencer.ClientAnswer.TopRefused;
-import network.superblock.protocol.sequencer.ClientOrder;
-import network.superblock.protocol.sequencer.ClientOrder.Pool;
+import network.superblock.protocol.sequencer.ClientCommand;
+import network.superblock.protocol.sequencer.ClientCommand.Pool;
 import network.superblock.protocol.sequencer.TopXt;
 import network.superblock.service.lifecycle.UnavailableException;
 import org.jspecify.annotations.Nullable;
@@ -52,7 +52,7 @@ import org.slf4j.LoggerFactory;
 import org.springframework.stereotype.Component;
 
 /**
- * Carries out the sequencer's orders with the rollup's execution client. Every call waits for the
+ * Carries out the sequencer's commands with the rollup's execution client. Every call waits for the
  * client. Safe for many threads, as far as the client is.
  */
 @Component
@@ -75,49 +75,49 @@ public final class BlockBuilder {
   }
 
   /**
-   * Carries out an order other than a trial. A failure becomes an answer, because the next block
+   * Carries out a command other than a trial. A failure becomes an answer, because the next block
    * must still come.
    */
-  public ClientAnswer carryOut(ClientOrder order) {
+  public ClientAnswer carryOut(ClientCommand command) {
     try {
-      return switch (order) {
-        case ClientOrder.Build build -> build(build, payload -> execute(build, payload));
-        case ClientOrder.Adopt(var block) -> adopt(block);
+      return switch (command) {
+        case ClientCommand.Build build -> build(build, payload -> execute(build, payload));
+        case ClientCommand.Adopt(var block) -> adopt(block);
 
-        case ClientOrder.ReadBlock(var number) -> read(number);
-        case ClientOrder.Repeat repeat -> opOrders().repeat(repeat);
-        case ClientOrder.Trace(var block) -> opOrders().trace(block);
+        case ClientCommand.ReadBlock(var number) -> read(number);
+        case ClientCommand.Repeat repeat -> opCommands().repeat(repeat);
+        case ClientCommand.Trace(var block) -> opCommands().trace(block);
       };
     } catch (RuntimeException e) {
-      return failed(order, e);
+      return failed(command, e);
     }
   }
 
-  private OpOrders opOrders() {
-    return new OpOrders((OpClient) client, this, coordinator);
+  private OpCommands opCommands() {
+    return new OpCommands((OpClient) client, this, coordinator);
   }
 
-  static Failed failed(ClientOrder order, RuntimeException failure) {
+  static Failed failed(ClientCommand command, RuntimeException failure) {
     if (failure instanceof UnavailableException || failure instanceof JsonRpcException) {
       return new Failed(String.valueOf(failure.getMessage()));
     }
-    log.error("{} failed", order.getClass().getSimpleName(), failure);
+    log.error("{} failed", command.getClass().getSimpleName(), failure);
     return new Failed("an internal error; see the sequencer's log");
   }
 
-  /** Cleans up and prefetches after an order, so that its answer need not wait for that. */
-  void followUp(ClientOrder order) {
+  /** Cleans up and prefetches after a command, so that its answer need not wait for that. */
+  void followUp(ClientCommand command) {
     try {
-      switch (order) {
-        case ClientOrder.Build build when build.isTrial() -> client.endTrial();
-        case ClientOrder.Adopt(var block) -> noteParent(payload(block));
-        case ClientOrder.Build _,
-            ClientOrder.ReadBlock _,
-            ClientOrder.Repeat _,
-            ClientOrder.Trace _ -> {}
+      switch (command) {
+        case ClientCommand.Build build when build.isTrial() -> client.endTrial();
+        case ClientCommand.Adopt(var block) -> noteParent(payload(block));
+        case ClientCommand.Build _,
+            ClientCommand.ReadBlock _,
+            ClientCommand.Repeat _,
+            ClientCommand.Trace _ -> {}
       }
     } catch (UnavailableException | JsonRpcException | IllegalArgumentException _) {
-      // The next order fails too, and reports it.
+      // The next command fails too, and reports it.
     }
   }
 
@@ -132,11 +132,11 @@ public final class BlockBuilder {
   }
 
   /** Builds the block, and passes it to {@code next} unless the client refuses. */
-  ClientAnswer build(ClientOrder.Build order, Function<Payload, ClientAnswer> next) {
-    var attributes = order.attributes();
-    var top = signedTop(attributes, order.top());
+  ClientAnswer build(ClientCommand.Build command, Function<Payload, ClientAnswer> next) {
+    var attributes = command.attributes();
+    var top = signedTop(attributes, command.top());
     var built =
-        switch (order.pool()) {
+        switch (command.pool()) {
           case Pool.Empty _ -> client.build(attributes, top);
           case Pool.Listed(var listed) -> ((OpClient) client).build(attributes, top, listed);
           case Pool.Mempool(var withheld) ->
@@ -151,11 +151,11 @@ public final class BlockBuilder {
     return switch (built) {
       case BuildResult.OtherHead _ -> head();
       case BuildResult.TooSlow _ -> new ClientAnswer.TooSlow();
-      case BuildResult.Refused refused -> refused(order.top(), refused);
+      case BuildResult.Refused refused -> refused(command.top(), refused);
       case BuildResult.Built(var payload) -> {
         gasLimit = payload.header().gasLimit();
         yield objection()
-            .filter(_ -> order.isTrial())
+            .filter(_ -> command.isTrial())
             .<ClientAnswer>map(Failed::new)
             .orElseGet(() -> next.apply(payload));
       }
@@ -189,18 +189,18 @@ public final class BlockBuilder {
         .isPresent();
   }
 
-  private ClientAnswer execute(ClientOrder.Build order, Payload payload) {
+  private ClientAnswer execute(ClientCommand.Build command, Payload payload) {
     requireValid(client.execute(payload));
-    if (order.top().isEmpty()) {
+    if (command.top().isEmpty()) {
       return new Built(block(payload), List.of());
     }
     var receipts = client.receipts(payload);
     return receipts.stream()
-            .skip(order.attributes().depositCount())
-            .limit(sizeOf(order.top()))
+            .skip(command.attributes().depositCount())
+            .limit(sizeOf(command.top()))
             .map(BlockBuilder::receipt)
             .allMatch(Receipt::succeeded)
-        ? proven(order, payload, receipts, List.of())
+        ? proven(command, payload, receipts, List.of())
         : new Failed("a committed xT fails in block " + payload.header().ref());
   }
 
@@ -217,21 +217,21 @@ public final class BlockBuilder {
 
   /** Answers with an executed block whose top has succeeded, and with the evidence for that. */
   ClientAnswer proven(
-      ClientOrder.Build order,
+      ClientCommand.Build command,
       Payload payload,
       List<Bytes> receipts,
       List<SimulationResult> results) {
     var peers = new TreeSet<ChainId>();
-    for (var xt : order.top()) {
+    for (var xt : command.top()) {
       peers.addAll(xt.leg().peers());
     }
     var slots = List.copyOf(MailboxLayout.provenSlots(peers));
-    var topEnd = order.attributes().depositCount() + sizeOf(order.top());
+    var topEnd = command.attributes().depositCount() + sizeOf(command.top());
     var block = block(payload, evidence.withTop(payload, receipts, topEnd, slots));
     var size = block.evidence().sizeWith(block.rlp(), block.requests());
     if (size > BlockLimits.MAX_BYTES) {
       var why = "the block and the receipts of its xTs have %d bytes".formatted(size);
-      return order.isTrial() ? full(order.top(), why) : new Failed(why);
+      return command.isTrial() ? full(command.top(), why) : new Failed(why);
     }
     return new Built(block, results);
   }

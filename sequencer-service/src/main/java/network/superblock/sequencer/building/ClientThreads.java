@@ -5,11 +5,11 @@ import java.util.concurrent.ThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
 import java.util.function.BiConsumer;
 import network.superblock.protocol.sequencer.ClientAnswer;
-import network.superblock.protocol.sequencer.ClientOrder;
+import network.superblock.protocol.sequencer.ClientCommand;
 
 /**
- * Gives the execution client its orders. Trials have their own thread, so a block never waits for a
- * trial that it has replaced. Of the orders that wait for a thread, only the newest counts.
+ * Gives the execution client its commands. Trials have their own thread, so a block never waits for a
+ * trial that it has replaced. Of the commands that wait for a thread, only the newest counts.
  */
 public final class ClientThreads implements AutoCloseable {
 
@@ -21,7 +21,7 @@ public final class ClientThreads implements AutoCloseable {
   private volatile long newest;
 
   /**
-   * Makes the threads, which call {@code answered} with each order's number and answer.
+   * Makes the threads, which call {@code answered} with each command's number and answer.
    *
    * @param isConcurrent false for a client that holds only one block at a time, as anvil does
    */
@@ -36,18 +36,18 @@ public final class ClientThreads implements AutoCloseable {
     this.trials = isConcurrent ? thread("execution-client-trials") : blocks;
   }
 
-  /** Takes an order in place of all earlier ones. Call it from one thread only. */
-  public void give(long number, ClientOrder order) {
+  /** Takes a command in place of all earlier ones. Call it from one thread only. */
+  public void give(long number, ClientCommand command) {
     newest = number;
-    if (order instanceof ClientOrder.Build trial && trial.isTrial()) {
+    if (command instanceof ClientCommand.Build trial && trial.isTrial()) {
       trials.execute(() -> {
         runner.run(trial, () -> newest == number).ifPresent(it -> answered.accept(number, it));
-        builder.followUp(order);
+        builder.followUp(command);
       });
     } else {
       blocks.execute(() -> {
-        answered.accept(number, builder.carryOut(order));
-        builder.followUp(order);
+        answered.accept(number, builder.carryOut(command));
+        builder.followUp(command);
       });
     }
   }

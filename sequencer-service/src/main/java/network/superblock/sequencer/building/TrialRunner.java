@@ -20,7 +20,7 @@ import network.superblock.protocol.scp.LegBudget;
 import network.superblock.protocol.scp.SimulationResult;
 import network.superblock.protocol.sequencer.ClientAnswer;
 import network.superblock.protocol.sequencer.ClientAnswer.TopRefused;
-import network.superblock.protocol.sequencer.ClientOrder.Build;
+import network.superblock.protocol.sequencer.ClientCommand.Build;
 import network.superblock.protocol.sequencer.TopXt;
 import network.superblock.service.simulation.SimulatedLeg.Usage;
 import org.jspecify.annotations.Nullable;

@@ -21,7 +21,7 @@ import network.superblock.protocol.publishing.StoredSettlement;
 import network.superblock.service.metrics.AccountMeters;
 import network.superblock.superblock.PublishingStatus;
 import network.superblock.superblock.l1.L1Receipt;
-import network.superblock.superblock.l1.SettlementWriter;
+import network.superblock.superblock.l1.L1Writer;
 import network.superblock.superblock.metrics.SuperblockMetrics.SendOutcome;
 import network.superblock.superblock.postgres.ClosedSlotStore.SlotResult;
 import network.superblock.superblock.postgres.SettlementStore.Applied;
@@ -53,7 +53,7 @@ public final class SuperblockMetrics {
   private final AtomicLong stuck;
   private final AtomicLong lastValid;
 
-  SuperblockMetrics(MeterRegistry meters, SettlementWriter writer) {
+  SuperblockMetrics(MeterRegistry meters, L1Writer writer) {
     this.account = new AccountMeters(meters, "publisher", writer.publisher());
     this.meters = meters;
     // It starts at 0, so that Prometheus sees the first reorg as an increase.

@@ -51,8 +51,8 @@ class SettlementOnL1Test {
           new ChainHead(new BlockNumber(7), AbiWord.of(5), Instant.EPOCH, MailboxRoots.EMPTY));
 
   private TestL1 l1;
-  private SettlementReader reader;
-  private SettlementWriter writer;
+  private L1Reader reader;
+  private L1Writer writer;
 
   @BeforeEach
   void start() {
@@ -249,13 +249,13 @@ class SettlementOnL1Test {
         .hasMessageContaining("node does not answer");
   }
 
-  private SettlementReader reader(L1Client client, Address settlement) {
-    return new SettlementReader(client, settings(settlement), writer(client));
+  private L1Reader reader(L1Client client, Address settlement) {
+    return new L1Reader(client, settings(settlement), writer(client));
   }
 
-  private SettlementWriter writer(L1Client client) {
+  private L1Writer writer(L1Client client) {
     var publishing = bind(Map.of("key", TestL1.PUBLISHER_KEY), PublishingProperties.class);
-    return new SettlementWriter(client, settings(l1.settlement()), publishing);
+    return new L1Writer(client, settings(l1.settlement()), publishing);
   }
 
   private L1Properties settings(Address settlement) {

@@ -36,7 +36,7 @@ import network.superblock.protocol.message.Vote;
 import network.superblock.protocol.message.XtOffer;
 import network.superblock.protocol.message.vote.Ballot;
 import network.superblock.protocol.message.vote.VoteRefusal;
-import network.superblock.protocol.sequencer.ClientOrder;
+import network.superblock.protocol.sequencer.ClientCommand;
 import network.superblock.protocol.sequencer.Sequencer;
 import network.superblock.protocol.sequencer.SequencerEffect;
 import network.superblock.protocol.sequencer.SequencerInput;
@@ -149,12 +149,12 @@ class PlantedFaultsTest {
             Optional.of(
                 effect
                         instanceof
-                        SequencerEffect.GiveOrder(
+                        SequencerEffect.GiveCommand(
                             var number,
-                            ClientOrder.Build(var attributes, var top, var _))
-                    ? new SequencerEffect.GiveOrder(
+                            ClientCommand.Build(var attributes, var top, var _))
+                    ? new SequencerEffect.GiveCommand(
                         number,
-                        new ClientOrder.Build(attributes, top, new ClientOrder.Pool.Empty()))
+                        new ClientCommand.Build(attributes, top, new ClientCommand.Pool.Empty()))
                     : effect))
         .isCaughtAs("no local transaction is lost");
   }

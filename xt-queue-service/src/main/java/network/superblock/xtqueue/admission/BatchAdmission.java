@@ -18,7 +18,7 @@ import network.superblock.protocol.queue.AdmissionRefusal;
 import network.superblock.protocol.queue.Clearance;
 import network.superblock.protocol.queue.NonceBook;
 import network.superblock.protocol.queue.Objection;
-import network.superblock.protocol.queue.QueueOrder;
+import network.superblock.protocol.queue.QueueRank;
 import network.superblock.protocol.queue.QueueRules;
 import network.superblock.protocol.queue.ReputationBook;
 import network.superblock.protocol.queue.Standing;
@@ -151,7 +151,7 @@ public final class BatchAdmission {
     nonces.replacedBy(xt.nonces()).forEach(old -> replacements.add(new Replacement(old, id)));
 
     var lane = stored.reputations().laneOf(xt.signed(), now);
-    var earned = QueueOrder.rank(now, request.accounts().lowestTip(xt.nonces()), lane, rules);
+    var earned = QueueRank.of(now, request.accounts().lowestTip(xt.nonces()), lane, rules);
     var rank = nonces.rank(id, xt.nonces(), earned);
     var clearance = nonces.clear(id, xt.nonces(), lane, request.accounts(), now, now);
     nonces.take(id, xt.nonces());

@@ -5,7 +5,7 @@ import java.util.SortedSet;
 import network.superblock.libp2p.peer.PeerId;
 import network.superblock.libp2p.proto.Rpc;
 
-/** An order from the router to its driver. */
+/** A command from the router to its driver. */
 sealed interface GossipEffect {
 
   /** The constants are in descending order of priority. */

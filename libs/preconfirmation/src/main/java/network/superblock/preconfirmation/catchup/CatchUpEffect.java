@@ -5,7 +5,7 @@ import network.superblock.libp2p.peer.PeerId;
 import network.superblock.preconfirmation.HeadSyncStatus;
 import network.superblock.preconfirmation.ssz.UInt256;
 
-/** An order from catch-up to its driver. */
+/** A command from catch-up to its driver. */
 public sealed interface CatchUpEffect {
 
   record AskHead(PeerId peer) implements CatchUpEffect {}

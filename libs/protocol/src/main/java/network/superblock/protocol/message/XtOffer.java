@@ -14,7 +14,7 @@ import network.superblock.protocol.message.slot.Lane;
  * @param slot the slot of the log, already open when the queue made the offer
  * @param attempt how often the xT was started before, which reveals a late or repeated offer
  * @param id the request's identity
- * @param rank the queue's order: the lowest starts first
+ * @param rank its priority in the queue: the lowest starts first
  * @param queuedAt when the xT first entered the queue
  * @param expiresAt it must not start after this time
  * @param signers the wallets that signed it: their later xTs must not overtake it

@@ -257,7 +257,7 @@ public final class NonceBook {
           switch (clearanceOf(before.get())) {
             // Both are checked in the same round, so a long row of xTs starts all at once.
             case Clearance.HeldBack first -> first.checkAt().isAfter(now) ? first : heldBack;
-            // Each lane has its own order, so it must stay in the lane of the xT before it.
+            // Each lane is ranked apart, so it must stay in the lane of the xT before it.
             case Clearance.Ready first ->
                 !isTrusted(first) || lane.isBelow(first.lane()) ? heldBack : first;
           };

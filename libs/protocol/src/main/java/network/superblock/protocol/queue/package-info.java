@@ -1,5 +1,5 @@
 /**
- * Decides the admission, order, offers and status of xTs. See docs/protocol.md, "The life of an
+ * Decides the admission, rank, offers and status of xTs. See docs/protocol.md, "The life of an
  * xT".
  */
 package network.superblock.protocol.queue;

@@ -3,12 +3,12 @@ package network.superblock.protocol.sequencer;
 import java.util.List;
 import java.util.Optional;
 import network.superblock.protocol.message.L2Block;
-import network.superblock.protocol.sequencer.ClientOrder.Repeat;
+import network.superblock.protocol.sequencer.ClientCommand.Repeat;
 
 /** How an OP rollup's next block comes about, as far as the sequencer knows now. */
 sealed interface BlockPlan {
 
-  /** The client's own block needs no order. */
+  /** The client's own block needs no command. */
   record ClientsOwn() implements BlockPlan {}
 
   /** The blocks before it are still being read, and they may have lost or brought back an xT. */
@@ -26,7 +26,7 @@ sealed interface BlockPlan {
   /** The block is the candidate block, because the legs of its xTs are not at hand. */
   record Candidate(L2Block block) implements BlockPlan {}
 
-  record PutBack(Repeat order) implements BlockPlan {}
+  record PutBack(Repeat command) implements BlockPlan {}
 
   /** The block holds only its deposits, because the mempool may hold legs of lost xTs. */
   record Empty(BlockAttributes attributes) implements BlockPlan {}

@@ -13,9 +13,9 @@ import network.superblock.ethereum.block.BlockRef;
 import network.superblock.protocol.message.L2Block;
 import network.superblock.protocol.scp.SimulationResult;
 import network.superblock.protocol.sequencer.ClientAnswer.Built;
-import network.superblock.protocol.sequencer.ClientOrder.Adopt;
-import network.superblock.protocol.sequencer.ClientOrder.Build;
-import network.superblock.protocol.sequencer.ClientOrder.Pool;
+import network.superblock.protocol.sequencer.ClientCommand.Adopt;
+import network.superblock.protocol.sequencer.ClientCommand.Build;
+import network.superblock.protocol.sequencer.ClientCommand.Pool;
 
 /**
  * Makes the next block of a rollup on our own clock, from its attributes to its adoption. See
@@ -80,8 +80,8 @@ final class BlockProduction {
         || (number.equals(head.next()) && next.dueSince().isPresent());
   }
 
-  /** Returns the client's next order for this block. */
-  Optional<ClientOrder> order(boolean mayAdopt) {
+  /** Returns the client's next command for this block. */
+  Optional<ClientCommand> command(boolean mayAdopt) {
     return switch (stage) {
       case Building building -> Optional.of(building.build());
       case Executed executed when mayAdopt && next.dueSince().isPresent() ->
@@ -111,9 +111,9 @@ final class BlockProduction {
     wasCutShort = true;
   }
 
-  /** Whether {@code order} builds the next block, as opposed to a trial. */
-  boolean isBuilding(Build order) {
-    return stage instanceof Building building && building.build().equals(order);
+  /** Whether {@code command} builds the next block, as opposed to a trial. */
+  boolean isBuilding(Build command) {
+    return stage instanceof Building building && building.build().equals(command);
   }
 
   /** The client has built and executed the next block. */

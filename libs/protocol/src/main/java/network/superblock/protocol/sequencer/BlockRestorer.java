@@ -7,8 +7,8 @@ import java.util.Deque;
 import java.util.Optional;
 import network.superblock.ethereum.block.BlockRef;
 import network.superblock.protocol.message.L2Block;
-import network.superblock.protocol.sequencer.ClientOrder.Adopt;
-import network.superblock.protocol.sequencer.ClientOrder.ReadBlock;
+import network.superblock.protocol.sequencer.ClientCommand.Adopt;
+import network.superblock.protocol.sequencer.ClientCommand.ReadBlock;
 
 /**
  * Restores a block that the execution client lacks. It walks back to a block whose parent the
@@ -56,10 +56,10 @@ final class BlockRestorer {
     way.clear();
   }
 
-  /** Returns the client's next order; empty while a block is missing. */
-  Optional<ClientOrder> order() {
+  /** Returns the client's next command; empty while a block is missing. */
+  Optional<ClientCommand> command() {
     return unchecked
-        .<ClientOrder>map(block -> new ReadBlock(block.number()))
+        .<ClientCommand>map(block -> new ReadBlock(block.number()))
         .or(() -> next().map(Adopt::new));
   }
 

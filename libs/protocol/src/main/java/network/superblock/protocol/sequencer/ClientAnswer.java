@@ -10,7 +10,7 @@ import network.superblock.protocol.XtId;
 import network.superblock.protocol.message.vote.VoteRefusal;
 import network.superblock.protocol.scp.SimulationResult;
 
-/** The execution client's answer to an order. */
+/** The execution client's answer to a command. */
 public sealed interface ClientAnswer {
 
   /**
@@ -66,7 +66,7 @@ public sealed interface ClientAnswer {
   }
 
   /**
-   * This xT is the first one of a {@link ClientOrder.Repeat} that the client refuses, that fails,
+   * This xT is the first one of a {@link ClientCommand.Repeat} that the client refuses, that fails,
    * or whose messages differ from those of its first run.
    */
   record Unrepeatable(XtId xt, String detail) implements ClientAnswer {}
@@ -81,6 +81,6 @@ public sealed interface ClientAnswer {
   /** The head's chain has no block of this number. */
   record NoBlock() implements ClientAnswer {}
 
-  /** The order failed: the client is away, syncing or slow, or the coordinator cannot pay. */
+  /** The command failed: the client is away, syncing or slow, or the coordinator cannot pay. */
   record Failed(String detail) implements ClientAnswer {}
 }

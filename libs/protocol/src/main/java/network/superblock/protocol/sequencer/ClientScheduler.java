@@ -12,7 +12,7 @@ import network.superblock.protocol.sequencer.ClientAnswer.Built;
 import network.superblock.protocol.sequencer.ClientAnswer.Failed;
 import network.superblock.protocol.sequencer.ClientAnswer.HeadIs;
 import network.superblock.protocol.sequencer.ClientAnswer.TopRefused;
-import network.superblock.protocol.sequencer.ClientOrder.Build;
+import network.superblock.protocol.sequencer.ClientCommand.Build;
 import network.superblock.protocol.sequencer.SequencerEffect.HeadMoved;
 import network.superblock.protocol.sequencer.SequencerEffect.Report;
 import network.superblock.protocol.sequencer.SequencerEvent.NewHead;
@@ -24,14 +24,14 @@ import network.superblock.protocol.sequencer.SequencerState.BuildingLocked;
 
 /**
  * Decides what the execution client does next, takes its answers, and sends the blocks that it has
- * adopted. The client has one order at a time, and the rollup's blocks come before any trial. The
+ * adopted. The client has one command at a time, and the rollup's blocks come before any trial. The
  * scheduler reads the sequencer's state and never changes it.
  */
 final class ClientScheduler {
 
   private final RollupBlocks blocks;
   private final Consumer<SequencerEffect> effects;
-  private final CurrentOrder current = new CurrentOrder();
+  private final CurrentCommand current = new CurrentCommand();
   private final HeavyLegs heavyLegs = new HeavyLegs();
   private boolean hasTrialFailed;
 
@@ -40,10 +40,10 @@ final class ClientScheduler {
     this.effects = effects;
   }
 
-  /** Takes the blocks as far as {@code state} allows, and gives the most urgent order. */
+  /** Takes the blocks as far as {@code state} allows, and gives the most urgent command. */
   void advance(SequencerState state, Instant now) {
     blocks.advance(state, now);
-    var wanted = blocks.order(state, now).or(() -> trial(state, now));
+    var wanted = blocks.command(state, now).or(() -> trial(state, now));
     current.give(wanted, now).ifPresent(effects);
   }
 
@@ -52,10 +52,10 @@ final class ClientScheduler {
     var answer = answered.answer();
     return current
         .answered(answered)
-        .flatMap(order ->
-            order instanceof Build build && !blocks.isBuilding(build) && !(answer instanceof HeadIs)
+        .flatMap(command ->
+            command instanceof Build build && !blocks.isBuilding(build) && !(answer instanceof HeadIs)
                 ? Optional.of(trialAnswered(build, answer, now))
-                : blockAnswered(order, answer, now));
+                : blockAnswered(command, answer, now));
   }
 
   /** The times at which {@link #advance} may have something new to do. Some may have passed. */
@@ -109,9 +109,9 @@ final class ClientScheduler {
   }
 
   private Optional<SequencerEvent> blockAnswered(
-      ClientOrder order, ClientAnswer answer, Instant now) {
+      ClientCommand command, ClientAnswer answer, Instant now) {
     var before = blocks.head();
-    var trouble = blocks.answered(order, answer, now);
+    var trouble = blocks.answered(command, answer, now);
     if (trouble.isEmpty()) {
       current.succeed();
     } else if (current.fail(now)) {

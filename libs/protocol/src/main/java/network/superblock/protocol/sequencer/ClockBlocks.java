@@ -28,9 +28,9 @@ import network.superblock.protocol.sequencer.ClientAnswer.ParentMissing;
 import network.superblock.protocol.sequencer.ClientAnswer.TopRefused;
 import network.superblock.protocol.sequencer.ClientAnswer.Traced;
 import network.superblock.protocol.sequencer.ClientAnswer.Unrepeatable;
-import network.superblock.protocol.sequencer.ClientOrder.Adopt;
-import network.superblock.protocol.sequencer.ClientOrder.Build;
-import network.superblock.protocol.sequencer.ClientOrder.ReadBlock;
+import network.superblock.protocol.sequencer.ClientCommand.Adopt;
+import network.superblock.protocol.sequencer.ClientCommand.Build;
+import network.superblock.protocol.sequencer.ClientCommand.ReadBlock;
 import network.superblock.protocol.sequencer.OutstandingXts.Outstanding;
 import network.superblock.protocol.sequencer.SequencerState.BuildingLocked;
 import network.superblock.protocol.sequencer.SequencerState.WaitReason;
@@ -275,12 +275,12 @@ final class ClockBlocks implements RollupBlocks {
   }
 
   @Override
-  public Optional<ClientOrder> order(SequencerState state, Instant now) {
+  public Optional<ClientCommand> command(SequencerState state, Instant now) {
     // Q7: a due block waits a moment for the answer to the withdrawal.
     var mayAdopt = !(state instanceof BuildingLocked(Withdrawn vote) && now.isBefore(vote.until()));
     return restoration
-        .order()
-        .or(() -> production.order(mayAdopt))
+        .command()
+        .or(() -> production.command(mayAdopt))
         .or(() ->
             maySend(state) && restoration.isIdle()
                 ? outbox.next(head()).map(ReadBlock::new)
@@ -288,8 +288,8 @@ final class ClockBlocks implements RollupBlocks {
   }
 
   @Override
-  public boolean isBuilding(Build order) {
-    return production.isBuilding(order);
+  public boolean isBuilding(Build command) {
+    return production.isBuilding(command);
   }
 
   @Override
@@ -299,7 +299,7 @@ final class ClockBlocks implements RollupBlocks {
   }
 
   @Override
-  public Optional<String> answered(ClientOrder order, ClientAnswer answer, Instant now) {
+  public Optional<String> answered(ClientCommand command, ClientAnswer answer, Instant now) {
     return switch (answer) {
       case Built a -> {
         production.build(a, now);
@@ -309,12 +309,12 @@ final class ClockBlocks implements RollupBlocks {
         production.dropPool();
         yield Optional.of(a.refusal().detail());
       }
-      case HeadIs a when order instanceof Adopt(var block) -> adopted(block, a);
+      case HeadIs a when command instanceof Adopt(var block) -> adopted(block, a);
       case HeadIs a -> {
         moveTo(a.head(), a.timestamp());
         yield Optional.empty();
       }
-      case ParentMissing a when order instanceof Adopt(var block) -> parentMissing(block, a);
+      case ParentMissing a when command instanceof Adopt(var block) -> parentMissing(block, a);
       case BlockRead a -> {
         read(a);
         yield Optional.empty();
@@ -324,13 +324,13 @@ final class ClockBlocks implements RollupBlocks {
         yield Optional.empty();
       }
       case Failed a -> {
-        if (order instanceof Build) {
+        if (command instanceof Build) {
           production.dropPool();
         }
         yield Optional.of(a.detail());
       }
       case ParentMissing _, Unrepeatable _, Traced _, ClientAnswer.TooSlow _ ->
-          throw new IllegalArgumentException(answer + " to " + order);
+          throw new IllegalArgumentException(answer + " to " + command);
     };
   }
 

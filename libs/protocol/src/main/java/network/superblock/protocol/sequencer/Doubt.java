@@ -14,11 +14,11 @@ import network.superblock.protocol.message.L2Block;
 import network.superblock.protocol.sequencer.ClientAnswer.Built;
 import network.superblock.protocol.sequencer.ClientAnswer.Traced;
 import network.superblock.protocol.sequencer.ClientAnswer.Unrepeatable;
-import network.superblock.protocol.sequencer.ClientOrder.Around;
-import network.superblock.protocol.sequencer.ClientOrder.Build;
-import network.superblock.protocol.sequencer.ClientOrder.Pool;
-import network.superblock.protocol.sequencer.ClientOrder.Repeat;
-import network.superblock.protocol.sequencer.ClientOrder.Trace;
+import network.superblock.protocol.sequencer.ClientCommand.Around;
+import network.superblock.protocol.sequencer.ClientCommand.Build;
+import network.superblock.protocol.sequencer.ClientCommand.Pool;
+import network.superblock.protocol.sequencer.ClientCommand.Repeat;
+import network.superblock.protocol.sequencer.ClientCommand.Trace;
 
 /**
  * Keeps a bundle possible whose vote has no answer, while the rollup goes on. For each block it
@@ -112,8 +112,8 @@ final class Doubt {
     };
   }
 
-  /** Returns the next order for {@code block}, the order that would build it without any doubt. */
-  Optional<ClientOrder> order(Build block) {
+  /** Returns the next command for {@code block}, the command that would build it without any doubt. */
+  Optional<ClientCommand> command(Build block) {
     if (footprints.isEmpty()) {
       return Optional.of(new Trace(candidate));
     }
@@ -145,7 +145,7 @@ final class Doubt {
     return new Repeat(block.attributes(), candidate, xts, new Around.Behind(built));
   }
 
-  /** Takes the answer to {@link #order}, and returns whether it was one that leads on. */
+  /** Takes the answer to {@link #command}, and returns whether it was one that leads on. */
   boolean answered(Build block, ClientAnswer answer) {
     if (footprints.isEmpty()) {
       if (answer instanceof Traced(var all)) {

@@ -9,7 +9,7 @@ import network.superblock.ethereum.rlp.MalformedRlpException;
 import network.superblock.ethereum.transaction.Deposit;
 import network.superblock.protocol.InstanceId;
 import network.superblock.protocol.scp.LegBudget;
-import network.superblock.protocol.sequencer.ClientOrder.Build;
+import network.superblock.protocol.sequencer.ClientCommand.Build;
 
 /**
  * Holds a trial back if the gas limits of one of its legs allow an execution that would end after

@@ -7,8 +7,8 @@ import java.util.List;
 import java.util.Optional;
 import network.superblock.ethereum.block.BlockRef;
 import network.superblock.protocol.XtId;
-import network.superblock.protocol.sequencer.ClientOrder.Build;
-import network.superblock.protocol.sequencer.ClientOrder.Pool;
+import network.superblock.protocol.sequencer.ClientCommand.Build;
+import network.superblock.protocol.sequencer.ClientCommand.Pool;
 
 /** The head, and the block after it as far as trials and votes need it: attributes and draft. */
 final class NextBlock {
@@ -147,7 +147,7 @@ final class NextBlock {
     trialTimePerLeg = took.dividedBy(trial.top().size());
   }
 
-  /** The client works on one order at a time, so a trial should end before the block begins. */
+  /** The client works on one command at a time, so a trial should end before the block begins. */
   boolean hasTimeFor(Build trial, Instant now) {
     var end = now.plus(trialTimePerLeg.multipliedBy(trial.top().size()));
     return isDueAfter(end.plus(headStart))

@@ -21,9 +21,9 @@ import network.superblock.protocol.sequencer.BundleParticipation.Unanswered;
 import network.superblock.protocol.sequencer.BundleParticipation.Withdrawn;
 import network.superblock.protocol.sequencer.ClientAnswer.BlockRead;
 import network.superblock.protocol.sequencer.ClientAnswer.TopRefused;
-import network.superblock.protocol.sequencer.ClientOrder.Build;
-import network.superblock.protocol.sequencer.ClientOrder.ReadBlock;
-import network.superblock.protocol.sequencer.ClientOrder.Repeat;
+import network.superblock.protocol.sequencer.ClientCommand.Build;
+import network.superblock.protocol.sequencer.ClientCommand.ReadBlock;
+import network.superblock.protocol.sequencer.ClientCommand.Repeat;
 import network.superblock.protocol.sequencer.SequencerEffect.AnswerPayload;
 import network.superblock.protocol.sequencer.SequencerEffect.HeadMoved;
 import network.superblock.protocol.sequencer.SequencerEffect.Report;
@@ -226,21 +226,21 @@ final class OpBlocks implements RollupBlocks {
   }
 
   @Override
-  public Optional<ClientOrder> order(SequencerState state, Instant now) {
-    return production.order(next.dueSince().isPresent()).or(() -> chain.order(maySend(state)));
+  public Optional<ClientCommand> command(SequencerState state, Instant now) {
+    return production.command(next.dueSince().isPresent()).or(() -> chain.command(maySend(state)));
   }
 
   @Override
-  public boolean isBuilding(Build order) {
-    return !order.isTrial();
+  public boolean isBuilding(Build command) {
+    return !command.isTrial();
   }
 
   @Override
-  public Optional<String> answered(ClientOrder order, ClientAnswer answer, Instant now) {
+  public Optional<String> answered(ClientCommand command, ClientAnswer answer, Instant now) {
     var leadsOn =
-        order instanceof ReadBlock
+        command instanceof ReadBlock
             ? answer instanceof BlockRead read && chain.read(read, head())
-            : !(order instanceof Build build && build.isTrial()) && production.answered(answer);
+            : !(command instanceof Build build && build.isTrial()) && production.answered(answer);
     if (leadsOn) {
       return Optional.empty();
     }

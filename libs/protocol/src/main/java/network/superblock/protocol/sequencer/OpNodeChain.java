@@ -18,8 +18,8 @@ import network.superblock.protocol.message.L2Block;
 import network.superblock.protocol.message.ProtocolMessage;
 import network.superblock.protocol.message.RewindReport;
 import network.superblock.protocol.sequencer.ClientAnswer.BlockRead;
-import network.superblock.protocol.sequencer.ClientOrder.ReadBlock;
-import network.superblock.protocol.sequencer.ClientOrder.Repeat;
+import network.superblock.protocol.sequencer.ClientCommand.ReadBlock;
+import network.superblock.protocol.sequencer.ClientCommand.Repeat;
 import network.superblock.protocol.sequencer.SequencerInput.HeadChosen;
 
 /**
@@ -253,7 +253,7 @@ final class OpNodeChain {
    * Takes op-node's new head.
    *
    * @param ours the head, if it is a block with which we answered getPayload
-   * @param repeat the order that built that block, if it puts xTs back
+   * @param repeat the command that built that block, if it puts xTs back
    */
   void moveTo(HeadChosen choice, Optional<L2Block> ours, Optional<Repeat> repeat) {
     followed.moveTo(choice.head(), choice.parentHash());
@@ -356,7 +356,7 @@ final class OpNodeChain {
   }
 
   /** Returns the block that the client must hand out next. */
-  Optional<ReadBlock> order(boolean maySend) {
+  Optional<ReadBlock> command(boolean maySend) {
     if (!isJoined) {
       return Optional.empty();
     }

@@ -12,9 +12,9 @@ import network.superblock.protocol.message.L2Block;
 import network.superblock.protocol.scp.SimulationResult;
 import network.superblock.protocol.sequencer.ClientAnswer.Built;
 import network.superblock.protocol.sequencer.ClientAnswer.Unrepeatable;
-import network.superblock.protocol.sequencer.ClientOrder.Build;
-import network.superblock.protocol.sequencer.ClientOrder.Pool;
-import network.superblock.protocol.sequencer.ClientOrder.Repeat;
+import network.superblock.protocol.sequencer.ClientCommand.Build;
+import network.superblock.protocol.sequencer.ClientCommand.Pool;
+import network.superblock.protocol.sequencer.ClientCommand.Repeat;
 
 /** Carries out the plan for an OP rollup's next block, and finds the answer to getPayload. */
 final class OpProduction {
@@ -63,8 +63,8 @@ final class OpProduction {
       isPutBackLate = true;
     }
     var next =
-        isPutBackLate && wanted instanceof BlockPlan.PutBack(var order)
-            ? new BlockPlan.Empty(order.attributes())
+        isPutBackLate && wanted instanceof BlockPlan.PutBack(var command)
+            ? new BlockPlan.Empty(command.attributes())
             : wanted;
     if (next.equals(plan)) {
       return;
@@ -83,20 +83,20 @@ final class OpProduction {
     return built.isPresent();
   }
 
-  /** Returns the order with which the block puts xTs back, if it does. */
+  /** Returns the command with which the block puts xTs back, if it does. */
   Optional<Repeat> repeat() {
-    return plan instanceof BlockPlan.PutBack(var order) ? Optional.of(order) : Optional.empty();
+    return plan instanceof BlockPlan.PutBack(var command) ? Optional.of(command) : Optional.empty();
   }
 
-  /** Returns the client's next order. A pool part is taken only once the block {@code isDue}. */
-  Optional<ClientOrder> order(boolean isDue) {
+  /** Returns the client's next command. A pool part is taken only once the block {@code isDue}. */
+  Optional<ClientCommand> command(boolean isDue) {
     if (built.isPresent() || hasFailed) {
       return Optional.empty();
     }
     return switch (plan) {
       case BlockPlan.WithDraft block when isDue -> Optional.of(build(block));
-      case BlockPlan.InDoubt(var block, var doubt) when isDue -> doubt.order(build(block));
-      case BlockPlan.PutBack(var order) -> Optional.of(order);
+      case BlockPlan.InDoubt(var block, var doubt) when isDue -> doubt.command(build(block));
+      case BlockPlan.PutBack(var command) -> Optional.of(command);
       case BlockPlan.Empty(var attributes) ->
           Optional.of(new Build(attributes, List.of(), new Pool.Empty()));
       case BlockPlan.WithDraft _,
@@ -112,7 +112,7 @@ final class OpProduction {
     return new Build(block.attributes(), block.draft(), new Pool.Mempool(withheld));
   }
 
-  /** Takes the answer to {@link #order}, and returns whether it was one that leads on. */
+  /** Takes the answer to {@link #command}, and returns whether it was one that leads on. */
   boolean answered(ClientAnswer answer) {
     if (answer instanceof ClientAnswer.TooSlow) {
       hasFailed = true;
@@ -128,17 +128,17 @@ final class OpProduction {
         built = doubt.block();
         return !hasFailed;
       }
-      case BlockPlan.PutBack(var order) when answer instanceof Built a ->
-          built = Optional.of(rules.blockWith(a.block(), order.xts()));
-      case BlockPlan.PutBack(var order)
-          when answer instanceof Unrepeatable a && order.xts().contains(a.xt()) -> {
+      case BlockPlan.PutBack(var command) when answer instanceof Built a ->
+          built = Optional.of(rules.blockWith(a.block(), command.xts()));
+      case BlockPlan.PutBack(var command)
+          when answer instanceof Unrepeatable a && command.xts().contains(a.xt()) -> {
         owed.fail(a);
         return true;
       }
       case BlockPlan.Empty _ when answer instanceof Built a ->
           built = Optional.of(rules.blockWith(a.block(), List.of()));
       case BlockPlan.WithDraft _ -> hasFailed = true;
-      // These have nothing to fall back on, so the client gets the order again.
+      // These have nothing to fall back on, so the client gets the command again.
       case BlockPlan.PutBack _,
           BlockPlan.Empty _,
           BlockPlan.ClientsOwn _,

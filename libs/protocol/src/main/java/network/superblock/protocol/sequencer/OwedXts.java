@@ -18,8 +18,8 @@ import network.superblock.protocol.XtId;
 import network.superblock.protocol.message.L2Block;
 import network.superblock.protocol.message.block.BrokenXt;
 import network.superblock.protocol.sequencer.ClientAnswer.Unrepeatable;
-import network.superblock.protocol.sequencer.ClientOrder.Around;
-import network.superblock.protocol.sequencer.ClientOrder.Repeat;
+import network.superblock.protocol.sequencer.ClientCommand.Around;
+import network.superblock.protocol.sequencer.ClientCommand.Repeat;
 
 /**
  * The committed xTs that an OP rollup's chain lacks, in the order of the log, each with the block
@@ -131,7 +131,7 @@ final class OwedXts {
   }
 
   /**
-   * Returns the order that puts back the first source. It is empty if that block is not at hand, or
+   * Returns the command that puts back the first source. It is empty if that block is not at hand, or
    * if the chain has not reached its height, on which a leg may depend.
    */
   Optional<Repeat> repeat(BlockAttributes attributes) {
@@ -191,7 +191,7 @@ final class OwedXts {
   /**
    * Takes the chain's next block, and returns it with the xTs that it gives up.
    *
-   * @param repeat the order that has built it, if it puts a source back
+   * @param repeat the command that has built it, if it puts a source back
    */
   L2Block pass(L2Block block, Optional<Repeat> repeat) {
     var sources = all();

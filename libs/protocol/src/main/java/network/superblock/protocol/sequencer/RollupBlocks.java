@@ -13,7 +13,7 @@ import network.superblock.protocol.message.CandidateBlock;
 import network.superblock.protocol.message.L2Block;
 import network.superblock.protocol.message.SlotRecord.Decided;
 import network.superblock.protocol.sequencer.BundleParticipation.Unanswered;
-import network.superblock.protocol.sequencer.ClientOrder.Build;
+import network.superblock.protocol.sequencer.ClientCommand.Build;
 import network.superblock.protocol.sequencer.SequencerState.BuildingLocked;
 import network.superblock.protocol.sequencer.SequencerState.WaitReason;
 
@@ -79,18 +79,18 @@ sealed interface RollupBlocks permits ClockBlocks, OpBlocks {
   /** Takes the blocks as far as the state and the time allow, and sends those that may go. */
   void advance(SequencerState state, Instant now);
 
-  /** Returns the client's most urgent order. */
-  Optional<ClientOrder> order(SequencerState state, Instant now);
+  /** Returns the client's most urgent command. */
+  Optional<ClientCommand> command(SequencerState state, Instant now);
 
-  /** Whether {@code order} builds the next block, as opposed to a trial. */
-  boolean isBuilding(Build order);
+  /** Whether {@code command} builds the next block, as opposed to a trial. */
+  boolean isBuilding(Build command);
 
   /**
-   * Goes on with the client's answer to an order for the chain.
+   * Goes on with the client's answer to a command for the chain.
    *
-   * @return why the order failed; empty if it succeeded
+   * @return why the command failed; empty if it succeeded
    */
-  Optional<String> answered(ClientOrder order, ClientAnswer answer, Instant now);
+  Optional<String> answered(ClientCommand command, ClientAnswer answer, Instant now);
 
   /** The times at which {@link #advance} may have something new to do. Some may have passed. */
   Stream<Instant> alarms();

@@ -36,7 +36,7 @@ import network.superblock.protocol.sequencer.SequencerState.Waiting;
  *
  * <p>It passes each input to one of three parts. {@link SequencerRecovery} reads the topics after a
  * start and claims the rollup. {@link SequencerTable} holds the state and the rows Q1 to Q10.
- * {@link ClientScheduler} gives the execution client its orders. The parts do not know each other:
+ * {@link ClientScheduler} gives the execution client its commands. The parts do not know each other:
  * the first and the last tell the table what has happened by a {@link SequencerEvent}. After each
  * input {@link IdleReporter} looks at the state, for Q11.
  */

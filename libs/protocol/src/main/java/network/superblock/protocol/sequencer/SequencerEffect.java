@@ -10,10 +10,10 @@ import network.superblock.protocol.message.SequencerClaim;
 public sealed interface SequencerEffect {
 
   /**
-   * Give the order to the execution client. It replaces an unanswered order, whose answer is then
+   * Give the command to the execution client. It replaces an unanswered command, whose answer is then
    * ignored.
    */
-  record GiveOrder(long number, ClientOrder order) implements SequencerEffect {}
+  record GiveCommand(long number, ClientCommand command) implements SequencerEffect {}
 
   /**
    * Write the message to its topic, with this term in its envelope. Messages of one topic are

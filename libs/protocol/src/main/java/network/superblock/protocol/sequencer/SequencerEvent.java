@@ -5,7 +5,7 @@ import network.superblock.protocol.message.slot.SlotOpening;
 import network.superblock.protocol.sequencer.BundleParticipation.Inherited;
 import network.superblock.protocol.sequencer.ClientAnswer.Built;
 import network.superblock.protocol.sequencer.ClientAnswer.TopRefused;
-import network.superblock.protocol.sequencer.ClientOrder.Build;
+import network.superblock.protocol.sequencer.ClientCommand.Build;
 import network.superblock.protocol.sequencer.SequencerInput.BlockDue;
 import network.superblock.protocol.sequencer.SequencerInput.CircReceived;
 import network.superblock.protocol.sequencer.SequencerInput.LeavingChanged;

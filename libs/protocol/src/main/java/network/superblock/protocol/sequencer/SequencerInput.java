@@ -77,8 +77,8 @@ public sealed interface SequencerInput {
    */
   record LeavingChanged(boolean isLeaving) implements SequencerInput, SequencerEvent {}
 
-  /** The client has answered the order with this number. */
-  record ClientAnswered(long order, ClientAnswer answer) implements SequencerInput {}
+  /** The client has answered the command with this number. */
+  record ClientAnswered(long command, ClientAnswer answer) implements SequencerInput {}
 
   /** Time has passed; see {@link Sequencer#wakeAt()}. */
   record Ticked() implements SequencerInput, SequencerEvent {}

@@ -79,21 +79,21 @@ class XtEventApplierTest {
         new XtEntry(1, XT.id(), constraints, new XtStatus.Queued(0), Optional.of(SLOT), false));
   }
 
-  static Stream<List<ProtocolMessage>> orders() {
+  static Stream<List<ProtocolMessage>> interleavings() {
     return interleaved(List.of(started(), decided(), closed()), List.of(accepted(A), accepted(B)));
   }
 
   @ParameterizedTest
-  @MethodSource("orders")
-  void whateverIsReadFirstAnXtIsSettledInTheEndAndEachStepIsToldOnce(List<ProtocolMessage> order) {
-    order.forEach(record -> fold(List.of(record)));
+  @MethodSource("interleavings")
+  void whateverIsReadFirstAnXtIsSettledInTheEndAndEachStepIsToldOnce(List<ProtocolMessage> interleaving) {
+    interleaving.forEach(record -> fold(List.of(record)));
     assertThat(status()).isEqualTo(new XtStatus.Settled(blocks(), SUPERBLOCK));
     assertThat(transitions).startsWith("STARTED").endsWith("SETTLED").doesNotHaveDuplicates();
 
     queue();
     superblocks.clear();
     inclusions.clear();
-    fold(order);
+    fold(interleaving);
     assertThat(status()).as("in one batch").isEqualTo(new XtStatus.Settled(blocks(), SUPERBLOCK));
   }
 
@@ -114,14 +114,14 @@ class XtEventApplierTest {
     return interleaved(
             List.of(started(), decided(), closed()),
             List.of(finalized(0), accepted(B), accepted(A), rewound(), finalized(7)))
-        .map(order -> Stream.concat(order.stream(), Stream.of(onL1)).toList());
+        .map(interleaving -> Stream.concat(interleaving.stream(), Stream.of(onL1)).toList());
   }
 
   @ParameterizedTest
   @MethodSource("ordersWithARewind")
   void anXtIsFinalOnlyOnceItsOpRollupHasFinalizedTheBlockThatPutItBack(
-      List<ProtocolMessage> order) {
-    order.forEach(record -> fold(List.of(record)));
+      List<ProtocolMessage> interleaving) {
+    interleaving.forEach(record -> fold(List.of(record)));
     fold(List.of(accepted(A), finalized(7)));
     assertThat(status())
         .as("after a late copy of the dropped block's verdict")
@@ -155,8 +155,8 @@ class XtEventApplierTest {
 
   @ParameterizedTest
   @MethodSource("ordersWithABreak")
-  void aBrokenXtStaysBrokenWhateverIsReadFirst(List<ProtocolMessage> order) {
-    order.forEach(record -> fold(List.of(record)));
+  void aBrokenXtStaysBrokenWhateverIsReadFirst(List<ProtocolMessage> interleaving) {
+    interleaving.forEach(record -> fold(List.of(record)));
 
     assertThat(status()).isEqualTo(new XtStatus.Broken(XtStatus.XtBlocks.none(INSTANCE)));
     assertThat(transitions).containsOnlyOnce("BROKEN").endsWith("BROKEN");
@@ -202,7 +202,7 @@ class XtEventApplierTest {
     return new XtStatus.XtBlocks(INSTANCE, new TreeMap<>(Map.of(A, BLOCK, B, BLOCK)));
   }
 
-  /** All orders in which two topics can be read. */
+  /** All interleavings in which two topics can be read. */
   private static Stream<List<ProtocolMessage>> interleaved(
       List<ProtocolMessage> one, List<ProtocolMessage> other) {
     if (one.isEmpty() || other.isEmpty()) {

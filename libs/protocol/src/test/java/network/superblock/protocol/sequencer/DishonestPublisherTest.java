@@ -267,8 +267,8 @@ class DishonestPublisherTest {
     rollup.nameAsAccepted(high.ref());
     rollup.startSlot();
     // A client that is not held would adopt the low block again and again.
-    for (var i = 0; i < 5 && rollup.hasHeldOrder(); i++) {
-      rollup.answerHeld(rollup.client.answer(rollup.heldOrder()));
+    for (var i = 0; i < 5 && rollup.hasHeldCommand(); i++) {
+      rollup.answerHeld(rollup.client.answer(rollup.heldCommand()));
     }
 
     assertThat(rollup.client.contentOf(1)).isEqualTo("a");

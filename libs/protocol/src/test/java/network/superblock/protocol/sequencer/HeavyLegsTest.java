@@ -82,7 +82,7 @@ class HeavyLegsTest {
             parent, Instant.EPOCH.plusSeconds(1), Address.ZERO, Hash32.ZERO, Optional.of(op));
     var instance = new InstanceId(new Slot(1), new SequenceNumber(0));
     var leg = new TopXt(Leg.of(instance, TestRollup.US, TestRollup.xt("a")), List.of());
-    var trial = new ClientOrder.Build(block, List.of(leg), new ClientOrder.Pool.Empty());
+    var trial = new ClientCommand.Build(block, List.of(leg), new ClientCommand.Pool.Empty());
     return new HeavyLegs().mayStart(trial, Instant.EPOCH);
   }
 

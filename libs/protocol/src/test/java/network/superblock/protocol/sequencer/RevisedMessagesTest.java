@@ -343,7 +343,7 @@ class RevisedMessagesTest {
     rollup.commitBundle(instance, "x", "y");
     rollup.holdClient();
     rollup.blockDue();
-    return ((ClientOrder.Build) rollup.heldOrder()).top().getLast().inbox();
+    return ((ClientCommand.Build) rollup.heldCommand()).top().getLast().inbox();
   }
 
   private void assertBlamesY(Cause cause) {

@@ -8,8 +8,8 @@ import network.superblock.protocol.message.Vote;
 import network.superblock.protocol.message.VoteWithdrawn;
 import network.superblock.protocol.message.vote.Ballot;
 import network.superblock.protocol.message.vote.VoteRefusal.Cause;
-import network.superblock.protocol.sequencer.ClientOrder.Adopt;
-import network.superblock.protocol.sequencer.ClientOrder.Build;
+import network.superblock.protocol.sequencer.ClientCommand.Adopt;
+import network.superblock.protocol.sequencer.ClientCommand.Build;
 import network.superblock.protocol.sequencer.SequencerState.BuildingFree;
 import org.junit.jupiter.api.Test;
 
@@ -103,7 +103,7 @@ class SequencerRestartTest {
     rollup.commit("x");
     rollup.holdClient();
     rollup.blockDue();
-    assertThat(rollup.heldOrder()).isInstanceOf(Build.class);
+    assertThat(rollup.heldCommand()).isInstanceOf(Build.class);
     rollup.restart();
     rollup.readTopics();
     assertThat(rollup.client.contentOf(1)).isEqualTo("x");
@@ -232,9 +232,9 @@ class SequencerRestartTest {
   private static void adoptWithoutSending(TestRollup rollup) {
     rollup.holdClient();
     rollup.blockDue();
-    rollup.answerHeld(rollup.client.answer(rollup.heldOrder()));
-    assertThat(rollup.heldOrder()).isInstanceOf(Adopt.class);
-    rollup.client.answer(rollup.heldOrder());
+    rollup.answerHeld(rollup.client.answer(rollup.heldCommand()));
+    assertThat(rollup.heldCommand()).isInstanceOf(Adopt.class);
+    rollup.client.answer(rollup.heldCommand());
   }
 
   /** The power fails while Kafka is away, so only the file knows the block with the xT. */

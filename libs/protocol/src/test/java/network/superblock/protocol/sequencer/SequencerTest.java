@@ -284,9 +284,9 @@ class SequencerTest {
     var rollup = TestRollup.inStep();
     rollup.holdClient();
     rollup.start("x");
-    var trial = rollup.heldOrder();
+    var trial = rollup.heldCommand();
     rollup.blockDue();
-    assertThat(rollup.heldOrder()).isNotEqualTo(trial);
+    assertThat(rollup.heldCommand()).isNotEqualTo(trial);
     rollup.releaseClient();
     rollup.assertSentUpTo(1);
     assertThat(rollup.lastSent(CandidateBlock.class).block().number().value()).isEqualTo(2);

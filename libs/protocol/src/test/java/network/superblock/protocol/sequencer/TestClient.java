@@ -26,7 +26,7 @@ import network.superblock.protocol.XtId;
 import network.superblock.protocol.message.L2Block;
 import network.superblock.protocol.message.block.BlockEvidence;
 import network.superblock.protocol.scp.SimulationResult;
-import network.superblock.protocol.sequencer.ClientOrder.Pool;
+import network.superblock.protocol.sequencer.ClientCommand.Pool;
 
 /**
  * An execution client whose blocks are what they were built from: their hash is that of their
@@ -89,16 +89,16 @@ final class TestClient {
     lose(Math.toIntExact(head.ref().number().value()));
   }
 
-  ClientAnswer answer(ClientOrder order) {
-    return switch (order) {
-      case ClientOrder.Build build when !build.attributes().parent().equals(head.ref()) -> headIs();
-      case ClientOrder.Build build -> build(build);
-      case ClientOrder.Adopt(var block) when !blocks.containsKey(block.parentHash()) ->
+  ClientAnswer answer(ClientCommand command) {
+    return switch (command) {
+      case ClientCommand.Build build when !build.attributes().parent().equals(head.ref()) -> headIs();
+      case ClientCommand.Build build -> build(build);
+      case ClientCommand.Adopt(var block) when !blocks.containsKey(block.parentHash()) ->
           new ClientAnswer.ParentMissing(head.ref(), head.timestamp());
-      case ClientOrder.Adopt(var block) -> adopt(block);
-      case ClientOrder.ReadBlock(var number) -> read(number);
-      case ClientOrder.Repeat repeat -> repeat(repeat);
-      case ClientOrder.Trace(var block) -> trace(block);
+      case ClientCommand.Adopt(var block) -> adopt(block);
+      case ClientCommand.ReadBlock(var number) -> read(number);
+      case ClientCommand.Repeat repeat -> repeat(repeat);
+      case ClientCommand.Trace(var block) -> trace(block);
     };
   }
 
@@ -106,7 +106,7 @@ final class TestClient {
     return new ClientAnswer.HeadIs(head.ref(), head.timestamp());
   }
 
-  private ClientAnswer build(ClientOrder.Build build) {
+  private ClientAnswer build(ClientCommand.Build build) {
     var parts = new ArrayList<String>();
     for (var xt : build.top()) {
       parts.add(nameOf(xt.leg().transactions().getFirst()));
@@ -127,23 +127,23 @@ final class TestClient {
         build.top().stream().map(execution).toList());
   }
 
-  private ClientAnswer repeat(ClientOrder.Repeat order) {
-    var attributes = order.attributes();
+  private ClientAnswer repeat(ClientCommand.Repeat command) {
+    var attributes = command.attributes();
     var parts = new ArrayList<String>();
-    if (order.around() instanceof ClientOrder.Around.Behind(var block)) {
+    if (command.around() instanceof ClientCommand.Around.Behind(var block)) {
       parts.addAll(partsOf(block.block()));
     }
-    for (var leg : partsOf(order.first().block())) {
+    for (var leg : partsOf(command.first().block())) {
       var xt = legs.get(leg);
-      if (xt != null && order.xts().contains(xt)) {
+      if (xt != null && command.xts().contains(xt)) {
         if (unrepeatable.contains(leg) || !repeats.test(attributes.number(), parts)) {
           return new ClientAnswer.Unrepeatable(xt, leg + " fails");
         }
         parts.add(leg);
       }
     }
-    if (order.around() instanceof ClientOrder.Around.OldPools(var later)) {
-      Stream.concat(Stream.of(order.first()), later.stream())
+    if (command.around() instanceof ClientCommand.Around.OldPools(var later)) {
+      Stream.concat(Stream.of(command.first()), later.stream())
           .flatMap(block -> partsOf(block.block()).stream())
           .filter(part -> !legs.containsKey(part))
           .forEach(parts::add);

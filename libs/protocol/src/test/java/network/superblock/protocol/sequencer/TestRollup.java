@@ -114,7 +114,7 @@ final class TestRollup {
   private boolean isStoreAway;
 
   private boolean isClientHeld;
-  private Optional<SequencerEffect.GiveOrder> order = Optional.empty();
+  private Optional<SequencerEffect.GiveCommand> command = Optional.empty();
   Instant now = GENESIS;
 
   /** The answers to op-node's getPayload, by request. */
@@ -184,7 +184,7 @@ final class TestRollup {
 
   /** The process ends and another one starts, which has not read the topics yet. */
   void restart() {
-    order = Optional.empty();
+    command = Optional.empty();
     isClientHeld = false;
     inputs.clear();
     sequencer = process();
@@ -210,22 +210,22 @@ final class TestRollup {
 
   void releaseClient() {
     isClientHeld = false;
-    order.ifPresent(this::carryOut);
+    command.ifPresent(this::carryOut);
   }
 
-  /** Answers the order that the client has; it stays held. */
+  /** Answers the command that the client has; it stays held. */
   void answerHeld(ClientAnswer answer) {
-    var answered = order.orElseThrow().number();
-    order = Optional.empty();
+    var answered = command.orElseThrow().number();
+    command = Optional.empty();
     on(new SequencerInput.ClientAnswered(answered, answer));
   }
 
-  boolean hasHeldOrder() {
-    return order.isPresent();
+  boolean hasHeldCommand() {
+    return command.isPresent();
   }
 
-  ClientOrder heldOrder() {
-    return order.orElseThrow().order();
+  ClientCommand heldCommand() {
+    return command.orElseThrow().command();
   }
 
   /** The topics keep no record that is older. */
@@ -588,8 +588,8 @@ final class TestRollup {
     }
   }
 
-  private static ClientOrder readOf(long number) {
-    return new ClientOrder.ReadBlock(new BlockNumber(number));
+  private static ClientCommand readOf(long number) {
+    return new ClientCommand.ReadBlock(new BlockNumber(number));
   }
 
   // The loop around the sequencer
@@ -609,9 +609,9 @@ final class TestRollup {
 
   private void carryOut(SequencerEffect effect) {
     switch (effect) {
-      case SequencerEffect.GiveOrder given when isClientHeld -> order = Optional.of(given);
-      case SequencerEffect.GiveOrder(var number, var wanted) -> {
-        order = Optional.empty();
+      case SequencerEffect.GiveCommand given when isClientHeld -> command = Optional.of(given);
+      case SequencerEffect.GiveCommand(var number, var wanted) -> {
+        command = Optional.empty();
         on(new SequencerInput.ClientAnswered(number, client.answer(wanted)));
       }
       case SequencerEffect.Claim(var topic, var claim) -> own(new ClaimRead(topic, claim));

@@ -58,7 +58,7 @@ class ServiceCrashTest {
   @Test
   @Tag("nightly")
   void sequencerWhileItsBlockIsBuilt() {
-    survives(SEQUENCER, "sequencer.xt-block-ordered");
+    survives(SEQUENCER, "sequencer.xt-block-requested");
   }
 
   /** The execution client has adopted the block that holds the xT. */

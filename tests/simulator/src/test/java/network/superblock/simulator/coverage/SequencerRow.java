@@ -109,7 +109,7 @@ public enum SequencerRow {
           List.of(REPLACED_BY_ANOTHER_PROCESS);
       case SequencerEffect.Report(SequencerAlert.BlockRejected _) -> List.of(Q9_REJECTED);
       case SequencerEffect.Report _,
-          SequencerEffect.GiveOrder _,
+          SequencerEffect.GiveCommand _,
           SequencerEffect.Claim _,
           SequencerEffect.AnswerPayload _,
           SequencerEffect.HeadMoved _ ->

@@ -3,7 +3,7 @@ package network.superblock.simulator.ethereum;
 import java.util.Optional;
 import java.util.function.Consumer;
 import network.superblock.protocol.sequencer.ClientAnswer;
-import network.superblock.protocol.sequencer.ClientOrder;
+import network.superblock.protocol.sequencer.ClientCommand;
 import network.superblock.simulator.Dice;
 import network.superblock.simulator.clock.RunningProcess;
 import network.superblock.simulator.clock.VirtualClock;
@@ -69,15 +69,15 @@ public final class ClientConnection {
   }
 
   /**
-   * Hands an order over; the answer comes later, if the caller still runs. An order that the client
+   * Hands a command over; the answer comes later, if the caller still runs. A command that the client
    * has not begun gives way to the next one.
    */
-  public void give(RunningProcess caller, ClientOrder order, Consumer<ClientAnswer> answer) {
+  public void give(RunningProcess caller, ClientCommand command, Consumer<ClientAnswer> answer) {
     if (clock.millis() < awayUntil) {
       caller.after(1, () -> answer.accept(new ClientAnswer.Failed("connection refused")));
       return;
     }
-    var call = new Call(caller, order, answer);
+    var call = new Call(caller, command, answer);
     clock.after(TIMEOUT, () -> call.answer(new ClientAnswer.Failed("no answer in time")));
     next = Optional.of(call);
     if (!isBusy) {
@@ -87,13 +87,13 @@ public final class ClientConnection {
 
   private void begin() {
     isBusy = next.isPresent();
-    next.ifPresent(call -> clock.after(millisFor(call.order), () -> finish(call)));
+    next.ifPresent(call -> clock.after(millisFor(call.command), () -> finish(call)));
     next = Optional.empty();
   }
 
-  private long millisFor(ClientOrder order) {
+  private long millisFor(ClientCommand command) {
     var building =
-        order instanceof ClientOrder.Build build ? pace.millisFor(build.top().size()) : 0;
+        command instanceof ClientCommand.Build build ? pace.millisFor(build.top().size()) : 0;
     return dice.between(3, 10) + slowness + building;
   }
 
@@ -101,20 +101,20 @@ public final class ClientConnection {
     call.answer(
         clock.millis() < awayUntil
             ? new ClientAnswer.Failed("connection lost")
-            : client.answer(call.order));
+            : client.answer(call.command));
     begin();
   }
 
   /** A request that gets one answer, if only that there is none. */
   private static final class Call {
     private final RunningProcess caller;
-    private final ClientOrder order;
+    private final ClientCommand command;
     private final Consumer<ClientAnswer> receiver;
     private boolean isAnswered;
 
-    Call(RunningProcess caller, ClientOrder order, Consumer<ClientAnswer> receiver) {
+    Call(RunningProcess caller, ClientCommand command, Consumer<ClientAnswer> receiver) {
       this.caller = caller;
-      this.order = order;
+      this.command = command;
       this.receiver = receiver;
     }
 

@@ -30,8 +30,8 @@ import network.superblock.protocol.scp.LegBudget;
 import network.superblock.protocol.scp.SimulationResult;
 import network.superblock.protocol.sequencer.BlockAttributes;
 import network.superblock.protocol.sequencer.ClientAnswer;
-import network.superblock.protocol.sequencer.ClientOrder;
-import network.superblock.protocol.sequencer.ClientOrder.Pool;
+import network.superblock.protocol.sequencer.ClientCommand;
+import network.superblock.protocol.sequencer.ClientCommand.Pool;
 import network.superblock.protocol.sequencer.TopXt;
 import network.superblock.simulator.ethereum.ExecutedBlock.ExecutedXt;
 
@@ -123,16 +123,16 @@ public final class ExecutionClient {
   }
 
   /** What a healthy client answers at once. */
-  public ClientAnswer answer(ClientOrder order) {
-    return switch (order) {
-      case ClientOrder.Build(var attributes, var top, var pool) ->
+  public ClientAnswer answer(ClientCommand command) {
+    return switch (command) {
+      case ClientCommand.Build(var attributes, var top, var pool) ->
           attributes.parent().equals(head.ref()) ? build(attributes, top, pool) : headIs();
-      case ClientOrder.Repeat again ->
+      case ClientCommand.Repeat again ->
           again.attributes().parent().equals(head.ref()) ? repeat(again) : headIs();
-      case ClientOrder.Trace(var block) ->
+      case ClientCommand.Trace(var block) ->
           new ClientAnswer.Traced(RecordedLeg.trace(blocks.of(block.hash()), transactions));
-      case ClientOrder.Adopt(var block) -> adopt(block);
-      case ClientOrder.ReadBlock(var number) ->
+      case ClientCommand.Adopt(var block) -> adopt(block);
+      case ClientCommand.ReadBlock(var number) ->
           find(number)
               .<ClientAnswer>map(found -> new ClientAnswer.BlockRead(found.built(), found.xts()))
               .orElse(new ClientAnswer.NoBlock());
@@ -153,18 +153,18 @@ public final class ExecutionClient {
         ((ClientAnswer.Built) build(attributes, List.of(), pool)).block().ref().hash());
   }
 
-  private ClientAnswer repeat(ClientOrder.Repeat order) {
-    var number = order.attributes().number();
-    var first = blocks.of(order.first().hash());
+  private ClientAnswer repeat(ClientCommand.Repeat command) {
+    var number = command.attributes().number();
+    var first = blocks.of(command.first().hash());
     var execution = new BlockExecution(chain, number, head.after(), inventsTokens);
-    if (order.around() instanceof ClientOrder.Around.Behind(var block)) {
+    if (command.around() instanceof ClientCommand.Around.Behind(var block)) {
       for (var raw : blocks.of(block.hash()).transactions()) {
         execution.run(raw, transactions.read(raw));
       }
     }
     var legs = RecordedLeg.of(first, transactions);
     var xts = new ArrayList<ExecutedXt>();
-    for (var xt : order.xts()) {
+    for (var xt : command.xts()) {
       var place = first.xts().indexOf(xt);
       var leg = legs.get(place);
       call(execution, new Call.Begin(number, xt, leg.begin().partners(), leg.begin().messages()));
@@ -176,14 +176,14 @@ public final class ExecutionClient {
     if (!xts.isEmpty()) {
       call(execution, new Call.End());
     }
-    if (order.around() instanceof ClientOrder.Around.OldPools(var later)) {
+    if (command.around() instanceof ClientCommand.Around.OldPools(var later)) {
       RecordedLeg.poolOf(first, transactions).forEach(raw -> takes(execution, raw));
       for (var block : later) {
         RecordedLeg.poolOf(blocks.of(block.hash()), transactions)
             .forEach(raw -> takes(execution, raw));
       }
     }
-    return new ClientAnswer.Built(seal(order.attributes(), execution, xts).built(), List.of());
+    return new ClientAnswer.Built(seal(command.attributes(), execution, xts).built(), List.of());
   }
 
   private boolean runsAs(ExecutedXt first, RecordedLeg leg, BlockExecution execution) {

@@ -7,7 +7,7 @@ import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
 import network.superblock.protocol.sequencer.BlockAttributes;
-import network.superblock.protocol.sequencer.ClientOrder;
+import network.superblock.protocol.sequencer.ClientCommand;
 import network.superblock.protocol.sequencer.PayloadAnswer;
 import network.superblock.protocol.sequencer.SequencerEffect;
 import network.superblock.protocol.sequencer.SequencerInput;
@@ -88,7 +88,7 @@ public final class EngineProxy {
       case PayloadAnswer.ClientsOwn(var withheld) ->
           Optional.of(own.get())
               .filter(block -> Collections.disjoint(block.transactions(), withheld))
-              .or(() -> Optional.of(client.ownBlock(job, new ClientOrder.Pool.Mempool(withheld))));
+              .or(() -> Optional.of(client.ownBlock(job, new ClientCommand.Pool.Mempool(withheld))));
       case PayloadAnswer.Block(var block) -> Optional.of(blocks.of(block.hash()));
       case PayloadAnswer.UnknownPayload _ -> Optional.empty();
     };

@@ -13,7 +13,7 @@ import network.superblock.ethereum.Hash32;
 import network.superblock.ethereum.abi.AbiWord;
 import network.superblock.ethereum.hash.Keccak256;
 import network.superblock.protocol.sequencer.BlockAttributes;
-import network.superblock.protocol.sequencer.ClientOrder;
+import network.superblock.protocol.sequencer.ClientCommand;
 import network.superblock.protocol.sequencer.OpAttributes;
 import network.superblock.protocol.sequencer.SequencerInput;
 import network.superblock.simulator.Dice;
@@ -161,9 +161,9 @@ public final class OpNode {
 
   private ExecutedBlock clientsOwn(BlockAttributes job) {
     if (derived.isEmpty()) {
-      return client.ownBlock(job, new ClientOrder.Pool.Mempool(new TreeSet<>()));
+      return client.ownBlock(job, new ClientCommand.Pool.Mempool(new TreeSet<>()));
     }
-    return derived.getFirst().orElseGet(() -> client.ownBlock(job, new ClientOrder.Pool.Empty()));
+    return derived.getFirst().orElseGet(() -> client.ownBlock(job, new ClientCommand.Pool.Empty()));
   }
 
   private void check(BlockAttributes job, Supplier<ExecutedBlock> own, ExecutedBlock block) {

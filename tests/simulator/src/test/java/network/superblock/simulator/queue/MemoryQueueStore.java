@@ -32,7 +32,7 @@ import network.superblock.protocol.queue.OfferPlanner;
 import network.superblock.protocol.queue.OfferPlanner.MarkedOffer;
 import network.superblock.protocol.queue.OfferWindow.WaitingXt;
 import network.superblock.protocol.queue.OpenSlot;
-import network.superblock.protocol.queue.QueueOrder;
+import network.superblock.protocol.queue.QueueRank;
 import network.superblock.protocol.queue.QueueRules;
 import network.superblock.protocol.queue.RecordBatch;
 import network.superblock.protocol.queue.ReputationBook;
@@ -129,7 +129,7 @@ final class MemoryQueueStore implements OfferPlanner.Store {
       return;
     }
     var lane = trustsAll ? Lane.ESTABLISHED : reputations.laneOf(signed, now);
-    var rank = QueueOrder.rank(now, tip, lane, QueueRules.DEFAULT);
+    var rank = QueueRank.of(now, tip, lane, QueueRules.DEFAULT);
     var constraints = new XtLifecycle.XtConstraints(xt.chains(), expiresAt);
     var entry =
         new XtEntry(

@@ -215,9 +215,9 @@ public final class SequencerProcess {
 
   private void carryOut(SequencerEffect effect) {
     switch (effect) {
-      case SequencerEffect.GiveOrder(var number, var order) ->
+      case SequencerEffect.GiveCommand(var number, var command) ->
           client.give(
-              process, order, answer -> on(new SequencerInput.ClientAnswered(number, answer)));
+              process, command, answer -> on(new SequencerInput.ClientAnswered(number, answer)));
       case SequencerEffect.Send(var term, var message) -> {
         if (message instanceof L2Block block) {
           file.updateAndGet(stored -> stored.with(block));

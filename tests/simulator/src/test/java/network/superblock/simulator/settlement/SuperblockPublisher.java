@@ -45,7 +45,7 @@ public final class SuperblockPublisher {
                   /* maxFee= */ 10_000, /* maxPriorityFee= */ 1_000, /* bumpPercent= */ 20)));
 
   /** A transaction that was signed at the L1 block {@code preparedAt}. */
-  private record StoredAttempt(Publish order, L1.Publication transaction, long preparedAt) {}
+  private record StoredAttempt(Publish publish, L1.Publication transaction, long preparedAt) {}
 
   private final Topics topics;
   private final L1 l1;
@@ -103,11 +103,11 @@ public final class SuperblockPublisher {
 
   private void carryOut(PublishingAction action, L1View view) {
     switch (action) {
-      case Publish order -> {
-        var transaction = new L1.Publication(l1.newHash(), order.nonce(), order.headers());
-        attempts.put(order.nonce(), new StoredAttempt(order, transaction, view.latest().number()));
+      case Publish publish -> {
+        var transaction = new L1.Publication(l1.newHash(), publish.nonce(), publish.headers());
+        attempts.put(publish.nonce(), new StoredAttempt(publish, transaction, view.latest().number()));
         l1.send(transaction);
-        tables.sent(order.headers().getLast().number(), transaction.hash());
+        tables.sent(publish.headers().getLast().number(), transaction.hash());
       }
       case PublishingAction.Resend(var attempt) ->
           l1.send(requireNonNull(attempts.get(attempt.nonce())).transaction());
@@ -116,14 +116,14 @@ public final class SuperblockPublisher {
   }
 
   private PublishAttempt withDelivery(StoredAttempt attempt) {
-    var order = attempt.order();
+    var publish = attempt.publish();
     var hash = attempt.transaction().hash();
     return new PublishAttempt(
-        order.nonce(),
-        order.ordinal(),
-        order.headers().getLast().hash(),
+        publish.nonce(),
+        publish.ordinal(),
+        publish.headers().getLast().hash(),
         hash,
-        order.fee(),
+        publish.fee(),
         attempt.preparedAt(),
         Delivery.of(/* sent= */ true, l1.knows(hash)));
   }

@@ -152,7 +152,7 @@ public final class OpClient implements ExecutionClient {
         new BlockStart(
             new Wei(block.header().baseFee()),
             block.header().gasUsed(),
-            OpBlocks.feesOf(block.transactions().getFirst()));
+            OpBlockRules.feesOf(block.transactions().getFirst()));
     lastStart = new KnownStart(attributes, start);
     return start;
   }
@@ -166,7 +166,7 @@ public final class OpClient implements ExecutionClient {
     return new BlockStart(
         new Wei(Hex.integer(history.at("/baseFeePerGas/1"))),
         0,
-        deposit.isEmpty() ? L1Fees.NONE : OpBlocks.feesOf(deposit));
+        deposit.isEmpty() ? L1Fees.NONE : OpBlockRules.feesOf(deposit));
   }
 
   private Payload depositsOnly(BlockAttributes attributes) {
@@ -182,7 +182,7 @@ public final class OpClient implements ExecutionClient {
     var all = new ArrayList<>(op.deposits());
     all.addAll(transactions);
     try {
-      return OpBlocks.checked(engine.build(attributes.parent().hash(), op, all), all);
+      return OpBlockRules.checked(engine.build(attributes.parent().hash(), op, all), all);
     } catch (JsonRpcException e) {
       var data = String.valueOf(e.data());
       if (!data.contains(REFUSAL)) {
@@ -227,7 +227,7 @@ public final class OpClient implements ExecutionClient {
 
   private PoolFiller filler(
       OpAttributes op, List<Bytes> top, Function<List<Bytes>, BuildResult> build) {
-    return new PoolFiller(rpc, top, OpBlocks.daLimitOf(op), build, this::execute);
+    return new PoolFiller(rpc, top, OpBlockRules.daLimitOf(op), build, this::execute);
   }
 
   private static OpAttributes opOf(BlockAttributes attributes) {

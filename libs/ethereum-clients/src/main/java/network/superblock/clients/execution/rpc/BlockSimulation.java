@@ -167,7 +167,7 @@ public final class BlockSimulation {
     return call.has("error")
         ? Stream.empty()
         : Stream.concat(
-            call.path("logs").valueStream().map(BlockReader::log),
+            call.path("logs").valueStream().map(BlockJson::log),
             call.path("calls").valueStream().flatMap(BlockSimulation::logsOf));
   }
 
@@ -230,7 +230,7 @@ public final class BlockSimulation {
       var blocks = rpc.call("eth_simulateV1", Map.of("blockStateCalls", List.of(only)), parent);
       return Hex.required(blocks.at("/0/calls/0"), "logs")
           .valueStream()
-          .map(BlockReader::log)
+          .map(BlockJson::log)
           .toList();
     }
   }

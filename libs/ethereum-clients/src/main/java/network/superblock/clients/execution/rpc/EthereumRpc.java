@@ -76,7 +76,7 @@ public final class EthereumRpc {
     var calls = List.of(Call.of("eth_chainId"), Call.of("eth_getBlockByNumber", LATEST, false));
     var answers = callAll(calls);
     requireChain(answers.get(0));
-    return BlockReader.header(answers.get(1));
+    return BlockJson.header(answers.get(1));
   }
 
   /** Reads the nonces and balances of accounts at the head, and its base fee. */
@@ -112,7 +112,7 @@ public final class EthereumRpc {
 
   public Optional<BlockHeader> header(BlockNumber number) {
     var block = call("eth_getBlockByNumber", Hex.of(number.value()), false);
-    return block.isNull() ? Optional.empty() : Optional.of(BlockReader.header(block));
+    return block.isNull() ? Optional.empty() : Optional.of(BlockJson.header(block));
   }
 
   /** Reads a block from anvil, which has no requests and does not limit a batch. */
@@ -147,11 +147,11 @@ public final class EthereumRpc {
       }
       transactions.add(transaction);
     }
-    return new Payload(new EthereumBlock(BlockReader.header(block), transactions), List.of());
+    return new Payload(new EthereumBlock(BlockJson.header(block), transactions), List.of());
   }
 
   public List<Receipt> receipts(Hash32 block) {
-    return BlockReader.receipts(call("eth_getBlockReceipts", block.toString()));
+    return BlockJson.receipts(call("eth_getBlockReceipts", block.toString()));
   }
 
   /** Calls a method that runs a user's code. See {@link JsonRpcClient#callUntrusted}. */

@@ -35,7 +35,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
 @Timeout(60)
-class SettlementFollowerTest {
+class FinalityFollowerTest {
 
   private static final ChainId CHAIN = new ChainId(77777);
   private static final Address ANYBODY = Address.of(new byte[20]);
@@ -48,11 +48,11 @@ class SettlementFollowerTest {
         var node = node(host);
         var events = node.subscribe()) {
       node.updateHead(ConfirmedTip.at(9)).join();
-      assertThatThrownBy(() -> SettlementFollower.tell(node, rolledBack))
+      assertThatThrownBy(() -> FinalityFollower.tell(node, rolledBack))
           .isInstanceOf(UnavailableException.class);
       assertThat(node.storage().confirmedTip()).contains(ConfirmedTip.at(7));
 
-      SettlementFollower.tell(node, rolledBack);
+      FinalityFollower.tell(node, rolledBack);
       var next = events.nextEvent(Duration.ZERO);
       while (!next.equals(Optional.of(new SdkEvent.ReorgNoticed(UInt256.of(8))))) {
         next = Optional.of(events.nextEvent(Duration.ZERO).orElseThrow());

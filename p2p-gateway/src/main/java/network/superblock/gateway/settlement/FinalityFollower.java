@@ -35,9 +35,9 @@ import org.springframework.stereotype.Component;
 @Component
 @Order(2)
 @Conditional(OnNetwork.class)
-final class SettlementFollower implements ServiceTask {
+final class FinalityFollower implements ServiceTask {
 
-  private static final Logger log = LoggerFactory.getLogger(SettlementFollower.class);
+  private static final Logger log = LoggerFactory.getLogger(FinalityFollower.class);
   private static final String PURPOSE = "settlement";
 
   private final GatewayNode gateway;
@@ -46,7 +46,7 @@ final class SettlementFollower implements ServiceTask {
   private final List<TopicReader> readers = new CopyOnWriteArrayList<>();
   private FinalBlocks blocks = new FinalBlocks();
 
-  SettlementFollower(
+  FinalityFollower(
       GatewayNode gateway, Optional<TopicPositions> positions, TopicClients clients) {
     this.gateway = gateway;
     this.positions = positions;

@@ -22,12 +22,12 @@ import network.superblock.ethereum.transaction.TransactionSender;
 import network.superblock.protocol.sequencer.OpAttributes;
 
 /** Reads the prices and limits of an OP Stack block, and checks a block that a client has built. */
-final class OpBlocks {
+final class OpBlockRules {
 
   /** Jovian appends two bytes to the L1 attributes: the DA footprint of each byte. */
   private static final int FOOTPRINT_AT = 176;
 
-  private OpBlocks() {}
+  private OpBlockRules() {}
 
   static L1Fees feesOf(Bytes firstDeposit) {
     try {

@@ -9,8 +9,8 @@ import network.superblock.ethereum.Bytes;
 import network.superblock.protocol.XtId;
 import network.superblock.protocol.message.L2Block;
 
-/** An order to the execution client. Any order may be answered by Failed. */
-public sealed interface ClientOrder {
+/** A command to the execution client. Any command may be answered by Failed. */
+public sealed interface ClientCommand {
 
   default boolean movesHead() {
     return this instanceof Adopt;
@@ -19,9 +19,9 @@ public sealed interface ClientOrder {
   /**
    * Build the block [top][pool] on the head and execute it, without adopting it. Answered by Built,
    * by TopRefused, or by HeadIs when the attributes' parent is not the head. A trial that cannot
-   * end before its block is due may get no answer: the order for that block replaces it.
+   * end before its block is due may get no answer: the command for that block replaces it.
    */
-  record Build(BlockAttributes attributes, List<TopXt> top, Pool pool) implements ClientOrder {
+  record Build(BlockAttributes attributes, List<TopXt> top, Pool pool) implements ClientCommand {
     public Build {
       top = List.copyOf(top);
     }
@@ -59,10 +59,10 @@ public sealed interface ClientOrder {
    * at its height and above: their transactions return to the mempool. Answered by HeadIs with the
    * head as it then is, or by ParentMissing.
    */
-  record Adopt(L2Block block) implements ClientOrder {}
+  record Adopt(L2Block block) implements ClientCommand {}
 
   /** Hand out the block of this number in the head's chain. Answered by BlockRead or NoBlock. */
-  record ReadBlock(BlockNumber number) implements ClientOrder {}
+  record ReadBlock(BlockNumber number) implements ClientCommand {}
 
   /**
    * Build and execute [deposits][before][top][after] on op-node's head, without adopting it. The
@@ -74,7 +74,7 @@ public sealed interface ClientOrder {
    * @param xts some of its xTs, in order; may be empty
    */
   record Repeat(BlockAttributes attributes, L2Block first, List<XtId> xts, Around around)
-      implements ClientOrder {
+      implements ClientCommand {
     public Repeat {
       xts = List.copyOf(xts);
     }
@@ -97,5 +97,5 @@ public sealed interface ClientOrder {
   /**
    * Say what each transaction of a block on op-node's head reads and changes. Answered by Traced.
    */
-  record Trace(L2Block block) implements ClientOrder {}
+  record Trace(L2Block block) implements ClientCommand {}
 }

@@ -7,7 +7,7 @@ import java.time.Instant;
 import network.superblock.protocol.message.slot.Lane;
 import org.junit.jupiter.api.Test;
 
-class QueueOrderTest {
+class QueueRankTest {
 
   private static final Instant NOON = Instant.parse("2026-01-01T12:00:00Z");
   private static final BigInteger GWEI = BigInteger.TEN.pow(9);
@@ -32,12 +32,12 @@ class QueueOrderTest {
 
   @Test
   void aNewcomersTipBuysNothing() {
-    var huge = QueueOrder.rank(NOON, BigInteger.TWO.pow(50), Lane.NEWCOMER, QueueRules.DEFAULT);
+    var huge = QueueRank.of(NOON, BigInteger.TWO.pow(50), Lane.NEWCOMER, QueueRules.DEFAULT);
 
     assertThat(huge).isEqualTo(rank(NOON, GWEI));
   }
 
   private static long rank(Instant queuedAt, BigInteger tip) {
-    return QueueOrder.rank(queuedAt, tip, Lane.GOOD, QueueRules.DEFAULT);
+    return QueueRank.of(queuedAt, tip, Lane.GOOD, QueueRules.DEFAULT);
   }
 }

@@ -11,9 +11,9 @@ import network.superblock.service.lifecycle.UnavailableException;
 import tools.jackson.databind.JsonNode;
 
 /** Reads what {@code eth_getBlockByNumber} and {@code eth_getBlockReceipts} answer. */
-final class BlockReader {
+final class BlockJson {
 
-  private BlockReader() {}
+  private BlockJson() {}
 
   static BlockHeader header(JsonNode block) {
     var header =

@@ -30,14 +30,14 @@ import org.web3j.utils.Numeric;
 
 /** Signs and sends transactions that publish superblocks. Calls block. */
 @Component
-public final class SettlementWriter {
+public final class L1Writer {
 
   private final L1Client client;
   private final Address settlement;
   private final Signer publisher;
 
   /** A wrong key or a missing address stops the service here, at its start. */
-  SettlementWriter(L1Client client, L1Properties l1, PublishingProperties publishing) {
+  L1Writer(L1Client client, L1Properties l1, PublishingProperties publishing) {
     this.client = client;
     this.settlement = l1.settlementAddress();
     this.publisher = publishing.publisher();

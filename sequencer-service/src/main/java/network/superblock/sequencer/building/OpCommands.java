@@ -19,13 +19,13 @@ import network.superblock.protocol.sequencer.ClientAnswer.Built;
 import network.superblock.protocol.sequencer.ClientAnswer.Failed;
 import network.superblock.protocol.sequencer.ClientAnswer.Traced;
 import network.superblock.protocol.sequencer.ClientAnswer.Unrepeatable;
-import network.superblock.protocol.sequencer.ClientOrder.Around;
-import network.superblock.protocol.sequencer.ClientOrder.Repeat;
+import network.superblock.protocol.sequencer.ClientCommand.Around;
+import network.superblock.protocol.sequencer.ClientCommand.Repeat;
 import network.superblock.protocol.sequencer.ExecutedTop;
 import network.superblock.protocol.sequencer.Footprint;
 
-/** Carries out the orders that only an OP rollup has. Every call waits for the client. */
-final class OpOrders {
+/** Carries out the commands that only an OP rollup has. Every call waits for the client. */
+final class OpCommands {
 
   private final OpClient client;
   private final BlockBuilder builder;
@@ -33,7 +33,7 @@ final class OpOrders {
   private final EvidenceReader evidence;
   private final BlockReader blocks;
 
-  OpOrders(OpClient client, BlockBuilder builder, CoordinatorAccount coordinator) {
+  OpCommands(OpClient client, BlockBuilder builder, CoordinatorAccount coordinator) {
     this.client = client;
     this.builder = builder;
     this.coordinator = coordinator;
@@ -64,41 +64,41 @@ final class OpOrders {
     return new Traced(named);
   }
 
-  ClientAnswer repeat(Repeat order) {
+  ClientAnswer repeat(Repeat command) {
     var first =
-        blocks.topOf(order.first()).stream()
+        blocks.topOf(command.first()).stream()
             .flatMap(top -> top.runs().stream())
-            .filter(run -> order.xts().contains(run.xt()))
+            .filter(run -> command.xts().contains(run.xt()))
             .toList();
-    for (var xt : order.xts()) {
+    for (var xt : command.xts()) {
       if (first.stream().noneMatch(run -> run.xt().equals(xt))) {
         return new Unrepeatable(
-            xt, "block %s does not show its first run".formatted(order.first().ref()));
+            xt, "block %s does not show its first run".formatted(command.first().ref()));
       }
     }
-    return switch (order.around()) {
-      case Around.Behind(var block) -> speculate(order, first, block);
+    return switch (command.around()) {
+      case Around.Behind(var block) -> speculate(command, first, block);
       case Around.OldPools(var later) ->
           putBack(
-              order,
+              command,
               first,
-              Stream.concat(Stream.of(order.first()), later.stream())
+              Stream.concat(Stream.of(command.first()), later.stream())
                   .flatMap(block -> poolOf(block).stream())
                   .toList());
     };
   }
 
-  private ClientAnswer putBack(Repeat order, List<ExecutedTop.Run> first, List<Bytes> pool) {
-    var built = client.build(order.attributes(), signedAgain(order, first, 0), pool);
+  private ClientAnswer putBack(Repeat command, List<ExecutedTop.Run> first, List<Bytes> pool) {
+    var built = client.build(command.attributes(), signedAgain(command, first, 0), pool);
     // Users' deposits can fill one block, and the next one has room again.
-    if (isFull(built) && order.attributes().depositCount() > 1) {
+    if (isFull(built) && command.attributes().depositCount() > 1) {
       return new Failed("the block's deposits leave no room for the lost xTs");
     }
     return compared(
-        order,
+        command,
         first,
         built,
-        order.attributes().depositCount(),
+        command.attributes().depositCount(),
         (payload, receipts) -> {
           var shown =
               first.isEmpty() ? evidence.withoutTop(payload) : blocks.evidenceOf(payload, receipts);
@@ -106,25 +106,25 @@ final class OpOrders {
             return new Built(BlockBuilder.block(payload, shown), List.of());
           }
           return pool.isEmpty()
-              ? new Unrepeatable(order.xts().getLast(), "its block is too large now")
-              : putBack(order, first, List.of());
+              ? new Unrepeatable(command.xts().getLast(), "its block is too large now")
+              : putBack(command, first, List.of());
         });
   }
 
-  private ClientAnswer speculate(Repeat order, List<ExecutedTop.Run> first, L2Block behind) {
+  private ClientAnswer speculate(Repeat command, List<ExecutedTop.Run> first, L2Block behind) {
     var before = BlockBuilder.payload(behind);
     var transactions = before.block().transactions();
     var forced =
         new ArrayList<>(
-            transactions.subList(order.attributes().depositCount(), transactions.size()));
+            transactions.subList(command.attributes().depositCount(), transactions.size()));
     var drafted = behind.includedXts().size();
-    forced.addAll(signedAgain(order, first, drafted == 0 ? 0 : drafted + 1));
-    var built = client.build(order.attributes(), forced);
+    forced.addAll(signedAgain(command, first, drafted == 0 ? 0 : drafted + 1));
+    var built = client.build(command.attributes(), forced);
     // The xTs will get a block of their own, so a full block says nothing against them.
     return isFull(built)
         ? BlockBuilder.unproven(before, List.of())
         : compared(
-            order,
+            command,
             first,
             built,
             transactions.size(),
@@ -138,7 +138,7 @@ final class OpOrders {
 
   /** Executes the block, and goes on with it only if its top at {@code start} runs as at first. */
   private ClientAnswer compared(
-      Repeat order,
+      Repeat command,
       List<ExecutedTop.Run> first,
       BuildResult built,
       int start,
@@ -147,7 +147,7 @@ final class OpOrders {
       return blame(first, refused);
     }
     if (!(built instanceof BuildResult.Built(var payload))) {
-      return new Failed("the client's head is not " + order.attributes().parent());
+      return new Failed("the client's head is not " + command.attributes().parent());
     }
     BlockBuilder.requireValid(client.execute(payload));
     if (first.isEmpty()) {
@@ -164,7 +164,7 @@ final class OpOrders {
       if (difference.isPresent()) {
         return new Unrepeatable(
             runs.get(i).xt(),
-            "in block %s, %s".formatted(order.attributes().number(), difference.get()));
+            "in block %s, %s".formatted(command.attributes().number(), difference.get()));
       }
     }
     return next.apply(payload, receipts);
@@ -189,14 +189,14 @@ final class OpOrders {
   }
 
   /** Returns the top, behind {@code earlierCalls} calls of the coordinator in the same block. */
-  private List<Bytes> signedAgain(Repeat order, List<ExecutedTop.Run> runs, int earlierCalls) {
+  private List<Bytes> signedAgain(Repeat command, List<ExecutedTop.Run> runs, int earlierCalls) {
     if (runs.isEmpty()) {
       return List.of();
     }
-    var attributes = order.attributes();
+    var attributes = command.attributes();
     return coordinator.again(
         attributes,
-        BlockBuilder.payload(order.first()).block().transactions(),
+        BlockBuilder.payload(command.first()).block().transactions(),
         runs,
         builder.nonceAfter(attributes.parent()) + earlierCalls,
         builder.start(attributes).baseFee());

@@ -33,14 +33,14 @@ import org.web3j.utils.Numeric;
 
 /** Reads the settlement contract and what surrounds it. Every call blocks. */
 @Component
-public final class SettlementReader {
+public final class L1Reader {
 
   private final L1Client client;
   private final long logRange;
   private final Address settlement;
   private final Address publisher;
 
-  SettlementReader(L1Client client, L1Properties l1, SettlementWriter writer) {
+  L1Reader(L1Client client, L1Properties l1, L1Writer writer) {
     this.client = client;
     this.logRange = l1.logRange();
     this.settlement = l1.settlementAddress();
