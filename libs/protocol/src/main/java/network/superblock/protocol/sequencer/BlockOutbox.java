@@ -17,8 +17,51 @@ import network.superblock.protocol.message.L2Block;
 /**
  * Tracks which blocks are sent and accepted. It keeps a few unsent blocks, and all that hold xTs.
  * The sequencer reads the others from the execution client when their turn comes.
+ *
+ * <p>Invariant: once the rollup has joined, {@code unjudged} holds only blocks above {@code
+ * accepted} and up to {@code sent}. Before that it collects what earlier processes have sent.
+ *
+ * <p>{@link Flow} says how many blocks may go out (Q9). {@link Probe} and {@link Gap} find and mend
+ * the loss of a sent block (Q10), which can happen in any flow.
  */
 final class BlockOutbox {
+
+  /**
+   * A rejection leads from any flow to {@code KeptBack}, and the next slot from there to {@code
+   * Retrying}. An accepted block, a rewind or {@link #restartAfter} leads back to {@code
+   * Streaming}.
+   */
+  private sealed interface Flow {
+
+    /** Blocks go out until those without a verdict fill the window. */
+    record Streaming() implements Flow {}
+
+    /**
+     * No block goes out, so a rejected one is sent only once in each slot. Invariant: {@code sent}
+     * is {@code accepted}, and no block waits for a verdict.
+     */
+    record KeptBack(Rejected verdict) implements Flow {}
+
+    /** The rejected height goes out again. Invariant: at most one block waits for a verdict. */
+    record Retrying(Rejected verdict) implements Flow {}
+  }
+
+  /** Each slot sets the probe anew, and a rejection ends it. */
+  private sealed interface Probe {
+
+    /** No block can be overdue when the next slot begins. */
+    record Idle() implements Probe {}
+
+    /** This block was the first without a verdict when the slot began. It may have one by now. */
+    record Watching(L2Block block) implements Probe {}
+  }
+
+  private enum Gap {
+    /** The block store has missed no parent since it last accepted a waiting block. */
+    CLOSED,
+    /** It has dropped a block for its parent. All behind the next accepted one go out again. */
+    OPEN
+  }
 
   private final SentHeads history = new SentHeads();
 
@@ -31,16 +74,9 @@ final class BlockOutbox {
   private final TreeMap<BlockNumber, L2Block> unsent = new TreeMap<>();
   private final Set<BlockRef> disowned = new HashSet<>();
 
-  /** The first block without a verdict when the current slot began. */
-  private Optional<L2Block> awaited = Optional.empty();
-
-  private boolean hasGap;
-
-  /** The block store rejects a block that the rollup keeps (Q9). */
-  private Optional<Rejected> rejection = Optional.empty();
-
-  /** A rejected block is sent again only once in each slot. */
-  private boolean awaitsSlot;
+  private Flow flow = new Flow.Streaming();
+  private Probe probe = new Probe.Idle();
+  private Gap gap = Gap.CLOSED;
 
   /**
    * These rejected blocks hold xTs, which the client cannot tell. Each is sent again only if the
@@ -87,8 +123,13 @@ final class BlockOutbox {
     return unjudged.size();
   }
 
+  /** Returns the verdict that holds the blocks up, if one does. */
   Optional<Rejected> rejection() {
-    return rejection;
+    return switch (flow) {
+      case Flow.Streaming _ -> Optional.empty();
+      case Flow.KeptBack(var verdict) -> Optional.of(verdict);
+      case Flow.Retrying(var verdict) -> Optional.of(verdict);
+    };
   }
 
   /** Notes a block that an earlier process sent. */
@@ -170,7 +211,11 @@ final class BlockOutbox {
   }
 
   private boolean isFull() {
-    return rejection.isPresent() ? awaitsSlot || !unjudged.isEmpty() : fillsWindow(unjudged);
+    return switch (flow) {
+      case Flow.Streaming _ -> fillsWindow(unjudged);
+      case Flow.KeptBack _ -> true;
+      case Flow.Retrying _ -> !unjudged.isEmpty();
+    };
   }
 
   private static boolean fillsWindow(Map<BlockNumber, L2Block> blocks) {
@@ -203,16 +248,18 @@ final class BlockOutbox {
    * may be lost. Only this one is sent again, because the block store may just be away.
    */
   Optional<L2Block> probe() {
-    awaitsSlot = false;
+    if (flow instanceof Flow.KeptBack(var verdict)) {
+      flow = new Flow.Retrying(verdict);
+    }
     var first = unjudged.values().stream().findFirst();
-    var isOverdue = first.equals(awaited);
-    awaited = first;
-    return first.filter(_ -> isOverdue);
+    var overdue = first.filter(block -> probe.equals(new Probe.Watching(block)));
+    probe = first.<Probe>map(Probe.Watching::new).orElseGet(Probe.Idle::new);
+    return overdue;
   }
 
   /** The block store lacks the parent of a sent block. */
   void noteGap() {
-    hasGap = true;
+    gap = Gap.OPEN;
   }
 
   /** Notes an accepted block. After a gap it returns the later blocks, to be sent again. */
@@ -221,10 +268,10 @@ final class BlockOutbox {
       return List.of();
     }
     accepted = block;
-    rejection = Optional.empty();
+    flow = new Flow.Streaming();
     unjudged.headMap(block.number(), true).clear();
-    List<L2Block> again = hasGap ? List.copyOf(unjudged.values()) : List.of();
-    hasGap = false;
+    List<L2Block> again = gap == Gap.OPEN ? List.copyOf(unjudged.values()) : List.of();
+    gap = Gap.CLOSED;
     return again;
   }
 
@@ -235,7 +282,7 @@ final class BlockOutbox {
     }
     accepted = block;
     sent = block;
-    rejection = Optional.empty();
+    flow = new Flow.Streaming();
     unjudged.clear();
     unsent.headMap(block.number(), true).clear();
     disputed.headMap(block.number(), true).clear();
@@ -259,9 +306,8 @@ final class BlockOutbox {
     unjudged.clear();
     unsent.clear();
     sent = accepted;
-    awaited = Optional.empty();
-    rejection = Optional.of(verdict);
-    awaitsSlot = true;
+    probe = new Probe.Idle();
+    flow = new Flow.KeptBack(verdict);
   }
 
   private void dispute(L2Block block) {
@@ -279,7 +325,7 @@ final class BlockOutbox {
     unjudged.tailMap(block.number(), false).clear();
     unsent.clear();
     disputed.clear();
-    rejection = Optional.empty();
+    flow = new Flow.Streaming();
     sent = block;
   }
 
@@ -289,7 +335,7 @@ final class BlockOutbox {
       accepted = common;
     }
     unjudged.tailMap(common.number(), false).clear();
-    rejection = Optional.empty();
+    flow = new Flow.Streaming();
     sent = common;
   }
 

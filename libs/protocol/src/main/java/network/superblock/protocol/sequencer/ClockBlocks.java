@@ -38,6 +38,9 @@ import network.superblock.protocol.sequencer.SequencerState.WaitReason;
 /**
  * The chain of a rollup on our own clock. We choose its head, so we also restore lost blocks. The
  * publisher can replace no sent block: see docs/protocol.md, "Sent blocks stay".
+ *
+ * <p>Invariant: a block goes out only if it is the child of the outbox's last sent block, and only
+ * while no restoration is under way. The rollup makes its blocks in every {@link Phase}.
  */
 final class ClockBlocks implements RollupBlocks {
 
@@ -46,6 +49,27 @@ final class ClockBlocks implements RollupBlocks {
    * blocks back. So their word has a limit.
    */
   private static final int MOST_INHERITED_REPLACED = 256;
+
+  private enum Phase {
+    /**
+     * No slot has named the rollup. Invariant: this process has sent and restored no block, and
+     * verdicts concern the blocks of earlier processes. {@link #join} ends this phase for good.
+     */
+    UNJOINED,
+
+    /**
+     * Blocks may go out. Invariant: the outbox continues from a block that is the rollup's own, or
+     * that is still being checked. If that block turns out to be foreign, the chain is adrift.
+     */
+    JOINED,
+
+    /**
+     * The outbox continues from a foreign head, so no block can follow it. Invariant: {@code
+     * foreign} names a block, so the rollup takes no xT, and it adopts no candidate block. It is
+     * joined again once a named block is found in the client's chain, or proves to be its own.
+     */
+    ADRIFT
+  }
 
   private final SequencerRules rules;
   private final OutstandingXts outstanding;
@@ -57,16 +81,13 @@ final class ClockBlocks implements RollupBlocks {
   private final BlockOutbox outbox;
   private final HeadInquiry foreign;
 
-  private boolean isJoined;
+  private Phase phase = Phase.UNJOINED;
 
   /**
    * The client's blocks up to this one may have been sent. This process has kept the later ones
    * back.
    */
   private BlockNumber floor;
-
-  /** The outbox continues from a foreign head, so no block can follow it. */
-  private boolean isAdrift;
 
   ClockBlocks(
       SequencerRules rules,
@@ -97,7 +118,7 @@ final class ClockBlocks implements RollupBlocks {
 
   @Override
   public boolean isJoined() {
-    return isJoined;
+    return phase != Phase.UNJOINED;
   }
 
   @Override
@@ -135,7 +156,7 @@ final class ClockBlocks implements RollupBlocks {
 
   @Override
   public void join(BlockRef accepted) {
-    isJoined = true;
+    phase = Phase.JOINED;
     outbox.join(accepted);
     restoration.hold(outbox.sent());
   }
@@ -145,7 +166,7 @@ final class ClockBlocks implements RollupBlocks {
     accept(accepted);
     if (outbox.history().contradicts(accepted) && outbox.holds(accepted)) {
       foreign.name(accepted);
-    } else if (outbox.holds(accepted) && !isAdrift) {
+    } else if (outbox.holds(accepted) && phase == Phase.JOINED) {
       foreign.forget();
       outbox.probe().ifPresent(topics);
     } else if (restoration.isIdle()) {
@@ -155,7 +176,7 @@ final class ClockBlocks implements RollupBlocks {
 
   @Override
   public void accept(BlockRef block) {
-    if (isJoined) {
+    if (isJoined()) {
       outbox.accept(block).forEach(topics);
     } else {
       outbox.start(block);
@@ -167,7 +188,7 @@ final class ClockBlocks implements RollupBlocks {
    */
   @Override
   public void reject(Rejected verdict) {
-    if (!isJoined) {
+    if (!isJoined()) {
       outbox.disown(verdict.block());
       return;
     }
@@ -184,7 +205,7 @@ final class ClockBlocks implements RollupBlocks {
 
   @Override
   public boolean maySend(SequencerState state) {
-    return !isAdrift && RollupBlocks.super.maySend(state);
+    return phase == Phase.JOINED && RollupBlocks.super.maySend(state);
   }
 
   @Override
@@ -219,7 +240,7 @@ final class ClockBlocks implements RollupBlocks {
         && !history.holds(outbox.sent())
         && parent.filter(history::contradicts).isPresent()) {
       restoration.clear();
-      isAdrift = true;
+      phase = Phase.ADRIFT;
       foreign.refuse(outbox.sent());
     }
   }
@@ -229,7 +250,7 @@ final class ClockBlocks implements RollupBlocks {
    * block holds them.
    */
   private void include() {
-    if (isJoined && !isAdrift && restoration.isIdle()) {
+    if (phase == Phase.JOINED && restoration.isIdle()) {
       missing()
           .filter(owed -> production.isDue(owed.candidate().number()) && replacesNoSentBlock(owed))
           .ifPresent(owed -> restoration.adopt(owed.candidate()));
@@ -362,7 +383,7 @@ final class ClockBlocks implements RollupBlocks {
     production.moveTo(head, timestamp);
     floor = head.number();
     outbox.forgetUnsent();
-    if (isJoined && restoration.isIdle()) {
+    if (isJoined() && restoration.isIdle()) {
       restoration.hold(outbox.sent());
     }
   }
@@ -376,7 +397,7 @@ final class ClockBlocks implements RollupBlocks {
     } else if (checked.get().equals(block.ref())) {
       restoration.found();
       // Blocks up to a new anchor get no verdict, so they must not fill the outbox's window.
-      if (!outbox.holds(block.ref()) || isAdrift) {
+      if (!outbox.holds(block.ref()) || phase == Phase.ADRIFT) {
         continueAfter(block.ref());
       }
     } else {
@@ -399,7 +420,9 @@ final class ClockBlocks implements RollupBlocks {
       return;
     }
     restoration.clear();
-    isAdrift |= block.equals(outbox.sent());
+    if (block.equals(outbox.sent())) {
+      phase = Phase.ADRIFT;
+    }
     foreign.name(block);
   }
 
@@ -411,6 +434,6 @@ final class ClockBlocks implements RollupBlocks {
   private void continueAfter(BlockRef block) {
     outbox.restartAfter(block);
     foreign.forget();
-    isAdrift = false;
+    phase = Phase.JOINED;
   }
 }

@@ -1,6 +1,5 @@
 package network.superblock.protocol.sequencer;
 
-import java.time.Duration;
 import java.time.Instant;
 import java.util.Collections;
 import java.util.LinkedHashSet;
@@ -11,9 +10,7 @@ import java.util.function.Consumer;
 import java.util.stream.Stream;
 import network.superblock.ethereum.BlockNumber;
 import network.superblock.ethereum.block.BlockRef;
-import network.superblock.protocol.message.BlockRequest;
 import network.superblock.protocol.message.BlockVerdict.Rejected;
-import network.superblock.protocol.message.FinalityReport;
 import network.superblock.protocol.message.L2Block;
 import network.superblock.protocol.message.ProtocolMessage;
 import network.superblock.protocol.message.RewindReport;
@@ -25,10 +22,47 @@ import network.superblock.protocol.sequencer.SequencerInput.HeadChosen;
 /**
  * An OP rollup's chain as op-node chooses it. It sends each block, reports rewinds and finality,
  * and knows which xTs the chain lacks. It never moves the client's head.
+ *
+ * <p>Invariant: a block goes out only while the followed tip is known to be in op-node's chain, and
+ * only after the {@link RewindReport} for the sent blocks that it replaces.
+ *
+ * <p>Two kinds of rewind can overlap, and both can overlap with the check of an anchor. So neither
+ * is a {@link Phase}: {@link FollowedChain} tracks op-node's, and {@link StoreRewind} the block
+ * store's.
  */
 final class OpNodeChain {
 
-  private static final Duration FETCH_PATIENCE = Duration.ofSeconds(1);
+  private sealed interface Phase {
+
+    /**
+     * No slot has named the rollup. Invariant: this process has read, fetched and sent no block,
+     * and verdicts concern the blocks of earlier processes. {@link #join} ends this phase for good.
+     */
+    record Unjoined() implements Phase {}
+
+    /** The client hands out the blocks up to op-node's head, and they go out in order. */
+    record Following() implements Phase {}
+
+    /**
+     * An opening has named a new anchor, and the client must show its block of that height before
+     * any other. No block goes out. Invariant: the anchor lies above {@code highestSent}, and not
+     * above op-node's head. The client's answer, a lower head or the next opening ends the check.
+     */
+    record CheckingAnchor(BlockRef anchor) implements Phase {}
+  }
+
+  private sealed interface StoreRewind {
+
+    /** No verdict has taken an accepted block back since the join or the last new anchor. */
+    record None() implements StoreRewind {}
+
+    /**
+     * A verdict has taken sent blocks back. It may be older than their sending, so the block store
+     * may still accept all blocks up to {@code last}. Invariant: each finished rewind of op-node
+     * leaves {@code last} at or below the common block.
+     */
+    record TakenBack(BlockRef last) implements StoreRewind {}
+  }
 
   private final SequencerRules rules;
   private final Consumer<ProtocolMessage> topics;
@@ -48,33 +82,19 @@ final class OpNodeChain {
   private final KnownBlocks dropped = new KnownBlocks();
 
   private final PendingReports reports = new PendingReports();
+  private final BlockFetcher fetcher;
+  private final FinalityReporter finality;
 
-  private boolean isJoined;
+  private Phase phase = new Phase.Unjoined();
+  private StoreRewind storeRewind = new StoreRewind.None();
 
   /** The count of the last verdict that has dropped blocks. An opening may not know of it yet. */
   private long storeRewinds;
-
-  /**
-   * The last sent block that a verdict has taken back and the chain still holds. The verdict may be
-   * older than that sending, so the block store may still accept all blocks up to this one.
-   */
-  private Optional<BlockRef> takenBack = Optional.empty();
 
   private BlockNumber highestSent = new BlockNumber(0);
 
   /** The search for the last common block has passed these blocks, from the old tip down. */
   private final SequencedSet<BlockRef> abandoned = new LinkedHashSet<>();
-
-  private Optional<BlockRef> finalized = Optional.empty();
-  private BlockNumber reportedFinal = new BlockNumber(0);
-  private Optional<BlockRef> fetching = Optional.empty();
-  private Instant fetchAgainAt = Instant.MIN;
-
-  /** An opening has named this new anchor, and the client has yet to show it. */
-  private Optional<BlockRef> anchor = Optional.empty();
-
-  /** Since then the search for the last common block has waited without an alarm. */
-  private Optional<Instant> waitingSince = Optional.empty();
 
   OpNodeChain(
       SequencerRules rules,
@@ -89,6 +109,8 @@ final class OpNodeChain {
     this.followed = new FollowedChain(head);
     this.outstanding = outstanding;
     this.owed = new OwedXts(outstanding, followed, this::find);
+    this.fetcher = new BlockFetcher(rules, topics, alerts);
+    this.finality = new FinalityReporter(rules.chain(), topics);
   }
 
   BlockOutbox outbox() {
@@ -100,7 +122,7 @@ final class OpNodeChain {
   }
 
   boolean isJoined() {
-    return isJoined;
+    return !(phase instanceof Phase.Unjoined);
   }
 
   /** Says whether all blocks up to the head are read. */
@@ -115,7 +137,7 @@ final class OpNodeChain {
 
   /** Says whether the search for the last common block waits for the block store. */
   boolean isRewinding() {
-    return isJoined && followed.isTipDropped();
+    return isJoined() && followed.isTipDropped();
   }
 
   /** Finds a block whose xTs may run again. The publisher could name an aborted candidate block. */
@@ -144,7 +166,7 @@ final class OpNodeChain {
   }
 
   void join(BlockRef named) {
-    isJoined = true;
+    phase = new Phase.Following();
     outbox.join(storeRewinds > 0 ? outbox.accepted() : named);
     followed.startAt(outbox.accepted());
     outbox.unjudged().forEach(followed::append);
@@ -160,9 +182,12 @@ final class OpNodeChain {
     if (rewinds >= storeRewinds) {
       accept(accepted);
     }
-    anchor = Optional.of(accepted).filter(block -> block.number().compareTo(highestSent) > 0);
+    phase =
+        accepted.number().compareTo(highestSent) > 0
+            ? new Phase.CheckingAnchor(accepted)
+            : new Phase.Following();
     refuseAnchorAbove(head);
-    if (anchor.isPresent()) {
+    if (phase instanceof Phase.CheckingAnchor) {
       return;
     }
     // Without the report, the store rejects each new block because its height is taken.
@@ -178,37 +203,37 @@ final class OpNodeChain {
   }
 
   private void refuseAnchorAbove(BlockRef head) {
-    if (anchor.filter(block -> block.number().compareTo(head.number()) > 0).isPresent()) {
-      refuseAnchor("the rollup's chain has not reached it");
+    if (phase instanceof Phase.CheckingAnchor(var anchor) && isAbove(anchor, head)) {
+      refuseAnchor(anchor, "the rollup's chain has not reached it");
     }
   }
 
-  private void refuseAnchor(String reason) {
-    alerts.accept(new SequencerAlert.HeadRefused(anchor.orElseThrow(), reason));
-    anchor = Optional.empty();
+  private void refuseAnchor(BlockRef anchor, String reason) {
+    alerts.accept(new SequencerAlert.HeadRefused(anchor, reason));
+    phase = new Phase.Following();
   }
 
   /** Goes on after the new anchor if that is the block which the client has at its height. */
-  private void checkAnchor(BlockRef own) {
-    if (!anchor.orElseThrow().equals(own)) {
-      refuseAnchor("the rollup has another block of that height");
+  private void checkAnchor(BlockRef anchor, BlockRef own) {
+    if (!anchor.equals(own)) {
+      refuseAnchor(anchor, "the rollup has another block of that height");
       return;
     }
-    anchor = Optional.empty();
+    phase = new Phase.Following();
     outbox.restartAfter(own);
     followed.startAt(own);
     highestSent = own.number();
-    takenBack = Optional.empty();
+    storeRewind = new StoreRewind.None();
     reports.clear();
   }
 
   void accept(BlockRef block) {
-    if (!isJoined) {
+    if (!isJoined()) {
       outbox.start(block);
       return;
     }
     var before = outbox.accepted();
-    if (takenBack.filter(last -> !isAbove(block, last)).isPresent()) {
+    if (storeRewind instanceof StoreRewind.TakenBack(var last) && !isAbove(block, last)) {
       outbox.skipTo(block);
     }
     outbox.accept(block).forEach(topics);
@@ -222,18 +247,20 @@ final class OpNodeChain {
   void rewound(BlockRef block, long rewinds) {
     storeRewinds = rewinds;
     reports.rewound(block);
-    if (!isJoined) {
+    if (!isJoined()) {
       outbox.rewind(block);
       outbox.start(block);
     } else if (isAbove(outbox.accepted(), block)) {
-      takenBack = Optional.of(furthestSent());
+      storeRewind = new StoreRewind.TakenBack(furthestSent());
       outbox.rewind(block);
     }
   }
 
   /** Returns the highest block that the block store has, or may yet accept. */
   private BlockRef furthestSent() {
-    return takenBack.filter(block -> isAbove(block, outbox.sent())).orElse(outbox.sent());
+    return storeRewind instanceof StoreRewind.TakenBack(var last) && isAbove(last, outbox.sent())
+        ? last
+        : outbox.sent();
   }
 
   private static boolean isAbove(BlockRef block, BlockRef other) {
@@ -242,7 +269,7 @@ final class OpNodeChain {
 
   /** Q9: op-node has gossiped the block, so the rollup keeps it whatever the reason is. */
   void reject(Rejected verdict) {
-    if (!isJoined) {
+    if (!isJoined()) {
       outbox.disown(verdict.block());
     } else if (outbox.parentOfRejected(verdict.block()).isPresent()) {
       outbox.keepBack(verdict);
@@ -258,28 +285,31 @@ final class OpNodeChain {
   void moveTo(HeadChosen choice, Optional<L2Block> ours, Optional<Repeat> repeat) {
     followed.moveTo(choice.head(), choice.parentHash());
     refuseAnchorAbove(choice.head());
-    if (isJoined && ours.isPresent() && choice.parentHash().equals(followed.tip().hash())) {
+    if (isJoined() && ours.isPresent() && choice.parentHash().equals(followed.tip().hash())) {
       append(ours.get(), repeat);
     }
   }
 
   void finalized(BlockRef block) {
-    finalized = Optional.of(block);
+    finality.note(block);
   }
 
   /** Steps back over dropped blocks, and sends what the block store must learn. */
   void advance(boolean maySend, Instant now) {
-    if (!isJoined) {
+    if (!isJoined()) {
       return;
     }
     while (followed.isTipDropped() && stepBack()) {}
-    fetch(followed.isTipDropped() ? Optional.of(followed.tip()) : owed.missing(), now);
-    reportMissingTip(now);
+    if (followed.isTipDropped()) {
+      fetcher.fetchTip(followed.tip(), now);
+    } else {
+      owed.missing().ifPresentOrElse(block -> fetcher.fetchOwed(block, now), fetcher::stop);
+    }
     if (!followed.isTipInChain()) {
       return;
     }
     endRewind();
-    if (maySend && anchor.isEmpty()) {
+    if (maySend && phase instanceof Phase.Following) {
       send();
     }
   }
@@ -304,7 +334,7 @@ final class OpNodeChain {
     }
     var common = followed.tip();
     alerts.accept(new SequencerAlert.BlocksReplaced(abandoned.getFirst(), common));
-    // The store ignores a report whose block it has dropped, as it may have done with takenBack.
+    // The store ignores a report whose block it has dropped, which a block taken back may be.
     var last = isAbove(outbox.sent(), common) ? outbox.sent() : furthestSent();
     if (isAbove(last, common)) {
       var report = new RewindReport(rules.chain(), common, last.hash());
@@ -315,26 +345,9 @@ final class OpNodeChain {
     if (isAbove(outbox.sent(), common)) {
       outbox.rewind(common);
     }
-    takenBack = takenBack.map(block -> isAbove(block, common) ? common : block);
-  }
-
-  /** An opening may have named a block that the rollup never had. The alarm repeats each slot. */
-  private void reportMissingTip(Instant now) {
-    var since = waitingSince.orElse(now);
-    if (followed.isTipDropped() && now.isAfter(since.plus(rules.schedule().duration()))) {
-      alerts.accept(
-          new SequencerAlert.HeadRefused(followed.tip(), "the block store does not hand it out"));
-      since = now;
+    if (storeRewind instanceof StoreRewind.TakenBack(var block) && isAbove(block, common)) {
+      storeRewind = new StoreRewind.TakenBack(common);
     }
-    waitingSince = Optional.of(since).filter(_ -> followed.isTipDropped());
-  }
-
-  private void fetch(Optional<BlockRef> missing, Instant now) {
-    if (missing.isPresent() && (!missing.equals(fetching) || !now.isBefore(fetchAgainAt))) {
-      topics.accept(new BlockRequest(rules.chain(), missing.get()));
-      fetchAgainAt = now.plus(FETCH_PATIENCE);
-    }
-    fetching = missing;
   }
 
   private void send() {
@@ -342,13 +355,7 @@ final class OpNodeChain {
       topics.accept(outbox.send(block.get()));
       highestSent = Collections.max(List.of(highestSent, block.get().number()));
     }
-    finalized
-        .filter(block -> block.number().compareTo(reportedFinal) > 0)
-        .filter(block -> block.number().compareTo(outbox.accepted().number()) <= 0)
-        .ifPresent(block -> {
-          topics.accept(new FinalityReport(rules.chain(), block));
-          reportedFinal = block.number();
-        });
+    finality.reportUpTo(outbox.accepted().number());
   }
 
   private Optional<L2Block> unsent() {
@@ -357,21 +364,21 @@ final class OpNodeChain {
 
   /** Returns the block that the client must hand out next. */
   Optional<ReadBlock> command(boolean maySend) {
-    if (!isJoined) {
-      return Optional.empty();
-    }
-    return anchor
-        .map(BlockRef::number)
-        .or(followed::toRead)
-        .or(() -> maySend && followed.isAtHead() ? outbox.next(followed.tip()) : Optional.empty())
-        .map(ReadBlock::new);
+    return switch (phase) {
+      case Phase.Unjoined _ -> Optional.empty();
+      case Phase.CheckingAnchor(var anchor) -> Optional.of(new ReadBlock(anchor.number()));
+      case Phase.Following _ when maySend && followed.isAtHead() ->
+          outbox.next(followed.tip()).map(ReadBlock::new);
+      case Phase.Following _ -> followed.toRead().map(ReadBlock::new);
+    };
   }
 
   /** Takes a block of the client's chain. Returns false if that chain has moved on meanwhile. */
   boolean read(BlockRead answer, BlockRef head) {
     var block = rules.blockWith(answer.block(), answer.xts());
-    if (anchor.filter(it -> it.number().equals(block.number())).isPresent()) {
-      checkAnchor(block.ref());
+    if (phase instanceof Phase.CheckingAnchor(var anchor)
+        && anchor.number().equals(block.number())) {
+      checkAnchor(anchor, block.ref());
       return true;
     }
     if (followed.contradicts(block.ref())
@@ -395,6 +402,6 @@ final class OpNodeChain {
   }
 
   Stream<Instant> alarms() {
-    return fetching.map(_ -> fetchAgainAt).stream();
+    return fetcher.alarms();
   }
 }
