@@ -50,7 +50,7 @@ import network.superblock.protocol.message.BlockVerdict.Rejected;
 import network.superblock.protocol.message.L2Block;
 import network.superblock.protocol.message.block.BlockEvidence;
 import network.superblock.protocol.message.block.ChainHead;
-import network.superblock.protocol.sequencer.BlockAttributes;
+import network.superblock.protocol.sequencer.client.BlockAttributes;
 import network.superblock.testkit.RecordedMetrics;
 import network.superblock.testkit.RunningService;
 import network.superblock.testkit.TestL1;

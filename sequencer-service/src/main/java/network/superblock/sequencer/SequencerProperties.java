@@ -8,7 +8,7 @@ import java.time.Duration;
 import java.util.Set;
 import network.superblock.ethereum.Address;
 import network.superblock.ethereum.signature.Signer;
-import network.superblock.protocol.sequencer.BlockClock;
+import network.superblock.protocol.sequencer.clock.BlockClock;
 import network.superblock.sequencer.proxy.OpStackProperties;
 import network.superblock.service.settings.AccountKey;
 import network.superblock.service.settings.SignerProperties;

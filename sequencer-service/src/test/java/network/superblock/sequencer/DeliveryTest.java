@@ -38,10 +38,10 @@ import network.superblock.protocol.message.vote.VoteRefusal.Cause;
 import network.superblock.protocol.scp.Leg;
 import network.superblock.protocol.scp.SimulationResult;
 import network.superblock.protocol.scp.SimulationResult.Succeeded;
-import network.superblock.protocol.sequencer.BlockAttributes;
-import network.superblock.protocol.sequencer.ClientAnswer;
-import network.superblock.protocol.sequencer.ClientCommand;
-import network.superblock.protocol.sequencer.TopXt;
+import network.superblock.protocol.sequencer.client.BlockAttributes;
+import network.superblock.protocol.sequencer.client.ClientAnswer;
+import network.superblock.protocol.sequencer.client.ClientCommand;
+import network.superblock.protocol.sequencer.client.TopXt;
 import network.superblock.sequencer.building.BlockBuilder;
 import network.superblock.sequencer.building.CoordinatorAccount;
 import network.superblock.sequencer.building.TrialRunner;
@@ -193,7 +193,8 @@ class DeliveryTest {
     var next =
         BlockAttributes.after(head.ref(), head.timestamp().plusSeconds(1), COORDINATOR.address());
     return runner
-        .run(new ClientCommand.Build(next, List.of(top), new ClientCommand.Pool.Empty()), () -> true)
+        .run(
+            new ClientCommand.Build(next, List.of(top), new ClientCommand.Pool.Empty()), () -> true)
         .orElseThrow();
   }
 

@@ -30,7 +30,7 @@ import network.superblock.protocol.scp.SimulationResult;
 import network.superblock.protocol.scp.SimulationResult.Failed;
 import network.superblock.protocol.scp.SimulationResult.MissingMessage;
 import network.superblock.protocol.scp.SimulationResult.Succeeded;
-import network.superblock.protocol.sequencer.ClientAnswer.TopRefused;
+import network.superblock.protocol.sequencer.client.ClientAnswer.TopRefused;
 import network.superblock.service.simulation.SimulateLegRequest;
 import network.superblock.service.simulation.SimulateLegRequest.Call;
 import network.superblock.service.simulation.SimulatedLeg.Usage;

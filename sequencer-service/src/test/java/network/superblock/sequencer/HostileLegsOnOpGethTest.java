@@ -15,8 +15,8 @@ import network.superblock.ethereum.transaction.Wei;
 import network.superblock.protocol.mailbox.CoordinatorCost;
 import network.superblock.protocol.message.vote.VoteRefusal;
 import network.superblock.protocol.scp.SimulationResult;
-import network.superblock.protocol.sequencer.ClientAnswer;
-import network.superblock.protocol.sequencer.ClientCommand;
+import network.superblock.protocol.sequencer.client.ClientAnswer;
+import network.superblock.protocol.sequencer.client.ClientCommand;
 import network.superblock.sequencer.building.BlockBuilder;
 import network.superblock.service.simulation.SimulateLegRequest;
 import org.junit.jupiter.api.Tag;
@@ -36,7 +36,8 @@ class HostileLegsOnOpGethTest extends HostileLegsContract {
     var trial = legs.command(List.of(legs.sign(ALICE, legs.program().write(1))), NOTHING);
     var pool = legs.sign(BOB, legs.program());
     var command =
-        new ClientCommand.Build(trial.attributes(), trial.top(), new ClientCommand.Pool.Listed(pool));
+        new ClientCommand.Build(
+            trial.attributes(), trial.top(), new ClientCommand.Pool.Listed(pool));
 
     var builder = new BlockBuilder(rollup.client(), rollup.coordinator());
     var block = ((ClientAnswer.Built) builder.carryOut(command)).block();

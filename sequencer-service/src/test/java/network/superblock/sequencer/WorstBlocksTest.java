@@ -43,11 +43,11 @@ import network.superblock.protocol.message.L2Block;
 import network.superblock.protocol.message.XtRequest;
 import network.superblock.protocol.message.block.ChainHead;
 import network.superblock.protocol.scp.Leg;
-import network.superblock.protocol.sequencer.BlockAttributes;
-import network.superblock.protocol.sequencer.BuiltBlock;
-import network.superblock.protocol.sequencer.ClientAnswer;
-import network.superblock.protocol.sequencer.ClientCommand;
-import network.superblock.protocol.sequencer.TopXt;
+import network.superblock.protocol.sequencer.client.BlockAttributes;
+import network.superblock.protocol.sequencer.client.BuiltBlock;
+import network.superblock.protocol.sequencer.client.ClientAnswer;
+import network.superblock.protocol.sequencer.client.ClientCommand;
+import network.superblock.protocol.sequencer.client.TopXt;
 import network.superblock.sequencer.building.BlockBuilder;
 import network.superblock.testkit.TestNetwork;
 import org.junit.jupiter.api.AutoClose;
@@ -139,7 +139,8 @@ class WorstBlocksTest {
     var top = List.of(new TopXt(Leg.of(instance, rollup.chain(), xt), inbox));
     sign(creations(1, EMPTY_LOGS, 14_000_000)).forEach(rollup.client()::submit);
     var parent = head();
-    var command = new ClientCommand.Build(next(), top, new ClientCommand.Pool.Mempool(new TreeSet<>()));
+    var command =
+        new ClientCommand.Build(next(), top, new ClientCommand.Pool.Mempool(new TreeSet<>()));
 
     // A mempool takes some milliseconds to sort what it was given.
     var built =

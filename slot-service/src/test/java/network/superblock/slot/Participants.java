@@ -134,8 +134,7 @@ final class Participants {
     var sequencer = new Sender.Sequencer(A);
     voteFor(start, A);
     network.send(sequencer, Topic.VOTE, new VoteWithdrawn(instance, A, FIRST_VOTE));
-    var against =
-        new Ballot.Abort(new VoteRefusal(VoteRefusal.Cause.EXECUTION_FAILED, "reverted"));
+    var against = new Ballot.Abort(new VoteRefusal(VoteRefusal.Cause.EXECUTION_FAILED, "reverted"));
     network.send(sequencer, Topic.VOTE, new Vote(instance, xt, A, FIRST_VOTE.next(), against));
   }
 

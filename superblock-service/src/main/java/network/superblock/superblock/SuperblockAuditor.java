@@ -42,10 +42,7 @@ final class SuperblockAuditor {
   private long next;
 
   SuperblockAuditor(
-      AuditStore superblocks,
-      SettlementStore settlement,
-      L1Reader l1,
-      SuperblockMetrics metrics) {
+      AuditStore superblocks, SettlementStore settlement, L1Reader l1, SuperblockMetrics metrics) {
     this.superblocks = superblocks;
     this.settlement = settlement;
     this.l1 = l1;

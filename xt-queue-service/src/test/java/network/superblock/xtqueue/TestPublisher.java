@@ -265,11 +265,7 @@ final class TestPublisher implements AutoCloseable {
     var instance = publisher.running(xt).orElseThrow();
     publisher.read(
         new Vote(
-            instance,
-            xt,
-            chain,
-            VoteNumber.NONE.next(),
-            new Ballot.Abort(refusal, List.of(xt))));
+            instance, xt, chain, VoteNumber.NONE.next(), new Ballot.Abort(refusal, List.of(xt))));
   }
 
   /** Nobody votes until the SCP timer runs out. */

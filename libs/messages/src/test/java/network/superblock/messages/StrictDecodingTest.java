@@ -182,11 +182,7 @@ class StrictDecodingTest {
   private static Vote against(String detail) {
     var refusal = new VoteRefusal(VoteRefusal.Cause.EXECUTION_FAILED, detail);
     return new Vote(
-        Samples.INSTANCE,
-        Samples.XT.id(),
-        Samples.A,
-        new VoteNumber(1),
-        new Ballot.Abort(refusal));
+        Samples.INSTANCE, Samples.XT.id(), Samples.A, new VoteNumber(1), new Ballot.Abort(refusal));
   }
 
   @Test

@@ -1,7 +1,9 @@
 package network.superblock.protocol;
 
+import static com.tngtech.archunit.core.domain.JavaClass.Predicates.resideInAPackage;
 import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.classes;
 import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.noClasses;
+import static com.tngtech.archunit.library.dependencies.SlicesRuleDefinition.slices;
 
 import com.tngtech.archunit.core.domain.JavaClasses;
 import com.tngtech.archunit.core.importer.ClassFileImporter;
@@ -9,6 +11,8 @@ import com.tngtech.archunit.core.importer.ImportOption;
 import java.time.Clock;
 import java.time.Instant;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 class ArchitectureTest {
 
@@ -31,6 +35,16 @@ class ArchitectureTest {
             "org.pcollections..",
             "org.bouncycastle.crypto..")
         .check(PROTOCOL);
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"message", "sequencer", "slot"})
+  void aPackageAndItsSubpackagesFormNoCycle(String name) {
+    slices()
+        .matching("network.superblock.protocol.(**)")
+        .should()
+        .beFreeOfCycles()
+        .check(PROTOCOL.that(resideInAPackage("network.superblock.protocol." + name + "..")));
   }
 
   @Test

@@ -46,8 +46,7 @@ final class FinalityFollower implements ServiceTask {
   private final List<TopicReader> readers = new CopyOnWriteArrayList<>();
   private FinalBlocks blocks = new FinalBlocks();
 
-  FinalityFollower(
-      GatewayNode gateway, Optional<TopicPositions> positions, TopicClients clients) {
+  FinalityFollower(GatewayNode gateway, Optional<TopicPositions> positions, TopicClients clients) {
     this.gateway = gateway;
     this.positions = positions;
     this.clients = clients;

@@ -14,9 +14,9 @@ import network.superblock.protocol.mailbox.MailboxEvent;
 import network.superblock.protocol.mailbox.MailboxLayout;
 import network.superblock.protocol.message.L2Block;
 import network.superblock.protocol.message.block.BlockEvidence;
-import network.superblock.protocol.sequencer.ClientAnswer;
-import network.superblock.protocol.sequencer.ClientAnswer.BlockRead;
-import network.superblock.protocol.sequencer.ExecutedTop;
+import network.superblock.protocol.sequencer.client.ClientAnswer;
+import network.superblock.protocol.sequencer.client.ClientAnswer.BlockRead;
+import network.superblock.protocol.sequencer.opstack.ExecutedTop;
 
 /** Finds the xTs in a block that this process has not built. Every call waits for the client. */
 final class BlockReader {

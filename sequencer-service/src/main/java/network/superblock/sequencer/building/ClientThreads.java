@@ -4,12 +4,12 @@ import java.util.concurrent.ArrayBlockingQueue;
 import java.util.concurrent.ThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
 import java.util.function.BiConsumer;
-import network.superblock.protocol.sequencer.ClientAnswer;
-import network.superblock.protocol.sequencer.ClientCommand;
+import network.superblock.protocol.sequencer.client.ClientAnswer;
+import network.superblock.protocol.sequencer.client.ClientCommand;
 
 /**
- * Gives the execution client its commands. Trials have their own thread, so a block never waits for a
- * trial that it has replaced. Of the commands that wait for a thread, only the newest counts.
+ * Gives the execution client its commands. Trials have their own thread, so a block never waits for
+ * a trial that it has replaced. Of the commands that wait for a thread, only the newest counts.
  */
 public final class ClientThreads implements AutoCloseable {
 

@@ -24,9 +24,9 @@ import network.superblock.libp2p.wire.LruMap;
 import network.superblock.protocol.mailbox.CoordinatorCost;
 import network.superblock.protocol.mailbox.MailboxMessage;
 import network.superblock.protocol.message.vote.VoteRefusal;
-import network.superblock.protocol.sequencer.BlockAttributes;
-import network.superblock.protocol.sequencer.ExecutedTop;
-import network.superblock.protocol.sequencer.TopXt;
+import network.superblock.protocol.sequencer.client.BlockAttributes;
+import network.superblock.protocol.sequencer.client.TopXt;
+import network.superblock.protocol.sequencer.opstack.ExecutedTop;
 import network.superblock.sequencer.SequencerProperties;
 import org.springframework.stereotype.Component;
 

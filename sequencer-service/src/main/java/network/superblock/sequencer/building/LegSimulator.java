@@ -26,7 +26,7 @@ import network.superblock.protocol.mailbox.InboxLimits;
 import network.superblock.protocol.message.vote.VoteRefusal;
 import network.superblock.protocol.scp.LegBudget;
 import network.superblock.protocol.scp.SimulationResult;
-import network.superblock.protocol.sequencer.BlockAttributes;
+import network.superblock.protocol.sequencer.client.BlockAttributes;
 import network.superblock.service.lifecycle.UnavailableException;
 import network.superblock.service.simulation.SimulateLegRequest;
 import network.superblock.service.simulation.SimulatedLeg;

@@ -14,15 +14,15 @@ import network.superblock.ethereum.hash.Keccak256;
 import network.superblock.ethereum.transaction.Deposit;
 import network.superblock.ethereum.transaction.TransactionSender;
 import network.superblock.protocol.message.L2Block;
-import network.superblock.protocol.sequencer.ClientAnswer;
-import network.superblock.protocol.sequencer.ClientAnswer.Built;
-import network.superblock.protocol.sequencer.ClientAnswer.Failed;
-import network.superblock.protocol.sequencer.ClientAnswer.Traced;
-import network.superblock.protocol.sequencer.ClientAnswer.Unrepeatable;
-import network.superblock.protocol.sequencer.ClientCommand.Around;
-import network.superblock.protocol.sequencer.ClientCommand.Repeat;
-import network.superblock.protocol.sequencer.ExecutedTop;
-import network.superblock.protocol.sequencer.Footprint;
+import network.superblock.protocol.sequencer.client.ClientAnswer;
+import network.superblock.protocol.sequencer.client.ClientAnswer.Built;
+import network.superblock.protocol.sequencer.client.ClientAnswer.Failed;
+import network.superblock.protocol.sequencer.client.ClientAnswer.Traced;
+import network.superblock.protocol.sequencer.client.ClientAnswer.Unrepeatable;
+import network.superblock.protocol.sequencer.client.ClientCommand.Around;
+import network.superblock.protocol.sequencer.client.ClientCommand.Repeat;
+import network.superblock.protocol.sequencer.client.Footprint;
+import network.superblock.protocol.sequencer.opstack.ExecutedTop;
 
 /** Carries out the commands that only an OP rollup has. Every call waits for the client. */
 final class OpCommands {

@@ -19,7 +19,7 @@ import network.superblock.protocol.message.RewindReport;
 import network.superblock.protocol.message.SequencerClaim;
 import network.superblock.protocol.message.Vote;
 import network.superblock.protocol.message.VoteWithdrawn;
-import network.superblock.protocol.sequencer.OwnTopic;
+import network.superblock.protocol.sequencer.api.OwnTopic;
 import network.superblock.sequencer.building.HeadSigner;
 import network.superblock.sequencer.disk.RecentHeadsFile;
 import network.superblock.service.failpoint.Failpoints;

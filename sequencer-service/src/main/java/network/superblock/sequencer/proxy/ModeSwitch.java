@@ -15,7 +15,7 @@ import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
 import network.superblock.api.sequencer.Mode;
 import network.superblock.api.sequencer.ModeReport;
-import network.superblock.protocol.sequencer.SequencerAlert;
+import network.superblock.protocol.sequencer.api.SequencerAlert;
 import network.superblock.sequencer.SequencerStarter;
 import network.superblock.sequencer.disk.DataDirectory;
 import network.superblock.sequencer.status.SequencerMonitor;

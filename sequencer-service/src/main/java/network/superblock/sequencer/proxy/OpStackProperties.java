@@ -2,7 +2,7 @@ package network.superblock.sequencer.proxy;
 
 import java.time.Duration;
 import java.util.Optional;
-import network.superblock.protocol.sequencer.OpRules;
+import network.superblock.protocol.sequencer.api.OpRules;
 import org.springframework.boot.context.properties.bind.DefaultValue;
 import org.springframework.boot.convert.DurationStyle;
 

@@ -23,9 +23,9 @@ import network.superblock.protocol.message.ProtocolMessage;
 import network.superblock.protocol.message.Vote;
 import network.superblock.protocol.message.VoteWithdrawn;
 import network.superblock.protocol.message.vote.Ballot;
-import network.superblock.protocol.sequencer.BlockClock;
-import network.superblock.protocol.sequencer.SequencerAlert;
-import network.superblock.protocol.sequencer.SequencerStatus;
+import network.superblock.protocol.sequencer.api.SequencerAlert;
+import network.superblock.protocol.sequencer.api.SequencerStatus;
+import network.superblock.protocol.sequencer.clock.BlockClock;
 import network.superblock.service.http.NewEventSignal;
 import network.superblock.service.http.RecentEvents;
 import network.superblock.service.http.StreamEvent;
@@ -110,8 +110,7 @@ public final class SequencerMonitor {
         var ballot =
             switch (vote.ballot()) {
               case Ballot.Commit _ -> "commit";
-              case Ballot.Abort(var refusal, _) ->
-                  refusal.cause().name().toLowerCase(Locale.ROOT);
+              case Ballot.Abort(var refusal, _) -> refusal.cause().name().toLowerCase(Locale.ROOT);
             };
         meters.counter("superblock.sequencer.votes", "ballot", ballot).increment();
         tell("vote", List.of(vote.xt()), "votes " + ballot, now);

@@ -7,8 +7,8 @@ import java.util.Optional;
 import network.superblock.api.sequencer.SequencerReport;
 import network.superblock.api.sequencer.SequencerReport.AlarmReport;
 import network.superblock.ethereum.ChainId;
-import network.superblock.protocol.sequencer.SequencerState;
-import network.superblock.protocol.sequencer.SequencerStatus;
+import network.superblock.protocol.sequencer.api.SequencerState;
+import network.superblock.protocol.sequencer.api.SequencerStatus;
 
 /** Turns the protocol's status of a sequencer into the report of the API. */
 final class SequencerReports {

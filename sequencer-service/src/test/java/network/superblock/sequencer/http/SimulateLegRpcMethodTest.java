@@ -10,7 +10,7 @@ import network.superblock.clients.execution.BuildResult;
 import network.superblock.clients.execution.ExecutionClient;
 import network.superblock.ethereum.Bytes;
 import network.superblock.protocol.scp.SimulationResult;
-import network.superblock.protocol.sequencer.BlockClock;
+import network.superblock.protocol.sequencer.clock.BlockClock;
 import network.superblock.sequencer.TestRollup;
 import network.superblock.sequencer.calls.PublicClient;
 import network.superblock.service.clock.ManualClock;

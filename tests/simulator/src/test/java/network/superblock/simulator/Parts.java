@@ -5,7 +5,7 @@ import java.util.function.UnaryOperator;
 import network.superblock.protocol.binding.BindingSource;
 import network.superblock.protocol.block.BlockCheck;
 import network.superblock.protocol.sequencer.Sequencer;
-import network.superblock.protocol.sequencer.SequencerSignatures;
+import network.superblock.protocol.sequencer.api.SequencerSignatures;
 import network.superblock.simulator.publisher.PublisherBrain;
 import network.superblock.simulator.sequencer.SequencerBrain;
 

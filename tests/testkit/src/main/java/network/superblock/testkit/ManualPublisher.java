@@ -44,8 +44,8 @@ import network.superblock.protocol.slot.ActiveRollups;
 import network.superblock.protocol.slot.Publisher;
 import network.superblock.protocol.slot.PublisherEffect;
 import network.superblock.protocol.slot.PublisherInput;
-import network.superblock.protocol.slot.SlotRules;
 import network.superblock.protocol.slot.SlotState;
+import network.superblock.protocol.slot.scheduling.SlotRules;
 
 /**
  * The publisher's own class, alone and moved by hand: a test says what time it is, what the queue

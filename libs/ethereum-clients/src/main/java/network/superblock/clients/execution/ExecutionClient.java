@@ -12,7 +12,7 @@ import network.superblock.ethereum.block.BlockHeader;
 import network.superblock.ethereum.transaction.L1Fees;
 import network.superblock.ethereum.transaction.Wei;
 import network.superblock.protocol.queue.AccountStates;
-import network.superblock.protocol.sequencer.BlockAttributes;
+import network.superblock.protocol.sequencer.client.BlockAttributes;
 import tools.jackson.databind.JsonNode;
 
 /**

@@ -40,7 +40,7 @@ import network.superblock.ethereum.trie.OrderedRoot;
 import network.superblock.ethereum.trie.ProofResult.Present;
 import network.superblock.ethereum.trie.StateProof;
 import network.superblock.protocol.queue.AccountStates;
-import network.superblock.protocol.sequencer.BlockAttributes;
+import network.superblock.protocol.sequencer.client.BlockAttributes;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;

@@ -11,8 +11,8 @@ import network.superblock.ethereum.signature.Signature;
 import network.superblock.ethereum.signature.Signer;
 
 /**
- * A signer's request to withdraw an xT: a wallet's {@code personal_sign} (EIP-191) of a sentence that
- * names the binding hash. See docs/protocol.md, "The binding".
+ * A signer's request to withdraw an xT: a wallet's {@code personal_sign} (EIP-191) of a sentence
+ * that names the binding hash. See docs/protocol.md, "The binding".
  *
  * @param bytes r, s and v, 65 bytes as wallets return them; other bytes have no signer
  */

@@ -7,20 +7,28 @@ import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
 import network.superblock.protocol.message.vote.VoteRefusal;
-import network.superblock.protocol.sequencer.BundleParticipation.Unvoted;
-import network.superblock.protocol.sequencer.ClientAnswer.Built;
-import network.superblock.protocol.sequencer.ClientAnswer.Failed;
-import network.superblock.protocol.sequencer.ClientAnswer.HeadIs;
-import network.superblock.protocol.sequencer.ClientAnswer.TopRefused;
-import network.superblock.protocol.sequencer.ClientCommand.Build;
-import network.superblock.protocol.sequencer.SequencerEffect.HeadMoved;
-import network.superblock.protocol.sequencer.SequencerEffect.Report;
-import network.superblock.protocol.sequencer.SequencerEvent.NewHead;
-import network.superblock.protocol.sequencer.SequencerEvent.TrialExecuted;
-import network.superblock.protocol.sequencer.SequencerEvent.TrialFailed;
-import network.superblock.protocol.sequencer.SequencerEvent.TrialRefused;
-import network.superblock.protocol.sequencer.SequencerInput.ClientAnswered;
-import network.superblock.protocol.sequencer.SequencerState.BuildingLocked;
+import network.superblock.protocol.sequencer.api.SequencerAlert;
+import network.superblock.protocol.sequencer.api.SequencerEffect;
+import network.superblock.protocol.sequencer.api.SequencerEffect.HeadMoved;
+import network.superblock.protocol.sequencer.api.SequencerEffect.Report;
+import network.superblock.protocol.sequencer.api.SequencerEvent;
+import network.superblock.protocol.sequencer.api.SequencerEvent.NewHead;
+import network.superblock.protocol.sequencer.api.SequencerEvent.TrialExecuted;
+import network.superblock.protocol.sequencer.api.SequencerEvent.TrialFailed;
+import network.superblock.protocol.sequencer.api.SequencerEvent.TrialRefused;
+import network.superblock.protocol.sequencer.api.SequencerInput.ClientAnswered;
+import network.superblock.protocol.sequencer.api.SequencerState;
+import network.superblock.protocol.sequencer.api.SequencerState.BuildingLocked;
+import network.superblock.protocol.sequencer.chain.RollupBlocks;
+import network.superblock.protocol.sequencer.client.ClientAnswer;
+import network.superblock.protocol.sequencer.client.ClientAnswer.Built;
+import network.superblock.protocol.sequencer.client.ClientAnswer.Failed;
+import network.superblock.protocol.sequencer.client.ClientAnswer.HeadIs;
+import network.superblock.protocol.sequencer.client.ClientAnswer.TopRefused;
+import network.superblock.protocol.sequencer.client.ClientCommand;
+import network.superblock.protocol.sequencer.client.ClientCommand.Build;
+import network.superblock.protocol.sequencer.voting.BundleParticipation.Unvoted;
+import network.superblock.protocol.sequencer.voting.HeavyLegs;
 
 /**
  * Decides what the execution client does next, takes its answers, and sends the blocks that it has
@@ -53,7 +61,9 @@ final class ClientScheduler {
     return current
         .answered(answered)
         .flatMap(command ->
-            command instanceof Build build && !blocks.isBuilding(build) && !(answer instanceof HeadIs)
+            command instanceof Build build
+                    && !blocks.isBuilding(build)
+                    && !(answer instanceof HeadIs)
                 ? Optional.of(trialAnswered(build, answer, now))
                 : blockAnswered(command, answer, now));
   }

@@ -3,8 +3,9 @@ package network.superblock.protocol.sequencer;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Optional;
-import network.superblock.protocol.sequencer.SequencerEffect.GiveCommand;
-import network.superblock.protocol.sequencer.SequencerInput.ClientAnswered;
+import network.superblock.protocol.sequencer.api.SequencerEffect.GiveCommand;
+import network.superblock.protocol.sequencer.api.SequencerInput.ClientAnswered;
+import network.superblock.protocol.sequencer.client.ClientCommand;
 
 /** Tracks the execution client's one open command, and pauses commands after a failure. */
 final class CurrentCommand {

@@ -11,8 +11,10 @@ import network.superblock.protocol.message.IdleReport;
 import network.superblock.protocol.message.ProtocolMessage;
 import network.superblock.protocol.message.vote.VoteRefusal;
 import network.superblock.protocol.scp.ParticipantState.AwaitingMessage;
-import network.superblock.protocol.sequencer.BundleParticipation.Taken;
-import network.superblock.protocol.sequencer.SequencerState.BuildingLocked;
+import network.superblock.protocol.sequencer.api.SequencerState;
+import network.superblock.protocol.sequencer.api.SequencerState.BuildingLocked;
+import network.superblock.protocol.sequencer.voting.BundleLegs;
+import network.superblock.protocol.sequencer.voting.BundleParticipation.Taken;
 
 /**
  * Tells the leader when the running bundle needs no execution here. It reads the sequencer's state

@@ -5,10 +5,13 @@ import java.util.Optional;
 import network.superblock.ethereum.ChainId;
 import network.superblock.protocol.Slot;
 import network.superblock.protocol.message.slot.SlotOpening;
-import network.superblock.protocol.sequencer.SequencerState.BuildingFree;
-import network.superblock.protocol.sequencer.SequencerState.Submission;
-import network.superblock.protocol.sequencer.SequencerState.WaitReason;
-import network.superblock.protocol.sequencer.SequencerState.Waiting;
+import network.superblock.protocol.sequencer.api.SequencerState;
+import network.superblock.protocol.sequencer.api.SequencerState.BuildingFree;
+import network.superblock.protocol.sequencer.api.SequencerState.Submission;
+import network.superblock.protocol.sequencer.api.SequencerState.WaitReason;
+import network.superblock.protocol.sequencer.api.SequencerState.Waiting;
+import network.superblock.protocol.sequencer.chain.OutstandingXts;
+import network.superblock.protocol.sequencer.chain.RollupBlocks;
 
 /** Says whether the rollup can take an xT. See docs/protocol.md, Q1, Q1b and Q9. */
 final class Readiness {

@@ -8,27 +8,38 @@ import java.util.Optional;
 import java.util.stream.Stream;
 import network.superblock.ethereum.block.BlockRef;
 import network.superblock.protocol.message.ProtocolMessage;
-import network.superblock.protocol.sequencer.BundleParticipation.Taken;
-import network.superblock.protocol.sequencer.BundleParticipation.Unanswered;
-import network.superblock.protocol.sequencer.SequencerEffect.Report;
-import network.superblock.protocol.sequencer.SequencerEffect.Send;
-import network.superblock.protocol.sequencer.SequencerEvent.NewHead;
-import network.superblock.protocol.sequencer.SequencerInput.BlockDue;
-import network.superblock.protocol.sequencer.SequencerInput.BlockFetched;
-import network.superblock.protocol.sequencer.SequencerInput.CircReceived;
-import network.superblock.protocol.sequencer.SequencerInput.ClaimRead;
-import network.superblock.protocol.sequencer.SequencerInput.ClientAnswered;
-import network.superblock.protocol.sequencer.SequencerInput.HeadChosen;
-import network.superblock.protocol.sequencer.SequencerInput.HistoryRead;
-import network.superblock.protocol.sequencer.SequencerInput.LeavingChanged;
-import network.superblock.protocol.sequencer.SequencerInput.NextBlockPlanned;
-import network.superblock.protocol.sequencer.SequencerInput.OwnRecordRead;
-import network.superblock.protocol.sequencer.SequencerInput.PayloadRequested;
-import network.superblock.protocol.sequencer.SequencerInput.SlotRecordRead;
-import network.superblock.protocol.sequencer.SequencerInput.Ticked;
-import network.superblock.protocol.sequencer.SequencerInput.VerdictRead;
-import network.superblock.protocol.sequencer.SequencerState.BuildingLocked;
-import network.superblock.protocol.sequencer.SequencerState.Waiting;
+import network.superblock.protocol.sequencer.api.RecentHeads;
+import network.superblock.protocol.sequencer.api.SequencerAlert;
+import network.superblock.protocol.sequencer.api.SequencerEffect;
+import network.superblock.protocol.sequencer.api.SequencerEffect.Report;
+import network.superblock.protocol.sequencer.api.SequencerEffect.Send;
+import network.superblock.protocol.sequencer.api.SequencerEvent;
+import network.superblock.protocol.sequencer.api.SequencerEvent.NewHead;
+import network.superblock.protocol.sequencer.api.SequencerInput;
+import network.superblock.protocol.sequencer.api.SequencerInput.BlockDue;
+import network.superblock.protocol.sequencer.api.SequencerInput.BlockFetched;
+import network.superblock.protocol.sequencer.api.SequencerInput.CircReceived;
+import network.superblock.protocol.sequencer.api.SequencerInput.ClaimRead;
+import network.superblock.protocol.sequencer.api.SequencerInput.ClientAnswered;
+import network.superblock.protocol.sequencer.api.SequencerInput.HeadChosen;
+import network.superblock.protocol.sequencer.api.SequencerInput.HistoryRead;
+import network.superblock.protocol.sequencer.api.SequencerInput.LeavingChanged;
+import network.superblock.protocol.sequencer.api.SequencerInput.NextBlockPlanned;
+import network.superblock.protocol.sequencer.api.SequencerInput.OwnRecordRead;
+import network.superblock.protocol.sequencer.api.SequencerInput.PayloadRequested;
+import network.superblock.protocol.sequencer.api.SequencerInput.SlotRecordRead;
+import network.superblock.protocol.sequencer.api.SequencerInput.Ticked;
+import network.superblock.protocol.sequencer.api.SequencerInput.VerdictRead;
+import network.superblock.protocol.sequencer.api.SequencerRules;
+import network.superblock.protocol.sequencer.api.SequencerState.BuildingLocked;
+import network.superblock.protocol.sequencer.api.SequencerState.Waiting;
+import network.superblock.protocol.sequencer.api.SequencerStatus;
+import network.superblock.protocol.sequencer.chain.OutstandingXts;
+import network.superblock.protocol.sequencer.chain.RollupBlocks;
+import network.superblock.protocol.sequencer.clock.ClockBlocks;
+import network.superblock.protocol.sequencer.opstack.OpBlocks;
+import network.superblock.protocol.sequencer.voting.BundleParticipation.Taken;
+import network.superblock.protocol.sequencer.voting.BundleParticipation.Unanswered;
 
 /**
  * One rollup's sequencer. It takes one input after the other and says what must be done; it has no
@@ -36,9 +47,9 @@ import network.superblock.protocol.sequencer.SequencerState.Waiting;
  *
  * <p>It passes each input to one of three parts. {@link SequencerRecovery} reads the topics after a
  * start and claims the rollup. {@link SequencerTable} holds the state and the rows Q1 to Q10.
- * {@link ClientScheduler} gives the execution client its commands. The parts do not know each other:
- * the first and the last tell the table what has happened by a {@link SequencerEvent}. After each
- * input {@link IdleReporter} looks at the state, for Q11.
+ * {@link ClientScheduler} gives the execution client its commands. The parts do not know each
+ * other: the first and the last tell the table what has happened by a {@link SequencerEvent}. After
+ * each input {@link IdleReporter} looks at the state, for Q11.
  */
 public final class Sequencer {
 

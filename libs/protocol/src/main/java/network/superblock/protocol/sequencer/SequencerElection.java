@@ -4,8 +4,12 @@ import java.time.Instant;
 import java.util.Optional;
 import network.superblock.protocol.Term;
 import network.superblock.protocol.message.SequencerClaim;
-import network.superblock.protocol.sequencer.SequencerEffect.Claim;
-import network.superblock.protocol.sequencer.SequencerInput.ClaimRead;
+import network.superblock.protocol.sequencer.api.OwnTopic;
+import network.superblock.protocol.sequencer.api.SequencerAlert;
+import network.superblock.protocol.sequencer.api.SequencerEffect;
+import network.superblock.protocol.sequencer.api.SequencerEffect.Claim;
+import network.superblock.protocol.sequencer.api.SequencerInput.ClaimRead;
+import network.superblock.protocol.sequencer.api.SequencerRules;
 
 /**
  * Makes this process the rollup's only sequencer. It claims the next term in the vote topic, and

@@ -20,9 +20,15 @@ import network.superblock.protocol.message.Vote;
 import network.superblock.protocol.message.VoteWithdrawn;
 import network.superblock.protocol.message.settlement.RollupLedger;
 import network.superblock.protocol.message.slot.SlotOpening;
-import network.superblock.protocol.sequencer.SequencerEvent.Recovered;
-import network.superblock.protocol.sequencer.SequencerInput.ClaimRead;
-import network.superblock.protocol.sequencer.SequencerInput.OwnRecordRead;
+import network.superblock.protocol.sequencer.api.SequencerEffect;
+import network.superblock.protocol.sequencer.api.SequencerEvent.Recovered;
+import network.superblock.protocol.sequencer.api.SequencerInput.ClaimRead;
+import network.superblock.protocol.sequencer.api.SequencerInput.OwnRecordRead;
+import network.superblock.protocol.sequencer.api.SequencerRules;
+import network.superblock.protocol.sequencer.api.SequencerSignatures;
+import network.superblock.protocol.sequencer.chain.OutstandingXts;
+import network.superblock.protocol.sequencer.chain.RollupBlocks;
+import network.superblock.protocol.sequencer.voting.EarlierVotes;
 
 /**
  * Rebuilds from the topics what earlier processes knew, claims the rollup, and starts restoring the

@@ -5,6 +5,7 @@ import static network.superblock.protocol.message.vote.VoteRefusal.Cause.MESSAGE
 import static network.superblock.protocol.message.vote.VoteRefusal.Cause.NODE_UNAVAILABLE;
 import static network.superblock.protocol.message.vote.VoteRefusal.Cause.RECOVERING;
 
+import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
@@ -33,33 +34,49 @@ import network.superblock.protocol.message.vote.Ballot;
 import network.superblock.protocol.message.vote.Decision;
 import network.superblock.protocol.message.vote.Decision.CountedVote;
 import network.superblock.protocol.message.vote.VoteRefusal;
-import network.superblock.protocol.sequencer.BundleParticipation.Inherited;
-import network.superblock.protocol.sequencer.BundleParticipation.Taken;
-import network.superblock.protocol.sequencer.BundleParticipation.Unanswered;
-import network.superblock.protocol.sequencer.BundleParticipation.Unvoted;
-import network.superblock.protocol.sequencer.BundleParticipation.Voted;
-import network.superblock.protocol.sequencer.BundleParticipation.Withdrawn;
-import network.superblock.protocol.sequencer.SequencerEvent.NewHead;
-import network.superblock.protocol.sequencer.SequencerEvent.Recovered;
-import network.superblock.protocol.sequencer.SequencerEvent.TrialExecuted;
-import network.superblock.protocol.sequencer.SequencerEvent.TrialFailed;
-import network.superblock.protocol.sequencer.SequencerEvent.TrialRefused;
-import network.superblock.protocol.sequencer.SequencerInput.BlockDue;
-import network.superblock.protocol.sequencer.SequencerInput.CircReceived;
-import network.superblock.protocol.sequencer.SequencerInput.LeavingChanged;
-import network.superblock.protocol.sequencer.SequencerInput.SlotRecordRead;
-import network.superblock.protocol.sequencer.SequencerInput.Ticked;
-import network.superblock.protocol.sequencer.SequencerInput.VerdictRead;
-import network.superblock.protocol.sequencer.SequencerState.BuildingLocked;
-import network.superblock.protocol.sequencer.SequencerState.Ready;
-import network.superblock.protocol.sequencer.SequencerState.WaitReason;
-import network.superblock.protocol.sequencer.SequencerState.Waiting;
+import network.superblock.protocol.sequencer.api.SequencerAlert;
+import network.superblock.protocol.sequencer.api.SequencerEvent;
+import network.superblock.protocol.sequencer.api.SequencerEvent.NewHead;
+import network.superblock.protocol.sequencer.api.SequencerEvent.Recovered;
+import network.superblock.protocol.sequencer.api.SequencerEvent.TrialExecuted;
+import network.superblock.protocol.sequencer.api.SequencerEvent.TrialFailed;
+import network.superblock.protocol.sequencer.api.SequencerEvent.TrialRefused;
+import network.superblock.protocol.sequencer.api.SequencerInput.BlockDue;
+import network.superblock.protocol.sequencer.api.SequencerInput.CircReceived;
+import network.superblock.protocol.sequencer.api.SequencerInput.LeavingChanged;
+import network.superblock.protocol.sequencer.api.SequencerInput.SlotRecordRead;
+import network.superblock.protocol.sequencer.api.SequencerInput.Ticked;
+import network.superblock.protocol.sequencer.api.SequencerInput.VerdictRead;
+import network.superblock.protocol.sequencer.api.SequencerRules;
+import network.superblock.protocol.sequencer.api.SequencerState;
+import network.superblock.protocol.sequencer.api.SequencerState.BuildingLocked;
+import network.superblock.protocol.sequencer.api.SequencerState.Ready;
+import network.superblock.protocol.sequencer.api.SequencerState.WaitReason;
+import network.superblock.protocol.sequencer.api.SequencerState.Waiting;
+import network.superblock.protocol.sequencer.chain.OutstandingXts;
+import network.superblock.protocol.sequencer.chain.RollupBlocks;
+import network.superblock.protocol.sequencer.chain.VerdictApplier;
+import network.superblock.protocol.sequencer.client.BlockAttributes;
+import network.superblock.protocol.sequencer.voting.BundleLegs;
+import network.superblock.protocol.sequencer.voting.BundleParticipation;
+import network.superblock.protocol.sequencer.voting.BundleParticipation.Inherited;
+import network.superblock.protocol.sequencer.voting.BundleParticipation.Taken;
+import network.superblock.protocol.sequencer.voting.BundleParticipation.Unanswered;
+import network.superblock.protocol.sequencer.voting.BundleParticipation.Unvoted;
+import network.superblock.protocol.sequencer.voting.BundleParticipation.Voted;
+import network.superblock.protocol.sequencer.voting.BundleParticipation.Withdrawn;
+import network.superblock.protocol.sequencer.voting.EarlyMessages;
+import network.superblock.protocol.sequencer.voting.VoteMargin;
+import network.superblock.protocol.sequencer.voting.XtVoting;
 
 /**
  * The sequencer's state machine: for each state and event, what it does and which state follows.
  * The first row that matches applies. See docs/protocol.md, Q1 to Q10.
  */
 final class SequencerTable {
+
+  /** How long a due block waits for the answer to a withdrawal. */
+  static final Duration ANSWER_PATIENCE = Duration.ofMillis(200);
 
   /** Each vote costs a verdict, so a peer's revisions must not cause any number of them. */
   private static final int MOST_VOTES = 8;
@@ -316,7 +333,8 @@ final class SequencerTable {
   }
 
   private SequencerState start(StartSc start, Instant now) {
-    var legs = BundleLegs.start(start, rules, now);
+    var legs =
+        BundleLegs.start(start, rules.chain(), rules.schedule().scpTimer(), rules.bindings(), now);
     return new BuildingLocked(
         new Unvoted(legs.receiving(early.take(start.instance())), VoteNumber.NONE));
   }
@@ -448,7 +466,7 @@ final class SequencerTable {
 
   private SequencerState withdrawForBlock(Voted voted, BlockAttributes block, Instant now) {
     blocks.start(block, state.withheld(), now);
-    return new BuildingLocked(voting.withdraw(voted, now.plus(SequencerRules.ANSWER_PATIENCE)));
+    return new BuildingLocked(voting.withdraw(voted, now.plus(ANSWER_PATIENCE)));
   }
 
   private SequencerState build(BlockAttributes block, Instant now) {

@@ -30,6 +30,7 @@ import network.superblock.protocol.slot.PublisherInput.LogCaughtUp;
 import network.superblock.protocol.slot.PublisherInput.LogIsWhole;
 import network.superblock.protocol.slot.PublisherInput.LogRead;
 import network.superblock.protocol.slot.PublisherInput.TimePassed;
+import network.superblock.protocol.slot.scheduling.SlotRules;
 
 /**
  * One replica of the publisher. It takes one input at a time and returns effects, without a clock,

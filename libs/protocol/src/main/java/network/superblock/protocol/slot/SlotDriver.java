@@ -24,6 +24,7 @@ import network.superblock.protocol.slot.SlotState.Building;
 import network.superblock.protocol.slot.SlotState.InSlot;
 import network.superblock.protocol.slot.SlotState.Sealing;
 import network.superblock.protocol.slot.SlotState.StartingSlot;
+import network.superblock.protocol.slot.scheduling.SlotRules;
 
 /**
  * Runs {@link SlotProtocol} for one leadership. It first reads its predecessor's inputs again.

@@ -4,6 +4,7 @@ import network.superblock.protocol.InstanceId;
 import network.superblock.protocol.Slot;
 import network.superblock.protocol.message.ProtocolMessage;
 import network.superblock.protocol.message.slot.InputOffsets;
+import network.superblock.protocol.slot.scheduling.SlotRules;
 
 /** What can happen to the publisher's leader. Time is an event like any other. */
 sealed interface SlotEvent {

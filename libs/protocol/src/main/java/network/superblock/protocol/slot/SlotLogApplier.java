@@ -16,6 +16,8 @@ import network.superblock.protocol.slot.SlotState.Free;
 import network.superblock.protocol.slot.SlotState.InSlot;
 import network.superblock.protocol.slot.SlotState.Instance;
 import network.superblock.protocol.slot.SlotState.StartingSlot;
+import network.superblock.protocol.slot.ledger.LedgerState;
+import network.superblock.protocol.slot.scheduling.OpenSlotState;
 
 /**
  * Folds the slot topic into the publisher's state. The leader applies its own steps the same way,

@@ -33,7 +33,6 @@ import network.superblock.protocol.message.slot.SlotOpening;
 import network.superblock.protocol.message.vote.Decision;
 import network.superblock.protocol.message.vote.Decision.AbortReason;
 import network.superblock.protocol.scp.ScpLeader;
-import network.superblock.protocol.slot.LedgerState.Superblocks;
 import network.superblock.protocol.slot.SlotEvent.CutoverNear;
 import network.superblock.protocol.slot.SlotEvent.CutoverReached;
 import network.superblock.protocol.slot.SlotEvent.Received;
@@ -44,6 +43,15 @@ import network.superblock.protocol.slot.SlotState.Building;
 import network.superblock.protocol.slot.SlotState.InSlot;
 import network.superblock.protocol.slot.SlotState.Sealing;
 import network.superblock.protocol.slot.SlotState.StartingSlot;
+import network.superblock.protocol.slot.ledger.LedgerState;
+import network.superblock.protocol.slot.ledger.LedgerState.Superblocks;
+import network.superblock.protocol.slot.ledger.LedgerVerdicts;
+import network.superblock.protocol.slot.ledger.SettlementCut;
+import network.superblock.protocol.slot.scheduling.BundleHistory;
+import network.superblock.protocol.slot.scheduling.BundleScheduler;
+import network.superblock.protocol.slot.scheduling.LaneShares;
+import network.superblock.protocol.slot.scheduling.SlotRules;
+import network.superblock.protocol.slot.scheduling.WithheldVotes;
 
 /**
  * The leader's table. Each row bears its number from docs/protocol.md, "The publisher". The records
@@ -167,7 +175,8 @@ final class SlotProtocol {
       case Building s -> {
         var next = step;
         var instance = s.openSlot().nextInstance();
-        for (var start : scheduler.startable(s, now)) {
+        var running = s.running().values().stream().map(it -> it.start().bundle()).toList();
+        for (var start : scheduler.startable(s.openSlot(), running, now)) {
           next = write(next, new StartSc(instance, start.bundle()));
           pastBundles.started(instance, start.lane(), now);
           shares.started(instance, start.lane(), now);
@@ -219,7 +228,7 @@ final class SlotProtocol {
   private Step<SlotState, SlotRecord> decide(
       Step<SlotState, SlotRecord> step, InstanceId id, Decision decision, Instant now) {
     var instance = ((InSlot) step.state()).instance(id);
-    pastBundles.decided(instance, decision, step.state().ledger(), now);
+    pastBundles.decided(instance.start(), instance.voting(), decision, step.state().ledger(), now);
     withheld.decided(instance.start(), decision, step.state().ledger(), now);
     var end = new Decided(id, instance.voting().xts(), decision);
     var offers = ((InSlot) step.state()).openSlot().offers();

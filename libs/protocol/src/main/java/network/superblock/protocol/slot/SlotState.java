@@ -15,6 +15,8 @@ import network.superblock.ethereum.ChainId;
 import network.superblock.protocol.InstanceId;
 import network.superblock.protocol.message.SlotRecord.StartSc;
 import network.superblock.protocol.scp.ScpLeader;
+import network.superblock.protocol.slot.ledger.LedgerState;
+import network.superblock.protocol.slot.scheduling.OpenSlotState;
 
 /** The publisher's place in a slot. Each state holds exactly the data that exists in it. */
 public sealed interface SlotState {

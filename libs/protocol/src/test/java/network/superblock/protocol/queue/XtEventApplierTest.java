@@ -85,7 +85,8 @@ class XtEventApplierTest {
 
   @ParameterizedTest
   @MethodSource("interleavings")
-  void whateverIsReadFirstAnXtIsSettledInTheEndAndEachStepIsToldOnce(List<ProtocolMessage> interleaving) {
+  void whateverIsReadFirstAnXtIsSettledInTheEndAndEachStepIsToldOnce(
+      List<ProtocolMessage> interleaving) {
     interleaving.forEach(record -> fold(List.of(record)));
     assertThat(status()).isEqualTo(new XtStatus.Settled(blocks(), SUPERBLOCK));
     assertThat(transitions).startsWith("STARTED").endsWith("SETTLED").doesNotHaveDuplicates();
@@ -202,7 +203,7 @@ class XtEventApplierTest {
     return new XtStatus.XtBlocks(INSTANCE, new TreeMap<>(Map.of(A, BLOCK, B, BLOCK)));
   }
 
-  /** All interleavings in which two topics can be read. */
+  /** Lists all interleavings of two topics. */
   private static Stream<List<ProtocolMessage>> interleaved(
       List<ProtocolMessage> one, List<ProtocolMessage> other) {
     if (one.isEmpty() || other.isEmpty()) {

@@ -9,6 +9,7 @@ import network.superblock.ethereum.ChainId;
 import network.superblock.protocol.SlotSchedule;
 import network.superblock.protocol.Term;
 import network.superblock.protocol.binding.LegBinding;
+import network.superblock.protocol.sequencer.api.SequencerRules;
 import org.junit.jupiter.api.Test;
 
 class SequencerElectionTest {

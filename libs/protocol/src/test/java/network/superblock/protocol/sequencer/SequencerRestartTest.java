@@ -8,9 +8,9 @@ import network.superblock.protocol.message.Vote;
 import network.superblock.protocol.message.VoteWithdrawn;
 import network.superblock.protocol.message.vote.Ballot;
 import network.superblock.protocol.message.vote.VoteRefusal.Cause;
-import network.superblock.protocol.sequencer.ClientCommand.Adopt;
-import network.superblock.protocol.sequencer.ClientCommand.Build;
-import network.superblock.protocol.sequencer.SequencerState.BuildingFree;
+import network.superblock.protocol.sequencer.api.SequencerState.BuildingFree;
+import network.superblock.protocol.sequencer.client.ClientCommand.Adopt;
+import network.superblock.protocol.sequencer.client.ClientCommand.Build;
 import org.junit.jupiter.api.Test;
 
 /** A sequencer that ends at any point comes back from the topics and its client alone. */

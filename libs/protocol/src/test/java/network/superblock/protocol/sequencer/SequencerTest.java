@@ -19,11 +19,14 @@ import network.superblock.protocol.message.vote.Ballot;
 import network.superblock.protocol.message.vote.VoteRefusal;
 import network.superblock.protocol.message.vote.VoteRefusal.Cause;
 import network.superblock.protocol.scp.SimulationResult;
-import network.superblock.protocol.sequencer.SequencerState.BuildingFree;
-import network.superblock.protocol.sequencer.SequencerState.BuildingLocked;
-import network.superblock.protocol.sequencer.SequencerState.Submission;
-import network.superblock.protocol.sequencer.SequencerState.WaitReason;
-import network.superblock.protocol.sequencer.SequencerState.Waiting;
+import network.superblock.protocol.sequencer.api.SequencerAlert;
+import network.superblock.protocol.sequencer.api.SequencerInput;
+import network.superblock.protocol.sequencer.api.SequencerState.BuildingFree;
+import network.superblock.protocol.sequencer.api.SequencerState.BuildingLocked;
+import network.superblock.protocol.sequencer.api.SequencerState.Submission;
+import network.superblock.protocol.sequencer.api.SequencerState.WaitReason;
+import network.superblock.protocol.sequencer.api.SequencerState.Waiting;
+import network.superblock.protocol.sequencer.client.ClientAnswer;
 import org.junit.jupiter.api.Test;
 
 /** Each row of the sequencer's table, Q1 to Q10. */
@@ -197,8 +200,7 @@ class SequencerTest {
     rollup.abort("x");
     rollup.startBundle(false, "y", "z");
 
-    assertThat(rollup.lastSent(Vote.class).ballot())
-        .isEqualTo(new Ballot.Abort(why, List.of()));
+    assertThat(rollup.lastSent(Vote.class).ballot()).isEqualTo(new Ballot.Abort(why, List.of()));
     assertThat(why.isForNow()).isTrue();
     assertThat(rollup.alarms).containsExactly(new SequencerAlert.MailboxFailed("out of gas"));
   }

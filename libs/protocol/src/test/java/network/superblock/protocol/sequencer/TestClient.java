@@ -26,30 +26,36 @@ import network.superblock.protocol.XtId;
 import network.superblock.protocol.message.L2Block;
 import network.superblock.protocol.message.block.BlockEvidence;
 import network.superblock.protocol.scp.SimulationResult;
-import network.superblock.protocol.sequencer.ClientCommand.Pool;
+import network.superblock.protocol.sequencer.client.BlockAttributes;
+import network.superblock.protocol.sequencer.client.BuiltBlock;
+import network.superblock.protocol.sequencer.client.ClientAnswer;
+import network.superblock.protocol.sequencer.client.ClientCommand;
+import network.superblock.protocol.sequencer.client.ClientCommand.Pool;
+import network.superblock.protocol.sequencer.client.Footprint;
+import network.superblock.protocol.sequencer.client.TopXt;
 
 /**
  * An execution client whose blocks are what they were built from: their hash is that of their
  * parent, their time and the names of their transactions. What a leg comes to is told by the test.
  */
-final class TestClient {
+public final class TestClient {
 
-  static final SimulationResult SUCCESS = new SimulationResult.Succeeded(List.of());
+  public static final SimulationResult SUCCESS = new SimulationResult.Succeeded(List.of());
 
   private final Map<Hash32, BuiltBlock> blocks = new HashMap<>();
   private final Set<Bytes> mempool = new LinkedHashSet<>();
   private BuiltBlock head;
 
-  Function<TopXt, SimulationResult> execution = _ -> SUCCESS;
+  public Function<TopXt, SimulationResult> execution = _ -> SUCCESS;
 
   /** Says whether a leg runs as before in a block of this number, behind these transactions. */
-  BiPredicate<BlockNumber, List<String>> repeats = (_, _) -> true;
+  public BiPredicate<BlockNumber, List<String>> repeats = (_, _) -> true;
 
   /** These legs fail in every block but their first one. */
-  final Set<String> unrepeatable = new HashSet<>();
+  public final Set<String> unrepeatable = new HashSet<>();
 
   /** The contract that a transaction or leg reads and changes; by default one of its own. */
-  final Map<String, String> contracts = new HashMap<>();
+  public final Map<String, String> contracts = new HashMap<>();
 
   private final Map<String, XtId> legs = new HashMap<>();
 
@@ -57,18 +63,18 @@ final class TestClient {
     head = block(new BlockRef(new BlockNumber(0), Hash32.ZERO), 0, genesis, "");
   }
 
-  BuiltBlock head() {
+  public BuiltBlock head() {
     return head;
   }
 
-  void offer(String transaction) {
+  public void offer(String transaction) {
     mempool.add(Bytes.of(transaction.getBytes(UTF_8)));
   }
 
   /**
    * The text of the block with this number: the xTs of its top and the transactions of its pool.
    */
-  String contentOf(long number) {
+  public String contentOf(long number) {
     var block = head;
     while (block.ref().number().value() > number) {
       block = parentOf(block);
@@ -77,7 +83,7 @@ final class TestClient {
   }
 
   /** Forgets its last blocks, as a hard kill can make it. */
-  void lose(int count) {
+  public void lose(int count) {
     for (var i = 0; i < count; i++) {
       blocks.remove(head.ref().hash());
       head = parentOf(head);
@@ -89,9 +95,10 @@ final class TestClient {
     lose(Math.toIntExact(head.ref().number().value()));
   }
 
-  ClientAnswer answer(ClientCommand command) {
+  public ClientAnswer answer(ClientCommand command) {
     return switch (command) {
-      case ClientCommand.Build build when !build.attributes().parent().equals(head.ref()) -> headIs();
+      case ClientCommand.Build build when !build.attributes().parent().equals(head.ref()) ->
+          headIs();
       case ClientCommand.Build build -> build(build);
       case ClientCommand.Adopt(var block) when !blocks.containsKey(block.parentHash()) ->
           new ClientAnswer.ParentMissing(head.ref(), head.timestamp());
@@ -164,7 +171,7 @@ final class TestClient {
     return new ClientAnswer.Traced(footprints);
   }
 
-  static Address addressOf(String name) {
+  public static Address addressOf(String name) {
     return Address.of(Arrays.copyOf(name.getBytes(UTF_8), 20));
   }
 
@@ -173,13 +180,13 @@ final class TestClient {
   }
 
   /** Takes op-node's fork choice. */
-  void choose(BuiltBlock block) {
+  public void choose(BuiltBlock block) {
     blocks.put(block.ref().hash(), block);
     head = block;
   }
 
   /** op-node's attributes change the hash too, as another L1 origin does. */
-  BuiltBlock block(BlockAttributes attributes, String content) {
+  public BuiltBlock block(BlockAttributes attributes, String content) {
     var number = attributes.number();
     var plain = block(attributes.parent(), number.value(), attributes.timestamp(), content);
     var hash =

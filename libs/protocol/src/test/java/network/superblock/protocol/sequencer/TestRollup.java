@@ -62,18 +62,32 @@ import network.superblock.protocol.message.slot.SlotOpening;
 import network.superblock.protocol.message.vote.Ballot;
 import network.superblock.protocol.message.vote.CommitProof;
 import network.superblock.protocol.message.vote.Decision;
-import network.superblock.protocol.sequencer.SequencerInput.ClaimRead;
-import network.superblock.protocol.sequencer.SequencerInput.OwnRecordRead;
+import network.superblock.protocol.sequencer.api.OpRules;
+import network.superblock.protocol.sequencer.api.OwnTopic;
+import network.superblock.protocol.sequencer.api.PayloadAnswer;
+import network.superblock.protocol.sequencer.api.RecentHeads;
+import network.superblock.protocol.sequencer.api.SequencerAlert;
+import network.superblock.protocol.sequencer.api.SequencerEffect;
+import network.superblock.protocol.sequencer.api.SequencerInput;
+import network.superblock.protocol.sequencer.api.SequencerInput.ClaimRead;
+import network.superblock.protocol.sequencer.api.SequencerInput.OwnRecordRead;
+import network.superblock.protocol.sequencer.api.SequencerRules;
+import network.superblock.protocol.sequencer.api.SequencerStatus;
+import network.superblock.protocol.sequencer.client.BlockAttributes;
+import network.superblock.protocol.sequencer.client.ClientAnswer;
+import network.superblock.protocol.sequencer.client.ClientCommand;
+import network.superblock.protocol.sequencer.clock.BlockClock;
 
 /**
  * One rollup with its topics. The test speaks for the publisher and the block store; the execution
  * client answers at once unless it is held.
  */
-final class TestRollup {
+public final class TestRollup {
 
-  static final ChainId US = new ChainId(1);
-  static final ChainId PEER = new ChainId(2);
-  static final Instant GENESIS = Instant.parse("2026-01-01T00:00:00Z");
+  public static final Duration IDLE_PATIENCE = IdleReporter.PATIENCE;
+  public static final ChainId US = new ChainId(1);
+  public static final ChainId PEER = new ChainId(2);
+  public static final Instant GENESIS = Instant.parse("2026-01-01T00:00:00Z");
 
   private static final SlotSchedule SCHEDULE =
       new SlotSchedule(
@@ -81,14 +95,14 @@ final class TestRollup {
   private static final BlockClock CLOCK =
       new BlockClock(Duration.ofSeconds(1), Address.of(new byte[20]));
 
-  final TestClient client = new TestClient(GENESIS);
-  final List<SequencerAlert> alarms = new ArrayList<>();
+  public final TestClient client = new TestClient(GENESIS);
+  public final List<SequencerAlert> alarms = new ArrayList<>();
 
   /** All that the rollup has sent, in order. */
-  final List<ProtocolMessage> sent = new ArrayList<>();
+  public final List<ProtocolMessage> sent = new ArrayList<>();
 
   /** An xT that is not listed here is bound, and has a deadline far away. */
-  final Map<XtId, LegBinding> bindings = new HashMap<>();
+  public final Map<XtId, LegBinding> bindings = new HashMap<>();
 
   private final List<SlotRecord> log = new ArrayList<>();
   private final List<SequencerInput> ownTopics = new ArrayList<>();
@@ -115,10 +129,10 @@ final class TestRollup {
 
   private boolean isClientHeld;
   private Optional<SequencerEffect.GiveCommand> command = Optional.empty();
-  Instant now = GENESIS;
+  public Instant now = GENESIS;
 
   /** The answers to op-node's getPayload, by request. */
-  final Map<Long, PayloadAnswer> payloads = new HashMap<>();
+  public final Map<Long, PayloadAnswer> payloads = new HashMap<>();
 
   private final Optional<OpRules> op;
 
@@ -126,14 +140,14 @@ final class TestRollup {
     this(Optional.empty());
   }
 
-  TestRollup(Optional<OpRules> op) {
+  public TestRollup(Optional<OpRules> op) {
     this.op = op;
     sequencer = process();
     plan();
   }
 
   /** A rollup that has started and that slot 1 names. */
-  static TestRollup inStep() {
+  public static TestRollup inStep() {
     var rollup = new TestRollup();
     rollup.startSlot();
     rollup.readTopics();
@@ -165,7 +179,7 @@ final class TestRollup {
     return bindings.getOrDefault(xt.id(), until(GENESIS.plus(XtBinding.MAX_LIFETIME)));
   }
 
-  static LegBinding until(Instant deadline) {
+  public static LegBinding until(Instant deadline) {
     return new LegBinding.Valid(new XtBinding(Hash32.ZERO, deadline));
   }
 
@@ -183,7 +197,7 @@ final class TestRollup {
   // The rollup's own faults
 
   /** The process ends and another one starts, which has not read the topics yet. */
-  void restart() {
+  public void restart() {
     command = Optional.empty();
     isClientHeld = false;
     inputs.clear();
@@ -192,7 +206,7 @@ final class TestRollup {
   }
 
   /** The process reads the topics from the last StartSlot and claims the rollup. */
-  void readTopics() {
+  public void readTopics() {
     var first = log.size();
     while (first > 0 && !(log.get(--first) instanceof SlotRecord.Opens)) {}
     for (var record : log.subList(first, log.size())) {
@@ -204,37 +218,37 @@ final class TestRollup {
     on(new SequencerInput.HistoryRead());
   }
 
-  void holdClient() {
+  public void holdClient() {
     isClientHeld = true;
   }
 
-  void releaseClient() {
+  public void releaseClient() {
     isClientHeld = false;
     command.ifPresent(this::carryOut);
   }
 
   /** Answers the command that the client has; it stays held. */
-  void answerHeld(ClientAnswer answer) {
+  public void answerHeld(ClientAnswer answer) {
     var answered = command.orElseThrow().number();
     command = Optional.empty();
     on(new SequencerInput.ClientAnswered(answered, answer));
   }
 
-  boolean hasHeldCommand() {
+  public boolean hasHeldCommand() {
     return command.isPresent();
   }
 
-  ClientCommand heldCommand() {
+  public ClientCommand heldCommand() {
     return command.orElseThrow().command();
   }
 
   /** The topics keep no record that is older. */
-  void forgetOwnTopics() {
+  public void forgetOwnTopics() {
     ownTopics.clear();
   }
 
   /** The brokers show the candidate blocks, but none of the blocks. */
-  void hideOwnBlocks() {
+  public void hideOwnBlocks() {
     ownTopics.removeIf(input ->
         input instanceof SequencerInput.OwnRecordRead own && own.message() instanceof L2Block);
   }
@@ -242,7 +256,7 @@ final class TestRollup {
   /**
    * Somebody with the rollup's key adds a block to the topic, under the term of the last record.
    */
-  void addToTopic(L2Block block) {
+  public void addToTopic(L2Block block) {
     var last =
         ownTopics.stream()
             .filter(SequencerInput.OwnRecordRead.class::isInstance)
@@ -252,21 +266,21 @@ final class TestRollup {
     own(new SequencerInput.OwnRecordRead(last.term(), block));
   }
 
-  void hideVerdicts() {
+  public void hideVerdicts() {
     ownTopics.removeIf(SequencerInput.VerdictRead.class::isInstance);
   }
 
   /** The next process starts on a new disk. */
-  void loseFile() {
+  public void loseFile() {
     stored = RecentHeads.NONE;
   }
 
   /** The block store hands this block out, with a signature that counts. */
-  void storeSigned(L2Block block) {
+  public void storeSigned(L2Block block) {
     store.put(block.hash(), TestSignatures.sign(block));
   }
 
-  void loseStore() {
+  public void loseStore() {
     isStoreAway = true;
   }
 
@@ -278,20 +292,20 @@ final class TestRollup {
   // Time
 
   /** The clock reaches the next block's timestamp. */
-  void blockDue() {
+  public void blockDue() {
     now = next.orElseThrow().timestamp();
     on(new SequencerInput.BlockDue(next.get()));
   }
 
-  void blocksDue(int count) {
+  public void blocksDue(int count) {
     for (var i = 0; i < count; i++) {
       blockDue();
-      advance(SequencerRules.ANSWER_PATIENCE);
+      advance(SequencerTable.ANSWER_PATIENCE);
     }
   }
 
   /** Time passes, with the ticks and the blocks that fall into it. */
-  void advance(Duration duration) {
+  public void advance(Duration duration) {
     var end = now.plus(duration);
     for (; ; ) {
       var wake = sequencer.wakeAt().filter(at -> !at.isAfter(end));
@@ -307,7 +321,7 @@ final class TestRollup {
 
   // The publisher
 
-  void startSlot() {
+  public void startSlot() {
     startSlot(SlotOpening.VERSION, US, PEER);
   }
 
@@ -350,12 +364,12 @@ final class TestRollup {
   }
 
   /** The next opening names this block as accepted, whatever it is. */
-  void nameAsAccepted(BlockRef block) {
+  public void nameAsAccepted(BlockRef block) {
     accepted = block;
   }
 
   /** Opens a slot as a leader does who has yet to read the last rewind. */
-  void startSlotBeforeRewind(BlockRef named) {
+  public void startSlotBeforeRewind(BlockRef named) {
     var current = accepted;
     accepted = named;
     rewinds--;
@@ -365,7 +379,7 @@ final class TestRollup {
   }
 
   /** The registry names the client's head as the rollup's new anchor. */
-  void anchorAtHead() {
+  public void anchorAtHead() {
     accepted = client.head().ref();
   }
 
@@ -373,55 +387,55 @@ final class TestRollup {
     read(new SlotRecord.RequestSeal(new Slot(slot), List.of()));
   }
 
-  static XtRequest xt(String name) {
+  public static XtRequest xt(String name) {
     return xt(Bytes.of(name.getBytes(UTF_8)));
   }
 
-  static XtRequest xt(Bytes leg) {
+  public static XtRequest xt(Bytes leg) {
     return new XtRequest(
         List.of(
             new TransactionRequest(US, List.of(leg)), new TransactionRequest(PEER, List.of(leg))));
   }
 
-  void start(String name) {
+  public void start(String name) {
     start(xt(name));
   }
 
-  void start(XtRequest xt) {
+  public void start(XtRequest xt) {
     var instance = new InstanceId(new Slot(slot), new SequenceNumber(sequence++));
     instances.put(xt.id(), instance);
     read(new SlotRecord.StartSc(instance, Bundle.of(xt)));
   }
 
-  void startBundle(boolean inTurn, String... names) {
+  public void startBundle(boolean inTurn, String... names) {
     var instance = new InstanceId(new Slot(slot), new SequenceNumber(sequence++));
     read(
         new SlotRecord.StartSc(
             instance, new Bundle(Stream.of(names).map(TestRollup::xt).toList(), inTurn)));
   }
 
-  InstanceId instanceOf(String name) {
+  public InstanceId instanceOf(String name) {
     return requireNonNull(instances.get(xt(name).id()));
   }
 
   /** Decided 1, on the rollup's last vote. */
-  void commit(String name) {
+  public void commit(String name) {
     commit(name, votesFor(name));
   }
 
-  void commit(String name, Map<ChainId, Decision.CountedVote> votes) {
+  public void commit(String name, Map<ChainId, Decision.CountedVote> votes) {
     read(new SlotRecord.Decided(instanceOf(name), List.of(xt(name).id()), noteCommit(name, votes)));
   }
 
   /** Decided 1 for a bundle, on the rollup's last vote. */
-  void commitBundle(InstanceId instance, String... names) {
+  public void commitBundle(InstanceId instance, String... names) {
     var xts = Stream.of(names).map(name -> xt(name).id()).toList();
     instances.put(xts.getFirst(), instance);
     read(new SlotRecord.Decided(instance, xts, new Decision.Commit(votesFor(names[0]))));
   }
 
   /** Puts the commit into the ledger of the next opening, without a record of its own. */
-  Decision.Commit noteCommit(String name, Map<ChainId, Decision.CountedVote> votes) {
+  public Decision.Commit noteCommit(String name, Map<ChainId, Decision.CountedVote> votes) {
     var instance = instanceOf(name);
     var commit = new Decision.Commit(new TreeMap<>(votes));
     unsettled.put(instance, new CommittedBundle(List.of(xt(name).id()), xt(name).chains()));
@@ -431,7 +445,7 @@ final class TestRollup {
   }
 
   /** Returns the rollup's last vote 1 and one of the peer that agrees with it, both signed. */
-  SortedMap<ChainId, Decision.CountedVote> votesFor(String name) {
+  public SortedMap<ChainId, Decision.CountedVote> votesFor(String name) {
     var own = lastVoteFor(name);
     var ballot = (Ballot.Commit) own.ballot();
     var mirrored =
@@ -445,7 +459,7 @@ final class TestRollup {
     return new TreeMap<>(Map.of(US, TestSignatures.sign(own), PEER, peersVote(name, peers)));
   }
 
-  Decision.CountedVote peersVote(String name, Ballot.Commit ballot) {
+  public Decision.CountedVote peersVote(String name, Ballot.Commit ballot) {
     return TestSignatures.sign(
         new Vote(instanceOf(name), xt(name).id(), PEER, new VoteNumber(1), ballot));
   }
@@ -460,7 +474,7 @@ final class TestRollup {
         .orElseThrow();
   }
 
-  void abort(String name) {
+  public void abort(String name) {
     read(
         new SlotRecord.Decided(
             instanceOf(name),
@@ -469,12 +483,12 @@ final class TestRollup {
   }
 
   /** Answers the last withdrawal. */
-  void release() {
+  public void release() {
     var last = lastSent(VoteWithdrawn.class);
     read(new SlotRecord.VoteReleased(last.instance(), US, last.number()));
   }
 
-  void read(SlotRecord record) {
+  public void read(SlotRecord record) {
     log.add(record);
     on(new SequencerInput.SlotRecordRead(record));
   }
@@ -482,7 +496,7 @@ final class TestRollup {
   // The block store
 
   /** Accepts all sent blocks. */
-  void acceptAll() {
+  public void acceptAll() {
     for (var block : blocksSent()) {
       if (block.parentHash().equals(accepted.hash())) {
         accept(block);
@@ -490,7 +504,7 @@ final class TestRollup {
     }
   }
 
-  void accept(L2Block block) {
+  public void accept(L2Block block) {
     accepted = new BlockRef(block.number(), block.hash());
     acceptedAt = client.head().timestamp();
     var xts = block.includedXts().stream().map(instances::get).toList();
@@ -502,7 +516,7 @@ final class TestRollup {
   }
 
   /** Applies the last rewind report. */
-  void dropBlocks() {
+  public void dropBlocks() {
     var common = lastSent(RewindReport.class).common();
     var lost = new TreeMap<InstanceId, LostBundle>();
     while (accepted.number().compareTo(common.number()) > 0) {
@@ -519,7 +533,7 @@ final class TestRollup {
   }
 
   /** Calls the candidate block of an xT the rollup's block, as no honest store does. */
-  void acceptCandidate(String name) {
+  public void acceptCandidate(String name) {
     accept(
         sent.stream()
             .filter(CandidateBlock.class::isInstance)
@@ -531,11 +545,11 @@ final class TestRollup {
   }
 
   /** The block breaks an xT. */
-  void reject(L2Block block) {
+  public void reject(L2Block block) {
     reject(block, "wrong_mailbox");
   }
 
-  void reject(L2Block block, String reason) {
+  public void reject(L2Block block, String reason) {
     own(rejection(block, reason));
   }
 
@@ -550,23 +564,23 @@ final class TestRollup {
 
   // What came of it
 
-  SequencerStatus status() {
+  public SequencerStatus status() {
     return sequencer.status(now);
   }
 
-  boolean mayLeave() {
+  public boolean mayLeave() {
     return sequencer.mayLeave();
   }
 
-  boolean hasClaimed() {
+  public boolean hasClaimed() {
     return ownTopics.stream().anyMatch(ClaimRead.class::isInstance);
   }
 
-  List<L2Block> blocksSent() {
+  public List<L2Block> blocksSent() {
     return sent.stream().filter(L2Block.class::isInstance).map(L2Block.class::cast).toList();
   }
 
-  <M extends ProtocolMessage> M lastSent(Class<M> type) {
+  public <M extends ProtocolMessage> M lastSent(Class<M> type) {
     return sent.stream()
         .filter(type::isInstance)
         .map(type::cast)
@@ -575,7 +589,7 @@ final class TestRollup {
   }
 
   /** The client's chain up to {@code number} is what was sent, each block once and in order. */
-  void assertSentUpTo(long number) {
+  public void assertSentUpTo(long number) {
     var byParent = new HashMap<Hash32, L2Block>();
     for (var block : blocksSent()) {
       byParent.put(block.parentHash(), block);
@@ -594,7 +608,7 @@ final class TestRollup {
 
   // The loop around the sequencer
 
-  void on(SequencerInput input) {
+  public void on(SequencerInput input) {
     inputs.add(input);
     if (inputs.size() > 1) {
       return;

@@ -10,6 +10,7 @@ import network.superblock.protocol.message.Vote;
 import network.superblock.protocol.message.block.HeadSignature;
 import network.superblock.protocol.message.vote.Ballot;
 import network.superblock.protocol.message.vote.Decision.CountedVote;
+import network.superblock.protocol.sequencer.api.SequencerSignatures;
 
 /** Stands in for keys: a signature is the signer's chain id, followed by what it signs. */
 final class TestSignatures implements SequencerSignatures {

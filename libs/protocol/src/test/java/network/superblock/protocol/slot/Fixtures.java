@@ -47,22 +47,23 @@ import network.superblock.protocol.message.vote.Decision;
 import network.superblock.protocol.message.vote.Decision.AbortReason;
 import network.superblock.protocol.message.vote.Decision.CountedVote;
 import network.superblock.protocol.message.vote.VoteRefusal;
+import network.superblock.protocol.slot.scheduling.SlotRules;
 
 /** Three rollups, a 12 s slot and what can be said about them. */
-final class Fixtures {
+public final class Fixtures {
 
-  static final Instant GENESIS = Instant.parse("2026-01-01T00:00:00Z");
-  static final SlotSchedule SCHEDULE =
+  public static final Instant GENESIS = Instant.parse("2026-01-01T00:00:00Z");
+  public static final SlotSchedule SCHEDULE =
       new SlotSchedule(
           GENESIS, Duration.ofSeconds(12), Duration.ofSeconds(8), Duration.ofSeconds(3));
-  static final SlotRules RULES = rules(64, 20_000);
+  public static final SlotRules RULES = rules(64, 20_000);
 
-  static final ChainId A = new ChainId(77777);
-  static final ChainId B = new ChainId(88888);
-  static final ChainId C = new ChainId(99999);
-  static final Slot SLOT = new Slot(5);
-  static final Ledger GENESIS_LEDGER = Ledger.genesis(hash("genesis superblock"));
-  static final VoteRefusal REVERTED =
+  public static final ChainId A = new ChainId(77777);
+  public static final ChainId B = new ChainId(88888);
+  public static final ChainId C = new ChainId(99999);
+  public static final Slot SLOT = new Slot(5);
+  public static final Ledger GENESIS_LEDGER = Ledger.genesis(hash("genesis superblock"));
+  public static final VoteRefusal REVERTED =
       new VoteRefusal(VoteRefusal.Cause.EXECUTION_FAILED, "execution reverted");
 
   private Fixtures() {}
@@ -80,7 +81,7 @@ final class Fixtures {
         /* patience= */ 25);
   }
 
-  static ActiveRollups rollups(ChainId... chains) {
+  public static ActiveRollups rollups(ChainId... chains) {
     var anchors = new TreeMap<ChainId, BlockRef>();
     for (var chain : chains) {
       anchors.put(chain, block(chain, 0));
@@ -88,12 +89,12 @@ final class Fixtures {
     return new ActiveRollups(new L1BlockRef(1, hash("l1")), anchors);
   }
 
-  static BlockRef block(ChainId chain, long number) {
+  public static BlockRef block(ChainId chain, long number) {
     return new BlockRef(new BlockNumber(number), hash("block " + number + " of " + chain));
   }
 
   /** The publisher checks no signature, but it settles only heads that have one. */
-  static ChainHead head(ChainId chain, long number, Instant at, MailboxRoots changed) {
+  public static ChainHead head(ChainId chain, long number, Instant at, MailboxRoots changed) {
     return new ChainHead(
         new BlockNumber(number),
         block(chain, number).hash(),
@@ -102,18 +103,18 @@ final class Fixtures {
         new HeadSignature(0, Hash32.ZERO, Bytes.of(new byte[64])));
   }
 
-  static XtRequest xt(String salt, ChainId... chains) {
+  public static XtRequest xt(String salt, ChainId... chains) {
     return new XtRequest(
         Stream.of(chains)
             .map(c -> new TransactionRequest(c, List.of(Bytes.of((salt + c).getBytes(UTF_8)))))
             .toList());
   }
 
-  static XtOffer offer(Slot slot, XtRequest xt, int attempt) {
+  public static XtOffer offer(Slot slot, XtRequest xt, int attempt) {
     return offer(slot, xt, attempt, 0, SCHEDULE.startOf(slot));
   }
 
-  static XtOffer offer(Slot slot, XtRequest xt, int attempt, long rank, Instant queuedAt) {
+  public static XtOffer offer(Slot slot, XtRequest xt, int attempt, long rank, Instant queuedAt) {
     return new XtOffer(
         slot,
         attempt,
@@ -126,19 +127,19 @@ final class Fixtures {
         Lane.ESTABLISHED);
   }
 
-  static InstanceId instance(Slot slot, int sequence) {
+  public static InstanceId instance(Slot slot, int sequence) {
     return new InstanceId(slot, new SequenceNumber(sequence));
   }
 
-  static StartSc startSc(InstanceId instance, XtRequest xt) {
+  public static StartSc startSc(InstanceId instance, XtRequest xt) {
     return new StartSc(instance, Bundle.of(xt));
   }
 
-  static Vote votesFor(InstanceId instance, XtRequest xt, ChainId from, int number) {
+  public static Vote votesFor(InstanceId instance, XtRequest xt, ChainId from, int number) {
     return votesFor(startSc(instance, xt), from, number);
   }
 
-  static Vote votesFor(StartSc start, ChainId from, int number) {
+  public static Vote votesFor(StartSc start, ChainId from, int number) {
     var bundle = start.bundle();
     return new Vote(
         start.instance(),
@@ -148,7 +149,8 @@ final class Fixtures {
         ballot(bundle, from, number));
   }
 
-  static Vote votesAgainst(InstanceId instance, XtRequest xt, ChainId from, VoteRefusal refusal) {
+  public static Vote votesAgainst(
+      InstanceId instance, XtRequest xt, ChainId from, VoteRefusal refusal) {
     return new Vote(instance, xt.id(), from, new VoteNumber(1), new Ballot.Abort(refusal));
   }
 
@@ -157,22 +159,23 @@ final class Fixtures {
     return votesHavingSent(startSc(instance, xt), from, peer);
   }
 
-  static Vote votesHavingSent(StartSc start, ChainId from, ChainId peer) {
+  public static Vote votesHavingSent(StartSc start, ChainId from, ChainId peer) {
     var plain = ballot(start.bundle(), from, 1);
     return votesFor(start, from, 1)
         .with(new Ballot.Commit(plain.candidate(), digests(peer), plain.bundle()));
   }
 
-  static VoteWithdrawn withdraws(InstanceId instance, ChainId from, int number) {
+  public static VoteWithdrawn withdraws(InstanceId instance, ChainId from, int number) {
     return new VoteWithdrawn(instance, from, new VoteNumber(number));
   }
 
-  static CandidateAccepted accepts(InstanceId instance, ChainId chain, int number) {
+  public static CandidateAccepted accepts(InstanceId instance, ChainId chain, int number) {
     return accepts(instance, chain, number, Digests.NONE);
   }
 
   /** A valid candidate block that shows messages to {@code peer}. */
-  static CandidateAccepted acceptsHavingSent(InstanceId instance, ChainId chain, ChainId peer) {
+  public static CandidateAccepted acceptsHavingSent(
+      InstanceId instance, ChainId chain, ChainId peer) {
     return accepts(instance, chain, 1, digests(peer));
   }
 
@@ -197,7 +200,7 @@ final class Fixtures {
         chain, new BlockRef(new BlockNumber(2), candidate(chain, number)), "STATE_ROOT", "");
   }
 
-  static Decided commits(InstanceId instance, XtRequest xt) {
+  public static Decided commits(InstanceId instance, XtRequest xt) {
     return commits(instance, xt, 1);
   }
 
@@ -215,7 +218,7 @@ final class Fixtures {
   }
 
   /** An accepted block of a chain, whose mailbox it changed if it holds an xT. */
-  static Accepted accepted(ChainId chain, long number, Instant at, InstanceId... xts) {
+  public static Accepted accepted(ChainId chain, long number, Instant at, InstanceId... xts) {
     return new Accepted(
         chain,
         head(chain, number, at, MailboxRoots.EMPTY),
@@ -228,7 +231,7 @@ final class Fixtures {
     return hash("candidate " + number + " of " + chain);
   }
 
-  static Hash32 hash(String of) {
+  public static Hash32 hash(String of) {
     return Hash32.of(Keccak256.hash(of.getBytes(UTF_8)));
   }
 

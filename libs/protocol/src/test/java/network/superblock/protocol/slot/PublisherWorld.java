@@ -32,6 +32,7 @@ import network.superblock.protocol.slot.PublisherInput.LogCaughtUp;
 import network.superblock.protocol.slot.PublisherInput.LogIsWhole;
 import network.superblock.protocol.slot.PublisherInput.LogRead;
 import network.superblock.protocol.slot.PublisherInput.TimePassed;
+import network.superblock.protocol.slot.scheduling.SlotRules;
 
 /** Replicas of the publisher over one slot topic and one input topic, in a time of their own. */
 final class PublisherWorld {

@@ -6,15 +6,17 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import network.superblock.ethereum.ChainId;
+import network.superblock.protocol.InstanceId;
 import network.superblock.protocol.Slot;
 import network.superblock.protocol.message.ProtocolMessage;
 import network.superblock.protocol.message.SlotRecord;
 import network.superblock.protocol.message.slot.InputOffsets;
 import network.superblock.protocol.slot.SlotEvent.Received;
 import network.superblock.protocol.slot.SlotEvent.SlotDue;
+import network.superblock.protocol.slot.scheduling.SlotRules;
 
 /** A story of the leader's table. A follower reads its records along and must agree. */
-final class SlotScenario {
+public final class SlotScenario {
 
   private final SlotProtocol protocol;
   private SlotState state = SlotLogApplier.beforeFirst(Fixtures.GENESIS_LEDGER);
@@ -22,12 +24,12 @@ final class SlotScenario {
   private List<SlotRecord> written = List.of();
   private Instant now = Fixtures.SCHEDULE.startOf(Fixtures.SLOT);
 
-  SlotScenario(SlotRules rules) {
+  public SlotScenario(SlotRules rules) {
     protocol = new SlotProtocol(rules);
   }
 
   /** {@link Fixtures#SLOT} is open, and each rollup has an accepted block of this moment. */
-  static SlotScenario opened(SlotRules rules, ChainId... chains) {
+  public static SlotScenario opened(SlotRules rules, ChainId... chains) {
     var scenario = new SlotScenario(rules).opens(Fixtures.SLOT, chains);
     for (var chain : chains) {
       scenario.when(Fixtures.accepted(chain, 1, scenario.now));
@@ -35,16 +37,28 @@ final class SlotScenario {
     return scenario;
   }
 
-  SlotScenario opens(Slot slot, ChainId... chains) {
+  public SlotScenario opens(Slot slot, ChainId... chains) {
     return when(new SlotDue(slot, Fixtures.rollups(chains), InputOffsets.NONE));
   }
 
-  SlotScenario at(Instant next) {
+  public SlotScenario at(Instant next) {
     now = next;
     return this;
   }
 
-  SlotScenario when(ProtocolMessage message) {
+  public SlotScenario whenVotingTimedOut(InstanceId instance) {
+    return when(new SlotEvent.VotingTimedOut(instance));
+  }
+
+  public SlotScenario whenCutoverNear(Slot slot) {
+    return when(new SlotEvent.CutoverNear(slot));
+  }
+
+  public SlotScenario whenCutoverReached(Slot slot) {
+    return when(new SlotEvent.CutoverReached(slot));
+  }
+
+  public SlotScenario when(ProtocolMessage message) {
     return when(new Received(message));
   }
 
@@ -59,12 +73,12 @@ final class SlotScenario {
     return this;
   }
 
-  SlotScenario then(SlotRecord... expected) {
+  public SlotScenario then(SlotRecord... expected) {
     assertThat(written).containsExactly(expected);
     return this;
   }
 
-  SlotScenario thenNothing() {
+  public SlotScenario thenNothing() {
     return then();
   }
 
@@ -73,21 +87,21 @@ final class SlotScenario {
     return expected.cast(state);
   }
 
-  List<SlotRecord> written() {
+  public List<SlotRecord> written() {
     return written;
   }
 
   /** The only record of a kind among the last ones. */
-  <R extends SlotRecord> R written(Class<R> kind) {
+  public <R extends SlotRecord> R written(Class<R> kind) {
     assertThat(written).filteredOn(kind::isInstance).hasSize(1);
     return written.stream().filter(kind::isInstance).map(kind::cast).findFirst().orElseThrow();
   }
 
-  SlotState state() {
+  public SlotState state() {
     return state;
   }
 
-  Instant now() {
+  public Instant now() {
     return now;
   }
 

@@ -121,6 +121,8 @@ class ServiceRulesTest {
     noClasses()
         .that()
         .resideOutsideOfPackages("..clock..", ROOT + "bench..", ROOT + "testkit..")
+        .or()
+        .resideInAPackage(ROOT + "protocol..")
         .should()
         .accessTargetWhere(
             DescribedPredicate.describe("reads the clock", ServiceRulesTest::readsTheClock))

@@ -13,16 +13,16 @@ import network.superblock.protocol.message.VoteWithdrawn;
 import network.superblock.protocol.message.vote.Ballot;
 import network.superblock.protocol.message.vote.Decision;
 import network.superblock.protocol.message.vote.VoteRefusal.Cause;
-import network.superblock.protocol.sequencer.BundleParticipation;
-import network.superblock.protocol.sequencer.SequencerAlert;
-import network.superblock.protocol.sequencer.SequencerEffect;
-import network.superblock.protocol.sequencer.SequencerInput;
-import network.superblock.protocol.sequencer.SequencerInput.SlotRecordRead;
-import network.superblock.protocol.sequencer.SequencerState;
-import network.superblock.protocol.sequencer.SequencerState.BuildingLocked;
-import network.superblock.protocol.sequencer.SequencerState.Ready;
-import network.superblock.protocol.sequencer.SequencerState.WaitReason;
-import network.superblock.protocol.sequencer.SequencerState.Waiting;
+import network.superblock.protocol.sequencer.api.SequencerAlert;
+import network.superblock.protocol.sequencer.api.SequencerEffect;
+import network.superblock.protocol.sequencer.api.SequencerInput;
+import network.superblock.protocol.sequencer.api.SequencerInput.SlotRecordRead;
+import network.superblock.protocol.sequencer.api.SequencerState;
+import network.superblock.protocol.sequencer.api.SequencerState.BuildingLocked;
+import network.superblock.protocol.sequencer.api.SequencerState.Ready;
+import network.superblock.protocol.sequencer.api.SequencerState.WaitReason;
+import network.superblock.protocol.sequencer.api.SequencerState.Waiting;
+import network.superblock.protocol.sequencer.voting.BundleParticipation;
 
 /** The rows of docs/protocol.md, "The sequencer", told apart by how they end. */
 public enum SequencerRow {

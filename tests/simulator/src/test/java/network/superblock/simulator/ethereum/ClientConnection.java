@@ -2,8 +2,8 @@ package network.superblock.simulator.ethereum;
 
 import java.util.Optional;
 import java.util.function.Consumer;
-import network.superblock.protocol.sequencer.ClientAnswer;
-import network.superblock.protocol.sequencer.ClientCommand;
+import network.superblock.protocol.sequencer.client.ClientAnswer;
+import network.superblock.protocol.sequencer.client.ClientCommand;
 import network.superblock.simulator.Dice;
 import network.superblock.simulator.clock.RunningProcess;
 import network.superblock.simulator.clock.VirtualClock;
@@ -69,8 +69,8 @@ public final class ClientConnection {
   }
 
   /**
-   * Hands a command over; the answer comes later, if the caller still runs. A command that the client
-   * has not begun gives way to the next one.
+   * Hands a command over; the answer comes later, if the caller still runs. A command that the
+   * client has not begun gives way to the next one.
    */
   public void give(RunningProcess caller, ClientCommand command, Consumer<ClientAnswer> answer) {
     if (clock.millis() < awayUntil) {

@@ -13,7 +13,7 @@ import network.superblock.ethereum.hash.Keccak256;
 import network.superblock.protocol.XtId;
 import network.superblock.protocol.mailbox.MailboxAccess;
 import network.superblock.protocol.message.block.BlockEvidence;
-import network.superblock.protocol.sequencer.BuiltBlock;
+import network.superblock.protocol.sequencer.client.BuiltBlock;
 
 /**
  * A block with what its execution came to. Its hash commits to everything else, and stands for the

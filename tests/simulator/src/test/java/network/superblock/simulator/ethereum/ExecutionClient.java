@@ -28,11 +28,11 @@ import network.superblock.protocol.message.vote.VoteRefusal;
 import network.superblock.protocol.message.vote.VoteRefusal.Cause;
 import network.superblock.protocol.scp.LegBudget;
 import network.superblock.protocol.scp.SimulationResult;
-import network.superblock.protocol.sequencer.BlockAttributes;
-import network.superblock.protocol.sequencer.ClientAnswer;
-import network.superblock.protocol.sequencer.ClientCommand;
-import network.superblock.protocol.sequencer.ClientCommand.Pool;
-import network.superblock.protocol.sequencer.TopXt;
+import network.superblock.protocol.sequencer.client.BlockAttributes;
+import network.superblock.protocol.sequencer.client.ClientAnswer;
+import network.superblock.protocol.sequencer.client.ClientCommand;
+import network.superblock.protocol.sequencer.client.ClientCommand.Pool;
+import network.superblock.protocol.sequencer.client.TopXt;
 import network.superblock.simulator.ethereum.ExecutedBlock.ExecutedXt;
 
 /**

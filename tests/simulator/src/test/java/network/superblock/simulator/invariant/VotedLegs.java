@@ -34,8 +34,7 @@ final class VotedLegs extends Invariant {
 
   @Override
   void voted(Signed signed) {
-    if (signed.message() instanceof Vote vote
-        && vote.ballot() instanceof Ballot.Commit ballot) {
+    if (signed.message() instanceof Vote vote && vote.ballot() instanceof Ballot.Commit ballot) {
       for (var xt : blocks.of(ballot.candidate().hash()).xts()) {
         voters.computeIfAbsent(xt, _ -> new HashSet<>()).add(vote.from());
       }

@@ -10,7 +10,7 @@ import network.superblock.protocol.message.L2Block;
 import network.superblock.protocol.message.Vote;
 import network.superblock.protocol.message.block.HeadSignature;
 import network.superblock.protocol.message.vote.Ballot;
-import network.superblock.protocol.sequencer.SequencerSignatures;
+import network.superblock.protocol.sequencer.api.SequencerSignatures;
 
 /** Stands in for keys: a sequencer has signed exactly the votes and heads that it has written. */
 public final class SimulatedSignatures implements SequencerSignatures {
@@ -26,8 +26,7 @@ public final class SimulatedSignatures implements SequencerSignatures {
   }
 
   private void note(Signed signed) {
-    if (signed.message() instanceof Vote vote
-        && vote.ballot() instanceof Ballot.Commit ballot) {
+    if (signed.message() instanceof Vote vote && vote.ballot() instanceof Ballot.Commit ballot) {
       votes.add(new Said(signed.signer(), vote.statementWith(ballot)));
     }
     if (signed.message() instanceof L2Block block) {

@@ -6,11 +6,11 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
-import network.superblock.protocol.sequencer.BlockAttributes;
-import network.superblock.protocol.sequencer.ClientCommand;
-import network.superblock.protocol.sequencer.PayloadAnswer;
-import network.superblock.protocol.sequencer.SequencerEffect;
-import network.superblock.protocol.sequencer.SequencerInput;
+import network.superblock.protocol.sequencer.api.PayloadAnswer;
+import network.superblock.protocol.sequencer.api.SequencerEffect;
+import network.superblock.protocol.sequencer.api.SequencerInput;
+import network.superblock.protocol.sequencer.client.BlockAttributes;
+import network.superblock.protocol.sequencer.client.ClientCommand;
 import network.superblock.simulator.clock.RunningProcess;
 import network.superblock.simulator.ethereum.Blocks;
 import network.superblock.simulator.ethereum.ExecutedBlock;
@@ -88,7 +88,8 @@ public final class EngineProxy {
       case PayloadAnswer.ClientsOwn(var withheld) ->
           Optional.of(own.get())
               .filter(block -> Collections.disjoint(block.transactions(), withheld))
-              .or(() -> Optional.of(client.ownBlock(job, new ClientCommand.Pool.Mempool(withheld))));
+              .or(() ->
+                  Optional.of(client.ownBlock(job, new ClientCommand.Pool.Mempool(withheld))));
       case PayloadAnswer.Block(var block) -> Optional.of(blocks.of(block.hash()));
       case PayloadAnswer.UnknownPayload _ -> Optional.empty();
     };

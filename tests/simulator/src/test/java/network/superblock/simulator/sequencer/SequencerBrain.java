@@ -4,8 +4,8 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
 import network.superblock.protocol.sequencer.Sequencer;
-import network.superblock.protocol.sequencer.SequencerEffect;
-import network.superblock.protocol.sequencer.SequencerInput;
+import network.superblock.protocol.sequencer.api.SequencerEffect;
+import network.superblock.protocol.sequencer.api.SequencerInput;
 
 /** What decides for a sequencer: {@code Sequencer}, or a broken one that a test plants. */
 public interface SequencerBrain {

@@ -105,7 +105,8 @@ public final class SuperblockPublisher {
     switch (action) {
       case Publish publish -> {
         var transaction = new L1.Publication(l1.newHash(), publish.nonce(), publish.headers());
-        attempts.put(publish.nonce(), new StoredAttempt(publish, transaction, view.latest().number()));
+        attempts.put(
+            publish.nonce(), new StoredAttempt(publish, transaction, view.latest().number()));
         l1.send(transaction);
         tables.sent(publish.headers().getLast().number(), transaction.hash());
       }

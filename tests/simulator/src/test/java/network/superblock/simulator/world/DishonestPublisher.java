@@ -40,11 +40,11 @@ import network.superblock.protocol.message.vote.CommitProof;
 import network.superblock.protocol.message.vote.Decision;
 import network.superblock.protocol.message.vote.Decision.AbortReason;
 import network.superblock.protocol.message.vote.Decision.CountedVote;
-import network.superblock.protocol.sequencer.SequencerEffect;
-import network.superblock.protocol.sequencer.SequencerInput;
-import network.superblock.protocol.sequencer.SequencerInput.BlockFetched;
-import network.superblock.protocol.sequencer.SequencerInput.SlotRecordRead;
-import network.superblock.protocol.sequencer.SequencerInput.VerdictRead;
+import network.superblock.protocol.sequencer.api.SequencerEffect;
+import network.superblock.protocol.sequencer.api.SequencerInput;
+import network.superblock.protocol.sequencer.api.SequencerInput.BlockFetched;
+import network.superblock.protocol.sequencer.api.SequencerInput.SlotRecordRead;
+import network.superblock.protocol.sequencer.api.SequencerInput.VerdictRead;
 import network.superblock.simulator.Dice;
 import network.superblock.simulator.kafka.Signed;
 import network.superblock.simulator.sequencer.SequencerBrain;
@@ -159,8 +159,7 @@ final class DishonestPublisher {
   }
 
   private void collect(Signed signed) {
-    if (signed.message() instanceof Vote vote
-        && vote.ballot() instanceof Ballot.Commit ballot) {
+    if (signed.message() instanceof Vote vote && vote.ballot() instanceof Ballot.Commit ballot) {
       votes
           .computeIfAbsent(vote.instance(), _ -> new TreeMap<>())
           .put(vote.from(), new CountedVote(vote.number(), ballot));

@@ -2,7 +2,7 @@ package network.superblock.simulator.world;
 
 import java.util.Optional;
 import network.superblock.ethereum.ChainId;
-import network.superblock.protocol.sequencer.BlockClock;
+import network.superblock.protocol.sequencer.clock.BlockClock;
 import network.superblock.simulator.clock.Service;
 import network.superblock.simulator.ethereum.ClientConnection;
 import network.superblock.simulator.ethereum.ExecutionClient;

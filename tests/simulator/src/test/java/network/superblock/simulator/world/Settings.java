@@ -4,7 +4,7 @@ import java.time.Duration;
 import java.time.Instant;
 import network.superblock.protocol.SlotSchedule;
 import network.superblock.protocol.queue.OfferRules;
-import network.superblock.protocol.slot.SlotRules;
+import network.superblock.protocol.slot.scheduling.SlotRules;
 
 /**
  * Holds the settings that the operators of a simulated network have chosen.

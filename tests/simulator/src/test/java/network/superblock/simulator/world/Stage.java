@@ -4,7 +4,7 @@ import java.util.List;
 import java.util.SortedSet;
 import network.superblock.ethereum.ChainId;
 import network.superblock.protocol.message.settlement.Ledger;
-import network.superblock.protocol.slot.SlotRules;
+import network.superblock.protocol.slot.scheduling.SlotRules;
 import network.superblock.simulator.clock.VirtualClock;
 import network.superblock.simulator.ethereum.Blocks;
 import network.superblock.simulator.ethereum.Transactions;

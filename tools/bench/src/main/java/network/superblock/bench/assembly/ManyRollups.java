@@ -49,7 +49,7 @@ import network.superblock.protocol.slot.ActiveRollups;
 import network.superblock.protocol.slot.Publisher;
 import network.superblock.protocol.slot.PublisherEffect;
 import network.superblock.protocol.slot.PublisherInput;
-import network.superblock.protocol.slot.SlotRules;
+import network.superblock.protocol.slot.scheduling.SlotRules;
 
 /**
  * A publisher that leads, slot after slot, with many rollups: each is in one xT with its neighbour,

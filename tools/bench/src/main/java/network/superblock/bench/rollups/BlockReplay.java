@@ -24,7 +24,7 @@ import network.superblock.ethereum.BlockNumber;
 import network.superblock.ethereum.Bytes;
 import network.superblock.ethereum.ChainId;
 import network.superblock.ethereum.Hash32;
-import network.superblock.protocol.sequencer.BlockAttributes;
+import network.superblock.protocol.sequencer.client.BlockAttributes;
 import org.web3j.utils.Numeric;
 import tools.jackson.databind.json.JsonMapper;
 

@@ -44,7 +44,7 @@ import network.superblock.ethereum.transaction.TransactionDecoding.Decoded;
 import network.superblock.jsonrpc.JsonRpcClient;
 import network.superblock.jsonrpc.JsonRpcClient.Call;
 import network.superblock.protocol.queue.AccountStates;
-import network.superblock.protocol.sequencer.BlockAttributes;
+import network.superblock.protocol.sequencer.client.BlockAttributes;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
 import tools.jackson.databind.node.ArrayNode;

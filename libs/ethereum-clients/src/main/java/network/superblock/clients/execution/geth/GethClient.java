@@ -39,7 +39,7 @@ import network.superblock.ethereum.rlp.MalformedRlpException;
 import network.superblock.ethereum.transaction.TransactionDecoder;
 import network.superblock.jsonrpc.JsonRpcClient;
 import network.superblock.protocol.queue.AccountStates;
-import network.superblock.protocol.sequencer.BlockAttributes;
+import network.superblock.protocol.sequencer.client.BlockAttributes;
 import network.superblock.service.lifecycle.UnavailableException;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;

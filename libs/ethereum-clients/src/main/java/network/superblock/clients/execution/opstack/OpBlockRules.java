@@ -19,7 +19,7 @@ import network.superblock.ethereum.transaction.Deposit;
 import network.superblock.ethereum.transaction.L1Fees;
 import network.superblock.ethereum.transaction.TransactionDecoder;
 import network.superblock.ethereum.transaction.TransactionSender;
-import network.superblock.protocol.sequencer.OpAttributes;
+import network.superblock.protocol.sequencer.client.OpAttributes;
 
 /** Reads the prices and limits of an OP Stack block, and checks a block that a client has built. */
 final class OpBlockRules {

@@ -12,7 +12,7 @@ import network.superblock.clients.execution.rpc.Hex;
 import network.superblock.ethereum.Bytes;
 import network.superblock.ethereum.Hash32;
 import network.superblock.ethereum.jsonrpc.JsonRpcException;
-import network.superblock.protocol.sequencer.OpAttributes;
+import network.superblock.protocol.sequencer.client.OpAttributes;
 import network.superblock.service.lifecycle.UnavailableException;
 import tools.jackson.databind.JsonNode;
 

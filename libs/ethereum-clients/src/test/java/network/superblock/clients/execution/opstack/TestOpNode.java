@@ -27,7 +27,7 @@ import network.superblock.ethereum.rlp.RlpList;
 import network.superblock.ethereum.rlp.RlpString;
 import network.superblock.ethereum.transaction.Deposit;
 import network.superblock.jsonrpc.JsonRpcClient;
-import network.superblock.protocol.sequencer.BlockAttributes;
+import network.superblock.protocol.sequencer.client.BlockAttributes;
 import tools.jackson.databind.JsonNode;
 
 /**

@@ -1,0 +1,23 @@
+package network.superblock.protocol.sequencer.api;
+
+import java.time.Duration;
+import java.util.Optional;
+
+/**
+ * The settings of a sequencer that stands between op-node and its execution client.
+ *
+ * @param maxBlockDelay how long op-node's getPayload may wait for the log; empty if without limit
+ * @param maxSafeLag the rollup votes on nothing while its safe head is older than its head by more
+ * @param maxDoubt how long blocks keep an xT possible whose vote has no answer
+ * @param maxRestore how long blocks go without the mempool while lost xTs are put back
+ */
+public record OpRules(
+    Optional<Duration> maxBlockDelay, Duration maxSafeLag, Duration maxDoubt, Duration maxRestore) {
+
+  public static final OpRules DEFAULT =
+      new OpRules(
+          Optional.of(Duration.ofSeconds(3)),
+          Duration.ofMinutes(30),
+          Duration.ofMinutes(2),
+          Duration.ofMinutes(10));
+}

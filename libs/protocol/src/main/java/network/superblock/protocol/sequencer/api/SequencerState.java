@@ -1,0 +1,63 @@
+package network.superblock.protocol.sequencer.api;
+
+import java.util.SortedSet;
+import java.util.TreeSet;
+import network.superblock.ethereum.Bytes;
+import network.superblock.protocol.sequencer.voting.BundleParticipation;
+
+/**
+ * The sequencer's state. It builds blocks on time in every state. See docs/protocol.md, "The
+ * sequencer".
+ */
+public sealed interface SequencerState {
+
+  /** Lists the running legs' transactions, so that no block takes one alone from the mempool. */
+  default SortedSet<Bytes> withheld() {
+    var transactions = new TreeSet<Bytes>();
+    if (this instanceof BuildingLocked(BundleParticipation.Taken taken)) {
+      for (var each : taken.legs().all()) {
+        transactions.addAll(each.leg().transactions());
+      }
+    }
+    return transactions;
+  }
+
+  /** The sequencer has not caught up with the publisher, and runs no xT. */
+  record Waiting(WaitReason reason) implements SequencerState {}
+
+  /** Why a sequencer takes no xT. */
+  enum WaitReason {
+    READING("it reads the topics after its start"),
+    NOT_JOINED("no slot has named the rollup so far"),
+    NOT_NAMED("the slot does not name the rollup"),
+    OUTDATED("the publisher speaks a newer protocol"),
+    REJECTED("the block store rejects one of the rollup's blocks"),
+    FOREIGN_HEAD("the slot names a block that is not in the rollup's chain"),
+    LEAVING("the rollup is leaving the mode on"),
+    RESTORING("it puts back xTs that the chain has lost"),
+    SAFE_HEAD_LAGS("the safe head lags, so the batcher is down or throttled"),
+    PAUSED("it pauses its votes, because a block had to wait for the publisher");
+
+    private final String text;
+
+    WaitReason(String text) {
+      this.text = text;
+    }
+
+    public String text() {
+      return text;
+    }
+  }
+
+  /** No xT of the rollup is running: the next one may start. */
+  sealed interface Ready extends SequencerState {}
+
+  /** The rollup owes no xT of a sealed slot. */
+  record BuildingFree() implements Ready {}
+
+  /** Some xT of a sealed slot is in no accepted block of the rollup yet. */
+  record Submission() implements Ready {}
+
+  /** An xT of the rollup is running. */
+  record BuildingLocked(BundleParticipation participation) implements SequencerState {}
+}

@@ -1,0 +1,46 @@
+package network.superblock.protocol.sequencer.api;
+
+import java.time.Instant;
+import java.util.List;
+import java.util.Optional;
+import network.superblock.ethereum.Address;
+import network.superblock.ethereum.Hash32;
+import network.superblock.ethereum.block.BlockRef;
+import network.superblock.protocol.XtId;
+import network.superblock.protocol.message.BlockVerdict.Rejected;
+
+/**
+ * The sequencer's status, for operators.
+ *
+ * @param head the execution client's head
+ * @param timestamp the head's timestamp
+ * @param outOfStep why no xT can run now; empty when one can
+ * @param outstanding xTs decided 1 that no accepted block of the rollup holds yet
+ * @param keptBack blocks that the client has adopted and that are not sent, for whatever reason
+ * @param unjudged blocks that are sent and have no verdict yet
+ * @param rejection the verdict that keeps the blocks back until an operator mends its cause (Q9)
+ * @param waiting the first local transactions that stay in the mempool while a vote is in doubt
+ */
+public record SequencerStatus(
+    SequencerState state,
+    BlockRef head,
+    Instant timestamp,
+    Optional<String> outOfStep,
+    List<XtId> outstanding,
+    long keptBack,
+    int unjudged,
+    Optional<Rejected> rejection,
+    List<WaitingTransaction> waiting) {
+
+  /**
+   * A transaction that could change the run of the xT in doubt.
+   *
+   * @param account the contract or sender that it shares with the xT
+   */
+  public record WaitingTransaction(Hash32 hash, Address account) {}
+
+  public SequencerStatus {
+    outstanding = List.copyOf(outstanding);
+    waiting = List.copyOf(waiting);
+  }
+}

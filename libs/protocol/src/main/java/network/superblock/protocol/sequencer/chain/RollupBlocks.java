@@ -1,0 +1,106 @@
+package network.superblock.protocol.sequencer.chain;
+
+import java.time.Instant;
+import java.util.List;
+import java.util.Optional;
+import java.util.SortedSet;
+import java.util.stream.Stream;
+import network.superblock.ethereum.Bytes;
+import network.superblock.ethereum.block.BlockRef;
+import network.superblock.protocol.XtId;
+import network.superblock.protocol.message.BlockVerdict.Rejected;
+import network.superblock.protocol.message.CandidateBlock;
+import network.superblock.protocol.message.L2Block;
+import network.superblock.protocol.message.SlotRecord.Decided;
+import network.superblock.protocol.sequencer.api.SequencerState;
+import network.superblock.protocol.sequencer.api.SequencerState.BuildingLocked;
+import network.superblock.protocol.sequencer.api.SequencerState.WaitReason;
+import network.superblock.protocol.sequencer.client.BlockAttributes;
+import network.superblock.protocol.sequencer.client.ClientAnswer;
+import network.superblock.protocol.sequencer.client.ClientCommand;
+import network.superblock.protocol.sequencer.client.ClientCommand.Build;
+import network.superblock.protocol.sequencer.voting.BundleParticipation.Unanswered;
+
+/**
+ * Keeps the rollup's chain: it makes the next block and sends those that the client has adopted.
+ * Our own clock or op-node decides when a block is due and which one becomes the head.
+ */
+public interface RollupBlocks {
+
+  NextBlock next();
+
+  BlockOutbox outbox();
+
+  default BlockRef head() {
+    return next().head();
+  }
+
+  /** Says whether a slot has ever named the rollup. Until then, it sends no blocks. */
+  boolean isJoined();
+
+  /** Says why the chain can take no xT for longer than a block or two, if that is so. */
+  Optional<WaitReason> objection(Instant now);
+
+  /** A vote needs a head that was sent, and a draft with all committed xTs. */
+  boolean canVote();
+
+  /** Says whether the next block can still take a bundle that commits after its withdrawal. */
+  boolean takesLate(Decided commit);
+
+  /** Takes a block that the block store has handed out. Its content must match its hash. */
+  void know(L2Block block);
+
+  /** Keeps the block with which this process or an earlier one has voted. */
+  void votedWith(CandidateBlock candidate);
+
+  /** Notes a block that a process before this one has sent. */
+  void inherit(L2Block block);
+
+  /** Begins to send the blocks after the last sent or accepted one. */
+  void join(BlockRef accepted);
+
+  /**
+   * Takes a slot's accepted block, and catches up with it or resends lost blocks (Q1, Q10).
+   *
+   * @param rewinds how many of the block store's rewinds the opening knows of
+   */
+  void hold(BlockRef accepted, long rewinds);
+
+  void accept(BlockRef block);
+
+  /** Takes the rejection of a block or candidate block (Q9). */
+  void reject(Rejected verdict);
+
+  /** The block store has dropped the blocks above this one. Only OP rollups rewind. */
+  default void rewound(BlockRef accepted, long rewinds) {}
+
+  /** The block store has given these xTs up. Only OP rollups lose xTs. */
+  default void broken(List<XtId> xts) {}
+
+  /** Marks the next block as due. Its pool part holds none of {@code withheld}. */
+  void start(BlockAttributes block, SortedSet<Bytes> withheld, Instant now);
+
+  /** Takes the blocks as far as the state and the time allow, and sends those that may go. */
+  void advance(SequencerState state, Instant now);
+
+  /** Returns the client's most urgent command. */
+  Optional<ClientCommand> command(SequencerState state, Instant now);
+
+  /** Whether {@code command} builds the next block, as opposed to a trial. */
+  boolean isBuilding(Build command);
+
+  /**
+   * Goes on with the client's answer to a command for the chain.
+   *
+   * @return why the command failed; empty if it succeeded
+   */
+  Optional<String> answered(ClientCommand command, ClientAnswer answer, Instant now);
+
+  /** The times at which {@link #advance} may have something new to do. Some may have passed. */
+  Stream<Instant> alarms();
+
+  /** Q8: during an unanswered withdrawal, the next accepted block may yet have to hold the xT. */
+  default boolean maySend(SequencerState state) {
+    return isJoined() && !(state instanceof BuildingLocked(Unanswered _));
+  }
+}

@@ -1,0 +1,151 @@
+package network.superblock.protocol.sequencer.opstack;
+
+import java.time.Instant;
+import java.util.List;
+import java.util.Optional;
+import network.superblock.protocol.message.CandidateBlock;
+import network.superblock.protocol.message.L2Block;
+import network.superblock.protocol.sequencer.api.SequencerRules;
+import network.superblock.protocol.sequencer.api.SequencerState;
+import network.superblock.protocol.sequencer.api.SequencerState.BuildingLocked;
+import network.superblock.protocol.sequencer.api.SequencerStatus;
+import network.superblock.protocol.sequencer.chain.NextBlock;
+import network.superblock.protocol.sequencer.client.BlockAttributes;
+import network.superblock.protocol.sequencer.voting.BundleParticipation.Unanswered;
+
+/** Chooses what an OP rollup's next block holds, from what the chain owes and what is in doubt. */
+final class OpPlanner {
+
+  /** After op-node has passed over this many of our blocks on one parent, we add nothing there. */
+  private static final int MOST_OFFERS = 3;
+
+  private final SequencerRules rules;
+  private final NextBlock next;
+  private final OpNodeChain chain;
+  private List<OwedXts.Source> owed = List.of();
+  private Optional<CandidateBlock> lastVote = Optional.empty();
+  private Optional<Doubt> doubt = Optional.empty();
+  private Optional<Instant> restoringSince = Optional.empty();
+  private Optional<Instant> joinedAt = Optional.empty();
+
+  OpPlanner(SequencerRules rules, NextBlock next, OpNodeChain chain) {
+    this.rules = rules;
+    this.next = next;
+    this.chain = chain;
+  }
+
+  void votedWith(CandidateBlock candidate) {
+    lastVote = Optional.of(candidate);
+  }
+
+  /** Looks at the chain and the state after an input. The other methods answer for that moment. */
+  void advance(SequencerState state, boolean isInDoubt, Instant now) {
+    if (chain.isJoined()) {
+      joinedAt = joinedAt.or(() -> Optional.of(now));
+    }
+    // By now the verdicts on an earlier process's rewinds have come, or are too late to help.
+    if (!isRestoring() && isMaxRestoreOver(joinedAt, now)) {
+      chain.owed().stopBelieving();
+    }
+    owed = chain.owed().all();
+    if (chain.isRewinding() || (chain.isRead() && !owed.isEmpty() && candidate().isEmpty())) {
+      restoringSince = restoringSince.or(() -> Optional.of(now));
+    } else if (chain.isRead()) {
+      restoringSince = Optional.empty();
+    }
+    chain.owed().expire(hasRestoredTooLong(now));
+    doubt =
+        isInDoubt && state instanceof BuildingLocked(Unanswered vote)
+            ? doubt.or(() -> doubtAbout(vote))
+            : Optional.empty();
+  }
+
+  boolean isRestoring() {
+    return restoringSince.isPresent();
+  }
+
+  private boolean hasRestoredTooLong(Instant now) {
+    return isMaxRestoreOver(restoringSince, now);
+  }
+
+  private boolean isMaxRestoreOver(Optional<Instant> start, Instant now) {
+    var limit = rules.op().orElseThrow().maxRestore();
+    return start.filter(since -> !now.isBefore(since.plus(limit))).isPresent();
+  }
+
+  /** The candidate block ends with the bundle in doubt. Its earlier xTs have committed. */
+  private Optional<Doubt> doubtAbout(Unanswered vote) {
+    return lastVote
+        .filter(last -> last.instance().equals(vote.instance()))
+        .map(CandidateBlock::block)
+        .map(block ->
+            new Doubt(
+                rules,
+                block,
+                block.includedXts().stream().dropWhile(xt -> !xt.equals(vote.xt())).toList()));
+  }
+
+  List<SequencerStatus.WaitingTransaction> waiting() {
+    return doubt.filter(it -> !it.hasChanged()).map(Doubt::waiting).orElse(List.of());
+  }
+
+  /** Returns the candidate block that holds exactly the owed xTs, if one follows the head. */
+  Optional<L2Block> candidate() {
+    if (owed.size() != 1 || chain.owed().isDropped(owed.getFirst())) {
+      return Optional.empty();
+    }
+    return chain
+        .find(owed.getFirst().block())
+        .filter(block -> block.parentHash().equals(next.head().hash()))
+        .filter(block -> block.includedXts().equals(owed.getFirst().xts()));
+  }
+
+  /** Says whether the draft holds exactly the owed xTs. */
+  boolean isDraftComplete() {
+    var xts = owed.stream().flatMap(source -> source.xts().stream()).toList();
+    return xts.equals(next.draft().stream().map(xt -> xt.leg().xt()).toList());
+  }
+
+  /**
+   * Returns the plan for op-node's last job.
+   *
+   * @param job its attributes; empty if there is none to which we may add
+   * @param offers how many of our blocks op-node has got for this parent
+   */
+  BlockPlan plan(Optional<BlockAttributes> job, int offers, Instant now) {
+    if (!chain.isJoined() || job.isEmpty() || offers >= MOST_OFFERS || hasRestoredTooLong(now)) {
+      return new BlockPlan.ClientsOwn();
+    }
+    var latest = job.get();
+    if (chain.isRewinding()) {
+      return new BlockPlan.Empty(latest);
+    }
+    if (!chain.isChecked() || (!chain.isRead() && !owed.isEmpty())) {
+      return new BlockPlan.Unknown();
+    }
+    if (owed.isEmpty()) {
+      return inDoubt(new BlockPlan.WithDraft(latest, List.of(), Optional.empty()))
+          .orElseGet(BlockPlan.ClientsOwn::new);
+    }
+    // If op-node keeps passing over the old attributes, the xTs get its new ones.
+    var candidate = candidate().filter(_ -> offers < MOST_OFFERS - 1);
+    if (candidate.isEmpty()) {
+      return chain
+          .owed()
+          .repeat(latest)
+          .<BlockPlan>map(BlockPlan.PutBack::new)
+          .orElseGet(() -> new BlockPlan.Empty(latest));
+    }
+    if (!isDraftComplete()) {
+      return new BlockPlan.Candidate(candidate.get());
+    }
+    var block = new BlockPlan.WithDraft(next.attributes().orElseThrow(), next.draft(), candidate);
+    return inDoubt(block).orElse(block);
+  }
+
+  private Optional<BlockPlan> inDoubt(BlockPlan.WithDraft block) {
+    return doubt
+        .filter(it -> it.protects(block.attributes().number()))
+        .map(it -> new BlockPlan.InDoubt(block, it));
+  }
+}

@@ -1,0 +1,84 @@
+package network.superblock.protocol.sequencer.opstack;
+
+import java.time.Duration;
+import java.time.Instant;
+import java.util.Collections;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
+import network.superblock.protocol.sequencer.api.OpRules;
+
+/**
+ * Decides how long op-node's getPayload waits for the log, how long the doubt lasts afterwards, and
+ * how long voting then pauses. One silence of the log holds only one block.
+ */
+final class PayloadHold {
+
+  /** A shorter hold is normal on a busy machine, and pauses no votes. */
+  private static final Duration LONG_HOLD = Duration.ofMillis(500);
+
+  private static final Duration FIRST_PAUSE = Duration.ofSeconds(2);
+  private static final Duration LONGEST_PAUSE = Duration.ofMinutes(1);
+
+  /** After votes have run this long without a long hold, the next pause is the shortest again. */
+  private static final Duration QUIET_TIME = Duration.ofMinutes(1);
+
+  private final OpRules rules;
+
+  /** The first getPayload that came during the current silence. */
+  private Optional<Instant> since = Optional.empty();
+
+  private boolean isForOwnVote;
+  private Duration pause = Duration.ZERO;
+  private Instant pausedUntil = Instant.MIN;
+
+  PayloadHold(OpRules rules) {
+    this.rules = rules;
+  }
+
+  /** op-node asks for a block while the log may still say that it owes an xT. */
+  void begin(boolean forOwnVote, Instant now) {
+    if (since.isEmpty()) {
+      since = Optional.of(now);
+      isForOwnVote = forOwnVote;
+    }
+  }
+
+  /** The log has answered. */
+  void end(Instant now) {
+    if (since.isPresent() && isForOwnVote && now.isAfter(since.get().plus(LONG_HOLD))) {
+      pause =
+          since.get().isAfter(pausedUntil.plus(QUIET_TIME))
+              ? FIRST_PAUSE
+              : Collections.min(List.of(pause.multipliedBy(2), LONGEST_PAUSE));
+      pausedUntil = now.plus(pause);
+    }
+    since = Optional.empty();
+  }
+
+  boolean holds(Instant now) {
+    return since.isPresent() && endsAt().map(now::isBefore).orElse(true);
+  }
+
+  /** The doubt begins before the hold ends, so that its first block is ready in time. */
+  boolean isInDoubt(Instant now) {
+    return endsAt()
+        .filter(end -> !now.isBefore(end.minus(OpProduction.POOL_PATIENCE)))
+        .filter(end -> now.isBefore(end.plus(rules.maxDoubt())))
+        .isPresent();
+  }
+
+  boolean pausesVotes(Instant now) {
+    return now.isBefore(pausedUntil);
+  }
+
+  Stream<Instant> alarms() {
+    return Stream.concat(
+        Stream.of(pausedUntil),
+        endsAt().stream().flatMap(end -> Stream.of(end.minus(OpProduction.POOL_PATIENCE), end)));
+  }
+
+  private Optional<Instant> endsAt() {
+    return since.flatMap(start -> rules.maxBlockDelay().map(start::plus));
+  }
+}

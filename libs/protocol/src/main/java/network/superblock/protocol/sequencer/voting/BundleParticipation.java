@@ -1,0 +1,70 @@
+package network.superblock.protocol.sequencer.voting;
+
+import java.time.Instant;
+import network.superblock.protocol.InstanceId;
+import network.superblock.protocol.VoteNumber;
+import network.superblock.protocol.XtId;
+
+/** The instance that a rollup is in, as its sequencer sees it. */
+public sealed interface BundleParticipation {
+
+  InstanceId instance();
+
+  XtId xt();
+
+  /** The sequencer has executed the legs or will do so. */
+  sealed interface Taken extends BundleParticipation {
+    BundleLegs legs();
+
+    /** The number of the last vote, 0 before the first. */
+    VoteNumber number();
+
+    Taken with(BundleLegs next);
+
+    @Override
+    default InstanceId instance() {
+      return legs().all().getFirst().leg().instance();
+    }
+
+    @Override
+    default XtId xt() {
+      return legs().all().getFirst().leg().xt();
+    }
+  }
+
+  /** The publisher has not answered a withdrawal, so the votes may still commit the xT. */
+  sealed interface Unanswered extends BundleParticipation {
+
+    /** The withdrawal's number. */
+    VoteNumber number();
+  }
+
+  /** The sequencer has not voted, or the publisher has released its votes. */
+  record Unvoted(BundleLegs legs, VoteNumber number) implements Taken {
+    @Override
+    public Unvoted with(BundleLegs next) {
+      return new Unvoted(next, number);
+    }
+  }
+
+  /** The vote is open. If it was withdrawn for a revision, it stays so until the answer comes. */
+  record Voted(BundleLegs legs, VoteNumber number) implements Taken {
+    @Override
+    public Voted with(BundleLegs next) {
+      return new Voted(next, number);
+    }
+  }
+
+  /** The vote was withdrawn for a due block, which waits for the answer up to {@code until}. */
+  record Withdrawn(BundleLegs legs, VoteNumber number, Instant until) implements Taken, Unanswered {
+    @Override
+    public Withdrawn with(BundleLegs next) {
+      return new Withdrawn(next, number, until);
+    }
+  }
+
+  /** The sequencer has withdrawn all votes that an earlier process may have cast. */
+  record Inherited(InstanceId instance, XtId xt, VoteNumber number) implements Unanswered {}
+
+  record Refused(InstanceId instance, XtId xt) implements BundleParticipation {}
+}

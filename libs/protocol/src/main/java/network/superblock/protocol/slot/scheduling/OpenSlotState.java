@@ -1,0 +1,57 @@
+package network.superblock.protocol.slot.scheduling;
+
+import java.util.SortedSet;
+import network.superblock.ethereum.ChainId;
+import network.superblock.protocol.InstanceId;
+import network.superblock.protocol.SequenceNumber;
+import network.superblock.protocol.Slot;
+import network.superblock.protocol.message.SlotRecord;
+import network.superblock.protocol.message.slot.SlotOpening;
+import network.superblock.protocol.message.vote.Decision;
+import network.superblock.protocol.slot.ledger.LedgerState;
+
+/**
+ * The state of an open slot.
+ *
+ * @param leftOut the rollups that could not settle with the slots before
+ * @param next the sequence number of the next instance
+ */
+public record OpenSlotState(
+    Slot slot,
+    LedgerState ledger,
+    SortedSet<ChainId> leftOut,
+    SequenceNumber next,
+    WaitingOffers offers) {
+
+  public static OpenSlotState opened(SlotOpening opening) {
+    var ledger = LedgerState.of(opening.ledger());
+    return new OpenSlotState(
+        opening.slot(), ledger, ledger.leftOut(), new SequenceNumber(0), WaitingOffers.NONE);
+  }
+
+  public InstanceId nextInstance() {
+    return new InstanceId(slot, next);
+  }
+
+  public OpenSlotState started() {
+    return new OpenSlotState(slot, ledger, leftOut, next.next(), offers);
+  }
+
+  public OpenSlotState decided(SlotRecord.Decided end) {
+    return switch (end.decision()) {
+      case Decision.Commit commit ->
+          with(ledger.committed(end.instance(), end.xts(), commit)).with(offers.used(end.xts()));
+      case Decision.Abort abort when end.putsOff() ->
+          with(offers.putOff(end.xts(), abort.blamed()));
+      case Decision.Abort _ -> with(offers.used(end.xts()));
+    };
+  }
+
+  public OpenSlotState with(LedgerState changed) {
+    return new OpenSlotState(slot, changed, leftOut, next, offers);
+  }
+
+  public OpenSlotState with(WaitingOffers changed) {
+    return new OpenSlotState(slot, ledger, leftOut, next, changed);
+  }
+}

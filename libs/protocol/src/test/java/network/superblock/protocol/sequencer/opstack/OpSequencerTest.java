@@ -1,0 +1,333 @@
+package network.superblock.protocol.sequencer.opstack;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import network.superblock.protocol.message.CandidateBlock;
+import network.superblock.protocol.message.FinalityReport;
+import network.superblock.protocol.message.vote.Ballot;
+import network.superblock.protocol.sequencer.TestRollup;
+import network.superblock.protocol.sequencer.api.OpRules;
+import network.superblock.protocol.sequencer.api.PayloadAnswer;
+import network.superblock.protocol.sequencer.api.SequencerInput.LeavingChanged;
+import network.superblock.protocol.sequencer.api.SequencerState.BuildingFree;
+import network.superblock.protocol.sequencer.api.SequencerState.WaitReason;
+import network.superblock.protocol.sequencer.api.SequencerState.Waiting;
+import network.superblock.protocol.sequencer.client.ClientAnswer;
+import org.junit.jupiter.api.Test;
+
+/** An OP rollup's sequencer between op-node's calls: votes, holds, restarts and leaving. */
+class OpSequencerTest {
+
+  private final TestOpNode node = TestOpNode.sequencing();
+  private final TestRollup rollup = node.rollup;
+
+  @Test
+  void givesOpNodeTheClientsOwnBlockWithoutATop() {
+    node.client.offer("local");
+
+    assertThat(node.ask()).containsInstanceOf(PayloadAnswer.ClientsOwn.class);
+    assertThat(rollup.blocksSent()).isEmpty();
+    assertThat(node.adopt()).isEqualTo("local");
+    rollup.assertSentUpTo(1);
+  }
+
+  @Test
+  void sendsTheBlockWithTheDraftOnlyAfterOpNodeHasChosenIt() {
+    node.commit("a");
+    node.commit("b");
+    node.client.offer("local");
+
+    node.ask();
+    assertThat(rollup.blocksSent()).isEmpty();
+
+    assertThat(node.adopt()).isEqualTo("a b local");
+    assertThat(node.lastBlockSent().includedXts())
+        .containsExactly(TestRollup.xt("a").id(), TestRollup.xt("b").id());
+    assertThat(rollup.alarms).isEmpty();
+  }
+
+  @Test
+  void withdrawsBeforeOpNodeAsksAndVotesAgainOnTheNextBlock() {
+    rollup.start("a");
+    node.client.offer("a");
+    node.waitUntilBefore(250);
+    rollup.release();
+
+    assertThat(node.makeBlock()).isEmpty();
+    assertThat(node.votes()).hasSize(2);
+    rollup.commit("a");
+    assertThat(node.ask()).containsInstanceOf(PayloadAnswer.Block.class);
+  }
+
+  @Test
+  void holdsTheBlockForADecisionAndStillGivesItAPoolPart() {
+    rollup.start("a");
+    node.client.offer("local");
+
+    assertThat(node.ask()).isEmpty();
+    rollup.advance(Duration.ofSeconds(2));
+    assertThat(node.answer()).isEmpty();
+    rollup.commit("a");
+
+    assertThat(node.adopt()).isEqualTo("a local");
+  }
+
+  @Test
+  void holdsOnlyOneBlockAndOnlyForMaxBlockDelay() {
+    rollup.start("a");
+    node.ask();
+
+    rollup.advance(Duration.ofMillis(2_999));
+    assertThat(node.answer()).isEmpty();
+    rollup.advance(Duration.ofMillis(1));
+    node.adopt();
+    node.makeBlock();
+
+    assertThat(rollup.blocksSent()).isEmpty();
+    rollup.abort("a");
+    rollup.assertSentUpTo(2);
+  }
+
+  @Test
+  void holdsWithoutLimitAlsoWhenOpNodeAsksAgain() {
+    var patient =
+        new TestOpNode(
+            new OpRules(
+                Optional.empty(), Duration.ofHours(1), Duration.ofHours(1), Duration.ofHours(1)));
+    patient.startJob();
+    patient.rollup.start("a");
+    patient.ask();
+    patient.rollup.advance(Duration.ofMinutes(5));
+    patient.startJob();
+
+    assertThat(patient.ask()).isEmpty();
+    assertThat(patient.rollup.payloads.values())
+        .containsExactly(new PayloadAnswer.UnknownPayload());
+    patient.rollup.commit("a");
+    assertThat(patient.adopt()).isEqualTo("a");
+  }
+
+  @Test
+  void pausesVotesLongerAfterEachLongHold() {
+    for (var seconds : List.of(2, 4)) {
+      var xt = "xt" + seconds;
+      rollup.start(xt);
+      node.ask();
+      rollup.advance(Duration.ofMillis(600));
+      rollup.abort(xt);
+      node.adopt();
+
+      rollup.advance(Duration.ofSeconds(seconds).minusMillis(1));
+      assertThat(rollup.status().state()).isEqualTo(new Waiting(WaitReason.PAUSED));
+      rollup.advance(Duration.ofMillis(1));
+      assertThat(rollup.status().state()).isEqualTo(new BuildingFree());
+      node.makeBlock();
+      node.makeBlock();
+    }
+  }
+
+  @Test
+  void keepsTheAttributesOnWhichItHasVoted() {
+    node.commit("a");
+    var candidate = rollup.lastSent(CandidateBlock.class).block();
+    node.origin = "second";
+    node.startJob();
+
+    node.makeBlock();
+
+    assertThat(node.lastBlockSent().hash()).isEqualTo(candidate.hash());
+  }
+
+  @Test
+  void stopsOfferingBlocksThatOpNodePassesOver() {
+    node.commit("a");
+    node.origin = "second";
+    var answers = new ArrayList<PayloadAnswer>();
+    for (var i = 0; i < 4; i++) {
+      node.startJob();
+      answers.add(node.ask().orElseThrow());
+    }
+
+    assertThat(answers.get(2)).isInstanceOf(PayloadAnswer.Block.class).isNotEqualTo(answers.get(1));
+    assertThat(answers.get(3)).isInstanceOf(PayloadAnswer.ClientsOwn.class);
+  }
+
+  @Test
+  void answersWithTheCandidateIfThePoolPartIsSlowAndLeavesTheNextBlockToUsers() {
+    node.commit("a");
+    node.client.offer("local");
+    rollup.holdClient();
+
+    assertThat(node.ask()).isEmpty();
+    rollup.advance(Duration.ofMillis(500));
+    assertThat(node.adopt()).isEqualTo("a");
+    rollup.releaseClient();
+    rollup.start("b");
+
+    assertThat(node.votes()).hasSize(1);
+    assertThat(node.makeBlock()).isEqualTo("local");
+    assertThat(node.votes()).hasSize(2);
+  }
+
+  @Test
+  void answersAtOnceAndRaisesNoAlarmIfTheClientFindsThePoolPartTooSlow() {
+    node.commit("a");
+    node.client.offer("local");
+    rollup.holdClient();
+
+    assertThat(node.ask()).isEmpty();
+    rollup.answerHeld(new ClientAnswer.TooSlow());
+    assertThat(node.adopt()).isEqualTo("a");
+    rollup.releaseClient();
+    rollup.start("b");
+
+    assertThat(node.makeBlock()).isEqualTo("local");
+    assertThat(rollup.alarms).isEmpty();
+  }
+
+  @Test
+  void addsNothingWhenOpNodeForbidsItAndPutsTheXtIntoTheNextBlock() {
+    node.commit("a");
+    node.startJob(true);
+
+    assertThat(node.ask()).contains(new PayloadAnswer.Untouched());
+    assertThat(node.adopt()).isEmpty();
+    assertThat(node.makeBlock()).isEqualTo("a");
+  }
+
+  @Test
+  void castsNoVoteWhileOpNodeCatchesUp() {
+    rollup.advance(Duration.ofSeconds(4));
+    rollup.start("a");
+    node.makeBlock();
+    assertThat(node.votes()).isEmpty();
+
+    node.makeBlock();
+    assertThat(node.votes()).hasSize(1);
+  }
+
+  @Test
+  void refusesXtsWhileTheSafeHeadLags() {
+    node.safeLag = Duration.ofMinutes(31);
+    node.makeBlock();
+    rollup.start("a");
+    assertThat(node.votes().getLast().ballot()).isInstanceOf(Ballot.Abort.class);
+
+    node.safeLag = Duration.ZERO;
+    node.makeBlock();
+    assertThat(rollup.status().state()).isEqualTo(new BuildingFree());
+  }
+
+  @Test
+  void learnsFromTheLogAfterARestartAndAnswersWithTheCandidate() {
+    node.commit("a");
+    node.client.offer("local");
+    rollup.restart();
+    node.startJob();
+
+    assertThat(node.ask()).isEmpty();
+    rollup.readTopics();
+
+    assertThat(node.adopt()).isEqualTo("a");
+  }
+
+  @Test
+  void makesBlocksAfterARestartWithoutTheLogAndPutsTheXtBackLater() {
+    node.commit("a");
+    rollup.restart();
+    node.startJob();
+    node.ask();
+    rollup.advance(Duration.ofSeconds(3));
+    assertThat(node.adopt()).isEmpty();
+    assertThat(node.makeBlock()).isEmpty();
+
+    rollup.readTopics();
+
+    assertThat(node.makeBlock()).isEqualTo("a");
+    rollup.assertSentUpTo(3);
+  }
+
+  @Test
+  void findsTheXtInABlockThatTheEarlierProcessHadNotSent() {
+    node.commit("a");
+    rollup.restart();
+    node.makeBlockAlone("a local");
+    node.startJob();
+    rollup.readTopics();
+
+    assertThat(node.lastBlockSent().includedXts()).containsExactly(TestRollup.xt("a").id());
+    assertThat(node.makeBlock()).isEmpty();
+  }
+
+  @Test
+  void failsAJobOfAnEarlierProcessOnlyIfAnXtMayBeOwed() {
+    rollup.restart();
+    assertThat(node.askForUnknownJob()).isEmpty();
+    rollup.readTopics();
+    assertThat(node.answer()).contains(new PayloadAnswer.Untouched());
+
+    node.startJob();
+    node.commit("a");
+    rollup.restart();
+    rollup.readTopics();
+    assertThat(node.askForUnknownJob()).contains(new PayloadAnswer.UnknownPayload());
+  }
+
+  @Test
+  void claimsTheRollupOnlyWhenItsOpNodeAsksForANewBlock() {
+    var follower = new TestOpNode(OpRules.DEFAULT);
+    follower.makeBlockAlone("");
+    follower.startJob(true);
+    assertThat(follower.ask()).contains(new PayloadAnswer.Untouched());
+    assertThat(follower.rollup.hasClaimed()).isFalse();
+
+    follower.startJob();
+    assertThat(follower.rollup.hasClaimed()).isTrue();
+  }
+
+  @Test
+  void leavesOnlyWhenNothingIsOwed() {
+    rollup.start("a");
+    rollup.on(new LeavingChanged(true));
+    assertThat(rollup.mayLeave()).isFalse();
+    rollup.commit("a");
+    rollup.start("b");
+    assertThat(node.votes().getLast().ballot()).isInstanceOf(Ballot.Abort.class);
+    assertThat(node.makeBlock()).isEqualTo("a");
+    assertThat(rollup.mayLeave()).isFalse();
+
+    rollup.acceptAll();
+    assertThat(rollup.mayLeave()).isTrue();
+  }
+
+  @Test
+  void keepsARejectedBlockAndSendsItAgain() {
+    node.commit("a");
+    node.makeBlock();
+    var block = node.lastBlockSent();
+    rollup.reject(block);
+    node.makeBlock();
+
+    rollup.startSlot();
+
+    assertThat(rollup.blocksSent()).containsExactly(block, block);
+    assertThat(node.client.contentOf(1)).isEqualTo("a");
+  }
+
+  @Test
+  void reportsAFinalizedBlockOnceItIsAccepted() {
+    node.makeBlock();
+    node.finalized = node.client.head().ref();
+    node.makeBlock();
+    assertThat(rollup.sent).noneMatch(FinalityReport.class::isInstance);
+
+    rollup.acceptAll();
+    node.makeBlock();
+
+    assertThat(rollup.sent).containsOnlyOnce(new FinalityReport(TestRollup.US, node.finalized));
+  }
+}

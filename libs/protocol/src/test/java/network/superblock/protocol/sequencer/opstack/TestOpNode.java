@@ -1,0 +1,176 @@
+package network.superblock.protocol.sequencer.opstack;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
+import java.util.SortedSet;
+import java.util.TreeSet;
+import network.superblock.ethereum.BlockNumber;
+import network.superblock.ethereum.Bytes;
+import network.superblock.ethereum.Hash32;
+import network.superblock.ethereum.block.BlockRef;
+import network.superblock.protocol.message.L2Block;
+import network.superblock.protocol.message.Vote;
+import network.superblock.protocol.sequencer.TestClient;
+import network.superblock.protocol.sequencer.TestRollup;
+import network.superblock.protocol.sequencer.api.OpRules;
+import network.superblock.protocol.sequencer.api.PayloadAnswer;
+import network.superblock.protocol.sequencer.api.SequencerInput.HeadChosen;
+import network.superblock.protocol.sequencer.api.SequencerInput.NextBlockPlanned;
+import network.superblock.protocol.sequencer.api.SequencerInput.PayloadRequested;
+import network.superblock.protocol.sequencer.client.BlockAttributes;
+import network.superblock.protocol.sequencer.client.BuiltBlock;
+import network.superblock.protocol.sequencer.client.ClientAnswer.BlockRead;
+import network.superblock.protocol.sequencer.client.ClientAnswer.Built;
+import network.superblock.protocol.sequencer.client.ClientCommand.Build;
+import network.superblock.protocol.sequencer.client.ClientCommand.Pool;
+import network.superblock.protocol.sequencer.client.ClientCommand.ReadBlock;
+import network.superblock.protocol.sequencer.client.OpAttributes;
+
+/** Plays op-node and the proxy around a {@link TestRollup}, with blocks of two seconds. */
+final class TestOpNode {
+
+  final TestRollup rollup;
+  final TestClient client;
+
+  /** The L1 origin, which goes into the attributes. */
+  String origin = "first";
+
+  Duration safeLag = Duration.ZERO;
+  BlockRef finalized;
+  private Optional<BlockAttributes> job = Optional.empty();
+  private long request;
+
+  TestOpNode(OpRules rules) {
+    rollup = new TestRollup(Optional.of(rules));
+    client = rollup.client;
+    finalized = client.head().ref();
+    rollup.startSlot();
+    rollup.readTopics();
+  }
+
+  /** Returns a rollup whose op-node has started the job for block 1. */
+  static TestOpNode sequencing() {
+    var node = new TestOpNode(OpRules.DEFAULT);
+    node.startJob();
+    return node;
+  }
+
+  void startJob() {
+    startJob(false);
+  }
+
+  void startJob(boolean noTxPool) {
+    var head = client.head();
+    choose(head);
+    job = Optional.of(attributes(noTxPool));
+    rollup.on(new NextBlockPlanned(job.get()));
+  }
+
+  private BlockAttributes attributes(boolean noTxPool) {
+    var head = client.head();
+    var op = new OpAttributes(Bytes.of(origin.getBytes(UTF_8)), List.of(), noTxPool);
+    return new BlockAttributes(
+        head.ref(),
+        head.timestamp().plusSeconds(2),
+        TestClient.addressOf("vault"),
+        Hash32.ZERO,
+        Optional.of(op));
+  }
+
+  void choose(BuiltBlock block) {
+    client.choose(block);
+    rollup.on(
+        new HeadChosen(
+            block.ref(),
+            block.parentHash(),
+            block.timestamp(),
+            block.timestamp().minus(safeLag),
+            finalized));
+  }
+
+  /** Lets the time pass until this many milliseconds before the job's timestamp. */
+  void waitUntilBefore(int millis) {
+    var left = Duration.between(rollup.now, job.orElseThrow().timestamp().minusMillis(millis));
+    rollup.advance(left.isNegative() ? Duration.ZERO : left);
+  }
+
+  /** Calls getPayload at op-node's usual time, and returns the answer if it comes at once. */
+  Optional<PayloadAnswer> ask() {
+    waitUntilBefore(50);
+    rollup.on(new PayloadRequested(++request, job));
+    return answer();
+  }
+
+  /** Calls getPayload with an id that the proxy has never seen. */
+  Optional<PayloadAnswer> askForUnknownJob() {
+    rollup.on(new PayloadRequested(++request, Optional.empty()));
+    return answer();
+  }
+
+  Optional<PayloadAnswer> answer() {
+    return Optional.ofNullable(rollup.payloads.get(request));
+  }
+
+  /** Makes the answer the head, starts the next job, and returns the block's content. */
+  String adopt() {
+    var attributes = job.orElseThrow();
+    var block =
+        switch (answer().orElseThrow()) {
+          case PayloadAnswer.Block(var ours) ->
+              new BuiltBlock(
+                  ours.ref(),
+                  ours.parentHash(),
+                  attributes.timestamp(),
+                  ours.block(),
+                  ours.requests(),
+                  ours.evidence());
+          case PayloadAnswer.ClientsOwn(var withheld) -> own(attributes, withheld);
+          case PayloadAnswer.Untouched _ -> own(attributes, new TreeSet<>());
+          case PayloadAnswer.UnknownPayload _ -> throw new AssertionError("op-node got no block");
+        };
+    client.choose(block);
+    startJob();
+    return client.contentOf(block.ref().number().value());
+  }
+
+  private BuiltBlock own(BlockAttributes attributes, SortedSet<Bytes> withheld) {
+    return ((Built) client.answer(new Build(attributes, List.of(), new Pool.Mempool(withheld))))
+        .block();
+  }
+
+  /** Makes a block that must not be held, and returns its content. */
+  String makeBlock() {
+    assertThat(ask()).as("the answer to getPayload").isPresent();
+    return adopt();
+  }
+
+  /** Makes a block with this content, of which the sequencer learns only by a later fork choice. */
+  void makeBlockAlone(String content) {
+    client.choose(client.block(attributes(true), content));
+  }
+
+  /** Goes back to a block of the chain after an L1 reorg, and starts a job on it. */
+  void rewindTo(long number) {
+    origin += "'";
+    client.choose(((BlockRead) client.answer(new ReadBlock(new BlockNumber(number)))).block());
+    startJob();
+  }
+
+  /** Runs an xT until it has committed. */
+  void commit(String xt) {
+    rollup.start(xt);
+    rollup.commit(xt);
+  }
+
+  List<Vote> votes() {
+    return rollup.sent.stream().filter(Vote.class::isInstance).map(Vote.class::cast).toList();
+  }
+
+  L2Block lastBlockSent() {
+    return rollup.blocksSent().getLast();
+  }
+}
