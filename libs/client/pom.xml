@@ -24,6 +24,10 @@
       <groupId>org.springframework</groupId>
       <artifactId>spring-webflux</artifactId>
     </dependency>
+    <dependency>
+      <groupId>io.projectreactor.netty</groupId>
+      <artifactId>reactor-netty-http</artifactId>
+    </dependency>
     <!-- HTTP interfaces need its proxies and its conversion of arguments. -->
     <dependency>
       <groupId>org.springframework</groupId>

@@ -1,8 +1,8 @@
 package network.superblock.client;
 
+import io.netty.resolver.DefaultAddressResolverGroup;
 import java.io.IOException;
 import java.net.URI;
-import java.net.http.HttpClient;
 import java.time.Duration;
 import java.util.concurrent.TimeoutException;
 import network.superblock.api.ApiJson;
@@ -15,7 +15,7 @@ import org.springframework.http.HttpHeaders;
 import org.springframework.http.HttpStatus;
 import org.springframework.http.MediaType;
 import org.springframework.http.ResponseEntity;
-import org.springframework.http.client.reactive.JdkClientHttpConnector;
+import org.springframework.http.client.reactive.ReactorClientHttpConnector;
 import org.springframework.http.codec.ClientCodecConfigurer;
 import org.springframework.http.codec.json.JacksonJsonDecoder;
 import org.springframework.http.codec.json.JacksonJsonEncoder;
@@ -28,6 +28,9 @@ import org.springframework.web.service.invoker.HttpServiceProxyFactory;
 import org.springframework.web.service.invoker.ReactorHttpExchangeAdapterDecorator;
 import reactor.core.publisher.Flux;
 import reactor.core.publisher.Mono;
+import reactor.netty.http.client.HttpClient;
+import reactor.netty.resources.ConnectionProvider;
+import reactor.netty.resources.LoopResources;
 import tools.jackson.core.JacksonException;
 
 /**
@@ -36,9 +39,21 @@ import tools.jackson.core.JacksonException;
  */
 final class HttpExchanges extends ReactorHttpExchangeAdapterDecorator {
 
-  /** All clients share its connections. It follows no redirect, which could leak an API key. */
+  /**
+   * All clients share these threads and connections, and each waiting caller holds a connection.
+   * Spring's connector for the JDK's own client would never close a stream that its reader has
+   * left.
+   */
   private static final HttpClient HTTP =
-      HttpClient.newBuilder().version(HttpClient.Version.HTTP_1_1).build();
+      HttpClient.create(
+              ConnectionProvider.builder("superblock-client")
+                  .maxConnections(10_000)
+                  .maxIdleTime(Duration.ofSeconds(20))
+                  .build())
+          .runOn(
+              LoopResources.create("superblock-client", 2, /* daemon= */ true),
+              /* preferNative= */ false)
+          .resolver(DefaultAddressResolverGroup.INSTANCE);
 
   private final String server;
   private final Duration timeout;
@@ -55,7 +70,7 @@ final class HttpExchanges extends ReactorHttpExchangeAdapterDecorator {
     var web =
         WebClient.builder()
             .baseUrl(url.toString())
-            .clientConnector(new JdkClientHttpConnector(HTTP))
+            .clientConnector(new ReactorClientHttpConnector(HTTP))
             .codecs(codecs -> configure(codecs.defaultCodecs(), maxAnswer))
             .defaultHeader(HttpHeaders.ACCEPT, MediaType.APPLICATION_JSON_VALUE)
             .defaultStatusHandler(status -> !status.is2xxSuccessful(), HttpExchanges::refusal);

@@ -183,7 +183,7 @@ public final class SuperblockClient {
   /**
    * Waits in the same way, and tells each event since the xT's last submission.
    *
-   * @param onEvent runs on one of the client's threads, once for each event and in their order
+   * @param onEvent runs on another thread, once for each event and in their order; it may block
    */
   public XtReport waitFor(
       XtId xt, StatusName goal, Duration timeout, Consumer<EventReport> onEvent) {

@@ -15,6 +15,7 @@ import org.springframework.web.service.annotation.GetExchange;
 import org.springframework.web.service.annotation.HttpExchange;
 import reactor.core.publisher.Flux;
 import reactor.core.publisher.Mono;
+import reactor.core.scheduler.Schedulers;
 import reactor.util.retry.Retry;
 
 /** Follows one xT's event stream for one waiting caller, across outages of the network. */
@@ -67,6 +68,7 @@ final class XtFollower {
    */
   XtReport until(Predicate<StatusName> wanted, Duration timeout, Consumer<EventReport> onEvent) {
     return events()
+        .publishOn(Schedulers.boundedElastic())
         .doOnNext(onEvent)
         .filter(event -> wanted.test(event.status()))
         .concatMap(_ -> calls.report(xt).retryWhen(whileTemporary()))

@@ -48,6 +48,7 @@ class SuperblockClientTest {
   private final Queue<HttpHandler> streams = new ConcurrentLinkedQueue<>();
   private final List<String> requests = new CopyOnWriteArrayList<>();
   private final List<String> resumedAfter = new CopyOnWriteArrayList<>();
+  private final CountDownLatch hungUp = new CountDownLatch(1);
   private final HttpServer server;
   private final SuperblockClient client;
 
@@ -144,17 +145,7 @@ class SuperblockClientTest {
   @ParameterizedTest
   @CsvSource({"200, application/json", "200, text/html", "500, application/json", "500, text/html"})
   void anEndlessAnswerIsCutOff(int status, String type) throws InterruptedException {
-    var hungUp = new CountDownLatch(1);
-    answers.add(exchange -> {
-      try {
-        begun(status, type, "[").handle(exchange);
-        while (true) {
-          exchange.getResponseBody().write("1,".repeat(4_096).getBytes(UTF_8));
-        }
-      } finally {
-        hungUp.countDown();
-      }
-    });
+    answers.add(endless(status, type, "[", "1,"));
 
     assertThatThrownBy(client.withMaxAnswer(1 << 16)::network)
         .isInstanceOf(status == 200 ? ApiException.BadAnswer.class : ApiException.Refused.class);
@@ -226,6 +217,16 @@ class SuperblockClientTest {
   }
 
   @Test
+  void aWaitClosesItsStream() throws InterruptedException {
+    streams.add(endless(200, EVENTS, event(1, COMMITTED), ":keep-alive\n\n"));
+    answers.add(report(COMMITTED));
+
+    client.waitFor(XT, COMMITTED, LONG);
+
+    hungUp.await();
+  }
+
+  @Test
   void aWaitEndsAtItsTimeout() {
     streams.add(begun(200, EVENTS, event(1, QUEUED)));
 
@@ -268,6 +269,20 @@ class SuperblockClientTest {
     return exchange -> {
       begun(status, type, body).handle(exchange);
       exchange.close();
+    };
+  }
+
+  /** Repeats a text until the client hangs up. */
+  private HttpHandler endless(int status, String type, String start, String repeated) {
+    return exchange -> {
+      try {
+        begun(status, type, start).handle(exchange);
+        while (true) {
+          exchange.getResponseBody().write(repeated.getBytes(UTF_8));
+        }
+      } finally {
+        hungUp.countDown();
+      }
     };
   }
 
