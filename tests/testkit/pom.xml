@@ -28,7 +28,11 @@
       <groupId>network.superblock</groupId>
       <artifactId>messages</artifactId>
     </dependency>
-    <!-- Optional, so that the tests of the command line run without Spring's web stack. -->
+    <dependency>
+      <groupId>network.superblock</groupId>
+      <artifactId>client</artifactId>
+    </dependency>
+    <!-- Optional, so that the tests of the command line run without a web server. -->
     <dependency>
       <groupId>network.superblock</groupId>
       <artifactId>service-core</artifactId>

@@ -12,6 +12,7 @@ import java.net.http.HttpResponse.BodyHandlers;
 import java.time.Duration;
 import java.util.List;
 import java.util.function.BooleanSupplier;
+import network.superblock.client.SuperblockClient;
 import org.awaitility.Awaitility;
 import org.springframework.context.ApplicationContext;
 import tools.jackson.databind.JsonNode;
@@ -36,6 +37,21 @@ public record RunningService(URI base) {
   /** The service that runs in this context. */
   public static RunningService of(ApplicationContext service) {
     return on(service.getEnvironment().getRequiredProperty("local.server.port"));
+  }
+
+  /** Returns the client for ordinary calls. */
+  public SuperblockClient client() {
+    return new SuperblockClient(base);
+  }
+
+  /** Returns the way to send what the client cannot, and to see an answer as it came. */
+  public RawHttp raw() {
+    return new RawHttp(base);
+  }
+
+  /** Returns the service's meters in the text format of Prometheus. */
+  public String prometheus() {
+    return raw().get("/actuator/prometheus").text();
   }
 
   public HttpResponse<String> get(String path) {

@@ -1,0 +1,203 @@
+package network.superblock.testkit;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.net.URI;
+import java.net.http.HttpClient;
+import java.net.http.HttpHeaders;
+import java.net.http.HttpRequest;
+import java.net.http.HttpRequest.BodyPublisher;
+import java.net.http.HttpRequest.BodyPublishers;
+import java.net.http.HttpResponse;
+import java.net.http.HttpResponse.BodyHandler;
+import java.net.http.HttpResponse.BodyHandlers;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.Iterator;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.Predicate;
+import java.util.stream.Stream;
+import network.superblock.api.ApiJson;
+import tools.jackson.databind.JsonNode;
+
+/**
+ * Sends any HTTP request, and returns the answer as it came. Tests use it for malformed input, for
+ * headers, for pages outside the API and for the exact shape of JSON. Ordinary calls go through
+ * {@link network.superblock.client.SuperblockClient}.
+ *
+ * <p>Every status is a result. A call that gets no answer throws an {@link UncheckedIOException}.
+ *
+ * @param base the address that each path is appended to
+ * @param headers what each request carries
+ */
+public record RawHttp(URI base, Map<String, String> headers) {
+
+  private static final HttpClient HTTP =
+      HttpClient.newBuilder().version(HttpClient.Version.HTTP_1_1).build();
+  private static final Duration LIMIT = Duration.ofSeconds(60);
+
+  public RawHttp(URI base) {
+    this(base, Map.of());
+  }
+
+  /** Returns a copy that sends this header too. */
+  public RawHttp with(String header, String value) {
+    var more = new HashMap<>(headers);
+    more.put(header, value);
+    return new RawHttp(base, more);
+  }
+
+  public Answer get(String path) {
+    return send("GET", path);
+  }
+
+  /** Posts a text as {@code application/json}, whether it is JSON or not. */
+  public Answer post(String path, String json) {
+    return send("POST", path, "application/json", BodyPublishers.ofString(json));
+  }
+
+  /** Sends a request without a body. */
+  public Answer send(String method, String path) {
+    return new Answer(exchange(method, path, BodyPublishers.noBody(), BodyHandlers.ofByteArray()));
+  }
+
+  /** Sends a request with a body. */
+  public Answer send(String method, String path, String contentType, BodyPublisher body) {
+    var typed = with("Content-Type", contentType);
+    return new Answer(typed.exchange(method, path, body, BodyHandlers.ofByteArray()));
+  }
+
+  /** Opens a stream of server-sent events, which the caller closes. Its status must be 200. */
+  public Events events(String path) {
+    var response =
+        with("Accept", "text/event-stream")
+            .exchange("GET", path, BodyPublishers.noBody(), BodyHandlers.ofLines());
+    if (response.statusCode() != 200) {
+      response.body().close();
+      throw new AssertionError("no event stream: " + response);
+    }
+    return new Events(response.body());
+  }
+
+  /** Opens a stream as a client does that has seen the event with this id. */
+  public Events eventsAfter(String path, long id) {
+    return with("Last-Event-ID", Long.toString(id)).events(path);
+  }
+
+  private <T> HttpResponse<T> exchange(
+      String method, String path, BodyPublisher body, BodyHandler<T> reader) {
+    var url = path.isEmpty() ? base : URI.create(base.toString().replaceFirst("/$", "") + path);
+    var request = HttpRequest.newBuilder(url).timeout(LIMIT).method(method, body);
+    headers.forEach(request::header);
+    try {
+      return HTTP.send(request.build(), reader);
+    } catch (IOException e) {
+      throw new UncheckedIOException("no answer from " + url, e);
+    } catch (InterruptedException e) {
+      Thread.currentThread().interrupt();
+      throw new IllegalStateException("interrupted while asking " + url, e);
+    }
+  }
+
+  /** A whole answer. Its string form names the request, the status and the body. */
+  public static final class Answer {
+    private final HttpResponse<byte[]> response;
+
+    private Answer(HttpResponse<byte[]> response) {
+      this.response = response;
+    }
+
+    public int status() {
+      return response.statusCode();
+    }
+
+    public HttpHeaders headers() {
+      return response.headers();
+    }
+
+    /** Returns the first value of a header. */
+    public Optional<String> header(String name) {
+      return headers().firstValue(name);
+    }
+
+    public byte[] bytes() {
+      return response.body();
+    }
+
+    public String text() {
+      return new String(bytes(), UTF_8);
+    }
+
+    public JsonNode json() {
+      return ApiJson.MAPPER.readTree(bytes());
+    }
+
+    /** Reads the body as one of the API's records. */
+    public <T> T as(Class<T> type) {
+      return ApiJson.MAPPER.readValue(bytes(), type);
+    }
+
+    @Override
+    public String toString() {
+      return response + " " + text();
+    }
+  }
+
+  /** One server-sent event, with its fields {@code id}, {@code event} and {@code data}. */
+  public record Event(long id, String name, String data) {
+
+    public JsonNode json() {
+      return ApiJson.MAPPER.readTree(data);
+    }
+
+    /** Reads the data as one of the API's records. */
+    public <T> T as(Class<T> type) {
+      return ApiJson.MAPPER.readValue(data, type);
+    }
+  }
+
+  /** An open event stream. It skips comments, and never reconnects. */
+  public static final class Events implements AutoCloseable {
+    private final Stream<String> body;
+    private final Iterator<String> lines;
+
+    private Events(Stream<String> body) {
+      this.body = body;
+      this.lines = body.iterator();
+    }
+
+    /** Waits for the next event until the test times out. It fails if the stream ends first. */
+    public Event next() {
+      var fields = new HashMap<String, String>();
+      while (lines.hasNext()) {
+        var field = lines.next().split(":", 2);
+        if (field.length == 2) {
+          fields.put(field[0], field[1].strip());
+        } else if (fields.containsKey("data")) {
+          var id = Long.parseLong(fields.getOrDefault("id", "0"));
+          return new Event(id, fields.getOrDefault("event", ""), fields.get("data"));
+        }
+      }
+      throw new AssertionError("the event stream has ended");
+    }
+
+    /** Returns the next events, up to and with the first one that is {@code last}. */
+    public List<Event> until(Predicate<Event> last) {
+      var events = new ArrayList<Event>();
+      do {
+        events.add(next());
+      } while (!last.test(events.getLast()));
+      return events;
+    }
+
+    @Override
+    public void close() {
+      body.close();
+    }
+  }
+}
