@@ -5,13 +5,11 @@ import static network.superblock.blockstore.TestStore.B;
 import static network.superblock.blockstore.TestStore.PARTNER;
 import static network.superblock.blockstore.TestStore.RETENTION;
 import static network.superblock.blockstore.TestStore.eventually;
+import static network.superblock.testkit.Problems.assertProblem;
+import static network.superblock.testkit.Problems.assertRefused;
+import static network.superblock.testkit.Problems.ifFound;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import java.net.URI;
-import java.net.http.HttpClient;
-import java.net.http.HttpRequest;
-import java.net.http.HttpResponse;
-import java.net.http.HttpResponse.BodyHandlers;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -21,14 +19,23 @@ import java.util.ArrayList;
 import java.util.HexFormat;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
+import network.superblock.api.Page;
+import network.superblock.api.block.BlockReport;
+import network.superblock.api.block.BlockReport.Finality;
 import network.superblock.blockstore.postgres.BlockArchive;
 import network.superblock.blockstore.postgres.BlockQueries;
+import network.superblock.client.BlockApi;
+import network.superblock.ethereum.Bytes;
+import network.superblock.ethereum.Hash32;
 import network.superblock.ethereum.Vectors;
 import network.superblock.messages.Topic;
 import network.superblock.protocol.message.BlockVerdict.Accepted;
 import network.superblock.protocol.message.BlockVerdict.CandidateAccepted;
 import network.superblock.protocol.message.L2Block;
 import network.superblock.protocol.message.SuperblockStatus.Finalized;
+import network.superblock.testkit.RawHttp;
+import network.superblock.testkit.RunningService;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
@@ -40,13 +47,16 @@ import org.springframework.boot.context.properties.source.MapConfigurationProper
 @Timeout(300)
 class BlockApiTest {
 
-  private static final HttpClient HTTP = HttpClient.newHttpClient();
+  
 
   private final TestStore store = TestStore.shared();
   private final TestRollup a = store.rollup(A);
   private final TestRollup b = store.rollup(B);
   private final TestRollup partner = store.rollup(PARTNER);
   private final TestPublisher publisher = store.publisher;
+ private final RunningService service = store.service();
+ private final BlockApi blocks = service.client().blocks();
+ private final RawHttp raw = service.raw();
 
   @BeforeEach
   void open() {
@@ -54,67 +64,67 @@ class BlockApiTest {
   }
 
   @Test
-  void showsABlockByNumberHashAndLatest() throws Exception {
+  void showsABlockByNumberHashAndLatest() {
     var block = included(a);
     for (var name : List.of(block.number().toString(), block.hash().toString(), "latest")) {
-      var path = "/chains/11111/blocks/" + name;
-      assertThat(get(path))
-          .contains(
-              hashOf(block), "\"finality\":\"INCLUDED\"", "\"chainId\":11111", "\"superblock\":");
+      var report = blocks.get(A, name);
+ assertThat(report.hash()).isEqualTo(block.hash());
+ assertThat(report.finality()).isEqualTo(Finality.INCLUDED);
+ assertThat(report.chainId()).isEqualTo(A);
+ assertThat(report.superblock()).isNotNull();
     }
-    var rlp = bytes("/chains/11111/blocks/" + block.hash());
-    assertThat(rlp.statusCode()).isEqualTo(200);
-    assertThat(rlp.headers().firstValue("content-type")).hasValue("application/octet-stream");
-    assertThat(rlp.body()).isEqualTo(block.block().toArray());
+    var rlp = raw.with("Accept", "application/octet-stream").get("/api/v1/chains/11111/blocks/" + block.hash());
+    assertThat(rlp.status()).isEqualTo(200);
+    assertThat(rlp.header("content-type")).hasValue("application/octet-stream");
+    assertThat(rlp.bytes()).isEqualTo(block.block().toArray());
   }
 
   /** Candidate blocks hold legs that anyone could send alone. */
   @Test
-  void showsNoCandidateBlock() throws Exception {
+  void showsNoCandidateBlock() {
     var xt = TestRollup.xt("secret " + publisher.slot(), b, partner);
     var instance = publisher.start(xt);
     var candidate = b.next().holding(xt).ended().seal();
     store.vote(instance, 1, candidate);
     assertThat(store.verdicts.on(candidate)).isInstanceOf(CandidateAccepted.class);
-    assertThat(get("/chains/22222/blocks/" + candidate.hash())).contains("problem:not-found");
-    assertThat(get("/blocks/" + candidate.hash())).isEqualTo("{\"items\":[]}");
+    var hash = candidate.hash().toString();
+ assertRefused(() -> blocks.get(B, hash), 404, "not-found");
+ assertThat(raw.get("/api/v1/blocks/" + hash).text()).isEqualTo("{\"items\":[]}");
     publisher.abort(instance, xt);
   }
 
   @Test
-  void listsBlocksNewestFirstByCursor() throws Exception {
+  void listsBlocksNewestFirstByCursor() {
     var first = included(a);
     var second = included(a);
-    var page = get("/chains/11111/blocks?limit=1");
-    assertThat(page).contains(hashOf(second)).doesNotContain(hashOf(first));
-    var cursor = page.replaceAll("(?s).*\"next\":\"([^\"]+)\".*", "$1");
-    assertThat(get("/chains/11111/blocks?limit=1&cursor=" + cursor)).contains(hashOf(first));
+    var page = blocks.list(A, 1, null);
+    assertThat(hashes(page)).containsExactly(second.hash());
+    assertThat(hashes(blocks.list(A, 1, page.next()))).contains(first.hash());
   }
 
   @Test
-  void searchesAllChainsForABlock() throws Exception {
+  void searchesAllChainsForABlock() {
     var earlier = included(a);
     var onA = included(a);
     var onB = included(b);
-    assertThat(get("/blocks/" + onB.hash())).contains(hashOf(onB)).doesNotContain(":11111,");
-    assertThat(get("/blocks/" + earlier.number()))
-        .contains(hashOf(earlier))
-        .doesNotContain(hashOf(onA));
-    assertThat(get("/blocks/latest")).contains(hashOf(onA), hashOf(onB));
-    var page = get("/blocks/latest?limit=1");
-    assertThat(page).contains(hashOf(onA)).doesNotContain(hashOf(onB));
-    var cursor = page.replaceAll("(?s).*\"next\":\"([^\"]+)\".*", "$1");
-    assertThat(get("/blocks/latest?limit=1&cursor=" + cursor)).contains(hashOf(onB));
-    assertThat(get("/blocks/0x12")).contains("problem:invalid-parameter");
+    assertThat(hashes(blocks.search(onB.hash().toString(), null, null))).containsExactly(onB.hash());
+    assertThat(hashes(blocks.search(earlier.number().toString(), null, null)))
+        .contains(earlier.hash())
+        .doesNotContain(onA.hash());
+    assertThat(hashes(blocks.search("latest", null, null))).contains(onA.hash(), onB.hash());
+    var page = blocks.search("latest", 1, null);
+    assertThat(hashes(page)).containsExactly(onA.hash());
+    assertThat(hashes(blocks.search("latest", 1, page.next()))).contains(onB.hash());
+    assertProblem(raw.get("/api/v1/blocks/0x12"), 400, "invalid-parameter");
   }
 
   @Test
-  void saysWhatIsWrongWithARequest() throws Exception {
-    assertThat(get("/chains/11111/blocks/0x12")).contains("problem:invalid-parameter");
-    assertThat(get("/chains/11111/blocks/-1")).contains("problem:invalid-parameter");
-    assertThat(get("/chains/0/blocks/1")).contains("problem:invalid-parameter");
-    assertThat(get("/chains/x/blocks/1")).contains("problem:invalid-parameter");
-    assertThat(get("/chains/11111/blocks?limit=0")).contains("problem:invalid-parameter");
+  void saysWhatIsWrongWithARequest() {
+    assertProblem(raw.get("/api/v1/chains/11111/blocks/0x12"), 400, "invalid-parameter");
+    assertProblem(raw.get("/api/v1/chains/11111/blocks/-1"), 400, "invalid-parameter");
+    assertProblem(raw.get("/api/v1/chains/0/blocks/1"), 400, "invalid-parameter");
+    assertProblem(raw.get("/api/v1/chains/x/blocks/1"), 400, "invalid-parameter");
+    assertProblem(raw.get("/api/v1/chains/11111/blocks?limit=0"), 400, "invalid-parameter");
     for (var path :
         List.of(
             "/chains/-1/blocks/1",
@@ -123,16 +133,13 @@ class BlockApiTest {
             "/chains/11111/blocks?limit=abc",
             "/chains/11111/blocks?cursor=%25",
             "/chains/11111/blocks?cursor=" + "9".repeat(500))) {
-      assertThat(get(path))
-          .as(path)
-          .contains("problem:invalid-parameter", "\"status\":400")
-          .doesNotContain("Exception", "java.");
+      assertProblem(raw.get("/api/v1" + path), 400, "invalid-parameter");
     }
-    assertThat(get("/chains/33333/blocks/latest")).contains("problem:not-found", "\"status\":404");
+    assertRefused(() -> blocks.get(PARTNER, "latest"), 404, "not-found");
   }
 
   @Test
-  void streamsEverythingAfterTheLastEventThatWasSeen() throws Exception {
+  void streamsEverythingAfterTheLastEventThatWasSeen() {
     // This also settles what earlier tests left, so that the events below concern one block.
     included(a);
     var from = store.bean(BlockQueries.class).lastEventId().blockOptional().orElseThrow();
@@ -142,17 +149,15 @@ class BlockApiTest {
         .containsExactly("ACCEPTED", "INCLUDED", "FINALIZED");
     assertThat(events("/blocks/events", from, 3))
         .containsExactly("ACCEPTED", "INCLUDED", "FINALIZED");
-    eventually(() ->
-        assertThat(get("/chains/11111/blocks/" + block.hash()))
-            .contains("\"finality\":\"FINALIZED\""));
+    awaitFinality(block, Finality.FINALIZED);
   }
 
   @Test
-  void keepsFinalBlocksForAsLongAsTheOperatorChooses() throws Exception {
-    var old = "/chains/11111/blocks/" + included(a).hash();
-    var last = "/chains/11111/blocks/" + included(a).hash();
+  void keepsFinalBlocksForAsLongAsTheOperatorChooses() {
+    var old = included(a);
+    var last = included(a);
     finalizeLast();
-    eventually(() -> assertThat(get(last)).contains("\"finality\":\"FINALIZED\""));
+    awaitFinality(last, Finality.FINALIZED);
 
     var clock = store.network.clock();
     var archive = store.bean(BlockArchive.class);
@@ -163,34 +168,36 @@ class BlockApiTest {
             .retention();
     assertThat(archive.prune(forEver, clock.instant().plus(Duration.ofDays(365)))).isZero();
     archive.prune(RETENTION, clock.instant().plus(RETENTION).minusSeconds(1));
-    assertThat(bytes(old).statusCode()).isEqualTo(200);
+    assertThat(rlpOf(old)).contains(old.block());
 
     clock.advance(RETENTION.plusSeconds(1));
-    eventually(() -> assertThat(bytes(old).statusCode()).isEqualTo(404));
-    assertThat(bytes(last).statusCode()).isEqualTo(200);
+    eventually(() -> assertThat(rlpOf(old)).isEmpty());
+    assertThat(rlpOf(last)).contains(last.block());
 
     // The copy of the slot topic counts from its newest record, and a tick prunes it.
     publisher.open();
     eventually(() -> {
       clock.advance(Duration.ofSeconds(30));
-      assertThat(get("/slot-log")).contains("oldest").doesNotContain("\"oldest\":0");
+      assertThat(blocks.slotLog().oldest()).isPositive();
     });
   }
 
   @Test
-  void goesBackToAcceptedWhenSettlementRollsBack() throws Exception {
+  void goesBackToAcceptedWhenSettlementRollsBack() {
     var last = publisher.superblock();
-    var path = "/chains/11111/blocks/" + included(a).hash();
+    var block = included(a);
     publisher.rollBackTo(last);
-    eventually(() -> assertThat(get(path)).contains("\"finality\":\"ACCEPTED\""));
+    awaitFinality(block, Finality.ACCEPTED);
   }
 
   @Test
-  void describesItselfAndItsHealth() throws Exception {
-    assertThat(raw("/v3/api-docs")).contains("/api/v1/chains/{chainId}/blocks/{block}");
-    assertThat(raw("/actuator/health/readiness")).contains("\"status\":\"UP\"", "postgres");
-    assertThat(raw("/actuator/health")).contains("verifyingClients", "NOT_CONFIGURED");
-    assertThat(raw("/actuator/prometheus"))
+  void describesItselfAndItsHealth() {
+    assertThat(raw.get("/v3/api-docs").text()).contains("/api/v1/chains/{chainId}/blocks/{block}");
+    var readiness = service.health("readiness");
+ assertThat(readiness.isUp()).isTrue();
+ assertThat(readiness.components()).containsKey("postgres");
+    assertThat(service.health("verifyingClients").details().toString()).contains("NOT_CONFIGURED");
+    assertThat(service.prometheus())
         .contains("superblock_block_validation_seconds")
         .containsPattern("superblock_inbox_step_seconds_sum\\{inbox=\"blocks\"");
   }
@@ -213,20 +220,14 @@ class BlockApiTest {
                 .set("superblock.security.profile", "network")
                 .set("superblock.security.keys-file", file)
                 .start())) {
-      var port = replica.getEnvironment().getProperty("local.server.port");
-      var request =
-          HttpRequest.newBuilder(
-                  URI.create("http://127.0.0.1:" + port + "/api/v1/slot-log/records?from=0"))
-              .POST(HttpRequest.BodyPublishers.noBody());
-      assertThat(HTTP.send(request.build(), BodyHandlers.ofString()).statusCode()).isEqualTo(401);
-      for (var role : List.of("submit", "operate")) {
-        request.setHeader("Authorization", "Bearer " + role.repeat(8));
-        assertThat(HTTP.send(request.build(), BodyHandlers.ofString()).statusCode()).isEqualTo(403);
-      }
-      request.setHeader("Authorization", "Bearer " + "admin".repeat(8));
-      eventually(() ->
-          assertThat(HTTP.send(request.build(), BodyHandlers.ofString()).body())
-              .contains("\"offset\":", "\"record\":\"0x"));
+      var client = RunningService.of(replica).client();
+
+ assertRefused(() -> client.blocks().slotRecords(0, 1), 401, "unauthorized");
+ for (var role : List.of("submit", "operate")) {
+ assertRefused(() -> client.withApiKey(role.repeat(8)).blocks().slotRecords(0, 1), 403, "forbidden");
+ }
+ var admin = client.withApiKey("admin".repeat(8)).blocks();
+ eventually(() -> assertThat(admin.slotRecords(0, 1)).hasSize(1));
     }
   }
 
@@ -237,13 +238,20 @@ class BlockApiTest {
     assertThat(store.verdicts.on(block)).isInstanceOf(Accepted.class);
     publisher.settle(rollup);
     // News from L1 comes by another topic, and could overtake the superblock.
-    var path = "/chains/" + rollup.chain() + "/blocks/" + block.hash();
-    eventually(() -> assertThat(get(path)).contains("\"finality\":\"INCLUDED\""));
+    awaitFinality(block, Finality.INCLUDED);
     return block;
   }
 
-  private static String hashOf(L2Block block) {
-    return "\"hash\":\"" + block.hash() + "\"";
+  private void awaitFinality(L2Block block, Finality finality) {
+ eventually(() -> assertThat(blocks.get(block.chain(), block.hash().toString()).finality()).isEqualTo(finality));
+  }
+
+  private Optional<Bytes> rlpOf(L2Block block) {
+ return ifFound(() -> Bytes.of(blocks.rlp(block.chain(), block.hash().toString())));
+  }
+
+  private static List<Hash32> hashes(Page<BlockReport> page) {
+ return page.items().stream().map(BlockReport::hash).toList();
   }
 
   private void finalizeLast() {
@@ -259,36 +267,13 @@ class BlockApiTest {
             TestPublisher.L1_BLOCK));
   }
 
-  private List<String> events(String path, long after, int count) throws Exception {
-    var request =
-        request("/api/v1" + path)
-            .header("Accept", "text/event-stream")
-            .header("Last-Event-ID", String.valueOf(after))
-            .build();
-    var response = HTTP.send(request, BodyHandlers.ofLines());
-    try (var lines = response.body()) {
-      return lines
-          .filter(line -> line.startsWith("event:"))
-          .map(line -> line.substring("event:".length()))
-          .limit(count)
-          .toList();
-    }
+  private List<String> events(String path, long after, int count) {
+ try (var events = raw.eventsAfter("/api/v1" + path, after)) {
+ return events.next(count).stream().map(RawHttp.Event::name).toList();
+ }
   }
 
-  private HttpResponse<byte[]> bytes(String path) throws Exception {
-    var request = request("/api/v1" + path).header("Accept", "application/octet-stream").build();
-    return HTTP.send(request, BodyHandlers.ofByteArray());
-  }
 
-  private String get(String path) throws Exception {
-    return raw("/api/v1" + path);
-  }
 
-  private String raw(String path) throws Exception {
-    return HTTP.send(request(path).build(), BodyHandlers.ofString()).body();
-  }
 
-  private HttpRequest.Builder request(String path) {
-    return HttpRequest.newBuilder(store.service().base().resolve(path));
-  }
 }

@@ -1,9 +1,11 @@
 package network.superblock.blockstore;
 
-import static network.superblock.testkit.RunningService.assertUnavailable;
+import static network.superblock.testkit.Problems.assertRefused;
+import static network.superblock.testkit.Problems.assertUnavailable;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.util.concurrent.CompletableFuture;
+import network.superblock.api.block.BlockReport;
 import network.superblock.protocol.message.BlockVerdict.Accepted;
 import network.superblock.protocol.message.L2Block;
 import network.superblock.testkit.CutLine;
@@ -39,7 +41,7 @@ class OutageTest {
     var context = store.replica("a").withL1(store.l1, toL1).withDatabase(toPostgres).start();
     var service = RunningService.of(context);
     service.awaitAway("kafka", "postgres", "l1");
-    assertUnavailable(service.get(BLOCKS + "latest"));
+    assertUnavailable(service.raw().get(BLOCKS + "latest"));
     network.startBroker();
     service.awaitThere("kafka");
     toPostgres.mend();
@@ -60,7 +62,7 @@ class OutageTest {
     network.stopBroker();
     service.awaitAway("kafka");
     assertThat(service.isReady()).as("ready without Kafka").isTrue();
-    assertThat(service.get(BLOCKS + block.hash()).statusCode()).isEqualTo(404);
+    assertRefused(() -> reportOn(block, service), 404, "not-found");
     var submitted = CompletableFuture.runAsync(() -> store.submit(block));
     network.startBroker();
     submitted.join();
@@ -74,7 +76,7 @@ class OutageTest {
     toPostgres.cut();
     service.awaitAway("postgres");
     store.submit(block);
-    assertUnavailable(service.get(BLOCKS + block.hash()));
+    assertUnavailable(service.raw().get(BLOCKS + block.hash()));
     toPostgres.mend();
     isAccepted(service, block);
     service.awaitReady();
@@ -95,6 +97,10 @@ class OutageTest {
 
   private void isAccepted(RunningService service, L2Block block) {
     assertThat(store.verdicts.on(block)).isInstanceOf(Accepted.class);
-    assertThat(service.get(BLOCKS + block.hash()).statusCode()).isEqualTo(200);
+    assertThat(reportOn(block, service).hash()).isEqualTo(block.hash());
+  }
+
+ private static BlockReport reportOn(L2Block block, RunningService service) {
+ return service.client().blocks().get(block.chain(), block.hash().toString());
   }
 }

@@ -27,7 +27,7 @@ import org.slf4j.LoggerFactory;
 class ReadOnlyPostgresTest {
 
   private final TestRollup rollup = new TestRollup(TestStore.A);
-  private static final String BLOCKS = "/api/v1/chains/11111/blocks/";
+  
 
   @Test
   void foldsAndJudgesAfterwardsWhatCameMeanwhile() {
@@ -42,7 +42,7 @@ class ReadOnlyPostgresTest {
       setReadOnly(database, "on");
       service.awaitAway("postgres");
       eventually(() ->
-          assertThat(service.get("/actuator/health/readiness").body())
+          assertThat(service.health("readiness").reason())
               .contains("default_transaction_read_only"));
       store.publisher.open();
       var block = rollup.moveOn("meanwhile");
@@ -52,7 +52,7 @@ class ReadOnlyPostgresTest {
       setReadOnly(database, "off");
       service.awaitReady();
       assertThat(store.verdicts.on(block)).isInstanceOf(Accepted.class);
-      assertThat(service.get(BLOCKS + "latest").body()).contains(block.hash().toString());
+      assertThat(service.client().blocks().get(TestStore.A, "latest").hash()).isEqualTo(block.hash());
     }
   }
 

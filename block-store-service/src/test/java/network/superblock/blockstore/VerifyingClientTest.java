@@ -69,7 +69,6 @@ class VerifyingClientTest {
   private static final ChainId CHAIN = new ChainId(77777);
   private static final Genesis GENESIS =
       Genesis.of(CHAIN.value()).at(SyntheticBlock.SCHEDULE.genesis());
-  private static final String HEALTH = "/actuator/health";
   private static final Address FEE_RECIPIENT = Address.fromHex("fe".repeat(20));
 
   /** The genesis funds this account. It deploys the mailbox, coordinates it and signs the leg. */
@@ -109,7 +108,7 @@ class VerifyingClientTest {
       assertThat(verdicts.on(first))
           .asInstanceOf(type(Accepted.class))
           .returns(CheckedBy.EVIDENCE, Accepted::checkedBy);
-      var health = RunningService.of(alone).get(HEALTH).body();
+      var health = healthOf(RunningService.of(alone));
       assertThat(health).contains("\"77777\":{\"required\":false,\"state\":\"NOT_CONFIGURED\"");
 
       // Once the owner takes the waiver back, blocks wait for a client.
@@ -123,10 +122,10 @@ class VerifyingClientTest {
       await()
           .atMost(TestNetwork.PATIENCE)
           .untilAsserted(() ->
-              assertThat(waiting.get("/actuator/prometheus").body())
+              assertThat(waiting.prometheus())
                   .containsPattern("superblock_verifying_client_silent.*77777.* 1.0"));
       RecordedMetrics.assertRaises("VerifyingClientSilent", waiting.base());
-      assertThat(waiting.get(HEALTH).body()).contains("the registry demands a verifying client");
+      assertThat(healthOf(waiting)).contains("the registry demands a verifying client");
       alone.close();
 
       // The client is new: the store gives it the blocks that it lacks.
@@ -145,14 +144,14 @@ class VerifyingClientTest {
           .returns("invalid_execution", Rejected::reason);
       var service = RunningService.of(verified);
       RecordedMetrics.assertRaises("ExecutionDisputed", service.base());
-      assertThat(service.get(HEALTH).body()).contains("\"required\":true,\"state\":\"WORKING\"");
+      assertThat(healthOf(service)).contains("\"required\":true,\"state\":\"WORKING\"");
 
       verifier.node().stop();
       var third = adopt(client);
       store.submit(third);
       await()
           .atMost(TestNetwork.PATIENCE)
-          .until(() -> service.get(HEALTH).body().contains("\"state\":\"FAILING\""));
+          .until(() -> healthOf(service).contains("\"state\":\"FAILING\""));
       verifier.node().start();
       assertThat(verdicts.on(third)).isInstanceOf(Accepted.class);
 
@@ -241,7 +240,11 @@ class VerifyingClientTest {
         List.of());
   }
 
-  private Map<String, String> settings() {
+  private static String healthOf(RunningService store) {
+ return store.health("verifyingClients").details().toString();
+ }
+
+ private Map<String, String> settings() {
     var client = "block-store.verifying-clients.77777.";
     return Map.of(
         client + "engine",

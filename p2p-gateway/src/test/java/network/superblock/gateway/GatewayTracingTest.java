@@ -21,6 +21,7 @@ import network.superblock.libp2p.peer.Identity;
 import network.superblock.preconfirmation.MessageId;
 import network.superblock.preconfirmation.ssz.HeadRequest;
 import network.superblock.service.lifecycle.ServiceApplication;
+import network.superblock.testkit.RunningService;
 import network.superblock.testkit.SharedPostgres;
 import org.awaitility.core.ConditionFactory;
 import org.junit.jupiter.api.AfterEach;
@@ -71,8 +72,8 @@ class GatewayTracingTest {
       var sdk = Objects.requireNonNull(gateway.chains().get(GatewaySettings.CHAIN));
       var protocols = sdk.config().protocols();
       var host = gateway.node().orElseThrow().host();
-      var port = context.getEnvironment().getRequiredProperty("local.server.port", Integer.class);
-      assertThat(new GatewayClient(port).head()).isZero();
+      var api = RunningService.of(context).client().gateway();
+      assertThat(api.head(GatewaySettings.CHAIN).blockNumber()).isZero();
       peer.dial(host.addresses().getFirst()).toCompletableFuture().join();
 
       peer.request(host.peerId(), protocols.head(), new HeadRequest().encode())

@@ -7,6 +7,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
+import network.superblock.client.SuperblockClient;
 import network.superblock.embedded.Port;
 import network.superblock.embedded.ProcessWatchdog;
 
@@ -15,9 +16,9 @@ final class KillableGateway implements AutoCloseable {
 
   private final Process process;
   private final ProcessWatchdog leash;
-  private final GatewayClient client;
+  private final SuperblockClient client;
 
-  private KillableGateway(Process process, GatewayClient client) {
+  private KillableGateway(Process process, SuperblockClient client) {
     this.process = process;
     this.leash = ProcessWatchdog.on(process.toHandle(), "KILL");
     this.client = client;
@@ -25,7 +26,7 @@ final class KillableGateway implements AutoCloseable {
 
   /** Starts it; it answers a while later. */
   static KillableGateway start(Map<String, Object> settings, Path log) throws IOException {
-    var port = Port.findFree().number();
+    var port = Port.findFree();
     var command =
         new ArrayList<>(
             List.of(
@@ -37,17 +38,17 @@ final class KillableGateway implements AutoCloseable {
                 System.getProperty("java.class.path", ""),
                 GatewayApplication.class.getName()));
     var all = new TreeMap<>(settings);
-    all.put("server.port", port);
+    all.put("server.port", port.number());
     all.forEach((name, value) -> command.add("--" + name + "=" + value));
     var process =
         new ProcessBuilder(command)
             .redirectErrorStream(true)
             .redirectOutput(Redirect.appendTo(log.toFile()))
             .start();
-    return new KillableGateway(process, new GatewayClient(port));
+    return new KillableGateway(process, new SuperblockClient(port.http()));
   }
 
-  GatewayClient client() {
+  SuperblockClient client() {
     return client;
   }
 

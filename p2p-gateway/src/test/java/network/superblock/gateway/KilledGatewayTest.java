@@ -1,6 +1,8 @@
 package network.superblock.gateway;
 
 import static network.superblock.gateway.BridgedGateways.until;
+import static network.superblock.gateway.GatewaySettings.CHAIN;
+import static network.superblock.testkit.Problems.ifFound;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.google.protobuf.ByteString;
@@ -11,6 +13,9 @@ import java.util.HexFormat;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.IntStream;
+import network.superblock.api.gateway.CommitmentView;
+import network.superblock.client.ApiException;
+import network.superblock.client.SuperblockClient;
 import network.superblock.libp2p.interop.JsPeer;
 import network.superblock.libp2p.peer.IdentityFile;
 import network.superblock.libp2p.peer.PeerId;
@@ -22,6 +27,7 @@ import network.superblock.preconfirmation.ssz.PreconfHead;
 import network.superblock.preconfirmation.ssz.SignedCommitment;
 import network.superblock.preconfirmation.ssz.TxListRequest;
 import network.superblock.service.lifecycle.ServiceApplication;
+import network.superblock.testkit.RunningService;
 import network.superblock.testkit.SharedPostgres;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
@@ -29,6 +35,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 import org.springframework.context.ConfigurableApplicationContext;
+import tools.jackson.databind.node.BooleanNode;
 
 /**
  * Two gateways on Postgres and three js-libp2p peers between them, in this form:
@@ -43,7 +50,7 @@ import org.springframework.context.ConfigurableApplicationContext;
 class KilledGatewayTest {
 
   private static final ChainProtocols PROTOCOLS =
-      SdkConfig.forChain(GatewaySettings.CHAIN, Promises.SLASHER).protocols();
+      SdkConfig.forChain(CHAIN, Promises.SLASHER).protocols();
   private static final List<SignedCommitment> BLOCKS = Promises.chain(8);
 
   private final List<AutoCloseable> open = new ArrayList<>();
@@ -69,8 +76,8 @@ class KilledGatewayTest {
         GatewaySettings.of(database, identity, List.of(address(steady), text(middle), text(right)));
     var log = Path.of("target", "killed-gateway.log");
     var killed = open(KillableGateway.start(settings, log));
-    var steadyClient = client(steady);
-    until("an answer, see " + log, () -> killed.client().head() == 0);
+    var steadyClient = RunningService.of(steady).client();
+    until("an answer, see " + log, () -> headOf(killed.client()) == 0);
     for (var peer : List.of(middle, right)) {
       until("a mesh", () -> hasInMeshes(peer, id));
     }
@@ -78,30 +85,30 @@ class KilledGatewayTest {
     // A list that catch-up fetches before gossip brings it is not forwarded.
     until("the end of its catch-up", () -> isSynced(killed.client()));
 
-    assertThat(steadyClient.publish(block(1), 0).statusCode()).isEqualTo(202);
+    says(steadyClient, 1);
     for (var peer : List.of(left, middle, right)) {
       heardBy(peer, 1);
     }
     says(left, 2);
-    until("block 2 at both", () -> steadyClient.head() == 2 && killed.client().head() == 2);
+    until("block 2 at both", () -> headOf(steadyClient) == 2 && headOf(killed.client()) == 2);
     for (var peer : List.of(middle, right)) {
       heardBy(peer, 2);
     }
-    assertThat(killed.client().publish(block(3), 2).statusCode()).isEqualTo(202);
-    until("block 3", () -> steadyClient.head() == 3);
+    says(killed.client(), 3);
+    until("block 3", () -> headOf(steadyClient) == 3);
     heardBy(left, 3);
     says(right, 4);
-    until("block 4", () -> steadyClient.head() == 4);
+    until("block 4", () -> headOf(steadyClient) == 4);
     heardBy(left, 4);
 
     killed.kill();
     for (var number : List.of(5, 6)) {
-      assertThat(steadyClient.publish(block(number), number - 1).statusCode()).isEqualTo(202);
+      says(steadyClient, number);
       heardBy(left, number);
     }
     // Its list is nowhere but with the peer in the middle, who answers like a Rust node.
     publish(left, PROTOCOLS.commitmentTopic(), block(7).encode());
-    until("block 7", () -> steadyClient.head() == 7);
+    until("block 7", () -> headOf(steadyClient) == 7);
     var list = Promises.list(6);
     var ask = TestBytes.hex(new TxListRequest(list.hash()).encode());
     answers(middle, PROTOCOLS.txList().name(), Map.of(ask, TestBytes.hex(list.encode())));
@@ -109,22 +116,22 @@ class KilledGatewayTest {
     answers(middle, PROTOCOLS.head().name(), TestBytes.hex(head.encode()));
 
     var restarted = open(KillableGateway.start(settings, log));
-    until("block 7 at the restarted one", () -> restarted.client().head() == 7);
-    for (var gateway : List.of(restarted.client(), steadyClient)) {
+    until("block 7 at the restarted one", () -> headOf(restarted.client()) == 7);
+    for (var client : List.of(restarted.client(), steadyClient)) {
       for (var i = 0; i < 7; i++) {
         var hash = Promises.list(i).hash();
-        until("list " + i, () -> gateway.hasList(hash));
+        until("list " + i, () -> ifFound(() -> client.gateway().txList(CHAIN, hash)).isPresent());
       }
-      assertThat(gateway.commitments()).isEqualTo(encoded(7));
+      assertThat(commitmentsOf(client)).isEqualTo(encoded(7));
     }
 
     // It is known under the identity that it had before.
     until("the last one's mesh", () -> hasInMeshes(right, id));
     until("the gateways' new mesh", () -> hasInMeshes(steady, id));
     says(right, 8);
-    until("live again", () -> restarted.client().head() == 8 && steadyClient.head() == 8);
+    until("live again", () -> headOf(restarted.client()) == 8 && headOf(steadyClient) == 8);
     heardBy(left, 8);
-    assertThat(restarted.client().commitments()).isEqualTo(encoded(8));
+    assertThat(commitmentsOf(restarted.client())).isEqualTo(encoded(8));
   }
 
   private JsPeer peer() {
@@ -159,8 +166,25 @@ class KilledGatewayTest {
     return mesh.size() == 2 && mesh.values().stream().allMatch(all -> all.contains(other));
   }
 
-  private static boolean isSynced(GatewayClient gateway) {
-    return gateway.get("/actuator/health/readiness").body().contains("\"synced\":true");
+  private static boolean isSynced(SuperblockClient client) {
+ return BooleanNode.TRUE.equals(client.actuator().health("preconfirmation").details().get("synced"));
+  }
+
+  /** Returns the highest block, or -1 while nobody answers or the chain is not yet carried. */
+  private static long headOf(SuperblockClient client) {
+ try {
+ return client.gateway().head(CHAIN).blockNumber().longValueExact();
+ } catch (ApiException.Unreachable | ApiException.Refused _) {
+ return -1;
+ }
+  }
+
+  private static List<String> commitmentsOf(SuperblockClient client) {
+ return client.gateway().commitments(CHAIN, 0, 100, null).items().stream().map(CommitmentView::signed).toList();
+  }
+
+  private static void says(SuperblockClient client, int number) {
+ client.gateway().publish(CHAIN, Promises.publication(block(number), number - 1));
   }
 
   private static void says(JsPeer peer, int number) {
@@ -185,7 +209,7 @@ class KilledGatewayTest {
 
   private static List<String> encoded(int blocks) {
     return IntStream.rangeClosed(1, blocks)
-        .mapToObj(number -> "0x" + TestBytes.hex(block(number).encode()))
+        .mapToObj(number -> Promises.hex(block(number)))
         .toList();
   }
 
@@ -193,10 +217,6 @@ class KilledGatewayTest {
     return BLOCKS.get(number - 1);
   }
 
-  private static GatewayClient client(ConfigurableApplicationContext gateway) {
-    return new GatewayClient(
-        gateway.getEnvironment().getRequiredProperty("local.server.port", Integer.class));
-  }
 
   private static String address(ConfigurableApplicationContext gateway) {
     return BridgedGateways.address(gateway);

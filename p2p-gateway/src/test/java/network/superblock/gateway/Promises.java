@@ -4,9 +4,11 @@ import com.google.protobuf.ByteString;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
+import network.superblock.api.gateway.Publication;
 import network.superblock.ethereum.Address;
 import network.superblock.ethereum.Hash32;
 import network.superblock.ethereum.signature.SigningKey;
+import network.superblock.libp2p.wire.TestBytes;
 import network.superblock.preconfirmation.signature.CommitmentSignatures;
 import network.superblock.preconfirmation.signature.SigningDomain;
 import network.superblock.preconfirmation.ssz.PreconfCommitment;
@@ -74,5 +76,15 @@ final class Promises {
     var bytes = new byte[32];
     Arrays.fill(bytes, (byte) with);
     return bytes;
+  }
+
+  /** Returns the request that publishes a block with the list of this index. */
+  static Publication publication(SignedCommitment signed, int list) {
+    return new Publication(hex(signed), "0x" + TestBytes.hex(body(list)));
+  }
+
+  /** Returns a commitment as the API writes it. */
+  static String hex(SignedCommitment signed) {
+    return "0x" + TestBytes.hex(signed.encode());
   }
 }

@@ -1,6 +1,8 @@
 package network.superblock.gateway;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
+import static network.superblock.testkit.Problems.assertRefused;
+import static network.superblock.testkit.Problems.ifFound;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
@@ -10,7 +12,6 @@ import io.micrometer.core.instrument.MeterRegistry;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
-import java.net.http.HttpResponse;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
@@ -21,15 +22,19 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.function.BooleanSupplier;
 import java.util.stream.Stream;
+import network.superblock.api.gateway.CommitmentView;
+import network.superblock.api.gateway.GatewayEvent;
+import network.superblock.api.network.HealthReport;
+import network.superblock.client.GatewayApi;
 import network.superblock.embedded.postgres.PostgresDatabase;
 import network.superblock.ethereum.Address;
 import network.superblock.ethereum.ChainId;
-import network.superblock.libp2p.wire.TestBytes;
 import network.superblock.preconfirmation.PreconfirmationSdk;
 import network.superblock.preconfirmation.SdkMetrics;
 import network.superblock.preconfirmation.ssz.RawTxList;
 import network.superblock.preconfirmation.ssz.SignedCommitment;
 import network.superblock.service.lifecycle.ServiceApplication;
+import network.superblock.testkit.RawHttp;
 import network.superblock.testkit.RecordedMetrics;
 import network.superblock.testkit.RunningService;
 import network.superblock.testkit.SharedPostgres;
@@ -39,14 +44,12 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 import org.springframework.context.ConfigurableApplicationContext;
-import tools.jackson.databind.json.JsonMapper;
 
 /** Two gateways on Postgres, without Kafka, over loopback. */
 @Timeout(300)
 class TwoGatewaysTest {
 
   private static final ChainId CHAIN = GatewaySettings.CHAIN;
-  private static final String METRICS = "/actuator/prometheus";
 
   private final List<ConfigurableApplicationContext> contexts = new ArrayList<>();
   private final List<HttpServer> servers = new ArrayList<>();
@@ -59,13 +62,12 @@ class TwoGatewaysTest {
   }
 
   @Test
-  void aGatewayThatWasAwayCatchesUpWithoutGaps() throws Exception {
+  void aGatewayThatWasAwayCatchesUpWithoutGaps() {
     var databaseA = SharedPostgres.databaseOf(TwoGatewaysTest.class);
     var databaseB = SharedPostgres.databaseOf(TwoGatewaysTest.class);
     var a = start("a", databaseA, Optional.empty());
     var address = bean(a).node().orElseThrow().host().addresses().getFirst().toString();
-    assertThat(get(a, "/actuator/health/readiness").body())
-        .contains("\"synced\":false", "\"peers\":0");
+    assertThat(readiness(a).details()).extractingByKeys("synced", "peers").map(String::valueOf).containsExactly("false", "0");
     var b = start("b", databaseB, Optional.of(address));
     var topic = "/taiko/" + CHAIN + "/0/preconfirmationCommitments";
     eventually("the mesh", () -> isMeshed(a, topic) && isMeshed(b, topic));
@@ -73,39 +75,41 @@ class TwoGatewaysTest {
     eventually("the mesh of lists", () -> isMeshed(a, lists) && isMeshed(b, lists));
 
     var blocks = Promises.chain(6);
-    for (var i = 0; i < 3; i++) {
-      assertThat(publish(a, blocks.get(i), i).statusCode()).isEqualTo(202);
-    }
+    var path = "/api/v1/chains/" + CHAIN + "/preconfirmations";
+ assertThat(raw(a).post(path, Promises.publication(blocks.getFirst(), 0)).status()).isEqualTo(202);
+ publish(a, blocks.get(1), 1);
+ publish(a, blocks.get(2), 2);
     eventually("three at b", () -> head(b) == 3);
-    assertThat(client(b).hearsOf("CommitmentAccepted", 3)).isTrue();
+    try (var events = raw(b).eventsAfter("/api/v1/events", 0)) {
+ for (var block : blocks.subList(0, 3)) {
+ var accepted = events.until(event -> event.name().equals("CommitmentAccepted")).getLast();
+ assertThat(accepted.as(GatewayEvent.class).commitment()).returns(Promises.hex(block), CommitmentView::signed);
+ }
+ }
     var hash = blocks.getFirst().preconfirmation().hash();
-    assertThat(get(b, "/api/v1/chains/" + CHAIN + "/commitments/" + hash).body())
-        .contains(TestBytes.hex(blocks.getFirst().encode()));
-    eventually("ready", () -> get(b, "/actuator/health/readiness").statusCode() == 200);
-    assertThat(get(b, "/actuator/health/readiness").body())
-        .contains("\"listening\":true", "\"synced\":true", "\"peers\":1");
+    assertThat(api(b).commitment(CHAIN, hash).signed()).isEqualTo(Promises.hex(blocks.getFirst()));
+    RunningService.of(b).awaitReady();
+    assertThat(readiness(b).details()).extractingByKeys("listening", "synced", "peers").map(String::valueOf).containsExactly("true", "true", "1");
     measuresEverything(a, b);
     var identity = bean(b).node().orElseThrow().host().peerId();
     b.close();
 
     eventually("a alone", () -> !isMeshed(a, topic) && !isMeshed(a, lists));
-    for (var i = 3; i < 6; i++) {
-      assertThat(publish(a, blocks.get(i), i).body()).as("kept, but unheard").contains("no-peers");
-    }
+    // It keeps these blocks, though nobody hears them.
+ for (var i : List.of(3, 4, 5)) {
+ assertRefused(() -> publish(a, blocks.get(i), i), 503, "no-peers");
+ }
     assertThat(head(a)).isEqualTo(6);
     var again = start("b", databaseB, Optional.of(address));
     assertThat(bean(again).node().orElseThrow().host().peerId()).isEqualTo(identity);
     eventually("six at b", () -> head(again) == 6);
-    var listed = get(again, "/api/v1/chains/" + CHAIN + "/commitments?limit=10").body();
-    for (var block : blocks) {
-      assertThat(listed).contains(TestBytes.hex(block.encode()));
-    }
+    assertThat(api(again).commitments(CHAIN, 0, 10, null).items()).map(CommitmentView::signed).isEqualTo(blocks.stream().map(Promises::hex).toList());
     var list = Promises.list(5);
     eventually(
         "the last list",
         () ->
-            get(again, "/api/v1/chains/" + CHAIN + "/txlists/" + list.hash()).statusCode() == 200);
-    assertThat(get(again, "/api/v1/peers").body()).contains("\"score\"");
+            ifFound(() -> api(again).txList(CHAIN, list.hash())).isPresent());
+    assertThat(api(again).peers()).hasSize(1);
   }
 
   /** Preconfirmation section 9, on a running gateway and under the names that Prometheus sees. */
@@ -120,7 +124,7 @@ class TwoGatewaysTest {
     for (var name : metrics()) {
       eventually(
           name,
-          () -> Stream.of(a, b).anyMatch(each -> get(each, METRICS).body().contains("\n" + name)));
+          () -> Stream.of(a, b).anyMatch(each -> RunningService.of(each).prometheus().contains("\n" + name)));
     }
   }
 
@@ -144,25 +148,20 @@ class TwoGatewaysTest {
   @Test
   void answersWithProblems() throws Exception {
     var a = startWith(schedule(Promises.KEY.address(), Promises.WINDOW));
-    var readiness = JsonMapper.shared().readTree(get(a, "/actuator/health/readiness").body());
-    assertThat(readiness.at("/components/preconfirmation/status").asString())
+    assertThat(readiness(a).status())
         .as("its peer is not there")
         .isEqualTo("DOWN");
     var end =
         a.getBean(MeterRegistry.class).get(SdkMetrics.SCHEDULE_END).tag("chain", CHAIN.toString());
     eventually("the schedule", () -> end.gauge().value() == Promises.WINDOW);
-    assertThat(get(a, METRICS).body()).contains(SdkMetrics.SCHEDULE_END + "{");
-    assertThat(get(a, "/api/v1/chains/5/head").statusCode()).isEqualTo(404);
-    assertThat(get(a, "/api/v1/chains/" + CHAIN + "/commitments/0x12").statusCode()).isEqualTo(400);
-    var refused = publish(a, Promises.forged(), 0);
-    assertThat(refused.statusCode()).isEqualTo(422);
-    assertThat(refused.body())
-        .contains("urn:superblock:problem:preconfirmation-refused", "wrong_slot_signer");
-    var alone = publish(a, Promises.chain(1).getFirst(), 0);
-    assertThat(alone.statusCode()).isEqualTo(503);
-    assertThat(alone.body()).contains("no-peers");
-    assertThat(get(a, "/actuator/prometheus").body()).contains("p2p_gossip_publish_total");
-    assertThat(get(a, "/v3/api-docs").body()).contains("/chains/{chainId}/preconfirmations");
+    assertThat(RunningService.of(a).prometheus()).contains(SdkMetrics.SCHEDULE_END + "{");
+    assertRefused(() -> api(a).head(new ChainId(5)), 404, "not-found");
+    assertThat(raw(a).get("/api/v1/chains/" + CHAIN + "/commitments/0x12").status()).isEqualTo(400);
+    var refused = assertRefused(() -> publish(a, Promises.forged(), 0), 422, "preconfirmation-refused");
+ assertThat(refused.detail()).contains("wrong_slot_signer");
+    assertRefused(() -> publish(a, Promises.chain(1).getFirst(), 0), 503, "no-peers");
+    assertThat(RunningService.of(a).prometheus()).contains("p2p_gossip_publish_total");
+    assertThat(raw(a).get("/v3/api-docs").text()).contains("/chains/{chainId}/preconfirmations");
   }
 
   /** The clock of promtool starts at 0, so the schedule must end within its first minutes. */
@@ -188,7 +187,7 @@ class TwoGatewaysTest {
     var address = bean(a).node().orElseThrow().host().addresses().getFirst().toString();
     var b = start("b", SharedPostgres.databaseOf(TwoGatewaysTest.class), Optional.of(address));
     eventually(
-        "the peer", () -> get(b, "/actuator/health/readiness").body().contains("\"peers\":1"));
+        "the peer", () -> String.valueOf(readiness(b).details().get("peers")).equals("1"));
 
     var metrics = new RecordedMetrics(List.of(RunningService.of(b).base()), Duration.ofMinutes(1));
     metrics.scrape(63);
@@ -241,18 +240,21 @@ class TwoGatewaysTest {
     return server;
   }
 
-  private static HttpResponse<String> publish(
+  private static void publish(
       ConfigurableApplicationContext context, SignedCommitment signed, int list) {
-    return client(context).publish(signed, list);
+    api(context).publish(CHAIN, Promises.publication(signed, list));
   }
 
-  private static HttpResponse<String> get(ConfigurableApplicationContext context, String path) {
-    return client(context).get(path);
+  private static HealthReport readiness(ConfigurableApplicationContext context) {
+ return Objects.requireNonNull(RunningService.of(context).health("readiness").components().get("preconfirmation"));
   }
 
-  private static GatewayClient client(ConfigurableApplicationContext context) {
-    return new GatewayClient(
-        context.getEnvironment().getRequiredProperty("local.server.port", Integer.class));
+  private static RawHttp raw(ConfigurableApplicationContext context) {
+ return RunningService.of(context).raw();
+  }
+
+  private static GatewayApi api(ConfigurableApplicationContext context) {
+ return RunningService.of(context).client().gateway();
   }
 
   private static GatewayNode bean(ConfigurableApplicationContext context) {

@@ -19,7 +19,6 @@ import network.superblock.protocol.message.XtRequest;
 import network.superblock.protocol.message.vote.CircMessage;
 import network.superblock.service.kafka.Impostor;
 import network.superblock.testkit.RawTopics;
-import network.superblock.testkit.RunningService;
 import network.superblock.testkit.SpoiledTopics;
 import network.superblock.testkit.TestNetwork;
 import org.junit.jupiter.api.AutoClose;
@@ -48,7 +47,7 @@ class BadRecordsTest {
       sequencer.awaitInStep();
       var first = PingPongXts.next(rollup);
       build(first, publisher.startAndAwaitVote(first, rollup), rollup, sequencer);
-      var spoiled = SpoiledTopics.spoil(raw, new RunningService(sequencer.base()), READ);
+      var spoiled = SpoiledTopics.spoil(raw, sequencer.service(), READ);
 
       // Signed well, by a sequencer of the network, but it says to come from another chain.
       var xt = PingPongXts.next(rollup);

@@ -141,15 +141,15 @@ class ClientFaultsTest {
     try (var rollup = TestRollup.onAnvil(71_068, network.clock());
         var sequencer = RunningSequencer.start(network, rollup)) {
       sequencer.makeBlocks(network.clock(), 1);
-      assertThat(health(sequencer)).contains("\"UP\"").doesNotContain("DOWN");
+      assertThat(sequencer.service().health("progress").status()).isEqualTo("UP");
 
       sequencer.makeBlocks(network.clock(), 11);
-      assertThat(health(sequencer)).contains("DOWN", "last 12 blocks are not accepted");
-      assertThat(sequencer.report().required("blocksKeptBack").asLong()).isEqualTo(12);
+      assertNoProgress(sequencer, "last 12 blocks are not accepted");
+      assertThat(sequencer.report().blocksKeptBack()).isEqualTo(12);
 
       rollup.process().stop();
       network.clock().advance(Duration.ofSeconds(12));
-      assertThat(health(sequencer)).contains("DOWN", "last block is 12 s old");
+      assertNoProgress(sequencer, "last block is 12 s old");
     }
   }
 
@@ -176,8 +176,10 @@ class ClientFaultsTest {
     }
   }
 
-  private static String health(RunningSequencer sequencer) {
-    return sequencer.get("/actuator/health/progress").toString();
+  private static void assertNoProgress(RunningSequencer sequencer, String reason) {
+ var health = sequencer.service().health("progress");
+ assertThat(health.status()).isEqualTo("DOWN");
+ assertThat(health.reason()).contains(reason);
   }
 
   private static Path otherSecret(Path folder) throws IOException {
@@ -209,7 +211,7 @@ class ClientFaultsTest {
     await()
         .atMost(PATIENCE)
         .untilAsserted(
-            () -> assertThat(sequencer.report().path("alarms").toString()).contains(words));
+            () -> assertThat(sequencer.report().alarms()).anySatisfy(alarm -> assertThat(alarm.detail()).contains(words)));
     sequencer.awaitMetric("superblock_sequencer_alarms_total.*ClientFailed.* [1-9]");
   }
 }

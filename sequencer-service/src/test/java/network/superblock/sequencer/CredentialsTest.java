@@ -31,6 +31,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.json.JsonMapper;
 
 /** A sequencer lends nobody a right that they do not have. */
 @Timeout(180)
@@ -77,7 +78,7 @@ class CredentialsTest {
             .start();
     networkId = context.getBean(NetworkId.class);
     sequencer =
-        new RunningSequencer(RunningService.of(context).base(), context::close).awaitReady();
+        new RunningSequencer(RunningService.of(context), context::close).awaitReady();
   }
 
   /** The key's name, its role and the key itself are the same word. */
@@ -141,15 +142,12 @@ class CredentialsTest {
   }
 
   private static JsonNode call(String method, String... headers) {
-    var request = sequencer.http().post().uri("/");
+    var raw = sequencer.service().raw();
     for (var i = 0; i < headers.length; i += 2) {
-      request.header(headers[i], headers[i + 1]);
+      raw = raw.with(headers[i], headers[i + 1]);
     }
     var parameters = method.equals("eth_chainId") ? List.of() : List.of(Map.of());
-    return request
-        .bodyValue(Map.of("id", 1, "method", method, "params", parameters))
-        .exchangeToMono(response -> response.bodyToMono(JsonNode.class))
-        .blockOptional()
-        .orElseThrow();
+    var request = Map.of("id", 1, "method", method, "params", parameters);
+ return raw.post("/", JsonMapper.shared().writeValueAsString(request)).json();
   }
 }

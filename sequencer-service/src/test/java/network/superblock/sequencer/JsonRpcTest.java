@@ -1,6 +1,5 @@
 package network.superblock.sequencer;
 
-import static network.superblock.testkit.TestNetwork.PATIENCE;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
@@ -19,6 +18,7 @@ import java.util.concurrent.CompletionStage;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
+import network.superblock.api.Problem;
 import network.superblock.ethereum.Address;
 import network.superblock.ethereum.Bytes;
 import network.superblock.ethereum.ChainId;
@@ -32,6 +32,7 @@ import network.superblock.ethereum.transaction.Wei;
 import network.superblock.protocol.binding.XtBinding;
 import network.superblock.protocol.queue.AccountStates;
 import network.superblock.service.simulation.AccountsJson;
+import network.superblock.testkit.RawHttp;
 import network.superblock.testkit.TestNetwork;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeAll;
@@ -41,11 +42,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.EnumSource;
 import org.junit.jupiter.params.provider.ValueSource;
-import org.springframework.core.ParameterizedTypeReference;
-import org.springframework.http.HttpStatus;
-import org.springframework.http.codec.ServerSentEvent;
 import tools.jackson.databind.JsonNode;
-import tools.jackson.databind.json.JsonMapper;
 
 /** The sequencer as wallets see it, in go-ethereum's words and codes. */
 @Timeout(180)
@@ -109,7 +106,8 @@ class JsonRpcTest {
   @Test
   void labelsNoMetricWithAMethodThatAUserInvents() {
     fails(-32601, sequencer.call("eth_invented"));
-    assertThat(sequencer.get("/actuator/metrics/superblock.rpc.calls").toString())
+    var calls = sequencer.service().client().actuator().metric("superblock.rpc.calls");
+ assertThat(calls.availableTags().toString())
         .contains("forwarded")
         .doesNotContain("eth_invented");
   }
@@ -294,9 +292,9 @@ class JsonRpcTest {
             .mapToObj(i -> "{\"id\":" + i + ",\"method\":\"eth_chainId\"}")
             .collect(Collectors.joining(",", "[", "]"));
     fails(-32600, sequencer.post(many));
-    var tooLarge = sequencer.answerTo("[\"" + "a".repeat(10 << 20) + "\"]");
-    assertThat(tooLarge.getStatusCode()).isEqualTo(HttpStatus.CONTENT_TOO_LARGE);
-    assertThat(JsonMapper.shared().readTree(tooLarge.getBody()).path("type").asString())
+    var tooLarge = sequencer.service().raw().post("/", "[\"" + "a".repeat(10 << 20) + "\"]");
+    assertThat(tooLarge.status()).isEqualTo(413);
+    assertThat(tooLarge.as(Problem.class).type())
         .isNotBlank();
     var deep = "[".repeat(100_000);
     fails(-32700, sequencer.post(deep));
@@ -308,31 +306,22 @@ class JsonRpcTest {
     sequencer.awaitInStep();
     sequencer.makeBlocks(network.clock(), 3);
     var report = sequencer.report();
-    assertThat(report.path("chainId").asLong()).isEqualTo(71_041);
-    assertThat(report.at("/head/number").asLong()).isEqualTo(rollup.height()).isEqualTo(4);
+    assertThat(report.chainId().value()).isEqualTo(71_041);
+    assertThat(report.head().orElseThrow().number().value()).isEqualTo(rollup.height()).isEqualTo(4);
 
-    var all = events("0", 3);
-    assertThat(all).extracting(ServerSentEvent::event).containsOnly("block");
-    assertThat(events(String.valueOf(all.getFirst().id()), 2))
-        .extracting(ServerSentEvent::id)
+    var all = events(0, 3);
+    assertThat(all).extracting(RawHttp.Event::name).containsOnly("block");
+    assertThat(events(all.getFirst().id(), 2))
+        .extracting(RawHttp.Event::id)
         .containsExactly(all.get(1).id(), all.get(2).id());
-    assertThat(sequencer.get("/v3/api-docs").path("paths").propertyNames())
+    assertThat(sequencer.service().raw().get("/v3/api-docs").json().path("paths").propertyNames())
         .contains("/", "/api/v1/sequencer", "/api/v1/sequencer/events");
   }
 
-  private static List<ServerSentEvent<JsonNode>> events(String after, int count) {
-    return sequencer
-        .http()
-        .get()
-        .uri("/api/v1/sequencer/events")
-        .header("Last-Event-ID", after)
-        .retrieve()
-        .bodyToFlux(new ParameterizedTypeReference<ServerSentEvent<JsonNode>>() {})
-        .filter(event -> event.id() != null)
-        .take(count)
-        .collectList()
-        .blockOptional(PATIENCE)
-        .orElseThrow();
+  private static List<RawHttp.Event> events(long after, int count) {
+ try (var events = sequencer.service().raw().eventsAfter("/api/v1/sequencer/events", after)) {
+ return events.next(count);
+ }
   }
 
   private static void fails(int code, JsonNode answer) {

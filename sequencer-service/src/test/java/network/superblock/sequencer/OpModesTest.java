@@ -2,6 +2,7 @@ package network.superblock.sequencer;
 
 import static network.superblock.testkit.TestNetwork.PATIENCE;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
 import java.nio.file.Path;
@@ -10,6 +11,10 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
+import network.superblock.api.sequencer.Mode;
+import network.superblock.api.sequencer.ModeReport;
+import network.superblock.api.sequencer.ModeRequest;
+import network.superblock.client.ApiException;
 import network.superblock.embedded.Port;
 import network.superblock.embedded.opstack.OpChain;
 import network.superblock.embedded.opstack.OpChainOptions;
@@ -30,9 +35,6 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.api.TestMethodOrder;
 import org.junit.jupiter.api.io.TempDir;
-import org.springframework.http.MediaType;
-import tools.jackson.databind.JsonNode;
-import tools.jackson.databind.json.JsonMapper;
 
 /** A real OP Stack chain with history gets the sequencer, and goes through its modes in order. */
 @Tag("acceptance")
@@ -40,7 +42,6 @@ import tools.jackson.databind.json.JsonMapper;
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)
 class OpModesTest {
 
-  private static final String MODE = "/api/v1/sequencer/mode";
   private static final String MAX_DELAY = "superblock.sequencer.op-stack.max-block-delay";
 
   private final Port port = Port.findFree();
@@ -84,14 +85,14 @@ class OpModesTest {
         .atMost(PATIENCE)
         .until(() -> {
           pay();
-          return sequencer.get(MODE).at("/observed/same").asLong() >= 2;
+          return sequencer.api().mode().observed().filter(blocks -> blocks.same() >= 2).isPresent();
         });
 
-    var report = sequencer.get(MODE);
-    assertThat(report.path("mode").asString()).isEqualTo("observe");
-    assertThat(report.at("/observed/differences")).isEmpty();
-    assertThat(report.path("addedTime")).allMatch(times -> times.path("count").asLong() > 0);
-    assertThat(sequencer.get("/actuator/health/progress").path("status").asString())
+    var report = sequencer.api().mode();
+    assertThat(report.mode()).isEqualTo(Mode.OBSERVE);
+    assertThat(report.observed().orElseThrow().differences()).isEmpty();
+    assertThat(report.addedTime()).allMatch(times -> times.count() > 0);
+    assertThat(sequencer.service().health("progress").status())
         .isEqualTo("UP");
     sequencer.awaitMetric("superblock_sequencer_block_delay_seconds_count\\S* [1-9]");
     await()
@@ -107,18 +108,17 @@ class OpModesTest {
   @Test
   @Order(2)
   void makesBlocksInTheModeOnWithoutKafkaAndLeavesOnlyByForce() {
-    assertThat(ask("{\"mode\":\"fast\"}").path("detail").asString())
-        .contains("off, observe and on");
-    ask("{\"mode\":\"on\"}");
+    assertThatThrownBy(() -> ask("fast")).isInstanceOf(ApiException.Refused.class).hasMessageContaining("off, observe and on");
+    ask("on");
     sequencer.awaitMetric("superblock_sequencer_mode\\{mode=\"on\"\\S* 1");
     rollup.awaitBlocks(1);
     pay();
 
-    assertThat(ask("{\"mode\":\"off\"}").path("switchingTo").asString()).isEqualTo("off");
+    assertThat(ask("off").switchingTo()).contains(Mode.OFF);
     rollup.awaitBlocks(1);
     assertThat(modeFile).hasContent("on");
 
-    assertThat(ask("{\"mode\":\"off\",\"force\":true}").path("mode").asString()).isEqualTo("off");
+    assertThat(sequencer.api().switchMode(new ModeRequest("off", true)).mode()).isEqualTo(Mode.OFF);
     assertThat(modeFile).hasContent("off");
   }
 
@@ -128,7 +128,7 @@ class OpModesTest {
     sequencer.close();
     sequencer = start(Map.of());
 
-    assertThat(sequencer.get(MODE).path("mode").asString()).isEqualTo("off");
+    assertThat(sequencer.api().mode().mode()).isEqualTo(Mode.OFF);
     pay();
   }
 
@@ -136,7 +136,7 @@ class OpModesTest {
   @Order(4)
   void claimsTheRollupAgainWithoutAnAlarmWhileItsOpNodeLeads() {
     publisher.open(rollup);
-    ask("{\"mode\":\"on\"}");
+    ask("on");
     sequencer.awaitInStep();
 
     var term = lastClaim().term().next();
@@ -173,10 +173,10 @@ class OpModesTest {
     var xt = PingPongXts.next(rollup);
     var vote = publisher.startAndAwaitVote(xt, rollup);
 
-    assertThat(ask("{\"mode\":\"observe\"}").path("mode").asString()).isEqualTo("on");
+    assertThat(ask("observe").mode()).isEqualTo(Mode.ON);
     publisher.commit(xt, vote);
 
-    await().atMost(PATIENCE).until(() -> !sequencer.get(MODE).has("switchingTo"));
+    await().atMost(PATIENCE).until(() -> sequencer.api().mode().switchingTo().isEmpty());
     assertThat(publisher.acceptedOf(rollup)).anyMatch(it -> it.xts().contains(vote.instance()));
     assertThat(modeFile).hasContent("observe");
     assertThat(sequencer.alarms()).isEmpty();
@@ -190,7 +190,7 @@ class OpModesTest {
       await()
           .atMost(PATIENCE)
           .untilAsserted(() ->
-              assertThat(mistaken.get("/api/v1/sequencer").path("outOfStep").asString())
+              assertThat(mistaken.report().outOfStep().orElse(""))
                   .contains("set superblock.sequencer.op-stack.port"));
     }
   }
@@ -217,15 +217,7 @@ class OpModesTest {
     await().atMost(PATIENCE).until(() -> sequencer.isMined(payment));
   }
 
-  private JsonNode ask(String request) {
-    var answer =
-        sequencer
-            .http()
-            .post()
-            .uri(MODE)
-            .contentType(MediaType.APPLICATION_JSON)
-            .bodyValue(request)
-            .exchangeToMono(response -> response.bodyToMono(String.class));
-    return JsonMapper.shared().readTree(answer.blockOptional().orElseThrow());
+  private ModeReport ask(String mode) {
+ return sequencer.api().switchMode(new ModeRequest(mode, null));
   }
 }

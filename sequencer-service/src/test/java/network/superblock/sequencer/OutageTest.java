@@ -126,7 +126,7 @@ class OutageTest {
       sequencer.awaitMetric("superblock_sequencer_votes_withdrawn_total.* 1");
       clock.advance(ANSWER_PATIENCE);
       var local = makeTwoLocalBlocks(rollup, sequencer);
-      assertThat(sequencer.report().required("blocksKeptBack").asLong()).isEqualTo(3);
+      assertThat(sequencer.report().blocksKeptBack()).isEqualTo(3);
       return local;
     } finally {
       network.startBroker();

@@ -25,7 +25,6 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
-import org.springframework.http.HttpStatus;
 import reactor.core.publisher.Flux;
 import reactor.netty.http.client.HttpClient;
 import reactor.netty.http.client.WebsocketClientSpec;
@@ -58,7 +57,7 @@ class PublicCallsTest {
             .set("superblock.security.limit.per-address", 100_000)
             .start();
     sequencer =
-        new RunningSequencer(RunningService.of(context).base(), context::close).awaitReady();
+        new RunningSequencer(RunningService.of(context), context::close).awaitReady();
   }
 
   @Test
@@ -144,9 +143,9 @@ class PublicCallsTest {
   @Test
   void notificationsGetNoAnswers() {
     for (var body : List.of(NOTIFICATION, "[" + NOTIFICATION + ",{\"method\":\"none\"}]")) {
-      var answer = sequencer.answerTo(body);
-      assertThat(answer.getStatusCode()).isEqualTo(HttpStatus.NO_CONTENT);
-      assertThat(answer.getBody()).isNull();
+      var answer = sequencer.service().raw().post("/", body);
+      assertThat(answer.status()).isEqualTo(204);
+      assertThat(answer.text()).isEmpty();
     }
     assertThat(sequencer.post("[" + NOTIFICATION + "," + CHAIN_ID + "]")).hasSize(1);
     assertThat(sequencer.post("{\"id\":null,\"method\":\"eth_chainId\"}").has("result")).isTrue();

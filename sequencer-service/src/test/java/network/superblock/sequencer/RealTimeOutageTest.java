@@ -76,7 +76,7 @@ class RealTimeOutageTest {
         var end = clock.instant().plusSeconds(150);
         assertOnTimeUntil(() -> clock.instant().isAfter(end), rollup);
         payInOneBlock(2_800, rollup, sequencer);
-        assertThat(sequencer.report().required("blocksKeptBack").asLong()).isPositive();
+        assertThat(sequencer.report().blocksKeptBack()).isPositive();
       } finally {
         network.startBroker();
       }

@@ -9,6 +9,9 @@ import java.net.URI;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
+import network.superblock.api.sequencer.SequencerReport;
+import network.superblock.client.SequencerApi;
 import network.superblock.ethereum.Address;
 import network.superblock.ethereum.transaction.SignedTransaction;
 import network.superblock.messages.Sender;
@@ -17,10 +20,6 @@ import network.superblock.testkit.RunningService;
 import network.superblock.testkit.ServiceBuilder;
 import network.superblock.testkit.TestNetwork;
 import org.awaitility.core.ConditionFactory;
-import org.springframework.http.MediaType;
-import org.springframework.http.ResponseEntity;
-import org.springframework.web.reactive.function.client.WebClient;
-import reactor.core.publisher.Mono;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
 
@@ -29,7 +28,7 @@ import tools.jackson.databind.json.JsonMapper;
  *
  * @param end stops it
  */
-record RunningSequencer(URI base, Runnable end) implements AutoCloseable {
+record RunningSequencer(RunningService service, Runnable end) implements AutoCloseable {
 
   static final Address SLASHER = Address.fromHex("5a".repeat(20));
 
@@ -40,7 +39,7 @@ record RunningSequencer(URI base, Runnable end) implements AutoCloseable {
 
   static RunningSequencer start(TestNetwork network, TestRollup rollup, Map<String, ?> different) {
     var context = prepare(network, rollup).setAll(different).start();
-    return new RunningSequencer(RunningService.of(context).base(), context::close);
+    return new RunningSequencer(RunningService.of(context), context::close);
   }
 
   static ServiceBuilder prepare(TestNetwork network, TestRollup rollup) {
@@ -54,8 +53,12 @@ record RunningSequencer(URI base, Runnable end) implements AutoCloseable {
         .set("superblock.sequencer.preconfirmation.slasher", SLASHER);
   }
 
-  RunningSequencer awaitReady() {
-    new RunningService(base).awaitReady();
+  URI base() {
+ return service.base();
+ }
+
+ RunningSequencer awaitReady() {
+    service.awaitReady();
     return this;
   }
 
@@ -64,14 +67,14 @@ record RunningSequencer(URI base, Runnable end) implements AutoCloseable {
     eventually()
         .untilAsserted(() -> {
           var report = report();
-          assertThat(report.path("state").asString()).as("%s", report).isEqualTo("BUILDING_FREE");
-          assertThat(report.has("outOfStep")).as("%s", report).isFalse();
-          assertThat(report.required("blocksKeptBack").asLong()).isZero();
+          assertThat(report.state()).as("%s", report).isEqualTo("BUILDING_FREE");
+          assertThat(report.outOfStep()).isEmpty();
+          assertThat(report.blocksKeptBack()).isZero();
         });
   }
 
   void awaitState(String state) {
-    eventually().until(() -> report().path("state").asString(), state::equals);
+    eventually().until(() -> report().state(), state::equals);
   }
 
   /**
@@ -88,21 +91,21 @@ record RunningSequencer(URI base, Runnable end) implements AutoCloseable {
 
   /** Waits until the head is the last block that is due. */
   void awaitHead(ManualClock clock) {
-    var due = clock.instant().truncatedTo(SECONDS).toString();
-    eventually().until(() -> report().path("headAt").asString(""), due::equals);
+    var due = clock.instant().truncatedTo(SECONDS);
+    eventually().until(() -> report().headAt(), Optional.of(due)::equals);
   }
 
   /** Waits until a line of its metrics matches the regular expression. */
   void awaitMetric(String pattern) {
     eventually()
         .untilAsserted(() ->
-            assertThat(new RunningService(base).get("/actuator/prometheus").body())
+            assertThat(service.prometheus())
                 .containsPattern(pattern));
   }
 
   /** The kinds of its alarms, newest first. */
   List<String> alarms() {
-    return report().required("alarms").valueStream().map(a -> a.path("kind").asString()).toList();
+    return report().alarms().stream().map(SequencerReport.AlarmReport::kind).toList();
   }
 
   boolean isMined(SignedTransaction transaction) {
@@ -111,13 +114,14 @@ record RunningSequencer(URI base, Runnable end) implements AutoCloseable {
         .has("blockHash");
   }
 
-  JsonNode report() {
-    return get("/api/v1/sequencer");
+  SequencerApi api() {
+ return service.client().sequencer();
   }
 
-  JsonNode get(String path) {
-    return JsonMapper.shared().readTree(new RunningService(base).get(path).body());
+  SequencerReport report() {
+ return api().report();
   }
+
 
   /** Sends a transaction that must be taken. */
   SignedTransaction send(SignedTransaction transaction) {
@@ -139,27 +143,10 @@ record RunningSequencer(URI base, Runnable end) implements AutoCloseable {
 
   /** The response to whatever body. */
   JsonNode post(String body) {
-    return JsonMapper.shared().readTree(String.valueOf(answerTo(body).getBody()));
+ return service.raw().post("/", body).json();
   }
 
-  ResponseEntity<String> answerTo(String body) {
-    return http()
-        .post()
-        .uri("/")
-        .contentType(MediaType.APPLICATION_JSON)
-        .bodyValue(body)
-        .exchangeToMono(response -> response.toEntity(String.class))
-        .switchIfEmpty(Mono.error(() -> new AssertionError("no answer")))
-        .blockOptional()
-        .orElseThrow();
-  }
 
-  WebClient http() {
-    return WebClient.builder()
-        .baseUrl(base.toString())
-        .codecs(codecs -> codecs.defaultCodecs().maxInMemorySize(32 << 20))
-        .build();
-  }
 
   private static ConditionFactory eventually() {
     return await().atMost(PATIENCE).pollDelay(Duration.ZERO).pollInterval(Duration.ofMillis(50));

@@ -13,6 +13,7 @@ import network.superblock.embedded.ProcessWatchdog;
 import network.superblock.messages.envelope.KeyRing;
 import network.superblock.service.kafka.TopicsAutoConfiguration;
 import network.superblock.service.lifecycle.ServiceApplication;
+import network.superblock.testkit.RunningService;
 import network.superblock.testkit.TestNetwork;
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Import;
@@ -59,7 +60,7 @@ class SequencerProcess {
       var _ = process.onExit().thenRun(ProcessWatchdog.on(process.toHandle(), "KILL")::close);
       var sequencer =
           network.closing(
-              new RunningSequencer(port.http(), () -> process.destroyForcibly().onExit().join()));
+              new RunningSequencer(new RunningService(port.http()), () -> process.destroyForcibly().onExit().join()));
       await()
           .atMost(Duration.ofMinutes(2))
           .failFast("the process has ended", () -> !process.isAlive())

@@ -10,12 +10,12 @@ import network.superblock.embedded.Port;
 import network.superblock.ethereum.BlockNumber;
 import network.superblock.ethereum.hash.Keccak256;
 import network.superblock.protocol.VoteNumber;
+import network.superblock.protocol.XtId;
 import network.superblock.testkit.TestNetwork;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
-import tools.jackson.databind.JsonNode;
 
 /** A sequencer on each real execution client, beside a real Kafka. */
 @Timeout(300)
@@ -51,13 +51,13 @@ class SequencerServiceTest {
     var local = sequencer.send(rollup.pay(TestRollup.BOB, TestRollup.BOB.address()));
     nextBlock.run();
     await().atMost(PATIENCE).until(() -> sequencer.isMined(local));
-    assertThat(sequencer.report().path("state").asString()).isEqualTo("WAITING");
+    assertThat(sequencer.report().state()).isEqualTo("WAITING");
 
     publisher.open(rollup);
     sequencer.awaitInStep();
     var xt = PingPongXts.next(rollup);
     var vote = publisher.startAndAwaitVote(xt, rollup);
-    publisher.commit(xt, vote, () -> awaitOutstanding(sequencer, List.of(xt.id().toString())));
+    publisher.commit(xt, vote, () -> awaitOutstanding(sequencer, List.of(xt.id())));
 
     nextBlock.run();
     var block = publisher.blockWith(rollup, vote.instance());
@@ -121,16 +121,14 @@ class SequencerServiceTest {
     return ScriptedPublisher.start(network.inRealTime(ScriptedPublisher.longSlots()));
   }
 
-  private static void awaitOutstanding(RunningSequencer sequencer, List<String> xts) {
+  private static void awaitOutstanding(RunningSequencer sequencer, List<XtId> xts) {
     await()
         .atMost(PATIENCE)
         .untilAsserted(() ->
             assertThat(
                     sequencer
                         .report()
-                        .required("outstandingXts")
-                        .valueStream()
-                        .map(JsonNode::asString))
+                        .outstandingXts())
                 .isEqualTo(xts));
   }
 

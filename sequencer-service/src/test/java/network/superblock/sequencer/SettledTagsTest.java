@@ -6,6 +6,7 @@ import static org.awaitility.Awaitility.await;
 
 import java.util.List;
 import java.util.Map;
+import network.superblock.api.network.HealthReport;
 import network.superblock.clients.execution.rpc.Hex;
 import network.superblock.ethereum.BlockNumber;
 import network.superblock.ethereum.abi.AbiWord;
@@ -38,13 +39,13 @@ class SettledTagsTest {
             .set("superblock.l1.settlement", l1.address())
             .set("superblock.l1.poll", "100ms")
             .start();
-    sequencer = new RunningSequencer(RunningService.of(context).base(), context::close);
+    sequencer = new RunningSequencer(RunningService.of(context), context::close);
     sequencer.awaitReady().makeBlocks(network.clock(), 4);
   }
 
   @Test
   void theTagsFollowL1InEveryMethodAndOutlastItsOutage() {
-    awaitHealth("cannot be followed");
+    awaitReason("cannot be followed");
     assertThat(error("safe")).isEqualTo("safe block not found");
     l1.publish(rollup.chain(), own(2));
     l1.mine(2);
@@ -70,13 +71,13 @@ class SettledTagsTest {
 
     line.cut();
     l1.rollBackTo(1);
-    awaitHealth("cannot be followed");
+    awaitReason("cannot be followed");
     sequencer.makeBlocks(network.clock(), 2);
     awaitTags(3, 3);
 
     line.mend();
     awaitTags(2, 2);
-    awaitHealth("\"status\":\"UP\"");
+    awaitUp();
     assertThat(sequencer.alarms()).isEmpty();
   }
 
@@ -84,7 +85,7 @@ class SettledTagsTest {
   void aForeignHeadIsNoTagAndRaisesAnAlarmEvenIfTheNextHeadIsRight() {
     line.mend();
     l1.publish(rollup.chain(), new BlockRef(new BlockNumber(2), AbiWord.of(666)));
-    awaitHealth("which is not on the rollup's chain");
+    awaitReason("which is not on the rollup's chain");
     assertThat(error("safe")).contains("not on this node's chain");
 
     l1.publish(rollup.chain(), own(3));
@@ -95,7 +96,7 @@ class SettledTagsTest {
     sequencer.makeBlocks(network.clock(), 30);
     await().atMost(PATIENCE).until(sequencer::alarms, List.of("ForeignHead")::equals);
     sequencer.awaitMetric("superblock_sequencer_alarms_total\\{kind=\"ForeignHead\".*} 1");
-    awaitHealth("\"status\":\"UP\"");
+    awaitUp();
   }
 
   private BlockRef own(long number) {
@@ -124,11 +125,11 @@ class SettledTagsTest {
     return answer.get("result");
   }
 
-  private void awaitHealth(String words) {
-    var service = new RunningService(sequencer.base());
-    await()
-        .atMost(PATIENCE)
-        .untilAsserted(
-            () -> assertThat(service.get("/actuator/health/settlement").body()).contains(words));
+  private void awaitReason(String words) {
+ await().atMost(PATIENCE).until(() -> sequencer.service().health("settlement"), health -> health.reason().contains(words));
+  }
+
+  private void awaitUp() {
+ await().atMost(PATIENCE).until(() -> sequencer.service().health("settlement"), HealthReport::isUp);
   }
 }

@@ -1,5 +1,7 @@
 package network.superblock.slot;
 
+import static network.superblock.testkit.Problems.assertProblem;
+import static network.superblock.testkit.Problems.assertRefused;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -7,6 +9,7 @@ import java.util.List;
 import java.util.stream.Stream;
 import network.superblock.messages.Role;
 import network.superblock.messages.Topic;
+import network.superblock.protocol.Slot;
 import network.superblock.protocol.message.SettlementEvent.RollBackReorgedOut;
 import network.superblock.protocol.message.SettlementEvent.RollBackSeen;
 import network.superblock.testkit.RunningService;
@@ -51,19 +54,12 @@ class BadInputTest {
 
   private static void refusesRequests(RunningService service) {
     for (var bad : List.of("/abc", "/-1", "/9999999999999999999999", "?limit=0", "?cursor=%25")) {
-      problem(service, "/api/v1/slots" + bad, 400, "invalid-parameter");
+      assertProblem(service.raw().get("/api/v1/slots" + bad), 400, "invalid-parameter");
     }
-    problem(service, "/api/v1/slots/999999999", 404, "not-found");
-    assertThat(service.get("/v3/api-docs").body()).contains("/api/v1/slots/{slot}");
+    assertRefused(() -> service.client().slots().get(new Slot(999_999_999)), 404, "not-found");
+    assertThat(service.raw().get("/v3/api-docs").text()).contains("/api/v1/slots/{slot}");
   }
 
-  private static void problem(RunningService service, String path, int status, String type) {
-    var answer = service.get(path);
-    assertThat(answer.statusCode()).as(path).isEqualTo(status);
-    assertThat(answer.body())
-        .contains("\"urn:superblock:problem:" + type + "\"")
-        .doesNotContain("Exception", "java.");
-  }
 
   private static ProducerRecord<byte[], byte[]> oversize(Topic topic) {
     return new ProducerRecord<>(topic.topicName(), new byte[topic.maxMessageBytes() + 1]);

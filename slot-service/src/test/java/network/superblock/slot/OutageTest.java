@@ -36,7 +36,7 @@ class OutageTest {
       var service = replica.http;
       service.awaitAway("kafka", "l1");
       assertThat(service.isReady()).isFalse();
-      assertThat(replica.currentSlot()).doesNotContain("Exception", "java.");
+      assertThat(service.raw().get("/api/v1/slots/current").text()).doesNotContain("Exception", "java.");
       network.startBroker();
       service.awaitThere("kafka");
       service.awaitAway("l1");
@@ -63,7 +63,7 @@ class OutageTest {
     service.awaitThere("kafka");
     await()
         .atMost(PATIENCE)
-        .until(() -> service.get("/actuator/health/dependencies").body().contains(sentence));
+        .until(() -> service.health("dependencies").reason().contains(sentence));
     await().atMost(PATIENCE).until(() -> log.getOut().contains(sentence));
     network.clock().advance(Replica.SILENCE);
     // The replica tries again three times in these two seconds.
@@ -80,7 +80,7 @@ class OutageTest {
     replica.http.awaitReady();
     participants.buildSuperblock(replica);
     participants.buildSuperblock(replica);
-    assertThat(replica.currentSlot()).contains("\"LEADING\"");
+    assertThat(replica.currentSlot().replica()).isEqualTo("LEADING");
     toL1.mend();
     replica.http.awaitThere("l1");
   }
@@ -93,7 +93,7 @@ class OutageTest {
     replica.http.awaitAway("kafka");
     // All replicas share Kafka, so its outage would otherwise take the whole API away.
     assertThat(replica.http.isReady()).as("ready without Kafka").isTrue();
-    await().atMost(PATIENCE).until(() -> !replica.currentSlot().contains("\"LEADING\""));
+    await().atMost(PATIENCE).until(() -> !replica.currentSlot().replica().equals("LEADING"));
     RecordedMetrics.assertRaises("NoLeader", replica.http.base());
     RecordedMetrics.assertRaises("SlotsStandStill", replica.http.base());
     network.startBroker();

@@ -7,6 +7,7 @@ import static org.awaitility.Awaitility.await;
 import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.Callable;
+import network.superblock.api.slot.CurrentSlot;
 import network.superblock.messages.Topic;
 import network.superblock.messages.log.ReceivedRecord;
 import network.superblock.protocol.message.SlotRecord.LeaderClaim;
@@ -36,11 +37,11 @@ class PublisherTest {
       await()
           .atMost(PATIENCE)
           .untilAsserted(
-              () -> assertThat(two.currentSlot()).contains("\"leader\":\"one\"", "\"FOLLOWING\""));
+              () -> assertThat(two.currentSlot()).returns("one", CurrentSlot::leader).returns("FOLLOWING", CurrentSlot::replica));
       await()
           .atMost(PATIENCE)
           .untilAsserted(() ->
-              assertThat(one.http.get("/actuator/prometheus").body())
+              assertThat(one.http.prometheus())
                   .contains(
                       "superblock_scp_first_vote_seconds_count",
                       "superblock_scp_last_vote_seconds_count",
@@ -63,7 +64,7 @@ class PublisherTest {
       participants.buildSuperblock(two);
 
       assertThat(participants.all(LeaderClaim.class).getLast().leader()).isEqualTo("two");
-      assertThat(two.currentSlot()).contains("\"replica\":\"LEADING\"");
+      assertThat(two.currentSlot().replica()).isEqualTo("LEADING");
       assertThat(participants.built()).hasSize(5);
       participants.assertThatNothingContradicts();
     }

@@ -10,6 +10,7 @@ import java.util.Optional;
 import java.util.TreeMap;
 import java.util.concurrent.Callable;
 import java.util.concurrent.CopyOnWriteArrayList;
+import network.superblock.api.slot.CurrentSlot;
 import network.superblock.ethereum.ChainId;
 import network.superblock.ethereum.Hash32;
 import network.superblock.ethereum.block.BlockRef;
@@ -127,8 +128,8 @@ final class Replica {
     return observer.batches.stream().filter(batch -> batch.contains(record)).toList().getFirst();
   }
 
-  String currentSlot() {
-    return http.get("/api/v1/slots/current").body();
+  CurrentSlot currentSlot() {
+ return http.client().slots().current();
   }
 
   void stop() {

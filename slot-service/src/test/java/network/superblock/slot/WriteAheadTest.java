@@ -4,6 +4,7 @@ import static network.superblock.testkit.TestNetwork.PATIENCE;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import network.superblock.api.slot.InstanceReport;
 import network.superblock.messages.Topic;
 import network.superblock.messages.log.ReceivedRecord;
 import network.superblock.protocol.InstanceId;
@@ -39,7 +40,7 @@ class WriteAheadTest {
         participants.voteFor(start);
         assertThat(held.isReachedWithin(PATIENCE)).isTrue();
         assertThat(lastRecord(network)).isEqualTo(start);
-        assertThat(leader.currentSlot()).contains("\"VOTING\"");
+        assertThat(leader.currentSlot().slot().orElseThrow().instances()).map(InstanceReport::decision).contains("VOTING");
       }
       assertThat(participants.awaitDecision(start).decision().isCommit()).isTrue();
       participants.deliver(start);

@@ -1,6 +1,9 @@
 package network.superblock.superblock;
 
-import static org.assertj.core.api.Assertions.assertThat;
+import static network.superblock.api.superblock.SuperblockState.FINALIZED;
+import static network.superblock.api.superblock.SuperblockState.INCLUDED;
+import static network.superblock.api.superblock.SuperblockState.QUEUED;
+import static network.superblock.api.superblock.SuperblockState.SENT;
 
 import network.superblock.superblock.check.SlotScript.WrittenSlot;
 import org.junit.jupiter.api.AutoClose;
@@ -20,38 +23,38 @@ class DamageTest {
   @Test
   void haltsAtARowThatDoesNotReadAndGoesOnWhenItIsPutRight() {
     var damaged = fixture.build();
-    fixture.mineUntil(number(damaged), "FINALIZED");
+    fixture.mineUntil(number(damaged), FINALIZED);
     corrupt(damaged);
 
     awaitHalt(damaged, "does not read");
     var next = fixture.build();
-    fixture.awaitStatus(number(next), "QUEUED");
+    fixture.awaitStatus(number(next), QUEUED);
     mend(damaged);
-    fixture.mineUntil(number(next), "FINALIZED");
-    awaitUp();
+    fixture.mineUntil(number(next), FINALIZED);
+    fixture.awaitUp();
   }
 
   @Test
   void clearsAFaultOfASuperblockThatL1HasReorgedOut() {
     var damaged = fixture.build();
-    fixture.awaitStatus(number(damaged), "SENT");
+    fixture.awaitStatus(number(damaged), SENT);
     fixture.l1.mine(1);
-    fixture.awaitStatus(number(damaged), "INCLUDED");
+    fixture.awaitStatus(number(damaged), INCLUDED);
     corrupt(damaged);
     awaitHalt(damaged, "does not read");
     fixture.l1.reorg(1);
-    fixture.awaitStatus(number(damaged), "SENT");
+    fixture.awaitStatus(number(damaged), SENT);
     awaitHalt(damaged, "does not read");
     mend(damaged);
 
-    fixture.mineUntil(number(damaged), "FINALIZED");
-    awaitUp();
+    fixture.mineUntil(number(damaged), FINALIZED);
+    fixture.awaitUp();
   }
 
   @Test
   void namesARowWithAHashOfTheWrongLength() {
     var damaged = fixture.build();
-    fixture.awaitStatus(number(damaged), "SENT");
+    fixture.awaitStatus(number(damaged), SENT);
     fixture
         .schema()
         .execute(
@@ -64,8 +67,8 @@ class DamageTest {
             "UPDATE superblock SET blocks_root = substring(blocks_root FOR 32) WHERE slot = "
                 + damaged.closed().slot());
 
-    fixture.mineUntil(number(damaged), "FINALIZED");
-    awaitUp();
+    fixture.mineUntil(number(damaged), FINALIZED);
+    fixture.awaitUp();
   }
 
   private void corrupt(WrittenSlot slot) {
@@ -87,24 +90,9 @@ class DamageTest {
   private void awaitHalt(WrittenSlot at, String reason) {
     fixture
         .await()
-        .untilAsserted(() -> {
-          var health = fixture.json("/actuator/health").at("/components/l1Submission");
-          assertThat(health.path("status").asString("")).isEqualTo("DOWN");
-          assertThat(health.at("/details/lastValid").asLong()).isEqualTo(number(at) - 1);
-          assertThat(health.at("/details/reason").asString("")).contains(reason);
-        });
+        .untilAsserted(() -> fixture.assertHalted(number(at) - 1, reason));
   }
 
-  private void awaitUp() {
-    fixture
-        .await()
-        .until(() ->
-            fixture
-                .json("/actuator/health")
-                .at("/components/l1Submission/status")
-                .asString("")
-                .equals("UP"));
-  }
 
   private static long number(WrittenSlot slot) {
     return slot.number();

@@ -1,5 +1,7 @@
 package network.superblock.superblock;
 
+import static network.superblock.api.superblock.SuperblockState.INCLUDED;
+
 import java.util.Map;
 import network.superblock.embedded.ethereum.Mining;
 import network.superblock.superblock.l1.TestL1;
@@ -30,7 +32,7 @@ class FinalityAlertTest {
       for (var i = 0; i < SUPERBLOCKS; i++) {
         fixture.build();
       }
-      fixture.awaitStatus(SUPERBLOCKS, "INCLUDED");
+      fixture.awaitStatus(SUPERBLOCKS, INCLUDED);
       RecordedMetrics.assertRaises("FinalityLags", fixture.service().base());
     }
   }

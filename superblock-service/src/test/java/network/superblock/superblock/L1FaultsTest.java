@@ -1,5 +1,9 @@
 package network.superblock.superblock;
 
+import static network.superblock.api.superblock.SuperblockState.FINALIZED;
+import static network.superblock.api.superblock.SuperblockState.INCLUDED;
+import static network.superblock.api.superblock.SuperblockState.QUEUED;
+import static network.superblock.api.superblock.SuperblockState.SENT;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.within;
 import static org.junit.jupiter.api.Assertions.assertAll;
@@ -9,6 +13,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.Stream;
+import network.superblock.api.superblock.SettlementReport.PublishingState;
 import network.superblock.embedded.ethereum.EthereumNode;
 import network.superblock.embedded.ethereum.NodeOptions;
 import network.superblock.superblock.l1.TestL1;
@@ -45,7 +50,7 @@ class L1FaultsTest {
       hasOtherSettings = false;
     }
     l1.nextBaseFee(GWEI);
-    fixture.mineUntil(fixture.build().number(), "FINALIZED");
+    fixture.mineUntil(fixture.build().number(), FINALIZED);
   }
 
   @Test
@@ -54,9 +59,9 @@ class L1FaultsTest {
       var settings = Map.<String, Object>of("superblock.l1.url", balancer.url());
       restart(settings);
       var number = fixture.build().number();
-      fixture.awaitStatus(number, "SENT");
+      fixture.awaitStatus(number, SENT);
       l1.mine(1);
-      fixture.awaitStatus(number, "INCLUDED");
+      fixture.awaitStatus(number, INCLUDED);
       var reorgs = reorgs();
 
       balancer.lagFor(request -> request.contains("eth_getLogs"));
@@ -65,15 +70,15 @@ class L1FaultsTest {
 
       balancer.lagFor(_ -> true);
       restart(settings);
-      fixture.await().until(this::settlement, status -> status.contains("is behind"));
+      fixture.awaitReason("is behind");
       assertThat(reorgs()).as("after an old head and a restart").isEqualTo(reorgs);
-      assertThat(fixture.superblock(number).get("status").asString()).isEqualTo("INCLUDED");
+      assertThat(fixture.superblock(number).status()).isEqualTo(INCLUDED);
       assertThat(fixture.metric("superblock_publishing_stuck", "")).isEqualTo(1);
 
       var turn = new AtomicInteger();
       balancer.lagFor(
           request -> !request.contains("eth_sendRaw") && turn.incrementAndGet() % 2 == 0);
-      fixture.mineUntil(fixture.build().number(), "FINALIZED");
+      fixture.mineUntil(fixture.build().number(), FINALIZED);
       assertThat(reorgs()).as("with both nodes in turn").isEqualTo(reorgs);
 
       staysReadyOverQuota(balancer);
@@ -84,8 +89,8 @@ class L1FaultsTest {
     fixture.await().until(() -> l1Available() == 1);
     balancer.exceedQuota();
     fixture.await().until(() -> l1Available() == 0);
-    assertThat(fixture.service().get("/actuator/health/readiness").statusCode()).isEqualTo(200);
-    assertThat(fixture.service().get("/api/v1/superblocks/latest").statusCode()).isEqualTo(200);
+    assertThat(fixture.service().isReady()).isTrue();
+    assertThat(fixture.superblock("latest").status()).isEqualTo(FINALIZED);
   }
 
   @Test
@@ -111,7 +116,7 @@ class L1FaultsTest {
           });
 
       line.cut();
-      fixture.mineUntil(fixture.build().number(), "FINALIZED");
+      fixture.mineUntil(fixture.build().number(), FINALIZED);
       awaitUsable(0, 0, 0, 1);
 
       line.mend();
@@ -119,7 +124,7 @@ class L1FaultsTest {
       awaitUsable(1, 0, 1, 1);
 
       lagging.refuse(request -> !request.matches(".*eth_(blockNumber|chainId).*"));
-      fixture.mineUntil(fixture.build().number(), "FINALIZED");
+      fixture.mineUntil(fixture.build().number(), FINALIZED);
     }
   }
 
@@ -132,14 +137,14 @@ class L1FaultsTest {
             "from", PUBLISHER, "to", PUBLISHER, "gasPrice", "0x" + Long.toHexString(900 * GWEI)));
     var number = fixture.build().number();
 
-    assertThat(fixture.await().until(this::settlement, status -> status.contains("STUCK")))
+    assertThat(fixture.awaitPublishing(PublishingState.STUCK).publishing().reason())
         .contains(
             "nonce " + nonce,
             " gwei",
             "Somebody else uses the key of " + PUBLISHER,
             "settlement authority");
     l1.mine(1);
-    fixture.awaitStatus(number, "SENT");
+    fixture.awaitStatus(number, SENT);
     assertThat(log.getAll()).containsOnlyOnce("has spent nonce " + nonce);
   }
 
@@ -149,32 +154,28 @@ class L1FaultsTest {
     l1.mine(1);
     fixture.awaitNewestBlock();
     var numbers = Stream.generate(() -> fixture.build().number()).limit(5).toList();
-    fixture.awaitStatus(numbers.getLast(), "QUEUED");
+    fixture.awaitStatus(numbers.getLast(), QUEUED);
     for (var fee : List.of(4001, 4002, 4003)) {
       l1.nextBaseFee(fee * GWEI);
       l1.mine(1);
-      fixture
-          .await()
-          .until(
-              this::settlement,
-              status -> status.contains("STUCK") && status.contains(fee.toString()));
+      assertThat(fixture.awaitReason(fee.toString()).status()).isEqualTo(PublishingState.STUCK);
     }
     var mined = fixture.metric("superblock_l1_transactions_total", "included");
 
     l1.nextBaseFee(GWEI);
     l1.mine(1);
     for (var number : numbers) {
-      fixture.awaitStatus(number, "SENT");
+      fixture.awaitStatus(number, SENT);
     }
     l1.mine(1);
-    fixture.awaitStatus(numbers.getLast(), "INCLUDED");
-    fixture.mineUntil(numbers.getLast(), "FINALIZED");
+    fixture.awaitStatus(numbers.getLast(), INCLUDED);
+    fixture.mineUntil(numbers.getLast(), FINALIZED);
 
     assertAll(
         () ->
             assertThat(
                     numbers.stream()
-                        .map(number -> fixture.superblock(number).at("/l1/transaction"))
+                        .map(fixture::transactionOf)
                         .distinct())
                 .hasSize(1),
         () ->
@@ -200,17 +201,17 @@ class L1FaultsTest {
               "http://127.0.0.1:" + line.port(),
               "superblock.l1.timeout",
               "10s"));
-      fixture.mineUntil(fixture.build().number(), "FINALIZED");
+      fixture.mineUntil(fixture.build().number(), FINALIZED);
       var before = log.getOut().length();
 
       line.cut();
       // The outage lasts ten seconds, because the driver would warn by then if no monitor had.
-      fixture.await().until(this::settlement, status -> status.contains("AWAY"));
+      fixture.awaitPublishing(PublishingState.AWAY);
       Thread.sleep(Duration.ofSeconds(10));
-      assertThat(settlement()).contains("AWAY");
+      assertThat(fixture.api().settlement().status()).isEqualTo(PublishingState.AWAY);
       assertThat(fixture.metric("superblock_publishing_stuck", "")).isEqualTo(1);
       line.mend();
-      fixture.mineUntil(fixture.build().number(), "FINALIZED");
+      fixture.mineUntil(fixture.build().number(), FINALIZED);
       fixture.await().until(() -> fixture.metric("superblock_publishing_stuck", "") == 0);
       fixture.await().until(() -> log.getOut().substring(before).contains("l1 is back"));
 
@@ -238,12 +239,12 @@ class L1FaultsTest {
       restart(Map.of("superblock.l1.url", "http://127.0.0.1:" + line.port()));
 
       line.cut();
-      fixture.await().until(this::settlement, status -> status.contains("AWAY"));
+      fixture.awaitPublishing(PublishingState.AWAY);
       var number = fixture.build().number();
-      fixture.awaitStatus(number, "QUEUED");
+      fixture.awaitStatus(number, QUEUED);
 
       line.mend();
-      fixture.mineUntil(number, "FINALIZED");
+      fixture.mineUntil(number, FINALIZED);
     }
   }
 
@@ -254,7 +255,7 @@ class L1FaultsTest {
     fixture.awaitNewestBlock();
     var replacements = attempts("replacement");
     var number = fixture.build().number();
-    var refusal = fixture.await().until(this::settlement, status -> status.contains("must fund"));
+    var refusal = fixture.awaitReason("must fund");
 
     for (var i = 0; i < 3; i++) {
       l1.mine(2);
@@ -262,13 +263,13 @@ class L1FaultsTest {
       var refused = attempts("refused");
       fixture.await().until(() -> attempts("refused") > refused + 1);
     }
-    assertThat(settlement()).isEqualTo(refusal);
+    assertThat(fixture.api().settlement()).isEqualTo(refusal);
 
     l1.call("anvil_setBalance", PUBLISHER, "0x6124fee993bc0000");
-    fixture.awaitStatus(number, "SENT");
-    fixture.awaitStatus(fixture.build().number(), "QUEUED");
+    fixture.awaitStatus(number, SENT);
+    fixture.awaitStatus(fixture.build().number(), QUEUED);
     l1.mine(1);
-    fixture.awaitStatus(number, "INCLUDED");
+    fixture.awaitStatus(number, INCLUDED);
     assertThat(attempts("replacement")).isEqualTo(replacements);
   }
 
@@ -283,7 +284,7 @@ class L1FaultsTest {
     fixture.await().until(() -> ether("balance_eth") == 7);
     var before = ether("spent_eth_total");
 
-    fixture.mineUntil(fixture.build().number(), "FINALIZED");
+    fixture.mineUntil(fixture.build().number(), FINALIZED);
 
     assertThat(ether("spent_eth_total") - before)
         .isPositive()
@@ -304,14 +305,14 @@ class L1FaultsTest {
               "superblock.publishing.signer.public-key",
               signer.publicKey()));
       var number = fixture.build().number();
-      fixture.await().until(this::settlement, status -> status.contains("the signer at"));
+      fixture.awaitReason("the signer at");
 
       fixture
           .await()
           .untilAsserted(
               () -> assertThat(log.getAll()).containsPattern("WARN.*settlement keeps failing"));
       signer.answerWith(TestSigner.signing(TestL1.PUBLISHER_KEY));
-      fixture.mineUntil(number, "FINALIZED");
+      fixture.mineUntil(number, FINALIZED);
     }
   }
 
@@ -324,9 +325,6 @@ class L1FaultsTest {
     return fixture.metric("superblock_dependency_available", "\"l1\"");
   }
 
-  private String settlement() {
-    return fixture.service().get("/api/v1/settlement").body();
-  }
 
   private List<String> reorgs() {
     return fixture

@@ -1,6 +1,9 @@
 package network.superblock.superblock;
 
-import static network.superblock.testkit.RunningService.assertUnavailable;
+import static network.superblock.api.superblock.SuperblockState.FINALIZED;
+import static network.superblock.api.superblock.SuperblockState.QUEUED;
+import static network.superblock.api.superblock.SuperblockState.SENT;
+import static network.superblock.testkit.Problems.assertUnavailable;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.util.List;
@@ -44,7 +47,7 @@ class OutageTest {
                   .withDatabase(toPostgres)
                   .set("superblock.l1.url", "http://127.0.0.1:" + toL1.port()));
       service.awaitAway("kafka", "postgres", "l1");
-      assertUnavailable(service.get(ALL));
+      assertUnavailable(service.raw().get(ALL));
 
       network.startBroker();
       service.awaitThere("kafka");
@@ -90,7 +93,7 @@ class OutageTest {
   /** L1 is followed as before, and the topic learns of it later. */
   private static void withoutKafka(PublishingFixture fixture) {
     var service = fixture.service();
-    fixture.awaitStatus(fixture.build().number(), "SENT");
+    fixture.awaitStatus(fixture.build().number(), SENT);
 
     fixture.network.stopBroker();
     service.awaitAway("kafka");
@@ -106,8 +109,8 @@ class OutageTest {
     toPostgres.cut();
     service.awaitAway("postgres");
     fixture.build();
-    assertUnavailable(service.get(ALL));
-    assertUnavailable(service.get(ALL + "/1"));
+    assertUnavailable(service.raw().get(ALL));
+    assertUnavailable(service.raw().get(ALL + "/1"));
 
     toPostgres.mend();
     service.awaitReady();
@@ -119,7 +122,7 @@ class OutageTest {
     toL1.cut();
     service.awaitAway("l1");
     service.awaitReady();
-    fixture.awaitStatus(fixture.build().number(), "QUEUED");
+    fixture.awaitStatus(fixture.build().number(), QUEUED);
 
     toL1.mend();
     service.awaitThere("l1");
@@ -139,8 +142,8 @@ class OutageTest {
 
   private static void mineUntilFinal(PublishingFixture fixture, long number) {
     // A transaction that is mined before it is recorded as sent is never announced as published.
-    fixture.awaitStatus(number, "SENT");
-    fixture.mineUntil(number, "FINALIZED");
+    fixture.awaitStatus(number, SENT);
+    fixture.mineUntil(number, FINALIZED);
   }
 
   private static void awaitAnnouncements(PublishingFixture fixture, int superblocks) {

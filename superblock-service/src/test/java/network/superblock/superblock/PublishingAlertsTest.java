@@ -1,5 +1,6 @@
 package network.superblock.superblock;
 
+import static network.superblock.api.superblock.SuperblockState.FINALIZED;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import java.util.Map;
@@ -34,7 +35,7 @@ class PublishingAlertsTest {
     fixture.restart(
         Map.of("superblock.l1.url", urls, "superblock.l1.chain-id", TestL1.CHAIN.value()));
     var forged = fixture.build();
-    fixture.mineUntil(fixture.build().number(), "FINALIZED");
+    fixture.mineUntil(fixture.build().number(), FINALIZED);
 
     first.cut();
     fixture

@@ -1,12 +1,21 @@
 package network.superblock.superblock;
 
 import static java.util.Objects.requireNonNull;
+import static org.assertj.core.api.Assertions.assertThat;
 
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
+import network.superblock.api.superblock.SettlementReport;
+import network.superblock.api.superblock.SettlementReport.PublishingState;
+import network.superblock.api.superblock.SuperblockReport;
+import network.superblock.api.superblock.SuperblockState;
+import network.superblock.client.ApiException;
+import network.superblock.client.SuperblockApi;
 import network.superblock.contracts.PublisherKey;
 import network.superblock.contracts.PublisherRole;
+import network.superblock.ethereum.Hash32;
 import network.superblock.messages.Role;
 import network.superblock.messages.Sender;
 import network.superblock.messages.Topic;
@@ -24,8 +33,6 @@ import org.awaitility.Awaitility;
 import org.awaitility.core.ConditionFactory;
 import org.jspecify.annotations.Nullable;
 import org.springframework.context.ConfigurableApplicationContext;
-import tools.jackson.databind.JsonNode;
-import tools.jackson.databind.json.JsonMapper;
 
 /**
  * Adds to a {@link TestNetwork} what superblock-service needs: an L1 with the settlement contract,
@@ -42,6 +49,7 @@ final class PublishingFixture implements AutoCloseable {
   final TestL1 l1;
   final SlotScript script = new SlotScript();
   private @Nullable ConfigurableApplicationContext context;
+  private @Nullable RunningService service;
 
   /** Starts L1, but not the service. */
   PublishingFixture(TestNetwork network) {
@@ -82,7 +90,8 @@ final class PublishingFixture implements AutoCloseable {
   /** Starts a replica, which all later requests go to. It may not be ready yet. */
   RunningService startService(ServiceBuilder replica) {
     context = replica.start();
-    return service();
+ service = RunningService.of(context);
+ return service;
   }
 
   void stopService() {
@@ -102,7 +111,7 @@ final class PublishingFixture implements AutoCloseable {
   }
 
   RunningService service() {
-    return RunningService.of(context());
+    return requireNonNull(service);
   }
 
   /** Writes a slot that builds a superblock. */
@@ -136,8 +145,8 @@ final class PublishingFixture implements AutoCloseable {
         .conditionEvaluationListener(_ -> network.clock().advance(POLL));
   }
 
-  void awaitStatus(long number, String status) {
-    await().until(() -> statusOf(number), status::equals);
+  void awaitStatus(long number, SuperblockState status) {
+    await().until(() -> statusOf(number), Optional.of(status)::equals);
   }
 
   /**
@@ -150,33 +159,54 @@ final class PublishingFixture implements AutoCloseable {
   }
 
   /** Mines until the superblock has this status. */
-  void mineUntil(long number, String status) {
-    await()
-        .until(
-            () -> {
+  void mineUntil(long number, SuperblockState status) {
+    await().until(() -> {
               l1.mine(1);
               return statusOf(number);
             },
-            status::equals);
+            Optional.of(status)::equals);
   }
 
-  JsonNode superblock(Object id) {
-    return json("/api/v1/superblocks/" + id);
+  SuperblockApi api() {
+ return service().client().superblocks();
   }
 
-  JsonNode json(String path) {
-    return JsonMapper.shared().readTree(service().get(path).body());
+  /** Returns a superblock by its number, its hash or {@code latest}. */
+  SuperblockReport superblock(Object name) {
+ return api().get(name.toString());
+  }
+
+  /** Returns the L1 transaction of a superblock that has been sent. */
+  Hash32 transactionOf(long number) {
+ return requireNonNull(superblock(number).l1()).transaction();
+  }
+
+  /** Waits until publishing is in this state. */
+  SettlementReport awaitPublishing(PublishingState state) {
+ return await().until(api()::settlement, report -> report.status() == state);
+  }
+
+  /** Waits until the reason why nothing is published has these words. */
+  SettlementReport awaitReason(String words) {
+ return await().until(api()::settlement, report -> String.valueOf(report.publishing().reason()).contains(words));
+  }
+
+  /** Checks that the health check reports a halt after the superblock {@code lastValid}. */
+  void assertHalted(long lastValid, String reason) {
+ var health = service().health("l1Submission");
+ assertThat(health.status()).isEqualTo("DOWN");
+ assertThat(health.details().get("lastValid")).hasToString(Long.toString(lastValid));
+ assertThat(health.reason()).contains(reason);
+  }
+
+  void awaitUp() {
+ await().until(() -> service().health("l1Submission").isUp());
   }
 
   /** Returns a metric's value, or 0 for a counter that has not counted yet. */
   double metric(String name, String tag) {
     return service()
-        .get("/actuator/prometheus")
-        .body()
-        .lines()
-        .filter(line -> line.startsWith(name + "{") && line.contains(tag))
-        .mapToDouble(line -> Double.parseDouble(line.substring(line.lastIndexOf(' '))))
-        .findFirst()
+        .metric(name, tag)
         .orElse(0);
   }
 
@@ -189,7 +219,12 @@ final class PublishingFixture implements AutoCloseable {
     network.close();
   }
 
-  private String statusOf(long number) {
-    return superblock(number).path("status").asString("none");
+  /** Returns nothing while the service does not know the superblock, or cannot read its rows. */
+  private Optional<SuperblockState> statusOf(long number) {
+ try {
+ return Optional.of(superblock(number).status());
+ } catch (ApiException.Refused _) {
+ return Optional.empty();
+ }
   }
 }

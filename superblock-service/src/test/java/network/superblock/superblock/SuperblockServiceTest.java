@@ -1,5 +1,13 @@
 package network.superblock.superblock;
 
+import static java.util.Objects.requireNonNull;
+import static network.superblock.api.superblock.SuperblockState.FINALIZED;
+import static network.superblock.api.superblock.SuperblockState.INCLUDED;
+import static network.superblock.api.superblock.SuperblockState.QUEUED;
+import static network.superblock.api.superblock.SuperblockState.REFUSED;
+import static network.superblock.api.superblock.SuperblockState.ROLLED_BACK;
+import static network.superblock.api.superblock.SuperblockState.SENT;
+import static network.superblock.testkit.Problems.ifFound;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.time.Duration;
@@ -11,9 +19,8 @@ import java.util.Optional;
 import java.util.TreeMap;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
+import network.superblock.api.superblock.SettlementReport.PublishingState;
 import network.superblock.contracts.SettlementContract;
-import network.superblock.ethereum.Address;
-import network.superblock.ethereum.BlockNumber;
 import network.superblock.ethereum.ChainId;
 import network.superblock.ethereum.Hash32;
 import network.superblock.ethereum.block.BlockRef;
@@ -40,7 +47,6 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.api.Timeout;
-import tools.jackson.databind.JsonNode;
 
 /** The whole service between real parts; each test goes on from where the last one left them. */
 @Timeout(240)
@@ -60,19 +66,19 @@ class SuperblockServiceTest {
     fixture.awaitNewestBlock();
     var written = fixture.build();
     var number = number(written);
-    fixture.awaitStatus(number, "SENT");
-    var sent = hash(fixture.superblock(number).at("/l1/transaction"));
+    fixture.awaitStatus(number, SENT);
+    var sent = fixture.transactionOf(number);
     fixture.l1.mine(1);
-    fixture.awaitStatus(number, "INCLUDED");
+    fixture.awaitStatus(number, INCLUDED);
     fixture.l1.mine(2);
-    fixture.awaitStatus(number, "FINALIZED");
+    fixture.awaitStatus(number, FINALIZED);
 
     var report = fixture.superblock(number);
-    assertThat(hash(report.get("hash"))).isEqualTo(written.built().hash());
-    assertThat(report.get("blocks")).hasSize(2);
-    assertThat(hash(report.get("includedXts").get(0)))
-        .isEqualTo(written.built().xts().firstEntry().getValue().ids().getFirst().hash());
-    assertThat(hash(report.at("/l1/transaction"))).isEqualTo(sent);
+    assertThat(report.hash()).isEqualTo(written.built().hash());
+    assertThat(report.blocks()).hasSize(2);
+    assertThat(report.includedXts().getFirst())
+        .isEqualTo(written.built().xts().firstEntry().getValue().ids().getFirst());
+    assertThat(requireNonNull(report.l1()).transaction()).isEqualTo(sent);
     assertThat(fixture.superblock(written.built().hash())).isEqualTo(report);
     assertThat(fixture.superblock("latest")).isEqualTo(report);
     fixture
@@ -89,16 +95,13 @@ class SuperblockServiceTest {
   @Test
   void provesItsBlocksOnL1() {
     var written = fixture.build();
-    fixture.mineUntil(number(written), "FINALIZED");
+    fixture.mineUntil(number(written), FINALIZED);
 
     for (var chain : List.of(SlotScript.A, SlotScript.B)) {
-      var path = "/api/v1/superblocks/" + number(written) + "/proofs/" + chain;
-      var proof = fixture.json(path);
-      var block =
-          new BlockRef(
-              new BlockNumber(proof.at("/block/number").asLong()), hash(proof.at("/block/hash")));
-      var siblings = Stream.of(proof.get("proof").get(0)).map(this::hash).toList();
-      assertThat(Address.fromHex(proof.get("settlement").asString()))
+      var proof = fixture.api().proof(Long.toString(number(written)), chain);
+ var block = new BlockRef(proof.block().number(), proof.block().hash());
+ var siblings = proof.proof();
+      assertThat(proof.settlement())
           .isEqualTo(fixture.l1.settlement());
       assertThat(verifies(written, chain, block, siblings)).isTrue();
       assertThat(verifies(written, new ChainId(5), block, siblings)).isFalse();
@@ -109,29 +112,29 @@ class SuperblockServiceTest {
   void sendsAgainWhatL1HasDropped() {
     fixture.awaitNewestBlock();
     var number = number(fixture.build());
-    fixture.awaitStatus(number, "SENT");
-    var sent = hash(fixture.superblock(number).at("/l1/transaction"));
+    fixture.awaitStatus(number, SENT);
+    var sent = fixture.transactionOf(number);
 
     fixture.l1.drop(sent);
 
     fixture.await().until(() -> fixture.l1.knows(sent.bytes().toHex()));
 
-    fixture.mineUntil(number, "FINALIZED");
+    fixture.mineUntil(number, FINALIZED);
   }
 
   @Test
   void offersMoreWhileL1AsksMore() {
     var number = number(fixture.build());
-    fixture.awaitStatus(number, "SENT");
-    var first = fixture.superblock(number).at("/l1/transaction");
+    fixture.awaitStatus(number, SENT);
+    var first = fixture.transactionOf(number);
     fixture.l1.nextBaseFee(150_000_000_000L);
     fixture.l1.mine(1);
     fixture.l1.nextBaseFee(140_000_000_000L);
     fixture.l1.mine(1);
 
-    fixture.await().until(() -> !fixture.superblock(number).at("/l1/transaction").equals(first));
+    fixture.await().until(() -> !fixture.transactionOf(number).equals(first));
     fixture.l1.nextBaseFee(1_000_000_000L);
-    fixture.mineUntil(number, "FINALIZED");
+    fixture.mineUntil(number, FINALIZED);
     fixture
         .await()
         .untilAsserted(() ->
@@ -143,31 +146,31 @@ class SuperblockServiceTest {
   void publishesABacklogAfterAnOutage() {
     fixture.l1.node().pause();
     var written = Stream.generate(fixture::build).limit(5).toList();
-    fixture.awaitStatus(number(written.getLast()), "QUEUED");
+    fixture.awaitStatus(number(written.getLast()), QUEUED);
 
     fixture.l1.node().resume();
 
-    fixture.mineUntil(number(written.getLast()), "FINALIZED");
+    fixture.mineUntil(number(written.getLast()), FINALIZED);
   }
 
   @Test
   void publishesAgainWhatAReorgTookAway() {
     fixture.awaitNewestBlock();
     var number = number(fixture.build());
-    fixture.awaitStatus(number, "SENT");
+    fixture.awaitStatus(number, SENT);
     fixture.l1.mine(1);
-    fixture.awaitStatus(number, "INCLUDED");
+    fixture.awaitStatus(number, INCLUDED);
     fixture.l1.reorg(1);
 
     fixture
         .await()
         .untilAsserted(
             () -> assertThat(announced(number)).hasAtLeastOneElementOfType(Reorged.class));
-    fixture.awaitStatus(number, "SENT");
+    fixture.awaitStatus(number, SENT);
     // The status comes before L1 has the transaction again. A block without it makes it overdue.
-    var sent = fixture.superblock(number).at("/l1/transaction").asString();
-    fixture.await().until(() -> fixture.l1.knows(sent.substring(2)));
-    fixture.mineUntil(number, "FINALIZED");
+    var sent = fixture.transactionOf(number);
+    fixture.await().until(() -> fixture.l1.knows(sent.bytes().toHex()));
+    fixture.mineUntil(number, FINALIZED);
     fixture
         .await()
         .untilAsserted(() ->
@@ -183,22 +186,22 @@ class SuperblockServiceTest {
   void reconcilesWithTheContractWhenAPublicationIsReverted() {
     var lastValid = fixture.build();
     var second = fixture.build();
-    fixture.mineUntil(number(second), "FINALIZED");
+    fixture.mineUntil(number(second), FINALIZED);
     fixture.awaitNewestBlock();
     var third = fixture.build();
-    fixture.awaitStatus(number(third), "SENT");
-    var sent = fixture.superblock(number(third)).at("/l1/transaction").asString();
+    fixture.awaitStatus(number(third), SENT);
+    var sent = fixture.transactionOf(number(third));
     fixture.l1.rollBackFirst(new SuperblockNumber(number(lastValid)));
     fixture.l1.mine(1);
-    assertThat(fixture.l1.failed(sent)).isTrue();
+    assertThat(fixture.l1.failed(sent.toString())).isTrue();
     fixture.l1.mine(3);
 
     var rollBack = awaitRollBack(third);
-    fixture.awaitStatus(number(third), "ROLLED_BACK");
+    fixture.awaitStatus(number(third), ROLLED_BACK);
     fixture.rollBack(rollBack);
     var next = fixture.build();
-    fixture.mineUntil(number(next), "FINALIZED");
-    assertThat(hash(fixture.superblock(number(next)).get("hash"))).isEqualTo(next.built().hash());
+    fixture.mineUntil(number(next), FINALIZED);
+    assertThat(fixture.superblock(number(next)).hash()).isEqualTo(next.built().hash());
   }
 
   /**
@@ -209,23 +212,22 @@ class SuperblockServiceTest {
     var lastValid = fixture.build();
     var state = fixture.script.settled();
     var second = fixture.build();
-    fixture.mineUntil(number(second), "FINALIZED");
+    fixture.mineUntil(number(second), FINALIZED);
     fixture.l1.rollBack(new SuperblockNumber(number(lastValid)));
     fixture.l1.mine(1);
     awaitAnnounced(SettlementEvent.RollBackSeen.class, fixture.script.rollBacks() + 1);
     var held = fixture.build();
-    fixture.awaitStatus(number(held), "QUEUED");
+    fixture.awaitStatus(number(held), QUEUED);
     fixture
-        .await()
-        .until(() -> fixture.json("/api/v1/settlement").get("status").asString(), "HELD"::equals);
+        .awaitPublishing(PublishingState.HELD);
     fixture.l1.mine(3);
     var first = awaitRollBack(held);
     assertThat(first.lastValid()).isEqualTo(state);
     var late = fixture.build();
     var again = awaitRollBack(late);
     for (var isVoid : List.of(second, held, late)) {
-      assertThat(fixture.superblock(isVoid.built().hash()).get("status").asString())
-          .isEqualTo("ROLLED_BACK");
+      assertThat(fixture.superblock(isVoid.built().hash()).status())
+          .isEqualTo(ROLLED_BACK);
     }
 
     fixture.rollBack(first);
@@ -236,14 +238,14 @@ class SuperblockServiceTest {
     for (var isVoid : List.of(second, held, late)) {
       assertThat(next.built().xts()).containsAllEntriesOf(isVoid.built().xts());
     }
-    fixture.mineUntil(number(next), "FINALIZED");
-    assertThat(hash(fixture.superblock(number(next)).get("hash"))).isEqualTo(next.built().hash());
+    fixture.mineUntil(number(next), FINALIZED);
+    assertThat(fixture.superblock(number(next)).hash()).isEqualTo(next.built().hash());
   }
 
   @Test
   void goesOnWhenARollBackIsReorgedOut() {
     var number = number(fixture.build());
-    fixture.mineUntil(number, "FINALIZED");
+    fixture.mineUntil(number, FINALIZED);
     var before = fixture.script.rollBacks();
     fixture.l1.rollBack(new SuperblockNumber(number - 1));
     fixture.l1.mine(1);
@@ -251,15 +253,15 @@ class SuperblockServiceTest {
     fixture.l1.reorg(1);
 
     awaitAnnounced(SettlementEvent.RollBackReorgedOut.class, before + 1);
-    fixture.mineUntil(number(fixture.build()), "FINALIZED");
-    fixture.awaitStatus(number, "FINALIZED");
+    fixture.mineUntil(number(fixture.build()), FINALIZED);
+    fixture.awaitStatus(number, FINALIZED);
   }
 
   /** One rollup's head is from before the messages that the other has consumed. */
   @Test
   void haltsAtASuperblockThatIsNoConsistentCut() {
     var lastValid = fixture.build();
-    fixture.mineUntil(number(lastValid), "FINALIZED");
+    fixture.mineUntil(number(lastValid), FINALIZED);
     var slot = fixture.script.build();
     var heads = new TreeMap<>(slot.built().heads());
     heads.computeIfPresent(
@@ -274,7 +276,7 @@ class SuperblockServiceTest {
     fixture.write(
         slot.closedWith(
             new Built(built.number(), built.hash(), built.parentHash(), heads, built.xts())));
-    fixture.awaitStatus(number(slot), "REFUSED");
+    fixture.awaitStatus(number(slot), REFUSED);
 
     awaitHalt(number(lastValid), "mailboxes");
     heal(lastValid, slot);
@@ -284,28 +286,28 @@ class SuperblockServiceTest {
   void haltsWhenL1HoldsAnotherSuperblockThanWasPublished() {
     var lastValid = fixture.build();
     var forged = fixture.build();
-    fixture.mineUntil(number(fixture.build()), "FINALIZED");
+    fixture.mineUntil(number(fixture.build()), FINALIZED);
     fixture.l1.forge(new SuperblockNumber(number(forged)));
 
     awaitHalt(number(lastValid), "L1 holds");
     var next = fixture.build();
-    fixture.awaitStatus(number(next), "QUEUED");
+    fixture.awaitStatus(number(next), QUEUED);
     var looks = fixture.metric("superblock_l1_verifications_total", "mismatch");
     fixture
         .await()
         .until(() -> fixture.metric("superblock_l1_verifications_total", "mismatch") > looks + 1);
-    fixture.awaitStatus(number(next), "QUEUED");
-    assertThat(fixture.superblock(number(forged)).get("fault").asString()).contains("L1 holds");
+    fixture.awaitStatus(number(next), QUEUED);
+    assertThat(fixture.superblock(number(forged)).fault()).contains("L1 holds");
     heal(lastValid, next);
-    assertThat(fixture.superblock(forged.built().hash()).get("status").asString())
-        .isEqualTo("ROLLED_BACK");
+    assertThat(fixture.superblock(forged.built().hash()).status())
+        .isEqualTo(ROLLED_BACK);
   }
 
   /** slot-service's key changes what a rollup has signed. */
   @Test
   void publishesNoInventedHeadAndGoesOnEvenAfterTheRollBackWindow() {
     var lastValid = fixture.build();
-    fixture.mineUntil(number(lastValid), "FINALIZED");
+    fixture.mineUntil(number(lastValid), FINALIZED);
     var slot = fixture.script.build();
     var built = slot.built();
     var heads = new TreeMap<>(built.heads());
@@ -316,10 +318,7 @@ class SuperblockServiceTest {
         slot.closedWith(
             new Built(built.number(), built.hash(), built.parentHash(), heads, built.xts())));
     fixture
-        .await()
-        .until(
-            () -> fixture.json("/api/v1/settlement").toString(),
-            status -> status.contains("HeadNotSigned(chainId: 88888"));
+        .awaitReason("HeadNotSigned(chainId: 88888");
 
     fixture.l1.call("evm_increaseTime", Duration.ofDays(4).toSeconds());
     fixture.l1.rollBack(new SuperblockNumber(number(lastValid)));
@@ -328,17 +327,14 @@ class SuperblockServiceTest {
 
     var again = fixture.build();
     assertThat(number(again)).isEqualTo(number(slot));
-    fixture.mineUntil(number(again), "FINALIZED");
+    fixture.mineUntil(number(again), FINALIZED);
   }
 
   private void awaitHalt(long lastValid, String reason) {
     fixture
         .await()
         .untilAsserted(() -> {
-          var health = fixture.json("/actuator/health").at("/components/l1Submission");
-          assertThat(health.path("status").asString("")).isEqualTo("DOWN");
-          assertThat(health.at("/details/lastValid").asLong()).isEqualTo(lastValid);
-          assertThat(health.at("/details/reason").asString("")).contains(reason);
+          fixture.assertHalted(lastValid, reason);
           assertThat(fixture.metric("superblock_publishing_halted", "")).isEqualTo(1);
           assertThat(fixture.metric("superblock_publishing_last_valid_number", ""))
               .isEqualTo((double) lastValid);
@@ -350,22 +346,16 @@ class SuperblockServiceTest {
     fixture.l1.rollBack(new SuperblockNumber(number(lastValid) - 1));
     fixture.l1.mine(4);
     fixture.rollBack(awaitRollBack(last));
-    fixture.mineUntil(number(fixture.build()), "FINALIZED");
+    fixture.mineUntil(number(fixture.build()), FINALIZED);
     fixture
-        .await()
-        .until(() ->
-            fixture
-                .json("/actuator/health")
-                .at("/components/l1Submission/status")
-                .asString()
-                .equals("UP"));
+        .awaitUp();
   }
 
   @Test
   void goesOnAfterARestart() {
     fixture.awaitNewestBlock();
     var first = fixture.build();
-    fixture.awaitStatus(number(first), "SENT");
+    fixture.awaitStatus(number(first), SENT);
     // A stop in the middle of an announcement makes the next process repeat it.
     var announcements = fixture.context().getBean(AnnouncementOutbox.class);
     fixture.await().until(() -> announcements.unannounced(1).next().blockOptional().isEmpty());
@@ -374,8 +364,8 @@ class SuperblockServiceTest {
     var second = fixture.build();
     fixture.restart(Map.of());
 
-    fixture.awaitStatus(number(first), "INCLUDED");
-    fixture.mineUntil(number(second), "FINALIZED");
+    fixture.awaitStatus(number(first), INCLUDED);
+    fixture.mineUntil(number(second), FINALIZED);
     fixture
         .await()
         .untilAsserted(() ->
@@ -386,19 +376,19 @@ class SuperblockServiceTest {
   @Test
   void publishesWhateverItsClockSays() {
     restartWithClockAhead(Duration.ofSeconds(2));
-    fixture.mineUntil(number(fixture.build()), "FINALIZED");
+    fixture.mineUntil(number(fixture.build()), FINALIZED);
 
     restartWithClockAhead(Duration.ofSeconds(-2));
     var number = number(fixture.build());
     // This wait leaves the clock alone, so the service reads the records at the time they carry.
     Awaitility.await()
         .atMost(TestNetwork.PATIENCE)
-        .until(() -> fixture.superblock(number).has("hash"));
+        .until(() -> ifFound(() -> fixture.superblock(number)).isPresent());
     assertThat(
             fixture.metric(
                 "superblock_clock_ahead_seconds_max", PublishingFixture.SLOT_SERVICE.id()))
         .isEqualTo(2);
-    fixture.mineUntil(number, "FINALIZED");
+    fixture.mineUntil(number, FINALIZED);
 
     fixture.restart(Map.of());
   }
@@ -416,11 +406,11 @@ class SuperblockServiceTest {
     fixture.startService(fixture.replica()).awaitReady();
     var election = fixture.context().getBean(LeaderElection.class);
 
-    fixture.mineUntil(number(fixture.build()), "FINALIZED");
+    fixture.mineUntil(number(fixture.build()), FINALIZED);
     assertThat(election.isLeader()).isFalse();
 
     first.close();
-    fixture.mineUntil(number(fixture.build()), "FINALIZED");
+    fixture.mineUntil(number(fixture.build()), FINALIZED);
     assertThat(election.isLeader()).isTrue();
   }
 
@@ -430,7 +420,7 @@ class SuperblockServiceTest {
     fixture.schema().execute("UPDATE topic_position SET epoch = epoch + 1");
     var ended = fixture.schema().texts("SELECT epoch FROM topic_position").getFirst();
 
-    fixture.mineUntil(number(fixture.build()), "FINALIZED");
+    fixture.mineUntil(number(fixture.build()), FINALIZED);
 
     assertThat(fixture.schema().texts("SELECT epoch > " + ended + " FROM topic_position"))
         .containsExactly("t");
@@ -442,7 +432,7 @@ class SuperblockServiceTest {
 
   private List<ProtocolMessage> announced(long number) {
     // An earlier test may have rolled back another superblock with this number.
-    var hash = hash(fixture.superblock(number).get("hash"));
+    var hash = fixture.superblock(number).hash();
     return fixture.announced().stream()
         .filter(message -> message instanceof SuperblockStatus status && status.hash().equals(hash))
         .toList();
@@ -486,7 +476,4 @@ class SuperblockServiceTest {
                 SettlementContract.verifyL2Block(slot.built().number(), chain, block, proof)));
   }
 
-  private Hash32 hash(JsonNode node) {
-    return Hash32.fromHex(node.asString());
-  }
 }

@@ -1,5 +1,6 @@
 package network.superblock.superblock;
 
+import static network.superblock.api.superblock.SuperblockState.FINALIZED;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.util.List;
@@ -40,7 +41,7 @@ class WriteAheadTest {
           .containsExactly("true");
       assertThat(onL1(fixture.schema().texts(ATTEMPTS.formatted(slot)))).containsExactly(false);
       held.release();
-      fixture.mineUntil(written.built().number().value(), "FINALIZED");
+      fixture.mineUntil(written.built().number().value(), FINALIZED);
     }
   }
 
@@ -58,7 +59,7 @@ class WriteAheadTest {
       fixture.stopService();
       held.release();
       fixture.restart(Map.of());
-      fixture.mineUntil(written.built().number().value(), "FINALIZED");
+      fixture.mineUntil(written.built().number().value(), FINALIZED);
       assertThat(fixture.schema().texts(ATTEMPTS.formatted(slot))).hasSize(1);
     }
   }

@@ -1,6 +1,6 @@
 package network.superblock.xtqueue;
 
-import static network.superblock.xtqueue.ProblemDetails.assertProblem;
+import static network.superblock.testkit.Problems.assertProblem;
 import static network.superblock.xtqueue.Wallet.A;
 
 import com.google.protobuf.ByteString;
@@ -11,6 +11,7 @@ import java.util.Arrays;
 import java.util.stream.Stream;
 import network.superblock.ethereum.Bytes;
 import network.superblock.messages.v1.RollupV1;
+import network.superblock.testkit.RawHttp;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -22,7 +23,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 @Timeout(240)
 class BadInputTest {
 
-  private final QueueClient client = QueueScene.shared().client;
+  private final RawHttp raw = QueueScene.shared().service.raw();
 
   static Stream<Arguments> unreadable() {
     return Stream.of(
@@ -51,13 +52,13 @@ class BadInputTest {
   @ParameterizedTest
   @MethodSource("unreadable")
   void refusesABodyThatItCannotRead(String body) {
-    assertProblem(client.postJson("/api/v1/xts", body), 400, "malformed-body");
+    assertProblem(raw.post("/api/v1/xts", body), 400, "malformed-body");
   }
 
   @ParameterizedTest
   @ValueSource(strings = {"dead", "0a", "0a090a03012fd11202dead0a0c0a03015b381202beef120101ff"})
   void refusesProtobufThatIsNoRequest(String hex) {
-    assertProblem(client.submitProtobuf(Bytes.fromHex(hex)), 400, "malformed-body");
+    assertProblem(submitProtobuf(Bytes.fromHex(hex)), 400, "malformed-body");
   }
 
   @Test
@@ -68,9 +69,9 @@ class BadInputTest {
             .setChainId(ByteString.copyFrom(new byte[] {1, 0x2f, (byte) 0xd1}))
             .addTransaction(ByteString.copyFrom(onA.toArray()));
     var single = RollupV1.XTRequest.newBuilder().addTransactions(leg).build().toByteArray();
-    assertProblem(client.submitProtobuf(Bytes.of(single)), 422, "single-chain");
+    assertProblem(submitProtobuf(Bytes.of(single)), 422, "single-chain");
     var large = Bytes.of(new byte[200 * 1024]);
-    assertProblem(client.submitProtobuf(large), 413, "body-too-large");
+    assertProblem(submitProtobuf(large), 413, "body-too-large");
   }
 
   @Test
@@ -78,11 +79,11 @@ class BadInputTest {
     var body = new byte[10 << 20];
     Arrays.fill(body, (byte) ' ');
     assertProblem(
-        client.send("POST", "/api/v1/xts", "application/json", BodyPublishers.ofByteArray(body)),
+        raw.send("POST", "/api/v1/xts", "application/json", BodyPublishers.ofByteArray(body)),
         413,
         "body-too-large");
     assertProblem(
-        client.send(
+        raw.send(
             "POST",
             "/api/v1/xts",
             "application/json",
@@ -94,28 +95,32 @@ class BadInputTest {
   @Test
   void saysWhatIsWrongWithAnyOtherRequest() {
     var unknown = "0x" + "12".repeat(32);
-    assertProblem(client.get("/api/v1/xts/xyz"), 400, "invalid-parameter");
-    assertProblem(client.get("/api/v1/xts/" + unknown), 404, "not-found");
-    assertProblem(client.get("/api/v1/xts/" + unknown + "/events"), 404, "not-found");
-    assertProblem(client.get("/api/v1/xts?limit=0"), 400, "invalid-parameter");
-    assertProblem(client.get("/api/v1/xts?limit=many"), 400, "invalid-parameter");
-    assertProblem(client.get("/api/v1/xts?cursor=x"), 400, "invalid-parameter");
-    assertProblem(client.get("/api/v1/xts?status=GONE"), 400, "invalid-parameter");
-    assertProblem(client.get("/api/v1/xts?signer=0x12"), 400, "invalid-parameter");
-    assertProblem(client.get("/api/v1/xts?chain=-3"), 400, "invalid-parameter");
-    assertProblem(client.get("/api/v1/nothing"), 404, "not-found");
+    assertProblem(raw.get("/api/v1/xts/xyz"), 400, "invalid-parameter");
+    assertProblem(raw.get("/api/v1/xts/" + unknown), 404, "not-found");
+    assertProblem(raw.get("/api/v1/xts/" + unknown + "/events"), 404, "not-found");
+    assertProblem(raw.get("/api/v1/xts?limit=0"), 400, "invalid-parameter");
+    assertProblem(raw.get("/api/v1/xts?limit=many"), 400, "invalid-parameter");
+    assertProblem(raw.get("/api/v1/xts?cursor=x"), 400, "invalid-parameter");
+    assertProblem(raw.get("/api/v1/xts?status=GONE"), 400, "invalid-parameter");
+    assertProblem(raw.get("/api/v1/xts?signer=0x12"), 400, "invalid-parameter");
+    assertProblem(raw.get("/api/v1/xts?chain=-3"), 400, "invalid-parameter");
+    assertProblem(raw.get("/api/v1/nothing"), 404, "not-found");
     assertProblem(
-        client.send(
-            "DELETE", "/api/v1/xts/" + unknown, "application/json", BodyPublishers.noBody()),
+        raw.send(
+            "DELETE", "/api/v1/xts/" + unknown),
         404,
         "not-found");
     assertProblem(
-        client.send("PUT", "/api/v1/xts", "application/json", BodyPublishers.ofString("{}")),
+        raw.send("PUT", "/api/v1/xts", "application/json", BodyPublishers.ofString("{}")),
         405,
         "method-not-allowed");
     assertProblem(
-        client.send("POST", "/api/v1/xts", "text/plain", BodyPublishers.ofString("{}")),
+        raw.send("POST", "/api/v1/xts", "text/plain", BodyPublishers.ofString("{}")),
         415,
         "unsupported-media-type");
+  }
+
+  private RawHttp.Answer submitProtobuf(Bytes body) {
+ return raw.send("POST", "/api/v1/xts", "application/x-protobuf", BodyPublishers.ofByteArray(body.toArray()));
   }
 }

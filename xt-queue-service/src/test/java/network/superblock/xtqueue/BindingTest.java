@@ -1,5 +1,12 @@
 package network.superblock.xtqueue;
 
+import static java.util.Objects.requireNonNull;
+import static network.superblock.protocol.queue.StatusName.ABORTED;
+import static network.superblock.protocol.queue.StatusName.QUEUED;
+import static network.superblock.protocol.queue.StatusName.STARTED;
+import static network.superblock.protocol.queue.StatusName.WITHDRAWN;
+import static network.superblock.testkit.Problems.assertRefused;
+import static network.superblock.xtqueue.QueueAssertions.assertKnown;
 import static network.superblock.xtqueue.Wallet.A;
 import static network.superblock.xtqueue.Wallet.B;
 import static network.superblock.xtqueue.Wallet.C;
@@ -8,17 +15,22 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.math.BigInteger;
 import java.sql.SQLException;
 import java.util.List;
+import network.superblock.api.xt.SignedWithdrawal;
+import network.superblock.api.xt.StatusResponse;
+import network.superblock.api.xt.XtSubmission;
+import network.superblock.client.SuperblockClient;
 import network.superblock.ethereum.Address;
 import network.superblock.ethereum.Bytes;
 import network.superblock.ethereum.ChainId;
 import network.superblock.ethereum.Hash32;
 import network.superblock.ethereum.transaction.SignedTransaction;
+import network.superblock.protocol.XtId;
 import network.superblock.protocol.binding.WithdrawalSignature;
 import network.superblock.protocol.binding.XtBuilder;
 import network.superblock.protocol.message.TransactionRequest;
 import network.superblock.protocol.message.XtRequest;
+import network.superblock.testkit.RawHttp;
 import network.superblock.testkit.TestNetwork;
-import network.superblock.xtqueue.QueueClient.Answer;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
@@ -30,7 +42,8 @@ class BindingTest {
   private static final BigInteger TIP = BigInteger.TEN.pow(9);
 
   private final QueueScene scene = QueueScene.shared();
-  private final QueueClient client = scene.client;
+  private final SuperblockClient client = scene.client;
+  private final RawHttp raw = scene.service.raw();
   private final TestPublisher publisher = scene.publisher;
 
   /** Each test has its own two wallets. The queue offers no xT for chain C. */
@@ -55,7 +68,11 @@ class BindingTest {
       this.binding = builder.binding().hash();
     }
 
-    XtRequest withBobsLeg(Bytes transaction) {
+    Bytes withdrawalBy(Wallet signer) {
+ return WithdrawalSignature.sign(binding, signer.key()).bytes();
+ }
+
+ XtRequest withBobsLeg(Bytes transaction) {
       var leg = new TransactionRequest(bobsChain, List.of(transaction));
       return new XtRequest(List.of(xt.transactions().getFirst(), leg));
     }
@@ -85,15 +102,15 @@ class BindingTest {
 
     for (var body : List.of(cheaper, elsewhere, swap.bob.call(TIP, 0))) {
       var cheat = swap.withBobsLeg(SignedTransaction.sign(body, swap.bob.key(), B).raw());
-      assertThat(client.submit(cheat).type()).isEqualTo("unbound");
+      assertRefused(() -> client.submit(cheat), 422, "unbound");
     }
 
-    assertThat(client.get("/api/v1/xts?signer=" + swap.alice.address()).body().get("items"))
+    assertThat(client.xts().signedBy(swap.alice.address(), null, null).items())
         .isEmpty();
     scene.submit(swap.xt);
-    var report = client.xt(swap.xt.id());
-    assertThat(report.get("bindingHash").asString()).isEqualTo(swap.binding.toString());
-    assertThat(report.get("deadline").asString()).isEqualTo(binding.deadline().toString());
+    var report = client.xts().get(swap.xt.id());
+    assertThat(report.bindingHash()).isEqualTo(swap.binding);
+    assertThat(report.deadline()).isEqualTo(binding.deadline());
   }
 
   @Test
@@ -101,14 +118,14 @@ class BindingTest {
     var swap = new Swap(1, B);
     var id = swap.xt.id();
     scene.submit(swap.xt);
-    assertThat(client.submit(swap.signedAgain()).status()).isEqualTo(200);
+    assertKnown(client, swap.signedAgain());
 
     for (var again : List.of(swap.signedAgain(), swap.xt)) {
       publisher.awaitStart(id);
       publisher.votesAgainst(id, B);
-      scene.awaitStatus(id, "ABORTED");
+      scene.awaitStatus(id, ABORTED);
       scene.nextSlot();
-      assertThat(client.submit(again).body().get("xtId").asString()).isEqualTo(id.toString());
+      assertThat(requireNonNull(client.xts().submit(XtSubmission.of(again)).getBody()).xtId()).isEqualTo(id);
     }
 
     assertThat(scene.penaltiesOf(swap.alice)).isOne();
@@ -120,14 +137,14 @@ class BindingTest {
     scene.submit(swap.xt);
     var ofAnotherXt = WithdrawalSignature.sign(Hash32.ZERO, swap.alice.key()).bytes();
 
-    assertThat(withdraw(swap, new Wallet(1)).type()).isEqualTo("not-a-signer");
-    assertThat(withdraw(swap.xt.id(), ofAnotherXt).status()).isEqualTo(403);
-    assertThat(withdraw(swap.xt.id(), Bytes.EMPTY).status()).isEqualTo(403);
-    assertThat(client.postJson("/api/v1/xts/" + swap.binding + "/withdrawal", "{}").status())
+    assertRefused(() -> withdraw(swap, new Wallet(1)), 403, "not-a-signer");
+    assertRefused(() -> withdraw(swap.xt.id(), ofAnotherXt), 403, "not-a-signer");
+    assertRefused(() -> withdraw(swap.xt.id(), Bytes.EMPTY), 403, "not-a-signer");
+    assertThat(raw.post("/api/v1/xts/" + swap.binding + "/withdrawal", "{}").status())
         .isEqualTo(400);
-    assertThat(client.status(swap.xt.id())).isEqualTo("QUEUED");
+    assertThat(client.xts().get(swap.xt.id()).status()).isEqualTo(QUEUED);
 
-    assertThat(withdraw(swap, swap.alice).body().get("status").asString()).isEqualTo("WITHDRAWN");
+    assertThat(withdraw(swap, swap.alice).status()).isEqualTo(WITHDRAWN);
     assertStaysOut(swap);
   }
 
@@ -137,9 +154,9 @@ class BindingTest {
     scene.submit(swap.xt);
     publisher.awaitStart(swap.xt.id());
     publisher.votesAgainst(swap.xt.id(), B);
-    scene.awaitStatus(swap.xt.id(), "ABORTED");
+    scene.awaitStatus(swap.xt.id(), ABORTED);
 
-    assertThat(withdraw(swap, swap.alice).status()).isEqualTo(200);
+    assertThat(httpStatusOfWithdrawal(swap, swap.alice)).isEqualTo(200);
     assertStaysOut(swap);
   }
 
@@ -148,27 +165,32 @@ class BindingTest {
     var swap = new Swap(4, B);
     scene.submit(swap.xt);
     publisher.awaitStart(swap.xt.id());
-    scene.awaitStatus(swap.xt.id(), "STARTED");
+    scene.awaitStatus(swap.xt.id(), STARTED);
 
-    assertThat(withdraw(swap, swap.bob).status()).isEqualTo(202);
+    assertThat(httpStatusOfWithdrawal(swap, swap.bob)).isEqualTo(202);
     publisher.timeOut();
 
-    scene.awaitStatus(swap.xt.id(), "WITHDRAWN");
+    scene.awaitStatus(swap.xt.id(), WITHDRAWN);
     assertStaysOut(swap);
   }
 
   private void assertStaysOut(Swap swap) {
     for (var again : List.of(swap.xt, swap.signedAgain())) {
-      assertThat(client.submit(again).type()).isEqualTo("withdrawn");
+      assertRefused(() -> client.submit(again), 409, "withdrawn");
     }
   }
 
-  private Answer withdraw(Swap swap, Wallet signer) {
-    return withdraw(swap.binding, WithdrawalSignature.sign(swap.binding, signer.key()).bytes());
+  /** The path takes the binding hash in place of the id. */
+  private StatusResponse withdraw(Swap swap, Wallet signer) {
+    return withdraw(new XtId(swap.binding), swap.withdrawalBy(signer));
   }
 
-  private Answer withdraw(Object idOrBinding, Bytes signature) {
-    return client.postJson(
-        "/api/v1/xts/" + idOrBinding + "/withdrawal", "{\"signature\":\"" + signature + "\"}");
+  private StatusResponse withdraw(XtId xt, Bytes signature) {
+    return client.xts().withdraw(xt, new SignedWithdrawal(signature));
+  }
+
+  private int httpStatusOfWithdrawal(Swap swap, Wallet signer) {
+    var body = new SignedWithdrawal(swap.withdrawalBy(signer));
+    return raw.post("/api/v1/xts/" + swap.binding + "/withdrawal", body).status();
   }
 }

@@ -1,7 +1,8 @@
 package network.superblock.xtqueue;
 
-import static network.superblock.testkit.RunningService.assertUnavailable;
-import static network.superblock.xtqueue.QueueClient.onceAvailable;
+import static network.superblock.testkit.Problems.assertUnavailable;
+import static network.superblock.xtqueue.QueueAssertions.assertQueued;
+import static network.superblock.xtqueue.QueueAssertions.onceAvailable;
 import static network.superblock.xtqueue.Wallet.A;
 import static network.superblock.xtqueue.Wallet.B;
 import static org.assertj.core.api.Assertions.assertThat;
@@ -10,7 +11,10 @@ import ch.qos.logback.classic.Logger;
 import ch.qos.logback.classic.spi.ILoggingEvent;
 import ch.qos.logback.core.read.ListAppender;
 import java.util.concurrent.CopyOnWriteArrayList;
+import network.superblock.api.xt.XtSubmission;
 import network.superblock.protocol.message.XtRequest;
+import network.superblock.testkit.RawHttp;
+import network.superblock.testkit.RunningService;
 import network.superblock.testkit.SharedPostgres;
 import network.superblock.testkit.SmallDatabase;
 import network.superblock.testkit.TestNetwork;
@@ -30,19 +34,20 @@ class FullDiskTest {
         var network = TestNetwork.start();
         var queue =
             new ManualRegistry().queue(network, "queue").withDatabase(small.database()).start()) {
-      var client = new QueueClient(queue);
-      client.awaitReady();
+      var service = RunningService.of(queue);
+ var client = service.client();
+      service.awaitReady();
       small.fill();
       var log = log();
-      var refused = untilRefused(client);
+      var refused = untilRefused(service.raw());
 
       assertThat(log.list)
           .as("the log names the cause")
           .anySatisfy(
               event -> assertThat(event.getFormattedMessage()).contains("No space left on device"));
       small.empty();
-      assertThat(onceAvailable(() -> client.submit(refused)).status()).isEqualTo(202);
-      client.awaitReady();
+      onceAvailable(() -> assertQueued(client, refused));
+      service.awaitReady();
     }
   }
 
@@ -55,14 +60,14 @@ class FullDiskTest {
   }
 
   /** What still fits into pages that are there is taken. */
-  private static XtRequest untilRefused(QueueClient client) {
+  private static XtRequest untilRefused(RawHttp raw) {
     for (var wallet = 1_000; ; wallet++) {
       var xt = new Wallet(wallet).xt(A, B);
-      var answer = client.submit(xt);
+      var answer = raw.post("/api/v1/xts", XtSubmission.of(xt));
       if (answer.status() == 202) {
         continue;
       }
-      assertUnavailable(answer.response());
+      assertUnavailable(answer);
       return xt;
     }
   }

@@ -1,5 +1,7 @@
 package network.superblock.xtqueue;
 
+import static network.superblock.protocol.queue.StatusName.QUEUED;
+import static network.superblock.testkit.Problems.assertRefused;
 import static network.superblock.testkit.TestNetwork.PATIENCE;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
@@ -59,9 +61,9 @@ class HaltSwitchTest {
 
     var withdrawal = new XtWithdrawal(scene.publisher.slot(), xt);
     await().atMost(PATIENCE).until(() -> scene.publisher.poll().contains(withdrawal));
-    assertThat(scene.client.status(xt)).isEqualTo("QUEUED");
-    var refused = scene.client.submit(new Wallet(94).xt(Wallet.A, Wallet.B));
-    assertThat(refused.type()).isEqualTo("admission-paused");
+    assertThat(scene.client.xts().get(xt).status()).isEqualTo(QUEUED);
+    var refused = new Wallet(94).xt(Wallet.A, Wallet.B);
+ assertRefused(() -> scene.client.submit(refused), 503, "admission-paused");
   }
 
   /** The leader looks at the switch each second. */

@@ -1,6 +1,15 @@
 package network.superblock.xtqueue;
 
+import static network.superblock.protocol.queue.StatusName.EXPIRED;
+import static network.superblock.protocol.queue.StatusName.INCLUDED;
+import static network.superblock.protocol.queue.StatusName.QUEUED;
+import static network.superblock.protocol.queue.StatusName.STARTED;
+import static network.superblock.protocol.queue.StatusName.WITHDRAWING;
+import static network.superblock.protocol.queue.StatusName.WITHDRAWN;
+import static network.superblock.testkit.Problems.assertRefused;
+import static network.superblock.testkit.Problems.ifFound;
 import static network.superblock.testkit.TestNetwork.PATIENCE;
+import static network.superblock.xtqueue.QueueAssertions.timeline;
 import static network.superblock.xtqueue.Wallet.A;
 import static network.superblock.xtqueue.Wallet.B;
 import static network.superblock.xtqueue.Wallet.C;
@@ -8,6 +17,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import java.time.Duration;
+import network.superblock.client.SuperblockClient;
 import network.superblock.protocol.message.XtWithdrawal;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
@@ -18,7 +28,7 @@ import org.junit.jupiter.api.Timeout;
 class LeavingTest {
 
   private final QueueScene scene = QueueScene.shared();
-  private final QueueClient client = scene.client;
+  private final SuperblockClient client = scene.client;
   private final TestPublisher publisher = scene.publisher;
 
   @AfterEach
@@ -33,7 +43,7 @@ class LeavingTest {
     // The clock moves only once, so the leader must know by then that xTs wait. An offer shows it.
     scene.awaitOffer(scene.submitted(606));
     scene.network.clock().advance(Duration.ofSeconds(5));
-    scene.awaitStatus(xt.id(), "EXPIRED");
+    scene.awaitStatus(xt.id(), EXPIRED);
   }
 
   @Test
@@ -44,10 +54,10 @@ class LeavingTest {
     scene.submit(xt);
     scene.awaitOffer(xt.id());
     scene.network.clock().advance(Duration.ofSeconds(6));
-    scene.awaitStatus(notOffered.id(), "EXPIRED");
-    assertThat(client.status(xt.id())).isEqualTo("QUEUED");
+    scene.awaitStatus(notOffered.id(), EXPIRED);
+    assertThat(client.xts().get(xt.id()).status()).isEqualTo(QUEUED);
     publisher.nextSlot();
-    scene.awaitStatus(xt.id(), "EXPIRED");
+    scene.awaitStatus(xt.id(), EXPIRED);
     publisher.take(xt.id());
     assertThat(publisher.startsOf(xt.id())).isZero();
   }
@@ -58,10 +68,10 @@ class LeavingTest {
     scene.submit(xt);
     publisher.awaitStart(xt.id());
     publisher.timeOut();
-    scene.awaitStatus(xt.id(), "EXPIRED");
+    scene.awaitStatus(xt.id(), EXPIRED);
 
-    assertThat(client.submit(xt).type()).isEqualTo("bad-deadline");
-    assertThat(client.timeline(xt.id())).isEqualTo("QUEUED STARTED EXPIRED");
+    assertRefused(() -> client.submit(xt), 422, "bad-deadline");
+    assertThat(timeline(client, xt.id())).isEqualTo("QUEUED STARTED EXPIRED");
   }
 
   /** Long after any rollback could take it back. */
@@ -78,7 +88,7 @@ class LeavingTest {
     scene.submit(xt);
     scene.awaitOffer(scene.submitted(608));
     scene.network.clock().advance(Duration.ofSeconds(5));
-    scene.awaitStatus(xt.id(), "EXPIRED");
+    scene.awaitStatus(xt.id(), EXPIRED);
 
     forgetAnXtAndSetTheClockBack(86);
   }
@@ -95,7 +105,7 @@ class LeavingTest {
     var now = clock.instant();
     try {
       clock.set(now.plus(Duration.ofDays(7)).plusSeconds(1));
-      await().atMost(PATIENCE).until(() -> client.get("/api/v1/xts/" + xt.id()).status() == 404);
+      await().atMost(PATIENCE).until(() -> ifFound(() -> client.xts().get(xt.id())).isEmpty());
     } finally {
       clock.set(now);
     }
@@ -105,35 +115,33 @@ class LeavingTest {
   void withdrawsWhatWaits() {
     var xt = new Wallet(9).xt(A, C);
     scene.submit(xt);
-    assertThat(client.delete(xt.id()).body().get("status").asString()).isEqualTo("WITHDRAWN");
-    assertThat(client.delete(xt.id()).body().get("status").asString()).isEqualTo("WITHDRAWN");
-    assertThat(client.xt(xt.id()).get("final").asBoolean()).isTrue();
+    assertThat(client.xts().withdrawAsOperator(xt.id()).status()).isEqualTo(WITHDRAWN);
+    assertThat(client.xts().withdrawAsOperator(xt.id()).status()).isEqualTo(WITHDRAWN);
+    assertThat(client.xts().get(xt.id()).hasEnded()).isTrue();
   }
 
   @Test
   void withdrawsWhatWasOfferedWhenTheSlotDidNotStartIt() {
     var xt = scene.submitted(10);
     scene.awaitOffer(xt);
-    assertThat(client.delete(xt).body().get("status").asString()).isEqualTo("WITHDRAWING");
+    assertThat(client.xts().withdrawAsOperator(xt).status()).isEqualTo(WITHDRAWING);
     var withdrawal = new XtWithdrawal(publisher.slot(), xt);
     await().atMost(PATIENCE).until(() -> publisher.poll().contains(withdrawal));
     publisher.nextSlot();
-    scene.awaitStatus(xt, "WITHDRAWN");
+    scene.awaitStatus(xt, WITHDRAWN);
   }
 
   @Test
   void aStartThatWasFasterThanTheWithdrawalCounts() {
     var xt = scene.submitted(11);
     scene.awaitOffer(xt);
-    assertThat(client.delete(xt).body().get("status").asString()).isEqualTo("WITHDRAWING");
+    assertThat(client.xts().withdrawAsOperator(xt).status()).isEqualTo(WITHDRAWING);
     publisher.take(xt);
-    scene.awaitStatus(xt, "STARTED");
-    assertThat(client.delete(xt).status()).isEqualTo(202);
+    scene.awaitStatus(xt, STARTED);
+    assertThat(scene.service.raw().send("DELETE", "/api/v1/xts/" + xt).status()).isEqualTo(202);
     publisher.votesFor(xt);
     publisher.makeBlocks();
-    scene.awaitStatus(xt, "INCLUDED");
-    var tooLate = client.delete(xt);
-    assertThat(tooLate.status()).isEqualTo(409);
-    assertThat(tooLate.type()).isEqualTo("not-queued");
+    scene.awaitStatus(xt, INCLUDED);
+    assertRefused(() -> client.xts().withdrawAsOperator(xt), 409, "not-queued");
   }
 }

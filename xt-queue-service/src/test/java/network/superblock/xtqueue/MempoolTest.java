@@ -1,6 +1,11 @@
 package network.superblock.xtqueue;
 
+import static java.util.Objects.requireNonNull;
+import static network.superblock.protocol.queue.StatusName.ABORTED;
+import static network.superblock.protocol.queue.StatusName.STARTED;
 import static network.superblock.testkit.TestNetwork.PATIENCE;
+import static network.superblock.xtqueue.QueueAssertions.assertQueued;
+import static network.superblock.xtqueue.QueueAssertions.timeline;
 import static network.superblock.xtqueue.Wallet.A;
 import static network.superblock.xtqueue.Wallet.B;
 import static org.assertj.core.api.Assertions.assertThat;
@@ -15,6 +20,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.LongStream;
+import network.superblock.client.SuperblockClient;
 import network.superblock.ethereum.Bytes;
 import network.superblock.ethereum.ChainId;
 import network.superblock.ethereum.abi.AbiWord;
@@ -23,11 +29,13 @@ import network.superblock.ethereum.transaction.Transaction;
 import network.superblock.ethereum.transaction.Wei;
 import network.superblock.protocol.XtId;
 import network.superblock.protocol.message.XtRequest;
+import network.superblock.protocol.message.slot.Lane;
 import network.superblock.protocol.message.vote.VoteRefusal;
 import network.superblock.protocol.queue.Account;
 import network.superblock.protocol.queue.AccountStates;
 import network.superblock.protocol.queue.NonceBook;
 import network.superblock.protocol.scp.SimulationResult;
+import network.superblock.testkit.Problems;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeEach;
@@ -47,7 +55,7 @@ class MempoolTest {
   private static final AtomicInteger WALLETS = new AtomicInteger(9_000);
 
   private final QueueScene scene = QueueScene.shared();
-  private final QueueClient client = scene.client;
+  private final SuperblockClient client = scene.client;
   private final TestPublisher publisher = scene.publisher;
   @AutoClose private final ScriptedSequencer a = new ScriptedSequencer();
   @AutoClose private final ScriptedSequencer b = new ScriptedSequencer();
@@ -128,9 +136,9 @@ class MempoolTest {
     assertRefused(xt(1, GWEI * 11 / 10 - 1), 409, "replacement-underpriced");
     var second = submit(xt(1, GWEI * 11 / 10));
 
-    assertThat(client.timeline(first.id())).isEqualTo("QUEUED REPLACED");
-    assertThat(client.xt(first.id()).get("replacedBy").asString()).isEqualTo(second.toString());
-    assertThat(client.submit(first).type()).isEqualTo("withdrawn");
+    assertThat(timeline(client, first.id())).isEqualTo("QUEUED REPLACED");
+    assertThat(client.xts().get(first.id()).replacedBy()).isEqualTo(second);
+    assertRefused(first, 409, "withdrawn");
     assertThat(scene.penaltiesOf(wallet)).isZero();
   }
 
@@ -142,13 +150,13 @@ class MempoolTest {
     var first = submit(xt(1));
     publisher.awaitStart(first);
     publisher.votesAgainst(first, B, VoteRefusal.Cause.NODE_UNAVAILABLE);
-    await().atMost(PATIENCE).until(() -> client.timeline(first), "QUEUED STARTED REQUEUED"::equals);
+    await().atMost(PATIENCE).until(() -> timeline(client, first), "QUEUED STARTED REQUEUED"::equals);
 
     var second = submit(xt(1, 2 * GWEI));
-    assertThat(client.xt(second).get("lane").asString()).isEqualTo("GOOD");
+    assertThat(client.xts().get(second).lane()).isEqualTo(Lane.GOOD);
 
     var third = submit(xt(1, 4 * GWEI));
-    assertThat(client.xt(third).get("lane").asString()).isEqualTo("NEWCOMER");
+    assertThat(client.xts().get(third).lane()).isEqualTo(Lane.NEWCOMER);
   }
 
   @Test
@@ -171,30 +179,30 @@ class MempoolTest {
           return publisher.offered().contains(second);
         });
     publisher.votesFor(busy);
-    scene.awaitStatus(second, "STARTED");
+    scene.awaitStatus(second, STARTED);
 
     assertRefused(xt(0, 4 * GWEI), 409, "nonce-taken");
     scene.settle(second);
     assertRefused(xt(0, 4 * GWEI), 422, "nonce-too-low");
-    assertThat(client.timeline(first)).isEqualTo("QUEUED WITHDRAWING REPLACED");
+    assertThat(timeline(client, first)).isEqualTo("QUEUED WITHDRAWING REPLACED");
   }
 
   @Test
   void aStrangerWhoResendsAFailedXtNeitherReplacesNorBlocksItsSigner() {
     onB = failure(VoteRefusal.Cause.EXECUTION_FAILED);
     var failed = xt(0, 5 * GWEI);
-    scene.awaitStatus(submit(failed), "ABORTED");
+    scene.awaitStatus(submit(failed), ABORTED);
     onB = PASSES;
     submit(failed);
 
     var own = submit(xt(0));
 
-    assertThat(client.xt(failed.id()).get("replacedBy").asString()).isEqualTo(own.toString());
+    assertThat(client.xts().get(failed.id()).replacedBy()).isEqualTo(own);
 
     var other = new Wallet(WALLETS.incrementAndGet());
     onB = failure(VoteRefusal.Cause.EXECUTION_FAILED);
     var generous = xt(other, 0, 5 * GWEI, FEE_CAP, GAS);
-    scene.awaitStatus(submit(generous), "ABORTED");
+    scene.awaitStatus(submit(generous), ABORTED);
     onB = PASSES;
     submit(xt(other, 0, GWEI, FEE_CAP, GAS));
     assertRefused(generous, 409, "nonce-taken");
@@ -206,9 +214,9 @@ class MempoolTest {
 
     var xt = submit(xt(0));
 
-    scene.awaitStatus(xt, "ABORTED");
-    assertThat(client.timeline(xt)).isEqualTo("QUEUED ABORTED");
-    assertThat(client.xt(xt).at("/reason/cause").asString()).isEqualTo("EXECUTION_FAILED");
+    scene.awaitStatus(xt, ABORTED);
+    assertThat(timeline(client, xt)).isEqualTo("QUEUED ABORTED");
+    assertThat(requireNonNull(client.xts().get(xt).reason()).cause()).isEqualTo(VoteRefusal.Cause.EXECUTION_FAILED);
     publisher.poll();
     assertThat(publisher.offered()).doesNotContain(xt);
   }
@@ -247,14 +255,14 @@ class MempoolTest {
     assertThat(simulations).hasValue(1);
 
     var bad = submit(xt(4));
-    assertThat(client.xt(bad).get("lane").asString()).isEqualTo("GOOD");
+    assertThat(client.xts().get(bad).lane()).isEqualTo(Lane.GOOD);
     publisher.awaitStart(bad);
     publisher.votesAgainst(bad, B);
-    scene.awaitStatus(bad, "ABORTED");
+    scene.awaitStatus(bad, ABORTED);
 
     has(A, 4, GWEI * GWEI);
     has(B, 4, GWEI * GWEI);
-    assertThat(client.xt(submit(xt(4))).get("lane").asString()).isEqualTo("NEWCOMER");
+    assertThat(client.xts().get(submit(xt(4))).lane()).isEqualTo(Lane.NEWCOMER);
   }
 
   @Test
@@ -263,7 +271,7 @@ class MempoolTest {
     has(A, 1, GWEI * GWEI);
     scene.nextSlot();
     scene.settle(submit(xt(new Wallet(WALLETS.incrementAndGet()), 0, GWEI, FEE_CAP, GAS)));
-    assertThat(client.xt(xt).get("heldBack").asBoolean()).isTrue();
+    assertThat(client.xts().get(xt).heldBack()).isTrue();
 
     has(B, 1, GWEI * GWEI);
 
@@ -271,7 +279,7 @@ class MempoolTest {
         .atMost(PATIENCE)
         .until(() -> {
           scene.nextSlot();
-          return client.xt(xt).has("lane");
+          return client.xts().get(xt).lane() != null;
         });
     scene.settle(xt);
   }
@@ -298,14 +306,14 @@ class MempoolTest {
       return released.join();
     });
     var own = xt(0);
-    var waiting = CompletableFuture.supplyAsync(() -> client.submit(own));
+    var waiting = CompletableFuture.supplyAsync(() -> submit(own));
     asked.join();
 
     submit(new Wallet(WALLETS.incrementAndGet()).xt(A, Wallet.C));
 
     assertThat(waiting).isNotDone();
     released.complete(ScriptedSequencer.error(-32000, "too late"));
-    assertThat(waiting.join().status()).isEqualTo(202);
+    assertThat(waiting).succeedsWithin(PATIENCE);
   }
 
   private void has(ChainId chain, long nonce, long balance) {
@@ -356,22 +364,18 @@ class MempoolTest {
   }
 
   private XtId submit(XtRequest xt) {
-    var answer = client.submit(xt);
-    assertThat(answer.status()).as(answer.response().body()).isEqualTo(202);
-    return xt.id();
+ return assertQueued(client, xt);
   }
 
   private void awaitAbort(XtId xt) {
     await()
         .pollInterval(Duration.ofMillis(5))
         .atMost(PATIENCE)
-        .until(() -> client.status(xt), "ABORTED"::equals);
+        .until(() -> client.xts().get(xt).status(), ABORTED::equals);
   }
 
   private void assertRefused(XtRequest xt, int status, String type) {
-    var answer = client.submit(xt);
-    assertThat(answer.type()).as(answer.response().body()).isEqualTo(type);
-    assertThat(answer.status()).isEqualTo(status);
+ Problems.assertRefused(() -> client.submit(xt), status, type);
   }
 
   private static SimulationResult failure(VoteRefusal.Cause cause) {

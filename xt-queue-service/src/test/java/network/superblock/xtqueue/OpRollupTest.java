@@ -1,5 +1,11 @@
 package network.superblock.xtqueue;
 
+import static java.util.Objects.requireNonNull;
+import static network.superblock.protocol.queue.StatusName.BROKEN;
+import static network.superblock.protocol.queue.StatusName.FINALIZED;
+import static network.superblock.protocol.queue.StatusName.PUBLISHED;
+import static network.superblock.testkit.Problems.assertRefused;
+import static network.superblock.xtqueue.QueueAssertions.timeline;
 import static network.superblock.xtqueue.Wallet.A;
 import static network.superblock.xtqueue.Wallet.B;
 import static org.assertj.core.api.Assertions.assertThat;
@@ -7,6 +13,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.util.List;
 import java.util.Set;
 import java.util.TreeSet;
+import network.superblock.client.SuperblockClient;
 import network.superblock.ethereum.BlockNumber;
 import network.superblock.ethereum.Hash32;
 import network.superblock.ethereum.block.BlockRef;
@@ -29,7 +36,7 @@ class OpRollupTest {
   private static final Sender L1 = new Sender.Publisher(Role.SUPERBLOCK_SERVICE, "superblocks");
 
   private final QueueScene scene = QueueScene.shared();
-  private final QueueClient client = scene.client;
+  private final SuperblockClient client = scene.client;
   private final TestPublisher publisher = scene.publisher;
 
   @AfterEach
@@ -51,20 +58,20 @@ class OpRollupTest {
           Topic.SUPERBLOCK,
           new SuperblockStatus.Finalized(
               built.number(), built.hash(), publisher.slot(), l1Block.hash(), l1Block));
-      scene.awaitStatus(xt, "PUBLISHED");
+      scene.awaitStatus(xt, PUBLISHED);
 
       publisher.rewind(A, common, xt);
       Awaitility.await()
           .atMost(TestNetwork.PATIENCE)
-          .until(() -> client.xt(xt).get("blocks").size() == 1);
+          .untilAsserted(() -> assertThat(client.xts().get(xt).blocks()).hasSize(1));
       publisher.makeBlocks();
       Awaitility.await()
           .atMost(TestNetwork.PATIENCE)
-          .until(() -> client.xt(xt).get("blocks").size() == 2);
+          .untilAsserted(() -> assertThat(client.xts().get(xt).blocks()).hasSize(2));
       finalizeUpTo(publisher.rollup(A).head().number());
 
-      scene.awaitStatus(xt, "FINALIZED");
-      assertThat(client.timeline(xt)).endsWith("SETTLED PUBLISHED REWOUND FINALIZED");
+      scene.awaitStatus(xt, FINALIZED);
+      assertThat(timeline(client, xt)).endsWith("SETTLED PUBLISHED REWOUND FINALIZED");
     } finally {
       // The other tests share the rollup, and expect all its blocks to be firm.
       finalizeUpTo(new BlockNumber(Integer.MAX_VALUE));
@@ -86,14 +93,13 @@ class OpRollupTest {
             common.hash(),
             List.of(new BrokenXt(xt, "it reverts")),
             true));
-    scene.awaitStatus(xt, "BROKEN");
-    assertThat(client.xt(xt).get("final").asBoolean()).isTrue();
-    assertThat(client.xt(xt).at("/reason/summary").asString())
+    scene.awaitStatus(xt, BROKEN);
+    assertThat(client.xts().get(xt).hasEnded()).isTrue();
+    assertThat(requireNonNull(client.xts().get(xt).reason()).summary())
         .contains(common.hash().toString(), "it reverts");
     scene.nextSlot();
     var next = new Wallet(7102).xt(B, A);
-    var refused = client.postJson("/api/v1/xts", QueueClient.json(next));
-    assertThat(refused.body().path("type").asString("")).endsWith("pair-suspended");
+    assertRefused(() -> client.submit(next), 409, "pair-suspended");
 
     publisher.reset(A, B);
     publisher.reset(B, A);

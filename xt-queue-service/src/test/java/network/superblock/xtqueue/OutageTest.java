@@ -1,7 +1,12 @@
 package network.superblock.xtqueue;
 
-import static network.superblock.testkit.RunningService.assertUnavailable;
+import static network.superblock.protocol.queue.StatusName.INCLUDED;
+import static network.superblock.protocol.queue.StatusName.QUEUED;
+import static network.superblock.testkit.Problems.assertRefused;
+import static network.superblock.testkit.Problems.assertUnavailable;
 import static network.superblock.testkit.TestNetwork.PATIENCE;
+import static network.superblock.xtqueue.QueueAssertions.assertQueued;
+import static network.superblock.xtqueue.QueueAssertions.awaitStatus;
 import static network.superblock.xtqueue.Wallet.A;
 import static network.superblock.xtqueue.Wallet.B;
 import static org.assertj.core.api.Assertions.assertThat;
@@ -9,11 +14,15 @@ import static org.awaitility.Awaitility.await;
 
 import java.util.List;
 import java.util.stream.Stream;
+import network.superblock.api.xt.XtSubmission;
 import network.superblock.messages.Role;
 import network.superblock.messages.Sender;
 import network.superblock.protocol.XtId;
+import network.superblock.protocol.queue.XtTraffic;
 import network.superblock.testkit.CutLine;
 import network.superblock.testkit.ManualPublisher;
+import network.superblock.testkit.Problems;
+import network.superblock.testkit.RunningService;
 import network.superblock.testkit.TestNetwork;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -48,33 +57,32 @@ class OutageTest {
               .withDatabase(toPostgres)
               .withL1(l1, toL1)
               .start()) {
-        var client = new QueueClient(queue);
-        var service = client.service();
+        var service = RunningService.of(queue);
         service.awaitAway("kafka", "postgres", "l1");
-        assertUnavailable(client.submit(new Wallet(60).xt(A, B)).response());
+        assertUnavailable(service.raw().post("/api/v1/xts", XtSubmission.of(new Wallet(60).xt(A, B))));
 
         toPostgres.mend();
         network.startBroker();
         service.awaitThere("postgres");
         service.awaitThere("kafka");
         service.awaitAway("l1");
-        assertUnavailable(client.submit(new Wallet(60).xt(A, B)).response());
+        assertUnavailable(service.raw().post("/api/v1/xts", XtSubmission.of(new Wallet(60).xt(A, B))));
 
         toL1.mend();
         service.awaitReady();
         // The queue looks at the halt switch again each second, but this test's clock stands still.
-        await().atMost(PATIENCE).until(() -> client.text("/api/v1/admission").contains("OPEN"));
+        await().atMost(PATIENCE).ignoreExceptionsMatching(Problems::isUnavailable).until(() -> service.client().xts().admission().traffic(), XtTraffic.OPEN::equals);
         try (var publisher = new TestPublisher(network)) {
-          var running = taken(client, 61);
+          var running = taken(service, 61);
           publisher.awaitStart(running);
-          var kept = withoutKafka(client, network);
+          var kept = withoutKafka(service, network);
           publisher.commitAll(List.of(running, kept));
-          var late = withoutPostgres(client, toPostgres);
+          var late = withoutPostgres(service, toPostgres);
           publisher.commitAll(List.of(late));
-          withoutL1(client, toL1);
+          withoutL1(service, toL1);
           publisher.makeBlocks();
           for (var xt : List.of(running, kept, late)) {
-            await().atMost(PATIENCE).until(() -> client.status(xt), "INCLUDED"::equals);
+            awaitStatus(service.client(), xt, INCLUDED);
             assertThat(publisher.startsOf(xt)).isEqualTo(1);
           }
         }
@@ -83,45 +91,43 @@ class OutageTest {
   }
 
   /** What was taken meanwhile is offered when Kafka is back. */
-  private static XtId withoutKafka(QueueClient client, TestNetwork network) {
+  private static XtId withoutKafka(RunningService service, TestNetwork network) {
     network.stopBroker();
-    client.service().awaitAway("kafka");
-    assertThat(client.service().isReady()).as("ready without Kafka").isTrue();
-    var kept = taken(client, 62);
-    assertThat(client.status(kept)).isEqualTo("QUEUED");
+    service.awaitAway("kafka");
+    assertThat(service.isReady()).as("ready without Kafka").isTrue();
+    var kept = taken(service, 62);
+    assertThat(service.client().xts().get(kept).status()).isEqualTo(QUEUED);
     network.startBroker();
-    client.service().awaitThere("kafka");
+    service.awaitThere("kafka");
     return kept;
   }
 
   /** Nothing is taken that is not durable. */
-  private static XtId withoutPostgres(QueueClient client, CutLine toPostgres) {
-    var before = taken(client, 63);
+  private static XtId withoutPostgres(RunningService service, CutLine toPostgres) {
+    var before = taken(service, 63);
     toPostgres.cut();
-    client.service().awaitAway("postgres");
+    service.awaitAway("postgres");
     var refused = new Wallet(64).xt(A, B);
-    assertUnavailable(client.submit(refused).response());
-    assertUnavailable(client.service().get("/api/v1/xts/" + before));
-    assertUnavailable(client.service().get("/api/v1/xts"));
+    assertUnavailable(service.raw().post("/api/v1/xts", XtSubmission.of(refused)));
+    assertUnavailable(service.raw().get("/api/v1/xts/" + before));
+    assertUnavailable(service.raw().get("/api/v1/xts"));
     toPostgres.mend();
-    client.service().awaitReady();
-    assertThat(client.get("/api/v1/xts/" + refused.id()).status()).isEqualTo(404);
+    service.awaitReady();
+    assertRefused(() -> service.client().xts().get(refused.id()), 404, "not-found");
     return before;
   }
 
   /** Who takes part is known from before. */
-  private static void withoutL1(QueueClient client, CutLine toL1) {
+  private static void withoutL1(RunningService service, CutLine toL1) {
     toL1.cut();
-    client.service().awaitAway("l1");
-    client.service().awaitReady();
-    taken(client, 65);
+    service.awaitAway("l1");
+    service.awaitReady();
+    taken(service, 65);
     toL1.mend();
-    client.service().awaitThere("l1");
+    service.awaitThere("l1");
   }
 
-  private static XtId taken(QueueClient client, int wallet) {
-    var xt = new Wallet(wallet).xt(A, B);
-    assertThat(client.submit(xt).status()).isEqualTo(202);
-    return xt.id();
+  private static XtId taken(RunningService service, int wallet) {
+    return assertQueued(service.client(), new Wallet(wallet).xt(A, B));
   }
 }

@@ -1,5 +1,9 @@
 package network.superblock.xtqueue;
 
+import static java.util.Objects.requireNonNull;
+import static network.superblock.testkit.Problems.assertProblem;
+import static network.superblock.testkit.Problems.assertRefused;
+import static network.superblock.xtqueue.QueueAssertions.assertQueued;
 import static network.superblock.xtqueue.Wallet.A;
 import static network.superblock.xtqueue.Wallet.B;
 import static org.assertj.core.api.Assertions.assertThat;
@@ -7,6 +11,12 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.util.Collections;
 import java.util.List;
 import java.util.function.LongFunction;
+import network.superblock.api.Problem;
+import network.superblock.api.xt.PreparedXt;
+import network.superblock.api.xt.PreparedXt.PreparedTransaction;
+import network.superblock.api.xt.UnsignedXt;
+import network.superblock.api.xt.UnsignedXt.UnsignedCall;
+import network.superblock.api.xt.UnsignedXt.UnsignedLeg;
 import network.superblock.contracts.CallRouterContract;
 import network.superblock.ethereum.Bytes;
 import network.superblock.ethereum.Hash32;
@@ -19,21 +29,22 @@ import network.superblock.protocol.mailbox.MailboxMessage;
 import network.superblock.protocol.message.vote.VoteRefusal;
 import network.superblock.protocol.scp.SimulationResult;
 import network.superblock.service.simulation.SimulatedLeg;
+import network.superblock.testkit.RawHttp;
 import network.superblock.testkit.TestNetwork;
-import network.superblock.xtqueue.QueueClient.Answer;
+import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
-import tools.jackson.databind.JsonNode;
 
 /** The sequencers are scripted here. {@code WalletsTest} signs and commits prepared xTs. */
 @Timeout(240)
 class PreparationTest {
 
-  private static final long USED = 50_000;
+  private static final String PATH = "/api/v1/xts/prepare";
+ private static final long USED = 50_000;
   private static final long BASE_FEE = 1_000;
   private static final SimulatedLeg REVERTED =
       new SimulatedLeg(
@@ -41,8 +52,9 @@ class PreparationTest {
           List.of());
 
   private final QueueScene scene = QueueScene.shared();
-  private final Wallet wallet = new Wallet(710);
-  private final String call = "{\"from\":\"%s\"}".formatted(wallet.address());
+  private final RawHttp raw = scene.service.raw();
+ private final Wallet wallet = new Wallet(710);
+  private final UnsignedCall call = callOf(wallet, null);
   private final ScriptedSequencer onA = new ScriptedSequencer();
   private final ScriptedSequencer onB = new ScriptedSequencer();
 
@@ -68,20 +80,21 @@ class PreparationTest {
 
   @Test
   void fillsInGasFeesAndTheBinding() {
-    var body = prepare(call).body();
+    var prepared = prepare(call);
 
-    var first = body.at("/legs/0/transactions/0");
-    assertThat(first.path("gas").asLong(0)).as("%s", body).isEqualTo(USED * 3 / 2 + 6_200);
-    var tip = first.get("maxPriorityFeePerGas").asLong();
+ var first = firstOfLeg(prepared, 0);
+ var binding = requireNonNull(prepared.binding());
+    assertThat(first.gas()).isEqualTo(USED * 3 / 2 + 6_200);
+    var tip = first.maxPriorityFeePerGas();
     assertThat(
             CoordinatorCost.checkTips(
                 1, List.of(), Wei.of(tip * USED), USED, Wei.of(1_500), L1Fees.NONE))
         .isEmpty();
-    assertThat(first.get("maxFeePerGas").asLong()).isEqualTo(2 * BASE_FEE + tip);
-    assertThat(first.at("/accessList/0/storageKeys/0")).isEqualTo(body.at("/binding/hash"));
-    assertThat(body.at("/binding/deadline").asLong())
+    assertThat(first.maxFeePerGas()).isEqualTo(2 * BASE_FEE + tip);
+    assertThat(first.accessList().getFirst().storageKeys()).startsWith(binding.hash());
+    assertThat(binding.deadline())
         .isEqualTo(scene.network.clock().instant().getEpochSecond() + 600);
-    assertThat(body.get("unsafeAlone")).hasSize(2);
+    assertThat(prepared.unsafeAlone()).hasSize(2);
   }
 
   @Test
@@ -89,7 +102,7 @@ class PreparationTest {
     var prices = new L1Fees(Wei.of(5_000_000_000_000L), Wei.of(7_000_000), Wei.of(900_000));
     onA.measures(_ -> using(USED, 1).with(prices));
 
-    var tip = prepare(call).body().at("/legs/0/transactions/0/maxPriorityFeePerGas").asLong();
+    var tip = firstOfLeg(prepare(call), 0).maxPriorityFeePerGas();
 
     var owed = CoordinatorCost.of(1, List.of(), Wei.of(1_500), prices.times(2));
     assertThat(Wei.of(tip * USED)).isBetween(owed, owed.times(2));
@@ -100,15 +113,15 @@ class PreparationTest {
     var other = new Wallet(711);
     scene.registry.sequencers.clear();
     var waiting = other.xt(A, B);
-    assertThat(scene.client.submit(waiting).status()).isEqualTo(202);
+    assertQueued(scene.client, waiting);
     register();
     onB.gives("eth_getTransactionCount", "\"0x7\"");
-    var own = "{\"from\":\"%s\"}".formatted(other.address());
+    var own = callOf(other, null);
 
-    var legs = prepare(own + "," + own, own, "").body().get("legs");
+    var legs = requireNonNull(prepare(request(List.of(own, own), own)).legs());
 
     // The waiting xT has the nonce 1.
-    assertThat(legs.findValues("nonce")).map(JsonNode::asLong).containsExactly(0L, 2L, 7L);
+    assertThat(legs).flatMap(PreparedXt.PreparedLeg::transactions).map(PreparedTransaction::nonce).containsExactly(0L, 2L, 7L);
   }
 
   @Test
@@ -116,31 +129,31 @@ class PreparationTest {
     // It reverts below 100,000 gas, and catches the failure of an inner call below 1,000,000.
     behaves(gas -> gas < 100_000 ? REVERTED : using(gas < 1_000_000 ? USED / 2 : USED, 1));
 
-    assertThat(prepare(call).body().at("/legs/0/transactions/0/gas").asLong())
+    assertThat(firstOfLeg(prepare(call), 0).gas())
         .isBetween(1_006_200L, 2_000_000L);
   }
 
   @Test
   void saysWhyTheCallsWouldNotCommit() {
     onB.gives("eth_getBalance", "\"0x1\"");
-    var poor = prepare(call).body();
-    assertThat(poor.at("/reason/detail").asString()).contains("insufficient funds");
-    assertThat(poor.at("/reason/chains/0").asLong()).isEqualTo(B.value());
+    var poor = prepare(call);
+    assertThat(requireNonNull(poor.reason()).detail()).contains("insufficient funds");
+    assertThat(requireNonNull(poor.reason()).chains()).containsExactly(B);
 
     behaves(_ -> REVERTED);
-    var reverted = prepare(call).body();
-    assertThat(reverted.propertyNames()).containsExactlyInAnyOrder("wouldCommit", "reason");
-    assertThat(reverted.at("/reason/cause").asString()).isEqualTo("EXECUTION_FAILED");
+    var reverted = raw.post(PATH, request(List.of(call), call));
+    assertThat(reverted.json().propertyNames()).containsExactlyInAnyOrder("wouldCommit", "reason");
+    assertThat(requireNonNull(reverted.as(PreparedXt.class).reason()).cause()).isEqualTo(VoteRefusal.Cause.EXECUTION_FAILED);
   }
 
   @Test
   void aSequencersAbsurdAnswerIsItsOwnFailure() {
     onB.gives("eth_getBlockByNumber", "{\"baseFeePerGas\":\"0xffffffffffffffffff\"}");
-    assertThat(prepare(call).type()).isEqualTo("sequencer-declined");
+    assertRefused(() -> prepare(call), 502, "sequencer-declined");
 
     register();
     behaves(_ -> using(Long.MAX_VALUE, 1));
-    assertThat(prepare(call).type()).isEqualTo("sequencer-declined");
+    assertRefused(() -> prepare(call), 502, "sequencer-declined");
   }
 
   @ParameterizedTest
@@ -157,17 +170,17 @@ class PreparationTest {
           "data":"0x"        | ,"deadline":-5      | malformed-body
           """)
   void refusesBadInput(String field, String rest, String problem) {
-    var bad = call.replace("}", "," + field + "}");
-    assertThat(prepare(bad, call, rest == null ? "" : rest).type()).isEqualTo(problem);
+    var answer = prepareJson(callJson().replace("}", "," + field + "}"), rest == null ? "" : rest);
+
+ assertThat(answer.as(Problem.class).name()).isEqualTo(problem);
   }
 
   @Test
   void refusesWhatIsTooLarge() {
-    assertThat(prepare(String.join(",", Collections.nCopies(64, call))).type())
-        .isEqualTo("malformed-body");
-    assertThat(prepare(call.replace("}", ",\"data\":\"0x" + "00".repeat(131_000) + "\"}")).type())
-        .isEqualTo("too-large");
-    assertThat(prepare("").type()).isEqualTo("empty-leg");
+ var tooMany = String.join(",", Collections.nCopies(64, callJson()));
+ assertProblem(prepareJson(tooMany, ""), 400, "malformed-body");
+ assertRefused(() -> prepare(callOf(wallet, Bytes.of(new byte[131_000]))), 413, "too-large");
+ assertRefused(() -> prepare(request(List.of(), call)), 422, "empty-leg");
   }
 
   @Test
@@ -177,23 +190,23 @@ class PreparationTest {
         new MailboxMessage(
             new MailboxHeader(A, B, router, router, Hash32.ZERO, Bytes.EMPTY), Bytes.of((byte) 0));
     var relayer = new Wallet(712).address();
-    var alone = "{\"legs\":[{\"chainId\":%s,\"calls\":[%s]}]".formatted(A, call);
-    var served = alone + ",\"serveFrom\":\"%s\"}".formatted(relayer);
-    var path = "/api/v1/xts/prepare";
-    assertThat(scene.client.postJson(path, served).type()).isEqualTo("single-chain");
+    var legs = List.of(new UnsignedLeg(A, List.of(call)));
+ var alone = new UnsignedXt(legs, null, null);
+ var served = new UnsignedXt(legs, null, relayer);
+    assertRefused(() -> prepare(served), 422, "single-chain");
 
     onA.measures(_ -> accessing(new MailboxAccess.Written(request)));
     onB.measures(_ -> accessing(new MailboxAccess.Consumed(request)));
-    assertThat(scene.client.postJson(path, alone + "}").type()).isEqualTo("single-chain");
-    var body = scene.client.postJson(path, served).body();
+    assertRefused(() -> prepare(alone), 422, "single-chain");
+    var prepared = prepare(served);
 
-    var added = body.at("/legs/1/transactions/0");
-    assertThat(added.path("chainId").asLong(0)).as("%s", body).isEqualTo(B.value());
-    assertThat(added.get("from").asString()).isEqualToIgnoringCase(relayer.toString());
-    assertThat(added.get("to").asString()).isEqualToIgnoringCase(router.toString());
-    assertThat(Bytes.fromHex(added.get("data").asString()))
+    var added = firstOfLeg(prepared, 1);
+    assertThat(added.chainId()).isEqualTo(B);
+    assertThat(added.from()).isEqualToIgnoringCase(relayer.toString());
+    assertThat(added.to()).isEqualToIgnoringCase(router.toString());
+    assertThat(added.data())
         .isEqualTo(CallRouterContract.serve(List.of(A)));
-    assertThat(added.at("/accessList/0/storageKeys/0")).isEqualTo(body.at("/binding/hash"));
+    assertThat(added.accessList().getFirst().storageKeys()).startsWith(requireNonNull(prepared.binding()).hash());
   }
 
   private static SimulatedLeg accessing(MailboxAccess access) {
@@ -215,14 +228,34 @@ class PreparationTest {
         Collections.nCopies(calls, new SimulatedLeg.Usage(gas, false)));
   }
 
-  private Answer prepare(String callsOnA) {
-    return prepare(callsOnA, call, "");
+  private static UnsignedCall callOf(Wallet sender, @Nullable Bytes data) {
+ return new UnsignedCall(sender.address(), null, null, data, null, null, null);
   }
 
-  private Answer prepare(String callsOnA, String callsOnB, String rest) {
-    return scene.client.postJson(
-        "/api/v1/xts/prepare",
+  private static UnsignedXt request(List<UnsignedCall> callsOnA, UnsignedCall callOnB) {
+ return new UnsignedXt(List.of(new UnsignedLeg(A, callsOnA), new UnsignedLeg(B, List.of(callOnB))), null, null);
+  }
+
+  private static PreparedTransaction firstOfLeg(PreparedXt prepared, int leg) {
+ return requireNonNull(prepared.legs(), prepared::toString).get(leg).transactions().getFirst();
+  }
+
+  private PreparedXt prepare(UnsignedCall callOnA) {
+ return prepare(request(List.of(callOnA), call));
+  }
+
+  private PreparedXt prepare(UnsignedXt calls) {
+ return scene.client.xts().prepare(calls);
+  }
+
+  private String callJson() {
+ return "{\"from\":\"%s\"}".formatted(wallet.address());
+  }
+
+  /** Sends what the API's records refuse to hold. */
+ private RawHttp.Answer prepareJson(String callsOnA, String rest) {
+ return raw.post(PATH,
         "{\"legs\":[{\"chainId\":%s,\"calls\":[%s]},{\"chainId\":%s,\"calls\":[%s]}]%s}"
-            .formatted(A, callsOnA, B, callsOnB, rest));
+            .formatted(A, callsOnA, B, callJson(), rest));
   }
 }

@@ -33,13 +33,13 @@ class QueueAlertsTest {
     while (scene.network.clock().instant().isBefore(end)) {
       scene.nextSlot();
     }
-    RecordedMetrics.assertRaises("QueueGrowsOld", scene.client.base());
+    RecordedMetrics.assertRaises("QueueGrowsOld", scene.service.base());
   }
 
   @Test
-  void anEndpointThatDoesNotAnswerRaisesAnAlert() throws InterruptedException {
+  void anEndpointThatDoesNotAnswerRaisesAnAlert() {
     scene.registry.sequencers.put(A, URI.create("http://127.0.0.1:1"));
-    var metrics = new RecordedMetrics(List.of(scene.client.base()), PATIENCE);
+    var metrics = new RecordedMetrics(List.of(scene.service.base()), PATIENCE);
     var aboutA = "alertname='QueueCannotReadAccounts',chain='" + A + "'";
     metrics.scrapeAndHold();
     metrics.expectAmong(aboutA);

@@ -1,6 +1,18 @@
 package network.superblock.xtqueue;
 
+import static java.util.Objects.requireNonNull;
+import static network.superblock.protocol.queue.StatusName.ABORTED;
+import static network.superblock.protocol.queue.StatusName.COMMITTED;
+import static network.superblock.protocol.queue.StatusName.FINALIZED;
+import static network.superblock.protocol.queue.StatusName.INCLUDED;
+import static network.superblock.protocol.queue.StatusName.PUBLISHED;
+import static network.superblock.protocol.queue.StatusName.QUEUED;
+import static network.superblock.protocol.queue.StatusName.SETTLED;
+import static network.superblock.protocol.queue.StatusName.STARTED;
 import static network.superblock.testkit.TestNetwork.PATIENCE;
+import static network.superblock.xtqueue.QueueAssertions.assertKnown;
+import static network.superblock.xtqueue.QueueAssertions.assertQueued;
+import static network.superblock.xtqueue.QueueAssertions.timeline;
 import static network.superblock.xtqueue.Wallet.B;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
@@ -11,6 +23,8 @@ import java.sql.SQLException;
 import java.util.List;
 import java.util.TreeSet;
 import java.util.stream.Stream;
+import network.superblock.api.xt.XtReason;
+import network.superblock.client.SuperblockClient;
 import network.superblock.ethereum.Hash32;
 import network.superblock.messages.Role;
 import network.superblock.messages.Sender;
@@ -42,7 +56,7 @@ class QueueLifecycleTest {
   private static final Hash32 SENT = TestPublisher.hash("transaction on L1");
 
   private final QueueScene scene = QueueScene.shared();
-  private final QueueClient client = scene.client;
+  private final SuperblockClient client = scene.client;
   private final TestPublisher publisher = scene.publisher;
 
   @AfterEach
@@ -54,31 +68,31 @@ class QueueLifecycleTest {
   void anXtGoesFromTheQueueToL1() {
     var xt = scene.submitted(1);
     publisher.awaitStart(xt);
-    scene.awaitStatus(xt, "STARTED");
+    scene.awaitStatus(xt, STARTED);
     // With its body anyone could send a leg alone.
-    assertThat(client.xt(xt).has("transactions")).isFalse();
+    assertThat(client.xts().get(xt).transactions()).isNull();
     publisher.votesFor(xt);
-    scene.awaitStatus(xt, "COMMITTED");
-    assertThat(client.xt(xt).get("transactions")).hasSize(2);
+    scene.awaitStatus(xt, COMMITTED);
+    assertThat(client.xts().get(xt).transactions()).hasSize(2);
     publisher.makeBlocks();
-    scene.awaitStatus(xt, "INCLUDED");
-    assertThat(client.xt(xt).get("blocks")).hasSize(2);
+    scene.awaitStatus(xt, INCLUDED);
+    assertThat(client.xts().get(xt).blocks()).hasSize(2);
     publisher.nextSlot();
-    scene.awaitStatus(xt, "SETTLED");
+    scene.awaitStatus(xt, SETTLED);
 
     var built = publisher.built();
     // If a transaction that was only sent counted, the timeline would show PUBLISHED twice.
     var replaced = TestPublisher.hash("never mined");
     tell(new SuperblockStatus.Sent(built.number(), built.hash(), publisher.slot(), replaced));
     tell(included(built));
-    scene.awaitStatus(xt, "PUBLISHED");
+    scene.awaitStatus(xt, PUBLISHED);
     tell(new SuperblockStatus.Reorged(built.number(), built.hash()));
-    scene.awaitStatus(xt, "SETTLED");
+    scene.awaitStatus(xt, SETTLED);
     tell(finalized(built));
-    scene.awaitStatus(xt, "FINALIZED");
-    assertThat(client.xt(xt).get("final").asBoolean()).isTrue();
-    assertThat(client.xt(xt).get("l1Transaction").asString()).isEqualTo(SENT.toString());
-    assertThat(client.timeline(xt))
+    scene.awaitStatus(xt, FINALIZED);
+    assertThat(client.xts().get(xt).hasEnded()).isTrue();
+    assertThat(client.xts().get(xt).l1Transaction()).isEqualTo(SENT);
+    assertThat(timeline(client, xt))
         .isEqualTo("QUEUED STARTED COMMITTED INCLUDED SETTLED PUBLISHED REORGED FINALIZED");
   }
 
@@ -90,27 +104,27 @@ class QueueLifecycleTest {
     scene.settle(first);
     var isVoid = publisher.built();
     tell(finalized(isVoid));
-    scene.awaitStatus(first, "FINALIZED");
+    scene.awaitStatus(first, FINALIZED);
     var second = scene.submitted(5072);
     scene.settle(second);
 
     publisher.rollBackTo(lastValid);
     publisher.nextSlot();
     for (var xt : List.of(first, second)) {
-      scene.awaitStatus(xt, "INCLUDED");
-      assertThat(client.xt(xt).at("/reason/kind").asString()).isEqualTo("ROLLED_BACK");
+      scene.awaitStatus(xt, INCLUDED);
+      assertThat(requireNonNull(client.xts().get(xt).reason()).kind()).isEqualTo(XtReason.Kind.ROLLED_BACK);
     }
     publisher.nextSlot();
     for (var xt : List.of(first, second)) {
-      scene.awaitStatus(xt, "SETTLED");
+      scene.awaitStatus(xt, SETTLED);
     }
     // A late status of the void superblock, whose number the new one has: it changes nothing.
     tell(finalized(isVoid));
     var again = publisher.built();
     assertThat(again.number()).isEqualTo(isVoid.number());
     tell(included(again));
-    scene.awaitStatus(first, "PUBLISHED");
-    assertThat(client.timeline(first))
+    scene.awaitStatus(first, PUBLISHED);
+    assertThat(timeline(client, first))
         .isEqualTo(
             "QUEUED STARTED COMMITTED INCLUDED SETTLED FINALIZED ROLLED_BACK SETTLED PUBLISHED");
     assertThat(publisher.startsOf(first)).isEqualTo(1);
@@ -121,12 +135,12 @@ class QueueLifecycleTest {
     var xt = scene.submitted(3);
     publisher.awaitStart(xt);
     publisher.votesAgainst(xt, B);
-    scene.awaitStatus(xt, "ABORTED");
-    var report = client.xt(xt);
-    assertThat(report.at("/reason/kind").asString()).isEqualTo("VOTED_DOWN");
-    assertThat(report.at("/reason/chains/0").asLong()).isEqualTo(B.value());
-    assertThat(report.at("/reason/detail").asString()).isEqualTo("no funds");
-    assertThat(report.has("transactions")).isFalse();
+    scene.awaitStatus(xt, ABORTED);
+    var report = client.xts().get(xt);
+    assertThat(requireNonNull(report.reason()).kind()).isEqualTo(XtReason.Kind.VOTED_DOWN);
+    assertThat(requireNonNull(report.reason()).chains()).containsExactly(B);
+    assertThat(requireNonNull(report.reason()).detail()).isEqualTo("no funds");
+    assertThat(report.transactions()).isNull();
     assertThat(penaltiesOf(3)).isOne();
   }
 
@@ -137,14 +151,14 @@ class QueueLifecycleTest {
     scene.submit(request);
     publisher.awaitStart(xt);
     publisher.votesAgainst(xt, B);
-    scene.awaitStatus(xt, "ABORTED");
+    scene.awaitStatus(xt, ABORTED);
 
     scene.submit(request);
     scene.settle(xt);
 
-    assertThat(client.timeline(xt))
+    assertThat(timeline(client, xt))
         .isEqualTo("QUEUED STARTED ABORTED QUEUED STARTED COMMITTED INCLUDED SETTLED");
-    assertThat(client.submit(request).status()).isEqualTo(200);
+    assertKnown(client, request);
   }
 
   @ParameterizedTest
@@ -156,7 +170,7 @@ class QueueLifecycleTest {
 
     scene.settle(xt);
 
-    assertThat(client.timeline(xt))
+    assertThat(timeline(client, xt))
         .isEqualTo("QUEUED STARTED REQUEUED STARTED COMMITTED INCLUDED SETTLED");
     assertThat(penaltiesOf(wallet)).isZero();
   }
@@ -175,9 +189,9 @@ class QueueLifecycleTest {
       publisher.take(xt);
       publisher.votesAgainst(xt, B);
     }
-    scene.awaitStatus(xt, "ABORTED");
+    scene.awaitStatus(xt, ABORTED);
 
-    assertThat(client.xt(xt).get("attempts").asInt()).isEqualTo(1);
+    assertThat(client.xts().get(xt).attempts()).isEqualTo(1);
   }
 
   @Test
@@ -186,20 +200,19 @@ class QueueLifecycleTest {
     // The third rollup is in no slot, so this xT stays in the queue.
     var first = wallet.xt(B, Wallet.C);
     var second = wallet.xt(Wallet.A, B);
-    var nonces = "/api/v1/xts/nonces?chain=%s&signer=%s".formatted(B, wallet.address());
     scene.submit(first);
     scene.submit(second);
-    assertThat(client.text(nonces)).isEqualTo("[1,2]");
+    assertThat(client.xts().nonces(B, wallet.address(), 0)).containsExactly(1L, 2L);
 
     scene.nextSlot();
     scene.settle(scene.submitted(183));
-    assertThat(client.timeline(second.id())).isEqualTo("QUEUED");
-    assertThat(client.xt(second.id()).get("heldBack").asBoolean()).isTrue();
+    assertThat(timeline(client, second.id())).isEqualTo("QUEUED");
+    assertThat(client.xts().get(second.id()).heldBack()).isTrue();
 
     scene.withdraw(first.id());
     scene.nextSlot();
     scene.settle(second.id());
-    assertThat(client.text(nonces)).isEqualTo("[2]");
+    assertThat(client.xts().nonces(B, wallet.address(), 0)).containsExactly(2L);
   }
 
   @Test
@@ -211,12 +224,12 @@ class QueueLifecycleTest {
     // The next start clears the reason.
     await()
         .atMost(PATIENCE)
-        .until(() -> client.xt(xt).at("/reason/kind").asString(""), "TIMEOUT"::equals);
+        .until(() -> client.xts().get(xt).reason(), reason -> reason != null && reason.kind() == XtReason.Kind.TIMEOUT);
     publisher.awaitStart(xt);
     publisher.votesFor(xt);
     publisher.makeBlocks();
-    scene.awaitStatus(xt, "INCLUDED");
-    assertThat(client.timeline(xt)).isEqualTo("QUEUED STARTED REQUEUED STARTED COMMITTED INCLUDED");
+    scene.awaitStatus(xt, INCLUDED);
+    assertThat(timeline(client, xt)).isEqualTo("QUEUED STARTED REQUEUED STARTED COMMITTED INCLUDED");
     assertThat(publisher.startsOf(xt)).isEqualTo(2);
     assertThat(publisher.slot()).isEqualTo(slot);
   }
@@ -229,7 +242,7 @@ class QueueLifecycleTest {
     publisher.timeOut();
     publisher.awaitStart(xt);
     publisher.timeOut();
-    scene.awaitStatus(xt, "QUEUED");
+    scene.awaitStatus(xt, QUEUED);
     // One that came later runs first: it would hold the chains else.
     publisher.commitAll(List.of(scene.submitted(508)));
     assertThat(publisher.startsOf(xt)).isEqualTo(2);
@@ -242,13 +255,13 @@ class QueueLifecycleTest {
     publisher.nextSlot();
     publisher.commitAll(List.of(scene.submitted(1508)));
     assertThat(publisher.startsOf(xt)).as("after five attempts it skips a slot").isEqualTo(5);
-    assertThat(client.xt(xt).get("attempts").asInt()).isEqualTo(5);
+    assertThat(client.xts().get(xt).attempts()).isEqualTo(5);
     assertThat(scene.metric("superblock_queue_events_total", "event=\"requeued\"")).isPositive();
     assertThat(penaltiesOf(5)).isZero();
 
     publisher.nextSlot();
     scene.settle(xt);
-    assertThat(client.timeline(xt))
+    assertThat(timeline(client, xt))
         .isEqualTo(
             "QUEUED" + " STARTED REQUEUED".repeat(5) + " STARTED COMMITTED INCLUDED SETTLED");
   }
@@ -258,7 +271,7 @@ class QueueLifecycleTest {
     scene.settle(scene.submitted(506));
     var built = publisher.built();
     tell(new SuperblockStatus.Reorged(built.number(), built.hash()));
-    var spoiled = SpoiledTopics.spoil(scene.network.raw(), client.service(), READ);
+    var spoiled = SpoiledTopics.spoil(scene.network.raw(), scene.service, READ);
     scene.settle(scene.submitted(507));
     spoiled.awaitPutAside();
   }
@@ -302,13 +315,15 @@ class QueueLifecycleTest {
     publisher.commitAll(List.of(good, bad));
 
     for (var xt : List.of(good, bad)) {
-      scene.awaitStatus(xt, "COMMITTED");
-      var report = client.xt(xt);
-      assertThat(client.timeline(xt)).isEqualTo("QUEUED STARTED PUT_OFF STARTED COMMITTED");
-      assertThat(report.get("attempts").asInt()).isOne();
-      assertThat(report.at("/timeline/2/reason/blamed").asBoolean()).isEqualTo(xt.equals(bad));
+      scene.awaitStatus(xt, COMMITTED);
+      var report = client.xts().get(xt);
+      assertThat(timeline(client, xt)).isEqualTo("QUEUED STARTED PUT_OFF STARTED COMMITTED");
+      assertThat(report.attempts()).isOne();
+      var putOff = requireNonNull(report.timeline()).get(2);
+ assertThat(requireNonNull(putOff.reason()).blamed()).isEqualTo(xt.equals(bad));
     }
-    assertThat(client.xt(good).at("/bundles/0/ranWith/0").asString()).isEqualTo(bad.toString());
+    var bundles = requireNonNull(client.xts().get(good).bundles());
+ assertThat(bundles.getFirst().ranWith()).containsExactly(bad);
   }
 
   @Test
@@ -316,7 +331,7 @@ class QueueLifecycleTest {
     var wallet = new Wallet(484);
     // Only a signer with credit has several xTs offered at a time, and gains from its tips.
     var earlier = wallet.xt(Wallet.A, B);
-    assertThat(client.submit(earlier).status()).isEqualTo(202);
+    assertQueued(client, earlier);
     scene.settle(earlier.id());
     var xts = List.of(wallet.xt(BigInteger.ONE, Wallet.A, B), wallet.xt(Wallet.A, B));
     xts.forEach(xt -> scene.submit(xt));

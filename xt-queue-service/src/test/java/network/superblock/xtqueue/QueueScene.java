@@ -1,6 +1,13 @@
 package network.superblock.xtqueue;
 
+import static network.superblock.protocol.queue.StatusName.INCLUDED;
+import static network.superblock.protocol.queue.StatusName.QUEUED;
+import static network.superblock.protocol.queue.StatusName.SETTLED;
+import static network.superblock.protocol.queue.StatusName.STARTED;
+import static network.superblock.protocol.queue.StatusName.WITHDRAWING;
+import static network.superblock.protocol.queue.StatusName.WITHDRAWN;
 import static network.superblock.testkit.TestNetwork.PATIENCE;
+import static network.superblock.xtqueue.QueueAssertions.assertQueued;
 import static network.superblock.xtqueue.Wallet.A;
 import static network.superblock.xtqueue.Wallet.B;
 import static org.assertj.core.api.Assertions.assertThat;
@@ -9,9 +16,12 @@ import static org.awaitility.Awaitility.await;
 import java.sql.DriverManager;
 import java.sql.SQLException;
 import java.util.List;
+import network.superblock.client.SuperblockClient;
 import network.superblock.embedded.postgres.PostgresDatabase;
 import network.superblock.protocol.XtId;
 import network.superblock.protocol.message.XtRequest;
+import network.superblock.protocol.queue.StatusName;
+import network.superblock.testkit.RunningService;
 import network.superblock.testkit.TestNetwork;
 import network.superblock.xtqueue.postgres.QueueStore;
 import network.superblock.xtqueue.simulation.XtSimulator;
@@ -25,7 +35,8 @@ final class QueueScene {
   final TestNetwork network = TestNetwork.start();
   final ManualRegistry registry = new ManualRegistry();
   final PostgresDatabase database = network.database();
-  final QueueClient client;
+  final RunningService service;
+  final SuperblockClient client;
   final TestPublisher publisher;
   final XtSimulator simulator;
   private final QueueStore store;
@@ -34,8 +45,9 @@ final class QueueScene {
     var queue = registry.queue(network, "queue").start();
     this.store = queue.getBean(QueueStore.class);
     this.simulator = queue.getBean(XtSimulator.class);
-    this.client = new QueueClient(queue);
-    client.awaitReady();
+    this.service = RunningService.of(queue);
+    this.client = service.client();
+    service.awaitReady();
     this.publisher = network.closing(new TestPublisher(network));
   }
 
@@ -55,14 +67,14 @@ final class QueueScene {
     await()
         .atMost(PATIENCE)
         .until(() -> {
-          var waiting = client.get("/api/v1/xts?status=QUEUED").body().get("items");
-          waiting.forEach(xt -> client.delete(XtId.fromHex(xt.get("xtId").asString())));
+          var waiting = client.xts().withStatus(QUEUED, null, null).items();
+ waiting.forEach(xt -> client.xts().withdrawAsOperator(xt.xtId()));
           return waiting.isEmpty();
         });
     // An offered xT is withdrawn when the next slot starts.
     nextSlot();
-    for (var status : List.of("QUEUED", "WITHDRAWING", "STARTED")) {
-      assertThat(client.get("/api/v1/xts?status=" + status).body().get("items")).isEmpty();
+    for (var status : List.of(QUEUED, WITHDRAWING, STARTED)) {
+      assertThat(client.xts().withStatus(status, null, null).items()).isEmpty();
     }
   }
 
@@ -79,13 +91,12 @@ final class QueueScene {
   }
 
   void submit(XtRequest xt) {
-    var answer = client.postJson("/api/v1/xts", QueueClient.json(xt));
-    assertThat(answer.status()).as(answer.response().body()).isEqualTo(202);
+ assertQueued(client, xt);
   }
 
   /** Withdraws an xT that is not offered. */
   void withdraw(XtId xt) {
-    assertThat(client.delete(xt).body().path("status").asString("")).isEqualTo("WITHDRAWN");
+    assertThat(client.xts().withdrawAsOperator(xt).status()).isEqualTo(WITHDRAWN);
   }
 
   /** The xT goes into a superblock. */
@@ -93,9 +104,9 @@ final class QueueScene {
     publisher.commitAll(List.of(xt));
     publisher.makeBlocks();
     // Verdicts come by another topic, so the end of the slot could overtake them.
-    awaitStatus(xt, "INCLUDED");
+    awaitStatus(xt, INCLUDED);
     publisher.nextSlot();
-    awaitStatus(xt, "SETTLED");
+    awaitStatus(xt, SETTLED);
   }
 
   void awaitOffer(XtId xt) {
@@ -107,18 +118,13 @@ final class QueueScene {
         });
   }
 
-  void awaitStatus(XtId xt, String status) {
-    await().atMost(PATIENCE).untilAsserted(() -> assertThat(client.status(xt)).isEqualTo(status));
+  void awaitStatus(XtId xt, StatusName status) {
+ QueueAssertions.awaitStatus(client, xt, status);
   }
 
   /** A measurement's value; -1 where there is none. */
   double metric(String name, String tag) {
-    return client
-        .text("/actuator/prometheus")
-        .lines()
-        .filter(line -> line.startsWith(name + "{") && line.contains(tag))
-        .mapToDouble(line -> Double.parseDouble(line.substring(line.lastIndexOf(' '))))
-        .findFirst()
+    return service.metric(name, tag)
         .orElse(-1);
   }
 

@@ -55,6 +55,7 @@ import network.superblock.protocol.queue.RecordBatch;
 import network.superblock.service.postgres.JsonRows;
 import network.superblock.service.postgres.LeaderElection;
 import network.superblock.service.postgres.TopicPositions.Lease;
+import network.superblock.testkit.RunningService;
 import network.superblock.testkit.TestNetwork;
 import network.superblock.xtqueue.admission.BatchAdmission;
 import network.superblock.xtqueue.admission.XtValidation.Passed;
@@ -80,7 +81,7 @@ class QueueStoreTest {
   @Test
   void leavesNoRowsBehindAfterTheRetention() throws SQLException {
     try (var queue = new ManualRegistry().queue(network, "queue").start()) {
-      new QueueClient(queue).awaitReady();
+      RunningService.of(queue).awaitReady();
       queue.getBean(LeaderElection.class).stop();
       var store = queue.getBean(QueueStore.class);
       var offers = queue.getBean(OfferRepository.class);

@@ -1,12 +1,25 @@
 package network.superblock.xtqueue;
 
+import static network.superblock.protocol.queue.StatusName.QUEUED;
+import static network.superblock.protocol.queue.StatusName.WITHDRAWN;
+import static network.superblock.testkit.Problems.assertRefused;
 import static network.superblock.testkit.TestNetwork.PATIENCE;
+import static network.superblock.xtqueue.QueueAssertions.assertKnown;
+import static network.superblock.xtqueue.QueueAssertions.assertQueued;
+import static network.superblock.xtqueue.QueueAssertions.timeline;
 import static network.superblock.xtqueue.Wallet.A;
 import static network.superblock.xtqueue.Wallet.C;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import java.net.http.HttpRequest.BodyPublishers;
 import java.util.List;
+import network.superblock.api.xt.EventReport;
+import network.superblock.api.xt.StatusResponse;
+import network.superblock.api.xt.XtReport;
+import network.superblock.client.SuperblockClient;
+import network.superblock.messages.MessageCodec;
+import network.superblock.testkit.RawHttp;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
@@ -16,7 +29,8 @@ import org.junit.jupiter.api.Timeout;
 class QueueViewTest {
 
   private final QueueScene scene = QueueScene.shared();
-  private final QueueClient client = scene.client;
+  private final SuperblockClient client = scene.client;
+  private final RawHttp raw = scene.service.raw();
 
   @AfterEach
   void clear() {
@@ -26,16 +40,14 @@ class QueueViewTest {
   @Test
   void whatComesTwiceIsKnown() {
     var xt = new Wallet(2).xt(A, C);
-    assertThat(client.submit(xt).status()).isEqualTo(202);
-    var again = client.submit(xt);
-    assertThat(again.status()).isEqualTo(200);
-    assertThat(again.body().get("xtId").asString()).isEqualTo(xt.id().toString());
-    assertThat(again.body().get("status").asString()).isEqualTo("QUEUED");
-    assertThat(client.submitProtobuf(QueueClient.protobuf(xt)).status()).isEqualTo(200);
-    assertThat(client.timeline(xt.id())).isEqualTo("QUEUED");
+    assertQueued(client, xt);
+    assertThat(assertKnown(client, xt)).isEqualTo(new StatusResponse(xt.id(), QUEUED));
+    var protobuf = BodyPublishers.ofByteArray(MessageCodec.encodeXtRequest(xt).toArray());
+ assertThat(raw.send("POST", "/api/v1/xts", "application/x-protobuf", protobuf).status()).isEqualTo(200);
+    assertThat(timeline(client, xt.id())).isEqualTo("QUEUED");
     scene.withdraw(xt.id());
-    assertThat(client.submit(xt).type()).isEqualTo("withdrawn");
-    assertThat(client.timeline(xt.id())).isEqualTo("QUEUED WITHDRAWN");
+    assertRefused(() -> client.submit(xt), 409, "withdrawn");
+    assertThat(timeline(client, xt.id())).isEqualTo("QUEUED WITHDRAWN");
   }
 
   @Test
@@ -43,14 +55,11 @@ class QueueViewTest {
     var wallet = new Wallet(12);
     var xts = List.of(wallet.xt(A, C), wallet.xt(A, C), wallet.xt(A, C));
     xts.forEach(xt -> scene.submit(xt));
-    var path = "/api/v1/xts?limit=2&signer=" + wallet.address();
-    var first = client.get(path).body();
-    assertThat(first.get("items")).hasSize(2);
-    assertThat(first.at("/items/0/xtId").asString()).isEqualTo(xts.get(2).id().toString());
-    var second = client.get(path + "&cursor=" + first.get("next").asString()).body();
-    assertThat(second.get("items")).hasSize(1);
-    assertThat(second.at("/items/0/xtId").asString()).isEqualTo(xts.get(0).id().toString());
-    assertThat(second.has("next")).isFalse();
+    var first = client.xts().signedBy(wallet.address(), 2, null);
+ assertThat(first.items()).map(XtReport::xtId).containsExactly(xts.get(2).id(), xts.get(1).id());
+ var second = client.xts().signedBy(wallet.address(), 2, first.next());
+ assertThat(second.items()).map(XtReport::xtId).containsExactly(xts.get(0).id());
+ assertThat(second.next()).isNull();
     xts.forEach(xt -> scene.withdraw(xt.id()));
   }
 
@@ -60,8 +69,8 @@ class QueueViewTest {
     var first = wallet.xt(A, C);
     scene.submit(first);
     var events = "/api/v1/xts/" + first.id() + "/events";
-    String seen;
-    try (var stream = new EventReader(client.stream(events, ""))) {
+    long seen;
+    try (var stream = raw.events(events)) {
       var event = stream.next();
       assertThat(event.name()).isEqualTo("QUEUED");
       seen = event.id();
@@ -70,13 +79,13 @@ class QueueViewTest {
     scene.withdraw(first.id());
     var second = wallet.xt(A, C);
     scene.submit(second);
-    try (var stream = new EventReader(client.stream(events, seen));
-        var all = new EventReader(client.stream("/api/v1/xts/events", seen))) {
+    try (var stream = raw.eventsAfter(events, seen);
+        var all = raw.eventsAfter("/api/v1/xts/events", seen)) {
       assertThat(stream.next().name()).isEqualTo("WITHDRAWN");
-      assertThat(all.next().data()).contains("WITHDRAWN", first.id().toString());
-      assertThat(all.next().data()).contains("QUEUED", second.id().toString());
+      assertThat(all.next().as(EventReport.class)).returns(WITHDRAWN, EventReport::status).returns(first.id(), EventReport::xtId);
+      assertThat(all.next().as(EventReport.class)).returns(QUEUED, EventReport::status).returns(second.id(), EventReport::xtId);
       scene.withdraw(second.id());
-      assertThat(all.next().data()).contains("WITHDRAWN", second.id().toString());
+      assertThat(all.next().as(EventReport.class)).returns(WITHDRAWN, EventReport::status).returns(second.id(), EventReport::xtId);
     }
   }
 

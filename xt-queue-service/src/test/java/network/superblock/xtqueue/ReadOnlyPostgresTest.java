@@ -1,8 +1,11 @@
 package network.superblock.xtqueue;
 
-import static network.superblock.testkit.RunningService.assertUnavailable;
+import static network.superblock.testkit.Problems.assertRefused;
+import static network.superblock.testkit.Problems.assertUnavailable;
+import static network.superblock.testkit.Problems.ifFound;
 import static network.superblock.testkit.TestNetwork.PATIENCE;
-import static network.superblock.xtqueue.QueueClient.onceAvailable;
+import static network.superblock.xtqueue.QueueAssertions.assertQueued;
+import static network.superblock.xtqueue.QueueAssertions.onceAvailable;
 import static network.superblock.xtqueue.Wallet.A;
 import static network.superblock.xtqueue.Wallet.B;
 import static org.assertj.core.api.Assertions.assertThat;
@@ -11,9 +14,11 @@ import static org.awaitility.Awaitility.await;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import network.superblock.api.xt.XtSubmission;
 import network.superblock.embedded.postgres.EmbeddedPostgres;
 import network.superblock.embedded.postgres.PostgresOptions;
 import network.superblock.testkit.PostgresAdmin;
+import network.superblock.testkit.RunningService;
 import network.superblock.testkit.TestNetwork;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -37,22 +42,23 @@ class ReadOnlyPostgresTest {
     var data = admin.dataDirectory();
     try (var network = TestNetwork.start();
         var queue = new ManualRegistry().queue(network, "queue").withDatabase(database).start()) {
-      var client = new QueueClient(queue);
-      client.awaitReady();
-      assertThat(client.submit(new Wallet(70).xt(A, B)).status()).isEqualTo(202);
+      var service = RunningService.of(queue);
+ var client = service.client();
+      service.awaitReady();
+      assertQueued(client, new Wallet(70).xt(A, B));
 
       server.close();
       Files.createFile(data.resolve("standby.signal"));
       server = EmbeddedPostgres.start(again);
-      client.service().awaitAway("postgres");
+      service.awaitAway("postgres");
       var refused = new Wallet(71).xt(A, B);
-      assertUnavailable(client.submit(refused).response());
-      awaitReason(client, "a standby");
+      assertUnavailable(service.raw().post("/api/v1/xts", XtSubmission.of(refused)));
+      awaitReason(service, "a standby");
 
       admin.inside("SELECT pg_promote()");
-      client.awaitReady();
-      assertThat(client.get("/api/v1/xts/" + refused.id()).status()).isEqualTo(404);
-      assertThat(client.submit(refused).status()).isEqualTo(202);
+      service.awaitReady();
+      assertRefused(() -> client.xts().get(refused.id()), 404, "not-found");
+      assertQueued(client, refused);
     } finally {
       server.close();
     }
@@ -63,31 +69,30 @@ class ReadOnlyPostgresTest {
     try (var network = TestNetwork.start();
         var queue = new ManualRegistry().queue(network, "queue").start()) {
       var admin = new PostgresAdmin(network.database());
-      var client = new QueueClient(queue);
-      client.awaitReady();
+      var service = RunningService.of(queue);
+ var client = service.client();
+      service.awaitReady();
       var kept = new Wallet(72).xt(A, B);
-      assertThat(client.submit(kept).status()).isEqualTo(202);
+      assertQueued(client, kept);
 
       admin.takeNoWrites();
-      client.service().awaitAway("postgres");
-      awaitReason(client, "default_transaction_read_only");
+      service.awaitAway("postgres");
+      awaitReason(service, "default_transaction_read_only");
       var refused = new Wallet(73).xt(A, B);
-      assertUnavailable(client.submit(refused).response());
+      assertUnavailable(service.raw().post("/api/v1/xts", XtSubmission.of(refused)));
 
       admin.takeWrites();
-      client.awaitReady();
+      service.awaitReady();
       // Its sessions are replaced one by one: until then some answers are that it is unavailable.
-      assertThat(onceAvailable(() -> client.get("/api/v1/xts/" + kept.id())).status())
-          .isEqualTo(200);
-      assertThat(onceAvailable(() -> client.get("/api/v1/xts/" + refused.id())).status())
-          .isEqualTo(404);
-      assertThat(onceAvailable(() -> client.submit(refused)).status()).isEqualTo(202);
+      assertThat(onceAvailable(() -> client.xts().get(kept.id())).xtId()).isEqualTo(kept.id());
+      assertThat(onceAvailable(() -> ifFound(() -> client.xts().get(refused.id())))).isEmpty();
+      onceAvailable(() -> assertQueued(client, refused));
     }
   }
 
-  private static void awaitReason(QueueClient client, String reason) {
+  private static void awaitReason(RunningService service, String reason) {
     await()
         .atMost(PATIENCE)
-        .until(() -> client.text("/actuator/health/readiness").contains(reason));
+        .until(() -> service.health("readiness").reason().contains(reason));
   }
 }

@@ -1,9 +1,11 @@
 package network.superblock.xtqueue;
 
-import static java.util.stream.Collectors.joining;
+import static network.superblock.protocol.queue.StatusName.QUEUED;
+import static network.superblock.protocol.queue.StatusName.WITHDRAWN;
+import static network.superblock.testkit.Problems.assertProblem;
 import static network.superblock.xtqueue.ManualRegistry.IDLE;
-import static network.superblock.xtqueue.ProblemDetails.assertPassing;
-import static network.superblock.xtqueue.ProblemDetails.assertProblem;
+import static network.superblock.xtqueue.QueueAssertions.assertKnown;
+import static network.superblock.xtqueue.QueueAssertions.assertQueued;
 import static network.superblock.xtqueue.Wallet.A;
 import static network.superblock.xtqueue.Wallet.B;
 import static network.superblock.xtqueue.Wallet.C;
@@ -11,14 +13,19 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import java.math.BigInteger;
 import java.time.Duration;
-import java.util.Arrays;
+import java.util.List;
 import java.util.Locale;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
+import network.superblock.api.xt.XtSubmission;
+import network.superblock.api.xt.XtSubmission.SubmittedLeg;
+import network.superblock.client.SuperblockClient;
 import network.superblock.ethereum.Bytes;
 import network.superblock.ethereum.ChainId;
-import network.superblock.protocol.XtId;
+import network.superblock.protocol.message.XtRequest;
 import network.superblock.protocol.queue.AdmissionRefusal;
+import network.superblock.testkit.RawHttp;
+import network.superblock.testkit.RunningService;
 import network.superblock.testkit.TestNetwork;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AfterEach;
@@ -37,7 +44,8 @@ class RefusalTest {
   private static final Wallet WALLET = new Wallet(21);
 
   private static TestNetwork network;
-  private static QueueClient client;
+  private static SuperblockClient client;
+ private static RawHttp raw;
 
   @BeforeAll
   static void startASmallQueue() {
@@ -47,8 +55,10 @@ class RefusalTest {
             .queue(network, "queue")
             .set("superblock.queue.max-waiting", 40)
             .set("superblock.queue.max-per-signer", 2);
-    client = new QueueClient(queue.start());
-    client.awaitReady();
+    var service = RunningService.of(queue.start());
+ client = service.client();
+ raw = service.raw();
+    service.awaitReady();
   }
 
   @AfterAll
@@ -58,8 +68,8 @@ class RefusalTest {
 
   @AfterEach
   void empty() {
-    for (var xt : client.get("/api/v1/xts?status=QUEUED").body().get("items")) {
-      assertThat(client.delete(XtId.fromHex(xt.get("xtId").asString())).status()).isEqualTo(200);
+    for (var xt : client.xts().withStatus(QUEUED, null, null).items()) {
+      assertThat(client.xts().withdrawAsOperator(xt.xtId()).status()).isEqualTo(WITHDRAWN);
     }
   }
 
@@ -67,43 +77,43 @@ class RefusalTest {
     var onA = WALLET.dynamicFee(A, PRICE, 0);
     var onB = WALLET.dynamicFee(B, PRICE, 0);
     return Stream.of(
-        Arguments.of(AdmissionRefusal.SINGLE_CHAIN, json()),
-        Arguments.of(AdmissionRefusal.SINGLE_CHAIN, json(leg(A, onA))),
-        Arguments.of(AdmissionRefusal.CHAIN_NAMED_TWICE, json(leg(A, onA), leg(A, onA))),
-        Arguments.of(AdmissionRefusal.EMPTY_LEG, json(leg(A, onA), leg(B))),
+        Arguments.of(AdmissionRefusal.SINGLE_CHAIN, submission()),
+        Arguments.of(AdmissionRefusal.SINGLE_CHAIN, submission(leg(A, onA))),
+        Arguments.of(AdmissionRefusal.CHAIN_NAMED_TWICE, submission(leg(A, onA), leg(A, onA))),
+        Arguments.of(AdmissionRefusal.EMPTY_LEG, submission(leg(A, onA), leg(B))),
         Arguments.of(
-            AdmissionRefusal.UNKNOWN_CHAIN, QueueClient.json(WALLET.xt(A, new ChainId(5)))),
-        Arguments.of(AdmissionRefusal.INACTIVE_CHAIN, QueueClient.json(WALLET.xt(A, IDLE))),
-        Arguments.of(
-            AdmissionRefusal.MALFORMED_TRANSACTION,
-            json(leg(A, onA), leg(B, Bytes.fromHex("dead")))),
+            AdmissionRefusal.UNKNOWN_CHAIN, XtSubmission.of(WALLET.xt(A, new ChainId(5)))),
+        Arguments.of(AdmissionRefusal.INACTIVE_CHAIN, XtSubmission.of(WALLET.xt(A, IDLE))),
         Arguments.of(
             AdmissionRefusal.MALFORMED_TRANSACTION,
-            json(leg(A, onA), leg(B, Bytes.fromHex("02c0")))),
+            submission(leg(A, onA), leg(B, Bytes.fromHex("dead")))),
         Arguments.of(
             AdmissionRefusal.MALFORMED_TRANSACTION,
-            json(leg(A, onA), leg(B, onB.concat(Bytes.of((byte) 0))))),
+            submission(leg(A, onA), leg(B, Bytes.fromHex("02c0")))),
         Arguments.of(
-            AdmissionRefusal.MALFORMED_TRANSACTION, json(leg(A, onA), leg(B, Wallet.UNPROTECTED))),
-        Arguments.of(AdmissionRefusal.WRONG_CHAIN, json(leg(A, onA), leg(B, onA))),
+            AdmissionRefusal.MALFORMED_TRANSACTION,
+            submission(leg(A, onA), leg(B, onB.concat(Bytes.of((byte) 0))))),
         Arguments.of(
-            AdmissionRefusal.WRONG_CHAIN, json(leg(A, onA), leg(B, WALLET.legacy(A, PRICE)))),
+            AdmissionRefusal.MALFORMED_TRANSACTION, submission(leg(A, onA), leg(B, Wallet.UNPROTECTED))),
+        Arguments.of(AdmissionRefusal.WRONG_CHAIN, submission(leg(A, onA), leg(B, onA))),
+        Arguments.of(
+            AdmissionRefusal.WRONG_CHAIN, submission(leg(A, onA), leg(B, WALLET.legacy(A, PRICE)))),
         Arguments.of(
             AdmissionRefusal.TOO_MANY_CHAINS,
-            json(
+            submission(
                 IntStream.rangeClosed(1, 33)
                     .mapToObj(chain -> leg(new ChainId(chain), onA))
-                    .toArray(String[]::new))),
+                    .toArray(SubmittedLeg[]::new))),
         Arguments.of(
             AdmissionRefusal.TOO_MANY_TRANSACTIONS,
-            json(leg(A, onA), leg(B, Stream.generate(() -> onB).limit(65).toArray(Bytes[]::new)))),
+            submission(leg(A, onA), leg(B, Stream.generate(() -> onB).limit(65).toArray(Bytes[]::new)))),
         Arguments.of(
             AdmissionRefusal.TOO_LARGE,
-            json(
+            submission(
                 leg(A, WALLET.dynamicFee(A, PRICE, 66_000)),
                 leg(B, WALLET.dynamicFee(B, PRICE, 66_000)))),
-        Arguments.of(AdmissionRefusal.UNBOUND, json(leg(A, onA), leg(B, onB))),
-        Arguments.of(AdmissionRefusal.UNBOUND, json(leg(A, WALLET.legacy(A, PRICE)), leg(B, onB))),
+        Arguments.of(AdmissionRefusal.UNBOUND, submission(leg(A, onA), leg(B, onB))),
+        Arguments.of(AdmissionRefusal.UNBOUND, submission(leg(A, WALLET.legacy(A, PRICE)), leg(B, onB))),
         Arguments.of(AdmissionRefusal.BAD_DEADLINE, expiring("PT0S")),
         Arguments.of(AdmissionRefusal.BAD_DEADLINE, expiring("-PT1S")),
         Arguments.of(AdmissionRefusal.BAD_DEADLINE, expiring("PT1H1S")));
@@ -111,47 +121,47 @@ class RefusalTest {
 
   @ParameterizedTest
   @MethodSource("refused")
-  void refusesWhatIsNoXt(AdmissionRefusal refusal, String body) {
-    var answer = client.postJson("/api/v1/xts", body);
+  void refusesWhatIsNoXt(AdmissionRefusal refusal, XtSubmission body) {
+    var answer = raw.post("/api/v1/xts", body);
     assertProblem(answer, refusal == AdmissionRefusal.TOO_LARGE ? 413 : 422, nameOf(refusal));
-    assertThat(client.get("/api/v1/xts?status=QUEUED").body().get("items")).isEmpty();
+    assertThat(client.xts().withStatus(QUEUED, null, null).items()).isEmpty();
   }
 
   @Test
   void refusesWhatASignerHasTooManyOf() {
     var wallet = new Wallet(22);
     for (var i = 0; i < 2; i++) {
-      assertThat(client.submit(wallet.xt(A, B)).status()).isEqualTo(202);
+      assertQueued(client, wallet.xt(A, B));
     }
-    assertPassing(client.submit(wallet.xt(A, B)), 429, "signer-limit");
-    assertThat(client.submit(new Wallet(23).xt(A, B)).status()).isEqualTo(202);
+    assertRefusedForNow(wallet.xt(A, B), 429, "signer-limit");
+    assertQueued(client, new Wallet(23).xt(A, B));
   }
 
   @Test
   void refusesWhatTheQueueHasNoRoomFor() {
     // No sequencer answers here, so new signers get only a tenth of the places.
     var first = new Wallet(24).xt(A, B);
-    assertThat(client.submit(first).status()).isEqualTo(202);
+    assertQueued(client, first);
     for (var i = 25; i < 28; i++) {
-      assertThat(client.submit(new Wallet(i).xt(A, C)).status()).isEqualTo(202);
+      assertQueued(client, new Wallet(i).xt(A, C));
     }
-    assertPassing(client.submit(new Wallet(28).xt(A, B)), 503, "queue-full");
+    assertRefusedForNow(new Wallet(28).xt(A, B), 503, "queue-full");
     // What is in there already has its place.
-    assertThat(client.submit(first).status()).isEqualTo(200);
+    assertKnown(client, first);
   }
 
   @Test
   void refusesEverythingNewWhileAnOperatorHasPausedIt() {
     var xt = new Wallet(29).xt(A, B);
-    assertThat(client.post("/api/v1/admission/pause").body().get("paused").asBoolean()).isTrue();
-    assertPassing(client.submit(xt), 503, "admission-paused");
-    assertThat(client.post("/api/v1/admission/resume").body().get("paused").asBoolean()).isFalse();
-    assertThat(client.submit(xt).status()).isEqualTo(202);
+    assertThat(client.xts().pause().paused()).isTrue();
+    assertRefusedForNow(xt, 503, "admission-paused");
+    assertThat(client.xts().resume().paused()).isFalse();
+    assertQueued(client, xt);
   }
 
   @Test
   void openApiNamesEveryProblemThatASubmissionMayMeet() {
-    var api = client.get("/v3/api-docs").body();
+    var api = raw.get("/v3/api-docs").json();
     var submission = api.at("/paths/~1api~1v1~1xts/post/responses").toString();
     for (var refusal : AdmissionRefusal.values()) {
       assertThat(submission).contains("urn:superblock:problem:" + nameOf(refusal) + "\"");
@@ -169,17 +179,22 @@ class RefusalTest {
     return refusal.name().toLowerCase(Locale.ROOT).replace('_', '-');
   }
 
-  private static String expiring(String lifetime) {
-    return QueueClient.json(WALLET.xt(Duration.parse(lifetime), A, B));
+  private static XtSubmission expiring(String lifetime) {
+    return XtSubmission.of(WALLET.xt(Duration.parse(lifetime), A, B));
   }
 
-  private static String leg(ChainId chain, Bytes... transactions) {
-    return "{\"chainId\":%s,\"rawTransactions\":[%s]}"
-        .formatted(
-            chain, Arrays.stream(transactions).map(raw -> "\"" + raw + "\"").collect(joining(",")));
+  private static SubmittedLeg leg(ChainId chain, Bytes... transactions) {
+ return new SubmittedLeg(chain, List.of(transactions));
   }
 
-  private static String json(String... legs) {
-    return "{\"transactions\":[%s]}".formatted(String.join(",", legs));
+  private static XtSubmission submission(SubmittedLeg... legs) {
+ return new XtSubmission(List.of(legs));
+  }
+
+  /** Checks a refusal that may be none a little later. */
+  private static void assertRefusedForNow(XtRequest xt, int status, String type) {
+ var answer = raw.post("/api/v1/xts", XtSubmission.of(xt));
+ assertProblem(answer, status, type);
+ assertThat(answer.header("Retry-After")).isPresent();
   }
 }

@@ -1,6 +1,12 @@
 package network.superblock.xtqueue;
 
+import static network.superblock.protocol.queue.StatusName.INCLUDED;
+import static network.superblock.testkit.Problems.ifFound;
 import static network.superblock.testkit.TestNetwork.PATIENCE;
+import static network.superblock.xtqueue.QueueAssertions.assertKnown;
+import static network.superblock.xtqueue.QueueAssertions.assertQueued;
+import static network.superblock.xtqueue.QueueAssertions.awaitStatus;
+import static network.superblock.xtqueue.QueueAssertions.timeline;
 import static network.superblock.xtqueue.Wallet.A;
 import static network.superblock.xtqueue.Wallet.B;
 import static org.assertj.core.api.Assertions.assertThat;
@@ -8,8 +14,10 @@ import static org.awaitility.Awaitility.await;
 
 import java.util.List;
 import java.util.stream.IntStream;
+import network.superblock.client.SuperblockClient;
 import network.superblock.protocol.XtId;
 import network.superblock.protocol.message.XtRequest;
+import network.superblock.testkit.RunningService;
 import network.superblock.testkit.TestNetwork;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Test;
@@ -27,42 +35,39 @@ class ReplicasTest {
   @Test
   void shareTheWorkAndLoseNothing() {
     var first = registry.queue(network, "first").start();
-    var one = new QueueClient(first);
-    one.awaitReady();
+    var one = clientOf(first);
     await().atMost(PATIENCE).until(() -> leads(one));
     var second = registry.queue(network, "second").start();
-    var other = new QueueClient(second);
-    other.awaitReady();
+    var other = clientOf(second);
     try (var publisher = new TestPublisher(network)) {
       bothAdmitAndOneOffers(publisher, one, other);
       var waiting = offersAreOpenWhenTheLeaderStops(publisher, first, one, other);
       theOtherTakesOver(publisher, other, waiting);
       var left = offersAreOpenWhenTheLastOneStops(publisher, second, other);
       var third = registry.queue(network, "third").start();
-      var last = new QueueClient(third);
-      last.awaitReady();
+      var last = clientOf(third);
       publisher.commitAll(left);
       publisher.makeBlocks();
       for (var xt : left) {
-        awaitStatus(last, xt, "INCLUDED");
+        awaitStatus(last, xt, INCLUDED);
         assertThat(publisher.startsOf(xt)).isEqualTo(1);
       }
     }
   }
 
   private static void bothAdmitAndOneOffers(
-      TestPublisher publisher, QueueClient one, QueueClient other) {
+      TestPublisher publisher, SuperblockClient one, SuperblockClient other) {
     var here = new Wallet(31).xt(A, B);
     var there = new Wallet(32).xt(A, B);
-    assertThat(one.submit(here).status()).isEqualTo(202);
-    assertThat(other.submit(there).status()).isEqualTo(202);
-    assertThat(other.submit(here).status()).isEqualTo(200);
+    assertQueued(one, here);
+    assertQueued(other, there);
+    assertKnown(other, here);
     assertThat(leads(other)).isFalse();
     publisher.commitAll(List.of(here.id(), there.id()));
     publisher.makeBlocks();
     for (var client : List.of(one, other)) {
       for (var xt : List.of(here, there)) {
-        awaitStatus(client, xt.id(), "INCLUDED");
+        awaitStatus(client, xt.id(), INCLUDED);
       }
     }
     assertThat(publisher.startsOf(here.id())).isEqualTo(1);
@@ -72,11 +77,11 @@ class ReplicasTest {
   private static List<XtId> offersAreOpenWhenTheLeaderStops(
       TestPublisher publisher,
       ConfigurableApplicationContext leading,
-      QueueClient one,
-      QueueClient other) {
+      SuperblockClient one,
+      SuperblockClient other) {
     var xts = IntStream.range(41, 45).mapToObj(number -> new Wallet(number).xt(A, B)).toList();
     for (var xt : xts) {
-      assertThat(one.submit(xt).status()).isEqualTo(202);
+      assertQueued(one, xt);
     }
     var ids = xts.stream().map(XtRequest::id).toList();
     await()
@@ -92,10 +97,10 @@ class ReplicasTest {
 
   /** Nobody is left in the middle of a slot. */
   private static List<XtId> offersAreOpenWhenTheLastOneStops(
-      TestPublisher publisher, ConfigurableApplicationContext last, QueueClient client) {
+      TestPublisher publisher, ConfigurableApplicationContext last, SuperblockClient client) {
     var xts = List.of(new Wallet(46).xt(A, B), new Wallet(47).xt(A, B));
     for (var xt : xts) {
-      assertThat(client.submit(xt).status()).isEqualTo(202);
+      assertQueued(client, xt);
     }
     var ids = xts.stream().map(XtRequest::id).toList();
     await()
@@ -109,24 +114,24 @@ class ReplicasTest {
   }
 
   private static void theOtherTakesOver(
-      TestPublisher publisher, QueueClient other, List<XtId> waiting) {
+      TestPublisher publisher, SuperblockClient other, List<XtId> waiting) {
     publisher.commitAll(waiting);
     publisher.makeBlocks();
     for (var xt : waiting) {
-      awaitStatus(other, xt, "INCLUDED");
+      awaitStatus(other, xt, INCLUDED);
       assertThat(publisher.startsOf(xt)).isEqualTo(1);
-      assertThat(other.timeline(xt)).isEqualTo("QUEUED STARTED COMMITTED INCLUDED");
+      assertThat(timeline(other, xt)).isEqualTo("QUEUED STARTED COMMITTED INCLUDED");
     }
   }
 
-  private static boolean leads(QueueClient client) {
-    return client
-        .text("/actuator/prometheus")
-        .lines()
-        .anyMatch(line -> line.startsWith("superblock_queue_leads{") && line.endsWith(" 1.0"));
+  private static boolean leads(SuperblockClient client) {
+ return ifFound(() -> client.actuator().metric("superblock.queue.leads").value() == 1).orElse(false);
   }
 
-  private static void awaitStatus(QueueClient client, XtId xt, String status) {
-    await().atMost(PATIENCE).untilAsserted(() -> assertThat(client.status(xt)).isEqualTo(status));
+  /** Waits until the replica is ready. */
+  private static SuperblockClient clientOf(ConfigurableApplicationContext replica) {
+ var service = RunningService.of(replica);
+ service.awaitReady();
+ return service.client();
   }
 }

@@ -1,12 +1,25 @@
 package network.superblock.xtqueue;
 
+import static java.util.Objects.requireNonNull;
+import static network.superblock.protocol.queue.StatusName.ABORTED;
+import static network.superblock.protocol.queue.StatusName.COMMITTED;
+import static network.superblock.protocol.queue.StatusName.INCLUDED;
+import static network.superblock.protocol.queue.StatusName.STARTED;
 import static network.superblock.testkit.TestNetwork.PATIENCE;
+import static network.superblock.xtqueue.QueueAssertions.assertQueued;
+import static network.superblock.xtqueue.QueueAssertions.awaitStatus;
+import static network.superblock.xtqueue.QueueAssertions.timeline;
 import static network.superblock.xtqueue.Wallet.A;
 import static network.superblock.xtqueue.Wallet.B;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import java.util.List;
+import java.util.Objects;
+import network.superblock.api.ApiJson;
+import network.superblock.api.xt.EventReport;
+import network.superblock.api.xt.LegReport;
+import network.superblock.client.SuperblockClient;
 import network.superblock.ethereum.Address;
 import network.superblock.ethereum.Bytes;
 import network.superblock.ethereum.ChainId;
@@ -21,6 +34,8 @@ import network.superblock.protocol.message.BlockVerdict;
 import network.superblock.protocol.message.BlockVerdict.CheckedBy;
 import network.superblock.protocol.message.block.LegResult;
 import network.superblock.protocol.message.vote.VoteRefusal;
+import network.superblock.testkit.RawHttp;
+import network.superblock.testkit.RunningService;
 import network.superblock.testkit.TestNetwork;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
@@ -30,7 +45,6 @@ import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.api.Timeout;
 import org.springframework.context.ConfigurableApplicationContext;
 import tools.jackson.databind.JsonNode;
-import tools.jackson.databind.json.JsonMapper;
 
 /** Follows the results of xTs from the verdicts to the report and the stream. */
 @Timeout(240)
@@ -43,7 +57,8 @@ class ResultsTest {
   private final ManualRegistry registry = new ManualRegistry();
   private TestNetwork network;
   private ConfigurableApplicationContext queue;
-  private QueueClient client;
+  private RunningService service;
+ private SuperblockClient client;
   private TestPublisher publisher;
 
   @BeforeAll
@@ -74,17 +89,17 @@ class ResultsTest {
     queue.close();
     startQueue();
     candidate(B, instance, 1, xt, 21);
-    assertThat(client.text("/api/v1/xts/" + xt)).contains("STARTED").doesNotContain("results");
+    assertThat(rawReport(xt).text()).contains("STARTED").doesNotContain("results");
 
     publisher.votesFor(xt);
 
-    assertThat(streamed(xt, "COMMITTED").get("results")).isEqualTo(results(12, 21));
+    assertThat(streamed(xt, "COMMITTED").results()).isEqualTo(results(12, 21));
     queue.close();
     startQueue();
-    assertThat(client.xt(xt).get("results")).isEqualTo(results(12, 21));
-    assertThat(client.xt(xt).has("blocks")).isFalse();
+    assertThat(rawReport(xt).json().required("results")).containsExactly(legJson(A, 12), legJson(B, 21));
+    assertThat(client.xts().get(xt).blocks()).isNull();
     include(xt);
-    assertThat(client.timeline(xt)).isEqualTo("QUEUED STARTED COMMITTED INCLUDED");
+    assertThat(timeline(client, xt)).isEqualTo("QUEUED STARTED COMMITTED INCLUDED");
   }
 
   @Test
@@ -100,11 +115,11 @@ class ResultsTest {
 
     publisher.votesFor(xt);
 
-    awaitStatus(xt, "COMMITTED");
-    assertThat(client.text("/api/v1/xts/" + xt)).contains("REQUEUED").doesNotContain("results");
+    awaitStatus(client, xt, COMMITTED);
+    assertThat(rawReport(xt).text()).contains("REQUEUED").doesNotContain("results");
     candidate(B, second, 1, xt, 22);
     include(xt);
-    assertThat(streamed(xt, "CORRECTED").get("results")).isEqualTo(results(12, 22));
+    assertThat(streamed(xt, "CORRECTED").results()).isEqualTo(results(12, 22));
   }
 
   @Test
@@ -118,11 +133,11 @@ class ResultsTest {
 
     publisher.votesAgainst(xt, B);
 
-    awaitStatus(xt, "ABORTED");
+    awaitStatus(client, xt, ABORTED);
     candidate(A, instance, 2, xt, 12);
     // These blocks follow the late verdict in its topic.
     include(other);
-    assertThat(client.text("/api/v1/xts/" + xt)).doesNotContain("results", "CORRECTED");
+    assertThat(rawReport(xt).text()).doesNotContain("results", "CORRECTED");
   }
 
   @Test
@@ -143,47 +158,43 @@ class ResultsTest {
     await()
         .atMost(PATIENCE)
         .untilAsserted(() ->
-            assertThat(client.timeline(xt))
+            assertThat(timeline(client, xt))
                 .isEqualTo(
                     "QUEUED STARTED COMMITTED INCLUDED REWOUND INCLUDED"
                         + " REWOUND CORRECTED INCLUDED REWOUND CORRECTED INCLUDED"));
-    assertThat(client.xt(xt).get("results")).isEqualTo(results(13, 21));
-    assertThat(client.xt(xt).get("timeline").findValues("results"))
+    assertThat(client.xts().get(xt).results()).isEqualTo(results(13, 21));
+    assertThat(client.xts().get(xt).timeline()).map(EventReport::results).filteredOn(Objects::nonNull)
         .containsExactly(results(11, 21), results(13, 21));
   }
 
   private void startQueue() {
     queue = registry.queue(network, "queue").start();
-    client = new QueueClient(queue);
-    client.awaitReady();
+    service = RunningService.of(queue);
+ client = service.client();
+    service.awaitReady();
   }
 
   private XtId started(int wallet) {
     var xt = new Wallet(wallet).xt(A, B);
-    assertThat(client.submit(xt).status()).isEqualTo(202);
+    assertQueued(client, xt);
     publisher.awaitStart(xt.id());
-    awaitStatus(xt.id(), "STARTED");
+    awaitStatus(client, xt.id(), STARTED);
     return xt.id();
   }
 
   private void include(XtId xt) {
-    awaitStatus(xt, "COMMITTED");
+    awaitStatus(client, xt, COMMITTED);
     publisher.makeBlocks();
-    awaitStatus(xt, "INCLUDED");
+    awaitStatus(client, xt, INCLUDED);
   }
 
-  private void awaitStatus(XtId xt, String status) {
-    await().atMost(PATIENCE).untilAsserted(() -> assertThat(client.status(xt)).isEqualTo(status));
+  /** No field at any depth may give away results, so some tests search the whole text. */
+  private RawHttp.Answer rawReport(XtId xt) {
+ return service.raw().get("/api/v1/xts/" + xt);
   }
 
-  private JsonNode streamed(XtId xt, String name) {
-    try (var events = new EventReader(client.stream("/api/v1/xts/" + xt + "/events", ""))) {
-      var event = events.next();
-      while (!event.name().equals(name)) {
-        event = events.next();
-      }
-      return JsonMapper.shared().readTree(event.data());
-    }
+  private EventReport streamed(XtId xt, String name) {
+ return requireNonNull(client.events(xt).filter(event -> event.event().equals(name)).blockFirst(PATIENCE));
   }
 
   private void candidate(ChainId chain, InstanceId instance, int vote, XtId xt, int gas) {
@@ -205,15 +216,19 @@ class ResultsTest {
     return List.of(new LegResult(instance, xt, List.of(result)));
   }
 
-  private static JsonNode results(int gasOnA, int gasOnB) {
-    return JsonMapper.shared().readTree("[%s, %s]".formatted(leg(A, gasOnA), leg(B, gasOnB)));
+  private static List<LegReport> results(int gasOnA, int gasOnB) {
+ return List.of(leg(A, gasOnA), leg(B, gasOnB));
   }
 
-  private static String leg(ChainId chain, int gas) {
-    return """
+  private static LegReport leg(ChainId chain, int gas) {
+ return ApiJson.MAPPER.treeToValue(legJson(chain, gas), LegReport.class);
+  }
+
+  private static JsonNode legJson(ChainId chain, int gas) {
+ var json = """
     {"chainId": %s, "transactions": [{"hash": "%s", "status": "success", "gasUsed": %d,
       "logs": [{"address": "%s", "topics": ["%s"], "data": "0xcafe"}], "logsCut": true}]}
-    """
-        .formatted(chain, HASH, gas, Address.ZERO, HASH);
+    """;
+ return ApiJson.MAPPER.readTree(json.formatted(chain, HASH, gas, Address.ZERO, HASH));
   }
 }

@@ -1,5 +1,12 @@
 package network.superblock.xtqueue;
 
+import static java.util.Objects.requireNonNull;
+import static network.superblock.protocol.queue.StatusName.ABORTED;
+import static network.superblock.protocol.queue.StatusName.COMMITTED;
+import static network.superblock.protocol.queue.StatusName.INCLUDED;
+import static network.superblock.protocol.queue.StatusName.STARTED;
+import static network.superblock.testkit.Problems.assertProblem;
+import static network.superblock.testkit.Problems.assertRefused;
 import static network.superblock.xtqueue.Wallet.A;
 import static network.superblock.xtqueue.Wallet.B;
 import static network.superblock.xtqueue.Wallet.C;
@@ -8,6 +15,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.math.BigInteger;
 import java.util.List;
 import java.util.Optional;
+import network.superblock.api.Page;
+import network.superblock.api.xt.XtReport;
+import network.superblock.client.XtApi;
 import network.superblock.contracts.OrdersContract;
 import network.superblock.contracts.SharedContract;
 import network.superblock.ethereum.Address;
@@ -27,6 +37,7 @@ import network.superblock.protocol.message.BlockVerdict;
 import network.superblock.protocol.message.XtRequest;
 import network.superblock.protocol.message.block.LegResult;
 import network.superblock.protocol.message.vote.VoteRefusal;
+import network.superblock.testkit.RawHttp;
 import network.superblock.testkit.TestNetwork;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
@@ -46,7 +57,8 @@ class SearchTest {
           org.web3j.crypto.Hash.sha3String("OrderExecuted(address,uint256,address,bytes)"));
 
   private final QueueScene scene = QueueScene.shared();
-  private final QueueClient client = scene.client;
+  private final XtApi xts = scene.client.xts();
+ private final RawHttp raw = scene.service.raw();
   private final TestPublisher publisher = scene.publisher;
 
   @AfterEach
@@ -58,15 +70,15 @@ class SearchTest {
   void findsAnXtByItsIdItsBindingAndEachOfItsTransactions() {
     var xt = new Wallet(900).xt(A, C);
     scene.submit(xt);
-    var binding = client.xt(xt.id()).get("bindingHash").asString();
+    var binding = xts.get(xt.id()).bindingHash();
 
-    for (var hash : List.of(xt.id(), binding, hashOf(xt, 0, 0), hashOf(xt, 1, 0))) {
-      assertThat(found("hash=" + hash)).containsExactly(xt.id());
+    for (var hash : List.of(xt.id().hash(), binding, hashOf(xt, 0, 0), hashOf(xt, 1, 0))) {
+      assertThat(ids(xts.withHash(hash, null))).containsExactly(xt.id());
     }
-    assertThat(found("hash=" + Hash32.ZERO)).isEmpty();
-    assertThat(found("hash=" + binding + "&chain=" + B)).isEmpty();
+    assertThat(ids(xts.withHash(Hash32.ZERO, null))).isEmpty();
+    assertThat(ids(xts.withHash(binding, B))).isEmpty();
     for (var query : List.of("hash=0x12", "address=me", "hash=" + binding + "&address=" + APP)) {
-      assertThat(client.get("/api/v1/xts?" + query).type()).isEqualTo("invalid-parameter");
+      assertProblem(raw.get("/api/v1/xts?" + query), 400, "invalid-parameter");
     }
   }
 
@@ -89,14 +101,14 @@ class SearchTest {
     var waiting = user.xt(A, C);
     scene.submit(waiting);
 
-    var address = "address=" + user.address();
-    assertThat(found(address)).containsExactly(waiting.id(), own, relayed);
-    var next = client.get("/api/v1/xts?limit=2&" + address).body().get("next").asString();
-    assertThat(found(address + "&cursor=" + next)).containsExactly(relayed);
-    assertThat(found(address + "&chain=" + C)).containsExactly(waiting.id());
-    assertThat(found("signer=" + user.address())).containsExactly(waiting.id(), own);
-    assertThat(found("address=" + outdated)).isEmpty();
-    assertThat(found("address=" + forged)).isEmpty();
+    var address = user.address();
+    assertThat(ids(xts.ofAccount(address, null, null))).containsExactly(waiting.id(), own, relayed);
+    var next = xts.ofAccount(address, 2, null).next();
+    assertThat(ids(xts.ofAccount(address, null, next))).containsExactly(relayed);
+    assertThat(ids(xts.ofAccountOn(address, C, null, null))).containsExactly(waiting.id());
+    assertThat(ids(xts.signedBy(address, null, null))).containsExactly(waiting.id(), own);
+    assertThat(ids(xts.ofAccount(outdated, null, null))).isEmpty();
+    assertThat(ids(xts.ofAccount(forged, null, null))).isEmpty();
   }
 
   @Test
@@ -118,14 +130,13 @@ class SearchTest {
                 1,
                 ", 'to': '%s', 'selector': '0x12345678', 'value': '%s'".formatted(APP, VALUE)),
             call(wallet, xt, 1, 0, ", 'value': '%s'".formatted(VALUE)));
-    var contracts = client.get("/api/v1/xts/" + xt.id() + "/calls").body().at("/1/contracts");
-    assertThat(contracts.valueStream().map(each -> Address.fromHex(each.asString())))
-        .contains(TestNetwork.MAILBOX, ORDERS)
-        .filteredOn(address -> !address.equals(TestNetwork.MAILBOX))
-        .hasSize(3)
+    var contracts = requireNonNull(xts.calls(xt.id()).get(1).contracts());
+ assertThat(contracts.mailbox()).isEqualTo(TestNetwork.MAILBOX);
+ assertThat(contracts.orders()).isEqualTo(ORDERS);
+ assertThat(List.of(contracts.router(), contracts.adapter(), contracts.orders())).doesNotContain(TestNetwork.MAILBOX)
         .isSubsetOf(
             SharedContract.of(TestNetwork.MAILBOX).stream().map(SharedContract::address).toList());
-    assertThat(client.get("/api/v1/xts/" + Hash32.ZERO + "/calls").type()).isEqualTo("not-found");
+    assertRefused(() -> xts.calls(new XtId(Hash32.ZERO)), 404, "not-found");
   }
 
   @Test
@@ -155,7 +166,7 @@ class SearchTest {
         new VoteRefusal(VoteRefusal.Cause.EXECUTION_FAILED, "")
             .withTransaction(new VoteRefusal.LegTransaction(index, hashOf(xt, 0, 1)));
     publisher.votesAgainst(started(xt), voter, refusal);
-    scene.awaitStatus(xt.id(), "ABORTED");
+    scene.awaitStatus(xt.id(), ABORTED);
   }
 
   private static XtRequest threeCalls(Wallet wallet) {
@@ -191,30 +202,30 @@ class SearchTest {
     return Keccak256.hash(xt.transactions().get(leg).transactions().get(index));
   }
 
-  private List<JsonNode> calls(XtId xt) {
-    var legs = client.get("/api/v1/xts/" + xt + "/calls").body();
+  /** Returns the JSON itself, because a record would hide a field that gives away too much. */
+ private List<JsonNode> calls(XtId xt) {
+    var legs = raw.get("/api/v1/xts/" + xt + "/calls").json();
     assertThat(legs.findValuesAsString("chainId")).containsExactly("" + A, "" + B);
-    return legs.valueStream().flatMap(leg -> leg.get("calls").valueStream()).toList();
+    return legs.valueStream().flatMap(leg -> leg.required("calls").valueStream()).toList();
   }
 
-  private List<XtId> found(String query) {
-    var items = client.get("/api/v1/xts?" + query).body().required("items");
-    return items.valueStream().map(xt -> XtId.fromHex(xt.get("xtId").asString())).toList();
+  private static List<XtId> ids(Page<XtReport> page) {
+ return page.items().stream().map(XtReport::xtId).toList();
   }
 
   private XtId started(XtRequest xt) {
     scene.submit(xt);
     publisher.awaitStart(xt.id());
-    scene.awaitStatus(xt.id(), "STARTED");
+    scene.awaitStatus(xt.id(), STARTED);
     return xt.id();
   }
 
   /** The blocks follow the candidates in their topic, so the queue has stored all results then. */
   private void commit(XtId xt) {
     publisher.votesFor(xt);
-    scene.awaitStatus(xt, "COMMITTED");
+    scene.awaitStatus(xt, COMMITTED);
     publisher.makeBlocks();
-    scene.awaitStatus(xt, "INCLUDED");
+    scene.awaitStatus(xt, INCLUDED);
   }
 
   private static ContractLog order(Address contract, Address user) {

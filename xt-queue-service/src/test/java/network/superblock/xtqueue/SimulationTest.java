@@ -1,16 +1,25 @@
 package network.superblock.xtqueue;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
+import static java.util.Objects.requireNonNull;
+import static network.superblock.testkit.Problems.assertProblem;
+import static network.superblock.testkit.Problems.assertRefused;
 import static network.superblock.xtqueue.Wallet.A;
 import static network.superblock.xtqueue.Wallet.B;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import java.net.URI;
+import java.net.http.HttpRequest.BodyPublishers;
 import java.time.Instant;
 import java.util.List;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.stream.IntStream;
+import network.superblock.api.xt.SimulationReport;
+import network.superblock.api.xt.TransactionPlace;
+import network.superblock.api.xt.XtReason;
+import network.superblock.api.xt.XtSubmission;
+import network.superblock.client.SuperblockClient;
 import network.superblock.embedded.Port;
 import network.superblock.ethereum.Address;
 import network.superblock.ethereum.Bytes;
@@ -18,6 +27,7 @@ import network.superblock.ethereum.ChainId;
 import network.superblock.ethereum.Hash32;
 import network.superblock.ethereum.abi.AbiWord;
 import network.superblock.ethereum.transaction.Wei;
+import network.superblock.messages.MessageCodec;
 import network.superblock.protocol.mailbox.MailboxAccess;
 import network.superblock.protocol.mailbox.MailboxAccess.Consumed;
 import network.superblock.protocol.mailbox.MailboxAccess.Written;
@@ -35,7 +45,7 @@ import network.superblock.service.simulation.SimulateLegRequest;
 import network.superblock.service.simulation.SimulatedLeg;
 import network.superblock.service.simulation.SimulatedLeg.Usage;
 import network.superblock.service.simulation.SimulationPurpose;
-import network.superblock.xtqueue.QueueClient.Answer;
+import network.superblock.testkit.RawHttp;
 import network.superblock.xtqueue.simulation.SimulationException;
 import network.superblock.xtqueue.xt.XtReasons;
 import org.junit.jupiter.api.AfterEach;
@@ -51,8 +61,11 @@ import reactor.core.publisher.Mono;
 @Timeout(240)
 class SimulationTest {
 
-  private final QueueScene scene = QueueScene.shared();
-  private final QueueClient client = scene.client;
+  private static final String PATH = "/api/v1/xts/simulate";
+
+ private final QueueScene scene = QueueScene.shared();
+  private final SuperblockClient client = scene.client;
+  private final RawHttp raw = scene.service.raw();
 
   private final Wallet wallet = new Wallet(700);
   private final ScriptedSequencer onA = new ScriptedSequencer();
@@ -76,17 +89,16 @@ class SimulationTest {
     onA.simulates(_ -> succeeded(new Written(hello)));
     onB.simulates(question -> reading(hello, question));
     var xt = wallet.xt(A, B);
-    var before = client.get("/api/v1/xts").body();
+    var before = client.xts().list(null, null);
 
     var answer = simulate(xt);
 
-    assertThat(answer.status()).isEqualTo(200);
-    assertThat(answer.body().get("wouldCommit").asBoolean()).isTrue();
-    assertThat(answer.body().has("reason")).isFalse();
-    assertThat(answer.body().get("votes")).hasSize(2);
-    assertThat(answer.body().get("xtId").asString()).isEqualTo(xt.id().toString());
-    assertThat(client.get("/api/v1/xts/" + xt.id()).status()).isEqualTo(404);
-    assertThat(client.get("/api/v1/xts").body()).isEqualTo(before);
+    assertThat(answer.wouldCommit()).isTrue();
+    assertThat(answer.reason()).isNull();
+    assertThat(answer.votes()).hasSize(2);
+    assertThat(answer.xtId()).isEqualTo(xt.id());
+    assertRefused(() -> client.xts().get(xt.id()), 404, "not-found");
+    assertThat(client.xts().list(null, null)).isEqualTo(before);
   }
 
   @Test
@@ -94,8 +106,8 @@ class SimulationTest {
     onA.measures(_ -> new SimulatedLeg(succeeded(), List.of(new Usage(30_000, true))));
     onB.measures(_ -> new SimulatedLeg(succeeded(), List.of(new Usage(30_000, false))));
 
-    assertThat(simulate(wallet.xt(A, B)).body().get("unsafeAlone"))
-        .hasToString("[{\"chainId\":88888,\"index\":0}]");
+    assertThat(simulate(wallet.xt(A, B)).unsafeAlone())
+        .containsExactly(new TransactionPlace(B, 0));
   }
 
   @Test
@@ -103,9 +115,10 @@ class SimulationTest {
     onA.simulates(_ -> succeeded());
     onB.simulates(_ -> succeeded());
 
-    var answer = client.sendProtobuf("/api/v1/xts/simulate", QueueClient.protobuf(wallet.xt(A, B)));
+    var body = BodyPublishers.ofByteArray(MessageCodec.encodeXtRequest(wallet.xt(A, B)).toArray());
+ var answer = raw.send("POST", PATH, "application/x-protobuf", body).as(SimulationReport.class);
 
-    assertThat(answer.body().get("wouldCommit").asBoolean()).isTrue();
+    assertThat(answer.wouldCommit()).isTrue();
   }
 
   @Test
@@ -113,13 +126,13 @@ class SimulationTest {
     onA.simulates(_ -> new Failed(new VoteRefusal(VoteRefusal.Cause.EXECUTION_FAILED, "no funds")));
     onB.simulates(_ -> succeeded());
 
-    var body = simulate(wallet.xt(A, B)).body();
+    var report = simulate(wallet.xt(A, B));
 
-    assertThat(body.get("wouldCommit").asBoolean()).isFalse();
-    assertThat(body.at("/reason/kind").asString()).isEqualTo("VOTED_DOWN");
-    assertThat(body.at("/reason/chains/0").asLong()).isEqualTo(A.value());
-    assertThat(body.at("/reason/detail").asString()).isEqualTo("no funds");
-    assertThat(body.at("/votes/0/commits").asBoolean()).isFalse();
+    assertThat(report.wouldCommit()).isFalse();
+    assertThat(reasonOf(report).kind()).isEqualTo(XtReason.Kind.VOTED_DOWN);
+    assertThat(reasonOf(report).chains()).containsExactly(A);
+    assertThat(reasonOf(report).detail()).isEqualTo("no funds");
+    assertThat(report.votes().getFirst().commits()).isFalse();
   }
 
   @Test
@@ -133,7 +146,7 @@ class SimulationTest {
     onA.simulates(_ -> new Failed(refusal));
     onB.simulates(_ -> succeeded());
 
-    var reason = simulate(wallet.xt(A, B)).body().get("reason");
+    var reason = raw.post(PATH, XtSubmission.of(wallet.xt(A, B))).json().get("reason");
 
     assertThat(reason.get("summary").asString())
         .isEqualTo(
@@ -153,10 +166,10 @@ class SimulationTest {
     onA.simulates(question -> reading(message(B, A, 1), question));
     onB.simulates(_ -> new Failed(new VoteRefusal(VoteRefusal.Cause.EXECUTION_FAILED, "no funds")));
 
-    var body = simulate(wallet.xt(A, B)).body();
+    var report = simulate(wallet.xt(A, B));
 
-    assertThat(body.at("/reason/chains/0").asLong()).isEqualTo(B.value());
-    assertThat(body.at("/reason/cause").asString()).isEqualTo("EXECUTION_FAILED");
+    assertThat(reasonOf(report).chains()).containsExactly(B);
+    assertThat(reasonOf(report).cause()).isEqualTo(VoteRefusal.Cause.EXECUTION_FAILED);
   }
 
   @Test
@@ -167,9 +180,9 @@ class SimulationTest {
       onB.simulates(question -> reading(message(Wallet.C, B, 1), question));
       onC.simulates(_ -> succeeded());
 
-      var body = simulate(wallet.xt(A, B, Wallet.C)).body();
+      var report = simulate(wallet.xt(A, B, Wallet.C));
 
-      assertThat(body.at("/reason/chains/0").asLong()).isEqualTo(B.value());
+      assertThat(reasonOf(report).chains()).containsExactly(B);
     }
   }
 
@@ -180,10 +193,9 @@ class SimulationTest {
     onA.simulates(question -> reading(message(B, A, 1), question));
     onB.simulates(_ -> new Failed(new VoteRefusal(cause, "")));
 
-    var answer = simulate(wallet.xt(A, B));
+    var problem = assertRefused(() -> simulate(wallet.xt(A, B)), 502, "sequencer-declined");
 
-    assertThat(answer.type()).isEqualTo("sequencer-declined");
-    assertThat(answer.body().get("detail").asString()).contains(B.toString());
+ assertThat(problem.detail()).contains(B.toString());
   }
 
   @Test
@@ -191,13 +203,13 @@ class SimulationTest {
     onB.simulates(_ -> succeeded(new Written(message(B, A, 1))));
     onA.measures(question -> neverReading(question).in(Hash32.ZERO, Instant.EPOCH));
 
-    var body = simulate(wallet.xt(A, B)).body();
-    assertThat(body.at("/reason/cause").asString()).isEqualTo("EXECUTION_FAILED");
-    assertThat(body.at("/reason/detail").asString()).contains("same messages", "no longer reads");
+    var report = simulate(wallet.xt(A, B));
+    assertThat(reasonOf(report).cause()).isEqualTo(VoteRefusal.Cause.EXECUTION_FAILED);
+    assertThat(reasonOf(report).detail()).contains("same messages", "no longer reads");
 
     onA.measures(
         question -> neverReading(question).in(AbiWord.of(question.inbox().size()), Instant.EPOCH));
-    assertThat(simulate(wallet.xt(A, B)).type()).isEqualTo("sequencer-declined");
+    assertRefused(() -> simulate(wallet.xt(A, B)), 502, "sequencer-declined");
   }
 
   @Test
@@ -211,8 +223,8 @@ class SimulationTest {
     });
 
     // Only a leg whose rounds have run in one block can be blamed for a change.
-    var body = simulate(wallet.xt(A, B)).body();
-    assertThat(body.at("/reason/cause").asString("")).isEqualTo("EXECUTION_FAILED");
+    var report = simulate(wallet.xt(A, B));
+    assertThat(reasonOf(report).cause()).isEqualTo(VoteRefusal.Cause.EXECUTION_FAILED);
   }
 
   private static SimulatedLeg neverReading(SimulateLegRequest question) {
@@ -235,7 +247,7 @@ class SimulationTest {
         assertThatThrownBy(() -> simulator.simulate(user, Mono.just(xt)).block())
             .isInstanceOf(SimulationException.class);
       }
-      assertThat(simulate(xt).type()).isEqualTo("simulation-busy");
+      assertRefused(() -> simulate(xt), 503, "simulation-busy");
 
       assertThat(simulator.beforeOffer(xt).blockOptional().orElseThrow().wouldCommit()).isTrue();
       assertThat(onA.lastToken().map(QueueToken::purpose)).contains(SimulationPurpose.OFFER);
@@ -249,12 +261,12 @@ class SimulationTest {
     onA.simulates(_ -> succeeded());
     onB.simulates(question -> reading(message(A, B, 1), question));
 
-    var body = simulate(wallet.xt(A, B)).body();
+    var answer = raw.post(PATH, XtSubmission.of(wallet.xt(A, B)));
 
-    assertThat(body.at("/reason/kind").asString()).isEqualTo("VOTED_DOWN");
-    assertThat(body.at("/reason/cause").asString()).isEqualTo("MESSAGE_MISSING");
-    assertThat(body.at("/reason/missingMessage/source").asLong()).isEqualTo(A.value());
-    assertThat(body.toString()).doesNotContain("MailboxHeader");
+ var report = answer.as(SimulationReport.class);
+ assertThat(reasonOf(report).kind()).isEqualTo(XtReason.Kind.VOTED_DOWN); assertThat(reasonOf(report).cause()).isEqualTo(VoteRefusal.Cause.MESSAGE_MISSING);
+    assertThat(requireNonNull(reasonOf(report).missingMessage()).source()).isEqualTo(A);
+    assertThat(answer.text()).doesNotContain("MailboxHeader");
   }
 
   @Test
@@ -262,39 +274,35 @@ class SimulationTest {
     onA.simulates(_ -> succeeded(new Written(message(A, B, 1))));
     onB.simulates(_ -> succeeded());
 
-    var body = simulate(wallet.xt(A, B)).body();
+    var report = simulate(wallet.xt(A, B));
 
-    assertThat(body.at("/reason/kind").asString()).isEqualTo("MAILBOX_MISMATCH");
+    assertThat(reasonOf(report).kind()).isEqualTo(XtReason.Kind.MAILBOX_MISMATCH);
   }
 
   @Test
   void refusesWhatTheQueueWouldRefuse() {
-    var answer = simulate(wallet.xt(A, new ChainId(5)));
-    assertThat(answer.status()).isEqualTo(422);
-    assertThat(answer.type()).isEqualTo("unknown-chain");
-    assertThat(client.postJson("/api/v1/xts/simulate", "{").type()).isEqualTo("malformed-body");
+    assertRefused(() -> simulate(wallet.xt(A, new ChainId(5))), 422, "unknown-chain");
+    assertProblem(raw.post(PATH, "{"), 400, "malformed-body");
   }
 
   @Test
   void saysWhichSequencerIsSilent() {
     onA.simulates(_ -> succeeded());
     scene.registry.sequencers.put(B, URI.create("http://127.0.0.1:" + Port.findFree().number()));
-    assertSilent(simulate(wallet.xt(A, B)));
+    assertSilent(wallet.xt(A, B));
     scene.registry.sequencers.remove(B);
-    assertSilent(simulate(wallet.xt(A, B)));
+    assertSilent(wallet.xt(A, B));
   }
 
   @Test
   void saysThatASequencerDoesNotSimulate() {
     onA.simulates(_ -> succeeded());
     onB.answers(ScriptedSequencer.error(-32005, "too many simulations are running"));
-    var busy = simulate(wallet.xt(A, B));
-    assertThat(busy.status()).isEqualTo(502);
-    assertThat(busy.type()).isEqualTo("sequencer-declined");
-    assertThat(busy.body().get("detail").asString())
+    var busy = assertRefused(() -> simulate(wallet.xt(A, B)), 502, "sequencer-declined");
+    assertThat(busy.detail())
         .contains(B.toString(), "too many simulations are running");
     onB.answers("\"result\":{\"outcome\":\"whatever\"}");
-    assertThat(simulate(wallet.xt(A, B)).type()).isEqualTo("sequencer-declined");
+    assertRefused(() -> simulate(wallet.xt(A, B)), 502, "sequencer-declined");
   }
 
   @Test
@@ -302,10 +310,10 @@ class SimulationTest {
     onA.simulates(question -> asking(B, A, question.inbox().size()));
     onB.simulates(question -> asking(A, B, question.inbox().size()));
 
-    var report = simulate(wallet.xt(A, B)).body();
+    var report = simulate(wallet.xt(A, B));
 
-    assertThat(report.get("wouldCommit").asBoolean()).isFalse();
-    assertThat(report.at("/reason/cause").asString()).isEqualTo("OVER_BUDGET");
+    assertThat(report.wouldCommit()).isFalse();
+    assertThat(reasonOf(report).cause()).isEqualTo(VoteRefusal.Cause.OVER_BUDGET);
   }
 
   /** Whatever it is given, it sends one more and asks for one more. */
@@ -338,13 +346,16 @@ class SimulationTest {
     return new MailboxMessage(header, Bytes.of("hello".getBytes(UTF_8)));
   }
 
-  private static void assertSilent(Answer answer) {
-    assertThat(answer.status()).isEqualTo(503);
-    assertThat(answer.type()).isEqualTo("sequencer-silent");
-    assertThat(answer.body().get("detail").asString()).contains(B.toString());
+  private void assertSilent(XtRequest xt) {
+ var problem = assertRefused(() -> simulate(xt), 503, "sequencer-silent");
+ assertThat(problem.detail()).contains(B.toString());
   }
 
-  private Answer simulate(XtRequest xt) {
-    return client.postJson("/api/v1/xts/simulate", QueueClient.json(xt));
+  private SimulationReport simulate(XtRequest xt) {
+ return client.xts().simulate(XtSubmission.of(xt));
+  }
+
+  private static XtReason reasonOf(SimulationReport report) {
+ return requireNonNull(report.reason(), report::toString);
   }
 }

@@ -1,6 +1,7 @@
 package network.superblock.xtqueue;
 
 import static network.superblock.testkit.TestNetwork.PATIENCE;
+import static network.superblock.xtqueue.QueueAssertions.assertQueued;
 import static network.superblock.xtqueue.Wallet.A;
 import static network.superblock.xtqueue.Wallet.B;
 import static org.assertj.core.api.Assertions.assertThat;
@@ -8,7 +9,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.sql.DriverManager;
 import java.sql.SQLException;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.TimeUnit;
 import network.superblock.protocol.XtId;
 import network.superblock.service.failpoint.HeldPoint;
 import org.junit.jupiter.api.AfterEach;
@@ -29,15 +29,15 @@ class WriteAheadTest {
   @Test
   void anXtIsDurableBeforeItsUserHasAnAnswer() throws Exception {
     var xt = new Wallet(81).xt(A, B);
-    CompletableFuture<QueueClient.Answer> answer;
+    CompletableFuture<XtId> answer;
     try (var held = HeldPoint.at("xt-queue.admitted")) {
-      answer = CompletableFuture.supplyAsync(() -> scene.client.submit(xt));
+      answer = CompletableFuture.supplyAsync(() -> assertQueued(scene.client, xt));
       assertThat(held.isReachedWithin(PATIENCE)).isTrue();
 
       assertThat(text("SELECT status FROM xt WHERE id = %s", xt.id())).isEqualTo("QUEUED");
       assertThat(answer).isNotDone();
     }
-    assertThat(answer.get(PATIENCE.toSeconds(), TimeUnit.SECONDS).status()).isEqualTo(202);
+    assertThat(answer).succeedsWithin(PATIENCE);
   }
 
   @Test

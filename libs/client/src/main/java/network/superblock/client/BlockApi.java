@@ -21,6 +21,14 @@ public interface BlockApi {
   @GetExchange("/chains/{chain}/blocks/{block}")
   BlockReport get(@PathVariable ChainId chain, @PathVariable String block);
 
+  /** Returns the RLP of the block that {@link #get} reports on. */
+  @GetExchange(url = "/chains/{chain}/blocks/{block}", accept = "application/octet-stream")
+  byte[] rlp(@PathVariable ChainId chain, @PathVariable String block);
+
+  /** Looks for a block as {@link #get} does, on every rollup in the order of the chain ids. */
+  @GetExchange("/blocks/{block}")
+  Page<BlockReport> search(@PathVariable String block, @RequestParam(required = false) @Nullable Integer limit, @RequestParam(required = false) @Nullable String cursor);
+
   /** Lists a rollup's accepted blocks, newest first. */
   @GetExchange("/chains/{chain}/blocks")
   Page<BlockReport> list(
@@ -32,7 +40,7 @@ public interface BlockApi {
   @GetExchange("/slot-log")
   SlotLogExtent slotLog();
 
-  /** Reads copied records from an offset on. It needs an operator's API key. */
+  /** Reads copied records from an offset on. It needs an admin's API key. */
   @PostExchange("/slot-log/records")
   List<CopiedRecord> slotRecords(@RequestParam long from, @RequestParam int limit);
 }

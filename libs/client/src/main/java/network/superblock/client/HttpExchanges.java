@@ -158,7 +158,7 @@ final class HttpExchanges extends ReactorHttpExchangeAdapterDecorator {
             null);
     return response
         .bodyToMono(Problem.class)
-        .onErrorComplete()
+        .onErrorComplete().filter(problem -> problem.status() == status)
         .defaultIfEmpty(unexplained)
         .map(ApiException.Refused::new);
   }

@@ -13,6 +13,7 @@ import network.superblock.api.xt.XtReport;
 import network.superblock.api.xt.XtSubmission;
 import network.superblock.ethereum.Address;
 import network.superblock.ethereum.ChainId;
+import network.superblock.ethereum.Hash32;
 import network.superblock.protocol.XtId;
 import network.superblock.protocol.queue.StatusName;
 import org.jspecify.annotations.Nullable;
@@ -71,6 +72,22 @@ public interface XtApi {
       @RequestParam Address address,
       @RequestParam(required = false) @Nullable Integer limit,
       @RequestParam(required = false) @Nullable String cursor);
+
+  /** Lists as {@link #ofAccount} does, but only the xTs with a leg on one rollup. */
+  @GetExchange("/xts")
+  Page<XtReport> ofAccountOn(@RequestParam Address address, @RequestParam ChainId chain, @RequestParam(required = false) @Nullable Integer limit, @RequestParam(required = false) @Nullable String cursor);
+
+  /** Lists the xTs in which an account has signed a transaction, newest first. */
+  @GetExchange("/xts")
+  Page<XtReport> signedBy(@RequestParam Address signer, @RequestParam(required = false) @Nullable Integer limit, @RequestParam(required = false) @Nullable String cursor);
+
+  /**
+   * Finds an xT by its id, its binding hash or the hash of one of its transactions.
+   *
+   * @param chain a rollup on which the xT must have a leg, or null for any
+   */
+  @GetExchange("/xts")
+  Page<XtReport> withHash(@RequestParam Hash32 hash, @RequestParam(required = false) @Nullable ChainId chain);
 
   /** Lists an account's nonces, from {@code from} on, in xTs that wait, run or are committed. */
   @GetExchange("/xts/nonces")

@@ -12,9 +12,6 @@ import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.net.Socket;
 import java.net.URI;
-import java.net.http.HttpClient;
-import java.net.http.HttpRequest;
-import java.net.http.HttpResponse;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.GeneralSecurityException;
@@ -39,6 +36,7 @@ import network.superblock.jsonrpc.CallGuard;
 import network.superblock.jsonrpc.JsonRpcClient;
 import network.superblock.sequencer.disk.DataDirectory;
 import network.superblock.service.clock.WallClock;
+import network.superblock.testkit.RawHttp;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -63,8 +61,6 @@ class EngineProxyTest {
   private final EngineToken token = new EngineToken(SECRET, clock);
   private final List<String> received = new CopyOnWriteArrayList<>();
   private final ExecutorService threads = Executors.newCachedThreadPool();
-  private final HttpClient opNode =
-      HttpClient.newBuilder().version(HttpClient.Version.HTTP_1_1).build();
   private final int port = Port.findFree().number();
   private volatile UnaryOperator<String> answers = _ -> VALID;
   private volatile int status = 200;
@@ -95,7 +91,6 @@ class EngineProxyTest {
     proxy.close();
     client.stop(0);
     threads.shutdownNow();
-    opNode.shutdownNow();
   }
 
   @ParameterizedTest
@@ -117,8 +112,8 @@ class EngineProxyTest {
     var response = call(request);
 
     assertThat(received).containsExactly(request);
-    assertThat(response.body()).isEqualTo(answer);
-    assertThat(response.statusCode()).isEqualTo(clientStatus);
+    assertThat(response.text()).isEqualTo(answer);
+    assertThat(response.status()).isEqualTo(clientStatus);
   }
 
   /** A string of this size is above the limit of the JSON parser too. */
@@ -128,7 +123,7 @@ class EngineProxyTest {
         "{\"params\":[\"%s\"],\"method\":\"engine_newPayloadV4\"}".formatted("f".repeat(30 << 20));
     answers = UnaryOperator.identity();
 
-    assertThat(call(request).body().equals(request)).isTrue();
+    assertThat(call(request).text().equals(request)).isTrue();
   }
 
   @Test
@@ -147,10 +142,10 @@ class EngineProxyTest {
             bearer(SECRET, "no JSON"));
 
     for (var authorization : bad) {
-      assertThat(call("{}", authorization).statusCode()).as(authorization).isEqualTo(401);
+      assertThat(call("{}", authorization).status()).as(authorization).isEqualTo(401);
     }
     assertThat(received).isEmpty();
-    assertThat(call("{}", good).statusCode()).isEqualTo(200);
+    assertThat(call("{}", good).status()).isEqualTo(200);
   }
 
   @Test
@@ -170,8 +165,8 @@ class EngineProxyTest {
 
     var response = call(forkChoice(FIRST, "null"));
 
-    assertThat(response.statusCode()).isEqualTo(502);
-    assertThat(response.body()).contains("the execution client does not answer");
+    assertThat(response.status()).isEqualTo(502);
+    assertThat(response.text()).contains("the execution client does not answer");
   }
 
   @Test
@@ -200,7 +195,7 @@ class EngineProxyTest {
     var ours = new FutureTask<>(() -> assertDropped(FIRST), true);
     var waiting = Thread.ofPlatform().start(ours);
     await().atMost(PATIENCE).until(() -> waiting.getState() == Thread.State.WAITING);
-    assertThat(call("{\"method\":\"eth_chainId\"}").statusCode()).isEqualTo(200);
+    assertThat(call("{\"method\":\"eth_chainId\"}").status()).isEqualTo(200);
     release.complete(VALID);
 
     moving.join();
@@ -221,7 +216,7 @@ class EngineProxyTest {
   void holdsGetPayloadForTheSequencerWhenItStartsInTheModeOn() throws IOException {
     restartOn("unlimited");
     call(forkChoice(FIRST, "{\"noTxPool\":true}"));
-    assertThat(call(GET_PAYLOAD).body()).isEqualTo(VALID);
+    assertThat(call(GET_PAYLOAD).text()).isEqualTo(VALID);
     call(forkChoice(FIRST, "{}"));
     received.clear();
 
@@ -229,7 +224,7 @@ class EngineProxyTest {
     await().atMost(PATIENCE).until(EngineProxyTest::isACallHeld);
     proxy.leadWith((call, job, _) -> EngineAnswer.error(call, 1, job.orElseThrow().id()));
 
-    assertThat(held.join().body())
+    assertThat(held.join().text())
         .isEqualTo(
             "{\"jsonrpc\":\"2.0\",\"id\":\"seven\",\"error\":{\"code\":1,\"message\":\"0x01\"}}");
     assertThat(received).isEmpty();
@@ -239,7 +234,7 @@ class EngineProxyTest {
   void letsTheChainGoOnIfTheSequencerDoesNotStartInTime() throws IOException {
     restartOn("1ms");
 
-    assertThat(call(GET_PAYLOAD).body()).isEqualTo(VALID);
+    assertThat(call(GET_PAYLOAD).text()).isEqualTo(VALID);
   }
 
   @Test
@@ -288,16 +283,12 @@ class EngineProxyTest {
         .formatted(head, attributes);
   }
 
-  private HttpResponse<String> call(String body) {
+  private RawHttp.Answer call(String body) {
     return call(body, bearer(SECRET, "{\"iat\":%d}".formatted(clock.instant().getEpochSecond())));
   }
 
-  private HttpResponse<String> call(String body, String authorization) {
-    var request =
-        HttpRequest.newBuilder(URI.create("http://127.0.0.1:" + port))
-            .header("Authorization", authorization)
-            .POST(HttpRequest.BodyPublishers.ofString(body));
-    return opNode.sendAsync(request.build(), HttpResponse.BodyHandlers.ofString()).join();
+  private RawHttp.Answer call(String body, String authorization) {
+    return new RawHttp(URI.create("http://127.0.0.1:" + port)).with("Authorization", authorization).post("/", body);
   }
 
   private static String bearer(Hash32 secret, String claims) {

@@ -8,10 +8,6 @@ import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.net.URI;
-import java.net.http.HttpClient;
-import java.net.http.HttpRequest;
-import java.net.http.HttpRequest.BodyPublishers;
-import java.net.http.HttpResponse.BodyHandlers;
 import java.util.Map;
 import java.util.concurrent.Executors;
 import java.util.concurrent.atomic.AtomicInteger;
@@ -22,8 +18,7 @@ import network.superblock.jsonrpc.JsonRpcClient;
 
 /** Two real Ethereum nodes behind one address. The second one is a fork that stays behind. */
 public final class LaggingBalancer implements AutoCloseable {
-  private final HttpClient http =
-      HttpClient.newBuilder().version(HttpClient.Version.HTTP_1_1).build();
+  
   private final AtomicInteger staleAnswers = new AtomicInteger();
   private final URI current;
   private final EthereumNode lagging;
@@ -73,7 +68,6 @@ public final class LaggingBalancer implements AutoCloseable {
   public void close() {
     server.stop(0);
     lagging.close();
-    http.shutdownNow();
   }
 
   private void forward(HttpExchange exchange) throws IOException {
@@ -102,16 +96,7 @@ public final class LaggingBalancer implements AutoCloseable {
     }
   }
 
-  private byte[] post(URI node, String body) throws IOException {
-    var request =
-        HttpRequest.newBuilder(node)
-            .header("Content-Type", "application/json")
-            .POST(BodyPublishers.ofString(body));
-    try {
-      return http.send(request.build(), BodyHandlers.ofByteArray()).body();
-    } catch (InterruptedException e) {
-      Thread.currentThread().interrupt();
-      throw new IOException(e);
-    }
+  private static byte[] post(URI node, String body) {
+    return new RawHttp(node).post("/", body).bytes();
   }
 }

@@ -34,22 +34,27 @@ import tools.jackson.databind.JsonNode;
  *
  * @param base the address that each path is appended to
  * @param headers what each request carries
+ * @param timeout how long a request waits for the head of its answer
  */
-public record RawHttp(URI base, Map<String, String> headers) {
+public record RawHttp(URI base, Map<String, String> headers, Duration timeout) {
 
   private static final HttpClient HTTP =
       HttpClient.newBuilder().version(HttpClient.Version.HTTP_1_1).build();
-  private static final Duration LIMIT = Duration.ofSeconds(60);
+  
 
   public RawHttp(URI base) {
-    this(base, Map.of());
+    this(base, Map.of(), Duration.ofMinutes(2));
   }
 
   /** Returns a copy that sends this header too. */
   public RawHttp with(String header, String value) {
     var more = new HashMap<>(headers);
     more.put(header, value);
-    return new RawHttp(base, more);
+    return new RawHttp(base, more, timeout);
+  }
+
+  public RawHttp withTimeout(Duration limit) {
+    return new RawHttp(base, headers, limit);
   }
 
   public Answer get(String path) {
@@ -59,6 +64,11 @@ public record RawHttp(URI base, Map<String, String> headers) {
   /** Posts a text as {@code application/json}, whether it is JSON or not. */
   public Answer post(String path, String json) {
     return send("POST", path, "application/json", BodyPublishers.ofString(json));
+  }
+
+  /** Posts one of the API's records, for a test that looks at the raw answer. */
+  public Answer post(String path, Record body) {
+    return post(path, ApiJson.MAPPER.writeValueAsString(body));
   }
 
   /** Sends a request without a body. */
@@ -92,7 +102,7 @@ public record RawHttp(URI base, Map<String, String> headers) {
   private <T> HttpResponse<T> exchange(
       String method, String path, BodyPublisher body, BodyHandler<T> reader) {
     var url = path.isEmpty() ? base : URI.create(base.toString().replaceFirst("/$", "") + path);
-    var request = HttpRequest.newBuilder(url).timeout(LIMIT).method(method, body);
+    var request = HttpRequest.newBuilder(url).timeout(timeout).method(method, body);
     headers.forEach(request::header);
     try {
       return HTTP.send(request.build(), reader);
@@ -184,6 +194,11 @@ public record RawHttp(URI base, Map<String, String> headers) {
         }
       }
       throw new AssertionError("the event stream has ended");
+    }
+
+    /** Waits for this many events. */
+    public List<Event> next(int count) {
+      return Stream.generate(this::next).limit(count).toList();
     }
 
     /** Returns the next events, up to and with the first one that is {@code last}. */

@@ -7,9 +7,6 @@ import static org.junit.jupiter.api.Assumptions.assumeTrue;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.net.URI;
-import java.net.http.HttpClient;
-import java.net.http.HttpRequest;
-import java.net.http.HttpResponse.BodyHandlers;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -123,13 +120,13 @@ public final class RecordedMetrics {
   }
 
   /** Scrapes once, and lets the metrics stay as they are for longer than any rule waits. */
-  public void scrapeAndHold() throws InterruptedException {
+  public void scrapeAndHold() {
     scrapeNow();
     scrapes.addAll(Collections.nCopies(SCRAPES_OF_A_LONG_FAULT - 1, scrapes.getLast()));
   }
 
   /** Scrapes once without a pause, for a test that moves the services' clock itself. */
-  public void scrapeNow() throws InterruptedException {
+  public void scrapeNow() {
     var values = new HashMap<String, String>();
     for (var service : services) {
       for (var line : metricsOf(service)) {
@@ -140,18 +137,15 @@ public final class RecordedMetrics {
     scrapes.add(values);
   }
 
-  private List<String> metricsOf(URI service) throws InterruptedException {
-    var request =
-        HttpRequest.newBuilder(service.resolve("/actuator/prometheus")).timeout(timeout).build();
-    try (var http = HttpClient.newHttpClient()) {
-      return http.send(request, BodyHandlers.ofString())
-          .body()
+  private List<String> metricsOf(URI service) {
+    try {
+      return new RawHttp(service).withTimeout(timeout).get("/actuator/prometheus").text()
           .lines()
           .filter(line ->
               (line.startsWith("superblock_") || line.startsWith("p2p_"))
                   && !line.contains("_bucket{"))
           .toList();
-    } catch (IOException _) {
+    } catch (UncheckedIOException _) {
       return List.of();
     }
   }

@@ -2,32 +2,27 @@ package network.superblock.testkit;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import java.io.IOException;
-import java.io.UncheckedIOException;
 import java.net.URI;
-import java.net.http.HttpClient;
-import java.net.http.HttpRequest;
-import java.net.http.HttpResponse;
-import java.net.http.HttpResponse.BodyHandlers;
 import java.time.Duration;
 import java.util.List;
+import java.util.Optional;
+import java.util.OptionalDouble;
 import java.util.function.BooleanSupplier;
+import network.superblock.api.network.HealthReport;
 import network.superblock.client.SuperblockClient;
 import org.awaitility.Awaitility;
 import org.springframework.context.ApplicationContext;
-import tools.jackson.databind.JsonNode;
-import tools.jackson.databind.json.JsonMapper;
 
-/**
- * A service under test as its users and operators see it over HTTP.
- *
- * @param base where it answers
- */
-public record RunningService(URI base) {
+/** A service under test as its users and operators see it over HTTP. */
+public final class RunningService {
 
-  private static final HttpClient HTTP = HttpClient.newHttpClient();
   private static final Duration LIMIT = Duration.ofSeconds(60);
-  private static final List<String> TRACES = List.of("Exception", "java.", "\\tat ");
+
+  private final SuperblockClient client;
+
+  public RunningService(URI base) {
+    this.client = new SuperblockClient(base).withTimeout(LIMIT);
+  }
 
   /** The service that answers on a port of loopback. */
   public static RunningService on(String port) {
@@ -39,14 +34,18 @@ public record RunningService(URI base) {
     return on(service.getEnvironment().getRequiredProperty("local.server.port"));
   }
 
+  public URI base() {
+    return client.url();
+  }
+
   /** Returns the client for ordinary calls. */
   public SuperblockClient client() {
-    return new SuperblockClient(base);
+    return client;
   }
 
   /** Returns the way to send what the client cannot, and to see an answer as it came. */
   public RawHttp raw() {
-    return new RawHttp(base);
+    return new RawHttp(base());
   }
 
   /** Returns the service's meters in the text format of Prometheus. */
@@ -54,15 +53,17 @@ public record RunningService(URI base) {
     return raw().get("/actuator/prometheus").text();
   }
 
-  public HttpResponse<String> get(String path) {
-    try {
-      return HTTP.send(HttpRequest.newBuilder(base.resolve(path)).build(), BodyHandlers.ofString());
-    } catch (IOException e) {
-      throw new UncheckedIOException("no answer from " + base, e);
-    } catch (InterruptedException e) {
-      Thread.currentThread().interrupt();
-      throw new IllegalStateException(e);
-    }
+  /** Returns the value of the first series of this name whose labels contain {@code label}. */
+  public OptionalDouble metric(String name, String label) {
+    return prometheus().lines()
+        .filter(line -> line.startsWith(name + "{") && line.contains(label))
+        .mapToDouble(line -> Double.parseDouble(line.substring(line.lastIndexOf(' '))))
+        .findFirst();
+  }
+
+  /** Returns a health check, or a group of them such as {@code readiness}. */
+  public HealthReport health(String name) {
+    return client.actuator().health(name);
   }
 
   /** Waits until the service can serve its users. */
@@ -71,7 +72,7 @@ public record RunningService(URI base) {
   }
 
   public boolean isReady() {
-    return readiness().statusCode() == 200;
+    return probe("readiness") == 200;
   }
 
   /** Waits until the service says of one dependency that it is there. */
@@ -87,42 +88,26 @@ public record RunningService(URI base) {
     for (var dependency : dependencies) {
       await(dependency + " down", () -> stateOf(dependency).equals("DOWN"));
     }
-    var answer = dependencies();
     for (var dependency : dependencies) {
-      var reason = component(answer, dependency).at("/details/reason").asString("");
-      check(!reason.isBlank() && !reason.contains("\tat "), answer);
+      assertThat(checkOf(dependency).orElseThrow().reason()).as(dependency).isNotBlank().doesNotContain("\tat ");
     }
-    var readiness = readiness();
     if (List.of(dependencies).contains("postgres")) {
-      check(readiness.statusCode() == 503, readiness);
+      assertThat(probe("readiness")).as("readiness without Postgres").isEqualTo(503);
     }
-    var liveness = get("/actuator/health/liveness");
-    check(liveness.statusCode() == 200, liveness);
+    assertThat(probe("liveness")).as("liveness").isEqualTo(200);
   }
 
-  /** The answer to a request while something is away: a problem detail that gives nothing away. */
-  public static void assertUnavailable(HttpResponse<String> answer) {
-    check(answer.statusCode() == 503, answer);
-    check(answer.body().contains("\"urn:superblock:problem:unavailable\""), answer);
-    for (var trace : TRACES) {
-      check(!answer.body().contains(trace), answer);
-    }
-  }
-
-  private HttpResponse<String> readiness() {
-    return get("/actuator/health/readiness");
-  }
-
-  private HttpResponse<String> dependencies() {
-    return get("/actuator/health/dependencies");
+  /** Asks as Kubernetes does, which looks only at the HTTP status. */
+  private int probe(String group) {
+    return raw().get("/actuator/health/" + group).status();
   }
 
   private String stateOf(String dependency) {
-    return component(dependencies(), dependency).path("status").asString("");
+    return checkOf(dependency).map(HealthReport::status).orElse("");
   }
 
-  private static JsonNode component(HttpResponse<String> readiness, String dependency) {
-    return JsonMapper.shared().readTree(readiness.body()).path("components").path(dependency);
+  private Optional<HealthReport> checkOf(String dependency) {
+    return Optional.ofNullable(health("dependencies").components().get(dependency));
   }
 
   private void await(String what, BooleanSupplier condition) {
@@ -133,13 +118,8 @@ public record RunningService(URI base) {
         .pollDelay(Duration.ZERO)
         .untilAsserted(() ->
             assertThat(condition.getAsBoolean())
-                .as(() -> what + ": " + get("/actuator/health").body())
+                .as(() -> what + ": " + raw().get("/actuator/health").text())
                 .isTrue());
   }
 
-  private static void check(boolean expected, HttpResponse<String> answer) {
-    if (!expected) {
-      throw new AssertionError(answer.uri() + ": " + answer.statusCode() + " " + answer.body());
-    }
-  }
 }

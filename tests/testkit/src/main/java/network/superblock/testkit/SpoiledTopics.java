@@ -49,7 +49,7 @@ public final class SpoiledTopics {
   }
 
   private void spoil(String topic) {
-    var meters = meters();
+    var meters = service.prometheus();
     var before = new TreeMap<String, Double>();
     for (var each : raw.spoil(topic)) {
       places.add(each.place());
@@ -62,7 +62,7 @@ public final class SpoiledTopics {
   }
 
   private boolean isPutAside(String topic, Map<String, Double> before) {
-    var meters = meters();
+    var meters = service.prometheus();
     return before.entrySet().stream()
             .allMatch(kind -> counted(meters, topic, kind.getKey()) > kind.getValue())
         && lettersOf(topic).containsAll(before.keySet());
@@ -80,9 +80,6 @@ public final class SpoiledTopics {
     return reasons;
   }
 
-  private String meters() {
-    return service.get("/actuator/prometheus").body();
-  }
 
   private static double counted(String meters, String topic, String reason) {
     var labels =

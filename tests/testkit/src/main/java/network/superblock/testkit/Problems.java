@@ -1,0 +1,61 @@
+package network.superblock.testkit;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.catchThrowableOfType;
+
+import java.util.Optional;
+import java.util.function.Supplier;
+import network.superblock.api.Problem;
+import network.superblock.client.ApiException;
+import org.assertj.core.api.ThrowableAssert.ThrowingCallable;
+
+/** Checks what a refusal of the API must say, and that it gives nothing away. */
+public final class Problems {
+
+  private Problems() {}
+
+  /** Checks that a call of the client is refused with the problem of this name, and returns it. */
+  public static Problem assertRefused(ThrowingCallable call, int status, String name) {
+    var refusal = catchThrowableOfType(ApiException.Refused.class, call);
+    assertThat(refusal).as("the refusal %s", name).isNotNull();
+    check(refusal.problem(), refusal.problem().toString(), status, name);
+    return refusal.problem();
+  }
+
+  /** Checks that an answer is the problem of this name, by its headers and its whole body. */
+  public static void assertProblem(RawHttp.Answer answer, int status, String name) {
+    assertThat(answer.status()).as("%s", answer).isEqualTo(status);
+    assertThat(answer.header("Content-Type")).contains("application/problem+json");
+    check(answer.as(Problem.class), answer.text(), status, name);
+  }
+
+  /** Checks the answer of a service that lacks a dependency. No field may hold a stack trace. */
+  public static void assertUnavailable(RawHttp.Answer answer) {
+    assertProblem(answer, 503, "unavailable");
+  }
+
+  /** Returns a call's result, or nothing if the problem is {@code not-found}. */
+  public static <T> Optional<T> ifFound(Supplier<T> call) {
+    try {
+      return Optional.of(call.get());
+    } catch (ApiException.Refused refusal) {
+      if (refusal.is("not-found")) {
+        return Optional.empty();
+      }
+      throw refusal;
+    }
+  }
+
+  /** Says whether a call has failed because its service lacks a dependency for now. */
+  public static boolean isUnavailable(Throwable failure) {
+    return failure instanceof ApiException.Refused refusal && refusal.is("unavailable");
+  }
+
+  private static void check(Problem problem, String text, int status, String name) {
+    assertThat(problem.type()).as("%s", text).isEqualTo("urn:superblock:problem:" + name);
+    assertThat(problem.status()).isEqualTo(status);
+    assertThat(problem.title()).isNotBlank();
+    assertThat(problem.detail()).isNotBlank();
+    assertThat(text).doesNotContain("java.", "network.superblock", "Exception", "\\tat ");
+  }
+}
