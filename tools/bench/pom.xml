@@ -26,6 +26,10 @@
       <groupId>network.superblock</groupId>
       <artifactId>json-rpc</artifactId>
     </dependency>
+    <dependency>
+      <groupId>network.superblock</groupId>
+      <artifactId>client</artifactId>
+    </dependency>
     <!-- Reads the command line and prints its help. -->
     <dependency>
       <groupId>info.picocli</groupId>

@@ -47,16 +47,14 @@ import org.springframework.boot.context.properties.source.MapConfigurationProper
 @Timeout(300)
 class BlockApiTest {
 
-  
-
   private final TestStore store = TestStore.shared();
   private final TestRollup a = store.rollup(A);
   private final TestRollup b = store.rollup(B);
   private final TestRollup partner = store.rollup(PARTNER);
   private final TestPublisher publisher = store.publisher;
- private final RunningService service = store.service();
- private final BlockApi blocks = service.client().blocks();
- private final RawHttp raw = service.raw();
+  private final RunningService service = store.service();
+  private final BlockApi blocks = service.client().blocks();
+  private final RawHttp raw = service.raw();
 
   @BeforeEach
   void open() {
@@ -68,12 +66,14 @@ class BlockApiTest {
     var block = included(a);
     for (var name : List.of(block.number().toString(), block.hash().toString(), "latest")) {
       var report = blocks.get(A, name);
- assertThat(report.hash()).isEqualTo(block.hash());
- assertThat(report.finality()).isEqualTo(Finality.INCLUDED);
- assertThat(report.chainId()).isEqualTo(A);
- assertThat(report.superblock()).isNotNull();
+      assertThat(report.hash()).isEqualTo(block.hash());
+      assertThat(report.finality()).isEqualTo(Finality.INCLUDED);
+      assertThat(report.chainId()).isEqualTo(A);
+      assertThat(report.superblock()).isNotNull();
     }
-    var rlp = raw.with("Accept", "application/octet-stream").get("/api/v1/chains/11111/blocks/" + block.hash());
+    var rlp =
+        raw.with("Accept", "application/octet-stream")
+            .get("/api/v1/chains/11111/blocks/" + block.hash());
     assertThat(rlp.status()).isEqualTo(200);
     assertThat(rlp.header("content-type")).hasValue("application/octet-stream");
     assertThat(rlp.bytes()).isEqualTo(block.block().toArray());
@@ -88,8 +88,8 @@ class BlockApiTest {
     store.vote(instance, 1, candidate);
     assertThat(store.verdicts.on(candidate)).isInstanceOf(CandidateAccepted.class);
     var hash = candidate.hash().toString();
- assertRefused(() -> blocks.get(B, hash), 404, "not-found");
- assertThat(raw.get("/api/v1/blocks/" + hash).text()).isEqualTo("{\"items\":[]}");
+    assertRefused(() -> blocks.get(B, hash), 404, "not-found");
+    assertThat(raw.get("/api/v1/blocks/" + hash).text()).isEqualTo("{\"items\":[]}");
     publisher.abort(instance, xt);
   }
 
@@ -107,7 +107,8 @@ class BlockApiTest {
     var earlier = included(a);
     var onA = included(a);
     var onB = included(b);
-    assertThat(hashes(blocks.search(onB.hash().toString(), null, null))).containsExactly(onB.hash());
+    assertThat(hashes(blocks.search(onB.hash().toString(), null, null)))
+        .containsExactly(onB.hash());
     assertThat(hashes(blocks.search(earlier.number().toString(), null, null)))
         .contains(earlier.hash())
         .doesNotContain(onA.hash());
@@ -194,8 +195,8 @@ class BlockApiTest {
   void describesItselfAndItsHealth() {
     assertThat(raw.get("/v3/api-docs").text()).contains("/api/v1/chains/{chainId}/blocks/{block}");
     var readiness = service.health("readiness");
- assertThat(readiness.isUp()).isTrue();
- assertThat(readiness.components()).containsKey("postgres");
+    assertThat(readiness.isUp()).isTrue();
+    assertThat(readiness.components()).containsKey("postgres");
     assertThat(service.health("verifyingClients").details().toString()).contains("NOT_CONFIGURED");
     assertThat(service.prometheus())
         .contains("superblock_block_validation_seconds")
@@ -222,12 +223,13 @@ class BlockApiTest {
                 .start())) {
       var client = RunningService.of(replica).client();
 
- assertRefused(() -> client.blocks().slotRecords(0, 1), 401, "unauthorized");
- for (var role : List.of("submit", "operate")) {
- assertRefused(() -> client.withApiKey(role.repeat(8)).blocks().slotRecords(0, 1), 403, "forbidden");
- }
- var admin = client.withApiKey("admin".repeat(8)).blocks();
- eventually(() -> assertThat(admin.slotRecords(0, 1)).hasSize(1));
+      assertRefused(() -> client.blocks().slotRecords(0, 1), 401, "unauthorized");
+      for (var role : List.of("submit", "operate")) {
+        assertRefused(
+            () -> client.withApiKey(role.repeat(8)).blocks().slotRecords(0, 1), 403, "forbidden");
+      }
+      var admin = client.withApiKey("admin".repeat(8)).blocks();
+      eventually(() -> assertThat(admin.slotRecords(0, 1)).hasSize(1));
     }
   }
 
@@ -243,15 +245,17 @@ class BlockApiTest {
   }
 
   private void awaitFinality(L2Block block, Finality finality) {
- eventually(() -> assertThat(blocks.get(block.chain(), block.hash().toString()).finality()).isEqualTo(finality));
+    eventually(() ->
+        assertThat(blocks.get(block.chain(), block.hash().toString()).finality())
+            .isEqualTo(finality));
   }
 
   private Optional<Bytes> rlpOf(L2Block block) {
- return ifFound(() -> Bytes.of(blocks.rlp(block.chain(), block.hash().toString())));
+    return ifFound(() -> Bytes.of(blocks.rlp(block.chain(), block.hash().toString())));
   }
 
   private static List<Hash32> hashes(Page<BlockReport> page) {
- return page.items().stream().map(BlockReport::hash).toList();
+    return page.items().stream().map(BlockReport::hash).toList();
   }
 
   private void finalizeLast() {
@@ -268,12 +272,8 @@ class BlockApiTest {
   }
 
   private List<String> events(String path, long after, int count) {
- try (var events = raw.eventsAfter("/api/v1" + path, after)) {
- return events.next(count).stream().map(RawHttp.Event::name).toList();
- }
+    try (var events = raw.eventsAfter("/api/v1" + path, after)) {
+      return events.next(count).stream().map(RawHttp.Event::name).toList();
+    }
   }
-
-
-
-
 }

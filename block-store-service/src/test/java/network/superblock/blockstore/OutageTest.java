@@ -100,7 +100,7 @@ class OutageTest {
     assertThat(reportOn(block, service).hash()).isEqualTo(block.hash());
   }
 
- private static BlockReport reportOn(L2Block block, RunningService service) {
- return service.client().blocks().get(block.chain(), block.hash().toString());
+  private static BlockReport reportOn(L2Block block, RunningService service) {
+    return service.client().blocks().get(block.chain(), block.hash().toString());
   }
 }

@@ -27,7 +27,6 @@ import org.slf4j.LoggerFactory;
 class ReadOnlyPostgresTest {
 
   private final TestRollup rollup = new TestRollup(TestStore.A);
-  
 
   @Test
   void foldsAndJudgesAfterwardsWhatCameMeanwhile() {
@@ -52,7 +51,8 @@ class ReadOnlyPostgresTest {
       setReadOnly(database, "off");
       service.awaitReady();
       assertThat(store.verdicts.on(block)).isInstanceOf(Accepted.class);
-      assertThat(service.client().blocks().get(TestStore.A, "latest").hash()).isEqualTo(block.hash());
+      assertThat(service.client().blocks().get(TestStore.A, "latest").hash())
+          .isEqualTo(block.hash());
     }
   }
 

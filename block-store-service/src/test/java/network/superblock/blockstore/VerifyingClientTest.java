@@ -241,10 +241,10 @@ class VerifyingClientTest {
   }
 
   private static String healthOf(RunningService store) {
- return store.health("verifyingClients").details().toString();
- }
+    return store.health("verifyingClients").details().toString();
+  }
 
- private Map<String, String> settings() {
+  private Map<String, String> settings() {
     var client = "block-store.verifying-clients.77777.";
     return Map.of(
         client + "engine",

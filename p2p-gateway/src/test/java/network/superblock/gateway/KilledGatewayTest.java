@@ -167,24 +167,27 @@ class KilledGatewayTest {
   }
 
   private static boolean isSynced(SuperblockClient client) {
- return BooleanNode.TRUE.equals(client.actuator().health("preconfirmation").details().get("synced"));
+    return BooleanNode.TRUE.equals(
+        client.actuator().health("preconfirmation").details().get("synced"));
   }
 
   /** Returns the highest block, or -1 while nobody answers or the chain is not yet carried. */
   private static long headOf(SuperblockClient client) {
- try {
- return client.gateway().head(CHAIN).blockNumber().longValueExact();
- } catch (ApiException.Unreachable | ApiException.Refused _) {
- return -1;
- }
+    try {
+      return client.gateway().head(CHAIN).blockNumber().longValueExact();
+    } catch (ApiException.Unreachable | ApiException.Refused _) {
+      return -1;
+    }
   }
 
   private static List<String> commitmentsOf(SuperblockClient client) {
- return client.gateway().commitments(CHAIN, 0, 100, null).items().stream().map(CommitmentView::signed).toList();
+    return client.gateway().commitments(CHAIN, 0, 100, null).items().stream()
+        .map(CommitmentView::signed)
+        .toList();
   }
 
   private static void says(SuperblockClient client, int number) {
- client.gateway().publish(CHAIN, Promises.publication(block(number), number - 1));
+    client.gateway().publish(CHAIN, Promises.publication(block(number), number - 1));
   }
 
   private static void says(JsPeer peer, int number) {
@@ -216,7 +219,6 @@ class KilledGatewayTest {
   private static SignedCommitment block(int number) {
     return BLOCKS.get(number - 1);
   }
-
 
   private static String address(ConfigurableApplicationContext gateway) {
     return BridgedGateways.address(gateway);

@@ -67,7 +67,10 @@ class TwoGatewaysTest {
     var databaseB = SharedPostgres.databaseOf(TwoGatewaysTest.class);
     var a = start("a", databaseA, Optional.empty());
     var address = bean(a).node().orElseThrow().host().addresses().getFirst().toString();
-    assertThat(readiness(a).details()).extractingByKeys("synced", "peers").map(String::valueOf).containsExactly("false", "0");
+    assertThat(readiness(a).details())
+        .extractingByKeys("synced", "peers")
+        .map(String::valueOf)
+        .containsExactly("false", "0");
     var b = start("b", databaseB, Optional.of(address));
     var topic = "/taiko/" + CHAIN + "/0/preconfirmationCommitments";
     eventually("the mesh", () -> isMeshed(a, topic) && isMeshed(b, topic));
@@ -76,39 +79,44 @@ class TwoGatewaysTest {
 
     var blocks = Promises.chain(6);
     var path = "/api/v1/chains/" + CHAIN + "/preconfirmations";
- assertThat(raw(a).post(path, Promises.publication(blocks.getFirst(), 0)).status()).isEqualTo(202);
- publish(a, blocks.get(1), 1);
- publish(a, blocks.get(2), 2);
+    assertThat(raw(a).post(path, Promises.publication(blocks.getFirst(), 0)).status())
+        .isEqualTo(202);
+    publish(a, blocks.get(1), 1);
+    publish(a, blocks.get(2), 2);
     eventually("three at b", () -> head(b) == 3);
     try (var events = raw(b).eventsAfter("/api/v1/events", 0)) {
- for (var block : blocks.subList(0, 3)) {
- var accepted = events.until(event -> event.name().equals("CommitmentAccepted")).getLast();
- assertThat(accepted.as(GatewayEvent.class).commitment()).returns(Promises.hex(block), CommitmentView::signed);
- }
- }
+      for (var block : blocks.subList(0, 3)) {
+        var accepted = events.until(event -> event.name().equals("CommitmentAccepted")).getLast();
+        assertThat(accepted.as(GatewayEvent.class).commitment())
+            .returns(Promises.hex(block), CommitmentView::signed);
+      }
+    }
     var hash = blocks.getFirst().preconfirmation().hash();
     assertThat(api(b).commitment(CHAIN, hash).signed()).isEqualTo(Promises.hex(blocks.getFirst()));
     RunningService.of(b).awaitReady();
-    assertThat(readiness(b).details()).extractingByKeys("listening", "synced", "peers").map(String::valueOf).containsExactly("true", "true", "1");
+    assertThat(readiness(b).details())
+        .extractingByKeys("listening", "synced", "peers")
+        .map(String::valueOf)
+        .containsExactly("true", "true", "1");
     measuresEverything(a, b);
     var identity = bean(b).node().orElseThrow().host().peerId();
     b.close();
 
     eventually("a alone", () -> !isMeshed(a, topic) && !isMeshed(a, lists));
     // It keeps these blocks, though nobody hears them.
- for (var i : List.of(3, 4, 5)) {
- assertRefused(() -> publish(a, blocks.get(i), i), 503, "no-peers");
- }
+    for (var i : List.of(3, 4, 5)) {
+      assertRefused(() -> publish(a, blocks.get(i), i), 503, "no-peers");
+    }
     assertThat(head(a)).isEqualTo(6);
     var again = start("b", databaseB, Optional.of(address));
     assertThat(bean(again).node().orElseThrow().host().peerId()).isEqualTo(identity);
     eventually("six at b", () -> head(again) == 6);
-    assertThat(api(again).commitments(CHAIN, 0, 10, null).items()).map(CommitmentView::signed).isEqualTo(blocks.stream().map(Promises::hex).toList());
+    assertThat(api(again).commitments(CHAIN, 0, 10, null).items())
+        .map(CommitmentView::signed)
+        .isEqualTo(blocks.stream().map(Promises::hex).toList());
     var list = Promises.list(5);
     eventually(
-        "the last list",
-        () ->
-            ifFound(() -> api(again).txList(CHAIN, list.hash())).isPresent());
+        "the last list", () -> ifFound(() -> api(again).txList(CHAIN, list.hash())).isPresent());
     assertThat(api(again).peers()).hasSize(1);
   }
 
@@ -124,7 +132,9 @@ class TwoGatewaysTest {
     for (var name : metrics()) {
       eventually(
           name,
-          () -> Stream.of(a, b).anyMatch(each -> RunningService.of(each).prometheus().contains("\n" + name)));
+          () ->
+              Stream.of(a, b)
+                  .anyMatch(each -> RunningService.of(each).prometheus().contains("\n" + name)));
     }
   }
 
@@ -148,17 +158,16 @@ class TwoGatewaysTest {
   @Test
   void answersWithProblems() throws Exception {
     var a = startWith(schedule(Promises.KEY.address(), Promises.WINDOW));
-    assertThat(readiness(a).status())
-        .as("its peer is not there")
-        .isEqualTo("DOWN");
+    assertThat(readiness(a).status()).as("its peer is not there").isEqualTo("DOWN");
     var end =
         a.getBean(MeterRegistry.class).get(SdkMetrics.SCHEDULE_END).tag("chain", CHAIN.toString());
     eventually("the schedule", () -> end.gauge().value() == Promises.WINDOW);
     assertThat(RunningService.of(a).prometheus()).contains(SdkMetrics.SCHEDULE_END + "{");
     assertRefused(() -> api(a).head(new ChainId(5)), 404, "not-found");
     assertThat(raw(a).get("/api/v1/chains/" + CHAIN + "/commitments/0x12").status()).isEqualTo(400);
-    var refused = assertRefused(() -> publish(a, Promises.forged(), 0), 422, "preconfirmation-refused");
- assertThat(refused.detail()).contains("wrong_slot_signer");
+    var refused =
+        assertRefused(() -> publish(a, Promises.forged(), 0), 422, "preconfirmation-refused");
+    assertThat(refused.detail()).contains("wrong_slot_signer");
     assertRefused(() -> publish(a, Promises.chain(1).getFirst(), 0), 503, "no-peers");
     assertThat(RunningService.of(a).prometheus()).contains("p2p_gossip_publish_total");
     assertThat(raw(a).get("/v3/api-docs").text()).contains("/chains/{chainId}/preconfirmations");
@@ -186,8 +195,7 @@ class TwoGatewaysTest {
     eventually("the other chain", () -> !bean(a).chains().isEmpty());
     var address = bean(a).node().orElseThrow().host().addresses().getFirst().toString();
     var b = start("b", SharedPostgres.databaseOf(TwoGatewaysTest.class), Optional.of(address));
-    eventually(
-        "the peer", () -> String.valueOf(readiness(b).details().get("peers")).equals("1"));
+    eventually("the peer", () -> String.valueOf(readiness(b).details().get("peers")).equals("1"));
 
     var metrics = new RecordedMetrics(List.of(RunningService.of(b).base()), Duration.ofMinutes(1));
     metrics.scrape(63);
@@ -246,15 +254,16 @@ class TwoGatewaysTest {
   }
 
   private static HealthReport readiness(ConfigurableApplicationContext context) {
- return Objects.requireNonNull(RunningService.of(context).health("readiness").components().get("preconfirmation"));
+    return Objects.requireNonNull(
+        RunningService.of(context).health("readiness").components().get("preconfirmation"));
   }
 
   private static RawHttp raw(ConfigurableApplicationContext context) {
- return RunningService.of(context).raw();
+    return RunningService.of(context).raw();
   }
 
   private static GatewayApi api(ConfigurableApplicationContext context) {
- return RunningService.of(context).client().gateway();
+    return RunningService.of(context).client().gateway();
   }
 
   private static GatewayNode bean(ConfigurableApplicationContext context) {

@@ -177,9 +177,9 @@ class ClientFaultsTest {
   }
 
   private static void assertNoProgress(RunningSequencer sequencer, String reason) {
- var health = sequencer.service().health("progress");
- assertThat(health.status()).isEqualTo("DOWN");
- assertThat(health.reason()).contains(reason);
+    var health = sequencer.service().health("progress");
+    assertThat(health.status()).isEqualTo("DOWN");
+    assertThat(health.reason()).contains(reason);
   }
 
   private static Path otherSecret(Path folder) throws IOException {
@@ -210,8 +210,9 @@ class ClientFaultsTest {
   private static void awaitAlarm(RunningSequencer sequencer, String... words) {
     await()
         .atMost(PATIENCE)
-        .untilAsserted(
-            () -> assertThat(sequencer.report().alarms()).anySatisfy(alarm -> assertThat(alarm.detail()).contains(words)));
+        .untilAsserted(() ->
+            assertThat(sequencer.report().alarms())
+                .anySatisfy(alarm -> assertThat(alarm.detail()).contains(words)));
     sequencer.awaitMetric("superblock_sequencer_alarms_total.*ClientFailed.* [1-9]");
   }
 }

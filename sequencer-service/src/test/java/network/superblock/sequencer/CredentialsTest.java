@@ -77,8 +77,7 @@ class CredentialsTest {
             .set("superblock.security.limit.period", "1d")
             .start();
     networkId = context.getBean(NetworkId.class);
-    sequencer =
-        new RunningSequencer(RunningService.of(context), context::close).awaitReady();
+    sequencer = new RunningSequencer(RunningService.of(context), context::close).awaitReady();
   }
 
   /** The key's name, its role and the key itself are the same word. */
@@ -148,6 +147,6 @@ class CredentialsTest {
     }
     var parameters = method.equals("eth_chainId") ? List.of() : List.of(Map.of());
     var request = Map.of("id", 1, "method", method, "params", parameters);
- return raw.post("/", JsonMapper.shared().writeValueAsString(request)).json();
+    return raw.post("/", JsonMapper.shared().writeValueAsString(request)).json();
   }
 }

@@ -107,7 +107,7 @@ class JsonRpcTest {
   void labelsNoMetricWithAMethodThatAUserInvents() {
     fails(-32601, sequencer.call("eth_invented"));
     var calls = sequencer.service().client().actuator().metric("superblock.rpc.calls");
- assertThat(calls.availableTags().toString())
+    assertThat(calls.availableTags().toString())
         .contains("forwarded")
         .doesNotContain("eth_invented");
   }
@@ -294,8 +294,7 @@ class JsonRpcTest {
     fails(-32600, sequencer.post(many));
     var tooLarge = sequencer.service().raw().post("/", "[\"" + "a".repeat(10 << 20) + "\"]");
     assertThat(tooLarge.status()).isEqualTo(413);
-    assertThat(tooLarge.as(Problem.class).type())
-        .isNotBlank();
+    assertThat(tooLarge.as(Problem.class).type()).isNotBlank();
     var deep = "[".repeat(100_000);
     fails(-32700, sequencer.post(deep));
   }
@@ -307,7 +306,9 @@ class JsonRpcTest {
     sequencer.makeBlocks(network.clock(), 3);
     var report = sequencer.report();
     assertThat(report.chainId().value()).isEqualTo(71_041);
-    assertThat(report.head().orElseThrow().number().value()).isEqualTo(rollup.height()).isEqualTo(4);
+    assertThat(report.head().orElseThrow().number().value())
+        .isEqualTo(rollup.height())
+        .isEqualTo(4);
 
     var all = events(0, 3);
     assertThat(all).extracting(RawHttp.Event::name).containsOnly("block");
@@ -319,9 +320,9 @@ class JsonRpcTest {
   }
 
   private static List<RawHttp.Event> events(long after, int count) {
- try (var events = sequencer.service().raw().eventsAfter("/api/v1/sequencer/events", after)) {
- return events.next(count);
- }
+    try (var events = sequencer.service().raw().eventsAfter("/api/v1/sequencer/events", after)) {
+      return events.next(count);
+    }
   }
 
   private static void fails(int code, JsonNode answer) {

@@ -92,8 +92,7 @@ class OpModesTest {
     assertThat(report.mode()).isEqualTo(Mode.OBSERVE);
     assertThat(report.observed().orElseThrow().differences()).isEmpty();
     assertThat(report.addedTime()).allMatch(times -> times.count() > 0);
-    assertThat(sequencer.service().health("progress").status())
-        .isEqualTo("UP");
+    assertThat(sequencer.service().health("progress").status()).isEqualTo("UP");
     sequencer.awaitMetric("superblock_sequencer_block_delay_seconds_count\\S* [1-9]");
     await()
         .atMost(PATIENCE)
@@ -108,7 +107,9 @@ class OpModesTest {
   @Test
   @Order(2)
   void makesBlocksInTheModeOnWithoutKafkaAndLeavesOnlyByForce() {
-    assertThatThrownBy(() -> ask("fast")).isInstanceOf(ApiException.Refused.class).hasMessageContaining("off, observe and on");
+    assertThatThrownBy(() -> ask("fast"))
+        .isInstanceOf(ApiException.Refused.class)
+        .hasMessageContaining("off, observe and on");
     ask("on");
     sequencer.awaitMetric("superblock_sequencer_mode\\{mode=\"on\"\\S* 1");
     rollup.awaitBlocks(1);
@@ -218,6 +219,6 @@ class OpModesTest {
   }
 
   private ModeReport ask(String mode) {
- return sequencer.api().switchMode(new ModeRequest(mode, null));
+    return sequencer.api().switchMode(new ModeRequest(mode, null));
   }
 }

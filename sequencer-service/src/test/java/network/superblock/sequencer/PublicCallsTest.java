@@ -56,8 +56,7 @@ class PublicCallsTest {
             .withBean(SlowReaders.class, readers)
             .set("superblock.security.limit.per-address", 100_000)
             .start();
-    sequencer =
-        new RunningSequencer(RunningService.of(context), context::close).awaitReady();
+    sequencer = new RunningSequencer(RunningService.of(context), context::close).awaitReady();
   }
 
   @Test

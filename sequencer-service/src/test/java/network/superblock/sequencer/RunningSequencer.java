@@ -54,10 +54,10 @@ record RunningSequencer(RunningService service, Runnable end) implements AutoClo
   }
 
   URI base() {
- return service.base();
- }
+    return service.base();
+  }
 
- RunningSequencer awaitReady() {
+  RunningSequencer awaitReady() {
     service.awaitReady();
     return this;
   }
@@ -97,10 +97,7 @@ record RunningSequencer(RunningService service, Runnable end) implements AutoClo
 
   /** Waits until a line of its metrics matches the regular expression. */
   void awaitMetric(String pattern) {
-    eventually()
-        .untilAsserted(() ->
-            assertThat(service.prometheus())
-                .containsPattern(pattern));
+    eventually().untilAsserted(() -> assertThat(service.prometheus()).containsPattern(pattern));
   }
 
   /** The kinds of its alarms, newest first. */
@@ -115,13 +112,12 @@ record RunningSequencer(RunningService service, Runnable end) implements AutoClo
   }
 
   SequencerApi api() {
- return service.client().sequencer();
+    return service.client().sequencer();
   }
 
   SequencerReport report() {
- return api().report();
+    return api().report();
   }
-
 
   /** Sends a transaction that must be taken. */
   SignedTransaction send(SignedTransaction transaction) {
@@ -143,10 +139,8 @@ record RunningSequencer(RunningService service, Runnable end) implements AutoClo
 
   /** The response to whatever body. */
   JsonNode post(String body) {
- return service.raw().post("/", body).json();
+    return service.raw().post("/", body).json();
   }
-
-
 
   private static ConditionFactory eventually() {
     return await().atMost(PATIENCE).pollDelay(Duration.ZERO).pollInterval(Duration.ofMillis(50));

@@ -60,7 +60,9 @@ class SequencerProcess {
       var _ = process.onExit().thenRun(ProcessWatchdog.on(process.toHandle(), "KILL")::close);
       var sequencer =
           network.closing(
-              new RunningSequencer(new RunningService(port.http()), () -> process.destroyForcibly().onExit().join()));
+              new RunningSequencer(
+                  new RunningService(port.http()),
+                  () -> process.destroyForcibly().onExit().join()));
       await()
           .atMost(Duration.ofMinutes(2))
           .failFast("the process has ended", () -> !process.isAlive())

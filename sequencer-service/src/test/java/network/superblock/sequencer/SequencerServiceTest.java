@@ -124,12 +124,7 @@ class SequencerServiceTest {
   private static void awaitOutstanding(RunningSequencer sequencer, List<XtId> xts) {
     await()
         .atMost(PATIENCE)
-        .untilAsserted(() ->
-            assertThat(
-                    sequencer
-                        .report()
-                        .outstandingXts())
-                .isEqualTo(xts));
+        .untilAsserted(() -> assertThat(sequencer.report().outstandingXts()).isEqualTo(xts));
   }
 
   private static Instant timestampOf(TestRollup rollup, long number) {

@@ -126,10 +126,16 @@ class SettledTagsTest {
   }
 
   private void awaitReason(String words) {
- await().atMost(PATIENCE).until(() -> sequencer.service().health("settlement"), health -> health.reason().contains(words));
+    await()
+        .atMost(PATIENCE)
+        .until(
+            () -> sequencer.service().health("settlement"),
+            health -> health.reason().contains(words));
   }
 
   private void awaitUp() {
- await().atMost(PATIENCE).until(() -> sequencer.service().health("settlement"), HealthReport::isUp);
+    await()
+        .atMost(PATIENCE)
+        .until(() -> sequencer.service().health("settlement"), HealthReport::isUp);
   }
 }

@@ -60,7 +60,6 @@ class BadInputTest {
     assertThat(service.raw().get("/v3/api-docs").text()).contains("/api/v1/slots/{slot}");
   }
 
-
   private static ProducerRecord<byte[], byte[]> oversize(Topic topic) {
     return new ProducerRecord<>(topic.topicName(), new byte[topic.maxMessageBytes() + 1]);
   }

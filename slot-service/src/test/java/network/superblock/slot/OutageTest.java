@@ -36,7 +36,8 @@ class OutageTest {
       var service = replica.http;
       service.awaitAway("kafka", "l1");
       assertThat(service.isReady()).isFalse();
-      assertThat(service.raw().get("/api/v1/slots/current").text()).doesNotContain("Exception", "java.");
+      assertThat(service.raw().get("/api/v1/slots/current").text())
+          .doesNotContain("Exception", "java.");
       network.startBroker();
       service.awaitThere("kafka");
       service.awaitAway("l1");

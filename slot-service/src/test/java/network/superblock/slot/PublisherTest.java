@@ -36,8 +36,10 @@ class PublisherTest {
 
       await()
           .atMost(PATIENCE)
-          .untilAsserted(
-              () -> assertThat(two.currentSlot()).returns("one", CurrentSlot::leader).returns("FOLLOWING", CurrentSlot::replica));
+          .untilAsserted(() ->
+              assertThat(two.currentSlot())
+                  .returns("one", CurrentSlot::leader)
+                  .returns("FOLLOWING", CurrentSlot::replica));
       await()
           .atMost(PATIENCE)
           .untilAsserted(() ->

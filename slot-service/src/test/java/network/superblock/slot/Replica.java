@@ -129,7 +129,7 @@ final class Replica {
   }
 
   CurrentSlot currentSlot() {
- return http.client().slots().current();
+    return http.client().slots().current();
   }
 
   void stop() {

@@ -40,7 +40,9 @@ class WriteAheadTest {
         participants.voteFor(start);
         assertThat(held.isReachedWithin(PATIENCE)).isTrue();
         assertThat(lastRecord(network)).isEqualTo(start);
-        assertThat(leader.currentSlot().slot().orElseThrow().instances()).map(InstanceReport::decision).contains("VOTING");
+        assertThat(leader.currentSlot().slot().orElseThrow().instances())
+            .map(InstanceReport::decision)
+            .contains("VOTING");
       }
       assertThat(participants.awaitDecision(start).decision().isCommit()).isTrue();
       participants.deliver(start);

@@ -88,11 +88,8 @@ class DamageTest {
   }
 
   private void awaitHalt(WrittenSlot at, String reason) {
-    fixture
-        .await()
-        .untilAsserted(() -> fixture.assertHalted(number(at) - 1, reason));
+    fixture.await().untilAsserted(() -> fixture.assertHalted(number(at) - 1, reason));
   }
-
 
   private static long number(WrittenSlot slot) {
     return slot.number();

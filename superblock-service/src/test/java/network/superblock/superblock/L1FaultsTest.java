@@ -172,12 +172,7 @@ class L1FaultsTest {
     fixture.mineUntil(numbers.getLast(), FINALIZED);
 
     assertAll(
-        () ->
-            assertThat(
-                    numbers.stream()
-                        .map(fixture::transactionOf)
-                        .distinct())
-                .hasSize(1),
+        () -> assertThat(numbers.stream().map(fixture::transactionOf).distinct()).hasSize(1),
         () ->
             assertThat(fixture.metric("superblock_l1_transactions_total", "included"))
                 .isEqualTo(mined + 1),
@@ -324,7 +319,6 @@ class L1FaultsTest {
   private double l1Available() {
     return fixture.metric("superblock_dependency_available", "\"l1\"");
   }
-
 
   private List<String> reorgs() {
     return fixture

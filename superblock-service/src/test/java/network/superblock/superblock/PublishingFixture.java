@@ -90,8 +90,8 @@ final class PublishingFixture implements AutoCloseable {
   /** Starts a replica, which all later requests go to. It may not be ready yet. */
   RunningService startService(ServiceBuilder replica) {
     context = replica.start();
- service = RunningService.of(context);
- return service;
+    service = RunningService.of(context);
+    return service;
   }
 
   void stopService() {
@@ -160,7 +160,9 @@ final class PublishingFixture implements AutoCloseable {
 
   /** Mines until the superblock has this status. */
   void mineUntil(long number, SuperblockState status) {
-    await().until(() -> {
+    await()
+        .until(
+            () -> {
               l1.mine(1);
               return statusOf(number);
             },
@@ -168,46 +170,47 @@ final class PublishingFixture implements AutoCloseable {
   }
 
   SuperblockApi api() {
- return service().client().superblocks();
+    return service().client().superblocks();
   }
 
   /** Returns a superblock by its number, its hash or {@code latest}. */
   SuperblockReport superblock(Object name) {
- return api().get(name.toString());
+    return api().get(name.toString());
   }
 
   /** Returns the L1 transaction of a superblock that has been sent. */
   Hash32 transactionOf(long number) {
- return requireNonNull(superblock(number).l1()).transaction();
+    return requireNonNull(superblock(number).l1()).transaction();
   }
 
   /** Waits until publishing is in this state. */
   SettlementReport awaitPublishing(PublishingState state) {
- return await().until(api()::settlement, report -> report.status() == state);
+    return await().until(api()::settlement, report -> report.status() == state);
   }
 
   /** Waits until the reason why nothing is published has these words. */
   SettlementReport awaitReason(String words) {
- return await().until(api()::settlement, report -> String.valueOf(report.publishing().reason()).contains(words));
+    return await()
+        .until(
+            api()::settlement,
+            report -> String.valueOf(report.publishing().reason()).contains(words));
   }
 
   /** Checks that the health check reports a halt after the superblock {@code lastValid}. */
   void assertHalted(long lastValid, String reason) {
- var health = service().health("l1Submission");
- assertThat(health.status()).isEqualTo("DOWN");
- assertThat(health.details().get("lastValid")).hasToString(Long.toString(lastValid));
- assertThat(health.reason()).contains(reason);
+    var health = service().health("l1Submission");
+    assertThat(health.status()).isEqualTo("DOWN");
+    assertThat(health.details().get("lastValid")).hasToString(Long.toString(lastValid));
+    assertThat(health.reason()).contains(reason);
   }
 
   void awaitUp() {
- await().until(() -> service().health("l1Submission").isUp());
+    await().until(() -> service().health("l1Submission").isUp());
   }
 
   /** Returns a metric's value, or 0 for a counter that has not counted yet. */
   double metric(String name, String tag) {
-    return service()
-        .metric(name, tag)
-        .orElse(0);
+    return service().metric(name, tag).orElse(0);
   }
 
   ServiceSchema schema() {
@@ -221,10 +224,10 @@ final class PublishingFixture implements AutoCloseable {
 
   /** Returns nothing while the service does not know the superblock, or cannot read its rows. */
   private Optional<SuperblockState> statusOf(long number) {
- try {
- return Optional.of(superblock(number).status());
- } catch (ApiException.Refused _) {
- return Optional.empty();
- }
+    try {
+      return Optional.of(superblock(number).status());
+    } catch (ApiException.Refused _) {
+      return Optional.empty();
+    }
   }
 }

@@ -29,7 +29,7 @@ import org.junit.jupiter.api.Timeout;
 class SuperblockApiTest {
 
   private static final String EVENTS = "/api/v1/superblocks/events";
- private static final List<String> READ =
+  private static final List<String> READ =
       Stream.of(Topic.values())
           .filter(topic -> topic.readers().contains(Role.SUPERBLOCK_SERVICE))
           .map(Topic::topicName)
@@ -62,14 +62,14 @@ class SuperblockApiTest {
 
     var types = new ArrayList<String>();
     try (var events = raw.eventsAfter(EVENTS, 0)) {
- while (!types.contains("superblock-finalized")) {
- var event = events.next().as(SuperblockEvent.class);
- if (new SuperblockNumber(number).equals(event.number())) {
- types.add(event.type());
- }
- }
- }
- assertThat(types)
+      while (!types.contains("superblock-finalized")) {
+        var event = events.next().as(SuperblockEvent.class);
+        if (new SuperblockNumber(number).equals(event.number())) {
+          types.add(event.type());
+        }
+      }
+    }
+    assertThat(types)
         .containsSubsequence(
             "superblock-included",
             "superblock-reorged",
@@ -83,13 +83,13 @@ class SuperblockApiTest {
     fixture.mineUntil(before, FINALIZED);
     var path = EVENTS + "?from=now";
     try (var events = raw.events(path)) {
- // The answer's head has come: whatever happens from here on is streamed.
+      // The answer's head has come: whatever happens from here on is streamed.
       var next = number(fixture.build());
       assertThat(number(events.next())).isEqualTo(next);
     }
     try (var events = raw.eventsAfter(path, 0)) {
- assertThat(number(events.next())).isLessThanOrEqualTo(before);
- }
+      assertThat(number(events.next())).isLessThanOrEqualTo(before);
+    }
   }
 
   @Test
@@ -98,7 +98,7 @@ class SuperblockApiTest {
     fixture.schema().execute("UPDATE settlement SET events_gone = 2");
     var answer = raw.with("Last-Event-ID", "1").get(EVENTS);
     assertProblem(answer, 410, "events-gone");
-    assertThat(answer.as(Problem.class).detail()).contains( "connect without Last-Event-ID");
+    assertThat(answer.as(Problem.class).detail()).contains("connect without Last-Event-ID");
     assertThat(events(2, 1)).hasSize(1);
     fixture.schema().execute("UPDATE settlement SET events_gone = 0");
   }
@@ -143,16 +143,12 @@ class SuperblockApiTest {
   }
 
   private static long number(RawHttp.Event event) {
- return requireNonNull(event.as(SuperblockEvent.class).number()).value();
+    return requireNonNull(event.as(SuperblockEvent.class).number()).value();
   }
 
   private List<RawHttp.Event> events(long after, int count) {
- try (var events = raw.eventsAfter(EVENTS, after)) {
- return events.next(count);
- }
+    try (var events = raw.eventsAfter(EVENTS, after)) {
+      return events.next(count);
+    }
   }
-
-
-
-
 }

@@ -99,10 +99,9 @@ class SuperblockServiceTest {
 
     for (var chain : List.of(SlotScript.A, SlotScript.B)) {
       var proof = fixture.api().proof(Long.toString(number(written)), chain);
- var block = new BlockRef(proof.block().number(), proof.block().hash());
- var siblings = proof.proof();
-      assertThat(proof.settlement())
-          .isEqualTo(fixture.l1.settlement());
+      var block = new BlockRef(proof.block().number(), proof.block().hash());
+      var siblings = proof.proof();
+      assertThat(proof.settlement()).isEqualTo(fixture.l1.settlement());
       assertThat(verifies(written, chain, block, siblings)).isTrue();
       assertThat(verifies(written, new ChainId(5), block, siblings)).isFalse();
     }
@@ -218,16 +217,14 @@ class SuperblockServiceTest {
     awaitAnnounced(SettlementEvent.RollBackSeen.class, fixture.script.rollBacks() + 1);
     var held = fixture.build();
     fixture.awaitStatus(number(held), QUEUED);
-    fixture
-        .awaitPublishing(PublishingState.HELD);
+    fixture.awaitPublishing(PublishingState.HELD);
     fixture.l1.mine(3);
     var first = awaitRollBack(held);
     assertThat(first.lastValid()).isEqualTo(state);
     var late = fixture.build();
     var again = awaitRollBack(late);
     for (var isVoid : List.of(second, held, late)) {
-      assertThat(fixture.superblock(isVoid.built().hash()).status())
-          .isEqualTo(ROLLED_BACK);
+      assertThat(fixture.superblock(isVoid.built().hash()).status()).isEqualTo(ROLLED_BACK);
     }
 
     fixture.rollBack(first);
@@ -299,8 +296,7 @@ class SuperblockServiceTest {
     fixture.awaitStatus(number(next), QUEUED);
     assertThat(fixture.superblock(number(forged)).fault()).contains("L1 holds");
     heal(lastValid, next);
-    assertThat(fixture.superblock(forged.built().hash()).status())
-        .isEqualTo(ROLLED_BACK);
+    assertThat(fixture.superblock(forged.built().hash()).status()).isEqualTo(ROLLED_BACK);
   }
 
   /** slot-service's key changes what a rollup has signed. */
@@ -317,8 +313,7 @@ class SuperblockServiceTest {
     fixture.write(
         slot.closedWith(
             new Built(built.number(), built.hash(), built.parentHash(), heads, built.xts())));
-    fixture
-        .awaitReason("HeadNotSigned(chainId: 88888");
+    fixture.awaitReason("HeadNotSigned(chainId: 88888");
 
     fixture.l1.call("evm_increaseTime", Duration.ofDays(4).toSeconds());
     fixture.l1.rollBack(new SuperblockNumber(number(lastValid)));
@@ -347,8 +342,7 @@ class SuperblockServiceTest {
     fixture.l1.mine(4);
     fixture.rollBack(awaitRollBack(last));
     fixture.mineUntil(number(fixture.build()), FINALIZED);
-    fixture
-        .awaitUp();
+    fixture.awaitUp();
   }
 
   @Test
@@ -475,5 +469,4 @@ class SuperblockServiceTest {
                 fixture.l1.settlement(),
                 SettlementContract.verifyL2Block(slot.built().number(), chain, block, proof)));
   }
-
 }

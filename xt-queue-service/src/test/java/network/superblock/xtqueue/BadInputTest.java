@@ -105,11 +105,7 @@ class BadInputTest {
     assertProblem(raw.get("/api/v1/xts?signer=0x12"), 400, "invalid-parameter");
     assertProblem(raw.get("/api/v1/xts?chain=-3"), 400, "invalid-parameter");
     assertProblem(raw.get("/api/v1/nothing"), 404, "not-found");
-    assertProblem(
-        raw.send(
-            "DELETE", "/api/v1/xts/" + unknown),
-        404,
-        "not-found");
+    assertProblem(raw.send("DELETE", "/api/v1/xts/" + unknown), 404, "not-found");
     assertProblem(
         raw.send("PUT", "/api/v1/xts", "application/json", BodyPublishers.ofString("{}")),
         405,
@@ -121,6 +117,10 @@ class BadInputTest {
   }
 
   private RawHttp.Answer submitProtobuf(Bytes body) {
- return raw.send("POST", "/api/v1/xts", "application/x-protobuf", BodyPublishers.ofByteArray(body.toArray()));
+    return raw.send(
+        "POST",
+        "/api/v1/xts",
+        "application/x-protobuf",
+        BodyPublishers.ofByteArray(body.toArray()));
   }
 }

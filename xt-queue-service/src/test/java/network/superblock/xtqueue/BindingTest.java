@@ -69,10 +69,10 @@ class BindingTest {
     }
 
     Bytes withdrawalBy(Wallet signer) {
- return WithdrawalSignature.sign(binding, signer.key()).bytes();
- }
+      return WithdrawalSignature.sign(binding, signer.key()).bytes();
+    }
 
- XtRequest withBobsLeg(Bytes transaction) {
+    XtRequest withBobsLeg(Bytes transaction) {
       var leg = new TransactionRequest(bobsChain, List.of(transaction));
       return new XtRequest(List.of(xt.transactions().getFirst(), leg));
     }
@@ -105,8 +105,7 @@ class BindingTest {
       assertRefused(() -> client.submit(cheat), 422, "unbound");
     }
 
-    assertThat(client.xts().signedBy(swap.alice.address(), null, null).items())
-        .isEmpty();
+    assertThat(client.xts().signedBy(swap.alice.address(), null, null).items()).isEmpty();
     scene.submit(swap.xt);
     var report = client.xts().get(swap.xt.id());
     assertThat(report.bindingHash()).isEqualTo(swap.binding);
@@ -125,7 +124,8 @@ class BindingTest {
       publisher.votesAgainst(id, B);
       scene.awaitStatus(id, ABORTED);
       scene.nextSlot();
-      assertThat(requireNonNull(client.xts().submit(XtSubmission.of(again)).getBody()).xtId()).isEqualTo(id);
+      assertThat(requireNonNull(client.xts().submit(XtSubmission.of(again)).getBody()).xtId())
+          .isEqualTo(id);
     }
 
     assertThat(scene.penaltiesOf(swap.alice)).isOne();

@@ -35,7 +35,7 @@ class FullDiskTest {
         var queue =
             new ManualRegistry().queue(network, "queue").withDatabase(small.database()).start()) {
       var service = RunningService.of(queue);
- var client = service.client();
+      var client = service.client();
       service.awaitReady();
       small.fill();
       var log = log();

@@ -63,7 +63,7 @@ class HaltSwitchTest {
     await().atMost(PATIENCE).until(() -> scene.publisher.poll().contains(withdrawal));
     assertThat(scene.client.xts().get(xt).status()).isEqualTo(QUEUED);
     var refused = new Wallet(94).xt(Wallet.A, Wallet.B);
- assertRefused(() -> scene.client.submit(refused), 503, "admission-paused");
+    assertRefused(() -> scene.client.submit(refused), 503, "admission-paused");
   }
 
   /** The leader looks at the switch each second. */

@@ -150,7 +150,9 @@ class MempoolTest {
     var first = submit(xt(1));
     publisher.awaitStart(first);
     publisher.votesAgainst(first, B, VoteRefusal.Cause.NODE_UNAVAILABLE);
-    await().atMost(PATIENCE).until(() -> timeline(client, first), "QUEUED STARTED REQUEUED"::equals);
+    await()
+        .atMost(PATIENCE)
+        .until(() -> timeline(client, first), "QUEUED STARTED REQUEUED"::equals);
 
     var second = submit(xt(1, 2 * GWEI));
     assertThat(client.xts().get(second).lane()).isEqualTo(Lane.GOOD);
@@ -216,7 +218,8 @@ class MempoolTest {
 
     scene.awaitStatus(xt, ABORTED);
     assertThat(timeline(client, xt)).isEqualTo("QUEUED ABORTED");
-    assertThat(requireNonNull(client.xts().get(xt).reason()).cause()).isEqualTo(VoteRefusal.Cause.EXECUTION_FAILED);
+    assertThat(requireNonNull(client.xts().get(xt).reason()).cause())
+        .isEqualTo(VoteRefusal.Cause.EXECUTION_FAILED);
     publisher.poll();
     assertThat(publisher.offered()).doesNotContain(xt);
   }
@@ -364,7 +367,7 @@ class MempoolTest {
   }
 
   private XtId submit(XtRequest xt) {
- return assertQueued(client, xt);
+    return assertQueued(client, xt);
   }
 
   private void awaitAbort(XtId xt) {
@@ -375,7 +378,7 @@ class MempoolTest {
   }
 
   private void assertRefused(XtRequest xt, int status, String type) {
- Problems.assertRefused(() -> client.submit(xt), status, type);
+    Problems.assertRefused(() -> client.submit(xt), status, type);
   }
 
   private static SimulationResult failure(VoteRefusal.Cause cause) {

@@ -59,19 +59,24 @@ class OutageTest {
               .start()) {
         var service = RunningService.of(queue);
         service.awaitAway("kafka", "postgres", "l1");
-        assertUnavailable(service.raw().post("/api/v1/xts", XtSubmission.of(new Wallet(60).xt(A, B))));
+        assertUnavailable(
+            service.raw().post("/api/v1/xts", XtSubmission.of(new Wallet(60).xt(A, B))));
 
         toPostgres.mend();
         network.startBroker();
         service.awaitThere("postgres");
         service.awaitThere("kafka");
         service.awaitAway("l1");
-        assertUnavailable(service.raw().post("/api/v1/xts", XtSubmission.of(new Wallet(60).xt(A, B))));
+        assertUnavailable(
+            service.raw().post("/api/v1/xts", XtSubmission.of(new Wallet(60).xt(A, B))));
 
         toL1.mend();
         service.awaitReady();
         // The queue looks at the halt switch again each second, but this test's clock stands still.
-        await().atMost(PATIENCE).ignoreExceptionsMatching(Problems::isUnavailable).until(() -> service.client().xts().admission().traffic(), XtTraffic.OPEN::equals);
+        await()
+            .atMost(PATIENCE)
+            .ignoreExceptionsMatching(Problems::isUnavailable)
+            .until(() -> service.client().xts().admission().traffic(), XtTraffic.OPEN::equals);
         try (var publisher = new TestPublisher(network)) {
           var running = taken(service, 61);
           publisher.awaitStart(running);

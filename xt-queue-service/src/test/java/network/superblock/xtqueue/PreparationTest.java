@@ -44,7 +44,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 class PreparationTest {
 
   private static final String PATH = "/api/v1/xts/prepare";
- private static final long USED = 50_000;
+  private static final long USED = 50_000;
   private static final long BASE_FEE = 1_000;
   private static final SimulatedLeg REVERTED =
       new SimulatedLeg(
@@ -53,7 +53,7 @@ class PreparationTest {
 
   private final QueueScene scene = QueueScene.shared();
   private final RawHttp raw = scene.service.raw();
- private final Wallet wallet = new Wallet(710);
+  private final Wallet wallet = new Wallet(710);
   private final UnsignedCall call = callOf(wallet, null);
   private final ScriptedSequencer onA = new ScriptedSequencer();
   private final ScriptedSequencer onB = new ScriptedSequencer();
@@ -82,8 +82,8 @@ class PreparationTest {
   void fillsInGasFeesAndTheBinding() {
     var prepared = prepare(call);
 
- var first = firstOfLeg(prepared, 0);
- var binding = requireNonNull(prepared.binding());
+    var first = firstOfLeg(prepared, 0);
+    var binding = requireNonNull(prepared.binding());
     assertThat(first.gas()).isEqualTo(USED * 3 / 2 + 6_200);
     var tip = first.maxPriorityFeePerGas();
     assertThat(
@@ -121,7 +121,10 @@ class PreparationTest {
     var legs = requireNonNull(prepare(request(List.of(own, own), own)).legs());
 
     // The waiting xT has the nonce 1.
-    assertThat(legs).flatMap(PreparedXt.PreparedLeg::transactions).map(PreparedTransaction::nonce).containsExactly(0L, 2L, 7L);
+    assertThat(legs)
+        .flatMap(PreparedXt.PreparedLeg::transactions)
+        .map(PreparedTransaction::nonce)
+        .containsExactly(0L, 2L, 7L);
   }
 
   @Test
@@ -129,8 +132,7 @@ class PreparationTest {
     // It reverts below 100,000 gas, and catches the failure of an inner call below 1,000,000.
     behaves(gas -> gas < 100_000 ? REVERTED : using(gas < 1_000_000 ? USED / 2 : USED, 1));
 
-    assertThat(firstOfLeg(prepare(call), 0).gas())
-        .isBetween(1_006_200L, 2_000_000L);
+    assertThat(firstOfLeg(prepare(call), 0).gas()).isBetween(1_006_200L, 2_000_000L);
   }
 
   @Test
@@ -143,7 +145,8 @@ class PreparationTest {
     behaves(_ -> REVERTED);
     var reverted = raw.post(PATH, request(List.of(call), call));
     assertThat(reverted.json().propertyNames()).containsExactlyInAnyOrder("wouldCommit", "reason");
-    assertThat(requireNonNull(reverted.as(PreparedXt.class).reason()).cause()).isEqualTo(VoteRefusal.Cause.EXECUTION_FAILED);
+    assertThat(requireNonNull(reverted.as(PreparedXt.class).reason()).cause())
+        .isEqualTo(VoteRefusal.Cause.EXECUTION_FAILED);
   }
 
   @Test
@@ -172,15 +175,15 @@ class PreparationTest {
   void refusesBadInput(String field, String rest, String problem) {
     var answer = prepareJson(callJson().replace("}", "," + field + "}"), rest == null ? "" : rest);
 
- assertThat(answer.as(Problem.class).name()).isEqualTo(problem);
+    assertThat(answer.as(Problem.class).name()).isEqualTo(problem);
   }
 
   @Test
   void refusesWhatIsTooLarge() {
- var tooMany = String.join(",", Collections.nCopies(64, callJson()));
- assertProblem(prepareJson(tooMany, ""), 400, "malformed-body");
- assertRefused(() -> prepare(callOf(wallet, Bytes.of(new byte[131_000]))), 413, "too-large");
- assertRefused(() -> prepare(request(List.of(), call)), 422, "empty-leg");
+    var tooMany = String.join(",", Collections.nCopies(64, callJson()));
+    assertProblem(prepareJson(tooMany, ""), 400, "malformed-body");
+    assertRefused(() -> prepare(callOf(wallet, Bytes.of(new byte[131_000]))), 413, "too-large");
+    assertRefused(() -> prepare(request(List.of(), call)), 422, "empty-leg");
   }
 
   @Test
@@ -191,8 +194,8 @@ class PreparationTest {
             new MailboxHeader(A, B, router, router, Hash32.ZERO, Bytes.EMPTY), Bytes.of((byte) 0));
     var relayer = new Wallet(712).address();
     var legs = List.of(new UnsignedLeg(A, List.of(call)));
- var alone = new UnsignedXt(legs, null, null);
- var served = new UnsignedXt(legs, null, relayer);
+    var alone = new UnsignedXt(legs, null, null);
+    var served = new UnsignedXt(legs, null, relayer);
     assertRefused(() -> prepare(served), 422, "single-chain");
 
     onA.measures(_ -> accessing(new MailboxAccess.Written(request)));
@@ -204,9 +207,9 @@ class PreparationTest {
     assertThat(added.chainId()).isEqualTo(B);
     assertThat(added.from()).isEqualToIgnoringCase(relayer.toString());
     assertThat(added.to()).isEqualToIgnoringCase(router.toString());
-    assertThat(added.data())
-        .isEqualTo(CallRouterContract.serve(List.of(A)));
-    assertThat(added.accessList().getFirst().storageKeys()).startsWith(requireNonNull(prepared.binding()).hash());
+    assertThat(added.data()).isEqualTo(CallRouterContract.serve(List.of(A)));
+    assertThat(added.accessList().getFirst().storageKeys())
+        .startsWith(requireNonNull(prepared.binding()).hash());
   }
 
   private static SimulatedLeg accessing(MailboxAccess access) {
@@ -229,32 +232,34 @@ class PreparationTest {
   }
 
   private static UnsignedCall callOf(Wallet sender, @Nullable Bytes data) {
- return new UnsignedCall(sender.address(), null, null, data, null, null, null);
+    return new UnsignedCall(sender.address(), null, null, data, null, null, null);
   }
 
   private static UnsignedXt request(List<UnsignedCall> callsOnA, UnsignedCall callOnB) {
- return new UnsignedXt(List.of(new UnsignedLeg(A, callsOnA), new UnsignedLeg(B, List.of(callOnB))), null, null);
+    return new UnsignedXt(
+        List.of(new UnsignedLeg(A, callsOnA), new UnsignedLeg(B, List.of(callOnB))), null, null);
   }
 
   private static PreparedTransaction firstOfLeg(PreparedXt prepared, int leg) {
- return requireNonNull(prepared.legs(), prepared::toString).get(leg).transactions().getFirst();
+    return requireNonNull(prepared.legs(), prepared::toString).get(leg).transactions().getFirst();
   }
 
   private PreparedXt prepare(UnsignedCall callOnA) {
- return prepare(request(List.of(callOnA), call));
+    return prepare(request(List.of(callOnA), call));
   }
 
   private PreparedXt prepare(UnsignedXt calls) {
- return scene.client.xts().prepare(calls);
+    return scene.client.xts().prepare(calls);
   }
 
   private String callJson() {
- return "{\"from\":\"%s\"}".formatted(wallet.address());
+    return "{\"from\":\"%s\"}".formatted(wallet.address());
   }
 
   /** Sends what the API's records refuse to hold. */
- private RawHttp.Answer prepareJson(String callsOnA, String rest) {
- return raw.post(PATH,
+  private RawHttp.Answer prepareJson(String callsOnA, String rest) {
+    return raw.post(
+        PATH,
         "{\"legs\":[{\"chainId\":%s,\"calls\":[%s]},{\"chainId\":%s,\"calls\":[%s]}]%s}"
             .formatted(A, callsOnA, B, callJson(), rest));
   }

@@ -39,16 +39,24 @@ final class QueueAssertions {
    * too, so it could not see a reorg or a rollback take an xT back.
    */
   static void awaitStatus(SuperblockClient client, XtId xt, StatusName status) {
-    await().atMost(PATIENCE).ignoreExceptionsMatching(Problems::isUnavailable).until(() -> client.xts().get(xt).status(), status::equals);
+    await()
+        .atMost(PATIENCE)
+        .ignoreExceptionsMatching(Problems::isUnavailable)
+        .until(() -> client.xts().get(xt).status(), status::equals);
   }
 
   /** Returns the names of what has happened to the xT, with spaces between them. */
   static String timeline(SuperblockClient client, XtId xt) {
-    return requireNonNull(client.xts().get(xt).timeline()).stream().map(EventReport::event).collect(joining(" "));
+    return requireNonNull(client.xts().get(xt).timeline()).stream()
+        .map(EventReport::event)
+        .collect(joining(" "));
   }
 
   /** Repeats a call while the service is unavailable, and returns its first result. */
   static <T> T onceAvailable(Callable<T> call) {
-    return await().atMost(PATIENCE).ignoreExceptionsMatching(Problems::isUnavailable).until(call, _ -> true);
+    return await()
+        .atMost(PATIENCE)
+        .ignoreExceptionsMatching(Problems::isUnavailable)
+        .until(call, _ -> true);
   }
 }

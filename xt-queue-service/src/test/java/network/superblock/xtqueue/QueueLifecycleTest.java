@@ -112,7 +112,8 @@ class QueueLifecycleTest {
     publisher.nextSlot();
     for (var xt : List.of(first, second)) {
       scene.awaitStatus(xt, INCLUDED);
-      assertThat(requireNonNull(client.xts().get(xt).reason()).kind()).isEqualTo(XtReason.Kind.ROLLED_BACK);
+      assertThat(requireNonNull(client.xts().get(xt).reason()).kind())
+          .isEqualTo(XtReason.Kind.ROLLED_BACK);
     }
     publisher.nextSlot();
     for (var xt : List.of(first, second)) {
@@ -224,12 +225,15 @@ class QueueLifecycleTest {
     // The next start clears the reason.
     await()
         .atMost(PATIENCE)
-        .until(() -> client.xts().get(xt).reason(), reason -> reason != null && reason.kind() == XtReason.Kind.TIMEOUT);
+        .until(
+            () -> client.xts().get(xt).reason(),
+            reason -> reason != null && reason.kind() == XtReason.Kind.TIMEOUT);
     publisher.awaitStart(xt);
     publisher.votesFor(xt);
     publisher.makeBlocks();
     scene.awaitStatus(xt, INCLUDED);
-    assertThat(timeline(client, xt)).isEqualTo("QUEUED STARTED REQUEUED STARTED COMMITTED INCLUDED");
+    assertThat(timeline(client, xt))
+        .isEqualTo("QUEUED STARTED REQUEUED STARTED COMMITTED INCLUDED");
     assertThat(publisher.startsOf(xt)).isEqualTo(2);
     assertThat(publisher.slot()).isEqualTo(slot);
   }
@@ -320,10 +324,10 @@ class QueueLifecycleTest {
       assertThat(timeline(client, xt)).isEqualTo("QUEUED STARTED PUT_OFF STARTED COMMITTED");
       assertThat(report.attempts()).isOne();
       var putOff = requireNonNull(report.timeline()).get(2);
- assertThat(requireNonNull(putOff.reason()).blamed()).isEqualTo(xt.equals(bad));
+      assertThat(requireNonNull(putOff.reason()).blamed()).isEqualTo(xt.equals(bad));
     }
     var bundles = requireNonNull(client.xts().get(good).bundles());
- assertThat(bundles.getFirst().ranWith()).containsExactly(bad);
+    assertThat(bundles.getFirst().ranWith()).containsExactly(bad);
   }
 
   @Test

@@ -68,7 +68,7 @@ final class QueueScene {
         .atMost(PATIENCE)
         .until(() -> {
           var waiting = client.xts().withStatus(QUEUED, null, null).items();
- waiting.forEach(xt -> client.xts().withdrawAsOperator(xt.xtId()));
+          waiting.forEach(xt -> client.xts().withdrawAsOperator(xt.xtId()));
           return waiting.isEmpty();
         });
     // An offered xT is withdrawn when the next slot starts.
@@ -91,7 +91,7 @@ final class QueueScene {
   }
 
   void submit(XtRequest xt) {
- assertQueued(client, xt);
+    assertQueued(client, xt);
   }
 
   /** Withdraws an xT that is not offered. */
@@ -119,13 +119,12 @@ final class QueueScene {
   }
 
   void awaitStatus(XtId xt, StatusName status) {
- QueueAssertions.awaitStatus(client, xt, status);
+    QueueAssertions.awaitStatus(client, xt, status);
   }
 
   /** A measurement's value; -1 where there is none. */
   double metric(String name, String tag) {
-    return service.metric(name, tag)
-        .orElse(-1);
+    return service.metric(name, tag).orElse(-1);
   }
 
   /** Counts the aborts that move the wallet's next xTs back in the queue. */

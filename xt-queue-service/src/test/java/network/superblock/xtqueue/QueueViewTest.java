@@ -43,7 +43,8 @@ class QueueViewTest {
     assertQueued(client, xt);
     assertThat(assertKnown(client, xt)).isEqualTo(new StatusResponse(xt.id(), QUEUED));
     var protobuf = BodyPublishers.ofByteArray(MessageCodec.encodeXtRequest(xt).toArray());
- assertThat(raw.send("POST", "/api/v1/xts", "application/x-protobuf", protobuf).status()).isEqualTo(200);
+    assertThat(raw.send("POST", "/api/v1/xts", "application/x-protobuf", protobuf).status())
+        .isEqualTo(200);
     assertThat(timeline(client, xt.id())).isEqualTo("QUEUED");
     scene.withdraw(xt.id());
     assertRefused(() -> client.submit(xt), 409, "withdrawn");
@@ -56,10 +57,10 @@ class QueueViewTest {
     var xts = List.of(wallet.xt(A, C), wallet.xt(A, C), wallet.xt(A, C));
     xts.forEach(xt -> scene.submit(xt));
     var first = client.xts().signedBy(wallet.address(), 2, null);
- assertThat(first.items()).map(XtReport::xtId).containsExactly(xts.get(2).id(), xts.get(1).id());
- var second = client.xts().signedBy(wallet.address(), 2, first.next());
- assertThat(second.items()).map(XtReport::xtId).containsExactly(xts.get(0).id());
- assertThat(second.next()).isNull();
+    assertThat(first.items()).map(XtReport::xtId).containsExactly(xts.get(2).id(), xts.get(1).id());
+    var second = client.xts().signedBy(wallet.address(), 2, first.next());
+    assertThat(second.items()).map(XtReport::xtId).containsExactly(xts.get(0).id());
+    assertThat(second.next()).isNull();
     xts.forEach(xt -> scene.withdraw(xt.id()));
   }
 
@@ -82,10 +83,16 @@ class QueueViewTest {
     try (var stream = raw.eventsAfter(events, seen);
         var all = raw.eventsAfter("/api/v1/xts/events", seen)) {
       assertThat(stream.next().name()).isEqualTo("WITHDRAWN");
-      assertThat(all.next().as(EventReport.class)).returns(WITHDRAWN, EventReport::status).returns(first.id(), EventReport::xtId);
-      assertThat(all.next().as(EventReport.class)).returns(QUEUED, EventReport::status).returns(second.id(), EventReport::xtId);
+      assertThat(all.next().as(EventReport.class))
+          .returns(WITHDRAWN, EventReport::status)
+          .returns(first.id(), EventReport::xtId);
+      assertThat(all.next().as(EventReport.class))
+          .returns(QUEUED, EventReport::status)
+          .returns(second.id(), EventReport::xtId);
       scene.withdraw(second.id());
-      assertThat(all.next().as(EventReport.class)).returns(WITHDRAWN, EventReport::status).returns(second.id(), EventReport::xtId);
+      assertThat(all.next().as(EventReport.class))
+          .returns(WITHDRAWN, EventReport::status)
+          .returns(second.id(), EventReport::xtId);
     }
   }
 

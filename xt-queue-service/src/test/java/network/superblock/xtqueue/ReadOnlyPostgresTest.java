@@ -43,7 +43,7 @@ class ReadOnlyPostgresTest {
     try (var network = TestNetwork.start();
         var queue = new ManualRegistry().queue(network, "queue").withDatabase(database).start()) {
       var service = RunningService.of(queue);
- var client = service.client();
+      var client = service.client();
       service.awaitReady();
       assertQueued(client, new Wallet(70).xt(A, B));
 
@@ -70,7 +70,7 @@ class ReadOnlyPostgresTest {
         var queue = new ManualRegistry().queue(network, "queue").start()) {
       var admin = new PostgresAdmin(network.database());
       var service = RunningService.of(queue);
- var client = service.client();
+      var client = service.client();
       service.awaitReady();
       var kept = new Wallet(72).xt(A, B);
       assertQueued(client, kept);
@@ -91,8 +91,6 @@ class ReadOnlyPostgresTest {
   }
 
   private static void awaitReason(RunningService service, String reason) {
-    await()
-        .atMost(PATIENCE)
-        .until(() -> service.health("readiness").reason().contains(reason));
+    await().atMost(PATIENCE).until(() -> service.health("readiness").reason().contains(reason));
   }
 }

@@ -45,7 +45,7 @@ class RefusalTest {
 
   private static TestNetwork network;
   private static SuperblockClient client;
- private static RawHttp raw;
+  private static RawHttp raw;
 
   @BeforeAll
   static void startASmallQueue() {
@@ -56,8 +56,8 @@ class RefusalTest {
             .set("superblock.queue.max-waiting", 40)
             .set("superblock.queue.max-per-signer", 2);
     var service = RunningService.of(queue.start());
- client = service.client();
- raw = service.raw();
+    client = service.client();
+    raw = service.raw();
     service.awaitReady();
   }
 
@@ -81,8 +81,7 @@ class RefusalTest {
         Arguments.of(AdmissionRefusal.SINGLE_CHAIN, submission(leg(A, onA))),
         Arguments.of(AdmissionRefusal.CHAIN_NAMED_TWICE, submission(leg(A, onA), leg(A, onA))),
         Arguments.of(AdmissionRefusal.EMPTY_LEG, submission(leg(A, onA), leg(B))),
-        Arguments.of(
-            AdmissionRefusal.UNKNOWN_CHAIN, XtSubmission.of(WALLET.xt(A, new ChainId(5)))),
+        Arguments.of(AdmissionRefusal.UNKNOWN_CHAIN, XtSubmission.of(WALLET.xt(A, new ChainId(5)))),
         Arguments.of(AdmissionRefusal.INACTIVE_CHAIN, XtSubmission.of(WALLET.xt(A, IDLE))),
         Arguments.of(
             AdmissionRefusal.MALFORMED_TRANSACTION,
@@ -94,7 +93,8 @@ class RefusalTest {
             AdmissionRefusal.MALFORMED_TRANSACTION,
             submission(leg(A, onA), leg(B, onB.concat(Bytes.of((byte) 0))))),
         Arguments.of(
-            AdmissionRefusal.MALFORMED_TRANSACTION, submission(leg(A, onA), leg(B, Wallet.UNPROTECTED))),
+            AdmissionRefusal.MALFORMED_TRANSACTION,
+            submission(leg(A, onA), leg(B, Wallet.UNPROTECTED))),
         Arguments.of(AdmissionRefusal.WRONG_CHAIN, submission(leg(A, onA), leg(B, onA))),
         Arguments.of(
             AdmissionRefusal.WRONG_CHAIN, submission(leg(A, onA), leg(B, WALLET.legacy(A, PRICE)))),
@@ -106,14 +106,16 @@ class RefusalTest {
                     .toArray(SubmittedLeg[]::new))),
         Arguments.of(
             AdmissionRefusal.TOO_MANY_TRANSACTIONS,
-            submission(leg(A, onA), leg(B, Stream.generate(() -> onB).limit(65).toArray(Bytes[]::new)))),
+            submission(
+                leg(A, onA), leg(B, Stream.generate(() -> onB).limit(65).toArray(Bytes[]::new)))),
         Arguments.of(
             AdmissionRefusal.TOO_LARGE,
             submission(
                 leg(A, WALLET.dynamicFee(A, PRICE, 66_000)),
                 leg(B, WALLET.dynamicFee(B, PRICE, 66_000)))),
         Arguments.of(AdmissionRefusal.UNBOUND, submission(leg(A, onA), leg(B, onB))),
-        Arguments.of(AdmissionRefusal.UNBOUND, submission(leg(A, WALLET.legacy(A, PRICE)), leg(B, onB))),
+        Arguments.of(
+            AdmissionRefusal.UNBOUND, submission(leg(A, WALLET.legacy(A, PRICE)), leg(B, onB))),
         Arguments.of(AdmissionRefusal.BAD_DEADLINE, expiring("PT0S")),
         Arguments.of(AdmissionRefusal.BAD_DEADLINE, expiring("-PT1S")),
         Arguments.of(AdmissionRefusal.BAD_DEADLINE, expiring("PT1H1S")));
@@ -184,17 +186,17 @@ class RefusalTest {
   }
 
   private static SubmittedLeg leg(ChainId chain, Bytes... transactions) {
- return new SubmittedLeg(chain, List.of(transactions));
+    return new SubmittedLeg(chain, List.of(transactions));
   }
 
   private static XtSubmission submission(SubmittedLeg... legs) {
- return new XtSubmission(List.of(legs));
+    return new XtSubmission(List.of(legs));
   }
 
   /** Checks a refusal that may be none a little later. */
   private static void assertRefusedForNow(XtRequest xt, int status, String type) {
- var answer = raw.post("/api/v1/xts", XtSubmission.of(xt));
- assertProblem(answer, status, type);
- assertThat(answer.header("Retry-After")).isPresent();
+    var answer = raw.post("/api/v1/xts", XtSubmission.of(xt));
+    assertProblem(answer, status, type);
+    assertThat(answer.header("Retry-After")).isPresent();
   }
 }

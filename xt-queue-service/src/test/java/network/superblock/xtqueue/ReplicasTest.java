@@ -125,13 +125,14 @@ class ReplicasTest {
   }
 
   private static boolean leads(SuperblockClient client) {
- return ifFound(() -> client.actuator().metric("superblock.queue.leads").value() == 1).orElse(false);
+    return ifFound(() -> client.actuator().metric("superblock.queue.leads").value() == 1)
+        .orElse(false);
   }
 
   /** Waits until the replica is ready. */
   private static SuperblockClient clientOf(ConfigurableApplicationContext replica) {
- var service = RunningService.of(replica);
- service.awaitReady();
- return service.client();
+    var service = RunningService.of(replica);
+    service.awaitReady();
+    return service.client();
   }
 }

@@ -58,7 +58,7 @@ class ResultsTest {
   private TestNetwork network;
   private ConfigurableApplicationContext queue;
   private RunningService service;
- private SuperblockClient client;
+  private SuperblockClient client;
   private TestPublisher publisher;
 
   @BeforeAll
@@ -96,7 +96,8 @@ class ResultsTest {
     assertThat(streamed(xt, "COMMITTED").results()).isEqualTo(results(12, 21));
     queue.close();
     startQueue();
-    assertThat(rawReport(xt).json().required("results")).containsExactly(legJson(A, 12), legJson(B, 21));
+    assertThat(rawReport(xt).json().required("results"))
+        .containsExactly(legJson(A, 12), legJson(B, 21));
     assertThat(client.xts().get(xt).blocks()).isNull();
     include(xt);
     assertThat(timeline(client, xt)).isEqualTo("QUEUED STARTED COMMITTED INCLUDED");
@@ -163,14 +164,16 @@ class ResultsTest {
                     "QUEUED STARTED COMMITTED INCLUDED REWOUND INCLUDED"
                         + " REWOUND CORRECTED INCLUDED REWOUND CORRECTED INCLUDED"));
     assertThat(client.xts().get(xt).results()).isEqualTo(results(13, 21));
-    assertThat(client.xts().get(xt).timeline()).map(EventReport::results).filteredOn(Objects::nonNull)
+    assertThat(client.xts().get(xt).timeline())
+        .map(EventReport::results)
+        .filteredOn(Objects::nonNull)
         .containsExactly(results(11, 21), results(13, 21));
   }
 
   private void startQueue() {
     queue = registry.queue(network, "queue").start();
     service = RunningService.of(queue);
- client = service.client();
+    client = service.client();
     service.awaitReady();
   }
 
@@ -190,11 +193,12 @@ class ResultsTest {
 
   /** No field at any depth may give away results, so some tests search the whole text. */
   private RawHttp.Answer rawReport(XtId xt) {
- return service.raw().get("/api/v1/xts/" + xt);
+    return service.raw().get("/api/v1/xts/" + xt);
   }
 
   private EventReport streamed(XtId xt, String name) {
- return requireNonNull(client.events(xt).filter(event -> event.event().equals(name)).blockFirst(PATIENCE));
+    return requireNonNull(
+        client.events(xt).filter(event -> event.event().equals(name)).blockFirst(PATIENCE));
   }
 
   private void candidate(ChainId chain, InstanceId instance, int vote, XtId xt, int gas) {
@@ -217,18 +221,19 @@ class ResultsTest {
   }
 
   private static List<LegReport> results(int gasOnA, int gasOnB) {
- return List.of(leg(A, gasOnA), leg(B, gasOnB));
+    return List.of(leg(A, gasOnA), leg(B, gasOnB));
   }
 
   private static LegReport leg(ChainId chain, int gas) {
- return ApiJson.MAPPER.treeToValue(legJson(chain, gas), LegReport.class);
+    return ApiJson.MAPPER.treeToValue(legJson(chain, gas), LegReport.class);
   }
 
   private static JsonNode legJson(ChainId chain, int gas) {
- var json = """
-    {"chainId": %s, "transactions": [{"hash": "%s", "status": "success", "gasUsed": %d,
-      "logs": [{"address": "%s", "topics": ["%s"], "data": "0xcafe"}], "logsCut": true}]}
-    """;
- return ApiJson.MAPPER.readTree(json.formatted(chain, HASH, gas, Address.ZERO, HASH));
+    var json =
+        """
+        {"chainId": %s, "transactions": [{"hash": "%s", "status": "success", "gasUsed": %d,
+          "logs": [{"address": "%s", "topics": ["%s"], "data": "0xcafe"}], "logsCut": true}]}
+        """;
+    return ApiJson.MAPPER.readTree(json.formatted(chain, HASH, gas, Address.ZERO, HASH));
   }
 }

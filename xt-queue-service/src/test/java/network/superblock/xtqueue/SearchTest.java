@@ -58,7 +58,7 @@ class SearchTest {
 
   private final QueueScene scene = QueueScene.shared();
   private final XtApi xts = scene.client.xts();
- private final RawHttp raw = scene.service.raw();
+  private final RawHttp raw = scene.service.raw();
   private final TestPublisher publisher = scene.publisher;
 
   @AfterEach
@@ -131,9 +131,10 @@ class SearchTest {
                 ", 'to': '%s', 'selector': '0x12345678', 'value': '%s'".formatted(APP, VALUE)),
             call(wallet, xt, 1, 0, ", 'value': '%s'".formatted(VALUE)));
     var contracts = requireNonNull(xts.calls(xt.id()).get(1).contracts());
- assertThat(contracts.mailbox()).isEqualTo(TestNetwork.MAILBOX);
- assertThat(contracts.orders()).isEqualTo(ORDERS);
- assertThat(List.of(contracts.router(), contracts.adapter(), contracts.orders())).doesNotContain(TestNetwork.MAILBOX)
+    assertThat(contracts.mailbox()).isEqualTo(TestNetwork.MAILBOX);
+    assertThat(contracts.orders()).isEqualTo(ORDERS);
+    assertThat(List.of(contracts.router(), contracts.adapter(), contracts.orders()))
+        .doesNotContain(TestNetwork.MAILBOX)
         .isSubsetOf(
             SharedContract.of(TestNetwork.MAILBOX).stream().map(SharedContract::address).toList());
     assertRefused(() -> xts.calls(new XtId(Hash32.ZERO)), 404, "not-found");
@@ -203,14 +204,14 @@ class SearchTest {
   }
 
   /** Returns the JSON itself, because a record would hide a field that gives away too much. */
- private List<JsonNode> calls(XtId xt) {
+  private List<JsonNode> calls(XtId xt) {
     var legs = raw.get("/api/v1/xts/" + xt + "/calls").json();
     assertThat(legs.findValuesAsString("chainId")).containsExactly("" + A, "" + B);
     return legs.valueStream().flatMap(leg -> leg.required("calls").valueStream()).toList();
   }
 
   private static List<XtId> ids(Page<XtReport> page) {
- return page.items().stream().map(XtReport::xtId).toList();
+    return page.items().stream().map(XtReport::xtId).toList();
   }
 
   private XtId started(XtRequest xt) {

@@ -63,7 +63,7 @@ class SimulationTest {
 
   private static final String PATH = "/api/v1/xts/simulate";
 
- private final QueueScene scene = QueueScene.shared();
+  private final QueueScene scene = QueueScene.shared();
   private final SuperblockClient client = scene.client;
   private final RawHttp raw = scene.service.raw();
 
@@ -106,8 +106,7 @@ class SimulationTest {
     onA.measures(_ -> new SimulatedLeg(succeeded(), List.of(new Usage(30_000, true))));
     onB.measures(_ -> new SimulatedLeg(succeeded(), List.of(new Usage(30_000, false))));
 
-    assertThat(simulate(wallet.xt(A, B)).unsafeAlone())
-        .containsExactly(new TransactionPlace(B, 0));
+    assertThat(simulate(wallet.xt(A, B)).unsafeAlone()).containsExactly(new TransactionPlace(B, 0));
   }
 
   @Test
@@ -116,7 +115,7 @@ class SimulationTest {
     onB.simulates(_ -> succeeded());
 
     var body = BodyPublishers.ofByteArray(MessageCodec.encodeXtRequest(wallet.xt(A, B)).toArray());
- var answer = raw.send("POST", PATH, "application/x-protobuf", body).as(SimulationReport.class);
+    var answer = raw.send("POST", PATH, "application/x-protobuf", body).as(SimulationReport.class);
 
     assertThat(answer.wouldCommit()).isTrue();
   }
@@ -195,7 +194,7 @@ class SimulationTest {
 
     var problem = assertRefused(() -> simulate(wallet.xt(A, B)), 502, "sequencer-declined");
 
- assertThat(problem.detail()).contains(B.toString());
+    assertThat(problem.detail()).contains(B.toString());
   }
 
   @Test
@@ -263,8 +262,9 @@ class SimulationTest {
 
     var answer = raw.post(PATH, XtSubmission.of(wallet.xt(A, B)));
 
- var report = answer.as(SimulationReport.class);
- assertThat(reasonOf(report).kind()).isEqualTo(XtReason.Kind.VOTED_DOWN); assertThat(reasonOf(report).cause()).isEqualTo(VoteRefusal.Cause.MESSAGE_MISSING);
+    var report = answer.as(SimulationReport.class);
+    assertThat(reasonOf(report).kind()).isEqualTo(XtReason.Kind.VOTED_DOWN);
+    assertThat(reasonOf(report).cause()).isEqualTo(VoteRefusal.Cause.MESSAGE_MISSING);
     assertThat(requireNonNull(reasonOf(report).missingMessage()).source()).isEqualTo(A);
     assertThat(answer.text()).doesNotContain("MailboxHeader");
   }
@@ -299,8 +299,7 @@ class SimulationTest {
     onA.simulates(_ -> succeeded());
     onB.answers(ScriptedSequencer.error(-32005, "too many simulations are running"));
     var busy = assertRefused(() -> simulate(wallet.xt(A, B)), 502, "sequencer-declined");
-    assertThat(busy.detail())
-        .contains(B.toString(), "too many simulations are running");
+    assertThat(busy.detail()).contains(B.toString(), "too many simulations are running");
     onB.answers("\"result\":{\"outcome\":\"whatever\"}");
     assertRefused(() -> simulate(wallet.xt(A, B)), 502, "sequencer-declined");
   }
@@ -347,15 +346,15 @@ class SimulationTest {
   }
 
   private void assertSilent(XtRequest xt) {
- var problem = assertRefused(() -> simulate(xt), 503, "sequencer-silent");
- assertThat(problem.detail()).contains(B.toString());
+    var problem = assertRefused(() -> simulate(xt), 503, "sequencer-silent");
+    assertThat(problem.detail()).contains(B.toString());
   }
 
   private SimulationReport simulate(XtRequest xt) {
- return client.xts().simulate(XtSubmission.of(xt));
+    return client.xts().simulate(XtSubmission.of(xt));
   }
 
   private static XtReason reasonOf(SimulationReport report) {
- return requireNonNull(report.reason(), report::toString);
+    return requireNonNull(report.reason(), report::toString);
   }
 }

@@ -45,25 +45,25 @@ class WithdrawalTest {
     var brief = new Wallet(91).xt(Duration.ofMinutes(1), A, B);
     try (var queue = builder.start()) {
       var service = RunningService.of(queue);
- var client = service.client();
+      var client = service.client();
       service.awaitReady();
       assertQueued(client, lasting);
       assertQueued(client, brief);
 
       assertRefused(() -> client.xts().withdrawAsOperator(brief.id()), 401, "unauthorized");
       var submitter = client.withApiKey("submit").xts();
- assertRefused(() -> submitter.withdrawAsOperator(brief.id()), 403, "forbidden");
+      assertRefused(() -> submitter.withdrawAsOperator(brief.id()), 403, "forbidden");
       var operator = client.withApiKey("operate").xts();
- assertThat(operator.withdrawAsOperator(brief.id()).status()).isEqualTo(WITHDRAWN);
+      assertThat(operator.withdrawAsOperator(brief.id()).status()).isEqualTo(WITHDRAWN);
       var binding = client.xts().get(lasting.id()).bindingHash();
       var signature = new SignedWithdrawal(WithdrawalSignature.sign(binding, wallet.key()).bytes());
- assertThat(client.xts().withdraw(lasting.id(), signature).status()).isEqualTo(WITHDRAWN);
+      assertThat(client.xts().withdraw(lasting.id(), signature).status()).isEqualTo(WITHDRAWN);
     }
 
     network.clock().advance(Duration.ofMinutes(5));
     try (var queue = builder.start()) {
       var service = RunningService.of(queue);
- var client = service.client();
+      var client = service.client();
       service.awaitReady();
       await().atMost(PATIENCE).until(() -> ifFound(() -> client.xts().get(brief.id())).isEmpty());
 
@@ -77,5 +77,4 @@ class WithdrawalTest {
     var hash = MessageDigest.getInstance("SHA-256").digest(role.getBytes(UTF_8));
     return "%s %s sha256:%s\n".formatted(role, role, HexFormat.of().formatHex(hash));
   }
-
 }

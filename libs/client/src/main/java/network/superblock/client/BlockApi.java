@@ -27,7 +27,10 @@ public interface BlockApi {
 
   /** Looks for a block as {@link #get} does, on every rollup in the order of the chain ids. */
   @GetExchange("/blocks/{block}")
-  Page<BlockReport> search(@PathVariable String block, @RequestParam(required = false) @Nullable Integer limit, @RequestParam(required = false) @Nullable String cursor);
+  Page<BlockReport> search(
+      @PathVariable String block,
+      @RequestParam(required = false) @Nullable Integer limit,
+      @RequestParam(required = false) @Nullable String cursor);
 
   /** Lists a rollup's accepted blocks, newest first. */
   @GetExchange("/chains/{chain}/blocks")

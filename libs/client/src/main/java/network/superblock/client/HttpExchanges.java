@@ -158,7 +158,8 @@ final class HttpExchanges extends ReactorHttpExchangeAdapterDecorator {
             null);
     return response
         .bodyToMono(Problem.class)
-        .onErrorComplete().filter(problem -> problem.status() == status)
+        .onErrorComplete()
+        .filter(problem -> problem.status() == status)
         .defaultIfEmpty(unexplained)
         .map(ApiException.Refused::new);
   }

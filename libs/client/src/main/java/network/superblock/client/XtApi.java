@@ -75,11 +75,18 @@ public interface XtApi {
 
   /** Lists as {@link #ofAccount} does, but only the xTs with a leg on one rollup. */
   @GetExchange("/xts")
-  Page<XtReport> ofAccountOn(@RequestParam Address address, @RequestParam ChainId chain, @RequestParam(required = false) @Nullable Integer limit, @RequestParam(required = false) @Nullable String cursor);
+  Page<XtReport> ofAccountOn(
+      @RequestParam Address address,
+      @RequestParam ChainId chain,
+      @RequestParam(required = false) @Nullable Integer limit,
+      @RequestParam(required = false) @Nullable String cursor);
 
   /** Lists the xTs in which an account has signed a transaction, newest first. */
   @GetExchange("/xts")
-  Page<XtReport> signedBy(@RequestParam Address signer, @RequestParam(required = false) @Nullable Integer limit, @RequestParam(required = false) @Nullable String cursor);
+  Page<XtReport> signedBy(
+      @RequestParam Address signer,
+      @RequestParam(required = false) @Nullable Integer limit,
+      @RequestParam(required = false) @Nullable String cursor);
 
   /**
    * Finds an xT by its id, its binding hash or the hash of one of its transactions.
@@ -87,7 +94,8 @@ public interface XtApi {
    * @param chain a rollup on which the xT must have a leg, or null for any
    */
   @GetExchange("/xts")
-  Page<XtReport> withHash(@RequestParam Hash32 hash, @RequestParam(required = false) @Nullable ChainId chain);
+  Page<XtReport> withHash(
+      @RequestParam Hash32 hash, @RequestParam(required = false) @Nullable ChainId chain);
 
   /** Lists an account's nonces, from {@code from} on, in xTs that wait, run or are committed. */
   @GetExchange("/xts/nonces")

@@ -288,7 +288,9 @@ class EngineProxyTest {
   }
 
   private RawHttp.Answer call(String body, String authorization) {
-    return new RawHttp(URI.create("http://127.0.0.1:" + port)).with("Authorization", authorization).post("/", body);
+    return new RawHttp(URI.create("http://127.0.0.1:" + port))
+        .with("Authorization", authorization)
+        .post("/", body);
   }
 
   private static String bearer(Hash32 secret, String claims) {

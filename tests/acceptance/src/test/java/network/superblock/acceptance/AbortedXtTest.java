@@ -1,20 +1,23 @@
 package network.superblock.acceptance;
 
+import static java.util.Objects.requireNonNull;
 import static network.superblock.acceptance.TestDevnet.A;
 import static network.superblock.acceptance.TestDevnet.B;
+import static network.superblock.acceptance.TestDevnet.eventsOf;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.util.List;
 import java.util.stream.IntStream;
+import network.superblock.api.xt.XtReason;
 import network.superblock.devnet.chain.DevKey;
 import network.superblock.devnet.demo.Demo;
 import network.superblock.devnet.setup.Accounts;
 import network.superblock.ethereum.ChainId;
+import network.superblock.protocol.message.vote.VoteRefusal;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.api.TestInstance.Lifecycle;
 import org.junit.jupiter.api.Timeout;
-import tools.jackson.databind.JsonNode;
 
 /** Cross-chain transactions that must not commit. All are sent at once and share their slots. */
 @Timeout(240)
@@ -35,7 +38,7 @@ class AbortedXtTest {
     IntStream.rangeClosed(6, 9)
         .mapToObj(user -> network.send(Demo.PINGPONG, Accounts.user(user)))
         .toList()
-        .forEach(sent -> network.queue().finalized(sent.request().id()));
+        .forEach(sent -> network.finalized(sent.request().id()));
     this.bridge = send(Demo.BRIDGE_NO_FUNDS, Accounts.user(5));
     this.unsent = send(Demo.RECEIVE_WITHOUT_SEND, Accounts.user(6));
     this.unread = send(Demo.UNREAD_WRITE, Accounts.user(7));
@@ -54,13 +57,13 @@ class AbortedXtTest {
   @Test
   void aBridgeWithoutFundsAbortsOnBothChains() {
     var reason = assertLeftNoTrace(bridge);
-    assertVotedDown(reason, A, "EXECUTION_FAILED");
-    assertThat(reason.get("detail").asString()).contains("ERC20InsufficientBalance");
+    assertVotedDown(reason, A, VoteRefusal.Cause.EXECUTION_FAILED);
+    assertThat(reason.detail()).contains("ERC20InsufficientBalance");
   }
 
   @Test
   void anXtThatWaitsForAMessageThatNobodySendsAborts() {
-    assertVotedDown(assertRanAndLeftNoTrace(unsent), B, "MESSAGE_MISSING");
+    assertVotedDown(assertRanAndLeftNoTrace(unsent), B, VoteRefusal.Cause.MESSAGE_MISSING);
   }
 
   @Test
@@ -75,20 +78,20 @@ class AbortedXtTest {
 
   @Test
   void aWriteToAChainThatTakesNoPartAbortsAtTheVote() {
-    assertVotedDown(assertRanAndLeftNoTrace(astray), A, "WRITE_TO_NON_PARTICIPANT");
+    assertVotedDown(assertRanAndLeftNoTrace(astray), A, VoteRefusal.Cause.WRITE_TO_NON_PARTICIPANT);
   }
 
-  private JsonNode assertRanAndLeftNoTrace(Case sent) {
-    assertThat(Queue.namesOf(sent.xt().end().name())).contains("STARTED");
+  private XtReason assertRanAndLeftNoTrace(Case sent) {
+    assertThat(eventsOf(sent.xt().end())).contains("STARTED");
     return assertLeftNoTrace(sent);
   }
 
   /** The reason that the user reads, of an xT that nothing is left of. */
-  private JsonNode assertLeftNoTrace(Case sent) {
-    var report = sent.xt().end().name();
-    var end = sent.xt().demo().end().name();
-    assertThat(report.get("status").asString()).as("%s", report).isEqualTo(end);
-    assertThat(Queue.namesOf(report)).doesNotContain("COMMITTED").endsWith(end);
+  private XtReason assertLeftNoTrace(Case sent) {
+    var report = sent.xt().end();
+    var end = sent.xt().demo().end();
+    assertThat(report.status()).as("%s", report).isEqualTo(end);
+    assertThat(eventsOf(report)).doesNotContain("COMMITTED").endsWith(end.name());
     for (var rollup : network.bothRollups()) {
       var transactions = sent.xt().transactionsOn(rollup.chain());
       assertThat(transactions).isNotEmpty();
@@ -97,22 +100,18 @@ class AbortedXtTest {
       }
     }
     assertThat(holdings(sent.user())).isEqualTo(sent.before());
-    return report.get("reason");
+    return requireNonNull(report.reason());
   }
 
-  private static void assertVotedDown(JsonNode reason, ChainId by, String cause) {
-    assertThat(reason.get("kind").asString()).as("%s", reason).isEqualTo("VOTED_DOWN");
-    assertThat(reason.get("cause").asString()).as("%s", reason).isEqualTo(cause);
-    assertThat(chainsIn(reason)).containsExactly(by.value());
+  private static void assertVotedDown(XtReason reason, ChainId by, VoteRefusal.Cause cause) {
+    assertThat(reason.kind()).as("%s", reason).isEqualTo(XtReason.Kind.VOTED_DOWN);
+    assertThat(reason.cause()).as("%s", reason).isEqualTo(cause);
+    assertThat(reason.chains()).containsExactly(by);
   }
 
-  private static void assertMailboxesDiffer(JsonNode reason) {
-    assertThat(reason.get("kind").asString()).as("%s", reason).isEqualTo("MAILBOX_MISMATCH");
-    assertThat(chainsIn(reason)).containsExactlyInAnyOrder(A.value(), B.value());
-  }
-
-  private static List<Long> chainsIn(JsonNode reason) {
-    return reason.get("chains").valueStream().map(JsonNode::asLong).toList();
+  private static void assertMailboxesDiffer(XtReason reason) {
+    assertThat(reason.kind()).as("%s", reason).isEqualTo(XtReason.Kind.MAILBOX_MISMATCH);
+    assertThat(reason.chains()).containsExactlyInAnyOrder(A, B);
   }
 
   /** Tokens, ether and nonce on both chains: whatever an xT would change. */

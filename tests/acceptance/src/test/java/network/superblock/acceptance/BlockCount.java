@@ -1,11 +1,11 @@
 package network.superblock.acceptance;
 
+import static network.superblock.acceptance.TestDevnet.clientAt;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.net.URI;
 import java.time.Duration;
 import java.util.regex.Pattern;
-import network.superblock.devnet.rest.RestClient;
 import network.superblock.testkit.RunningService;
 
 /** Counts the blocks that a rollup's execution client adopts, by its sequencer's metrics. */
@@ -24,9 +24,7 @@ public final class BlockCount {
 
   private BlockCount(URI sequencer) {
     this.sequencer = sequencer;
-    try (var rest = new RestClient(sequencer)) {
-      this.blockSeconds = rest.get("/api/v1/sequencer").required().get("blockTime").asLong();
-    }
+    this.blockSeconds = clientAt(sequencer).sequencer().report().blockTime();
     this.before = read();
     this.began = System.nanoTime();
   }
@@ -52,7 +50,7 @@ public final class BlockCount {
   }
 
   private Blocks read() {
-    var metrics = new RunningService(sequencer).get("/actuator/prometheus").body();
+    var metrics = new RunningService(sequencer).prometheus();
     var all = 0L;
     var onTime = 0L;
     for (var bucket : BUCKET.matcher(metrics).results().toList()) {

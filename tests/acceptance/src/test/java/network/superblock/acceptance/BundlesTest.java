@@ -1,5 +1,7 @@
 package network.superblock.acceptance;
 
+import static java.util.Objects.requireNonNull;
+import static network.superblock.protocol.queue.StatusName.ABORTED;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.security.SecureRandom;
@@ -7,6 +9,8 @@ import java.util.List;
 import java.util.Optional;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
+import network.superblock.api.xt.EventReport;
+import network.superblock.api.xt.XtReport;
 import network.superblock.bench.rollups.Fixtures;
 import network.superblock.contracts.PingPongContract;
 import network.superblock.contracts.node.NodeClient;
@@ -20,9 +24,9 @@ import network.superblock.ethereum.ChainId;
 import network.superblock.ethereum.Hash32;
 import network.superblock.ethereum.transaction.Transaction;
 import network.superblock.protocol.message.XtRequest;
+import network.superblock.protocol.message.vote.VoteRefusal;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
-import tools.jackson.databind.JsonNode;
 
 /** Good, failing and conflicting xTs share bundles on a real network. */
 @Timeout(240)
@@ -51,25 +55,31 @@ class BundlesTest {
     var chained = pings(demos, Accounts.user(2), chainedOnA, chainedOnB, 8);
     var failing = network.sign(Demo.BRIDGE_NO_FUNDS, Accounts.user(14));
 
-    Stream.of(plain, List.of(failing), hot, chained)
-        .flatMap(List::stream)
-        .forEach(network.queue()::submit);
+    Stream.of(plain, List.of(failing), hot, chained).flatMap(List::stream).forEach(network::submit);
 
-    assertThat(network.queue().end(failing.id()).get("status").asString()).isEqualTo("ABORTED");
-    assertThat(finalized(plain)).anyMatch(report -> !report.at("/bundles/0/ranWith").isEmpty());
+    network.waitFor(failing.id(), ABORTED);
+    assertThat(finalized(plain)).anyMatch(BundlesTest::ranWithOthersAtFirst);
     var hotReports = finalized(hot);
     assertThat(
             hotReports.stream()
-                .map(report -> List.of(report.required("slot"), report.required("sequence")))
+                .map(report ->
+                    List.of(requireNonNull(report.slot()), requireNonNull(report.sequence())))
                 .distinct())
         .as("the instances that have committed the hot xTs")
         .hasSizeLessThan(hot.size());
     assertThat(hotReports)
-        .flatMap(report -> report.get("timeline").findValues("reason"))
+        .flatMap(report -> requireNonNull(report.timeline()))
+        .map(EventReport::reason)
         .noneMatch(reason ->
-            reason.path("blamed").asBoolean(false)
-                && reason.path("cause").asString("").equals("HEAD_MOVED"));
+            reason != null
+                && Boolean.TRUE.equals(reason.blamed())
+                && reason.cause() == VoteRefusal.Cause.HEAD_MOVED);
     assertThat(finalized(chained)).hasSameSizeAs(chained);
+  }
+
+  private static boolean ranWithOthersAtFirst(XtReport report) {
+    var bundles = requireNonNull(report.bundles());
+    return !bundles.isEmpty() && !bundles.getFirst().ranWith().isEmpty();
   }
 
   private static Address create(Demos demos, ChainId chain, Bytes creation) {
@@ -77,9 +87,8 @@ class BundlesTest {
     return receipt.created().orElseThrow();
   }
 
-  private List<JsonNode> finalized(List<XtRequest> xts) {
-    var reports = xts.stream().map(xt -> network.queue().end(xt.id())).toList();
-    assertThat(reports).allMatch(report -> report.get("status").asString().equals("FINALIZED"));
+  private List<XtReport> finalized(List<XtRequest> xts) {
+    var reports = xts.stream().map(xt -> network.finalized(xt.id())).toList();
     for (var rollup : network.bothRollups()) {
       assertThat(xts)
           .allMatch(xt -> rollup.receipt(xt.transactionsOn(rollup.chain()).getFirst()).isPresent());

@@ -1,23 +1,34 @@
 package network.superblock.acceptance;
 
+import static java.util.Objects.requireNonNull;
 import static network.superblock.acceptance.TestDevnet.A;
 import static network.superblock.acceptance.TestDevnet.B;
+import static network.superblock.protocol.queue.StatusName.INCLUDED;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.util.stream.Gatherers;
 import java.util.stream.IntStream;
+import network.superblock.api.ApiJson;
+import network.superblock.api.Problem;
+import network.superblock.api.order.RelayedOrder;
+import network.superblock.api.order.SignedOrder;
+import network.superblock.api.xt.XtReason;
+import network.superblock.client.ApiException;
+import network.superblock.client.SuperblockClient;
 import network.superblock.contracts.CallRouterContract;
 import network.superblock.devnet.chain.DevKey;
-import network.superblock.devnet.rest.RestClient;
 import network.superblock.devnet.setup.Accounts;
 import network.superblock.devnet.setup.ChainSetup;
 import network.superblock.ethereum.Address;
 import network.superblock.ethereum.Bytes;
-import org.junit.jupiter.api.AutoClose;
+import network.superblock.testkit.Problems;
+import network.superblock.testkit.RawHttp;
+import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.web3j.crypto.Hash;
 import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.node.ObjectNode;
 
 /** A caller gives one call on rollup A, and the network finds the leg that serves it on B. */
 @Timeout(240)
@@ -26,30 +37,31 @@ class CallsTest {
 
   private static final DevKey SENDER = Accounts.user(7);
   private static final Address MAILBOX = ChainSetup.ON_ROLLUPS.mailbox();
-  private static final String ORDERS = "/api/v1/orders";
   private static final long MINT_LIMIT = 500;
 
   private final TestDevnet network;
   private final TokenPair token;
-  @AutoClose private final CallSender sender;
-  @AutoClose private final RestClient console;
+  private final SuperblockClient console;
 
   CallsTest(TestDevnet network) {
     this.network = network;
     this.token = new TokenPair(network, SENDER, MINT_LIMIT);
-    this.sender = new CallSender(network, SENDER);
-    this.console = new RestClient(network.devnet().endpoints().console());
+    this.console = network.console();
   }
 
   @Test
   void aTokenMovesToItsPeerWithinTheMintLimit() {
     var receiver = DevKey.named("receiver of a transfer").address();
 
-    var refused = sender.prepare(token.on(A), TokenPair.transferTo(B, receiver, MINT_LIMIT + 1));
-    assertRevertsOnB(refused, "MintLimitExceeded(uint256,int256,uint256)");
+    var refused = console.xts().prepare(token.transfer(receiver, MINT_LIMIT + 1));
+    assertRevertsOnB(refused.reason(), "MintLimitExceeded(uint256,int256,uint256)");
 
-    var prepared = sender.prepare(token.on(A), TokenPair.transferTo(B, receiver, 100));
-    commit(prepared, CallRouterContract.address(MAILBOX));
+    var calls = token.transfer(receiver, 100);
+    var prepared = console.xts().prepare(calls);
+    var xt = TestDevnet.signerOf(SENDER).sign(calls, prepared);
+    assertThat(requireNonNull(prepared.legs()).get(1).transactions().getFirst().to())
+        .isEqualToIgnoringCase(CallRouterContract.address(MAILBOX).toString());
+    network.waitFor(console.submit(xt), INCLUDED);
     assertThat(token.balance(B, receiver)).isEqualTo(100);
     assertThat(token.balance(A, SENDER.address())).isEqualTo(TokenPair.SUPPLY - 100);
   }
@@ -58,15 +70,13 @@ class CallsTest {
   void anOrderRunsOnceAndOnlyIfItsUserGetsTheMinimum() {
     var user = token.newUser(100);
 
-    var refused = console.post(ORDERS, token.order(user, 0, 80, 81));
-    assertRefused(refused, 422, "would-fail");
-    assertRevertsOnB(refused.body(), "ReceivedTooLittle(uint256,uint256)");
+    var refused = assertRefused(token.order(user, 0, 80, 81), 422, "would-fail");
+    assertRevertsOnB(refused.reason(), "ReceivedTooLittle(uint256,uint256)");
 
     var order = token.order(user, 0, 80, 80);
     var xt = token.relay(order);
-    assertThat(console.post(ORDERS, order).required().get("xtId").asString())
-        .isEqualTo(xt.toString());
-    assertRefused(console.post(ORDERS, token.order(user, 0, 1, 1)), 409, "nonce-taken");
+    assertThat(console.relayer().relay(order).getBody()).isEqualTo(new RelayedOrder(xt));
+    assertRefused(token.order(user, 0, 1, 1), 409, "nonce-taken");
     assertThat(token.balance(A, user.address())).isEqualTo(20 - TokenPair.FEE);
     assertThat(token.balance(B, user.address())).isEqualTo(80);
     assertThat(token.balance(A, Accounts.owner().address())).isEqualTo(TokenPair.FEE);
@@ -79,7 +89,7 @@ class CallsTest {
   @Test
   void theRelayerRefusesABadOrderWithItsReason() {
     var user = token.newUser(100);
-    var good = token.order(user, 0, 80, 80);
+    ObjectNode good = ApiJson.MAPPER.valueToTree(token.order(user, 0, 80, 80));
     var altered = good.deepCopy();
     altered.withObject("/order").put("receiveAtLeast", 0);
     var expired = good.deepCopy();
@@ -89,15 +99,14 @@ class CallsTest {
     var negative = good.deepCopy();
     negative.withObject("/order").put("fee", "-1");
 
-    var forged = console.post(ORDERS, altered);
-    assertRefused(forged, 422, "would-fail");
-    assertThat(forged.body().at("/reason/revertData").asString())
-        .isEqualTo(Hash.sha3String("InvalidSigner()").substring(0, 10));
-    assertRefused(console.post(ORDERS, expired), 422, "deadline-too-near");
-    assertRefused(console.post(ORDERS, elsewhere), 422, "wrong-relayer");
-    assertRefused(console.post(ORDERS, good.deepCopy().put("chainId", 5)), 422, "chain-not-served");
-    assertRefused(console.post(ORDERS, negative), 400, "malformed-body");
-    assertRefused(console.post(ORDERS, good.deepCopy().without("permit")), 400, "malformed-body");
+    var forged = assertRefused(altered, 422, "would-fail");
+    assertThat(requireNonNull(forged.reason()).revertData())
+        .hasToString(Hash.sha3String("InvalidSigner()").substring(0, 10));
+    assertRefused(expired, 422, "deadline-too-near");
+    assertRefused(elsewhere, 422, "wrong-relayer");
+    assertRefused(good.deepCopy().put("chainId", 5), 422, "chain-not-served");
+    assertRefused(negative, 400, "malformed-body");
+    assertRefused(good.deepCopy().without("permit"), 400, "malformed-body");
     assertThat(token.balance(A, user.address())).isEqualTo(100);
   }
 
@@ -108,7 +117,7 @@ class CallsTest {
     var answers =
         IntStream.rangeClosed(1, 4)
             .mapToObj(amount -> token.order(user, 0, amount, amount))
-            .gather(Gatherers.mapConcurrent(4, order -> console.post(ORDERS, order).status()))
+            .gather(Gatherers.mapConcurrent(4, this::statusOf))
             .toList();
 
     // Permit2 refuses the nonce too, if the first xT is in a block by then.
@@ -122,34 +131,37 @@ class CallsTest {
     var user = token.newUser(100);
     var order = token.order(user, 0, 10, sly, 1);
 
-    var refused =
-        Await.within(TestDevnet.LIMIT)
-            .until(() -> console.post(ORDERS, order), it -> it.status() / 100 == 4);
+    var refused = Refusals.await(status -> status / 100 == 4, () -> console.relayer().relay(order));
 
-    assertRefused(refused, 422, "would-fail");
-    assertThat(refused.body().at("/reason/chains/0").asLong()).isEqualTo(B.value());
+    assertThat(refused.status()).isEqualTo(422);
+    assertThat(refused.name()).isEqualTo("would-fail");
+    assertThat(requireNonNull(refused.reason()).chains()).startsWith(B);
     assertThat(token.balance(A, user.address())).isEqualTo(100);
   }
 
-  private static void assertRefused(RestClient.Answer answer, int status, String problem) {
-    assertThat(answer.body().path("type").asString(""))
-        .as("%s", answer.body())
-        .isEqualTo("urn:superblock:problem:" + problem);
-    assertThat(answer.status()).isEqualTo(status);
+  private int statusOf(SignedOrder order) {
+    try {
+      return console.relayer().relay(order).getStatusCode().value();
+    } catch (ApiException.Refused e) {
+      return e.problem().status();
+    }
   }
 
-  private static void assertRevertsOnB(JsonNode prepared, String error) {
-    assertThat(prepared.at("/reason/revertData").asString(""))
-        .as("%s", prepared)
+  private Problem assertRefused(SignedOrder order, int status, String name) {
+    return Problems.assertRefused(() -> console.relayer().relay(order), status, name);
+  }
+
+  private Problem assertRefused(JsonNode spoiled, int status, String name) {
+    var answer = new RawHttp(console.url()).post("/api/v1/orders", spoiled.toString());
+    Problems.assertProblem(answer, status, name);
+    return answer.as(Problem.class);
+  }
+
+  private static void assertRevertsOnB(@Nullable XtReason reason, String error) {
+    assertThat(requireNonNull(reason).revertData())
+        .as("%s", reason)
+        .asString()
         .startsWith(Hash.sha3String(error).substring(0, 10));
-    assertThat(prepared.at("/reason/chains/0").asLong()).isEqualTo(B.value());
-  }
-
-  /** Signs and submits the legs, and waits until both rollups have mined them. */
-  private void commit(JsonNode prepared, Address servedBy) {
-    assertThat(prepared.at("/legs/1/transactions/0/to").asString(""))
-        .as("%s", prepared)
-        .isEqualToIgnoringCase(servedBy.toString());
-    var _ = network.queue().reached(sender.submit(prepared), "INCLUDED");
+    assertThat(reason.chains()).startsWith(B);
   }
 }

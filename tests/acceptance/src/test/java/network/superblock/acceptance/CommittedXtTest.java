@@ -1,10 +1,14 @@
 package network.superblock.acceptance;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
+import static java.util.Objects.requireNonNull;
 import static network.superblock.acceptance.TestDevnet.A;
 import static network.superblock.acceptance.TestDevnet.B;
 import static network.superblock.acceptance.TestDevnet.LIMIT;
 import static network.superblock.acceptance.TestDevnet.ON_L1;
+import static network.superblock.acceptance.TestDevnet.eventsOf;
+import static network.superblock.acceptance.TestDevnet.superblockOf;
+import static network.superblock.protocol.queue.StatusName.FINALIZED;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -13,14 +17,18 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
-import network.superblock.acceptance.EventReader.Event;
+import java.util.function.Predicate;
+import network.superblock.api.block.BlockReport.Finality;
+import network.superblock.api.superblock.SuperblockReport;
+import network.superblock.api.superblock.SuperblockReport.RollupBlock;
+import network.superblock.api.superblock.SuperblockState;
+import network.superblock.api.xt.EventReport;
 import network.superblock.contracts.SettlementContract;
 import network.superblock.contracts.node.NodeClient;
 import network.superblock.contracts.node.NodeException;
 import network.superblock.devnet.chain.DevKey;
 import network.superblock.devnet.demo.Demo;
 import network.superblock.devnet.setup.Accounts;
-import network.superblock.ethereum.BlockNumber;
 import network.superblock.ethereum.Bytes;
 import network.superblock.ethereum.ChainId;
 import network.superblock.ethereum.Hash32;
@@ -28,6 +36,7 @@ import network.superblock.ethereum.abi.AbiWord;
 import network.superblock.ethereum.block.BlockRef;
 import network.superblock.ethereum.hash.Keccak256;
 import network.superblock.protocol.NetworkId;
+import network.superblock.protocol.SequenceNumber;
 import network.superblock.protocol.Slot;
 import network.superblock.protocol.SuperblockNumber;
 import network.superblock.protocol.XtId;
@@ -36,11 +45,12 @@ import network.superblock.protocol.message.block.HeadSignature;
 import network.superblock.protocol.superblock.HeadDomain;
 import network.superblock.protocol.superblock.Publication;
 import network.superblock.protocol.superblock.Superblock;
+import network.superblock.testkit.RawHttp;
+import network.superblock.testkit.RawHttp.Event;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.api.TestInstance.Lifecycle;
 import org.junit.jupiter.api.Timeout;
-import tools.jackson.databind.JsonNode;
 
 /** Cross-chain transactions that commit. All are sent at once and share their slots. */
 @Timeout(240)
@@ -86,20 +96,16 @@ class CommittedXtTest {
   void theResultsAtTheCommitAreThoseOfTheLaterReceipts() {
     for (var xt : List.of(pingPong, bridge, relay)) {
       var events = network.queue().events(xt.request().id());
-      var results =
-          events
-              .until(event -> event.type().equals("COMMITTED"))
-              .getLast()
-              .data()
-              .required("results");
+      var commit = events.filter(event -> event.event().equals("COMMITTED")).blockFirst(LIMIT);
+      var results = requireNonNull(commit).results();
       var report = xt.end();
 
       Results.assertMatchReceipts(
           results,
           xt.request(),
           (chain, transaction) -> network.rollup(chain).receipt(transaction).orElseThrow());
-      assertThat(report.get("results")).isEqualTo(results);
-      assertThat(Queue.namesOf(report)).doesNotContain("CORRECTED");
+      assertThat(report.results()).isEqualTo(results);
+      assertThat(eventsOf(report)).doesNotContain("CORRECTED");
     }
   }
 
@@ -134,21 +140,33 @@ class CommittedXtTest {
   @Test
   void theEventStreamTellsEveryStatusInOrderAndLosesNothingWhenItBreaks() {
     var xt = network.sign(Demo.PINGPONG, Accounts.user(4));
-    var reader = network.queue().events(network.queue().submit(xt));
+    var path = streamOf(network.submit(xt));
+    var queue = new RawHttp(network.queue().url());
     // Loses the connection in the middle and comes back as browsers do.
-    var broken = new ArrayList<>(reader.until(event -> event.type().equals("STARTED")));
-    broken.addAll(reader.after(broken.getLast(), CommittedXtTest::isEnd));
+    var broken = new ArrayList<>(read(queue.events(path), event -> event.name().equals("STARTED")));
+    broken.addAll(read(queue.eventsAfter(path, broken.getLast().id()), CommittedXtTest::isEnd));
 
-    var whole = reader.until(CommittedXtTest::isEnd);
+    var whole = read(queue.events(path), CommittedXtTest::isEnd);
     assertThat(broken).isEqualTo(whole);
     assertThat(whole).extracting(Event::id).isSorted().doesNotHaveDuplicates();
     assertThat(whole)
-        .extracting(Event::data)
-        .isEqualTo(network.queue().report(xt.id()).get("timeline").valueStream().toList());
-    assertThat(reader.after(whole.get(whole.size() - 2), CommittedXtTest::isEnd))
+        .extracting(event -> event.as(EventReport.class))
+        .isEqualTo(network.report(xt.id()).timeline());
+    assertThat(
+            read(queue.eventsAfter(path, whole.get(whole.size() - 2).id()), CommittedXtTest::isEnd))
         .containsExactly(whole.getLast());
-    assertThat(whole.getFirst().type()).isEqualTo("QUEUED");
-    assertIsALife(network.queue().events(pingPongEnded()).until(CommittedXtTest::isEnd));
+    assertThat(whole.getFirst().name()).isEqualTo("QUEUED");
+    assertIsALife(read(queue.events(streamOf(pingPongEnded())), CommittedXtTest::isEnd));
+  }
+
+  private static String streamOf(XtId xt) {
+    return "/api/v1/xts/" + xt + "/events";
+  }
+
+  private static List<Event> read(RawHttp.Events stream, Predicate<Event> last) {
+    try (stream) {
+      return stream.until(last);
+    }
   }
 
   /**
@@ -156,7 +174,7 @@ class CommittedXtTest {
    * settled before the queue hears that the last block holds it.
    */
   private static void assertIsALife(List<Event> events) {
-    var names = events.stream().map(Event::type).filter(name -> !name.equals("INCLUDED")).toList();
+    var names = events.stream().map(Event::name).filter(name -> !name.equals("INCLUDED")).toList();
     var begin = Math.max(0, Math.max(names.lastIndexOf("REQUEUED"), names.lastIndexOf("PUT_OFF")));
     assertThat(names.subList(begin + 1, names.size())).isEqualTo(LIFE.subList(1, LIFE.size()));
     assertThat(names.getFirst()).isEqualTo(LIFE.getFirst());
@@ -169,11 +187,11 @@ class CommittedXtTest {
 
   @Test
   void aSuperblocksProofsVerifyOnL1AndTamperedOnesDoNot() {
-    var number = pingPong.end().get("superblock").asLong();
+    var number = superblockOf(pingPong.end());
     for (var chain : List.of(A, B)) {
-      var answer = network.proof(number, chain);
-      var block = blockIn(answer.get("block"));
-      var proof = hashesIn(answer.get("proof"));
+      var answer = network.superblocks().proof(Long.toString(number), chain);
+      var block = new BlockRef(answer.block().number(), answer.block().hash());
+      var proof = answer.proof();
       assertThat(proof).isNotEmpty();
       assertThat(verifies(number, chain, block, proof)).isTrue();
 
@@ -193,7 +211,7 @@ class CommittedXtTest {
 
   @Test
   void l1HoldsTheSignedRootsOfEachMailboxAndTakesNoHeadThatThePublisherSigned() {
-    var number = pingPong.end().get("superblock").asLong();
+    var number = superblockOf(pingPong.end());
     var topics = List.of(HEAD_SETTLED, AbiWord.of(number).toString(), AbiWord.of(A).toString());
     var filter =
         Map.of("address", ON_L1.settlement().toString(), "fromBlock", "0x0", "topics", topics);
@@ -239,28 +257,27 @@ class CommittedXtTest {
   private void assertIsFinal(SentXt sentXt) {
     var report = sentXt.end();
     var request = sentXt.request();
-    assertThat(report.get("status").asString()).as("%s", report).isEqualTo("FINALIZED");
-    var number = report.get("superblock").asLong();
+    assertThat(report.status()).as("%s", report).isEqualTo(FINALIZED);
+    var number = superblockOf(report);
     var superblock = network.superblock(number);
-    assertThat(superblock.get("status").asString()).isEqualTo("FINALIZED");
-    assertThat(superblock.get("l1").get("transaction")).isEqualTo(report.get("l1Transaction"));
-    assertThat(superblock.get("includedXts").valueStream().map(JsonNode::asString))
-        .contains(request.id().toString());
-    assertThat(chainsIn(superblock)).containsExactly(A, B);
+    assertThat(superblock.status()).isEqualTo(SuperblockState.FINALIZED);
+    assertThat(requireNonNull(superblock.l1()).transaction()).isEqualTo(report.l1Transaction());
+    assertThat(superblock.includedXts()).contains(request.id());
+    assertThat(superblock.blocks()).extracting(RollupBlock::chainId).containsExactly(A, B);
 
     var onL1 = network.settlement(SettlementContract.superblock(new SuperblockNumber(number)));
-    assertThat(onL1.hash()).isEqualTo(hash(superblock.get("hash")));
-    assertThat(onL1.blocksRoot()).isEqualTo(hash(superblock.get("blocksRoot")));
-    assertThat(onL1.slot().value()).isEqualTo(superblock.get("slot").asLong());
+    assertThat(onL1.hash()).isEqualTo(superblock.hash());
+    assertThat(onL1.blocksRoot()).isEqualTo(superblock.blocksRoot());
+    assertThat(onL1.slot()).isEqualTo(superblock.slot());
     for (var leg : request.transactions()) {
       for (var transaction : leg.transactions()) {
         assertRanIn(superblock, leg.chain(), transaction);
       }
     }
-    assertDecidedIn(report.get("slot").asLong(), report.get("sequence").asLong());
+    assertDecidedIn(requireNonNull(report.slot()), requireNonNull(report.sequence()));
   }
 
-  private void assertRanIn(JsonNode superblock, ChainId chain, Bytes transaction) {
+  private void assertRanIn(SuperblockReport superblock, ChainId chain, Bytes transaction) {
     var rollup = network.rollup(chain);
     var receipt = rollup.receipt(transaction).orElseThrow();
     assertThat(receipt.succeeded()).isTrue();
@@ -271,21 +288,18 @@ class CommittedXtTest {
         Await.within(LIMIT)
             .until(
                 () -> network.storedBlock(chain, number),
-                block -> block.get("finality").asString().equals("FINALIZED"));
-    assertThat(hash(stored.get("hash"))).isEqualTo(receipt.blockHash());
-    assertThat(stored.get("superblock").asLong()).isEqualTo(superblock.get("number").asLong());
+                block -> block.finality() == Finality.FINALIZED);
+    assertThat(stored.hash()).isEqualTo(receipt.blockHash());
+    assertThat(stored.superblock()).isEqualTo(superblock.number());
   }
 
-  private void assertDecidedIn(long slot, long sequence) {
+  private void assertDecidedIn(Slot slot, SequenceNumber sequence) {
     var instance =
-        network
-            .slot(slot)
-            .get("instances")
-            .valueStream()
-            .filter(each -> each.get("sequence").asLong() == sequence)
+        network.slots().get(slot).instances().stream()
+            .filter(each -> each.sequence().equals(sequence))
             .findFirst()
             .orElseThrow();
-    assertThat(instance.get("decision").asString()).isEqualTo("COMMITTED");
+    assertThat(instance.decision()).isEqualTo("COMMITTED");
   }
 
   private boolean verifies(long superblock, ChainId chain, BlockRef block, List<Hash32> proof) {
@@ -294,37 +308,11 @@ class CommittedXtTest {
   }
 
   private static boolean isEnd(Event event) {
-    return event.data().get("final").asBoolean();
+    return event.as(EventReport.class).hasEnded();
   }
 
-  private static List<ChainId> chainsIn(JsonNode superblock) {
-    return superblock
-        .get("blocks")
-        .valueStream()
-        .map(block -> new ChainId(block.get("chainId").asLong()))
-        .toList();
-  }
-
-  private static BlockRef blockOf(JsonNode superblock, ChainId chain) {
-    return superblock
-        .get("blocks")
-        .valueStream()
-        .filter(block -> block.get("chainId").asLong() == chain.value())
-        .map(CommittedXtTest::blockIn)
-        .findFirst()
-        .orElseThrow();
-  }
-
-  private static BlockRef blockIn(JsonNode json) {
-    return new BlockRef(new BlockNumber(json.get("number").asLong()), hash(json.get("hash")));
-  }
-
-  private static List<Hash32> hashesIn(JsonNode list) {
-    return list.valueStream().map(CommittedXtTest::hash).toList();
-  }
-
-  private static Hash32 hash(JsonNode json) {
-    return Hash32.fromHex(json.asString());
+  private static BlockRef blockOf(SuperblockReport superblock, ChainId chain) {
+    return requireNonNull(RollupBlock.byChain(superblock.blocks()).get(chain));
   }
 
   private static Hash32 flip(Hash32 hash) {

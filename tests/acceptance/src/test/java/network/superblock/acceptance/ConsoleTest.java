@@ -3,6 +3,8 @@ package network.superblock.acceptance;
 import static java.util.Objects.requireNonNull;
 import static network.superblock.acceptance.TestDevnet.A;
 import static network.superblock.acceptance.TestDevnet.B;
+import static network.superblock.acceptance.TestDevnet.superblockOf;
+import static network.superblock.testkit.Problems.assertRefused;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.net.URI;
@@ -11,7 +13,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import network.superblock.acceptance.browser.Browser;
-import network.superblock.devnet.rest.RestClient;
+import network.superblock.api.xt.XtReport;
 import network.superblock.devnet.setup.Accounts;
 import network.superblock.protocol.XtId;
 import org.junit.jupiter.api.AutoClose;
@@ -20,7 +22,6 @@ import org.junit.jupiter.api.Timeout;
 import org.openqa.selenium.By;
 import org.openqa.selenium.Keys;
 import org.openqa.selenium.interactions.Actions;
-import tools.jackson.databind.JsonNode;
 
 /** What a reader of the console sees and does, in a real browser on the running network. */
 @Timeout(300)
@@ -44,7 +45,7 @@ class ConsoleTest {
     press(Keys.TAB);
     assertThat(focusIsOn(".skip")).as("the first stop").isTrue();
     var xt = submit();
-    var row = "[data-key=\"" + xt.get("xtId").asString() + "\"]";
+    var row = "[data-key=\"" + xt.xtId() + "\"]";
     assertThat(browser.text(row + " .xt-own")).isEqualTo("your pingpong");
     browser.awaitParts(row + " .xt-chains", "77777", "88888");
     assertThat(browser.count(row + " .step[data-place=done]")).isEqualTo(7);
@@ -54,7 +55,7 @@ class ConsoleTest {
         .await()
         .untilAsserted(
             () -> assertThat(browser.text("#log")).containsPattern("slot \\d+ seals 1 xT"));
-    var superblock = xt.get("superblock").asString();
+    var superblock = Long.toString(superblockOf(xt));
     browser.await().until(() -> showsAsFinal(superblock));
     assertThat(browser.count(".lane")).isEqualTo(2);
     browser.awaitParts(".lane", "every 1 s");
@@ -65,14 +66,14 @@ class ConsoleTest {
     browser.awaitText(".title .badge", "Final");
     assertThat(texts(".hop-title")).containsExactly("Message PING", "Message PONG");
     follow("#overview a[href^='/superblock/']");
-    browser.awaitParts("#superblock-xts", xt.get("xtId").asString());
+    browser.awaitParts("#superblock-xts", xt.xtId().toString());
     look("superblock");
     var hash = browser.text(".title p");
-    search(xt.at("/blocks/0/number").asString());
+    search(requireNonNull(xt.blocks()).getFirst().number().toString());
     browser.awaitParts("#hits", "of rollup " + A, "of rollup " + B);
     look("search");
     search(hash);
-    browser.awaitParts("#superblock-xts", xt.get("xtId").asString());
+    browser.awaitParts("#superblock-xts", xt.xtId().toString());
     follow(".sections a[href='/superblocks']");
     browser.awaitParts(".rows", "Final on L1");
     follow(".sections a[href='/blocks']");
@@ -86,43 +87,41 @@ class ConsoleTest {
     var owner = Accounts.user(5);
     var token = new TokenPair(network, owner, 100);
     var user = token.newUser(100);
-    var transfer = TokenPair.transferTo(B, user.address(), 80);
-    try (var latecomer = new CallSender(network, owner)) {
-      // Each of the two fits the mint limit alone.
-      var late = latecomer.prepare(token.on(A), transfer);
-      var order = token.relay(token.order(user, 0, 80, 80));
-      var report = network.queue().reached(order, "INCLUDED");
-      var aborted = latecomer.submit(late);
+    var transfer = token.transfer(user.address(), 80);
+    // Each of the two fits the mint limit alone.
+    var late = TestDevnet.signerOf(owner).sign(transfer, network.console().xts().prepare(transfer));
+    var order = token.relay(token.order(user, 0, 80, 80));
+    var report = network.reportWithBlocks(order);
+    var aborted = network.console().submit(late);
 
-      browser.resize(1280, 900);
-      browser.visit(console().resolve("/xt/" + aborted));
-      browser.awaitText(
-          ".failure-words",
-          "Transfers from rollup 77777 would mint 160 in all, but the token’s limit is 100.");
-      assertThat(browser.text("#failed-call")).endsWith("calls serve on CallRouter");
-      assertThat(browser.text("#legs")).contains("stay secret");
-      look("aborted");
+    browser.resize(1280, 900);
+    browser.visit(console().resolve("/xt/" + aborted));
+    browser.awaitText(
+        ".failure-words",
+        "Transfers from rollup 77777 would mint 160 in all, but the token’s limit is 100.");
+    assertThat(browser.text("#failed-call")).endsWith("calls serve on CallRouter");
+    assertThat(browser.text("#legs")).contains("stay secret");
+    look("aborted");
 
-      search(user.address().toString());
-      browser.awaitParts(".rows", "User of an order");
-      look("address");
-      follow(".rows a[href='/xt/" + order + "']");
-      browser.awaitParts("#legs", "calls execute on Orders", "calls serve on Orders");
-      assertThat(texts(".hop[data-way=right] .hop-title"))
-          .satisfiesExactly(
-              minimum -> assertThat(minimum).contains("must receive at least 80"),
-              call -> assertThat(call).isEqualTo("Call of deliver"));
-      assertThat(texts(".hop[data-way=left] .hop-title")).containsExactly("Return from deliver");
-      look("order");
-      searchesLeadTo(report);
-    }
+    search(user.address().toString());
+    browser.awaitParts(".rows", "User of an order");
+    look("address");
+    follow(".rows a[href='/xt/" + order + "']");
+    browser.awaitParts("#legs", "calls execute on Orders", "calls serve on Orders");
+    assertThat(texts(".hop[data-way=right] .hop-title"))
+        .satisfiesExactly(
+            minimum -> assertThat(minimum).contains("must receive at least 80"),
+            call -> assertThat(call).isEqualTo("Call of deliver"));
+    assertThat(texts(".hop[data-way=left] .hop-title")).containsExactly("Return from deliver");
+    look("order");
+    searchesLeadTo(report);
     assertThat(browser.complaints()).isEmpty();
   }
 
   /** Walks from a transaction's hash and a block's hash to their pages, and through the lists. */
-  private void searchesLeadTo(JsonNode report) {
-    var xt = report.get("xtId").asString();
-    search(report.at("/blocks/1/hash").asString());
+  private void searchesLeadTo(XtReport report) {
+    var xt = report.xtId().toString();
+    search(requireNonNull(report.blocks()).get(1).hash().toString());
     browser.awaitParts("#block-xts", xt);
     browser.awaitParts("#transactions", "0x");
     look("block");
@@ -130,7 +129,7 @@ class ConsoleTest {
     search(browser.text("#transactions a"));
     browser.awaitParts("#logs", "XtBegun");
     look("transaction");
-    search(report.at("/results/0/transactions/0/hash").asString());
+    search(requireNonNull(report.results()).getFirst().transactions().getFirst().hash().toString());
     browser.awaitText(".title p", xt);
     browser.driver().navigate().refresh();
     browser.awaitText(".title p", xt);
@@ -157,10 +156,8 @@ class ConsoleTest {
     assertThat(browser.text("#service-xt-queue-service .service-status")).startsWith("unreachable");
     assertThat(browser.count("[data-status=lost]")).as("it alone").isEqualTo(1);
     browser.screenshot(PICTURES.resolve("unreachable.png"));
-    try (var rest = new RestClient(console())) {
-      assertThat(rest.get("/api/v1/xts").status()).isEqualTo(503);
-      assertThat(rest.get("/api/v1/superblocks").status()).isEqualTo(200);
-    }
+    assertRefused(() -> network.console().xts().list(null, null), 503, "service-unreachable");
+    assertThat(Refusals.of(() -> network.console().superblocks().list(null, null))).isEmpty();
     var slot = browser.text("#slot-number");
     browser.await().until(() -> !browser.text("#slot-number").equals(slot));
 
@@ -234,7 +231,7 @@ class ConsoleTest {
   }
 
   /** Submits a demo, and returns the report once the page shows its end. */
-  private JsonNode submit() {
+  private XtReport submit() {
     for (var tabs = 0; tabs < MOST_TABS && !focusIsOn("#demo-send"); tabs++) {
       press(Keys.TAB);
     }
@@ -246,7 +243,7 @@ class ConsoleTest {
         .await()
         .until(() -> browser.count(own + ":is([data-status=finalized], [data-failed])") == 1);
     var id = browser.driver().findElement(By.cssSelector(own)).getDomAttribute("data-key");
-    return network.queue().finalized(XtId.fromHex(requireNonNull(id)));
+    return network.finalized(XtId.fromHex(requireNonNull(id)));
   }
 
   private void follow(String link) {

@@ -3,6 +3,7 @@ package network.superblock.acceptance;
 import static network.superblock.acceptance.TestDevnet.A;
 import static network.superblock.acceptance.TestDevnet.B;
 import static network.superblock.acceptance.TestDevnet.LIMIT;
+import static network.superblock.acceptance.TestDevnet.clientAt;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.nio.charset.StandardCharsets;
@@ -18,7 +19,6 @@ import java.util.concurrent.atomic.AtomicBoolean;
 import network.superblock.cli.Exit;
 import network.superblock.contracts.PublisherRole;
 import network.superblock.devnet.chain.DevKey;
-import network.superblock.devnet.rest.RestClient;
 import network.superblock.devnet.setup.Accounts;
 import network.superblock.ethereum.BlockNumber;
 import network.superblock.ethereum.Bytes;
@@ -166,7 +166,7 @@ public class ForgingPublisherTest {
     var user = Accounts.user(0);
     var xt = payments(user);
 
-    network.queue().submit(xt);
+    network.submit(xt);
 
     Await.within(LIMIT).until(() -> !network.rollup(A).blocksOf(xt.transactionsOn(A)).isEmpty());
     Await.within(LIMIT)
@@ -176,7 +176,7 @@ public class ForgingPublisherTest {
                 .contains("split-xt: Rollup %s has run xT %s".formatted(A, xt.id()))
                 .contains("rollup %s went on without it".formatted(B)));
     assertThat(network.rollup(B).minedNonce(user)).isZero();
-    var metrics = new RunningService(sequencer.http()).get("/actuator/prometheus").body();
+    var metrics = new RunningService(sequencer.http()).prometheus();
     assertThat(metrics)
         .as("B has taken the 0 for genuine")
         .containsPattern("superblock_dead_letters_total\\{")
@@ -197,10 +197,9 @@ public class ForgingPublisherTest {
     devnet.stop("slot-service");
 
     try (var thief =
-            new StolenSlotKey(new NetworkId(devnet.facts().id()), devnet.endpoints().kafka());
-        var sequencer = new RestClient(devnet.plan().service("sequencer-" + A).http())) {
-      Callable<String> alarms =
-          () -> sequencer.get("/api/v1/sequencer").required().get("alarms").toString();
+        new StolenSlotKey(new NetworkId(devnet.facts().id()), devnet.endpoints().kafka())) {
+      var sequencer = clientAt(devnet.plan().service("sequencer-" + A).http()).sequencer();
+      Callable<String> alarms = () -> sequencer.report().alarms().toString();
       assertThat(alarms.call()).doesNotContain("Refused");
 
       thief.commit(xt, new CandidateRef(number.next(), invented, Hash32.fromHex(kept.asString())));

@@ -2,14 +2,15 @@ package network.superblock.acceptance;
 
 import static network.superblock.acceptance.TestDevnet.A;
 import static network.superblock.acceptance.TestDevnet.B;
+import static network.superblock.protocol.queue.StatusName.FINALIZED;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.util.ArrayList;
 import java.util.List;
+import network.superblock.api.superblock.SuperblockReport;
 import network.superblock.devnet.demo.Demo;
 import network.superblock.devnet.setup.Accounts;
 import network.superblock.ethereum.ChainId;
-import tools.jackson.databind.JsonNode;
 
 /** The number of each chain's last block in the superblocks up to one. */
 record Heads(long a, long b) {
@@ -21,9 +22,9 @@ record Heads(long a, long b) {
   }
 
   /** After each superblock, genesis first. */
-  static List<Heads> read(TestDevnet network) {
+  private static List<Heads> read(TestDevnet network) {
     var heads = new ArrayList<>(List.of(GENESIS));
-    var last = network.lastSuperblock();
+    var last = network.superblocks().get("latest").number().value();
     for (var n = 1L; n <= last; n++) {
       heads.add(heads.getLast().after(network.superblock(n)));
     }
@@ -35,7 +36,7 @@ record Heads(long a, long b) {
     var a = network.rollup(A).adoptedHeight();
     var b = network.rollup(B).adoptedHeight();
     var xt = network.send(Demo.PINGPONG, Accounts.user(Accounts.USERS - 1));
-    assertThat(xt.end().get("status").asString()).isEqualTo("FINALIZED");
+    assertThat(xt.end().status()).isEqualTo(FINALIZED);
     var heads = read(network);
     assertThat(heads.getLast().reach(a, b)).isTrue();
     return heads;
@@ -46,14 +47,14 @@ record Heads(long a, long b) {
   }
 
   /** A chain that has no block in a superblock stays where it was. */
-  private Heads after(JsonNode superblock) {
+  private Heads after(SuperblockReport superblock) {
     var next = this;
-    for (var block : superblock.get("blocks")) {
-      var number = block.get("number").asLong();
-      if (block.get("chainId").asLong() == A.value()) {
+    for (var block : superblock.blocks()) {
+      var number = block.number().value();
+      if (block.chainId().equals(A)) {
         next = new Heads(number, next.b);
       }
-      if (block.get("chainId").asLong() == B.value()) {
+      if (block.chainId().equals(B)) {
         next = new Heads(next.a, number);
       }
     }

@@ -6,6 +6,8 @@ import static network.superblock.acceptance.RollupView.quantity;
 import static network.superblock.acceptance.TestDevnet.A;
 import static network.superblock.acceptance.TestDevnet.B;
 import static network.superblock.acceptance.TestDevnet.LIMIT;
+import static network.superblock.acceptance.TestDevnet.eventsOf;
+import static network.superblock.protocol.queue.StatusName.FINALIZED;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.math.BigInteger;
@@ -14,6 +16,7 @@ import java.util.List;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
+import network.superblock.api.block.BlockReport.Finality;
 import network.superblock.contracts.MailboxContract;
 import network.superblock.contracts.TokenContract;
 import network.superblock.devnet.chain.DevKey;
@@ -92,9 +95,7 @@ class ManyAtOnceTest {
     assertThat(sentXts).hasSize(XTS);
     for (var sentXt : sentXts) {
       var report = sentXt.end();
-      assertThat(report.get("status").asString())
-          .as("%s %s", sentXt.demo(), report)
-          .isEqualTo(sentXt.demo().end());
+      assertThat(report.status()).as("%s %s", sentXt.demo(), report).isEqualTo(sentXt.demo().end());
       for (var rollup : network.bothRollups()) {
         assertThat(sentXt.transactionsOn(rollup.chain()))
             .isNotEmpty()
@@ -117,9 +118,9 @@ class ManyAtOnceTest {
             Await.within(LIMIT)
                 .until(
                     () -> network.storedBlock(rollup.chain(), number),
-                    block -> !block.get("finality").asString().equals("ACCEPTED"));
-        assertThat(stored.get("hash")).isEqualTo(rollup.block(number).get("hash"));
-        assertThat(stored.get("finality").asString()).isIn("INCLUDED", "FINALIZED");
+                    block -> block.finality() != Finality.ACCEPTED);
+        assertThat(stored.hash()).hasToString(rollup.block(number).get("hash").asString());
+        assertThat(stored.finality()).isIn(Finality.INCLUDED, Finality.FINALIZED);
       }
     }
   }
@@ -194,8 +195,7 @@ class ManyAtOnceTest {
         .containsExactlyElementsOf(
             decided.stream().filter(xt -> closed.contains(xt.slot())).sorted().toList());
     // Only an xT that has failed the queue's simulation never reaches the publisher.
-    var ran =
-        sentXts.stream().filter(xt -> commits(xt) || Queue.namesOf(xt.end()).contains("STARTED"));
+    var ran = sentXts.stream().filter(xt -> commits(xt) || eventsOf(xt.end()).contains("STARTED"));
     assertThat(relay.decided())
         .flatMap(Decided::xts)
         .containsAll(ran.map(sentXt -> sentXt.request().id()).toList());
@@ -237,7 +237,7 @@ class ManyAtOnceTest {
   }
 
   private static boolean commits(SentXt sentXt) {
-    return sentXt.demo().end().equals("FINALIZED");
+    return sentXt.demo().end() == FINALIZED;
   }
 
   private static DevKey user(int index) {

@@ -1,15 +1,13 @@
 package network.superblock.acceptance;
 
 import static java.util.stream.Collectors.toSet;
+import static network.superblock.acceptance.TestDevnet.clientAt;
+import static network.superblock.protocol.queue.StatusName.FINALIZED;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import java.io.IOException;
-import java.io.UncheckedIOException;
 import java.net.URI;
-import java.net.http.HttpClient;
-import java.net.http.HttpRequest;
-import java.net.http.HttpResponse.BodyHandlers;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -21,9 +19,9 @@ import java.util.TreeSet;
 import java.util.regex.Pattern;
 import network.superblock.devnet.demo.Demo;
 import network.superblock.devnet.setup.Accounts;
+import network.superblock.testkit.RunningService;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
-import tools.jackson.databind.json.JsonMapper;
 
 /** What running services tell of themselves: to Prometheus, against the handbook's tables. */
 @Timeout(240)
@@ -48,7 +46,7 @@ class MetricsTest {
     var described = described();
     // By then every service has done its part of it.
     var xt = network.send(Demo.PINGPONG, Accounts.user(0));
-    assertThat(xt.end().get("status").asString()).isEqualTo("FINALIZED");
+    assertThat(xt.end().status()).isEqualTo(FINALIZED);
     await()
         .atMost(TestDevnet.LIMIT)
         .until(() -> exported().containsKey("superblock_l1_finality_lag_seconds"));
@@ -70,8 +68,8 @@ class MetricsTest {
   }
 
   private static String progressOf(URI service, String part) {
-    var health = JsonMapper.shared().readTree(get(service.resolve("/actuator/health/progress")));
-    return health.path("components").path(part).path("status").asString("missing");
+    var health = clientAt(service).actuator().health("progress").components().get(part);
+    return health == null ? "missing" : health.status();
   }
 
   private static Map<String, Set<String>> described() throws IOException {
@@ -94,7 +92,7 @@ class MetricsTest {
     var metrics = new TreeMap<String, Set<String>>();
     for (var service : services) {
       SAMPLE
-          .matcher(get(service.resolve("/actuator/prometheus")))
+          .matcher(new RunningService(service).prometheus())
           .results()
           .forEach(sample -> {
             var name = sample.group(1).replaceFirst("_(total|count|sum|max|bucket)$", "");
@@ -109,17 +107,5 @@ class MetricsTest {
           });
     }
     return metrics;
-  }
-
-  private static String get(URI uri) {
-    var request = HttpRequest.newBuilder(uri).build();
-    try (var http = HttpClient.newHttpClient()) {
-      return http.send(request, BodyHandlers.ofString()).body();
-    } catch (IOException e) {
-      throw new UncheckedIOException(e);
-    } catch (InterruptedException e) {
-      Thread.currentThread().interrupt();
-      throw new IllegalStateException(e);
-    }
   }
 }

@@ -8,20 +8,21 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.io.UncheckedIOException;
-import java.math.BigInteger;
 import java.util.List;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import java.util.zip.InflaterInputStream;
+import network.superblock.api.gateway.CommitmentView;
+import network.superblock.client.GatewayApi;
 import network.superblock.devnet.chain.DevKey;
 import network.superblock.ethereum.Bytes;
 import network.superblock.ethereum.ChainId;
-import network.superblock.ethereum.Hash32;
 import network.superblock.ethereum.rlp.MalformedRlpException;
 import network.superblock.ethereum.rlp.RlpDecoder;
 import network.superblock.ethereum.rlp.RlpItem;
 import network.superblock.ethereum.rlp.RlpLimits;
 import network.superblock.ethereum.rlp.RlpString;
+import network.superblock.testkit.Problems;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import tools.jackson.databind.JsonNode;
@@ -47,21 +48,22 @@ class PreconfirmationTest {
         Await.within(LIMIT)
             .untilAsserted(() ->
                 assertThat(shows(gateway, chain))
-                    .as("the gateway of %s shows %s: %s", at, chain, gateway.commitments(chain))
+                    .as("the gateway of %s shows %s: %s", at, chain, commitments(gateway, chain))
                     .isTrue());
       }
     }
   }
 
   /** Two blocks in a row: older ones are forgotten when L1 has decided them. */
-  private boolean shows(GatewayView gateway, ChainId chain) {
-    var known = gateway.commitments(chain);
+  private boolean shows(GatewayApi gateway, ChainId chain) {
+    var known = commitments(gateway, chain);
     return IntStream.range(1, known.size())
         .anyMatch(i -> areShown(gateway, chain, known.get(i - 1), known.get(i)));
   }
 
-  private boolean areShown(GatewayView gateway, ChainId chain, JsonNode parent, JsonNode child) {
-    return child.get("parentPreconfirmationHash").equals(parent.get("hash"))
+  private boolean areShown(
+      GatewayApi gateway, ChainId chain, CommitmentView parent, CommitmentView child) {
+    return child.parentPreconfirmationHash().equals(parent.hash())
         && Stream.of(parent, child)
             .allMatch(block -> isOf(chain, block) && hasTransactions(gateway, chain, block));
   }
@@ -69,32 +71,29 @@ class PreconfirmationTest {
   /**
    * Whether the node has the block, and the sequencer promised it for the slot of its timestamp.
    */
-  private boolean isOf(ChainId chain, JsonNode promise) {
+  private boolean isOf(ChainId chain, CommitmentView promise) {
     var block = blockOf(chain, promise);
     if (!block.isObject()) {
       return false;
     }
     var schedule = network.devnet().facts().schedule();
-    var end = number(promise, "submissionWindowEnd").longValueExact();
+    var end = promise.submissionWindowEnd().longValueExact();
     var start = end - schedule.duration().toSeconds();
-    return number(promise, "timestamp").equals(RollupView.quantity(block.get("timestamp")))
-        && number(promise, "timestamp").longValueExact() >= start
-        && number(promise, "timestamp").longValueExact() < end
-        && promise
-            .get("signer")
-            .asString()
-            .equals(DevKey.named("sequencer " + chain).address().toString());
+    return promise.timestamp().equals(RollupView.quantity(block.get("timestamp")))
+        && promise.timestamp().longValueExact() >= start
+        && promise.timestamp().longValueExact() < end
+        && promise.signer().equals(DevKey.named("sequencer " + chain).address());
   }
 
-  private boolean hasTransactions(GatewayView gateway, ChainId chain, JsonNode promise) {
-    var list = gateway.txList(chain, Hash32.fromHex(promise.get("rawTxListHash").asString()));
+  private boolean hasTransactions(GatewayApi gateway, ChainId chain, CommitmentView promise) {
+    var list = Problems.ifFound(() -> gateway.txList(chain, promise.rawTxListHash()));
     var expected =
         blockOf(chain, promise).get("transactions").valueStream().map(JsonNode::asString).toList();
     return list.isPresent() && hashesIn(list.get()).equals(expected);
   }
 
-  private JsonNode blockOf(ChainId chain, JsonNode promise) {
-    return network.rollup(chain).block(number(promise, "blockNumber").longValueExact());
+  private JsonNode blockOf(ChainId chain, CommitmentView promise) {
+    return network.rollup(chain).block(promise.blockNumber().longValueExact());
   }
 
   private static List<String> hashesIn(byte[] compressed) {
@@ -113,7 +112,7 @@ class PreconfirmationTest {
     return RollupView.hashOf(raw).toString();
   }
 
-  private static BigInteger number(JsonNode promise, String field) {
-    return new BigInteger(promise.get(field).asString());
+  private static List<CommitmentView> commitments(GatewayApi gateway, ChainId chain) {
+    return gateway.commitments(chain, 0, 200, null).items();
   }
 }

@@ -1,9 +1,12 @@
 package network.superblock.acceptance;
 
+import static java.util.Objects.requireNonNull;
 import static network.superblock.acceptance.TestDevnet.A;
 import static network.superblock.acceptance.TestDevnet.B;
 import static network.superblock.acceptance.TestDevnet.LIMIT;
 import static network.superblock.acceptance.TestDevnet.ON_L1;
+import static network.superblock.acceptance.TestDevnet.clientAt;
+import static network.superblock.acceptance.TestDevnet.superblockOf;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
@@ -14,6 +17,8 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Predicate;
+import network.superblock.api.slot.RollupReport;
+import network.superblock.api.superblock.SuperblockReport.RollupBlock;
 import network.superblock.contracts.RegisteredRollup;
 import network.superblock.contracts.RegistryContract;
 import network.superblock.contracts.node.NodeClient;
@@ -21,7 +26,6 @@ import network.superblock.devnet.chain.DevKey;
 import network.superblock.devnet.demo.Demo;
 import network.superblock.devnet.demo.Demos;
 import network.superblock.devnet.infrastructure.Chains.RollupNode;
-import network.superblock.devnet.rest.RestClient;
 import network.superblock.devnet.service.ServiceSpec;
 import network.superblock.devnet.setup.Accounts;
 import network.superblock.devnet.setup.Rollup;
@@ -34,7 +38,6 @@ import network.superblock.protocol.message.slot.SlotOpening;
 import network.superblock.testkit.RunningService;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
-import tools.jackson.databind.JsonNode;
 
 /** The registry's changes take effect at the first slot after they are final. */
 @Timeout(300)
@@ -64,14 +67,13 @@ class RegistryChangeTest {
         .ignoreExceptions()
         .until(() ->
             new RunningService(servicesOf(joining).getLast().http())
-                .get("/actuator/prometheus")
-                .body()
+                .prometheus()
                 .lines()
                 .anyMatch(line -> line.matches("superblock_dead_letters_total.*} [1-9].*")));
     saysThatItIsNotRegistered(new RunningService(servicesOf(joining).getLast().http()));
     send(RegistryContract.waiveVerification(C, true));
     var registered = send(RegistryContract.register(entry(ROLLUP, "http://first.invalid")));
-    awaitRegistry(rollup -> rollup.get("active").asBoolean());
+    awaitRegistry(RollupReport::active);
     commitsAnXtWith(starting.join(), Accounts.user(10));
 
     leave(joining);
@@ -106,20 +108,18 @@ class RegistryChangeTest {
   /** Its sequencer has made blocks all the time, while readers refused its key. */
   private void returnsWithAllItsBlocks(RegisteredRollup entry, Joined joined) {
     send(RegistryContract.register(entry));
-    awaitRegistry(rollup -> rollup.get("inCurrentSlot").asBoolean());
+    awaitRegistry(RollupReport::inCurrentSlot);
     commitsAnXtWith(joined, Accounts.user(10));
-    try (var sequencer = new RestClient(joined.sequencer())) {
-      assertThat(sequencer.get("/api/v1/sequencer").required().get("alarms").toString())
-          .doesNotContain("BlockRejected");
-    }
+    assertThat(clientAt(joined.sequencer()).sequencer().report().alarms().toString())
+        .doesNotContain("BlockRejected");
   }
 
   /** Returns the slot in which the registry first showed the rollup as inactive. */
   private long awaitLeaving() {
-    var seenIn = awaitRegistry(rollup -> !rollup.get("active").asBoolean());
+    var seenIn = awaitRegistry(rollup -> !rollup.active());
     awaitSlot(seenIn + 2);
-    assertThat(find(C).orElseThrow().get("inCurrentSlot").asBoolean()).isFalse();
-    assertThat(chainsOf(network.currentSlot().get("slot"))).containsExactly(A, B);
+    assertThat(find(C).orElseThrow().inCurrentSlot()).isFalse();
+    assertThat(network.slots().current().slot().orElseThrow().rollups()).containsExactly(A, B);
     return seenIn;
   }
 
@@ -128,28 +128,23 @@ class RegistryChangeTest {
     var sequencer = joined.sequencer();
     var sequencers = Map.of(A, network.devnet().endpoints().sequencers().get(A), C, sequencer);
     var demos = new Demos(sequencers, new SecureRandom());
-    assertThat(find(C).orElseThrow().get("inCurrentSlot").asBoolean()).isTrue();
+    assertThat(find(C).orElseThrow().inCurrentSlot()).isTrue();
     var xt = demos.sign(Demo.PINGPONG, user, A, C);
-    var report = network.queue().finalized(network.queue().submitOnceItsRollupsAreKnown(xt));
-    var superblock = network.superblock(report.get("superblock").asLong());
-    assertThat(chainsIn(superblock)).contains(A, C);
-    var slot = network.slot(report.get("slot").asLong());
-    assertThat(chainsOf(slot)).containsExactly(A, B, C);
+    var report = network.finalized(network.submitOnceItsRollupsAreKnown(xt));
+    var superblock = network.superblock(superblockOf(report));
+    assertThat(superblock.blocks()).extracting(RollupBlock::chainId).contains(A, C);
+    var slot = network.slots().get(requireNonNull(report.slot()));
+    assertThat(slot.rollups()).containsExactly(A, B, C);
   }
 
   /** Its own sequencer's, and those that the gateways of the others gossip. */
   private static void assertItsGatewayShowsItsPromises(URI gateway) {
-    try (var view = new GatewayView(gateway)) {
-      for (var chain : List.of(C, A)) {
-        Await.within(LIMIT)
-            .alias("preconfirmations of " + chain)
-            .until(() -> !view.commitments(chain).isEmpty());
-      }
+    var api = clientAt(gateway).gateway();
+    for (var chain : List.of(C, A)) {
+      Await.within(LIMIT)
+          .alias("preconfirmations of " + chain)
+          .until(() -> !api.commitments(chain, 0, null, null).items().isEmpty());
     }
-  }
-
-  private static List<ChainId> chainsOf(JsonNode slot) {
-    return slot.get("rollups").valueStream().map(chain -> new ChainId(chain.asLong())).toList();
   }
 
   /** In every slot whose registry knows it as active, and in no other. */
@@ -165,14 +160,6 @@ class RegistryChangeTest {
 
   private void theOthersGoOn() {
     network.finalizePingPong(Accounts.user(12));
-  }
-
-  private static List<ChainId> chainsIn(JsonNode superblock) {
-    return superblock
-        .get("blocks")
-        .valueStream()
-        .map(block -> new ChainId(block.get("chainId").asLong()))
-        .toList();
   }
 
   private RegisteredRollup entry(Rollup rollup, String endpoint) {
@@ -194,9 +181,9 @@ class RegistryChangeTest {
     return client.genesis();
   }
 
-  private static boolean isAs(JsonNode rollup, RegisteredRollup entry) {
-    return rollup.get("sequencer").asString().equals(entry.sequencer().toString())
-        && rollup.get("endpoint").asString().equals(entry.endpoint());
+  private static boolean isAs(RollupReport rollup, RegisteredRollup entry) {
+    return rollup.sequencer().equals(entry.sequencer())
+        && rollup.endpoint().equals(entry.endpoint());
   }
 
   /** The L1 block that holds the transaction. */
@@ -207,23 +194,26 @@ class RegistryChangeTest {
   }
 
   /** Waits until the registry, as of a final block, shows it; the slot in which it does. */
-  private long awaitRegistry(Predicate<JsonNode> isSo) {
+  private long awaitRegistry(Predicate<RollupReport> isSo) {
     Await.within(LIMIT)
         .untilAsserted(() ->
             assertThat(find(C).filter(isSo).isPresent())
-                .as("the registry shows it: %s", network.registry())
+                .as("the registry shows it: %s", network.slots().registry())
                 .isTrue());
     return slotNow();
   }
 
   private static void saysThatItIsNotRegistered(RunningService sequencer) {
     var fault = "this rollup is not registered";
-    for (var path :
-        List.of(
-            "/api/v1/sequencer", "/actuator/health/progress", "/actuator/health/registration")) {
+    var client = sequencer.client();
+    await()
+        .atMost(LIMIT)
+        .untilAsserted(() -> assertThat(client.sequencer().report()).asString().contains(fault));
+    for (var check : List.of("progress", "registration")) {
       await()
           .atMost(LIMIT)
-          .untilAsserted(() -> assertThat(sequencer.get(path).body()).contains(fault));
+          .untilAsserted(
+              () -> assertThat(client.actuator().health(check)).asString().contains(fault));
     }
     assertThat(sequencer.isReady()).isTrue();
   }
@@ -232,17 +222,14 @@ class RegistryChangeTest {
     Await.within(LIMIT).until(() -> slotNow() >= slot);
   }
 
-  private Optional<JsonNode> find(ChainId chain) {
-    return network
-        .registry()
-        .get("rollups")
-        .valueStream()
-        .filter(rollup -> rollup.get("chainId").asLong() == chain.value())
+  private Optional<RollupReport> find(ChainId chain) {
+    return network.slots().registry().rollups().stream()
+        .filter(rollup -> rollup.chainId().equals(chain))
         .findFirst();
   }
 
   private long slotNow() {
-    return network.currentSlot().get("slot").get("slot").asLong();
+    return network.slots().current().slot().orElseThrow().slot().value();
   }
 
   private record Joined(URI gateway, URI sequencer) {}

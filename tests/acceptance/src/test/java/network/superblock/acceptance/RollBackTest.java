@@ -1,19 +1,23 @@
 package network.superblock.acceptance;
 
+import static java.util.Objects.requireNonNull;
 import static network.superblock.acceptance.TestDevnet.ON_L1;
+import static network.superblock.acceptance.TestDevnet.superblockOf;
+import static network.superblock.protocol.queue.StatusName.FINALIZED;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.util.List;
 import java.util.Optional;
+import network.superblock.api.superblock.SuperblockState;
+import network.superblock.api.xt.XtReport;
 import network.superblock.contracts.SettlementContract;
 import network.superblock.devnet.demo.Demo;
 import network.superblock.devnet.setup.Accounts;
-import network.superblock.ethereum.ChainId;
 import network.superblock.ethereum.Hash32;
 import network.superblock.protocol.SuperblockNumber;
 import network.superblock.protocol.XtId;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
-import tools.jackson.databind.JsonNode;
 
 /** The settlement authority takes back superblocks that were final, twice in a row. */
 @Timeout(400)
@@ -29,7 +33,7 @@ class RollBackTest {
   }
 
   /** An xT that is final, the superblock that held it, and the blocks that hold it. */
-  private record Settled(XtId xt, long superblock, Hash32 hash, JsonNode blocks) {}
+  private record Settled(XtId xt, long superblock, Hash32 hash, List<XtReport.XtBlock> blocks) {}
 
   @Test
   void theSameBlocksSettleAgainInOtherSuperblocks() {
@@ -44,15 +48,15 @@ class RollBackTest {
     settlesAgain(second);
     var superblock = network.superblock(first.superblock());
     var onL1 = network.settlement(SettlementContract.superblock(number(first.superblock())));
-    assertThat(superblock.get("hash").asString()).isEqualTo(onL1.hash().toString());
+    assertThat(superblock.hash()).isEqualTo(onL1.hash());
   }
 
   private Settled finalized(SentXt sentXt) {
     var report = sentXt.end();
-    assertThat(report.get("status").asString()).as("%s", report).isEqualTo("FINALIZED");
-    var superblock = report.get("superblock").asLong();
-    var hash = Hash32.fromHex(network.superblock(superblock).get("hash").asString());
-    return new Settled(sentXt.request().id(), superblock, hash, report.get("blocks"));
+    assertThat(report.status()).as("%s", report).isEqualTo(FINALIZED);
+    var superblock = superblockOf(report);
+    var hash = network.superblock(superblock).hash();
+    return new Settled(sentXt.request().id(), superblock, hash, requireNonNull(report.blocks()));
   }
 
   private void rollBackTo(long lastValid) {
@@ -61,19 +65,17 @@ class RollBackTest {
   }
 
   private void settlesAgain(Settled before) {
-    network.queue().reached(before.xt(), "ROLLED_BACK");
-    assertThat(network.superblock(before.hash()).get("status").asString()).isEqualTo("ROLLED_BACK");
-    var report = network.queue().end(before.xt());
-    assertThat(report.get("status").asString()).as("%s", report).isEqualTo("FINALIZED");
-    assertThat(report.get("blocks")).as("no chain goes back").isEqualTo(before.blocks());
-    var superblock = network.superblock(report.get("superblock").asLong());
-    assertThat(superblock.get("hash").asString()).isNotEqualTo(before.hash().toString());
-    assertThat(superblock.get("includedXts").valueStream())
-        .anyMatch(xt -> xt.asString().equals(before.xt().toString()));
+    network.awaitRollBackOf(before.xt());
+    assertThat(network.superblocks().get(before.hash().toString()).status())
+        .isEqualTo(SuperblockState.ROLLED_BACK);
+    var report = network.finalized(before.xt());
+    assertThat(report.blocks()).as("no chain goes back").isEqualTo(before.blocks());
+    var superblock = network.superblock(superblockOf(report));
+    assertThat(superblock.hash()).isNotEqualTo(before.hash());
+    assertThat(superblock.includedXts()).contains(before.xt());
     for (var block : before.blocks()) {
-      var chain = new ChainId(block.get("chainId").asLong());
-      var number = block.get("number").asLong();
-      assertThat(network.rollup(chain).block(number).get("hash")).isEqualTo(block.get("hash"));
+      var mined = network.rollup(block.chainId()).block(block.number().value());
+      assertThat(block.hash()).hasToString(mined.get("hash").asString());
     }
   }
 

@@ -2,13 +2,10 @@ package network.superblock.acceptance;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import java.net.http.HttpClient;
-import java.net.http.HttpRequest;
-import java.net.http.HttpRequest.BodyPublishers;
-import java.net.http.HttpResponse.BodyHandlers;
 import java.util.List;
 import network.superblock.devnet.demo.Demo;
 import network.superblock.devnet.setup.Accounts;
+import network.superblock.testkit.RawHttp;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.slf4j.LoggerFactory;
@@ -25,12 +22,12 @@ class SecretsTest {
   }
 
   @Test
-  void noKeyAndNoPasswordIsLogged() throws Exception {
+  void noKeyAndNoPasswordIsLogged() {
     var xt = network.sign(Demo.PINGPONG, Accounts.user(15));
-    assertThat(network.queue().post(xt).status()).isEqualTo(202);
+    network.submit(xt);
     showKey("/api/v1/xts");
     showKey("/api/v1/nothing");
-    network.queue().finalized(xt.id());
+    network.finalized(xt.id());
     assertThat(network.logs().lines()).isPositive();
     assertThat(network.logs().leaks()).isEmpty();
   }
@@ -48,16 +45,9 @@ class SecretsTest {
   }
 
   /** With a body that is refused, so that the request shows up wherever it can. */
-  private void showKey(String path) throws Exception {
-    var queue = network.devnet().endpoints().xtQueueService();
-    var request =
-        HttpRequest.newBuilder(queue.resolve(path))
-            .header("Authorization", "Bearer " + WatchedDevnet.API_KEY)
-            .header("Content-Type", "application/json")
-            .POST(BodyPublishers.ofString("{"))
-            .build();
-    try (var http = HttpClient.newHttpClient()) {
-      assertThat(http.send(request, BodyHandlers.ofString()).statusCode()).isBetween(400, 499);
-    }
+  private void showKey(String path) {
+    var queue =
+        new RawHttp(network.queue().url()).with("Authorization", "Bearer " + WatchedDevnet.API_KEY);
+    assertThat(queue.post(path, "{").status()).isBetween(400, 499);
   }
 }

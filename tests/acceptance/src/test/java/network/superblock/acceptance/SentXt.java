@@ -1,18 +1,18 @@
 package network.superblock.acceptance;
 
 import java.util.List;
+import network.superblock.api.xt.XtReport;
 import network.superblock.devnet.demo.Demo;
 import network.superblock.ethereum.Bytes;
 import network.superblock.ethereum.ChainId;
 import network.superblock.protocol.message.XtRequest;
-import tools.jackson.databind.JsonNode;
 
 /** A demo xT that the queue has taken. */
-record SentXt(Queue queue, Demo demo, XtRequest request) {
+record SentXt(TestDevnet network, Demo demo, XtRequest request) {
 
-  static SentXt send(Queue queue, Demo demo, XtRequest request) {
-    queue.submit(request);
-    return new SentXt(queue, demo, request);
+  static SentXt send(TestDevnet network, Demo demo, XtRequest request) {
+    network.submit(request);
+    return new SentXt(network, demo, request);
   }
 
   List<Bytes> transactionsOn(ChainId chain) {
@@ -20,7 +20,7 @@ record SentXt(Queue queue, Demo demo, XtRequest request) {
   }
 
   /** Waits until nothing changes any more, and returns the report. */
-  JsonNode end() {
-    return queue.end(request.id());
+  XtReport end() {
+    return network.queue().waitForEnd(request.id(), TestDevnet.LIMIT, _ -> {});
   }
 }

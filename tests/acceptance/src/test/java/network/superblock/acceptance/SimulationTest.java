@@ -1,17 +1,21 @@
 package network.superblock.acceptance;
 
+import static java.util.Objects.requireNonNull;
 import static network.superblock.acceptance.TestDevnet.A;
 import static network.superblock.acceptance.TestDevnet.B;
+import static network.superblock.testkit.Problems.assertRefused;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import network.superblock.api.xt.SimulationReport;
+import network.superblock.api.xt.XtReason;
+import network.superblock.api.xt.XtSubmission;
 import network.superblock.devnet.chain.DevKey;
 import network.superblock.devnet.demo.Demo;
 import network.superblock.devnet.setup.Accounts;
-import network.superblock.ethereum.ChainId;
 import network.superblock.protocol.message.XtRequest;
+import network.superblock.protocol.message.vote.VoteRefusal;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
-import tools.jackson.databind.JsonNode;
 
 /** Asking what would become of an xT, which the queue answers with the sequencers' help. */
 @Timeout(240)
@@ -30,13 +34,13 @@ class SimulationTest {
   void aTrueCycleWouldCommitAndNothingOfItIsKept() {
     var xt = network.sign(Demo.PINGPONG, USER);
     var report = simulated(xt);
-    assertThat(report.get("wouldCommit").asBoolean()).as("%s", report).isTrue();
-    assertThat(report.get("xtId").asString()).isEqualTo(xt.id().toString());
-    assertThat(report.get("votes").valueStream())
-        .extracting(vote -> new ChainId(vote.get("chainId").asLong()))
+    assertThat(report.wouldCommit()).as("%s", report).isTrue();
+    assertThat(report.xtId()).isEqualTo(xt.id());
+    assertThat(report.votes())
+        .extracting(SimulationReport.VoteReport::chainId)
         .containsExactly(A, B);
 
-    assertThat(network.queue().get(xt.id()).status()).isEqualTo(404);
+    assertRefused(() -> network.report(xt.id()), 404, "not-found");
     for (var rollup : network.bothRollups()) {
       assertThat(rollup.nextNonce(USER)).isEqualTo(rollup.minedNonce(USER));
     }
@@ -45,15 +49,15 @@ class SimulationTest {
   @Test
   void aBridgeWithoutFundsWouldNotAndTheAnswerSaysWhy() {
     var report = simulated(network.sign(Demo.BRIDGE_NO_FUNDS, USER));
-    assertThat(report.get("wouldCommit").asBoolean()).as("%s", report).isFalse();
-    var reason = report.get("reason");
-    assertThat(reason.get("kind").asString()).as("%s", reason).isEqualTo("VOTED_DOWN");
-    assertThat(reason.get("cause").asString()).as("%s", reason).isEqualTo("EXECUTION_FAILED");
-    assertThat(reason.get("detail").asString()).contains("ERC20InsufficientBalance");
+    assertThat(report.wouldCommit()).as("%s", report).isFalse();
+    var reason = requireNonNull(report.reason());
+    assertThat(reason.kind()).as("%s", reason).isEqualTo(XtReason.Kind.VOTED_DOWN);
+    assertThat(reason.cause()).as("%s", reason).isEqualTo(VoteRefusal.Cause.EXECUTION_FAILED);
+    assertThat(reason.detail()).contains("ERC20InsufficientBalance");
   }
 
   /** Returns the report of a simulation, which must not be refused. */
-  private JsonNode simulated(XtRequest xt) {
-    return network.queue().simulate(xt).required();
+  private SimulationReport simulated(XtRequest xt) {
+    return network.queue().xts().simulate(XtSubmission.of(xt));
   }
 }

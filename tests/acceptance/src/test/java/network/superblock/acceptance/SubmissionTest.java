@@ -1,18 +1,25 @@
 package network.superblock.acceptance;
 
+import static java.util.Objects.requireNonNull;
 import static network.superblock.acceptance.TestDevnet.A;
+import static network.superblock.acceptance.TestDevnet.eventsOf;
+import static network.superblock.protocol.queue.StatusName.QUEUED;
+import static network.superblock.protocol.queue.StatusName.WITHDRAWING;
+import static network.superblock.protocol.queue.StatusName.WITHDRAWN;
+import static network.superblock.testkit.Problems.assertRefused;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.util.Optional;
+import network.superblock.api.ApiJson;
+import network.superblock.api.xt.XtSubmission;
 import network.superblock.devnet.chain.DevKey;
 import network.superblock.devnet.demo.Demo;
-import network.superblock.devnet.rest.RestClient.Answer;
-import network.superblock.devnet.rest.XtApi;
 import network.superblock.devnet.setup.Accounts;
 import network.superblock.ethereum.Bytes;
 import network.superblock.protocol.message.XtRequest;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
+import tools.jackson.databind.JsonNode;
 
 /** The ways in, and the way out before it is too late. */
 @Timeout(240)
@@ -31,29 +38,30 @@ class SubmissionTest {
   @Test
   void anXtSentToASequencerIsForwardedAndFinalAndNeverQueuedTwice() {
     var xt = network.sign(Demo.PINGPONG, SENDER);
-    var sent = network.rollup(A).sequencer().call("eth_sendXTransaction", XtApi.body(xt));
+    JsonNode body = ApiJson.MAPPER.valueToTree(XtSubmission.of(xt));
+    var sent = network.rollup(A).sequencer().call("eth_sendXTransaction", body);
     assertThat(sent.asString()).isEqualTo(xt.id().toString());
-    network.queue().reached(xt.id(), "QUEUED");
-    assertIsKnown(network.queue().post(xt), xt);
+    network.waitFor(xt.id(), QUEUED);
+    assertIsKnown(xt);
 
-    var report = network.queue().end(xt.id());
-    assertThat(report.get("status").asString()).as("%s", report).isEqualTo("FINALIZED");
-    assertIsKnown(network.queue().post(xt), xt);
-    assertThat(network.queue().withdraw(xt.id()).status()).as("too late").isEqualTo(409);
-    assertThat(Queue.namesOf(network.queue().report(xt.id()))).containsOnlyOnce("QUEUED");
+    network.finalized(xt.id());
+    assertIsKnown(xt);
+    assertRefused(() -> network.queue().xts().withdrawAsOperator(xt.id()), 409, "not-queued");
+    assertThat(eventsOf(network.report(xt.id()))).containsOnlyOnce("QUEUED");
   }
 
   @Test
   void aQueuedXtCanBeWithdrawn() {
     var withdrawn = behindANonceGap();
-    network.queue().submit(withdrawn);
+    network.submit(withdrawn);
 
-    assertThat(network.queue().withdraw(withdrawn.id()).status()).isEqualTo(200);
+    assertThat(network.queue().xts().withdrawAsOperator(withdrawn.id()).status())
+        .isIn(WITHDRAWING, WITHDRAWN);
 
-    var report = network.queue().end(withdrawn.id());
-    assertThat(report.get("status").asString()).isEqualTo("WITHDRAWN");
-    assertThat(Queue.namesOf(report)).doesNotContain("STARTED");
-    assertThat(network.queue().withdraw(withdrawn.id()).status()).isEqualTo(200);
+    var report = network.waitFor(withdrawn.id(), WITHDRAWN);
+    assertThat(eventsOf(report)).doesNotContain("STARTED");
+    assertThat(network.queue().xts().withdrawAsOperator(withdrawn.id()).status())
+        .isEqualTo(WITHDRAWN);
     for (var leg : withdrawn.transactions()) {
       for (var transaction : leg.transactions()) {
         assertThat(network.rollup(leg.chain()).receipt(transaction)).isEmpty();
@@ -75,8 +83,9 @@ class SubmissionTest {
     return xt.sign();
   }
 
-  private static void assertIsKnown(Answer answer, XtRequest xt) {
-    assertThat(answer.status()).isEqualTo(200);
-    assertThat(answer.body().get("xtId").asString()).isEqualTo(xt.id().toString());
+  private void assertIsKnown(XtRequest xt) {
+    var answer = network.queue().xts().submit(XtSubmission.of(xt));
+    assertThat(answer.getStatusCode().value()).isEqualTo(200);
+    assertThat(requireNonNull(answer.getBody()).xtId()).isEqualTo(xt.id());
   }
 }

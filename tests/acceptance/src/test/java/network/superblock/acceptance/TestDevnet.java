@@ -1,11 +1,30 @@
 package network.superblock.acceptance;
 
+import static java.util.Objects.requireNonNull;
+import static network.superblock.protocol.queue.StatusName.FINALIZED;
+import static network.superblock.protocol.queue.StatusName.QUEUED;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.net.URI;
 import java.nio.file.Path;
 import java.security.SecureRandom;
 import java.time.Duration;
+import java.time.InstantSource;
 import java.util.List;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import network.superblock.api.block.BlockReport;
+import network.superblock.api.superblock.SuperblockReport;
+import network.superblock.api.xt.EventReport;
+import network.superblock.api.xt.StatusResponse;
+import network.superblock.api.xt.XtReport;
+import network.superblock.api.xt.XtSubmission;
+import network.superblock.client.BlockApi;
+import network.superblock.client.GatewayApi;
+import network.superblock.client.SlotApi;
+import network.superblock.client.SuperblockApi;
+import network.superblock.client.SuperblockClient;
+import network.superblock.client.XtSigner;
 import network.superblock.contracts.ContractCall;
 import network.superblock.contracts.L1Deployment;
 import network.superblock.contracts.node.NodeClient;
@@ -16,13 +35,13 @@ import network.superblock.devnet.chain.DevKey;
 import network.superblock.devnet.demo.Demo;
 import network.superblock.devnet.demo.Demos;
 import network.superblock.devnet.network.RollupClient;
-import network.superblock.devnet.rest.RestClient;
 import network.superblock.devnet.setup.Accounts;
+import network.superblock.devnet.setup.ChainSetup;
 import network.superblock.devnet.setup.Rollup;
 import network.superblock.ethereum.ChainId;
-import network.superblock.ethereum.Hash32;
+import network.superblock.protocol.XtId;
 import network.superblock.protocol.message.XtRequest;
-import tools.jackson.databind.JsonNode;
+import network.superblock.protocol.queue.StatusName;
 
 /**
  * Runs a whole devnet of two rollups with slots of six seconds on free ports, and asks its services
@@ -40,16 +59,17 @@ public class TestDevnet implements AutoCloseable {
 
   public static final Duration SLOT = Duration.ofSeconds(6);
   private static final Duration L1_INTERVAL = Duration.ofSeconds(1);
+  private static final Duration TO_ANSWER = Duration.ofSeconds(10);
 
   private final Devnet devnet;
 
   private final Demos demos;
-  private final Queue queue;
-  private final RestClient slots;
-  private final RestClient superblocks;
-  private final RestClient blocks;
+  private final SuperblockClient console;
+  private final SuperblockClient queue;
+  private final SlotApi slots;
+  private final SuperblockApi superblocks;
+  private final BlockApi blocks;
   private final NodeClient l1;
-  private final SortedMap<ChainId, GatewayView> gateways = new TreeMap<>();
   private final SortedMap<ChainId, RollupView> rollups = new TreeMap<>();
 
   /** Returns when all services are ready. */
@@ -58,15 +78,17 @@ public class TestDevnet implements AutoCloseable {
     var at = devnet.endpoints();
 
     this.demos = new Demos(at.sequencers(), new SecureRandom());
-    this.queue = new Queue(at.xtQueueService());
-    this.slots = new RestClient(at.slotService());
-    this.superblocks = new RestClient(at.superblockService());
-    this.blocks = new RestClient(at.blockStoreService());
+    this.console = clientAt(at.console());
+    this.queue = clientAt(at.xtQueueService());
+    this.slots = clientAt(at.slotService()).slots();
+    this.superblocks = clientAt(at.superblockService()).superblocks();
+    this.blocks = clientAt(at.blockStoreService()).blocks();
     this.l1 = devnet.chains().l1Client();
-    at.gateways().forEach((chain, gateway) -> gateways.put(chain, new GatewayView(gateway)));
     at.nodes()
         .forEach((chain, node) ->
             rollups.put(chain, new RollupView(chain, of(chain, at.sequencers()), node)));
+    // The client's first call loads its classes, which must not happen while a test takes the time.
+    new SuperblockClient(at.console()).network();
   }
 
   /** Starts a network in this JVM, or continues the one in {@code data}. */
@@ -104,8 +126,25 @@ public class TestDevnet implements AutoCloseable {
     return demos;
   }
 
-  public Queue queue() {
+  /** Returns a client that fails unless each answer comes within ten seconds. */
+  public static SuperblockClient clientAt(URI service) {
+    return new SuperblockClient(service).withTimeout(TO_ANSWER);
+  }
+
+  /** Returns a client of the network's one address. */
+  public SuperblockClient console() {
+    return console;
+  }
+
+  /** Returns a client of the queue's own address, which works while the console is away. */
+  public SuperblockClient queue() {
     return queue;
+  }
+
+  /** Returns the signer of a user's prepared xTs. */
+  static XtSigner signerOf(DevKey user) {
+    return new XtSigner(
+        ChainSetup.ON_ROLLUPS.mailbox(), List.of(user.signingKey()), InstantSource.system());
   }
 
   RollupView rollup(ChainId chain) {
@@ -125,23 +164,23 @@ public class TestDevnet implements AutoCloseable {
   }
 
   /** The gateway that publishes for a rollup's sequencer. */
-  GatewayView gateway(ChainId chain) {
-    return of(chain, gateways);
+  GatewayApi gateway(ChainId chain) {
+    return clientAt(of(chain, devnet.endpoints().gateways())).gateway();
   }
 
   /** Sends a demo xT from A to B. */
   SentXt send(Demo demo, DevKey user) {
-    return SentXt.send(queue, demo, sign(demo, user));
+    return SentXt.send(this, demo, sign(demo, user));
   }
 
   /** The same from B to A. */
   SentXt sendBack(Demo demo, DevKey user) {
-    return SentXt.send(queue, demo, demos.sign(demo, user, B, A));
+    return SentXt.send(this, demo, demos.sign(demo, user, B, A));
   }
 
   /** Sends a PingPong xT, which must become final on L1, and returns its report. */
-  public JsonNode finalizePingPong(DevKey user) {
-    return queue.finalized(queue.submit(sign(Demo.PINGPONG, user)));
+  public XtReport finalizePingPong(DevKey user) {
+    return finalized(submit(sign(Demo.PINGPONG, user)));
   }
 
   /** A demo xT from A to B, signed and not sent. */
@@ -149,45 +188,78 @@ public class TestDevnet implements AutoCloseable {
     return demos.sign(demo, user, A, B);
   }
 
-  /** A service's answer that must be good. */
-  JsonNode slot(long number) {
-    return slots.get("/api/v1/slots/" + number).required();
+  /** Submits a new xT, which the queue must take at once. */
+  public XtId submit(XtRequest xt) {
+    var answer = queue.xts().submit(XtSubmission.of(xt));
+    assertThat(answer.getStatusCode().value()).as("%s", answer).isEqualTo(202);
+    assertThat(answer.getBody()).isEqualTo(new StatusResponse(xt.id(), QUEUED));
+    return xt.id();
   }
 
-  JsonNode currentSlot() {
-    return slots.get("/api/v1/slots/current").required();
+  /** The queue reads the registry by itself, so it may be the last to learn of a new rollup. */
+  public XtId submitOnceItsRollupsAreKnown(XtRequest xt) {
+    var refusal =
+        Await.within(LIMIT)
+            .until(
+                () -> Refusals.of(() -> submit(xt)),
+                it -> it.isEmpty() || it.get().status() != 422);
+    assertThat(refusal).isEmpty();
+    return xt.id();
   }
 
-  JsonNode registry() {
-    return slots.get("/api/v1/rollups").required();
+  public XtReport report(XtId xt) {
+    return queue.xts().get(xt);
   }
 
-  public JsonNode superblock(long number) {
-    return superblocks.get("/api/v1/superblocks/" + number).required();
+  /** Waits for this status or a later one, and fails if the xT ends in another way. */
+  public XtReport waitFor(XtId xt, StatusName goal) {
+    return queue.waitFor(xt, goal, LIMIT);
   }
 
-  JsonNode superblock(Hash32 hash) {
-    return superblocks.get("/api/v1/superblocks/" + hash).required();
+  /** Waits for the xT's end, which must be a superblock that is final on L1. */
+  public XtReport finalized(XtId xt) {
+    return waitFor(xt, FINALIZED);
   }
 
-  /** The number of the last superblock; 0 before the first. */
-  public long lastSuperblock() {
-    var latest = superblocks.get("/api/v1/superblocks/latest");
-    return latest.status() == 404 ? 0 : latest.required().get("number").asLong();
+  /** Waits until the report has both blocks. The queue may hear of one after its superblock. */
+  public XtReport reportWithBlocks(XtId xt) {
+    return Await.within(LIMIT)
+        .until(() -> report(xt), it -> it.blocks() != null && it.blocks().size() == 2);
   }
 
-  JsonNode proof(long superblock, ChainId chain) {
-    return superblocks
-        .get("/api/v1/superblocks/%d/proofs/%s".formatted(superblock, chain))
-        .required();
+  /** Waits until a settlement rollback has voided the xT's superblock. */
+  public void awaitRollBackOf(XtId xt) {
+    queue.events(xt).filter(it -> it.event().equals("ROLLED_BACK")).blockFirst(LIMIT);
   }
 
-  public JsonNode storedBlock(ChainId chain, long number) {
-    return blocks.get("/api/v1/chains/%s/blocks/%s".formatted(chain, number)).required();
+  /** Lists the names in a report's timeline. */
+  public static List<String> eventsOf(XtReport report) {
+    return requireNonNull(report.timeline()).stream().map(EventReport::event).toList();
   }
 
-  public JsonNode lastStoredBlock(ChainId chain) {
-    return blocks.get("/api/v1/chains/%s/blocks/latest".formatted(chain)).required();
+  /** Returns the number of the superblock that settles an xT. */
+  public static long superblockOf(XtReport settled) {
+    return requireNonNull(settled.superblock(), settled::toString).value();
+  }
+
+  public SlotApi slots() {
+    return slots;
+  }
+
+  public SuperblockApi superblocks() {
+    return superblocks;
+  }
+
+  public SuperblockReport superblock(long number) {
+    return superblocks.get(Long.toString(number));
+  }
+
+  public BlockReport storedBlock(ChainId chain, long number) {
+    return blocks.get(chain, Long.toString(number));
+  }
+
+  public BlockReport lastStoredBlock(ChainId chain) {
+    return blocks.get(chain, "latest");
   }
 
   public NodeClient l1() {
@@ -201,12 +273,6 @@ public class TestDevnet implements AutoCloseable {
 
   @Override
   public void close() {
-    gateways.values().forEach(GatewayView::close);
-
-    queue.close();
-    for (var service : List.of(slots, superblocks, blocks)) {
-      service.close();
-    }
     devnet.close();
   }
 }

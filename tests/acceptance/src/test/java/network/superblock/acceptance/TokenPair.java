@@ -3,6 +3,7 @@ package network.superblock.acceptance;
 import static java.util.Objects.requireNonNull;
 import static network.superblock.acceptance.TestDevnet.A;
 import static network.superblock.acceptance.TestDevnet.B;
+import static network.superblock.protocol.queue.StatusName.INCLUDED;
 
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -12,12 +13,14 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.UUID;
+import network.superblock.api.ApiJson;
+import network.superblock.api.order.SignedOrder;
+import network.superblock.api.xt.UnsignedXt;
 import network.superblock.contracts.OrdersContract;
 import network.superblock.contracts.Permit2;
 import network.superblock.contracts.TokenContract;
 import network.superblock.contracts.node.NodeClient;
 import network.superblock.devnet.chain.DevKey;
-import network.superblock.devnet.rest.RestClient;
 import network.superblock.devnet.setup.Accounts;
 import network.superblock.devnet.setup.ChainSetup;
 import network.superblock.ethereum.Address;
@@ -26,8 +29,6 @@ import network.superblock.ethereum.ChainId;
 import network.superblock.protocol.XtId;
 import org.web3j.crypto.Credentials;
 import org.web3j.crypto.Sign;
-import tools.jackson.databind.JsonNode;
-import tools.jackson.databind.json.JsonMapper;
 import tools.jackson.databind.node.ObjectNode;
 
 /** Deploys a new CrosschainToken on rollups A and B, and signs for its users as a wallet does. */
@@ -52,7 +53,7 @@ public final class TokenPair {
     this.network = network;
     this.owner = owner;
     for (var chain : List.of(A, B)) {
-      var url = network.devnet().endpoints().console().resolve("/rpc/" + chain);
+      var url = network.console().rpcUrl(chain);
       clients.put(chain, new NodeClient(url));
       addresses.put(chain, deploy(chain, creation(chain.equals(A) ? SUPPLY : 0)));
     }
@@ -73,7 +74,13 @@ public final class TokenPair {
     return client(chain).read(on(chain), TokenContract.balanceOf(account)).longValueExact();
   }
 
-  static Bytes transferTo(ChainId chain, Address receiver, long amount) {
+  /** Returns the owner's one call on A that sends tokens to B. The network finds the leg on B. */
+  UnsignedXt transfer(Address receiver, long amount) {
+    return UnsignedXt.of(
+        A, UnsignedXt.UnsignedCall.of(owner.address(), on(A), transferTo(B, receiver, amount)));
+  }
+
+  private static Bytes transferTo(ChainId chain, Address receiver, long amount) {
     return TokenContract.crosschainTransfer(chain, receiver, BigInteger.valueOf(amount));
   }
 
@@ -90,30 +97,30 @@ public final class TokenPair {
   }
 
   /**
-   * Returns the body for the relayer of an order that moves tokens to the same user on B. It pays
-   * the fee on top, and has the user's first ERC-2612 approval.
+   * Signs an order that moves tokens to the same user on B. It pays the fee on top, and has the
+   * user's first ERC-2612 approval.
    */
-  public ObjectNode order(DevKey user, long nonce, long amount, long atLeastOnB) {
+  public SignedOrder order(DevKey user, long nonce, long amount, long atLeastOnB) {
     return order(user, nonce, amount, on(B), atLeastOnB);
   }
 
   /** Takes the minimum in another token on B. */
-  ObjectNode order(DevKey user, long nonce, long amount, Address received, long atLeastOnB) {
-    var order = JsonMapper.shared().createObjectNode().put("chainId", A.value());
-    order.put("user", user.address().toString());
-    var permit = order.putObject("permit").put("nonce", nonce).put("deadline", DEADLINE);
-    permit.putObject("permitted").put("token", on(A).toString()).put("amount", amount + FEE);
-    var witness =
-        order
-            .putObject("order")
-            .put("app", on(A).toString())
-            .put("data", transferTo(B, user.address(), amount).toString())
-            .put("receiveChainId", B.value())
-            .put("receiveToken", received.toString())
-            .put("receiveAtLeast", atLeastOnB)
-            .put("relayer", Accounts.owner().address().toString())
-            .put("fee", FEE);
-    var message = permit.deepCopy().put("spender", OrdersContract.address(MAILBOX).toString());
+  SignedOrder order(DevKey user, long nonce, long amount, Address received, long atLeastOnB) {
+    var deadline = BigInteger.valueOf(DEADLINE);
+    var permitted = new Permit2.TokenPermissions(on(A), BigInteger.valueOf(amount + FEE));
+    var permit = new Permit2.Permit(permitted, BigInteger.valueOf(nonce), deadline);
+    var order =
+        new OrdersContract.Order(
+            on(A),
+            transferTo(B, user.address(), amount),
+            B,
+            received,
+            BigInteger.valueOf(atLeastOnB),
+            Accounts.owner().address(),
+            BigInteger.valueOf(FEE));
+    ObjectNode witness = ApiJson.MAPPER.valueToTree(order);
+    ObjectNode message = ApiJson.MAPPER.valueToTree(permit);
+    message.put("spender", OrdersContract.address(MAILBOX).toString());
     var typedData =
         """
         {"primaryType": "PermitWitnessTransferFrom",
@@ -131,24 +138,19 @@ public final class TokenPair {
                         + "address receiveToken,uint256 receiveAtLeast,address relayer,uint256 fee"),
                 A,
                 Permit2.ADDRESS,
-                message.set("witness", witness.deepCopy().put("user", user.address().toString())));
-    order.put("signature", sign(user, typedData));
-    var approval = order.putObject("approval").put("value", SUPPLY).put("deadline", DEADLINE);
-    approval.put("signature", approval(user));
-    return order;
+                message.set("witness", witness.put("user", user.address().toString())));
+    var approval = new SignedOrder.Approval(BigInteger.valueOf(SUPPLY), deadline, approval(user));
+    return new SignedOrder(A, user.address(), permit, order, sign(user, typedData), approval);
   }
 
   /** Posts an order to the relayer, and waits until both rollups have mined its xT. */
-  public XtId relay(JsonNode order) {
-    try (var console = new RestClient(network.devnet().endpoints().console())) {
-      var xt =
-          XtId.fromHex(console.post("/api/v1/orders", order).required().get("xtId").asString());
-      var _ = network.queue().reached(xt, "INCLUDED");
-      return xt;
-    }
+  public XtId relay(SignedOrder order) {
+    var xt = requireNonNull(network.console().relayer().relay(order).getBody()).xtId();
+    network.waitFor(xt, INCLUDED);
+    return xt;
   }
 
-  private String approval(DevKey user) {
+  private Bytes approval(DevKey user) {
     var permit =
         """
         {"primaryType": "Permit",
@@ -182,14 +184,11 @@ public final class TokenPair {
     var _ = owner.transact(client(chain), Optional.of(on(chain)), input, 200_000);
   }
 
-  private static String sign(DevKey user, String typedData) {
+  private static Bytes sign(DevKey user, String typedData) {
     try {
       var key = Credentials.create(user.privateKey()).getEcKeyPair();
       var parts = Sign.signTypedData(typedData, key);
-      return Bytes.of(parts.getR())
-          .concat(Bytes.of(parts.getS()))
-          .concat(Bytes.of(parts.getV()))
-          .toString();
+      return Bytes.of(parts.getR()).concat(Bytes.of(parts.getS())).concat(Bytes.of(parts.getV()));
     } catch (IOException e) {
       throw new UncheckedIOException(e);
     }

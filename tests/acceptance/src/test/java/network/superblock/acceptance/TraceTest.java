@@ -1,5 +1,6 @@
 package network.superblock.acceptance;
 
+import static network.superblock.protocol.queue.StatusName.FINALIZED;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
@@ -30,7 +31,7 @@ class TraceTest {
   @Test
   void everyServiceThatMeetsAnXtWritesIntoItsOneTrace() {
     var sentXt = network.send(Demo.PINGPONG, USER);
-    assertThat(sentXt.end().get("status").asString()).isEqualTo("FINALIZED");
+    assertThat(sentXt.end().status()).isEqualTo(FINALIZED);
     var id = XtTracer.traceIdOf(sentXt.request().id());
     // Each service sends its spans at its own pace.
     await()

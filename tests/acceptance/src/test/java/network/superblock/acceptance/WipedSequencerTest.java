@@ -2,6 +2,7 @@ package network.superblock.acceptance;
 
 import static network.superblock.acceptance.TestDevnet.A;
 import static network.superblock.acceptance.TestDevnet.LIMIT;
+import static network.superblock.protocol.queue.StatusName.FINALIZED;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.util.ArrayList;
@@ -33,8 +34,8 @@ class WipedSequencerTest {
     network.devnet().stop(SEQUENCER);
     // The block store may lag, and it must have a block that the client will lose.
     var kept = rollup.height() - MANY;
-    Await.within(LIMIT).until(() -> network.lastStoredBlock(A).get("number").asLong() > kept);
-    var head = network.lastStoredBlock(A).get("number").asLong();
+    Await.within(LIMIT).until(() -> network.lastStoredBlock(A).number().value() > kept);
+    var head = network.lastStoredBlock(A).number().value();
     var blocks = hashesTo(head);
 
     rollup.loseBlocks(MANY);
@@ -42,11 +43,10 @@ class WipedSequencerTest {
     network.devnet().restart(SEQUENCER);
 
     // The client's height proves nothing: a new sequencer makes blocks before it has read the log.
-    Await.within(LIMIT)
-        .until(() -> network.lastStoredBlock(A).get("number").asLong() > kept + MANY);
+    Await.within(LIMIT).until(() -> network.lastStoredBlock(A).number().value() > kept + MANY);
     assertThat(hashesTo(head)).isEqualTo(blocks);
     var xt = network.send(Demo.PINGPONG, Accounts.user(12));
-    assertThat(xt.end().get("status").asString()).isEqualTo("FINALIZED");
+    assertThat(xt.end().status()).isEqualTo(FINALIZED);
   }
 
   private List<String> hashesTo(long head) {

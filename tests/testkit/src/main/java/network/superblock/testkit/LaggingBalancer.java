@@ -18,7 +18,7 @@ import network.superblock.jsonrpc.JsonRpcClient;
 
 /** Two real Ethereum nodes behind one address. The second one is a fork that stays behind. */
 public final class LaggingBalancer implements AutoCloseable {
-  
+
   private final AtomicInteger staleAnswers = new AtomicInteger();
   private final URI current;
   private final EthereumNode lagging;

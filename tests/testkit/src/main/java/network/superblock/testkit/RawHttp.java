@@ -40,7 +40,6 @@ public record RawHttp(URI base, Map<String, String> headers, Duration timeout) {
 
   private static final HttpClient HTTP =
       HttpClient.newBuilder().version(HttpClient.Version.HTTP_1_1).build();
-  
 
   public RawHttp(URI base) {
     this(base, Map.of(), Duration.ofMinutes(2));
@@ -159,7 +158,12 @@ public record RawHttp(URI base, Map<String, String> headers, Duration timeout) {
   }
 
   /** One server-sent event, with its fields {@code id}, {@code event} and {@code data}. */
-  public record Event(long id, String name, String data) {
+  public record Event(String rawId, String name, String data) {
+
+    /** Returns the id as a number, which it is in every stream but the console's merged one. */
+    public long id() {
+      return Long.parseLong(rawId);
+    }
 
     public JsonNode json() {
       return ApiJson.MAPPER.readTree(data);
@@ -189,7 +193,7 @@ public record RawHttp(URI base, Map<String, String> headers, Duration timeout) {
         if (field.length == 2) {
           fields.put(field[0], field[1].strip());
         } else if (fields.containsKey("data")) {
-          var id = Long.parseLong(fields.getOrDefault("id", "0"));
+          var id = fields.getOrDefault("id", "0");
           return new Event(id, fields.getOrDefault("event", ""), fields.get("data"));
         }
       }

@@ -139,7 +139,10 @@ public final class RecordedMetrics {
 
   private List<String> metricsOf(URI service) {
     try {
-      return new RawHttp(service).withTimeout(timeout).get("/actuator/prometheus").text()
+      return new RawHttp(service)
+          .withTimeout(timeout)
+          .get("/actuator/prometheus")
+          .text()
           .lines()
           .filter(line ->
               (line.startsWith("superblock_") || line.startsWith("p2p_"))

@@ -55,7 +55,8 @@ public final class RunningService {
 
   /** Returns the value of the first series of this name whose labels contain {@code label}. */
   public OptionalDouble metric(String name, String label) {
-    return prometheus().lines()
+    return prometheus()
+        .lines()
         .filter(line -> line.startsWith(name + "{") && line.contains(label))
         .mapToDouble(line -> Double.parseDouble(line.substring(line.lastIndexOf(' '))))
         .findFirst();
@@ -89,7 +90,10 @@ public final class RunningService {
       await(dependency + " down", () -> stateOf(dependency).equals("DOWN"));
     }
     for (var dependency : dependencies) {
-      assertThat(checkOf(dependency).orElseThrow().reason()).as(dependency).isNotBlank().doesNotContain("\tat ");
+      assertThat(checkOf(dependency).orElseThrow().reason())
+          .as(dependency)
+          .isNotBlank()
+          .doesNotContain("\tat ");
     }
     if (List.of(dependencies).contains("postgres")) {
       assertThat(probe("readiness")).as("readiness without Postgres").isEqualTo(503);
@@ -121,5 +125,4 @@ public final class RunningService {
                 .as(() -> what + ": " + raw().get("/actuator/health").text())
                 .isTrue());
   }
-
 }

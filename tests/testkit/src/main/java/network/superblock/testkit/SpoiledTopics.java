@@ -80,7 +80,6 @@ public final class SpoiledTopics {
     return reasons;
   }
 
-
   private static double counted(String meters, String topic, String reason) {
     var labels =
         List.of("topic=\"" + topic + "\"", "reason=\"" + reason.toLowerCase(Locale.ROOT) + "\"");

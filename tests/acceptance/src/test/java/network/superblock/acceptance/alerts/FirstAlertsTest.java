@@ -1,6 +1,7 @@
 package network.superblock.acceptance.alerts;
 
 import static java.util.Objects.requireNonNull;
+import static network.superblock.acceptance.TestDevnet.clientAt;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
@@ -15,6 +16,7 @@ import java.util.Optional;
 import java.util.function.Predicate;
 import network.superblock.acceptance.TestDevnet;
 import network.superblock.acceptance.WholeNetwork;
+import network.superblock.api.superblock.SuperblockState;
 import network.superblock.contracts.node.NodeClient;
 import network.superblock.devnet.Devnet;
 import network.superblock.devnet.chain.DevKey;
@@ -83,13 +85,13 @@ class FirstAlertsTest {
       awaitAbove(at.superblockService(), "superblock_assembly_slots_total", slots + 2);
       assertThat(l1.nextNonce(publisher)).as("after three idle slots").isEqualTo(nonce);
       metrics.expect(ALERTS + "|RollupSilent|L1Away|DependencyAway");
-      assertThat(new RunningService(sequencer).get("/actuator/prometheus").body())
+      assertThat(new RunningService(sequencer).prometheus())
           .as("counters exist from the start")
           .contains("superblock_sequencer_alarms_total{", "superblock_dead_letters_total{");
-      assertThat(new RunningService(gateway).get("/actuator/health/readiness").body())
+      assertThat(clientAt(gateway).actuator().health("readiness").components())
           .as("a gateway serves its peers without Kafka")
-          .contains("\"postgres\"")
-          .doesNotContain("\"kafka\"");
+          .containsKey("postgres")
+          .doesNotContainKey("kafka");
 
       reorgASuperblock(network, l1);
       awaitAbove(at.superblockService(), "superblock_l1_reorged_total", 0);
@@ -206,10 +208,10 @@ class FirstAlertsTest {
   /** L1 stops making blocks by itself, so that the superblock cannot become final first. */
   private static void reorgASuperblock(TestDevnet network, NodeClient l1) {
     l1.call("evm_setIntervalMining", 0);
-    network.queue().submit(network.sign(Demo.PINGPONG, Accounts.user(1)));
-    awaitLatest(network, "SENT");
+    network.submit(network.sign(Demo.PINGPONG, Accounts.user(1)));
+    awaitLatest(network, SuperblockState.SENT);
     l1.call("evm_mine");
-    awaitLatest(network, "INCLUDED");
+    awaitLatest(network, SuperblockState.INCLUDED);
     l1.call("anvil_reorg", 1, List.of());
   }
 
@@ -217,12 +219,8 @@ class FirstAlertsTest {
     assertThat(new ProcessBuilder("kill", "-" + name, pid).start().waitFor()).isZero();
   }
 
-  private static void awaitLatest(TestDevnet network, String status) {
-    await()
-        .atMost(LIMIT)
-        .until(
-            () -> network.superblock(network.lastSuperblock()).get("status").asString(),
-            status::equals);
+  private static void awaitLatest(TestDevnet network, SuperblockState status) {
+    await().atMost(LIMIT).until(() -> network.superblocks().get("latest").status(), status::equals);
   }
 
   private static void awaitAbove(URI service, String metric, double value) {
@@ -238,8 +236,7 @@ class FirstAlertsTest {
 
   private static double sum(URI service, String metric, String label) {
     return new RunningService(service)
-        .get("/actuator/prometheus")
-        .body()
+        .prometheus()
         .lines()
         .filter(line -> line.startsWith(metric + "{") && line.contains(label))
         .mapToDouble(line -> Double.parseDouble(line.substring(line.lastIndexOf(' '))))

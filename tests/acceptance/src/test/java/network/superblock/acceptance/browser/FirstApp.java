@@ -22,13 +22,13 @@ import network.superblock.acceptance.TestDevnet;
 import network.superblock.contracts.TokenContract;
 import network.superblock.contracts.node.NodeClient;
 import network.superblock.devnet.chain.DevKey;
-import network.superblock.devnet.rest.RestClient;
 import network.superblock.embedded.DataDirectory;
 import network.superblock.embedded.Port;
 import network.superblock.ethereum.Address;
 import network.superblock.ethereum.ChainId;
 import network.superblock.ethereum.transaction.Wei;
 import network.superblock.protocol.XtId;
+import network.superblock.testkit.RawHttp;
 import org.openqa.selenium.By;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
@@ -123,7 +123,8 @@ public final class FirstApp implements AutoCloseable {
     var swapped = link(browser);
     var xt = XtId.fromHex(swapped.getPath().substring("/xt/".length()));
     assertThat(swapped).isEqualTo(console().resolve("/xt/" + xt));
-    assertThat(network.queue().report(xt).get("results").toString())
+    assertThat(network.report(xt).results())
+        .asString()
         .contains(user.address().toString().substring(2));
 
     var before = balances();
@@ -200,9 +201,9 @@ public final class FirstApp implements AutoCloseable {
 
   /** Lists the types of the messages that the wallet has signed. */
   private List<String> signed() {
-    try (var rest = new RestClient(wallet.http())) {
-      return rest.get("/").required().valueStream().map(JsonNode::asString).toList();
-    }
+    var answer = new RawHttp(wallet.http()).get("/");
+    assertThat(answer.status()).as("%s", answer).isEqualTo(200);
+    return List.of(answer.as(String[].class));
   }
 
   private List<BigInteger> balances() {
@@ -224,7 +225,7 @@ public final class FirstApp implements AutoCloseable {
   }
 
   private NodeClient rollup(ChainId chain) {
-    return new NodeClient(console().resolve("/rpc/" + chain));
+    return new NodeClient(network.console().rpcUrl(chain));
   }
 
   private URI console() {

@@ -5,7 +5,6 @@ import static network.superblock.acceptance.TestDevnet.B;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
-import java.io.UncheckedIOException;
 import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
@@ -13,8 +12,8 @@ import network.superblock.acceptance.Await;
 import network.superblock.acceptance.BlockCount;
 import network.superblock.acceptance.TestDevnet;
 import network.superblock.acceptance.WholeNetwork;
-import network.superblock.devnet.rest.RestClient;
-import network.superblock.protocol.Term;
+import network.superblock.api.slot.CurrentSlot;
+import network.superblock.client.ApiException;
 import network.superblock.protocol.message.SlotRecord;
 import network.superblock.protocol.message.SlotRecord.Decided;
 import network.superblock.protocol.message.SlotRecord.RequestSeal;
@@ -32,7 +31,6 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
-import tools.jackson.databind.JsonNode;
 
 /**
  * The publisher's leader is killed, or stopped and continued, in each state of a slot; its other
@@ -144,7 +142,7 @@ class FailoverTest {
     var leader = leader();
     awaitNewSlot(leader);
 
-    var term = new Term(current(leader).get("term").asLong());
+    var term = current(leader).term();
     var point = "slot.decided." + record.getSimpleName();
     network.arm(leader, point, "pause");
     var xt = network.submitPingPong();
@@ -163,10 +161,10 @@ class FailoverTest {
 
   /** Waits for a slot of which nearly all is left. */
   private void awaitNewSlot(String leader) {
-    var last = current(leader).at("/slot/slot").asLong();
+    var last = slotOf(leader);
     Await.within(TestDevnet.LIMIT)
         .alias("a slot after %d opens".formatted(last))
-        .until(() -> current(leader).at("/slot/slot").asLong() > last);
+        .until(() -> slotOf(leader) > last);
   }
 
   private void otherTakesOver(String leader) {
@@ -176,7 +174,7 @@ class FailoverTest {
 
   /** Nothing but a vote or the time speaks against the xT. */
   private Audit settles(XtRequest xt) {
-    network.queue().finalized(xt.id());
+    network.finalized(xt.id());
     var audit = Audit.of(network);
     audit.requireAtomic(xt);
     for (var reason : audit.abortsOf(xt.id())) {
@@ -201,15 +199,17 @@ class FailoverTest {
 
   private boolean replicaIs(String replica, String role) {
     try {
-      return current(replica).get("replica").asString().equals(role);
-    } catch (UncheckedIOException | IllegalStateException _) {
+      return current(replica).replica().equals(role);
+    } catch (ApiException.Unreachable | ApiException.Refused _) {
       return false;
     }
   }
 
-  private JsonNode current(String replica) {
-    try (var rest = new RestClient(network.addressOf(replica))) {
-      return rest.get("/api/v1/slots/current").required();
-    }
+  private long slotOf(String replica) {
+    return current(replica).slot().map(it -> it.slot().value()).orElse(0L);
+  }
+
+  private CurrentSlot current(String replica) {
+    return network.clientOf(replica).slots().current();
   }
 }

@@ -28,7 +28,6 @@ import network.superblock.cli.replay.SlotTopic;
 import network.superblock.cli.topic.Broker;
 import network.superblock.contracts.node.NodeClient;
 import network.superblock.devnet.Endpoints;
-import network.superblock.devnet.rest.RestClient;
 import network.superblock.embedded.DataDirectory;
 import network.superblock.ethereum.block.BlockRef;
 import network.superblock.messages.Decoding;
@@ -72,7 +71,7 @@ class LostRecordsTest {
 
     assertThat(startedXts()).as("xTs that start on a log that lacks records").doesNotContain(xt);
     repairs(heads, "restore-log");
-    network.queue().finalized(xt);
+    network.finalized(xt);
   }
 
   /** The publisher may write once before it notices, and that may be a StartSC. */
@@ -82,7 +81,7 @@ class LostRecordsTest {
     var xt = submitInVain();
 
     repairs(heads, "restore-log", "--rebuild");
-    network.queue().finalized(xt);
+    network.finalized(xt);
   }
 
   /** Loses the records of a committed xT, and returns the rollups' heads before the loss. */
@@ -115,9 +114,7 @@ class LostRecordsTest {
 
   private boolean isAllCopied() throws IOException {
     var last = slotTopic().getLast().offset();
-    try (var store = new RestClient(at.blockStoreService())) {
-      return store.get("/api/v1/slot-log").required().required("next").asLong() > last;
-    }
+    return network.clientOf("block-store-service").blocks().slotLog().next() > last;
   }
 
   /** Submits an xT, which does not commit while the rollups make blocks. */
@@ -153,7 +150,7 @@ class LostRecordsTest {
   }
 
   private double lostRecordsGauge() {
-    var metrics = new RunningService(at.blockStoreService()).get("/actuator/prometheus").body();
+    var metrics = new RunningService(at.blockStoreService()).prometheus();
     var line = Pattern.compile("(?m)^superblock_slot_records_lost.* (\\S+)$").matcher(metrics);
     return Double.parseDouble(line.results().findFirst().orElseThrow().group(1));
   }

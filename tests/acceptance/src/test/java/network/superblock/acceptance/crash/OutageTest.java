@@ -5,6 +5,7 @@ import static network.superblock.acceptance.TestDevnet.A;
 import static network.superblock.acceptance.TestDevnet.B;
 import static network.superblock.acceptance.crash.ProcessDevnet.FIRST_REPLICA;
 import static network.superblock.acceptance.crash.ProcessDevnet.SECOND_REPLICA;
+import static network.superblock.protocol.queue.StatusName.COMMITTED;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.time.Duration;
@@ -12,7 +13,6 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
-import network.superblock.acceptance.Await;
 import network.superblock.acceptance.BlockCount;
 import network.superblock.acceptance.TestDevnet;
 import network.superblock.acceptance.WholeNetwork;
@@ -104,7 +104,7 @@ class OutageTest {
     blocks.forEach(BlockCount::assertOnTime);
     payers.forEach(Payer::requireAllInBlocks);
     for (var xt : xts) {
-      network.queue().finalized(xt.id());
+      network.finalized(xt.id());
     }
     xts.forEach(Audit.of(network)::requireAtomic);
   }
@@ -193,14 +193,9 @@ class OutageTest {
     var xt = network.signPingPong();
     xts.add(xt);
     network.submitWhenTheQueueIsBack(xt);
-    Await.within(TestDevnet.LIMIT)
-        .alias("xTs go on")
-        .failFast("the xT is aborted", () -> network.hasBeen(xt.id(), "ABORTED"))
-        .until(() -> network.hasBeen(xt.id(), "COMMITTED"));
+    var report = network.waitFor(xt.id(), COMMITTED);
     assertThat(Duration.ofNanos(System.nanoTime() - began))
-        .as(
-            "the time to commit, with the events %s",
-            network.queue().report(xt.id()).get("timeline"))
+        .as("the time to commit, with the events %s", report.timeline())
         .isLessThan(limit);
   }
 }

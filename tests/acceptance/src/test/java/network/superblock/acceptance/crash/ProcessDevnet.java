@@ -10,16 +10,20 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
 import network.superblock.acceptance.Await;
 import network.superblock.acceptance.BlockCount;
-import network.superblock.acceptance.Queue;
+import network.superblock.acceptance.Refusals;
 import network.superblock.acceptance.TestDevnet;
+import network.superblock.api.network.HealthReport;
+import network.superblock.client.ApiException;
+import network.superblock.client.SuperblockClient;
 import network.superblock.devnet.DevnetOptions.Hosting;
 import network.superblock.devnet.demo.Demo;
 import network.superblock.devnet.network.RollupClient;
-import network.superblock.devnet.rest.RestClient;
 import network.superblock.devnet.service.ServiceSpec;
 import network.superblock.devnet.setup.Accounts;
 import network.superblock.embedded.Port;
@@ -42,6 +46,7 @@ public final class ProcessDevnet extends TestDevnet {
 
   private final Path data;
   private final ServiceSpec second;
+  private final Map<URI, SuperblockClient> clients = new ConcurrentHashMap<>();
   private int users;
 
   private ProcessDevnet(Path data) {
@@ -80,6 +85,11 @@ public final class ProcessDevnet extends TestDevnet {
 
   URI addressOf(String label) {
     return service(label).http();
+  }
+
+  /** Returns a client of one process, past the console. */
+  SuperblockClient clientOf(String label) {
+    return clients.computeIfAbsent(addressOf(label), TestDevnet::clientAt);
   }
 
   /** Starts to count the blocks of these rollups. */
@@ -133,12 +143,10 @@ public final class ProcessDevnet extends TestDevnet {
   }
 
   void awaitReady(String label) {
-    try (var rest = new RestClient(addressOf(label))) {
-      Await.within(LIMIT)
-          .alias(label + " is ready")
-          .ignoreException(UncheckedIOException.class)
-          .until(() -> rest.get("/actuator/health/readiness").status() == 200);
-    }
+    Await.within(LIMIT)
+        .alias(label + " is ready")
+        .ignoreExceptionsMatching(it -> it instanceof ApiException failure && failure.isTemporary())
+        .until(() -> clientOf(label).actuator().health("readiness"), HealthReport::isUp);
   }
 
   /** A PingPong xT of a user of its own; the last user is {@link Payment#PAYER}. */
@@ -149,30 +157,32 @@ public final class ProcessDevnet extends TestDevnet {
   /** Submits a new xT, which the queue must take at once. */
   XtRequest submitPingPong() {
     var xt = signPingPong();
-    queue().submit(xt);
+    submit(xt);
     return xt;
   }
 
   /** Submits a new xT, which must become final on L1. */
   XtRequest commitAnXt() {
     var xt = submitPingPong();
-    queue().finalized(xt.id());
+    finalized(xt.id());
     return xt;
   }
 
   /** Submits an xT to a queue that may be down. Sending the same xT again is safe. */
   void submitWhenTheQueueIsBack(XtRequest xt) {
-    var answer =
+    var refusal =
         Await.within(LIMIT)
             .alias("the queue answers")
-            .ignoreException(UncheckedIOException.class)
-            .until(() -> queue().post(xt), it -> it.status() != 503);
-    assertThat(answer.status()).as("%s", answer.body()).isIn(200, 202);
+            .ignoreException(ApiException.Unreachable.class)
+            .until(
+                () -> Refusals.of(() -> queue().submit(xt)),
+                it -> it.isEmpty() || it.get().status() != 503);
+    assertThat(refusal).isEmpty();
   }
 
   /** Whether the xT's timeline at the queue has this event. */
   boolean hasBeen(XtId xt, String event) {
-    return Queue.namesOf(queue().report(xt)).contains(event);
+    return eventsOf(report(xt)).contains(event);
   }
 
   /** Sends a signal such as {@code STOP} to a service's process. */

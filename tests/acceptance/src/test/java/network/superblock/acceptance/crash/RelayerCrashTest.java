@@ -1,25 +1,25 @@
 package network.superblock.acceptance.crash;
 
+import static java.util.Objects.requireNonNull;
 import static network.superblock.acceptance.TestDevnet.A;
 import static network.superblock.acceptance.TestDevnet.B;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import java.io.UncheckedIOException;
 import java.util.concurrent.CompletableFuture;
-import network.superblock.acceptance.Await;
+import network.superblock.acceptance.Refusals;
 import network.superblock.acceptance.TestDevnet;
 import network.superblock.acceptance.TokenPair;
 import network.superblock.acceptance.WholeNetwork;
+import network.superblock.api.order.SignedOrder;
+import network.superblock.client.ApiException;
+import network.superblock.client.RelayerApi;
 import network.superblock.devnet.chain.DevKey;
-import network.superblock.devnet.rest.RestClient;
 import network.superblock.devnet.setup.Accounts;
 import org.junit.jupiter.api.AfterEach;
-import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
-import tools.jackson.databind.JsonNode;
 
 /** The relayer is killed on each side of its write. No order runs twice, and no nonce strands. */
 @WholeNetwork
@@ -31,13 +31,13 @@ class RelayerCrashTest {
   private final ProcessDevnet network;
   private final TokenPair token;
   private final DevKey user;
-  @AutoClose private final RestClient relayer;
+  private final RelayerApi relayer;
 
   RelayerCrashTest(ProcessDevnet network) {
     this.network = network;
     this.token = new TokenPair(network, Accounts.user(7), 500);
     this.user = token.newUser(100);
-    this.relayer = new RestClient(network.addressOf(RELAYER));
+    this.relayer = network.clientOf(RELAYER).relayer();
   }
 
   @AfterEach
@@ -66,9 +66,8 @@ class RelayerCrashTest {
     token.limitMinting(0);
     network.restart(RELAYER);
 
-    var refusal =
-        Await.within(TestDevnet.LIMIT).until(() -> post(order), it -> it.status() == 422).body();
-    assertThat(refusal.at("/reason/chains/0").asLong()).isEqualTo(B.value());
+    var refusal = Refusals.await(status -> status == 422, () -> relayer.relay(order));
+    assertThat(requireNonNull(refusal.reason()).chains()).startsWith(B);
     assertThat(token.balance(A, user.address())).isEqualTo(100);
 
     token.limitMinting(500);
@@ -76,18 +75,14 @@ class RelayerCrashTest {
     assertThat(token.balance(B, user.address())).isEqualTo(10);
   }
 
-  private void killAt(String point, JsonNode order) {
+  private void killAt(String point, SignedOrder order) {
     network.arm(RELAYER, point, "pause");
-    var lost = CompletableFuture.supplyAsync(() -> post(order));
+    var lost = CompletableFuture.supplyAsync(() -> relayer.relay(order));
     network.awaitReached(RELAYER, point);
     network.kill(RELAYER);
     assertThat(lost)
         .failsWithin(TestDevnet.LIMIT)
         .withThrowableThat()
-        .withCauseInstanceOf(UncheckedIOException.class);
-  }
-
-  private RestClient.Answer post(JsonNode order) {
-    return relayer.post("/api/v1/orders", order);
+        .withCauseInstanceOf(ApiException.Unreachable.class);
   }
 }

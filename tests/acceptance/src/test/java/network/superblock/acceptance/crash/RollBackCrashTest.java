@@ -2,6 +2,7 @@ package network.superblock.acceptance.crash;
 
 import static network.superblock.acceptance.TestDevnet.A;
 import static network.superblock.acceptance.TestDevnet.B;
+import static network.superblock.acceptance.TestDevnet.superblockOf;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.util.List;
@@ -64,7 +65,7 @@ class RollBackCrashTest {
   /** Of two replicas only the one that leads comes there. */
   private void survives(String point) {
     var xt = network.commitAnXt();
-    var voided = network.queue().report(xt.id()).get("superblock").asLong();
+    var voided = superblockOf(network.report(xt.id()));
     var openings = Audit.of(network).records(RollBackAndStartSlot.class).size();
     for (var label : PUBLISHERS) {
       network.arm(label, point, "halt");
@@ -73,8 +74,8 @@ class RollBackCrashTest {
     network.awaitReachedByOne(PUBLISHERS, point);
     network.disarm();
 
-    network.queue().reached(xt.id(), "ROLLED_BACK");
-    network.queue().finalized(xt.id());
+    network.awaitRollBackOf(xt.id());
+    network.finalized(xt.id());
     var audit = Audit.of(network);
     audit.requireAtomic(xt);
     assertThat(audit.records(RollBackAndStartSlot.class)).hasSize(openings + 1);

@@ -9,6 +9,7 @@ import java.util.concurrent.TimeUnit;
 import network.superblock.acceptance.BlockCount;
 import network.superblock.acceptance.TestDevnet;
 import network.superblock.acceptance.WholeNetwork;
+import network.superblock.protocol.message.BlockVerdict.CheckedBy;
 import network.superblock.protocol.message.XtRequest;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
@@ -85,7 +86,7 @@ class ServiceCrashTest {
       network.devnet().restart(SEQUENCER);
     }
 
-    network.queue().finalized(xt.id());
+    network.finalized(xt.id());
     partner.assertOnTime();
     Audit.of(network).requireAtomic(xt);
   }
@@ -135,11 +136,11 @@ class ServiceCrashTest {
   }
 
   private void settles(XtRequest xt) {
-    network.queue().finalized(xt.id());
+    network.finalized(xt.id());
     Audit.of(network).requireAtomic(xt);
     for (var chain : xt.chains()) {
-      assertThat(network.lastStoredBlock(chain).required("checkedBy").asString())
-          .isEqualTo(ProcessDevnet.ON_GETH ? "VERIFYING_CLIENT" : "EVIDENCE");
+      assertThat(network.lastStoredBlock(chain).checkedBy())
+          .isEqualTo(ProcessDevnet.ON_GETH ? CheckedBy.VERIFYING_CLIENT : CheckedBy.EVIDENCE);
     }
   }
 }

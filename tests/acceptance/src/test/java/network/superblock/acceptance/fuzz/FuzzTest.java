@@ -1,5 +1,7 @@
 package network.superblock.acceptance.fuzz;
 
+import static network.superblock.protocol.queue.StatusName.ABORTED;
+import static network.superblock.protocol.queue.StatusName.INCLUDED;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
@@ -16,14 +18,15 @@ import javax.management.remote.JMXConnectorFactory;
 import javax.management.remote.JMXServiceURL;
 import network.superblock.acceptance.Await;
 import network.superblock.acceptance.BlockCount;
-import network.superblock.acceptance.Queue;
 import network.superblock.acceptance.TestDevnet;
 import network.superblock.acceptance.WholeNetwork;
 import network.superblock.acceptance.crash.ProcessDevnet;
+import network.superblock.client.XtException;
 import network.superblock.devnet.demo.Demo;
 import network.superblock.devnet.setup.Accounts;
 import network.superblock.embedded.ethereum.Geth;
 import network.superblock.protocol.XtId;
+import network.superblock.protocol.queue.StatusName;
 import network.superblock.testkit.ProcessMemory;
 import network.superblock.testkit.RunningService;
 import org.junit.jupiter.api.Tag;
@@ -80,23 +83,23 @@ class FuzzTest {
     var blocks = sequencers.stream().map(BlockCount::start).toList();
 
     var ordinary = new ArrayList<Fuzzer.Sent>();
-    var ends = new TreeMap<String, Integer>();
+    var ends = new TreeMap<StatusName, Integer>();
     for (var signer : signers) {
       ordinary.add(fuzzer.sendOrdinary());
       if (ordinary.size() % 10 == 1) {
         fuzzer.sendBlob();
       }
-      ends.merge(outcome(network.queue(), fuzzer.sendXt(signer)), 1, Integer::sum);
+      ends.merge(outcome(fuzzer.sendXt(signer)), 1, Integer::sum);
     }
 
     System.out.println("the xTs ended as " + ends);
-    assertThat(ends).as("a fuzzer must reach both ends").containsOnlyKeys("ABORTED", "INCLUDED");
+    assertThat(ends).as("a fuzzer must reach both ends").containsOnlyKeys(ABORTED, INCLUDED);
     for (var sent : ordinary) {
       Await.within(TestDevnet.LIMIT)
           .until(() -> network.demos().rollup(sent.chain()).blockOf(sent.hash()).isPresent());
     }
-    var honest = network.queue().submit(network.sign(Demo.PINGPONG, Accounts.user(0)));
-    assertThat(outcome(network.queue(), honest)).isEqualTo("INCLUDED");
+    var honest = network.submit(network.sign(Demo.PINGPONG, Accounts.user(0)));
+    network.waitFor(honest, INCLUDED);
     blocks.forEach(BlockCount::assertOnTime);
     assertThat(alarmsOf(sequencers)).isNotEmpty().isEqualTo(alarmsBefore);
     assertThat(services)
@@ -107,21 +110,19 @@ class FuzzTest {
   }
 
   /** Waits until a block of each rollup holds the xT, or it has ended without a commit. */
-  private static String outcome(Queue queue, XtId xt) {
-    var report =
-        Await.within(TestDevnet.LIMIT)
-            .until(
-                () -> queue.report(xt),
-                it -> it.get("final").asBoolean() || Queue.namesOf(it).contains("INCLUDED"));
-    return Queue.namesOf(report).contains("INCLUDED")
-        ? "INCLUDED"
-        : report.get("status").asString();
+  private StatusName outcome(XtId xt) {
+    try {
+      network.waitFor(xt, INCLUDED);
+      return INCLUDED;
+    } catch (XtException.Ended e) {
+      return e.report().status();
+    }
   }
 
   /** Lists the counters of alarms. A replaced or rejected block is an alarm too. */
   private static List<String> alarmsOf(Collection<URI> sequencers) {
     return sequencers.stream()
-        .flatMap(at -> new RunningService(at).get("/actuator/prometheus").body().lines())
+        .flatMap(at -> new RunningService(at).prometheus().lines())
         .filter(line -> line.startsWith("superblock_sequencer_alarms_total"))
         .toList();
   }

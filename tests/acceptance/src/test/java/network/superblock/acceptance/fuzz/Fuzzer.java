@@ -3,6 +3,7 @@ package network.superblock.acceptance.fuzz;
 import static java.util.Objects.requireNonNull;
 import static network.superblock.acceptance.TestDevnet.A;
 import static network.superblock.acceptance.TestDevnet.B;
+import static network.superblock.protocol.queue.StatusName.INCLUDED;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.util.ArrayList;
@@ -10,7 +11,9 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Random;
 import java.util.stream.Stream;
+import network.superblock.acceptance.Refusals;
 import network.superblock.acceptance.TestDevnet;
+import network.superblock.api.xt.XtSubmission;
 import network.superblock.bench.attacks.BlobTransaction;
 import network.superblock.bench.attacks.Bytecode;
 import network.superblock.bench.attacks.Bytecode.Op;
@@ -97,12 +100,9 @@ final class Fuzzer {
     var xts = new ArrayList<XtId>();
     for (var key : trusted) {
       var call = harmless(key, 0);
-      xts.add(
-          network
-              .queue()
-              .submit(network.demos().newXt().add(A, key, call).add(B, key, call).sign()));
+      xts.add(network.submit(network.demos().newXt().add(A, key, call).add(B, key, call).sign()));
     }
-    xts.forEach(xt -> network.queue().reached(xt, "INCLUDED"));
+    xts.forEach(xt -> network.waitFor(xt, INCLUDED));
     return trusted;
   }
 
@@ -129,9 +129,9 @@ final class Fuzzer {
               : harmless(key, 1));
     }
     var xt = builder.sign();
-    var simulated = network.queue().simulate(xt);
-    assertThat(simulated.status()).as("simulation %s", simulated.body()).isIn(200, 422);
-    return network.queue().submit(xt);
+    Refusals.of(() -> network.queue().xts().simulate(XtSubmission.of(xt)))
+        .ifPresent(problem -> assertThat(problem.status()).as("%s", problem).isEqualTo(422));
+    return network.submit(xt);
   }
 
   private Transaction transaction(Transaction.Type type, ChainId chain, long nonce) {

@@ -2,6 +2,7 @@ package network.superblock.acceptance.opstack;
 
 import static network.superblock.acceptance.TestDevnet.A;
 import static network.superblock.acceptance.TestDevnet.B;
+import static network.superblock.acceptance.TestDevnet.clientAt;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.nio.file.Path;
@@ -15,7 +16,6 @@ import network.superblock.bench.attacks.Bytecode;
 import network.superblock.contracts.RelayContract;
 import network.superblock.devnet.chain.DevKey;
 import network.superblock.devnet.demo.Demo;
-import network.superblock.devnet.rest.RestClient;
 import network.superblock.devnet.setup.ChainSetup;
 import network.superblock.ethereum.Address;
 import network.superblock.ethereum.Bytes;
@@ -56,11 +56,8 @@ abstract class OnOpDevnet {
   @BeforeEach
   void awaitBothInStep() {
     sequencerOfA.awaitInStep();
-    var ofB = network.devnet().plan().service("sequencer-" + B);
-    try (var rest = new RestClient(ofB.http())) {
-      Await.within(TestDevnet.LIMIT)
-          .until(() -> rest.get("/api/v1/sequencer").required(), it -> !it.has("outOfStep"));
-    }
+    var ofB = clientAt(network.sequencer(B)).sequencer();
+    Await.within(TestDevnet.LIMIT).until(ofB::report, it -> it.outOfStep().isEmpty());
   }
 
   @AfterAll
@@ -71,15 +68,15 @@ abstract class OnOpDevnet {
       if (running != null) {
         running.assertL1GivesTheSameChain(A);
         running.assertL1GivesTheSameChain(B);
-        committed.forEach(xt -> running.queue().finalized(xt.id()));
-        assertThat(running.suspendedPairs()).isEmpty();
+        committed.forEach(xt -> running.finalized(xt.id()));
+        assertThat(running.slots().suspendedPairs()).isEmpty();
       }
     }
   }
 
   /** Submits an xT that must be final at the end. */
   XtRequest submit(XtRequest xt) {
-    network.queue().submit(xt);
+    network.submit(xt);
     committed.add(xt);
     return xt;
   }

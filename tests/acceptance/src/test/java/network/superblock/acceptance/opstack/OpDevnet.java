@@ -23,7 +23,6 @@ import network.superblock.contracts.node.NodeClient;
 import network.superblock.devnet.chain.DevKey;
 import network.superblock.devnet.cli.SuperblockCommand;
 import network.superblock.devnet.network.RollupClient;
-import network.superblock.devnet.rest.RestClient;
 import network.superblock.devnet.setup.Accounts;
 import network.superblock.devnet.setup.Rollup;
 import network.superblock.embedded.opstack.OpChain;
@@ -43,7 +42,6 @@ import network.superblock.protocol.message.L2Block;
 import network.superblock.protocol.message.ProtocolMessage;
 import network.superblock.protocol.message.XtRequest;
 import network.superblock.testkit.RawTopics;
-import tools.jackson.databind.JsonNode;
 
 /** Runs a network in which A and B are OP rollups, and C is an anvil on our own clock. */
 final class OpDevnet extends TestDevnet {
@@ -105,7 +103,7 @@ final class OpDevnet extends TestDevnet {
     Await.within(LIMIT)
         .untilAsserted(() ->
             assertThat(client.blockOf(legs.getLast()))
-                .as(() -> "block of the leg on %s: %s".formatted(id, queue().report(xt.id())))
+                .as(() -> "block of the leg on %s: %s".formatted(id, report(xt.id())))
                 .isPresent());
     legs.forEach(client::awaitSuccess);
     return client.blockOf(legs.getLast()).orElseThrow();
@@ -119,16 +117,7 @@ final class OpDevnet extends TestDevnet {
   }
 
   boolean takesPart(ChainId id) {
-    try (var rest = new RestClient(devnet().endpoints().slotService())) {
-      var rollups = rest.get("/api/v1/slots/current").required().at("/slot/rollups");
-      return rollups.valueStream().anyMatch(it -> it.asLong() == id.value());
-    }
-  }
-
-  JsonNode suspendedPairs() {
-    try (var rest = new RestClient(devnet().endpoints().slotService())) {
-      return rest.get("/api/v1/rollups/suspended-pairs").required();
-    }
+    return slots().current().slot().filter(slot -> slot.rollups().contains(id)).isPresent();
   }
 
   /** Waits until A has backed a vote for the xT, and returns the candidate block. */

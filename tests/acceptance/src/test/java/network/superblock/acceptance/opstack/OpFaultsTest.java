@@ -7,6 +7,9 @@ import static network.superblock.acceptance.TestDevnet.sleep;
 import static network.superblock.acceptance.opstack.OpDevnet.C;
 import static network.superblock.acceptance.opstack.OpDevnet.hashOf;
 import static network.superblock.acceptance.opstack.OpDevnet.rollupCommand;
+import static network.superblock.protocol.queue.StatusName.ABORTED;
+import static network.superblock.protocol.queue.StatusName.BROKEN;
+import static network.superblock.protocol.queue.StatusName.COMMITTED;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -22,10 +25,8 @@ import network.superblock.bench.attacks.Bytecode;
 import network.superblock.bench.attacks.FreshKeys;
 import network.superblock.bench.attacks.HostileInput;
 import network.superblock.devnet.demo.Demo;
-import network.superblock.devnet.rest.RestClient;
 import network.superblock.devnet.setup.Accounts;
 import network.superblock.ethereum.Bytes;
-import network.superblock.ethereum.Hash32;
 import network.superblock.ethereum.block.EthereumBlock;
 import network.superblock.ethereum.rlp.MalformedRlpException;
 import network.superblock.ethereum.transaction.Deposit;
@@ -62,17 +63,17 @@ class OpFaultsTest extends OnOpDevnet {
         .devnet()
         .infrastructure()
         .withoutDecisions(() -> {
-          network.queue().submit(xt);
-          network.queue().reached(xt.id(), "COMMITTED");
+          network.submit(xt);
+          network.waitFor(xt.id(), COMMITTED);
           Await.within(LIMIT).until(() -> network.height(A) > lastBlock);
         });
 
-    network.queue().reached(xt.id(), "BROKEN");
-    Await.within(LIMIT).until(() -> network.suspendedPairs().size() == 1);
+    network.waitFor(xt.id(), BROKEN);
+    Await.within(LIMIT).until(() -> network.slots().suspendedPairs().size() == 1);
     assertThat(verdictCounters()).containsPattern("verdict=\"broken\".* [1-9]");
     RecordedMetrics.assertRaises("XtBroken", network.devnet().endpoints().blockStoreService());
     RecordedMetrics.assertRaises("PairSuspended", network.devnet().endpoints().slotService());
-    network.queue().finalized(submit(Demo.PINGPONG, A, C).id());
+    network.finalized(submit(Demo.PINGPONG, A, C).id());
 
     for (var pair : List.of(List.of(A, B), List.of(B, A))) {
       rollupCommand(
@@ -84,7 +85,7 @@ class OpFaultsTest extends OnOpDevnet {
                   network.keyFile(Accounts.owner()),
                   network.devnet().endpoints().console()));
     }
-    Await.within(LIMIT).until(() -> network.suspendedPairs().isEmpty());
+    Await.within(LIMIT).until(() -> network.slots().suspendedPairs().isEmpty());
     commitsAnXt();
   }
 
@@ -133,7 +134,7 @@ class OpFaultsTest extends OnOpDevnet {
         .devnet()
         .infrastructure()
         .withoutDecisions(() -> {
-          network.queue().reached(network.queue().submit(xt), "ABORTED");
+          network.waitFor(network.submit(xt), ABORTED);
           network.candidateOfA(xt);
         });
     var all = EthereumBlock.decode(network.candidateOfA(xt).block()).transactions();
@@ -157,10 +158,10 @@ class OpFaultsTest extends OnOpDevnet {
   @Test
   void aRewindBelowTheFinalizedBlockTakesNoFinalXtBack() {
     var xt = submit(Demo.PINGPONG, A, B);
-    network.queue().finalized(xt.id());
+    network.finalized(xt.id());
     var client = network.client(A);
     var height = network.awaitMined(xt, A);
-    var dropped = Hash32.fromHex(network.lastStoredBlock(A).get("hash").asString());
+    var dropped = network.lastStoredBlock(A).hash();
 
     network.sendAsSequencerOfA(new RewindReport(A, client.genesis(), dropped));
 
@@ -168,8 +169,7 @@ class OpFaultsTest extends OnOpDevnet {
         .untilAsserted(() ->
             assertThat(verdictCounters()).containsPattern("reason=\"below_finalized\".* [1-9]"));
     RecordedMetrics.assertRaises("RewindRefused", network.devnet().endpoints().blockStoreService());
-    assertThat(network.storedBlock(A, height).get("hash").asString())
-        .isEqualTo(client.blockAt(height).hash().toString());
+    assertThat(network.storedBlock(A, height).hash()).isEqualTo(client.blockAt(height).hash());
     commitsAnXt();
   }
 
@@ -181,19 +181,19 @@ class OpFaultsTest extends OnOpDevnet {
   void aHostileInputMakesNoBlockLate(HostileInput input) throws IOException, InterruptedException {
     var keys = FreshKeys.funded(250, List.of(network.client(A), network.client(B)));
     var blocks = BlockCount.start(network.sequencer(A));
-    var alarms = sequencerOfA.status().get("alarms");
+    var alarms = sequencerOfA.status().alarms();
 
     input.fillMempool(entrancesOfA(keys));
-    try (var queue = new RestClient(network.devnet().endpoints().xtQueueService())) {
-      var entrances =
-          new HostileInput.Network(
-              network.sequencer(A), queue, leg -> HostileInput.xt(network.demos(), keys, leg));
-      input.attack(entrances, Duration.ofSeconds(6));
-    }
+    var entrances =
+        new HostileInput.Network(
+            network.sequencer(A),
+            network.queue().xts(),
+            leg -> HostileInput.xt(network.demos(), keys, leg));
+    input.attack(entrances, Duration.ofSeconds(6));
 
     commitsAnXt();
     blocks.assertOnTime();
-    assertThat(sequencerOfA.status().get("alarms")).isEqualTo(alarms);
+    assertThat(sequencerOfA.status().alarms()).isEqualTo(alarms);
   }
 
   @Test
@@ -201,7 +201,7 @@ class OpFaultsTest extends OnOpDevnet {
     var ambush = deployOnA(AMBUSH);
     var client = network.client(A);
     var blocks = BlockCount.start(network.sequencer(A));
-    var alarms = sequencerOfA.status().get("alarms");
+    var alarms = sequencerOfA.status().alarms();
 
     Await.within(LIMIT)
         .alias("the transaction is in the mempool in time for the xT's block")
@@ -210,7 +210,7 @@ class OpFaultsTest extends OnOpDevnet {
           var user = network.nextUser();
           var nonce = client.nextNonce(user.address());
           var slow = user.sign(client.chain(), nonce, Optional.of(ambush), Bytes.EMPTY, 45 * GAS);
-          network.queue().reached(xt.id(), "COMMITTED");
+          network.waitFor(xt.id(), COMMITTED);
           client.send(slow);
           var sent = Instant.now();
           var height = network.awaitMined(xt, A);
@@ -219,7 +219,7 @@ class OpFaultsTest extends OnOpDevnet {
         });
 
     blocks.assertOnTime();
-    assertThat(sequencerOfA.status().get("alarms")).isEqualTo(alarms);
+    assertThat(sequencerOfA.status().alarms()).isEqualTo(alarms);
   }
 
   @Test
@@ -249,8 +249,7 @@ class OpFaultsTest extends OnOpDevnet {
   /** The alerts that page read these. */
   private String verdictCounters() {
     return new RunningService(network.devnet().endpoints().blockStoreService())
-        .get("/actuator/prometheus")
-        .body()
+        .prometheus()
         .lines()
         .filter(line -> line.startsWith("superblock_blocks_verdicts_total"))
         .collect(Collectors.joining("\n"));

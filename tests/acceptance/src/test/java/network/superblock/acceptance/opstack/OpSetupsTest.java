@@ -2,6 +2,7 @@ package network.superblock.acceptance.opstack;
 
 import static network.superblock.acceptance.TestDevnet.A;
 import static network.superblock.acceptance.TestDevnet.LIMIT;
+import static network.superblock.protocol.queue.StatusName.COMMITTED;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
@@ -81,7 +82,7 @@ class OpSetupsTest {
   @Timeout(600)
   void everyXtIsFinalAndL1GivesTheSameChain() {
     try {
-      sent.forEach(xt -> network.queue().finalized(xt.id()));
+      sent.forEach(xt -> network.finalized(xt.id()));
       assertThat(chain.isDerivedFromL1(client.blockAt(client.height()))).isTrue();
     } finally {
       sequencers.forEach(devnet.services()::stop);
@@ -134,7 +135,7 @@ class OpSetupsTest {
   void theBatcherIsDownUntilTheSequencingWindowEnds() {
     addRollup(options -> options.sequencingWindow(12));
     sequenceAlone();
-    network.queue().finalized(submit().id());
+    network.finalized(submit().id());
     chain.batcher().stop();
     var xt = submit();
     var height = awaitMined(xt);
@@ -165,12 +166,12 @@ class OpSetupsTest {
     devnet
         .infrastructure()
         .withoutDecisions(() -> {
-          network.queue().reached(submit().id(), "COMMITTED");
+          network.waitFor(submit().id(), COMMITTED);
           cluster.transferLead(all.get(0), all.get(1));
         });
     awaitMined(sent.getLast());
 
-    network.queue().reached(submit().id(), "COMMITTED");
+    network.waitFor(submit().id(), COMMITTED);
     cluster.transferLead(all.get(1), all.get(2));
     awaitMined(sent.getLast());
   }
@@ -216,7 +217,7 @@ class OpSetupsTest {
         new Demos(Map.of(A, ofA, rollup.chain(), sequencers.getFirst().http()), new SecureRandom());
     var user = Accounts.user(users++ % (Accounts.USERS - 1));
     var xt = demos.sign(Demo.PINGPONG, user, A, rollup.chain());
-    network.queue().submitOnceItsRollupsAreKnown(xt);
+    network.submitOnceItsRollupsAreKnown(xt);
     sent.add(xt);
     return xt;
   }
@@ -227,7 +228,7 @@ class OpSetupsTest {
     Await.within(LIMIT)
         .untilAsserted(() ->
             assertThat(client.blockOf(leg))
-                .as(() -> network.queue().report(xt.id()).toString())
+                .as(() -> network.report(xt.id()).toString())
                 .isPresent());
     return client.awaitSuccess(leg).height();
   }

@@ -6,6 +6,9 @@ import static network.superblock.acceptance.TestDevnet.LIMIT;
 import static network.superblock.acceptance.TestDevnet.sleep;
 import static network.superblock.acceptance.opstack.OpDevnet.C;
 import static network.superblock.acceptance.opstack.OpDevnet.hashOf;
+import static network.superblock.protocol.queue.StatusName.ABORTED;
+import static network.superblock.protocol.queue.StatusName.COMMITTED;
+import static network.superblock.protocol.queue.StatusName.PUBLISHED;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.io.IOException;
@@ -23,6 +26,7 @@ import network.superblock.devnet.setup.ChainSetup;
 import network.superblock.embedded.opstack.OpChain;
 import network.superblock.ethereum.Bytes;
 import network.superblock.protocol.message.XtRequest;
+import network.superblock.protocol.sequencer.api.SequencerStatus;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -58,15 +62,15 @@ class OpStackTest extends OnOpDevnet {
     network.chain(B).batcher().stop();
     var xt = submit(Demo.PINGPONG, A, B);
     try {
-      network.queue().reached(xt.id(), "PUBLISHED");
+      network.waitFor(xt.id(), PUBLISHED);
       var finalOnL1 = network.l1().height() + OpDevnet.OPEN_L1_BLOCKS + 2;
       Await.within(LIMIT).until(() -> network.l1().height() > finalOnL1);
-      assertThat(network.queue().report(xt.id()).get("status").asString()).isEqualTo("PUBLISHED");
+      assertThat(network.report(xt.id()).status()).isEqualTo(PUBLISHED);
     } finally {
       network.chain(B).batcher().start();
     }
 
-    network.queue().finalized(xt.id());
+    network.finalized(xt.id());
 
     for (var id : List.of(A, B)) {
       assertThat(network.chain(id).node().finalizedHead().number().value())
@@ -98,9 +102,9 @@ class OpStackTest extends OnOpDevnet {
     live.join();
     live.pay();
     live.mode("on");
-    var xt = network.queue().submitOnceItsRollupsAreKnown(live.signPingPongWithA());
+    var xt = network.submitOnceItsRollupsAreKnown(live.signPingPongWithA());
     live.pay();
-    network.queue().finalized(xt);
+    network.finalized(xt);
 
     live.leave();
     live.pay();
@@ -179,7 +183,7 @@ class OpStackTest extends OnOpDevnet {
               .devnet()
               .infrastructure()
               .withoutDecisions(() -> {
-                network.queue().reached(submit(xt).id(), "COMMITTED");
+                network.waitFor(submit(xt).id(), COMMITTED);
                 sequencerOfA.pauseAt(point);
                 strike.run();
               });
@@ -230,8 +234,9 @@ class OpStackTest extends OnOpDevnet {
           network.nextUser().transact(client, stranger, Bytes.EMPTY, GAS);
           sleep(Duration.ofSeconds(seconds));
           assertThat(client.blockOf(hashOf(rival))).isEmpty();
-          assertThat(sequencerOfA.status().get("waitingTransactions").findValuesAsString("account"))
-              .containsExactly(counter.toString());
+          assertThat(sequencerOfA.status().waitingTransactions())
+              .extracting(SequencerStatus.WaitingTransaction::account)
+              .containsExactly(counter);
         });
 
     client.awaitSuccess(hashOf(rival));
@@ -257,9 +262,9 @@ class OpStackTest extends OnOpDevnet {
           if (commits) {
             submit(xt);
           } else {
-            network.queue().submit(xt);
+            network.submit(xt);
           }
-          network.queue().reached(xt.id(), commits ? "COMMITTED" : "ABORTED");
+          network.waitFor(xt.id(), commits ? COMMITTED : ABORTED);
           network.candidateOfA(xt);
           meanwhile.run();
         });
@@ -271,9 +276,7 @@ class OpStackTest extends OnOpDevnet {
       assertResultsMatchReceipts(xt);
     } else {
       // The pause after a held block begins only when the sequencer has read the decision.
-      Await.within(LIMIT)
-          .until(
-              () -> !sequencerOfA.status().required("state").asString().equals("BUILDING_LOCKED"));
+      Await.within(LIMIT).until(() -> !sequencerOfA.status().state().equals("BUILDING_LOCKED"));
       awaitBothInStep();
       commitsAnXt();
       assertThat(network.client(A).blockOf(hashOf(xt.transactionsOn(A).getFirst()))).isEmpty();
@@ -285,7 +288,7 @@ class OpStackTest extends OnOpDevnet {
     Await.within(LIMIT)
         .untilAsserted(() ->
             Results.assertMatchReceipts(
-                network.queue().report(xt.id()).path("results"),
+                network.report(xt.id()).results(),
                 xt,
                 (chain, transaction) ->
                     network

@@ -2,6 +2,7 @@ package network.superblock.acceptance.opstack;
 
 import static java.nio.file.StandardCopyOption.ATOMIC_MOVE;
 import static network.superblock.acceptance.TestDevnet.LIMIT;
+import static network.superblock.acceptance.TestDevnet.clientAt;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.io.IOException;
@@ -10,21 +11,23 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import network.superblock.acceptance.Await;
+import network.superblock.api.sequencer.SequencerReport;
+import network.superblock.client.SequencerApi;
 import network.superblock.devnet.Devnet;
-import network.superblock.devnet.rest.RestClient;
 import network.superblock.devnet.service.ServiceProcess;
 import network.superblock.devnet.service.ServiceSpec;
 import network.superblock.ethereum.ChainId;
-import tools.jackson.databind.JsonNode;
 
 /** Moves one sequencer out of the network's JVM, so that a test can kill it at a failpoint. */
 final class SequencerProcess implements AutoCloseable {
   private final ServiceSpec service;
+  private final SequencerApi api;
   private final Path data;
   private ServiceProcess process;
 
   SequencerProcess(Devnet devnet, ChainId chain, Path data) {
     this.service = devnet.plan().service("sequencer-" + chain);
+    this.api = clientAt(service.http()).sequencer();
     this.data = data;
     devnet.stop(service.label());
     this.process = launch();
@@ -72,16 +75,14 @@ final class SequencerProcess implements AutoCloseable {
     process = launch();
   }
 
-  JsonNode status() {
-    try (var rest = new RestClient(service.http())) {
-      return rest.get("/api/v1/sequencer").required();
-    }
+  SequencerReport status() {
+    return api.report();
   }
 
   void awaitInStep() {
     Await.within(LIMIT)
         .ignoreExceptions()
-        .untilAsserted(() -> assertThat(status().path("outOfStep").asString("")).isEmpty());
+        .untilAsserted(() -> assertThat(status().outOfStep()).isEmpty());
   }
 
   private Path failpoint(String file) {

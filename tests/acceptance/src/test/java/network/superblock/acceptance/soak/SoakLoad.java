@@ -1,6 +1,9 @@
 package network.superblock.acceptance.soak;
 
-import java.io.UncheckedIOException;
+import static network.superblock.acceptance.TestDevnet.clientAt;
+import static network.superblock.protocol.queue.StatusName.ABORTED;
+import static network.superblock.protocol.queue.StatusName.FINALIZED;
+
 import java.security.SecureRandom;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -11,17 +14,18 @@ import java.util.TreeMap;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.TimeUnit;
+import network.superblock.client.ApiException;
+import network.superblock.client.SuperblockClient;
+import network.superblock.client.XtException;
 import network.superblock.contracts.node.NodeException;
 import network.superblock.devnet.Endpoints;
 import network.superblock.devnet.chain.DevKey;
 import network.superblock.devnet.demo.Demo;
 import network.superblock.devnet.demo.Demos;
-import network.superblock.devnet.rest.XtApi;
 import network.superblock.devnet.setup.Accounts;
-import network.superblock.embedded.Polling;
 import network.superblock.ethereum.ChainId;
 import network.superblock.protocol.XtId;
-import tools.jackson.databind.JsonNode;
+import network.superblock.protocol.queue.StatusName;
 
 /**
  * Users who submit all kinds of demo xTs at a constant rate, each when the one before has ended.
@@ -36,6 +40,7 @@ final class SoakLoad implements AutoCloseable {
   private static final Duration PAUSE = Duration.ofMillis(500);
 
   private final Endpoints devnet;
+  private final SuperblockClient queue;
   private final Demos demos;
   private final ExecutorService threads = Executors.newVirtualThreadPerTaskExecutor();
 
@@ -48,6 +53,7 @@ final class SoakLoad implements AutoCloseable {
   /** The queue keeps an xT at least until its deadline, which lies {@code lifetime} ahead. */
   SoakLoad(Endpoints devnet, Duration lifetime) {
     this.devnet = devnet;
+    this.queue = clientAt(devnet.xtQueueService());
     this.demos = new Demos(devnet.sequencers(), new SecureRandom(), lifetime);
   }
 
@@ -65,22 +71,18 @@ final class SoakLoad implements AutoCloseable {
     if (!threads.awaitTermination(2 * LONGEST.toMinutes(), TimeUnit.MINUTES)) {
       note("users who do not come to an end");
     }
-    try (var queue = new XtApi(devnet.xtQueueService())) {
-      Polling.until(LONGEST, () -> haveEnded(queue));
+    // The xTs whose users have stopped waiting share one more wait.
+    try (var last = Executors.newVirtualThreadPerTaskExecutor()) {
+      open().forEach((xt, kind) -> last.execute(() -> follow(kind, xt)));
     }
     open().forEach((xt, kind) -> note(kind + " " + xt + " is unfinished"));
   }
 
-  /** Looks at those whose user did not wait any longer, or got no answer. */
-  private boolean haveEnded(XtApi queue) {
-    open().forEach((xt, kind) -> look(xt, kind, queue));
-    return open().isEmpty();
-  }
-
-  private void look(XtId xt, Demo kind, XtApi queue) {
+  /** An xT that does not end in time stays open. */
+  private void follow(Demo kind, XtId xt) {
     try {
-      ended(kind, xt, queue.report(xt));
-    } catch (UncheckedIOException | IllegalStateException e) {
+      ended(kind, xt, queue.waitForEnd(xt, LONGEST, _ -> {}).status());
+    } catch (ApiException | XtException.TimedOut e) {
       failed(e);
     }
   }
@@ -89,10 +91,10 @@ final class SoakLoad implements AutoCloseable {
     var user = Accounts.user(number);
     var kinds = Demo.values();
     var chains = List.copyOf(devnet.sequencers().keySet());
-    try (var queue = new XtApi(devnet.xtQueueService())) {
+    try {
       var due = System.nanoTime();
       for (var turn = number; !isOver; turn++) {
-        submit(kinds[turn % kinds.length], user, chains, queue);
+        submit(kinds[turn % kinds.length], user, chains);
         due += PACE.toNanos();
         TimeUnit.NANOSECONDS.sleep(due - System.nanoTime());
       }
@@ -101,13 +103,12 @@ final class SoakLoad implements AutoCloseable {
     }
   }
 
-  private void submit(Demo kind, DevKey user, List<ChainId> chains, XtApi queue)
-      throws InterruptedException {
+  private void submit(Demo kind, DevKey user, List<ChainId> chains) throws InterruptedException {
     try {
       var xt = queue.submit(demos.sign(kind, user, chains.getFirst(), chains.getLast()));
       begun(kind, xt);
-      ended(kind, xt, queue.follow(xt, LONGEST, _ -> {}));
-    } catch (UncheckedIOException | IllegalStateException | NodeException e) {
+      follow(kind, xt);
+    } catch (ApiException | NodeException e) {
       failed(e);
       Thread.sleep(PAUSE);
     }
@@ -131,14 +132,10 @@ final class SoakLoad implements AutoCloseable {
     wrong.add(what);
   }
 
-  private synchronized void ended(Demo kind, XtId xt, JsonNode report) {
-    if (!report.get("final").asBoolean()) {
-      return;
-    }
+  private synchronized void ended(Demo kind, XtId xt, StatusName status) {
     open.remove(xt);
-    var status = report.get("status").asString();
     ends.merge(kind + " " + status, 1, Integer::sum);
-    if (kind.end().equals("ABORTED") && status.equals("FINALIZED")) {
+    if (kind.end() == ABORTED && status == FINALIZED) {
       wrong.add("%s %s must not commit".formatted(kind, xt));
     }
   }

@@ -55,7 +55,7 @@ record SoakSample(double resident, double besides, double heap, double database,
         List.of(
             at.slotService(), at.xtQueueService(), at.blockStoreService(), at.superblockService()));
     return services.stream()
-        .flatMap(service -> new RunningService(service).get("/actuator/prometheus").body().lines())
+        .flatMap(service -> new RunningService(service).prometheus().lines())
         .filter(line -> line.startsWith("kafka_consumer_fetch_manager_records_lag{"))
         .mapToDouble(line -> Double.parseDouble(line.substring(line.lastIndexOf(' ') + 1)))
         .filter(Double::isFinite)

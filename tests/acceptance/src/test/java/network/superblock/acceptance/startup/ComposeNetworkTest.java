@@ -1,5 +1,6 @@
 package network.superblock.acceptance.startup;
 
+import static network.superblock.acceptance.TestDevnet.clientAt;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
@@ -15,9 +16,9 @@ import java.util.Map;
 import java.util.TreeMap;
 import java.util.regex.Pattern;
 import network.superblock.acceptance.WholeNetwork;
+import network.superblock.contracts.node.NodeClient;
 import network.superblock.devnet.cli.SuperblockCommand;
 import network.superblock.devnet.infrastructure.ShutdownSequence;
-import network.superblock.devnet.rest.RestClient;
 import network.superblock.devnet.service.Program;
 import network.superblock.devnet.service.ServiceSpec;
 import network.superblock.devnet.service.SharedJvm;
@@ -27,6 +28,8 @@ import network.superblock.embedded.kafka.EmbeddedKafka;
 import network.superblock.embedded.kafka.KafkaOptions;
 import network.superblock.embedded.postgres.EmbeddedPostgres;
 import network.superblock.embedded.postgres.PostgresOptions;
+import network.superblock.ethereum.ChainId;
+import network.superblock.testkit.RawHttp;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
@@ -51,8 +54,8 @@ class ComposeNetworkTest {
   void aDemoBecomesFinal() throws Exception {
     Object file = new Yaml().load(Files.readString(Path.of("../../docker-compose.yml")));
     var services = JsonMapper.shared().<JsonNode>valueToTree(file).path("services");
-    try (parts;
-        var console = new RestClient(port("console:8080").http())) {
+    var console = new RawHttp(port("console:8080").http());
+    try (parts) {
       for (var chain : List.of("l1", "rollup-a", "rollup-b")) {
         startAnvil(chain, services.path(chain));
       }
@@ -74,28 +77,21 @@ class ComposeNetworkTest {
           .pollInterval(Duration.ofSeconds(1))
           .ignoreExceptions()
           .untilAsserted(() -> {
-            console.get("/api/v1/network/readiness").required();
+            var readiness = console.get("/api/v1/network/readiness");
+            assertThat(readiness.status()).as("%s", readiness).isEqualTo(200);
             for (var name : List.of("sequencer-a", "sequencer-b")) {
-              try (var sequencer = new RestClient(port(name + ":8080").http())) {
-                assertThat(sequencer.get("/api/v1/sequencer").required().hasNonNull("outOfStep"))
-                    .isFalse();
-              }
+              var sequencer = clientAt(port(name + ":8080").http()).sequencer();
+              assertThat(sequencer.report().outOfStep()).isEmpty();
             }
           });
 
       run("submit pingpong --url http://console:8080");
 
-      try (var gateway = new RestClient(port("p2p-gateway:8080").http())) {
-        for (var chain : List.of(77777, 88888)) {
-          await()
-              .atMost(Duration.ofMinutes(1))
-              .until(() ->
-                  !gateway
-                      .get("/api/v1/chains/" + chain + "/commitments")
-                      .required()
-                      .path("items")
-                      .isEmpty());
-        }
+      var gateway = clientAt(port("p2p-gateway:8080").http()).gateway();
+      for (var chain : List.of(77777, 88888)) {
+        await()
+            .atMost(Duration.ofMinutes(1))
+            .until(() -> !gateway.commitments(new ChainId(chain), 0, null, null).items().isEmpty());
       }
     }
   }
@@ -115,12 +111,8 @@ class ComposeNetworkTest {
             .start();
     parts.add(name, ProcessWatchdog.on(anvil.toHandle(), "KILL"));
     parts.<AutoCloseable>add(name, () -> anvil.destroyForcibly().waitFor());
-    try (var node = new RestClient(port.http())) {
-      await()
-          .atMost(Duration.ofMinutes(1))
-          .ignoreExceptions()
-          .untilAsserted(() -> node.post("/", JsonMapper.shared().createObjectNode()));
-    }
+    var node = new NodeClient(port.http());
+    await().atMost(Duration.ofMinutes(1)).ignoreExceptions().untilAsserted(node::chain);
   }
 
   private void startKafka(JsonNode variables) {

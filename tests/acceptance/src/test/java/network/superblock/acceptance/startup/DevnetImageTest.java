@@ -44,7 +44,12 @@ class DevnetImageTest {
                   || run(health, Map.of("SERVER_PORT", "" + port)).endsWith("exit 0"));
       assertThat(devnet.isAlive()).as(Files.readString(log.toPath())).isTrue();
 
-      assertThat(helmTest()).contains("ended FINALIZED").endsWith("exit 0");
+      assertThat(helmTest())
+          .containsSubsequence("watch it at " + url() + "/xt/0x", "COMMITTED", "ended FINALIZED")
+          .endsWith("exit 0");
+      await("the output of --verbose")
+          .atMost(Duration.ofMinutes(1))
+          .untilAsserted(() -> assertThat(log).content().contains(", term ", " votes for"));
     } finally {
       devnet.destroy();
       devnet.waitFor();
@@ -60,14 +65,14 @@ class DevnetImageTest {
     return command;
   }
 
-  /** Returns the image's command, with this machine's paths and free ports. */
+  /** Returns the image's command, with this machine's paths, free ports and all output. */
   private List<String> command() throws Exception {
     var command = entryPoint();
     for (var word : instruction("CMD")) {
       command.add(
           word.replace(":8080", ":" + port).replace("/var/lib/superblock", directory.toString()));
     }
-    command.add("--free-ports");
+    command.addAll(List.of("--free-ports", "--verbose"));
     return command;
   }
 

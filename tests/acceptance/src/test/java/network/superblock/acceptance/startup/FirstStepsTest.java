@@ -2,6 +2,7 @@ package network.superblock.acceptance.startup;
 
 import static network.superblock.acceptance.Handbook.ROOT;
 import static network.superblock.acceptance.Handbook.blocks;
+import static network.superblock.acceptance.TestDevnet.clientAt;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
@@ -14,6 +15,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.regex.Pattern;
 import network.superblock.acceptance.WholeNetwork;
 import network.superblock.embedded.Port;
+import network.superblock.testkit.RawHttp;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
@@ -41,7 +43,18 @@ class FirstStepsTest {
           .atMost(Duration.ofMinutes(8))
           .until(() -> !devnet.isAlive() || Files.readString(log).contains(" ended "));
       var printed = Files.readString(log);
-      assertThat(printed).contains("the xT ended FINALIZED");
+      assertThat(printed)
+          .containsSubsequence(
+              "sending the xT",
+              "QUEUED",
+              "STARTED",
+              "COMMITTED",
+              "SETTLED",
+              "PUBLISHED",
+              "FINALIZED",
+              "the xT ended FINALIZED")
+          .doesNotContain(", term ", " on instance ", " votes for");
+      assertLinksToTheExplorer(printed);
       assertThat(
               Pattern.compile("http://[\\d.:]+")
                   .matcher(printed)
@@ -91,6 +104,16 @@ class FirstStepsTest {
           .contains("not built yet", "./mvnw package")
           .hasLineCount(1);
     }
+  }
+
+  private void assertLinksToTheExplorer(String printed) {
+    var xt = clientAt(port.http()).xts().list(null, null).items().getFirst().xtId();
+    var link = port.http().resolve("/xt/" + xt);
+    assertThat(printed).contains("watch it at " + link + "\n");
+    var page = new RawHttp(link).get("");
+    assertThat(page.status()).isEqualTo(200);
+    assertThat(page.header("Content-Type").orElseThrow()).startsWith("text/html");
+    assertThat(page.text()).contains("<title>Superblock explorer</title>");
   }
 
   private String run(Path folder, String commands) throws Exception {

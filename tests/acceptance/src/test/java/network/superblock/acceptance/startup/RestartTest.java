@@ -1,5 +1,7 @@
 package network.superblock.acceptance.startup;
 
+import static network.superblock.acceptance.TestDevnet.superblockOf;
+import static network.superblock.protocol.queue.StatusName.FINALIZED;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.io.IOException;
@@ -9,6 +11,7 @@ import java.util.concurrent.TimeUnit;
 import network.superblock.acceptance.Await;
 import network.superblock.acceptance.TestDevnet;
 import network.superblock.acceptance.WholeNetwork;
+import network.superblock.api.xt.XtReport;
 import network.superblock.contracts.node.NodeException;
 import network.superblock.devnet.chain.DevKey;
 import network.superblock.devnet.setup.Accounts;
@@ -18,7 +21,6 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
-import tools.jackson.databind.JsonNode;
 
 @WholeNetwork
 @Tag(WholeNetwork.UNTIMED)
@@ -31,8 +33,8 @@ class RestartTest {
   @Test
   @Timeout(value = 600, unit = TimeUnit.SECONDS)
   void goesOnAfterTheKillOfANodeAndAfterARestart() throws IOException {
-    JsonNode first;
-    JsonNode second;
+    XtReport first;
+    XtReport second;
     try (var network = TestDevnet.start(data)) {
       first = network.finalizePingPong(USER);
       killNodeOfA();
@@ -41,8 +43,8 @@ class RestartTest {
       assertThat(superblockOf(second)).isGreaterThan(superblockOf(first));
     }
     try (var network = TestDevnet.start(data)) {
-      assertThat(statusOf(network, xtOf(first))).isEqualTo("FINALIZED");
-      assertThat(statusOf(network, xtOf(second))).isEqualTo("FINALIZED");
+      assertThat(network.report(first.xtId()).status()).isEqualTo(FINALIZED);
+      assertThat(network.report(second.xtId()).status()).isEqualTo(FINALIZED);
       assertThat(superblockOf(network.finalizePingPong(USER))).isGreaterThan(superblockOf(second));
     }
   }
@@ -56,7 +58,7 @@ class RestartTest {
       before = XtId.fromHex(jvm.awaitReady());
     }
     try (var network = TestDevnet.start(data)) {
-      assertThat(statusOf(network, before)).isEqualTo("FINALIZED");
+      assertThat(network.report(before).status()).isEqualTo(FINALIZED);
       network.finalizePingPong(USER);
     }
   }
@@ -64,7 +66,7 @@ class RestartTest {
   /** Runs the devnet that the test kills. */
   public static void main(String[] arguments) {
     ForkedJvm.reportReady(
-        xtOf(TestDevnet.start(Path.of(arguments[0])).finalizePingPong(USER)).toString());
+        TestDevnet.start(Path.of(arguments[0])).finalizePingPong(USER).xtId().toString());
     ForkedJvm.awaitKill();
   }
 
@@ -78,17 +80,5 @@ class RestartTest {
     Await.within(TestDevnet.LIMIT)
         .ignoreException(NodeException.Refused.class)
         .until(() -> network.demos().rollup(TestDevnet.A).nextNonce(USER.address()) > 0);
-  }
-
-  private static String statusOf(TestDevnet network, XtId xt) {
-    return network.queue().report(xt).get("status").asString();
-  }
-
-  private static XtId xtOf(JsonNode report) {
-    return XtId.fromHex(report.get("xtId").asString());
-  }
-
-  private static long superblockOf(JsonNode report) {
-    return report.get("superblock").asLong();
   }
 }

@@ -1,5 +1,10 @@
 package network.superblock.acceptance.wallets;
 
+import static java.util.Objects.requireNonNull;
+import static network.superblock.protocol.queue.StatusName.FINALIZED;
+import static network.superblock.protocol.queue.StatusName.INCLUDED;
+import static network.superblock.protocol.queue.StatusName.QUEUED;
+import static network.superblock.protocol.queue.StatusName.SETTLED;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
@@ -9,12 +14,16 @@ import java.io.StringWriter;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.SecureRandom;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.regex.Pattern;
+import network.superblock.api.ApiJson;
+import network.superblock.api.xt.XtReport;
+import network.superblock.api.xt.XtSubmission;
 import network.superblock.cli.SuperblockCli;
 import network.superblock.contracts.L1Deployment;
 import network.superblock.contracts.RollupDeployment;
@@ -22,20 +31,19 @@ import network.superblock.devnet.chain.DevKey;
 import network.superblock.devnet.demo.Demo;
 import network.superblock.devnet.demo.Demos;
 import network.superblock.devnet.network.RollupClient;
-import network.superblock.devnet.rest.RestClient;
-import network.superblock.devnet.rest.XtApi;
 import network.superblock.devnet.setup.Accounts;
 import network.superblock.ethereum.Bytes;
 import network.superblock.ethereum.ChainId;
 import network.superblock.messages.MessageCodec;
 import network.superblock.protocol.XtId;
 import network.superblock.protocol.message.XtRequest;
+import network.superblock.protocol.queue.StatusName;
+import network.superblock.testkit.RawHttp;
 import network.superblock.testkit.WrongClock;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import tools.jackson.databind.JsonNode;
-import tools.jackson.databind.json.JsonMapper;
 import tools.jackson.databind.node.ObjectNode;
 
 /** Adds the cases that do not depend on the execution client. */
@@ -56,7 +64,7 @@ class WalletsOnAnvilTest extends WalletsTest {
     var body = DevKey.unsigned(0, Optional.empty(), Bytes.EMPTY, 60_000);
     var demos = new Demos(devnet.endpoints().sequencers(), new SecureRandom());
     var unknown = demos.newXt().add(A, key, body).add(new ChainId(5), key, body).sign();
-    assertThat(refusal(XtApi.body(unknown))).contains("Chain 5 is not registered");
+    assertThat(refusalOf(XtSubmission.of(unknown))).contains("Chain 5 is not registered");
   }
 
   @Test
@@ -80,7 +88,7 @@ class WalletsOnAnvilTest extends WalletsTest {
       var printed = Files.readString(data.resolve("script.log"));
       assertThat(succeeded).as(printed).isTrue();
       var id = Pattern.compile("0x\\p{XDigit}{64}").matcher(printed).results().findFirst();
-      awaitEvent(XtId.fromHex(id.orElseThrow().group()), "INCLUDED");
+      waitFor(XtId.fromHex(id.orElseThrow().group()), INCLUDED);
     }
   }
 
@@ -96,27 +104,27 @@ class WalletsOnAnvilTest extends WalletsTest {
 
   @Test
   void safeAndFinalizedFollowTheSuperblocksOnL1() {
-    var first = awaitEvent(submit(5), "FINALIZED").at("/blocks/0/number").asLong();
+    var first = blockOnA(waitFor(submit(5), FINALIZED));
     await().atMost(LIMIT).ignoreExceptions().until(() -> height("finalized") >= first);
     var l1 = devnet.chains().l1Client();
     l1.call("evm_setIntervalMining", 0);
     try {
       var xt = submit(5);
-      var block = awaitEvent(xt, "SETTLED").at("/blocks/0/number").asLong();
+      var block = blockOnA(waitFor(xt, SETTLED));
       await().atMost(LIMIT).until(() -> height("latest") > block + 2);
       assertThat(height("safe")).isLessThan(block);
 
       await()
           .atMost(LIMIT)
           .until(() -> l1.call("txpool_status").get("pending").asString().equals("0x1"));
-      assertThat(awaitEvent(xt, "SETTLED").get("status").asString()).isEqualTo("SETTLED");
+      assertThat(waitFor(xt, SETTLED).status()).isEqualTo(SETTLED);
       devnet.stop("superblock-service");
       try {
         followsL1Alone(block);
       } finally {
         devnet.restart("superblock-service");
       }
-      awaitEvent(xt, "FINALIZED");
+      waitFor(xt, FINALIZED);
     } finally {
       l1.call("evm_setIntervalMining", 1);
     }
@@ -151,7 +159,7 @@ class WalletsOnAnvilTest extends WalletsTest {
             .with(WrongClock.AHEAD, offset);
     devnet.services().start(List.of(wrong));
     try {
-      awaitEvent(submit(6), "SETTLED");
+      waitFor(submit(6), SETTLED);
 
       // The doctor cannot see a wrong clock in an answer that takes as long as the clock is off.
       await().atMost(LIMIT).untilAsserted(() -> assertDoctorNames(service, direction));
@@ -178,23 +186,22 @@ class WalletsOnAnvilTest extends WalletsTest {
     // The rollup's sequencer is away while the xT enters, so it is still there at the halt.
     var request = sign(7);
     devnet.stop("sequencer-88888");
-    try (var queue = new XtApi(devnet.endpoints().console())) {
-      var waiting = queue.submit(request);
-      devnet.stop("xt-queue-service");
-      devnet.stop("block-store-service");
-      halt();
-      for (var service : List.of("xt-queue-service", "block-store-service")) {
-        devnet.restart(service);
-      }
-      awaitTwoSlotsOfBlocks();
-      devnet.restart("sequencer-88888");
-      awaitTwoSlotsOfBlocks();
-
-      assertThat(queue.status(waiting)).isEqualTo("QUEUED");
-      assertThat(call("eth_sendXTransaction", XtApi.body(sign(8))).toString()).contains("halted");
-      halt("--lift");
-      awaitEvent(waiting, "SETTLED");
+    var waiting = network.console().submit(request);
+    devnet.stop("xt-queue-service");
+    devnet.stop("block-store-service");
+    halt();
+    for (var service : List.of("xt-queue-service", "block-store-service")) {
+      devnet.restart(service);
     }
+    awaitTwoSlotsOfBlocks();
+    devnet.restart("sequencer-88888");
+    awaitTwoSlotsOfBlocks();
+
+    assertThat(network.console().xts().get(waiting).status()).isEqualTo(QUEUED);
+    assertThat(call("eth_sendXTransaction", XtSubmission.of(sign(8))).toString())
+        .contains("halted");
+    halt("--lift");
+    waitFor(waiting, SETTLED);
   }
 
   private void halt(String... options) throws Exception {
@@ -226,12 +233,12 @@ class WalletsOnAnvilTest extends WalletsTest {
   }
 
   private String refusal(Consumer<ObjectNode> spoilSecondLeg) {
-    var xt = XtApi.body(sign(4));
+    JsonNode xt = ApiJson.MAPPER.valueToTree(XtSubmission.of(sign(4)));
     spoilSecondLeg.accept((ObjectNode) xt.at("/transactions/1"));
-    return refusal(xt);
+    return refusalOf(xt);
   }
 
-  private String refusal(JsonNode xt) {
+  private String refusalOf(Object xt) {
     var error = call("eth_sendXTransaction", xt).required("error");
     assertThat(error.path("code").asInt()).isEqualTo(-32602);
     return error.path("message").asString();
@@ -248,16 +255,13 @@ class WalletsOnAnvilTest extends WalletsTest {
         call("eth_sendXTransaction", bytes.toString()).required("result").asString());
   }
 
-  private JsonNode awaitEvent(XtId xt, String event) {
-    try (var queue = new XtApi(devnet.endpoints().console())) {
-      return await()
-          .atMost(LIMIT)
-          .until(
-              () -> queue.report(xt),
-              report ->
-                  report.path("blocks").size() == 2
-                      && report.findValuesAsString("event").contains(event));
-    }
+  private XtReport waitFor(XtId xt, StatusName goal) {
+    network.console().waitFor(xt, goal, LIMIT);
+    return network.reportWithBlocks(xt);
+  }
+
+  private static long blockOnA(XtReport report) {
+    return requireNonNull(report.blocks()).getFirst().number().value();
   }
 
   private long height(String tag) {
@@ -266,10 +270,12 @@ class WalletsOnAnvilTest extends WalletsTest {
   }
 
   private JsonNode call(String method, Object... parameters) {
-    JsonNode request =
-        JsonMapper.shared().valueToTree(Map.of("id", 1, "method", method, "params", parameters));
-    try (var network = new RestClient(rpc(A))) {
-      return network.post(rpc(A).getPath(), request).required();
-    }
+    var request = Map.of("id", 1, "method", method, "params", parameters);
+    var answer =
+        new RawHttp(rpc(A))
+            .withTimeout(Duration.ofSeconds(10))
+            .post("", ApiJson.MAPPER.writeValueAsString(request));
+    assertThat(answer.status()).as("%s", answer).isEqualTo(200);
+    return answer.json();
   }
 }

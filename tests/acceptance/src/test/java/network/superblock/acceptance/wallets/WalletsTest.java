@@ -23,7 +23,6 @@ import network.superblock.devnet.Devnet;
 import network.superblock.devnet.chain.DevKey;
 import network.superblock.devnet.demo.Demos;
 import network.superblock.devnet.network.RollupClient;
-import network.superblock.devnet.rest.XtApi;
 import network.superblock.devnet.setup.Accounts;
 import network.superblock.embedded.DataDirectory;
 import network.superblock.ethereum.Bytes;
@@ -65,7 +64,7 @@ abstract class WalletsTest {
 
   Path data;
   Devnet devnet;
-  private TestDevnet network;
+  TestDevnet network;
 
   abstract RollupClient client();
 
@@ -108,35 +107,31 @@ abstract class WalletsTest {
   @Test
   void anXtAndALocalTransactionWaitForEachOthersNonces() {
     var user = Accounts.user(3);
-    try (var queue = new XtApi(devnet.endpoints().console())) {
-      var a = new NodeClient(rpc(A));
-      var b = new NodeClient(rpc(B));
-      BiFunction<NodeClient, Integer, Bytes> pay =
-          (rollup, nonce) ->
-              user.sign(rollup.chain(), nonce, Optional.of(user.address()), Bytes.EMPTY, 21_000);
-      var gas = 21_000 + XtBinding.ENTRY_GAS;
-      var self = Optional.of(user.address());
-      var xt =
-          queue.submit(
-              new Demos(devnet.endpoints().sequencers(), new SecureRandom())
-                  .newXt()
-                  .add(A, user.signingKey(), DevKey.unsigned(1, self, Bytes.EMPTY, gas))
-                  .add(B, user.signingKey(), DevKey.unsigned(0, self, Bytes.EMPTY, gas))
-                  .sign());
-      await().atMost(LIMIT).until(() -> queue.report(xt).path("heldBack").asBoolean(false));
+    var a = new NodeClient(rpc(A));
+    var b = new NodeClient(rpc(B));
+    BiFunction<NodeClient, Integer, Bytes> pay =
+        (rollup, nonce) ->
+            user.sign(rollup.chain(), nonce, Optional.of(user.address()), Bytes.EMPTY, 21_000);
+    var gas = 21_000 + XtBinding.ENTRY_GAS;
+    var self = Optional.of(user.address());
+    var xt =
+        network
+            .console()
+            .submit(
+                new Demos(devnet.endpoints().sequencers(), new SecureRandom())
+                    .newXt()
+                    .add(A, user.signingKey(), DevKey.unsigned(1, self, Bytes.EMPTY, gas))
+                    .add(B, user.signingKey(), DevKey.unsigned(0, self, Bytes.EMPTY, gas))
+                    .sign());
+    await().atMost(LIMIT).until(() -> Boolean.TRUE.equals(network.report(xt).heldBack()));
 
-      // The sequencer leaves the xT's nonce out if the queue takes over 2 s to answer.
-      await()
-          .atMost(LIMIT)
-          .untilAsserted(() -> assertThat(b.nextNonce(user.address())).isEqualTo(1));
-      var after = b.send(pay.apply(b, 1));
-      await()
-          .atMost(LIMIT)
-          .untilAsserted(() -> assertThat(b.nextNonce(user.address())).isEqualTo(2));
-      a.send(pay.apply(a, 0));
+    // The sequencer leaves the xT's nonce out if the queue takes over 2 s to answer.
+    await().atMost(LIMIT).untilAsserted(() -> assertThat(b.nextNonce(user.address())).isEqualTo(1));
+    var after = b.send(pay.apply(b, 1));
+    await().atMost(LIMIT).untilAsserted(() -> assertThat(b.nextNonce(user.address())).isEqualTo(2));
+    a.send(pay.apply(a, 0));
 
-      await().atMost(LIMIT).until(() -> b.blockOf(after).isPresent());
-    }
+    await().atMost(LIMIT).until(() -> b.blockOf(after).isPresent());
   }
 
   /** The contract needs several times the gas that it uses, since each call keeps 1/64 back. */
@@ -206,6 +201,6 @@ abstract class WalletsTest {
   }
 
   URI rpc(ChainId chain) {
-    return devnet.endpoints().console().resolve("/rpc/" + chain);
+    return network.console().rpcUrl(chain);
   }
 }

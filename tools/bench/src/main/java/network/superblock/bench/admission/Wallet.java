@@ -6,7 +6,8 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.HexFormat;
 import java.util.List;
-import network.superblock.devnet.rest.XtApi;
+import network.superblock.api.ApiJson;
+import network.superblock.api.xt.XtSubmission;
 import network.superblock.ethereum.Address;
 import network.superblock.ethereum.Bytes;
 import network.superblock.ethereum.ChainId;
@@ -41,6 +42,6 @@ final class Wallet {
     var xt = new XtBuilder(BenchedQueueService.NETWORK, BenchedQueueService.MAILBOX, deadline);
     var call = Transaction.call(nonce++, GAS, GWEI.times(2), GWEI, CONTRACT, INPUT);
     CHAINS.forEach(chain -> xt.add(chain, key, call));
-    return XtApi.body(xt.sign()).toString();
+    return ApiJson.MAPPER.writeValueAsString(XtSubmission.of(xt.sign()));
   }
 }

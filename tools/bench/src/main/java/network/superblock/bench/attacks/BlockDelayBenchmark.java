@@ -14,6 +14,7 @@ import network.superblock.bench.RunFraction;
 import network.superblock.bench.attacks.Bytecode.Op;
 import network.superblock.bench.network.DevnetHost;
 import network.superblock.bench.network.DevnetProcess;
+import network.superblock.bench.network.Submissions;
 import network.superblock.bench.report.Latencies;
 import network.superblock.bench.report.Measurement;
 import network.superblock.bench.report.Results;
@@ -22,7 +23,6 @@ import network.superblock.bench.rollups.BareClient;
 import network.superblock.bench.rollups.HeadMonitor;
 import network.superblock.contracts.node.NodeClient;
 import network.superblock.devnet.demo.Demos;
-import network.superblock.devnet.rest.RestClient;
 import network.superblock.devnet.setup.Accounts;
 import network.superblock.devnet.setup.Rollup;
 
@@ -79,7 +79,6 @@ public final class BlockDelayBenchmark implements Benchmark {
     var options =
         List.of("-D" + DevnetHost.CLIENT + "=GETH", "-D" + DevnetHost.HOSTING + "=PROCESSES");
     try (var devnet = DevnetProcess.start(options, results::tell);
-        var queue = new RestClient(devnet.xtQueueService());
         var heads = new HeadMonitor(requireNonNull(devnet.nodes().get(chain)))) {
       var demos = new Demos(devnet.sequencers(), new SecureRandom());
       var keys =
@@ -88,7 +87,7 @@ public final class BlockDelayBenchmark implements Benchmark {
       var network =
           new HostileInput.Network(
               requireNonNull(devnet.sequencers().get(chain)),
-              queue,
+              Submissions.connect(devnet.xtQueueService()).xts(),
               leg -> HostileInput.xt(demos, keys, leg));
       return delays(
           heads,

@@ -10,12 +10,14 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.function.BiConsumer;
+import java.util.function.Consumer;
 import java.util.function.Function;
+import network.superblock.api.xt.XtSubmission;
 import network.superblock.bench.attacks.Bytecode.Op;
+import network.superblock.client.ApiException;
+import network.superblock.client.XtApi;
 import network.superblock.contracts.node.NodeClient;
 import network.superblock.devnet.demo.Demos;
-import network.superblock.devnet.rest.RestClient;
-import network.superblock.devnet.rest.XtApi;
 import network.superblock.devnet.setup.Rollup;
 import network.superblock.ethereum.Address;
 import network.superblock.ethereum.Bytes;
@@ -59,8 +61,7 @@ public enum HostileInput {
    *
    * @param xt makes an xT of a new account, with these transactions on the attacked rollup
    */
-  public record Network(
-      URI sequencer, RestClient queue, Function<List<Transaction>, XtRequest> xt) {}
+  public record Network(URI sequencer, XtApi queue, Function<List<Transaction>, XtRequest> xt) {}
 
   private final String description;
 
@@ -135,18 +136,27 @@ public enum HostileInput {
             .repeat(150, each -> each.call(NOBODY, 0, 500_000).op(Op.POP))
             .op(Op.REVERT, 0, 0);
     var leg = List.of(FreshKeys.running(program.bytes(), 1_000_000));
-    for (var path : List.of("/simulate", "/simulate", "")) {
-      network.queue().post("/api/v1/xts" + path, XtApi.body(network.xt().apply(leg)));
+    for (var i = 0; i < 2; i++) {
+      post(network.queue()::simulate, XtSubmission.of(network.xt().apply(leg)));
     }
+    post(network.queue()::submit, XtSubmission.of(network.xt().apply(leg)));
   }
 
   private static void writeStorage(Network network, long end) throws InterruptedException {
     var program = new Bytecode().repeat(600, each -> each.op(Op.DUP1).op(Op.DUP1).op(Op.SSTORE));
     var half = FreshKeys.running(program.bytes(), 14_000_000);
-    var body = XtApi.body(network.xt().apply(List.of(half, half)));
+    var body = XtSubmission.of(network.xt().apply(List.of(half, half)));
     while (System.nanoTime() - end < 0) {
-      network.queue().post("/api/v1/xts/simulate", body);
+      post(network.queue()::simulate, body);
       Thread.sleep(Duration.ofMillis(50));
+    }
+  }
+
+  private static void post(Consumer<XtSubmission> call, XtSubmission xt) {
+    try {
+      call.accept(xt);
+    } catch (ApiException.Refused _) {
+      // A refusal is a fair defence, and the attacker goes on.
     }
   }
 

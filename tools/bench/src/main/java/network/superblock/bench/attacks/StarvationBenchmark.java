@@ -18,16 +18,17 @@ import network.superblock.bench.attacks.Bytecode.Op;
 import network.superblock.bench.network.Decisions;
 import network.superblock.bench.network.DevnetHost;
 import network.superblock.bench.network.DevnetProcess;
+import network.superblock.bench.network.Submissions;
 import network.superblock.bench.report.Latencies;
 import network.superblock.bench.report.Measurement;
 import network.superblock.bench.report.Results;
 import network.superblock.bench.report.Target;
 import network.superblock.bench.rollups.XtWallets;
 import network.superblock.bench.rollups.XtWallets.Workload;
+import network.superblock.client.SuperblockClient;
 import network.superblock.contracts.PingPongContract;
 import network.superblock.contracts.RollupDeployment;
 import network.superblock.devnet.demo.Demos;
-import network.superblock.devnet.rest.XtApi;
 import network.superblock.devnet.setup.Accounts;
 import network.superblock.devnet.setup.Rollup;
 import network.superblock.ethereum.Address;
@@ -160,7 +161,7 @@ public final class StarvationBenchmark implements Benchmark {
   private static final class Strangers implements AutoCloseable {
 
     private final Demos demos;
-    private final XtApi queue;
+    private final SuperblockClient queue;
     private final Decisions decisions;
     private final FreshKeys keys;
     private final SigningKey stuckKey;
@@ -170,7 +171,7 @@ public final class StarvationBenchmark implements Benchmark {
 
     Strangers(DevnetProcess devnet) {
       this.demos = new Demos(devnet.sequencers(), new SecureRandom());
-      this.queue = new XtApi(devnet.xtQueueService());
+      this.queue = Submissions.connect(devnet.xtQueueService());
       this.decisions = new Decisions(devnet.kafka());
       this.keys = FreshKeys.funded(1_020, List.of(demos.rollup(A), demos.rollup(B)));
       this.stuckKey = keys.next();
@@ -184,7 +185,7 @@ public final class StarvationBenchmark implements Benchmark {
             case TWO_FACED -> twoFaced(keys.next());
           };
       sent.incrementAndGet();
-      if (queue.offer(xt)) {
+      if (Submissions.tryToSubmit(queue, xt)) {
         admitted.add(decisions.of(xt.id()));
       }
     }
@@ -241,7 +242,6 @@ public final class StarvationBenchmark implements Benchmark {
     @Override
     public void close() {
       decisions.close();
-      queue.close();
     }
   }
 }

@@ -11,6 +11,7 @@ import java.util.Map;
 import java.util.TreeMap;
 import java.util.concurrent.Callable;
 import java.util.stream.Stream;
+import network.superblock.api.sequencer.ModeRequest;
 import network.superblock.bench.Benchmark;
 import network.superblock.bench.RunFraction;
 import network.superblock.bench.network.DevnetHost;
@@ -20,9 +21,9 @@ import network.superblock.bench.report.Measurement;
 import network.superblock.bench.report.Results;
 import network.superblock.bench.report.Target;
 import network.superblock.bench.rollups.XtWallets.Workload;
+import network.superblock.client.SuperblockClient;
 import network.superblock.clients.execution.geth.EngineToken;
 import network.superblock.devnet.network.RollupClient;
-import network.superblock.devnet.rest.RestClient;
 import network.superblock.devnet.setup.GenesisState;
 import network.superblock.devnet.setup.Rollup;
 import network.superblock.embedded.ethereum.EthereumNode;
@@ -30,7 +31,6 @@ import network.superblock.embedded.opstack.OpChain;
 import network.superblock.embedded.opstack.OpChainOptions;
 import network.superblock.ethereum.ChainId;
 import network.superblock.jsonrpc.JsonRpcClient;
-import tools.jackson.databind.json.JsonMapper;
 
 /**
  * Compares two OP Stack rollups in a network with the same two chains without it. Users send their
@@ -38,7 +38,6 @@ import tools.jackson.databind.json.JsonMapper;
  */
 public final class OpStackBenchmark implements Benchmark {
 
-  private static final String MODE = "/api/v1/sequencer/mode";
   private static final Duration LOAD = Duration.ofSeconds(60);
   private static final Duration TRANSFERS = Duration.ofSeconds(30);
   private static final int STEADY = 100;
@@ -114,19 +113,18 @@ public final class OpStackBenchmark implements Benchmark {
   /** Reads the sequencer's own report, which starts anew with each change of the mode. */
   private static void addedTime(DevnetProcess devnet, LoadedRollups rollups, Results results)
       throws Exception {
-    try (var sequencer = new RestClient(devnet.sequencers().firstEntry().getValue())) {
-      for (var mode : List.of("observe", "on")) {
-        sequencer.post(MODE, JsonMapper.shared().createObjectNode().put("mode", mode)).required();
-        while (sequencer.get(MODE).required().has("switchingTo")) {
-          Thread.sleep(Duration.ofMillis(100));
-        }
-        var _ = rollups.delaysWhile(rollups::idle);
-        for (var times : sequencer.get(MODE).required().required("addedTime")) {
-          var method = times.required("of").asString();
-          var what = "time added to %s without a top, mode %s, p99".formatted(method, mode);
-          var millis = times.required("p99Ms").asDouble();
-          add(results, "added." + mode + "." + method, what, millis, "ms", Target.atMost(5));
-        }
+    var sequencer = new SuperblockClient(devnet.sequencers().firstEntry().getValue()).sequencer();
+    for (var mode : List.of("observe", "on")) {
+      sequencer.switchMode(new ModeRequest(mode, false));
+      while (sequencer.mode().switchingTo().isPresent()) {
+        Thread.sleep(Duration.ofMillis(100));
+      }
+      var _ = rollups.delaysWhile(rollups::idle);
+      for (var times : sequencer.mode().addedTime()) {
+        var method = times.of();
+        var what = "time added to %s without a top, mode %s, p99".formatted(method, mode);
+        var millis = times.p99Ms();
+        add(results, "added." + mode + "." + method, what, millis, "ms", Target.atMost(5));
       }
     }
   }

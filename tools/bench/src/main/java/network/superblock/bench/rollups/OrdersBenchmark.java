@@ -17,6 +17,7 @@ import network.superblock.bench.report.Latencies;
 import network.superblock.bench.report.Measurement;
 import network.superblock.bench.report.Results;
 import network.superblock.bench.report.Target;
+import network.superblock.client.SuperblockClient;
 import network.superblock.contracts.TokenContract;
 import network.superblock.devnet.demo.Demos;
 import network.superblock.devnet.network.RollupClient;
@@ -41,9 +42,9 @@ public final class OrdersBenchmark implements Benchmark {
 
   @Override
   public void run(RunFraction fraction, Results results) throws Exception {
-    try (var devnet = OpStackBenchmark.start(RollupClient.OP_STACK, results);
-        var relayer = new RelayerClient(devnet.console(), PAUSE)) {
-      var swaps = new Swaps(devnet, relayer, results);
+    try (var devnet = OpStackBenchmark.start(RollupClient.OP_STACK, results)) {
+      var sender = new OrderSender(new SuperblockClient(devnet.console()), PAUSE);
+      var swaps = new Swaps(devnet, sender, results);
       double transfers;
       try (var wallets = new XtWallets(devnet)) {
         transfers = OpStackBenchmark.transfersPerSecond(wallets, fraction, results);
@@ -58,11 +59,11 @@ public final class OrdersBenchmark implements Benchmark {
           Measurement.of("orders.swaps", what, 100 * rate / transfers, "%")
               .against(Target.atLeast(50)));
 
-      relayer.answered.clear();
+      sender.answered.clear();
       var millis = swaps.oneByOne(fraction.of(SINGLE_ORDERS)).median();
       var time =
           "order posted -> result with logs, p50; the relayer answers in %.0f ms"
-              .formatted(relayer.answered.median());
+              .formatted(sender.answered.median());
       results.add(
           Measurement.of("orders.result.p50", time, millis, "ms").against(Target.atMost(300)));
       swaps.checkBalances();
@@ -73,22 +74,22 @@ public final class OrdersBenchmark implements Benchmark {
   private static final class Swaps {
 
     private final DevnetProcess devnet;
-    private final RelayerClient relayer;
+    private final OrderSender sender;
     private final Results results;
     private final Demos rollups;
     private final SwapApp app;
     private final List<SwapUser> users;
 
-    Swaps(DevnetProcess devnet, RelayerClient relayer, Results results) throws Exception {
+    Swaps(DevnetProcess devnet, OrderSender sender, Results results) {
       results.tell("  deploys the swap, and funds its users");
       this.devnet = devnet;
-      this.relayer = relayer;
+      this.sender = sender;
       this.results = results;
       var random = new SecureRandom();
       this.rollups = new Demos(devnet.sequencers(), random);
       var a = rollups.rollup(devnet.sequencers().firstKey());
       this.app = SwapApp.deploy(a, rollups.rollup(devnet.sequencers().lastKey()));
-      var feeRecipient = relayer.address();
+      var feeRecipient = new SuperblockClient(devnet.console()).relayer().terms().address();
       this.users =
           Stream.generate(() -> new SwapUser(SigningKey.generate(random), app, feeRecipient))
               .limit(USERS)
@@ -107,7 +108,7 @@ public final class OrdersBenchmark implements Benchmark {
               .<Callable<SwapUser>>map(user ->
                   () -> {
                     do {
-                      relayer.relay(user.nextOrder()).ifPresent(user::book);
+                      sender.relay(user.nextOrder()).ifPresent(user::book);
                     } while (Instant.now().isBefore(end));
                     return user;
                   });
@@ -131,7 +132,7 @@ public final class OrdersBenchmark implements Benchmark {
               var order = user.nextOrder();
               Thread.sleep(PAUSE.plusMillis(random.nextLong(block.toMillis())));
               var begin = System.nanoTime();
-              relayer
+              sender
                   .relay(order)
                   .ifPresent(logs -> {
                     latencies.add(System.nanoTime() - begin);
@@ -178,7 +179,7 @@ public final class OrdersBenchmark implements Benchmark {
           task.get();
         }
       } finally {
-        var failures = relayer.takeFailures();
+        var failures = sender.takeFailures();
         results.tell("  %s met %d kinds of refusals and aborts".formatted(name, failures.size()));
         failures.forEach((kind, count) -> results.tell("    %5d x %s".formatted(count, kind)));
       }

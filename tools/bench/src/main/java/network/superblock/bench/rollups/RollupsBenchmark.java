@@ -2,11 +2,7 @@ package network.superblock.bench.rollups;
 
 import static java.util.Objects.requireNonNull;
 
-import java.io.IOException;
 import java.net.URI;
-import java.net.http.HttpClient;
-import java.net.http.HttpRequest;
-import java.net.http.HttpResponse.BodyHandlers;
 import java.nio.file.Files;
 import java.time.Duration;
 import java.time.Instant;
@@ -14,7 +10,6 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
-import java.util.regex.Pattern;
 import network.superblock.bench.Benchmark;
 import network.superblock.bench.RunFraction;
 import network.superblock.bench.network.DevnetHost;
@@ -23,6 +18,8 @@ import network.superblock.bench.report.Latencies;
 import network.superblock.bench.report.Measurement;
 import network.superblock.bench.report.Results;
 import network.superblock.bench.report.Target;
+import network.superblock.client.ApiException;
+import network.superblock.client.SuperblockClient;
 import network.superblock.devnet.setup.Rollup;
 import network.superblock.ethereum.ChainId;
 
@@ -218,29 +215,27 @@ public final class RollupsBenchmark implements Benchmark {
         .reduce(Duration.ZERO, Duration::plus);
   }
 
-  private static void withdrawals(DevnetProcess devnet, Results results)
-      throws IOException, InterruptedException {
+  private static void withdrawals(DevnetProcess devnet, Results results) {
     var votes = 0.0;
     var withdrawn = 0.0;
     for (var sequencer : devnet.sequencers().values()) {
-      votes += counter(sequencer, "superblock_sequencer_votes_total", "ballot=\"commit\"");
-      withdrawn += counter(sequencer, "superblock_sequencer_votes_withdrawn_total", "");
+      votes += counter(sequencer, "superblock.sequencer.votes", "ballot:commit");
+      withdrawn += counter(sequencer, "superblock.sequencer.votes.withdrawn");
     }
     results.add(
         Measurement.of("votes.withdrawn", "votes withdrawn, of all", 100 * withdrawn / votes, "%")
             .against(Target.atMost(3)));
   }
 
-  private static double counter(URI service, String name, String label)
-      throws IOException, InterruptedException {
-    var request = HttpRequest.newBuilder(service.resolve("/actuator/prometheus")).build();
-    try (var http = HttpClient.newHttpClient()) {
-      var text = http.send(request, BodyHandlers.ofString()).body();
-      return Pattern.compile("(?m)^" + name + "\\{.*" + label + ".*} (\\S+)$")
-          .matcher(text)
-          .results()
-          .mapToDouble(line -> Double.parseDouble(line.group(1)))
-          .sum();
+  /** These counters exist only from their first count on. */
+  private static double counter(URI service, String name, String... tags) {
+    try {
+      return new SuperblockClient(service).actuator().metric(name, tags).value();
+    } catch (ApiException.Refused e) {
+      if (e.problem().status() != 404) {
+        throw e;
+      }
+      return 0;
     }
   }
 

@@ -13,11 +13,12 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import network.superblock.bench.network.Decisions;
 import network.superblock.bench.network.DevnetProcess;
+import network.superblock.bench.network.Submissions;
 import network.superblock.bench.report.Latencies;
+import network.superblock.client.SuperblockClient;
 import network.superblock.contracts.node.NodeClient;
 import network.superblock.devnet.demo.Demo;
 import network.superblock.devnet.demo.Demos;
-import network.superblock.devnet.rest.XtApi;
 import network.superblock.devnet.setup.Accounts;
 import network.superblock.ethereum.ChainId;
 import network.superblock.ethereum.Hash32;
@@ -34,7 +35,7 @@ final class RunningXts implements AutoCloseable {
   private static final int USERS = Accounts.USERS - Payments.PAYERS;
 
   private final Demos demos;
-  private final XtApi queue;
+  private final SuperblockClient queue;
   private final Decisions decisions;
   private final ChainId a;
   private final ChainId b;
@@ -50,7 +51,7 @@ final class RunningXts implements AutoCloseable {
 
   RunningXts(DevnetProcess devnet, Map<ChainId, HeadMonitor> heads) {
     this.demos = new Demos(devnet.sequencers(), random);
-    this.queue = new XtApi(devnet.xtQueueService());
+    this.queue = Submissions.connect(devnet.xtQueueService());
     this.decisions = new Decisions(devnet.kafka());
     this.a = devnet.sequencers().firstKey();
     this.b = devnet.sequencers().lastKey();
@@ -106,9 +107,7 @@ final class RunningXts implements AutoCloseable {
       return;
     }
     decided.add(System.nanoTime() - begin);
-    while (!hasBeenCommitted(xt)) {
-      Thread.sleep(Duration.ofMillis(5));
-    }
+    awaitCommit(xt);
     committed.add(System.nanoTime() - begin);
     for (var chain : Set.of(a, b)) {
       awaitReceipt(xt, chain);
@@ -116,12 +115,14 @@ final class RunningXts implements AutoCloseable {
     included.add(System.nanoTime() - begin);
   }
 
-  private boolean hasBeenCommitted(XtRequest xt) {
-    return queue
-        .report(xt.id())
-        .required("timeline")
-        .findValuesAsString("event")
-        .contains("COMMITTED");
+  /** The time ends with the event. {@code waitFor} would add a request for the report. */
+  private void awaitCommit(XtRequest xt) throws InterruptedException, ExecutionException {
+    queue
+        .events(xt.id())
+        .any(event -> event.status().wasCommitted())
+        .timeout(Duration.ofSeconds(BOUND_SECONDS))
+        .toFuture()
+        .get();
   }
 
   private void awaitReceipt(XtRequest xt, ChainId chain) throws InterruptedException {
@@ -135,6 +136,5 @@ final class RunningXts implements AutoCloseable {
   @Override
   public void close() {
     decisions.close();
-    queue.close();
   }
 }

@@ -3,6 +3,9 @@ package network.superblock.bench.rollups;
 import static java.nio.charset.StandardCharsets.US_ASCII;
 
 import java.math.BigInteger;
+import java.util.List;
+import network.superblock.api.order.SignedOrder;
+import network.superblock.api.xt.LegReport;
 import network.superblock.contracts.OrdersContract;
 import network.superblock.contracts.Permit2;
 import network.superblock.devnet.setup.ChainSetup;
@@ -13,8 +16,6 @@ import network.superblock.ethereum.Hash32;
 import network.superblock.ethereum.abi.AbiWord;
 import network.superblock.ethereum.hash.Keccak256;
 import network.superblock.ethereum.signature.SigningKey;
-import tools.jackson.databind.JsonNode;
-import tools.jackson.databind.json.JsonMapper;
 
 /**
  * Signs one user's swaps, and keeps the balances that the user expects. It hashes the EIP-712
@@ -84,27 +85,24 @@ final class SwapUser {
         address(), BigInteger.valueOf(FUNDS), BigInteger.valueOf(DEADLINE), sign(domain, permit));
   }
 
-  /** Signs a swap with a new nonce, and returns the body for {@code POST /api/v1/orders}. */
-  JsonNode nextOrder() {
+  /** Signs a swap with a new nonce. */
+  SignedOrder nextOrder() {
     nonce++;
     var data = Fixtures.swap(AMOUNT, MINIMUM, address());
-    var body = JsonMapper.shared().createObjectNode();
-    body.put("chainId", app.from().value()).put("user", address().toString());
-    body.putObject("permit")
-        .put("nonce", Long.toString(nonce))
-        .put("deadline", Long.toString(DEADLINE))
-        .putObject("permitted")
-        .put("token", app.gold().toString())
-        .put("amount", Long.toString(AMOUNT));
-    body.putObject("order")
-        .put("app", app.swap().toString())
-        .put("data", data.toString())
-        .put("receiveChainId", app.to().value())
-        .put("receiveToken", app.silver().toString())
-        .put("receiveAtLeast", Long.toString(MINIMUM))
-        .put("relayer", relayer.toString())
-        .put("fee", "0");
-    return body.put("signature", sign(permit2Domain(app.from()), transfer(data)).toString());
+    var permitted = new Permit2.TokenPermissions(app.gold(), BigInteger.valueOf(AMOUNT));
+    var permit =
+        new Permit2.Permit(permitted, BigInteger.valueOf(nonce), BigInteger.valueOf(DEADLINE));
+    var order =
+        new OrdersContract.Order(
+            app.swap(),
+            data,
+            app.to(),
+            app.silver(),
+            BigInteger.valueOf(MINIMUM),
+            relayer,
+            BigInteger.ZERO);
+    var signature = sign(permit2Domain(app.from()), transfer(data));
+    return new SignedOrder(app.from(), address(), permit, order, signature, null);
   }
 
   /**
@@ -112,13 +110,12 @@ final class SwapUser {
    *
    * @throws IllegalStateException if their logs do not show that order
    */
-  void book(JsonNode results) {
-    for (var logs : results.findValues("logs")) {
-      for (var log : logs) {
+  void book(List<LegReport> results) {
+    for (var transaction : results.stream().flatMap(leg -> leg.transactions().stream()).toList()) {
+      for (var log : transaction.logs()) {
         if (showsLastOrder(log)) {
           // The swap's return value follows the offset and the length of the event's `result`.
-          var data = Bytes.fromHex(log.required("data").asString());
-          var amountOut = data.slice(2 * AbiWord.SIZE, 3 * AbiWord.SIZE);
+          var amountOut = log.data().slice(2 * AbiWord.SIZE, 3 * AbiWord.SIZE);
           bought += new BigInteger(1, amountOut.toArray()).longValueExact();
           sold += AMOUNT;
           return;
@@ -129,10 +126,10 @@ final class SwapUser {
   }
 
   /** {@code OrderExecuted} is the only event of Orders. */
-  private boolean showsLastOrder(JsonNode log) {
-    return Address.fromHex(log.required("address").asString()).equals(ORDERS)
-        && Hash32.fromHex(log.requiredAt("/topics/1").asString()).equals(AbiWord.of(address()))
-        && Hash32.fromHex(log.requiredAt("/topics/2").asString()).equals(AbiWord.of(nonce));
+  private boolean showsLastOrder(LegReport.LogReport log) {
+    return log.address().equals(ORDERS)
+        && log.topics().get(1).equals(AbiWord.of(address()))
+        && log.topics().get(2).equals(AbiWord.of(nonce));
   }
 
   private Hash32 transfer(Bytes data) {

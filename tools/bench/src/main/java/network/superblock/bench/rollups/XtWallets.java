@@ -20,14 +20,15 @@ import java.util.function.Consumer;
 import java.util.stream.Stream;
 import network.superblock.bench.network.Decisions;
 import network.superblock.bench.network.DevnetProcess;
+import network.superblock.bench.network.Submissions;
 import network.superblock.bench.report.Latencies;
+import network.superblock.client.SuperblockClient;
 import network.superblock.contracts.Create2Deployer;
 import network.superblock.contracts.PingPongContract;
 import network.superblock.contracts.RollupDeployment;
 import network.superblock.contracts.TokenContract;
 import network.superblock.contracts.node.NodeClient;
 import network.superblock.devnet.demo.Demos;
-import network.superblock.devnet.rest.XtApi;
 import network.superblock.devnet.setup.Accounts;
 import network.superblock.ethereum.Address;
 import network.superblock.ethereum.Bytes;
@@ -64,7 +65,7 @@ public final class XtWallets implements AutoCloseable {
   private final ChainId a;
   private final ChainId b;
   private final Demos demos;
-  private final XtApi queue;
+  private final SuperblockClient queue;
   private final Decisions decisions;
   private final Address numberedPing;
   private final Address chainedPing;
@@ -90,7 +91,7 @@ public final class XtWallets implements AutoCloseable {
     this.devnet = devnet;
     this.a = devnet.sequencers().firstKey();
     this.b = devnet.sequencers().lastKey();
-    this.queue = new XtApi(devnet.xtQueueService());
+    this.queue = Submissions.connect(devnet.xtQueueService());
     this.decisions = new Decisions(devnet.kafka());
     this.demos = new Demos(devnet.sequencers(), new SecureRandom());
     for (var chain : List.of(a, b)) {
@@ -223,7 +224,7 @@ public final class XtWallets implements AutoCloseable {
 
   private Future<?> offerOne(Account wallet, Runnable onCommit) {
     var xt = request(wallet, Workload.TRANSFER);
-    if (!queue.offer(xt)) {
+    if (!Submissions.tryToSubmit(queue, xt)) {
       return CompletableFuture.completedFuture(null);
     }
     wallet.nonce++;
@@ -340,6 +341,5 @@ public final class XtWallets implements AutoCloseable {
   @Override
   public void close() {
     decisions.close();
-    queue.close();
   }
 }

@@ -3,7 +3,6 @@ package network.superblock.bench.scale;
 import static java.util.Objects.requireNonNull;
 
 import java.io.IOException;
-import java.io.UncheckedIOException;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
@@ -20,12 +19,14 @@ import java.util.stream.IntStream;
 import network.superblock.bench.admission.FundedAccounts;
 import network.superblock.bench.kafka.BackgroundConsumer;
 import network.superblock.bench.kafka.Clients;
+import network.superblock.bench.network.Submissions;
+import network.superblock.client.ApiException;
+import network.superblock.client.SuperblockClient;
 import network.superblock.contracts.PublisherRole;
 import network.superblock.contracts.RegisteredRollup;
 import network.superblock.contracts.node.NodeClient;
 import network.superblock.devnet.chain.DevKey;
 import network.superblock.devnet.network.NetworkFacts;
-import network.superblock.devnet.rest.XtApi;
 import network.superblock.devnet.setup.ChainSetup;
 import network.superblock.devnet.setup.Rollup;
 import network.superblock.embedded.Polling;
@@ -75,7 +76,7 @@ final class ScriptedLoad implements AutoCloseable {
   private final SlotSchedule schedule;
   private final ScriptedBlocks blocks;
   private final NodeClient l1;
-  private final XtApi queue;
+  private final SuperblockClient queue;
   private final KafkaProducer<byte[], byte[]> producer;
   private final BackgroundConsumer reader;
   private final FundedAccounts accounts = new FundedAccounts();
@@ -92,7 +93,7 @@ final class ScriptedLoad implements AutoCloseable {
     this.schedule = facts.schedule();
     this.blocks = new ScriptedBlocks(MAILBOX, schedule);
     this.l1 = publisher.l1Client();
-    this.queue = new XtApi(publisher.http(PublisherRole.XT_QUEUE_SERVICE));
+    this.queue = Submissions.connect(publisher.http(PublisherRole.XT_QUEUE_SERVICE));
     this.producer = Clients.producer(publisher.kafka(), "sequencers");
     var topics = List.of(Topic.SLOT.topicName(), Topic.BLOCK_VERDICT.topicName());
     this.reader =
@@ -224,8 +225,8 @@ final class ScriptedLoad implements AutoCloseable {
             .add(registered.get(first).chain(), key, call)
             .add(registered.get(first + 1).chain(), key, call);
     try {
-      var _ = queue.offer(xt.sign());
-    } catch (UncheckedIOException _) {
+      var _ = Submissions.tryToSubmit(queue, xt.sign());
+    } catch (ApiException.Unreachable _) {
       // The rate of commits shows when the queue refuses xTs or is too slow.
     }
   }
@@ -253,7 +254,6 @@ final class ScriptedLoad implements AutoCloseable {
     timers.close();
     reader.close();
     producer.close();
-    queue.close();
     accounts.close();
   }
 }

@@ -10,6 +10,8 @@ import java.io.IOException;
 import java.math.BigInteger;
 import java.util.HashMap;
 import java.util.List;
+import network.superblock.api.ApiJson;
+import network.superblock.api.xt.LegReport;
 import network.superblock.contracts.Permit2;
 import network.superblock.devnet.chain.DevKey;
 import network.superblock.ethereum.Address;
@@ -21,7 +23,6 @@ import org.junit.jupiter.api.Test;
 import org.web3j.crypto.Credentials;
 import org.web3j.crypto.Sign;
 import tools.jackson.databind.JsonNode;
-import tools.jackson.databind.json.JsonMapper;
 
 class SwapUserTest {
 
@@ -37,7 +38,7 @@ class SwapUserTest {
   @Test
   void anOrderHasTheSignatureThatAWalletGivesItsFields() throws IOException {
     for (var i = 0; i < 8; i++) {
-      var order = user.nextOrder();
+      JsonNode order = ApiJson.MAPPER.valueToTree(user.nextOrder());
       var message = order.get("permit").deepCopy().asObject().put("spender", ORDERS.toString());
       var typedData =
           """
@@ -125,22 +126,14 @@ class SwapUserTest {
     assertThat(APP.wrongBalances(List.of(user), balances)).hasSize(4);
   }
 
-  private static JsonNode executed(Address contract, Address owner, long nonce, long amountOut) {
+  private static List<LegReport> executed(
+      Address contract, Address owner, long nonce, long amountOut) {
     var data =
         Fixtures.withWords(Bytes.EMPTY, AbiWord.of(32), AbiWord.of(32), AbiWord.of(amountOut));
-    var results =
-        """
-        [{"chainId": 77777, "transactions": [{"logs": [
-          {"address": "%s", "topics": ["%s", "%s", "%s", "%s"], "data": "%s"}]}]}]
-        """
-            .formatted(
-                contract,
-                Hash32.ZERO,
-                AbiWord.of(owner),
-                AbiWord.of(nonce),
-                AbiWord.of(APP.swap()),
-                data);
-    return JsonMapper.shared().readTree(results);
+    var topics = List.of(Hash32.ZERO, AbiWord.of(owner), AbiWord.of(nonce), AbiWord.of(APP.swap()));
+    var logs = List.of(new LegReport.LogReport(contract, topics, data));
+    var transaction = new LegReport.TransactionReport(Hash32.ZERO, "success", 0, logs, false);
+    return List.of(new LegReport(A, List.of(transaction)));
   }
 
   private static Bytes sign(String typedData) throws IOException {
