@@ -9,7 +9,7 @@ import network.superblock.ethereum.ChainId;
 import network.superblock.ethereum.Hash32;
 import network.superblock.ethereum.transaction.Wei;
 import network.superblock.protocol.mailbox.MailboxHeader;
-import network.superblock.protocol.message.vote.VoteRefusal;
+import network.superblock.protocol.message.vote.VoteRefusal.Cause;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -30,7 +30,7 @@ public record XtReason(
     Kind kind,
     String summary,
     @JsonSetter(nulls = Nulls.AS_EMPTY) List<ChainId> chains,
-    VoteRefusal.@Nullable Cause cause,
+    @Nullable Cause cause,
     @Nullable String detail,
     @Nullable BlamedTransaction transaction,
     @Nullable Bytes revertData,
