@@ -233,7 +233,8 @@ class ResultsTest {
         """
         {"chainId": %s, "transactions": [{"hash": "%s", "status": "success", "gasUsed": %d,
           "logs": [{"address": "%s", "topics": ["%s"], "data": "0xcafe"}], "logsCut": true}]}
-        """;
-    return ApiJson.MAPPER.readTree(json.formatted(chain, HASH, gas, Address.ZERO, HASH));
+        """
+            .formatted(chain, HASH, gas, Address.ZERO, HASH);
+    return ApiJson.MAPPER.readTree(json);
   }
 }

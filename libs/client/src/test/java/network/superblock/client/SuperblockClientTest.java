@@ -130,6 +130,15 @@ class SuperblockClientTest {
   }
 
   @Test
+  void aProblemCannotContradictTheStatusOfItsAnswer() {
+    answers.add(whole(400, JSON, "{'type': 'x', 'title': 'No', 'status': 503, 'detail': 'No'}"));
+
+    assertThatExceptionOfType(ApiException.Refused.class)
+        .isThrownBy(client::network)
+        .matches(refusal -> refusal.problem().status() == 400 && !refusal.isTemporary());
+  }
+
+  @Test
   void aFailingHealthCheckIsAResult() {
     answers.add(
         whole(
