@@ -16,7 +16,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.Callable;
 import java.util.concurrent.atomic.AtomicBoolean;
-import network.superblock.cli.Exit;
+import network.superblock.cli.command.Exit;
 import network.superblock.contracts.PublisherRole;
 import network.superblock.devnet.chain.DevKey;
 import network.superblock.devnet.setup.Accounts;

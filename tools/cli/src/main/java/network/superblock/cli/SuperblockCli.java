@@ -4,6 +4,21 @@ import java.io.IOException;
 import java.net.URI;
 import java.nio.file.AccessDeniedException;
 import java.nio.file.NoSuchFileException;
+import network.superblock.cli.audit.AuditCommand;
+import network.superblock.cli.command.Exit;
+import network.superblock.cli.command.RefusedException;
+import network.superblock.cli.command.UnreachableException;
+import network.superblock.cli.doctor.DoctorCommand;
+import network.superblock.cli.kafka.ReplayCommand;
+import network.superblock.cli.kafka.RestoreLogCommand;
+import network.superblock.cli.kafka.TailCommand;
+import network.superblock.cli.kafka.TopicsCommand;
+import network.superblock.cli.network.InitCommand;
+import network.superblock.cli.network.KeysCommand;
+import network.superblock.cli.network.NetworkCommand;
+import network.superblock.cli.network.RollbackCommand;
+import network.superblock.cli.rollup.RollupCommand;
+import network.superblock.cli.xt.XtCommand;
 import network.superblock.contracts.node.NodeException;
 import network.superblock.ethereum.Address;
 import network.superblock.ethereum.Bytes;
@@ -57,7 +72,8 @@ public final class SuperblockCli {
         .addSubcommand(AuditCommand.class)
         .addSubcommand(TopicsCommand.class)
         .addSubcommand(TailCommand.class)
-        .addSubcommand(ReplayCommand.class);
+        .addSubcommand(ReplayCommand.class)
+        .addSubcommand(RestoreLogCommand.class);
     var completion = new CommandLine(new GenerateCompletion());
     completion
         .getCommandSpec()

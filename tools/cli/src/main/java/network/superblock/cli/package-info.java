@@ -1,2 +1,2 @@
-/** Defines the commands that users and operators run against a network. */
+/** Assembles the command line. Each group of commands has a package of its own. */
 package network.superblock.cli;

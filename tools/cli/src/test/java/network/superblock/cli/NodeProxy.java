@@ -20,41 +20,41 @@ import tools.jackson.databind.json.JsonMapper;
 import tools.jackson.databind.node.ObjectNode;
 
 /** Passes the {@code eth_} methods on to real nodes by path, as a network's address does. */
-final class NodeProxy implements AutoCloseable {
+public final class NodeProxy implements AutoCloseable {
 
-  final Map<String, URI> nodes = new ConcurrentHashMap<>();
+  public final Map<String, URI> nodes = new ConcurrentHashMap<>();
 
   /** These are the answers of other paths, with single quotes. */
-  final Map<String, String> canned = new ConcurrentHashMap<>();
+  public final Map<String, String> canned = new ConcurrentHashMap<>();
 
   /** While this is set, the node takes each transaction and the caller gets an error. */
-  final AtomicBoolean losesAnswers = new AtomicBoolean();
+  public final AtomicBoolean losesAnswers = new AtomicBoolean();
 
   /** While this is set, blocks name a beacon block, which anvil's never do. */
-  final AtomicBoolean showsBeaconChain = new AtomicBoolean();
+  public final AtomicBoolean showsBeaconChain = new AtomicBoolean();
 
   /** Changes a node's result, or throws a {@link JsonRpcException} in its place. */
-  interface Change {
+  public interface Change {
     JsonNode of(JsonNode call, JsonNode result);
   }
 
-  volatile Change change = (_, result) -> result;
+  public volatile Change change = (_, result) -> result;
 
-  final List<String> requests = new CopyOnWriteArrayList<>();
+  public final List<String> requests = new CopyOnWriteArrayList<>();
 
   private final HttpServer server;
 
-  NodeProxy() throws IOException {
+  public NodeProxy() throws IOException {
     server = HttpServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 0);
     server.createContext("/", this::answer);
     server.start();
   }
 
-  int port() {
+  public int port() {
     return server.getAddress().getPort();
   }
 
-  String url() {
+  public String url() {
     return "http://127.0.0.1:" + port();
   }
 

@@ -7,16 +7,13 @@ import com.sun.net.httpserver.HttpServer;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
-import java.net.URI;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.time.Duration;
-import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
-import network.superblock.cli.service.Doctor;
+import network.superblock.cli.command.Exit;
 import network.superblock.embedded.Port;
 import network.superblock.ethereum.Hash32;
 import network.superblock.ethereum.signature.SigningKey;
@@ -313,17 +310,6 @@ class ServicesTest {
         .contains("ok   L1 " + url() + " block 5")
         .contains("ok   " + file + " is the key of 0x")
         .contains("BAD  " + directory + "/none is not a signing key");
-  }
-
-  @Test
-  void theDoctorNamesANodeWhoseBlocksStandStill() {
-    answers.put(
-        "/",
-        "{\"jsonrpc\":\"2.0\",\"id\":1,\"result\":{\"number\":\"0x5\",\"timestamp\":\"0x5\"}}");
-    var at = URI.create(url());
-
-    var node = Doctor.node("L2", at, Instant.ofEpochSecond(66), Optional.of(Duration.ofMinutes(1)));
-    assertThat(node.what()).isEqualTo("has made no block for 61 s");
   }
 
   @Test

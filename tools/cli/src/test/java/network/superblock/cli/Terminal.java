@@ -5,18 +5,18 @@ import java.io.StringWriter;
 import java.util.List;
 
 /** Runs commands as a user does, and keeps what they print. */
-final class Terminal {
+public final class Terminal {
 
   private Terminal() {}
 
-  record Said(int code, String out, String err) {
+  public record Said(int code, String out, String err) {
 
-    List<String> lines() {
+    public List<String> lines() {
       return out.lines().toList();
     }
   }
 
-  static Said run(String... words) {
+  public static Said run(String... words) {
     var out = new StringWriter();
     var err = new StringWriter();
     var line = SuperblockCli.commandLine();

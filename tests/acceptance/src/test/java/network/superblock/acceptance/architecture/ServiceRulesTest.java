@@ -88,6 +88,19 @@ class ServiceRulesTest {
   }
 
   @Test
+  void theCommandLinesPackagesFormNoCycle() {
+    slices()
+        .matching(ROOT + "(**)")
+        .that(
+            DescribedPredicate.describe(
+                "of the command line",
+                (Slice slice) -> slice.getNamePart(1).matches("cli(\\..+)?")))
+        .should()
+        .beFreeOfCycles()
+        .check(CODE);
+  }
+
+  @Test
   void servicesDoNotKnowEachOther() {
     slices()
         .matching(ROOT + "(*)..")

@@ -29,7 +29,7 @@ import network.superblock.protocol.audit.Observation.Level;
  * Reads L1 and the rollups in rounds, and lets the {@link Auditor} judge them. The nodes take
  * turns, so a slow one cannot keep the others from being read. Confined to one thread.
  */
-public final class Audit {
+final class Audit {
 
   private static final Duration ROUND = Duration.ofSeconds(10);
   private static final Duration TURN = Duration.ofSeconds(1);
@@ -43,7 +43,7 @@ public final class Audit {
    * @param isReading says that the time was over before the round had read everything
    * @param progress says how far each node was read
    */
-  public record Report(
+  record Report(
       List<Observation> observations, long checkedHeads, boolean isReading, String progress) {
 
     public long count(Level level) {
@@ -71,7 +71,7 @@ public final class Audit {
    * @param fromL1Block the first L1 block whose heads count
    * @param patience how long a rollup may go on without an xT that its partner has run
    */
-  public Audit(URI l1, Address settlement, long fromL1Block, List<URI> rollups, Duration patience) {
+  Audit(URI l1, Address settlement, long fromL1Block, List<URI> rollups, Duration patience) {
     this.l1Node = new UntrustedNode("L1's node", l1);
     this.settlement = settlement;
     this.fromL1Block = fromL1Block;
@@ -91,7 +91,7 @@ public final class Audit {
   }
 
   /** Reads on for about ten seconds at most, or longer if a node is slow. It never fails. */
-  public Report round() {
+  Report round() {
     unread.clear();
     // The auditor has kept no heads for a node that answers only now.
     if (unnamed.removeIf(node -> attempt(() -> name(node)))) {

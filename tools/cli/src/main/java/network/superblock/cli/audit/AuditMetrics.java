@@ -17,7 +17,7 @@ import network.superblock.protocol.audit.Observation.Level;
  * Serves the last report to Prometheus, at the path that the services use. The command line has
  * neither Spring nor Micrometer. Safe for many threads.
  */
-public final class AuditMetrics implements AutoCloseable {
+final class AuditMetrics implements AutoCloseable {
 
   private final HttpServer server;
   private final ExecutorService threads = Executors.newVirtualThreadPerTaskExecutor();
@@ -29,18 +29,18 @@ public final class AuditMetrics implements AutoCloseable {
    *
    * @throws IOException if the port is taken
    */
-  public AuditMetrics(int port) throws IOException {
+  AuditMetrics(int port) throws IOException {
     server = HttpServer.create(new InetSocketAddress(port), 0);
     server.createContext("/actuator/prometheus", this::answer);
     server.setExecutor(threads);
     server.start();
   }
 
-  public int port() {
+  int port() {
     return server.getAddress().getPort();
   }
 
-  public void show(Audit.Report report) {
+  void show(Audit.Report report) {
     text = textOf(report);
   }
 

@@ -7,7 +7,7 @@ import java.util.Map;
 import network.superblock.api.ApiJson;
 import network.superblock.api.xt.EventReport;
 import network.superblock.api.xt.XtSubmission;
-import network.superblock.cli.RefusedException;
+import network.superblock.cli.command.RefusedException;
 import network.superblock.client.SuperblockClient;
 import network.superblock.client.XtException;
 import network.superblock.devnet.chain.DevKey;

@@ -8,7 +8,7 @@ import java.util.HashMap;
 import java.util.Map;
 import java.util.Set;
 import java.util.stream.StreamSupport;
-import network.superblock.cli.narration.Narration;
+import network.superblock.cli.kafka.Narration;
 import network.superblock.ethereum.Bytes;
 import network.superblock.messages.Decoding;
 import network.superblock.messages.MessageCodec;

@@ -1,9 +1,9 @@
 package network.superblock.devnet.cli;
 
 import java.util.concurrent.Callable;
-import network.superblock.cli.RefusedException;
-import network.superblock.cli.UnreachableException;
-import network.superblock.cli.UrlOption;
+import network.superblock.cli.command.RefusedException;
+import network.superblock.cli.command.UnreachableException;
+import network.superblock.cli.command.UrlOption;
 import network.superblock.client.ApiException;
 import network.superblock.contracts.node.NodeException;
 import network.superblock.devnet.demo.Demo;

@@ -1,0 +1,37 @@
+package network.superblock.cli.command;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.Optional;
+import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.Option;
+
+/** Names the API key that a command shows. */
+public final class ApiKeyOption {
+
+  private static final String VARIABLE = "SUPERBLOCK_API_KEY";
+
+  // The key itself is never an argument, because the list of processes shows those.
+  @Option(
+      names = "--api-key-file",
+      paramLabel = "<file>",
+      description = "a file that holds the API key; or set " + VARIABLE)
+  private @Nullable Path file;
+
+  public Optional<String> read() {
+    try {
+      var key = file == null ? System.getenv().getOrDefault(VARIABLE, "") : Files.readString(file);
+      if (file == null && key.isBlank()) {
+        return Optional.empty();
+      }
+      if (key.strip().matches("\\p{Graph}+")) {
+        return Optional.of(key.strip());
+      }
+      var source = file == null ? VARIABLE : file;
+      throw new RefusedException(source + " holds no API key: an API key is one word");
+    } catch (IOException _) {
+      throw new RefusedException("the API key cannot be read from " + file);
+    }
+  }
+}

@@ -1,0 +1,43 @@
+package network.superblock.cli.command;
+
+import java.io.IOException;
+import java.nio.file.FileAlreadyExistsException;
+import java.nio.file.Files;
+import java.nio.file.NoSuchFileException;
+import java.nio.file.Path;
+import java.nio.file.attribute.PosixFilePermissions;
+import network.superblock.ethereum.signature.SigningKey;
+import network.superblock.messages.envelope.KeyFile;
+
+/** Files that hold a secret. */
+public final class KeyFiles {
+
+  private KeyFiles() {}
+
+  /**
+   * Makes a file that only its owner reads.
+   *
+   * @throws RefusedException if there is one already
+   */
+  public static void writeNew(Path file, String secret) throws IOException {
+    var owner = PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString("rw-------"));
+    try {
+      Files.createFile(file, owner);
+    } catch (FileAlreadyExistsException e) {
+      throw new RefusedException(
+          file + " exists, and a key is never overwritten. Choose another file");
+    }
+    Files.writeString(file, secret + "\n");
+  }
+
+  public static SigningKey read(Path key) throws IOException {
+    try {
+      return KeyFile.read(key);
+    } catch (NoSuchFileException e) {
+      throw new RefusedException("there is no key file " + key);
+    } catch (IllegalArgumentException e) {
+      throw new RefusedException(
+          key + " is not a signing key. 'superblock keys generate' creates one");
+    }
+  }
+}

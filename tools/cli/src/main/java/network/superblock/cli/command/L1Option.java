@@ -1,0 +1,33 @@
+package network.superblock.cli.command;
+
+import java.net.URI;
+import network.superblock.contracts.node.NodeClient;
+import network.superblock.ethereum.Address;
+import picocli.CommandLine.Option;
+
+/** Names the L1 node. */
+public final class L1Option {
+
+  @Option(
+      names = "--l1",
+      paramLabel = "<url>",
+      defaultValue = "${env:SUPERBLOCK_L1:-http://127.0.0.1:18545}",
+      description = "L1's JSON-RPC (${DEFAULT-VALUE})")
+  private URI url = URI.create("");
+
+  public URI url() {
+    return url;
+  }
+
+  public NodeClient node() {
+    return new NodeClient("L1", "--l1", url);
+  }
+
+  public static Address address(String hex) {
+    try {
+      return Address.fromHex(hex);
+    } catch (IllegalArgumentException _) {
+      throw new RefusedException("a contract's address is 0x and 40 hex digits, not " + hex);
+    }
+  }
+}

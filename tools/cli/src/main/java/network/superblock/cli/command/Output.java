@@ -1,0 +1,104 @@
+package network.superblock.cli.command;
+
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import picocli.CommandLine.Model.CommandSpec;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Spec;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.json.JsonMapper;
+
+/** Prints results as JSON for tools, or as one line for each fact or item. */
+public final class Output {
+
+  @Spec private CommandSpec spec = CommandSpec.create();
+
+  @Option(names = "--json", description = "print JSON")
+  private boolean json;
+
+  public boolean isJson() {
+    return json;
+  }
+
+  public void println(Object line) {
+    spec.commandLine().getOut().println(line);
+    spec.commandLine().getOut().flush();
+  }
+
+  /** Writes to standard error, which keeps the result clean for pipes. */
+  public void note(String line) {
+    spec.commandLine().getErr().println(line);
+  }
+
+  public void print(JsonNode answer) {
+    if (json) {
+      println(answer);
+    } else if (answer.isArray()) {
+      answer.forEach(this::item);
+    } else if (answer.path("items").isArray()) {
+      answer.get("items").forEach(this::item);
+    } else {
+      facts("", answer).forEach(this::fact);
+    }
+  }
+
+  public void finding(Finding finding) {
+    var verdict = finding.good() ? "ok   " : "BAD  ";
+    if (json) {
+      println(JsonMapper.shared().writeValueAsString(finding));
+    } else {
+      println(verdict + finding.place() + " " + finding.what());
+    }
+    if (!json && !finding.good()) {
+      println("     " + finding.remedy());
+    }
+  }
+
+  /** Prints one line of a command's progress. */
+  public void say(String name, String text) {
+    item(JsonMapper.shared().createObjectNode().put(name, text));
+  }
+
+  public void item(JsonNode item) {
+    println(json ? item : line(item));
+  }
+
+  private void fact(Fact fact) {
+    println(fact.isList() ? fact.name() : "%-16s %s".formatted(fact.name(), fact.text()));
+    if (fact.isList()) {
+      fact.value().forEach(item -> println("  " + line(item)));
+    }
+  }
+
+  private static String line(JsonNode item) {
+    return facts("", item)
+        .map(fact -> fact.name() + " " + (fact.isList() ? fact.value().size() : fact.text()))
+        .collect(Collectors.joining("  "));
+  }
+
+  /** Flattens nested objects to names such as {@code closing.outcome}, and skips empty values. */
+  private static Stream<Fact> facts(String name, JsonNode value) {
+    if (value.isNull() || (value.isContainer() && value.isEmpty())) {
+      return Stream.empty();
+    }
+    if (!value.isObject()) {
+      return Stream.of(new Fact(name, value));
+    }
+    return value.properties().stream()
+        .flatMap(inner ->
+            facts(name.isEmpty() ? inner.getKey() : name + "." + inner.getKey(), inner.getValue()));
+  }
+
+  private record Fact(String name, JsonNode value) {
+
+    boolean isList() {
+      return value.isArray() && value.get(0).isContainer();
+    }
+
+    String text() {
+      return value.isArray()
+          ? value.valueStream().map(JsonNode::asString).collect(Collectors.joining(", "))
+          : value.asString();
+    }
+  }
+}

@@ -1,0 +1,169 @@
+package network.superblock.cli.doctor;
+
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.net.URI;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.sql.DriverManager;
+import java.sql.SQLException;
+import java.time.Duration;
+import java.time.Instant;
+import java.time.InstantSource;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+import network.superblock.cli.command.Finding;
+import network.superblock.cli.command.RefusedException;
+import network.superblock.cli.command.ServiceClient;
+import network.superblock.cli.command.UnreachableException;
+import network.superblock.cli.kafka.Broker;
+import network.superblock.ethereum.jsonrpc.JsonRpcException;
+import network.superblock.ethereum.jsonrpc.MalformedResponseException;
+import network.superblock.jsonrpc.JsonRpcClient;
+import network.superblock.messages.Topic;
+import network.superblock.messages.envelope.KeyFile;
+import tools.jackson.databind.JsonNode;
+
+/** Checks the parts of a network, and says what is wrong and what to do. */
+final class Doctor {
+
+  private static final Duration TOLERATED = Duration.ofMillis(500);
+
+  /** Blocks carry whole seconds, and nodes that make several in one second run ahead. */
+  private static final Duration TOLERATED_OF_BLOCKS = Duration.ofSeconds(3);
+
+  private static final Duration NODE_TIMEOUT = Duration.ofSeconds(10);
+
+  private Doctor() {}
+
+  /** The brokers, and that each topic is there with partitions as it needs them. */
+  static List<Finding> kafka(Broker broker) {
+    var place = "kafka " + broker.bootstrapServers();
+    try {
+      var topics = broker.topics();
+      var findings = new ArrayList<Finding>();
+      findings.add(Finding.good(place, "answers, has %d topics".formatted(topics.size())));
+      for (var topic : Topic.values()) {
+        var found = topics.get(topic.topicName());
+        if (found == null) {
+          findings.add(
+              Finding.bad(
+                  topic.topicName(),
+                  "is missing",
+                  "start a service that may create it, or create it"));
+        } else if (topic.isTotalOrder() && found.partitions().size() != 1) {
+          findings.add(
+              Finding.bad(
+                  topic.topicName(),
+                  "has %d partitions".formatted(found.partitions().size()),
+                  "recreate it with one partition, to keep its order"));
+        }
+      }
+      return findings;
+    } catch (UnreachableException e) {
+      return List.of(Finding.bad(place, "does not answer", e));
+    }
+  }
+
+  /** Compares each service's clock and this machine's with the median of them all. */
+  static List<Finding> clocks(URI url, JsonNode network, InstantSource clock) {
+    var offsets = new TreeMap<>(Map.of("this machine", 0L));
+    var findings = new ArrayList<Finding>();
+    for (var service : network.path("services")) {
+      var name = service.path("name").asString("");
+      try {
+        offsets.put(name, millisAhead(new ServiceClient(name, url), clock));
+      } catch (RefusedException | UnreachableException e) {
+        findings.add(Finding.bad("clock of " + name, "cannot be read", e));
+      }
+    }
+    var median = offsets.values().stream().sorted().toList().get(offsets.size() / 2);
+    offsets.forEach((name, offset) -> {
+      var off = Math.abs(offset - median);
+      var what = "is %d ms %s the others".formatted(off, offset > median ? "ahead of" : "behind");
+      if (off > TOLERATED.toMillis()) {
+        findings.add(Finding.bad("clock of " + name, what, "synchronise it with NTP"));
+      }
+    });
+    return findings.isEmpty() ? List.of(Finding.good("clocks", "agree")) : findings;
+  }
+
+  /** Any time between the question and the answer counts as right. */
+  private static long millisAhead(ServiceClient service, InstantSource clock) {
+    var before = clock.millis();
+    var gauge = service.get("/actuator/metrics/superblock.clock");
+    var there = Math.round(1_000 * gauge.at("/measurements/0/value").asDouble(0));
+    return there - Math.max(before, Math.min(there, clock.millis()));
+  }
+
+  /**
+   * An Ethereum node, and how old its newest block is against this machine's clock.
+   *
+   * @param oldest the age from which the chain counts as standing still, if it must make blocks
+   */
+  static Finding node(String name, URI node, Instant now, Optional<Duration> oldest) {
+    var place = name + " " + node;
+
+    try {
+      var block =
+          JsonRpcClient.of(node, NODE_TIMEOUT).call("eth_getBlockByNumber", "latest", false);
+      if (!block.isObject()) {
+        return Finding.bad(place, "has no latest block", "check the JSON-RPC address");
+      }
+      var time = Instant.ofEpochSecond(Long.decode(block.path("timestamp").asString("0x0")));
+      var ahead = Duration.between(now, time);
+      if (oldest.filter(age -> ahead.negated().compareTo(age) > 0).isPresent()) {
+        return Finding.bad(
+            place,
+            "has made no block for %d s".formatted(ahead.negated().toSeconds()),
+            "look at the rollup's sequencer and its execution client");
+      }
+      return ahead.compareTo(TOLERATED_OF_BLOCKS) > 0
+          ? Finding.bad(
+              place,
+              "is %d s ahead of this machine".formatted(ahead.toSeconds()),
+              "synchronise the clocks: every service of a network must agree on the time")
+          : Finding.good(
+              place,
+              "block %d, %d s old"
+                  .formatted(
+                      Long.decode(block.path("number").asString("0x0")),
+                      Math.max(0, ahead.negated().toSeconds())));
+    } catch (JsonRpcException _) {
+      return Finding.bad(place, "has no latest block", "check the JSON-RPC address");
+    } catch (UncheckedIOException | MalformedResponseException _) {
+      return Finding.bad(
+          place, "does not answer", "start the node, or correct its address (--l1, --l2)");
+    }
+  }
+
+  /** A database, as a JDBC URL with its user and password. */
+  static Finding postgres(String url) {
+    var place = "postgres";
+    try (var connection = DriverManager.getConnection(url)) {
+      var version = connection.getMetaData().getDatabaseProductVersion();
+      return Finding.good(place, "answers, version " + version);
+    } catch (SQLException e) {
+      return Finding.bad(
+          place, String.valueOf(e.getMessage()), "check host, port, user, password and database");
+    }
+  }
+
+  /** A signing key's file. */
+  static Finding key(Path file) {
+    try {
+      var address = KeyFile.read(file).address();
+      var open =
+          Files.getPosixFilePermissions(file).stream()
+              .anyMatch(permission -> !permission.name().startsWith("OWNER"));
+      return open
+          ? Finding.bad(file.toString(), "is not private", "chmod 600 " + file)
+          : Finding.good(file.toString(), "is the key of " + address);
+    } catch (IOException | IllegalArgumentException e) {
+      return Finding.bad(file.toString(), "is not a signing key", "run superblock keys generate");
+    }
+  }
+}

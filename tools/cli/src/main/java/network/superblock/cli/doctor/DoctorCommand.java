@@ -1,0 +1,218 @@
+package network.superblock.cli.doctor;
+
+import java.io.IOException;
+import java.net.URI;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.time.Instant;
+import java.time.format.DateTimeParseException;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.Callable;
+import java.util.stream.Collectors;
+import network.superblock.cli.clock.ThisMachine;
+import network.superblock.cli.command.Exit;
+import network.superblock.cli.command.Finding;
+import network.superblock.cli.command.KeyFiles;
+import network.superblock.cli.command.L1Option;
+import network.superblock.cli.command.NetworkOption;
+import network.superblock.cli.command.Output;
+import network.superblock.cli.command.RefusedException;
+import network.superblock.cli.command.UnreachableException;
+import network.superblock.cli.command.Waiting;
+import network.superblock.cli.kafka.KafkaOption;
+import network.superblock.cli.kafka.LostRecords;
+import network.superblock.cli.network.L1Slots;
+import network.superblock.cli.xt.MaxFeeOption;
+import network.superblock.cli.xt.XtProgress;
+import network.superblock.contracts.node.NodeException;
+import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Model.CommandSpec;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Spec;
+
+/** Says what is wrong with a network and what to do. */
+@Command(
+    name = "doctor",
+    description = {
+      "Checks a network's services, keys, funds and rollups, and can send a test xT.",
+      "It needs only the network's address. It asks Kafka and L1 too if you name them."
+    })
+public final class DoctorCommand implements Callable<Integer> {
+
+  /** The alert RollupStandsStill waits as long. */
+  private static final Duration STANDSTILL = Duration.ofMinutes(1);
+
+  private static final Duration BETWEEN_ROUNDS = Duration.ofSeconds(2);
+
+  @Spec private CommandSpec spec = CommandSpec.create();
+
+  @Mixin private NetworkOption network = new NetworkOption();
+
+  @Option(
+      names = "--wait",
+      paramLabel = "<time>",
+      converter = Waiting.Limit.class,
+      description = "repeat the checks until all is good, at most this long: 30s, 5m, 1h")
+  private Duration patience = Duration.ZERO;
+
+  @Option(
+      names = "--send-xt",
+      paramLabel = "<key file>",
+      description = "if all is good, send an xT with this key; it needs ether on two rollups")
+  private @Nullable Path xtKey;
+
+  @Option(
+      names = "--until",
+      paramLabel = "<status>",
+      description = "follow the xT until COMMITTED (default), INCLUDED, ... or FINALIZED")
+  private XtProgress.Stage until = XtProgress.Stage.COMMITTED;
+
+  @Option(
+      names = "--xt-wait",
+      paramLabel = "<time>",
+      converter = Waiting.Limit.class,
+      description = "follow the xT at most this long (30m)")
+  private Duration xtPatience = Duration.ofMinutes(30);
+
+  @Mixin private MaxFeeOption maxFee = new MaxFeeOption();
+  @Mixin private KafkaOption kafka = new KafkaOption();
+  @Mixin private L1Option l1 = new L1Option();
+  @Mixin private Output output = new Output();
+
+  @Option(
+      names = "--l2",
+      paramLabel = "<url>",
+      description = "a rollup's JSON-RPC; may be repeated")
+  private List<URI> l2 = new ArrayList<>();
+
+  @Option(
+      names = "--postgres",
+      paramLabel = "<jdbc url>",
+      description = "jdbc:postgresql://host/database?user=u&password=p")
+  private @Nullable String postgres;
+
+  @Option(names = "--key", paramLabel = "<file>", description = "a signing key; may be repeated")
+  private List<Path> keys = new ArrayList<>();
+
+  /** One round of checks, and the xT that it has submitted. */
+  private record Round(List<Finding> findings, Optional<String> xt) {
+
+    List<Finding> bad() {
+      return findings.stream().filter(finding -> !finding.good()).toList();
+    }
+  }
+
+  @Override
+  public Integer call() throws IOException, InterruptedException {
+    var test = testXt();
+    var round = awaitGoodRound(test);
+    round.findings().forEach(output::finding);
+    if (round.xt().isEmpty()) {
+      return round.bad().isEmpty() ? Exit.OK : Exit.NO;
+    }
+    var end = test.orElseThrow().follow(round.xt().get(), until, xtPatience);
+    output.finding(end);
+    return end.good() ? Exit.OK : Exit.NO;
+  }
+
+  private Optional<TestXt> testXt() throws IOException {
+    return xtKey == null
+        ? Optional.empty()
+        : Optional.of(
+            new TestXt(network.queue(), KeyFiles.read(xtKey), maxFee.limit(), output::note));
+  }
+
+  private Round awaitGoodRound(Optional<TestXt> test) throws InterruptedException {
+    var deadline = ThisMachine.now().plus(patience);
+    var told = "";
+    while (true) {
+      var round = round(test);
+      if (round.bad().isEmpty() || !ThisMachine.now().isBefore(deadline)) {
+        return round;
+      }
+      var awaited =
+          round.bad().stream()
+              .map(finding -> finding.place() + " " + finding.what())
+              .collect(Collectors.joining("; "));
+      if (!awaited.equals(told)) {
+        output.note("Waiting: " + awaited);
+        told = awaited;
+      }
+      Thread.sleep(BETWEEN_ROUNDS);
+    }
+  }
+
+  private Round round(Optional<TestXt> test) {
+    var findings = check();
+    if (test.isEmpty()) {
+      return new Round(findings, Optional.empty());
+    }
+    if (findings.stream().allMatch(Finding::good)) {
+      try {
+        return new Round(findings, Optional.of(test.get().submit()));
+      } catch (RefusedException | UnreachableException e) {
+        findings.add(Finding.bad(TestXt.PLACE, "cannot be sent", e));
+      }
+    } else {
+      findings.add(Finding.bad(TestXt.PLACE, "is not sent", "mend the other findings first"));
+    }
+    return new Round(findings, Optional.empty());
+  }
+
+  private List<Finding> check() {
+    var findings = new ArrayList<Finding>();
+    var console = network.service("the network");
+    var blockStore = network.service("block-store-service");
+    var asksKafka = isGiven("--kafka", "SUPERBLOCK_KAFKA");
+    try {
+      var listed = console.get("/api/v1/network");
+      findings.addAll(NetworkChecks.of(console.at(), listed));
+      findings.addAll(Doctor.clocks(console.at(), listed, ThisMachine::now));
+      findings.add(
+          asksKafka
+              ? LostRecords.find(kafka.broker(), blockStore)
+              : LostRecords.reportedBy(blockStore));
+    } catch (RefusedException | UnreachableException e) {
+      findings.add(Finding.bad("the network", "cannot be checked", e));
+    }
+    if (asksKafka) {
+      findings.addAll(Doctor.kafka(kafka.broker()));
+    }
+    if (isGiven("--l1", "SUPERBLOCK_L1")) {
+      findings.add(node("L1", l1.url(), Optional.empty()));
+      findings.add(slots());
+    }
+    l2.forEach(each -> findings.add(node("L2", each, Optional.of(STANDSTILL))));
+    if (postgres != null) {
+      findings.add(Doctor.postgres(postgres));
+    }
+    keys.forEach(each -> findings.add(Doctor.key(each)));
+    return findings;
+  }
+
+  private Finding slots() {
+    try {
+      var current = network.service("slot-service").get("/api/v1/slots/current");
+      return L1Slots.check(
+          l1.node(),
+          Instant.parse(current.path("genesis").asString("")),
+          Duration.parse(current.path("slotDuration").asString("")));
+    } catch (RefusedException | UnreachableException | NodeException | DateTimeParseException e) {
+      return Finding.bad(L1Slots.PLACE, "cannot be compared with L1's", e);
+    }
+  }
+
+  /** The defaults of these options name the devnet, which says nothing about another network. */
+  private boolean isGiven(String option, String variable) {
+    return spec.commandLine().getParseResult().hasMatchedOption(option)
+        || System.getenv(variable) != null;
+  }
+
+  private static Finding node(String name, URI at, Optional<Duration> oldest) {
+    return Doctor.node(name, at, ThisMachine.now(), oldest);
+  }
+}

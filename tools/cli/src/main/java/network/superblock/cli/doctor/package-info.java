@@ -1,0 +1,2 @@
+/** Checks a running network, and says what is wrong and what to do. */
+package network.superblock.cli.doctor;

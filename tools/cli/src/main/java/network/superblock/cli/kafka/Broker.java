@@ -1,0 +1,99 @@
+package network.superblock.cli.kafka;
+
+import static java.util.Objects.requireNonNull;
+
+import java.io.IOException;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.Future;
+import network.superblock.cli.command.UnreachableException;
+import org.apache.kafka.clients.CommonClientConfigs;
+import org.apache.kafka.clients.admin.Admin;
+import org.apache.kafka.clients.admin.AdminClientConfig;
+import org.apache.kafka.clients.admin.TopicDescription;
+import org.apache.kafka.clients.consumer.ConsumerConfig;
+import org.apache.kafka.clients.consumer.KafkaConsumer;
+import org.apache.kafka.common.KafkaException;
+import org.apache.kafka.common.TopicPartition;
+import org.apache.kafka.common.errors.AuthenticationException;
+import org.apache.kafka.common.errors.AuthorizationException;
+import org.apache.kafka.common.serialization.ByteArrayDeserializer;
+
+/**
+ * Opens clients of a Kafka cluster.
+ *
+ * @param login Kafka's own settings of a client's security; empty where there is none
+ */
+public record Broker(String bootstrapServers, Map<String, String> login) {
+
+  private static final int TIMEOUT_MILLIS = 8_000;
+
+  /**
+   * Its topics by name.
+   *
+   * @throws UnreachableException if no broker answers
+   */
+  public SortedMap<String, TopicDescription> topics() {
+    var settings = settings(Map.of());
+    settings.put(AdminClientConfig.REQUEST_TIMEOUT_MS_CONFIG, TIMEOUT_MILLIS);
+    settings.put(AdminClientConfig.DEFAULT_API_TIMEOUT_MS_CONFIG, TIMEOUT_MILLIS);
+    try (var admin = Admin.create(settings)) {
+      var names = await(admin.listTopics().names());
+      return new TreeMap<>(await(admin.describeTopics(names).allTopicNames()));
+    } catch (IOException e) {
+      throw unreachable(requireNonNull(e.getCause()));
+    } catch (KafkaException e) {
+      throw unreachable(e);
+    }
+  }
+
+  /** Opens a consumer without a group. */
+  public KafkaConsumer<byte[], byte[]> consumer(List<TopicPartition> partitions, String reset) {
+    var settings = settings(Map.of(ConsumerConfig.AUTO_OFFSET_RESET_CONFIG, reset));
+    settings.put(ConsumerConfig.ALLOW_AUTO_CREATE_TOPICS_CONFIG, false);
+    settings.put(ConsumerConfig.ENABLE_AUTO_COMMIT_CONFIG, false);
+    var bytes = new ByteArrayDeserializer();
+    var consumer = new KafkaConsumer<>(settings, bytes, bytes);
+    consumer.assign(partitions);
+    return consumer;
+  }
+
+  /** Waits for Kafka's answer. A refusal becomes the cause of an {@link IOException}. */
+  public static <T> T await(Future<T> answer) throws IOException {
+    try {
+      return answer.get();
+    } catch (ExecutionException e) {
+      var cause = requireNonNull(e.getCause());
+      throw new IOException("Kafka refuses: " + cause.getMessage(), cause);
+    } catch (InterruptedException e) {
+      Thread.currentThread().interrupt();
+      throw new IllegalStateException(e);
+    }
+  }
+
+  /** A client's settings: where the cluster is, how to log in, and more. */
+  public Map<String, Object> settings(Map<String, Object> more) {
+    var settings = new HashMap<String, Object>(login);
+    settings.putAll(more);
+    settings.put(CommonClientConfigs.BOOTSTRAP_SERVERS_CONFIG, bootstrapServers);
+    return settings;
+  }
+
+  private UnreachableException unreachable(Throwable cause) {
+    var inner = cause;
+    while (inner.getCause() != null) {
+      inner = inner.getCause();
+    }
+    // Another address would not fix a wrong certificate or password.
+    return new UnreachableException(
+        cause instanceof AuthenticationException || cause instanceof AuthorizationException
+            ? "Kafka at %s refuses the login (%s): check --kafka-config, and that its certificates are valid"
+                .formatted(bootstrapServers, inner.getMessage())
+            : "no Kafka broker answers at %s (%s). Start the network, or correct --kafka"
+                .formatted(bootstrapServers, inner.getMessage()));
+  }
+}

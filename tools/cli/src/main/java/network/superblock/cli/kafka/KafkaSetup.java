@@ -1,0 +1,116 @@
+package network.superblock.cli.kafka;
+
+import static network.superblock.cli.kafka.Broker.await;
+
+import java.io.IOException;
+import java.util.List;
+import java.util.Map;
+import network.superblock.messages.KafkaRight;
+import network.superblock.messages.TopicLayout;
+import org.apache.kafka.clients.admin.Admin;
+import org.apache.kafka.clients.admin.NewTopic;
+import org.apache.kafka.clients.admin.ScramCredentialInfo;
+import org.apache.kafka.clients.admin.ScramMechanism;
+import org.apache.kafka.clients.admin.UserScramCredentialUpsertion;
+import org.apache.kafka.common.acl.AccessControlEntry;
+import org.apache.kafka.common.acl.AccessControlEntryFilter;
+import org.apache.kafka.common.acl.AclBinding;
+import org.apache.kafka.common.acl.AclBindingFilter;
+import org.apache.kafka.common.acl.AclOperation;
+import org.apache.kafka.common.acl.AclPermissionType;
+import org.apache.kafka.common.errors.TopicExistsException;
+import org.apache.kafka.common.quota.ClientQuotaAlteration;
+import org.apache.kafka.common.quota.ClientQuotaEntity;
+import org.apache.kafka.common.resource.PatternType;
+import org.apache.kafka.common.resource.ResourcePattern;
+import org.apache.kafka.common.resource.ResourcePatternFilter;
+import org.apache.kafka.common.resource.ResourceType;
+
+/** Creates topics, users, ACLs and quotas. Each call may be repeated, and none removes anything. */
+final class KafkaSetup implements AutoCloseable {
+
+  /** Kafka's own tools use as many. */
+  private static final int SCRAM_ITERATIONS = 4096;
+
+  /** This is the time of two of a broker's threads. By default a broker has eleven. */
+  private static final double REQUEST_PERCENTAGE = 200;
+
+  private final Admin admin;
+
+  KafkaSetup(Broker broker) {
+    admin = Admin.create(broker.settings(Map.of()));
+  }
+
+  /** Creates these topics. A topic that exists stays as it is. */
+  void create(List<TopicLayout.Definition> definitions) throws IOException {
+    var topics =
+        definitions.stream()
+            .map(
+                it -> new NewTopic(it.name(), it.partitions(), it.replicas()).configs(it.configs()))
+            .toList();
+    for (var created : admin.createTopics(topics).values().values()) {
+      try {
+        await(created);
+      } catch (IOException e) {
+        if (!(e.getCause() instanceof TopicExistsException)) {
+          throw e;
+        }
+      }
+    }
+  }
+
+  /** Creates the user, or replaces its password. */
+  void setPassword(String user, ScramMechanism mechanism, String password) throws IOException {
+    var credential = new ScramCredentialInfo(mechanism, SCRAM_ITERATIONS);
+    var change = new UserScramCredentialUpsertion(user, credential, password);
+    await(admin.alterUserScramCredentials(List.of(change)).all());
+  }
+
+  void allow(String user, List<KafkaRight> rights) throws IOException {
+    await(admin.createAcls(rights.stream().map(right -> acl(user, right)).toList()).all());
+  }
+
+  /**
+   * Sets the quotas that each broker enforces for all clients of a user together.
+   *
+   * @param writes bytes a second
+   * @param reads bytes a second
+   */
+  void limit(String user, long writes, long reads) throws IOException {
+    var quotas =
+        List.of(
+            new ClientQuotaAlteration.Op("producer_byte_rate", (double) writes),
+            new ClientQuotaAlteration.Op("consumer_byte_rate", (double) reads),
+            new ClientQuotaAlteration.Op("request_percentage", REQUEST_PERCENTAGE));
+    var entity = new ClientQuotaEntity(Map.of(ClientQuotaEntity.USER, user));
+    await(admin.alterClientQuotas(List.of(new ClientQuotaAlteration(entity, quotas))).all());
+  }
+
+  /** Returns the prefixes of the consumer groups that the user's ACLs name. */
+  List<String> groupsOf(String user) throws IOException {
+    var filter =
+        new AclBindingFilter(
+            new ResourcePatternFilter(ResourceType.GROUP, null, PatternType.PREFIXED),
+            new AccessControlEntryFilter(
+                "User:" + user, null, AclOperation.READ, AclPermissionType.ALLOW));
+    return await(admin.describeAcls(filter).values()).stream()
+        .map(acl -> acl.pattern().name())
+        .toList();
+  }
+
+  @Override
+  public void close() {
+    admin.close();
+  }
+
+  private static AclBinding acl(String user, KafkaRight right) {
+    var resource =
+        switch (right.resource()) {
+          case TOPIC -> new ResourcePattern(ResourceType.TOPIC, right.name(), PatternType.LITERAL);
+          case GROUP -> new ResourcePattern(ResourceType.GROUP, right.name(), PatternType.PREFIXED);
+        };
+    var operation = AclOperation.valueOf(right.operation().name());
+    return new AclBinding(
+        resource, new AccessControlEntry("User:" + user, "*", operation, AclPermissionType.ALLOW));
+  }
+}

@@ -1,0 +1,26 @@
+package network.superblock.cli.kafka;
+
+import java.io.PrintStream;
+import java.util.Map;
+import org.apache.kafka.clients.consumer.ConsumerRecord;
+import org.apache.kafka.common.MessageFormatter;
+
+/**
+ * Shows records in Kafka's own console consumer: {@code kafka-console-consumer --formatter
+ * network.superblock.cli.kafka.ReadableRecords}, with the property {@code json=true} as JSON.
+ */
+public final class ReadableRecords implements MessageFormatter {
+
+  private boolean asJson;
+
+  @Override
+  public void configure(Map<String, ?> configs) {
+    asJson = "true".equals(String.valueOf(configs.get("json")));
+  }
+
+  @Override
+  public void writeTo(ConsumerRecord<byte[], byte[]> record, PrintStream output) {
+    var shown = new ShownRecord(record);
+    output.println(asJson ? shown.json() : shown.line());
+  }
+}

@@ -1,0 +1,241 @@
+package network.superblock.cli.kafka;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.concurrent.Callable;
+import network.superblock.cli.command.Exit;
+import network.superblock.cli.command.RefusedException;
+import network.superblock.ethereum.ChainId;
+import network.superblock.messages.KafkaRight;
+import network.superblock.messages.Role;
+import network.superblock.messages.TopicLayout;
+import network.superblock.protocol.NetworkId;
+import org.apache.kafka.clients.admin.ScramMechanism;
+import org.apache.kafka.common.KafkaException;
+import org.apache.kafka.common.config.SaslConfigs;
+import org.apache.kafka.common.config.types.Password;
+import org.apache.kafka.common.security.JaasContext;
+import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.ITypeConverter;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Model.CommandSpec;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.ParameterException;
+import picocli.CommandLine.Spec;
+
+/** Prepares Kafka for a network. The chart runs it before each install and upgrade. */
+@Command(
+    name = "topics",
+    description = "Creates the missing Kafka topics, and on request users, ACLs and quotas.")
+public final class TopicsCommand implements Callable<Integer> {
+
+  @Spec private CommandSpec spec = CommandSpec.create();
+  @Mixin private KafkaOption kafka = new KafkaOption();
+
+  @Option(
+      names = "--replication-factor",
+      paramLabel = "<n>",
+      description = "copies of each record (${DEFAULT-VALUE})")
+  private short replicationFactor = 3;
+
+  @Option(
+      names = "--min-insync-replicas",
+      paramLabel = "<n>",
+      description = "copies that must acknowledge a record (${DEFAULT-VALUE})")
+  private int minInsyncReplicas = 2;
+
+  @Option(
+      names = "--retention-days",
+      paramLabel = "<n>",
+      description = "must be longer than L1 takes to finalize (${DEFAULT-VALUE})")
+  private int retentionDays = 7;
+
+  @Option(
+      names = "--slot-retention-gib",
+      paramLabel = "<n>",
+      description = "the size of the slot topic (${DEFAULT-VALUE})")
+  private int slotRetentionGib = 16;
+
+  @Option(
+      names = "--dead-letter-retention-days",
+      paramLabel = "<n>",
+      description = "how long Kafka keeps refused records (${DEFAULT-VALUE})")
+  private int deadLetterRetentionDays = 30;
+
+  @Option(
+      names = "--partitions",
+      paramLabel = "<topic=n>",
+      description = "a topic's partitions, if eight are too few; may be repeated")
+  private Map<String, Integer> partitions = new TreeMap<>();
+
+  @Option(
+      names = "--users",
+      paramLabel = "<folder>",
+      description = "create a SCRAM user for each service that has a file <user>.jaas here")
+  private @Nullable Path logins;
+
+  @Option(
+      names = "--acls",
+      paramLabel = "<network id>",
+      converter = NetworkIdConverter.class,
+      description = "give each service's user its rights in this network")
+  private @Nullable NetworkId network;
+
+  @Option(
+      names = "--rollup-quota-mib",
+      paramLabel = "<n>",
+      description =
+          "with --acls, the MiB a second that a rollup may write; 0 sets no quota (${DEFAULT-VALUE})")
+  private int rollupQuotaMib = 32;
+
+  @Option(
+      names = "--rollup",
+      paramLabel = "<chain id>",
+      description = "--users and --acls also cover sequencer-<chain id>; may be repeated")
+  private List<ChainId> rollups = new ArrayList<>();
+
+  static final class NetworkIdConverter implements ITypeConverter<NetworkId> {
+    @Override
+    public NetworkId convert(String text) {
+      return new NetworkId(text);
+    }
+  }
+
+  @Override
+  public Integer call() throws IOException {
+    var out = spec.commandLine().getOut();
+    var wanted = layout().definitions();
+    var broker = kafka.broker();
+    var passwords = logins == null ? Map.<String, String>of() : passwords(logins);
+    var mechanism =
+        ScramMechanism.fromMechanismName(
+            broker.login().getOrDefault(SaslConfigs.SASL_MECHANISM, ""));
+    if (logins != null && mechanism == ScramMechanism.UNKNOWN) {
+      throw new RefusedException("--users needs a sasl.mechanism with SCRAM in --kafka-config");
+    }
+    var present = broker.topics().keySet();
+    var missing = wanted.stream().filter(topic -> !present.contains(topic.name())).toList();
+    try (var setup = new KafkaSetup(broker)) {
+      if (network != null) {
+        requireNoOtherNetwork(setup, network);
+      }
+      setup.create(missing);
+      out.printf("created %d of the %d topics%n", missing.size(), wanted.size());
+      for (var user : passwords.entrySet()) {
+        setup.setPassword(user.getKey(), mechanism, user.getValue());
+        out.println("set the password of " + user.getKey());
+      }
+      if (network != null) {
+        for (var user : users().entrySet()) {
+          setup.allow(user.getKey(), KafkaRight.of(user.getValue(), user.getKey(), network));
+          out.println("granted the rights of " + user.getKey());
+          if (user.getValue() == Role.SEQUENCER && rollupQuotaMib > 0) {
+            limit(setup, user.getKey());
+            out.println("set the quotas of " + user.getKey());
+          }
+        }
+      }
+    }
+    return Exit.OK;
+  }
+
+  /**
+   * Any rollup can write to the partitions that a sequencer reads. So a sequencer may read all that
+   * the rollups and the publisher can write, or a flood would make Kafka throttle its victims.
+   */
+  private void limit(KafkaSetup setup, String user) throws IOException {
+    var writes = (long) rollupQuotaMib << 20;
+    try {
+      setup.limit(user, writes, writes * (rollups.size() + 1));
+    } catch (IOException e) {
+      throw new IOException(
+          "cannot set the quotas of %s: %s. The admin needs AlterConfigs on the cluster"
+              .formatted(user, e.getMessage()),
+          e);
+    }
+  }
+
+  /** All networks use the same user names, so a second one would lock the first one out. */
+  private static void requireNoOtherNetwork(KafkaSetup setup, NetworkId network)
+      throws IOException {
+    var user = Role.SLOT_SERVICE.wireName();
+    var groups = setup.groupsOf(user);
+    var ours = KafkaRight.of(Role.SLOT_SERVICE, user, network).stream().map(KafkaRight::name);
+    if (!groups.isEmpty() && ours.noneMatch(groups::contains)) {
+      throw new RefusedException(
+          "this Kafka has the ACLs of another network, for the groups "
+              + groups
+              + ". Use another Kafka, or delete that network's topics and ACLs");
+    }
+  }
+
+  private TopicLayout layout() {
+    if (retentionDays < 1 || deadLetterRetentionDays < 1) {
+      throw new ParameterException(spec.commandLine(), "a retention must be a day or longer");
+    }
+    if (rollupQuotaMib < 0) {
+      throw new ParameterException(spec.commandLine(), "a quota must not be negative");
+    }
+    try {
+      return new TopicLayout(
+          replicationFactor,
+          minInsyncReplicas,
+          partitions,
+          Duration.ofDays(retentionDays),
+          (long) slotRetentionGib << 30,
+          Duration.ofDays(deadLetterRetentionDays));
+    } catch (IllegalArgumentException e) {
+      throw new ParameterException(spec.commandLine(), e.getMessage(), e);
+    }
+  }
+
+  private SortedMap<String, Role> users() {
+    var users = new TreeMap<String, Role>();
+    for (var role : Role.values()) {
+      if (role == Role.SEQUENCER) {
+        rollups.forEach(chain -> users.put(role.wireName() + "-" + chain.value(), role));
+      } else {
+        users.put(role.wireName(), role);
+      }
+    }
+    return users;
+  }
+
+  private SortedMap<String, String> passwords(Path folder) throws IOException {
+    var passwords = new TreeMap<String, String>();
+    for (var user : users().keySet()) {
+      var file = folder.resolve(user + ".jaas");
+      if (Files.exists(file)) {
+        passwords.put(user, password(user, file));
+      }
+    }
+    if (passwords.isEmpty()) {
+      throw new RefusedException(folder + " has no file such as slot-service.jaas");
+    }
+    return passwords;
+  }
+
+  /** The ACLs name the user, so a file that logs in as somebody else is a mistake. */
+  private static String password(String user, Path file) throws IOException {
+    var login = Map.of(SaslConfigs.SASL_JAAS_CONFIG, new Password(Files.readString(file)));
+    try {
+      var options =
+          JaasContext.loadClientContext(login).configurationEntries().getFirst().getOptions();
+      if (user.equals(options.get("username")) && options.get("password") instanceof String text) {
+        return text;
+      }
+    } catch (IllegalArgumentException | KafkaException | SecurityException _) {
+      // The parser's message may quote the password.
+    }
+    throw new RefusedException(
+        "%s must be a sasl.jaas.config with username=\"%s\" and a password".formatted(file, user));
+  }
+}

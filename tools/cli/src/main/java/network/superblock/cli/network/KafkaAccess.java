@@ -1,0 +1,162 @@
+package network.superblock.cli.network;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Optional;
+import java.util.regex.MatchResult;
+import java.util.regex.Pattern;
+import network.superblock.cli.command.RefusedException;
+import network.superblock.cli.command.UnreachableException;
+import network.superblock.cli.kafka.Broker;
+import network.superblock.cli.kafka.KafkaOption;
+import network.superblock.cli.network.NetworkSettings.Setting;
+import network.superblock.contracts.PublisherRole;
+import org.apache.kafka.clients.admin.Admin;
+import org.apache.kafka.clients.admin.AdminClientConfig;
+import org.apache.kafka.common.KafkaException;
+
+/** Turns the Kafka admin's client properties into the Secret's entries and the chart's values. */
+record KafkaAccess(NetworkFolder folder, NetworkSettings settings) {
+
+  private static final int TIMEOUT_MILLIS = 8_000;
+  private static final Pattern CERTIFICATE =
+      Pattern.compile("-----BEGIN CERTIFICATE-----[^-]+-----END CERTIFICATE-----");
+
+  /** Takes the admin's login and the certificate authority from a file of client properties. */
+  void adopt(Path file) throws IOException {
+    var config = KafkaOption.read(file);
+    var protocol =
+        config.getOrDefault("security.protocol", "PLAINTEXT").strip().toUpperCase(Locale.ROOT);
+    var mechanism = config.getOrDefault("sasl.mechanism", "").strip();
+    if (!protocol.matches("(SASL_)?(PLAINTEXT|SSL)")) {
+      throw new RefusedException("Kafka has no security.protocol " + protocol);
+    }
+    if (protocol.startsWith("SASL")) {
+      var login = config.get("sasl.jaas.config");
+      if (login == null || !mechanism.matches("PLAIN|SCRAM-SHA-(256|512)")) {
+        throw new RefusedException(
+            file
+                + " needs sasl.jaas.config, and SCRAM-SHA-512, SCRAM-SHA-256 or PLAIN as sasl.mechanism");
+      }
+      folder.write(folder.secret("admin.jaas"), login.strip());
+    }
+    var authority = authority(config);
+    if (authority.isPresent()) {
+      folder.write(folder.secret("kafka-ca.crt"), authority.get());
+    }
+    settings.set(Setting.KAFKA_CONFIG, file.toAbsolutePath());
+    settings.set(Setting.KAFKA_PROTOCOL, protocol);
+    settings.set(Setting.KAFKA_MECHANISM, mechanism);
+    settings.set(
+        Setting.KAFKA_CERTIFICATE,
+        config.containsKey("ssl.keystore.location") || config.containsKey("ssl.keystore.key"));
+  }
+
+  /** Kafka takes a PEM on one line and beside a private key. The pods get only certificates. */
+  private static Optional<String> authority(Map<String, String> config) throws IOException {
+    var pem = config.getOrDefault("ssl.truststore.certificates", "");
+    var location = config.get("ssl.truststore.location");
+    if (location != null && config.getOrDefault("ssl.truststore.type", "").strip().equals("PEM")) {
+      pem = Files.readString(Path.of(location.strip()));
+    }
+    return CERTIFICATE
+        .matcher(pem)
+        .results()
+        .map(MatchResult::group)
+        .map(certificate -> certificate + "\n")
+        .reduce(String::concat);
+  }
+
+  int countBrokers() {
+    var login = settings.find(Setting.KAFKA_CONFIG).map(file -> KafkaOption.read(Path.of(file)));
+    var broker = new Broker(settings.get(Setting.KAFKA), login.orElse(Map.of()));
+    var limits =
+        Map.<String, Object>of(
+            AdminClientConfig.REQUEST_TIMEOUT_MS_CONFIG, TIMEOUT_MILLIS,
+            AdminClientConfig.DEFAULT_API_TIMEOUT_MS_CONFIG, TIMEOUT_MILLIS);
+    try (var admin = Admin.create(broker.settings(limits))) {
+      return Broker.await(admin.describeCluster().nodes()).size();
+    } catch (IOException | KafkaException e) {
+      Throwable cause = e;
+      while (cause.getCause() != null) {
+        cause = cause.getCause();
+      }
+      // The message of a malformed sasl.jaas.config may quote the password.
+      var why = cause instanceof KafkaException ? cause.getMessage() : "unusable --kafka-config";
+      throw new UnreachableException(
+          "cannot count the brokers at %s (%s). Check --kafka and --kafka-config. If only the"
+                  .formatted(broker.bootstrapServers(), why)
+              + " cluster reaches them, give their number as --kafka-brokers");
+    }
+  }
+
+  /** Makes the SCRAM passwords, and returns the entries that only the operator can provide. */
+  List<String> createLogins() throws IOException {
+    var needed = new ArrayList<String>();
+    if (protocol().endsWith("SSL")) {
+      needed.add("kafka-ca.crt");
+    }
+    for (var user : users()) {
+      if (isScram() && !user.equals("admin")) {
+        folder.writeIfMissing(
+            folder.secret(user + ".jaas"),
+            "org.apache.kafka.common.security.scram.ScramLoginModule required username=\"%s\" password=\"%s\";"
+                .formatted(user, NetworkFolder.randomHex()));
+      }
+      if (protocol().startsWith("SASL")) {
+        needed.add(user + ".jaas");
+      }
+      if (showsCertificate()) {
+        needed.addAll(List.of(user + ".tls.crt", user + ".tls.key"));
+      }
+    }
+    return needed.stream().filter(entry -> !Files.exists(folder.secret(entry))).toList();
+  }
+
+  /** Returns the chart's section {@code kafka}. */
+  String values() {
+    var yaml = new StringBuilder("kafka:\n");
+    yaml.append("  bootstrapServers: \"%s\"\n".formatted(settings.get(Setting.KAFKA)));
+    yaml.append("  protocol: %s\n".formatted(protocol()));
+    if (protocol().startsWith("SASL")) {
+      yaml.append("  saslMechanism: %s\n".formatted(settings.get(Setting.KAFKA_MECHANISM)));
+    }
+    if (showsCertificate()) {
+      yaml.append("  clientCertificate: true\n");
+    }
+    // Two brokers with two required copies could not restart without an outage.
+    var copies = Math.min(3, Integer.parseInt(settings.get(Setting.KAFKA_BROKERS)));
+    var users = isScram() ? ", acls: true, users: true" : "";
+    return yaml
+        + "  topics: { replicationFactor: %d, minInsyncReplicas: %d%s }\n"
+            .formatted(copies, Math.max(1, copies - 1), users);
+  }
+
+  private List<String> users() {
+    var users = new ArrayList<>(List.of("admin"));
+    for (var role : PublisherRole.values()) {
+      users.add(L1Setup.service(role));
+    }
+    settings.rollups().forEach(chain -> users.add(new NewRollup(folder, chain).sequencer()));
+    return users;
+  }
+
+  private String protocol() {
+    return settings.find(Setting.KAFKA_PROTOCOL).orElse("PLAINTEXT");
+  }
+
+  private boolean isScram() {
+    return protocol().startsWith("SASL")
+        && settings.get(Setting.KAFKA_MECHANISM).startsWith("SCRAM");
+  }
+
+  private boolean showsCertificate() {
+    return protocol().endsWith("SSL")
+        && Boolean.parseBoolean(settings.get(Setting.KAFKA_CERTIFICATE));
+  }
+}

@@ -1,0 +1,154 @@
+package network.superblock.cli.network;
+
+import static java.util.stream.Collectors.joining;
+
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.concurrent.TimeUnit;
+import network.superblock.cli.command.KeyFiles;
+import network.superblock.cli.command.L1Option;
+import network.superblock.cli.command.LimitOption;
+import network.superblock.cli.command.NetworkOption;
+import network.superblock.cli.command.Output;
+import network.superblock.cli.command.RefusedException;
+import network.superblock.cli.command.ServiceClient;
+import network.superblock.contracts.RegistryContract;
+import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
+import tools.jackson.databind.json.JsonMapper;
+
+/** Holds the commands that are short enough to be one method each. */
+public final class NetworkCommand {
+
+  private static final String NUMBER_OR_HASH =
+      "a number, a hash, or 'latest'; omit it to list the newest";
+  private static final List<String> UNFINISHED =
+      List.of("QUEUED", "WITHDRAWING", "STARTED", "COMMITTED", "INCLUDED", "SETTLED", "PUBLISHED");
+
+  private NetworkCommand() {}
+
+  @Command(name = "slots", description = "Shows one slot, or the newest ones.")
+  static void slots(
+      @Parameters(
+              arity = "0..1",
+              paramLabel = "<slot>",
+              description = "a slot's number, or 'current'; omit it to list the newest")
+          @Nullable String slot,
+      @Mixin LimitOption limit,
+      @Mixin NetworkOption network,
+      @Mixin Output output) {
+    output.print(network.service("slot-service").get(limit.path("/api/v1/slots", slot)));
+  }
+
+  @Command(name = "superblocks", description = "Shows one superblock, or the newest ones.")
+  static void superblocks(
+      @Parameters(arity = "0..1", paramLabel = "<superblock>", description = NUMBER_OR_HASH)
+          @Nullable String superblock,
+      @Mixin LimitOption limit,
+      @Mixin NetworkOption network,
+      @Mixin Output output) {
+    var path = limit.path("/api/v1/superblocks", superblock);
+    output.print(network.service("superblock-service").get(path));
+  }
+
+  @Command(name = "blocks", description = "Shows one stored block of a chain, or its newest ones.")
+  static void blocks(
+      @Parameters(paramLabel = "<chain id>", description = "the rollup") long chain,
+      @Parameters(arity = "0..1", paramLabel = "<block>", description = NUMBER_OR_HASH)
+          @Nullable String block,
+      @Mixin LimitOption limit,
+      @Mixin NetworkOption network,
+      @Mixin Output output) {
+    var path = limit.path("/api/v1/chains/" + chain + "/blocks", block);
+    var found = network.service("block-store-service").get(path);
+    if (block == null && found.path("items").isEmpty()) {
+      var rollups = network.service("slot-service").get("/api/v1/rollups").path("rollups");
+      var known = String.join(", ", rollups.findValuesAsString("chainId"));
+      throw new RefusedException(
+          "there are no blocks of chain %d; the network's rollups are %s".formatted(chain, known));
+    }
+    output.print(found);
+  }
+
+  @Command(name = "peers", description = "Shows the p2p-gateway's peers and their scores.")
+  static void peers(@Mixin NetworkOption network, @Mixin Output output) {
+    output.print(network.service("p2p-gateway").get("/api/v1/peers"));
+  }
+
+  @Command(name = "pause", description = "Refuses new xTs. The accepted ones continue.")
+  static void pause(@Mixin NetworkOption network, @Mixin Output output) {
+    output.print(network.queue().post("/api/v1/admission/pause"));
+  }
+
+  @Command(name = "resume", description = "Accepts new xTs again.")
+  static void resume(@Mixin NetworkOption network, @Mixin Output output) {
+    output.print(network.queue().post("/api/v1/admission/resume"));
+  }
+
+  @Command(
+      name = "drain",
+      description = {
+        "Refuses new xTs and waits until the accepted ones have ended.",
+        "The network refuses new xTs until you run 'superblock resume', even after Ctrl-C."
+      })
+  static void drain(@Mixin NetworkOption network, @Mixin Output output)
+      throws InterruptedException {
+    var queue = network.queue();
+    queue.post("/api/v1/admission/pause");
+    var printed = "";
+    while (true) {
+      var inside = statusesInside(queue);
+      // The first pass misses an xT that changes its status between two requests.
+      if (inside.isEmpty()) {
+        inside = statusesInside(queue);
+      }
+      var progress = JsonMapper.shared().createObjectNode().put("drained", inside.isEmpty());
+      if (inside.isEmpty() || !inside.equals(printed)) {
+        output.item(progress.put("inside", inside));
+      }
+      if (inside.isEmpty()) {
+        return;
+      }
+      printed = inside;
+      TimeUnit.SECONDS.sleep(1);
+    }
+  }
+
+  private static String statusesInside(ServiceClient queue) {
+    return UNFINISHED.stream()
+        .filter(each -> !queue.get("/api/v1/xts?limit=1&status=" + each).path("items").isEmpty())
+        .collect(joining(" "));
+  }
+
+  /** This needs only L1, so it works while the publisher is down. */
+  @Command(
+      name = "halt",
+      description = "Halts all xTs by a switch on L1. Rollups and settlement go on.")
+  static void halt(
+      @Option(names = "--lift", description = "let xTs run again") boolean lift,
+      @Option(names = "--registry", required = true, description = "the registry's address on L1")
+          String registry,
+      @Option(
+              names = "--key-file",
+              required = true,
+              description = "the key of the registry's owner")
+          Path keyFile,
+      @Mixin L1Option l1,
+      @Mixin Output output)
+      throws IOException {
+    var contract = L1Option.address(registry);
+    var key = KeyFiles.read(keyFile);
+    if (l1.node().read(contract, RegistryContract.xtsHalted()) == lift) {
+      l1.node().transact(key, contract, RegistryContract.haltXts(!lift));
+    }
+    if (output.isJson()) {
+      output.print(JsonMapper.shared().createObjectNode().put("halted", !lift));
+    } else {
+      output.println("Cross-chain transactions " + (lift ? "may run" : "are halted"));
+    }
+  }
+}

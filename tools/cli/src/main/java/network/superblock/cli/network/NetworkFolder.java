@@ -1,0 +1,141 @@
+package network.superblock.cli.network;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+import static java.nio.file.StandardCopyOption.ATOMIC_MOVE;
+import static java.nio.file.StandardOpenOption.CREATE;
+import static java.nio.file.StandardOpenOption.SYNC;
+import static java.nio.file.StandardOpenOption.WRITE;
+
+import java.io.Closeable;
+import java.io.IOException;
+import java.nio.channels.FileChannel;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.attribute.PosixFilePermissions;
+import java.security.SecureRandom;
+import java.util.Base64;
+import java.util.HexFormat;
+import java.util.regex.Pattern;
+import network.superblock.cli.command.KeyFiles;
+import network.superblock.cli.command.RefusedException;
+import network.superblock.ethereum.Address;
+import network.superblock.ethereum.signature.SigningKey;
+
+/** Holds a network's keys and settings on the operator's machine. See docs/operators/keys.md. */
+public record NetworkFolder(Path root) {
+
+  /** Kubernetes refuses a larger Secret. */
+  private static final long LARGEST_SECRET = 1 << 20;
+
+  /** These entries become environment variables, in which an editor's last newline would count. */
+  private static final String VARIABLE = ".*(url|-username|-password|\\.jaas|api-key)";
+
+  private static final Pattern KEY_ENTRY = Pattern.compile("(?m)^  \"([^\"]+\\.key)\":");
+
+  public Path file(String name) {
+    return root.resolve(name);
+  }
+
+  public Path secret(String entry) {
+    return root.resolve("secret").resolve(entry);
+  }
+
+  public Path ownerKey() {
+    return file("owner.key");
+  }
+
+  /** Creates the folder if it is missing, and keeps other commands out until the result closes. */
+  Closeable lock() throws IOException {
+    var owner = PosixFilePermissions.fromString("rwx------");
+    Files.createDirectories(file("secret"), PosixFilePermissions.asFileAttribute(owner));
+    // The operator may have made this folder, and put a password into it.
+    Files.setPosixFilePermissions(file("secret"), owner);
+    var channel = FileChannel.open(file(".lock"), CREATE, WRITE);
+    if (channel.tryLock() == null) {
+      channel.close();
+      throw new RefusedException("another command is using " + root);
+    }
+    return channel;
+  }
+
+  /**
+   * Writes a file that only its owner reads. A kill leaves the old content or the whole new one.
+   */
+  public void write(Path file, String content) throws IOException {
+    var draft = Files.createTempFile(root, ".draft", "");
+    Files.writeString(draft, content, WRITE, SYNC);
+    Files.move(draft, file, ATOMIC_MOVE);
+  }
+
+  void writeIfMissing(Path file, String content) throws IOException {
+    if (!Files.exists(file)) {
+      write(file, content);
+    }
+  }
+
+  /** Returns the address of a file's key, and makes the key if the file is missing. */
+  Address keyOrNew(Path file) throws IOException {
+    writeIfMissing(file, SigningKey.generate(new SecureRandom()).exportHex() + "\n");
+    return KeyFiles.read(file).address();
+  }
+
+  static String randomHex() {
+    var bytes = new byte[32];
+    new SecureRandom().nextBytes(bytes);
+    return HexFormat.of().formatHex(bytes);
+  }
+
+  /** Writes the Secret's manifest. It leaves out what editors and 'keys rotate' put beside keys. */
+  void writeSecret() throws IOException {
+    requireNoLostKey();
+    var yaml =
+        new StringBuilder(
+            """
+            # 'superblock network init' writes this file from secret/.
+            # Use 'kubectl apply --server-side'. Without that flag, kubectl copies the keys into an annotation.
+            apiVersion: v1
+            kind: Secret
+            metadata: { name: superblock-keys }
+            data:
+            """);
+    var size = 0L;
+    try (var files = Files.list(file("secret"))) {
+      for (var file : files.sorted().toList()) {
+        var name = file.getFileName().toString();
+        if (name.matches("\\..*|.*(~|\\.next|\\.old)")) {
+          continue;
+        }
+        size += Files.size(file);
+        if (!name.matches("[-._a-zA-Z0-9]+") || !Files.isRegularFile(file)) {
+          throw new RefusedException(file + " cannot be an entry of a Secret. Move it away");
+        }
+        if (size > LARGEST_SECRET) {
+          throw new RefusedException(file("secret") + " holds more than a Secret's 1 MiB");
+        }
+        var content =
+            name.matches(VARIABLE)
+                ? Files.readString(file).replaceFirst("\\R\\z", "").getBytes(UTF_8)
+                : Files.readAllBytes(file);
+        yaml.append(
+            "  \"%s\": \"%s\"\n".formatted(name, Base64.getEncoder().encodeToString(content)));
+      }
+    }
+    write(file("secret.yaml"), yaml.toString());
+  }
+
+  /**
+   * The manifest may hold a key's last copy, and a new one would remove it from the cluster too.
+   */
+  private void requireNoLostKey() throws IOException {
+    var manifest = file("secret.yaml");
+    var keys = KEY_ENTRY.matcher(Files.exists(manifest) ? Files.readString(manifest) : "");
+    while (keys.find()) {
+      var key = secret(keys.group(1));
+      if (!Files.exists(key)) {
+        throw new RefusedException(
+            "%s is missing. Restore it from its Base64 in %s, or delete that file to drop the key"
+                .formatted(key, manifest));
+      }
+    }
+  }
+}

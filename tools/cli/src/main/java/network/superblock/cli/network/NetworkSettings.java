@@ -1,0 +1,117 @@
+package network.superblock.cli.network;
+
+import java.io.IOException;
+import java.io.StringWriter;
+import java.net.URI;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.Arrays;
+import java.util.Collection;
+import java.util.List;
+import java.util.Optional;
+import java.util.Properties;
+import java.util.TreeSet;
+import network.superblock.cli.command.RefusedException;
+import network.superblock.contracts.node.NodeClient;
+import network.superblock.ethereum.Address;
+import network.superblock.ethereum.ChainId;
+
+/** Remembers the options of 'network init', and what it has done on L1, in the network's folder. */
+public final class NetworkSettings {
+
+  /** The file's keys are these names. */
+  public enum Setting {
+    NAME,
+    L1,
+    L1_CHAIN,
+    OWNER,
+    PUBLISHER_FUNDS,
+    KAFKA,
+    KAFKA_CONFIG,
+    KAFKA_PROTOCOL,
+    KAFKA_MECHANISM,
+    KAFKA_CERTIFICATE,
+    KAFKA_BROKERS,
+    POSTGRES,
+    IMAGES,
+    ROLLUPS,
+    GENESIS,
+    GENESIS_HASH,
+    DEPLOYER,
+    DEPLOYED_AT,
+    REGISTRY,
+    SETTLEMENT,
+    /** L1 has shown both contracts, so they are never deployed again. */
+    DEPLOYED,
+    /** L1 has shown all that init sends, so a later run cannot register a removed key again. */
+    COMPLETE
+  }
+
+  private final NetworkFolder folder;
+  private final Path file;
+  private final Properties values = new Properties();
+
+  public NetworkSettings(NetworkFolder folder) throws IOException {
+    this.folder = folder;
+    this.file = folder.file("network.properties");
+    if (Files.exists(file)) {
+      try (var in = Files.newBufferedReader(file)) {
+        values.load(in);
+      }
+    }
+  }
+
+  Optional<String> find(Setting setting) {
+    return Optional.ofNullable(values.getProperty(setting.name()));
+  }
+
+  public boolean has(Setting setting) {
+    return find(setting).isPresent();
+  }
+
+  public String get(Setting setting) {
+    return find(setting).orElseThrow(() -> new RefusedException(file + " lacks " + setting));
+  }
+
+  public Address address(Setting setting) {
+    return Address.fromHex(get(setting));
+  }
+
+  void set(Setting setting, Object value) {
+    values.setProperty(setting.name(), value.toString());
+  }
+
+  public List<ChainId> rollups() {
+    return find(Setting.ROLLUPS).stream()
+        .flatMap(list -> Arrays.stream(list.split(",")))
+        .map(id -> new ChainId(Long.parseLong(id)))
+        .toList();
+  }
+
+  void addRollups(Collection<ChainId> more) {
+    var all = new TreeSet<>(rollups());
+    if (all.addAll(more)) {
+      set(Setting.ROLLUPS, String.join(",", all.stream().map(ChainId::toString).toList()));
+    }
+  }
+
+  /** Returns L1's node, and refuses one of another chain than the network's. */
+  public NodeClient l1(Optional<URI> given) {
+    var l1 = new NodeClient("L1", "--l1", given.orElseGet(() -> URI.create(get(Setting.L1))));
+    var chain = l1.chain().toString();
+    var known = find(Setting.L1_CHAIN).orElse(chain);
+    if (!known.equals(chain)) {
+      throw new RefusedException(
+          "--l1 is a node of the chain %s, but the network in %s is on the chain %s"
+              .formatted(chain, folder.root(), known));
+    }
+    set(Setting.L1_CHAIN, chain);
+    return l1;
+  }
+
+  void save() throws IOException {
+    var text = new StringWriter();
+    values.store(text, "'superblock network init' keeps its options and its progress here.");
+    folder.write(file, text.toString());
+  }
+}

@@ -1,0 +1,58 @@
+package network.superblock.cli.network;
+
+import java.io.IOException;
+import java.math.BigInteger;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.TreeMap;
+import network.superblock.cli.clock.ThisMachine;
+import network.superblock.contracts.RollupGenesis;
+import network.superblock.ethereum.Address;
+import network.superblock.ethereum.ChainId;
+import network.superblock.ethereum.transaction.Wei;
+
+/** Names and makes the files of a rollup whose sequencer and clients the chart runs. */
+public record NewRollup(NetworkFolder folder, ChainId chain) {
+
+  private static final Wei ETHER = new Wei(BigInteger.TEN.pow(18));
+
+  /** The admin gets a billion ether, and each other account a thousand. */
+  public static String genesis(ChainId chain, Address admin, List<Address> others) {
+    var balances = new TreeMap<Address, Wei>();
+    others.forEach(account -> balances.put(account, ETHER.times(1_000)));
+    balances.put(admin, ETHER.times(1_000_000_000));
+    return RollupGenesis.of(chain, ThisMachine.now(), balances).toPrettyString();
+  }
+
+  public String sequencer() {
+    return "sequencer-" + chain;
+  }
+
+  public Path adminKey() {
+    return folder.file("rollup-" + chain + ".admin.key");
+  }
+
+  public Path sequencerKey() {
+    return folder.secret(sequencer() + ".key");
+  }
+
+  public Path coordinatorKey() {
+    return folder.secret(sequencer() + ".coordinator.key");
+  }
+
+  /** The genesis comes last. Once it exists, a missing key is lost and a new one would not help. */
+  public void create() throws IOException {
+    var genesis = folder.secret("rollup-" + chain + ".genesis.json");
+    if (Files.exists(genesis)) {
+      return;
+    }
+    folder.keyOrNew(sequencerKey());
+    folder.writeIfMissing(folder.secret(sequencer() + ".jwt"), NetworkFolder.randomHex());
+    folder.writeIfMissing(folder.secret("verifier-" + chain + ".jwt"), NetworkFolder.randomHex());
+    var admin = folder.keyOrNew(adminKey());
+    var coordinator = folder.keyOrNew(coordinatorKey());
+    var tester = folder.keyOrNew(folder.secret("test.key"));
+    folder.write(genesis, genesis(chain, admin, List.of(coordinator, tester)));
+  }
+}

@@ -1,2 +1,0 @@
-/** Replays the slot topic and restores its lost records. */
-package network.superblock.cli.replay;

@@ -1,0 +1,136 @@
+package network.superblock.cli.rollup;
+
+import java.net.URI;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import network.superblock.cli.command.RefusedException;
+import network.superblock.cli.network.Registry;
+import network.superblock.contracts.MailboxContract;
+import network.superblock.contracts.RegisteredRollup;
+import network.superblock.contracts.RegistryContract;
+import network.superblock.contracts.node.NodeClient;
+import network.superblock.ethereum.Address;
+import network.superblock.ethereum.ChainId;
+import network.superblock.ethereum.block.BlockRef;
+import network.superblock.ethereum.signature.Signature;
+import network.superblock.ethereum.signature.SigningKey;
+import network.superblock.protocol.RollupKind;
+import network.superblock.protocol.Slot;
+import org.web3j.protocol.core.DefaultBlockParameter;
+
+/**
+ * The network owner's half of joining, for one rollup.
+ *
+ * @param endpoint where the queue reaches the sequencer
+ */
+record Admission(
+    ChainId chain,
+    RollupKind kind,
+    Address admin,
+    Address sequencer,
+    Address coordinator,
+    URI endpoint) {
+
+  /**
+   * Says what the registry will hold.
+   *
+   * @param calls the transactions that the registry's owner has yet to send
+   */
+  record Plan(RegisteredRollup entry, boolean isVerified, List<Registry.Call> calls) {}
+
+  /**
+   * Compares the registry with this admission, and sends nothing.
+   *
+   * @param owner the address of the key that the mailbox names
+   * @param node a node of the rollup that the owner trusts
+   */
+  Plan plan(
+      Registry registry,
+      Address owner,
+      NodeClient node,
+      Optional<Long> anchor,
+      boolean unverified) {
+    var mailbox = MailboxContract.address(owner);
+    var rollups = registry.rollups();
+    if (!rollups.isEmpty() && rollups.stream().noneMatch(it -> it.mailbox().equals(mailbox))) {
+      throw new RefusedException(
+          "this key gives the mailbox %s, but the network uses %s"
+              .formatted(mailbox, rollups.getFirst().mailbox()));
+    }
+    var named = registry.l1().read(registry.address(), RegistryContract.mailboxOwner());
+    if (!named.equals(owner)) {
+      throw new RefusedException(
+          "the network's mailbox names the key of " + named + ", not this one");
+    }
+    var known = registry.active(chain);
+    var entry = known.orElseGet(() -> entry(owner, node, anchor));
+    if (!entry.admin().equals(admin) || entry.kind() != kind) {
+      throw new RefusedException(
+          "the rollup is active as %s with the admin %s. Take it out first with 'rollup leave'"
+              .formatted(entry.kind(), entry.admin()));
+    }
+    var wasWaived =
+        registry.l1().read(registry.address(), RegistryContract.verificationWaived(chain));
+    // A run that only repeats the permit must not stop a rollup that has no verifying client.
+    var isWaived = unverified || (wasWaived && known.isPresent());
+    var calls = new ArrayList<Registry.Call>();
+    if (isWaived != wasWaived) {
+      var what = (isWaived ? "waive the" : "require a") + " verifying client for " + chain;
+      calls.add(new Registry.Call(what, RegistryContract.waiveVerification(chain, isWaived)));
+    }
+    if (known.isEmpty()) {
+      var what =
+          "register the rollup %s with the anchor %d"
+              .formatted(chain, entry.anchor().number().value());
+      calls.add(new Registry.Call(what, RegistryContract.register(entry)));
+    }
+    return new Plan(entry, !isWaived, calls);
+  }
+
+  Signature permit(SigningKey owner) {
+    return owner.sign(MailboxContract.permitHash(chain, admin));
+  }
+
+  private RegisteredRollup entry(Address owner, NodeClient node, Optional<Long> anchor) {
+    if (!node.chain().equals(chain)) {
+      throw new RefusedException(node.source() + " belongs to the chain " + node.chain().value());
+    }
+    // A genesis can put any code at any address.
+    var mailbox = MailboxContract.address(owner);
+    var code = node.codeAt(mailbox);
+    if (!code.isEmpty() && !code.equals(MailboxContract.code(owner))) {
+      throw new RefusedException("the contract at " + mailbox + " is not the network's mailbox");
+    }
+    return new RegisteredRollup(
+        chain,
+        kind,
+        admin,
+        anchorAt(node, anchor),
+        sequencer,
+        coordinator,
+        mailbox,
+        endpoint.toString(),
+        new Slot(1),
+        true);
+  }
+
+  /** The network cannot follow a rewind below the anchor, so op-node must have finalized it. */
+  private BlockRef anchorAt(NodeClient node, Optional<Long> wanted) {
+    var tag = kind == RollupKind.OP_STACK ? "finalized" : "latest";
+    var last =
+        node.block(DefaultBlockParameter.valueOf(tag))
+            .orElseThrow(() -> new RefusedException(node.source() + " has no " + tag + " block"));
+    if (wanted.isEmpty()) {
+      return last;
+    }
+    long anchor = wanted.get();
+    if (anchor < 0 || anchor > last.number().value()) {
+      throw new RefusedException(
+          "the anchor must lie between 0 and the %s block %d"
+              .formatted(tag, last.number().value()));
+    }
+    return node.block(NodeClient.at(anchor))
+        .orElseThrow(() -> new RefusedException(node.source() + " lacks the block " + anchor));
+  }
+}

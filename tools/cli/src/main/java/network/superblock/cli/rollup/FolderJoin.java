@@ -1,0 +1,253 @@
+package network.superblock.cli.rollup;
+
+import static org.web3j.protocol.core.DefaultBlockParameterName.LATEST;
+
+import java.io.IOException;
+import java.net.URI;
+import java.nio.file.Files;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.concurrent.atomic.AtomicReference;
+import network.superblock.cli.command.Exit;
+import network.superblock.cli.command.Finding;
+import network.superblock.cli.command.KeyFiles;
+import network.superblock.cli.command.Output;
+import network.superblock.cli.command.RefusedException;
+import network.superblock.cli.command.ServiceClient;
+import network.superblock.cli.command.UnreachableException;
+import network.superblock.cli.command.Waiting;
+import network.superblock.cli.network.L1Setup;
+import network.superblock.cli.network.NetworkFolder;
+import network.superblock.cli.network.NetworkSettings;
+import network.superblock.cli.network.NetworkSettings.Setting;
+import network.superblock.cli.network.NewRollup;
+import network.superblock.cli.network.Registry;
+import network.superblock.cli.network.SafeBatch;
+import network.superblock.contracts.node.NodeClient;
+import network.superblock.contracts.node.NodeException;
+import network.superblock.ethereum.BlockNumber;
+import network.superblock.ethereum.ChainId;
+import network.superblock.ethereum.signature.SigningKey;
+import network.superblock.protocol.RollupKind;
+
+/**
+ * Does both halves of joining for the rollups of a network's folder, through the network's address.
+ *
+ * <p>The mailboxes come before the registration, so L1 names only rollups that make blocks and can
+ * run xTs. The anchor is block 0: the sequencer sends its earlier blocks once it is registered.
+ */
+final class FolderJoin {
+
+  /** A port-forward that has just started needs a moment. */
+  private static final Duration FIRST_ANSWER = Duration.ofSeconds(30);
+
+  private final NetworkFolder folder;
+  private final NetworkSettings settings;
+  private final Registry registry;
+  private final SigningKey owner;
+  private final URI network;
+  private final Output output;
+
+  FolderJoin(NetworkFolder folder, Optional<URI> l1, URI network, Output output)
+      throws IOException {
+    this.folder = folder;
+    this.settings = new NetworkSettings(folder);
+    if (!settings.has(Setting.COMPLETE)) {
+      throw new RefusedException("'network init' has not finished a network in " + folder.root());
+    }
+    this.registry = new Registry(settings.l1(l1), settings.address(Setting.REGISTRY));
+    this.owner = KeyFiles.read(folder.ownerKey());
+    this.network = network;
+    this.output = output;
+  }
+
+  int run(Optional<ChainId> only, boolean dryRun, Duration wait) throws IOException {
+    Waiting.forPending(registry.l1(), owner.address(), output);
+    var chains = only.map(this::named).orElseGet(this::notTakenOut);
+    var setups = new ArrayList<RollupSetup>();
+    var calls = new ArrayList<Registry.Call>();
+    var findings = new ArrayList<Finding>();
+    for (var chain : chains) {
+      awaitAnswer(node(chain), wait.compareTo(FIRST_ANSWER) < 0 ? wait : FIRST_ANSWER);
+      var setup = plan(new NewRollup(folder, chain), calls);
+      setups.add(setup);
+      if (only.isEmpty() && setup.changesKeys()) {
+        findings.add(
+            Finding.bad(
+                chain + " registry",
+                "names other keys than the folder",
+                "Name one rollup with --chain. That one then gets the folder's keys."));
+      }
+      for (var it : setup.findings()) {
+        findings.add(new Finding(chain + " " + it.place(), it.good(), it.what(), it.remedy()));
+      }
+    }
+    var isOwner = registry.owner().equals(owner.address());
+    if (isOwner && !calls.isEmpty()) {
+      findings.add(ownersFunds(calls));
+    }
+    findings.forEach(output::finding);
+    if (!findings.stream().allMatch(Finding::good)) {
+      return end(Exit.NO, "nothing was sent. Mend what is BAD, and run this again");
+    }
+    setups.forEach(
+        it -> it.steps().forEach(step -> output.say("will", step + " on " + it.chain())));
+    calls.forEach(call -> output.say("will", call.what()));
+    if (dryRun) {
+      return end(Exit.OK, "run this without --dry-run");
+    }
+
+    var heads = new TreeMap<ChainId, BlockNumber>();
+    for (var setup : setups) {
+      output.say("rollup", setup.chain().toString());
+      setup.send(output);
+      heads.put(setup.chain(), node(setup.chain()).block(LATEST).orElseThrow().number());
+    }
+    var batch = folder.file("join.safe.json");
+    if (!isOwner && !calls.isEmpty()) {
+      return end(Exit.NO, SafeBatch.write(batch, registry, calls));
+    }
+    Files.deleteIfExists(batch);
+    for (var call : calls) {
+      var hash = registry.l1().transact(owner, registry.address(), call.input());
+      output.say("sent", hash + " to " + call.what());
+    }
+    return awaitNetwork(heads, wait)
+        ? end(Exit.OK, chains + " take part. Run: helm test superblock --logs --timeout 45m")
+        : end(Exit.NO, "all is sent, but the wait has ended. Run this again, or run 'doctor'");
+  }
+
+  private List<ChainId> named(ChainId chain) {
+    if (!settings.rollups().contains(chain)) {
+      throw new RefusedException(
+          "%s has no rollup %s. Add it with 'network init --rollup'"
+              .formatted(folder.root(), chain));
+    }
+    return List.of(chain);
+  }
+
+  /** Somebody has taken an inactive rollup out on purpose, so only --chain brings it back. */
+  private List<ChainId> notTakenOut() {
+    var chains = new ArrayList<>(settings.rollups());
+    for (var entry : registry.rollups()) {
+      if (!entry.active() && chains.remove(entry.chain())) {
+        output.say(
+            "note", "the rollup %s was taken out; --chain brings it back".formatted(entry.chain()));
+      }
+    }
+    if (chains.isEmpty()) {
+      throw new RefusedException(folder.root() + " has no rollup to join");
+    }
+    return chains;
+  }
+
+  /** Returns the admin's plan, and adds the owner's transactions to {@code calls}. */
+  private RollupSetup plan(NewRollup rollup, List<Registry.Call> calls) throws IOException {
+    var node = node(rollup.chain());
+    var admin = KeyFiles.read(rollup.adminKey());
+    // 'keys rotate' keeps a new key in this file until the registry's change is final.
+    var next = folder.secret(rollup.sequencer() + ".key.next");
+    var sequencer = KeyFiles.read(Files.exists(next) ? next : rollup.sequencerKey()).address();
+    var coordinator = KeyFiles.read(rollup.coordinatorKey()).address();
+    var endpoint = URI.create("http://superblock-" + rollup.sequencer() + ":8080");
+    var admission =
+        new Admission(
+            rollup.chain(),
+            RollupKind.OWN_CLOCK,
+            admin.address(),
+            sequencer,
+            coordinator,
+            endpoint);
+    var admitted = admission.plan(registry, owner.address(), node, Optional.of(0L), false);
+    calls.addAll(admitted.calls());
+    var setup = new RollupSetup(node, registry, admin, sequencer, coordinator);
+    setup.plan(admitted.entry(), Optional.of(admission.permit(owner)));
+    return setup;
+  }
+
+  private Finding ownersFunds(List<Registry.Call> calls) {
+    var l1 = registry.l1();
+    var gas =
+        calls.stream()
+            .mapToLong(call -> l1.estimate(owner.address(), registry.address(), call.input()))
+            .sum();
+    var missing = l1.shortfall(owner.address(), gas);
+    return Finding.of(
+        missing.signum() == 0,
+        "owner",
+        (missing.signum() == 0 ? "has" : "needs") + " funds on L1",
+        "Send at least %s to %s.".formatted(L1Setup.ether(missing), owner.address()));
+  }
+
+  private NodeClient node(ChainId chain) {
+    return new NodeClient("the rollup " + chain, "--url", network.resolve("/rpc/" + chain));
+  }
+
+  /** The first real call reports the failure, if the node stays away. */
+  private static void awaitAnswer(NodeClient node, Duration limit) {
+    var _ =
+        Waiting.until(
+            limit,
+            () -> {
+              try {
+                return node.block(LATEST).isPresent();
+              } catch (NodeException _) {
+                return false;
+              }
+            });
+  }
+
+  private boolean awaitNetwork(SortedMap<ChainId, BlockNumber> heads, Duration limit) {
+    var printed = new AtomicReference<>("");
+    return Waiting.until(
+        limit,
+        () -> {
+          var obstacle = obstacle(heads);
+          obstacle
+              .filter(text -> !text.equals(printed.getAndSet(text)))
+              .ifPresent(text -> output.say("waiting", text));
+          return obstacle.isEmpty();
+        });
+  }
+
+  /** A rollup can run xTs once a slot names it and the block store has caught up with it. */
+  private Optional<String> obstacle(SortedMap<ChainId, BlockNumber> heads) {
+    try {
+      var listed =
+          new ServiceClient("slot-service", network)
+              .get("/api/v1/rollups")
+              .path("rollups")
+              .valueStream()
+              .filter(it -> it.path("inCurrentSlot").asBoolean(false))
+              .map(it -> it.path("chainId").asString(""))
+              .toList();
+      var store = new ServiceClient("block-store-service", network);
+      for (var head : heads.entrySet()) {
+        var chain = head.getKey();
+        if (!listed.contains(chain.toString())) {
+          return Optional.of(
+              "until L1 has finalized the entry of %s; Ethereum takes about 15 minutes"
+                  .formatted(chain));
+        }
+        var newest = store.get("/api/v1/chains/" + chain + "/blocks?limit=1");
+        if (newest.at("/items/0/number").asLong(0) < head.getValue().value()) {
+          return Optional.of(
+              "until the network has verified the blocks of %s up to %d"
+                  .formatted(chain, head.getValue().value()));
+        }
+      }
+      return Optional.empty();
+    } catch (RefusedException | UnreachableException e) {
+      return Optional.of("because " + e.getMessage());
+    }
+  }
+
+  private int end(int code, String next) {
+    output.say("next", next);
+    return code;
+  }
+}

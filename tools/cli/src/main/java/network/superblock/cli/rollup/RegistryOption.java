@@ -1,0 +1,19 @@
+package network.superblock.cli.rollup;
+
+import network.superblock.cli.command.L1Option;
+import network.superblock.cli.network.Registry;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
+
+/** Names the rollup registry on L1. */
+final class RegistryOption {
+
+  @Option(names = "--registry", required = true, description = "the registry's address on L1")
+  private String address = "";
+
+  @Mixin private L1Option l1 = new L1Option();
+
+  Registry registry() {
+    return new Registry(l1.node(), L1Option.address(address));
+  }
+}

@@ -1,0 +1,159 @@
+package network.superblock.cli.rollup;
+
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import network.superblock.cli.command.Finding;
+import network.superblock.contracts.Create2Deployer;
+import network.superblock.contracts.node.NodeClient;
+import network.superblock.contracts.node.NodeException;
+import network.superblock.ethereum.ChainId;
+import network.superblock.ethereum.transaction.Deposit;
+import network.superblock.protocol.RollupKind;
+import network.superblock.protocol.block.BlockLimits;
+import tools.jackson.databind.JsonNode;
+
+/** Checks that a rollup's programs are set up as a sequencer needs them. It changes nothing. */
+final class RollupChecks {
+
+  /** This is the default of the sequencer's max-safe-lag. */
+  private static final Duration LONGEST_SAFE_LAG = Duration.ofMinutes(30);
+
+  private RollupChecks() {}
+
+  static RollupKind kindOf(NodeClient client) {
+    return client.codeAt(Deposit.L1_BLOCK).isEmpty() ? RollupKind.OWN_CLOCK : RollupKind.OP_STACK;
+  }
+
+  /** Makes the checks that work through a sequencer's public JSON-RPC too. */
+  static List<Finding> chain(NodeClient client) {
+    var account = Create2Deployer.ADDRESS.toString();
+    var head = client.call("eth_getBlockByNumber", "latest", false);
+    var gasLimit = Long.decode(head.required("gasLimit").asString());
+    return List.of(
+        Finding.of(
+            gasLimit <= BlockLimits.MAX_GAS_LIMIT,
+            "client",
+            "has a gas limit of " + gasLimit,
+            "Lower it to " + BlockLimits.MAX_GAS_LIMIT + ", or the rollup gets no xTs."),
+        answers(
+            client,
+            "Use a client that gives proofs (EIP-1186).",
+            "eth_getProof",
+            account,
+            List.of(),
+            "latest"));
+  }
+
+  /** Checks the methods that only the client's own JSON-RPC serves. */
+  static List<Finding> client(NodeClient client) {
+    return List.of(
+        answers(
+            client,
+            "Add debug to --http.api.",
+            "debug_traceCall",
+            Map.of("to", Create2Deployer.ADDRESS.toString()),
+            "latest",
+            Map.of("tracer", "prestateTracer")),
+        answers(client, "Add txpool to --http.api.", "txpool_status"));
+  }
+
+  /**
+   * Checks op-node, and the sequencer between it and the client.
+   *
+   * @param mode the sequencer's report on its mode
+   * @param unsafeInterval op-conductor's setting in seconds, which no API tells
+   */
+  static List<Finding> opStack(
+      ChainId chain, NodeClient opNode, JsonNode mode, Optional<Integer> unsafeInterval) {
+    var config = opNode.call("optimism_rollupConfig");
+    var status = opNode.call("optimism_syncStatus");
+    var now = status.at("/unsafe_l2/timestamp").asLong(0);
+    var safeLag = now - status.at("/safe_l2/timestamp").asLong(0);
+    var blockTime = config.path("block_time").asLong(0);
+    var calls =
+        mode.path("addedTime").valueStream().mapToLong(it -> it.path("count").asLong(0)).sum();
+    var findings = new ArrayList<Finding>();
+    findings.add(
+        Finding.of(
+            config.path("l2_chain_id").asLong(0) == chain.value(),
+            "op-node",
+            "runs the chain " + config.path("l2_chain_id"),
+            "--op-node and --node must belong to one rollup."));
+    findings.add(
+        Finding.of(
+            config.path("isthmus_time").asLong(Long.MAX_VALUE) <= now,
+            "op-node",
+            "must have activated Isthmus",
+            "Upgrade the chain first."));
+    findings.add(
+        Finding.of(
+            safeLag <= LONGEST_SAFE_LAG.toSeconds(),
+            "op-node",
+            "has a safe head that lags by " + safeLag + " s",
+            "Check op-batcher. With this lag the sequencer votes on no xT."));
+    findings.add(
+        Finding.of(
+            calls > 0,
+            "sequencer",
+            "has passed on " + calls + " calls of op-node",
+            "Restart op-node with --l2 at the sequencer's op-stack.port."));
+    findings.add(
+        Finding.of(
+            mode.path("blockTime").asLong(0) == blockTime,
+            "sequencer",
+            "expects a block each " + mode.path("blockTime") + " s",
+            "Set its block-time to " + blockTime + "s, as op-node has it."));
+    if (unsafeInterval.isPresent() || hasConductor(opNode)) {
+      findings.add(conductor(blockTime, mode.path("maxBlockDelay").asString(""), unsafeInterval));
+    }
+    return findings;
+  }
+
+  /** While a block is held, the newest block gets as old as the block time and the delay. */
+  private static Finding conductor(long blockTime, String delay, Optional<Integer> unsafeInterval) {
+    if (unsafeInterval.isEmpty()) {
+      return Finding.bad(
+          "op-conductor",
+          "is enabled",
+          "Give its --healthcheck.unsafe-interval as --unsafe-interval.");
+    }
+    var room = unsafeInterval.get() - blockTime;
+    return Finding.of(
+        parse(delay).filter(it -> it.compareTo(Duration.ofSeconds(room)) < 0).isPresent(),
+        "op-conductor",
+        "lets a block be " + room + " s late, and max-block-delay is " + delay,
+        "Raise its unsafe-interval or lower max-block-delay, or a held block costs the lead.");
+  }
+
+  /** Reads the sequencer's notation, such as {@code 500ms}; empty for {@code unlimited}. */
+  private static Optional<Duration> parse(String delay) {
+    if (delay.matches("\\d{1,9}ms")) {
+      return Optional.of(Duration.ofMillis(Long.parseLong(delay.replace("ms", ""))));
+    }
+    return delay.matches("\\d{1,9}[smh]")
+        ? Optional.of(Duration.parse("PT" + delay))
+        : Optional.empty();
+  }
+
+  /** op-conductor needs op-node's admin API, so a node without that API has none. */
+  private static boolean hasConductor(NodeClient opNode) {
+    try {
+      return opNode.call("admin_conductorEnabled").asBoolean(false);
+    } catch (NodeException.Refused _) {
+      return false;
+    }
+  }
+
+  private static Finding answers(
+      NodeClient client, String remedy, String method, Object... parameters) {
+    try {
+      var _ = client.call(method, parameters);
+      return Finding.good("client", "answers " + method);
+    } catch (NodeException.Refused _) {
+      return Finding.bad("client", "refuses " + method, remedy);
+    }
+  }
+}

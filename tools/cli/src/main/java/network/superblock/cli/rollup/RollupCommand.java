@@ -1,0 +1,159 @@
+package network.superblock.cli.rollup;
+
+import java.io.IOException;
+import java.net.URI;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Optional;
+import network.superblock.cli.command.Exit;
+import network.superblock.cli.command.KeyFiles;
+import network.superblock.cli.command.L1Option;
+import network.superblock.cli.command.NetworkOption;
+import network.superblock.cli.command.Output;
+import network.superblock.cli.command.RefusedException;
+import network.superblock.cli.network.NewRollup;
+import network.superblock.contracts.MailboxContract;
+import network.superblock.contracts.RegistryContract;
+import network.superblock.contracts.node.NodeClient;
+import network.superblock.ethereum.Address;
+import network.superblock.ethereum.ChainId;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.json.JsonMapper;
+
+/** Takes a rollup into the network and out again. See docs/rollups/op-stack.md. */
+@Command(
+    name = "rollup",
+    description = "Takes a rollup into the network and out again.",
+    subcommands = {JoinCommand.class, AdmitCommand.class, ModeCommand.class})
+public final class RollupCommand {
+
+  @Command(
+      name = "genesis",
+      description = "Prints geth's genesis for a new rollup on our own clock.")
+  void genesis(
+      @Option(names = "--chain", required = true, description = "the rollup's chain id")
+          ChainId chain,
+      @Option(names = "--admin", required = true, description = "gets the rollup's ether")
+          Address admin,
+      @Option(names = "--coordinator-address", required = true, description = "gets 1,000 ether")
+          Address coordinator,
+      @Mixin Output output) {
+    output.println(NewRollup.genesis(chain, admin, List.of(coordinator)));
+  }
+
+  @Command(
+      name = "leave",
+      description = {
+        "Takes a rollup out of the registry, as its admin or as the network's owner.",
+        "Run it again until it ends with 0: only then has the network let the rollup go."
+      })
+  int leave(
+      @Option(names = "--chain", required = true, description = "the rollup's chain id")
+          ChainId chain,
+      @Option(names = "--key-file", required = true, description = "the admin's or the owner's key")
+          Path keyFile,
+      @Mixin RegistryOption option,
+      @Mixin NetworkOption network,
+      @Mixin Output output)
+      throws IOException {
+    var key = KeyFiles.read(keyFile);
+    var registry = option.registry();
+    var l1 = registry.l1();
+    var entry =
+        registry.rollups().stream()
+            .filter(it -> it.chain().equals(chain))
+            .findFirst()
+            .orElseThrow(() -> new RefusedException("the registry has no rollup " + chain.value()));
+    if (entry.active()) {
+      var owner = l1.read(registry.address(), RegistryContract.owner());
+      if (!List.of(entry.admin(), owner).contains(key.address())) {
+        throw new RefusedException(
+            "only the admin %s or the owner %s takes this rollup out"
+                .formatted(entry.admin(), owner));
+      }
+      var sent = l1.transact(key, registry.address(), RegistryContract.deactivate(chain));
+      output.note("Deactivated the rollup in the L1 transaction " + sent);
+    }
+    var left =
+        asTheNetworkSees(chain, network)
+            .filter(it -> it.path("active").asBoolean() || it.path("inCurrentSlot").asBoolean())
+            .isEmpty();
+    var next =
+        left
+            ? "once its xTs are FINALIZED, you may take the sequencer out"
+            : "keep the sequencer running, and run this again when L1 has finalized the change";
+    output.print(JsonMapper.shared().createObjectNode().put("left", left).put("next", next));
+    return left ? Exit.OK : Exit.NO;
+  }
+
+  @Command(
+      name = "resume",
+      description = {
+        "Resets this rollup's mailbox roots for a partner with which it is suspended.",
+        "The pair runs xTs again when the resets of both admins have settled."
+      })
+  void resume(
+      @Option(names = "--partner", required = true, description = "the other rollup's chain id")
+          ChainId partner,
+      @Option(names = "--node", required = true, description = "your rollup's JSON-RPC") URI url,
+      @Option(names = "--key-file", required = true, description = "your rollup's admin key")
+          Path keyFile,
+      @Mixin NetworkOption network,
+      @Mixin Output output)
+      throws IOException {
+    var key = KeyFiles.read(keyFile);
+    var node = new NodeClient("the rollup", "--node", url);
+    var chain = node.chain();
+    // A reset would suspend a pair that works.
+    var pair =
+        network
+            .service("slot-service")
+            .get("/api/v1/rollups/suspended-pairs")
+            .valueStream()
+            .filter(it -> lists(it.path("chainIds"), chain) && lists(it.path("chainIds"), partner))
+            .filter(_ -> !partner.equals(chain))
+            .findFirst()
+            .orElseThrow(() ->
+                new RefusedException(
+                    "the pair of %d and %d is not suspended"
+                        .formatted(chain.value(), partner.value())));
+    var facts = JsonMapper.shared().createObjectNode();
+    if (!lists(pair.path("resetBy"), chain)) {
+      var entry =
+          asTheNetworkSees(chain, network)
+              .orElseThrow(
+                  () -> new RefusedException("the network has no rollup " + chain.value()));
+      var mailbox = L1Option.address(entry.path("mailbox").asString(""));
+      var admin = node.read(mailbox, MailboxContract.admin());
+      if (!admin.equals(key.address())) {
+        throw new RefusedException("only the admin " + admin + " resets this mailbox");
+      }
+      facts.put(
+          "transaction",
+          node.transact(key, mailbox, MailboxContract.resetRoots(partner)).toString());
+    }
+    var next =
+        lists(pair.path("resetBy"), partner)
+            ? "the pair resumes when both resets have settled"
+            : "the admin of %d runs 'rollup resume --partner %d'"
+                .formatted(partner.value(), chain.value());
+    output.print(facts.put("next", next));
+  }
+
+  private static Optional<JsonNode> asTheNetworkSees(ChainId chain, NetworkOption network) {
+    return network
+        .service("slot-service")
+        .get("/api/v1/rollups")
+        .required("rollups")
+        .valueStream()
+        .filter(it -> it.path("chainId").asLong() == chain.value())
+        .findFirst();
+  }
+
+  private static boolean lists(JsonNode chains, ChainId chain) {
+    return chains.valueStream().anyMatch(it -> it.asLong() == chain.value());
+  }
+}

@@ -1,0 +1,239 @@
+package network.superblock.cli.rollup;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import network.superblock.cli.command.Finding;
+import network.superblock.cli.command.Output;
+import network.superblock.cli.network.Registry;
+import network.superblock.contracts.Create2Deployer;
+import network.superblock.contracts.MailboxContract;
+import network.superblock.contracts.RegisteredRollup;
+import network.superblock.contracts.RegistryContract;
+import network.superblock.contracts.SharedContract;
+import network.superblock.contracts.node.NodeClient;
+import network.superblock.ethereum.Address;
+import network.superblock.ethereum.Bytes;
+import network.superblock.ethereum.ChainId;
+import network.superblock.ethereum.signature.Signature;
+import network.superblock.ethereum.signature.SigningKey;
+import network.superblock.protocol.RollupKind;
+
+/**
+ * The admin's half of joining. It keeps no state: each run compares the two chains with the keys,
+ * and sends what is missing.
+ */
+final class RollupSetup {
+
+  // These are upper bounds, since a node cannot estimate a call of a contract that is still
+  // missing.
+  private static final long DEPLOYMENT_GAS = 3_500_000;
+  private static final long CALL_GAS = 150_000;
+
+  /** The largest {@code begin} uses less. See docs/protocol.md, "The mailbox". */
+  private static final long COORDINATOR_GAS = 7_000_000;
+
+  private final NodeClient client;
+  private final Registry registry;
+  private final SigningKey key;
+  private final Address admin;
+  private final Address sequencer;
+  private final Address coordinator;
+  private final ChainId chain;
+  private final RollupKind kind;
+  private final List<Finding> findings = new ArrayList<>();
+  private final List<Step> steps = new ArrayList<>();
+  private boolean changesKeys;
+
+  /** A transaction of the admin. */
+  private record Step(String what, NodeClient at, Address to, Bytes input, long gas) {}
+
+  RollupSetup(
+      NodeClient client,
+      Registry registry,
+      SigningKey key,
+      Address sequencer,
+      Address coordinator) {
+    this.client = client;
+    this.registry = registry;
+    this.key = key;
+    this.admin = key.address();
+    this.sequencer = sequencer;
+    this.coordinator = coordinator;
+    this.chain = client.chain();
+    this.kind = RollupChecks.kindOf(client);
+  }
+
+  ChainId chain() {
+    return chain;
+  }
+
+  RollupKind kind() {
+    return kind;
+  }
+
+  /** Plans the transactions that make both chains agree with the keys and the registry's entry. */
+  void plan(RegisteredRollup entry, Optional<Signature> permit) {
+    planRegistry(entry);
+    planMailbox(entry.mailbox(), permit);
+    planSharedContracts(entry.mailbox());
+  }
+
+  /** Checks what a later {@link #plan} will need, while the rollup has no entry. */
+  void checkBeforeAdmission() {
+    checkDeployer();
+    checkFunds("admin", admin, client, DEPLOYMENT_GAS + CALL_GAS + SharedContract.TOTAL_GAS);
+  }
+
+  /** Says whether the plan replaces keys that the registry names. */
+  boolean changesKeys() {
+    return changesKeys;
+  }
+
+  /** Returns the results of all checks. Call it after planning, because it counts the gas. */
+  List<Finding> findings() {
+    findings.addAll(0, RollupChecks.chain(client));
+    checkFunds("coordinator", coordinator, client, COORDINATOR_GAS);
+    // The sequencer keeps the coordinator's transactions out of the pool part.
+    findings.add(
+        Finding.of(
+            !admin.equals(coordinator),
+            "admin",
+            (admin.equals(coordinator) ? "needs" : "has") + " a key that is not the coordinator's",
+            "Make one with 'keys generate'."));
+    for (var node : List.of(client, registry.l1())) {
+      var gas = steps.stream().filter(it -> it.at().equals(node)).mapToLong(Step::gas).sum();
+      if (gas > 0) {
+        checkFunds("admin", admin, node, gas);
+      }
+    }
+    return List.copyOf(findings);
+  }
+
+  List<String> steps() {
+    return steps.stream().map(Step::what).toList();
+  }
+
+  void send(Output output) {
+    for (var step : steps) {
+      output.say("sent", step.at().transact(key, step.to(), step.input()) + " to " + step.what());
+    }
+  }
+
+  private void planRegistry(RegisteredRollup entry) {
+    var again = "The network's owner must take the rollup out and admit it again.";
+    var anchor = entry.anchor();
+    findings.add(
+        Finding.of(
+            entry.admin().equals(admin),
+            "registry",
+            "names the admin " + entry.admin(),
+            "Use that admin's key."));
+    findings.add(
+        Finding.of(entry.kind() == kind, "registry", "names the kind " + entry.kind(), again));
+    findings.add(
+        Finding.of(
+            client.block(NodeClient.at(anchor.number().value())).filter(anchor::equals).isPresent(),
+            "registry",
+            "names the anchor %d, %s".formatted(anchor.number().value(), anchor.hash()),
+            "Your client has no such block. " + again));
+    changesKeys = !entry.sequencer().equals(sequencer) || !entry.coordinator().equals(coordinator);
+    if (changesKeys) {
+      steps.add(
+          new Step(
+              "register the sequencer %s and the coordinator %s on L1"
+                  .formatted(sequencer, coordinator),
+              registry.l1(),
+              registry.address(),
+              RegistryContract.setKeys(chain, admin, sequencer, coordinator),
+              CALL_GAS));
+    }
+  }
+
+  private void planMailbox(Address mailbox, Optional<Signature> permit) {
+    var exists = !client.codeAt(mailbox).isEmpty();
+    var itsAdmin = exists ? client.read(mailbox, MailboxContract.admin()) : Address.ZERO;
+    if (!itsAdmin.equals(Address.ZERO)) {
+      findings.add(
+          Finding.of(
+              itsAdmin.equals(admin),
+              "mailbox",
+              "has the admin " + itsAdmin,
+              "That admin must call its setAdmin(address)."));
+      if (!client.read(mailbox, MailboxContract.coordinator()).equals(coordinator)) {
+        steps.add(
+            new Step(
+                "give the mailbox the coordinator " + coordinator,
+                client,
+                mailbox,
+                MailboxContract.setCoordinator(coordinator),
+                CALL_GAS));
+      }
+      return;
+    }
+    // The mailbox's address follows from its owner, so it shows whether the right key has signed.
+    var owner =
+        permit
+            .flatMap(it -> it.signerOf(MailboxContract.permitHash(chain, admin)))
+            .filter(it -> MailboxContract.address(it).equals(mailbox));
+    if (owner.isEmpty()) {
+      findings.add(
+          Finding.bad(
+              "mailbox",
+              "needs the owner's permit for this chain and this admin",
+              "Give the --permit that 'rollup admit' printed, and use the same version as the owner."));
+      return;
+    }
+    if (!exists) {
+      checkDeployer();
+      steps.add(
+          new Step(
+              "deploy the mailbox at " + mailbox,
+              client,
+              Create2Deployer.ADDRESS,
+              MailboxContract.deployment(owner.get()),
+              DEPLOYMENT_GAS));
+    }
+    steps.add(
+        new Step(
+            "activate the mailbox with the coordinator " + coordinator,
+            client,
+            mailbox,
+            MailboxContract.activate(coordinator, permit.orElseThrow().bytes()),
+            CALL_GAS));
+  }
+
+  private void planSharedContracts(Address mailbox) {
+    for (var contract : SharedContract.of(mailbox)) {
+      if (client.codeAt(contract.address()).isEmpty()) {
+        steps.add(
+            new Step(
+                "deploy the %s at %s".formatted(contract.name(), contract.address()),
+                client,
+                Create2Deployer.ADDRESS,
+                contract.deployment(),
+                contract.gas()));
+      }
+    }
+  }
+
+  private void checkDeployer() {
+    var exists = client.codeAt(Create2Deployer.ADDRESS).equals(Create2Deployer.CODE);
+    findings.add(
+        Finding.of(
+            exists,
+            "chain",
+            (exists ? "has" : "needs") + " the CREATE2 deployer at " + Create2Deployer.ADDRESS,
+            "Deploy the deterministic deployment proxy first."));
+  }
+
+  private void checkFunds(String who, Address account, NodeClient node, long gas) {
+    var missing = node.shortfall(account, gas);
+    findings.add(
+        Finding.of(
+            missing.signum() == 0,
+            who,
+            (missing.signum() == 0 ? "has" : "needs") + " funds on " + node.name(),
+            "Send at least %d wei to %s.".formatted(missing, account)));
+  }
+}

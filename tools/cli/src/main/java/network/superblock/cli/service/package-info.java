@@ -1,2 +1,0 @@
-/** Calls the REST API and checks the network's dependencies. */
-package network.superblock.cli.service;

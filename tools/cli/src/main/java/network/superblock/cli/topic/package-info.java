@@ -1,2 +1,0 @@
-/** Reads topics and shows their records. */
-package network.superblock.cli.topic;

@@ -1,0 +1,2 @@
+/** Signs, submits, shows and follows xTs. */
+package network.superblock.cli.xt;
