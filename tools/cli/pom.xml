@@ -29,6 +29,10 @@
       <artifactId>json-rpc</artifactId>
     </dependency>
     <dependency>
+      <groupId>network.superblock</groupId>
+      <artifactId>client</artifactId>
+    </dependency>
+    <dependency>
       <groupId>org.apache.kafka</groupId>
       <artifactId>kafka-clients</artifactId>
     </dependency>

@@ -13,6 +13,8 @@ import java.util.TreeSet;
 import java.util.concurrent.ConcurrentSkipListSet;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
+import network.superblock.api.block.VerifyingClientReport;
+import network.superblock.api.block.VerifyingClientReport.State;
 import network.superblock.blockstore.BlockStoreProperties;
 import network.superblock.blockstore.postgres.BlockArchive;
 import network.superblock.clients.execution.geth.EngineToken;
@@ -43,22 +45,6 @@ public final class VerifyingClients implements HealthIndicator, AutoCloseable {
       "the registry demands a verifying client, so no block is accepted: add one to"
           + " block-store.verifying-clients, or waive it with rollup admit --unverified;"
           + " then restart the service";
-
-  /** Only the leader asks its clients, so those of another replica stay {@code UNASKED}. */
-  enum State {
-    NOT_CONFIGURED,
-    UNASKED,
-    WORKING,
-    FAILING
-  }
-
-  /**
-   * The health of one rollup's client, which {@code superblock doctor} reads.
-   *
-   * @param required whether the registry demands a client
-   * @param reason why no block is accepted, and what to do; empty if nothing is wrong
-   */
-  record ClientReport(boolean required, State state, String reason) {}
 
   private final SortedMap<ChainId, VerifyingClient> clients = new TreeMap<>();
   private final RegistryReader registry;
@@ -124,12 +110,12 @@ public final class VerifyingClients implements HealthIndicator, AutoCloseable {
         .flatMap(view -> view.rollups().values().stream())
         .filter(RegisteredRollup::active)
         .forEach(rollup -> chains.add(rollup.chain()));
-    var rollups = new LinkedHashMap<String, ClientReport>();
+    var rollups = new LinkedHashMap<String, VerifyingClientReport>();
     for (var chain : chains) {
       var required = registered.map(view -> view.mustBeVerified(chain)).orElse(true);
       rollups.put(chain.toString(), report(chain, required));
     }
-    return Health.up().withDetail("rollups", rollups).build();
+    return Health.up().withDetail(VerifyingClientReport.DETAIL, rollups).build();
   }
 
   @Override
@@ -137,17 +123,18 @@ public final class VerifyingClients implements HealthIndicator, AutoCloseable {
     clients.values().forEach(VerifyingClient::close);
   }
 
-  private ClientReport report(ChainId chain, boolean required) {
+  private VerifyingClientReport report(ChainId chain, boolean required) {
     var client = clients.get(chain);
     if (client == null) {
-      return new ClientReport(required, State.NOT_CONFIGURED, required ? MISSING : "");
+      return new VerifyingClientReport(required, State.NOT_CONFIGURED, required ? MISSING : "");
     }
     var remedy = ". No block is accepted until the client works: read its log";
     return client
         .trouble()
-        .map(trouble -> new ClientReport(required, State.FAILING, trouble + remedy))
+        .map(trouble -> new VerifyingClientReport(required, State.FAILING, trouble + remedy))
         .orElseGet(() ->
-            new ClientReport(required, client.hasAnswered() ? State.WORKING : State.UNASKED, ""));
+            new VerifyingClientReport(
+                required, client.hasAnswered() ? State.WORKING : State.UNASKED, ""));
   }
 
   private Optional<RegistryView> registered() {

@@ -11,7 +11,10 @@ import network.superblock.api.xt.EventReport;
 import network.superblock.api.xt.UnsignedXt;
 import network.superblock.api.xt.XtReport;
 import network.superblock.api.xt.XtSubmission;
+import network.superblock.contracts.node.NodeClient;
 import network.superblock.ethereum.ChainId;
+import network.superblock.jsonrpc.CallGuard;
+import network.superblock.jsonrpc.JsonRpcClient;
 import network.superblock.protocol.XtId;
 import network.superblock.protocol.message.XtRequest;
 import network.superblock.protocol.queue.StatusName;
@@ -103,6 +106,11 @@ public final class SuperblockClient {
   /** Returns the address of a rollup's JSON-RPC behind the network's address. */
   public URI rpcUrl(ChainId rollup) {
     return below("rpc", rollup.toString());
+  }
+
+  /** Returns a client of a rollup's JSON-RPC, with this client's limits and without its API key. */
+  public NodeClient rollup(ChainId rollup) {
+    return new NodeClient(new JsonRpcClient(rpcUrl(rollup), timeout, maxAnswer, CallGuard.NONE));
   }
 
   /** Asks the network for its name, its services and its rollups. */

@@ -19,11 +19,13 @@ import network.superblock.cli.network.NetworkCommand;
 import network.superblock.cli.network.RollbackCommand;
 import network.superblock.cli.rollup.RollupCommand;
 import network.superblock.cli.xt.XtCommand;
+import network.superblock.client.XtException;
 import network.superblock.contracts.node.NodeException;
 import network.superblock.ethereum.Address;
 import network.superblock.ethereum.Bytes;
 import network.superblock.ethereum.ChainId;
 import network.superblock.ethereum.signature.Signature;
+import network.superblock.protocol.XtId;
 import org.apache.kafka.common.KafkaException;
 import picocli.AutoComplete.GenerateCompletion;
 import picocli.CommandLine;
@@ -86,6 +88,7 @@ public final class SuperblockCli {
         .setCaseInsensitiveEnumValuesAllowed(true)
         .registerConverter(URI.class, SuperblockCli::address)
         .registerConverter(Address.class, Address::fromHex)
+        .registerConverter(XtId.class, SuperblockCli::xtId)
         .registerConverter(ChainId.class, text -> new ChainId(Long.parseLong(text)))
         .registerConverter(Signature.class, text -> new Signature(Bytes.fromHex(text)))
         .setParameterExceptionHandler(SuperblockCli::explain)
@@ -94,7 +97,8 @@ public final class SuperblockCli {
           return switch (e) {
             case UnreachableException _, NodeException.Unreachable _, KafkaException _ ->
                 Exit.UNREACHABLE;
-            case RefusedException _, NodeException.Refused _, IOException _ -> Exit.NO;
+            case RefusedException _, NodeException.Refused _, XtException _, IOException _ ->
+                Exit.NO;
             default -> throw e;
           };
         });
@@ -116,6 +120,13 @@ public final class SuperblockCli {
           "'" + text + "' is not a URL. Write one such as http://host:8080");
     }
     return URI.create(text);
+  }
+
+  private static XtId xtId(String text) {
+    if (!text.matches("(0x)?\\p{XDigit}{64}")) {
+      throw new TypeConversionException("an xT's id is 0x and 64 hex digits");
+    }
+    return XtId.fromHex(text);
   }
 
   /** Prints only the mistake, because a page of usage would hide it. */

@@ -66,10 +66,7 @@ public final class NodeProxy implements AutoCloseable {
             ? canned.getOrDefault(path, "{}").replace('\'', '"')
             : forward(node, new String(exchange.getRequestBody().readAllBytes(), UTF_8));
     exchange.getResponseHeaders().add("Connection", "close");
-    exchange.sendResponseHeaders(200, 0);
-    try (var out = exchange.getResponseBody()) {
-      out.write(body.getBytes(UTF_8));
-    }
+    Answers.send(exchange, 200, body);
   }
 
   private String forward(URI node, String request) {

@@ -9,15 +9,26 @@ import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
+import network.superblock.api.gateway.PeerView;
+import network.superblock.api.network.NetworkReport.Kind;
+import network.superblock.api.network.NetworkReport.ServiceReport;
+import network.superblock.api.sequencer.Mode;
+import network.superblock.api.sequencer.ModeReport;
+import network.superblock.api.xt.AdmissionReport;
+import network.superblock.api.xt.StatusResponse;
 import network.superblock.cli.command.Exit;
 import network.superblock.embedded.Port;
-import network.superblock.ethereum.Hash32;
+import network.superblock.ethereum.Address;
 import network.superblock.ethereum.signature.SigningKey;
+import network.superblock.protocol.XtId;
 import network.superblock.protocol.binding.WithdrawalSignature;
+import network.superblock.protocol.queue.StatusName;
+import network.superblock.protocol.queue.XtTraffic;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -29,6 +40,8 @@ import org.junit.jupiter.api.io.TempDir;
 class ServicesTest {
 
   private static final String XT = "0x" + "ab".repeat(32);
+  private static final XtId ID = XtId.fromHex(XT);
+  private static final String NOON = "2026-01-01T12:00:00Z";
 
   @TempDir private Path directory = Path.of("");
   private HttpServer server;
@@ -57,10 +70,7 @@ class ServicesTest {
                   "detail":"there is no such thing"}\
                   """;
           var found = body.contains("\"DOWN\"") ? 503 : 200;
-          exchange.sendResponseHeaders(answer != null ? found : 404, 0);
-          try (var out = exchange.getResponseBody()) {
-            out.write(body.getBytes(UTF_8));
-          }
+          Answers.send(exchange, answer != null ? found : 404, body);
         });
     server.start();
   }
@@ -72,15 +82,16 @@ class ServicesTest {
 
   @Test
   void showsAnObjectAndAListAndJson() {
-    answers.put(
-        "/api/v1/slots/7",
+    var slot =
         """
-        {"slot":7,"state":"CLOSED","rollups":[1,2],"instances":[{"xtId":"0xab","chains":[1,2]}],\
-        "closing":{"superblock":{"number":3},"leftOut":[]}}\
-        """);
+        {"slot":7,"state":"CLOSED","rollups":[1,2],"startedAt":"%1$s","sealsAt":"%1$s",\
+        "instances":[{"xtId":"%2$s","xtCount":1,"sequence":0,"chains":[1,2],"startedAt":"%1$s",\
+        "decision":"VOTING"}],"closing":{"at":"%1$s","leftOut":[]}}\
+        """
+            .formatted(NOON, XT);
+    answers.put("/api/v1/slots/7", slot);
     answers.put(
-        "/api/v1/slots?limit=2",
-        "{\"items\":[{\"slot\":7,\"closing\":{\"leftOut\":[2]}},{\"slot\":6,\"l1\":null}]}");
+        "/api/v1/slots?limit=2", "{\"items\":[%s,%s]}".formatted(slot.replace("[]", "[2]"), slot));
     var one = Terminal.run("slots", "7", "--url", url());
     assertThat(one.code()).isZero();
     assertThat(one.lines())
@@ -88,11 +99,19 @@ class ServicesTest {
             "slot             7",
             "state            CLOSED",
             "rollups          1, 2",
+            "startedAt        " + NOON,
+            "sealsAt          " + NOON,
             "instances",
-            "  xtId 0xab  chains 1, 2",
-            "closing.superblock.number 3");
+            "  xtId %s  xtCount 1  sequence 0  chains 1, 2  startedAt %s  decision VOTING"
+                .formatted(XT, NOON),
+            "closing.at       " + NOON);
     var list = Terminal.run("slots", "--limit", "2", "--url", url());
-    assertThat(list.lines()).containsExactly("slot 7  closing.leftOut 2", "slot 6");
+    var line =
+        "slot 7  state CLOSED  rollups 1, 2  startedAt %1$s  sealsAt %1$s  instances 1"
+                .formatted(NOON)
+            + "  closing.at "
+            + NOON;
+    assertThat(list.lines()).containsExactly(line + "  closing.leftOut 2", line);
     var json = Terminal.run("slots", "7", "--json", "--url", url());
     assertThat(json.out().strip()).isEqualTo(answers.get("/api/v1/slots/7"));
   }
@@ -100,14 +119,8 @@ class ServicesTest {
   @Test
   void waitsUntilTheSequencerHasLeftTheModeOnAndPrintsItsReport() {
     var path = "/api/v1/sequencer/mode";
-    answersOnce.put(path, "{\"mode\":\"on\",\"switchingTo\":\"observe\"}");
-    answers.put(
-        path,
-        """
-        {"mode":"observe","addedTime":[{"of":"other","count":9,"p50Ms":0.2,"p99Ms":1.5,"maxMs":3}],
-        "observed":{"same":7,"different":1,"skipped":0,
-        "differences":[{"timestamp":"noon","blockHash":"0xab","detail":"its trial has failed"}]}}
-        """);
+    answersOnce.put(path, mode(Mode.ON, Optional.of(Mode.OBSERVE)));
+    answers.put(path, mode(Mode.OBSERVE, Optional.empty()));
 
     var run = Terminal.run("rollup", "mode", "observe", "--sequencer", url());
 
@@ -115,12 +128,12 @@ class ServicesTest {
     assertThat(run.out())
         .containsPattern("other +9 +0.2 +1.5 +3")
         .contains("7 blocks would have been the same, 1 would have differed")
-        .contains("noon 0xab: its trial has failed");
+        .contains(NOON + " 0xab: its trial has failed");
   }
 
   @Test
   void failsWhileTheSequencerStillOwesAnXt() {
-    answers.put("/api/v1/sequencer/mode", "{\"mode\":\"on\",\"switchingTo\":\"off\"}");
+    answers.put("/api/v1/sequencer/mode", mode(Mode.ON, Optional.of(Mode.OFF)));
 
     var run = Terminal.run("rollup", "mode", "off", "--wait", "0", "--sequencer", url());
 
@@ -132,8 +145,14 @@ class ServicesTest {
 
   @Test
   void asksEachServiceForItsOwn() {
-    answers.put("/api/v1/superblocks/latest", "{\"number\":3}");
-    answers.put("/api/v1/chains/77777/blocks/latest", "{\"number\":5}");
+    answers.put(
+        "/api/v1/superblocks/latest",
+        """
+        {"number":3,"hash":"%1$s","parentHash":"%1$s","slot":1,"blocksRoot":"%1$s","xtsHash":"%1$s",
+         "status":"QUEUED","closedAt":"%2$s","blocks":[],"includedXts":[]}
+        """
+            .formatted(Answers.HASH, NOON));
+    answers.put("/api/v1/chains/77777/blocks/latest", Answers.json(Answers.block(77777, 5)));
     answers.put("/api/v1/xts?limit=20", "{\"items\":[]}");
     assertThat(Terminal.run("superblocks", "latest", "--url", url()).out())
         .contains("number           3");
@@ -145,28 +164,42 @@ class ServicesTest {
   @Test
   void submitsAndWatches() throws IOException {
     answers.put("/api/v1/xts", "{\"xtId\":\"" + XT + "\",\"status\":\"QUEUED\"}");
-    answers.put(
-        "/api/v1/xts/" + XT,
-        """
-        {"status":"FINALIZED","final":true,
-         "timeline":[{"status":"QUEUED"},{"status":"STARTED","slot":2}]}\
-        """);
+    Answers.put(answers, Answers.xt(ID, StatusName.QUEUED, StatusName.STARTED, StatusName.ABORTED));
+    answersOnce.put("/api/v1/xts/" + XT, Answers.json(Answers.xt(ID, StatusName.QUEUED)));
     var request = Files.writeString(directory.resolve("xt.json"), "{\"transactions\":[]}");
     var submitted = Terminal.run("xt", "submit", request.toString(), "--url", url());
     assertThat(submitted.out()).contains(XT);
     assertThat(posted.get("/api/v1/xts")).isEqualTo("{\"transactions\":[]}");
     var watched = Terminal.run("xt", "watch", XT, "--url", url());
-    assertThat(watched.lines()).containsExactly("status QUEUED", "status STARTED  slot 2");
+    assertThat(watched.code()).isZero();
+    assertThat(watched.lines())
+        .map(line -> line.replaceAll(".*status (\\w+).*", "$1"))
+        .containsExactly("QUEUED", "STARTED", "ABORTED");
+    assertThat(Terminal.run("xt", "watch", XT, "--url", url())).isEqualTo(watched);
+  }
+
+  @Test
+  void aWaitThatRunsOutTellsALateXtFromAQueueThatIsAway() {
+    var queued = Answers.xt(ID, StatusName.QUEUED);
+    Answers.put(answers, queued);
+    var late = Terminal.run("xt", "watch", XT, "--wait=0s", "--url", url());
+    assertThat(late.code()).isEqualTo(Exit.NO);
+    assertThat(late.err()).contains("gave up waiting");
+
+    answersOnce.put("/api/v1/xts/" + XT, Answers.json(queued));
+    answers.put("/api/v1/xts/" + XT, "<html>");
+    assertThat(Terminal.run("xt", "watch", XT, "--wait=0s", "--url", url()).code())
+        .isEqualTo(Exit.UNREACHABLE);
   }
 
   @Test
   void withdrawsWithASignersKey() throws IOException {
     var key = SigningKey.fromHex("46".repeat(32));
     var file = Files.writeString(directory.resolve("key"), key.exportHex());
-    var binding = Hash32.fromHex("b1".repeat(32));
+    var binding = Answers.HASH;
     var path = "/api/v1/xts/" + XT;
-    answers.put(path, "{\"bindingHash\":\"" + binding + "\"}");
-    answers.put(path + "/withdrawal", "{\"status\":\"WITHDRAWN\"}");
+    answers.put(path, Answers.json(Answers.xt(ID, StatusName.QUEUED)));
+    answers.put(path + "/withdrawal", Answers.json(new StatusResponse(ID, StatusName.WITHDRAWN)));
 
     var withdrawn =
         Terminal.run("xt", "withdraw", XT, "--key-file", file.toString(), "--url", url());
@@ -178,18 +211,19 @@ class ServicesTest {
 
   @Test
   void pausesResumesAndDrains() {
-    answers.put("/api/v1/admission/pause", "{\"paused\":true}");
-    answers.put("/api/v1/admission/resume", "{\"paused\":false}");
+    answers.put("/api/v1/admission/pause", admission(true));
+    answers.put("/api/v1/admission/resume", admission(false));
     assertThat(Terminal.run("pause", "--url", url()).out()).contains("paused           true");
     assertThat(Terminal.run("resume", "--url", url()).out()).contains("paused           false");
     for (var status :
         List.of(
             "QUEUED", "WITHDRAWING", "STARTED", "COMMITTED", "INCLUDED", "SETTLED", "PUBLISHED")) {
-      answers.put("/api/v1/xts?limit=1&status=" + status, "{\"items\":[]}");
+      answers.put("/api/v1/xts?status=" + status + "&limit=1", "{\"items\":[]}");
     }
     posted.clear();
     // Its first answer, and none after it.
-    answersOnce.put("/api/v1/xts?limit=1&status=SETTLED", "{\"items\":[{}]}");
+    answersOnce.put(
+        "/api/v1/xts?status=SETTLED&limit=1", Answers.page(Answers.xt(ID, StatusName.SETTLED)));
     var drained = Terminal.run("drain", "--url", url());
     assertThat(drained.code()).isZero();
     assertThat(drained.lines())
@@ -215,7 +249,7 @@ class ServicesTest {
     assertThat(Terminal.run("keys", "api", file, "--name", "x", "--role", "submit").err())
         .contains("a key is never overwritten");
 
-    answers.put("/api/v1/admission/pause", "{\"paused\":true}");
+    answers.put("/api/v1/admission/pause", admission(true));
     assertThat(Terminal.run("pause", "--url", url()).code()).isZero();
     assertThat(keysShown).isEmpty();
     assertThat(Terminal.run("pause", "--url", url(), "--api-key-file", file).code()).isZero();
@@ -234,9 +268,9 @@ class ServicesTest {
   @Test
   void listsPeers() {
     answers.put(
-        "/api/v1/peers", "[{\"id\":\"16Uiu2\",\"addresses\":[],\"score\":1.5,\"agent\":\"js\"}]");
+        "/api/v1/peers", Answers.json(List.of(new PeerView("16Uiu2", List.of(), 1.5, 0, "js"))));
     assertThat(Terminal.run("peers", "--url", url()).lines())
-        .containsExactly("id 16Uiu2  score 1.5  agent js");
+        .containsExactly("id 16Uiu2  score 1.5  conduct 0.0  agent js");
   }
 
   @Test
@@ -264,7 +298,11 @@ class ServicesTest {
     assertThat(Terminal.run("slots", "--url", "127.0.0.1:8081").err())
         .contains("'127.0.0.1:8081' is not a URL. Write one such as http://host:8080");
     answers.put("/api/v1/chains/7/blocks?limit=20", "{\"items\":[]}");
-    answers.put("/api/v1/rollups", "{\"rollups\":[{\"chainId\":1},{\"chainId\":2}]}");
+    answers.put(
+        "/api/v1/rollups",
+        Answers.registry(
+            Answers.rollup(1, true, true, Address.ZERO),
+            Answers.rollup(2, true, true, Address.ZERO)));
     var noChain = Terminal.run("blocks", "7", "--url", url());
     assertThat(noChain.code()).isEqualTo(Exit.NO);
     assertThat(noChain.err()).contains("no blocks of chain 7; the network's rollups are 1, 2");
@@ -279,7 +317,10 @@ class ServicesTest {
 
     answers.put(
         "/api/v1/network",
-        "{\"services\":[{\"name\":\"slot-service\"},{\"name\":\"superblock-service\"}]}");
+        Answers.network(
+            false,
+            new ServiceReport(Kind.SLOTS, "slot-service", null),
+            new ServiceReport(Kind.SUPERBLOCKS, "superblock-service", null)));
     answers.put("/services/slot-service/actuator/health/dependencies", "{\"status\":\"UP\"}");
     answers.put("/services/slot-service/actuator/health/readiness", "{\"status\":\"UP\"}");
 
@@ -315,6 +356,21 @@ class ServicesTest {
   @Test
   void completesCommandsInTheShell() {
     assertThat(Terminal.run("generate-completion").out()).contains("complete -F");
+  }
+
+  private static String mode(Mode mode, Optional<Mode> next) {
+    var noon = Instant.parse(NOON);
+    var times = new ModeReport.Times("other", 9, 0.2, 1.5, 3);
+    var difference = new ModeReport.Difference(noon, "0xab", "its trial has failed");
+    var observed =
+        new ModeReport.Observed(
+            7, 1, 0, new ModeReport.Times("trial", 8, 1, 1, 1), List.of(difference));
+    return Answers.json(
+        new ModeReport(mode, noon, next, "3s", 2, List.of(times), Optional.of(observed)));
+  }
+
+  private static String admission(boolean paused) {
+    return Answers.json(new AdmissionReport(paused, null, XtTraffic.OPEN));
   }
 
   private String url() {

@@ -25,6 +25,7 @@ import network.superblock.api.ApiJson;
 import network.superblock.api.xt.XtReport;
 import network.superblock.api.xt.XtSubmission;
 import network.superblock.cli.SuperblockCli;
+import network.superblock.cli.command.Exit;
 import network.superblock.contracts.L1Deployment;
 import network.superblock.contracts.RollupDeployment;
 import network.superblock.devnet.chain.DevKey;
@@ -70,7 +71,7 @@ class WalletsOnAnvilTest extends WalletsTest {
   @Test
   void theHandbooksExamplesWorkAsWritten() throws Exception {
     var user = Accounts.user(10);
-    assertThat(send(user, snippet("json"))).contains("blocks");
+    assertThat(send(Exit.OK, user, snippet("json"), "--allow-unsafe-alone")).contains("blocks");
 
     var pingPong = RollupDeployment.by(Accounts.owner().address()).pingPong().toString();
     var java = ProcessHandle.current().info().command().orElseThrow();

@@ -13,11 +13,15 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.SecureRandom;
 import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Optional;
 import java.util.function.BiFunction;
 import network.superblock.acceptance.TestDevnet;
 import network.superblock.acceptance.WholeNetwork;
 import network.superblock.cli.SuperblockCli;
+import network.superblock.cli.command.Exit;
+import network.superblock.contracts.MailboxContract;
 import network.superblock.contracts.node.NodeClient;
 import network.superblock.devnet.Devnet;
 import network.superblock.devnet.chain.DevKey;
@@ -152,25 +156,25 @@ abstract class WalletsTest {
         """
             .formatted(A, contract, "00".repeat(100), B, contract);
 
-    assertThat(send(user, calls)).contains("blocks", "could also run alone");
+    assertThat(send(Exit.NO, user, calls)).contains("could also run alone", "Nothing was signed");
+    assertThat(send(Exit.OK, user, calls, "--allow-unsafe-alone")).contains("blocks");
   }
 
-  /** Runs {@code superblock xt send}, which must succeed, and returns all that it printed. */
-  String send(DevKey user, String calls) throws IOException {
+  /** Runs {@code superblock xt send}, checks its exit code, and returns all that it printed. */
+  String send(int exit, DevKey user, String calls, String... options) throws IOException {
     var key = Files.writeString(data.resolve("user.key"), user.privateKey());
     var file = Files.writeString(data.resolve("calls.json"), calls);
+    var words = new ArrayList<>(List.of("xt", "send", file.toString(), "--key-file=" + key));
+    words.add("--url=" + devnet.endpoints().console());
+    words.add("--mailbox=" + MailboxContract.address(Accounts.owner().address()));
+    words.addAll(List.of(options));
     var out = new StringWriter();
     var code =
         SuperblockCli.commandLine()
             .setOut(new PrintWriter(out))
             .setErr(new PrintWriter(out))
-            .execute(
-                "xt",
-                "send",
-                file.toString(),
-                "--key-file=" + key,
-                "--url=" + devnet.endpoints().console());
-    assertThat(code).as("%s", out).isZero();
+            .execute(words.toArray(String[]::new));
+    assertThat(code).as("%s", out).isEqualTo(exit);
     return out.toString();
   }
 

@@ -15,7 +15,7 @@ public record Finding(String place, boolean good, String what, String remedy) {
     remedy = printable(remedy);
   }
 
-  private static String printable(String text) {
+  static String printable(String text) {
     var shown = text.length() > LONGEST ? text.substring(0, LONGEST) + "..." : text;
     return shown.replaceAll("\\p{Cc}", " ");
   }

@@ -8,11 +8,11 @@ public final class NetworkOption {
   @Mixin private UrlOption network = new UrlOption();
   @Mixin private ApiKeyOption key = new ApiKeyOption();
 
-  public ServiceClient service(String name) {
-    return new ServiceClient(name, network.url(), key.read());
+  public NamedService service(String name) {
+    return new NamedService(name, network.url(), key.read(), "--url");
   }
 
-  public ServiceClient queue() {
+  public NamedService queue() {
     return service("xt-queue-service");
   }
 }

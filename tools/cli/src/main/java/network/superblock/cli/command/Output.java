@@ -2,11 +2,11 @@ package network.superblock.cli.command;
 
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import network.superblock.api.ApiJson;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Spec;
 import tools.jackson.databind.JsonNode;
-import tools.jackson.databind.json.JsonMapper;
 
 /** Prints results as JSON for tools, or as one line for each fact or item. */
 public final class Output {
@@ -30,7 +30,9 @@ public final class Output {
     spec.commandLine().getErr().println(line);
   }
 
-  public void print(JsonNode answer) {
+  /** Prints a record of the API, a list or a page of such records, or a tree of JSON. */
+  public void print(Object result) {
+    JsonNode answer = ApiJson.MAPPER.valueToTree(result);
     if (json) {
       println(answer);
     } else if (answer.isArray()) {
@@ -45,7 +47,7 @@ public final class Output {
   public void finding(Finding finding) {
     var verdict = finding.good() ? "ok   " : "BAD  ";
     if (json) {
-      println(JsonMapper.shared().writeValueAsString(finding));
+      println(ApiJson.MAPPER.writeValueAsString(finding));
     } else {
       println(verdict + finding.place() + " " + finding.what());
     }
@@ -56,10 +58,12 @@ public final class Output {
 
   /** Prints one line of a command's progress. */
   public void say(String name, String text) {
-    item(JsonMapper.shared().createObjectNode().put(name, text));
+    item(ApiJson.MAPPER.createObjectNode().put(name, text));
   }
 
-  public void item(JsonNode item) {
+  /** Prints a record or a tree of JSON in one line. */
+  public void item(Object result) {
+    JsonNode item = ApiJson.MAPPER.valueToTree(result);
     println(json ? item : line(item));
   }
 

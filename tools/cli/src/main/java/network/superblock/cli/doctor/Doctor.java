@@ -15,9 +15,10 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
+import network.superblock.api.network.NetworkReport;
 import network.superblock.cli.command.Finding;
+import network.superblock.cli.command.NamedService;
 import network.superblock.cli.command.RefusedException;
-import network.superblock.cli.command.ServiceClient;
 import network.superblock.cli.command.UnreachableException;
 import network.superblock.cli.kafka.Broker;
 import network.superblock.ethereum.jsonrpc.JsonRpcException;
@@ -25,7 +26,6 @@ import network.superblock.ethereum.jsonrpc.MalformedResponseException;
 import network.superblock.jsonrpc.JsonRpcClient;
 import network.superblock.messages.Topic;
 import network.superblock.messages.envelope.KeyFile;
-import tools.jackson.databind.JsonNode;
 
 /** Checks the parts of a network, and says what is wrong and what to do. */
 final class Doctor {
@@ -69,13 +69,13 @@ final class Doctor {
   }
 
   /** Compares each service's clock and this machine's with the median of them all. */
-  static List<Finding> clocks(URI url, JsonNode network, InstantSource clock) {
+  static List<Finding> clocks(URI url, NetworkReport network, InstantSource clock) {
     var offsets = new TreeMap<>(Map.of("this machine", 0L));
     var findings = new ArrayList<Finding>();
-    for (var service : network.path("services")) {
-      var name = service.path("name").asString("");
+    for (var service : network.services()) {
+      var name = service.name();
       try {
-        offsets.put(name, millisAhead(new ServiceClient(name, url), clock));
+        offsets.put(name, millisAhead(new NamedService(name, url), clock));
       } catch (RefusedException | UnreachableException e) {
         findings.add(Finding.bad("clock of " + name, "cannot be read", e));
       }
@@ -92,10 +92,10 @@ final class Doctor {
   }
 
   /** Any time between the question and the answer counts as right. */
-  private static long millisAhead(ServiceClient service, InstantSource clock) {
+  private static long millisAhead(NamedService service, InstantSource clock) {
     var before = clock.millis();
-    var gauge = service.get("/actuator/metrics/superblock.clock");
-    var there = Math.round(1_000 * gauge.at("/measurements/0/value").asDouble(0));
+    var gauge = service.askActuator(it -> it.metric("superblock.clock"));
+    var there = Math.round(1_000 * gauge.value());
     return there - Math.max(before, Math.min(there, clock.millis()));
   }
 

@@ -4,8 +4,6 @@ import java.io.IOException;
 import java.net.URI;
 import java.nio.file.Path;
 import java.time.Duration;
-import java.time.Instant;
-import java.time.format.DateTimeParseException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -25,8 +23,11 @@ import network.superblock.cli.kafka.KafkaOption;
 import network.superblock.cli.kafka.LostRecords;
 import network.superblock.cli.network.L1Slots;
 import network.superblock.cli.xt.MaxFeeOption;
-import network.superblock.cli.xt.XtProgress;
+import network.superblock.client.SuperblockClient;
+import network.superblock.client.XtException;
 import network.superblock.contracts.node.NodeException;
+import network.superblock.protocol.XtId;
+import network.superblock.protocol.queue.StatusName;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -69,7 +70,7 @@ public final class DoctorCommand implements Callable<Integer> {
       names = "--until",
       paramLabel = "<status>",
       description = "follow the xT until COMMITTED (default), INCLUDED, ... or FINALIZED")
-  private XtProgress.Stage until = XtProgress.Stage.COMMITTED;
+  private Goal until = Goal.COMMITTED;
 
   @Option(
       names = "--xt-wait",
@@ -98,8 +99,17 @@ public final class DoctorCommand implements Callable<Integer> {
   @Option(names = "--key", paramLabel = "<file>", description = "a signing key; may be repeated")
   private List<Path> keys = new ArrayList<>();
 
+  /** These are the statuses of a committed xT on its way to L1. */
+  enum Goal {
+    COMMITTED,
+    INCLUDED,
+    SETTLED,
+    PUBLISHED,
+    FINALIZED
+  }
+
   /** One round of checks, and the xT that it has submitted. */
-  private record Round(List<Finding> findings, Optional<String> xt) {
+  private record Round(List<Finding> findings, Optional<XtId> xt) {
 
     List<Finding> bad() {
       return findings.stream().filter(finding -> !finding.good()).toList();
@@ -114,7 +124,8 @@ public final class DoctorCommand implements Callable<Integer> {
     if (round.xt().isEmpty()) {
       return round.bad().isEmpty() ? Exit.OK : Exit.NO;
     }
-    var end = test.orElseThrow().follow(round.xt().get(), until, xtPatience);
+    var end =
+        test.orElseThrow().follow(round.xt().get(), StatusName.valueOf(until.name()), xtPatience);
     output.finding(end);
     return end.good() ? Exit.OK : Exit.NO;
   }
@@ -154,7 +165,7 @@ public final class DoctorCommand implements Callable<Integer> {
     if (findings.stream().allMatch(Finding::good)) {
       try {
         return new Round(findings, Optional.of(test.get().submit()));
-      } catch (RefusedException | UnreachableException e) {
+      } catch (RefusedException | UnreachableException | XtException e) {
         findings.add(Finding.bad(TestXt.PLACE, "cannot be sent", e));
       }
     } else {
@@ -169,9 +180,9 @@ public final class DoctorCommand implements Callable<Integer> {
     var blockStore = network.service("block-store-service");
     var asksKafka = isGiven("--kafka", "SUPERBLOCK_KAFKA");
     try {
-      var listed = console.get("/api/v1/network");
-      findings.addAll(NetworkChecks.of(console.at(), listed));
-      findings.addAll(Doctor.clocks(console.at(), listed, ThisMachine::now));
+      var listed = console.ask(SuperblockClient::network);
+      findings.addAll(NetworkChecks.of(console.url(), listed));
+      findings.addAll(Doctor.clocks(console.url(), listed, ThisMachine::now));
       findings.add(
           asksKafka
               ? LostRecords.find(kafka.broker(), blockStore)
@@ -196,12 +207,9 @@ public final class DoctorCommand implements Callable<Integer> {
 
   private Finding slots() {
     try {
-      var current = network.service("slot-service").get("/api/v1/slots/current");
-      return L1Slots.check(
-          l1.node(),
-          Instant.parse(current.path("genesis").asString("")),
-          Duration.parse(current.path("slotDuration").asString("")));
-    } catch (RefusedException | UnreachableException | NodeException | DateTimeParseException e) {
+      var current = network.service("slot-service").ask(client -> client.slots().current());
+      return L1Slots.check(l1.node(), current.genesis(), current.slotDuration());
+    } catch (RefusedException | UnreachableException | NodeException e) {
       return Finding.bad(L1Slots.PLACE, "cannot be compared with L1's", e);
     }
   }

@@ -5,18 +5,24 @@ import java.math.MathContext;
 import java.net.URI;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
+import java.util.Optional;
 import java.util.function.Supplier;
+import network.superblock.api.block.VerifyingClientReport;
+import network.superblock.api.network.HealthReport;
+import network.superblock.api.network.NetworkReport;
+import network.superblock.api.slot.RollupReport;
 import network.superblock.cli.command.Finding;
+import network.superblock.cli.command.NamedService;
 import network.superblock.cli.command.RefusedException;
-import network.superblock.cli.command.ServiceClient;
 import network.superblock.cli.command.UnreachableException;
-import tools.jackson.databind.JsonNode;
+import network.superblock.client.ApiException;
+import network.superblock.ethereum.Address;
+import network.superblock.ethereum.ChainId;
+import tools.jackson.core.JacksonException;
 
 /** Checks a network through its one address. It only reads, so it needs no API key. */
 final class NetworkChecks {
-
-  private static final String HEALTH = "/actuator/health/";
-  private static final String METRICS = "/actuator/metrics/superblock.";
 
   /** An account with less ether counts as empty. The alert BalanceLow warns long before that. */
   private static final double LEAST_ETHER = 0.001;
@@ -33,47 +39,47 @@ final class NetworkChecks {
    *
    * @param network the console's answer to {@code GET /api/v1/network}
    */
-  static List<Finding> of(URI url, JsonNode network) {
+  static List<Finding> of(URI url, NetworkReport network) {
     var checks = new NetworkChecks(url);
-    network.path("services").forEach(checks::service);
-    if (network.path("relayer").asBoolean(false)) {
+    network.services().forEach(checks::service);
+    if (network.relayer()) {
       checks.relayer();
     }
     return List.copyOf(checks.findings);
   }
 
-  private void service(JsonNode listed) {
-    var service = new ServiceClient(listed.path("name").asString(""), url);
+  private void service(NetworkReport.ServiceReport listed) {
+    var service = new NamedService(listed.name(), url);
     if (!answers(service)) {
       return;
     }
     registration(service);
-    switch (listed.path("kind").asString("")) {
-      case "SLOTS" -> {
+    switch (listed.kind()) {
+      case SLOTS -> {
         rollups(service);
         blocks("rollups:", service);
       }
-      case "XTS" -> check("the queue", () -> List.of(admission(service)));
-      case "BLOCKS" -> verifyingClients(service);
-      case "SUPERBLOCKS" -> {
+      case XTS -> check("the queue", () -> List.of(admission(service)));
+      case BLOCKS -> verifyingClients(service);
+      case SUPERBLOCKS -> {
         funds("the L1 publisher", "L1", service);
         progress(service, "publishing to L1", "works", "is held up");
       }
-      case "SEQUENCER" -> {
-        var rollup = "rollup " + listed.path("chainId").asLong(0);
+      case SEQUENCER -> {
+        var rollup = "rollup " + listed.chainId();
         funds("the coordinator of " + rollup, rollup, service);
         blocks(rollup + ":", service);
         settledHeads(rollup + ":", service);
       }
-      default -> {}
+      case GATEWAY, RELAYER -> {}
     }
   }
 
   /** Reports whether the service is ready and reaches what it depends on. */
-  private boolean answers(ServiceClient service) {
+  private boolean answers(NamedService service) {
     try {
-      service.get(HEALTH + "dependencies");
-      service.get(HEALTH + "readiness");
+      health(service, "dependencies");
+      health(service, "readiness");
       findings.add(Finding.good(service.name(), "is ready, and reaches what it depends on"));
     } catch (RefusedException e) {
       findings.add(Finding.bad(service.name(), "is not ready, or lacks a dependency", e));
@@ -85,14 +91,13 @@ final class NetworkChecks {
     return true;
   }
 
-  private void registration(ServiceClient service) {
+  private void registration(NamedService service) {
     var place = "the key of " + service.name();
     try {
       // A gateway without Kafka signs nothing, and so has no such check.
-      service
-          .find(HEALTH + "registration")
+      findHealth(service, "registration")
           .map(health ->
-              health.path("status").asString("").equals("UP")
+              health.isUp()
                   ? Finding.good(place, "is registered")
                   : Finding.bad(place, "is not checked yet", "the service must read L1 first"))
           .ifPresent(findings::add);
@@ -101,7 +106,7 @@ final class NetworkChecks {
     }
   }
 
-  private void rollups(ServiceClient slots) {
+  private void rollups(NamedService slots) {
     check(
         "the registry",
         () -> {
@@ -117,68 +122,73 @@ final class NetworkChecks {
         });
   }
 
-  private static List<JsonNode> active(ServiceClient slots) {
-    return slots
-        .get("/api/v1/rollups")
-        .path("rollups")
-        .valueStream()
-        .filter(rollup -> rollup.path("active").asBoolean(false))
+  private static List<RollupReport> active(NamedService slots) {
+    return slots.ask(client -> client.slots().registry()).rollups().stream()
+        .filter(RollupReport::active)
         .toList();
   }
 
-  private static Finding takesPart(JsonNode rollup) {
-    var place = "rollup " + rollup.path("chainId").asLong(0);
-    return rollup.path("inCurrentSlot").asBoolean(false)
+  private static Finding takesPart(RollupReport rollup) {
+    var place = "rollup " + rollup.chainId();
+    return rollup.inCurrentSlot()
         ? Finding.good(place, "is registered, and takes part in this slot")
         : Finding.bad(
             place,
             "is registered, but takes no part in this slot",
             "wait for a new slot; the rollup starts with slot %s at the earliest"
-                .formatted(rollup.path("startingSlot").asLong(0)));
+                .formatted(rollup.startingSlot()));
   }
 
-  private static Finding admission(ServiceClient queue) {
-    var admission = queue.get("/api/v1/admission");
-    if (admission.path("paused").asBoolean(false)) {
+  private static Finding admission(NamedService queue) {
+    var admission = queue.ask(client -> client.xts().admission());
+    if (admission.paused()) {
       return Finding.bad("the queue", "is paused", "run superblock resume");
     }
-    return switch (admission.path("traffic").asString("")) {
-      case "OPEN" -> Finding.good("the queue", "takes xTs");
-      case "HALTED" -> Finding.bad("the queue", "is halted on L1", "run superblock halt --lift");
-      default -> Finding.bad("the queue", "starts no xT", "wait until it has read L1");
+    return switch (admission.traffic()) {
+      case OPEN -> Finding.good("the queue", "takes xTs");
+      case HALTED -> Finding.bad("the queue", "is halted on L1", "run superblock halt --lift");
+      case NOT_READ_YET -> Finding.bad("the queue", "starts no xT", "wait until it has read L1");
     };
   }
 
-  private void verifyingClients(ServiceClient store) {
+  private void verifyingClients(NamedService store) {
     check(
         "the verifying clients",
         () ->
-            store.get(HEALTH + "verifyingClients").at("/details/rollups").properties().stream()
+            clientsIn(health(store, "verifyingClients")).entrySet().stream()
                 .map(each -> verifyingClient(each.getKey(), each.getValue()))
                 .toList());
   }
 
-  private static Finding verifyingClient(String chain, JsonNode client) {
+  private static Map<ChainId, VerifyingClientReport> clientsIn(HealthReport health) {
+    try {
+      return VerifyingClientReport.allIn(health);
+    } catch (JacksonException _) {
+      throw new UnreachableException("block-store-service does not answer as this version expects");
+    }
+  }
+
+  private static Finding verifyingClient(ChainId chain, VerifyingClientReport client) {
     var place = "the verifying client of rollup " + chain;
-    var need = client.path("required").asBoolean(false) ? "is required" : "is waived";
-    var state = client.path("state").asString("");
+    var need = client.required() ? "is required" : "is waived";
+    var state = client.state();
     var what =
         switch (state) {
-          case "WORKING" -> need + ", is configured and works";
-          case "UNASKED" -> need + " and is configured; this replica has given it no block yet";
-          case "FAILING" -> need + " and is configured, but gives no verdict";
-          default -> need + " and is not configured";
+          case WORKING -> need + ", is configured and works";
+          case UNASKED -> need + " and is configured; this replica has given it no block yet";
+          case FAILING -> need + " and is configured, but gives no verdict";
+          case NOT_CONFIGURED -> need + " and is not configured";
         };
-    var reason = client.path("reason").asString("");
+    var reason = client.reason();
     return Finding.of(reason.isEmpty(), place, what, reason);
   }
 
-  private void funds(String account, String chain, ServiceClient service) {
+  private void funds(String account, String chain, NamedService service) {
     check(
         account,
         () -> {
-          var gauge = service.get(METRICS + "account.balance.eth");
-          var ether = valueOf(gauge);
+          var gauge = service.askActuator(it -> it.metric("superblock.account.balance.eth"));
+          var ether = gauge.value();
           if (!Double.isFinite(ether)) {
             return List.of(unread(account, service));
           }
@@ -188,31 +198,31 @@ final class NetworkChecks {
                   ether >= LEAST_ETHER,
                   account,
                   "has %s ether".formatted(shown.toPlainString()),
-                  "send ether to %s on %s".formatted(tag(gauge, "address"), chain)));
+                  "send ether to %s on %s"
+                      .formatted(gauge.tag("address").orElse("its address"), chain)));
         });
   }
 
   private void relayer() {
-    var relayer = new ServiceClient("relayer-service", url);
+    var relayer = new NamedService("relayer-service", url);
     if (!answers(relayer)) {
       return;
     }
     check(
         "the relayer's funds",
         () -> {
-          var terms = relayer.get("/api/v1/relayer");
-          var senders = terms.path("senders").valueStream().map(it -> it.asString("")).toList();
-          return terms
-              .path("chains")
-              .valueStream()
-              .map(chain -> relayerFunds(relayer, chain.asLong(0), senders))
+          var terms = relayer.ask(client -> client.relayer().terms());
+          var senders = terms.senders().stream().map(Address::toString).toList();
+          return terms.chains().stream()
+              .map(chain -> relayerFunds(relayer, chain, senders))
               .toList();
         });
   }
 
-  private static Finding relayerFunds(ServiceClient relayer, long chain, List<String> senders) {
+  private static Finding relayerFunds(NamedService relayer, long chain, List<String> senders) {
     var place = "the relayer's poorest key on rollup " + chain;
-    var orders = valueOf(relayer.get(METRICS + "relayer.affordable.orders?tag=chain:" + chain));
+    var gauge = "superblock.relayer.affordable.orders";
+    var orders = relayer.askActuator(it -> it.metric(gauge, "chain:" + chain)).value();
     return Double.isFinite(orders)
         ? Finding.of(
             orders >= 1,
@@ -222,14 +232,14 @@ final class NetworkChecks {
         : unread(place, relayer);
   }
 
-  private static Finding unread(String account, ServiceClient service) {
+  private static Finding unread(String account, NamedService service) {
     return Finding.bad(
         account,
         "has a balance that is not known yet",
         "wait until %s has reached its node".formatted(service.name()));
   }
 
-  private void blocks(String place, ServiceClient service) {
+  private void blocks(String place, NamedService service) {
     progress(
         service,
         place,
@@ -237,20 +247,19 @@ final class NetworkChecks {
         "blocks stand still, are not accepted, or hold no xTs");
   }
 
-  private void settledHeads(String place, ServiceClient sequencer) {
+  private void settledHeads(String place, NamedService sequencer) {
     try {
       // A sequencer behind op-node has no such check.
-      sequencer
-          .find(HEALTH + "settlement")
+      findHealth(sequencer, "settlement")
           .ifPresent(_ -> findings.add(Finding.good(place, "follows its settlement on L1")));
     } catch (RefusedException | UnreachableException e) {
       findings.add(Finding.bad(place, "cannot confirm its heads on L1", e));
     }
   }
 
-  private void progress(ServiceClient service, String place, String up, String down) {
+  private void progress(NamedService service, String place, String up, String down) {
     try {
-      service.get(HEALTH + "progress");
+      health(service, "progress");
       findings.add(Finding.good(place, up));
     } catch (RefusedException | UnreachableException e) {
       findings.add(Finding.bad(place, down, e));
@@ -265,18 +274,30 @@ final class NetworkChecks {
     }
   }
 
-  private static double valueOf(JsonNode gauge) {
-    var value = gauge.at("/measurements/0/value");
-    return value.isNumber() ? value.asDouble(Double.NaN) : Double.NaN;
+  /** Returns a health check, and throws a {@link RefusedException} with the reason if it fails. */
+  private static HealthReport health(NamedService service, String check) {
+    return passed(service, service.askActuator(it -> it.health(check)));
   }
 
-  private static String tag(JsonNode gauge, String name) {
-    return gauge
-        .path("availableTags")
-        .valueStream()
-        .filter(tag -> tag.path("tag").asString("").equals(name))
-        .map(tag -> tag.at("/values/0").asString(""))
-        .findFirst()
-        .orElse("its " + name);
+  /** Works like {@link #health}, but is empty if the service has no such check. */
+  private static Optional<HealthReport> findHealth(NamedService service, String check) {
+    return service.askActuator(it -> {
+      try {
+        return Optional.of(passed(service, it.health(check)));
+      } catch (ApiException.Refused e) {
+        if (e.problem().status() == 404) {
+          return Optional.empty();
+        }
+        throw e;
+      }
+    });
+  }
+
+  private static HealthReport passed(NamedService service, HealthReport health) {
+    if (health.isUp() || health.status().equals("UNKNOWN")) {
+      return health;
+    }
+    var why = health.reason().isEmpty() ? "read its log" : health.reason();
+    throw new RefusedException("%s reports %s: %s".formatted(service.name(), health.status(), why));
   }
 }

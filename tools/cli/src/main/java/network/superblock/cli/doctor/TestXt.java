@@ -5,21 +5,23 @@ import java.time.Duration;
 import java.util.HexFormat;
 import java.util.List;
 import java.util.function.Consumer;
+import network.superblock.api.slot.RollupReport;
+import network.superblock.api.xt.UnsignedXt;
 import network.superblock.cli.clock.ThisMachine;
 import network.superblock.cli.command.Finding;
+import network.superblock.cli.command.NamedService;
 import network.superblock.cli.command.RefusedException;
-import network.superblock.cli.command.ServiceClient;
 import network.superblock.cli.command.UnreachableException;
-import network.superblock.cli.xt.XtCommand;
 import network.superblock.cli.xt.XtProgress;
-import network.superblock.cli.xt.XtSigning;
-import network.superblock.contracts.node.NodeClient;
+import network.superblock.client.XtException;
+import network.superblock.client.XtSigner;
 import network.superblock.contracts.node.NodeException;
+import network.superblock.ethereum.Bytes;
+import network.superblock.ethereum.ChainId;
 import network.superblock.ethereum.signature.SigningKey;
 import network.superblock.ethereum.transaction.Wei;
-import network.superblock.jsonrpc.JsonRpcClient;
-import tools.jackson.databind.JsonNode;
-import tools.jackson.databind.json.JsonMapper;
+import network.superblock.protocol.XtId;
+import network.superblock.protocol.queue.StatusName;
 
 /** The doctor's xT. A key calls itself without value on each rollup, so it needs no contract. */
 final class TestXt {
@@ -29,15 +31,14 @@ final class TestXt {
   /** A large network must not make the test expensive. */
   private static final int MOST_ROLLUPS = 8;
 
-  private static final Duration TIMEOUT = Duration.ofSeconds(10);
   private static final SecureRandom RANDOM = new SecureRandom();
 
-  private final ServiceClient queue;
+  private final NamedService queue;
   private final SigningKey key;
   private final Wei maxFee;
   private final Consumer<String> progress;
 
-  TestXt(ServiceClient queue, SigningKey key, Wei maxFee, Consumer<String> progress) {
+  TestXt(NamedService queue, SigningKey key, Wei maxFee, Consumer<String> progress) {
     this.queue = queue;
     this.key = key;
     this.maxFee = maxFee;
@@ -48,74 +49,66 @@ final class TestXt {
    * Submits a new xT, and returns its id.
    *
    * @throws RefusedException if the key lacks ether, or the queue does not take the xT
+   * @throws XtException if the xT would not commit, or the signer refuses it
    */
-  String submit() {
-    var chains = fundedRollups();
+  XtId submit() {
+    var rollups = fundedRollups();
+    var chains = rollups.stream().map(RollupReport::chainId).toList();
     if (chains.size() < 2) {
       throw new RefusedException(
           "an xT needs two active rollups on which %s has ether, but it has ether on %s. Fund it"
               .formatted(key.address(), chains.isEmpty() ? "none" : "only " + chains.getFirst()));
     }
-    var signing = new XtSigning(calls(chains), List.of(key));
-    var signed = signing.sign(XtCommand.prepare(queue, signing), maxFee, ThisMachine.now());
-    var id = queue.post("/api/v1/xts", signed).path("xtId").asString("");
+    // These calls move nothing. So they may run alone, and a false mailbox could only waste gas.
+    var signer =
+        new XtSigner(rollups.getFirst().mailbox(), List.of(key), ThisMachine::now)
+            .withMaxFee(maxFee)
+            .allowingUnsafeAlone();
+    var id = queue.askPatiently(client -> client.send(calls(chains), signer));
     progress.accept("Submitted xT %s on the rollups %s".formatted(id, chains));
     return id;
   }
 
-  /** Follows the xT. A service may restart meanwhile, so a failed look only costs time. */
-  Finding follow(String id, XtProgress.Stage goal, Duration limit) throws InterruptedException {
-    var xt = new XtProgress(queue, id, goal, progress);
+  /** Follows the xT. A service may restart meanwhile, so an outage only costs time. */
+  Finding follow(XtId id, StatusName goal, Duration limit) {
+    var told = new XtProgress(progress);
     var place = PLACE + " " + id;
-    var deadline = ThisMachine.now().plus(limit);
-    while (true) {
-      var remedy = "give it more time with --xt-wait, or read its history with superblock xt get";
-      try {
-        if (xt.look().isPresent()) {
-          return Finding.good(place, "is " + xt.last());
-        }
-      } catch (RefusedException | UnreachableException e) {
-        remedy = String.valueOf(e.getMessage());
-      }
-      if (xt.hasEnded() || !ThisMachine.now().isBefore(deadline)) {
-        var status = xt.last().isEmpty() ? "unknown" : xt.last();
-        return Finding.bad(place, "is %s, not %s".formatted(status, goal), remedy);
-      }
-      Thread.sleep(XtProgress.BETWEEN_LOOKS);
+    try {
+      var report = queue.askPatiently(client -> client.waitFor(id, goal, limit, told));
+      return Finding.good(place, "is " + report.status());
+    } catch (XtException | RefusedException | UnreachableException e) {
+      var advice =
+          e instanceof XtException.TimedOut
+              ? "give it more time with --xt-wait, or read its history with superblock xt get; "
+              : "";
+      return Finding.bad(
+          place, "is %s, not %s".formatted(told.last(), goal), advice + e.getMessage());
     }
   }
 
-  private List<Long> fundedRollups() {
-    return new ServiceClient("slot-service", queue.at())
-        .get("/api/v1/rollups")
-        .path("rollups")
-        .valueStream()
-        .filter(rollup -> rollup.path("inCurrentSlot").asBoolean(false))
-        .map(rollup -> rollup.path("chainId").asLong(0))
-        .filter(this::hasEther)
-        .limit(MOST_ROLLUPS)
-        .toList();
+  private List<RollupReport> fundedRollups() {
+    return new NamedService("slot-service", queue.url())
+        .ask(client -> client.slots().registry()).rollups().stream()
+            .filter(rollup -> rollup.inCurrentSlot() && hasEther(rollup.chainId()))
+            .limit(MOST_ROLLUPS)
+            .toList();
   }
 
-  private boolean hasEther(long chain) {
+  private boolean hasEther(ChainId chain) {
     try {
-      var node = new NodeClient(JsonRpcClient.of(queue.at().resolve("/rpc/" + chain), TIMEOUT));
+      var node = queue.ask(client -> client.rollup(chain));
       return !node.balance(key.address()).equals(Wei.ZERO);
     } catch (NodeException _) {
-      progress.accept("Rollup %d does not answer at /rpc/%d: left out".formatted(chain, chain));
+      progress.accept("Rollup %s does not answer at /rpc/%s: left out".formatted(chain, chain));
       return false;
     }
   }
 
   /** Random data makes each xT a new one, whatever its nonces and its deadline. */
-  private JsonNode calls(List<Long> chains) {
-    var data = "0x" + HexFormat.of().toHexDigits(RANDOM.nextLong());
-    var request = JsonMapper.shared().createObjectNode();
-    var legs = request.putArray("legs");
-    for (var chain : chains) {
-      var call = legs.addObject().put("chainId", chain).putArray("calls").addObject();
-      call.put("to", key.address().toString()).put("data", data);
-    }
-    return request;
+  private UnsignedXt calls(List<ChainId> chains) {
+    var data = Bytes.fromHex(HexFormat.of().toHexDigits(RANDOM.nextLong()));
+    var calls = List.of(UnsignedXt.UnsignedCall.of(key.address(), key.address(), data));
+    var legs = chains.stream().map(chain -> new UnsignedXt.UnsignedLeg(chain, calls));
+    return new UnsignedXt(legs.toList(), null, null);
   }
 }

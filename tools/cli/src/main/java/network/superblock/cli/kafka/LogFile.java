@@ -10,12 +10,12 @@ import java.nio.file.Path;
 import network.superblock.cli.command.RefusedException;
 
 /** Reads and writes a slot topic as a file with one record on each line. */
-final class LogFile {
+public final class LogFile {
 
   private LogFile() {}
 
   @FunctionalInterface
-  interface Reader {
+  public interface Reader {
 
     void take(LogLine line) throws IOException;
   }

@@ -11,10 +11,9 @@ import java.util.concurrent.Future;
 import java.util.function.LongConsumer;
 import java.util.function.LongSupplier;
 import network.superblock.cli.command.Finding;
+import network.superblock.cli.command.NamedService;
 import network.superblock.cli.command.RefusedException;
-import network.superblock.cli.command.ServiceClient;
 import network.superblock.cli.command.UnreachableException;
-import network.superblock.ethereum.Bytes;
 import network.superblock.messages.Topic;
 import org.apache.kafka.clients.producer.KafkaProducer;
 import org.apache.kafka.clients.producer.ProducerConfig;
@@ -34,26 +33,25 @@ import org.apache.kafka.common.utils.Utils;
  */
 public record LostRecords(long from, long next) {
 
-  private static final String PATH = "/api/v1/slot-log";
   private static final int PAGE = 500;
 
   /** Finds the lost records, if there are any. */
-  static Optional<LostRecords> of(Broker broker, ServiceClient blockStore) {
+  static Optional<LostRecords> of(Broker broker, NamedService blockStore) {
     // Read the copy's end first. Otherwise records that arrive in between would look lost.
-    var next = blockStore.get(PATH).path("next").asLong(0);
+    var next = blockStore.ask(client -> client.blocks().slotLog()).next();
     var end = SlotTopic.end(broker);
     return end < next ? Optional.of(new LostRecords(end, next)) : Optional.empty();
   }
 
   /** Reports a loss for {@code superblock doctor}, by comparing the topic with its copy. */
-  public static Finding find(Broker broker, ServiceClient blockStore) {
+  public static Finding find(Broker broker, NamedService blockStore) {
     return finding(() -> of(broker, blockStore).map(lost -> lost.next() - lost.from()).orElse(0L));
   }
 
   /** Reports the loss that block-store-service has noticed itself. */
-  public static Finding reportedBy(ServiceClient blockStore) {
-    var gauge = "/actuator/metrics/superblock.slot.records.lost";
-    return finding(() -> blockStore.get(gauge).at("/measurements/0/value").asLong(0));
+  public static Finding reportedBy(NamedService blockStore) {
+    var gauge = "superblock.slot.records.lost";
+    return finding(() -> (long) blockStore.askActuator(it -> it.metric(gauge)).value());
   }
 
   private static Finding finding(LongSupplier count) {
@@ -79,7 +77,7 @@ public record LostRecords(long from, long next) {
    * @throws RefusedException if they no longer fit, since somebody has written to the topic: it can
    *     be {@link #rebuild rebuilt}
    */
-  void putBack(Broker broker, ServiceClient blockStore, LongConsumer progress) throws IOException {
+  void putBack(Broker broker, NamedService blockStore, LongConsumer progress) throws IOException {
     if (from > 0 && !endsLikeTheCopy(broker, blockStore)) {
       throw new RefusedException(
           "a service wrote to sbcp.slot after the loss, so the lost records no longer fit. Run"
@@ -90,7 +88,7 @@ public record LostRecords(long from, long next) {
     }
   }
 
-  private boolean endsLikeTheCopy(Broker broker, ServiceClient blockStore) throws IOException {
+  private boolean endsLikeTheCopy(Broker broker, NamedService blockStore) throws IOException {
     var copied = copied(blockStore, from - 1, 1).getFirst();
     return copied.offset() == from - 1
         && Arrays.equals(
@@ -101,10 +99,10 @@ public record LostRecords(long from, long next) {
    * Deletes the topic and refills it from the copy, each record at its old offset. After a failure
    * it can be called again, once the topic exists.
    */
-  static void rebuild(Broker broker, ServiceClient blockStore, LongConsumer progress)
+  static void rebuild(Broker broker, NamedService blockStore, LongConsumer progress)
       throws IOException {
-    var copy = blockStore.get(PATH);
-    var all = new LostRecords(copy.path("oldest").asLong(0), copy.path("next").asLong(0));
+    var copy = blockStore.ask(client -> client.blocks().slotLog());
+    var all = new LostRecords(copy.oldest(), copy.next());
     if (all.next() == 0) {
       throw new RefusedException("block-store-service has copied nothing");
     }
@@ -124,7 +122,7 @@ public record LostRecords(long from, long next) {
   }
 
   private void append(
-      KafkaProducer<byte[], byte[]> producer, ServiceClient blockStore, LongConsumer progress)
+      KafkaProducer<byte[], byte[]> producer, NamedService blockStore, LongConsumer progress)
       throws IOException {
     for (var at = from; at < next; ) {
       var sent = new ArrayList<Future<RecordMetadata>>();
@@ -149,11 +147,11 @@ public record LostRecords(long from, long next) {
     return new KafkaProducer<>(settings, bytes, bytes);
   }
 
-  private static List<Record> copied(ServiceClient blockStore, long from, int limit) {
-    var page = blockStore.post("%s/records?from=%d&limit=%d".formatted(PATH, from, limit));
+  private static List<Record> copied(NamedService blockStore, long from, int limit) {
+    var page = blockStore.askPatiently(client -> client.blocks().slotRecords(from, limit));
     var records = new ArrayList<Record>();
     for (var item : page) {
-      var batch = Bytes.fromHex(item.path("record").asString("")).toArray();
+      var batch = item.record().toArray();
       MemoryRecords.readableRecords(ByteBuffer.wrap(batch)).records().forEach(records::add);
     }
     if (records.isEmpty()) {

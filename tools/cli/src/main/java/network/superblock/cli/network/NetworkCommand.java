@@ -4,16 +4,19 @@ import static java.util.stream.Collectors.joining;
 
 import java.io.IOException;
 import java.nio.file.Path;
-import java.util.List;
 import java.util.concurrent.TimeUnit;
+import java.util.stream.Stream;
 import network.superblock.cli.command.KeyFiles;
 import network.superblock.cli.command.L1Option;
 import network.superblock.cli.command.LimitOption;
+import network.superblock.cli.command.NamedService;
 import network.superblock.cli.command.NetworkOption;
 import network.superblock.cli.command.Output;
 import network.superblock.cli.command.RefusedException;
-import network.superblock.cli.command.ServiceClient;
 import network.superblock.contracts.RegistryContract;
+import network.superblock.ethereum.ChainId;
+import network.superblock.protocol.Slot;
+import network.superblock.protocol.queue.StatusName;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -26,8 +29,6 @@ public final class NetworkCommand {
 
   private static final String NUMBER_OR_HASH =
       "a number, a hash, or 'latest'; omit it to list the newest";
-  private static final List<String> UNFINISHED =
-      List.of("QUEUED", "WITHDRAWING", "STARTED", "COMMITTED", "INCLUDED", "SETTLED", "PUBLISHED");
 
   private NetworkCommand() {}
 
@@ -41,7 +42,16 @@ public final class NetworkCommand {
       @Mixin LimitOption limit,
       @Mixin NetworkOption network,
       @Mixin Output output) {
-    output.print(network.service("slot-service").get(limit.path("/api/v1/slots", slot)));
+    var service = network.service("slot-service");
+    if (slot == null) {
+      output.print(service.ask(client -> client.slots().list(limit.value(), null)));
+    } else if (slot.equals("current")) {
+      output.print(service.ask(client -> client.slots().current()));
+    } else if (slot.matches("\\d{1,18}")) {
+      output.print(service.ask(client -> client.slots().get(new Slot(Long.parseLong(slot)))));
+    } else {
+      throw new RefusedException("name a slot by its number, or as 'current'");
+    }
   }
 
   @Command(name = "superblocks", description = "Shows one superblock, or the newest ones.")
@@ -51,42 +61,50 @@ public final class NetworkCommand {
       @Mixin LimitOption limit,
       @Mixin NetworkOption network,
       @Mixin Output output) {
-    var path = limit.path("/api/v1/superblocks", superblock);
-    output.print(network.service("superblock-service").get(path));
+    var service = network.service("superblock-service");
+    output.print(
+        superblock == null
+            ? service.ask(client -> client.superblocks().list(limit.value(), null))
+            : service.ask(client -> client.superblocks().get(superblock)));
   }
 
   @Command(name = "blocks", description = "Shows one stored block of a chain, or its newest ones.")
   static void blocks(
-      @Parameters(paramLabel = "<chain id>", description = "the rollup") long chain,
+      @Parameters(paramLabel = "<chain id>", description = "the rollup") ChainId chain,
       @Parameters(arity = "0..1", paramLabel = "<block>", description = NUMBER_OR_HASH)
           @Nullable String block,
       @Mixin LimitOption limit,
       @Mixin NetworkOption network,
       @Mixin Output output) {
-    var path = limit.path("/api/v1/chains/" + chain + "/blocks", block);
-    var found = network.service("block-store-service").get(path);
-    if (block == null && found.path("items").isEmpty()) {
-      var rollups = network.service("slot-service").get("/api/v1/rollups").path("rollups");
-      var known = String.join(", ", rollups.findValuesAsString("chainId"));
+    var store = network.service("block-store-service");
+    if (block != null) {
+      output.print(store.ask(client -> client.blocks().get(chain, block)));
+      return;
+    }
+    var found = store.ask(client -> client.blocks().list(chain, limit.value(), null));
+    if (found.items().isEmpty()) {
+      var registry = network.service("slot-service").ask(client -> client.slots().registry());
+      var known =
+          registry.rollups().stream().map(it -> it.chainId().toString()).collect(joining(", "));
       throw new RefusedException(
-          "there are no blocks of chain %d; the network's rollups are %s".formatted(chain, known));
+          "there are no blocks of chain %s; the network's rollups are %s".formatted(chain, known));
     }
     output.print(found);
   }
 
   @Command(name = "peers", description = "Shows the p2p-gateway's peers and their scores.")
   static void peers(@Mixin NetworkOption network, @Mixin Output output) {
-    output.print(network.service("p2p-gateway").get("/api/v1/peers"));
+    output.print(network.service("p2p-gateway").ask(client -> client.gateway().peers()));
   }
 
   @Command(name = "pause", description = "Refuses new xTs. The accepted ones continue.")
   static void pause(@Mixin NetworkOption network, @Mixin Output output) {
-    output.print(network.queue().post("/api/v1/admission/pause"));
+    output.print(network.queue().askPatiently(client -> client.xts().pause()));
   }
 
   @Command(name = "resume", description = "Accepts new xTs again.")
   static void resume(@Mixin NetworkOption network, @Mixin Output output) {
-    output.print(network.queue().post("/api/v1/admission/resume"));
+    output.print(network.queue().askPatiently(client -> client.xts().resume()));
   }
 
   @Command(
@@ -98,7 +116,7 @@ public final class NetworkCommand {
   static void drain(@Mixin NetworkOption network, @Mixin Output output)
       throws InterruptedException {
     var queue = network.queue();
-    queue.post("/api/v1/admission/pause");
+    queue.askPatiently(client -> client.xts().pause());
     var printed = "";
     while (true) {
       var inside = statusesInside(queue);
@@ -118,9 +136,12 @@ public final class NetworkCommand {
     }
   }
 
-  private static String statusesInside(ServiceClient queue) {
-    return UNFINISHED.stream()
-        .filter(each -> !queue.get("/api/v1/xts?limit=1&status=" + each).path("items").isEmpty())
+  private static String statusesInside(NamedService queue) {
+    return Stream.of(StatusName.values())
+        .filter(status -> !status.hasEnded())
+        .filter(status ->
+            !queue.ask(client -> client.xts().withStatus(status, 1, null)).items().isEmpty())
+        .map(StatusName::name)
         .collect(joining(" "));
   }
 

@@ -48,12 +48,13 @@ public final class RollbackCommand implements Callable<Integer> {
 
   @Override
   public Integer call() throws IOException {
-    var publisher = network.service("superblock-service");
-    var contract = settlement;
-    if (contract == null) {
-      contract = publisher.get("/api/v1/settlement").path("contract").asString("");
-    }
-    rollBack(L1Option.address(contract));
+    rollBack(
+        settlement == null
+            ? network
+                .service("superblock-service")
+                .ask(client -> client.superblocks().settlement())
+                .contract()
+            : L1Option.address(settlement));
     return Exit.OK;
   }
 

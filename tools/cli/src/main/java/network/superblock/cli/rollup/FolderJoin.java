@@ -12,12 +12,13 @@ import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.concurrent.atomic.AtomicReference;
+import network.superblock.api.slot.RollupReport;
 import network.superblock.cli.command.Exit;
 import network.superblock.cli.command.Finding;
 import network.superblock.cli.command.KeyFiles;
+import network.superblock.cli.command.NamedService;
 import network.superblock.cli.command.Output;
 import network.superblock.cli.command.RefusedException;
-import network.superblock.cli.command.ServiceClient;
 import network.superblock.cli.command.UnreachableException;
 import network.superblock.cli.command.Waiting;
 import network.superblock.cli.network.L1Setup;
@@ -49,7 +50,8 @@ final class FolderJoin {
   private final NetworkSettings settings;
   private final Registry registry;
   private final SigningKey owner;
-  private final URI network;
+  private final NamedService slots;
+  private final NamedService store;
   private final Output output;
 
   FolderJoin(NetworkFolder folder, Optional<URI> l1, URI network, Output output)
@@ -61,7 +63,8 @@ final class FolderJoin {
     }
     this.registry = new Registry(settings.l1(l1), settings.address(Setting.REGISTRY));
     this.owner = KeyFiles.read(folder.ownerKey());
-    this.network = network;
+    this.slots = new NamedService("slot-service", network);
+    this.store = new NamedService("block-store-service", network);
     this.output = output;
   }
 
@@ -184,7 +187,8 @@ final class FolderJoin {
   }
 
   private NodeClient node(ChainId chain) {
-    return new NodeClient("the rollup " + chain, "--url", network.resolve("/rpc/" + chain));
+    return new NodeClient(
+        "the rollup " + chain, "--url", slots.ask(client -> client.rpcUrl(chain)));
   }
 
   /** The first real call reports the failure, if the node stays away. */
@@ -218,23 +222,21 @@ final class FolderJoin {
   private Optional<String> obstacle(SortedMap<ChainId, BlockNumber> heads) {
     try {
       var listed =
-          new ServiceClient("slot-service", network)
-              .get("/api/v1/rollups")
-              .path("rollups")
-              .valueStream()
-              .filter(it -> it.path("inCurrentSlot").asBoolean(false))
-              .map(it -> it.path("chainId").asString(""))
+          slots.ask(client -> client.slots().registry()).rollups().stream()
+              .filter(RollupReport::inCurrentSlot)
+              .map(RollupReport::chainId)
               .toList();
-      var store = new ServiceClient("block-store-service", network);
+
       for (var head : heads.entrySet()) {
         var chain = head.getKey();
-        if (!listed.contains(chain.toString())) {
+        if (!listed.contains(chain)) {
           return Optional.of(
               "until L1 has finalized the entry of %s; Ethereum takes about 15 minutes"
                   .formatted(chain));
         }
-        var newest = store.get("/api/v1/chains/" + chain + "/blocks?limit=1");
-        if (newest.at("/items/0/number").asLong(0) < head.getValue().value()) {
+        var newest = store.ask(client -> client.blocks().list(chain, 1, null)).items();
+        var verified = newest.isEmpty() ? 0 : newest.getFirst().number().value();
+        if (verified < head.getValue().value()) {
           return Optional.of(
               "until the network has verified the blocks of %s up to %d"
                   .formatted(chain, head.getValue().value()));

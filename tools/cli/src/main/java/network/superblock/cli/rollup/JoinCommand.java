@@ -15,9 +15,9 @@ import network.superblock.cli.command.Exit;
 import network.superblock.cli.command.Finding;
 import network.superblock.cli.command.KeyFiles;
 import network.superblock.cli.command.L1Option;
+import network.superblock.cli.command.NamedService;
 import network.superblock.cli.command.Output;
 import network.superblock.cli.command.RefusedException;
-import network.superblock.cli.command.ServiceClient;
 import network.superblock.cli.command.UrlOption;
 import network.superblock.cli.command.Waiting;
 import network.superblock.cli.network.NetworkFolder;
@@ -170,8 +170,8 @@ final class JoinCommand implements Callable<Integer> {
       throw new RefusedException("this is an OP Stack chain, so give --op-node and --sequencer");
     }
     var mode =
-        new ServiceClient("the sequencer", sequencer, apiKey.read(), "--sequencer")
-            .get("/api/v1/sequencer/mode");
+        new NamedService("the sequencer", sequencer, apiKey.read(), "--sequencer")
+            .ask(client -> client.sequencer().mode());
     var node = new NodeClient("op-node", "--op-node", opNode);
     return RollupChecks.opStack(chain, node, mode, Optional.ofNullable(unsafeInterval));
   }

@@ -2,19 +2,19 @@ package network.superblock.cli.rollup;
 
 import java.net.URI;
 import java.time.Duration;
-import java.util.Locale;
 import java.util.concurrent.Callable;
+import network.superblock.api.sequencer.Mode;
+import network.superblock.api.sequencer.ModeReport;
+import network.superblock.api.sequencer.ModeRequest;
 import network.superblock.cli.command.ApiKeyOption;
+import network.superblock.cli.command.NamedService;
 import network.superblock.cli.command.Output;
 import network.superblock.cli.command.RefusedException;
-import network.superblock.cli.command.ServiceClient;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
-import tools.jackson.databind.JsonNode;
-import tools.jackson.databind.json.JsonMapper;
 
 @Command(
     name = "mode",
@@ -22,14 +22,7 @@ import tools.jackson.databind.json.JsonMapper;
         "Shows or switches the mode of an OP Stack rollup's sequencer, and prints what it has seen.")
 final class ModeCommand implements Callable<Integer> {
 
-  private static final String PATH = "/api/v1/sequencer/mode";
   private static final Duration POLL = Duration.ofMillis(250);
-
-  enum Mode {
-    OFF,
-    OBSERVE,
-    ON
-  }
 
   @Parameters(
       arity = "0..1",
@@ -59,84 +52,73 @@ final class ModeCommand implements Callable<Integer> {
 
   @Override
   public Integer call() throws InterruptedException {
-    var sequencer = new ServiceClient("sequencer-service", url, key.read(), "--sequencer");
-    var report = mode == null ? sequencer.get(PATH) : switched(sequencer, mode);
+    var sequencer = new NamedService("sequencer-service", url, key.read(), "--sequencer");
+    var report =
+        mode == null
+            ? sequencer.ask(client -> client.sequencer().mode())
+            : switched(sequencer, mode);
     if (output.isJson()) {
-      output.println(report);
+      output.print(report);
     } else {
       print(report);
     }
     return 0;
   }
 
-  private JsonNode switched(ServiceClient sequencer, Mode wanted) throws InterruptedException {
-    var label = wanted.name().toLowerCase(Locale.ROOT);
-    var request = JsonMapper.shared().createObjectNode().put("mode", label).put("force", isForced);
-    var report = sequencer.post(PATH, request);
-    if (report.has("switchingTo")) {
+  private ModeReport switched(NamedService sequencer, Mode wanted) throws InterruptedException {
+    var request = new ModeRequest(wanted.label(), isForced);
+    var report = sequencer.askPatiently(client -> client.sequencer().switchMode(request));
+    if (report.switchingTo().isPresent()) {
       output.note("waiting until the rollup owes no xT");
     }
     var polls = Duration.ofSeconds(seconds).dividedBy(POLL);
-    for (; report.has("switchingTo") && polls > 0; polls--) {
+    for (; report.switchingTo().isPresent() && polls > 0; polls--) {
       Thread.sleep(POLL);
-      report = sequencer.get(PATH);
+      report = sequencer.ask(client -> client.sequencer().mode());
     }
-    if (report.has("switchingTo")) {
+    if (report.switchingTo().isPresent()) {
       throw new RefusedException(
           "the sequencer may still owe an xT. It takes no new ones, and switches as soon as it"
               + " owes none. Add --force to switch now, which may break that xT");
     }
-    if (!report.path("mode").asString("").equals(label)) {
+    if (report.mode() != wanted) {
       throw new RefusedException(
           "the sequencer has restarted, or somebody has asked for another mode. Ask again");
     }
     return report;
   }
 
-  private void print(JsonNode report) {
-    output.println(
-        "The mode is %s, since %s.".formatted(text(report, "mode"), text(report, "since")));
-    if (report.has("switchingTo")) {
+  private void print(ModeReport report) {
+    output.println("The mode is %s, since %s.".formatted(report.mode().label(), report.since()));
+    if (report.switchingTo().isPresent()) {
       output.println(
-          "It switches to %s when the rollup owes no xT.".formatted(text(report, "switchingTo")));
+          "It switches to %s when the rollup owes no xT."
+              .formatted(report.switchingTo().get().label()));
     }
     output.println("");
     output.println(row("Time added to op-node's calls", "count", "p50 ms", "p99 ms", "max ms"));
-    report.path("addedTime").forEach(this::printTimes);
-    var observed = report.path("observed");
-    if (observed.isMissingNode()) {
-      return;
-    }
+    report.addedTime().forEach(this::printTimes);
+    report.observed().ifPresent(this::printTrials);
+  }
+
+  private void printTrials(ModeReport.Observed observed) {
     output.println("Time of the trials, for which op-node does not wait");
-    printTimes(observed.path("trialTime"));
+    printTimes(observed.trialTime());
     output.println("");
     output.println(
         "%s blocks would have been the same, %s would have differed, %s had no trial."
-            .formatted(
-                text(observed, "same"), text(observed, "different"), text(observed, "skipped")));
-    for (var block : observed.path("differences")) {
-      output.println(
-          "  %s %s: %s"
-              .formatted(
-                  text(block, "timestamp"), text(block, "blockHash"), text(block, "detail")));
+            .formatted(observed.same(), observed.different(), observed.skipped()));
+    for (var block : observed.differences()) {
+      output.println("  %s %s: %s".formatted(block.timestamp(), block.blockHash(), block.detail()));
     }
   }
 
-  private void printTimes(JsonNode times) {
+  private void printTimes(ModeReport.Times times) {
     output.println(
-        row(
-            "  " + text(times, "of"),
-            text(times, "count"),
-            text(times, "p50Ms"),
-            text(times, "p99Ms"),
-            text(times, "maxMs")));
+        row("  " + times.of(), times.count(), times.p50Ms(), times.p99Ms(), times.maxMs()));
   }
 
-  private static String row(String name, String count, String p50, String p99, String max) {
+  private static String row(String name, Object count, Object p50, Object p99, Object max) {
     return "%-30s %9s %9s %9s %9s".formatted(name, count, p50, p99, max);
-  }
-
-  private static String text(JsonNode object, String field) {
-    return object.path(field).asString("");
   }
 }

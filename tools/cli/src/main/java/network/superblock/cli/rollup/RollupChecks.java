@@ -5,6 +5,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import network.superblock.api.sequencer.ModeReport;
 import network.superblock.cli.command.Finding;
 import network.superblock.contracts.Create2Deployer;
 import network.superblock.contracts.node.NodeClient;
@@ -13,7 +14,6 @@ import network.superblock.ethereum.ChainId;
 import network.superblock.ethereum.transaction.Deposit;
 import network.superblock.protocol.RollupKind;
 import network.superblock.protocol.block.BlockLimits;
-import tools.jackson.databind.JsonNode;
 
 /** Checks that a rollup's programs are set up as a sequencer needs them. It changes nothing. */
 final class RollupChecks {
@@ -67,14 +67,13 @@ final class RollupChecks {
    * @param unsafeInterval op-conductor's setting in seconds, which no API tells
    */
   static List<Finding> opStack(
-      ChainId chain, NodeClient opNode, JsonNode mode, Optional<Integer> unsafeInterval) {
+      ChainId chain, NodeClient opNode, ModeReport mode, Optional<Integer> unsafeInterval) {
     var config = opNode.call("optimism_rollupConfig");
     var status = opNode.call("optimism_syncStatus");
     var now = status.at("/unsafe_l2/timestamp").asLong(0);
     var safeLag = now - status.at("/safe_l2/timestamp").asLong(0);
     var blockTime = config.path("block_time").asLong(0);
-    var calls =
-        mode.path("addedTime").valueStream().mapToLong(it -> it.path("count").asLong(0)).sum();
+    var calls = mode.addedTime().stream().mapToLong(ModeReport.Times::count).sum();
     var findings = new ArrayList<Finding>();
     findings.add(
         Finding.of(
@@ -102,12 +101,12 @@ final class RollupChecks {
             "Restart op-node with --l2 at the sequencer's op-stack.port."));
     findings.add(
         Finding.of(
-            mode.path("blockTime").asLong(0) == blockTime,
+            mode.blockTime() == blockTime,
             "sequencer",
-            "expects a block each " + mode.path("blockTime") + " s",
+            "expects a block each " + mode.blockTime() + " s",
             "Set its block-time to " + blockTime + "s, as op-node has it."));
     if (unsafeInterval.isPresent() || hasConductor(opNode)) {
-      findings.add(conductor(blockTime, mode.path("maxBlockDelay").asString(""), unsafeInterval));
+      findings.add(conductor(blockTime, mode.maxBlockDelay(), unsafeInterval));
     }
     return findings;
   }

@@ -5,9 +5,9 @@ import java.net.URI;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
+import network.superblock.api.slot.RollupReport;
 import network.superblock.cli.command.Exit;
 import network.superblock.cli.command.KeyFiles;
-import network.superblock.cli.command.L1Option;
 import network.superblock.cli.command.NetworkOption;
 import network.superblock.cli.command.Output;
 import network.superblock.cli.command.RefusedException;
@@ -20,7 +20,6 @@ import network.superblock.ethereum.ChainId;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
-import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
 
 /** Takes a rollup into the network and out again. See docs/rollups/op-stack.md. */
@@ -78,9 +77,7 @@ public final class RollupCommand {
       output.note("Deactivated the rollup in the L1 transaction " + sent);
     }
     var left =
-        asTheNetworkSees(chain, network)
-            .filter(it -> it.path("active").asBoolean() || it.path("inCurrentSlot").asBoolean())
-            .isEmpty();
+        asTheNetworkSees(chain, network).filter(it -> it.active() || it.inCurrentSlot()).isEmpty();
     var next =
         left
             ? "once its xTs are FINALIZED, you may take the sequencer out"
@@ -109,11 +106,8 @@ public final class RollupCommand {
     var chain = node.chain();
     // A reset would suspend a pair that works.
     var pair =
-        network
-            .service("slot-service")
-            .get("/api/v1/rollups/suspended-pairs")
-            .valueStream()
-            .filter(it -> lists(it.path("chainIds"), chain) && lists(it.path("chainIds"), partner))
+        network.service("slot-service").ask(client -> client.slots().suspendedPairs()).stream()
+            .filter(it -> it.chainIds().contains(chain) && it.chainIds().contains(partner))
             .filter(_ -> !partner.equals(chain))
             .findFirst()
             .orElseThrow(() ->
@@ -121,12 +115,12 @@ public final class RollupCommand {
                     "the pair of %d and %d is not suspended"
                         .formatted(chain.value(), partner.value())));
     var facts = JsonMapper.shared().createObjectNode();
-    if (!lists(pair.path("resetBy"), chain)) {
+    if (!pair.resetBy().contains(chain)) {
       var entry =
           asTheNetworkSees(chain, network)
               .orElseThrow(
                   () -> new RefusedException("the network has no rollup " + chain.value()));
-      var mailbox = L1Option.address(entry.path("mailbox").asString(""));
+      var mailbox = entry.mailbox();
       var admin = node.read(mailbox, MailboxContract.admin());
       if (!admin.equals(key.address())) {
         throw new RefusedException("only the admin " + admin + " resets this mailbox");
@@ -136,24 +130,20 @@ public final class RollupCommand {
           node.transact(key, mailbox, MailboxContract.resetRoots(partner)).toString());
     }
     var next =
-        lists(pair.path("resetBy"), partner)
+        pair.resetBy().contains(partner)
             ? "the pair resumes when both resets have settled"
             : "the admin of %d runs 'rollup resume --partner %d'"
                 .formatted(partner.value(), chain.value());
     output.print(facts.put("next", next));
   }
 
-  private static Optional<JsonNode> asTheNetworkSees(ChainId chain, NetworkOption network) {
+  private static Optional<RollupReport> asTheNetworkSees(ChainId chain, NetworkOption network) {
     return network
         .service("slot-service")
-        .get("/api/v1/rollups")
-        .required("rollups")
-        .valueStream()
-        .filter(it -> it.path("chainId").asLong() == chain.value())
+        .ask(client -> client.slots().registry())
+        .rollups()
+        .stream()
+        .filter(it -> it.chainId().equals(chain))
         .findFirst();
-  }
-
-  private static boolean lists(JsonNode chains, ChainId chain) {
-    return chains.valueStream().anyMatch(it -> it.asLong() == chain.value());
   }
 }

@@ -340,9 +340,7 @@ class AuditCommandTest {
   }
 
   private static void awaitMetric(URI address, String line) {
-    await()
-        .atMost(LIMIT)
-        .until(() -> new RunningService(address).get("/actuator/prometheus").body().contains(line));
+    await().atMost(LIMIT).until(() -> new RunningService(address).prometheus().contains(line));
   }
 
   private void register(Chain rollup) {

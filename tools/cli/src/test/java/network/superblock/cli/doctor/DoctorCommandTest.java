@@ -8,6 +8,7 @@ import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.net.URI;
+import java.net.URLDecoder;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -15,18 +16,27 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
+import network.superblock.api.ApiJson;
+import network.superblock.api.network.MetricReport;
+import network.superblock.api.network.NetworkReport;
+import network.superblock.api.network.NetworkReport.Kind;
+import network.superblock.api.network.NetworkReport.ServiceReport;
+import network.superblock.api.order.RelayerTerms;
+import network.superblock.cli.Answers;
 import network.superblock.cli.Terminal;
 import network.superblock.cli.command.Exit;
 import network.superblock.cli.command.Finding;
-import network.superblock.cli.command.ServiceClient;
-import network.superblock.cli.xt.XtProgress;
+import network.superblock.cli.command.NamedService;
+import network.superblock.ethereum.Address;
+import network.superblock.ethereum.ChainId;
 import network.superblock.ethereum.signature.SigningKey;
 import network.superblock.ethereum.transaction.Wei;
+import network.superblock.protocol.XtId;
+import network.superblock.protocol.queue.StatusName;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
-import tools.jackson.databind.json.JsonMapper;
 
 /** The doctor reads the answers of a broken network. The acceptance tests show it a real one. */
 @Timeout(120)
@@ -34,7 +44,7 @@ class DoctorCommandTest {
 
   private static final String UP = "{\"status\":\"UP\"}";
   private static final String ONE_SEQUENCER =
-      "{\"services\":[{\"name\":\"sequencer-2\",\"kind\":\"SEQUENCER\",\"chainId\":2}]}";
+      Answers.network(false, new ServiceReport(Kind.SEQUENCER, "sequencer-2", new ChainId(2)));
   private static final String BALANCE = "metrics/superblock.account.balance.eth";
 
   private final Map<String, String> answers = new ConcurrentHashMap<>();
@@ -46,12 +56,9 @@ class DoctorCommandTest {
     server.createContext(
         "/",
         exchange -> {
-          var asked = exchange.getRequestURI().toString();
+          var asked = URLDecoder.decode(exchange.getRequestURI().toString(), UTF_8);
           var body = answers.getOrDefault(asked, asked.contains("/health/") ? UP : "{}");
-          exchange.sendResponseHeaders(body.startsWith("{\"status\":\"DOWN\"") ? 503 : 200, 0);
-          try (var out = exchange.getResponseBody()) {
-            out.write(body.getBytes(UTF_8));
-          }
+          Answers.send(exchange, body.startsWith("{\"status\":\"DOWN\"") ? 503 : 200, body);
         });
     server.start();
   }
@@ -63,9 +70,9 @@ class DoctorCommandTest {
 
   @Test
   void aNetworkWithoutRollupsIsBad() {
-    answers.put("/api/v1/rollups", "{\"rollups\":[{\"chainId\":1,\"active\":false}]}");
+    answers.put("/api/v1/rollups", Answers.registry(Answers.rollup(1, false, false, Address.ZERO)));
 
-    assertThat(bad("{\"services\":[{\"name\":\"slot-service\",\"kind\":\"SLOTS\"}]}"))
+    assertThat(bad(Answers.network(false, new ServiceReport(Kind.SLOTS, "slot-service", null))))
         .singleElement()
         .asString()
         .startsWith("the registry has no active rollup: run superblock rollup join");
@@ -73,7 +80,7 @@ class DoctorCommandTest {
 
   @Test
   void aPausedOrHaltedQueueIsBad() {
-    var network = "{\"services\":[{\"name\":\"xt-queue-service\",\"kind\":\"XTS\"}]}";
+    var network = Answers.network(false, new ServiceReport(Kind.XTS, "xt-queue-service", null));
 
     answers.put("/api/v1/admission", "{\"paused\":true,\"traffic\":\"OPEN\"}");
     assertThat(bad(network)).containsExactly("the queue is paused: run superblock resume");
@@ -91,32 +98,34 @@ class DoctorCommandTest {
         {"measurements":[{"value":0.0}],
          "availableTags":[{"tag":"account","values":["x"]},{"tag":"address","values":["0xaa"]}]}
         """);
-    actuator("sequencer-1", BALANCE, "{\"measurements\":[{\"value\":\"NaN\"}]}");
-    answers.put("/api/v1/relayer", "{\"chains\":[1],\"senders\":[\"0xbb\",\"0xcc\"]}");
+    actuator("sequencer-1", BALANCE, gauge(Double.NaN));
+    var senders = List.of(Address.fromHex("bb".repeat(20)), Address.fromHex("cc".repeat(20)));
+    answers.put(
+        "/api/v1/relayer",
+        Answers.json(
+            new RelayerTerms(Address.ZERO, Address.ZERO, List.of(1L), List.of(), false, senders)));
     actuator(
-        "relayer-service",
-        "metrics/superblock.relayer.affordable.orders?tag=chain:1",
-        "{\"measurements\":[{\"value\":0.0}]}");
+        "relayer-service", "metrics/superblock.relayer.affordable.orders?tag=chain:1", gauge(0.0));
 
     assertThat(
             bad(
-                """
-                {"relayer":true,"services":[{"name":"superblock-service","kind":"SUPERBLOCKS"},
-                  {"name":"sequencer-1","kind":"SEQUENCER","chainId":1}]}
-                """))
+                Answers.network(
+                    true,
+                    new ServiceReport(Kind.SUPERBLOCKS, "superblock-service", null),
+                    new ServiceReport(Kind.SEQUENCER, "sequencer-1", new ChainId(1)))))
         .containsExactly(
             "the L1 publisher has 0 ether: send ether to 0xaa on L1",
             "the coordinator of rollup 1 has a balance that is not known yet: wait until"
                 + " sequencer-1 has reached its node",
             "the relayer's poorest key on rollup 1 has ether for 0 orders: send ether on that"
-                + " rollup to each of 0xbb, 0xcc");
+                + " rollup to each of %s, %s".formatted(senders.get(0), senders.get(1)));
   }
 
   @Test
   void givesASequencersCausesButNotItsControlCharacters() {
     var down = "{\"status\":\"DOWN\",\"details\":{\"reason\":\"%s\"}}";
     var group = "{\"status\":\"DOWN\",\"components\":{\"ping\":" + UP + ",\"%s\":%s}}";
-    actuator("sequencer-2", BALANCE, "{\"measurements\":[{\"value\":1.0}]}");
+    actuator("sequencer-2", BALANCE, gauge(1.0));
     actuator("sequencer-2", "health/dependencies", group.formatted("l2", down.formatted("403")));
     actuator("sequencer-2", "health/registration", down.formatted("join\\u001b[2J"));
     actuator("sequencer-2", "health/progress", group.formatted("blocks", down.formatted("old")));
@@ -124,16 +133,16 @@ class DoctorCommandTest {
 
     assertThat(bad(ONE_SEQUENCER))
         .containsExactly(
-            "sequencer-2 is not ready, or lacks a dependency: sequencer-2 answers 503: l2: 403",
-            "the key of sequencer-2 is not registered: sequencer-2 answers 503: join [2J",
-            "rollup 2: blocks stand still, are not accepted, or hold no xTs: sequencer-2 answers"
-                + " 503: blocks: old",
-            "rollup 2: cannot confirm its heads on L1: sequencer-2 answers 503: foreign");
+            "sequencer-2 is not ready, or lacks a dependency: sequencer-2 reports DOWN: l2: 403",
+            "the key of sequencer-2 is not registered: sequencer-2 reports DOWN: join [2J",
+            "rollup 2: blocks stand still, are not accepted, or hold no xTs: sequencer-2 reports"
+                + " DOWN: blocks: old",
+            "rollup 2: cannot confirm its heads on L1: sequencer-2 reports DOWN: foreign");
   }
 
   @Test
   void readsNoHugeAnswerOfASequencer() {
-    actuator("sequencer-2", "health/dependencies", UP + " ".repeat(2 << 20));
+    actuator("sequencer-2", "health/dependencies", UP.replace("}", " ".repeat(2 << 20) + "}"));
 
     assertThat(bad(ONE_SEQUENCER)).singleElement().asString().contains("does not answer");
   }
@@ -143,6 +152,7 @@ class DoctorCommandTest {
     server.createContext(
         "/services/sequencer-2/",
         exchange -> {
+          exchange.getResponseHeaders().add("Content-Type", "application/json");
           exchange.sendResponseHeaders(200, 0);
           exchange.getResponseBody().write('{');
           exchange.getResponseBody().flush();
@@ -164,7 +174,10 @@ class DoctorCommandTest {
           "4":{"required":false,"state":"NOT_CONFIGURED","reason":""}}}}
         """);
 
-    assertThat(bad("{\"services\":[{\"name\":\"block-store-service\",\"kind\":\"BLOCKS\"}]}"))
+    assertThat(
+            bad(
+                Answers.network(
+                    false, new ServiceReport(Kind.BLOCKS, "block-store-service", null))))
         .containsExactly(
             "the verifying client of rollup 2 is required and is not configured: add one",
             "the verifying client of rollup 3 is waived and is configured, but gives no"
@@ -172,20 +185,21 @@ class DoctorCommandTest {
   }
 
   @Test
-  void theTestXtIsBadIfItEndsEarlyOrIsLate() throws InterruptedException {
+  void theTestXtIsBadIfItEndsEarlyOrIsLate() {
     var told = new ArrayList<String>();
-    var queue = new ServiceClient("xt-queue-service", url());
+    var queue = new NamedService("xt-queue-service", url());
     var xt = new TestXt(queue, SigningKey.fromHex("46".repeat(32)), Wei.ZERO, told::add);
-    answers.put("/api/v1/xts/0x1", "{\"status\":\"SETTLED\"}");
-    answers.put(
-        "/api/v1/xts/0x2",
-        "{\"status\":\"ABORTED\",\"final\":true,\"reason\":{\"summary\":\"No gas.\"}}");
+    var settled = XtId.fromHex("01".repeat(32));
+    var aborted = XtId.fromHex("02".repeat(32));
+    Answers.put(answers, Answers.xt(settled, StatusName.SETTLED));
+    Answers.put(answers, Answers.xt(aborted, StatusName.ABORTED));
 
-    assertThat(xt.follow("0x1", XtProgress.Stage.COMMITTED, Duration.ZERO).good()).isTrue();
-    assertThat(text(xt.follow("0x1", XtProgress.Stage.FINALIZED, Duration.ZERO)))
-        .startsWith("the test xT 0x1 is SETTLED, not FINALIZED: give it more time");
-    assertThat(text(xt.follow("0x2", XtProgress.Stage.COMMITTED, Duration.ofHours(1))))
-        .isEqualTo("the test xT 0x2 is ABORTED, not COMMITTED: the xT ended ABORTED. No gas.");
+    assertThat(xt.follow(settled, StatusName.COMMITTED, Duration.ofHours(1)).good()).isTrue();
+    assertThat(text(xt.follow(settled, StatusName.FINALIZED, Duration.ofSeconds(3))))
+        .startsWith("the test xT " + settled + " is SETTLED, not FINALIZED: give it more time");
+    assertThat(text(xt.follow(aborted, StatusName.COMMITTED, Duration.ofHours(1))))
+        .isEqualTo(
+            "the test xT %s is ABORTED, not COMMITTED: the xT ended ABORTED. No gas.", aborted);
     assertThat(told).containsExactly("SETTLED", "SETTLED", "ABORTED");
   }
 
@@ -208,12 +222,16 @@ class DoctorCommandTest {
     assertThat(node.what()).isEqualTo("has made no block for 61 s");
   }
 
+  private static String gauge(double value) {
+    return Answers.json(new MetricReport(List.of(new MetricReport.Measurement(value)), List.of()));
+  }
+
   private void actuator(String service, String path, String answer) {
     answers.put("/services/%s/actuator/%s".formatted(service, path), answer);
   }
 
   private List<String> bad(String network) {
-    return NetworkChecks.of(url(), JsonMapper.shared().readTree(network)).stream()
+    return NetworkChecks.of(url(), ApiJson.MAPPER.readValue(network, NetworkReport.class)).stream()
         .filter(finding -> !finding.good())
         .map(DoctorCommandTest::text)
         .toList();

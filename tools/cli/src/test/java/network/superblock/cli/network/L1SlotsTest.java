@@ -83,7 +83,11 @@ class L1SlotsTest {
     var url = network.proxy.url();
     network.proxy.canned.put(
         "/api/v1/slots/current",
-        "{'genesis':'%s','slotDuration':'%s'}".formatted(genesis, duration));
+        """
+        {'now':'%1$s','genesis':'%1$s','slotDuration':'%2$s',
+         'slotNow':1,'term':1,'leader':'a','replica':'LEADING'}
+        """
+            .formatted(genesis, duration));
     return Terminal.run("doctor", "--url", url, "--l1", url + "/l1-token").out();
   }
 }

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import network.superblock.cli.Answers;
 import network.superblock.cli.Terminal;
 import network.superblock.cli.command.Exit;
 import network.superblock.cli.command.KeyFiles;
@@ -15,6 +16,7 @@ import network.superblock.contracts.RegistryContract;
 import network.superblock.contracts.SharedContract;
 import network.superblock.contracts.node.NodeClient;
 import network.superblock.embedded.ethereum.EthereumNode;
+import network.superblock.ethereum.Address;
 import network.superblock.ethereum.ChainId;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeEach;
@@ -36,6 +38,7 @@ class FolderJoinTest {
   void start() throws IOException {
     network = new NewNetwork(directory);
     network.proxy.nodes.put("/rpc/901", l2Node.rpc());
+    network.proxy.canned.put("/api/v1/rollups", Answers.registry());
   }
 
   @Test
@@ -121,8 +124,8 @@ class FolderJoinTest {
 
   private void theNetworkHasBlock(int number) {
     var canned = network.proxy.canned;
-    canned.put("/api/v1/rollups", "{'rollups':[{'chainId':901,'inCurrentSlot':true}]}");
-    canned.put("/api/v1/chains/901/blocks", "{'items':[{'number':" + number + "}]}");
+    canned.put("/api/v1/rollups", Answers.registry(Answers.rollup(901, true, true, Address.ZERO)));
+    canned.put("/api/v1/chains/901/blocks", Answers.page(Answers.block(901, number)));
   }
 
   private Terminal.Said join(String more) {

@@ -8,11 +8,16 @@ import com.sun.net.httpserver.HttpServer;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Instant;
+import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
+import network.superblock.api.sequencer.Mode;
+import network.superblock.api.sequencer.ModeReport;
+import network.superblock.cli.Answers;
 import network.superblock.cli.Terminal;
 import network.superblock.cli.command.Exit;
 import network.superblock.contracts.Create2Deployer;
@@ -167,15 +172,13 @@ class RollupCommandsTest {
     canned.put("optimism_rollupConfig", "{'l2_chain_id':8,'block_time':2}");
     canned.put(
         "optimism_syncStatus", "{'unsafe_l2':{'timestamp':9000},'safe_l2':{'timestamp':10}}");
-    canned.put(
-        "/api/v1/sequencer/mode", "{'blockTime':1,'maxBlockDelay':'unlimited','addedTime':[]}");
+    canned.put("/api/v1/sequencer/mode", mode(1, "unlimited", 0));
     assertThat(join(ADMIN, programs).lines()).filteredOn(line -> line.startsWith("BAD")).hasSize(6);
     assertThat(join(ADMIN, programs + " --unsafe-interval 60").out()).contains("BAD  op-conductor");
 
     canned.put("optimism_rollupConfig", "{'l2_chain_id':7,'block_time':2,'isthmus_time':0}");
     canned.put("optimism_syncStatus", "{'unsafe_l2':{'timestamp':90},'safe_l2':{'timestamp':10}}");
-    canned.put(
-        "/api/v1/sequencer/mode", "{'blockTime':2,'maxBlockDelay':'3s','addedTime':[{'count':4}]}");
+    canned.put("/api/v1/sequencer/mode", mode(2, "3s", 4));
     assertThat(join(ADMIN, programs + " --unsafe-interval 5").out()).contains("BAD  op-conductor");
     assertThat(join(ADMIN, programs + " --unsafe-interval 6").out())
         .doesNotContain("BAD")
@@ -219,11 +222,15 @@ class RollupCommandsTest {
     assertThat(run(leave, ADMIN).code()).isZero();
   }
 
+  private static String mode(long blockTime, String delay, long calls) {
+    var times = List.of(new ModeReport.Times("other", calls, 1, 1, 1));
+    return Answers.json(
+        new ModeReport(
+            Mode.OFF, Instant.EPOCH, Optional.empty(), delay, blockTime, times, Optional.empty()));
+  }
+
   private void theNetworkSees(boolean inSlot) {
-    canned.put(
-        "/api/v1/rollups",
-        "{'rollups':[{'chainId':7,'active':false,'inCurrentSlot':%s,'mailbox':'%s'}]}"
-            .formatted(inSlot, MAILBOX));
+    canned.put("/api/v1/rollups", Answers.registry(Answers.rollup(7, false, inSlot, MAILBOX)));
   }
 
   private Terminal.Said join(SigningKey key, String more) throws IOException {
@@ -263,10 +270,7 @@ class RollupCommandsTest {
           "{'jsonrpc':'2.0','id':%s,'result':%s}"
               .formatted(call.get("id"), canned.get(call.get("method").asString()));
     }
-    exchange.sendResponseHeaders(200, 0);
-    try (var out = exchange.getResponseBody()) {
-      out.write(body.replace('\'', '"').getBytes(StandardCharsets.UTF_8));
-    }
+    Answers.send(exchange, 200, body.replace('\'', '"'));
   }
 
   private static void fund(NodeClient node, Address account) {

@@ -1,0 +1,128 @@
+package network.superblock.cli.xt;
+
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.concurrent.Callable;
+import network.superblock.api.ApiJson;
+import network.superblock.api.xt.PreparedXt;
+import network.superblock.api.xt.UnsignedXt;
+import network.superblock.api.xt.XtReport;
+import network.superblock.api.xt.XtSubmission;
+import network.superblock.cli.clock.ThisMachine;
+import network.superblock.cli.command.Exit;
+import network.superblock.cli.command.KeyFiles;
+import network.superblock.cli.command.NetworkOption;
+import network.superblock.cli.command.Output;
+import network.superblock.cli.command.RefusedException;
+import network.superblock.client.XtException;
+import network.superblock.client.XtSigner;
+import network.superblock.ethereum.Address;
+import network.superblock.ethereum.signature.SigningKey;
+import network.superblock.protocol.XtId;
+import network.superblock.protocol.message.XtRequest;
+import network.superblock.protocol.queue.StatusName;
+import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Model.CommandSpec;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.ParameterException;
+import picocli.CommandLine.Parameters;
+import picocli.CommandLine.Spec;
+
+/** Takes a user's calls through the SDK's signer into the rollups' blocks. */
+@Command(
+    name = "send",
+    description = "Prepares unsigned calls, signs them, submits the xT and waits for its blocks.")
+final class SendCommand implements Callable<Integer> {
+
+  @Parameters(
+      paramLabel = "<file>",
+      defaultValue = "-",
+      description = "the file with the calls, or - for standard input (-)")
+  private String file = "-";
+
+  @Option(
+      names = "--key-file",
+      required = true,
+      paramLabel = "<file>",
+      description = "a sender's key; repeat it for each sender")
+  private List<Path> keyFiles = new ArrayList<>();
+
+  // The devnet's mailbox is no safe default, because a hostile network would simply name that one.
+  @Option(
+      names = "--mailbox",
+      paramLabel = "<address>",
+      defaultValue = "${env:SUPERBLOCK_MAILBOX}",
+      description = "the network's mailbox; required, or set SUPERBLOCK_MAILBOX")
+  private @Nullable Address mailbox;
+
+  @Option(
+      names = "--allow-unsafe-alone",
+      description = "also sign transactions that could run without the rest of the xT")
+  private boolean allowsUnsafeAlone;
+
+  @Mixin private MaxFeeOption maxFee = new MaxFeeOption();
+
+  @Option(names = "--print", description = "only print the signed xT")
+  private boolean print;
+
+  @Mixin private WaitOption wait = new WaitOption();
+  @Mixin private NetworkOption network = new NetworkOption();
+  @Mixin private Output output = new Output();
+  @Spec private CommandSpec spec = CommandSpec.create();
+
+  private record Sent(XtId xtId, StatusName status, @Nullable List<XtReport.XtBlock> blocks) {}
+
+  @Override
+  public Integer call() throws IOException {
+    var keys = new ArrayList<SigningKey>();
+    for (var keyFile : keyFiles) {
+      keys.add(KeyFiles.read(keyFile));
+    }
+    var signer = signer(keys);
+    var calls = XtFiles.calls(file, keys.stream().map(SigningKey::address).distinct().toList());
+    var queue = network.queue();
+    var xt = sign(signer, calls, queue.askPatiently(client -> client.xts().prepare(calls)));
+    if (print) {
+      output.println(ApiJson.MAPPER.writeValueAsString(XtSubmission.of(xt)));
+      return Exit.OK;
+    }
+    var id = queue.askPatiently(client -> client.submit(xt));
+    output.note("Submitted xT " + id);
+    var progress = new XtProgress(output::note);
+    var report =
+        wait.follow(
+            queue, id, (client, limit) -> client.waitFor(id, StatusName.INCLUDED, limit, progress));
+    output.print(new Sent(id, report.status(), report.blocks()));
+    return Exit.OK;
+  }
+
+  private XtSigner signer(List<SigningKey> keys) {
+    if (mailbox == null) {
+      throw new ParameterException(
+          spec.commandLine(),
+          "give the network's mailbox with --mailbox or SUPERBLOCK_MAILBOX. A devnet prints it at"
+              + " its start, and any network's registry on L1 names it");
+    }
+    var signer = new XtSigner(mailbox, keys, ThisMachine::now).withMaxFee(maxFee.limit());
+    return allowsUnsafeAlone ? signer.allowingUnsafeAlone() : signer;
+  }
+
+  private static XtRequest sign(XtSigner signer, UnsignedXt calls, PreparedXt prepared) {
+    try {
+      return signer.sign(calls, prepared);
+    } catch (XtException.NotSigned e) {
+      var remedy =
+          switch (e.objection()) {
+            case WRONG_ANSWER -> "Check --url";
+            case OTHER_MAILBOX -> "Check --url and --mailbox";
+            case FEE_TOO_HIGH -> "--max-fee sets the limit";
+            case UNSAFE_ALONE -> "If that does no harm, add --allow-unsafe-alone";
+          };
+      throw new RefusedException(e.getMessage() + ". " + remedy);
+    }
+  }
+}

@@ -1,0 +1,105 @@
+package network.superblock.cli.xt;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.NoSuchFileException;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import network.superblock.api.ApiJson;
+import network.superblock.api.xt.UnsignedXt;
+import network.superblock.api.xt.XtSubmission;
+import network.superblock.cli.command.RefusedException;
+import network.superblock.ethereum.Address;
+import tools.jackson.core.JacksonException;
+import tools.jackson.databind.DeserializationFeature;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.exc.InvalidNullException;
+import tools.jackson.databind.exc.UnrecognizedPropertyException;
+import tools.jackson.databind.node.ObjectNode;
+
+/** Reads a user's JSON from a file, or from standard input for the name {@code -}. */
+final class XtFiles {
+
+  private XtFiles() {}
+
+  static XtSubmission signed(String file) throws IOException {
+    return bind(file, read(file), XtSubmission.class);
+  }
+
+  /**
+   * Reads unsigned calls. With a single sender, a call may leave out {@code from}.
+   *
+   * @throws RefusedException if they are malformed, or need another account than {@code senders}
+   */
+  static UnsignedXt calls(String file, List<Address> senders) throws IOException {
+    var json = read(file);
+    for (var leg : json.path("legs")) {
+      for (var call : leg.path("calls")) {
+        if (call instanceof ObjectNode fields && !call.hasNonNull("from")) {
+          if (senders.size() > 1) {
+            throw new RefusedException(
+                "with several keys, each call needs a \"from\": one of " + senders);
+          }
+          fields.put("from", senders.getFirst().toString());
+        }
+      }
+    }
+    var xt = bind(file, json, UnsignedXt.class);
+    var callers =
+        xt.legs().stream().flatMap(leg -> leg.calls().stream()).map(UnsignedXt.UnsignedCall::from);
+    for (var from : Stream.concat(callers, Stream.ofNullable(xt.serveFrom())).toList()) {
+      if (!senders.contains(from)) {
+        throw new RefusedException(
+            "a call is from %s, but the key files are those of %s".formatted(from, senders));
+      }
+    }
+    return xt;
+  }
+
+  private static JsonNode read(String file) throws IOException {
+    try {
+      var bytes = file.equals("-") ? System.in.readAllBytes() : Files.readAllBytes(Path.of(file));
+      return ApiJson.MAPPER.readTree(bytes);
+    } catch (JacksonException e) {
+      throw new RefusedException(file + " is not JSON: " + e.getOriginalMessage());
+    } catch (NoSuchFileException _) {
+      throw new RefusedException("there is no file " + file + ". Check the path");
+    }
+  }
+
+  /** A misspelt field must not be dropped: a call without {@code to} would create a contract. */
+  private static <T> T bind(String file, JsonNode json, Class<T> type) {
+    if (!json.isObject()) {
+      throw malformed(file, "it holds no JSON object");
+    }
+    try {
+      return ApiJson.MAPPER
+          .readerFor(type)
+          .with(DeserializationFeature.FAIL_ON_UNKNOWN_PROPERTIES)
+          .without(DeserializationFeature.ACCEPT_FLOAT_AS_INT)
+          .readValue(json);
+    } catch (JacksonException e) {
+      var place =
+          e.getPath().stream()
+              .map(step -> "/" + (step.getIndex() < 0 ? step.getPropertyName() : step.getIndex()))
+              .collect(Collectors.joining());
+      var why =
+          switch (e) {
+            case UnrecognizedPropertyException _ -> "there is no such field";
+            case InvalidNullException _ -> "it is missing or null";
+            default ->
+                e.getCause() instanceof IllegalArgumentException cause
+                    ? cause.getMessage()
+                    : "it has the wrong type";
+          };
+      throw malformed(file, (place.isEmpty() ? "" : place + ": ") + why);
+    }
+  }
+
+  private static RefusedException malformed(String file, String why) {
+    return new RefusedException(
+        "%s is malformed: %s. See docs/rollups/submit.md".formatted(file, why));
+  }
+}

@@ -1,0 +1,153 @@
+package network.superblock.cli.xt;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.stream.Stream;
+import network.superblock.api.xt.PreparedXt;
+import network.superblock.api.xt.StatusResponse;
+import network.superblock.api.xt.TransactionPlace;
+import network.superblock.api.xt.XtSubmission;
+import network.superblock.cli.Answers;
+import network.superblock.cli.NodeProxy;
+import network.superblock.cli.Terminal;
+import network.superblock.cli.command.Exit;
+import network.superblock.ethereum.Address;
+import network.superblock.ethereum.Bytes;
+import network.superblock.ethereum.ChainId;
+import network.superblock.ethereum.signature.SigningKey;
+import network.superblock.ethereum.transaction.Transaction;
+import network.superblock.ethereum.transaction.Wei;
+import network.superblock.protocol.NetworkId;
+import network.superblock.protocol.binding.XtBuilder;
+import network.superblock.protocol.message.XtRequest;
+import network.superblock.protocol.queue.StatusName;
+import org.junit.jupiter.api.AutoClose;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.io.TempDir;
+
+/** The network that prepares an xT may be hostile. The acceptance tests use a real one. */
+@Timeout(120)
+class SendCommandTest {
+
+  private static final SigningKey KEY = SigningKey.fromHex("46".repeat(32));
+  private static final Address TO = Address.fromHex("35".repeat(20));
+  private static final Address MAILBOX = Address.fromHex("bb".repeat(20));
+  private static final String OWN_MAILBOX = "--mailbox=" + MAILBOX;
+  private static final List<ChainId> CHAINS = List.of(new ChainId(1), new ChainId(2));
+  private static final String CALLS =
+      "{'legs':[{'chainId':1,'calls':[{'to':'%1$s'}]},{'chainId':2,'calls':[{'to':'%1$s'}]}]}"
+          .formatted(TO);
+
+  @TempDir private Path directory;
+  @AutoClose private NodeProxy network;
+  private Instant deadline = Instant.now().plusSeconds(600);
+
+  @BeforeEach
+  void start() throws IOException {
+    network = new NodeProxy();
+  }
+
+  @Test
+  void signsTheUsersCallsAndFollowsTheXt() throws IOException {
+    var xt = prepare(MAILBOX, TO);
+    assertThat(send(CALLS, OWN_MAILBOX, "--print").out().strip())
+        .isEqualTo(Answers.json(XtSubmission.of(xt)));
+
+    network.canned.put("/api/v1/xts", Answers.json(new StatusResponse(xt.id(), StatusName.QUEUED)));
+    Answers.put(network.canned, Answers.xt(xt.id(), StatusName.QUEUED, StatusName.INCLUDED));
+    var sent = send(CALLS, OWN_MAILBOX, "--json");
+    assertThat(sent.err().lines()).containsExactly("Submitted xT " + xt.id(), "QUEUED", "INCLUDED");
+    assertThat(sent.out()).startsWith("{\"xtId\":\"" + xt.id() + "\",\"status\":\"INCLUDED\"");
+
+    Answers.put(network.canned, Answers.xt(xt.id(), StatusName.ABORTED));
+    assertRefused(send(CALLS, OWN_MAILBOX), "the xT ended ABORTED. No gas.");
+  }
+
+  @Test
+  void signsOnlyForTheMailboxThatTheUserNames() throws IOException {
+    prepare(TO, TO);
+    assertRefused(send(CALLS, OWN_MAILBOX, "--print"), "yours is " + MAILBOX, "--mailbox");
+    var unnamed = send(CALLS, "--print");
+    assertThat(unnamed.code()).isEqualTo(Exit.USAGE);
+    assertThat(unnamed.err()).contains("SUPERBLOCK_MAILBOX");
+  }
+
+  @Test
+  void signsWhatIsUnsafeAloneOnlyIfTheUserAllowsIt() throws IOException {
+    var xt = prepare(MAILBOX, TO, new TransactionPlace(CHAINS.getLast(), 0));
+    assertRefused(
+        send(CALLS, OWN_MAILBOX, "--print"), "transaction 0 on rollup 2", "--allow-unsafe-alone");
+    assertThat(send(CALLS, OWN_MAILBOX, "--print", "--allow-unsafe-alone").out().strip())
+        .isEqualTo(Answers.json(XtSubmission.of(xt)));
+  }
+
+  @Test
+  void signsNoOtherCallsHighFeesOrLateDeadline() throws IOException {
+    prepare(MAILBOX, MAILBOX);
+    assertRefused(send(CALLS, OWN_MAILBOX), "binding belongs to other transactions");
+    prepare(MAILBOX, TO);
+    assertRefused(send(CALLS, OWN_MAILBOX, "--max-fee=399999e-18"), "400000 wei", "--max-fee");
+    deadline = deadline.plusSeconds(3_600);
+    prepare(MAILBOX, TO);
+    assertRefused(send(CALLS, OWN_MAILBOX), "over an hour away");
+  }
+
+  @Test
+  void needsAKeyForEachCall() throws IOException {
+    var second = Files.writeString(directory.resolve("second"), "47".repeat(32));
+    assertRefused(send(CALLS, OWN_MAILBOX, "--key-file=" + second), KEY.address().toString());
+    assertRefused(send(CALLS.replace("'to'", "'from'"), OWN_MAILBOX), "a call is from " + TO);
+  }
+
+  @Test
+  void namesTheMistakeInAFile() throws IOException {
+    assertRefused(
+        send(CALLS.replace("'to'", "'too'"), OWN_MAILBOX),
+        "/legs/0/calls/0/too: there is no such field");
+    assertRefused(send(CALLS.replace("0x", ""), OWN_MAILBOX), "/to: hex must start with 0x");
+    assertRefused(send("{}", OWN_MAILBOX), "legs", "missing");
+    assertRefused(send("", OWN_MAILBOX), "no JSON object");
+  }
+
+  private static void assertRefused(Terminal.Said said, String... words) {
+    assertThat(said.code()).as(said.toString()).isEqualTo(Exit.NO);
+    assertThat(said.out()).isEmpty();
+    assertThat(said.err()).contains(words);
+  }
+
+  /** Has the network answer with one call on each rollup, and returns that xT with signatures. */
+  private XtRequest prepare(Address mailbox, Address to, TransactionPlace... unsafeAlone) {
+    var call = Transaction.call(0, 100_000, Wei.of(2), Wei.of(1), to, Bytes.EMPTY);
+    var xt = new XtBuilder(new NetworkId("devnet"), mailbox, deadline);
+    CHAINS.forEach(chain -> xt.add(chain, KEY, call));
+    var bound = xt.binding().attachTo(call, mailbox);
+    var legs = new ArrayList<PreparedXt.PreparedLeg>();
+    for (var chain : CHAINS) {
+      var prepared =
+          PreparedXt.PreparedTransaction.of(
+              chain, KEY.address(), bound, PreparedXt.Format.STANDARD);
+      legs.add(new PreparedXt.PreparedLeg(chain, List.of(prepared)));
+    }
+    var binding = new PreparedXt.Binding("devnet", xt.binding().hash(), deadline.getEpochSecond());
+    network.canned.put(
+        "/api/v1/xts/prepare",
+        Answers.json(new PreparedXt(true, null, binding, legs, List.of(unsafeAlone))));
+    return xt.sign();
+  }
+
+  private Terminal.Said send(String calls, String... options) throws IOException {
+    var key = Files.writeString(directory.resolve("key"), KEY.exportHex());
+    var file = Files.writeString(directory.resolve("calls.json"), calls.replace('\'', '"'));
+    var words =
+        Stream.of("xt", "send", file.toString(), "--key-file=" + key, "--url=" + network.url());
+    return Terminal.run(Stream.concat(words, Stream.of(options)).toArray(String[]::new));
+  }
+}
