@@ -23,6 +23,7 @@ import network.superblock.embedded.ethereum.NodeOptions;
 import network.superblock.ethereum.Hash32;
 import network.superblock.protocol.NetworkId;
 import network.superblock.protocol.RollupKind;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -40,6 +41,7 @@ class ChainSetupTest {
 
   /** Anvil saves many whole states, so a state that grows with each block fills the disk. */
   @Test
+  @Tag("acceptance")
   void emptyBlocksLeaveARollupsStateAsItIsEvenAfterARestart(@TempDir Path directory) {
     var rollup = Rollup.number(0);
     var options = NodeOptions.l2(rollup.chain().value()).keptIn(directory);
@@ -59,6 +61,7 @@ class ChainSetupTest {
   }
 
   @Test
+  @Tag("acceptance")
   void putsTheContractsIntoTheRollupsGenesisAndTheRollupIntoTheRegistry() {
     var rollup = Rollup.number(0);
     try (var l1Node = EthereumNode.start(NodeOptions.l1(1337, Duration.ofSeconds(1)));

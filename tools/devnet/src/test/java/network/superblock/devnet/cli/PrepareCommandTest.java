@@ -14,6 +14,7 @@ import network.superblock.devnet.setup.Accounts;
 import network.superblock.devnet.setup.Rollup;
 import network.superblock.embedded.ethereum.EthereumNode;
 import network.superblock.embedded.ethereum.NodeOptions;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 class PrepareCommandTest {
@@ -24,6 +25,7 @@ class PrepareCommandTest {
   private final StringWriter err = new StringWriter();
 
   @Test
+  @Tag("acceptance")
   void preparesChainsThatRunElsewhere() {
     var contracts = L1Deployment.by(Accounts.owner().address());
     try (var l1 = EthereumNode.start(NodeOptions.l1(1337, Duration.ofSeconds(1)));

@@ -19,9 +19,11 @@ import network.superblock.devnet.setup.Accounts;
 import network.superblock.embedded.Port;
 import network.superblock.embedded.ethereum.NodeOptions;
 import network.superblock.ethereum.block.BlockRef;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
+@Tag("acceptance")
 class InfrastructureTest {
 
   private static final Instant NOW = Instant.parse("2026-01-01T00:00:00Z");

@@ -13,6 +13,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
+@Tag("acceptance")
 class EmbeddedPostgresTest {
 
   @TempDir private Path directory;
@@ -44,7 +45,6 @@ class EmbeddedPostgresTest {
 
   /** The server has three real seconds to say it. */
   @Test
-  @Tag("acceptance")
   void saysWhatTheServerSaidWhenItDoesNotStart() throws IOException {
 
     EmbeddedPostgres.start(PostgresOptions.keptIn(directory)).close();
