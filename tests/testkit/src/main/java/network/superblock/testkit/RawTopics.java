@@ -13,11 +13,13 @@ import java.util.Objects;
 import java.util.concurrent.ExecutionException;
 import network.superblock.ethereum.Bytes;
 import network.superblock.messages.Topic;
+import network.superblock.messages.TopicLayout;
 import network.superblock.messages.envelope.EnvelopeVerifier;
 import network.superblock.messages.envelope.SignedRecord;
 import network.superblock.messages.envelope.Verification;
 import network.superblock.messages.log.ReceivedRecord;
 import org.apache.kafka.clients.admin.Admin;
+import org.apache.kafka.clients.admin.NewTopic;
 import org.apache.kafka.clients.admin.OffsetSpec;
 import org.apache.kafka.clients.admin.RecordsToDelete;
 import org.apache.kafka.clients.consumer.ConsumerConfig;
@@ -130,13 +132,16 @@ public final class RawTopics implements AutoCloseable {
     }
   }
 
-  /** Waits until every partition of the network's topics has a leader that answers. */
-  void awaitLeaders() {
-    var names = new ArrayList<String>();
-    for (var topic : Topic.values()) {
-      names.addAll(List.of(topic.topicName(), topic.deadLetterTopicName()));
-    }
+  /** Creates the topics, and waits until every partition has a leader that answers. */
+  void create(TopicLayout layout) {
+    var topics =
+        layout.definitions().stream()
+            .map(
+                it -> new NewTopic(it.name(), it.partitions(), it.replicas()).configs(it.configs()))
+            .toList();
+    var names = topics.stream().map(NewTopic::name).toList();
     try (var admin = admin()) {
+      var _ = answer(admin.createTopics(topics).all());
       Awaitility.await("the topics' leaders")
           .atMost(TestNetwork.PATIENCE)
           .pollDelay(Duration.ZERO)

@@ -14,7 +14,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
-import java.util.concurrent.TimeUnit;
 import network.superblock.contracts.PublisherKey;
 import network.superblock.contracts.PublisherRole;
 import network.superblock.contracts.RegisteredRollup;
@@ -27,6 +26,7 @@ import network.superblock.ethereum.hash.Keccak256;
 import network.superblock.ethereum.signature.SigningKey;
 import network.superblock.messages.Sender;
 import network.superblock.messages.Topic;
+import network.superblock.messages.TopicLayout;
 import network.superblock.messages.envelope.EnvelopeSigner;
 import network.superblock.messages.envelope.EnvelopeVerifier;
 import network.superblock.messages.envelope.KeyRing;
@@ -44,7 +44,6 @@ import network.superblock.protocol.message.block.HeadSignature;
 import network.superblock.protocol.superblock.HeadDomain;
 import network.superblock.service.clock.ManualClock;
 import network.superblock.service.clock.WallClock;
-import network.superblock.service.lifecycle.DependencyMonitor;
 import network.superblock.service.lifecycle.ServiceStop;
 import network.superblock.service.settings.SettingsAutoConfiguration;
 import network.superblock.service.tracing.XtTracer;
@@ -103,6 +102,11 @@ public final class TestNetwork implements AutoCloseable {
           "org.springframework.boot.kafka.autoconfigure.KafkaAutoConfiguration",
           "network.superblock.service.kafka.TopicsAutoConfiguration");
 
+  // Records carry the test clock's old time, so Kafka would delete them during a test.
+  private static final Duration RETENTION = Duration.ofDays(36_500);
+  private static final TopicLayout TOPICS =
+      new TopicLayout((short) 1, 1, Map.of(), RETENTION, Long.MAX_VALUE, RETENTION);
+
   private static final HeadDomain HEADS = new HeadDomain(ID);
   private static final Map<Sender, SigningKey> KEYS = new ConcurrentHashMap<>();
   private static @Nullable TestNetwork onSharedBroker;
@@ -126,7 +130,7 @@ public final class TestNetwork implements AutoCloseable {
       closing(ownBroker);
     }
     this.raw = closing(new RawTopics(bootstrapServers));
-    createTopics();
+    raw.create(TOPICS);
   }
 
   /** Starts a network on the JVM's broker. Its topics exist and are empty. */
@@ -360,8 +364,7 @@ public final class TestNetwork implements AutoCloseable {
   private Map<String, Object> settingsOf(Sender sender) {
     return Map.of(
         "spring.kafka.bootstrap-servers", bootstrapServers,
-        // Records carry the test clock's old time, so Kafka would delete them during a test.
-        "superblock.kafka.retention", "36500d",
+        "superblock.kafka.retention", RETENTION.toString(),
         "superblock.network.id", ID.value(),
         "superblock.network.genesis", schedule.genesis().toString(),
         "superblock.network.genesis-hash", GENESIS_HASH.toString(),
@@ -370,15 +373,6 @@ public final class TestNetwork implements AutoCloseable {
         "superblock.network.scp-timer", schedule.scpTimer().toString(),
         "superblock.identity.sender", sender.id(),
         "superblock.identity.key", keyOf(sender).exportHex());
-  }
-
-  /** The services' own code creates the topics, so that they have the real limits. */
-  private void createTopics() {
-    try (var creator = participant(new Sender.Sequencer(new ChainId(1)))) {
-      var opened = creator.getBean(DependencyMonitor.class).opened().toCompletableFuture();
-      opened.orTimeout(PATIENCE.toSeconds(), TimeUnit.SECONDS).join();
-    }
-    raw.awaitLeaders();
   }
 
   private ConfigurableApplicationContext participant(Sender sender) {
