@@ -3,9 +3,12 @@ package network.superblock.simulator;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.stream.LongStream;
+import network.superblock.simulator.world.Report;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
@@ -18,6 +21,7 @@ class SimulationTest {
   private static final int FIRST_TIER_SEEDS = 300;
   private static final int FIRST_TIER_OP_SEEDS = 150;
   private static final int SEEDS = 1_000;
+  private static final Map<Long, Report> REPORTS = new HashMap<>();
 
   @Test
   void everyHistoryIsSafeAndComesRightInTheEnd() {
@@ -25,7 +29,7 @@ class SimulationTest {
     if (seed != null) {
       Simulation.run(seed, Parts.SOUND, System.out::println);
     } else {
-      LongStream.rangeClosed(1, FIRST_TIER_SEEDS).forEach(s -> Simulation.run(s, Parts.SOUND));
+      LongStream.rangeClosed(1, FIRST_TIER_SEEDS).forEach(SimulationTest::runOnce);
     }
   }
 
@@ -45,6 +49,11 @@ class SimulationTest {
     assertThat(brokenOnOpStack(Integer.getInteger("seeds", 20_000))).isEmpty();
   }
 
+  /** Two tests look at the same histories. One that fails leaves no report, and so fails again. */
+  private static Report runOnce(long seed) {
+    return REPORTS.computeIfAbsent(seed, _ -> Simulation.run(seed, Parts.SOUND));
+  }
+
   private static List<String> brokenOnOpStack(int seeds) {
     var broken = new ArrayList<String>();
     for (var seed = 1; seed <= seeds; seed++) {
@@ -60,8 +69,7 @@ class SimulationTest {
   @Test
   void bundlesOfSixteenCommit() {
     assertThat(
-            LongStream.rangeClosed(1, SEEDS)
-                .anyMatch(seed -> Simulation.run(seed, Parts.SOUND).largestBundle() == 16))
+            LongStream.rangeClosed(1, SEEDS).anyMatch(seed -> runOnce(seed).largestBundle() == 16))
         .isTrue();
   }
 

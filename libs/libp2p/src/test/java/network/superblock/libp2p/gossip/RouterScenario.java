@@ -6,10 +6,12 @@ import com.google.protobuf.ByteString;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Random;
 import java.util.SortedSet;
 import java.util.TreeSet;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Consumer;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
@@ -23,6 +25,9 @@ import network.superblock.libp2p.proto.Rpc;
 final class RouterScenario {
 
   static final String TOPIC = "t";
+
+  // Deriving a public key is slow, and a simulated network asks for each message's sender.
+  private static final Map<Integer, PeerId> PEERS = new ConcurrentHashMap<>();
 
   final Identity self = identity(0);
   final GossipRouter router;
@@ -46,7 +51,7 @@ final class RouterScenario {
   }
 
   static PeerId peer(int number) {
-    return identity(number).peerId();
+    return PEERS.computeIfAbsent(number, _ -> identity(number).peerId());
   }
 
   static GossipMessage messageOf(int author, int content) {
