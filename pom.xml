@@ -54,6 +54,7 @@
     <module>tests/model</module>
     <module>tests/acceptance</module>
     <module>deploy</module>
+    <module>sdk</module>
   </modules>
 
   <properties>
@@ -69,10 +70,12 @@
 
     <!-- The JUnit tags of the tiers that do not run. The profiles below change it. -->
     <excluded.tags>acceptance,nightly</excluded.tags>
+    <!-- The first tier uses no wallet library, so only those profiles install them. -->
+    <wallets.phase>none</wallets.phase>
     <!-- The tests of one module may take this long. -->
     <module.test.seconds>3600</module.test.seconds>
     <!-- Most tests start services and wait, which is cheapest with the quick compiler alone. -->
-    <test.jit.level>1</test.jit.level>
+    <test.jit.flags>-XX:TieredStopAtLevel=1</test.jit.flags>
     <!-- JaCoCo sets this in the profile coverage. -->
     <coverage.agent/>
     <!-- With -Dtest and -am, most modules do not have the named test. -->
@@ -433,7 +436,7 @@
           <configuration>
             <!-- Test JVMs spend much of their time loading classes. Huge pages need Linux. -->
             <argLine>
-              -XX:+UseSerialGC -XX:TieredStopAtLevel=${test.jit.level} -XX:ReservedCodeCacheSize=240m -Xmx1g
+              -XX:+UseSerialGC ${test.jit.flags} -XX:ReservedCodeCacheSize=240m -Xmx1g
               -XX:MetaspaceSize=256m -XX:+IgnoreUnrecognizedVMOptions -XX:+UseTransparentHugePages
               --enable-native-access=ALL-UNNAMED @{coverage.agent}
             </argLine>
@@ -597,12 +600,14 @@
       <id>acceptance</id>
       <properties>
         <excluded.tags>nightly</excluded.tags>
+        <wallets.phase>process-test-resources</wallets.phase>
       </properties>
     </profile>
     <profile>
       <id>nightly</id>
       <properties>
         <excluded.tags/>
+        <wallets.phase>process-test-resources</wallets.phase>
         <module.test.seconds>0</module.test.seconds>
       </properties>
     </profile>

@@ -59,6 +59,13 @@
     <!-- Maven builds these first, so that their tests do not compete with the networks for the processors. -->
     <dependency>
       <groupId>network.superblock</groupId>
+      <artifactId>sdk</artifactId>
+      <version>${project.version}</version>
+      <type>pom</type>
+      <scope>test</scope>
+    </dependency>
+    <dependency>
+      <groupId>network.superblock</groupId>
       <artifactId>simulator</artifactId>
       <version>${project.version}</version>
       <type>pom</type>
@@ -112,7 +119,7 @@
         <executions>
           <execution>
             <id>wallet-libraries</id>
-            <phase>process-test-resources</phase>
+            <phase>${wallets.phase}</phase>
             <goals>
               <goal>exec</goal>
             </goals>
@@ -120,33 +127,6 @@
               <executable>npm</executable>
               <commandlineArgs>ci --ignore-scripts --no-audit --no-fund --loglevel=error</commandlineArgs>
               <workingDirectory>${project.basedir}/src/test/wallets</workingDirectory>
-              <skip>${skipTests}</skip>
-            </configuration>
-          </execution>
-          <!-- The SDK's own tests need no network, so they run in every tier. -->
-          <execution>
-            <id>sdk-libraries</id>
-            <phase>process-test-resources</phase>
-            <goals>
-              <goal>exec</goal>
-            </goals>
-            <configuration>
-              <executable>npm</executable>
-              <commandlineArgs>ci --loglevel=error</commandlineArgs>
-              <workingDirectory>${maven.multiModuleProjectDirectory}/sdk</workingDirectory>
-              <skip>${skipTests}</skip>
-            </configuration>
-          </execution>
-          <execution>
-            <id>sdk-test</id>
-            <phase>test</phase>
-            <goals>
-              <goal>exec</goal>
-            </goals>
-            <configuration>
-              <executable>npm</executable>
-              <commandlineArgs>test --silent</commandlineArgs>
-              <workingDirectory>${maven.multiModuleProjectDirectory}/sdk</workingDirectory>
               <skip>${skipTests}</skip>
             </configuration>
           </execution>

@@ -16,8 +16,9 @@
   <description>The whole network in one thread under one seed, against a network that fails.</description>
 
   <properties>
-    <!-- These tests only compute, so the optimizing compiler pays off. -->
-    <test.jit.level>4</test.jit.level>
+    <!-- These tests only compute, so the optimizing compiler pays off. With its usual limits on inlining, it
+         would take as much processor time as the tests themselves. -->
+    <test.jit.flags>-XX:FreqInlineSize=50 -XX:InlineSmallCode=500</test.jit.flags>
   </properties>
 
   <dependencies>
