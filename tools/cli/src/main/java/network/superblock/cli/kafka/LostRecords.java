@@ -10,10 +10,13 @@ import java.util.Optional;
 import java.util.concurrent.Future;
 import java.util.function.LongConsumer;
 import java.util.function.LongSupplier;
+import network.superblock.api.block.CopiedRecord;
 import network.superblock.cli.command.Finding;
 import network.superblock.cli.command.NamedService;
 import network.superblock.cli.command.RefusedException;
 import network.superblock.cli.command.UnreachableException;
+import network.superblock.client.ApiException;
+import network.superblock.client.BlockApi;
 import network.superblock.messages.Topic;
 import org.apache.kafka.clients.producer.KafkaProducer;
 import org.apache.kafka.clients.producer.ProducerConfig;
@@ -148,7 +151,7 @@ public record LostRecords(long from, long next) {
   }
 
   private static List<Record> copied(NamedService blockStore, long from, int limit) {
-    var page = blockStore.askPatiently(client -> client.blocks().slotRecords(from, limit));
+    var page = blockStore.askPatiently(client -> page(client.blocks(), from, limit));
     var records = new ArrayList<Record>();
     for (var item : page) {
       var batch = item.record().toArray();
@@ -158,6 +161,18 @@ public record LostRecords(long from, long next) {
       throw new RefusedException("block-store-service has no copy of offset " + from);
     }
     return records;
+  }
+
+  /** Asks for fewer records while the answer is too large for the client. A single one fits. */
+  private static List<CopiedRecord> page(BlockApi store, long from, int limit) {
+    try {
+      return store.slotRecords(from, limit);
+    } catch (ApiException.BadAnswer e) {
+      if (limit == 1) {
+        throw e;
+      }
+      return page(store, from, Math.ceilDiv(limit, 4));
+    }
   }
 
   private static ProducerRecord<byte[], byte[]> toKafka(Record record) {
