@@ -1,5 +1,6 @@
 package network.superblock.api;
 
+import com.fasterxml.jackson.annotation.JsonIgnore;
 import com.fasterxml.jackson.annotation.JsonSetter;
 import com.fasterxml.jackson.annotation.Nulls;
 import java.util.Optional;
@@ -34,12 +35,12 @@ public final class ApiJson {
     public JsonSetter.Value findSetterInfo(MapperConfig<?> config, Annotated member) {
       var declared = super.findSetterInfo(config, member);
       if (!(member instanceof AnnotatedParameter parameter)
-          || !parameter.getDeclaringClass().isRecord()
-          || hasIgnoreMarker(config, parameter)) {
+          || !parameter.getDeclaringClass().isRecord()) {
         return declared;
       }
       var field = parameter.getDeclaringClass().getRecordComponents()[parameter.getIndex()];
-      if (field.getType() == Optional.class) {
+      if (field.getType() == Optional.class
+          || field.getAccessor().isAnnotationPresent(JsonIgnore.class)) {
         return declared;
       }
       var mayLack = field.getAnnotatedType().isAnnotationPresent(Nullable.class);
