@@ -5,13 +5,14 @@ import { join } from 'node:path';
 import { fileURLToPath } from 'node:url';
 
 const root = fileURLToPath(new URL('..', import.meta.url));
-const artifactsOfSources = {
-  src: '../libs/contract-bindings/src/main/resources/contracts',
-  bench: '../tools/bench/src/main/resources/fixtures',
+const sourcesOfArtifacts = {
+  '../libs/contract-bindings/src/main/resources/contracts': ['src', 'demo', 'devnet'],
+  '../tools/bench/src/main/resources/fixtures': ['bench'],
 };
 
 function compiled(sources) {
-  const contracts = readdirSync(join(root, sources)).map((file) => file.replace(/\.sol$/, ''));
+  const files = sources.flatMap((folder) => readdirSync(join(root, folder)));
+  const contracts = files.map((file) => file.replace(/\.sol$/, ''));
   return new Map(contracts.flatMap(artifactOf));
 }
 
@@ -73,14 +74,14 @@ function update(sources, artifacts) {
       if (fresh.has(name)) writeFileSync(path, fresh.get(name));
       else rmSync(path);
     }
-    console.log(`${changed.length} of ${fresh.size} artifacts of ${sources} changed`);
+    console.log(`${changed.length} of ${fresh.size} artifacts of ${sources.join(', ')} changed`);
   } else if (changed.length > 0) {
     throw new Error(`artifacts differ from their sources: ${changed.join(', ')}; run npm run compile`);
   }
 }
 
 try {
-  for (const [sources, artifacts] of Object.entries(artifactsOfSources)) update(sources, join(root, artifacts));
+  for (const [artifacts, sources] of Object.entries(sourcesOfArtifacts)) update(sources, join(root, artifacts));
 } catch (failure) {
   console.error(failure.message);
   process.exitCode = 1;
