@@ -11,7 +11,7 @@ has npm || fail "found no 'npm' on the PATH. Install Node.js 20 or newer."
 find_java
 # The optimizing compiler would cost a build more time than it saves.
 JVM_FLAGS+=(-XX:TieredStopAtLevel=1 -XX:ReservedCodeCacheSize=240m)
-# Maven loads Error Prone again for each module, so loading classes must be cheap.
-JVM_FLAGS+=(-XX:MetaspaceSize=256m)
+# Pauses do not matter in a build, and this collector needs the least processor time.
+JVM_FLAGS+=(-XX:+UseSerialGC -Xms768m -Xmn512m -XX:MetaspaceSize=256m)
 export MAVEN_OPTS="${JVM_FLAGS[*]} ${MAVEN_OPTS:-}"
 exec mvn --no-transfer-progress --batch-mode "$@"

@@ -24,6 +24,8 @@
   </licenses>
 
   <modules>
+    <module>contracts</module>
+    <module>tools/compiler</module>
     <module>libs/ethereum-types</module>
     <module>libs/protocol</module>
     <module>libs/messages</module>
@@ -68,6 +70,8 @@
     <protobuf-java.version>4.36.2</protobuf-java.version>
     <kafka.version>4.2.2</kafka.version>
 
+    <!-- The profile quick changes this. -->
+    <classes.folder>classes</classes.folder>
     <!-- The JUnit tags of the tiers that do not run. The profiles below change it. -->
     <excluded.tags>acceptance,nightly</excluded.tags>
     <!-- The first tier uses no wallet library, so only those profiles install them. -->
@@ -102,6 +106,8 @@
     <tlatools.version>1.1.0</tlatools.version>
 
     <error-prone.version>2.50.0</error-prone.version>
+    <!-- The version that maven-compiler-plugin is built with. -->
+    <plexus-compiler.version>2.16.2</plexus-compiler.version>
     <nullaway.version>0.14.3</nullaway.version>
     <google-java-format.version>2.0.0</google-java-format.version>
     <jacoco.version>0.8.15</jacoco.version>
@@ -400,36 +406,9 @@
   </dependencies>
 
   <build>
+    <outputDirectory>${project.build.directory}/${classes.folder}</outputDirectory>
     <pluginManagement>
       <plugins>
-        <plugin>
-          <groupId>org.apache.maven.plugins</groupId>
-          <artifactId>maven-compiler-plugin</artifactId>
-          <configuration>
-            <showWarnings>true</showWarnings>
-            <compilerArgs combine.self="override">
-              <arg>-parameters</arg>
-              <arg>-Xlint:all,-processing,-serial,-classfile,-requires-automatic,-exports</arg>
-              <arg>-Werror</arg>
-              <arg>-XDcompilePolicy=simple</arg>
-              <arg>--should-stop=ifError=FLOW</arg>
-              <arg>-XDaddTypeAnnotationsToSymbol=true</arg>
-              <arg>-Xplugin:ErrorProne -XepDisableWarningsInGeneratedCode -XepExcludedPaths:.*/target/generated-sources/.* -Xep:MissingBraces:ERROR -Xep:NullAway:ERROR -XepOpt:NullAway:AnnotatedPackages=network.superblock</arg>
-            </compilerArgs>
-            <annotationProcessorPaths>
-              <path>
-                <groupId>com.google.errorprone</groupId>
-                <artifactId>error_prone_core</artifactId>
-                <version>${error-prone.version}</version>
-              </path>
-              <path>
-                <groupId>com.uber.nullaway</groupId>
-                <artifactId>nullaway</artifactId>
-                <version>${nullaway.version}</version>
-              </path>
-            </annotationProcessorPaths>
-          </configuration>
-        </plugin>
         <plugin>
           <groupId>org.apache.maven.plugins</groupId>
           <artifactId>maven-surefire-plugin</artifactId>
@@ -594,8 +573,116 @@
     </plugins>
   </build>
 
-  <!-- CONTRIBUTING.md describes the three tiers of tests. -->
   <profiles>
+    <profile>
+      <id>checks</id>
+      <activation>
+        <property>
+          <name>!quick</name>
+        </property>
+        <!-- Only tools/compiler has this file. That module cannot compile itself. -->
+        <file>
+          <missing>${basedir}/src/main/resources/META-INF/plexus/components.xml</missing>
+        </file>
+      </activation>
+      <build>
+        <pluginManagement>
+          <plugins>
+            <plugin>
+              <artifactId>maven-compiler-plugin</artifactId>
+              <configuration>
+                <compilerId>checking-javac</compilerId>
+                <compilerArgs>
+                  <arg>-Xlint:all,-processing,-serial,-classfile,-requires-automatic,-exports</arg>
+                  <arg>-Werror</arg>
+                  <arg>-XDcompilePolicy=simple</arg>
+                  <arg>--should-stop=ifError=FLOW</arg>
+                  <arg>-XDaddTypeAnnotationsToSymbol=true</arg>
+                  <arg>-XepDisableWarningsInGeneratedCode</arg>
+                  <arg>-XepExcludedPaths:.*/target/generated-sources/.*</arg>
+                  <arg>-Xep:MissingBraces:ERROR</arg>
+                  <arg>-Xep:NullAway:ERROR</arg>
+                  <arg>-XepOpt:NullAway:AnnotatedPackages=network.superblock</arg>
+                </compilerArgs>
+              </configuration>
+              <dependencies>
+                <dependency>
+                  <groupId>network.superblock</groupId>
+                  <artifactId>compiler</artifactId>
+                  <version>${project.version}</version>
+                </dependency>
+              </dependencies>
+            </plugin>
+          </plugins>
+        </pluginManagement>
+      </build>
+    </profile>
+    <!-- -Dquick builds the programs and checks nothing. It takes goals out of their phases, because Maven downloads
+         the tests' libraries even for a goal that is skipped. -->
+    <profile>
+      <id>quick</id>
+      <activation>
+        <property>
+          <name>quick</name>
+        </property>
+      </activation>
+      <properties>
+        <skipTests>true</skipTests>
+        <!-- Unchecked classes have their own folder and execution, so a later build never takes them for checked. -->
+        <classes.folder>unchecked-classes</classes.folder>
+      </properties>
+      <build>
+        <plugins>
+          <plugin>
+            <artifactId>maven-compiler-plugin</artifactId>
+            <executions>
+              <execution>
+                <id>unchecked-compile</id>
+                <goals>
+                  <goal>compile</goal>
+                </goals>
+              </execution>
+              <execution>
+                <id>default-compile</id>
+                <phase>none</phase>
+              </execution>
+              <execution>
+                <id>default-testCompile</id>
+                <phase>none</phase>
+              </execution>
+            </executions>
+          </plugin>
+          <plugin>
+            <artifactId>maven-surefire-plugin</artifactId>
+            <executions>
+              <execution>
+                <id>default-test</id>
+                <phase>none</phase>
+              </execution>
+            </executions>
+          </plugin>
+          <plugin>
+            <artifactId>maven-jar-plugin</artifactId>
+            <executions>
+              <execution>
+                <id>test-fixtures</id>
+                <phase>none</phase>
+              </execution>
+            </executions>
+          </plugin>
+          <plugin>
+            <artifactId>maven-enforcer-plugin</artifactId>
+            <executions>
+              <execution>
+                <id>banned-dependencies</id>
+                <phase>none</phase>
+              </execution>
+            </executions>
+          </plugin>
+        </plugins>
+      </build>
+    </profile>
+    <!-- CONTRIBUTING.md describes the three tiers of tests. -->
     <profile>
       <id>acceptance</id>
       <properties>

@@ -1,6 +1,6 @@
 #!/usr/bin/env bash
 # Builds the jars and all images, and pushes the images. The default tag is the one that the chart asks for.
-# SKIP_MAVEN=1 takes the jars that you have just built.
+# SKIP_MAVEN=1 takes the jars that you have just built without -Dquick.
 set -euo pipefail
 if [ $# -lt 1 ] || [ $# -gt 2 ] || [[ $1 = -* ]]; then
   echo "Usage: [SKIP_MAVEN=1] deploy/images.sh REGISTRY [TAG]" >&2

@@ -16,6 +16,14 @@
   <description>The contracts' artifacts, and how Java speaks to them.</description>
 
   <dependencies>
+    <!-- Maven builds this first. It installs anvil, and writes src/main/resources/external. -->
+    <dependency>
+      <groupId>network.superblock</groupId>
+      <artifactId>contracts</artifactId>
+      <version>${project.version}</version>
+      <type>pom</type>
+      <scope>test</scope>
+    </dependency>
     <dependency>
       <groupId>network.superblock</groupId>
       <artifactId>protocol</artifactId>
@@ -29,41 +37,4 @@
       <artifactId>json-rpc</artifactId>
     </dependency>
   </dependencies>
-
-  <build>
-    <plugins>
-      <plugin>
-        <groupId>org.codehaus.mojo</groupId>
-        <artifactId>exec-maven-plugin</artifactId>
-        <configuration>
-          <workingDirectory>${maven.multiModuleProjectDirectory}/contracts</workingDirectory>
-        </configuration>
-        <executions>
-          <execution>
-            <id>artifacts-match-sources</id>
-            <phase>generate-resources</phase>
-            <goals>
-              <goal>exec</goal>
-            </goals>
-            <configuration>
-              <executable>node</executable>
-              <commandlineArgs>scripts/ready.mjs</commandlineArgs>
-            </configuration>
-          </execution>
-          <execution>
-            <id>forge-test</id>
-            <phase>test</phase>
-            <goals>
-              <goal>exec</goal>
-            </goals>
-            <configuration>
-              <executable>npm</executable>
-              <commandlineArgs>test --silent</commandlineArgs>
-              <skip>${skipTests}</skip>
-            </configuration>
-          </execution>
-        </executions>
-      </plugin>
-    </plugins>
-  </build>
 </project>

@@ -88,13 +88,6 @@
         <configuration>
           <protocVersion>${protobuf-java.version}</protocVersion>
         </configuration>
-        <executions>
-          <execution>
-            <goals>
-              <goal>generate</goal>
-            </goals>
-          </execution>
-        </executions>
       </plugin>
       <plugin>
         <!-- The js-libp2p peer and the fuzzer, for the tests of whoever speaks over this transport. -->

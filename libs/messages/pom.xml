@@ -38,13 +38,6 @@
         <configuration>
           <protocVersion>${protobuf-java.version}</protocVersion>
         </configuration>
-        <executions>
-          <execution>
-            <goals>
-              <goal>generate</goal>
-            </goals>
-          </execution>
-        </executions>
       </plugin>
     </plugins>
   </build>

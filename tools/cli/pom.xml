@@ -79,8 +79,8 @@
 
   <build>
     <plugins>
-      <!-- target/superblock.jar, with everything that it needs, as ./superblock starts it and as it
-           can be copied. The module's own jar stays plain: the devnet has those libraries. -->
+      <!-- target/superblock.jar holds everything that it needs, so that it can be copied. ./superblock does not use
+           it. The module's own jar stays plain: the devnet has those libraries. -->
       <plugin>
         <groupId>org.apache.maven.plugins</groupId>
         <artifactId>maven-shade-plugin</artifactId>
@@ -91,6 +91,7 @@
               <goal>shade</goal>
             </goals>
             <configuration combine.self="override">
+              <skip>${quick}</skip>
               <outputFile>${project.build.directory}/superblock.jar</outputFile>
               <createDependencyReducedPom>false</createDependencyReducedPom>
               <transformers>

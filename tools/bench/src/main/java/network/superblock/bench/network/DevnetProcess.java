@@ -90,7 +90,7 @@ public final class DevnetProcess implements AutoCloseable {
     var jars = new StringJoiner(File.pathSeparator);
     for (var name : List.of("tools/bench/target/bench.jar", "tools/devnet/target/devnet.jar")) {
       if (!Files.exists(checkout.resolve(name))) {
-        throw new IOException("run './mvnw package -DskipTests' in " + checkout + " first");
+        throw new IOException("run './mvnw package -Dquick' in " + checkout + " first");
       }
       jars.add(name);
     }

@@ -74,6 +74,6 @@ final class UnpackedJar {
       }
     }
     throw new StartFailedException(
-        program.programName() + " has no executable jar: run ./mvnw package -DskipTests");
+        program.programName() + " has no executable jar: run ./mvnw package -Dquick");
   }
 }

@@ -1,0 +1,2 @@
+/** The compiler that Maven builds the other modules with. */
+package network.superblock.compiler;
