@@ -1,4 +1,4 @@
-# ./superblock, ./mvnw and tools/bench/run share these functions.
+# ./superblock, ./mvnw and tools/bench/run share these functions. All must run on bash 3.2, which macOS has.
 
 JVM_FLAGS=(--enable-native-access=ALL-UNNAMED --sun-misc-unsafe-memory-access=allow)
 
@@ -12,7 +12,8 @@ find_java() {
   local home on_path
   on_path=$(readlink -f "$(command -v javac)" 2>/dev/null || true)
   for home in "${JAVA_HOME:-}" "${on_path%/bin/javac}" "${JAVA_HOME_25_X64:-}" /usr/lib/jvm/* /opt/java/* \
-    ~/.sdkman/candidates/java/* ~/.jdks/* {~,}/Library/Java/JavaVirtualMachines/*/Contents/Home; do
+    ~/.sdkman/candidates/java/* ~/.jdks/* {~,}/Library/Java/JavaVirtualMachines/*/Contents/Home \
+    {/opt/homebrew,/usr/local}/opt/openjdk*/libexec/openjdk.jdk/Contents/Home; do
     if [ -x "$home/bin/javac" ] && grep -qs '^JAVA_VERSION="25[."]' "$home/release"; then
       export JAVA_HOME=$home
       return

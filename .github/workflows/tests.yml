@@ -16,6 +16,30 @@ concurrency:
   cancel-in-progress: ${{ github.event_name == 'pull_request' }}
 
 jobs:
+  # The README's first command, without a cache, as a newcomer runs it. It fails unless the xT becomes final.
+  first-command:
+    strategy:
+      fail-fast: false
+      matrix:
+        system: [macos-15, ubuntu-24.04-arm, ubuntu-24.04]
+    runs-on: ${{ matrix.system }}
+    timeout-minutes: 20
+    steps:
+      - uses: actions/checkout@v5
+      - uses: actions/setup-java@v5
+        with: { distribution: temurin, java-version: 25 }
+      - uses: actions/setup-node@v5
+        with: { node-version: 20 }
+      - run: ./superblock devnet --submit pingpong --exit-after-submit
+      - if: failure()
+        uses: actions/upload-artifact@v4
+        with:
+          name: first-command-${{ matrix.system }}
+          include-hidden-files: true
+          path: |
+            target/build.log
+            .devnet/**/*.log
+
   # The first tier, with the official images of Kafka and Postgres and with a coverage report.
   first-tier:
     runs-on: ubuntu-24.04
