@@ -117,6 +117,8 @@ class LeavingTest {
     scene.submit(xt);
     assertThat(client.xts().withdrawAsOperator(xt.id()).status()).isEqualTo(WITHDRAWN);
     assertThat(client.xts().withdrawAsOperator(xt.id()).status()).isEqualTo(WITHDRAWN);
+    assertThat(scene.service.raw().send("DELETE", "/api/v1/xts/" + xt.id()).status())
+        .isEqualTo(200);
     assertThat(client.xts().get(xt.id()).hasEnded()).isTrue();
   }
 

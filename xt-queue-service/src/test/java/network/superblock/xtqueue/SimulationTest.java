@@ -262,6 +262,7 @@ class SimulationTest {
 
     var answer = raw.post(PATH, XtSubmission.of(wallet.xt(A, B)));
 
+    assertThat(answer.status()).isEqualTo(200);
     var report = answer.as(SimulationReport.class);
     assertThat(reasonOf(report).kind()).isEqualTo(XtReason.Kind.VOTED_DOWN);
     assertThat(reasonOf(report).cause()).isEqualTo(VoteRefusal.Cause.MESSAGE_MISSING);
