@@ -7,6 +7,7 @@ updates:
       minor-versions: { update-types: [minor, patch] }
   - package-ecosystem: npm
     directories:
+      - /console
       - /contracts
       - /examples/swap
       - /libs/ethereum-types/src/test/vectors

@@ -35,6 +35,12 @@
         </exclusion>
       </exclusions>
     </dependency>
+    <!-- That module installs the npm packages from which scripts/bundle.mjs takes ABIs, so it must come first. -->
+    <dependency>
+      <groupId>network.superblock</groupId>
+      <artifactId>contract-bindings</artifactId>
+      <scope>test</scope>
+    </dependency>
   </dependencies>
 
   <build>
@@ -47,11 +53,22 @@
         <groupId>org.springframework.boot</groupId>
         <artifactId>spring-boot-maven-plugin</artifactId>
       </plugin>
-      <!-- The page's pure logic, by the test runner that Node has built in. -->
       <plugin>
         <groupId>org.codehaus.mojo</groupId>
         <artifactId>exec-maven-plugin</artifactId>
         <executions>
+          <execution>
+            <id>page-library</id>
+            <phase>generate-resources</phase>
+            <goals>
+              <goal>exec</goal>
+            </goals>
+            <configuration>
+              <executable>node</executable>
+              <commandlineArgs>scripts/bundle.mjs</commandlineArgs>
+            </configuration>
+          </execution>
+          <!-- The page's pure logic, by the test runner that Node has built in. -->
           <execution>
             <id>page-logic</id>
             <phase>test</phase>

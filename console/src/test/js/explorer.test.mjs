@@ -3,10 +3,10 @@
 import assert from 'node:assert/strict';
 import { readFileSync } from 'node:fs';
 import { test } from 'node:test';
-import { declare, wordOf } from '../../main/resources/page/js/explorer/abi.js';
-import { explainReason, explainRevert } from '../../main/resources/page/js/explorer/errors.js';
+import { keccak256 } from 'ox/Hash';
+import { wordOf } from '../../main/resources/page/js/explorer/abi.js';
+import { ERRORS, explainReason, explainRevert, WORDS } from '../../main/resources/page/js/explorer/errors.js';
 import { find, MOST_ROLLUPS } from '../../main/resources/page/js/explorer/find.js';
-import { keccak } from '../../main/resources/page/js/explorer/keccak.js';
 import { messagesOf } from '../../main/resources/page/js/explorer/messages.js';
 import { ownExplorerUrl, pathOf, routeOf, sliceOf, termOf } from '../../main/resources/page/js/explorer/paths.js';
 import { argumentsOf, decodeLog, functionName } from '../../main/resources/page/js/explorer/signatures.js';
@@ -18,6 +18,7 @@ const HASH = `0x${'ab'.repeat(32)}`;
 
 const word = (value) => BigInt.asUintN(256, BigInt(value)).toString(16).padStart(64, '0');
 const utf8 = (text) => Buffer.from(text).toString('hex');
+const keccak = (text) => keccak256(`0x${utf8(text)}`);
 const tail = (digits) => word(digits.length / 2) + digits.padEnd(Math.ceil(digits.length / 64) * 64, '0');
 const revert = (signature, ...values) => keccak(signature).slice(0, 10) + values.map(word).join('');
 const errorString = (text) => `0x08c379a0${word(32)}${tail(utf8(text))}`;
@@ -29,13 +30,6 @@ function abiOf(contract) {
 const typesOf = (inputs) => `(${inputs.map((each) => each.type.replace('tuple', typesOf(each.components ?? []))).join(',')})`;
 const signatureOf = (entry) => entry.name + typesOf(entry.inputs);
 const topicOf = (event) => keccak(signatureOf(abiOf('Mailbox').find((entry) => entry.name === event)));
-
-test('Keccak gives the known hashes, also of more than one block', () => {
-  assert.equal(keccak(''), '0xc5d2460186f7233c927e7db2dcc703c0e500b653ca82273b7bfad8045d85a470');
-  assert.equal(declare('Transfer(address indexed from, address indexed to, uint256 value)').topic,
-    '0xddf252ad1be2c89b69c2b068fc378daa952ba7f163c4a11628f55a4df523b3ef');
-  assert.equal(keccak('a'.repeat(200)), '0x96ea54061def936c4be90b518992fdc6f12f535068a256229aca54267b4d084d');
-});
 
 test('a revert is put into plain words', () => {
   const words = (data) => explainRevert(data).words;
@@ -58,10 +52,27 @@ test('every error of the contracts that apps use has words', () => {
   const errors = ['Mailbox', 'CallRouter', 'Erc7786Adapter', 'Orders', 'CrosschainToken'].flatMap(abiOf).filter((entry) => entry.type === 'error');
   assert.ok(errors.length > 50);
   for (const error of errors) {
-    const { name, words } = explainRevert(revert(signatureOf(error), ...error.inputs.map(() => 0)));
+    // Bytes and texts point to a length of zero at the end.
+    const heads = error.inputs.map(({ type }) => (['bytes', 'string'].includes(type) ? 32 * error.inputs.length : 0));
+    const { name, words } = explainRevert(revert(signatureOf(error), ...heads, 0));
     assert.equal(name, error.name, `add ${signatureOf(error)} to errors.js`);
     assert.doesNotMatch(words, /[{}]/);
   }
+});
+
+test('all words belong to an error of an artifact, and name only its arguments', () => {
+  assert.deepEqual([...ERRORS.values()].map(({ name }) => name).sort(), Object.keys(WORDS).sort());
+  for (const { name, inputs, words } of ERRORS.values())
+    for (const [, argument] of words.matchAll(/\{(\w+)\}/g))
+      assert.ok(inputs.some((input) => input.name === argument), `${name} has no ${argument}`);
+});
+
+test('an array is not decoded, so its items cannot multiply the bytes of a log', () => {
+  const sent = abiOf('Erc7786Adapter').find(({ name }) => name === 'MessageSent');
+  const attributes = word(100) + word(3200).repeat(100) + tail('ff'.repeat(1000));
+  const data = `0x${word(160).repeat(3)}${word(0)}${word(192)}${word(0)}${attributes}`;
+  const { fields } = decodeLog({ topics: [keccak(signatureOf(sent)), HASH], data });
+  assert.deepEqual(fields.map(({ value }) => value), [HASH, '0x', '0x', '0x', 0n]);
 });
 
 test('hostile revert data is unknown or harmless', () => {

@@ -1,70 +1,51 @@
 // Decodes errors, events and calls. Strangers choose the bytes, so anything that does not fit its
 // declaration counts as unknown.
 
-import { keccak } from './keccak.js';
-
-const WORD = 64;
+import { bytesOfHex, decodeParameters, hexOfNumber } from '../../lib/ox.js';
 
 export const isHex = (value) => typeof value === 'string' && /^0x[0-9a-f]*$/i.test(value) && value.length % 2 === 0;
 
-/** Reads a declaration such as `Transfer(address indexed from, uint256 value)`. Tuples have no names inside. */
-export function declare(declaration) {
-  const [, name, list] = declaration.match(/^(\w+)\((.*)\)$/);
-  const inputs = (list === '' ? [] : list.split(', ')).map((input) => {
-    const words = input.split(' ');
-    return { type: words[0], indexed: words[1] === 'indexed', name: words.at(-1) };
-  });
-  const topic = keccak(`${name}(${inputs.map((input) => input.type).join(',')})`);
-  return { name, inputs, topic, selector: topic.slice(0, 10) };
-}
-
 /**
- * Returns the inputs with their values, or null. It leaves out tuples and arrays, and all that follows them.
+ * Returns the inputs with their values, or null. It leaves out tuples and arrays, and all that follows them: the items
+ * of an array can all point to the same bytes, so a small input could fill the memory.
  *
+ * @param inputs those of an entry of an ABI
  * @param digits the encoded values in hex, without 0x
  * @param topics those of a log, after the first
  */
 export function decode(inputs, digits, topics = []) {
   if (topics.length !== inputs.filter((input) => input.indexed).length) return null;
-  const fields = [];
-  let place = 0;
-  let topic = 0;
-  for (const { type, name, indexed } of inputs) {
-    if (/[[(]/.test(type)) break;
-    const word = indexed ? topics[topic++].slice(2) : digits.slice(place, (place += WORD));
-    const value = word.length === WORD ? valueOf(type, word, digits) : null;
-    if (value === null) return null;
-    fields.push({ name, type, value });
+  const end = inputs.findIndex(({ type }) => /tuple|\[/.test(type));
+  const shown = end < 0 ? inputs : inputs.slice(0, end);
+  try {
+    const inData = read(shown.filter((input) => !input.indexed), digits);
+    const inTopics = read(shown.filter((input) => input.indexed), topics.map((topic) => topic.slice(2)).join(''));
+    return shown.map(({ name, type, indexed }, place) => (
+      { name: name || `#${place}`, type, value: valueOf(type, (indexed ? inTopics : inData).shift()) }));
+  } catch {
+    return null;
   }
-  return fields;
 }
 
-function valueOf(type, word, digits) {
-  const number = BigInt(`0x${word}`);
-  if (type === 'address') return number >> 160n === 0n ? `0x${word.slice(24)}` : null;
-  if (type.startsWith('uint')) return number;
-  if (type === 'int256') return BigInt.asIntN(256, number);
-  if (type === 'bytes') return bytesAt(2 * Number(number), digits);
-  if (type === 'string') {
-    const bytes = bytesAt(2 * Number(number), digits);
-    return bytes === null ? null : textOf(bytes);
-  }
-  return `0x${word.slice(0, 2 * Number(type.slice('bytes'.length)))}`;
+// ox would drop the bytes in front of an address, and the zeros in front of a text.
+const READ_AS = { address: 'uint256', string: 'bytes' };
+
+const read = (inputs, digits) => decodeParameters(inputs.map(({ type }) => ({ type: READ_AS[type] ?? type })), `0x${digits}`);
+
+function valueOf(type, value) {
+  if (type === 'address') return hexOfNumber(value, { size: 20 });
+  if (type === 'string') return textOf(value);
+  return typeof value === 'number' ? BigInt(value) : value;
 }
 
-function bytesAt(offset, digits) {
-  const start = offset + WORD;
-  if (start > digits.length) return null;
-  const end = start + 2 * Number(BigInt(`0x${digits.slice(offset, start)}`));
-  return end > digits.length ? null : `0x${digits.slice(start, end)}`;
-}
+/** Says whether the number with this name identifies something, so that its digits are not grouped. */
+export const isIdentifier = (name) => /Id$|^chain|Chain$|^partner$|^nonce$/.test(name);
 
 export const valuesOf = (fields) => Object.fromEntries(fields.map(({ name, value }) => [name, value]));
 
 /** Reads bytes as UTF-8. A question mark replaces each character that could hide or reverse the text around it. */
 export function textOf(hex) {
-  const bytes = Uint8Array.from(hex.slice(2).match(/../g) ?? [], (pair) => parseInt(pair, 16));
-  return new TextDecoder().decode(bytes).replace(/[\p{C}\p{Zl}\p{Zp}]/gu, '?');
+  return new TextDecoder().decode(bytesOfHex(hex)).replace(/[\p{C}\p{Zl}\p{Zp}]/gu, '?');
 }
 
 /** Returns the bytes as text if they are printable ASCII, and null otherwise. */

@@ -1,7 +1,9 @@
 // Puts revert data into plain words. Any contract can revert with any of these errors.
 
+import { abi } from '../../lib/contracts.js';
+import { getSelector, parseItem } from '../../lib/ox.js';
 import { count, reasonText, short } from '../text.js';
-import { declare, decode, isHex, valuesOf } from './abi.js';
+import { decode, isHex, isIdentifier, valuesOf } from './abi.js';
 
 const PANICS = new Map([
   [0x01n, 'An assertion in the contract failed.'],
@@ -16,117 +18,110 @@ const PANICS = new Map([
 ]);
 
 // A name in braces stands for that argument.
-const WORDS = {
-  'Error(string reason)': 'The contract says: “{reason}”',
-  'Panic(uint256 code)': 'The contract panicked with the code {code}.',
+export const WORDS = {
+  Error: 'The contract says: “{reason}”',
+  Panic: 'The contract panicked with the code {code}.',
 
   // Orders and Permit2.
-  'ReceivedTooLittle(uint256 received, uint256 atLeast)':
-    'The user would receive {received}, but the order demands at least {atLeast}.',
-  'FeeAboveAmount(uint256 fee, uint256 amount)': 'The fee of {fee} is more than the permitted amount of {amount}.',
-  'TokenRefused(address token)': 'The token {token} refused a transfer or an approval.',
-  'InvalidNonce()': 'The nonce of the signature is used or cancelled.',
-  'InvalidSigner()': 'The user has not signed this order.',
-  'InvalidSignature()': 'The signature is not valid.',
-  'InvalidSignatureLength()': 'The signature has the wrong length.',
-  'InvalidContractSignature()': 'The user’s wallet contract rejects the signature.',
-  'InvalidAmount(uint256 maxAmount)': 'The signature permits only {maxAmount}.',
-  'SignatureExpired(uint256 deadline)': 'The signature has expired.',
+  ReceivedTooLittle: 'The user would receive {received}, but the order demands at least {atLeast}.',
+  FeeAboveAmount: 'The fee of {fee} is more than the permitted amount of {amount}.',
+  TokenRefused: 'The token {token} refused a transfer or an approval.',
+  InvalidNonce: 'The nonce of the signature is used or cancelled.',
+  InvalidSigner: 'The user has not signed this order.',
+  InvalidSignature: 'The signature is not valid.',
+  InvalidSignatureLength: 'The signature has the wrong length.',
+  InvalidContractSignature: 'The user’s wallet contract rejects the signature.',
+  InvalidAmount: 'The signature permits only {maxAmount}.',
+  SignatureExpired: 'The signature has expired.',
 
   // The router and the adapter.
-  'ViewCallNotSupported()': 'A call to another rollup cannot be a view call. Declare the function without “view”.',
-  'ValueNotSupported()': 'Ether cannot travel with a call to another rollup. Move a cross-chain token instead.',
-  'OneTransactionPerRollup(uint256 chainId)':
-    'Two transactions of one leg call rollup {chainId}. Make all calls in one transaction.',
-  'NotAnotherRollup(uint256 chainId)': 'A proxy must stand for an account of another rollup, and {chainId} is none.',
-  'RouterIsNoTarget()': 'The router of another rollup cannot be called.',
-  'NotAProxy(address caller)': 'Only a proxy may forward a call, and {caller} is none.',
-  'UnexpectedMessage(uint256 chainId, uint256 number)':
-    'Message {number} from rollup {chainId} is neither a call nor the awaited answer.',
-  'NotTheAdapterOf(uint256 chainId, address caller)': 'The caller {caller} is not the adapter of rollup {chainId}.',
-  'NotAccepted(address recipient)': 'The recipient {recipient} did not accept the message.',
-  'UnsupportedAttribute(bytes4 selector)': 'The adapter does not support the attribute {selector}.',
+  ViewCallNotSupported: 'A call to another rollup cannot be a view call. Declare the function without “view”.',
+  ValueNotSupported: 'Ether cannot travel with a call to another rollup. Move a cross-chain token instead.',
+  OneTransactionPerRollup: 'Two transactions of one leg call rollup {chainId}. Make all calls in one transaction.',
+  NotAnotherRollup: 'A proxy must stand for an account of another rollup, and {chainId} is none.',
+  RouterIsNoTarget: 'The router of another rollup cannot be called.',
+  NotAProxy: 'Only a proxy may forward a call, and {caller} is none.',
+  UnexpectedMessage: 'Message {number} from rollup {chainId} is neither a call nor the awaited answer.',
+  NotTheAdapterOf: 'The caller {caller} is not the adapter of rollup {chainId}.',
+  NotAccepted: 'The recipient {recipient} did not accept the message.',
+  UnsupportedAttribute: 'The adapter does not support the attribute {selector}.',
 
   // The cross-chain token.
-  'NoPeer(uint256 chainId)': 'The token has no peer on rollup {chainId}.',
-  'MintLimitExceeded(uint256 chainId, int256 netMinted, uint256 limit)':
-    'Transfers from rollup {chainId} would mint {netMinted} in all, but the token’s limit is {limit}.',
-  'InvalidReceiver(bytes receiver)': 'The receiver has no address, or the zero address.',
+  NoPeer: 'The token has no peer on rollup {chainId}.',
+  MintLimitExceeded: 'Transfers from rollup {chainId} would mint {netMinted} in all, but the token’s limit is {limit}.',
+  InvalidReceiver: 'The receiver has no address, or the zero address.',
 
   // The mailbox.
-  'MessageNotFound(uint256 chainId, uint256 to, address sender, address receiver, uint256 session, bytes label, bytes writes)':
-    'The contract {receiver} waits for a message that {sender} on rollup {chainId} did not send.',
-  'MessageAlreadyRead(bytes32 key)': 'The xT reads the same message twice.',
-  'MessageExists(bytes32 key)': 'The xT writes the same message twice.',
-  'Closed()': 'Only a transaction of an xT can reach another rollup.',
-  'InvalidRecipientChain(uint256 chainId)': 'A message must go to another rollup, and {chainId} is none.',
-  'NotCoordinator(address caller)': 'Only the rollup’s coordinator may do this, and {caller} is not it.',
-  'NoCoordinator()': 'The coordinator cannot be the zero address.',
-  'PartnersOutOfOrder()': 'The coordinator must name each of an xT’s partners once, in ascending order.',
-  'NotAdmin(address caller)': 'Only the rollup’s admin may do this, and {caller} is not it.',
-  'NoAdmin()': 'The admin cannot be the zero address.',
-  'AlreadyActive(address admin)': 'The mailbox already has the admin {admin}.',
-  'NotPermitted(address caller)': 'The network’s owner has not permitted {caller} to activate the mailbox.',
-  'XtRunning()': 'The mailbox’s roots cannot be reset while an xT runs.',
-  'WrongBlock(uint256 named, uint256 current)': 'The delivery was made for block {named}, but ran in block {current}.',
-  'DeliveryTooLarge(uint256 size)': 'The messages have {size} bytes, which is more than the mailbox holds.',
-  'NotStored()': 'The rollup could not store a large message.',
+  MessageNotFound:
+    'The contract {receiver} waits for a message that {sender} on rollup {chainMessageSender} did not send.',
+  MessageAlreadyRead: 'The xT reads the same message twice.',
+  MessageExists: 'The xT writes the same message twice.',
+  Closed: 'Only a transaction of an xT can reach another rollup.',
+  InvalidRecipientChain: 'A message must go to another rollup, and {chainId} is none.',
+  NotCoordinator: 'Only the rollup’s coordinator may do this, and {caller} is not it.',
+  NoCoordinator: 'The coordinator cannot be the zero address.',
+  PartnersOutOfOrder: 'The coordinator must name each of an xT’s partners once, in ascending order.',
+  NotAdmin: 'Only the rollup’s admin may do this, and {caller} is not it.',
+  NoAdmin: 'The admin cannot be the zero address.',
+  AlreadyActive: 'The mailbox already has the admin {admin}.',
+  NotPermitted: 'The network’s owner has not permitted {caller} to activate the mailbox.',
+  XtRunning: 'The mailbox’s roots cannot be reset while an xT runs.',
+  WrongBlock: 'The delivery was made for block {named}, but ran in block {current}.',
+  DeliveryTooLarge: 'The messages have {size} bytes, which is more than the mailbox holds.',
+  NotStored: 'The rollup could not store a large message.',
 
   // OpenZeppelin.
-  'ERC20InsufficientBalance(address sender, uint256 balance, uint256 needed)':
-    'The account {sender} has {balance} of the token, but needs {needed}.',
-  'ERC20InsufficientAllowance(address spender, uint256 allowance, uint256 needed)':
-    'The spender {spender} may take {allowance} of the token, but needs {needed}.',
-  'ERC20InvalidSender(address sender)': 'Tokens cannot come from {sender}.',
-  'ERC20InvalidReceiver(address receiver)': 'Tokens cannot go to {receiver}.',
-  'ERC20InvalidApprover(address approver)': 'The account {approver} cannot give an allowance.',
-  'ERC20InvalidSpender(address spender)': 'The account {spender} cannot get an allowance.',
-  'ERC2612ExpiredSignature(uint256 deadline)': 'The token’s permit has expired.',
-  'ERC2612InvalidSigner(address signer, address owner)': 'The owner {owner} has not signed the token’s permit.',
-  'SafeERC20FailedOperation(address token)': 'The token {token} refused a transfer or an approval.',
-  'ERC721NonexistentToken(uint256 tokenId)': 'The token {tokenId} does not exist.',
-  'ERC721IncorrectOwner(address sender, uint256 tokenId, address owner)':
-    'The token {tokenId} belongs to {owner}, not to {sender}.',
-  'ERC721InsufficientApproval(address operator, uint256 tokenId)':
-    'The account {operator} may not move the token {tokenId}.',
-  'ERC721InvalidReceiver(address receiver)': 'The token cannot go to {receiver}.',
-  'ERC1155InsufficientBalance(address sender, uint256 balance, uint256 needed, uint256 tokenId)':
-    'The account {sender} has {balance} of the token {tokenId}, but needs {needed}.',
-  'ERC1155MissingApprovalForAll(address operator, address owner)':
-    'The account {operator} may not move the tokens of {owner}.',
-  'ERC1155InvalidReceiver(address receiver)': 'Tokens cannot go to {receiver}.',
-  'OwnableUnauthorizedAccount(address account)': 'Only the contract’s owner may do this, and {account} is not it.',
-  'OwnableInvalidOwner(address owner)': 'The account {owner} cannot be the owner.',
-  'AccessControlUnauthorizedAccount(address account, bytes32 role)': 'The account {account} lacks the role {role}.',
-  'EnforcedPause()': 'The contract is paused.',
-  'ExpectedPause()': 'The contract is not paused.',
-  'ReentrancyGuardReentrantCall()': 'The contract was called again before its first call had ended.',
-  'AddressEmptyCode(address target)': 'The address {target} has no contract.',
-  'FailedCall()': 'A call failed and gave no reason.',
-  'FailedDeployment()': 'A contract could not be created.',
-  'Create2EmptyBytecode()': 'A contract cannot be created without code.',
-  'CloneArgumentsTooLong()': 'The arguments of a clone are too long.',
-  'InsufficientBalance(uint256 balance, uint256 needed)': 'The balance is {balance}, but {needed} is needed.',
-  'InvalidAccountNonce(address account, uint256 currentNonce)': 'The next nonce of {account} is {currentNonce}.',
-  'ECDSAInvalidSignature()': 'The signature is not valid.',
-  'ECDSAInvalidSignatureLength(uint256 length)': 'The signature has the wrong length.',
-  'ECDSAInvalidSignatureS(bytes32 s)': 'The signature is not in its canonical form.',
-  'SafeCastOverflowedUintDowncast(uint8 bits, uint256 value)': 'The number {value} does not fit into {bits} bits.',
-  'SafeCastOverflowedUintToInt(uint256 value)': 'The number {value} is too large for a signed number.',
-  'InvalidShortString()': 'A stored text is damaged.',
-  'StringTooLong(string text)': 'A text is longer than 31 bytes.',
-  'CrosschainFungibleEmptyAddress()': 'The receiver has no address.',
-  'ERC7786RecipientUnauthorizedGateway(address gateway, bytes sender)':
-    'The recipient does not trust the sender, or its gateway {gateway}.',
-  'InteroperableAddressParsingError(bytes address)': 'An address is not in the form of ERC-7930.',
-  'InteroperableAddressEmptyReferenceAndAddress()': 'An ERC-7930 address names neither a chain nor an account.',
-  'LinkAlreadyRegistered(bytes chain)': 'The contract already has a peer on that chain.',
+  ERC20InsufficientBalance: 'The account {sender} has {balance} of the token, but needs {needed}.',
+  ERC20InsufficientAllowance: 'The spender {spender} may take {allowance} of the token, but needs {needed}.',
+  ERC20InvalidSender: 'Tokens cannot come from {sender}.',
+  ERC20InvalidReceiver: 'Tokens cannot go to {receiver}.',
+  ERC20InvalidApprover: 'The account {approver} cannot give an allowance.',
+  ERC20InvalidSpender: 'The account {spender} cannot get an allowance.',
+  ERC2612ExpiredSignature: 'The token’s permit has expired.',
+  ERC2612InvalidSigner: 'The owner {owner} has not signed the token’s permit.',
+  SafeERC20FailedOperation: 'The token {token} refused a transfer or an approval.',
+  ERC721NonexistentToken: 'The token {tokenId} does not exist.',
+  ERC721IncorrectOwner: 'The token {tokenId} belongs to {owner}, not to {sender}.',
+  ERC721InsufficientApproval: 'The account {operator} may not move the token {tokenId}.',
+  ERC721InvalidReceiver: 'The token cannot go to {receiver}.',
+  ERC1155InsufficientBalance: 'The account {sender} has {balance} of the token {tokenId}, but needs {needed}.',
+  ERC1155MissingApprovalForAll: 'The account {operator} may not move the tokens of {owner}.',
+  ERC1155InvalidReceiver: 'Tokens cannot go to {receiver}.',
+  OwnableUnauthorizedAccount: 'Only the contract’s owner may do this, and {account} is not it.',
+  OwnableInvalidOwner: 'The account {owner} cannot be the owner.',
+  AccessControlUnauthorizedAccount: 'The account {account} lacks the role {neededRole}.',
+  EnforcedPause: 'The contract is paused.',
+  ExpectedPause: 'The contract is not paused.',
+  ReentrancyGuardReentrantCall: 'The contract was called again before its first call had ended.',
+  AddressEmptyCode: 'The address {target} has no contract.',
+  FailedCall: 'A call failed and gave no reason.',
+  FailedDeployment: 'A contract could not be created.',
+  Create2EmptyBytecode: 'A contract cannot be created without code.',
+  CloneArgumentsTooLong: 'The arguments of a clone are too long.',
+  InsufficientBalance: 'The balance is {balance}, but {needed} is needed.',
+  InvalidAccountNonce: 'The next nonce of {account} is {currentNonce}.',
+  ECDSAInvalidSignature: 'The signature is not valid.',
+  ECDSAInvalidSignatureLength: 'The signature has the wrong length.',
+  ECDSAInvalidSignatureS: 'The signature is not in its canonical form.',
+  SafeCastOverflowedUintDowncast: 'The number {value} does not fit into {bits} bits.',
+  SafeCastOverflowedUintToInt: 'The number {value} is too large for a signed number.',
+  InvalidShortString: 'A stored text is damaged.',
+  StringTooLong: 'A text is longer than 31 bytes.',
+  CrosschainFungibleEmptyAddress: 'The receiver has no address.',
+  ERC7786RecipientUnauthorizedGateway: 'The recipient does not trust the sender, or its gateway {gateway}.',
+  InteroperableAddressParsingError: 'An address is not in the form of ERC-7930.',
+  InteroperableAddressEmptyReferenceAndAddress: 'An ERC-7930 address names neither a chain nor an account.',
+  LinkAlreadyRegistered: 'The contract already has a peer on that chain.',
 };
 
-const ERRORS = new Map(Object.entries(WORDS).map(([declaration, words]) => {
-  const error = declare(declaration);
-  return [error.selector, { ...error, words }];
-}));
+// No artifact has the language's own errors, and Uniswap publishes none with these two of Permit2.
+const OF_SOLIDITY = [parseItem('error Error(string reason)'), parseItem('error Panic(uint256 code)')];
+const OF_PERMIT2 = [parseItem('error InvalidNonce()'), parseItem('error SignatureExpired(uint256 deadline)')];
+
+/** The errors that have words, by their selectors. */
+export const ERRORS = new Map([...OF_SOLIDITY, ...OF_PERMIT2, ...abi]
+  .filter(({ type, name }) => type === 'error' && Object.hasOwn(WORDS, name))
+  .map((error) => [getSelector(error), { ...error, words: WORDS[error.name] }]));
 
 /** Returns the `words` for revert data, with the error's `name` and `fields` if it is known. */
 export function explainRevert(data) {
@@ -149,6 +144,6 @@ export const explainReason = (reason) => (reason?.revertData
   : reasonText(reason));
 
 function inSentence({ name, type, value }) {
-  if (type === 'string' || name.endsWith('Id')) return String(value);
+  if (type === 'string' || isIdentifier(name)) return String(value);
   return typeof value === 'bigint' ? count(value) : short(value);
 }

@@ -1,9 +1,11 @@
 // Turns the mailbox's logs into the arrows between an xT's rollups.
 
-import { declare, decode, valuesOf } from './abi.js';
+import { parseParameters } from '../../lib/ox.js';
+import { decode, valuesOf } from './abi.js';
 import { decodeLog } from './signatures.js';
 
-const MINIMUM = declare('minimum(address user, address token, uint256 atLeast)').inputs;
+// Orders encodes this message itself, so its ABI does not declare it.
+const MINIMUM = parseParameters('address user, address token, uint256 atLeast');
 const CALL_HEAD = 2 + 2 * 41;
 const RETURN_HEAD = 2 + 2 * 2;
 
@@ -29,8 +31,8 @@ function stepsOf(leg, contracts) {
     const event = decodeLog(log);
     const writes = event?.name === 'MessageWritten';
     if (!writes && event?.name !== 'MessageConsumed') return [];
-    const { key, chainId, ...message } = valuesOf(event.fields);
-    const other = String(chainId);
+    const { key, chainMessageSender, chainMessageRecipient, ...message } = valuesOf(event.fields);
+    const other = String(writes ? chainMessageRecipient : chainMessageSender);
     if (other === own || !contracts.has(other)) return [];
     const [source, destination] = writes ? [own, other] : [other, own];
     return [{ writes, message: { ...message, source, destination, key: `${source}>${destination}:${key}` } }];

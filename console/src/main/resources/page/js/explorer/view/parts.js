@@ -2,7 +2,7 @@
 
 import { byId, el, set } from '../../dom.js';
 import { count, short } from '../../text.js';
-import { wordOf } from '../abi.js';
+import { isIdentifier, wordOf } from '../abi.js';
 import { ownExplorerUrl, pathOf, queryOf, sliceOf } from '../paths.js';
 import { decodeLog } from '../signatures.js';
 
@@ -128,7 +128,7 @@ export const pairsOf = (fields, contracts) => fields.map((field) => [field.name,
 function valueOf({ name, type, value }, contracts) {
   if (type === 'address') return addressLink(value, contracts);
   if (name === 'xtId') return xtLink(value);
-  if (type === 'string' || name.endsWith('Id') || name === 'nonce') return String(value);
+  if (type === 'string' || type === 'bool' || isIdentifier(name)) return String(value);
   return typeof value === 'bigint' ? count(value) : bytes(value);
 }
 
