@@ -15,13 +15,16 @@ export type SuperblockActions = {
   /** Has the network try the calls together, and checks the transactions that it proposes for them. */
   prepareXt<const calls extends readonly unknown[]>(parameters: PrepareXtParameters<calls>): Promise<PreparedXt>;
 
-  /** Checks the binding, and signs every transaction with a local account. */
+  /**
+   * Checks the binding, and signs every transaction with a local account, for the mailbox of your `Network`. It throws
+   * `UnsafeAloneError` if a transaction could also run without the xT, unless you set `allowUnsafeAlone`.
+   */
   signXt(parameters: { prepared: PreparedXt } & Signers): Promise<SignedXt>;
 
   /** Tries a signed xT on the rollups' newest blocks, and throws `XtFailedError` if it would not commit. */
   simulateXt(parameters: { xt: SignedXt; abi?: Abi }): Promise<Pick<PreparedXt, 'unsafeAlone'> & { xtId: Hash }>;
 
-  /** Submits an xT and returns its id. Given calls, it prepares and signs them first. */
+  /** Submits an xT and returns its id. Given calls, it prepares and signs them first, as `signXt` does. */
   sendXt<const calls extends readonly unknown[]>(
     parameters: (PrepareXtParameters<calls> & Signers) | { xt: SignedXt },
   ): Promise<Hash>;

@@ -66,6 +66,21 @@ export class BadAnswerError extends BaseError {
   }
 }
 
+/** Some transactions of an xT could also run without it, and the caller has not allowed that. */
+export class UnsafeAloneError extends BaseError {
+  /** Each index counts the transactions of one rollup, from 0. */
+  readonly unsafeAlone: { chainId: number; index: number }[];
+
+  constructor(unsafeAlone: { chainId: number; index: number }[]) {
+    const places = unsafeAlone.map(({ chainId, index }) => `transaction ${index} on rollup ${chainId}`).join(', ');
+    super(`A transaction that does not use the mailbox could also run without the xT: ${places}. Nothing was signed.`, {
+      name: 'UnsafeAloneError',
+      metaMessages: ['If that would do no harm, set `allowUnsafeAlone: true`. Never pay with such a transaction.'],
+    });
+    this.unsafeAlone = unsafeAlone;
+  }
+}
+
 /** The caller's time is over. The xT or the order may still commit. */
 export class WaitTimeoutError extends BaseError {
   constructor(cause?: Error) {

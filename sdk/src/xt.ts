@@ -3,7 +3,7 @@ import {
   decodeFunctionData, encodeFunctionData, formatEther, isAddressEqual, parseEther,
 } from 'viem';
 import { type Binding, type XtTransaction, bindingHash, bound } from './binding.js';
-import { BadAnswerError, XtFailedError } from './errors.js';
+import { BadAnswerError, UnsafeAloneError, XtFailedError } from './errors.js';
 import { ordersAbi, routerAbi } from './generated.js';
 import { request, xtIdOf } from './http.js';
 import { type Network, getAddresses } from './network.js';
@@ -47,6 +47,8 @@ export type SignedXt = { transactions: { chainId: number; rawTransactions: Hex[]
 export type Signers = {
   /** The keys of all senders; the client's account unless you set it. */
   accounts?: readonly LocalAccount[];
+  /** Set it to sign transactions that could also run without the xT. Otherwise they cause an `UnsafeAloneError`. */
+  allowUnsafeAlone?: boolean;
 };
 
 type OwnCall = CallOptions & { chainId: number; from: Address; to?: Address; data: Hex; value: bigint };
@@ -80,7 +82,7 @@ export async function prepareXt<calls extends readonly unknown[]>(
     prepared = {
       transactions: all.flatMap((calls, i) => calls.map((call, j) => completed(call, answer.legs[i].transactions[j]))),
       binding: { networkId, hash, deadline: parameters.deadline ?? whole(deadline) },
-      unsafeAlone: answer.unsafeAlone ?? [],
+      unsafeAlone: unsafeAmong(all, answer.unsafeAlone),
     };
     checkBinding(prepared);
   } catch (error) {
@@ -98,9 +100,11 @@ export async function prepareXt<calls extends readonly unknown[]>(
 export async function signXt(
   client: Client,
   network: Network,
-  { prepared, accounts }: { prepared: PreparedXt } & Signers,
+  { prepared, accounts, allowUnsafeAlone }: { prepared: PreparedXt } & Signers,
 ): Promise<SignedXt> {
   checkBinding(prepared);
+  const unsafeAlone = unsafeAmong(byChain(prepared.transactions), prepared.unsafeAlone);
+  if (unsafeAlone.length > 0 && allowUnsafeAlone !== true) throw new UnsafeAloneError(unsafeAlone);
   const keys = accounts ?? (client.account?.type === 'local' ? [client.account] : []);
   const signed = await Promise.all(prepared.transactions.map(async (transaction) => {
     const key = keys.find(({ address }) => isAddressEqual(address, transaction.from));
@@ -168,6 +172,18 @@ function completed(call: OwnCall, answer: any): XtTransaction {
     maxFeePerGas: BigInt(whole(answer.maxFeePerGas)),
     maxPriorityFeePerGas: BigInt(whole(answer.maxPriorityFeePerGas)),
   };
+}
+
+/**
+ * Only a simulation shows whether a call uses the mailbox, so the network names those that do not. A plain payment
+ * counts as unsafe whatever the network says.
+ */
+function unsafeAmong(legs: OwnCall[][], named?: PreparedXt['unsafeAlone']): PreparedXt['unsafeAlone'] {
+  if (!Array.isArray(named)) throw differs('it does not say which transactions are unsafe alone');
+  return legs.flatMap((calls) => calls.flatMap(({ chainId, data }, index) => {
+    const isNamed = named.some((place) => place.chainId === chainId && place.index === index);
+    return isNamed || data === '0x' ? [{ chainId, index }] : [];
+  }));
 }
 
 /** The hash covers every field, so it differs if anybody has changed, added or dropped a transaction. */

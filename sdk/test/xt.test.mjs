@@ -13,7 +13,8 @@ const preparing = (change = () => {}) => (request) => {
   const fees = { nonce: 3, gas: 100_000, maxFeePerGas: 20, maxPriorityFeePerGas: 1 };
   const legs = [...request.legs, { chainId: B, calls: [{ from: request.serveFrom, ...serve }] }]
     .map(({ chainId, calls }) => ({ chainId, transactions: calls.map((call) => ({ ...fees, ...call })) }));
-  const answer = { wouldCommit: true, legs, binding: { networkId: 'devnet', deadline: request.deadline ?? now() + 600 } };
+  const binding = { networkId: 'devnet', deadline: request.deadline ?? now() + 600 };
+  const answer = { wouldCommit: true, legs, binding, unsafeAlone: [] };
   change(answer);
   const all = legs.flatMap(({ chainId, transactions }) => transactions.map((each) => (
     { ...each, chainId, value: BigInt(each.value ?? 0) }
@@ -32,7 +33,8 @@ test('the binding is that of the vector in docs/protocol.md', () => {
 });
 
 test('sendXt signs the call and the added leg, bound to its own mailbox', async (t) => {
-  const routes = { 'xts/prepare': preparing(), xts: () => ({ xtId: id(1) }) };
+  const otherMailbox = own({ accessList: [{ address: app, storageKeys: [] }] });
+  const routes = { 'xts/prepare': preparing(otherMailbox), xts: () => ({ xtId: id(1) }) };
   const { client, sentTo } = await start(t, routes, { apiKey: 'secret' });
   const deadline = now() + 60;
 
@@ -74,6 +76,7 @@ const attacks = {
   'an added leg with a value': [added({ value: '1' }), /binding belongs to other/],
   'an added leg on a rollup that has one': [({ legs }) => (legs[1].chainId = A), /two legs/],
   'nine added legs': [({ legs }) => [1, 2, 3, 4, 5, 6, 7, 8].map((chainId) => legs.push({ ...legs[1], chainId })), /many/],
+  'no word on what is unsafe alone': [(answer) => delete answer.unsafeAlone, /does not say which/],
   'no legs': [({ legs }) => legs.splice(0), /cannot be read/],
 };
 for (const [name, [change, message, parameters]] of Object.entries(attacks)) {
@@ -81,6 +84,26 @@ for (const [name, [change, message, parameters]] of Object.entries(attacks)) {
     const { client, signed } = await start(t, { 'xts/prepare': preparing(change) });
     await assert.rejects(client.sendXt({ calls, ...parameters }), { name: 'BadAnswerError', message });
     assert.deepEqual(signed, []);
+  });
+}
+
+const unsafeAlone = [{ chainId: A, index: 1 }];
+const unsafe = {
+  'a call that does not use the mailbox': [calls[0], (answer) => Object.assign(answer, { unsafeAlone })],
+  'a payment that the network calls safe': [{ to: app, value: 1n }],
+};
+for (const [name, [call, change]] of Object.entries(unsafe)) {
+  test(`${name} is signed only if the caller allows it`, async (t) => {
+    const { client, signed } = await start(t, { 'xts/prepare': preparing(change), xts: () => ({ xtId: id(1) }) });
+    const parameters = { calls: [...calls, call] };
+    const refusal = { name: 'UnsafeAloneError', message: /transaction 1 on rollup 77777/, unsafeAlone };
+
+    await assert.rejects(client.sendXt(parameters), refusal);
+    await assert.rejects(client.signXt({ prepared: await client.prepareXt(parameters) }), refusal);
+    assert.deepEqual(signed, []);
+
+    assert.equal(await client.sendXt({ ...parameters, allowUnsafeAlone: true }), id(1));
+    assert.equal(signed.length, 3);
   });
 }
 
