@@ -25,7 +25,9 @@ updates:
     ignore:
       - dependency-name: solc
   - package-ecosystem: pip
-    directory: /tests/acceptance/src/test/wallets
+    directories:
+      - /tests/acceptance/src/test/openapi
+      - /tests/acceptance/src/test/wallets
     schedule: { interval: monthly }
   - package-ecosystem: docker
     directory: /deploy/images

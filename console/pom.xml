@@ -35,12 +35,6 @@
         </exclusion>
       </exclusions>
     </dependency>
-    <!-- That module installs the npm packages from which scripts/bundle.mjs takes ABIs, so it must come first. -->
-    <dependency>
-      <groupId>network.superblock</groupId>
-      <artifactId>contract-bindings</artifactId>
-      <scope>test</scope>
-    </dependency>
   </dependencies>
 
   <build>

@@ -1,5 +1,8 @@
-// Takes the interfaces, the ABIs and the init code from the contracts, so that the package keeps no copy of them.
+// Takes the interfaces, the ABIs and the init code from the contracts, and the API's types from its OpenAPI document,
+// so that the package keeps no copy of them.
 import { copyFileSync, mkdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
+import openapiTypes, { astToString } from 'openapi-typescript';
+import ts from 'typescript';
 import { encodeDeployData, getCreate2Address, keccak256, toHex, zeroHash } from 'viem';
 import { privateKeyToAddress } from 'viem/accounts';
 
@@ -32,5 +35,17 @@ writeFileSync('src/generated.ts', [
   '// scripts/generate.mjs writes this file.',
   ...Object.entries(constants).map(([name, value]) => `export const ${name} = ${JSON.stringify(value)} as const;`),
   `export const initCode: Record<'router' | 'adapter' | 'orders', \`0x\${string}\`> = ${JSON.stringify(initCode)};`,
+  '',
+].join('\n'));
+
+const types = await openapiTypes(new URL('../../docs/openapi.json', import.meta.url), {
+  transform: ({ pattern }) => (pattern?.startsWith('^0x') ? ts.factory.createTypeReferenceNode('Hex') : undefined),
+});
+writeFileSync('src/openapi.ts', [
+  '// scripts/generate.mjs writes this file.',
+  "import type { Hex } from 'viem';",
+  astToString(types),
+  '/** The bodies of all requests and answers, by their names in the OpenAPI document. */',
+  "export type Schemas = components['schemas'];",
   '',
 ].join('\n'));

@@ -1,6 +1,7 @@
 import {
   type Address, type Hash, type Hex, concat, keccak256, pad, serializeTransaction, stringToHex, toHex,
 } from 'viem';
+import type { Schemas } from './openapi.js';
 
 /** A transaction of an xT, without the entry of its access list that holds the binding. */
 export type XtTransaction = {
@@ -16,7 +17,7 @@ export type XtTransaction = {
 };
 
 /** The deadline is in seconds since 1970. */
-export type Binding = { networkId: string; deadline: number; hash: Hash };
+export type Binding = Schemas['PreparedXt.Binding'];
 
 /** Computes the hash that ties the transactions together. See docs/protocol.md, "The binding". */
 export function bindingHash(networkId: string, deadline: number, transactions: readonly XtTransaction[]): Hash {

@@ -1,16 +1,10 @@
 import { type Abi, BaseError, type Hash, type Hex, decodeErrorResult, parseAbi, stringify } from 'viem';
+import type { XtStatus } from './follow.js';
 import { adapterAbi, crosschainTokenAbi, mailboxAbi, ordersAbi, routerAbi } from './generated.js';
+import type { Schemas } from './openapi.js';
 
 /** The network's own account of a failure. See docs/rollups/submit.md, "Reasons". */
-export type Reason = {
-  summary: string;
-  kind?: string;
-  cause?: string;
-  chains?: number[];
-  transaction?: { index: number; hash?: Hash };
-  revertData?: Hex;
-  detail?: string;
-};
+export type Reason = Schemas['XtReason'];
 
 /** A contract's error, decoded. */
 export type Revert = { errorName: string; args: readonly unknown[] };
@@ -24,9 +18,9 @@ export class XtFailedError extends BaseError {
   readonly reason?: Reason;
   /** The id and the status are absent if the xT failed in a trial, before anybody submitted it. */
   readonly xtId?: Hash;
-  readonly status?: string;
+  readonly status?: XtStatus;
 
-  constructor({ reason, xtId, status }: { reason?: Reason; xtId?: Hash; status?: string }, abi: Abi = []) {
+  constructor({ reason, xtId, status }: { reason?: Reason; xtId?: Hash; status?: XtStatus }, abi: Abi = []) {
     const decoded = reason?.revertData && decode(reason.revertData, abi);
     const chainIds = reason?.chains ?? [];
     const why = decoded && chainIds.length > 0 ? `Rollup ${chainIds[0]} refused: ${decoded.words}.` : reason?.summary;
@@ -69,9 +63,9 @@ export class BadAnswerError extends BaseError {
 /** Some transactions of an xT could also run without it, and the caller has not allowed that. */
 export class UnsafeAloneError extends BaseError {
   /** Each index counts the transactions of one rollup, from 0. */
-  readonly unsafeAlone: { chainId: number; index: number }[];
+  readonly unsafeAlone: Schemas['TransactionPlace'][];
 
-  constructor(unsafeAlone: { chainId: number; index: number }[]) {
+  constructor(unsafeAlone: Schemas['TransactionPlace'][]) {
     const places = unsafeAlone.map(({ chainId, index }) => `transaction ${index} on rollup ${chainId}`).join(', ');
     super(`A transaction that does not use the mailbox could also run without the xT: ${places}. Nothing was signed.`, {
       name: 'UnsafeAloneError',
@@ -93,7 +87,7 @@ export class WaitTimeoutError extends BaseError {
 
 const UNKNOWN_ERROR = 'To decode the error, give the ABI of the contract that reverted as `abi`.';
 
-const ENDINGS = new Map<string | undefined, string>([
+const ENDINGS = new Map<XtStatus | undefined, string>([
   ['EXPIRED', 'The xT did not commit before its deadline.'],
   ['WITHDRAWN', 'The xT was withdrawn.'],
   ['REPLACED', 'Another xT with a higher tip has taken one of its nonces.'],

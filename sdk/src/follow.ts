@@ -2,20 +2,37 @@ import type { Abi, Hash, Log } from 'viem';
 import { BadAnswerError, type Reason, XtFailedError } from './errors.js';
 import { type Patience, events, isTemporary, limited, pause, request } from './http.js';
 import type { Network } from './network.js';
+import type { Schemas } from './openapi.js';
 
-const PROGRESS = ['COMMITTED', 'INCLUDED', 'SETTLED', 'PUBLISHED', 'FINALIZED'] as const;
-const FAILURES = ['ABORTED', 'EXPIRED', 'WITHDRAWN', 'REPLACED', 'BROKEN'] as const;
+const PROGRESS = ['COMMITTED', 'INCLUDED', 'SETTLED', 'PUBLISHED', 'FINALIZED'] as const satisfies XtStatus[];
 
 export type XtProgress = (typeof PROGRESS)[number];
-export type XtStatus = 'QUEUED' | 'STARTED' | XtProgress | (typeof FAILURES)[number];
+export type XtStatus = Schemas['StatusName'];
+
+/** A new status of the API does not compile until it has a row here. */
+const OUTCOMES: Record<XtStatus, 'open' | 'final' | 'failed'> = {
+  QUEUED: 'open',
+  // The slot in progress may still start and commit such an xT.
+  WITHDRAWING: 'open',
+  STARTED: 'open',
+  COMMITTED: 'open',
+  INCLUDED: 'open',
+  SETTLED: 'open',
+  PUBLISHED: 'open',
+  FINALIZED: 'final',
+  ABORTED: 'failed',
+  EXPIRED: 'failed',
+  WITHDRAWN: 'failed',
+  REPLACED: 'failed',
+  BROKEN: 'failed',
+};
 
 /** It is viem's pending log, because no block holds it yet. `parseEventLogs` decodes it. */
 export type XtLog = Log<bigint, number, true>;
 
 /** See docs/rollups/submit.md, "Results". */
-export type LegResult = {
-  chainId: number;
-  transactions: { hash: Hash; status: 'success'; gasUsed: number; logs: XtLog[]; logsCut: boolean }[];
+export type LegResult = Omit<Schemas['LegReport'], 'transactions'> & {
+  transactions: (Omit<Schemas['LegReport.TransactionReport'], 'logs'> & { logs: XtLog[] })[];
 };
 
 /** An xT as far as it has come. */
@@ -76,15 +93,15 @@ async function* states(network: Network, xtId: Hash, signal: AbortSignal): Async
   for (;;) {
     try {
       const report = await request(network, `xts/${xtId}`, undefined, signal);
-      const timeline: any[] = report.timeline ?? [];
+      const timeline = report.timeline ?? [];
       const { status, results, reason } = report;
-      const stored = { xtId, status, results: legsOf(results), reason, corrected: false };
-      let xt: XtState = timeline.reduce(after, stored);
+      const stored: XtState = { xtId, status, results: legsOf(results), reason, corrected: false };
+      let xt = timeline.reduce(after, stored);
       const newest = timeline.at(-1)?.id ?? 0;
       if (newest > seen) yield xt;
       seen = Math.max(seen, newest);
       if (isFinal(xt)) return;
-      for await (const event of events(network, `xts/${xtId}/events`, signal)) {
+      for await (const event of events(network, xtId, signal)) {
         if (event.id <= seen) continue;
         seen = event.id;
         xt = after(xt, event);
@@ -98,7 +115,7 @@ async function* states(network: Network, xtId: Hash, signal: AbortSignal): Async
   }
 }
 
-function after(xt: XtState, event: any): XtState {
+function after(xt: XtState, event: Schemas['EventReport']): XtState {
   return {
     xtId: xt.xtId,
     status: event.status,
@@ -112,17 +129,18 @@ const PENDING = {
   blockHash: null, blockNumber: null, transactionHash: null, transactionIndex: null, logIndex: null, removed: false,
 };
 
-function legsOf(results?: LegResult[]): LegResult[] | undefined {
+function legsOf(results?: Schemas['LegReport'][]): LegResult[] | undefined {
+  const pending = (log: Schemas['LegReport.LogReport']) => ({ ...PENDING, ...log }) as XtLog;
   return results?.map((leg) => ({
     ...leg,
-    transactions: leg.transactions.map((each) => ({ ...each, logs: each.logs.map((log) => ({ ...PENDING, ...log })) })),
+    transactions: leg.transactions.map((each) => ({ ...each, logs: each.logs.map(pending) })),
   }));
 }
 
 function hasFailed({ status }: XtState): boolean {
-  return FAILURES.some((failure) => failure === status);
+  return OUTCOMES[status] === 'failed';
 }
 
 function isFinal(xt: XtState): boolean {
-  return xt.status === 'FINALIZED' || hasFailed(xt);
+  return OUTCOMES[xt.status] === 'final' || hasFailed(xt);
 }

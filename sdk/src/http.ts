@@ -1,6 +1,7 @@
 import { type Hash, isHash, stringify } from 'viem';
 import { BadAnswerError, RequestFailedError, WaitTimeoutError } from './errors.js';
 import { type Network, at } from './network.js';
+import type { Schemas, paths } from './openapi.js';
 
 /** No honest answer or event comes near this many characters. */
 const MAX_ANSWER = 4 << 20;
@@ -15,15 +16,34 @@ export type Patience = {
   signal?: AbortSignal;
 };
 
+type Json<content> = content extends { content: { 'application/json': infer json } } ? json : never;
+type Posted = 'orders' | 'xts' | 'xts/prepare' | 'xts/simulate';
+
+/** Each path that this package asks has this operation in the OpenAPI document. */
+type Operations = { [path in Posted]: paths[`/api/v1/${path}`]['post'] } & {
+  relayer: paths['/api/v1/relayer']['get'];
+  [path: `xts/${Hash}`]: paths['/api/v1/xts/{xtId}']['get'];
+};
+
+/** A bigint may stand wherever the API takes a number as a string. */
+type Sent<json> = json extends object
+  ? { [key in keyof json]: Sent<json[key]> }
+  : string extends json ? json | bigint : json;
+
 export function relayerOf(network: Network): Server {
   return { url: network.relayerUrl ?? network.url };
 }
 
 /**
  * Gets a path below /api/v1, or posts the body to it. It waits for its turn if the network runs too many simulations.
- * The caller must check the answer.
+ * The type is that of an honest answer, so the caller must still check it.
  */
-export async function request(server: Server, path: string, body?: object, signal?: AbortSignal): Promise<any> {
+export async function request<path extends keyof Operations>(
+  server: Server,
+  path: path,
+  body?: Sent<Json<Operations[path]['requestBody']>> & object,
+  signal?: AbortSignal,
+): Promise<Json<Operations[path]['responses'][200]>> {
   let busy: RequestFailedError | undefined;
   const ask = async (limit: AbortSignal) => {
     for (;;) {
@@ -40,10 +60,10 @@ export async function request(server: Server, path: string, body?: object, signa
     busy ?? new RequestFailedError(`${server.url} did not answer in time.`, {}));
 }
 
-/** Yields the data of each server-sent event until the server ends the stream. */
-export async function* events(server: Server, path: string, signal: AbortSignal): AsyncGenerator<any> {
+/** Yields each event of an xT until the server ends the stream. */
+export async function* events(server: Server, xtId: Hash, signal: AbortSignal): AsyncGenerator<Schemas['EventReport']> {
   let rest = '';
-  for await (const chunk of chunks(await open(server, path, undefined, signal))) {
+  for await (const chunk of chunks(await open(server, `xts/${xtId}/events`, undefined, signal))) {
     const lines = bounded(rest + chunk).split('\n');
     rest = lines.pop() ?? '';
     for (const line of lines) {
@@ -52,7 +72,7 @@ export async function* events(server: Server, path: string, signal: AbortSignal)
   }
 }
 
-export function xtIdOf(answer: any): Hash {
+export function xtIdOf(answer: { xtId: Hash }): Hash {
   if (typeof answer?.xtId !== 'string' || !isHash(answer.xtId)) throw new BadAnswerError('The answer names no xT.');
   return answer.xtId;
 }
@@ -99,7 +119,7 @@ async function open(server: Server, path: string, body: object | undefined, sign
   });
   if (response.ok) return response;
   const { status } = response;
-  const problem = await json(response).catch(() => undefined);
+  const problem: Schemas['Problem'] | undefined = await json(response).catch(() => undefined);
   throw new RequestFailedError(String(problem?.detail ?? problem?.title ?? `${server.url} answered ${status}.`), {
     status,
     problem: typeof problem?.type === 'string' ? problem.type.split(':').pop() : undefined,

@@ -8,5 +8,6 @@ export type {
 } from './follow.js';
 export { adapterAbi, crosschainTokenAbi, mailboxAbi, ordersAbi, routerAbi } from './generated.js';
 export { type Addresses, type Network, defineRollup, devnet, explorerUrl, getAddresses } from './network.js';
+export type { Schemas, paths as Paths } from './openapi.js';
 export type { CommittedOrder, OrderParameters, SentOrder, SignedOrder } from './order.js';
 export type { PrepareXtParameters, PreparedXt, SignedXt } from './xt.js';

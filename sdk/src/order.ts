@@ -154,12 +154,12 @@ async function quote(network: Network, chainId: number, token: Address, maxFee: 
   if (!isSame(offer.orders, orders)) {
     throw refused(`it does not use the Orders contract ${orders}; check the mailbox and the version of this package`);
   }
-  const listed = offer.fees.find((each: any) => each?.chainId === chainId && isSame(each.token, token));
+  const listed = offer.fees.find((each) => each?.chainId === chainId && isSame(each.token, token));
   if (!listed && offer.otherTokensFree !== true) throw refused(`it does not take ${token} on rollup ${chainId}`);
   if (listed && !/^\d{1,78}$/.test(listed.fee)) throw refused('its terms cannot be read');
   const fee = BigInt(listed?.fee ?? 0);
   if (fee > maxFee) throw refused(`its fee is ${fee}, and maxFee allows ${maxFee}`);
-  return { relayer: offer.address as Address, fee };
+  return { relayer: offer.address, fee };
 }
 
 /** The relayer answers the same order with the same xT, so asking again is safe. */

@@ -1,12 +1,13 @@
 import {
   type Abi, type Address, BaseError, type Calls, type Client, type Hash, type Hex, type LocalAccount, type Narrow,
-  decodeFunctionData, encodeFunctionData, formatEther, isAddressEqual, parseEther,
+  decodeFunctionData, encodeFunctionData, formatEther, getAddress, isAddressEqual, parseEther,
 } from 'viem';
 import { type Binding, type XtTransaction, bindingHash, bound } from './binding.js';
 import { BadAnswerError, UnsafeAloneError, XtFailedError } from './errors.js';
 import { ordersAbi, routerAbi } from './generated.js';
 import { request, xtIdOf } from './http.js';
 import { type Network, getAddresses } from './network.js';
+import type { Schemas } from './openapi.js';
 
 const MAX_ADDED_LEGS = 8;
 const MAX_DEADLINE_SECONDS = 3600;
@@ -38,11 +39,11 @@ export type PreparedXt = {
   transactions: XtTransaction[];
   binding: Binding;
   /** These transactions do not use the mailbox, so they could also run without the xT. Do not pay with one. */
-  unsafeAlone: { chainId: number; index: number }[];
+  unsafeAlone: Schemas['TransactionPlace'][];
 };
 
 /** The body of `POST /api/v1/xts`. */
-export type SignedXt = { transactions: { chainId: number; rawTransactions: Hex[] }[] };
+export type SignedXt = Schemas['XtSubmission'];
 
 export type Signers = {
   /** The keys of all senders; the client's account unless you set it. */
@@ -74,13 +75,15 @@ export async function prepareXt<calls extends readonly unknown[]>(
 
   let prepared: PreparedXt;
   try {
-    const added = answer.legs.slice(legs.length).map((leg: any) => [serveCall(network, leg, serveFrom)]);
+    const { legs: proposed, binding } = answer;
+    if (!proposed || !binding) throw differs('it cannot be read');
+    const added = proposed.slice(legs.length).map((leg) => [serveCall(network, leg, serveFrom)]);
     if (added.length > MAX_ADDED_LEGS) throw differs('it has too many legs');
     const all: OwnCall[][] = [...legs, ...added];
     if (byChain(all.flat()).length < all.length) throw differs('it has two legs for one rollup');
-    const { networkId, hash, deadline } = answer.binding;
+    const { networkId, hash, deadline } = binding;
     prepared = {
-      transactions: all.flatMap((calls, i) => calls.map((call, j) => completed(call, answer.legs[i].transactions[j]))),
+      transactions: all.flatMap((calls, i) => calls.map((call, j) => completed(call, proposed[i].transactions[j]))),
       binding: { networkId, hash, deadline: parameters.deadline ?? whole(deadline) },
       unsafeAlone: unsafeAmong(all, answer.unsafeAlone),
     };
@@ -125,7 +128,7 @@ export async function signXt(
 export async function simulateXt(network: Network, { xt, abi }: { xt: SignedXt; abi?: Abi }) {
   const answer = await request(network, 'xts/simulate', xt);
   if (answer?.wouldCommit !== true) throw new XtFailedError({ reason: answer?.reason }, abi);
-  return { xtId: xtIdOf(answer), unsafeAlone: (answer.unsafeAlone ?? []) as PreparedXt['unsafeAlone'] };
+  return { xtId: xtIdOf(answer), unsafeAlone: answer.unsafeAlone ?? [] };
 }
 
 export async function sendXt<calls extends readonly unknown[]>(
@@ -153,9 +156,10 @@ function asJson({ from, to, data, value, nonce, gas, maxPriorityFeePerGas: tip }
 }
 
 /** Accepts a leg that the network has added only if it does nothing but serve calls. */
-function serveCall(network: Network, leg: any, from: Address): OwnCall {
+function serveCall(network: Network, leg: Schemas['PreparedXt.PreparedLeg'], from: Address): OwnCall {
   const { router, orders } = getAddresses(network);
-  const { to, data } = leg.transactions[0];
+  const { to: recipient = '', data } = leg.transactions[0];
+  const to = getAddress(recipient);
   const abi = isAddressEqual(to, router) ? routerAbi : isAddressEqual(to, orders) ? ordersAbi : undefined;
   if (!abi || decodeFunctionData({ abi, data }).functionName !== 'serve') {
     throw differs('it adds a transaction that does not serve your calls');
@@ -164,7 +168,7 @@ function serveCall(network: Network, leg: any, from: Address): OwnCall {
 }
 
 /** Takes only the nonce, the gas and the fees from the answer. The caller's own choice goes first. */
-function completed(call: OwnCall, answer: any): XtTransaction {
+function completed(call: OwnCall, answer: Schemas['PreparedXt.PreparedTransaction']): XtTransaction {
   return {
     ...call,
     nonce: call.nonce ?? whole(answer.nonce),

@@ -42,6 +42,13 @@ test('a late caller hears that the xT has broken, and not that it has committed'
   await assert.rejects(client.waitForXt({ xtId }), { status: 'BROKEN', shortMessage: broken.reason.summary });
 });
 
+test('an xT that is being withdrawn may still commit, so the wait goes on', async (t) => {
+  const ends = [event(3, 'COMMITTED', { results: results(1) }), event(3, 'WITHDRAWN')];
+  const { client } = await following(t, [report(queued, event(2, 'WITHDRAWING'))], ends.map((end) => stream([end])));
+  assert.equal((await client.waitForXt({ xtId })).status, 'COMMITTED');
+  await assert.rejects(client.waitForXt({ xtId }), { status: 'WITHDRAWN' });
+});
+
 test('an abort is decoded, and has the id', async (t) => {
   const { client } = await following(t, [report(queued)], [stream([event(2, 'ABORTED', { reason: seatTaken })])]);
   await assert.rejects(client.waitForXt({ xtId, abi }), { xtId, status: 'ABORTED', message: /88888 refused: seat taken/ });

@@ -24,12 +24,16 @@ test('the packed package runs in an empty folder', () => {
   assert.equal(run('node', '--input-type=module', '--eval', script), addresses.orders);
 });
 
-test("its types follow the app's ABI", () => {
+test("its types follow the app's ABI and the API's document", () => {
   writeFileSync(join(folder, 'app.ts'), `
-    import { defineRollup, devnet, superblockActions } from '@superblock/sdk';
+    import { type Schemas, type XtStatus, defineRollup, devnet, superblockActions } from '@superblock/sdk';
     import { createClient, http, parseAbi } from 'viem';
     const client = createClient({ chain: defineRollup(devnet, 1), transport: http() }).extend(superblockActions(devnet));
     const abi = parseAbi(['function buy(uint256 seat)']);
+    const status: XtStatus = 'WITHDRAWING';
+    // @ts-expect-error
+    const unknown: XtStatus = 'LOST';
+    const follow = ({ xtId }: Schemas['XtReport']) => client.waitForXt({ xtId });
     const spend = { token: '0x', amount: 1n } as const;
     client.sendXt({ calls: [{ chainId: 2, to: '0x', abi, functionName: 'buy', args: [1n] }, { to: '0x', value: 1n }] });
     client.sendOrder({ address: '0x', abi, functionName: 'buy', args: [1n], spend }).then(client.waitForOrder);

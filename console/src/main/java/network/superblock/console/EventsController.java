@@ -14,10 +14,12 @@ import java.util.concurrent.Semaphore;
 import java.util.concurrent.atomic.AtomicReference;
 import network.superblock.service.http.HttpProperties;
 import network.superblock.service.http.ProblemType;
+import network.superblock.service.openapi.DeclaresProblems;
 import org.jspecify.annotations.Nullable;
 import org.springframework.context.event.ContextClosedEvent;
 import org.springframework.context.event.EventListener;
 import org.springframework.core.ParameterizedTypeReference;
+import org.springframework.http.HttpMethod;
 import org.springframework.http.MediaType;
 import org.springframework.http.codec.ServerSentEvent;
 import org.springframework.web.bind.annotation.GetMapping;
@@ -32,7 +34,7 @@ import tools.jackson.databind.JsonNode;
 
 /** Merges the services' event streams, because a browser opens only six connections to a host. */
 @RestController
-class EventsController {
+class EventsController implements DeclaresProblems {
 
   private static final String LAST_ID = "Last-Event-ID";
   private static final Duration RETRY = Duration.ofSeconds(1);
@@ -59,6 +61,11 @@ class EventsController {
             "superblock.console.streams",
             () -> properties.maxStreams() - streams.availablePermits())
         .register(meters);
+  }
+
+  @Override
+  public List<ProblemType> problemsOf(HttpMethod method) {
+    return List.of(ProblemType.RATE_LIMITED);
   }
 
   @GetMapping(path = "/api/v1/events", produces = MediaType.TEXT_EVENT_STREAM_VALUE)

@@ -2,6 +2,7 @@ package network.superblock.console;
 
 import io.swagger.v3.oas.annotations.Hidden;
 import io.swagger.v3.oas.annotations.Operation;
+import io.swagger.v3.oas.annotations.responses.ApiResponse;
 import java.net.URI;
 import java.time.Duration;
 import java.util.List;
@@ -80,6 +81,8 @@ class NetworkController {
 
   @GetMapping("/api/v1/network/readiness")
   @Operation(summary = "Which services are ready; the status is 503 unless all are")
+  @ApiResponse(responseCode = "200", description = "All are ready")
+  @ApiResponse(responseCode = "503", description = "Some are not ready", useReturnTypeSchema = true)
   Mono<ResponseEntity<Map<String, Boolean>>> readiness() {
     return Flux.fromIterable(services)
         .flatMap(service -> isReady(service).map(ready -> Map.entry(service.name(), ready)))

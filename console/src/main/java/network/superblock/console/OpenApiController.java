@@ -5,8 +5,10 @@ import static java.util.Objects.requireNonNull;
 import io.swagger.v3.oas.annotations.Hidden;
 import java.net.URI;
 import java.time.Duration;
+import java.util.Comparator;
 import java.util.List;
-import java.util.function.UnaryOperator;
+import java.util.Locale;
+import network.superblock.api.network.NetworkReport.Kind;
 import org.springframework.http.server.reactive.ServerHttpRequest;
 import org.springframework.util.AntPathMatcher;
 import org.springframework.web.bind.annotation.GetMapping;
@@ -16,6 +18,7 @@ import reactor.core.publisher.Flux;
 import reactor.core.publisher.Mono;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
+import tools.jackson.databind.node.ArrayNode;
 import tools.jackson.databind.node.ObjectNode;
 
 /** Merges the OpenAPI documents of the console and of the services that answer. */
@@ -23,7 +26,6 @@ import tools.jackson.databind.node.ObjectNode;
 @RestController
 class OpenApiController {
 
-  private static final String SCHEMAS = "#/components/schemas/";
   private static final Duration TIMEOUT = Duration.ofSeconds(30);
   private static final String EMPTY =
       """
@@ -31,8 +33,6 @@ class OpenApiController {
        "security": [{}, {"apiKey": []}],
        "components": {"securitySchemes": {"apiKey": {"type": "http", "scheme": "bearer"}}}}
       """;
-
-  private record ServiceDocument(String name, String json, UnaryOperator<String> route) {}
 
   private final List<Upstream> services;
   private final WebClient client;
@@ -46,47 +46,74 @@ class OpenApiController {
   Mono<JsonNode> document(ServerHttpRequest request) {
     var self =
         URI.create("http://127.0.0.1:" + requireNonNull(request.getLocalAddress()).getPort());
-    return Flux.fromIterable(services)
-        .distinct(Upstream::kind)
-        .flatMapSequential(each -> read(each.name(), each.url(), path -> route(each, path)))
-        .concatWith(read(ConsoleApplication.NAME, self, path -> path))
+    // Another team may run a sequencer, so its document comes last and replaces nothing.
+    var others =
+        Flux.fromIterable(services)
+            .distinct(Upstream::kind)
+            .sort(Comparator.comparing(each -> each.kind() == Kind.SEQUENCER))
+            .flatMapSequential(each ->
+                read(each.kind().name().toLowerCase(Locale.ROOT), each.url())
+                    .map(part -> routed(each, part))
+                    .onErrorComplete());
+    return Flux.mergeSequential(read(ConsoleApplication.NAME, self).onErrorComplete(), others)
         .collect(() -> JsonMapper.shared().readTree(EMPTY), OpenApiController::add);
   }
 
-  private Mono<ServiceDocument> read(String name, URI url, UnaryOperator<String> route) {
+  /** Puts the tag in front of the operations' ids too, because services reuse them. */
+  private Mono<ObjectNode> read(String tag, URI url) {
     return client
         .get()
         .uri(url.resolve("/v3/api-docs"))
         .retrieve()
-        .bodyToMono(String.class)
-        .map(json -> new ServiceDocument(name, json, route))
+        .bodyToMono(ObjectNode.class)
         .timeout(TIMEOUT)
-        .onErrorComplete();
+        .doOnNext(part -> {
+          for (var found : part.path("paths").findParents("operationId")) {
+            var operation = found.asObject();
+            operation.put("operationId", tag + "." + operation.path("operationId").asString());
+            operation.putArray("tags").add(tag);
+          }
+        });
   }
 
-  private static String route(Upstream service, String path) {
-    if (path.equals("/")) {
-      return "/rpc/" + service.chainId();
-    }
-    var shared = service.paths().stream().anyMatch(each -> new AntPathMatcher().match(each, path));
-    return shared ? path : service.prefix() + path;
-  }
-
-  /** Adds the service's name to its schemas and operations, because services reuse names. */
-  private static void add(JsonNode whole, ServiceDocument part) {
-    var prefix = part.name() + ".";
-    var own = JsonMapper.shared().readTree(part.json().replace(SCHEMAS, SCHEMAS + prefix));
-    for (var schema : own.at("/components/schemas").properties()) {
-      whole.withObject("/components/schemas").set(prefix + schema.getKey(), schema.getValue());
-    }
-    for (var path : own.path("paths").properties()) {
-      for (var method : path.getValue()) {
-        if (method instanceof ObjectNode operation) {
-          operation.put("operationId", prefix + operation.path("operationId").asString(""));
-          operation.putArray("tags").add(part.name());
-        }
+  /** Gives each path the form that it has at the console, for all services of this kind. */
+  private ObjectNode routed(Upstream service, ObjectNode part) {
+    var alike = services.stream().filter(each -> each.kind() == service.kind()).toList();
+    var paths = part.objectNode();
+    for (var entry : part.path("paths").properties()) {
+      var path = entry.getKey();
+      var item = entry.getValue();
+      if (path.equals("/")) {
+        var chains = addParameter(item, "chainId", "integer");
+        alike.forEach(each -> chains.add(each.chainId()));
+        paths.set("/rpc/{chainId}", item);
+      } else if (service.paths().stream().anyMatch(it -> new AntPathMatcher().match(it, path))) {
+        paths.set(path, item);
+      } else {
+        var names = addParameter(item, "service", "string");
+        alike.forEach(each -> names.add(each.name()));
+        paths.set("/services/{service}" + path, item);
       }
-      whole.withObject("/paths").set(part.route().apply(path.getKey()), path.getValue());
+    }
+    return part.set("paths", paths);
+  }
+
+  /** Adds a parameter to a path, and returns the empty list of its values. */
+  private static ArrayNode addParameter(JsonNode item, String name, String type) {
+    return item.withArrayProperty("parameters")
+        .addObject()
+        .put("name", name)
+        .put("in", "path")
+        .put("required", true)
+        .putObject("schema")
+        .put("type", type)
+        .putArray("enum");
+  }
+
+  /** A schema or a response has the same name in every service that uses it. */
+  private static void add(JsonNode whole, JsonNode part) {
+    for (var section : List.of("/paths", "/components/schemas", "/components/responses")) {
+      part.at(section).forEachEntry(whole.withObject(section)::putIfAbsent);
     }
   }
 }

@@ -15,7 +15,6 @@ import org.springframework.cloud.gateway.support.TimeoutException;
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Configuration;
 import org.springframework.http.HttpHeaders;
-import org.springframework.http.HttpStatus;
 import org.springframework.http.client.reactive.ReactorClientHttpConnector;
 import org.springframework.web.reactive.function.client.WebClient;
 import org.springframework.web.server.ServerWebExchange;
@@ -30,9 +29,6 @@ class Routes {
 
   static final String FORWARDED_FOR = "X-Forwarded-For";
   private static final List<String> CREDENTIALS = List.of("Authorization", "Cookie");
-  private static final ProblemType UNREACHABLE =
-      new ProblemType(
-          "service-unreachable", HttpStatus.SERVICE_UNAVAILABLE, "A service does not answer");
 
   /** The first route that matches wins, so the first p2p-gateway answers the shared paths. */
   @Bean
@@ -107,7 +103,7 @@ class Routes {
             .filter(exchange)
             .onErrorMap(
                 failure -> isOutage(failure) && !exchange.getResponse().isCommitted(),
-                _ -> UNREACHABLE.exception(advice));
+                _ -> ProblemType.SERVICE_UNREACHABLE.exception(advice));
   }
 
   /** It probes the service first, because after the upgrade it is too late for a 503. */

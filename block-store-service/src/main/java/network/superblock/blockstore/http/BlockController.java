@@ -49,7 +49,7 @@ class BlockController {
   @GetMapping(
       path = "/chains/{chainId}/blocks/{block}",
       produces = MediaType.APPLICATION_JSON_VALUE)
-  @Operation(summary = "A block without its body")
+  @Operation(summary = "A block without its body, or its whole RLP")
   Mono<BlockReport> block(
       @PathVariable long chainId,
       @Parameter(description = "a number, a hash, or latest") @PathVariable String block) {
@@ -59,7 +59,7 @@ class BlockController {
   @GetMapping(
       path = "/chains/{chainId}/blocks/{block}",
       produces = MediaType.APPLICATION_OCTET_STREAM_VALUE)
-  @Operation(summary = "The RLP of a block")
+  @Operation(operationId = "block")
   Mono<byte[]> rlp(@PathVariable long chainId, @PathVariable String block) {
     return find(chainId, block)
         .flatMap(found -> blocks.body(found.chainId(), found.hash()))
@@ -75,9 +75,6 @@ class BlockController {
       @RequestParam(required = false) @Nullable String cursor) {
     var request = PageRequest.of(limit, cursor);
     var before = request.after().map(Cursor::asLong).orElse(Long.MAX_VALUE);
-    if (before < 0) {
-      throw ProblemType.INVALID_PARAMETER.exception("cursor does not match this list");
-    }
     return blocks
         .list(chain(chainId), before, request.fetch())
         .collectList()
@@ -101,7 +98,9 @@ class BlockController {
         .map(found -> request.page(found, each -> Cursor.of(each.chainId().value())));
   }
 
-  @GetMapping("/chains/{chainId}/blocks/events")
+  @GetMapping(
+      path = "/chains/{chainId}/blocks/events",
+      produces = MediaType.TEXT_EVENT_STREAM_VALUE)
   @Operation(summary = "Stream a chain's block events")
   Flux<ServerSentEvent<BlockEvent>> eventsOf(
       @PathVariable long chainId,
@@ -112,7 +111,7 @@ class BlockController {
         (id, limit) -> blocks.eventsOf(chain, id, limit).map(BlockController::streamed));
   }
 
-  @GetMapping("/blocks/events")
+  @GetMapping(path = "/blocks/events", produces = MediaType.TEXT_EVENT_STREAM_VALUE)
   @Operation(summary = "Stream the block events of all chains")
   Flux<ServerSentEvent<BlockEvent>> events(
       @RequestHeader(name = "Last-Event-ID", required = false) @Nullable String lastEventId) {

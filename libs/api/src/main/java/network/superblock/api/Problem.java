@@ -11,6 +11,7 @@ import org.jspecify.annotations.Nullable;
  * @param title the same for every occurrence, for people
  * @param status the HTTP status
  * @param detail what is wrong and what would be right, for people
+ * @param instance the request's path at the service; absent if the request could not be read
  * @param reason only in the problem {@code would-fail}: why the order would revert
  * @param reference only in the problem {@code internal}: finds the fault in the service's log
  */
@@ -20,6 +21,7 @@ public record Problem(
     String title,
     int status,
     String detail,
+    @Nullable String instance,
     @Nullable XtReason reason,
     @Nullable String reference) {
 

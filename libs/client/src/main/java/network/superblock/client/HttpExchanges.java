@@ -155,6 +155,7 @@ final class HttpExchanges extends ReactorHttpExchangeAdapterDecorator {
             status,
             "it gave no reason. Check the address",
             null,
+            null,
             null);
     return response
         .bodyToMono(Problem.class)

@@ -24,7 +24,9 @@ import network.superblock.service.http.Cursor;
 import network.superblock.service.http.EventStreams;
 import network.superblock.service.http.PageRequest;
 import network.superblock.service.http.ProblemType;
+import network.superblock.service.openapi.DeclaresProblems;
 import org.jspecify.annotations.Nullable;
+import org.springframework.http.HttpMethod;
 import org.springframework.http.HttpStatus;
 import org.springframework.http.MediaType;
 import org.springframework.http.codec.ServerSentEvent;
@@ -44,7 +46,7 @@ import reactor.core.scheduler.Schedulers;
 /** Serves peers, heads, commitments and lists, and publishes preconfirmations. */
 @RestController
 @RequestMapping("/api/v1")
-class GatewayController {
+class GatewayController implements DeclaresProblems {
 
   private final GatewayNode gateway;
   private final GatewayEvents events;
@@ -54,6 +56,13 @@ class GatewayController {
     this.gateway = gateway;
     this.events = events;
     this.streams = streams;
+  }
+
+  @Override
+  public List<ProblemType> problemsOf(HttpMethod method) {
+    return method.equals(HttpMethod.POST)
+        ? List.of(SdkProblems.REFUSED, SdkProblems.NO_PEERS)
+        : List.of();
   }
 
   @GetMapping("/peers")
@@ -93,6 +102,9 @@ class GatewayController {
       @RequestParam(required = false) @Nullable Integer limit,
       @RequestParam(required = false) @Nullable String cursor) {
     var request = PageRequest.of(limit, cursor);
+    if (from != null && from < 0) {
+      throw ProblemType.INVALID_PARAMETER.exception("from must not be negative");
+    }
     var start =
         request
             .after()
@@ -153,7 +165,7 @@ class GatewayController {
         .onErrorMap(SdkProblems::of);
   }
 
-  @GetMapping("/events")
+  @GetMapping(path = "/events", produces = MediaType.TEXT_EVENT_STREAM_VALUE)
   @Operation(summary = "Stream the events of all chains")
   Flux<ServerSentEvent<GatewayEvent>> events(
       @RequestHeader(name = "Last-Event-ID", required = false) @Nullable String lastEventId) {

@@ -8,12 +8,12 @@ import org.springframework.http.HttpStatus;
 /** Maps a node's failures to HTTP problems. */
 final class SdkProblems {
 
-  private static final ProblemType REFUSED =
+  static final ProblemType REFUSED =
       new ProblemType(
           "preconfirmation-refused",
           HttpStatus.UNPROCESSABLE_CONTENT,
           "The preconfirmation is invalid, or the gateway may not publish it");
-  private static final ProblemType NO_PEERS =
+  static final ProblemType NO_PEERS =
       new ProblemType("no-peers", HttpStatus.SERVICE_UNAVAILABLE, "No peer is available");
 
   private SdkProblems() {}

@@ -4,7 +4,9 @@ import io.micrometer.core.instrument.MeterRegistry;
 import io.swagger.v3.oas.annotations.Operation;
 import io.swagger.v3.oas.annotations.responses.ApiResponse;
 import java.net.URI;
+import java.util.List;
 import java.util.Locale;
+import java.util.stream.Stream;
 import network.superblock.api.order.RelayedOrder;
 import network.superblock.api.order.RelayerTerms;
 import network.superblock.api.order.RelayerTerms.TokenFee;
@@ -19,7 +21,9 @@ import network.superblock.relayer.RelayResult.Refusal;
 import network.superblock.relayer.RelayerProperties;
 import network.superblock.service.http.ProblemException;
 import network.superblock.service.http.ProblemType;
+import network.superblock.service.openapi.DeclaresProblems;
 import network.superblock.service.security.Caller;
+import org.springframework.http.HttpMethod;
 import org.springframework.http.HttpStatus;
 import org.springframework.http.ResponseEntity;
 import org.springframework.web.bind.annotation.GetMapping;
@@ -31,7 +35,7 @@ import reactor.core.publisher.Mono;
 
 /** Serves the relayer's API. See docs/apps/orders.md. */
 @RestController
-class OrderController {
+class OrderController implements DeclaresProblems {
 
   private static final ProblemType WOULD_FAIL =
       new ProblemType("would-fail", HttpStatus.UNPROCESSABLE_CONTENT, "The order would fail");
@@ -58,6 +62,14 @@ class OrderController {
             keys.addresses());
     this.relay = relay;
     this.meters = meters;
+  }
+
+  @Override
+  public List<ProblemType> problemsOf(HttpMethod method) {
+    var refusals = Stream.of(Refusal.values()).map(OrderController::typeOf);
+    return method.equals(HttpMethod.POST)
+        ? Stream.concat(refusals, Stream.of(WOULD_FAIL, BUSY)).toList()
+        : List.of();
   }
 
   @GetMapping("/api/v1/relayer")

@@ -2,12 +2,15 @@ package network.superblock.sequencer.http;
 
 import io.swagger.v3.oas.annotations.Operation;
 import java.io.UncheckedIOException;
+import java.util.List;
 import java.util.Optional;
 import network.superblock.api.sequencer.Mode;
 import network.superblock.api.sequencer.ModeReport;
 import network.superblock.api.sequencer.ModeRequest;
 import network.superblock.sequencer.proxy.ModeSwitch;
 import network.superblock.service.http.ProblemType;
+import network.superblock.service.openapi.DeclaresProblems;
+import org.springframework.http.HttpMethod;
 import org.springframework.web.bind.annotation.GetMapping;
 import org.springframework.web.bind.annotation.PostMapping;
 import org.springframework.web.bind.annotation.RequestBody;
@@ -18,7 +21,7 @@ import reactor.core.publisher.Mono;
 /** Shows and switches the mode of a sequencer behind op-node. */
 @RestController
 @RequestMapping("/api/v1/sequencer/mode")
-class ModeController {
+class ModeController implements DeclaresProblems {
 
   private final Optional<ModeSwitch> modes;
 
@@ -26,8 +29,15 @@ class ModeController {
     this.modes = modes;
   }
 
+  @Override
+  public List<ProblemType> problemsOf(HttpMethod method) {
+    return method.equals(HttpMethod.POST) ? List.of(ProblemType.INVALID_PARAMETER) : List.of();
+  }
+
   @GetMapping
-  @Operation(summary = "Get the mode of an OP Stack rollup's sequencer, with its report")
+  @Operation(
+      operationId = "mode",
+      summary = "Get the mode of an OP Stack rollup's sequencer, with its report")
   ModeReport report() {
     return modes().report();
   }

@@ -5,6 +5,7 @@ import io.swagger.v3.oas.annotations.Operation;
 import io.swagger.v3.oas.annotations.media.Content;
 import io.swagger.v3.oas.annotations.media.Schema;
 import io.swagger.v3.oas.annotations.parameters.RequestBody;
+import io.swagger.v3.oas.annotations.responses.ApiResponse;
 import java.util.Optional;
 import java.util.function.Supplier;
 import network.superblock.sequencer.proxy.EngineProxy;
@@ -22,6 +23,7 @@ import org.springframework.web.bind.annotation.PostMapping;
 import org.springframework.web.bind.annotation.RestController;
 import org.springframework.web.server.ServerWebExchange;
 import reactor.core.publisher.Mono;
+import tools.jackson.databind.JsonNode;
 
 /** Serves Ethereum's JSON-RPC to wallets, over HTTP and WebSocket. */
 @RestController
@@ -45,7 +47,15 @@ class RpcController {
 
   @PostMapping(path = "/", produces = MediaType.APPLICATION_JSON_VALUE)
   @Operation(summary = "Ethereum JSON-RPC 2.0: one call, or a batch of at most 100")
-  @RequestBody(content = @Content(schema = @Schema(type = "object")))
+  @RequestBody(content = @Content(schema = @Schema(implementation = JsonNode.class)))
+  @ApiResponse(
+      responseCode = "200",
+      description = "The result or the error of each call",
+      content = @Content(schema = @Schema(implementation = JsonNode.class)))
+  @ApiResponse(
+      responseCode = "204",
+      description = "All calls were notifications",
+      content = @Content)
   Mono<Void> call(ServerWebExchange exchange) {
     var response = exchange.getResponse();
     return server

@@ -6,6 +6,7 @@ import network.superblock.api.sequencer.SequencerStreamEvent;
 import network.superblock.sequencer.status.SequencerMonitor;
 import network.superblock.service.http.EventStreams;
 import org.jspecify.annotations.Nullable;
+import org.springframework.http.MediaType;
 import org.springframework.http.codec.ServerSentEvent;
 import org.springframework.web.bind.annotation.GetMapping;
 import org.springframework.web.bind.annotation.RequestHeader;
@@ -32,7 +33,7 @@ class SequencerController {
     return monitor.report();
   }
 
-  @GetMapping("/events")
+  @GetMapping(path = "/events", produces = MediaType.TEXT_EVENT_STREAM_VALUE)
   @Operation(summary = "Stream the sequencer's events")
   Flux<ServerSentEvent<SequencerStreamEvent>> events(
       @RequestHeader(name = "Last-Event-ID", required = false) @Nullable String lastEventId) {

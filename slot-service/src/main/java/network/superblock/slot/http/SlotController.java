@@ -14,6 +14,7 @@ import network.superblock.service.http.PageRequest;
 import network.superblock.service.http.ProblemType;
 import network.superblock.slot.status.RecentSlotReports;
 import org.jspecify.annotations.Nullable;
+import org.springframework.http.MediaType;
 import org.springframework.http.codec.ServerSentEvent;
 import org.springframework.web.bind.annotation.GetMapping;
 import org.springframework.web.bind.annotation.PathVariable;
@@ -82,7 +83,7 @@ class SlotController {
         reports.before(before, request.fetch()), report -> Cursor.of(report.slot().value()));
   }
 
-  @GetMapping("/events")
+  @GetMapping(path = "/events", produces = MediaType.TEXT_EVENT_STREAM_VALUE)
   @Operation(summary = "Every record of the slot topic as it is written")
   Flux<ServerSentEvent<SlotStreamEvent>> events(
       @RequestHeader(name = "Last-Event-ID", required = false) @Nullable String lastEventId) {

@@ -1,6 +1,7 @@
 package network.superblock.superblock.http;
 
 import io.swagger.v3.oas.annotations.Operation;
+import io.swagger.v3.oas.annotations.media.Schema;
 import java.util.List;
 import network.superblock.api.Page;
 import network.superblock.api.superblock.BlockProof;
@@ -88,7 +89,7 @@ class SuperblockController {
       description = "With from=now a reader without Last-Event-ID gets only what is to come.")
   Flux<ServerSentEvent<SuperblockEvent>> events(
       @RequestHeader(name = "Last-Event-ID", required = false) @Nullable String lastEventId,
-      @RequestParam(required = false) @Nullable String from) {
+      @Schema(allowableValues = "now") @RequestParam(required = false) @Nullable String from) {
     if (from != null && !from.equals("now")) {
       throw ProblemType.INVALID_PARAMETER.exception("from must be now; omit it to get all events");
     }

@@ -29,7 +29,7 @@ class OneAddressTest {
     assertThat(document.status()).as("%s", document).isEqualTo(200);
     var api = document.json();
     assertThat(api.get("paths").propertyNames())
-        .contains("/rpc/77777", "/api/v1/slots", "/api/v1/xts", "/api/v1/peers")
+        .contains("/rpc/{chainId}", "/api/v1/slots", "/api/v1/xts", "/api/v1/peers")
         .filteredOn(path -> path.startsWith("/services/"))
         .as("a new resource needs an entry in the console's Upstream.paths")
         .allMatch(path -> path.contains("/api/v1/sequencer") || path.endsWith("/v1/events"));

@@ -1,6 +1,8 @@
 package network.superblock.xtqueue.http;
 
+import java.util.List;
 import java.util.Locale;
+import java.util.stream.Stream;
 import network.superblock.protocol.queue.AdmissionRefusal;
 import network.superblock.service.http.ProblemType;
 import network.superblock.xtqueue.simulation.SimulationException;
@@ -10,6 +12,10 @@ import org.springframework.http.HttpStatus;
 final class RefusalProblems {
 
   private RefusalProblems() {}
+
+  static List<ProblemType> ofAdmission() {
+    return Stream.of(AdmissionRefusal.values()).map(RefusalProblems::of).toList();
+  }
 
   static ProblemType of(AdmissionRefusal refusal) {
     return switch (refusal) {

@@ -1,6 +1,9 @@
 package network.superblock.xtqueue.http;
 
 import io.swagger.v3.oas.annotations.Operation;
+import io.swagger.v3.oas.annotations.media.Schema;
+import java.util.List;
+import java.util.stream.Stream;
 import network.superblock.api.xt.PreparedXt;
 import network.superblock.api.xt.SimulationReport;
 import network.superblock.api.xt.UnsignedXt;
@@ -8,6 +11,7 @@ import network.superblock.api.xt.XtSubmission;
 import network.superblock.protocol.message.XtRequest;
 import network.superblock.service.http.ProblemException;
 import network.superblock.service.http.ProblemType;
+import network.superblock.service.openapi.DeclaresProblems;
 import network.superblock.service.security.Caller;
 import network.superblock.xtqueue.QueueMeters;
 import network.superblock.xtqueue.admission.AdmissionResult;
@@ -16,6 +20,7 @@ import network.superblock.xtqueue.admission.XtValidator;
 import network.superblock.xtqueue.simulation.SimulationException;
 import network.superblock.xtqueue.simulation.XtPreparer;
 import network.superblock.xtqueue.simulation.XtSimulator;
+import org.springframework.http.HttpMethod;
 import org.springframework.web.bind.annotation.PostMapping;
 import org.springframework.web.bind.annotation.RequestBody;
 import org.springframework.web.bind.annotation.RequestMapping;
@@ -27,7 +32,7 @@ import reactor.core.publisher.Mono;
 /** Predicts whether a request would commit, and prepares one for signing. */
 @RestController
 @RequestMapping("/api/v1/xts")
-class SimulationController {
+class SimulationController implements DeclaresProblems {
 
   private final XtValidator validator;
   private final XtSimulator simulator;
@@ -40,6 +45,12 @@ class SimulationController {
     this.simulator = simulator;
     this.preparer = preparer;
     this.meters = meters;
+  }
+
+  @Override
+  public List<ProblemType> problemsOf(HttpMethod method) {
+    var own = Stream.of(SimulationException.Kind.values()).map(RefusalProblems::of);
+    return Stream.concat(RefusalProblems.ofAdmission().stream(), own).toList();
   }
 
   @PostMapping(path = "/simulate", consumes = "application/json")
@@ -56,7 +67,7 @@ class SimulationController {
   }
 
   @PostMapping(path = "/simulate", consumes = "application/x-protobuf")
-  @Operation(summary = "Say whether an XTRequest would commit, and why not")
+  @Operation(operationId = "simulate")
   Mono<SimulationReport> simulateProtobuf(@RequestBody byte[] body, ServerWebExchange exchange) {
     return simulate(ProtobufSubmissionReader.read(body), exchange);
   }
@@ -71,7 +82,8 @@ class SimulationController {
               + " the calls reach through the router.")
   Mono<PreparedXt> prepare(
       @RequestBody UnsignedXt body,
-      @RequestParam(defaultValue = "standard") String format,
+      @Schema(allowableValues = {"standard", "ethers"}) @RequestParam(defaultValue = "standard")
+          String format,
       ServerWebExchange exchange) {
     var wanted =
         switch (format) {

@@ -3,14 +3,17 @@ package network.superblock.xtqueue.http;
 import io.swagger.v3.oas.annotations.Operation;
 import io.swagger.v3.oas.annotations.responses.ApiResponse;
 import java.time.InstantSource;
+import java.util.List;
 import network.superblock.api.xt.SignedWithdrawal;
 import network.superblock.api.xt.StatusResponse;
 import network.superblock.protocol.XtId;
 import network.superblock.protocol.binding.WithdrawalSignature;
 import network.superblock.service.http.ProblemType;
+import network.superblock.service.openapi.DeclaresProblems;
 import network.superblock.xtqueue.postgres.QueueStore;
 import network.superblock.xtqueue.postgres.ReportRepository;
 import network.superblock.xtqueue.postgres.ReportRepository.SignedBy;
+import org.springframework.http.HttpMethod;
 import org.springframework.http.HttpStatus;
 import org.springframework.http.ResponseEntity;
 import org.springframework.web.bind.annotation.DeleteMapping;
@@ -27,11 +30,11 @@ import reactor.core.publisher.Mono;
  */
 @RestController
 @RequestMapping("/api/v1/xts/{xtId}")
-class WithdrawalController {
+class WithdrawalController implements DeclaresProblems {
 
-  static final ProblemType NOT_QUEUED =
+  private static final ProblemType NOT_QUEUED =
       new ProblemType("not-queued", HttpStatus.CONFLICT, "The xT is no longer queued");
-  static final ProblemType NOT_A_SIGNER =
+  private static final ProblemType NOT_A_SIGNER =
       new ProblemType("not-a-signer", HttpStatus.FORBIDDEN, "Only a signer may withdraw the xT");
 
   private static final String ENDED =
@@ -47,6 +50,11 @@ class WithdrawalController {
     this.queue = queue;
     this.rows = rows;
     this.clock = clock;
+  }
+
+  @Override
+  public List<ProblemType> problemsOf(HttpMethod method) {
+    return method.equals(HttpMethod.POST) ? List.of(NOT_QUEUED, NOT_A_SIGNER) : List.of(NOT_QUEUED);
   }
 
   @PostMapping(path = "/withdrawal", consumes = "application/json")

@@ -21,12 +21,14 @@ import network.superblock.protocol.queue.StatusName;
 import network.superblock.service.http.PageRequest;
 import network.superblock.service.http.ProblemException;
 import network.superblock.service.http.ProblemType;
+import network.superblock.service.openapi.DeclaresProblems;
 import network.superblock.xtqueue.AdmissionBatcher;
 import network.superblock.xtqueue.admission.AdmissionResult;
 import network.superblock.xtqueue.postgres.ReportRepository;
 import network.superblock.xtqueue.postgres.XtCalls;
 import network.superblock.xtqueue.postgres.XtReports;
 import org.jspecify.annotations.Nullable;
+import org.springframework.http.HttpMethod;
 import org.springframework.http.HttpStatus;
 import org.springframework.http.ResponseEntity;
 import org.springframework.web.bind.annotation.GetMapping;
@@ -41,7 +43,7 @@ import reactor.core.publisher.Mono;
 /** Submits and reports xTs. Every replica gives the same answers. */
 @RestController
 @RequestMapping("/api/v1/xts")
-class XtController {
+class XtController implements DeclaresProblems {
 
   private final AdmissionBatcher admissions;
   private final XtReports reports;
@@ -56,9 +58,14 @@ class XtController {
     this.rows = rows;
   }
 
+  @Override
+  public List<ProblemType> problemsOf(HttpMethod method) {
+    return method.equals(HttpMethod.POST) ? RefusalProblems.ofAdmission() : List.of();
+  }
+
   @PostMapping(consumes = "application/json")
   @Operation(
-      summary = "Submit a cross-chain transaction",
+      summary = "Submit a cross-chain transaction, as JSON or as an XTRequest",
       description =
           "An xT that has ended without being committed may be submitted again, unless it was withdrawn.")
   @ApiResponse(responseCode = "202", description = "It is queued, durably")
@@ -68,7 +75,7 @@ class XtController {
   }
 
   @PostMapping(consumes = "application/x-protobuf")
-  @Operation(summary = "Submit a cross-chain transaction as an XTRequest")
+  @Operation(operationId = "submit")
   @ApiResponse(responseCode = "202", description = "It is queued, durably")
   @ApiResponse(responseCode = "200", description = "It is under way or committed already")
   Mono<ResponseEntity<StatusResponse>> submitProtobuf(@RequestBody byte[] body) {

@@ -60,7 +60,7 @@ class XtEventController {
   }
 
   @GetMapping("/{xtId}/events")
-  @Operation(summary = "Follow one xT from its last submission on")
+  @Operation(operationId = "eventsOf", summary = "Follow one xT from its last submission on")
   Flux<ServerSentEvent<EventReport>> events(
       @PathVariable String xtId,
       @RequestHeader(name = "Last-Event-ID", required = false) @Nullable String lastEventId) {

@@ -28,10 +28,14 @@ public record Cursor(String key) {
     return new Cursor(Long.toString(key));
   }
 
-  /** Reads the key as a number, or throws a {@link ProblemException}. */
+  /** Reads the key as a number from 0 on, or throws a {@link ProblemException}. */
   public long asLong() {
     try {
-      return Long.parseLong(key);
+      var number = Long.parseLong(key);
+      if (number < 0) {
+        throw invalid();
+      }
+      return number;
     } catch (NumberFormatException _) {
       throw invalid();
     }

@@ -24,8 +24,8 @@ import reactor.core.publisher.Mono;
 @AutoConfiguration
 @Import({
   ProtocolJson.class,
-  ProtocolSchemas.class,
   ProblemResponder.class,
+  UnreadableRequests.class,
   KeepAliveReads.class,
   EventStreams.class
 })
@@ -62,6 +62,18 @@ public class HttpAutoConfiguration {
       }
       var detail = "The body has " + length + " bytes; the limit is " + limit;
       return Mono.error(ProblemType.BODY_TOO_LARGE.exception(detail));
+    };
+  }
+
+  /** Spring would take the first value of a repeated parameter, and ignore the others. */
+  @Bean
+  WebFilter singleParameters() {
+    return (exchange, chain) -> {
+      var request = exchange.getRequest();
+      return request.getPath().value().startsWith("/api/")
+              && request.getQueryParams().values().stream().anyMatch(values -> values.size() > 1)
+          ? Mono.error(ProblemType.BAD_REQUEST.exception("Give each parameter only once"))
+          : chain.filter(exchange);
     };
   }
 

@@ -50,6 +50,9 @@ public record ProblemType(String name, HttpStatus status, String title) {
           "unavailable",
           HttpStatus.SERVICE_UNAVAILABLE,
           "Something that the service depends on does not answer");
+  public static final ProblemType SERVICE_UNREACHABLE =
+      new ProblemType(
+          "service-unreachable", HttpStatus.SERVICE_UNAVAILABLE, "A service does not answer");
   public static final ProblemType INTERNAL =
       new ProblemType(
           "internal", HttpStatus.INTERNAL_SERVER_ERROR, "The request could not be served");

@@ -4,6 +4,7 @@ import static java.net.http.HttpRequest.BodyPublishers.ofByteArray;
 import static java.net.http.HttpRequest.BodyPublishers.ofString;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import com.fasterxml.jackson.annotation.JsonProperty;
 import java.net.URI;
 import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
@@ -11,11 +12,13 @@ import java.net.http.HttpResponse;
 import java.net.http.HttpResponse.BodyHandlers;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import network.superblock.api.Page;
 import network.superblock.ethereum.Bytes;
 import network.superblock.ethereum.ChainId;
 import network.superblock.service.lifecycle.ServiceApplication;
 import network.superblock.service.lifecycle.UnavailableException;
+import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
@@ -44,6 +47,8 @@ import tools.jackson.databind.json.JsonMapper;
 class HttpTest {
 
   record Leg(ChainId chainId, List<Bytes> rawTransactions) {}
+
+  record Note(@JsonProperty("final") boolean last, @Nullable String text, Optional<Long> count) {}
 
   record Order(List<Leg> transactions) {}
 
@@ -82,6 +87,11 @@ class HttpTest {
       var all = List.of(1, 2, 3, 4, 5);
       return request.page(
           all.stream().filter(i -> i > from).limit(request.fetch()).toList(), i -> Cursor.of(i));
+    }
+
+    @GetMapping("/note")
+    Note note() {
+      return new Note(true, null, Optional.empty());
     }
 
     @GetMapping("/broken")
@@ -192,9 +202,54 @@ class HttpTest {
 
   @Test
   void describesTheProtocolsValuesAsTheyAreWritten() throws Exception {
-    var leg = json(get("/v3/api-docs")).at("/components/schemas/Leg/properties");
-    assertThat(leg.at("/chainId/type").asString()).isEqualTo("integer");
-    assertThat(leg.at("/rawTransactions/items/pattern").asString()).startsWith("^0x");
+    var schemas = json(get("/v3/api-docs")).at("/components/schemas");
+    assertThat(schemas.get("Leg").findValuesAsString("$ref"))
+        .containsExactly("#/components/schemas/ChainId", "#/components/schemas/Bytes");
+    assertThat(schemas.at("/ChainId/type").asString()).isEqualTo("integer");
+    assertThat(schemas.at("/Bytes/pattern").asString()).startsWith("^0x");
+  }
+
+  @Test
+  void describesWhichFieldsMayBeAbsentOrNull() throws Exception {
+    var schemas = json(get("/v3/api-docs")).at("/components/schemas");
+    assertThat(schemas.at("/Note/required").toString()).isEqualTo("[\"final\"]");
+    assertThat(schemas.at("/Note/properties/text").findValuesAsString("type"))
+        .containsExactly("string", "null");
+    assertThat(schemas.at("/Note/properties/count").findValuesAsString("type"))
+        .containsExactly("integer", "null");
+    assertThat(schemas.at("/IntegerPage/required").toString()).isEqualTo("[\"items\"]");
+    assertThat(schemas.at("/IntegerPage/properties/next").findValuesAsString("type"))
+        .containsExactly("string");
+  }
+
+  @Test
+  void describesTheProblemsThatFollowFromAnOperationsForm() throws Exception {
+    var paths = json(get("/v3/api-docs")).get("paths");
+    assertThat(paths.at("/~1orders/post/responses").propertyNames())
+        .contains("200", "400", "401", "413", "415", "429", "503")
+        .doesNotContain("410");
+    assertThat(paths.at("/~1events/get/responses").propertyNames())
+        .contains("410")
+        .doesNotContain("401", "415");
+  }
+
+  @Test
+  void explainsARequestThatReachesNoController() throws Exception {
+    assertThat(type(get("/chains/1;a"), 400)).isEqualTo("bad-request");
+    assertThat(type(get("/chains/%00"), 400)).isEqualTo("bad-request");
+    assertThat(problem(get("/chains/" + "1".repeat(5000)), 400).get("detail").asString())
+        .contains("too long");
+  }
+
+  @Test
+  void refusesARepeatedParameter() throws Exception {
+    assertThat(type(get("/api/v1/any?limit=1&limit=2"), 400)).isEqualTo("bad-request");
+  }
+
+  @Test
+  void refusesANegativeCursor() throws Exception {
+    assertThat(type(get("/list?cursor=" + Cursor.of(-1).text()), 400))
+        .isEqualTo("invalid-parameter");
   }
 
   @Test

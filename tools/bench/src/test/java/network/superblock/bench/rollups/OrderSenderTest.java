@@ -126,7 +126,8 @@ class OrderSenderTest {
   }
 
   private void refuses(int status, String problem, String detail) {
-    answers(status, new Problem(Problem.TYPE_PREFIX + problem, "", status, detail, null, null));
+    answers(
+        status, new Problem(Problem.TYPE_PREFIX + problem, "", status, detail, null, null, null));
   }
 
   private void relays(XtId xt) {

@@ -1,0 +1,222 @@
+package network.superblock.service.openapi;
+
+import static java.util.stream.Collectors.joining;
+
+import com.fasterxml.jackson.annotation.JsonInclude;
+import com.fasterxml.jackson.annotation.JsonInclude.Include;
+import io.swagger.v3.core.converter.AnnotatedType;
+import io.swagger.v3.core.converter.ModelConverter;
+import io.swagger.v3.core.converter.ModelConverterContext;
+import io.swagger.v3.core.util.Json31;
+import io.swagger.v3.oas.models.Components;
+import io.swagger.v3.oas.models.media.JsonSchema;
+import io.swagger.v3.oas.models.media.Schema;
+import java.lang.reflect.Method;
+import java.math.BigDecimal;
+import java.math.BigInteger;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Iterator;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.stream.Stream;
+import network.superblock.api.ProtocolJson;
+import network.superblock.ethereum.ChainId;
+import network.superblock.ethereum.transaction.Wei;
+import org.jspecify.annotations.Nullable;
+import org.springframework.core.Nullness;
+import org.springframework.core.Ordered;
+import org.springframework.core.annotation.Order;
+import org.springframework.http.codec.ServerSentEvent;
+import tools.jackson.databind.BeanProperty;
+import tools.jackson.databind.JavaType;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.json.JsonMapper;
+import tools.jackson.databind.jsonFormatVisitors.JsonFormatVisitorWrapper;
+import tools.jackson.databind.jsonFormatVisitors.JsonObjectFormatVisitor;
+
+/**
+ * Describes records, enums and events as the service's own mapper writes them. Swagger would ask a
+ * mapper of Jackson 2, which knows neither our modules nor JSpecify.
+ *
+ * <p>A property is required unless it is {@code @Nullable} or an {@code Optional}. Such a property
+ * may also be null, unless {@code @JsonInclude} leaves it out.
+ */
+@Order(Ordered.HIGHEST_PRECEDENCE) // Swagger asks the first converter last, when Mono is unwrapped.
+final class JsonSchemas implements ModelConverter {
+
+  private static final ProtocolJson PROTOCOL = new ProtocolJson();
+
+  private final JsonMapper json;
+  private final Map<String, JavaType> named = new ConcurrentHashMap<>();
+
+  JsonSchemas(JsonMapper json) {
+    this.json = json;
+  }
+
+  @Override
+  public @Nullable Schema<?> resolve(
+      AnnotatedType asked, ModelConverterContext context, Iterator<ModelConverter> chain) {
+    var type = Json31.mapper().constructType(asked.getType());
+    if (type.hasRawClass(byte[].class)) {
+      // Only whole bodies have this type. Swagger's format "byte" would mean Base64.
+      return typed("string").format("binary");
+    }
+    if (type.isRecordType()
+        || type.isEnumType()
+        || type.hasRawClass(ServerSentEvent.class)
+        || type.hasRawClass(JsonNode.class)) {
+      return of(json.getTypeFactory().constructFromCanonical(type.toCanonical()), context);
+    }
+    return chain.hasNext() ? chain.next().resolve(asked, context, chain) : null;
+  }
+
+  private Schema<?> of(JavaType type, ModelConverterContext context) {
+    var raw = type.getRawClass();
+    if (PROTOCOL.strings().containsKey(raw)) {
+      return define(type, stringOf(raw), context);
+    }
+    if (PROTOCOL.numbers().contains(raw)) {
+      return define(type, atLeast(raw == ChainId.class ? 1 : 0), context);
+    }
+    if (raw == BigInteger.class) {
+      var either = anyOf(typed("integer").minimum(BigDecimal.ZERO), stringOf(Wei.class));
+      return define(type, either.description("A request may give it as a string"), context);
+    }
+    if (raw == Duration.class) {
+      return typed("string").description("A duration in ISO 8601, such as PT12S");
+    }
+    if (raw == JsonNode.class) {
+      return define(type, new JsonSchema().description("Any JSON"), context);
+    }
+    if (raw.isRecord()) {
+      return define(type, ofRecord(type, context), context);
+    }
+    if (raw.isEnum()) {
+      var names = Stream.of(raw.getEnumConstants()).map(it -> json.convertValue(it, String.class));
+      return define(type, oneOf(names.toList()), context);
+    }
+    if (raw == ServerSentEvent.class) {
+      return event(of(type.containedType(0), context));
+    }
+    if (type.isReferenceType()) {
+      return of(type.getContentType(), context);
+    }
+    if (type.isCollectionLikeType()) {
+      return typed("array").items(of(type.getContentType(), context));
+    }
+    if (type.isMapLikeType()) {
+      return typed("object").additionalProperties(of(type.getContentType(), context));
+    }
+    return context.resolve(new AnnotatedType(raw));
+  }
+
+  private Schema<?> ofRecord(JavaType type, ModelConverterContext context) {
+    var schema = typed("object");
+    schema.setAdditionalProperties(false);
+    for (var property : propertiesOf(type)) {
+      var value = of(property.getType(), context);
+      var member = property.getMember();
+      var include = inclusionOf(property);
+      var mayLack =
+          property.getType().isReferenceType()
+              || Nullness.forMethodReturnType((Method) member.getMember()) == Nullness.NULLABLE;
+      var isLeftOut =
+          include == Include.NON_ABSENT
+              || include == Include.NON_EMPTY
+              || (include == Include.NON_NULL && !property.getType().isReferenceType());
+      schema.addProperty(
+          property.getName(), mayLack && !isLeftOut ? anyOf(value, typed("null")) : value);
+      if (!mayLack && !(include == Include.NON_EMPTY && property.getType().isContainerType())) {
+        schema.addRequiredItem(property.getName());
+      }
+    }
+    return schema;
+  }
+
+  private static Include inclusionOf(BeanProperty property) {
+    var own = property.getAnnotation(JsonInclude.class);
+    var rule = own == null ? property.getContextAnnotation(JsonInclude.class) : own;
+    return rule == null ? Include.ALWAYS : rule.value();
+  }
+
+  private List<BeanProperty> propertiesOf(JavaType type) {
+    var properties = new ArrayList<BeanProperty>();
+    json.acceptJsonFormatVisitor(
+        type,
+        new JsonFormatVisitorWrapper.Base() {
+          @Override
+          public JsonObjectFormatVisitor expectObjectFormat(JavaType same) {
+            return new JsonObjectFormatVisitor.Base(getContext()) {
+              @Override
+              public void property(BeanProperty property) {
+                properties.add(property);
+              }
+
+              @Override
+              public void optionalProperty(BeanProperty property) {
+                properties.add(property);
+              }
+            };
+          }
+        });
+    return properties;
+  }
+
+  /** Swagger would let one of two types with the same name stand for both. */
+  private Schema<?> define(JavaType type, Schema<?> schema, ModelConverterContext context) {
+    var name = nameOf(type);
+    var first = named.putIfAbsent(name, type);
+    if (first != null && !first.equals(type)) {
+      throw new IllegalStateException(
+          "%s and %s have the same name in OpenAPI"
+              .formatted(first.toCanonical(), type.toCanonical()));
+    }
+    context.defineModel(name, schema.name(name));
+    return new JsonSchema().$ref(Components.COMPONENTS_SCHEMAS_REF + name);
+  }
+
+  /** Gives names such as {@code XtReport}, {@code XtReportPage} and {@code PreparedXt.Binding}. */
+  private String nameOf(JavaType type) {
+    var outer = type.getRawClass().getEnclosingClass();
+    return (outer != null && outer.isRecord() ? nameOf(json.constructType(outer)) + "." : "")
+        + type.getBindings().getTypeParameters().stream().map(this::nameOf).collect(joining())
+        + type.getRawClass().getSimpleName();
+  }
+
+  /** An event's data is JSON inside a string. */
+  private static Schema<?> event(Schema<?> data) {
+    return typed("object")
+        .addProperty("id", typed("string"))
+        .addProperty("event", typed("string"))
+        .addProperty("retry", typed("integer"))
+        .addProperty(
+            "data", typed("string").contentMediaType("application/json").contentSchema(data));
+  }
+
+  static JsonSchema typed(String type) {
+    var schema = new JsonSchema();
+    schema.addType(type);
+    return schema;
+  }
+
+  /** Describes one of the types that {@link ProtocolJson} writes as a string. */
+  static Schema<?> stringOf(Class<?> type) {
+    return typed("string").pattern(PROTOCOL.strings().get(type));
+  }
+
+  static Schema<?> atLeast(long least) {
+    return typed("integer").format("int64").minimum(BigDecimal.valueOf(least));
+  }
+
+  static Schema<?> oneOf(List<String> words) {
+    var schema = typed("string");
+    words.forEach(schema::addEnumItemObject);
+    return schema;
+  }
+
+  private static Schema<?> anyOf(Schema<?> one, Schema<?> other) {
+    return new JsonSchema().addAnyOfItem(one).addAnyOfItem(other);
+  }
+}
