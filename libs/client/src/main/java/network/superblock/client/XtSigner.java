@@ -36,7 +36,8 @@ import org.jspecify.annotations.Nullable;
  * computes the binding itself. It does no I/O, and many threads may share it.
  *
  * <p>It has to take one thing on the network's word: which transactions use the mailbox. Only their
- * execution shows that. See docs/rollups/submit.md, "Prepare".
+ * execution shows that. A plain payment counts as unsafe alone whatever the network says. See
+ * docs/rollups/submit.md, "Prepare".
  */
 public final class XtSigner {
 
@@ -116,6 +117,7 @@ public final class XtSigner {
     var legs = withAddedLegs(calls, answers);
     var xt = builder(binding.networkId(), requireNonNullElse(calls.deadline(), binding.deadline()));
     var fee = BigInteger.ZERO;
+    var unsafeAlone = new ArrayList<>(present(prepared.unsafeAlone(), "unsafeAlone"));
     for (var i = 0; i < legs.size(); i++) {
       var leg = legs.get(i);
       var transactions = answers.get(i).transactions();
@@ -129,6 +131,9 @@ public final class XtSigner {
         var body = body(call, transactions.get(j));
         xt.add(leg.chainId(), keyOf(call.from()), body);
         fee = fee.add(body.feeCap().times(body.gasLimit()).amount());
+        if (body.data().isEmpty()) {
+          unsafeAlone.add(new TransactionPlace(leg.chainId(), j));
+        }
       }
     }
     checkBinding(xt.binding(), binding.hash());
@@ -137,7 +142,7 @@ public final class XtSigner {
           Objection.FEE_TOO_HIGH,
           "its gas may cost %s wei, and the limit is %s".formatted(fee, maxFee));
     }
-    checkSafeAlone(present(prepared.unsafeAlone(), "unsafeAlone"));
+    checkSafeAlone(unsafeAlone);
     return xt.sign();
   }
 

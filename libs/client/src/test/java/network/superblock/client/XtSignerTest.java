@@ -160,6 +160,14 @@ class XtSignerTest {
   }
 
   @Test
+  void aPlainPaymentIsUnsafeAloneWhateverTheNetworkSays() {
+    calls = UnsignedXt.of(A, new UnsignedCall(KEY.address(), APP, "7", null, null, null, null));
+
+    assertRefused(
+        answer(transaction(A, APP, Bytes.EMPTY, 7), ADDED), Objection.UNSAFE_ALONE, "run alone");
+  }
+
+  @Test
   void theFeeLimitCoversAllLegs() {
     signer = signer.withMaxFee(Wei.of(6_000_000));
     assertThat(sign(answer(OWN, ADDED)).chains()).containsExactly(A, B);
