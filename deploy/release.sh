@@ -18,7 +18,7 @@ needs_line sdk/package.json "  \"version\": \"$version\","
 needs_line CHANGELOG.md "## $version"
 
 ./mvnw package --threads=1 -DskipTests -Dsbom.phase=generate-resources --projects :devnet --also-make "$@" \
-  org.cyclonedx:cyclonedx-maven-plugin:makeAggregateBom -DoutputFormat=json
+  org.cyclonedx:cyclonedx-maven-plugin:makeAggregateBom -DoutputFormat=json -DexcludeArtifactId=compiler
 
 rm -rf "$out" && mkdir -p "$out"
 cp ./*/target/*-"$version"-exec.jar tools/cli/target/superblock.jar target/bom.json LICENSE CHANGELOG.md "$out"
