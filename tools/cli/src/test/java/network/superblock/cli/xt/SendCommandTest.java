@@ -43,7 +43,10 @@ class SendCommandTest {
   private static final String OWN_MAILBOX = "--mailbox=" + MAILBOX;
   private static final List<ChainId> CHAINS = List.of(new ChainId(1), new ChainId(2));
   private static final String CALLS =
-      "{'legs':[{'chainId':1,'calls':[{'to':'%1$s'}]},{'chainId':2,'calls':[{'to':'%1$s'}]}]}"
+      """
+      {'legs':[{'chainId':1,'calls':[{'to':'%1$s','data':'0x01'}]},
+               {'chainId':2,'calls':[{'to':'%1$s','data':'0x01'}]}]}
+      """
           .formatted(TO);
 
   @TempDir private Path directory;
@@ -125,7 +128,7 @@ class SendCommandTest {
 
   /** Has the network answer with one call on each rollup, and returns that xT with signatures. */
   private XtRequest prepare(Address mailbox, Address to, TransactionPlace... unsafeAlone) {
-    var call = Transaction.call(0, 100_000, Wei.of(2), Wei.of(1), to, Bytes.EMPTY);
+    var call = Transaction.call(0, 100_000, Wei.of(2), Wei.of(1), to, Bytes.fromHex("0x01"));
     var xt = new XtBuilder(new NetworkId("devnet"), mailbox, deadline);
     CHAINS.forEach(chain -> xt.add(chain, KEY, call));
     var bound = xt.binding().attachTo(call, mailbox);
