@@ -69,7 +69,7 @@ public final class BlockJudge {
           when ChainLogApplier.startsAnew(s, record.opening()) ->
           start(ChainLogApplier.start(s, record.opening())).then(this::judge);
       case When(Known s, LogRead(XtsOverdue record))
-          when record.chain().equals(s.chain()) && (isOp() || record.hasLeft()) ->
+          when record.chain().equals(s.chain()) && record.hasLeft() ->
           Step.to(s, new ReadToEnd(record));
       case When(Known s, LogRead(var record)) -> judge(ChainLogApplier.fold(s, record));
       case When(Executing s, LogRead(var record)) ->

@@ -101,7 +101,7 @@ public sealed interface SlotRecord extends ProtocolMessage {
 
   /**
    * A rollup has owed committed xTs for too long, so its partners settle without it. The block
-   * store breaks those xTs if the rollup is an OP rollup or has left the network.
+   * store breaks those xTs if the rollup has left the network.
    *
    * @param instance the last of those xTs
    * @param hasLeft whether the registry no longer lists the rollup as active

@@ -177,12 +177,22 @@ class OpJudgeTest {
   }
 
   @Test
+  void waitsForAnActiveRollupHoweverLongItsSequencerIsAway() {
+    var candidate = commit(0, story.next().holding(X, OF_X), X);
+
+    story.reads(new SlotRecord.XtsOverdue(instance(0), CHAIN, /* hasLeft= */ false)).thenNothing();
+
+    story.sends(candidate);
+    assertThat(only(Accepted.class).xts()).containsExactly(instance(0));
+  }
+
+  @Test
   void breaksWhatIsOverdueAndStillAcceptsTheBlockThatComesLate() {
     var candidate = commit(0, story.next().holding(X, OF_X), X);
 
     story.when(
         new ChainInput.ReadUpTo(
-            new SlotRecord.XtsOverdue(instance(0), CHAIN, /* hasLeft= */ false)));
+            new SlotRecord.XtsOverdue(instance(0), CHAIN, /* hasLeft= */ true)));
     assertThat(only(Broken.class).hash()).isEqualTo(candidate.hash());
 
     story.sends(candidate);
