@@ -10,7 +10,7 @@ import network.superblock.protocol.sequencer.client.ClientAnswer.HeadIs;
 
 /**
  * Tells one run of the sequencer when blocks are due and what their attributes are. It is our own
- * clock, or op-node. No method may block.
+ * clock, or op-node. Only {@link #writeNote} may block.
  */
 public interface BlockSource {
 
@@ -20,6 +20,9 @@ public interface BlockSource {
   void headMoved(BlockRef head, Instant timestamp, Instant now);
 
   void answer(long request, PayloadAnswer answer);
+
+  /** Opens or closes the restart note. It throws if an open note does not reach the disk. */
+  void writeNote(boolean isOpen);
 
   /** Hears that the sequencer was asked to leave, and owes nothing any more. */
   void mayLeave();

@@ -67,9 +67,15 @@ final class ClockedSequencer implements BlockSource, SmartLifecycle {
   }
 
   @Override
-  public void mayLeave() {
-    throw new IllegalStateException("nobody has asked the sequencer to leave");
+  public void writeNote(boolean isOpen) {
+    throw new IllegalStateException("only an OP rollup keeps a note");
   }
+
+  /**
+   * Such a sequencer leaves only to stop, and {@link SequencerStarter.Run#drain} waits for that.
+   */
+  @Override
+  public void mayLeave() {}
 
   /** A restarted process takes over again, so the rollup goes on if the other one has ended. */
   @Override
@@ -93,6 +99,7 @@ final class ClockedSequencer implements BlockSource, SmartLifecycle {
 
   @Override
   public synchronized void stop() {
+    run.ifPresent(SequencerStarter.Run::drain);
     run.ifPresent(SequencerStarter.Run::close);
     run = Optional.empty();
   }

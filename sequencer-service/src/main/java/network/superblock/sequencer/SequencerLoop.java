@@ -1,8 +1,11 @@
 package network.superblock.sequencer;
 
+import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
 import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
 import java.util.function.BiConsumer;
 import network.superblock.protocol.message.L2Block;
 import network.superblock.protocol.sequencer.Sequencer;
@@ -34,6 +37,7 @@ final class SequencerLoop {
   private final SequencerMonitor monitor;
   private Instant nextTick = Instant.MAX;
   private boolean isLeaving;
+  private volatile CompletableFuture<Boolean> drained = new CompletableFuture<>();
 
   SequencerLoop(
       Sequencer sequencer,
@@ -50,6 +54,20 @@ final class SequencerLoop {
     this.outbox = outbox;
     this.clock = clock;
     this.monitor = monitor;
+  }
+
+  /**
+   * Stops the voting, and waits until the sequencer has delivered what it owes. Call it from
+   * another thread than the inbox's.
+   *
+   * @return false if that takes longer than {@code patience}, or if the loop has failed
+   */
+  boolean drain(Duration patience) {
+    var done = new CompletableFuture<Boolean>();
+    drained = done;
+    var _ = inbox.ended().thenRun(() -> done.complete(false));
+    inbox.at(clock.instant(), new SequencerInput.LeavingChanged(true));
+    return done.completeOnTimeout(false, patience.toMillis(), TimeUnit.MILLISECONDS).join();
   }
 
   void accept(List<SequencerInput> batch) {
@@ -71,6 +89,9 @@ final class SequencerLoop {
     monitor.stands(sequencer.status(now));
     if (isLeaving && sequencer.mayLeave()) {
       source.mayLeave();
+    }
+    if (isLeaving && (sequencer.mayLeave() || !sequencer.holdsClaim())) {
+      drained.complete(true);
     }
     sequencer
         .wakeAt()
@@ -107,6 +128,7 @@ final class SequencerLoop {
       case SequencerEffect.HeadMoved(var head, var timestamp) ->
           source.headMoved(head, timestamp, now);
       case SequencerEffect.AnswerPayload(var request, var answer) -> source.answer(request, answer);
+      case SequencerEffect.WriteNote(var isOpen) -> source.writeNote(isOpen);
       case SequencerEffect.Report(SequencerAlert.Replaced alarm) -> source.replaced(alarm);
       case SequencerEffect.Report(var alarm) -> {
         log.error("alarm: {}", alarm.text());

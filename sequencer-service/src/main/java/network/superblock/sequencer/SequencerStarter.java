@@ -1,5 +1,6 @@
 package network.superblock.sequencer;
 
+import java.time.Duration;
 import java.time.InstantSource;
 import java.util.ArrayDeque;
 import java.util.Deque;
@@ -13,6 +14,7 @@ import network.superblock.protocol.sequencer.api.SequencerAlert;
 import network.superblock.protocol.sequencer.api.SequencerInput;
 import network.superblock.protocol.sequencer.api.SequencerRules;
 import network.superblock.protocol.sequencer.client.ClientAnswer.HeadIs;
+import network.superblock.protocol.sequencer.clock.BlockClock;
 import network.superblock.sequencer.building.BlockBuilder;
 import network.superblock.sequencer.building.ClientThreads;
 import network.superblock.sequencer.building.HeadSigner;
@@ -53,6 +55,7 @@ public final class SequencerStarter {
   private final HeadSigner heads;
   private final RecentHeadsFile recent;
   private final BlockPreconfirmer preconfirmer;
+  private final Duration blockTime;
   private final InstantSource clock;
   private final SequencerMonitor monitor;
 
@@ -66,6 +69,7 @@ public final class SequencerStarter {
       HeadSigner heads,
       DataDirectory data,
       BlockPreconfirmer preconfirmer,
+      BlockClock blockClock,
       InstantSource clock,
       SequencerMonitor monitor) {
     this.rules = rules;
@@ -77,6 +81,7 @@ public final class SequencerStarter {
     this.heads = heads;
     this.recent = new RecentHeadsFile(data);
     this.preconfirmer = preconfirmer;
+    this.blockTime = blockClock.blockTime();
     this.clock = clock;
     this.monitor = monitor;
   }
@@ -86,8 +91,11 @@ public final class SequencerStarter {
 
     private final Deque<AutoCloseable> open = new ArrayDeque<>();
     private final Thread starter;
+    private final CompletableFuture<SequencerLoop> loop = new CompletableFuture<>();
+    private final Duration patience;
 
-    private Run(Consumer<Run> begin) {
+    private Run(Consumer<Run> begin, Duration patience) {
+      this.patience = patience;
       this.starter = Thread.ofVirtual().name("sequencer-start").unstarted(() -> begin.accept(this));
     }
 
@@ -95,6 +103,15 @@ public final class SequencerStarter {
     private <T extends AutoCloseable> T opened(T resource) {
       open.push(resource);
       return resource;
+    }
+
+    /**
+     * Takes no further xT, and waits some seconds at most until accepted blocks hold all others.
+     */
+    public void drain() {
+      if (loop.isDone() && !loop.join().drain(patience)) {
+        log.warn("the sequencer stops although it may owe an xT; the next process delivers it");
+      }
     }
 
     /** Ends the run and waits for its threads, so none of them may call this. */
@@ -114,7 +131,8 @@ public final class SequencerStarter {
 
   /** Starts a run in the background, and returns at once. */
   public Run start(BlockSource source) {
-    var run = new Run(it -> begin(it, source));
+    // An open vote gets its decision within the timer, and its xT is in the next block.
+    var run = new Run(it -> begin(it, source), rules.schedule().scpTimer().plus(blockTime));
     run.starter.start();
     return run;
   }
@@ -124,7 +142,7 @@ public final class SequencerStarter {
       var head = head();
       log.info("the execution client's head is block {}", head.head());
       var outbox = run.opened(new SequencerWriter(topics, heads, recent));
-      var loop = new CompletableFuture<SequencerLoop>();
+      var loop = run.loop;
       var inbox = Inbox.<SequencerInput>start(INBOX, clock, batch -> loop.join().accept(batch));
       inbox
           .ended()

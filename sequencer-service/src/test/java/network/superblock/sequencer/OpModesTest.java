@@ -5,6 +5,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
+import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -15,11 +17,14 @@ import network.superblock.api.sequencer.Mode;
 import network.superblock.api.sequencer.ModeReport;
 import network.superblock.api.sequencer.ModeRequest;
 import network.superblock.client.ApiException;
+import network.superblock.clients.execution.rpc.Hex;
 import network.superblock.embedded.Port;
 import network.superblock.embedded.opstack.OpChain;
 import network.superblock.embedded.opstack.OpChainOptions;
+import network.superblock.ethereum.Bytes;
 import network.superblock.ethereum.block.BlockRef;
 import network.superblock.ethereum.hash.Keccak256;
+import network.superblock.ethereum.transaction.TransactionSender;
 import network.superblock.messages.Sender;
 import network.superblock.messages.Topic;
 import network.superblock.protocol.VoteNumber;
@@ -44,6 +49,9 @@ class OpModesTest {
 
   private static final String MAX_DELAY = "superblock.sequencer.op-stack.max-block-delay";
 
+  private static final Map<String, ?> WITHOUT_KAFKA =
+      Map.of("spring.kafka.bootstrap-servers", "127.0.0.1:1");
+
   private final Port port = Port.findFree();
   private final List<BlockRef> heads = new ArrayList<>();
   private TestNetwork network;
@@ -54,15 +62,15 @@ class OpModesTest {
   private Path modeFile;
 
   @BeforeAll
-  void startAChainWithoutUs(@TempDir Path folder) {
-    modeFile = folder.resolve("mode");
+  void startAChainWithoutUs(@TempDir Path folder) throws IOException {
+    modeFile = Files.writeString(folder.resolve("mode"), "observe");
     network = TestNetwork.start().inRealTime(ScriptedPublisher.longSlots());
     chain =
         network.closing(
             OpChain.start(network.closing(OpChain.startL1()), OpChainOptions.of(71_901)));
     rollup = TestRollup.on(chain);
     publisher = ScriptedPublisher.start(network);
-    sequencer = start(Map.of("spring.kafka.bootstrap-servers", "127.0.0.1:1", MAX_DELAY, "1s"));
+    sequencer = start(WITHOUT_KAFKA);
   }
 
   @AfterAll
@@ -186,6 +194,80 @@ class OpModesTest {
 
   @Test
   @Order(7)
+  void aTransactionThatIsSlowOnlyWithoutTheRunningLegStopsNoBlock() {
+    ask("on");
+    sequencer.awaitInStep();
+    var xt = PingPongXts.next(rollup);
+    var instance = publisher.start(xt);
+    sequencer.awaitState("BUILDING_LOCKED");
+    var leg = xt.transactionsOn(rollup.chain()).getFirst();
+    var sender = TransactionSender.of(leg).orElseThrow().toString();
+    var balance = Hex.integer(rollup.client().read("eth_getBalance", sender, "latest"));
+    // This code burns its gas on ecrecover unless the leg has cost its sender something.
+    var code =
+        "73%s317f%064x14603c57005b601b602052600160405260016060525b5f5f60805f60015afa50604c56"
+            .formatted(sender.substring(2), balance);
+    rollup.client().submit(leg);
+
+    var slow = sequencer.send(rollup.run(TestRollup.DEPLOYER, Bytes.fromHex(code), 45_000_000));
+
+    await().atMost(PATIENCE).until(() -> sequencer.isMined(slow));
+    pay();
+    publisher.abort(xt, instance);
+  }
+
+  @Test
+  @Order(8)
+  void aClientThatLosesItsLastBlocksGetsTheSameOnesBack() {
+    var xt = PingPongXts.next(rollup);
+    var vote = publisher.startAndAwaitVote(xt, rollup);
+    publisher.commit(xt, vote);
+    var block = publisher.blockWith(rollup, vote.instance());
+    heads.add(rollup.client().head().ref());
+
+    // A kill loses blocks only now and then.
+    rollup.client().read("debug_setHead", Hex.of(block.head().number().value() - 1));
+
+    await().atMost(PATIENCE).until(() -> rollup.height() > heads.getLast().number().value());
+    assertThat(sequencer.alarms()).doesNotContain("BlocksReplaced");
+  }
+
+  @Test
+  @Order(9)
+  void deliversWhatItOwesBeforeItStopsAndThenNeedsNoKafka() {
+    var xt = PingPongXts.next(rollup);
+    publisher.commit(xt, publisher.startAndAwaitVote(xt, rollup));
+
+    sequencer.close();
+
+    var leg = Keccak256.hash(xt.transactionsOn(rollup.chain()).getFirst()).toString();
+    var receipt = rollup.client().read("eth_getTransactionReceipt", leg);
+    sequencer = start(WITHOUT_KAFKA);
+    assertThat(receipt.path("status").asString("none")).isEqualTo("0x1");
+    pay();
+  }
+
+  @Test
+  @Order(10)
+  void aProcessThatHasLostItsDiskGivesNoBlockWithoutKafkaUntilItIsForced() throws IOException {
+    sequencer.close();
+    Files.delete(modeFile);
+    Files.delete(modeFile.resolveSibling("restart-note"));
+    var height = rollup.height();
+
+    sequencer = start(WITHOUT_KAFKA);
+
+    await().atMost(PATIENCE).until(() -> sequencer.alarms().contains("BlockLate"));
+    assertThat(sequencer.report().outOfStep().orElse("")).contains("mode off --force");
+    assertThat(rollup.height())
+        .as("op-node may have had one block in hand")
+        .isLessThanOrEqualTo(height + 1);
+    sequencer.api().switchMode(new ModeRequest("off", true));
+    pay();
+  }
+
+  @Test
+  @Order(11)
   void aSequencerWithoutTheSettingsForOpNodeBuildsNothing() {
     try (var mistaken = RunningSequencer.start(network, rollup)) {
       await()
@@ -201,7 +283,7 @@ class OpModesTest {
     settings.put("superblock.sequencer.op-stack.port", port.number());
     settings.put("superblock.sequencer.data-dir", modeFile.getParent());
     // A busy machine must not make the test's own decision late.
-    settings.putIfAbsent(MAX_DELAY, "unlimited");
+    settings.put(MAX_DELAY, "unlimited");
     return RunningSequencer.start(network, rollup, settings);
   }
 

@@ -263,6 +263,11 @@ public final class TestRollup implements AutoCloseable {
     return sign(from, Optional.of(to), Bytes.EMPTY, Wei.of(1), 21_000);
   }
 
+  /** Runs this code once, with the sender's next nonce. */
+  SignedTransaction run(SigningKey from, Bytes code, long gas) {
+    return sign(from, Optional.empty(), code, Wei.ZERO, gas);
+  }
+
   /** The leg of an xT: its nonce follows what is in blocks, since an xT may abort. */
   public SignedTransaction leg(SigningKey from, Address to, Bytes data) {
     var mined = client.read("eth_getTransactionCount", from.address().toString(), "latest");

@@ -5,11 +5,13 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.TreeSet;
 import java.util.function.Function;
+import java.util.function.Predicate;
 import network.superblock.clients.execution.BlockStart;
 import network.superblock.clients.execution.BuildResult;
 import network.superblock.clients.execution.ExecutionClient;
 import network.superblock.clients.execution.Payload;
 import network.superblock.clients.execution.PayloadStatus;
+import network.superblock.clients.execution.PoolTransaction;
 import network.superblock.clients.execution.opstack.OpClient;
 import network.superblock.clients.execution.rpc.Hex;
 import network.superblock.ethereum.Address;
@@ -139,14 +141,7 @@ public final class BlockBuilder {
         switch (command.pool()) {
           case Pool.Empty _ -> client.build(attributes, top);
           case Pool.Listed(var listed) -> ((OpClient) client).build(attributes, top, listed);
-          case Pool.Mempool(var withheld) ->
-              client.build(
-                  attributes,
-                  top,
-                  each ->
-                      !withheld.contains(each.raw())
-                          && (attributes.op().isPresent() || !isBound(each.raw()))
-                          && !coordinator.hasSigned(each));
+          case Pool.Mempool pool -> client.build(attributes, top, admittedTo(pool, attributes));
         };
     return switch (built) {
       case BuildResult.OtherHead _ -> head();
@@ -160,6 +155,15 @@ public final class BlockBuilder {
             .orElseGet(() -> next.apply(payload));
       }
     };
+  }
+
+  private Predicate<PoolTransaction> admittedTo(Pool.Mempool pool, BlockAttributes attributes) {
+    Predicate<PoolTransaction> admitted =
+        each ->
+            !pool.withheld().contains(each.raw())
+                && (attributes.op().isPresent() || !isBound(each.raw()))
+                && !coordinator.hasSigned(each);
+    return pool.isLight() ? OpClient.lightly(admitted) : admitted;
   }
 
   /** Returns a top's transactions, with the coordinator's calls signed for this block. */

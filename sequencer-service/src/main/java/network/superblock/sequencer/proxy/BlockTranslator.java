@@ -6,8 +6,8 @@ import java.time.Instant;
 import java.util.Collections;
 import java.util.List;
 import java.util.Map;
-import java.util.Set;
-import java.util.function.Predicate;
+import java.util.Optional;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import network.superblock.clients.execution.BuildResult;
 import network.superblock.clients.execution.ExecutionClient;
@@ -24,6 +24,8 @@ import network.superblock.ethereum.block.EthereumBlock;
 import network.superblock.ethereum.rlp.MalformedRlpException;
 import network.superblock.libp2p.wire.LruMap;
 import network.superblock.protocol.message.L2Block;
+import network.superblock.protocol.sequencer.api.ClientsBlock;
+import network.superblock.protocol.sequencer.api.RestartNote;
 import network.superblock.protocol.sequencer.api.SequencerInput.HeadChosen;
 import network.superblock.protocol.sequencer.client.BlockAttributes;
 import network.superblock.sequencer.building.CoordinatorAccount;
@@ -51,12 +53,12 @@ final class BlockTranslator {
     this.coordinator = coordinator;
   }
 
-  HeadChosen headChosen(ForkChoice choice) {
+  HeadChosen headChosen(ForkChoice choice, RestartNote note) {
     var head = header(choice.head());
     var safe = header(choice.safe());
     var finalized = header(choice.finalized());
     return new HeadChosen(
-        head.ref(), head.parentHash(), head.timestamp(), safe.timestamp(), finalized.ref());
+        head.ref(), head.parentHash(), head.timestamp(), safe.timestamp(), finalized.ref(), note);
   }
 
   BlockAttributes attributes(Job job) {
@@ -72,20 +74,27 @@ final class BlockTranslator {
     }
   }
 
-  /**
-   * Returns the client's own answer, unless its block holds a call of the coordinator or one of
-   * {@code withheld}. Then it builds the block again without them.
-   */
-  EngineAnswer without(
-      Set<Bytes> withheld, BlockAttributes attributes, EngineCall call, EngineAnswer own) {
-    Predicate<PoolTransaction> admitted = it -> !withheld.contains(it.raw()) && !isOurs(it);
-    // Our calls and all legs name the mailbox, and searching for it is much faster than parsing.
-    if (!new String(own.body(), ISO_8859_1).contains(coordinator.mailbox().toString().substring(2))
-        || transactionsIn(own.parseResult()).allMatch(admitted)) {
-      return own;
+  /** Reads the client's answer to getPayload; empty if that is an error. */
+  Optional<ClientsBlock> clientsBlock(EngineAnswer answer) {
+    if (PayloadHeader.in(answer.body()).isEmpty()) {
+      return Optional.empty();
     }
-    var built = client.build(attributes, List.of(), admitted);
-    return EngineAnswer.result(call, OpJson.envelope(payloadOf(built)));
+    // Our calls and all legs name the mailbox, and searching for it is much faster than parsing.
+    if (!new String(answer.body(), ISO_8859_1)
+        .contains(coordinator.mailbox().toString().substring(2))) {
+      return Optional.of(ClientsBlock.PLAIN);
+    }
+    var all = transactionsIn(answer.parseResult()).toList();
+    return Optional.of(
+        new ClientsBlock(
+            all.stream().anyMatch(this::isOurs),
+            all.stream().map(PoolTransaction::raw).collect(Collectors.toSet())));
+  }
+
+  /** Says whether the rollup has its mailbox, which it gets when it joins the network. */
+  boolean hasMailbox() {
+    return !Hex.bytes(client.read("eth_getCode", coordinator.mailbox().toString(), "latest"))
+        .isEmpty();
   }
 
   /** Says whether the client's own block holds a call of the coordinator. */

@@ -15,7 +15,7 @@ final class EngineAnswer {
   static final int SERVER_ERROR = -32000;
 
   /** The Engine API's code for a payload id that the client does not know. */
-  static final int UNKNOWN_PAYLOAD = -38001;
+  private static final int UNKNOWN_PAYLOAD = -38001;
 
   private final int status;
   private final String contentType;
@@ -40,6 +40,11 @@ final class EngineAnswer {
   static EngineAnswer error(EngineCall call, int code, String message) {
     var error = JsonMapper.shared().createObjectNode();
     return of(call, "error", error.put("code", code).put("message", message));
+  }
+
+  /** Makes op-node start its job again. */
+  static EngineAnswer unknownPayload(EngineCall call) {
+    return error(call, UNKNOWN_PAYLOAD, "Unknown payload");
   }
 
   private static EngineAnswer of(EngineCall call, String field, JsonNode value) {
@@ -70,5 +75,15 @@ final class EngineAnswer {
   /** Parses the JSON-RPC result. It is a missing node if the call has failed. */
   JsonNode parseResult() {
     return EngineCall.parse(body).path("result");
+  }
+
+  /** Returns the status of a new payload or a fork choice, such as VALID; empty after an error. */
+  String payloadStatus() {
+    return parseResult().findPath("status").asString("");
+  }
+
+  /** Says whether the result is null. It parses no answer that is long enough to hold a block. */
+  boolean isNull() {
+    return body.length < 256 && parseResult().isNull();
   }
 }

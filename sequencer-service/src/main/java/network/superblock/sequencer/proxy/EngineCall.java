@@ -1,8 +1,10 @@
 package network.superblock.sequencer.proxy;
 
 import java.time.Duration;
+import java.util.Map;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
+import network.superblock.clients.execution.engine.EngineJson;
 import tools.jackson.core.JacksonException;
 import tools.jackson.core.JsonParser;
 import tools.jackson.core.JsonToken;
@@ -49,6 +51,12 @@ final class EngineCall {
             .filter(it -> it.methods.matcher(method).matches())
             .findFirst()
             .orElse(Kind.OTHER);
+  }
+
+  /** Makes a call of our own. */
+  static EngineCall of(String method, Object... params) {
+    var call = Map.of("jsonrpc", "2.0", "id", 1, "method", method, "params", params);
+    return new EngineCall(EngineJson.MAPPER.writeValueAsBytes(call));
   }
 
   byte[] body() {

@@ -7,13 +7,18 @@ import java.time.Instant;
 import java.util.EnumSet;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Consumer;
 import network.superblock.api.sequencer.Mode;
 import network.superblock.clients.execution.geth.EngineToken;
 import network.superblock.ethereum.Hash32;
+import network.superblock.sequencer.disk.DataDirectory;
 import network.superblock.sequencer.proxy.ForkChoice.Job;
 import network.superblock.service.failpoint.Failpoints;
+import network.superblock.service.lifecycle.Failures;
+import network.superblock.service.lifecycle.UnavailableException;
 import okhttp3.Interceptor;
 
 /**
@@ -23,13 +28,14 @@ import okhttp3.Interceptor;
  */
 public final class EngineProxy implements AutoCloseable {
 
-  /** op-node waits 10 s for an answer, so it has given a call up long before this time. */
-  static final Duration ABANDONED = Duration.ofMinutes(1);
+  /** op-node waits this long for an answer to getPayload, and then starts its job again. */
+  static final Duration ABANDONED = Duration.ofSeconds(10);
 
   private final ForkChoiceTurns turns = new ForkChoiceTurns();
   private final EngineForwarder client;
-  private final Mode firstMode;
-  private final Optional<Duration> longestHold;
+  private final Optional<Mode> firstMode;
+  private final NoteFile note;
+  private final PayloadJournal journal;
   private final EnginePort port;
   private volatile OpNodeFollower follower;
   private volatile Optional<EngineMeters> meters = Optional.empty();
@@ -42,17 +48,15 @@ public final class EngineProxy implements AutoCloseable {
    * @param token checks op-node's calls and signs those to {@code engine}
    * @throws IllegalArgumentException if the mode's file is malformed
    */
-  EngineProxy(
-      InetSocketAddress address,
-      URI engine,
-      EngineToken token,
-      OpStackProperties settings,
-      ModeFile mode) {
-    this.firstMode = mode.read();
-    this.longestHold = settings.longestHold();
+  EngineProxy(InetSocketAddress address, URI engine, EngineToken token, DataDirectory data) {
+    this.firstMode = new ModeFile(data).read();
+    this.note = new NoteFile(data);
     this.follower =
-        firstMode == Mode.ON ? new StartingSequencer(longestHold) : OpNodeFollower.FORWARDING;
+        firstMode.orElse(Mode.ON) == Mode.ON
+            ? new StartingSequencer(note)
+            : OpNodeFollower.FORWARDING;
     this.client = new EngineForwarder(engine, token);
+    this.journal = new PayloadJournal(data, client);
     this.port = new EnginePort(address, token, this::measured);
   }
 
@@ -61,9 +65,13 @@ public final class EngineProxy implements AutoCloseable {
     return turns;
   }
 
-  /** The mode that the file held at the start. */
-  Mode firstMode() {
+  /** The mode that the file held at the start; empty if there was no file. */
+  Optional<Mode> firstMode() {
     return firstMode;
+  }
+
+  NoteFile note() {
+    return note;
   }
 
   /** Gives op-node's further calls to this follower, and those that wait for the start. */
@@ -92,7 +100,7 @@ public final class EngineProxy implements AutoCloseable {
   /** Forgets op-node's jobs, and holds getPayload for a new sequencer as it does at the start. */
   void awaitNewSequencer() {
     turns.forgetJobs();
-    leadWith(new StartingSequencer(longestHold));
+    leadWith(new StartingSequencer(note));
   }
 
   /** Tells the listener the method versions that op-node has used, and each later change. */
@@ -124,17 +132,50 @@ public final class EngineProxy implements AutoCloseable {
     return switch (call.kind()) {
       case FORK_CHOICE -> chooseFork(call);
       case GET_PAYLOAD -> getPayload(call);
-      case NEW_PAYLOAD -> {
-        Failpoints.reach("sequencer.engine.payload-sent");
-        yield client.forward(call);
-      }
-      case OTHER -> client.forward(call);
+      case NEW_PAYLOAD -> newPayload(call);
+      case OTHER -> forwardRestoring(call);
     };
+  }
+
+  /** The disk works while the client executes the block. */
+  private EngineAnswer newPayload(EngineCall call) {
+    Failpoints.reach("sequencer.engine.payload-sent");
+    if (!follower.guardsXts()) {
+      return client.forward(call);
+    }
+    var stored = CompletableFuture.runAsync(() -> journal.add(call), Thread::startVirtualThread);
+    var answer = forwardRestoring(call);
+    stored.join();
+    return answer;
+  }
+
+  /** op-node must not learn that the client lacks a block, because it would give that block up. */
+  private EngineAnswer forwardRestoring(EngineCall call) {
+    var answer = client.forward(call);
+    if (!follower.guardsXts() || !mayShowLoss(call, answer)) {
+      return answer;
+    }
+    try {
+      turns.alone(journal::restore);
+      return client.forward(call);
+    } catch (UnavailableException e) {
+      return EngineAnswer.text(EngineForwarder.BAD_GATEWAY, Failures.describe(e));
+    }
+  }
+
+  /** op-node asks for the latest block at its start and at a reset, and goes on from there. */
+  private static boolean mayShowLoss(EngineCall call, EngineAnswer answer) {
+    if (call.kind() != EngineCall.Kind.OTHER) {
+      return Set.of("SYNCING", "ACCEPTED").contains(answer.payloadStatus());
+    }
+    return call.method().startsWith("eth_getBlockBy")
+        && (answer.isNull() || call.json().at("/params/0").asString("").equals("latest"));
   }
 
   private EngineAnswer chooseFork(EngineCall call) {
     var job = turns.latest().flatMap(ForkChoice::job);
-    var answer = turns.inTurn(call, () -> client.forward(call));
+    var answer = turns.inTurn(call, () -> forwardRestoring(call));
+    note.change(it -> head().map(it::choosing).orElse(it));
     follower.forkChosen();
     job.filter(it -> !head().equals(Optional.of(it.parent())))
         .map(Job::timestamp)
@@ -155,7 +196,10 @@ public final class EngineProxy implements AutoCloseable {
     Failpoints.reach("sequencer.engine.payload-requested");
     var job = turns.job(call.json().at("/params/0").asString(""));
     try {
-      return follower.getPayload(call, job, () -> client.forward(call));
+      var answer = follower.getPayload(call, job, () -> client.forward(call));
+      PayloadHeader.in(answer.body())
+          .ifPresent(block -> note.change(it -> it.handingOut(block.parentHash(), block.hash())));
+      return answer;
     } catch (InterruptedException _) {
       Thread.currentThread().interrupt();
       return EngineAnswer.error(call, EngineAnswer.SERVER_ERROR, "the sequencer stops");

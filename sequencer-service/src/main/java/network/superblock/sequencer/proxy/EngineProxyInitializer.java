@@ -47,9 +47,9 @@ final class EngineProxyInitializer
             .bind("server.address", String.class)
             .map(host -> new InetSocketAddress(host, settings.port()))
             .orElseGet(() -> new InetSocketAddress(settings.port()));
-    var mode = new ModeFile(new DataDirectory(required(binder, "data-dir", Path.class)));
+    var data = new DataDirectory(required(binder, "data-dir", Path.class));
     try {
-      var proxy = new EngineProxy(address, engine, token, settings, mode);
+      var proxy = new EngineProxy(address, engine, token, data);
       log.info("forwards op-node's calls on port {}", settings.port());
       return proxy;
     } catch (ChannelBindException e) {

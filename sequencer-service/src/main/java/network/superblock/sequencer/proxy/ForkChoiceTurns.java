@@ -45,6 +45,16 @@ final class ForkChoiceTurns implements Interceptor {
     }
   }
 
+  /** Runs calls that may move the client's head, while no other fork choice runs. */
+  void alone(Runnable calls) {
+    turn.lock();
+    try {
+      calls.run();
+    } finally {
+      turn.unlock();
+    }
+  }
+
   /** Makes one of our own calls. Only a fork choice must wait for its turn. */
   @Override
   public Response intercept(Chain chain) throws IOException {

@@ -1,6 +1,7 @@
 package network.superblock.sequencer.proxy;
 
 import java.io.IOException;
+import java.util.Optional;
 import network.superblock.api.sequencer.Mode;
 import network.superblock.sequencer.disk.DataDirectory;
 
@@ -10,13 +11,13 @@ record ModeFile(DataDirectory directory) {
   private static final String NAME = "mode";
 
   /**
-   * Reads the mode. A new rollup has no file, and starts in {@code observe}.
+   * Reads the mode; empty if the sequencer is new, or has lost its disk.
    *
    * @throws IllegalArgumentException if the file cannot be read or holds something else
    */
-  Mode read() {
+  Optional<Mode> read() {
     try {
-      return directory.read(NAME).map(word -> Mode.of(word.strip())).orElse(Mode.OBSERVE);
+      return directory.read(NAME).map(word -> Mode.of(word.strip()));
     } catch (IOException | IllegalArgumentException e) {
       throw new IllegalArgumentException(
           "%s: %s must hold off, observe or on"

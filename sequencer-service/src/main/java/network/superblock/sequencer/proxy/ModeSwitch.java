@@ -15,11 +15,14 @@ import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
 import network.superblock.api.sequencer.Mode;
 import network.superblock.api.sequencer.ModeReport;
+import network.superblock.ethereum.jsonrpc.JsonRpcException;
 import network.superblock.protocol.sequencer.api.SequencerAlert;
 import network.superblock.sequencer.SequencerStarter;
 import network.superblock.sequencer.disk.DataDirectory;
 import network.superblock.sequencer.status.SequencerMonitor;
+import network.superblock.service.lifecycle.Failures;
 import network.superblock.service.lifecycle.Phases;
+import network.superblock.service.lifecycle.UnavailableException;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import org.springframework.context.SmartLifecycle;
@@ -48,6 +51,9 @@ public final class ModeSwitch implements SmartLifecycle {
   private volatile State state;
   private volatile Instant since;
   private volatile boolean isRunning;
+
+  /** Whether a mode has begun since the start. Until then op-node waits as in the mode on. */
+  private boolean hasMode;
 
   private sealed interface State {
 
@@ -79,7 +85,7 @@ public final class ModeSwitch implements SmartLifecycle {
     this.meters = meters;
     this.clock = clock;
     this.engineMeters = new EngineMeters(meters, monitor, clock);
-    this.state = new State.Idle(proxy.firstMode());
+    this.state = new State.Idle(proxy.firstMode().orElse(Mode.OBSERVE));
     this.since = clock.instant();
     for (var each : Mode.values()) {
       Gauge.builder("superblock.sequencer.mode", () -> modeOf(state) == each ? 1 : 0)
@@ -123,6 +129,9 @@ public final class ModeSwitch implements SmartLifecycle {
             keep(Mode.ON);
             state = new State.TakingPart(sequencer, run, wanted);
             sequencer.setLeaving(wanted != Mode.ON);
+          } else if (state.equals(new State.Idle(Mode.ON)) && wanted != Mode.ON && !isForced) {
+            // The sequencer has just failed, and only a new one can tell what is owed.
+            takePart(wanted);
           } else {
             switchTo(wanted);
           }
@@ -133,10 +142,16 @@ public final class ModeSwitch implements SmartLifecycle {
 
   private void switchTo(Mode wanted) {
     keep(wanted);
-    if (wanted != modeOf(state)) {
-      log.info("the mode changes from {} to {}", modeOf(state).label(), wanted.label());
+    if (!hasMode) {
+      enter(wanted);
+    } else if (wanted != modeOf(state)) {
+
       since = clock.instant();
       engineMeters.restartReport();
+      if (wanted == Mode.ON) {
+        // op-node has got the client's own blocks so far, so one more of them risks nothing new.
+        proxy.note().change(it -> it.withOpen(false));
+      }
       enter(wanted);
     }
   }
@@ -155,6 +170,12 @@ public final class ModeSwitch implements SmartLifecycle {
       proxy.leadWith(OpNodeFollower.FORWARDING);
     }
     end(mode);
+    hasMode = true;
+    log.info("the mode is {}", mode.label());
+    if (mode != Mode.ON) {
+      // An open note does not change with each block, so the other modes leave the disk alone.
+      proxy.note().change(it -> it.withOpen(true));
+    }
     switch (mode) {
       case OFF -> monitor.rests("the mode is off");
       case OBSERVE -> {
@@ -211,7 +232,7 @@ public final class ModeSwitch implements SmartLifecycle {
       case FAILED -> {
         var alarm = new SequencerAlert.Restarted();
         monitor.alarmed(alarm, clock.instant());
-        proxy.leadWith(OpNodeFollower.FORWARDING);
+        proxy.awaitNewSequencer();
         end(Mode.ON);
         monitor.waiting(alarm.text());
         later(
@@ -253,13 +274,32 @@ public final class ModeSwitch implements SmartLifecycle {
   public void start() {
     isRunning = true;
     proxy.measureWith(engineMeters);
-    log.info("the mode is {}", modeOf(state).label());
-    CompletableFuture.runAsync(() -> enter(modeOf(state)), thread).join();
+    CompletableFuture.runAsync(
+            () -> proxy.firstMode().ifPresentOrElse(this::enter, this::findMode), thread)
+        .join();
+  }
+
+  /**
+   * Chooses the mode if there is no file. A new rollup observes. But one that has its mailbox has
+   * joined before, so this sequencer has lost its disk, and may owe an xT.
+   */
+  private void findMode() {
+    try {
+      if (isRunning && !hasMode) {
+        switchTo(blocks.hasMailbox() ? Mode.ON : Mode.OBSERVE);
+      }
+    } catch (UnavailableException | JsonRpcException e) {
+      monitor.waiting(Failures.describe(e));
+      later(AFTER_FAILURE, this::findMode);
+    }
   }
 
   @Override
   public void stop() {
     isRunning = false;
+    if (state instanceof State.TakingPart(_, var run, _)) {
+      run.drain();
+    }
     CompletableFuture.runAsync(() -> end(modeOf(state)), thread).join();
     thread.shutdownNow();
   }

@@ -10,6 +10,11 @@ interface OpNodeFollower {
   /** The mode {@code off}. */
   OpNodeFollower FORWARDING = (_, _, forward) -> forward.get();
 
+  /** Says whether this is the mode {@code on}, in which the client gets lost blocks back. */
+  default boolean guardsXts() {
+    return false;
+  }
+
   /** Hears that {@link EngineProxy#forkChoice()} may have changed. It must return at once. */
   default void forkChosen() {}
 

@@ -15,6 +15,7 @@ import java.util.function.BiConsumer;
 import java.util.function.Supplier;
 import network.superblock.ethereum.block.BlockRef;
 import network.superblock.ethereum.jsonrpc.JsonRpcException;
+import network.superblock.protocol.sequencer.api.ClientsBlock;
 import network.superblock.protocol.sequencer.api.PayloadAnswer;
 import network.superblock.protocol.sequencer.api.SequencerAlert;
 import network.superblock.protocol.sequencer.api.SequencerInput;
@@ -76,6 +77,11 @@ final class OpNodeSequencer implements BlockSource, OpNodeFollower, AutoCloseabl
     }
   }
 
+  @Override
+  public boolean guardsXts() {
+    return true;
+  }
+
   /** Reading the headers takes a call to the client, which op-node need not wait for. */
   @Override
   public void forkChosen() {
@@ -92,19 +98,17 @@ final class OpNodeSequencer implements BlockSource, OpNodeFollower, AutoCloseabl
   @Override
   public EngineAnswer getPayload(EngineCall call, Optional<Job> job, Supplier<EngineAnswer> forward)
       throws InterruptedException {
+    var clients = forward.get();
+    if (job.isEmpty()) {
+      return proxy.note().allows(clients) ? clients : EngineAnswer.unknownPayload(call);
+    }
     try {
       feedForkChoice();
-      var attributes = job.map(blocks::attributes);
-      return switch (decide(attributes)) {
-        case PayloadAnswer.Untouched _ -> forward.get();
-        case PayloadAnswer.ClientsOwn(var withheld) ->
-            attributes
-                .map(it -> blocks.without(withheld, it, call, forward.get()))
-                .orElseGet(forward);
+      return switch (decide(blocks.attributes(job.get()), blocks.clientsBlock(clients))) {
+        case PayloadAnswer.ClientsOwn _ -> clients;
         case PayloadAnswer.Block(var block) ->
             EngineAnswer.result(call, BlockTranslator.envelope(block));
-        case PayloadAnswer.UnknownPayload _ ->
-            EngineAnswer.error(call, EngineAnswer.UNKNOWN_PAYLOAD, "Unknown payload");
+        case PayloadAnswer.UnknownPayload _ -> EngineAnswer.unknownPayload(call);
       };
     } catch (UnavailableException | JsonRpcException e) {
       var why = "the sequencer cannot answer getPayload: " + Failures.describe(e);
@@ -113,7 +117,8 @@ final class OpNodeSequencer implements BlockSource, OpNodeFollower, AutoCloseabl
     }
   }
 
-  private PayloadAnswer decide(Optional<BlockAttributes> job) throws InterruptedException {
+  private PayloadAnswer decide(BlockAttributes job, Optional<ClientsBlock> clients)
+      throws InterruptedException {
     var number = lastRequest.incrementAndGet();
     var answer = new CompletableFuture<PayloadAnswer>();
     requests.put(number, answer);
@@ -121,7 +126,7 @@ final class OpNodeSequencer implements BlockSource, OpNodeFollower, AutoCloseabl
       if (isEnded) {
         return new PayloadAnswer.UnknownPayload();
       }
-      feed(new SequencerInput.PayloadRequested(number, job));
+      feed(new SequencerInput.PayloadRequested(number, job, clients));
       return answer.get(EngineProxy.ABANDONED.toMillis(), TimeUnit.MILLISECONDS);
     } catch (ExecutionException | TimeoutException _) {
       return new PayloadAnswer.UnknownPayload();
@@ -132,12 +137,14 @@ final class OpNodeSequencer implements BlockSource, OpNodeFollower, AutoCloseabl
 
   /** Feeds only the newest fork choice, so that nothing piles up while op-node syncs. */
   private synchronized void feedForkChoice() {
+    // A note that is newer than the fork choice may have forgotten its head.
+    var note = proxy.note().note();
     var newest = proxy.forkChoice();
     if (newest.isEmpty() || newest.equals(fed)) {
       return;
     }
     var choice = newest.get();
-    var chosen = blocks.headChosen(choice);
+    var chosen = blocks.headChosen(choice, note);
     var planned = choice.job().filter(_ -> !choice.job().equals(fed.flatMap(ForkChoice::job)));
     var attributes = planned.map(blocks::attributes);
     feed(chosen);
@@ -165,8 +172,19 @@ final class OpNodeSequencer implements BlockSource, OpNodeFollower, AutoCloseabl
   }
 
   @Override
+  public void writeNote(boolean isOpen) {
+    if (isOpen) {
+      proxy.note().open();
+    } else {
+      proxy.note().change(it -> it.withOpen(false));
+    }
+  }
+
+  @Override
   public void mayLeave() {
-    events.accept(this, Event.MAY_LEAVE);
+    if (isLeaving.get()) {
+      events.accept(this, Event.MAY_LEAVE);
+    }
   }
 
   /** Under op-conductor this is an ordinary change of the leader, so it raises no alarm. */
@@ -178,7 +196,7 @@ final class OpNodeSequencer implements BlockSource, OpNodeFollower, AutoCloseabl
 
   @Override
   public void failed(String what, Throwable cause) {
-    log.error("{}: op-node gets the client's own blocks until it has started again", what, cause);
+    log.error("{}. It starts again, and op-node waits for that if an xT may be owed", what, cause);
     events.accept(this, Event.FAILED);
   }
 

@@ -38,12 +38,7 @@ public record OpStackProperties(
   }
 
   public OpRules rules() {
-    return new OpRules(longestHold(), maxSafeLag, maxDoubt, maxRestore);
-  }
-
-  /** Returns {@code max-block-delay}; empty if it is unlimited. */
-  Optional<Duration> longestHold() {
-    return parse(maxBlockDelay);
+    return new OpRules(parse(maxBlockDelay), maxSafeLag, maxDoubt, maxRestore);
   }
 
   private static Optional<Duration> parse(String delay) {

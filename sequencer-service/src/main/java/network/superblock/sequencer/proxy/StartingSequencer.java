@@ -1,6 +1,5 @@
 package network.superblock.sequencer.proxy;
 
-import java.time.Duration;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
@@ -8,19 +7,23 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import java.util.function.Supplier;
 import network.superblock.sequencer.proxy.ForkChoice.Job;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /**
- * Stands in for the sequencer while the service starts in the mode {@code on}. The next block may
- * owe an xT, so getPayload waits for the sequencer. All such calls together wait at most {@code
- * max-block-delay}; after that the chain goes on, and the sequencer puts the xT back later.
+ * Answers getPayload in the mode {@code on} while no sequencer runs: at the start, and after a
+ * failure. op-node gets the client's block if the note allows it, and else waits for the sequencer,
+ * however long that takes. See docs/protocol.md, "Restarts".
  */
 final class StartingSequencer implements OpNodeFollower {
 
-  private final Optional<Duration> longestHold;
+  private static final Logger log = LoggerFactory.getLogger(StartingSequencer.class);
+
+  private final NoteFile note;
   private final CompletableFuture<OpNodeFollower> successor = new CompletableFuture<>();
 
-  StartingSequencer(Optional<Duration> longestHold) {
-    this.longestHold = longestHold;
+  StartingSequencer(NoteFile note) {
+    this.note = note;
   }
 
   void handOverTo(OpNodeFollower follower) {
@@ -28,14 +31,22 @@ final class StartingSequencer implements OpNodeFollower {
   }
 
   @Override
+  public boolean guardsXts() {
+    return true;
+  }
+
+  @Override
   public EngineAnswer getPayload(EngineCall call, Optional<Job> job, Supplier<EngineAnswer> forward)
       throws InterruptedException {
-    if (job.filter(Job::noTxPool).isPresent()) {
-      return forward.get();
+    var clients = forward.get();
+    if (job.filter(Job::noTxPool).isPresent() || note.allows(clients)) {
+      return clients;
     }
-    longestHold.ifPresent(hold -> {
-      var _ = successor.completeOnTimeout(FORWARDING, hold.toMillis(), TimeUnit.MILLISECONDS);
-    });
+    // Without its attributes, nobody knows whether the job derives a block from L1.
+    if (job.isEmpty()) {
+      return EngineAnswer.unknownPayload(call);
+    }
+    log.info("op-node waits for a block, because the rollup may owe an xT");
     try {
       return successor
           .get(EngineProxy.ABANDONED.toMillis(), TimeUnit.MILLISECONDS)

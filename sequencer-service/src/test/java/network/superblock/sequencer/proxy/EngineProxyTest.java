@@ -15,7 +15,6 @@ import java.net.URI;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.GeneralSecurityException;
-import java.time.Duration;
 import java.util.Base64;
 import java.util.List;
 import java.util.Map;
@@ -43,6 +42,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** The test plays op-node and the client, because the real ones never make most of these calls. */
 class EngineProxyTest {
@@ -83,7 +83,8 @@ class EngineProxyTest {
           exchange.close();
         });
     client.start();
-    proxy = open("3s");
+    new ModeFile(new DataDirectory(folder)).write(Mode.OBSERVE);
+    proxy = open();
   }
 
   @AfterEach
@@ -214,11 +215,10 @@ class EngineProxyTest {
 
   @Test
   void holdsGetPayloadForTheSequencerWhenItStartsInTheModeOn() throws IOException {
-    restartOn("unlimited");
+    restartOn();
     call(forkChoice(FIRST, "{\"noTxPool\":true}"));
     assertThat(call(GET_PAYLOAD).text()).isEqualTo(VALID);
     call(forkChoice(FIRST, "{}"));
-    received.clear();
 
     var held = CompletableFuture.supplyAsync(() -> call(GET_PAYLOAD), threads);
     await().atMost(PATIENCE).until(EngineProxyTest::isACallHeld);
@@ -227,22 +227,88 @@ class EngineProxyTest {
     assertThat(held.join().text())
         .isEqualTo(
             "{\"jsonrpc\":\"2.0\",\"id\":\"seven\",\"error\":{\"code\":1,\"message\":\"0x01\"}}");
-    assertThat(received).isEmpty();
   }
 
   @Test
-  void letsTheChainGoOnIfTheSequencerDoesNotStartInTime() throws IOException {
-    restartOn("1ms");
+  void forwardsAtOnceWithAClosedNoteButOnlyOnTheBlockThatItHasHandedOut() throws IOException {
+    var third = "0x" + "cc".repeat(32);
+    assertThat(getsTheClientsBlock(FIRST, SECOND)).isTrue();
+    proxy.note().change(it -> it.withOpen(false));
 
-    assertThat(call(GET_PAYLOAD).text()).isEqualTo(VALID);
+    restartOn();
+
+    assertThat(getsTheClientsBlock(FIRST, third)).isFalse();
+    assertThat(getsTheClientsBlock(SECOND, third)).isTrue();
+    restartOn();
+    assertThat(getsTheClientsBlock(third, FIRST)).isTrue();
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"open\n", "", "closed\n", "closed 0xaaaa"})
+  void givesNoBlockWithAnOpenOrDamagedNote(String note) throws IOException {
+    Files.writeString(folder.resolve("restart-note"), note);
+
+    restartOn();
+
+    assertThat(getsTheClientsBlock(FIRST, SECOND)).isFalse();
+  }
+
+  /** Both the client and the proxy have restarted, and op-node's next call may be any of these. */
+  @ParameterizedTest
+  @CsvSource({
+    "eth_getBlockByNumber, latest",
+    "eth_getBlockByHash, 0xbb",
+    "engine_newPayloadV4, child",
+    "engine_forkchoiceUpdatedV3, head"
+  })
+  void givesTheClientALostBlockBackBeforeOpNodeLearnsOfTheLoss(String method, String parameter)
+      throws IOException {
+    var lost =
+        "{'method':'engine_newPayloadV4','params':[{'parentHash':'%s','blockNumber':'0x8','blockHash':'%s'}]}"
+            .formatted(FIRST, SECOND)
+            .replace('\'', '"');
+    restartOn();
+    call(lost);
+    restartOn();
+    received.clear();
+    answers =
+        request -> {
+          if (received.contains(lost)) {
+            return VALID;
+          }
+          if (request.contains("latest")) {
+            return "{\"result\":{\"number\":\"0x7\",\"hash\":\"%s\"}}".formatted(FIRST);
+          }
+          return request.contains("engine_")
+              ? VALID.replace("VALID", "SYNCING")
+              : "{\"result\":null}";
+        };
+
+    var answer = call("{\"method\":\"%s\",\"params\":[\"%s\"]}".formatted(method, parameter));
+
+    assertThat(answer.text()).isEqualTo(VALID);
+    assertThat(received.get(received.indexOf(lost) + 1)).contains("forkchoiceUpdated", SECOND);
+  }
+
+  /** Asks for a job that the proxy has not seen start. It never holds such a call. */
+  private boolean getsTheClientsBlock(String parent, String block) {
+    var payload =
+        "{'result':{'executionPayload':{'parentHash':'%s','blockNumber':'0x1','blockHash':'%s'}}}"
+            .formatted(parent, block)
+            .replace('\'', '"');
+    answers = _ -> payload;
+    return call(GET_PAYLOAD).text().equals(payload);
   }
 
   @Test
-  void startsInObserveWithoutAFileAndNotAtAllWithAMalformedOne() throws IOException {
-    assertThat(proxy.firstMode()).isEqualTo(Mode.OBSERVE);
+  void givesNoBlockWithoutAModeFileAndDoesNotStartWithAMalformedOne() throws IOException {
+    proxy.close();
+    Files.delete(folder.resolve("mode"));
+    proxy = open();
+    assertThat(getsTheClientsBlock(FIRST, SECOND)).isFalse();
 
     Files.writeString(folder.resolve("mode"), "of");
-    assertThatThrownBy(() -> open("3s")).hasMessageContaining("must hold off, observe or on");
+    assertThatThrownBy(this::open).hasMessageContaining("must hold off, observe or on");
   }
 
   private static boolean isACallHeld() {
@@ -251,18 +317,16 @@ class EngineProxyTest {
         .anyMatch(frame -> frame.getClassName().equals(StartingSequencer.class.getName()));
   }
 
-  private void restartOn(String maxBlockDelay) throws IOException {
+  private void restartOn() throws IOException {
     proxy.close();
     new ModeFile(new DataDirectory(folder)).write(Mode.ON);
-    proxy = open(maxBlockDelay);
+    proxy = open();
   }
 
-  private EngineProxy open(String maxBlockDelay) {
-    var any = Duration.ofMinutes(1);
-    var settings = new OpStackProperties(port, maxBlockDelay, any, any, any);
+  private EngineProxy open() {
+
     var address = new InetSocketAddress(InetAddress.getLoopbackAddress(), port);
-    return new EngineProxy(
-        address, engine(), token, settings, new ModeFile(new DataDirectory(folder)));
+    return new EngineProxy(address, engine(), token, new DataDirectory(folder));
   }
 
   private URI engine() {

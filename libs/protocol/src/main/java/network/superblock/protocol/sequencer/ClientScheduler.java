@@ -131,7 +131,9 @@ final class ClientScheduler {
       return Optional.empty();
     }
     var head = blocks.head();
-    if (!head.equals(before) && head.number().compareTo(before.number()) <= 0) {
+    // A client that has lost only sent blocks gets those very blocks back.
+    var comesBack = blocks.isJoined() && blocks.outbox().sent().equals(before);
+    if (!comesBack && !head.equals(before) && head.number().compareTo(before.number()) <= 0) {
       effects.accept(new Report(new SequencerAlert.BlocksReplaced(before, head)));
     }
     effects.accept(new HeadMoved(head, blocks.next().timestamp()));

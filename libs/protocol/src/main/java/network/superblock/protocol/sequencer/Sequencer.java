@@ -8,6 +8,7 @@ import java.util.Optional;
 import java.util.stream.Stream;
 import network.superblock.ethereum.block.BlockRef;
 import network.superblock.protocol.message.ProtocolMessage;
+import network.superblock.protocol.message.SlotRecord;
 import network.superblock.protocol.sequencer.api.RecentHeads;
 import network.superblock.protocol.sequencer.api.SequencerAlert;
 import network.superblock.protocol.sequencer.api.SequencerEffect;
@@ -65,7 +66,7 @@ public final class Sequencer {
   private final IdleReporter idle;
   private final List<SequencerEffect> effects = new ArrayList<>();
   private boolean hasReadHistory;
-  private boolean hasClaimed;
+
   private Instant heardAt = Instant.MIN;
   private Optional<Instant> wakeAt = Optional.empty();
 
@@ -108,18 +109,25 @@ public final class Sequencer {
   }
 
   /**
-   * Says whether an OP rollup may leave the mode {@code on}: no vote is open, and accepted blocks
-   * hold all committed xTs. A process that has not claimed the rollup has cast no vote, and only
-   * needs to have read that no earlier one owes anything.
+   * Says whether the process may stop or leave the mode {@code on}: no vote is open, and accepted
+   * blocks hold all committed xTs. A process that has not claimed the rollup has cast no vote, and
+   * only needs to have read that no earlier one owes anything.
    */
   public boolean mayLeave() {
     if (recovery.isReading()) {
-      return history() == OpBlocks.History.KNOWN && opBlocks().owesNothing();
+      return hasReadHistory
+          && !(recovery.awaitsClaim() && recovery.mayOweXts())
+          && blocks.isAtRest();
     }
     return !(table.state() instanceof BuildingLocked(Taken _))
         && !(table.state() instanceof BuildingLocked(Unanswered _))
         && outstanding.ids().isEmpty()
-        && opBlocks().owesNothing();
+        && blocks.isAtRest();
+  }
+
+  /** Says whether this process has won the rollup. No other one has anything to deliver. */
+  public boolean holdsClaim() {
+    return !recovery.isReading() && !recovery.isReplaced();
   }
 
   public SequencerStatus status(Instant now) {
@@ -139,6 +147,9 @@ public final class Sequencer {
     if (input instanceof SlotRecordRead) {
       heardAt = now;
     }
+    if (input instanceof SlotRecordRead(SlotRecord.Opens opens)) {
+      recovery.open(opens.opening());
+    }
     switch (input) {
       case SlotRecordRead(var record) when recovery.isReading() -> recovery.read(record);
       case OwnRecordRead e -> recovery.read(e);
@@ -156,7 +167,12 @@ public final class Sequencer {
       case BlockFetched(var block) -> blocks.know(block);
       case ClientAnswered e -> client.answered(e, now).ifPresent(event -> table.on(event, now));
       case LeavingChanged e -> table.on(e, now);
-      case HeadChosen e -> opBlocks().choose(e);
+      case HeadChosen e -> {
+        if (opBlocks().isMadeByAnother(e)) {
+          recovery.doubtClaim();
+        }
+        opBlocks().choose(e, now);
+      }
       case PayloadRequested e -> opBlocks().request(e, now);
       case Ticked _ -> {}
     }
@@ -165,8 +181,8 @@ public final class Sequencer {
   /** Does what the state and the time ask for, after any input. Returns when to do so again. */
   private Optional<Instant> advance(Instant now) {
     // Under op-conductor several processes read, and only the one whose op-node leads may claim.
-    if (hasReadHistory && !hasClaimed && !(blocks instanceof OpBlocks op && !op.isSequencing())) {
-      hasClaimed = true;
+    if (hasReadHistory && !(blocks instanceof OpBlocks op && !op.isSequencing())) {
+
       recovery.claim(now);
     }
     if (blocks instanceof OpBlocks op) {
@@ -175,6 +191,10 @@ public final class Sequencer {
     table.on(new Ticked(), now);
     client.advance(table.state(), now);
     idle.advance(table.state(), now);
+    if (blocks instanceof OpBlocks op) {
+      // The note must be open before a vote of this very step leaves.
+      op.noteToWrite(table.state()).ifPresent(effects::addFirst);
+    }
     return Stream.of(table.alarms(), client.alarms(), idle.alarms())
         .flatMap(alarms -> alarms)
         .filter(alarm -> alarm.isAfter(now))
@@ -187,17 +207,9 @@ public final class Sequencer {
       table.on(new NewHead(), now);
     }
     op.due(now).ifPresent(block -> table.on(new BlockDue(block), now));
-    op.learn(history());
-  }
-
-  /** Readers refuse the claim of a rollup that no slot names, so its blocks do not wait for it. */
-  private OpBlocks.History history() {
-    if (!hasReadHistory) {
-      return OpBlocks.History.UNREAD;
+    if (hasReadHistory && !recovery.awaitsClaim()) {
+      op.learn(table.state(), now);
     }
-    var awaitsClaim =
-        recovery.isReading() && recovery.isNamed() && (hasClaimed || recovery.mayOweXts());
-    return awaitsClaim ? OpBlocks.History.UNCLAIMED : OpBlocks.History.KNOWN;
   }
 
   private OpBlocks opBlocks() {
@@ -210,6 +222,9 @@ public final class Sequencer {
   private Optional<String> outOfStep(Instant now) {
     if (recovery.isReplaced()) {
       return Optional.of("another process is the rollup's sequencer");
+    }
+    if (blocks instanceof OpBlocks op && op.withholdsBlocks()) {
+      return Optional.of(OpBlocks.WITHHOLDING);
     }
     if (table.state() instanceof Waiting(var reason)) {
       return Optional.of(reason.text());

@@ -23,6 +23,10 @@ final class SequencerElection {
     CLAIMING_VOTES,
     CLAIMING_BLOCKS,
     HELD,
+    /** Somebody else has made a block, and may have claimed the rollup without our reading it. */
+    DOUBTED,
+    /** The claim is on its way once more. Any higher one will be read before it. */
+    CONFIRMING,
     LOST
   }
 
@@ -41,7 +45,17 @@ final class SequencerElection {
   }
 
   boolean isHeld() {
-    return phase == Phase.HELD;
+    return phase == Phase.HELD || isDoubted();
+  }
+
+  boolean isDoubted() {
+    return phase == Phase.DOUBTED || phase == Phase.CONFIRMING;
+  }
+
+  void doubt() {
+    if (isHeld()) {
+      phase = Phase.DOUBTED;
+    }
   }
 
   boolean isLost() {
@@ -60,11 +74,20 @@ final class SequencerElection {
     }
   }
 
+  /** Returns the claim that this process must send before it may act as the sequencer, if any. */
+  Optional<Claim> claim(Instant now) {
+    if (phase == Phase.DOUBTED) {
+      phase = Phase.CONFIRMING;
+      return repeat();
+    }
+    return phase == Phase.READING ? Optional.of(claimNextTerm(now)) : Optional.empty();
+  }
+
   /**
    * Claims a term above all that were read. The term is also above the time in milliseconds, and so
    * above the terms of records that were too old to be read.
    */
-  SequencerEffect claim(Instant now) {
+  private Claim claimNextTerm(Instant now) {
     phase = Phase.CLAIMING_VOTES;
     term = new Term(Math.max(term.value(), now.toEpochMilli())).next();
     return claimIn(OwnTopic.VOTES);
@@ -73,9 +96,9 @@ final class SequencerElection {
   /** Repeats an unanswered claim: readers refuse it as long as the rollup is not registered. */
   Optional<Claim> repeat() {
     return switch (phase) {
-      case CLAIMING_VOTES -> Optional.of(claimIn(OwnTopic.VOTES));
+      case CLAIMING_VOTES, CONFIRMING -> Optional.of(claimIn(OwnTopic.VOTES));
       case CLAIMING_BLOCKS -> Optional.of(claimIn(OwnTopic.BLOCKS));
-      case READING, HELD, LOST -> Optional.empty();
+      case READING, HELD, DOUBTED, LOST -> Optional.empty();
     };
   }
 
@@ -100,9 +123,10 @@ final class SequencerElection {
       // Another process claimed first. It may be dead by now, so claim a higher term.
       case CLAIMING_VOTES -> {
         term = claim.term();
-        yield Optional.of(claim(now));
+        yield Optional.of(claimNextTerm(now));
       }
-      case CLAIMING_BLOCKS, HELD -> later == 0 ? Optional.empty() : Optional.of(lose(claim));
+      case CLAIMING_BLOCKS, HELD, DOUBTED, CONFIRMING ->
+          later == 0 ? Optional.empty() : Optional.of(lose(claim));
       case LOST -> Optional.empty();
     };
   }
@@ -112,7 +136,7 @@ final class SequencerElection {
       phase = Phase.CLAIMING_BLOCKS;
       return Optional.of(claimIn(OwnTopic.BLOCKS));
     }
-    if (phase == Phase.CLAIMING_BLOCKS && topic == OwnTopic.BLOCKS) {
+    if (phase == (topic == OwnTopic.BLOCKS ? Phase.CLAIMING_BLOCKS : Phase.CONFIRMING)) {
       phase = Phase.HELD;
     }
     return Optional.empty();

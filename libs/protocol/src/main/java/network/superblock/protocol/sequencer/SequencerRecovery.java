@@ -70,9 +70,13 @@ final class SequencerRecovery {
     return election.isLost();
   }
 
-  /** Says whether the last opening that was read names the rollup. */
-  boolean isNamed() {
-    return opening.flatMap(slot -> slot.headOf(chain)).isPresent();
+  /**
+   * Says whether another process may have cast a vote that this one has not read. Readers refuse
+   * the claim of a rollup that no slot names, so nothing waits for such a claim.
+   */
+  boolean awaitsClaim() {
+    return (isReading() || election.isDoubted())
+        && opening.flatMap(slot -> slot.headOf(chain)).isPresent();
   }
 
   /** Says whether the log that was read shows an open instance or an outstanding xT. */
@@ -86,16 +90,20 @@ final class SequencerRecovery {
     return election.term();
   }
 
+  /** Notes an opening, before or after the claim, and repeats a claim that has no answer. */
+  void open(SlotOpening slot) {
+    opening = Optional.of(slot);
+    if (slot.headOf(chain).isPresent()) {
+      election.repeat().ifPresent(effects);
+    }
+  }
+
   /** Notes a record of the log. Call it only while {@link #isReading()}. */
   void read(SlotRecord record) {
     switch (record) {
       case Opens r -> {
-        opening = Optional.of(r.opening());
         outstanding.read(r.opening());
         votes.open(r.slot());
-        if (r.opening().headOf(chain).isPresent()) {
-          election.repeat().ifPresent(effects);
-        }
       }
       case StartSc r when outstanding.startsHere(r) ->
           votes.start(r.instance(), r.bundle().firstId());
@@ -144,10 +152,13 @@ final class SequencerRecovery {
     return Optional.of(new Recovered(opening, opening.flatMap(slot -> votes.running(slot.slot()))));
   }
 
-  /** Claims the rollup, now that the topics are read to their ends. */
+  /** Claims the rollup or confirms a doubted claim, if needed. The topics must be read. */
   void claim(Instant now) {
-    if (isReading()) {
-      effects.accept(election.claim(now));
-    }
+    election.claim(now).ifPresent(effects);
+  }
+
+  /** Notes that another process may have led the rollup since our claim. */
+  void doubtClaim() {
+    election.doubt();
   }
 }

@@ -142,6 +142,8 @@ final class SequencerTable {
       case When(_, Recovered e) -> resume(e, now);
       case When(BuildingLocked(Inherited p), SlotRecordRead(VoteReleased r)) when answers(p, r) ->
           refuseInherited(p);
+      case When(BuildingLocked(Inherited p), SlotRecordRead(Opens r)) when precedes(r, p) ->
+          openBeforeInherited(r.opening(), now);
 
       // Q1, Q1b
       case When(_, SlotRecordRead(Opens r)) when readiness.isLater(r.slot()) ->
@@ -248,6 +250,11 @@ final class SequencerTable {
     return participation.instance().equals(instance);
   }
 
+  /** The log is read beside the votes, and may lag behind them. */
+  private boolean precedes(Opens opens, Inherited inherited) {
+    return readiness.isLater(opens.slot()) && !opens.slot().isAfter(inherited.instance().slot());
+  }
+
   private boolean answers(Unanswered withdrawal, VoteReleased release) {
     return releases(release, withdrawal.instance(), withdrawal.number());
   }
@@ -314,6 +321,11 @@ final class SequencerTable {
     var why = new Ballot.Abort(new VoteRefusal(RECOVERING, "the sequencer was started again"));
     return new BuildingLocked(
         voting.refuse(inherited.instance(), inherited.xt(), inherited.number(), why));
+  }
+
+  private SequencerState openBeforeInherited(SlotOpening slot, Instant now) {
+    var _ = open(slot, now);
+    return state;
   }
 
   private SequencerState open(SlotOpening slot, Instant now) {

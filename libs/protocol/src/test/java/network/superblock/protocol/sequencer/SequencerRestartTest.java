@@ -186,6 +186,7 @@ class SequencerRestartTest {
     rollup.client.lose(3);
     rollup.blocksDue(1);
     assertThat(rollup.client.contentOf(6)).isEqualTo("x");
+    assertThat(rollup.alarms).isEmpty();
     rollup.assertSentUpTo(6);
   }
 

@@ -122,7 +122,7 @@ public final class TestClient {
     if (build.pool() instanceof Pool.Listed(var listed)) {
       listed.forEach(transaction -> parts.add(nameOf(transaction)));
     }
-    if (build.pool() instanceof Pool.Mempool(var withheld)) {
+    if (build.pool() instanceof Pool.Mempool(var withheld, _)) {
       for (var transaction : mempool) {
         if (!withheld.contains(transaction) && !isIncluded(transaction)) {
           parts.add(nameOf(transaction));

@@ -66,6 +66,7 @@ import network.superblock.protocol.sequencer.api.OpRules;
 import network.superblock.protocol.sequencer.api.OwnTopic;
 import network.superblock.protocol.sequencer.api.PayloadAnswer;
 import network.superblock.protocol.sequencer.api.RecentHeads;
+import network.superblock.protocol.sequencer.api.RestartNote;
 import network.superblock.protocol.sequencer.api.SequencerAlert;
 import network.superblock.protocol.sequencer.api.SequencerEffect;
 import network.superblock.protocol.sequencer.api.SequencerInput;
@@ -114,6 +115,13 @@ public final class TestRollup {
 
   private final TreeMap<InstanceId, CommitProof> commits = new TreeMap<>();
   private RecentHeads stored = RecentHeads.NONE;
+
+  /** An OP rollup begins as if its operator had just switched the mode on. */
+  public RestartNote note = new RestartNote(false, List.of(client.head().ref().hash()));
+
+  /** Whether the rollup's claims get lost on their way to Kafka. */
+  public boolean losesClaims;
+
   private Sequencer sequencer;
   private Optional<BlockAttributes> next = Optional.empty();
   private BlockRef accepted = client.head().ref();
@@ -201,6 +209,7 @@ public final class TestRollup {
     command = Optional.empty();
     isClientHeld = false;
     inputs.clear();
+    note = note.isOpen() ? RestartNote.OPEN : note;
     sequencer = process();
     plan();
   }
@@ -272,6 +281,7 @@ public final class TestRollup {
 
   /** The next process starts on a new disk. */
   public void loseFile() {
+    note = RestartNote.OPEN;
     stored = RecentHeads.NONE;
   }
 
@@ -284,7 +294,7 @@ public final class TestRollup {
     isStoreAway = true;
   }
 
-  void findStore() {
+  public void findStore() {
     isStoreAway = false;
     advance(Duration.ofSeconds(1));
   }
@@ -628,6 +638,8 @@ public final class TestRollup {
         command = Optional.empty();
         on(new SequencerInput.ClientAnswered(number, client.answer(wanted)));
       }
+      case SequencerEffect.WriteNote(var isOpen) -> note = note.withOpen(isOpen);
+      case SequencerEffect.Claim _ when losesClaims -> {}
       case SequencerEffect.Claim(var topic, var claim) -> own(new ClaimRead(topic, claim));
       case SequencerEffect.Send(var term, var message) -> send(term, message);
       case SequencerEffect.HeadMoved _ -> plan();
@@ -650,6 +662,7 @@ public final class TestRollup {
       store.put(block.hash(), TestSignatures.sign(block));
     }
     if (message instanceof CandidateBlock candidate) {
+      assertThat(note.isOpen()).as("the note is open before a vote").isEqualTo(op.isPresent());
       store.put(candidate.block().hash(), candidate.block());
     }
     own(new OwnRecordRead(term, message));
@@ -661,7 +674,7 @@ public final class TestRollup {
   }
 
   /** Another process claims the rollup. */
-  void claimByAnother() {
+  public void claimByAnother() {
     var term = new Term(now.toEpochMilli() + 1_000);
     own(new ClaimRead(OwnTopic.VOTES, new SequencerClaim(US, term, "another")));
   }

@@ -37,7 +37,10 @@ final class ModeCommand implements Callable<Integer> {
       description = "the sequencer's own HTTP address (${DEFAULT-VALUE})")
   private URI url = URI.create("");
 
-  @Option(names = "--force", description = "leave on at once, which may break committed xTs")
+  @Option(
+      names = "--force",
+      description =
+          "leave on at once, also while op-node waits for a block; this may break committed xTs")
   private boolean isForced;
 
   @Option(
@@ -66,6 +69,12 @@ final class ModeCommand implements Callable<Integer> {
   }
 
   private ModeReport switched(NamedService sequencer, Mode wanted) throws InterruptedException {
+    if (isForced && wanted != Mode.ON) {
+      output.note(
+          "--force does not wait for what the rollup owes. A committed xT that is in none of its"
+              + " blocks may end as BROKEN: its partner may then have minted what nobody burned,"
+              + " and their pair is suspended. Tell the network's operator");
+    }
     var request = new ModeRequest(wanted.label(), isForced);
     var report = sequencer.askPatiently(client -> client.sequencer().switchMode(request));
     if (report.switchingTo().isPresent()) {

@@ -3,13 +3,17 @@ package network.superblock.clients.execution.opstack;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.Predicate;
 import java.util.stream.LongStream;
 import java.util.stream.Stream;
+import network.superblock.clients.execution.PoolTransaction;
 import network.superblock.clients.execution.rpc.EthereumRpc;
 import network.superblock.ethereum.Bytes;
 import network.superblock.ethereum.block.BlockHeader;
 import network.superblock.ethereum.block.EthereumBlock;
-import network.superblock.ethereum.jsonrpc.JsonRpcException;
 import network.superblock.ethereum.transaction.TransactionDecoder;
 
 /**
@@ -58,8 +62,8 @@ final class DryRun {
       if (block.size() > OpClient.LARGEST_BLOCK_SENT) {
         return true;
       }
-      var isValid = runs(rpc, block);
-      if (System.nanoTime() - deadline > 0) {
+      var isValid = runs(rpc, block, deadline);
+      if (System.nanoTime() - deadline >= 0) {
         return false;
       }
       if (!isValid) {
@@ -69,13 +73,32 @@ final class DryRun {
     return true;
   }
 
-  /** A trace ends at the first invalid transaction, and so does the build. */
-  private static boolean runs(EthereumRpc rpc, Bytes block) {
-    try {
-      var _ = rpc.callUntrusted("debug_traceBlock", block.toString(), OPTIONS);
+  /**
+   * Returns a test that accepts transactions as long as they need no dry run together. It counts
+   * those. None gets more than half of what is left, so one gas limit cannot take all the room.
+   */
+  static Predicate<PoolTransaction> harmless() {
+    var left = new AtomicLong(HARMLESS_GAS);
+    return transaction -> {
+      var gas = TransactionDecoder.gasLimitOf(transaction.raw()) - INTRINSIC_GAS;
+      if (gas > left.get() / 2) {
+        return false;
+      }
+      left.addAndGet(-gas);
       return true;
-    } catch (JsonRpcException _) {
-      return false;
-    }
+    };
+  }
+
+  /**
+   * A trace ends at the first invalid transaction, and so does the build. op-geth's timeout cannot
+   * stop a precompile, so we stop waiting at the deadline, and are free for the next block.
+   */
+  private static boolean runs(EthereumRpc rpc, Bytes block, long deadline) {
+    return CompletableFuture.supplyAsync(
+            () -> rpc.callUntrusted("debug_traceBlock", block.toString(), OPTIONS),
+            Thread::startVirtualThread)
+        .handle((_, failure) -> failure == null)
+        .completeOnTimeout(false, deadline - System.nanoTime(), TimeUnit.NANOSECONDS)
+        .join();
   }
 }

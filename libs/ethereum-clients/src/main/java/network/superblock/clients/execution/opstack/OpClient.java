@@ -225,6 +225,14 @@ public final class OpClient implements ExecutionClient {
     return filler(opOf(attributes), forced, list -> build(attributes, list)).fromList(optional);
   }
 
+  /**
+   * Narrows a test of the mempool's transactions to so few that the pool part is never too slow.
+   * The result counts what it accepts, so it serves one build.
+   */
+  public static Predicate<PoolTransaction> lightly(Predicate<PoolTransaction> admitted) {
+    return admitted.and(DryRun.harmless());
+  }
+
   private PoolFiller filler(
       OpAttributes op, List<Bytes> top, Function<List<Bytes>, BuildResult> build) {
     return new PoolFiller(rpc, top, OpBlockRules.daLimitOf(op), build, this::execute);

@@ -95,6 +95,11 @@ class OpPoolPartTest {
 
     assertThat(signedIn(built(behindHarmless))).containsExactly(harmless, slow);
     assertThat(behindWaking).isEqualTo(new BuildResult.TooSlow());
+
+    var honest = users.pay(CAROL, ALICE.address()).raw();
+    client.submit(honest);
+    var light = client.build(planWith(2), List.of(waking), OpClient.lightly(_ -> true));
+    assertThat(signedIn(built(light))).containsExactly(waking, honest);
   }
 
   /** Starts jobs until the client's own block holds this many transactions of its mempool. */

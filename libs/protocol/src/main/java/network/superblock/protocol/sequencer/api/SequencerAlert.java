@@ -1,5 +1,6 @@
 package network.superblock.protocol.sequencer.api;
 
+import network.superblock.ethereum.BlockNumber;
 import network.superblock.ethereum.block.BlockRef;
 import network.superblock.protocol.InstanceId;
 import network.superblock.protocol.message.BlockVerdict;
@@ -38,6 +39,9 @@ public sealed interface SequencerAlert {
   /** Adopted blocks are gone, so receipts that users have read may change. */
   record BlocksReplaced(BlockRef oldHead, BlockRef newHead) implements SequencerAlert {}
 
+  /** An OP rollup's next block is late by a whole block time. */
+  record BlockLate(BlockNumber block, String reason) implements SequencerAlert {}
+
   /** Describes the condition in a clause, for the status, the event stream and the log. */
   default String text() {
     return switch (this) {
@@ -54,6 +58,7 @@ public sealed interface SequencerAlert {
       case Outdated(var version) -> "the publisher speaks the newer protocol version " + version;
       case ForeignHead(var head) ->
           "L1 has settled block %s, which is not on the rollup's chain".formatted(head);
+      case BlockLate(var block, var reason) -> "block %s is late: %s".formatted(block, reason);
       case Restarted _ -> "the sequencer has failed and starts again; see its log";
       case ClientFailed(var detail) -> "a call to the execution client failed: " + detail;
       case MailboxFailed(var detail) -> "the coordinator cannot open the mailbox: " + detail;

@@ -34,5 +34,11 @@ public sealed interface SequencerEffect {
   /** Answer the getPayload call that {@link SequencerInput.PayloadRequested} has announced. */
   record AnswerPayload(long request, PayloadAnswer answer) implements SequencerEffect {}
 
+  /**
+   * Open or close an OP rollup's {@link RestartNote}. An open note must be on the disk before the
+   * next effect is carried out.
+   */
+  record WriteNote(boolean isOpen) implements SequencerEffect {}
+
   record Report(SequencerAlert alarm) implements SequencerEffect {}
 }

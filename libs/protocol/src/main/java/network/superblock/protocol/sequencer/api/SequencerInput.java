@@ -55,27 +55,31 @@ public sealed interface SequencerInput {
    *
    * @param timestamp the head's
    * @param safeTimestamp the safe block's
+   * @param note as it stands after this fork choice
    */
   record HeadChosen(
       BlockRef head,
       Hash32 parentHash,
       Instant timestamp,
       Instant safeTimestamp,
-      BlockRef finalized)
+      BlockRef finalized,
+      RestartNote note)
       implements SequencerInput {}
 
   /**
    * op-node calls getPayload. Each request gets exactly one {@link SequencerEffect.AnswerPayload}.
    *
    * @param request any number that differs from those of earlier requests
-   * @param job the attributes for which the client gave out the payload id; empty if this process
-   *     has not seen them
+   * @param job the attributes for which the client gave out the payload id
+   * @param clients the block of that job; empty if the client has lost the job
    */
-  record PayloadRequested(long request, Optional<BlockAttributes> job) implements SequencerInput {}
+  record PayloadRequested(long request, BlockAttributes job, Optional<ClientsBlock> clients)
+      implements SequencerInput {}
 
   /**
-   * The operator wants an OP rollup to leave the mode {@code on}, or takes that wish back. A
-   * leaving rollup takes no further xT, and {@code Sequencer.mayLeave()} says when it owes nothing.
+   * The operator wants the process to stop or to leave the mode {@code on}, or takes that wish
+   * back. A leaving rollup takes no further xT, and {@code Sequencer.mayLeave()} says when it owes
+   * nothing.
    */
   record LeavingChanged(boolean isLeaving) implements SequencerInput, SequencerEvent {}
 

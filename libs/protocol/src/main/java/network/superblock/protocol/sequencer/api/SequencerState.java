@@ -33,7 +33,7 @@ public sealed interface SequencerState {
     OUTDATED("the publisher speaks a newer protocol"),
     REJECTED("the block store rejects one of the rollup's blocks"),
     FOREIGN_HEAD("the slot names a block that is not in the rollup's chain"),
-    LEAVING("the rollup is leaving the mode on"),
+    LEAVING("the sequencer is stopping, or leaving the mode on"),
     RESTORING("it puts back xTs that the chain has lost"),
     SAFE_HEAD_LAGS("the safe head lags, so the batcher is down or throttled"),
     PAUSED("it pauses its votes, because a block had to wait for the publisher");

@@ -187,6 +187,14 @@ public final class OutstandingXts {
     return xts.values().stream().anyMatch(it -> !it.wasDropped() && it.candidate().equals(block));
   }
 
+  /** Returns the candidate block of the last proven commit on this parent. */
+  public Optional<BlockRef> candidateOn(BlockRef parent) {
+    return xts.reversed().values().stream()
+        .filter(it -> it.parentHash().equals(parent.hash()))
+        .map(Outstanding::candidate)
+        .findFirst();
+  }
+
   /** Says whether an outstanding xT belongs to a sealed slot. */
   public boolean areOverdue() {
     return !xts.isEmpty() && !xts.firstKey().slot().isAfter(sealed);

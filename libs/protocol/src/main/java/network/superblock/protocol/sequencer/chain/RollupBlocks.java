@@ -44,6 +44,11 @@ public interface RollupBlocks {
   /** A vote needs a head that was sent, and a draft with all committed xTs. */
   boolean canVote();
 
+  /** Says whether the next process could go on with the chain without reading the log. */
+  default boolean isAtRest() {
+    return true;
+  }
+
   /** Says whether the next block can still take a bundle that commits after its withdrawal. */
   boolean takesLate(Decided commit);
 

@@ -46,10 +46,17 @@ public sealed interface ClientCommand {
     /**
      * The client fills the block from its mempool. It skips the coordinator's transactions and
      * {@code withheld}, the legs of undecided xTs.
+     *
+     * @param isLight whether the gas limits must add up to so little that no code can make the
+     *     block slow. Only OP rollups ask for that
      */
-    record Mempool(SortedSet<Bytes> withheld) implements Pool {
+    record Mempool(SortedSet<Bytes> withheld, boolean isLight) implements Pool {
       public Mempool {
         withheld = Collections.unmodifiableSortedSet(new TreeSet<>(withheld));
+      }
+
+      public Mempool(SortedSet<Bytes> withheld) {
+        this(withheld, false);
       }
     }
   }

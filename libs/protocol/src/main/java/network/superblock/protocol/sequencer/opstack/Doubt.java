@@ -55,7 +55,7 @@ final class Doubt {
 
   private record Comparing(L2Block full, L2Block empty) implements Step {}
 
-  private record Done(L2Block block) implements Step {}
+  private record Done(L2Block block, boolean hasPool) implements Step {}
 
   private final SequencerRules rules;
   private final L2Block candidate;
@@ -64,9 +64,6 @@ final class Doubt {
   private final SequencedMap<Bytes, Address> waiting = new LinkedHashMap<>();
   private long waitingBytes;
   private Step step = new Filling();
-
-  /** The number of the last block that went without a pool part for the bundle's sake. */
-  private Optional<BlockNumber> emptied = Optional.empty();
 
   /** The number of the block in which the bundle has changed by itself. */
   private Optional<BlockNumber> changedIn = Optional.empty();
@@ -103,7 +100,12 @@ final class Doubt {
 
   /** Returns the finished block. */
   Optional<L2Block> block() {
-    return step instanceof Done(var block) ? Optional.of(block) : Optional.empty();
+    return step instanceof Done(var block, _) ? Optional.of(block) : Optional.empty();
+  }
+
+  /** Says whether the finished block goes without a pool part for the bundle's sake. */
+  boolean hasEmptied() {
+    return step instanceof Done done && !done.hasPool();
   }
 
   /** Returns the block to answer with if the client fails or is too slow for the other steps. */
@@ -113,7 +115,7 @@ final class Doubt {
       case Speculating(var block) -> Optional.of(block);
       case Emptying(var full) -> Optional.of(full);
       case Comparing(var full, _) -> Optional.of(full);
-      case Done(var block) -> Optional.of(block);
+      case Done(var block, _) -> Optional.of(block);
     };
   }
 
@@ -137,11 +139,12 @@ final class Doubt {
 
   /** The waiting transactions pay nothing, so they must not take the room of others. */
   private Pool withoutWaiting(Pool pool) {
-    var withheld = new TreeSet<>(waiting.keySet());
-    if (pool instanceof Pool.Mempool(var legs)) {
-      withheld.addAll(legs);
+    if (!(pool instanceof Pool.Mempool(var legs, var isLight))) {
+      return pool;
     }
-    return new Pool.Mempool(withheld);
+    var withheld = new TreeSet<>(legs);
+    withheld.addAll(waiting.keySet());
+    return new Pool.Mempool(withheld, isLight);
   }
 
   private static Build with(Build block, Pool pool) {
@@ -152,8 +155,12 @@ final class Doubt {
     return new Repeat(block.attributes(), candidate, xts, new Around.Behind(built));
   }
 
-  /** Takes the answer to {@link #command}, and returns whether it was one that leads on. */
-  boolean answered(Build block, ClientAnswer answer) {
+  /**
+   * Takes the answer to {@link #command}, and returns whether it was one that leads on.
+   *
+   * @param isForUsers whether the block must have a pool part, because its parent had none
+   */
+  boolean answered(Build block, boolean isForUsers, ClientAnswer answer) {
     if (footprints.isEmpty()) {
       if (answer instanceof Traced(var all)) {
         footprints =
@@ -170,11 +177,13 @@ final class Doubt {
           case Tracing(var built) when answer instanceof Traced(var all) -> filter(built, all);
           case Filtering _ when answer instanceof Built a ->
               new Speculating(rules.block(a.block(), block.top()));
-          case Speculating(var built) when answer instanceof Built -> new Done(built);
+          case Speculating(var built) when answer instanceof Built -> new Done(built, true);
           case Speculating(var built) when answer instanceof Unrepeatable -> new Emptying(built);
           case Emptying(var full) when answer instanceof Built a ->
               new Comparing(full, rules.block(a.block(), block.top()));
-          case Comparing(var full, var empty) when answer instanceof Built -> choose(full, empty);
+          // Only the pool part harms the bundle.
+          case Comparing(var full, var empty) when answer instanceof Built ->
+              isForUsers ? new Done(full, true) : new Done(empty, false);
           case Comparing(var full, _) when answer instanceof Unrepeatable -> giveUp(full);
           case Filling _, Tracing _, Filtering _, Speculating _, Emptying _, Comparing _, Done _ ->
               step;
@@ -201,17 +210,8 @@ final class Doubt {
             .toList());
   }
 
-  /** Only the pool part harms the bundle. Users are never shut out twice in a row. */
-  private Step choose(L2Block full, L2Block empty) {
-    if (emptied.map(BlockNumber::next).equals(Optional.of(full.number()))) {
-      return new Done(full);
-    }
-    emptied = Optional.of(empty.number());
-    return new Done(empty);
-  }
-
   private Step giveUp(L2Block full) {
     changedIn = Optional.of(full.number());
-    return new Done(full);
+    return new Done(full, true);
   }
 }

@@ -2,13 +2,14 @@ package network.superblock.protocol.sequencer.opstack;
 
 import java.time.Duration;
 import java.time.Instant;
-import java.util.ArrayList;
+import java.util.Collections;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.SortedSet;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
-import network.superblock.ethereum.BlockNumber;
 import network.superblock.ethereum.Bytes;
 import network.superblock.ethereum.block.BlockRef;
 import network.superblock.protocol.XtId;
@@ -19,10 +20,12 @@ import network.superblock.protocol.message.ProtocolMessage;
 import network.superblock.protocol.message.SlotRecord.Decided;
 import network.superblock.protocol.sequencer.api.OpRules;
 import network.superblock.protocol.sequencer.api.PayloadAnswer;
+import network.superblock.protocol.sequencer.api.SequencerAlert;
 import network.superblock.protocol.sequencer.api.SequencerEffect;
 import network.superblock.protocol.sequencer.api.SequencerEffect.AnswerPayload;
 import network.superblock.protocol.sequencer.api.SequencerEffect.HeadMoved;
 import network.superblock.protocol.sequencer.api.SequencerEffect.Report;
+import network.superblock.protocol.sequencer.api.SequencerEffect.WriteNote;
 import network.superblock.protocol.sequencer.api.SequencerInput.HeadChosen;
 import network.superblock.protocol.sequencer.api.SequencerInput.PayloadRequested;
 import network.superblock.protocol.sequencer.api.SequencerRules;
@@ -43,7 +46,7 @@ import network.superblock.protocol.sequencer.client.ClientCommand.Build;
 import network.superblock.protocol.sequencer.client.ClientCommand.ReadBlock;
 import network.superblock.protocol.sequencer.client.ClientCommand.Repeat;
 import network.superblock.protocol.sequencer.client.OpAttributes;
-import network.superblock.protocol.sequencer.voting.BundleParticipation.Unanswered;
+import network.superblock.protocol.sequencer.voting.BundleParticipation.Inherited;
 import network.superblock.protocol.sequencer.voting.BundleParticipation.Withdrawn;
 
 /**
@@ -57,6 +60,11 @@ public final class OpBlocks implements RollupBlocks {
    * is for the answer to a withdrawal and for the pool part.
    */
   static final Duration LEAD = Duration.ofMillis(250);
+
+  /** Tells an operator why the rollup makes no blocks, and what can be done. */
+  public static final String WITHHOLDING =
+      "the sequencer gives op-node no block until it has learned which xTs it owes. Look at Kafka"
+          + " and the publisher; `rollup mode off --force` goes on, and may break those xTs";
 
   private record Request(PayloadRequested call, Instant at) {}
 
@@ -76,22 +84,30 @@ public final class OpBlocks implements RollupBlocks {
   private Optional<Request> request = Optional.empty();
 
   /** We have answered getPayload with these blocks since the head last moved. */
-  private final List<Offer> offers = new ArrayList<>();
+  private final Map<BlockRef, Offer> offers = new HashMap<>();
 
   private boolean hasVotedOnHead;
   private Duration safeLag = Duration.ZERO;
 
-  /** The block with this number takes no xT, because the one before it had no pool part. */
-  private BlockNumber forUsers = new BlockNumber(0);
+  private Knowledge knowledge = Knowledge.NO_FORK_CHOICE;
 
-  private History history = History.UNREAD;
+  /** Whether this sequencer has handed the head to op-node. It votes on no other head. */
+  private boolean isHeadOwn;
 
-  /** Says how much this process knows of what earlier ones have voted for. */
-  public enum History {
-    UNREAD,
-    /** The topics are read, but an earlier process may still vote until our claim has won. */
-    UNCLAIMED,
-    KNOWN
+  /** The last change of the note for this head. A new head may have opened the note by itself. */
+  private Optional<WriteNote> written = Optional.empty();
+
+  /** The next block counts as late a block time after this, or after its timestamp. */
+  private Optional<Instant> awaitedSince = Optional.empty();
+
+  /** Says whether this process knows what the next block owes. */
+  private enum Knowledge {
+    /** op-node has not called yet. Its first fork choice comes with the note. */
+    NO_FORK_CHOICE,
+    /** Another process may have voted. Invariant: the note is open, and op-node gets no block. */
+    MISSING,
+    /** The note or the log has told it, and no other process has made a block since. */
+    COMPLETE
   }
 
   public OpBlocks(
@@ -114,13 +130,33 @@ public final class OpBlocks implements RollupBlocks {
 
   // op-node's calls
 
-  public void choose(HeadChosen choice) {
+  public void choose(HeadChosen choice, Instant now) {
     safeLag = Duration.between(choice.safeTimestamp(), choice.timestamp());
     chain.finalized(choice.finalized());
-    if (choice.head().equals(head())) {
-      return;
+    var hasMoved = !choice.head().equals(head());
+    if (hasMoved || knowledge == Knowledge.NO_FORK_CHOICE) {
+      knowledge = knowledgeAt(choice);
+      isHeadOwn = isOwn(choice);
+      written = Optional.empty();
+      awaitedSince = Optional.of(now);
     }
-    var ours = offers.stream().filter(it -> it.block().ref().equals(choice.head())).findFirst();
+    if (hasMoved) {
+      moveTo(choice);
+    }
+  }
+
+  /** A process that follows the chain sees for itself what a rewind takes. */
+  private Knowledge knowledgeAt(HeadChosen choice) {
+    if (knowledge == Knowledge.NO_FORK_CHOICE) {
+      return choice.note().allows(choice.head().hash()) ? Knowledge.COMPLETE : Knowledge.MISSING;
+    }
+    return isOwn(choice) || (isJoined() && !isMadeByAnother(choice))
+        ? knowledge
+        : Knowledge.MISSING;
+  }
+
+  private void moveTo(HeadChosen choice) {
+    var ours = Optional.ofNullable(offers.get(choice.head()));
     chain.moveTo(choice, ours.map(Offer::block), ours.flatMap(Offer::repeat));
     next.moveTo(choice.head(), choice.timestamp());
     production.reset();
@@ -150,10 +186,13 @@ public final class OpBlocks implements RollupBlocks {
     // op-node makes one call at a time, so it has given up on an earlier one.
     answer(new PayloadAnswer.UnknownPayload());
     request = Optional.of(new Request(call, now));
-    if (call.job().filter(it -> !isOpenToUs(it) || !it.parent().equals(head())).isPresent()) {
-      answer(new PayloadAnswer.Untouched());
+    if (!isOpenToUs(call.job())) {
+      answer(new PayloadAnswer.ClientsOwn());
+    } else if (call.job().parent().equals(head())) {
+      plan(call.job());
     } else {
-      call.job().ifPresent(this::plan);
+      // op-node only cancels a job on a parent that it has left.
+      answer(new PayloadAnswer.UnknownPayload());
     }
   }
 
@@ -172,13 +211,56 @@ public final class OpBlocks implements RollupBlocks {
     return next.open().filter(_ -> request.isPresent() || !next.isDueAfter(now));
   }
 
-  public void learn(History known) {
-    history = known;
+  // Restarts
+
+  /** Says whether the chain has grown by a block that this sequencer has not handed out. */
+  public boolean isMadeByAnother(HeadChosen choice) {
+    return !isOwn(choice) && choice.head().number().compareTo(head().number()) > 0;
   }
 
-  /** Says whether the chain lacks no xT, and op-node waits for no answer. */
-  public boolean owesNothing() {
-    return request.isEmpty() && !chain.isRewinding() && chain.owed().all().isEmpty();
+  private static boolean isOwn(HeadChosen choice) {
+    return choice.note().own().contains(choice.head().hash());
+  }
+
+  /** Ends the wait if it can. Call it only while all votes of other processes are read. */
+  public void learn(SequencerState state, Instant now) {
+    if (withholdsBlocks()
+        && !(state instanceof BuildingLocked(Inherited _))
+        && !chain.lacksCandidateOn(head())) {
+      knowledge = Knowledge.COMPLETE;
+      // The wait must not use up the time that the client has for the block.
+      request = request.map(open -> new Request(open.call(), now));
+    }
+  }
+
+  /** Says whether op-node wants a block, and gets none until this process knows what it owes. */
+  public boolean withholdsBlocks() {
+    return isSequencing() && knowledge == Knowledge.MISSING;
+  }
+
+  /**
+   * Returns the change that the note needs, if any. Even a released vote keeps it open until the
+   * next block, because the candidate's signed {@code begin} would still work in that block.
+   */
+  public Optional<WriteNote> noteToWrite(SequencerState state) {
+    var wanted =
+        Optional.of(
+            new WriteNote(
+                knowledge == Knowledge.MISSING
+                    || !isHeadOwn
+                    || hasVotedOnHead
+                    || state instanceof BuildingLocked(Withdrawn _)
+                    || planner.mayOweXts()));
+    if (knowledge == Knowledge.NO_FORK_CHOICE || wanted.equals(written)) {
+      return Optional.empty();
+    }
+    written = wanted;
+    return wanted;
+  }
+
+  @Override
+  public boolean isAtRest() {
+    return request.isEmpty() && !withholdsBlocks() && !hasVotedOnHead && !planner.mayOweXts();
   }
 
   public List<SequencerStatus.WaitingTransaction> waiting() {
@@ -190,48 +272,58 @@ public final class OpBlocks implements RollupBlocks {
   @Override
   public void advance(SequencerState state, Instant now) {
     chain.advance(maySend(state), now);
-    if (!(state instanceof BuildingLocked(Unanswered _)) && history == History.KNOWN) {
+    if (state instanceof BuildingLocked(Withdrawn _)) {
+      hold.goOn(request.isPresent(), now);
+    } else {
       hold.end(now);
-    } else if (request.isPresent()) {
-      hold.begin(state instanceof BuildingLocked(Withdrawn _), now);
     }
     planner.advance(state, hold.isInDoubt(now), now);
-    var plan = planner.plan(job.filter(OpBlocks::isOpenToUs), offers.size(), now);
-    production.follow(plan, state.withheld(), request.map(Request::at), now);
-    request.flatMap(open -> answerTo(open, state, now)).ifPresent(this::answer);
+    reportIfLate(now);
+    var open = job.filter(OpBlocks::isOpenToUs);
+    if (open.isEmpty() || withholdsBlocks()) {
+      production.reset();
+      return;
+    }
+    var call = request.map(Request::call);
+    production.follow(
+        planner.plan(open.get(), call, state, now),
+        planner.fallback(open.get(), call, state),
+        state.withheld(),
+        now);
+    if (request.isPresent() && !hold.holds(now)) {
+      production.answer(request.get().at(), now).ifPresent(this::offer);
+    }
   }
 
-  private Optional<PayloadAnswer> answerTo(Request open, SequencerState state, Instant now) {
-    if (open.call().job().isEmpty()) {
-      return answerToUnknownJob(state, now);
+  private void offer(PayloadAnswer answer) {
+    if (answer instanceof PayloadAnswer.Block(var block)) {
+      offers.put(block.ref(), new Offer(block, production.repeat()));
     }
-    if (hold.holds(now)) {
-      return Optional.empty();
-    }
-    var answer = production.answer(state.withheld(), open.at(), now);
-    if (answer.orElse(null) instanceof PayloadAnswer.Block(var block)) {
-      offers.add(new Offer(block, production.repeat()));
-      if (planner.candidate().equals(Optional.of(block)) && !production.hasBuilt()) {
-        forUsers = block.number().next();
-      }
-    }
-    return answer;
+    answer(answer);
   }
 
-  /**
-   * The job began before this process did, and may derive a block from L1. So we must not answer
-   * with another block. If an xT may be owed, op-node has to send its attributes again.
-   */
-  private Optional<PayloadAnswer> answerToUnknownJob(SequencerState state, Instant now) {
-    if (history == History.UNREAD) {
-      return hold.holds(now) ? Optional.empty() : Optional.of(new PayloadAnswer.Untouched());
+  /** While op-node catches up, each block gets a whole block time from its parent on. */
+  private Optional<Instant> lateAt() {
+    return job.filter(OpBlocks::isOpenToUs)
+        .map(BlockAttributes::timestamp)
+        .flatMap(due ->
+            awaitedSince.map(since ->
+                Collections.max(List.of(due, since))
+                    .plus(Duration.between(next.timestamp(), due))));
+  }
+
+  private void reportIfLate(Instant now) {
+    if (lateAt().filter(at -> !now.isBefore(at)).isEmpty()) {
+      return;
     }
-    var mayOwe =
-        history == History.UNCLAIMED
-            || state instanceof BuildingLocked
-            || !chain.owed().all().isEmpty();
-    hold.end(now);
-    return Optional.of(mayOwe ? new PayloadAnswer.UnknownPayload() : new PayloadAnswer.Untouched());
+    awaitedSince = Optional.empty();
+    var reason = "op-node, the execution client or this process is slow or away";
+    if (withholdsBlocks()) {
+      reason = WITHHOLDING;
+    } else if (hold.holds(now)) {
+      reason = "it waits for the publisher's answer to a vote";
+    }
+    effects.accept(new Report(new SequencerAlert.BlockLate(head().number().next(), reason)));
   }
 
   private void answer(PayloadAnswer answer) {
@@ -254,7 +346,8 @@ public final class OpBlocks implements RollupBlocks {
     var leadsOn =
         command instanceof ReadBlock
             ? answer instanceof BlockRead read && chain.read(read, head())
-            : !(command instanceof Build build && build.isTrial()) && production.answered(answer);
+            : !(command instanceof Build build && build.isTrial())
+                && production.answered(command, answer);
     if (leadsOn) {
       return Optional.empty();
     }
@@ -269,7 +362,12 @@ public final class OpBlocks implements RollupBlocks {
   @Override
   public Stream<Instant> alarms() {
     var deadline = request.map(open -> production.deadline(open.at()));
-    return Stream.of(chain.alarms(), hold.alarms(), next.dueAt().stream(), deadline.stream())
+    return Stream.of(
+            chain.alarms(),
+            hold.alarms(),
+            next.dueAt().stream(),
+            deadline.stream(),
+            lateAt().stream())
         .flatMap(alarms -> alarms);
   }
 
@@ -304,9 +402,11 @@ public final class OpBlocks implements RollupBlocks {
   @Override
   public boolean canVote() {
     return isSequencing()
+        && knowledge == Knowledge.COMPLETE
+        && isHeadOwn
         && chain.isRead()
         && outbox().sent().equals(head())
-        && !head().number().next().equals(forUsers)
+        && !production.isForUsers(head().number().next())
         && planner.isDraftComplete();
   }
 
@@ -330,7 +430,8 @@ public final class OpBlocks implements RollupBlocks {
   public void votedWith(CandidateBlock candidate) {
     chain.votedWith(candidate.block());
     planner.votedWith(candidate);
-    hasVotedOnHead = history == History.KNOWN;
+    // A process that has not joined only reads the votes of others.
+    hasVotedOnHead = isJoined();
   }
 
   @Override

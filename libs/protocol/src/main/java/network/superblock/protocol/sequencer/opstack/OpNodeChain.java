@@ -154,6 +154,12 @@ final class OpNodeChain {
         .or(() -> known.find(block));
   }
 
+  /** Says whether an xT has committed on this parent, and its candidate block is not at hand. */
+  boolean lacksCandidateOn(BlockRef parent) {
+    return isJoined()
+        && outstanding.candidateOn(parent).filter(it -> find(it).isEmpty()).isPresent();
+  }
+
   /** Takes a block from the block store, if the rollup has signed it or a commit rests on it. */
   void know(L2Block block) {
     if (outstanding.restsOn(block.ref()) || rules.signatures().isSignedHead(block)) {

@@ -3,21 +3,21 @@ package network.superblock.protocol.sequencer.opstack;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
+import network.superblock.ethereum.Bytes;
 import network.superblock.protocol.message.CandidateBlock;
 import network.superblock.protocol.message.L2Block;
+import network.superblock.protocol.sequencer.api.SequencerInput.PayloadRequested;
 import network.superblock.protocol.sequencer.api.SequencerRules;
 import network.superblock.protocol.sequencer.api.SequencerState;
 import network.superblock.protocol.sequencer.api.SequencerState.BuildingLocked;
 import network.superblock.protocol.sequencer.api.SequencerStatus;
 import network.superblock.protocol.sequencer.chain.NextBlock;
 import network.superblock.protocol.sequencer.client.BlockAttributes;
-import network.superblock.protocol.sequencer.voting.BundleParticipation.Unanswered;
+import network.superblock.protocol.sequencer.voting.BundleParticipation.Withdrawn;
 
 /** Chooses what an OP rollup's next block holds, from what the chain owes and what is in doubt. */
 final class OpPlanner {
-
-  /** After op-node has passed over this many of our blocks on one parent, we add nothing there. */
-  private static final int MOST_OFFERS = 3;
 
   private final SequencerRules rules;
   private final NextBlock next;
@@ -55,7 +55,7 @@ final class OpPlanner {
     }
     chain.owed().expire(hasRestoredTooLong(now));
     doubt =
-        isInDoubt && state instanceof BuildingLocked(Unanswered vote)
+        isInDoubt && state instanceof BuildingLocked(Withdrawn vote)
             ? doubt.or(() -> doubtAbout(vote))
             : Optional.empty();
   }
@@ -74,7 +74,7 @@ final class OpPlanner {
   }
 
   /** The candidate block ends with the bundle in doubt. Its earlier xTs have committed. */
-  private Optional<Doubt> doubtAbout(Unanswered vote) {
+  private Optional<Doubt> doubtAbout(Withdrawn vote) {
     return lastVote
         .filter(last -> last.instance().equals(vote.instance()))
         .map(CandidateBlock::block)
@@ -90,7 +90,7 @@ final class OpPlanner {
   }
 
   /** Returns the candidate block that holds exactly the owed xTs, if one follows the head. */
-  Optional<L2Block> candidate() {
+  private Optional<L2Block> candidate() {
     if (owed.size() != 1 || chain.owed().isDropped(owed.getFirst())) {
       return Optional.empty();
     }
@@ -106,41 +106,60 @@ final class OpPlanner {
     return xts.equals(next.draft().stream().map(xt -> xt.leg().xt()).toList());
   }
 
+  /** Says whether the chain lacks an xT, or may turn out to. */
+  boolean mayOweXts() {
+    return chain.isJoined() && (!chain.isChecked() || !owed.isEmpty());
+  }
+
   /**
    * Returns the plan for op-node's last job.
    *
-   * @param job its attributes; empty if there is none to which we may add
-   * @param offers how many of our blocks op-node has got for this parent
+   * @param call op-node's getPayload, once it has come
    */
-  BlockPlan plan(Optional<BlockAttributes> job, int offers, Instant now) {
-    if (!chain.isJoined() || job.isEmpty() || offers >= MOST_OFFERS || hasRestoredTooLong(now)) {
-      return new BlockPlan.ClientsOwn();
+  BlockPlan plan(
+      BlockAttributes job, Optional<PayloadRequested> call, SequencerState state, Instant now) {
+    if (!mayOweXts() || hasRestoredTooLong(now)) {
+      var again = new BlockPlan.WithDraft(job, List.of());
+      var fits = call.isEmpty() || isClientsBlockFreeOf(state.withheld(), call);
+      return inDoubt(again).orElse(fits ? new BlockPlan.ClientsOwn() : again);
     }
-    var latest = job.get();
     if (chain.isRewinding()) {
-      return new BlockPlan.Empty(latest);
+      return new BlockPlan.Empty(job);
     }
-    if (!chain.isChecked() || (!chain.isRead() && !owed.isEmpty())) {
+    if (!chain.isChecked() || !chain.isRead()) {
       return new BlockPlan.Unknown();
     }
-    if (owed.isEmpty()) {
-      return inDoubt(new BlockPlan.WithDraft(latest, List.of(), Optional.empty()))
-          .orElseGet(BlockPlan.ClientsOwn::new);
-    }
-    // If op-node keeps passing over the old attributes, the xTs get its new ones.
-    var candidate = candidate().filter(_ -> offers < MOST_OFFERS - 1);
+    var candidate = candidate();
     if (candidate.isEmpty()) {
       return chain
           .owed()
-          .repeat(latest)
+          .repeat(job)
           .<BlockPlan>map(BlockPlan.PutBack::new)
-          .orElseGet(() -> new BlockPlan.Empty(latest));
+          .orElseGet(() -> new BlockPlan.Empty(job));
     }
     if (!isDraftComplete()) {
       return new BlockPlan.Candidate(candidate.get());
     }
-    var block = new BlockPlan.WithDraft(next.attributes().orElseThrow(), next.draft(), candidate);
+    var block = new BlockPlan.WithDraft(next.attributes().orElseThrow(), next.draft());
     return inDoubt(block).orElse(block);
+  }
+
+  /** Returns the block that op-node gets if the planned one fails or is slow. */
+  BlockPlan.Fallback fallback(
+      BlockAttributes job, Optional<PayloadRequested> call, SequencerState state) {
+    if (mayOweXts()) {
+      return candidate()
+          .<BlockPlan.Fallback>map(BlockPlan.Candidate::new)
+          .orElseGet(() -> new BlockPlan.Empty(job));
+    }
+    // Without an open vote, a leg that runs alone only costs its own xT.
+    return !(state instanceof BuildingLocked(Withdrawn _)) && isClientsBlockFreeOf(Set.of(), call)
+        ? new BlockPlan.ClientsOwn()
+        : new BlockPlan.Empty(job);
+  }
+
+  private static boolean isClientsBlockFreeOf(Set<Bytes> legs, Optional<PayloadRequested> call) {
+    return call.flatMap(PayloadRequested::clients).filter(it -> it.isFreeOf(legs)).isPresent();
   }
 
   private Optional<BlockPlan> inDoubt(BlockPlan.WithDraft block) {

@@ -28,7 +28,7 @@ final class PayloadHold {
   /** The first getPayload that came during the current silence. */
   private Optional<Instant> since = Optional.empty();
 
-  private boolean isForOwnVote;
+  private Instant lastSeen = Instant.MIN;
   private Duration pause = Duration.ZERO;
   private Instant pausedUntil = Instant.MIN;
 
@@ -36,17 +36,23 @@ final class PayloadHold {
     this.rules = rules;
   }
 
-  /** op-node asks for a block while the log may still say that it owes an xT. */
-  void begin(boolean forOwnVote, Instant now) {
-    if (since.isEmpty()) {
+  /**
+   * The vote still has no answer. A process that was paused may only have yet to read it, so its
+   * hold begins anew.
+   *
+   * @param isAsked whether op-node waits for a block
+   */
+  void goOn(boolean isAsked, Instant now) {
+    var wasPaused = holds(lastSeen) && now.isAfter(lastSeen.plus(LONG_HOLD.multipliedBy(2)));
+    if (wasPaused || (isAsked && since.isEmpty())) {
       since = Optional.of(now);
-      isForOwnVote = forOwnVote;
     }
+    lastSeen = now;
   }
 
   /** The log has answered. */
   void end(Instant now) {
-    if (since.isPresent() && isForOwnVote && now.isAfter(since.get().plus(LONG_HOLD))) {
+    if (since.isPresent() && now.isAfter(since.get().plus(LONG_HOLD))) {
       pause =
           since.get().isAfter(pausedUntil.plus(QUIET_TIME))
               ? FIRST_PAUSE
@@ -74,7 +80,7 @@ final class PayloadHold {
 
   Stream<Instant> alarms() {
     return Stream.concat(
-        Stream.of(pausedUntil),
+        Stream.of(pausedUntil, holds(lastSeen) ? lastSeen.plus(LONG_HOLD) : Instant.MIN),
         endsAt().stream().flatMap(end -> Stream.of(end.minus(OpProduction.POOL_PATIENCE), end)));
   }
 

@@ -3,7 +3,6 @@ package network.superblock.protocol.sequencer.opstack;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.time.Duration;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import network.superblock.protocol.message.CandidateBlock;
@@ -143,20 +142,6 @@ class OpSequencerTest {
   }
 
   @Test
-  void stopsOfferingBlocksThatOpNodePassesOver() {
-    node.commit("a");
-    node.origin = "second";
-    var answers = new ArrayList<PayloadAnswer>();
-    for (var i = 0; i < 4; i++) {
-      node.startJob();
-      answers.add(node.ask().orElseThrow());
-    }
-
-    assertThat(answers.get(2)).isInstanceOf(PayloadAnswer.Block.class).isNotEqualTo(answers.get(1));
-    assertThat(answers.get(3)).isInstanceOf(PayloadAnswer.ClientsOwn.class);
-  }
-
-  @Test
   void answersWithTheCandidateIfThePoolPartIsSlowAndLeavesTheNextBlockToUsers() {
     node.commit("a");
     node.client.offer("local");
@@ -194,7 +179,7 @@ class OpSequencerTest {
     node.commit("a");
     node.startJob(true);
 
-    assertThat(node.ask()).contains(new PayloadAnswer.Untouched());
+    assertThat(node.ask()).contains(new PayloadAnswer.ClientsOwn());
     assertThat(node.adopt()).isEmpty();
     assertThat(node.makeBlock()).isEqualTo("a");
   }
@@ -223,35 +208,6 @@ class OpSequencerTest {
   }
 
   @Test
-  void learnsFromTheLogAfterARestartAndAnswersWithTheCandidate() {
-    node.commit("a");
-    node.client.offer("local");
-    rollup.restart();
-    node.startJob();
-
-    assertThat(node.ask()).isEmpty();
-    rollup.readTopics();
-
-    assertThat(node.adopt()).isEqualTo("a");
-  }
-
-  @Test
-  void makesBlocksAfterARestartWithoutTheLogAndPutsTheXtBackLater() {
-    node.commit("a");
-    rollup.restart();
-    node.startJob();
-    node.ask();
-    rollup.advance(Duration.ofSeconds(3));
-    assertThat(node.adopt()).isEmpty();
-    assertThat(node.makeBlock()).isEmpty();
-
-    rollup.readTopics();
-
-    assertThat(node.makeBlock()).isEqualTo("a");
-    rollup.assertSentUpTo(3);
-  }
-
-  @Test
   void findsTheXtInABlockThatTheEarlierProcessHadNotSent() {
     node.commit("a");
     rollup.restart();
@@ -264,25 +220,11 @@ class OpSequencerTest {
   }
 
   @Test
-  void failsAJobOfAnEarlierProcessOnlyIfAnXtMayBeOwed() {
-    rollup.restart();
-    assertThat(node.askForUnknownJob()).isEmpty();
-    rollup.readTopics();
-    assertThat(node.answer()).contains(new PayloadAnswer.Untouched());
-
-    node.startJob();
-    node.commit("a");
-    rollup.restart();
-    rollup.readTopics();
-    assertThat(node.askForUnknownJob()).contains(new PayloadAnswer.UnknownPayload());
-  }
-
-  @Test
   void claimsTheRollupOnlyWhenItsOpNodeAsksForANewBlock() {
     var follower = new TestOpNode(OpRules.DEFAULT);
     follower.makeBlockAlone("");
     follower.startJob(true);
-    assertThat(follower.ask()).contains(new PayloadAnswer.Untouched());
+    assertThat(follower.ask()).contains(new PayloadAnswer.ClientsOwn());
     assertThat(follower.rollup.hasClaimed()).isFalse();
 
     follower.startJob();

@@ -6,8 +6,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
-import java.util.SortedSet;
 import java.util.TreeSet;
+import java.util.stream.Collectors;
 import network.superblock.ethereum.BlockNumber;
 import network.superblock.ethereum.Bytes;
 import network.superblock.ethereum.Hash32;
@@ -16,6 +16,7 @@ import network.superblock.protocol.message.L2Block;
 import network.superblock.protocol.message.Vote;
 import network.superblock.protocol.sequencer.TestClient;
 import network.superblock.protocol.sequencer.TestRollup;
+import network.superblock.protocol.sequencer.api.ClientsBlock;
 import network.superblock.protocol.sequencer.api.OpRules;
 import network.superblock.protocol.sequencer.api.PayloadAnswer;
 import network.superblock.protocol.sequencer.api.SequencerInput.HeadChosen;
@@ -83,13 +84,15 @@ final class TestOpNode {
 
   void choose(BuiltBlock block) {
     client.choose(block);
+    rollup.note = rollup.note.choosing(block.ref().hash());
     rollup.on(
         new HeadChosen(
             block.ref(),
             block.parentHash(),
             block.timestamp(),
             block.timestamp().minus(safeLag),
-            finalized));
+            finalized,
+            rollup.note));
   }
 
   /** Lets the time pass until this many milliseconds before the job's timestamp. */
@@ -101,13 +104,7 @@ final class TestOpNode {
   /** Calls getPayload at op-node's usual time, and returns the answer if it comes at once. */
   Optional<PayloadAnswer> ask() {
     waitUntilBefore(50);
-    rollup.on(new PayloadRequested(++request, job));
-    return answer();
-  }
-
-  /** Calls getPayload with an id that the proxy has never seen. */
-  Optional<PayloadAnswer> askForUnknownJob() {
-    rollup.on(new PayloadRequested(++request, Optional.empty()));
+    rollup.on(new PayloadRequested(++request, job.orElseThrow(), Optional.of(clientsBlock())));
     return answer();
   }
 
@@ -128,18 +125,26 @@ final class TestOpNode {
                   ours.block(),
                   ours.requests(),
                   ours.evidence());
-          case PayloadAnswer.ClientsOwn(var withheld) -> own(attributes, withheld);
-          case PayloadAnswer.Untouched _ -> own(attributes, new TreeSet<>());
+          case PayloadAnswer.ClientsOwn _ -> own();
           case PayloadAnswer.UnknownPayload _ -> throw new AssertionError("op-node got no block");
         };
+    rollup.note = rollup.note.handingOut(block.parentHash(), block.ref().hash());
     client.choose(block);
     startJob();
     return client.contentOf(block.ref().number().value());
   }
 
-  private BuiltBlock own(BlockAttributes attributes, SortedSet<Bytes> withheld) {
-    return ((Built) client.answer(new Build(attributes, List.of(), new Pool.Mempool(withheld))))
-        .block();
+  private BuiltBlock own() {
+    var build = new Build(job.orElseThrow(), List.of(), new Pool.Mempool(new TreeSet<>()));
+    return ((Built) client.answer(build)).block();
+  }
+
+  /** The transaction "begin" stands for a call of the coordinator. */
+  private ClientsBlock clientsBlock() {
+    var names = List.of(new String(own().rlp().toArray(), UTF_8).split(" "));
+    return new ClientsBlock(
+        names.contains("begin"),
+        names.stream().map(it -> Bytes.of(it.getBytes(UTF_8))).collect(Collectors.toSet()));
   }
 
   /** Makes a block that must not be held, and returns its content. */

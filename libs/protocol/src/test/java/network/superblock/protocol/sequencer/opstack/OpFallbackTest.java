@@ -1,0 +1,85 @@
+package network.superblock.protocol.sequencer.opstack;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.time.Duration;
+import network.superblock.protocol.sequencer.TestRollup;
+import network.superblock.protocol.sequencer.api.PayloadAnswer;
+import network.superblock.protocol.sequencer.api.SequencerAlert;
+import network.superblock.protocol.sequencer.client.ClientAnswer;
+import network.superblock.protocol.sequencer.client.ClientCommand;
+import org.junit.jupiter.api.Test;
+
+/** op-node gets a block in time, although a user makes ours slow and no xT has committed. */
+class OpFallbackTest {
+
+  private final TestOpNode node = TestOpNode.sequencing();
+  private final TestRollup rollup = node.rollup;
+
+  /** The client carries out all commands up to the one that reads the mempool. */
+  private ClientCommand.Pool.Mempool runUntilThePoolPart() {
+    while (true) {
+      var command = rollup.heldCommand();
+      if (command instanceof ClientCommand.Build(_, _, ClientCommand.Pool.Mempool pool)) {
+        return pool;
+      }
+      rollup.answerHeld(node.client.answer(command));
+    }
+  }
+
+  @Test
+  void theClientsBlockMayHoldARunningLegIfNoVoteIsOpen() {
+    node.waitUntilBefore(100);
+    rollup.start("a");
+    node.client.offer("a");
+    node.client.offer("local");
+    rollup.holdClient();
+    assertThat(node.ask()).isEmpty();
+
+    rollup.answerHeld(new ClientAnswer.TooSlow());
+
+    assertThat(node.answer()).contains(new PayloadAnswer.ClientsOwn());
+  }
+
+  @Test
+  void aCallOfTheCoordinatorLeavesOnlyTheDepositsAndThenALightPoolPart() {
+    node.client.offer("begin");
+    rollup.holdClient();
+    node.ask();
+    assertThat(runUntilThePoolPart().isLight()).isFalse();
+
+    rollup.advance(OpProduction.POOL_PATIENCE);
+    assertThat(node.adopt()).isEmpty();
+
+    node.ask();
+    assertThat(runUntilThePoolPart().isLight()).isTrue();
+  }
+
+  @Test
+  void aVoteInDoubtLeavesOnlyTheDepositsAndThenALightPoolPart() {
+    rollup.start("a");
+    node.client.offer("local");
+    rollup.holdClient();
+    node.ask();
+    rollup.advance(Duration.ofMillis(2_500));
+    assertThat(runUntilThePoolPart().isLight()).isFalse();
+
+    rollup.advance(OpProduction.POOL_PATIENCE);
+    assertThat(node.adopt()).isEmpty();
+
+    node.ask();
+    assertThat(runUntilThePoolPart().isLight()).isTrue();
+    rollup.releaseClient();
+    assertThat(node.adopt()).isEqualTo("local");
+  }
+
+  @Test
+  void aLateBlockRaisesOneAlarmAndCatchingUpRaisesNone() {
+    rollup.advance(Duration.ofSeconds(20));
+    for (var block = 0; block < 12; block++) {
+      node.makeBlock();
+    }
+
+    assertThat(rollup.alarms).singleElement().isInstanceOf(SequencerAlert.BlockLate.class);
+  }
+}

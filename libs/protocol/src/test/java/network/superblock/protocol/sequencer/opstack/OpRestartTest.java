@@ -1,0 +1,196 @@
+package network.superblock.protocol.sequencer.opstack;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.time.Duration;
+import java.util.List;
+import network.superblock.ethereum.BlockNumber;
+import network.superblock.protocol.sequencer.TestRollup;
+import network.superblock.protocol.sequencer.api.SequencerAlert;
+import network.superblock.protocol.sequencer.api.SequencerInput;
+import org.junit.jupiter.api.Test;
+
+/** No restart breaks the xT "a", whose leg succeeds only in the block of its vote. */
+class OpRestartTest {
+
+  private static final Duration LONG = Duration.ofHours(1);
+
+  private final TestOpNode node = TestOpNode.sequencing();
+  private final TestRollup rollup = node.rollup;
+
+  OpRestartTest() {
+    node.client.unrepeatable.add("a");
+    node.makeBlock();
+    node.client.offer("local");
+  }
+
+  private void restart() {
+    rollup.restart();
+    node.startJob();
+  }
+
+  private void assertNoBlockComes() {
+    assertThat(node.ask()).isEmpty();
+    rollup.advance(LONG);
+    assertThat(node.answer()).isEmpty();
+    assertThat(rollup.status().outOfStep()).contains(OpBlocks.WITHHOLDING);
+  }
+
+  @Test
+  void anOpenNoteHoldsTheBlockUntilTheLogIsReadHoweverLongThatTakes() {
+    node.commit("a");
+    restart();
+    assertNoBlockComes();
+
+    rollup.readTopics();
+
+    assertThat(node.adopt()).isEqualTo("a");
+    assertThat(rollup.alarms)
+        .containsExactly(new SequencerAlert.BlockLate(new BlockNumber(2), OpBlocks.WITHHOLDING));
+    assertThat(rollup.note.isOpen()).isFalse();
+  }
+
+  @Test
+  void theVoteOfAnEarlierProcessHoldsTheBlockUntilItsAnswer() {
+    rollup.start("a");
+    restart();
+    rollup.readTopics();
+    assertNoBlockComes();
+
+    rollup.commit("a");
+
+    assertThat(node.adopt()).isEqualTo("a");
+  }
+
+  @Test
+  void aCandidateThatMustBeFetchedHoldsTheBlockToo() {
+    rollup.acceptAll();
+    rollup.startSlot();
+    node.commit("a");
+    rollup.forgetOwnTopics();
+    rollup.loseStore();
+    restart();
+    rollup.readTopics();
+    assertNoBlockComes();
+
+    rollup.findStore();
+
+    assertThat(node.adopt()).isEqualTo("a");
+  }
+
+  @Test
+  void aClosedNoteLetsBlocksGoOnAtOnceAndOverFurtherRestarts() {
+    node.commit("a");
+    node.makeBlock();
+    for (var payment : List.of("first", "second")) {
+      restart();
+      node.client.offer(payment);
+      assertThat(node.makeBlock()).isEqualTo(payment);
+    }
+  }
+
+  @Test
+  void aClosedNoteShowsThatNobodyHasVotedInARunningInstance() {
+    rollup.restart();
+    rollup.start("a");
+    node.startJob();
+    rollup.readTopics();
+
+    assertThat(node.makeBlock()).isEqualTo("local");
+  }
+
+  @Test
+  void theNoteStaysOpenWhileAVoteIsInDoubt() {
+    rollup.start("a");
+    node.ask();
+    rollup.advance(Duration.ofSeconds(3));
+    node.adopt();
+    assertThat(rollup.note.isOpen()).isTrue();
+
+    rollup.abort("a");
+
+    assertThat(rollup.note.isOpen()).isFalse();
+  }
+
+  @Test
+  void aLostNoteCountsAsOpenButAJobWithoutTheMempoolPasses() {
+    rollup.loseFile();
+    restart();
+    assertNoBlockComes();
+
+    node.startJob(true);
+    node.makeBlock();
+
+    assertNoBlockComes();
+  }
+
+  @Test
+  void aClosedNoteDoesNotCoverARewindWhileNoProcessRan() {
+    node.commit("a");
+    node.makeBlock();
+    rollup.restart();
+
+    node.rewindTo(1);
+
+    assertNoBlockComes();
+  }
+
+  @Test
+  void aClosedNoteDoesNotCoverTheBlockOfAnotherMember() {
+    node.makeBlockAlone("");
+    restart();
+
+    assertNoBlockComes();
+  }
+
+  @Test
+  void aProcessThatLeadsAgainFirstReadsItsClaimBack() {
+    rollup.losesClaims = true;
+    node.makeBlockAlone("");
+    node.startJob();
+    assertNoBlockComes();
+
+    rollup.losesClaims = false;
+    rollup.startSlot();
+
+    assertThat(node.adopt()).isEqualTo("local");
+  }
+
+  /** The member that has made the head may hold a closed note for it. */
+  @Test
+  void noProcessVotesOnTheBlockOfAnotherMember() {
+    node.makeBlockAlone("");
+    node.startJob();
+    node.waitUntilBefore(1_000);
+    rollup.start("a");
+    assertThat(node.votes()).isEmpty();
+
+    node.makeBlock();
+
+    assertThat(node.votes()).hasSize(1);
+  }
+
+  @Test
+  void aPauseOfTheProcessDoesNotUseUpMaxBlockDelay() {
+    rollup.start("a");
+    node.ask();
+
+    rollup.now = rollup.now.plus(LONG);
+    rollup.on(new SequencerInput.Ticked());
+    rollup.commit("a");
+
+    assertThat(node.adopt()).isEqualTo("a");
+  }
+
+  @Test
+  void anOpNodeThatKeepsCrashingGetsTheBlockOfTheVoteEachTime() {
+    node.commit("a");
+    for (var crash = 0; crash < 5; crash++) {
+      node.origin = "origin " + crash;
+      node.startJob();
+      node.ask();
+    }
+
+    assertThat(node.adopt()).isEqualTo("a local");
+  }
+}

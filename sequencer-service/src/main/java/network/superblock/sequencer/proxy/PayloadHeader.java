@@ -1,0 +1,35 @@
+package network.superblock.sequencer.proxy;
+
+import java.util.List;
+import java.util.Optional;
+import network.superblock.clients.execution.rpc.Hex;
+import network.superblock.ethereum.Hash32;
+import network.superblock.service.lifecycle.UnavailableException;
+import tools.jackson.core.JacksonException;
+import tools.jackson.core.JsonToken;
+import tools.jackson.databind.json.JsonMapper;
+
+/** Names the block in a call of newPayload, or in an answer to getPayload. */
+record PayloadHeader(long number, Hash32 hash, Hash32 parentHash) {
+
+  private static final List<String> FIELDS = List.of("blockNumber", "blockHash", "parentHash");
+
+  /** Reads no further than it must, because op-node waits. Empty if the JSON holds no block. */
+  static Optional<PayloadHeader> in(byte[] json) {
+    var found = JsonMapper.shared().createObjectNode();
+    try (var parser = JsonMapper.shared().createParser(json)) {
+      while (found.size() < FIELDS.size() && parser.nextToken() != null) {
+        if (parser.hasToken(JsonToken.PROPERTY_NAME) && FIELDS.contains(parser.currentName())) {
+          found.put(parser.currentName(), parser.nextStringValue());
+        }
+      }
+      return Optional.of(
+          new PayloadHeader(
+              Hex.quantity(Hex.required(found, "blockNumber")),
+              Hex.hash(Hex.required(found, "blockHash")),
+              Hex.hash(Hex.required(found, "parentHash"))));
+    } catch (JacksonException | UnavailableException _) {
+      return Optional.empty();
+    }
+  }
+}

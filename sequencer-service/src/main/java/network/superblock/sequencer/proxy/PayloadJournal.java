@@ -1,0 +1,110 @@
+package network.superblock.sequencer.proxy;
+
+import java.io.IOException;
+import java.util.Optional;
+import network.superblock.clients.execution.engine.EngineJson;
+import network.superblock.clients.execution.engine.ForkchoiceStateV1;
+import network.superblock.clients.execution.rpc.Hex;
+import network.superblock.ethereum.Hash32;
+import network.superblock.sequencer.disk.DataDirectory;
+import network.superblock.service.lifecycle.Failures;
+import network.superblock.service.lifecycle.OutageLog;
+import network.superblock.service.lifecycle.UnavailableException;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Gives a client that was killed its last blocks back. Clients answer before a block is on their
+ * disk, and op-node would build another one in its place. So the journal keeps op-node's last calls
+ * of newPayload on our disk, and needs neither Kafka nor a running sequencer to repeat them. Safe
+ * for many threads.
+ */
+final class PayloadJournal {
+
+  private static final Logger log = LoggerFactory.getLogger(PayloadJournal.class);
+
+  /** So many of the largest blocks take half a gigabyte. */
+  private static final int BLOCKS_KEPT = 32;
+
+  private final DataDirectory directory;
+  private final EngineForwarder client;
+  private final OutageLog outage = new OutageLog(log, "the last blocks can be stored again");
+
+  PayloadJournal(DataDirectory data, EngineForwarder client) {
+    this.directory = new DataDirectory(data.path().resolve("payloads"));
+    this.client = client;
+  }
+
+  /** Stores a call of newPayload durably. A disk that refuses must not stop the rollup. */
+  synchronized void add(EngineCall call) {
+    var block = PayloadHeader.in(call.body());
+    try {
+      if (block.isPresent()) {
+        directory.write(nameOf(block.get().number()), call.body());
+        outage.worked();
+      }
+    } catch (IOException e) {
+      outage.failed("the last blocks cannot be stored: " + Failures.describe(e));
+    }
+  }
+
+  /**
+   * Makes the client adopt the stored blocks that follow its head. No other fork choice may run
+   * meanwhile.
+   *
+   * @throws UnavailableException if the client does not answer, and so may still lack blocks
+   */
+  void restore() {
+    var head = ask(EngineCall.of("eth_getBlockByNumber", "latest", false)).parseResult();
+
+    var first = Hex.quantity(head.path("number")) + 1;
+    var next = first;
+    var adopted = adopt(next, Hex.hash(head.path("hash")));
+    while (adopted.isPresent()) {
+      adopted = adopt(++next, adopted.get());
+    }
+    if (next > first) {
+      log.warn("the client has got its blocks {} to {} back", first, next - 1);
+    }
+  }
+
+  private Optional<Hash32> adopt(long number, Hash32 parent) {
+    return read(number)
+        .flatMap(call ->
+            PayloadHeader.in(call.body())
+                .filter(block -> block.parentHash().equals(parent))
+                .map(PayloadHeader::hash)
+                .filter(hash -> isValid(call) && isValid(forkChoice(hash))));
+  }
+
+  private EngineAnswer ask(EngineCall call) {
+    var answer = client.forward(call);
+    if (answer.status() != 200) {
+      throw new UnavailableException("the execution client does not answer " + call.method());
+    }
+    return answer;
+  }
+
+  private boolean isValid(EngineCall call) {
+    return ask(call).payloadStatus().equals("VALID");
+  }
+
+  /** Without attributes, this version is valid in every fork. */
+  private static EngineCall forkChoice(Hash32 head) {
+    return EngineCall.of(
+        "engine_forkchoiceUpdatedV3", ForkchoiceStateV1.of(head), EngineJson.MAPPER.nullNode());
+  }
+
+  private Optional<EngineCall> read(long number) {
+    try {
+      return directory.readBytes(nameOf(number)).map(EngineCall::new);
+    } catch (IOException e) {
+      outage.failed("a stored block cannot be read: " + Failures.describe(e));
+      return Optional.empty();
+    }
+  }
+
+  private static String nameOf(long number) {
+    return (number % BLOCKS_KEPT) + ".json";
+  }
+}
