@@ -68,7 +68,8 @@ final class XtFollower {
    */
   XtReport until(Predicate<StatusName> wanted, Duration timeout, Consumer<EventReport> onEvent) {
     return events()
-        .publishOn(Schedulers.boundedElastic())
+        // An event may be as large as a whole answer, so only one waits for a slow caller.
+        .publishOn(Schedulers.boundedElastic(), 1)
         .doOnNext(onEvent)
         .filter(event -> wanted.test(event.status()))
         .concatMap(_ -> calls.report(xt).retryWhen(whileTemporary()))
