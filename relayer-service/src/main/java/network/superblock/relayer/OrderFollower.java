@@ -11,10 +11,7 @@ import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Supplier;
 import network.superblock.client.SuperblockClient;
-import network.superblock.contracts.node.NodeClient;
 import network.superblock.ethereum.ChainId;
-import network.superblock.jsonrpc.CallGuard;
-import network.superblock.jsonrpc.JsonRpcClient;
 import network.superblock.relayer.postgres.OrderRepository;
 import network.superblock.relayer.postgres.OrderRepository.OrderRow;
 import network.superblock.relayer.postgres.OrderRepository.Status;
@@ -133,13 +130,7 @@ final class OrderFollower implements ServiceTask {
   }
 
   private void readBalances(long chain) {
-    var node =
-        new NodeClient(
-            new JsonRpcClient(
-                network.rpcUrl(new ChainId(chain)),
-                BETWEEN_BALANCES,
-                RelayerApplication.MAX_ANSWER,
-                CallGuard.NONE));
+    var node = network.rollup(new ChainId(chain));
     var lowest =
         keys.addresses().stream()
             .map(key -> node.balance(key).amount())

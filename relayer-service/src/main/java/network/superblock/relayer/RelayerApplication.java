@@ -17,7 +17,7 @@ public class RelayerApplication {
   public static final String NAME = "relayer-service";
 
   /** The relayer does not trust the network with its memory. This is in bytes. */
-  static final int MAX_ANSWER = 4 << 20;
+  private static final int MAX_ANSWER = 4 << 20;
 
   public static void main(String[] args) {
     ServiceApplication.run(RelayerApplication.class, NAME, args);

@@ -18,7 +18,9 @@ import network.superblock.jsonrpc.JsonRpcClient;
 import network.superblock.protocol.XtId;
 import network.superblock.protocol.message.XtRequest;
 import network.superblock.protocol.queue.StatusName;
+import okhttp3.Interceptor;
 import org.jspecify.annotations.Nullable;
+import org.springframework.http.HttpHeaders;
 import org.springframework.util.function.SingletonSupplier;
 import org.springframework.web.service.annotation.GetExchange;
 import org.springframework.web.service.invoker.HttpServiceProxyFactory;
@@ -108,9 +110,21 @@ public final class SuperblockClient {
     return below("rpc", rollup.toString());
   }
 
-  /** Returns a client of a rollup's JSON-RPC, with this client's limits and without its API key. */
+  /**
+   * Returns a client of a rollup's JSON-RPC, with this client's limits and API key. The console
+   * does not pass the key on to the rollup.
+   */
   public NodeClient rollup(ChainId rollup) {
-    return new NodeClient(new JsonRpcClient(rpcUrl(rollup), timeout, maxAnswer, CallGuard.NONE));
+    Interceptor withKey =
+        call -> {
+          var request = call.request().newBuilder();
+          if (apiKey != null) {
+            request.header(HttpHeaders.AUTHORIZATION, "Bearer " + apiKey);
+          }
+          return call.proceed(request.build());
+        };
+    return new NodeClient(
+        new JsonRpcClient(rpcUrl(rollup), timeout, maxAnswer, CallGuard.NONE, withKey));
   }
 
   /** Asks the network for its name, its services and its rollups. */

@@ -24,6 +24,7 @@ import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.CountDownLatch;
 import network.superblock.api.Problem;
 import network.superblock.api.xt.AdmissionReport;
+import network.superblock.ethereum.ChainId;
 import network.superblock.ethereum.Hash32;
 import network.superblock.protocol.XtId;
 import network.superblock.protocol.queue.StatusName;
@@ -118,6 +119,14 @@ class SuperblockClientTest {
         .withMessage("No (409): Wait?[2J")
         .matches(refusal -> refusal.is("nonce-taken") && !refusal.isTemporary());
     assertThat(requests).containsExactly("/api/v1/xts/" + XT + " Bearer secret");
+  }
+
+  @Test
+  void aCallOfARollupCarriesTheApiKeyToo() {
+    answers.add(whole(200, JSON, "{'id': 1, 'result': '0x7'}"));
+
+    assertThat(client.withApiKey("secret").rollup(new ChainId(5)).height()).isEqualTo(7);
+    assertThat(requests).containsExactly("/rpc/5 Bearer secret");
   }
 
   @Test
