@@ -35,7 +35,11 @@ public abstract sealed class ApiException extends RuntimeException {
 
     @Override
     public boolean isTemporary() {
-      return problem.status() >= 500 || is("rate-limited");
+      // A proxy in front of the network has limits of its own, and names no problem.
+      var isProxysLimit =
+          problem.type().equals("about:blank")
+              && (problem.status() == 408 || problem.status() == 429);
+      return problem.status() >= 500 || is("rate-limited") || isProxysLimit;
     }
   }
 

@@ -129,9 +129,10 @@ class SuperblockClientTest {
     assertThat(requests).containsExactly("/rpc/5 Bearer secret");
   }
 
-  @Test
-  void aProxysOwnErrorPageIsATemporaryRefusal() {
-    answers.add(whole(502, "text/html", "<h1>Bad Gateway</h1>"));
+  @ParameterizedTest
+  @ValueSource(ints = {408, 429, 502})
+  void aProxysOwnErrorPageIsATemporaryRefusal(int status) {
+    answers.add(whole(status, "text/html", "<h1>Not now</h1>"));
 
     assertThatExceptionOfType(ApiException.Refused.class)
         .isThrownBy(client::network)
