@@ -1,7 +1,11 @@
 package network.superblock.client;
 
 import io.netty.resolver.DefaultAddressResolverGroup;
+import io.netty.resolver.NoopAddressResolverGroup;
 import java.io.IOException;
+import java.net.InetSocketAddress;
+import java.net.Proxy;
+import java.net.ProxySelector;
 import java.net.URI;
 import java.time.Duration;
 import java.util.concurrent.TimeoutException;
@@ -31,6 +35,7 @@ import reactor.core.publisher.Mono;
 import reactor.netty.http.client.HttpClient;
 import reactor.netty.resources.ConnectionProvider;
 import reactor.netty.resources.LoopResources;
+import reactor.netty.transport.ProxyProvider;
 import tools.jackson.core.JacksonException;
 
 /**
@@ -52,8 +57,7 @@ final class HttpExchanges extends ReactorHttpExchangeAdapterDecorator {
                   .build())
           .runOn(
               LoopResources.create("superblock-client", 2, /* daemon= */ true),
-              /* preferNative= */ false)
-          .resolver(DefaultAddressResolverGroup.INSTANCE);
+              /* preferNative= */ false);
 
   private final String server;
   private final Duration timeout;
@@ -70,7 +74,7 @@ final class HttpExchanges extends ReactorHttpExchangeAdapterDecorator {
     var web =
         WebClient.builder()
             .baseUrl(url.toString())
-            .clientConnector(new ReactorClientHttpConnector(HTTP))
+            .clientConnector(new ReactorClientHttpConnector(routeTo(url)))
             .codecs(codecs -> configure(codecs.defaultCodecs(), maxAnswer))
             .defaultHeader(HttpHeaders.ACCEPT, MediaType.APPLICATION_JSON_VALUE)
             .defaultStatusHandler(status -> !status.is2xxSuccessful(), HttpExchanges::refusal);
@@ -83,6 +87,19 @@ final class HttpExchanges extends ReactorHttpExchangeAdapterDecorator {
     return HttpServiceProxyFactory.builderFor(new HttpExchanges(web.build(), url, timeout))
         .conversionService(arguments)
         .build();
+  }
+
+  /** Takes the proxy that the JVM names for this address, as the calls of a rollup do. */
+  private static HttpClient routeTo(URI url) {
+    var proxy = ProxySelector.getDefault().select(url).getFirst();
+    if (!(proxy.address() instanceof InetSocketAddress address)) {
+      return HTTP.resolver(DefaultAddressResolverGroup.INSTANCE);
+    }
+    var type =
+        proxy.type() == Proxy.Type.SOCKS ? ProxyProvider.Proxy.SOCKS5 : ProxyProvider.Proxy.HTTP;
+    // Only the proxy may be able to resolve the name.
+    return HTTP.resolver(NoopAddressResolverGroup.INSTANCE)
+        .proxy(to -> to.type(type).host(address.getHostString()).port(address.getPort()));
   }
 
   private static void configure(ClientCodecConfigurer.ClientDefaultCodecs codecs, int maxAnswer) {

@@ -15,10 +15,12 @@ import com.sun.net.httpserver.HttpServer;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
+import java.net.ServerSocket;
 import java.net.URI;
 import java.time.Duration;
 import java.util.List;
 import java.util.Queue;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.CountDownLatch;
@@ -178,6 +180,28 @@ class SuperblockClientTest {
 
     assertThatThrownBy(client.withTimeout(Duration.ofSeconds(1))::network)
         .isInstanceOf(ApiException.Unreachable.class);
+  }
+
+  @Test
+  void callsGoThroughTheProxyOfTheJvm() throws IOException {
+    try (var proxy = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
+      proxy.setSoTimeout((int) LONG.toMillis());
+      System.setProperty("http.proxyHost", proxy.getInetAddress().getHostAddress());
+      System.setProperty("http.proxyPort", Integer.toString(proxy.getLocalPort()));
+      var _ =
+          CompletableFuture.runAsync(
+              new SuperblockClient(URI.create("http://network.invalid"))::network);
+
+      try (var call = proxy.accept()) {
+        var expected = "CONNECT network.invalid:80";
+        assertThat(call.getInputStream().readNBytes(expected.length()))
+            .asString(UTF_8)
+            .isEqualTo(expected);
+      }
+    } finally {
+      System.clearProperty("http.proxyHost");
+      System.clearProperty("http.proxyPort");
+    }
   }
 
   @Test
