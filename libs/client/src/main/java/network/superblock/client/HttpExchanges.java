@@ -59,6 +59,9 @@ final class HttpExchanges extends ReactorHttpExchangeAdapterDecorator {
               LoopResources.create("superblock-client", 2, /* daemon= */ true),
               /* preferNative= */ false);
 
+  /** A quiet stream has a keep-alive every 10 s, and a late one must not end it. */
+  private static final Duration LEAST_SILENCE = Duration.ofSeconds(30);
+
   private final String server;
   private final Duration timeout;
 
@@ -124,7 +127,8 @@ final class HttpExchanges extends ReactorHttpExchangeAdapterDecorator {
   @Override
   public <T> Flux<T> exchangeForBodyFlux(
       HttpRequestValues request, ParameterizedTypeReference<T> type) {
-    return super.exchangeForBodyFlux(request, type).timeout(timeout).onErrorMap(this::explained);
+    var silence = timeout.compareTo(LEAST_SILENCE) > 0 ? timeout : LEAST_SILENCE;
+    return super.exchangeForBodyFlux(request, type).timeout(silence).onErrorMap(this::explained);
   }
 
   private <T> Mono<T> whole(Mono<T> answer) {

@@ -81,7 +81,10 @@ public final class SuperblockClient {
     return new SuperblockClient(url, key, timeout, maxAnswer);
   }
 
-  /** Returns a client that waits this long for each whole answer, instead of 30 s. */
+  /**
+   * Returns a client that waits this long for each whole answer, instead of 30 s. An event stream
+   * may always be silent for 30 s.
+   */
   public SuperblockClient withTimeout(Duration limit) {
     return new SuperblockClient(url, apiKey, limit, maxAnswer);
   }

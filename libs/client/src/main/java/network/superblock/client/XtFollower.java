@@ -1,5 +1,7 @@
 package network.superblock.client;
 
+import static java.util.Objects.requireNonNullElse;
+
 import java.time.Duration;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
@@ -41,6 +43,7 @@ final class XtFollower {
   private final XtId xt;
   private volatile @Nullable Long lastEvent;
   private volatile String lastNews = "the network has sent no event";
+  private volatile @Nullable String outage;
 
   XtFollower(Calls calls, XtId xt) {
     this.calls = calls;
@@ -53,6 +56,7 @@ final class XtFollower {
         .retryWhen(whileTemporary())
         .repeatWhen(ends -> ends.delayElements(FIRST_PAUSE))
         .<EventReport>handle((frame, sink) -> {
+          outage = null;
           var event = frame.data();
           if (event != null) {
             lastEvent = event.id();
@@ -77,13 +81,18 @@ final class XtFollower {
         .next()
         .timeout(timeout, Mono.empty())
         .blockOptional()
-        .orElseThrow(() -> new XtException.TimedOut(xt, timeout, lastNews));
+        .orElseThrow(() -> new XtException.TimedOut(xt, timeout, news()));
+  }
+
+  /** Says what is known: the outage while one lasts, and else the last status. */
+  String news() {
+    return requireNonNullElse(outage, lastNews);
   }
 
   private Retry whileTemporary() {
     return Retry.backoff(Long.MAX_VALUE, FIRST_PAUSE)
         .maxBackoff(LONGEST_PAUSE)
         .filter(failure -> failure instanceof ApiException known && known.isTemporary())
-        .doBeforeRetry(retry -> lastNews = String.valueOf(retry.failure().getMessage()));
+        .doBeforeRetry(retry -> outage = retry.failure().getMessage());
   }
 }

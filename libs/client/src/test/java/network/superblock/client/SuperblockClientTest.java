@@ -9,6 +9,7 @@ import static network.superblock.protocol.queue.StatusName.SETTLED;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.awaitility.Awaitility.await;
 
 import com.sun.net.httpserver.HttpHandler;
 import com.sun.net.httpserver.HttpServer;
@@ -276,6 +277,25 @@ class SuperblockClientTest {
 
     assertThatThrownBy(() -> client.waitFor(XT, COMMITTED, Duration.ofSeconds(1)))
         .isInstanceOf(XtException.TimedOut.class);
+  }
+
+  @Test
+  void aQuietStreamOutlivesAShortTimeoutAndEndsTheNewsOfAnOutage() {
+    streams.add(whole(200, EVENTS, event(1, QUEUED)));
+    streams.add(problem(503, "unavailable", "Try again"));
+    streams.add(begun(200, EVENTS, ":connected\n\n"));
+    var calls =
+        HttpExchanges.proxies(client.url(), null, Duration.ofNanos(1), 1 << 16)
+            .createClient(XtFollower.Calls.class);
+    var follower = new XtFollower(calls, XT);
+
+    var stream = follower.events().subscribe();
+    try {
+      await().atMost(LONG).until(() -> streams.isEmpty() && follower.news().contains("QUEUED"));
+    } finally {
+      stream.dispose();
+    }
+    assertThat(resumedAfter).containsExactly("null", "1", "1");
   }
 
   @Test
