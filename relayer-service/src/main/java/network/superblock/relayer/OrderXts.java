@@ -6,6 +6,7 @@ import java.util.ArrayList;
 import java.util.List;
 import network.superblock.api.order.SignedOrder;
 import network.superblock.api.xt.PreparedXt;
+import network.superblock.api.xt.TransactionPlace;
 import network.superblock.api.xt.UnsignedXt;
 import network.superblock.api.xt.UnsignedXt.UnsignedCall;
 import network.superblock.api.xt.UnsignedXt.UnsignedLeg;
@@ -50,7 +51,8 @@ final class OrderXts {
    * alone: it moves no token, and anybody could send it.
    */
   XtRequest sign(SignedOrder signed, UnsignedXt calls, PreparedXt prepared) {
-    return (signed.approval() == null ? signer : signer.allowingUnsafeAlone())
+    var approval = new TransactionPlace(signed.chainId(), 0);
+    return (signed.approval() == null ? signer : signer.allowingUnsafeAlone(approval))
         .sign(calls, prepared);
   }
 }

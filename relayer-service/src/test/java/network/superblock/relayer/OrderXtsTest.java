@@ -75,6 +75,14 @@ class OrderXtsTest {
   }
 
   @Test
+  void anApprovalExcusesNoOtherTransaction() {
+    for (var other : List.of(new TransactionPlace(A, 1), new TransactionPlace(B, 0))) {
+      assertThatThrownBy(() -> sign(WITH_APPROVAL, 10, List.of(new TransactionPlace(A, 0), other)))
+          .hasMessageContaining("transaction %d on rollup %s", other.index(), other.chainId());
+    }
+  }
+
+  @Test
   void theGasOfAnOrderCostsAtMostWhatTheSettingsAllow() {
     assertThat(sign(SIGNED, 1_000_000_000, List.of()).chains()).containsExactly(A, B);
     assertThatThrownBy(() -> sign(SIGNED, 1_000_000_001, List.of()))

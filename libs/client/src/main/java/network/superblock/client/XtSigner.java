@@ -8,6 +8,7 @@ import java.time.InstantSource;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Predicate;
 import network.superblock.api.xt.PreparedXt;
 import network.superblock.api.xt.PreparedXt.PreparedLeg;
 import network.superblock.api.xt.PreparedXt.PreparedTransaction;
@@ -54,7 +55,7 @@ public final class XtSigner {
   private final List<Signer> keys;
   private final InstantSource clock;
   private final Wei maxFee;
-  private final boolean allowsUnsafeAlone;
+  private final Predicate<TransactionPlace> mayRunAlone;
 
   /**
    * Makes a signer for one network.
@@ -71,7 +72,7 @@ public final class XtSigner {
         List.copyOf(keys),
         clock,
         DEFAULT_MAX_FEE,
-        false);
+        _ -> false);
   }
 
   private XtSigner(
@@ -79,17 +80,17 @@ public final class XtSigner {
       List<Signer> keys,
       InstantSource clock,
       Wei maxFee,
-      boolean allowsUnsafeAlone) {
+      Predicate<TransactionPlace> mayRunAlone) {
     this.contracts = contracts;
     this.keys = keys;
     this.clock = clock;
     this.maxFee = maxFee;
-    this.allowsUnsafeAlone = allowsUnsafeAlone;
+    this.mayRunAlone = mayRunAlone;
   }
 
   /** Returns a signer that lets the gas of all transactions of an xT cost this much together. */
   public XtSigner withMaxFee(Wei limit) {
-    return new XtSigner(contracts, keys, clock, limit, allowsUnsafeAlone);
+    return new XtSigner(contracts, keys, clock, limit, mayRunAlone);
   }
 
   /**
@@ -97,7 +98,14 @@ public final class XtSigner {
    * transaction fails if somebody gets it into a block without its xT, so do not pay with one.
    */
   public XtSigner allowingUnsafeAlone() {
-    return new XtSigner(contracts, keys, clock, maxFee, true);
+    return new XtSigner(contracts, keys, clock, maxFee, _ -> true);
+  }
+
+  /**
+   * Returns a signer that lets this transaction be unsafe alone too, and still checks the others.
+   */
+  public XtSigner allowingUnsafeAlone(TransactionPlace place) {
+    return new XtSigner(contracts, keys, clock, maxFee, mayRunAlone.or(place::equals));
   }
 
   /**
@@ -142,6 +150,7 @@ public final class XtSigner {
           Objection.FEE_TOO_HIGH,
           "its gas may cost %s wei, and the limit is %s".formatted(fee, maxFee));
     }
+    unsafeAlone.removeIf(mayRunAlone);
     checkSafeAlone(unsafeAlone);
     return xt.sign();
   }
@@ -225,7 +234,7 @@ public final class XtSigner {
   }
 
   private void checkSafeAlone(List<TransactionPlace> unsafe) {
-    if (!allowsUnsafeAlone && !unsafe.isEmpty()) {
+    if (!unsafe.isEmpty()) {
       throw new NotSigned(
           Objection.UNSAFE_ALONE,
           "transaction %d on rollup %s does not use the mailbox, so it could also run alone"
