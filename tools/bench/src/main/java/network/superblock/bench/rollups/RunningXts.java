@@ -107,7 +107,9 @@ final class RunningXts implements AutoCloseable {
       return;
     }
     decided.add(System.nanoTime() - begin);
-    awaitCommit(xt);
+    while (!hasBeenCommitted(xt)) {
+      Thread.sleep(Duration.ofMillis(5));
+    }
     committed.add(System.nanoTime() - begin);
     for (var chain : Set.of(a, b)) {
       awaitReceipt(xt, chain);
@@ -115,14 +117,9 @@ final class RunningXts implements AutoCloseable {
     included.add(System.nanoTime() - begin);
   }
 
-  /** The time ends with the event. {@code waitFor} would add a request for the report. */
-  private void awaitCommit(XtRequest xt) throws InterruptedException, ExecutionException {
-    queue
-        .events(xt.id())
-        .any(event -> event.status().wasCommitted())
-        .timeout(Duration.ofSeconds(BOUND_SECONDS))
-        .toFuture()
-        .get();
+  private boolean hasBeenCommitted(XtRequest xt) {
+    return requireNonNull(queue.xts().get(xt.id()).timeline()).stream()
+        .anyMatch(step -> step.event().equals("COMMITTED"));
   }
 
   private void awaitReceipt(XtRequest xt, ChainId chain) throws InterruptedException {
