@@ -74,6 +74,9 @@
     <classes.folder>classes</classes.folder>
     <!-- The JUnit tags of the tiers that do not run. The profiles below change it. -->
     <excluded.tags>acceptance,nightly</excluded.tags>
+    <!-- The same for cli, devnet and embedded, which reach real servers only in the second tier. -->
+    <excluded.tool.tags>${excluded.tags}</excluded.tool.tags>
+    <excluded.module.tags>${excluded.tags}</excluded.module.tags>
     <!-- The first tier uses no wallet library, so only those profiles install them. -->
     <wallets.phase>none</wallets.phase>
     <!-- The tests of one module may take this long. -->
@@ -419,7 +422,7 @@
               -XX:MetaspaceSize=256m -XX:+IgnoreUnrecognizedVMOptions -XX:+UseTransparentHugePages
               --enable-native-access=ALL-UNNAMED @{coverage.agent}
             </argLine>
-            <excludedGroups>${excluded.tags}</excludedGroups>
+            <excludedGroups>${excluded.module.tags}</excludedGroups>
             <redirectTestOutputToFile>true</redirectTestOutputToFile>
             <trimStackTrace>true</trimStackTrace>
             <!-- A test that hangs must fail and show where. @Timeout on a class does not cover its set-up and

@@ -40,17 +40,17 @@ jobs:
             target/build.log
             .devnet/**/*.log
 
-  # The first tier, with the official images of Kafka and Postgres and with a coverage report.
+  # The first tier and the tools' second, with the official images of Kafka and Postgres and with a coverage report.
   first-tier:
     runs-on: ubuntu-24.04
-    timeout-minutes: 45
+    timeout-minutes: 60
     steps:
       - uses: actions/checkout@v5
       - uses: actions/setup-java@v5
         with: { distribution: temurin, java-version: 25, cache: maven }
       - uses: actions/setup-node@v5
         with: { node-version: 20 }
-      - run: ./mvnw verify -Pcontainers,coverage
+      - run: ./mvnw verify -Pcontainers,coverage -Dexcluded.tool.tags=nightly
       - uses: actions/upload-artifact@v4
         with: { name: coverage, path: tests/coverage/target/site/jacoco-aggregate }
       - if: failure()

@@ -15,6 +15,10 @@
   <name>Superblock :: cli</name>
   <description>The superblock command line, and a formatter for Kafka's own console consumer.</description>
 
+  <properties>
+    <excluded.module.tags>${excluded.tool.tags}</excluded.module.tags>
+  </properties>
+
   <dependencies>
     <dependency>
       <groupId>network.superblock</groupId>

@@ -15,6 +15,10 @@
   <name>Superblock :: embedded</name>
   <description>Real Kafka, Postgres and Ethereum nodes, started in or beside this JVM. For the devnet and for tests.</description>
 
+  <properties>
+    <excluded.module.tags>${excluded.tool.tags}</excluded.module.tags>
+  </properties>
+
   <dependencies>
     <dependency>
       <groupId>network.superblock</groupId>
