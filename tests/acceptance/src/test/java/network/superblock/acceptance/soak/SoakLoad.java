@@ -83,7 +83,7 @@ final class SoakLoad implements AutoCloseable {
     try {
       ended(kind, xt, queue.waitForEnd(xt, LONGEST, _ -> {}).status());
     } catch (ApiException | XtException.TimedOut e) {
-      failed(e);
+      pauseAfter(e);
     }
   }
 
@@ -103,14 +103,23 @@ final class SoakLoad implements AutoCloseable {
     }
   }
 
-  private void submit(Demo kind, DevKey user, List<ChainId> chains) throws InterruptedException {
+  private void submit(Demo kind, DevKey user, List<ChainId> chains) {
     try {
       var xt = queue.submit(demos.sign(kind, user, chains.getFirst(), chains.getLast()));
       begun(kind, xt);
       follow(kind, xt);
     } catch (ApiException | NodeException e) {
-      failed(e);
+      pauseAfter(e);
+    }
+  }
+
+  /** A user who is behind the pace would otherwise call a failing network without a break. */
+  private void pauseAfter(RuntimeException failure) {
+    failed(failure);
+    try {
       Thread.sleep(PAUSE);
+    } catch (InterruptedException _) {
+      Thread.currentThread().interrupt();
     }
   }
 
