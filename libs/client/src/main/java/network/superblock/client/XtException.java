@@ -37,6 +37,8 @@ public abstract sealed class XtException extends RuntimeException {
       WRONG_ANSWER,
       /** The network names another mailbox than the signer's. */
       OTHER_MAILBOX,
+      /** The deadline is over an hour away by the signer's clock. */
+      FAR_DEADLINE,
       /** The gas may cost more than the signer allows. */
       FEE_TOO_HIGH,
       /** A transaction could also run without the rest of the xT. */

@@ -191,7 +191,8 @@ public final class XtSigner {
   private XtBuilder builder(String networkId, long deadline) {
     var latest = clock.instant().plus(XtBinding.MAX_LIFETIME).getEpochSecond();
     if (notNegative(deadline, "deadline") > latest) {
-      throw wrong("its deadline is over an hour away by this machine's clock");
+      throw new NotSigned(
+          Objection.FAR_DEADLINE, "its deadline is over an hour away by this machine's clock");
     }
     try {
       return new XtBuilder(

@@ -201,7 +201,7 @@ class XtSignerTest {
   void theDeadlineIsAtMostAnHourAway() {
     deadline = NOW.plusSeconds(3_601);
 
-    assertWrong(answer(OWN, ADDED), "over an hour");
+    assertRefused(answer(OWN, ADDED), Objection.FAR_DEADLINE, "over an hour");
   }
 
   @ParameterizedTest

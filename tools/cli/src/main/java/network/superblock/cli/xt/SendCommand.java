@@ -119,6 +119,7 @@ final class SendCommand implements Callable<Integer> {
           switch (e.objection()) {
             case WRONG_ANSWER -> "Check --url";
             case OTHER_MAILBOX -> "Check --url and --mailbox";
+            case FAR_DEADLINE -> "Check the deadline in your file, and this machine's clock";
             case FEE_TOO_HIGH -> "--max-fee sets the limit";
             case UNSAFE_ALONE -> "If that does no harm, add --allow-unsafe-alone";
           };
