@@ -5,9 +5,9 @@ import static network.superblock.blockstore.TestStore.B;
 import static network.superblock.blockstore.TestStore.PARTNER;
 import static network.superblock.blockstore.TestStore.RETENTION;
 import static network.superblock.blockstore.TestStore.eventually;
-import static network.superblock.testkit.Problems.assertProblem;
-import static network.superblock.testkit.Problems.assertRefused;
-import static network.superblock.testkit.Problems.ifFound;
+import static network.superblock.testkit.ProblemAssertions.assertProblem;
+import static network.superblock.testkit.ProblemAssertions.assertRefused;
+import static network.superblock.testkit.ProblemAssertions.ifFound;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.nio.charset.StandardCharsets;

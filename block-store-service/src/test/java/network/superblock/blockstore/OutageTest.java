@@ -1,7 +1,7 @@
 package network.superblock.blockstore;
 
-import static network.superblock.testkit.Problems.assertRefused;
-import static network.superblock.testkit.Problems.assertUnavailable;
+import static network.superblock.testkit.ProblemAssertions.assertRefused;
+import static network.superblock.testkit.ProblemAssertions.assertUnavailable;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.util.concurrent.CompletableFuture;

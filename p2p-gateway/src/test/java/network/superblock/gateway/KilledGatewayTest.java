@@ -2,7 +2,7 @@ package network.superblock.gateway;
 
 import static network.superblock.gateway.BridgedGateways.until;
 import static network.superblock.gateway.GatewaySettings.CHAIN;
-import static network.superblock.testkit.Problems.ifFound;
+import static network.superblock.testkit.ProblemAssertions.ifFound;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.google.protobuf.ByteString;

@@ -4,7 +4,7 @@ import com.google.protobuf.ByteString;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
-import network.superblock.api.gateway.Publication;
+import network.superblock.api.gateway.PublishRequest;
 import network.superblock.ethereum.Address;
 import network.superblock.ethereum.Hash32;
 import network.superblock.ethereum.signature.SigningKey;
@@ -79,8 +79,8 @@ final class Promises {
   }
 
   /** Returns the request that publishes a block with the list of this index. */
-  static Publication publication(SignedCommitment signed, int list) {
-    return new Publication(hex(signed), "0x" + TestBytes.hex(body(list)));
+  static PublishRequest publication(SignedCommitment signed, int list) {
+    return new PublishRequest(hex(signed), "0x" + TestBytes.hex(body(list)));
   }
 
   /** Returns a commitment as the API writes it. */

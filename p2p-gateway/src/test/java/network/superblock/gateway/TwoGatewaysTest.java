@@ -1,8 +1,8 @@
 package network.superblock.gateway;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
-import static network.superblock.testkit.Problems.assertRefused;
-import static network.superblock.testkit.Problems.ifFound;
+import static network.superblock.testkit.ProblemAssertions.assertRefused;
+import static network.superblock.testkit.ProblemAssertions.ifFound;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 

@@ -1,7 +1,7 @@
 package network.superblock.slot;
 
-import static network.superblock.testkit.Problems.assertProblem;
-import static network.superblock.testkit.Problems.assertRefused;
+import static network.superblock.testkit.ProblemAssertions.assertProblem;
+import static network.superblock.testkit.ProblemAssertions.assertRefused;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 

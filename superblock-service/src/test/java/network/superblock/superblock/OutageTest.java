@@ -3,7 +3,7 @@ package network.superblock.superblock;
 import static network.superblock.api.superblock.SuperblockState.FINALIZED;
 import static network.superblock.api.superblock.SuperblockState.QUEUED;
 import static network.superblock.api.superblock.SuperblockState.SENT;
-import static network.superblock.testkit.Problems.assertUnavailable;
+import static network.superblock.testkit.ProblemAssertions.assertUnavailable;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.util.List;

@@ -4,7 +4,7 @@ import static java.util.Objects.requireNonNull;
 import static network.superblock.api.superblock.SuperblockState.FINALIZED;
 import static network.superblock.api.superblock.SuperblockState.INCLUDED;
 import static network.superblock.api.superblock.SuperblockState.SENT;
-import static network.superblock.testkit.Problems.assertProblem;
+import static network.superblock.testkit.ProblemAssertions.assertProblem;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.util.ArrayList;

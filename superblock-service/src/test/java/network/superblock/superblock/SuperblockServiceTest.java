@@ -7,7 +7,7 @@ import static network.superblock.api.superblock.SuperblockState.QUEUED;
 import static network.superblock.api.superblock.SuperblockState.REFUSED;
 import static network.superblock.api.superblock.SuperblockState.ROLLED_BACK;
 import static network.superblock.api.superblock.SuperblockState.SENT;
-import static network.superblock.testkit.Problems.ifFound;
+import static network.superblock.testkit.ProblemAssertions.ifFound;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.time.Duration;

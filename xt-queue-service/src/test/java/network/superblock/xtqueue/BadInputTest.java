@@ -1,6 +1,6 @@
 package network.superblock.xtqueue;
 
-import static network.superblock.testkit.Problems.assertProblem;
+import static network.superblock.testkit.ProblemAssertions.assertProblem;
 import static network.superblock.xtqueue.Wallet.A;
 
 import com.google.protobuf.ByteString;

@@ -5,7 +5,7 @@ import static network.superblock.protocol.queue.StatusName.ABORTED;
 import static network.superblock.protocol.queue.StatusName.QUEUED;
 import static network.superblock.protocol.queue.StatusName.STARTED;
 import static network.superblock.protocol.queue.StatusName.WITHDRAWN;
-import static network.superblock.testkit.Problems.assertRefused;
+import static network.superblock.testkit.ProblemAssertions.assertRefused;
 import static network.superblock.xtqueue.QueueAssertions.assertKnown;
 import static network.superblock.xtqueue.Wallet.A;
 import static network.superblock.xtqueue.Wallet.B;

@@ -1,6 +1,6 @@
 package network.superblock.xtqueue;
 
-import static network.superblock.testkit.Problems.assertUnavailable;
+import static network.superblock.testkit.ProblemAssertions.assertUnavailable;
 import static network.superblock.xtqueue.QueueAssertions.assertQueued;
 import static network.superblock.xtqueue.QueueAssertions.onceAvailable;
 import static network.superblock.xtqueue.Wallet.A;

@@ -1,7 +1,7 @@
 package network.superblock.xtqueue;
 
 import static network.superblock.protocol.queue.StatusName.QUEUED;
-import static network.superblock.testkit.Problems.assertRefused;
+import static network.superblock.testkit.ProblemAssertions.assertRefused;
 import static network.superblock.testkit.TestNetwork.PATIENCE;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;

@@ -35,7 +35,7 @@ import network.superblock.protocol.queue.Account;
 import network.superblock.protocol.queue.AccountStates;
 import network.superblock.protocol.queue.NonceBook;
 import network.superblock.protocol.scp.SimulationResult;
-import network.superblock.testkit.Problems;
+import network.superblock.testkit.ProblemAssertions;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeEach;
@@ -378,7 +378,7 @@ class MempoolTest {
   }
 
   private void assertRefused(XtRequest xt, int status, String type) {
-    Problems.assertRefused(() -> client.submit(xt), status, type);
+    ProblemAssertions.assertRefused(() -> client.submit(xt), status, type);
   }
 
   private static SimulationResult failure(VoteRefusal.Cause cause) {

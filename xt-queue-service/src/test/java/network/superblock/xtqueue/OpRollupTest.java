@@ -4,7 +4,7 @@ import static java.util.Objects.requireNonNull;
 import static network.superblock.protocol.queue.StatusName.BROKEN;
 import static network.superblock.protocol.queue.StatusName.FINALIZED;
 import static network.superblock.protocol.queue.StatusName.PUBLISHED;
-import static network.superblock.testkit.Problems.assertRefused;
+import static network.superblock.testkit.ProblemAssertions.assertRefused;
 import static network.superblock.xtqueue.QueueAssertions.timeline;
 import static network.superblock.xtqueue.Wallet.A;
 import static network.superblock.xtqueue.Wallet.B;

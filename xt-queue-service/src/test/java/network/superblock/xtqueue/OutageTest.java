@@ -2,8 +2,8 @@ package network.superblock.xtqueue;
 
 import static network.superblock.protocol.queue.StatusName.INCLUDED;
 import static network.superblock.protocol.queue.StatusName.QUEUED;
-import static network.superblock.testkit.Problems.assertRefused;
-import static network.superblock.testkit.Problems.assertUnavailable;
+import static network.superblock.testkit.ProblemAssertions.assertRefused;
+import static network.superblock.testkit.ProblemAssertions.assertUnavailable;
 import static network.superblock.testkit.TestNetwork.PATIENCE;
 import static network.superblock.xtqueue.QueueAssertions.assertQueued;
 import static network.superblock.xtqueue.QueueAssertions.awaitStatus;
@@ -21,7 +21,7 @@ import network.superblock.protocol.XtId;
 import network.superblock.protocol.queue.XtTraffic;
 import network.superblock.testkit.CutLine;
 import network.superblock.testkit.ManualPublisher;
-import network.superblock.testkit.Problems;
+import network.superblock.testkit.ProblemAssertions;
 import network.superblock.testkit.RunningService;
 import network.superblock.testkit.TestNetwork;
 import org.junit.jupiter.api.Tag;
@@ -75,7 +75,7 @@ class OutageTest {
         // The queue looks at the halt switch again each second, but this test's clock stands still.
         await()
             .atMost(PATIENCE)
-            .ignoreExceptionsMatching(Problems::isUnavailable)
+            .ignoreExceptionsMatching(ProblemAssertions::isUnavailable)
             .until(() -> service.client().xts().admission().traffic(), XtTraffic.OPEN::equals);
         try (var publisher = new TestPublisher(network)) {
           var running = taken(service, 61);

@@ -14,7 +14,7 @@ import network.superblock.client.SuperblockClient;
 import network.superblock.protocol.XtId;
 import network.superblock.protocol.message.XtRequest;
 import network.superblock.protocol.queue.StatusName;
-import network.superblock.testkit.Problems;
+import network.superblock.testkit.ProblemAssertions;
 
 /** The checks that many tests make of a queue's answers. */
 final class QueueAssertions {
@@ -41,7 +41,7 @@ final class QueueAssertions {
   static void awaitStatus(SuperblockClient client, XtId xt, StatusName status) {
     await()
         .atMost(PATIENCE)
-        .ignoreExceptionsMatching(Problems::isUnavailable)
+        .ignoreExceptionsMatching(ProblemAssertions::isUnavailable)
         .until(() -> client.xts().get(xt).status(), status::equals);
   }
 
@@ -56,7 +56,7 @@ final class QueueAssertions {
   static <T> T onceAvailable(Callable<T> call) {
     return await()
         .atMost(PATIENCE)
-        .ignoreExceptionsMatching(Problems::isUnavailable)
+        .ignoreExceptionsMatching(ProblemAssertions::isUnavailable)
         .until(call, _ -> true);
   }
 }

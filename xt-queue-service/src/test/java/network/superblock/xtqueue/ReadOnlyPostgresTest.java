@@ -1,8 +1,8 @@
 package network.superblock.xtqueue;
 
-import static network.superblock.testkit.Problems.assertRefused;
-import static network.superblock.testkit.Problems.assertUnavailable;
-import static network.superblock.testkit.Problems.ifFound;
+import static network.superblock.testkit.ProblemAssertions.assertRefused;
+import static network.superblock.testkit.ProblemAssertions.assertUnavailable;
+import static network.superblock.testkit.ProblemAssertions.ifFound;
 import static network.superblock.testkit.TestNetwork.PATIENCE;
 import static network.superblock.xtqueue.QueueAssertions.assertQueued;
 import static network.superblock.xtqueue.QueueAssertions.onceAvailable;

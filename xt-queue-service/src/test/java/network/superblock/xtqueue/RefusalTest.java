@@ -2,7 +2,7 @@ package network.superblock.xtqueue;
 
 import static network.superblock.protocol.queue.StatusName.QUEUED;
 import static network.superblock.protocol.queue.StatusName.WITHDRAWN;
-import static network.superblock.testkit.Problems.assertProblem;
+import static network.superblock.testkit.ProblemAssertions.assertProblem;
 import static network.superblock.xtqueue.ManualRegistry.IDLE;
 import static network.superblock.xtqueue.QueueAssertions.assertKnown;
 import static network.superblock.xtqueue.QueueAssertions.assertQueued;

@@ -1,7 +1,7 @@
 package network.superblock.xtqueue;
 
 import static network.superblock.protocol.queue.StatusName.INCLUDED;
-import static network.superblock.testkit.Problems.ifFound;
+import static network.superblock.testkit.ProblemAssertions.ifFound;
 import static network.superblock.testkit.TestNetwork.PATIENCE;
 import static network.superblock.xtqueue.QueueAssertions.assertKnown;
 import static network.superblock.xtqueue.QueueAssertions.assertQueued;

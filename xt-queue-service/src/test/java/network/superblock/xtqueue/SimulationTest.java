@@ -2,8 +2,8 @@ package network.superblock.xtqueue;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static java.util.Objects.requireNonNull;
-import static network.superblock.testkit.Problems.assertProblem;
-import static network.superblock.testkit.Problems.assertRefused;
+import static network.superblock.testkit.ProblemAssertions.assertProblem;
+import static network.superblock.testkit.ProblemAssertions.assertRefused;
 import static network.superblock.xtqueue.Wallet.A;
 import static network.superblock.xtqueue.Wallet.B;
 import static org.assertj.core.api.Assertions.assertThat;

@@ -2,8 +2,8 @@ package network.superblock.xtqueue;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static network.superblock.protocol.queue.StatusName.WITHDRAWN;
-import static network.superblock.testkit.Problems.assertRefused;
-import static network.superblock.testkit.Problems.ifFound;
+import static network.superblock.testkit.ProblemAssertions.assertRefused;
+import static network.superblock.testkit.ProblemAssertions.ifFound;
 import static network.superblock.testkit.TestNetwork.PATIENCE;
 import static network.superblock.xtqueue.QueueAssertions.assertQueued;
 import static network.superblock.xtqueue.Wallet.A;

@@ -5,7 +5,7 @@ import network.superblock.api.Page;
 import network.superblock.api.gateway.CommitmentView;
 import network.superblock.api.gateway.HeadView;
 import network.superblock.api.gateway.PeerView;
-import network.superblock.api.gateway.Publication;
+import network.superblock.api.gateway.PublishRequest;
 import network.superblock.api.gateway.PublishResponse;
 import network.superblock.ethereum.ChainId;
 import network.superblock.ethereum.Hash32;
@@ -47,5 +47,5 @@ public interface GatewayApi {
 
   /** Has the gateway check, keep and gossip a commitment, its list, or both. */
   @PostExchange("/chains/{chain}/preconfirmations")
-  PublishResponse publish(@PathVariable ChainId chain, @RequestBody Publication publication);
+  PublishResponse publish(@PathVariable ChainId chain, @RequestBody PublishRequest publication);
 }

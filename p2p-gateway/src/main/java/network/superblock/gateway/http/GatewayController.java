@@ -10,7 +10,7 @@ import network.superblock.api.gateway.CommitmentView;
 import network.superblock.api.gateway.GatewayEvent;
 import network.superblock.api.gateway.HeadView;
 import network.superblock.api.gateway.PeerView;
-import network.superblock.api.gateway.Publication;
+import network.superblock.api.gateway.PublishRequest;
 import network.superblock.api.gateway.PublishResponse;
 import network.superblock.ethereum.ChainId;
 import network.superblock.ethereum.Hash32;
@@ -144,7 +144,8 @@ class GatewayController implements DeclaresProblems {
   @PostMapping("/chains/{chainId}/preconfirmations")
   @ResponseStatus(HttpStatus.ACCEPTED)
   @Operation(summary = "Checks, keeps and publishes a commitment, its list, or both")
-  Mono<PublishResponse> publish(@PathVariable long chainId, @RequestBody Publication publication) {
+  Mono<PublishResponse> publish(
+      @PathVariable long chainId, @RequestBody PublishRequest publication) {
     var sdk = chain(chainId);
     var commitment = publication.commitment();
     var txList = publication.txList();

@@ -21,7 +21,7 @@ import network.superblock.devnet.setup.Accounts;
 import network.superblock.devnet.setup.ChainSetup;
 import network.superblock.ethereum.Address;
 import network.superblock.ethereum.Bytes;
-import network.superblock.testkit.Problems;
+import network.superblock.testkit.ProblemAssertions;
 import network.superblock.testkit.RawHttp;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
@@ -148,12 +148,12 @@ class CallsTest {
   }
 
   private Problem assertRefused(SignedOrder order, int status, String name) {
-    return Problems.assertRefused(() -> console.relayer().relay(order), status, name);
+    return ProblemAssertions.assertRefused(() -> console.relayer().relay(order), status, name);
   }
 
   private Problem assertRefused(JsonNode spoiled, int status, String name) {
     var answer = new RawHttp(console.url()).post("/api/v1/orders", spoiled.toString());
-    Problems.assertProblem(answer, status, name);
+    ProblemAssertions.assertProblem(answer, status, name);
     return answer.as(Problem.class);
   }
 

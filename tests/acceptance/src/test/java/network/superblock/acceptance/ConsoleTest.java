@@ -4,7 +4,7 @@ import static java.util.Objects.requireNonNull;
 import static network.superblock.acceptance.TestDevnet.A;
 import static network.superblock.acceptance.TestDevnet.B;
 import static network.superblock.acceptance.TestDevnet.superblockOf;
-import static network.superblock.testkit.Problems.assertRefused;
+import static network.superblock.testkit.ProblemAssertions.assertRefused;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.net.URI;

@@ -6,7 +6,7 @@ import static network.superblock.acceptance.TestDevnet.B;
 import static network.superblock.acceptance.TestDevnet.LIMIT;
 import static network.superblock.acceptance.TestDevnet.superblockOf;
 import static network.superblock.protocol.queue.StatusName.FINALIZED;
-import static network.superblock.testkit.Problems.assertRefused;
+import static network.superblock.testkit.ProblemAssertions.assertRefused;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.lang.reflect.Method;
@@ -34,7 +34,7 @@ import network.superblock.client.XtApi;
 import network.superblock.contracts.TokenContract;
 import network.superblock.devnet.chain.DevKey;
 import network.superblock.devnet.setup.Accounts;
-import network.superblock.testkit.Problems;
+import network.superblock.testkit.ProblemAssertions;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.springframework.aop.MethodBeforeAdvice;
@@ -156,7 +156,7 @@ class JavaClientTest {
     assertThat(gateway.commitment(A, commitment.hash())).isEqualTo(commitment);
     Await.within(LIMIT)
         .until(
-            () -> Problems.ifFound(() -> gateway.txList(A, commitment.rawTxListHash())),
+            () -> ProblemAssertions.ifFound(() -> gateway.txList(A, commitment.rawTxListHash())),
             Optional::isPresent);
     assertThat(gateway.head(A).blockNumber()).isPositive();
     Await.within(LIMIT).until(gateway::peers, peers -> !peers.isEmpty());

@@ -22,7 +22,7 @@ import network.superblock.ethereum.rlp.RlpDecoder;
 import network.superblock.ethereum.rlp.RlpItem;
 import network.superblock.ethereum.rlp.RlpLimits;
 import network.superblock.ethereum.rlp.RlpString;
-import network.superblock.testkit.Problems;
+import network.superblock.testkit.ProblemAssertions;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import tools.jackson.databind.JsonNode;
@@ -86,7 +86,7 @@ class PreconfirmationTest {
   }
 
   private boolean hasTransactions(GatewayApi gateway, ChainId chain, CommitmentView promise) {
-    var list = Problems.ifFound(() -> gateway.txList(chain, promise.rawTxListHash()));
+    var list = ProblemAssertions.ifFound(() -> gateway.txList(chain, promise.rawTxListHash()));
     var expected =
         blockOf(chain, promise).get("transactions").valueStream().map(JsonNode::asString).toList();
     return list.isPresent() && hashesIn(list.get()).equals(expected);

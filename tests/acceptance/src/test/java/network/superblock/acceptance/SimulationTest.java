@@ -3,7 +3,7 @@ package network.superblock.acceptance;
 import static java.util.Objects.requireNonNull;
 import static network.superblock.acceptance.TestDevnet.A;
 import static network.superblock.acceptance.TestDevnet.B;
-import static network.superblock.testkit.Problems.assertRefused;
+import static network.superblock.testkit.ProblemAssertions.assertRefused;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import network.superblock.api.xt.SimulationReport;

@@ -6,7 +6,7 @@ import static network.superblock.acceptance.TestDevnet.eventsOf;
 import static network.superblock.protocol.queue.StatusName.QUEUED;
 import static network.superblock.protocol.queue.StatusName.WITHDRAWING;
 import static network.superblock.protocol.queue.StatusName.WITHDRAWN;
-import static network.superblock.testkit.Problems.assertRefused;
+import static network.superblock.testkit.ProblemAssertions.assertRefused;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.util.Optional;

@@ -20,18 +20,18 @@ import network.superblock.protocol.message.XtRequest;
 final class BlockTop {
 
   private final ExpectedBlock expected;
-  private final List<MinedTransaction> transactions;
+  private final List<BlockTransaction> transactions;
   private final XtMessages messages;
   private int next;
 
-  private BlockTop(ExpectedBlock expected, List<MinedTransaction> transactions) {
+  private BlockTop(ExpectedBlock expected, List<BlockTransaction> transactions) {
     this.expected = expected;
     this.transactions = transactions;
     this.messages = new XtMessages(expected);
   }
 
   /** Checks that the top holds exactly the expected xTs, in order, and returns their messages. */
-  static XtMessages messages(ExpectedBlock expected, List<MinedTransaction> transactions)
+  static XtMessages messages(ExpectedBlock expected, List<BlockTransaction> transactions)
       throws InvalidBlockException {
     var top = new BlockTop(expected, transactions);
     top.read();
@@ -44,7 +44,7 @@ final class BlockTop {
     if (xts.isEmpty()) {
       return 0;
     }
-    var deposits = transactions.stream().takeWhile(MinedTransaction::isDeposit).count();
+    var deposits = transactions.stream().takeWhile(BlockTransaction::isDeposit).count();
     var legs = xts.stream().mapToLong(xt -> xt.transactionsOn(expected.chain()).size()).sum();
     return Math.min(transactions.size(), deposits + xts.size() + legs + 1);
   }
@@ -116,7 +116,7 @@ final class BlockTop {
     return accesses;
   }
 
-  private void requireOthers(List<MinedTransaction> others) throws InvalidBlockException {
+  private void requireOthers(List<BlockTransaction> others) throws InvalidBlockException {
     var legs = new HashSet<Bytes>();
     for (var xt : expected.xts()) {
       legs.addAll(xt.transactionsOn(expected.chain()));

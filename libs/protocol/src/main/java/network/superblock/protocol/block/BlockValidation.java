@@ -186,7 +186,7 @@ public final class BlockValidation implements BlockCheck {
         && (!expected.xts().isEmpty() || ethereum.header().mayHaveLog(mailbox, MailboxEvent.BEGUN));
   }
 
-  private List<MinedTransaction> transactions(
+  private List<BlockTransaction> transactions(
       ExpectedBlock expected, L2Block block, EthereumBlock ethereum) throws InvalidBlockException {
     var receipts = block.evidence().receipts();
     var transactions = ethereum.transactions();
@@ -206,17 +206,17 @@ public final class BlockValidation implements BlockCheck {
       requireEqual(
           root.orElseThrow(), ethereum.header().receiptsRoot(), BlockFault.WRONG_RECEIPTS_ROOT);
     }
-    var mined = new ArrayList<MinedTransaction>();
+    var mined = new ArrayList<BlockTransaction>();
     for (var i = 0; i < transactions.size(); i++) {
       mined.add(
           i < receipts.size()
               ? mined(block.chain(), transactions.get(i), receipts.get(i))
-              : MinedTransaction.withoutReceipt(transactions.get(i)));
+              : BlockTransaction.withoutReceipt(transactions.get(i)));
     }
     return mined;
   }
 
-  private MinedTransaction mined(ChainId chain, Bytes transaction, Bytes encoded)
+  private BlockTransaction mined(ChainId chain, Bytes transaction, Bytes encoded)
       throws InvalidBlockException {
     try {
       var receipt = Receipt.decode(encoded);
@@ -228,7 +228,7 @@ public final class BlockValidation implements BlockCheck {
           MailboxEvent.resetPeer(log.topics()).ifPresent(resets::add);
         }
       }
-      return new MinedTransaction(transaction, receipt.succeeded(), events, resets);
+      return new BlockTransaction(transaction, receipt.succeeded(), events, resets);
     } catch (MalformedRlpException malformed) {
       throw new InvalidBlockException(BlockFault.MALFORMED_RECEIPTS, malformed.reason());
     } catch (MalformedAbiException malformed) {

@@ -75,7 +75,7 @@ final class LegResults {
             .sum();
     try {
       var transactions = EthereumBlock.decode(block.block()).transactions();
-      var begin = (int) transactions.stream().takeWhile(MinedTransaction::isDeposit).count();
+      var begin = (int) transactions.stream().takeWhile(BlockTransaction::isDeposit).count();
       var results = new ArrayList<LegResult>();
       for (var bundle : top.entrySet()) {
         var room =

@@ -12,20 +12,20 @@ import network.superblock.protocol.mailbox.MailboxEvent;
  * @param events what the mailbox logged about xTs
  * @param resets the peers towards which it has reset the mailbox's roots
  */
-record MinedTransaction(
+record BlockTransaction(
     Bytes signed, boolean succeeded, List<MailboxEvent> events, List<ChainId> resets) {
 
   /** The OP Stack's deposits come first in a block, whatever else it holds. */
   private static final byte DEPOSIT = 0x7e;
 
-  MinedTransaction {
+  BlockTransaction {
     events = List.copyOf(events);
     resets = List.copyOf(resets);
   }
 
   /** A transaction outside the top, for which only its bytes matter. */
-  static MinedTransaction withoutReceipt(Bytes signed) {
-    return new MinedTransaction(signed, false, List.of(), List.of());
+  static BlockTransaction withoutReceipt(Bytes signed) {
+    return new BlockTransaction(signed, false, List.of(), List.of());
   }
 
   boolean isDeposit() {

@@ -10,9 +10,9 @@ import network.superblock.client.ApiException;
 import org.assertj.core.api.ThrowableAssert.ThrowingCallable;
 
 /** Checks what a refusal of the API must say, and that it gives nothing away. */
-public final class Problems {
+public final class ProblemAssertions {
 
-  private Problems() {}
+  private ProblemAssertions() {}
 
   /** Checks that a call of the client is refused with the problem of this name, and returns it. */
   public static Problem assertRefused(ThrowingCallable call, int status, String name) {

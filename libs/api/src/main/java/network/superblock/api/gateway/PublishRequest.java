@@ -3,4 +3,4 @@ package network.superblock.api.gateway;
 import org.jspecify.annotations.Nullable;
 
 /** Holds a commitment, its list, or both, in hex. */
-public record Publication(@Nullable String commitment, @Nullable String txList) {}
+public record PublishRequest(@Nullable String commitment, @Nullable String txList) {}
