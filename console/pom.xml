@@ -35,6 +35,18 @@
         </exclusion>
       </exclusions>
     </dependency>
+    <dependency>
+      <groupId>network.superblock</groupId>
+      <artifactId>testkit</artifactId>
+      <scope>test</scope>
+      <!-- The tests need RawHttp, and none of the kit's servers. -->
+      <exclusions>
+        <exclusion>
+          <groupId>*</groupId>
+          <artifactId>*</artifactId>
+        </exclusion>
+      </exclusions>
+    </dependency>
   </dependencies>
 
   <build>

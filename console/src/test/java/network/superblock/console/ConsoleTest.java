@@ -10,11 +10,6 @@ import jakarta.validation.Validation;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.net.URI;
-import java.net.http.HttpClient;
-import java.net.http.HttpRequest;
-import java.net.http.HttpRequest.BodyPublishers;
-import java.net.http.HttpResponse;
-import java.net.http.HttpResponse.BodyHandlers;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.MessageDigest;
@@ -26,6 +21,7 @@ import java.util.concurrent.CopyOnWriteArrayList;
 import network.superblock.service.lifecycle.ServiceApplication;
 import network.superblock.service.security.AccessRule;
 import network.superblock.service.security.AccessRules;
+import network.superblock.testkit.RawHttp;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
@@ -54,6 +50,7 @@ import org.springframework.web.reactive.socket.WebSocketSession;
 import org.springframework.web.server.WebFilter;
 import reactor.core.publisher.Flux;
 import reactor.core.publisher.Mono;
+import reactor.netty.http.client.HttpClient;
 import reactor.netty.http.client.HttpClientResponse;
 import reactor.netty.http.client.WebsocketClientSpec;
 
@@ -148,7 +145,6 @@ class ConsoleTest {
 
   private static ConfigurableApplicationContext service;
 
-  private static final HttpClient client = HttpClient.newHttpClient();
   private static ConfigurableApplicationContext context;
   private static URI base;
   private static final List<String> credentials = new CopyOnWriteArrayList<>();
@@ -188,7 +184,6 @@ class ConsoleTest {
   static void stop() {
     context.close();
     service.close();
-    client.close();
   }
 
   private static String address(ConfigurableApplicationContext of) {
@@ -196,36 +191,33 @@ class ConsoleTest {
   }
 
   @Test
-  void itsMetricsShowNoInventedMethodAndNoServicesAddress() throws Exception {
-    var invented =
-        HttpRequest.newBuilder(base.resolve("/api/v1/xts"))
-            .method("INVENTED", BodyPublishers.noBody());
-    client.send(invented.build(), BodyHandlers.discarding());
+  void itsMetricsShowNoInventedMethodAndNoServicesAddress() {
+    send("INVENTED", "/api/v1/xts");
 
-    assertThat(get("/actuator/prometheus").body())
+    assertThat(get("/actuator/prometheus").text())
         .contains("http_server_requests")
         .doesNotContain("INVENTED", address(service), "spring_cloud_gateway");
   }
 
   @ParameterizedTest
   @CsvSource({"/", "/xt/0x12", "/block/77777/5", "/search?q=1"})
-  void servesThePageAndAllThatItIsMadeOf(String path) throws Exception {
+  void servesThePageAndAllThatItIsMadeOf(String path) {
     var page = get(path);
-    assertThat(page.statusCode()).isEqualTo(200);
+    assertThat(page.status()).isEqualTo(200);
     assertThat(page.headers().firstValue("content-type").orElse("")).startsWith("text/html");
-    for (var part : page.body().split("\"", -1)) {
+    for (var part : page.text().split("\"", -1)) {
       if (part.endsWith(".js") || part.endsWith(".css") || part.endsWith(".svg")) {
-        assertThat(get(part).statusCode()).as(part).isEqualTo(200);
+        assertThat(get(part).status()).as(part).isEqualTo(200);
       }
     }
     assertThat(get("/js/main.js").headers().firstValue("content-type").orElse(""))
         .contains("javascript");
-    assertThat(get("/application.yml").statusCode()).isEqualTo(404);
-    assertThat(get("/js/../console.yml").statusCode()).isEqualTo(404);
+    assertThat(get("/application.yml").status()).isEqualTo(404);
+    assertThat(get("/js/../console.yml").status()).isEqualTo(404);
   }
 
   @Test
-  void letsThePageRunItsOwnScriptsAndCallItsOwnAddressAlone() throws Exception {
+  void letsThePageRunItsOwnScriptsAndCallItsOwnAddressAlone() {
     for (var path : List.of("/", "/xts", "/js/main.js", "/css/base.css", "/nothing")) {
       var headers = get(path).headers();
       assertThat(headers.allValues("content-security-policy"))
@@ -241,25 +233,25 @@ class ConsoleTest {
   }
 
   @Test
-  void namesTheServicesButNotTheirAddresses() throws Exception {
-    assertThat(get("/api/v1/network").body())
+  void namesTheServicesButNotTheirAddresses() {
+    assertThat(get("/api/v1/network").text())
         .contains("sequencer-77777", "p2p-gateway-west", "\"demos\":false", "\"relayer\":false")
         .contains("\"explorers\":{\"77777\":\"https://scan.example/a\"}")
         .doesNotContain("http://");
-    assertThat(get("/api/v1/demos").statusCode()).isEqualTo(404);
-    assertThat(get("/services/xt-queue-service/actuator/prometheus").statusCode()).isEqualTo(404);
+    assertThat(get("/api/v1/demos").status()).isEqualTo(404);
+    assertThat(get("/services/xt-queue-service/actuator/prometheus").status()).isEqualTo(404);
   }
 
   @Test
-  void answers503ForAServiceThatIsAwayAndStaysReady() throws Exception {
+  void answers503ForAServiceThatIsAwayAndStaysReady() {
     for (var path : List.of("slots", "superblocks", "chains/1/blocks", "network/readiness")) {
-      assertThat(get("/api/v1/" + path).statusCode()).as(path).isEqualTo(503);
+      assertThat(get("/api/v1/" + path).status()).as(path).isEqualTo(503);
     }
-    assertThat(get("/api/v1/slots").body()).contains("slot-service does not answer");
-    assertThat(get("/api/v1/network/readiness").body())
+    assertThat(get("/api/v1/slots").text()).contains("slot-service does not answer");
+    assertThat(get("/api/v1/network/readiness").text())
         .contains("\"slot-service\":false", "\"xt-queue-service\":true");
-    assertThat(get("/api/v1/openapi.json").body()).contains("/api/v1/events");
-    assertThat(get("/actuator/health/readiness").statusCode()).isEqualTo(200);
+    assertThat(get("/api/v1/openapi.json").text()).contains("/api/v1/events");
+    assertThat(get("/actuator/health/readiness").status()).isEqualTo(200);
   }
 
   @Test
@@ -272,10 +264,10 @@ class ConsoleTest {
   }
 
   @Test
-  void otherPagesMayReadAndUseJsonRpcButNotWriteWithAKey() throws Exception {
+  void otherPagesMayReadAndUseJsonRpcButNotWriteWithAKey() {
     var bearer = "Bearer " + KEY;
     var rpc = send("POST", "/rpc/77777", "Origin", DAPP, "Authorization", bearer);
-    assertThat(rpc.body()).isEqualTo("/");
+    assertThat(rpc.text()).isEqualTo("/");
     var preflight =
         send("OPTIONS", "/rpc/77777", "Origin", DAPP, "Access-Control-Request-Method", "POST");
     for (var answer : List.of(rpc, preflight, send("GET", "/api/v1/slots", "Origin", DAPP))) {
@@ -284,12 +276,12 @@ class ConsoleTest {
     for (var site : Map.of("cross-site", 403, "same-origin", 200).entrySet()) {
       var headers =
           new String[] {"Origin", DAPP, "Authorization", bearer, "Sec-Fetch-Site", site.getKey()};
-      assertThat(send("POST", "/api/v1/xts", headers).statusCode()).isEqualTo(site.getValue());
+      assertThat(send("POST", "/api/v1/xts", headers).status()).isEqualTo(site.getValue());
     }
   }
 
   @Test
-  void theServiceDecidesWhetherOtherPagesMayPostWithoutAKey() throws Exception {
+  void theServiceDecidesWhetherOtherPagesMayPostWithoutAKey() {
     for (var path : Map.of("/api/v1/xts/0x01/withdrawal", 200, "/api/v1/xts", 401).entrySet()) {
       var answer = post("127.0.0.4", path.getKey(), "Origin", DAPP);
       assertThat(answer.status().code()).isEqualTo(path.getValue());
@@ -299,11 +291,9 @@ class ConsoleTest {
   }
 
   @Test
-  void otherPagesMayReadAServicesEventStream() throws Exception {
-    var request = HttpRequest.newBuilder(base.resolve("/api/v1/xts/events")).header("Origin", DAPP);
-    var answer = client.send(request.build(), BodyHandlers.ofLines());
-    try (var lines = answer.body()) {
-      assertThat(lines.findFirst().orElseThrow()).contains("connected");
+  void otherPagesMayReadAServicesEventStream() {
+    try (var answer = new RawHttp(base).with("Origin", DAPP).events("/api/v1/xts/events")) {
+      assertThat(answer.nextLine()).contains("connected");
       assertThat(answer.headers().allValues("Access-Control-Allow-Origin")).containsExactly("*");
     }
   }
@@ -316,12 +306,11 @@ class ConsoleTest {
   }
 
   @Test
-  void sequencersNeverSeeACallersCredentials() throws Exception {
+  void sequencersNeverSeeACallersCredentials() {
     credentials.clear();
     var headers = new String[] {"Authorization", "Bearer " + KEY, "Cookie", "session=1"};
-    assertThat(send("POST", "/rpc/77777", headers).statusCode()).isEqualTo(200);
-    assertThat(
-            send("GET", "/services/sequencer-77777/actuator/health/liveness", headers).statusCode())
+    assertThat(send("POST", "/rpc/77777", headers).status()).isEqualTo(200);
+    assertThat(send("GET", "/services/sequencer-77777/actuator/health/liveness", headers).status())
         .isEqualTo(200);
     assertThat(echoed("/rpc/77777")).startsWith("ask");
     assertThat(credentials).isEmpty();
@@ -331,7 +320,7 @@ class ConsoleTest {
   }
 
   private static String echoed(String path) {
-    return reactor.netty.http.client.HttpClient.newConnection()
+    return HttpClient.newConnection()
         .headers(headers -> headers.set("Origin", DAPP).set("Authorization", "Bearer " + KEY))
         .websocket(WebsocketClientSpec.builder().maxFramePayloadLength(1 << 20).build())
         .uri(base + path)
@@ -345,15 +334,13 @@ class ConsoleTest {
   }
 
   @Test
-  void theEventStreamSkipsForgottenEventsAndIsBounded() throws Exception {
-    assertThat(send("GET", "/api/v1/events", "Last-Event-ID", "7").statusCode()).isEqualTo(400);
-    var request =
-        HttpRequest.newBuilder(base.resolve("/api/v1/events"))
-            .header("Last-Event-ID", "xt-queue-service=7");
-    try (var lines = client.send(request.build(), BodyHandlers.ofLines()).body()) {
-      assertThat(lines.filter(line -> line.contains("\"connected")).findFirst().orElseThrow())
+  void theEventStreamSkipsForgottenEventsAndIsBounded() {
+    assertThat(send("GET", "/api/v1/events", "Last-Event-ID", "7").status()).isEqualTo(400);
+    var resuming = new RawHttp(base).with("Last-Event-ID", "xt-queue-service=7");
+    try (var events = resuming.events("/api/v1/events")) {
+      assertThat(events.until(event -> event.data().contains("\"connected")).getLast().data())
           .contains("xt-queue-service");
-      assertThat(get("/api/v1/events").statusCode()).isEqualTo(429);
+      assertThat(get("/api/v1/events").status()).isEqualTo(429);
     }
   }
 
@@ -397,7 +384,7 @@ class ConsoleTest {
   }
 
   private static HttpClientResponse post(String address, String path, String header, String value) {
-    return reactor.netty.http.client.HttpClient.newConnection()
+    return HttpClient.newConnection()
         .bindAddress(() -> new InetSocketAddress(InetAddress.ofLiteral(address), 0))
         .headers(headers -> headers.set(header, value))
         .post()
@@ -407,14 +394,15 @@ class ConsoleTest {
         .orElseThrow();
   }
 
-  private static HttpResponse<String> get(String path) throws Exception {
+  private static RawHttp.Answer get(String path) {
     return send("GET", path, "Accept", "*/*");
   }
 
-  private static HttpResponse<String> send(String method, String path, String... headers)
-      throws Exception {
-    var request = HttpRequest.newBuilder(URI.create(base + path)).headers(headers);
-    return client.send(
-        request.method(method, BodyPublishers.noBody()).build(), BodyHandlers.ofString());
+  private static RawHttp.Answer send(String method, String path, String... headers) {
+    var raw = new RawHttp(base);
+    for (var i = 0; i < headers.length; i += 2) {
+      raw = raw.with(headers[i], headers[i + 1]);
+    }
+    return raw.send(method, path);
   }
 }

@@ -3,8 +3,6 @@ package network.superblock.sequencer;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
-import java.net.URI;
-import java.net.http.HttpClient;
 import java.net.http.WebSocket;
 import java.time.Duration;
 import java.time.Instant;
@@ -214,27 +212,22 @@ class JsonRpcTest {
 
   @Test
   void boundsTheSocketsOfOneCallerAndGivesTheirPlacesBack() {
-    try (var http = HttpClient.newHttpClient()) {
-      var sockets = new ArrayList<WebSocket>();
-      try {
-        for (var i = 0; i < 16; i++) {
-          assertThat(subscribe(http, sockets)).contains("result");
-        }
-        assertThat(subscribe(http, sockets)).doesNotContain("result");
-        sockets.getFirst().abort();
-        // The place must be free before the ping after 30 s would find that the peer is gone.
-        await()
-            .atMost(Duration.ofSeconds(25))
-            .until(() -> subscribe(http, sockets).contains("result"));
-      } finally {
-        sockets.forEach(WebSocket::abort);
-        http.shutdownNow();
+    var sockets = new ArrayList<WebSocket>();
+    try {
+      for (var i = 0; i < 16; i++) {
+        assertThat(subscribe(sockets)).contains("result");
       }
+      assertThat(subscribe(sockets)).doesNotContain("result");
+      sockets.getFirst().abort();
+      // The place must be free before the ping after 30 s would find that the peer is gone.
+      await().atMost(Duration.ofSeconds(25)).until(() -> subscribe(sockets).contains("result"));
+    } finally {
+      sockets.forEach(WebSocket::abort);
     }
   }
 
   /** Opens one more socket, and gives its first answer or the reason why it was closed. */
-  private static String subscribe(HttpClient http, List<WebSocket> sockets) {
+  private static String subscribe(List<WebSocket> sockets) {
     var answer = new CompletableFuture<String>();
     var listener =
         new WebSocket.Listener() {
@@ -255,10 +248,7 @@ class JsonRpcTest {
             answer.complete(error.toString());
           }
         };
-    sockets.add(
-        http.newWebSocketBuilder()
-            .buildAsync(URI.create("ws://" + sequencer.base().getAuthority() + "/"), listener)
-            .join());
+    sockets.add(sequencer.service().raw().webSocket("/", listener));
     var _ =
         sockets
             .getLast()

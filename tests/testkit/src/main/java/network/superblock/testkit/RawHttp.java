@@ -13,6 +13,7 @@ import java.net.http.HttpRequest.BodyPublishers;
 import java.net.http.HttpResponse;
 import java.net.http.HttpResponse.BodyHandler;
 import java.net.http.HttpResponse.BodyHandlers;
+import java.net.http.WebSocket;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -90,7 +91,7 @@ public record RawHttp(URI base, Map<String, String> headers, Duration timeout) {
       response.body().close();
       throw new AssertionError("no event stream: " + response);
     }
-    return new Events(response.body());
+    return new Events(response.headers(), response.body());
   }
 
   /** Opens a stream as a client does that has seen the event with this id. */
@@ -98,9 +99,22 @@ public record RawHttp(URI base, Map<String, String> headers, Duration timeout) {
     return with("Last-Event-ID", Long.toString(id)).events(path);
   }
 
+  /** Opens a WebSocket, which the caller aborts or closes. */
+  public WebSocket webSocket(String path, WebSocket.Listener listener) {
+    var socket = HTTP.newWebSocketBuilder().connectTimeout(timeout);
+    headers.forEach(socket::header);
+    return socket
+        .buildAsync(URI.create(urlOf(path).toString().replaceFirst("http", "ws")), listener)
+        .join();
+  }
+
+  private URI urlOf(String path) {
+    return path.isEmpty() ? base : URI.create(base.toString().replaceFirst("/$", "") + path);
+  }
+
   private <T> HttpResponse<T> exchange(
       String method, String path, BodyPublisher body, BodyHandler<T> reader) {
-    var url = path.isEmpty() ? base : URI.create(base.toString().replaceFirst("/$", "") + path);
+    var url = urlOf(path);
     var request = HttpRequest.newBuilder(url).timeout(timeout).method(method, body);
     headers.forEach(request::header);
     try {
@@ -177,12 +191,23 @@ public record RawHttp(URI base, Map<String, String> headers, Duration timeout) {
 
   /** An open event stream. It skips comments, and never reconnects. */
   public static final class Events implements AutoCloseable {
+    private final HttpHeaders headers;
     private final Stream<String> body;
     private final Iterator<String> lines;
 
-    private Events(Stream<String> body) {
+    private Events(HttpHeaders headers, Stream<String> body) {
+      this.headers = headers;
       this.body = body;
       this.lines = body.iterator();
+    }
+
+    public HttpHeaders headers() {
+      return headers;
+    }
+
+    /** Waits for the next line, which may be a comment. */
+    public String nextLine() {
+      return lines.next();
     }
 
     /** Waits for the next event until the test times out. It fails if the stream ends first. */
