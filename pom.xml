@@ -50,6 +50,7 @@
     <module>tools/cli</module>
     <module>tools/embedded</module>
     <module>tools/devnet</module>
+    <module>tools/market</module>
     <module>tools/bench</module>
     <module>tests/testkit</module>
     <module>tests/simulator</module>
@@ -77,8 +78,8 @@
     <!-- The same for cli, devnet and embedded, which reach real servers only in the second tier. -->
     <excluded.tool.tags>${excluded.tags}</excluded.tool.tags>
     <excluded.module.tags>${excluded.tags}</excluded.module.tags>
-    <!-- The first tier uses no wallet library, so only those profiles install them. -->
-    <wallets.phase>none</wallets.phase>
+    <!-- The first tier uses neither wallet libraries nor Uniswap, so only those profiles install them. -->
+    <test.packages.phase>none</test.packages.phase>
     <!-- The tests of one module may take this long. -->
     <module.test.seconds>3600</module.test.seconds>
     <!-- Most tests start services and wait, which is cheapest with the quick compiler alone. -->
@@ -240,6 +241,11 @@
         <groupId>network.superblock</groupId>
         <artifactId>devnet</artifactId>
         <classifier>plain</classifier>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>network.superblock</groupId>
+        <artifactId>market</artifactId>
         <version>${project.version}</version>
       </dependency>
       <dependency>
@@ -690,14 +696,14 @@
       <id>acceptance</id>
       <properties>
         <excluded.tags>nightly</excluded.tags>
-        <wallets.phase>process-test-resources</wallets.phase>
+        <test.packages.phase>process-test-resources</test.packages.phase>
       </properties>
     </profile>
     <profile>
       <id>nightly</id>
       <properties>
         <excluded.tags/>
-        <wallets.phase>process-test-resources</wallets.phase>
+        <test.packages.phase>process-test-resources</test.packages.phase>
         <module.test.seconds>0</module.test.seconds>
       </properties>
     </profile>

@@ -8,6 +8,7 @@ const root = fileURLToPath(new URL('..', import.meta.url));
 const sourcesOfArtifacts = {
   '../libs/contract-bindings/src/main/resources/contracts': ['src', 'demo', 'devnet'],
   '../tools/bench/src/main/resources/fixtures': ['bench'],
+  '../tools/market/src/main/resources/market': ['market'],
 };
 
 function compiled(sources) {

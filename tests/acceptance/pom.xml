@@ -24,6 +24,11 @@
     </dependency>
     <dependency>
       <groupId>network.superblock</groupId>
+      <artifactId>market</artifactId>
+      <scope>test</scope>
+    </dependency>
+    <dependency>
+      <groupId>network.superblock</groupId>
       <artifactId>testkit</artifactId>
       <scope>test</scope>
     </dependency>
@@ -119,7 +124,7 @@
         <executions>
           <execution>
             <id>wallet-libraries</id>
-            <phase>${wallets.phase}</phase>
+            <phase>${test.packages.phase}</phase>
             <goals>
               <goal>exec</goal>
             </goals>

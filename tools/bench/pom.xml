@@ -30,6 +30,10 @@
       <groupId>network.superblock</groupId>
       <artifactId>client</artifactId>
     </dependency>
+    <dependency>
+      <groupId>network.superblock</groupId>
+      <artifactId>market</artifactId>
+    </dependency>
     <!-- Reads the command line and prints its help. -->
     <dependency>
       <groupId>info.picocli</groupId>

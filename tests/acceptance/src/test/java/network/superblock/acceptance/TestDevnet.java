@@ -39,6 +39,7 @@ import network.superblock.devnet.setup.Accounts;
 import network.superblock.devnet.setup.ChainSetup;
 import network.superblock.devnet.setup.Rollup;
 import network.superblock.ethereum.ChainId;
+import network.superblock.market.MarketNetwork;
 import network.superblock.protocol.XtId;
 import network.superblock.protocol.message.XtRequest;
 import network.superblock.protocol.queue.StatusName;
@@ -120,6 +121,19 @@ public class TestDevnet implements AutoCloseable {
 
   public Devnet devnet() {
     return devnet;
+  }
+
+  /** Describes this network to a market. The owner pays for its users. */
+  public MarketNetwork forMarket() {
+    var at = devnet.endpoints();
+    var mempools = new TreeMap<>(at.nodes());
+    for (var rollup : devnet.facts().rollups()) {
+      if (devnet.facts().clientOf(rollup) == RollupClient.ANVIL) {
+        mempools.put(rollup.chain(), of(rollup.chain(), at.sequencers()));
+      }
+    }
+    return MarketNetwork.of(
+        at.console(), ChainSetup.ON_ROLLUPS.mailbox(), Accounts.owner().signingKey(), mempools);
   }
 
   public Demos demos() {

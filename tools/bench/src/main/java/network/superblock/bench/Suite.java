@@ -12,13 +12,17 @@ import network.superblock.bench.network.IdleBenchmark;
 import network.superblock.bench.preconfirmation.GossipBenchmark;
 import network.superblock.bench.rollups.BundlesBenchmark;
 import network.superblock.bench.rollups.CostBenchmark;
+import network.superblock.bench.rollups.MarketBenchmark;
 import network.superblock.bench.rollups.OpStackBenchmark;
 import network.superblock.bench.rollups.OrdersBenchmark;
 import network.superblock.bench.rollups.RollupsBenchmark;
 import network.superblock.bench.scale.ScaleBenchmark;
+import network.superblock.devnet.network.RollupClient;
 
 /** Names the benchmarks on the command line. */
 enum Suite {
+  MARKET,
+  MARKET_OP_STACK,
   DECISION,
   ASSEMBLY,
   ADMISSION,
@@ -36,6 +40,8 @@ enum Suite {
   /** Only {@link #COST} compares itself with the build in {@code baseline}. */
   Benchmark benchmark(Optional<Path> baseline) {
     return switch (this) {
+      case MARKET -> new MarketBenchmark(toString(), RollupClient.GETH);
+      case MARKET_OP_STACK -> new MarketBenchmark(toString(), RollupClient.OP_STACK);
       case DECISION -> new DecisionBenchmark();
       case ASSEMBLY -> new AssemblyBenchmark();
       case ADMISSION -> new AdmissionBenchmark();

@@ -52,7 +52,7 @@ class ServiceRulesTest {
         .layer("tests")
         .definedBy(trees("testkit"))
         .layer("tools")
-        .definedBy(trees("cli", "devnet", "embedded", "bench"))
+        .definedBy(trees("cli", "devnet", "embedded", "market", "bench"))
         .layer("services")
         .definedBy(
             trees(
@@ -133,7 +133,8 @@ class ServiceRulesTest {
   void onlyClockPackagesSayNow() {
     noClasses()
         .that()
-        .resideOutsideOfPackages("..clock..", ROOT + "bench..", ROOT + "testkit..")
+        .resideOutsideOfPackages(
+            "..clock..", ROOT + "market..", ROOT + "bench..", ROOT + "testkit..")
         .or()
         .resideInAPackage(ROOT + "protocol..")
         .should()

@@ -48,6 +48,11 @@ public final class Fixtures {
     return withWords(bytecode("NumberedPing"), MAILBOX);
   }
 
+  /** Creates a StampedPing, which takes the {@code ping} call of PingPong. */
+  public static Bytes stampedPingCreation() {
+    return withWords(bytecode("StampedPing"), MAILBOX);
+  }
+
   /** Creates a ChainedPing, which takes both calls of PingPong. */
   public static Bytes chainedPingCreation() {
     return withWords(bytecode("ChainedPing"), MAILBOX);

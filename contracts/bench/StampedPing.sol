@@ -1,0 +1,22 @@
+// SPDX-License-Identifier: Apache-2.0
+pragma solidity ^0.8.37;
+
+import {IMailbox} from "../src/IMailbox.sol";
+
+/// @title A ping that fits only into the block for which its rollup has voted.
+contract StampedPing {
+  IMailbox public immutable mailbox;
+
+  constructor(IMailbox mailbox_) {
+    mailbox = mailbox_;
+  }
+
+  /// @notice Works like PingPong.ping, and puts the block's number into the message.
+  function ping(uint256 peerChain, address peer, uint256 sessionId, bytes calldata data)
+    external
+    returns (bytes memory answer)
+  {
+    mailbox.write(peerChain, peer, sessionId, "PING", abi.encodePacked(block.number, data));
+    answer = mailbox.read(peerChain, peer, sessionId, "PONG");
+  }
+}

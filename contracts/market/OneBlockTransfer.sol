@@ -1,0 +1,34 @@
+// SPDX-License-Identifier: Apache-2.0
+pragma solidity ^0.8.37;
+
+import {InteroperableAddress} from "@openzeppelin/contracts/utils/draft-InteroperableAddress.sol";
+import {CrosschainToken} from "../src/CrosschainToken.sol";
+import {ICallRouter} from "../src/ICallRouter.sol";
+
+/// @title Moves tokens with legs that work only in the blocks for which their rollups have voted.
+/// @notice The votes fix an xT's messages, and these depend on both blocks' numbers. In another block a leg would send
+/// something else, so a rollup cannot make up for a missed block later.
+contract OneBlockTransfer {
+    CrosschainToken private immutable _token;
+    uint256 private immutable _peerChain;
+    OneBlockTransfer private immutable _peer;
+
+    constructor(ICallRouter router, CrosschainToken token, uint256 peerChain, address peer) {
+        _token = token;
+        _peerChain = peerChain;
+        _peer = OneBlockTransfer(router.createProxy(peerChain, peer));
+    }
+
+    /// @notice Takes the caller's tokens by its allowance, and gives them to the same account on the other rollup.
+    /// @param amount the block's number comes on top
+    function move(uint256 amount) external {
+        bytes memory receiver = InteroperableAddress.formatEvmV1(_peerChain, msg.sender);
+        _token.crosschainTransferFrom(msg.sender, receiver, amount + block.number);
+        _peer.blockNumber();
+    }
+
+    /// @dev It is payable only to keep it from being a view, which no other rollup could call.
+    function blockNumber() external payable returns (uint256) {
+        return block.number;
+    }
+}

@@ -1,0 +1,53 @@
+package network.superblock.market;
+
+import java.math.BigInteger;
+import java.time.Instant;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import network.superblock.api.xt.XtReason;
+import network.superblock.ethereum.Address;
+import network.superblock.ethereum.ChainId;
+import network.superblock.ethereum.Hash32;
+import network.superblock.protocol.XtId;
+import network.superblock.protocol.queue.StatusName;
+
+/**
+ * What the queue says of one xT of the market, and what the rollups have done with it.
+ *
+ * @param committedAt the time of the queue's event; empty if it has not committed
+ * @param reason why it broke, aborted or was queued again last
+ * @param legs none for an xT of the relayer that has not committed, because those are secret
+ */
+public record BookedXt(
+    XtId id,
+    StatusName status,
+    Optional<Instant> committedAt,
+    Optional<XtReason> reason,
+    List<Leg> legs) {
+
+  /**
+   * A leg, which in the market is one transaction that mints or burns.
+   *
+   * @param promised what it mints by the results of the commit, in the form of {@link Run#minted};
+   *     empty if the queue has given no whole results
+   * @param runs each time that it has succeeded in the rollup's present chain
+   */
+  public record Leg(
+      ChainId chain, Hash32 transaction, Map<Address, BigInteger> promised, List<Run> runs) {}
+
+  /**
+   * A transaction's success in the block of this height.
+   *
+   * @param minted negative for a burn; a token goes by its address on rollup A
+   */
+  public record Run(long height, Map<Address, BigInteger> minted) {}
+
+  /** Returns by how much its legs have changed a token's supply. A whole xT changes nothing. */
+  public BigInteger minted(Address token) {
+    return legs.stream()
+        .flatMap(leg -> leg.runs().stream())
+        .map(run -> run.minted().getOrDefault(token, BigInteger.ZERO))
+        .reduce(BigInteger.ZERO, BigInteger::add);
+  }
+}

@@ -1,0 +1,161 @@
+package network.superblock.market;
+
+import static java.util.Objects.requireNonNull;
+
+import java.math.BigInteger;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.Set;
+import java.util.SortedSet;
+import java.util.TreeMap;
+import java.util.TreeSet;
+import java.util.concurrent.ConcurrentHashMap;
+import network.superblock.api.xt.EventReport;
+import network.superblock.api.xt.LegReport;
+import network.superblock.api.xt.XtReport;
+import network.superblock.api.xt.XtSubmission;
+import network.superblock.client.ApiException;
+import network.superblock.client.XtApi;
+import network.superblock.ethereum.Address;
+import network.superblock.ethereum.ChainId;
+import network.superblock.ethereum.Hash32;
+import network.superblock.ethereum.block.ContractLog;
+import network.superblock.ethereum.hash.Keccak256;
+import network.superblock.market.BookedXt.Leg;
+import network.superblock.protocol.XtId;
+import network.superblock.protocol.message.XtRequest;
+import network.superblock.protocol.queue.StatusName;
+
+/** Notes each xT before it is sent, and later asks the queue and the rollups what became of it. */
+final class Bookkeeper {
+
+  private static final int PAGE = 500;
+
+  private final XtApi queue;
+  private final Map<ChainId, TokenHistory> histories;
+  private final Map<XtId, XtRequest> signed = new ConcurrentHashMap<>();
+  private final Set<XtId> relayed = ConcurrentHashMap.newKeySet();
+  private final Set<Address> orderers = ConcurrentHashMap.newKeySet();
+
+  /** A long run has thousands of these, which are not worth a second call. */
+  private final Map<XtId, XtReport> finalized = new ConcurrentHashMap<>();
+
+  Bookkeeper(XtApi queue, Map<ChainId, TokenHistory> histories) {
+    this.queue = queue;
+    this.histories = new TreeMap<>(histories);
+  }
+
+  XtRequest signed(XtRequest xt) {
+    signed.put(xt.id(), xt);
+    return xt;
+  }
+
+  XtRequest requestOf(XtId signedXt) {
+    return requireNonNull(signed.get(signedXt));
+  }
+
+  /** Notes a user of the relayer, which may sign xTs that it never names to that user. */
+  void ordered(Address user) {
+    orderers.add(user);
+  }
+
+  void relayed(XtId xt) {
+    relayed.add(xt);
+  }
+
+  Books read(List<Trade> trades) {
+    var reports =
+        allIds().stream()
+            .flatMap(id -> reportOf(id).stream())
+            .sorted(Comparator.comparing(XtReport::queuedAt))
+            .toList();
+    var unclaimed = new LinkedHashMap<Hash32, Leg>();
+    var surplus = new TreeMap<Address, BigInteger>();
+    histories.forEach((chain, history) -> {
+      var now = history.read();
+      now.runs().forEach((hash, runs) -> unclaimed.put(hash, new Leg(chain, hash, Map.of(), runs)));
+      now.supply()
+          .forEach((token, supply) ->
+              surplus.merge(token, supply.subtract(Exchange.ISSUE), BigInteger::add));
+    });
+    var xts = new ArrayList<BookedXt>();
+    for (var report : reports) {
+      xts.add(book(report, unclaimed));
+    }
+    return new Books(xts, trades, List.copyOf(unclaimed.values()), surplus);
+  }
+
+  private SortedSet<XtId> allIds() {
+    var ids = new TreeSet<>(signed.keySet());
+    ids.addAll(relayed);
+    for (var user : orderers) {
+      String cursor = null;
+      do {
+        var page = queue.ofAccount(user, PAGE, cursor);
+        page.items().forEach(xt -> ids.add(xt.xtId()));
+        cursor = page.next();
+      } while (cursor != null);
+    }
+    return ids;
+  }
+
+  /** Returns nothing if the queue does not know the xT. A leg of it that ran is then a stray. */
+  private Optional<XtReport> reportOf(XtId id) {
+    try {
+      var report = Objects.requireNonNullElseGet(finalized.get(id), () -> queue.get(id));
+      if (report.status() == StatusName.FINALIZED) {
+        finalized.put(id, report);
+      }
+      return Optional.of(report);
+    } catch (ApiException.Refused e) {
+      if (e.is("not-found")) {
+        return Optional.empty();
+      }
+      throw e;
+    }
+  }
+
+  /** Takes the xT's legs out of {@code unclaimed}. */
+  private BookedXt book(XtReport report, Map<Hash32, Leg> unclaimed) {
+    var commit =
+        requireNonNull(report.timeline()).stream()
+            .filter(it -> it.status().wasCommitted())
+            .findFirst();
+    var results = commit.map(EventReport::results).orElse(List.of());
+    var legs = new ArrayList<Leg>();
+    for (var leg : legsOf(report)) {
+      var hash = Keccak256.hash(leg.rawTransactions().getFirst());
+      var runs = Optional.ofNullable(unclaimed.remove(hash)).map(Leg::runs).orElse(List.of());
+      var promised = requireNonNull(histories.get(leg.chainId())).minted(logsOf(hash, results));
+      legs.add(new Leg(leg.chainId(), hash, promised, runs));
+    }
+    return new BookedXt(
+        report.xtId(),
+        report.status(),
+        commit.map(EventReport::at),
+        Optional.ofNullable(report.reason()),
+        legs);
+  }
+
+  private List<XtSubmission.SubmittedLeg> legsOf(XtReport report) {
+    var own = signed.get(report.xtId());
+    if (own != null) {
+      return XtSubmission.of(own).transactions();
+    }
+    return report.status().wasCommitted() ? requireNonNull(report.transactions()) : List.of();
+  }
+
+  private static List<ContractLog> logsOf(Hash32 transaction, List<LegReport> results) {
+    return results.stream()
+        .flatMap(leg -> leg.transactions().stream())
+        .filter(it -> it.hash().equals(transaction) && !it.logsCut())
+        .flatMap(it -> it.logs().stream())
+        .map(log -> new ContractLog(log.address(), log.topics(), log.data()))
+        .toList();
+  }
+}

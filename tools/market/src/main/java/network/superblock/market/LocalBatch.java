@@ -1,0 +1,102 @@
+package network.superblock.market;
+
+import java.math.BigInteger;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import network.superblock.ethereum.Address;
+import network.superblock.ethereum.Bytes;
+import network.superblock.ethereum.signature.SigningKey;
+import network.superblock.ethereum.transaction.SignedTransaction;
+import network.superblock.ethereum.transaction.Transaction;
+import network.superblock.ethereum.transaction.Wei;
+import org.web3j.crypto.ContractUtils;
+
+/**
+ * Signs ordinary transactions of one key with consecutive nonces, so that one block can take all.
+ */
+final class LocalBatch {
+
+  private static final Wei TIP = Wei.of(1_000_000_000L);
+  private static final Wei FEE_CAP = TIP.times(100);
+  private static final long PAYMENT_GAS = 21_000;
+  private static final long CREATION_GAS = 7_000_000;
+
+  private final RollupNodes rollup;
+  private final SigningKey key;
+  private final long firstNonce;
+  private final List<SignedTransaction> signed = new ArrayList<>();
+
+  /** Begins after the key's transactions in blocks and in the mempool. */
+  LocalBatch(RollupNodes rollup, SigningKey key) {
+    this(rollup, key, rollup.best().nextNonce(key.address()));
+  }
+
+  LocalBatch(RollupNodes rollup, SigningKey key, long firstNonce) {
+    this.rollup = rollup;
+    this.key = key;
+    this.firstNonce = firstNonce;
+  }
+
+  RollupNodes rollup() {
+    return rollup;
+  }
+
+  /** Returns the address that the next transaction's contract gets. */
+  Address nextContract() {
+    return Address.fromHex(
+        ContractUtils.generateContractAddress(
+            key.address().toString(), BigInteger.valueOf(nextNonce())));
+  }
+
+  Address create(Bytes creation) {
+    var address = nextContract();
+    add(Optional.empty(), Wei.ZERO, creation, CREATION_GAS);
+    return address;
+  }
+
+  void call(Address contract, Bytes input, long gas) {
+    add(Optional.of(contract), Wei.ZERO, input, gas);
+  }
+
+  void pay(Address account, Wei value) {
+    add(Optional.of(account), value, Bytes.EMPTY, PAYMENT_GAS);
+  }
+
+  /** Sends the transactions until one is not taken, and says whether all were. */
+  boolean offer() {
+    return signed.stream().allMatch(it -> rollup.offer(it.raw()));
+  }
+
+  /** Waits for the last transaction, and throws {@link NodeException} if it fails or is late. */
+  void awaitLast(Duration patience) {
+    rollup.best().awaitSuccess(signed.getLast().hash(), patience, Duration.ofMillis(250));
+  }
+
+  /** Waits in the same way, and then checks all the others. */
+  void awaitAll(Duration patience) {
+    awaitLast(patience);
+    var node = rollup.best();
+    signed.forEach(it -> node.awaitSuccess(it.hash()));
+  }
+
+  private long nextNonce() {
+    return firstNonce + signed.size();
+  }
+
+  private void add(Optional<Address> to, Wei value, Bytes data, long gas) {
+    var body =
+        new Transaction(
+            Transaction.Type.DYNAMIC_FEE,
+            nextNonce(),
+            gas,
+            FEE_CAP,
+            TIP,
+            to,
+            value,
+            data,
+            List.of());
+    signed.add(SignedTransaction.sign(body, key, rollup.chain()));
+  }
+}

@@ -1,0 +1,187 @@
+package network.superblock.market;
+
+import static java.util.Objects.requireNonNull;
+
+import java.time.Instant;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.ThreadLocalRandom;
+import java.util.function.BooleanSupplier;
+import java.util.function.Consumer;
+import java.util.function.Supplier;
+import network.superblock.api.order.SignedOrder;
+import network.superblock.api.xt.EventReport;
+import network.superblock.api.xt.LegReport;
+import network.superblock.api.xt.XtReason;
+import network.superblock.client.ApiException;
+import network.superblock.client.SuperblockClient;
+import network.superblock.client.XtException;
+import network.superblock.market.Trade.Outcome;
+import network.superblock.protocol.XtId;
+import network.superblock.protocol.message.XtRequest;
+import network.superblock.protocol.queue.StatusName;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Takes one trade to its end. A call without an answer may have had its effect, so only a definite
+ * answer ends a trade that is signed.
+ */
+final class OpenTrade {
+
+  private static final long FIRST_PAUSE_MILLIS = 250;
+  private static final long LONGEST_PAUSE_MILLIS = 2_000;
+
+  private final SuperblockClient network;
+  private final TraderRole role;
+  private final boolean missesMinimum;
+  private final Instant sentAt = Instant.now();
+  private final List<String> setbacks = new CopyOnWriteArrayList<>();
+  private volatile Optional<XtId> lastXt = Optional.empty();
+  private long pauseMillis = FIRST_PAUSE_MILLIS;
+  private int attempts;
+  private long gas;
+
+  /** Starts the trade's clock. */
+  OpenTrade(SuperblockClient network, TraderRole role, boolean missesMinimum) {
+    this.network = network;
+    this.role = role;
+    this.missesMinimum = missesMinimum;
+  }
+
+  /**
+   * Sends an xT with the user's own key.
+   *
+   * @param signer has the network prepare it, and signs; it is not called again once it has
+   *     returned
+   * @param isWanted says whether to go on while nothing is signed
+   */
+  Trade send(Supplier<XtRequest> signer, BooleanSupplier isWanted) throws InterruptedException {
+    while (isWanted.getAsBoolean()) {
+      XtRequest xt;
+      try {
+        xt = signer.get();
+      } catch (XtException.WouldFail e) {
+        setbacks.add("would-fail" + describe(e.reason()));
+        return end(Outcome.REFUSED);
+      } catch (ApiException e) {
+        if (givesUpAfter(e)) {
+          return end(Outcome.REFUSED);
+        }
+        continue;
+      }
+      return end(submit(xt));
+    }
+    return end(Outcome.ABANDONED);
+  }
+
+  /**
+   * Posts an order until one of its xTs commits, or the relayer refuses it. {@code onXt} learns of
+   * each xT that the relayer names.
+   */
+  Trade relay(SignedOrder order, Consumer<XtId> onXt) throws InterruptedException {
+    while (true) {
+      try {
+        var xt = requireNonNull(network.relayer().relay(order).getBody()).xtId();
+        onXt.accept(xt);
+        if (follow(xt) == Outcome.COMMITTED) {
+          return end(Outcome.COMMITTED);
+        }
+        pause();
+      } catch (ApiException e) {
+        if (givesUpAfter(e)) {
+          return end(Outcome.REFUSED);
+        }
+      }
+    }
+  }
+
+  /**
+   * The queue may refuse an xT that it took in an earlier call, so its events have the last word.
+   */
+  private Outcome submit(XtRequest xt) throws InterruptedException {
+    while (true) {
+      try {
+        network.submit(xt);
+        break;
+      } catch (ApiException e) {
+        if (givesUpAfter(e)) {
+          break;
+        }
+      }
+    }
+    return follow(xt.id());
+  }
+
+  private Outcome follow(XtId xt) throws InterruptedException {
+    lastXt = Optional.of(xt);
+    while (true) {
+      try {
+        var stream =
+            network.events(xt).takeUntil(it -> it.status().wasCommitted() || it.hasEnded());
+        var events = requireNonNull(stream.collectList().block());
+        events.forEach(this::count);
+        return events.getLast().status().wasCommitted() ? Outcome.COMMITTED : Outcome.FAILED;
+      } catch (ApiException e) {
+        if (givesUpAfter(e)) {
+          return Outcome.REFUSED;
+        }
+      }
+    }
+  }
+
+  private void count(EventReport event) {
+    if (event.status() == StatusName.STARTED) {
+      attempts++;
+    } else if (event.results() != null) {
+      gas =
+          event.results().stream()
+              .flatMap(leg -> leg.transactions().stream())
+              .mapToLong(LegReport.TransactionReport::gasUsed)
+              .sum();
+    } else if (!event.status().wasCommitted() && (event.hasEnded() || event.reason() != null)) {
+      setbacks.add(event.event() + describe(event.reason()));
+    }
+  }
+
+  /** Notes a failed call. If the call is worth repeating, it pauses and returns false. */
+  private boolean givesUpAfter(ApiException failure) throws InterruptedException {
+    if (failure instanceof ApiException.Refused refused) {
+      setbacks.add(refused.problem().name() + describe(refused.problem().reason()));
+      if (!refused.isTemporary()) {
+        return true;
+      }
+    } else {
+      setbacks.add(failure.isTemporary() ? "no answer" : "bad answer");
+    }
+    pause();
+    return false;
+  }
+
+  /** Chance keeps many users from coming back at the same moment. */
+  private void pause() throws InterruptedException {
+    Thread.sleep(ThreadLocalRandom.current().nextLong(pauseMillis / 2, pauseMillis));
+    pauseMillis = Math.min(2 * pauseMillis, LONGEST_PAUSE_MILLIS);
+  }
+
+  private Trade end(Outcome outcome) {
+    return new Trade(
+        role, missesMinimum, sentAt, Instant.now(), outcome, lastXt, attempts, gas, setbacks);
+  }
+
+  private static String describe(@Nullable XtReason reason) {
+    if (reason == null) {
+      return "";
+    }
+    return " " + reason.kind() + (reason.cause() == null ? "" : " " + reason.cause());
+  }
+
+  @Override
+  public String toString() {
+    return "a trade since %s, with the xT %s, after %s"
+        .formatted(
+            sentAt,
+            lastXt.map(XtId::toString).orElse("unknown"),
+            setbacks.stream().distinct().toList());
+  }
+}

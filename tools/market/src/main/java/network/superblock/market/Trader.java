@@ -1,0 +1,289 @@
+package network.superblock.market;
+
+import static java.util.Objects.requireNonNull;
+
+import java.math.BigInteger;
+import java.time.Duration;
+import java.time.Instant;
+import java.time.InstantSource;
+import java.util.List;
+import java.util.Optional;
+import java.util.Random;
+import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.TimeUnit;
+import java.util.function.BooleanSupplier;
+import java.util.function.Consumer;
+import network.superblock.api.order.RelayerTerms;
+import network.superblock.api.xt.PreparedXt;
+import network.superblock.api.xt.UnsignedXt;
+import network.superblock.api.xt.UnsignedXt.UnsignedCall;
+import network.superblock.api.xt.UnsignedXt.UnsignedLeg;
+import network.superblock.client.SuperblockClient;
+import network.superblock.client.XtSigner;
+import network.superblock.contracts.OrdersContract;
+import network.superblock.contracts.Permit2;
+import network.superblock.contracts.TokenContract;
+import network.superblock.contracts.node.NodeException;
+import network.superblock.ethereum.Address;
+import network.superblock.ethereum.Bytes;
+import network.superblock.ethereum.ChainId;
+import network.superblock.ethereum.signature.SigningKey;
+import network.superblock.ethereum.transaction.Transaction;
+import network.superblock.ethereum.transaction.Wei;
+import network.superblock.protocol.NetworkId;
+import network.superblock.protocol.binding.XtBuilder;
+import network.superblock.protocol.message.XtRequest;
+
+/**
+ * One user of the market. It keeps no nonces of its own, so it goes on after any outage or reorg.
+ * One thread at a time may use it.
+ */
+final class Trader {
+
+  private static final Duration XT_LIFETIME = Duration.ofSeconds(30);
+
+  /** The relayer refuses an order in its last 15 s. */
+  private static final Duration ORDER_LIFETIME = XT_LIFETIME.plusSeconds(15);
+
+  private static final Duration BETWEEN_LOCAL_TRADES = Duration.ofMillis(500);
+  private static final Duration AFTER_A_FAILURE = Duration.ofSeconds(1);
+  private static final Duration TO_FUND = Duration.ofSeconds(10);
+
+  /** A local trader adds no more to the mempool of a rollup that stands still. */
+  private static final int MOST_PENDING = 10;
+
+  private static final int SWAPS_PER_MISS = 10;
+
+  private final TraderRole role;
+  private final Random random;
+  private final SigningKey key;
+  private final SuperblockClient network;
+  private final Address mailbox;
+  private final Optional<RelayerTerms> relayer;
+  private final Exchange exchange;
+  private final Bookkeeper books;
+  private final XtSigner signer;
+  private long swaps;
+  private volatile Optional<OpenTrade> lastTrade = Optional.empty();
+
+  /** Makes a user without funds. Only a relayed swapper needs the relayer's terms. */
+  Trader(
+      TraderRole role,
+      long seed,
+      SuperblockClient network,
+      Address mailbox,
+      Optional<RelayerTerms> relayer,
+      Exchange exchange,
+      Bookkeeper books) {
+    this.role = role;
+    this.random = new Random(seed);
+    this.network = network;
+    this.mailbox = mailbox;
+    this.relayer = relayer;
+    this.exchange = exchange;
+    this.books = books;
+    this.key = newKey();
+    this.signer = signerOf(key);
+    this.swaps = random.nextInt(SWAPS_PER_MISS);
+  }
+
+  SigningKey key() {
+    return key;
+  }
+
+  /** Trades until {@code stop} opens, and tells of each trade's end. */
+  void run(Duration meanPause, CountDownLatch stop, Consumer<Trade> onEnd)
+      throws InterruptedException {
+    Duration pause;
+    do {
+      pause = Duration.ofMillis(random.nextLong(2 * meanPause.toMillis() + 1));
+      var trade = trade(() -> stop.getCount() > 0);
+      trade.ifPresent(onEnd);
+      if (role == TraderRole.LOCAL_TRADER) {
+        pause = BETWEEN_LOCAL_TRADES;
+      } else if (trade.filter(it -> it.committed() || it.missesMinimum()).isEmpty()) {
+        pause = pause.plus(AFTER_A_FAILURE);
+      }
+    } while (!stop.await(pause.toMillis(), TimeUnit.MILLISECONDS));
+  }
+
+  /** Returns nothing if the user has sent only ordinary transactions. */
+  private Optional<Trade> trade(BooleanSupplier isWanted) throws InterruptedException {
+    var amount = random.nextLong(Exchange.LARGEST_TRADE / 10, Exchange.LARGEST_TRADE);
+    return switch (role) {
+      case SWAPPER -> Optional.of(swap(key, signer, amount, isWanted));
+      case RELAYED_SWAPPER -> Optional.of(order(amount));
+      case MOVER, NONCE_THIEF, ONE_BLOCK -> Optional.of(move(amount, isWanted));
+      case NEWCOMER -> {
+        var wallet = newKey();
+        yield fund(wallet)
+            ? Optional.of(swap(wallet, signerOf(wallet), amount, isWanted))
+            : Optional.empty();
+      }
+      case LOCAL_TRADER -> {
+        swapLocally(random.nextBoolean(), amount);
+        yield Optional.empty();
+      }
+    };
+  }
+
+  /**
+   * A swap that misses its minimum is prepared with a lower one, as if the price fell afterwards.
+   */
+  private Trade swap(SigningKey wallet, XtSigner itsSigner, long amount, BooleanSupplier isWanted)
+      throws InterruptedException {
+    var misses = ++swaps % SWAPS_PER_MISS == 0;
+    var user = wallet.address();
+    var quoted =
+        UnsignedCall.of(
+            user, exchange.remoteSwap(), Exchange.swap(amount, minimum(amount, false), user));
+    return begin(misses)
+        .send(
+            () -> {
+              var calls = xtOf(exchange.a().chain(), quoted);
+              var prepared = network.xts().prepare(calls);
+              return books.signed(
+                  misses && prepared.wouldCommit()
+                      ? signWithInput(
+                          prepared, wallet, Exchange.swap(amount, minimum(amount, true), user))
+                      : itsSigner.sign(calls, prepared));
+            },
+            isWanted);
+  }
+
+  private Trade order(long amount) throws InterruptedException {
+    var misses = ++swaps % SWAPS_PER_MISS == 0;
+    var minimum = minimum(amount, misses);
+    var terms = relayer.orElseThrow();
+    var home = exchange.a();
+    var permit =
+        new Permit2.Permit(
+            new Permit2.TokenPermissions(home.gold(), BigInteger.valueOf(amount)),
+            BigInteger.valueOf(swaps),
+            BigInteger.valueOf(Instant.now().plus(ORDER_LIFETIME).getEpochSecond()));
+    var order =
+        new OrdersContract.Order(
+            exchange.remoteSwap(),
+            Exchange.swap(amount, minimum, key.address()),
+            home.chain(),
+            home.silver(),
+            BigInteger.valueOf(minimum),
+            terms.address(),
+            BigInteger.ZERO);
+    var signed = Permits.order(key, home.chain(), terms.orders(), permit, order);
+    books.ordered(key.address());
+    return begin(misses).relay(signed, books::relayed);
+  }
+
+  private Trade move(long amount, BooleanSupplier isWanted) throws InterruptedException {
+    var sides = List.of(exchange.a(), exchange.b());
+    var way = random.nextBoolean() ? sides : sides.reversed();
+    var from = way.getFirst();
+    var user = key.address();
+    var call =
+        role == TraderRole.ONE_BLOCK
+            ? UnsignedCall.of(user, from.oneBlockTransfer(), Words.call("move(uint256)", amount))
+            : UnsignedCall.of(
+                user,
+                from.gold(),
+                TokenContract.crosschainTransfer(
+                    way.getLast().chain(), user, BigInteger.valueOf(amount)));
+    var trade =
+        begin(false)
+            .send(
+                () -> {
+                  var calls = xtOf(from.chain(), call);
+                  return books.signed(signer.sign(calls, network.xts().prepare(calls)));
+                },
+                isWanted);
+    if (role == TraderRole.NONCE_THIEF && trade.committed()) {
+      var xt = books.requestOf(trade.xt().orElseThrow());
+      way.forEach(side -> side.nodes().offerNonceOf(xt, key));
+    }
+    return trade;
+  }
+
+  /** Says whether blocks have funded the wallet. If not, the user tries another one later. */
+  private boolean fund(SigningKey wallet) {
+    try {
+      var onA = new LocalBatch(exchange.a().nodes(), key);
+      var onB = new LocalBatch(exchange.b().nodes(), key);
+      exchange.fundOneSwap(wallet, onA, onB);
+      if (!onA.offer() || !onB.offer()) {
+        return false;
+      }
+      onA.awaitLast(TO_FUND);
+      onB.awaitLast(TO_FUND);
+      return true;
+    } catch (NodeException _) {
+      return false;
+    }
+  }
+
+  private void swapLocally(boolean sellsGold, long amount) {
+    var nodes = exchange.b().nodes();
+    try {
+      var node = nodes.best();
+      var nonce = node.nextNonce(key.address());
+      if (nonce - node.minedNonce(key.address()) < MOST_PENDING) {
+        var batch = new LocalBatch(nodes, key, nonce);
+        exchange.swapLocally(batch, key.address(), sellsGold, amount);
+        batch.offer();
+      }
+    } catch (NodeException _) {
+      // The client is away. Market.shareOfBlocksWithLocalTrades shows what that has cost.
+    }
+  }
+
+  /** Signs a prepared swap, but with another input on the home rollup. */
+  private XtRequest signWithInput(PreparedXt prepared, SigningKey wallet, Bytes input) {
+    var binding = requireNonNull(prepared.binding());
+    var xt =
+        new XtBuilder(
+            new NetworkId(binding.networkId()), mailbox, Instant.ofEpochSecond(binding.deadline()));
+    for (var leg : requireNonNull(prepared.legs())) {
+      var call = leg.transactions().getFirst();
+      var body =
+          Transaction.call(
+              call.nonce(),
+              requireNonNull(call.gas()),
+              Wei.of(call.maxFeePerGas()),
+              Wei.of(call.maxPriorityFeePerGas()),
+              Address.fromHex(requireNonNull(call.to())),
+              leg.chainId().equals(exchange.a().chain()) ? input : call.data());
+      xt.add(leg.chainId(), wallet, body);
+    }
+    return xt.sign();
+  }
+
+  private OpenTrade begin(boolean missesMinimum) {
+    var trade = new OpenTrade(network, role, missesMinimum);
+    lastTrade = Optional.of(trade);
+    return trade;
+  }
+
+  /** Two markets on one network get other keys, even with the same seed. */
+  private SigningKey newKey() {
+    return SigningKey.fromHex(
+        Words.hash(exchange.remoteSwap() + " " + random.nextLong()).toString());
+  }
+
+  private XtSigner signerOf(SigningKey wallet) {
+    return new XtSigner(mailbox, List.of(wallet), InstantSource.system());
+  }
+
+  /** One gold buys about one silver. */
+  private static long minimum(long amount, boolean misses) {
+    return amount * (misses ? 102 : 98) / 100;
+  }
+
+  private static UnsignedXt xtOf(ChainId chain, UnsignedCall call) {
+    var deadline = Instant.now().plus(XT_LIFETIME).getEpochSecond();
+    return new UnsignedXt(List.of(new UnsignedLeg(chain, List.of(call))), deadline, call.from());
+  }
+
+  @Override
+  public String toString() {
+    return role + " " + key.address() + lastTrade.map(trade -> " with " + trade).orElse("");
+  }
+}

@@ -1,0 +1,125 @@
+package network.superblock.market;
+
+import static network.superblock.protocol.queue.StatusName.ABORTED;
+import static network.superblock.protocol.queue.StatusName.BROKEN;
+import static network.superblock.protocol.queue.StatusName.INCLUDED;
+import static network.superblock.protocol.queue.StatusName.STARTED;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.math.BigInteger;
+import java.time.Instant;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.stream.LongStream;
+import network.superblock.ethereum.Address;
+import network.superblock.ethereum.ChainId;
+import network.superblock.ethereum.Hash32;
+import network.superblock.market.BookedXt.Leg;
+import network.superblock.market.BookedXt.Run;
+import network.superblock.protocol.XtId;
+import network.superblock.protocol.queue.StatusName;
+import org.junit.jupiter.api.Test;
+
+/** Each xT here should burn five tokens on rollup 1, and mint them on rollup 2. */
+class BooksTest {
+
+  private static final XtId XT = new XtId(Hash32.ZERO);
+
+  @Test
+  void allLegsOrNoneAreNoFault() {
+    assertThat(faults(0, INCLUDED, burn(-5), mint(5))).isEmpty();
+    assertThat(faults(0, ABORTED, burn(), mint())).isEmpty();
+  }
+
+  @Test
+  void aMintWithoutABurnShowsInTheSupplyAndInItsXt() {
+    assertFaults(faults(5, INCLUDED, burn(), mint(5)), "off by 5", "0 times on rollup 1");
+  }
+
+  @Test
+  void aWholeXtMustRunExactlyIfItHasCommitted() {
+    assertFaults(faults(0, INCLUDED, burn(), mint()), "0 times", "0 times");
+    assertFaults(faults(0, INCLUDED, burn(-5, -5), mint(5, 5)), "2 times", "2 times");
+    assertFaults(faults(0, ABORTED, burn(-5), mint(5)), "1 times", "1 times");
+  }
+
+  @Test
+  void aLegMustMoveWhatItsResultsSaid() {
+    assertFaults(faults(0, INCLUDED, burn(-4), mint(4)), "other amounts", "other amounts");
+  }
+
+  @Test
+  void aBrokenXtExcusesOnlyItsOwnMissingLeg() {
+    assertThat(faults(5, BROKEN, burn(), mint(5))).isEmpty();
+    assertThat(faults(-5, BROKEN, burn(-5), mint())).isEmpty();
+    assertFaults(faults(6, BROKEN, burn(), mint(5)), "off by 1");
+    assertFaults(faults(10, BROKEN, burn(), mint(5, 5)), "2 times");
+  }
+
+  @Test
+  void anXtMustEnd() {
+    assertFaults(faults(0, STARTED, burn(), mint()), "has no end");
+  }
+
+  @Test
+  void nothingMayMintOutsideTheKnownXts() {
+    assertFaults(new Books(List.of(), List.of(), List.of(mint(5)), Map.of()).faults(), "no known");
+  }
+
+  @Test
+  void aCommitThatAUserHasReadMustStay() {
+    assertFaults(faultsAfterACommit(ABORTED, false), "taken back");
+    assertThat(faultsAfterACommit(INCLUDED, false)).isEmpty();
+  }
+
+  @Test
+  void aSwapMustNotCommitBelowItsMinimum() {
+    assertFaults(faultsAfterACommit(INCLUDED, true), "below its minimum");
+  }
+
+  private static List<String> faultsAfterACommit(StatusName status, boolean missesMinimum) {
+    var trade =
+        new Trade(
+            TraderRole.SWAPPER,
+            missesMinimum,
+            Instant.EPOCH,
+            Instant.EPOCH,
+            Trade.Outcome.COMMITTED,
+            Optional.of(XT),
+            1,
+            0,
+            List.of());
+    return new Books(List.of(xt(status)), List.of(trade), List.of(), Map.of()).faults();
+  }
+
+  private static List<String> faults(long surplus, StatusName status, Leg... legs) {
+    return new Books(List.of(xt(status, legs)), List.of(), List.of(), tokens(surplus)).faults();
+  }
+
+  private static void assertFaults(List<String> faults, String... parts) {
+    assertThat(faults)
+        .zipSatisfy(List.of(parts), (fault, part) -> assertThat(fault).contains(part));
+  }
+
+  private static BookedXt xt(StatusName status, Leg... legs) {
+    return new BookedXt(XT, status, Optional.empty(), Optional.empty(), List.of(legs));
+  }
+
+  private static Leg burn(long... runs) {
+    return leg(1, -5, runs);
+  }
+
+  private static Leg mint(long... runs) {
+    return leg(2, 5, runs);
+  }
+
+  private static Leg leg(long chain, long promised, long[] runs) {
+    var ran = LongStream.of(runs).mapToObj(minted -> new Run(1, tokens(minted))).toList();
+    return new Leg(new ChainId(chain), Hash32.ZERO, tokens(promised), ran);
+  }
+
+  private static Map<Address, BigInteger> tokens(long amount) {
+    return Map.of(Address.ZERO, BigInteger.valueOf(amount));
+  }
+}
