@@ -140,7 +140,7 @@ public final class BlockBuilder {
     var built =
         switch (command.pool()) {
           case Pool.Empty _ -> client.build(attributes, top);
-          case Pool.Listed(var listed) -> ((OpClient) client).build(attributes, top, listed);
+          case Pool.Listed(var listed) -> ((OpClient) client).buildInTime(attributes, top, listed);
           case Pool.Mempool pool -> client.build(attributes, top, admittedTo(pool, attributes));
         };
     return switch (built) {

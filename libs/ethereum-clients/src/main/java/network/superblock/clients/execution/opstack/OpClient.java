@@ -203,13 +203,9 @@ public final class OpClient implements ExecutionClient {
     var own = engine.clientsOwn(attributes.parent().hash(), op);
     var all = own.block().transactions();
     var chosen = all.subList(Math.min(op.deposits().size(), all.size()), all.size());
-    var before = Stream.concat(op.deposits().stream(), top.stream()).toList();
-    Function<List<Bytes>, BuildResult> inTime =
-        list ->
-            DryRun.isQuick(rpc, own.header(), before, list.subList(top.size(), list.size()))
-                ? build(attributes, list)
-                : new BuildResult.TooSlow();
-    var built = filler(op, top, inTime).fromMempool(new Built(own), chosen, admitted);
+    var built =
+        filler(op, top, inTime(attributes, own.header(), top))
+            .fromMempool(new Built(own), chosen, admitted);
     // After a slow build op-node has another block, and importing this one would delay its next.
     engine.requireHead(attributes.parent().hash());
     return built;
@@ -231,6 +227,24 @@ public final class OpClient implements ExecutionClient {
    */
   public static Predicate<PoolTransaction> lightly(Predicate<PoolTransaction> admitted) {
     return admitted.and(DryRun.harmless());
+  }
+
+  /**
+   * Builds the top and those of {@code pool} that are valid, unless that would make the block late.
+   * A part of a quick block can be slow, because a transaction can see that another one is missing.
+   */
+  public BuildResult buildInTime(BlockAttributes attributes, List<Bytes> top, List<Bytes> pool) {
+    var header = depositsOnly(attributes).header();
+    return filler(opOf(attributes), top, inTime(attributes, header, top)).fromList(pool);
+  }
+
+  private Function<List<Bytes>, BuildResult> inTime(
+      BlockAttributes attributes, BlockHeader header, List<Bytes> top) {
+    var before = Stream.concat(opOf(attributes).deposits().stream(), top.stream()).toList();
+    return list ->
+        DryRun.isQuick(rpc, header, before, list.subList(top.size(), list.size()))
+            ? build(attributes, list)
+            : new BuildResult.TooSlow();
   }
 
   private PoolFiller filler(

@@ -95,6 +95,8 @@ class OpPoolPartTest {
 
     assertThat(signedIn(built(behindHarmless))).containsExactly(harmless, slow);
     assertThat(behindWaking).isEqualTo(new BuildResult.TooSlow());
+    assertThat(client.buildInTime(planWith(1), List.of(), List.of(waking, slow)))
+        .isEqualTo(new BuildResult.TooSlow());
 
     var honest = users.pay(CAROL, ALICE.address()).raw();
     client.submit(honest);
