@@ -11,8 +11,10 @@ import static network.superblock.messages.Scalars.write;
 import static network.superblock.messages.Scalars.xtId;
 
 import com.google.protobuf.ByteString;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.stream.Stream;
@@ -75,6 +77,7 @@ final class InstanceCodec {
             .setSlot(vote.instance().slot().value())
             .setXtSequenceNumber(vote.instance().sequence().value())
             .setVoteNumber(vote.number().value());
+    vote.lifetime().ifPresent(time -> out.setLifetimeMs(Math.toIntExact(time.toMillis())));
     return switch (vote.ballot()) {
       case Ballot.Commit(var candidate, var digests, var bundle, var signature) ->
           out.setVote(true)
@@ -91,12 +94,14 @@ final class InstanceCodec {
   }
 
   static Vote fromWire(RollupV1.Vote in) {
+    require(in.getLifetimeMs() >= 0, "lifetime_ms", "is too long");
     return new Vote(
         instance(in.getSlot(), in.getXtSequenceNumber()),
         XtCodec.fromWire(in.getXtId()),
         chainId(in.getSenderChainId(), "sender_chain_id"),
         voteNumber(in.getVoteNumber()),
-        ballot(in));
+        ballot(in),
+ Optional.of(Duration.ofMillis(in.getLifetimeMs())).filter(Duration::isPositive));
   }
 
   private static Ballot ballot(RollupV1.Vote in) {

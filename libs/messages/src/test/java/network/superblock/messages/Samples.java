@@ -3,6 +3,7 @@ package network.superblock.messages;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import java.math.BigInteger;
+import java.time.Duration;
 import java.time.Instant;
 import java.util.Arrays;
 import java.util.List;
@@ -198,6 +199,7 @@ public final class Samples {
 
   private static void addVotes(SortedMap<String, ProtocolMessage> all) {
     all.put("vote-commit", vote(COMMIT));
+    all.put("vote-commit-lifetime", vote(COMMIT).lasting(Duration.ofMillis(1_200)));
     for (var cause : VoteRefusal.Cause.values()) {
       all.put("vote-abort-" + cause, vote(new Ballot.Abort(new VoteRefusal(cause, ""))));
     }

@@ -172,10 +172,7 @@ class PlantedFaultsTest {
               if (vote.ballot() instanceof Ballot.Abort abort) {
                 blamed.addAll(abort.blamed());
               }
-              return Optional.of(
-                  new SequencerEffect.Send(
-                      term,
-                      new Vote(vote.instance(), vote.xt(), vote.from(), vote.number(), ballot)));
+              return Optional.of(new SequencerEffect.Send(term, vote.with(ballot)));
             })
         .isCaughtAs("the decision on an xT does not depend on its bundle");
   }

@@ -1,5 +1,7 @@
 package network.superblock.protocol.message;
 
+import java.time.Duration;
+import java.util.Optional;
 import network.superblock.ethereum.ChainId;
 import network.superblock.ethereum.Hash32;
 import network.superblock.protocol.InstanceId;
@@ -12,9 +14,33 @@ import network.superblock.protocol.message.vote.SignedVote;
  * A participant's vote on an instance. The last one that was not withdrawn counts.
  *
  * @param xt the first xT of the bundle
+ * @param lifetime how long after the instance's start the vote counts, in whole milliseconds; empty
+ *     if it counts until it is withdrawn. See docs/protocol.md, "Overdue votes"
  */
-public record Vote(InstanceId instance, XtId xt, ChainId from, VoteNumber number, Ballot ballot)
+public record Vote(
+    InstanceId instance,
+    XtId xt,
+    ChainId from,
+    VoteNumber number,
+    Ballot ballot,
+    Optional<Duration> lifetime)
     implements ProtocolMessage {
+
+  /** Makes a vote for which no block waits, such as a vote 0. */
+  public Vote(InstanceId instance, XtId xt, ChainId from, VoteNumber number, Ballot ballot) {
+    this(instance, xt, from, number, ballot, Optional.empty());
+  }
+
+  /** Says whether the vote's block is overdue once the instance has run for this long. */
+  public boolean isOverdueAt(Duration age) {
+    return lifetime.filter(limit -> age.compareTo(limit) >= 0).isPresent();
+  }
+
+  /** Returns this vote with a lifetime, cut to what a record can hold: 1 ms to 24 days. */
+  public Vote lasting(Duration time) {
+    var limit = Duration.ofMillis(Math.clamp(time.toMillis(), 1, Integer.MAX_VALUE));
+    return new Vote(instance, xt, from, number, ballot, Optional.of(limit));
+  }
 
   /** Returns the {@link SignedVote#statement statement} of this vote with the given ballot. */
   public Hash32 statementWith(Ballot.Commit commit) {
@@ -23,6 +49,6 @@ public record Vote(InstanceId instance, XtId xt, ChainId from, VoteNumber number
 
   /** Returns this vote with another ballot. */
   public Vote with(Ballot other) {
-    return new Vote(instance, xt, from, number, other);
+    return new Vote(instance, xt, from, number, other, lifetime);
   }
 }

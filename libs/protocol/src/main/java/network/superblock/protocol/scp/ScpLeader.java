@@ -2,6 +2,7 @@ package network.superblock.protocol.scp;
 
 import static java.util.stream.Collectors.toCollection;
 
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
@@ -88,15 +89,19 @@ public record ScpLeader(
     return with(verdict.chain(), participant -> participant.rejected(verdict));
   }
 
-  /** Returns the decision; empty while votes or verdicts are missing. */
-  public Optional<Decision> decision() {
+  /**
+   * Returns the decision; empty while votes or verdicts are missing, or a vote is overdue.
+   *
+   * @param age how long ago the leader started the instance
+   */
+  public Optional<Decision> decision(Duration age) {
     for (var each : participants.entrySet()) {
       var objection = each.getValue().objection(each.getKey(), bundle);
       if (objection.isPresent()) {
         return objection.map(this::withinBundle);
       }
     }
-    if (!silent().isEmpty()) {
+    if (!silent(age).isEmpty()) {
       // An old report may still say that a leg waits, although a new head has let it succeed.
       return participants.values().stream().noneMatch(each -> each.votes().isEmpty())
           ? Optional.empty()
@@ -104,7 +109,7 @@ public record ScpLeader(
     }
     var commits = new TreeMap<ChainId, CountedVote>();
     participants.forEach(
-        (chain, participant) -> participant.counted().ifPresent(vote -> commits.put(chain, vote)));
+        (chain, participant) -> participant.counted(age).ifPresent(vote -> commits.put(chain, vote)));
     // A mismatch counts against the xT only if all candidate blocks are valid.
     return firstMismatch(commits)
         .map(this::withinBundle)
@@ -112,24 +117,24 @@ public record ScpLeader(
   }
 
   /** Returns the reason for an abort by the SCP timer (P5). */
-  public AbortReason timedOut() {
+  public AbortReason timedOut(Duration age) {
     var isOwnFault =
         xts.size() == 1
             && !haveAllVoted()
             && idle.hasSeenManyRounds()
             && participants.entrySet().stream()
                 .allMatch(each -> each.getValue().hasVoted() || idle.hasHeardFrom(each.getKey()));
-    return new AbortReason.TimedOut(isOwnFault ? new TreeSet<>() : silent());
+    return new AbortReason.TimedOut(isOwnFault ? new TreeSet<>() : silent(age));
   }
 
   private boolean haveAllVoted() {
     return participants.values().stream().allMatch(Participant::hasVoted);
   }
 
-  /** Lists the participants whose vote or verdict is missing. */
-  private SortedSet<ChainId> silent() {
+  /** Lists the participants whose vote or verdict is missing, or whose vote is overdue. */
+  private SortedSet<ChainId> silent(Duration age) {
     return participants.entrySet().stream()
-        .filter(each -> each.getValue().counted().isEmpty())
+        .filter(each -> each.getValue().counted(age).isEmpty())
         .map(Map.Entry::getKey)
         .collect(toCollection(TreeSet::new));
   }
@@ -259,10 +264,11 @@ public record ScpLeader(
       };
     }
 
-    /** Returns the current vote if it is a 1 and its candidate block is valid. */
-    private Optional<CountedVote> counted() {
+    /** Returns the current vote if it is a 1, and its candidate block is valid and not overdue. */
+    private Optional<CountedVote> counted(Duration age) {
       if (votes.isEmpty()
-          || !(votes.sequencedValues().getLast().ballot() instanceof Ballot.Commit commit)) {
+ || votes.sequencedValues().getLast().isOverdueAt(age)
+ || !(votes.sequencedValues().getLast().ballot() instanceof Ballot.Commit commit)) {
         return Optional.empty();
       }
       return verdictOn(commit).map(verdict -> new CountedVote(verdict.vote(), commit));

@@ -406,7 +406,8 @@ final class SequencerTable {
             .filter(it -> it.compareTo(reported.instance()) > 0)
             .or(() -> Optional.of(reported.instance()));
     margin.voted(legs, now);
-    return new BuildingLocked(voting.vote(reported, candidate));
+    var overdueAt = executed.trial().attributes().timestamp().plus(ANSWER_PATIENCE);
+    return new BuildingLocked(voting.vote(reported, candidate, overdueAt));
   }
 
   private SequencerState awaitNextBlock() {

@@ -1,9 +1,14 @@
 package network.superblock.protocol.slot;
 
+import static java.util.Objects.requireNonNull;
+
+import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Collections;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.TreeSet;
 import java.util.function.UnaryOperator;
 import network.superblock.protocol.InstanceId;
@@ -64,6 +69,9 @@ final class SlotProtocol {
   private final LaneShares shares;
   private final WithheldVotes withheld;
   private final BundleScheduler scheduler;
+
+  /** When this leader started each running instance. It aborts those of earlier leaders (P0). */
+  private final Map<InstanceId, Instant> startedAt = new HashMap<>();
 
   SlotProtocol(SlotRules rules) {
     this.rules = rules;
@@ -178,6 +186,7 @@ final class SlotProtocol {
         var running = s.running().values().stream().map(it -> it.start().bundle()).toList();
         for (var start : scheduler.startable(s.openSlot(), running, now)) {
           next = write(next, new StartSc(instance, start.bundle()));
+          startedAt.put(instance, now);
           pastBundles.started(instance, start.lane(), now);
           shares.started(instance, start.lane(), now);
           withheld.started(instance, now);
@@ -198,7 +207,7 @@ final class SlotProtocol {
     var next = s.with(id, reading);
     return next.instance(id)
         .voting()
-        .decision()
+        .decision(ageOf(id, now))
         .map(decision -> startOrSeal(decide(Step.to(next), id, decision, now), now))
         .orElseGet(() -> Step.to(next));
   }
@@ -214,7 +223,12 @@ final class SlotProtocol {
   }
 
   private Step<SlotState, SlotRecord> timeOut(InSlot s, InstanceId id, Instant now) {
-    return decide(Step.to(s), id, Decision.abort(s.instance(id).voting().timedOut()), now);
+    var reason = s.instance(id).voting().timedOut(ageOf(id, now));
+    return decide(Step.to(s), id, Decision.abort(reason), now);
+  }
+
+  private Duration ageOf(InstanceId id, Instant now) {
+    return Duration.between(requireNonNull(startedAt.get(id)), now);
   }
 
   private Step<SlotState, SlotRecord> abortRunning(InSlot s, AbortReason reason, Instant now) {
@@ -228,6 +242,7 @@ final class SlotProtocol {
   private Step<SlotState, SlotRecord> decide(
       Step<SlotState, SlotRecord> step, InstanceId id, Decision decision, Instant now) {
     var instance = ((InSlot) step.state()).instance(id);
+    startedAt.remove(id);
     pastBundles.decided(instance.start(), instance.voting(), decision, step.state().ledger(), now);
     withheld.decided(instance.start(), decision, step.state().ledger(), now);
     var end = new Decided(id, instance.voting().xts(), decision);

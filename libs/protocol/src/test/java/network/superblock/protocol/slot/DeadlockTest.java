@@ -9,6 +9,7 @@ import static network.superblock.protocol.slot.Fixtures.votesFor;
 import static network.superblock.protocol.slot.Fixtures.xt;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
@@ -43,7 +44,7 @@ class DeadlockTest {
   @Test
   void anXtWhoseLegsAllWaitAbortsForGoodAndNamesTheMessages() {
     var leader = ALONE.reported(waits(A, B, Map.of(), X));
-    assertThat(leader.decision()).isEmpty();
+    assertThat(leader.decision(Duration.ZERO)).isEmpty();
 
     var reason = abortOf(leader.reported(waits(B, A, Map.of(), X))).reason();
 
@@ -71,14 +72,14 @@ class DeadlockTest {
   void aMessageUnderWayIsNoDeadlock() {
     var leader = ALONE.reported(waits(A, B, counts(B, 1, 0), X)).reported(waits(B, A, Map.of(), X));
 
-    assertThat(leader.decision()).isEmpty();
+    assertThat(leader.decision(Duration.ZERO)).isEmpty();
   }
 
   @Test
   void equalSumsAreNoDeadlockIfAReportIsOld() {
     var leader = ALONE.reported(waits(A, B, Map.of(), X)).reported(waits(B, A, counts(A, 1, 1), X));
 
-    assertThat(leader.decision()).isEmpty();
+    assertThat(leader.decision(Duration.ZERO)).isEmpty();
   }
 
   @Test
@@ -89,7 +90,7 @@ class DeadlockTest {
             .reported(waits(B, A, Map.of(), X))
             .reported(done(A, counts(B, 1, 0)));
 
-    assertThat(leader.decision()).isPresent();
+    assertThat(leader.decision(Duration.ZERO)).isPresent();
   }
 
   @Test
@@ -101,7 +102,7 @@ class DeadlockTest {
             .voted(votesFor(RUN, X, B, 1))
             .reported(done(B, Map.of()));
 
-    assertThat(leader.decision()).isEmpty();
+    assertThat(leader.decision(Duration.ZERO)).isEmpty();
   }
 
   @Test
@@ -121,8 +122,8 @@ class DeadlockTest {
   void aLiarHarmsNoXtInWhichItTakesNoPart() {
     var leader = ALONE.reported(done(A, Map.of())).reported(done(B, Map.of()));
 
-    assertThat(leader.reported(waits(C, A, Map.of(), X)).decision()).isEmpty();
-    assertThat(leader.reported(waits(B, A, Map.of(), WIDE)).decision()).isEmpty();
+    assertThat(leader.reported(waits(C, A, Map.of(), X)).decision(Duration.ZERO)).isEmpty();
+    assertThat(leader.reported(waits(B, A, Map.of(), WIDE)).decision(Duration.ZERO)).isEmpty();
   }
 
   @Test
@@ -137,7 +138,7 @@ class DeadlockTest {
             .withdrawn(Fixtures.withdraws(RUN, B, 1));
 
     assertThat(Stream.of(fewRounds, oneIsSilent, allAnswer, verdictIsLate))
-        .map(leader -> ((AbortReason.TimedOut) leader.timedOut()).isOwnFault())
+        .map(leader -> ((AbortReason.TimedOut) leader.timedOut(Duration.ZERO)).isOwnFault())
         .containsExactly(false, false, true, false);
   }
 
@@ -150,7 +151,7 @@ class DeadlockTest {
   }
 
   private static Decision.Abort abortOf(ScpLeader leader) {
-    return (Decision.Abort) leader.decision().orElseThrow();
+    return (Decision.Abort) leader.decision(Duration.ZERO).orElseThrow();
   }
 
   private static Map<ChainId, Counts> counts(ChainId peer, int sent, int received) {

@@ -217,6 +217,42 @@ class SlotProtocolTest {
   }
 
   @Test
+  void p3AVoteCountsUntilItsBlockIsOverdue() {
+    withTheLastVerdictAfter(999).then(commits(FIRST, AB));
+    withTheLastVerdictAfter(1_000).thenNothing();
+  }
+
+  @Test
+  void p3TheNextVoteTakesThePlaceOfAnOverdueOne() {
+    var scenario =
+        withTheLastVerdictAfter(1_100)
+            .when(withdraws(FIRST, A, 1))
+            .then(new VoteReleased(FIRST, A, new VoteNumber(1)))
+            .when(votesFor(FIRST, AB, A, 2).lasting(Duration.ofSeconds(2)))
+            .when(accepts(FIRST, A, 2));
+
+    assertThat(scenario.written(Decided.class).decision().isCommit()).isTrue();
+  }
+
+  @Test
+  void p5TheTimerNamesTheRollupThatLeftAnOverdueVote() {
+    withTheLastVerdictAfter(1_100)
+        .when(new VotingTimedOut(FIRST))
+        .then(aborts(FIRST, AB, new AbortReason.TimedOut(new TreeSet<>(List.of(A)))));
+  }
+
+  /** The vote of A lasts one second, and that of B four. */
+  private static SlotScenario withTheLastVerdictAfter(int millis) {
+    var scenario = voting();
+    return scenario
+        .when(votesFor(FIRST, AB, A, 1).lasting(Duration.ofSeconds(1)))
+        .when(accepts(FIRST, A, 1))
+        .when(votesFor(FIRST, AB, B, 1).lasting(Duration.ofSeconds(4)))
+        .at(scenario.now().plusMillis(millis))
+        .when(accepts(FIRST, B, 1));
+  }
+
+  @Test
   void p3DigestsThatDifferAbort() {
     voting()
         .when(votesHavingSent(FIRST, AB, A, B))

@@ -55,7 +55,8 @@ final class CountedVotes extends Invariant {
   @Override
   void voted(Signed signed) {
     if (signed.message() instanceof Vote vote && vote.from().equals(signed.signer())) {
-      votes.add(vote);
+      // A decision does not repeat the lifetime.
+      votes.add(new Vote(vote.instance(), vote.xt(), vote.from(), vote.number(), vote.ballot()));
     }
   }
 

@@ -40,6 +40,7 @@ import network.superblock.protocol.sequencer.client.TopXt;
  * docs/protocol.md, "Bundles".
  *
  * @param inTurn whether a leg's result counts only after all earlier legs have succeeded
+ * @param startedAt when the sequencer read the bundle's StartSC
  * @param deadline from when on the finished legs no longer wait for the others' messages
  * @param bindings one for each leg, in the same order
  * @param triedIn the blocks for which trials have executed the legs so far
@@ -48,6 +49,7 @@ import network.superblock.protocol.sequencer.client.TopXt;
 public record BundleLegs(
     List<Running> all,
     boolean inTurn,
+    Instant startedAt,
     Instant deadline,
     List<LegBinding> bindings,
     Set<BlockAttributes> triedIn,
@@ -72,6 +74,7 @@ public record BundleLegs(
     return new BundleLegs(
         legs.<Running>map(ScpParticipant::start).toList(),
         inTurn,
+        now,
         deadline,
         bindings,
         Set.of(),
@@ -119,23 +122,27 @@ public record BundleLegs(
   }
 
   BundleLegs with(List<Running> legs) {
-    return new BundleLegs(legs, inTurn, deadline, bindings, triedIn, revisingTrials, reports);
+    return new BundleLegs(
+        legs, inTurn, startedAt, deadline, bindings, triedIn, revisingTrials, reports);
   }
 
   BundleLegs with(DoneReports next) {
-    return new BundleLegs(all, inTurn, deadline, bindings, triedIn, revisingTrials, next);
+    return new BundleLegs(
+        all, inTurn, startedAt, deadline, bindings, triedIn, revisingTrials, next);
   }
 
   public BundleLegs afterTrialIn(BlockAttributes block) {
     var blocks = new HashSet<>(triedIn);
     blocks.add(block);
-    return new BundleLegs(all, inTurn, deadline, bindings, blocks, revisingTrials, reports);
+    return new BundleLegs(
+        all, inTurn, startedAt, deadline, bindings, blocks, revisingTrials, reports);
   }
 
   /** Counts the trial if a message that it sends is a revision. */
   BundleLegs sending(List<CircMessage> messages) {
     return messages.stream().anyMatch(circ -> circ.version().round() > 0)
-        ? new BundleLegs(all, inTurn, deadline, bindings, triedIn, revisingTrials + 1, reports)
+        ? new BundleLegs(
+            all, inTurn, startedAt, deadline, bindings, triedIn, revisingTrials + 1, reports)
         : this;
   }
 

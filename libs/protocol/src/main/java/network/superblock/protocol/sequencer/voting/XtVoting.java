@@ -1,5 +1,6 @@
 package network.superblock.protocol.sequencer.voting;
 
+import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -83,19 +84,21 @@ public final class XtVoting {
     return participation.with(participation.legs().with(reports));
   }
 
-  /** Votes for the bundle with the block that holds it. */
-  public Voted vote(Unvoted participation, L2Block candidate) {
+  /**
+   * Votes for the bundle with the block that holds it.
+   *
+   * @param overdueAt from when on the leader must not count the vote, on the sequencer's clock
+   */
+  public Voted vote(Unvoted participation, L2Block candidate, Instant overdueAt) {
+    var legs = participation.legs();
     var number = participation.number().next();
     var ref = new CandidateRef(candidate.number(), candidate.hash(), candidate.parentHash());
+    var ballot = new Ballot.Commit(ref, legs.digests(), legs.hash());
     topics.accept(new CandidateBlock(participation.instance(), number, candidate));
     topics.accept(
-        new Vote(
-            participation.instance(),
-            participation.xt(),
-            chain,
-            number,
-            new Ballot.Commit(ref, participation.legs().digests(), participation.legs().hash())));
-    return new Voted(participation.legs(), number);
+        new Vote(participation.instance(), participation.xt(), chain, number, ballot)
+            .lasting(Duration.between(legs.startedAt(), overdueAt)));
+    return new Voted(legs, number);
   }
 
   public Refused refuse(Unvoted participation, VoteRefusal refusal, List<XtId> blamed) {

@@ -196,6 +196,19 @@ class OpSequencerTest {
   }
 
   @Test
+  void eachVoteLastsFromTheStartOfItsInstanceUntilItsBlockIsOverdue() {
+    node.waitUntilBefore(1_500);
+    rollup.start("a");
+    node.waitUntilBefore(250);
+    rollup.release();
+    node.makeBlock();
+
+    assertThat(node.votes())
+        .extracting(vote -> vote.lifetime().orElseThrow().toMillis())
+        .containsExactly(1_700L, 3_700L);
+  }
+
+  @Test
   void refusesXtsWhileTheSafeHeadLags() {
     node.safeLag = Duration.ofMinutes(31);
     node.makeBlock();
