@@ -34,6 +34,9 @@ PoolBlock == {}
 Candidate(v) == Append(v.base, {[xt |-> v.xt, messages |-> v.messages]})
 VotesOf(r) == {v \in votes : v.by = r}
 
+(* The mailbox's roots fold all xTs of a chain, with their messages.         *)
+Roots(blocks) == SelectSeq(blocks, LAMBDA block : block # PoolBlock)
+
 Init ==
   /\ chain = [r \in Rollups |-> <<>>] /\ sent = chain
   /\ floor = [r \in Rollups |-> 0]
@@ -68,6 +71,7 @@ Proves(own) ==
   \/ \E v \in VotesOf(Peer(own.by)) :
        /\ v.xt = own.xt \/ Fault = "a vote does not name its instance"
        /\ v.messages = own.messages \/ Fault = "the votes are not compared"
+       /\ Roots(v.base) = Roots(own.base) \/ Fault = "a vote does not sign the roots"
 
 Adopt(r, blocks) ==
   /\ chain' = [chain EXCEPT ![r] = blocks]
@@ -122,6 +126,11 @@ Spec == Init /\ [][Next]_vars
 OnlyVotedLegs ==
   \A r \in Rollups : \A k \in DOMAIN chain[r] : \A leg \in chain[r][k] :
     \E v \in VotesOf(Peer(r)) : v.xt = leg.xt /\ v.messages = leg.messages
+
+(* Beyond what both have run, each rollup runs at most one xT.               *)
+OneSplit ==
+  \A r \in Rollups :
+    LET own == Roots(sent[r]) IN own # <<>> => IsPrefix(UpTo(own, Len(own) - 1), Roots(sent[Peer(r)]))
 
 (* A client that holds all sent blocks keeps them, unless it loses them by   *)
 (* itself.                                                                   *)

@@ -19,6 +19,7 @@ import network.superblock.protocol.Term;
 import network.superblock.protocol.VoteNumber;
 import network.superblock.protocol.block.SyntheticBlock;
 import network.superblock.protocol.mailbox.Digests;
+import network.superblock.protocol.mailbox.MailboxRoots;
 import network.superblock.protocol.message.Bundle;
 import network.superblock.protocol.message.SlotRecord;
 import network.superblock.protocol.message.SlotRecord.Decided;
@@ -90,7 +91,8 @@ final class TestPublisher {
 
   void commit(InstanceId instance, XtRequest xt) {
     var candidate = new CandidateRef(new BlockNumber(1), GENESIS, GENESIS);
-    var ballot = new Ballot.Commit(candidate, Digests.NONE, Bundle.of(xt).hash());
+    var ballot =
+        new Ballot.Commit(candidate, Digests.NONE, MailboxRoots.EMPTY, Bundle.of(xt).hash());
     var votes = new TreeMap<ChainId, CountedVote>();
     for (var chain : xt.chains()) {
       votes.put(chain, new CountedVote(new VoteNumber(1), ballot));

@@ -245,10 +245,12 @@ final class ScriptedPublisher implements AutoCloseable {
             .map(digest ->
                 new MailboxDigest(/* sent= */ digest.received(), /* received= */ digest.sent()))
             .toList();
+    var roots = ballot.roots().towards(PingPongXts.PEER).mirrored();
     var peers =
         new Ballot.Commit(
             ballot.candidate(),
             new Digests(new TreeMap<>(Map.of(own.from(), mirrored))),
+            new MailboxRoots(new TreeMap<>(Map.of(own.from(), roots))),
             ballot.bundle());
     var vote = new Vote(own.instance(), own.xt(), PingPongXts.PEER, own.number(), peers);
     var key = TestNetwork.keyOf(new Sender.Sequencer(PingPongXts.PEER));

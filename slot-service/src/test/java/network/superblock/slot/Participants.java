@@ -149,7 +149,8 @@ final class Participants {
         Topic.BLOCK_VERDICT,
         new BlockVerdict.CandidateAccepted(
             chain, instance, FIRST_VOTE, candidate.hash(), Digests.NONE, CheckedBy.EVIDENCE));
-    var ballot = new Ballot.Commit(candidate, Digests.NONE, start.bundle().hash());
+    var ballot =
+        new Ballot.Commit(candidate, Digests.NONE, MailboxRoots.EMPTY, start.bundle().hash());
     network.send(
         new Sender.Sequencer(chain), Topic.VOTE, new Vote(instance, xt, chain, FIRST_VOTE, ballot));
   }

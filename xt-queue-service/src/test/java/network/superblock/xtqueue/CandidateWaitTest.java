@@ -15,6 +15,7 @@ import network.superblock.protocol.Slot;
 import network.superblock.protocol.VoteNumber;
 import network.superblock.protocol.XtId;
 import network.superblock.protocol.mailbox.Digests;
+import network.superblock.protocol.mailbox.MailboxRoots;
 import network.superblock.protocol.message.BlockVerdict;
 import network.superblock.protocol.message.SlotRecord;
 import network.superblock.protocol.message.slot.InputOffsets;
@@ -85,7 +86,8 @@ class CandidateWaitTest {
     var candidate = new CandidateRef(new BlockNumber(1), Hash32.ZERO, Hash32.ZERO);
     var vote =
         new Decision.CountedVote(
-            new VoteNumber(2), new Ballot.Commit(candidate, Digests.NONE, Hash32.ZERO));
+            new VoteNumber(2),
+            new Ballot.Commit(candidate, Digests.NONE, MailboxRoots.EMPTY, Hash32.ZERO));
     var decision = new Decision.Commit(new TreeMap<>(Map.of(A, vote)));
     return List.of(new SlotRecord.Decided(INSTANCE, List.of(new XtId(Hash32.ZERO)), decision));
   }

@@ -79,12 +79,13 @@ final class InstanceCodec {
             .setVoteNumber(vote.number().value());
     vote.lifetime().ifPresent(time -> out.setLifetimeMs(Math.toIntExact(time.toMillis())));
     return switch (vote.ballot()) {
-      case Ballot.Commit(var candidate, var digests, var bundle, var signature) ->
+      case Ballot.Commit(var candidate, var digests, var roots, var bundle, var signature) ->
           out.setVote(true)
               .setBundleHash(write(bundle))
               .setSignature(write(signature))
               .setCandidate(toWire(candidate))
               .addAllMailboxDigests(toWire(digests))
+              .addAllMailbox(LedgerCodec.toWire(roots))
               .build();
       case Ballot.Abort(var refusal, var blamed) ->
           out.addAllBlamedXtIds(Scalars.writeXts(blamed))
@@ -101,7 +102,7 @@ final class InstanceCodec {
         chainId(in.getSenderChainId(), "sender_chain_id"),
         voteNumber(in.getVoteNumber()),
         ballot(in),
- Optional.of(Duration.ofMillis(in.getLifetimeMs())).filter(Duration::isPositive));
+        Optional.of(Duration.ofMillis(in.getLifetimeMs())).filter(Duration::isPositive));
   }
 
   private static Ballot ballot(RollupV1.Vote in) {
@@ -110,6 +111,7 @@ final class InstanceCodec {
       return new Ballot.Commit(
           candidate(in.hasCandidate(), in.getCandidate()),
           digests(in.getMailboxDigestsList()),
+          LedgerCodec.roots(in.getMailboxList()),
           hash(in.getBundleHash(), "bundle_hash"),
           signature(in.getSignature()));
     }
@@ -231,6 +233,7 @@ final class InstanceCodec {
                 .setVoteNumber(vote.number().value())
                 .setCandidate(toWire(vote.ballot().candidate()))
                 .addAllMailboxDigests(toWire(vote.ballot().digests()))
+                .addAllMailbox(LedgerCodec.toWire(vote.ballot().roots()))
                 .setBundleHash(write(vote.ballot().bundle()))
                 .setSignature(write(vote.ballot().signature())));
       }
@@ -267,6 +270,7 @@ final class InstanceCodec {
                     new Ballot.Commit(
                         candidate(vote.hasCandidate(), vote.getCandidate()),
                         digests(vote.getMailboxDigestsList()),
+                        LedgerCodec.roots(vote.getMailboxList()),
                         hash(vote.getBundleHash(), "bundle_hash"),
                         signature(vote.getSignature())))));
   }

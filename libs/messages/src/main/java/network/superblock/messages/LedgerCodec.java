@@ -206,14 +206,8 @@ final class LedgerCodec {
             .setChainId(write(chain))
             .setBlockNumber(head.number().value())
             .setBlockHash(write(head.hash()))
-            .setTimestamp(head.timestamp().getEpochSecond());
-    head.mailbox()
-        .pairs()
-        .forEach((peer, roots) ->
-            out.addMailboxBuilder()
-                .setPeerChainId(write(peer))
-                .setInbox(write(roots.inbox()))
-                .setOutbox(write(roots.outbox())));
+            .setTimestamp(head.timestamp().getEpochSecond())
+            .addAllMailbox(toWire(head.mailbox()));
     if (!head.signature().equals(HeadSignature.NONE)) {
       out.setSignature(BlockCodec.toWire(head.signature()));
     }
@@ -225,16 +219,30 @@ final class LedgerCodec {
         new BlockNumber(in.getBlockNumber()),
         hash(in.getBlockHash(), "block_hash"),
         timestamp(in.getTimestamp()),
-        new MailboxRoots(
-            Scalars.map(
-                in.getMailboxList(),
-                MAX_CHAINS,
-                "mailbox",
-                pair -> chainId(pair.getPeerChainId(), "peer_chain_id"),
-                pair ->
-                    new PairRoots(
-                        hash(pair.getInbox(), "inbox"), hash(pair.getOutbox(), "outbox")))),
+        roots(in.getMailboxList()),
         BlockCodec.fromWire(in.hasSignature(), in.getSignature()));
+  }
+
+  static List<RollupV1.PairRoots> toWire(MailboxRoots roots) {
+    return roots.pairs().entrySet().stream()
+        .map(pair ->
+            RollupV1.PairRoots.newBuilder()
+                .setPeerChainId(write(pair.getKey()))
+                .setInbox(write(pair.getValue().inbox()))
+                .setOutbox(write(pair.getValue().outbox()))
+                .build())
+        .toList();
+  }
+
+  static MailboxRoots roots(List<RollupV1.PairRoots> in) {
+    return new MailboxRoots(
+        Scalars.map(
+            in,
+            MAX_CHAINS,
+            "mailbox",
+            pair -> chainId(pair.getPeerChainId(), "peer_chain_id"),
+            pair ->
+                new PairRoots(hash(pair.getInbox(), "inbox"), hash(pair.getOutbox(), "outbox"))));
   }
 
   static SortedMap<ChainId, ChainHead> heads(List<RollupV1.ChainHead> in) {

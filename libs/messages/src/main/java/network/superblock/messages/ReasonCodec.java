@@ -113,6 +113,8 @@ final class ReasonCodec {
           out.getVotedDownBuilder().setChainId(write(chain)).setRefusal(toWire(refusal));
       case AbortReason.MailboxMismatch(var one, var other) ->
           out.getMailboxMismatchBuilder().setOneChainId(write(one)).setOtherChainId(write(other));
+      case AbortReason.RootsDiffer(var one, var other) ->
+          out.getRootsDifferBuilder().setOneChainId(write(one)).setOtherChainId(write(other));
       case AbortReason.TimedOut(var silent) ->
           out.getTimedOutBuilder().addAllSilentChainIds(writeChains(silent));
       case AbortReason.CutOff _ -> out.getCutOffBuilder();
@@ -137,6 +139,10 @@ final class ReasonCodec {
           new AbortReason.MailboxMismatch(
               chainId(in.getMailboxMismatch().getOneChainId(), "one_chain_id"),
               chainId(in.getMailboxMismatch().getOtherChainId(), "other_chain_id"));
+      case ROOTS_DIFFER ->
+          new AbortReason.RootsDiffer(
+              chainId(in.getRootsDiffer().getOneChainId(), "one_chain_id"),
+              chainId(in.getRootsDiffer().getOtherChainId(), "other_chain_id"));
       case TIMED_OUT ->
           new AbortReason.TimedOut(
               chainIds(in.getTimedOut().getSilentChainIdsList(), "silent_chain_ids"));

@@ -54,6 +54,7 @@ class BundleMessagesTest {
             new Ballot.Commit(
                 Samples.COMMIT.candidate(),
                 new Digests(new TreeMap<>(Map.of(Samples.B, digests))),
+                Samples.COMMIT.roots(),
                 BUNDLE.hash())),
         new SlotRecord.Decided(
             Samples.INSTANCE,

@@ -69,13 +69,20 @@ final class PublisherSamples {
   private static SortedMap<String, AbortReason> abortReasons() {
     return sorted(
         Map.of(
-            "voted_down", new AbortReason.VotedDown(B, REVERTED),
-            "mailbox_mismatch", new AbortReason.MailboxMismatch(A, B),
-            "timed_out", new AbortReason.TimedOut(chains(A, B)),
-            "cut_off", new AbortReason.CutOff(),
-            "leader_changed", new AbortReason.LeaderChanged(),
+            "voted_down",
+            new AbortReason.VotedDown(B, REVERTED),
+            "mailbox_mismatch",
+            new AbortReason.MailboxMismatch(A, B),
+            "roots_differ",
+            new AbortReason.RootsDiffer(A, B),
+            "timed_out",
+            new AbortReason.TimedOut(chains(A, B)),
+            "cut_off",
+            new AbortReason.CutOff(),
+            "leader_changed",
+            new AbortReason.LeaderChanged(),
             "candidate_rejected",
-                new AbortReason.CandidateRejected(A, hash(0x0d), "FAILED_XT_TRANSACTION")));
+            new AbortReason.CandidateRejected(A, hash(0x0d), "FAILED_XT_TRANSACTION")));
   }
 
   private static void addClosings(SortedMap<String, ProtocolMessage> all) {

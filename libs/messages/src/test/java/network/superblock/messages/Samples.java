@@ -132,6 +132,7 @@ public final class Samples {
       new Ballot.Commit(
           CANDIDATE,
           new Digests(sorted(Map.of(B, List.of(new MailboxDigest(hash(0x31), Hash32.ZERO))))),
+          new MailboxRoots(sorted(Map.of(B, new PairRoots(hash(0x35), hash(0x36))))),
           hash(0x32),
           hash(0x33).bytes().concat(hash(0x34).bytes()));
 

@@ -147,6 +147,7 @@ final class SlotMetrics implements SlotObserver {
       case Decision.Commit _ -> "committed";
       case Decision.Abort(AbortReason.VotedDown _, _) -> "voted_down";
       case Decision.Abort(AbortReason.MailboxMismatch _, _) -> "mailbox_mismatch";
+      case Decision.Abort(AbortReason.RootsDiffer _, _) -> "roots_differ";
       case Decision.Abort(AbortReason.TimedOut _, _) -> "timeout";
       case Decision.Abort(AbortReason.CutOff _, _) -> "cutover";
       case Decision.Abort(AbortReason.CandidateRejected _, _) -> "candidate_rejected";

@@ -22,6 +22,7 @@ import network.superblock.protocol.Term;
 import network.superblock.protocol.VoteNumber;
 import network.superblock.protocol.leadership.LeadershipState;
 import network.superblock.protocol.mailbox.Digests;
+import network.superblock.protocol.mailbox.MailboxRoots;
 import network.superblock.protocol.message.Bundle;
 import network.superblock.protocol.message.SlotRecord;
 import network.superblock.protocol.message.SlotRecord.Decided;
@@ -73,7 +74,10 @@ class SlotMetersTest {
     read(rollups, new StartSc(instance, Bundle.of(XT)));
     clock.advance(Duration.ofMillis(20));
     var candidate = new CandidateRef(new BlockNumber(1), hash(7), hash(6));
-    vote(instance, A, new Ballot.Commit(candidate, Digests.NONE, Bundle.of(XT).hash()));
+    vote(
+        instance,
+        A,
+        new Ballot.Commit(candidate, Digests.NONE, MailboxRoots.EMPTY, Bundle.of(XT).hash()));
     rollups.received(new VoteWithdrawn(instance, A, VoteNumber.NONE.next()));
     rollups.received(new VoteWithdrawn(instance, B, VoteNumber.NONE.next(), true));
     clock.advance(Duration.ofMillis(30));

@@ -19,6 +19,7 @@ import network.superblock.protocol.SequenceNumber;
 import network.superblock.protocol.Term;
 import network.superblock.protocol.VoteNumber;
 import network.superblock.protocol.mailbox.Digests;
+import network.superblock.protocol.mailbox.MailboxRoots;
 import network.superblock.protocol.message.Bundle;
 import network.superblock.protocol.message.SlotRecord;
 import network.superblock.protocol.message.Vote;
@@ -59,7 +60,8 @@ final class StolenSlotKey implements AutoCloseable {
   /** Commits an xT that never started. The thief signs the votes itself. */
   void commit(XtRequest xt, CandidateRef candidate) {
     var instance = new InstanceId(last.slot(), new SequenceNumber(1_000));
-    var ballot = new Ballot.Commit(candidate, Digests.NONE, Bundle.of(xt).hash());
+    var ballot =
+        new Ballot.Commit(candidate, Digests.NONE, MailboxRoots.EMPTY, Bundle.of(xt).hash());
     var votes = new TreeMap<ChainId, Decision.CountedVote>();
     for (var chain : xt.chains()) {
       var vote = new Vote(instance, xt.id(), chain, VoteNumber.NONE.next(), ballot);

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.nio.file.Path;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -34,6 +35,7 @@ class ContinuousBlocksTest {
     "lost-records, SlotTopic, Lose ReadAgain Begin",
     "bundles, Bundles, P2_Start P3_Commit P3_Abort P3_PutOff",
     "dishonest-publisher, DishonestPublisher, Q1_ReadOpening Q5_ReadCommit Restart LoseBlocks",
+    "one-split, DishonestPublisher, Q5_ReadCommit",
   })
   void everyHistoryIsSafe(String configuration, String module, String actions) {
     var result = new Tlc(directory, module).check(configuration);
@@ -96,5 +98,14 @@ class ContinuousBlocksTest {
     var result = new Tlc(directory, "DishonestPublisher").check("dishonest-publisher", fault);
 
     assertThat(result.violated()).hasValue(property);
+  }
+
+  @Test
+  void withoutSignedRootsThePublisherSplitsAgainAndAgain() {
+    var result =
+        new Tlc(directory, "DishonestPublisher")
+            .check("one-split", "a vote does not sign the roots");
+
+    assertThat(result.violated()).hasValue("OneSplit");
   }
 }

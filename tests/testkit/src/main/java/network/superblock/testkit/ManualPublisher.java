@@ -168,6 +168,7 @@ public final class ManualPublisher {
           new Ballot.Commit(
               candidate,
               Digests.NONE,
+              MailboxRoots.EMPTY,
               requireNonNull(state().running().get(instance)).start().bundle().hash());
       read(new Vote(instance, xt, chain, number, ballot));
     }

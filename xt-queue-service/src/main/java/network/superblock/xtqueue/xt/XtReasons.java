@@ -36,6 +36,8 @@ public final class XtReasons {
       case AbortReason.VotedDown v -> votedDown(words, v.chain(), v.refusal());
       case AbortReason.MailboxMismatch m ->
           about(Kind.MAILBOX_MISMATCH, words, List.of(m.one(), m.other()), null);
+      case AbortReason.RootsDiffer r ->
+          about(Kind.ROOTS_DIFFER, words, List.of(r.one(), r.other()), null);
       case AbortReason.TimedOut t -> about(Kind.TIMEOUT, words, t.silent(), null);
       case AbortReason.CutOff _ -> about(Kind.CUTOVER, words, List.of(), null);
       case AbortReason.LeaderChanged _ -> about(Kind.LEADER_CHANGED, words, List.of(), null);
@@ -103,7 +105,14 @@ public final class XtReasons {
       case VOTED_DOWN -> new AbortReason.VotedDown(reason.chains().getFirst(), toRefusal(reason));
       case MAILBOX_MISMATCH ->
           new AbortReason.MailboxMismatch(reason.chains().get(0), reason.chains().get(1));
-      case TIMEOUT, CANDIDATE_REJECTED, CUTOVER, LEADER_CHANGED, ROLLED_BACK, REWOUND, BROKEN ->
+      case ROOTS_DIFFER,
+          TIMEOUT,
+          CANDIDATE_REJECTED,
+          CUTOVER,
+          LEADER_CHANGED,
+          ROLLED_BACK,
+          REWOUND,
+          BROKEN ->
           throw new IllegalStateException(reason.kind() + " ends no xT");
     };
   }

@@ -42,6 +42,8 @@ public record XtReason(
   public enum Kind {
     VOTED_DOWN,
     MAILBOX_MISMATCH,
+    /** Two of its rollups disagree about their earlier xTs. It runs again. */
+    ROOTS_DIFFER,
     TIMEOUT,
     CANDIDATE_REJECTED,
     CUTOVER,

@@ -32,7 +32,7 @@ import network.superblock.messages.envelope.Verification.Fault;
 import network.superblock.messages.envelope.Verification.Refused;
 import network.superblock.messages.envelope.Verification.Verified;
 import network.superblock.protocol.NetworkId;
-import network.superblock.protocol.mailbox.Digests;
+import network.superblock.protocol.mailbox.MailboxRoots;
 import network.superblock.protocol.message.L2Block;
 import network.superblock.protocol.message.SlotRecord.RequestSeal;
 import network.superblock.protocol.message.Vote;
@@ -165,7 +165,11 @@ class EnvelopeTest {
             vote.with(new VoteSignatures(new NetworkId("other")).sign(vote, ballot, KEY_A)),
             vote.with(
                 new Ballot.Commit(
-                    ballot.candidate(), Digests.NONE, ballot.bundle(), ballot.signature())),
+                    ballot.candidate(),
+                    ballot.digests(),
+                    MailboxRoots.EMPTY,
+                    ballot.bundle(),
+                    ballot.signature())),
             vote.with(ballot.signed(Bytes.of((byte) 1))))) {
       assertRefused(sequencerA.sign(Topic.VOTE, bad), Fault.BAD_SIGNATURE);
     }

@@ -6,8 +6,6 @@ import java.util.List;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import network.superblock.ethereum.ChainId;
-import network.superblock.ethereum.Hash32;
-import network.superblock.ethereum.hash.Keccak256;
 
 /**
  * The messages of a bundle, as one participant has sent and consumed them.
@@ -56,25 +54,5 @@ public record Digests(SortedMap<ChainId, List<MailboxDigest>> byPeer) {
     var kept = new TreeMap<>(byPeer);
     kept.replaceAll((peer, _) -> places.stream().map(place -> towards(peer, place)).toList());
     return new Digests(kept);
-  }
-
-  /**
-   * Hashes the digests towards each peer, so that both rollups of a pair get the same hash if they
-   * agree. A peer without messages has no entry.
-   *
-   * @param own the rollup whose digests these are
-   */
-  public SortedMap<ChainId, Hash32> exchanges(ChainId own) {
-    var exchanges = new TreeMap<ChainId, Hash32>();
-    byPeer.forEach((peer, digests) -> {
-      var hasher = new Keccak256();
-      var isLower = own.compareTo(peer) < 0;
-      for (var digest : digests) {
-        hasher.update((isLower ? digest.sent() : digest.received()).bytes());
-        hasher.update((isLower ? digest.received() : digest.sent()).bytes());
-      }
-      exchanges.put(peer, Hash32.of(hasher.digest()));
-    });
-    return exchanges;
   }
 }

@@ -53,4 +53,19 @@ public record MailboxRoots(SortedMap<ChainId, PairRoots> pairs) {
     merged.putAll(changed.pairs);
     return new MailboxRoots(merged);
   }
+
+  /**
+   * Hashes the roots towards each peer, so that both rollups of a pair get the same hash if they
+   * agree: the Keccak-256 of the outbox root and the inbox root of the one with the lower chain id.
+   *
+   * @param own the rollup whose roots these are
+   */
+  public SortedMap<ChainId, Hash32> exchanges(ChainId own) {
+    var exchanges = new TreeMap<ChainId, Hash32>();
+    pairs.forEach((peer, roots) -> {
+      var lower = own.compareTo(peer) < 0 ? roots : roots.mirrored();
+      exchanges.put(peer, Keccak256.hash(lower.outbox().bytes().concat(lower.inbox().bytes())));
+    });
+    return exchanges;
+  }
 }

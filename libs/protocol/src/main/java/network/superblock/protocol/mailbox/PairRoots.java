@@ -25,6 +25,11 @@ public record PairRoots(Hash32 inbox, Hash32 outbox) {
 
   /** Says whether both sides ran the same xTs, and each consumed all that the other wrote. */
   public boolean mirrors(PairRoots peers) {
-    return inbox.equals(peers.outbox) && outbox.equals(peers.inbox);
+    return equals(peers.mirrored());
+  }
+
+  /** Returns the roots that the other chain has if the two agree. */
+  public PairRoots mirrored() {
+    return new PairRoots(/* inbox= */ outbox, /* outbox= */ inbox);
   }
 }

@@ -25,6 +25,7 @@ import network.superblock.protocol.message.IdleReport;
 import network.superblock.protocol.message.Vote;
 import network.superblock.protocol.message.VoteWithdrawn;
 import network.superblock.protocol.message.vote.Ballot;
+import network.superblock.protocol.message.vote.CommitProof;
 import network.superblock.protocol.message.vote.Decision;
 import network.superblock.protocol.message.vote.Decision.AbortReason;
 import network.superblock.protocol.message.vote.Decision.CountedVote;
@@ -108,12 +109,17 @@ public record ScpLeader(
           : idle.deadlock(participants.keySet(), xts, inTurn).map(this::withinBundle);
     }
     var commits = new TreeMap<ChainId, CountedVote>();
-    participants.forEach(
-        (chain, participant) -> participant.counted(age).ifPresent(vote -> commits.put(chain, vote)));
+    participants.forEach((chain, participant) ->
+        participant.counted(age).ifPresent(vote -> commits.put(chain, vote)));
     // A mismatch counts against the xT only if all candidate blocks are valid.
     return firstMismatch(commits)
         .map(this::withinBundle)
-        .or(() -> Optional.of(new Decision.Commit(commits)));
+        .or(() -> Optional.of(unlessRootsDiffer(new Decision.Commit(commits))));
+  }
+
+  /** The bundle's own messages agree, so roots that differ are no fault of its xTs. */
+  private static Decision unlessRootsDiffer(Decision.Commit commit) {
+    return CommitProof.of(commit).disagreement().map(Decision::abort).orElse(commit);
   }
 
   /** Returns the reason for an abort by the SCP timer (P5). */
@@ -267,8 +273,8 @@ public record ScpLeader(
     /** Returns the current vote if it is a 1, and its candidate block is valid and not overdue. */
     private Optional<CountedVote> counted(Duration age) {
       if (votes.isEmpty()
- || votes.sequencedValues().getLast().isOverdueAt(age)
- || !(votes.sequencedValues().getLast().ballot() instanceof Ballot.Commit commit)) {
+          || votes.sequencedValues().getLast().isOverdueAt(age)
+          || !(votes.sequencedValues().getLast().ballot() instanceof Ballot.Commit commit)) {
         return Optional.empty();
       }
       return verdictOn(commit).map(verdict -> new CountedVote(verdict.vote(), commit));

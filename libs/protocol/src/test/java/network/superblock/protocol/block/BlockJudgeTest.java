@@ -403,7 +403,8 @@ class BlockJudgeTest {
           new CandidateRef(new BlockNumber(41), Vectors.hash("candidate"), Vectors.hash("parent"));
       var vote =
           new CountedVote(
-              new VoteNumber(1), new Ballot.Commit(candidate, digests, Bundle.of(xt).hash()));
+              new VoteNumber(1),
+              new Ballot.Commit(candidate, digests, MailboxRoots.EMPTY, Bundle.of(xt).hash()));
       return new Decision.Commit(new TreeMap<>(Map.of(CHAIN, vote)));
     }
   }

@@ -4,6 +4,8 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.util.Arrays;
+import java.util.Map;
+import java.util.TreeMap;
 import network.superblock.ethereum.Address;
 import network.superblock.ethereum.Bytes;
 import network.superblock.ethereum.ChainId;
@@ -73,5 +75,18 @@ class MailboxFoldTest {
 
   private static Bytes text(String text) {
     return Bytes.of(text.getBytes(UTF_8));
+  }
+
+  @Test
+  void bothRollupsOfAPairSignTheSameHashOfTheirRoots() {
+    var lower = new ChainId(77_777);
+    var higher = new ChainId(88_888);
+    var roots = new PairRoots(/* inbox= */ AbiWord.of(2), /* outbox= */ AbiWord.of(1));
+    var hash = Hash32.fromHex("e90b7bceb6e7df5418fb78d8ee546e97c83a08bbccc01a0644d599ccd2a7c2e0");
+
+    assertThat(new MailboxRoots(new TreeMap<>(Map.of(higher, roots))).exchanges(lower))
+        .isEqualTo(Map.of(higher, hash));
+    assertThat(new MailboxRoots(new TreeMap<>(Map.of(lower, roots.mirrored()))).exchanges(higher))
+        .isEqualTo(Map.of(lower, hash));
   }
 }

@@ -20,9 +20,12 @@ import network.superblock.ethereum.Address;
 import network.superblock.ethereum.BlockNumber;
 import network.superblock.ethereum.Bytes;
 import network.superblock.ethereum.Hash32;
+import network.superblock.ethereum.abi.AbiWord;
 import network.superblock.ethereum.block.BlockRef;
 import network.superblock.ethereum.hash.Keccak256;
 import network.superblock.protocol.XtId;
+import network.superblock.protocol.mailbox.MailboxLayout;
+import network.superblock.protocol.mailbox.PairRoots;
 import network.superblock.protocol.message.L2Block;
 import network.superblock.protocol.message.block.BlockEvidence;
 import network.superblock.protocol.scp.SimulationResult;
@@ -41,6 +44,9 @@ import network.superblock.protocol.sequencer.client.TopXt;
 public final class TestClient {
 
   public static final SimulationResult SUCCESS = new SimulationResult.Succeeded(List.of());
+
+  /** Each block with xTs proves these roots towards its peers. */
+  public static final PairRoots ROOTS = new PairRoots(AbiWord.of(1), AbiWord.of(2));
 
   private final Map<Hash32, BuiltBlock> blocks = new HashMap<>();
   private final Set<Bytes> mempool = new LinkedHashSet<>();
@@ -129,9 +135,29 @@ public final class TestClient {
         }
       }
     }
+    var block = block(build.attributes(), String.join(" ", parts));
     return new ClientAnswer.Built(
-        block(build.attributes(), String.join(" ", parts)),
+        build.top().isEmpty() ? block : withRoots(block, build.top()),
         build.top().stream().map(execution).toList());
+  }
+
+  private static BuiltBlock withRoots(BuiltBlock block, List<TopXt> top) {
+    var slots = new ArrayList<BlockEvidence.StorageProof>();
+    for (var peer : top.getLast().leg().peers()) {
+      slots.add(
+          new BlockEvidence.StorageProof(MailboxLayout.inboxRoot(peer), ROOTS.inbox(), List.of()));
+      slots.add(
+          new BlockEvidence.StorageProof(
+              MailboxLayout.outboxRoot(peer), ROOTS.outbox(), List.of()));
+    }
+    var evidence = new BlockEvidence(List.of(), List.of(), slots);
+    return new BuiltBlock(
+        block.ref(),
+        block.parentHash(),
+        block.timestamp(),
+        block.rlp(),
+        block.requests(),
+        evidence);
   }
 
   private ClientAnswer repeat(ClientCommand.Repeat command) {
@@ -221,7 +247,7 @@ public final class TestClient {
     var time = Instant.parse(nameOf(sent.requests().getFirst()));
     head =
         new BuiltBlock(
-            ref, sent.parentHash(), time, sent.block(), sent.requests(), BlockEvidence.NONE);
+            ref, sent.parentHash(), time, sent.block(), sent.requests(), sent.evidence());
     blocks.put(sent.hash(), head);
     return headIs();
   }

@@ -463,9 +463,13 @@ public final class TestRollup {
             .map(digest ->
                 new MailboxDigest(/* sent= */ digest.received(), /* received= */ digest.sent()))
             .toList();
+    var roots = ballot.roots().towards(PEER).mirrored();
     var peers =
         new Ballot.Commit(
-            ballot.candidate(), new Digests(new TreeMap<>(Map.of(US, mirrored))), ballot.bundle());
+            ballot.candidate(),
+            new Digests(new TreeMap<>(Map.of(US, mirrored))),
+            new MailboxRoots(new TreeMap<>(Map.of(US, roots))),
+            ballot.bundle());
     return new TreeMap<>(Map.of(US, TestSignatures.sign(own), PEER, peersVote(name, peers)));
   }
 

@@ -162,7 +162,7 @@ public final class Fixtures {
   public static Vote votesHavingSent(StartSc start, ChainId from, ChainId peer) {
     var plain = ballot(start.bundle(), from, 1);
     return votesFor(start, from, 1)
-        .with(new Ballot.Commit(plain.candidate(), digests(peer), plain.bundle()));
+        .with(new Ballot.Commit(plain.candidate(), digests(peer), plain.roots(), plain.bundle()));
   }
 
   public static VoteWithdrawn withdraws(InstanceId instance, ChainId from, int number) {
@@ -239,6 +239,7 @@ public final class Fixtures {
     return new Ballot.Commit(
         new CandidateRef(new BlockNumber(2), candidate(chain, number), block(chain, 1).hash()),
         Digests.NONE,
+        MailboxRoots.EMPTY,
         bundle.hash());
   }
 }

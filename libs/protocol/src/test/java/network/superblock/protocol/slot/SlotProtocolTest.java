@@ -27,12 +27,15 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import java.time.Duration;
 import java.util.List;
+import java.util.Map;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import network.superblock.ethereum.ChainId;
 import network.superblock.protocol.InstanceId;
 import network.superblock.protocol.Slot;
 import network.superblock.protocol.VoteNumber;
+import network.superblock.protocol.mailbox.MailboxRoots;
+import network.superblock.protocol.mailbox.PairRoots;
 import network.superblock.protocol.message.SettlementEvent.RollBackFinalized;
 import network.superblock.protocol.message.SettlementEvent.SettledState;
 import network.superblock.protocol.message.SlotRecord.Decided;
@@ -46,6 +49,7 @@ import network.superblock.protocol.message.SlotRecord.XtsOverdue;
 import network.superblock.protocol.message.XtRequest;
 import network.superblock.protocol.message.XtWithdrawal;
 import network.superblock.protocol.message.settlement.ChainPair;
+import network.superblock.protocol.message.vote.Ballot;
 import network.superblock.protocol.message.vote.Decision;
 import network.superblock.protocol.message.vote.Decision.AbortReason;
 import network.superblock.protocol.slot.SlotEvent.CutoverNear;
@@ -272,6 +276,42 @@ class SlotProtocolTest {
                 FIRST,
                 AB,
                 new AbortReason.CandidateRejected(A, candidate(A, 1), "wrong_messages")));
+  }
+
+  @Test
+  void p3RootsThatDifferInOnePairAbortWithoutBlame() {
+    var abc = xt("abc", A, B, C);
+    var roots = new PairRoots(Fixtures.hash("in"), Fixtures.hash("out"));
+    var scenario = opened().when(offer(SLOT, abc, 0));
+    voteWithRoots(scenario, abc, A, Map.of(B, roots, C, roots));
+    voteWithRoots(scenario, abc, B, Map.of(A, roots.mirrored(), C, roots));
+    voteWithRoots(scenario, abc, C, Map.of(A, roots.mirrored(), B, roots));
+
+    var reason = new AbortReason.RootsDiffer(B, C);
+    scenario.then(aborts(FIRST, abc, reason));
+    assertThat(new Decision.Abort(reason, List.of()).isCausedByAnXt()).isFalse();
+  }
+
+  /** Otherwise a rollup could fill the ledger with them. */
+  @Test
+  void p3RootsTowardsAChainThatTakesNoPartAbort() {
+    var scenario = voting();
+    voteWithRoots(scenario, AB, A, Map.of(B, PairRoots.NONE));
+    voteWithRoots(scenario, AB, B, Map.of(A, PairRoots.NONE, C, PairRoots.NONE));
+
+    scenario.then(aborts(FIRST, AB, new AbortReason.RootsDiffer(B, C)));
+  }
+
+  private static void voteWithRoots(
+      SlotScenario scenario, XtRequest xt, ChainId from, Map<ChainId, PairRoots> pairs) {
+    var vote = votesFor(FIRST, xt, from, 1);
+    var plain = (Ballot.Commit) vote.ballot();
+    var roots = new MailboxRoots(new TreeMap<>(pairs));
+    scenario
+        .when(accepts(FIRST, from, 1))
+        .when(
+            vote.with(
+                new Ballot.Commit(plain.candidate(), plain.digests(), roots, plain.bundle())));
   }
 
   @Test

@@ -64,7 +64,7 @@ public enum PublisherRow {
                     && why.cause() == VoteRefusal.Cause.MESSAGE_MISSING ->
                 P3_DEADLOCK;
             case AbortReason.VotedDown _ -> P3_VOTED_DOWN;
-            case AbortReason.MailboxMismatch _ -> P3_MISMATCH;
+            case AbortReason.MailboxMismatch _, AbortReason.RootsDiffer _ -> P3_MISMATCH;
             case AbortReason.CandidateRejected _ -> P3_CANDIDATE_REJECTED;
             case AbortReason.TimedOut _ -> P5_TIMEOUT;
             case AbortReason.CutOff _ -> P7_CUT_OFF;

@@ -3,6 +3,7 @@ package network.superblock.simulator.ethereum;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import java.time.Instant;
+import java.util.ArrayList;
 import java.util.List;
 import network.superblock.ethereum.BlockNumber;
 import network.superblock.ethereum.Bytes;
@@ -12,7 +13,9 @@ import network.superblock.ethereum.block.BlockRef;
 import network.superblock.ethereum.hash.Keccak256;
 import network.superblock.protocol.XtId;
 import network.superblock.protocol.mailbox.MailboxAccess;
+import network.superblock.protocol.mailbox.MailboxLayout;
 import network.superblock.protocol.message.block.BlockEvidence;
+import network.superblock.protocol.message.block.BlockEvidence.StorageProof;
 import network.superblock.protocol.sequencer.client.BuiltBlock;
 
 /**
@@ -73,7 +76,22 @@ public record ExecutedBlock(
 
   /** What the client hands out. */
   BuiltBlock built() {
-    return new BuiltBlock(
-        ref, parentHash, timestamp, ref.hash().bytes(), List.of(), BlockEvidence.NONE);
+    return new BuiltBlock(ref, parentHash, timestamp, ref.hash().bytes(), List.of(), evidence());
+  }
+
+  /** A vote takes its roots from here. Nobody checks a proof, so there is none. */
+  private BlockEvidence evidence() {
+    if (top.isEmpty()) {
+      return BlockEvidence.NONE;
+    }
+    var slots = new ArrayList<StorageProof>();
+    after
+        .mailbox()
+        .pairs()
+        .forEach((peer, roots) -> {
+          slots.add(new StorageProof(MailboxLayout.inboxRoot(peer), roots.inbox(), List.of()));
+          slots.add(new StorageProof(MailboxLayout.outboxRoot(peer), roots.outbox(), List.of()));
+        });
+    return new BlockEvidence(List.of(), List.of(), slots);
   }
 }

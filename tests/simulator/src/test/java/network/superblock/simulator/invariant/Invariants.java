@@ -114,6 +114,7 @@ public final class Invariants {
   public void distrustPublisher() {
     all.retainAll(List.of(blocksOnTime, heads));
     all.add(new VotedLegs(blocks));
+    all.add(new OneSplit(blocks, opNodes.keySet()));
     all.add(new KeptChain(blocks, opNodes.keySet()));
   }
 

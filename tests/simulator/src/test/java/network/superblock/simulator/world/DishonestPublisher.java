@@ -1,4 +1,5 @@
 package network.superblock.simulator.world;
+import network.superblock.protocol.mailbox.PairRoots;
 
 import static java.util.Objects.requireNonNull;
 
@@ -40,6 +41,7 @@ import network.superblock.protocol.message.vote.CommitProof;
 import network.superblock.protocol.message.vote.Decision;
 import network.superblock.protocol.message.vote.Decision.AbortReason;
 import network.superblock.protocol.message.vote.Decision.CountedVote;
+import network.superblock.protocol.sequencer.api.SequencerAlert;
 import network.superblock.protocol.sequencer.api.SequencerEffect;
 import network.superblock.protocol.sequencer.api.SequencerInput;
 import network.superblock.protocol.sequencer.api.SequencerInput.BlockFetched;
@@ -83,7 +85,7 @@ final class DishonestPublisher {
   private final Dice dice;
   private final Set<Lie> lies;
   private final Set<Lie> told = EnumSet.noneOf(Lie.class);
-  private final Set<Class<?>> alarms = new HashSet<>();
+  private final Set<SequencerAlert> alarms = new HashSet<>();
   private final Map<InstanceId, Bundle> bundles = new HashMap<>();
   private final Map<InstanceId, SortedMap<ChainId, CountedVote>> votes = new HashMap<>();
   private final Map<ChainId, List<CandidateBlock>> candidates = new HashMap<>();
@@ -123,8 +125,8 @@ final class DishonestPublisher {
     return told;
   }
 
-  /** The kinds of alarms that the sequencers have raised. */
-  Set<Class<?>> alarms() {
+  /** The alarms that the sequencers have raised. */
+  Set<SequencerAlert> alarms() {
     return alarms;
   }
 
@@ -145,7 +147,7 @@ final class DishonestPublisher {
             instead(chain, input).stream().flatMap(each -> brain.on(each, now).stream()).toList();
         for (var effect : effects) {
           if (effect instanceof SequencerEffect.Report(var alarm)) {
-            alarms.add(alarm.getClass());
+            alarms.add(alarm);
           }
         }
         return effects;
@@ -224,10 +226,21 @@ final class DishonestPublisher {
   private Decided commit(InstanceId instance) {
     var bundle = requireNonNull(bundles.get(instance));
     var all = new TreeMap<>(votes.getOrDefault(instance, Collections.emptySortedMap()));
-    all.values().stream()
-        .findFirst()
-        .ifPresent(real -> bundle.chains().forEach(chain -> all.putIfAbsent(chain, real)));
+    var real = new TreeMap<>(all);
+    if (!real.isEmpty()) {
+      bundle.chains().forEach(chain -> all.putIfAbsent(chain, invent(chain, real)));
+    }
     return new Decided(instance, bundle.ids(), new Decision.Commit(all));
+  }
+
+  /** The vote agrees with the real ones, so only its signature gives it away. */
+  private static CountedVote invent(ChainId chain, SortedMap<ChainId, CountedVote> real) {
+    var roots = new TreeMap<ChainId, PairRoots>();
+    real.forEach((peer, vote) -> roots.put(peer, vote.ballot().roots().towards(chain).mirrored()));
+    var copied = real.firstEntry().getValue();
+    var ballot = copied.ballot();
+    return new CountedVote(copied.number(),
+        new Ballot.Commit(ballot.candidate(), ballot.digests(), new MailboxRoots(roots), ballot.bundle(), ballot.signature()));
   }
 
   private List<SequencerInput> naming(SlotOpening honest, L2Block block) {

@@ -42,7 +42,7 @@ class DishonestPublisherTest {
               : EnumSet.of(List.of(Lie.values()).get(seed / 3 % Lie.values().length));
       var publisher = play(seed, Parts.SOUND, lies);
       told.addAll(publisher.told());
-      alarms.addAll(publisher.alarms());
+      publisher.alarms().forEach(alarm -> alarms.add(alarm.getClass()));
     }
     assertThat(told).containsExactly(Lie.values());
     assertThat(alarms)
@@ -69,6 +69,19 @@ class DishonestPublisherTest {
     assertThatThrownBy(() ->
             LongStream.rangeClosed(1, 1_000).forEach(seed -> play(seed, credulous, Set.of(lie))))
         .hasMessageContaining("no rollup executes a leg that a partner did not vote for");
+  }
+
+  /** The publisher splits an xT, and then commits whatever all have voted for. */
+  @Test
+  void oneSplitEndsAPairsTrade() {
+    var lies = Set.of(Lie.SPLIT, Lie.COMMIT);
+    var reasons =
+        LongStream.rangeClosed(1, 30)
+            .mapToObj(seed -> play(seed, Parts.SOUND, lies))
+            .flatMap(publisher -> publisher.alarms().stream())
+            .map(SequencerAlert::text);
+
+    assertThat(reasons).anyMatch(text -> text.contains("different mailbox roots"));
   }
 
   private static DishonestPublisher play(long seed, Parts parts, Set<Lie> lies) {

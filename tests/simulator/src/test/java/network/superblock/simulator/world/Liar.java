@@ -104,7 +104,9 @@ final class Liar implements Speech {
           honest instanceof Vote vote && vote.ballot() instanceof Ballot.Commit commit
               ? List.of(
                   vote,
-                  vote.with(new Ballot.Commit(commit.candidate(), Digests.NONE, commit.bundle())))
+                  vote.with(
+                      new Ballot.Commit(
+                          commit.candidate(), Digests.NONE, commit.roots(), commit.bundle())))
               : List.of(honest);
     };
   }
@@ -132,6 +134,7 @@ final class Liar implements Speech {
                   : digest)
           .toList();
     });
-    return new Ballot.Commit(honest.candidate(), new Digests(byPeer), honest.bundle());
+    return new Ballot.Commit(
+        honest.candidate(), new Digests(byPeer), honest.roots(), honest.bundle());
   }
 }

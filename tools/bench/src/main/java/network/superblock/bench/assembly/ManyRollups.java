@@ -173,13 +173,16 @@ final class ManyRollups {
     hear(
         new CandidateAccepted(
             chain, instance, FIRST_VOTE, candidate.hash(), messages, CheckedBy.EVIDENCE));
-    var commit = new Ballot.Commit(ref, messages, start.bundle().hash());
+    var commit = new Ballot.Commit(ref, messages, rootsOf(chain, peer), start.bundle().hash());
     hear(new Vote(instance, start.bundle().firstId(), chain, FIRST_VOTE, commit));
   }
 
+  private MailboxRoots rootsOf(ChainId chain, ChainId peer) {
+    return new MailboxRoots(new TreeMap<>(Map.of(peer, new PairRoots(sent(peer), sent(chain)))));
+  }
+
   private Accepted verdict(StartSc start, ChainId chain, ChainId peer) {
-    var both = new PairRoots(sent(peer), sent(chain));
-    roots.put(chain, new MailboxRoots(new TreeMap<>(Map.of(peer, both))));
+    roots.put(chain, rootsOf(chain, peer));
     return accepted(chain, List.of(start.instance()));
   }
 

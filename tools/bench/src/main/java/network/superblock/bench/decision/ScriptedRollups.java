@@ -77,7 +77,7 @@ final class ScriptedRollups implements AutoCloseable {
       var parent = Participants.block(chain, 1);
       var candidate = Participants.block(chain, 2);
       var ref = new CandidateRef(candidate.number(), candidate.hash(), parent.hash());
-      var commit = new Ballot.Commit(ref, Digests.NONE, start.bundle().hash());
+      var commit = new Ballot.Commit(ref, Digests.NONE, MailboxRoots.EMPTY, start.bundle().hash());
       var vote = new Vote(start.instance(), start.bundle().firstId(), chain, FIRST_VOTE, commit);
       signed.add(sequencer.sign(Topic.VOTE, vote));
       var verdict =

@@ -70,7 +70,10 @@ final class ScriptedSequencer {
     var xts = Stream.concat(committed.stream(), bundle.xts().stream()).toList();
     var block = blocks.on(chain, head, roots, due, xts);
     var candidate = new CandidateRef(block.number(), block.hash(), head.hash());
-    var ballot = new Ballot.Commit(candidate, Digests.NONE, bundle.hash());
+    var peers = bundle.chains().stream().filter(peer -> !peer.equals(chain)).toList();
+    var ballot =
+        new Ballot.Commit(
+            candidate, Digests.NONE, block.evidence().rootsTowards(peers), bundle.hash());
     kafka.accept(Topic.BLOCK, new CandidateBlock(start.instance(), FIRST_VOTE, block));
     kafka.accept(
         Topic.VOTE, new Vote(start.instance(), bundle.firstId(), chain, FIRST_VOTE, ballot));

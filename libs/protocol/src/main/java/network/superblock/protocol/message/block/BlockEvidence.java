@@ -1,9 +1,15 @@
 package network.superblock.protocol.message.block;
 
+import java.util.Collection;
 import java.util.List;
+import java.util.TreeMap;
 import java.util.stream.Stream;
 import network.superblock.ethereum.Bytes;
+import network.superblock.ethereum.ChainId;
 import network.superblock.ethereum.Hash32;
+import network.superblock.protocol.mailbox.MailboxLayout;
+import network.superblock.protocol.mailbox.MailboxRoots;
+import network.superblock.protocol.mailbox.PairRoots;
 
 /**
  * The data with which the block store checks a block without executing it.
@@ -41,6 +47,28 @@ public record BlockEvidence(
   public long sizeWith(Bytes block, List<Bytes> requests) {
     return block.size()
         + Stream.concat(requests.stream(), receipts.stream()).mapToLong(Bytes::size).sum();
+  }
+
+  /**
+   * Reads the mailbox's roots after the block. It does not check their proofs.
+   *
+   * @throws IllegalArgumentException if the evidence lacks the roots towards one of the peers
+   */
+  public MailboxRoots rootsTowards(Collection<ChainId> peers) {
+    var pairs = new TreeMap<ChainId, PairRoots>();
+    for (var peer : peers) {
+      var inbox = wordAt(MailboxLayout.inboxRoot(peer));
+      pairs.put(peer, new PairRoots(inbox, wordAt(MailboxLayout.outboxRoot(peer))));
+    }
+    return new MailboxRoots(pairs);
+  }
+
+  private Hash32 wordAt(Hash32 slot) {
+    return mailboxSlots.stream()
+        .filter(proof -> proof.slot().equals(slot))
+        .findFirst()
+        .orElseThrow(() -> new IllegalArgumentException("the evidence lacks the slot " + slot))
+        .value();
   }
 
   /** A storage slot's value (a 32-byte word) and the trie nodes that prove it. */

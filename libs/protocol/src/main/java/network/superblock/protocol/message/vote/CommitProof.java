@@ -1,6 +1,7 @@
 package network.superblock.protocol.message.vote;
 
 import java.util.Collections;
+import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import network.superblock.ethereum.ChainId;
@@ -19,5 +20,22 @@ public record CommitProof(SortedMap<ChainId, SignedVote> votes) {
         .forEach(
             (chain, vote) -> votes.put(chain, SignedVote.of(chain, vote.number(), vote.ballot())));
     return new CommitProof(votes);
+  }
+
+  /**
+   * Finds the first two rollups that have not signed the same roots for each other. The leader and
+   * the sequencers both ask this, so no rollup can make its partners refuse a commit.
+   */
+  public Optional<Decision.AbortReason.RootsDiffer> disagreement() {
+    for (var each : votes.entrySet()) {
+      for (var exchange : each.getValue().exchanges().entrySet()) {
+        var peer = votes.get(exchange.getKey());
+        if (peer == null || !exchange.getValue().equals(peer.exchanges().get(each.getKey()))) {
+          return Optional.of(
+              new Decision.AbortReason.RootsDiffer(each.getKey(), exchange.getKey()));
+        }
+      }
+    }
+    return Optional.empty();
   }
 }

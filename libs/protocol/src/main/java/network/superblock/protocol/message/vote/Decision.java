@@ -15,7 +15,8 @@ import network.superblock.protocol.XtId;
 public sealed interface Decision {
 
   /**
-   * Every participant voted for it, their digests agree and their candidate blocks are accepted.
+   * Every participant voted for it, their digests and roots agree, and their candidate blocks are
+   * accepted.
    *
    * @param votes the vote of each participant on which the decision rests
    */
@@ -76,6 +77,12 @@ public sealed interface Decision {
     record MailboxMismatch(ChainId one, ChainId other) implements AbortReason {}
 
     /**
+     * The roots that {@code one} has signed towards {@code other} have no match. An earlier xT ran
+     * on only one of them, or an admin has reset the roots, or a sequencer lies.
+     */
+    record RootsDiffer(ChainId one, ChainId other) implements AbortReason {}
+
+    /**
      * The candidate block of a participant is not valid. That is the fault of its sequencer, not of
      * the xT.
      *
@@ -115,7 +122,7 @@ public sealed interface Decision {
       return switch (this) {
         case VotedDown v -> v.refusal().isForNow();
         case MailboxMismatch _ -> false;
-        case CandidateRejected _, TimedOut _, CutOff _, LeaderChanged _ -> true;
+        case RootsDiffer _, CandidateRejected _, TimedOut _, CutOff _, LeaderChanged _ -> true;
       };
     }
   }

@@ -19,6 +19,8 @@ public final class ReasonText {
           ("between chains %s and %s a message was written and not read, or the messages were"
                   + " read in another order than they were written")
               .formatted(m.one(), m.other());
+      case AbortReason.RootsDiffer r ->
+          "chains %s and %s have voted with different mailbox roots".formatted(r.one(), r.other());
       case AbortReason.CandidateRejected r ->
           "the candidate block of chain %s is not valid: %s"
               .formatted(r.chain(), UntrustedText.clean(r.fault()));

@@ -11,14 +11,14 @@ import network.superblock.ethereum.abi.AbiWord;
 import network.superblock.ethereum.hash.Keccak256;
 import network.superblock.protocol.InstanceId;
 import network.superblock.protocol.VoteNumber;
-import network.superblock.protocol.mailbox.Digests;
+import network.superblock.protocol.mailbox.MailboxRoots;
 
 /**
  * A vote 1 in the short form that its sequencer signs. See docs/protocol.md, "A commit proves
  * itself".
  *
- * @param exchanges the {@link Digests#exchanges hash of the messages} that the rollup has exchanged
- *     with each peer
+ * @param exchanges the {@link MailboxRoots#exchanges hash of the running roots} towards each other
+ *     participant. It covers all xTs and messages of that pair, up to and including this bundle's
  * @param signature 64 bytes as in EIP-2098
  */
 public record SignedVote(
@@ -33,7 +33,7 @@ public record SignedVote(
 
   public static SignedVote of(ChainId from, VoteNumber number, Ballot.Commit ballot) {
     return new SignedVote(
-        number, ballot.candidate(), ballot.digests().exchanges(from), ballot.signature());
+        number, ballot.candidate(), ballot.roots().exchanges(from), ballot.signature());
   }
 
   /**

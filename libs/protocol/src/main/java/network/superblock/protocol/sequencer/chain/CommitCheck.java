@@ -7,6 +7,7 @@ import network.superblock.protocol.InstanceId;
 import network.superblock.protocol.XtId;
 import network.superblock.protocol.message.Bundle;
 import network.superblock.protocol.message.vote.CommitProof;
+import network.superblock.protocol.message.vote.ReasonText;
 import network.superblock.protocol.sequencer.api.SequencerSignatures;
 
 /**
@@ -29,16 +30,6 @@ record CommitCheck(ChainId chain, SequencerSignatures signatures) {
         return Optional.of("chain %s has signed no such vote".formatted(voter));
       }
     }
-    for (var each : votes.entrySet()) {
-      for (var exchange : each.getValue().exchanges().entrySet()) {
-        var peer = votes.get(exchange.getKey());
-        if (peer == null || !exchange.getValue().equals(peer.exchanges().get(each.getKey()))) {
-          return Optional.of(
-              "chains %s and %s have voted for different messages"
-                  .formatted(each.getKey(), exchange.getKey()));
-        }
-      }
-    }
-    return Optional.empty();
+    return proof.disagreement().map(ReasonText::of);
   }
 }

@@ -93,7 +93,8 @@ public final class XtVoting {
     var legs = participation.legs();
     var number = participation.number().next();
     var ref = new CandidateRef(candidate.number(), candidate.hash(), candidate.parentHash());
-    var ballot = new Ballot.Commit(ref, legs.digests(), legs.hash());
+    var roots = candidate.evidence().rootsTowards(legs.all().getFirst().leg().peers());
+    var ballot = new Ballot.Commit(ref, legs.digests(), roots, legs.hash());
     topics.accept(new CandidateBlock(participation.instance(), number, candidate));
     topics.accept(
         new Vote(participation.instance(), participation.xt(), chain, number, ballot)

@@ -206,7 +206,7 @@ public final class BundleHistory {
       case AbortReason.VotedDown(_, var why) -> why.cause() != VoteRefusal.Cause.RECOVERING;
       case AbortReason.TimedOut timeout -> timeout.isOwnFault();
       case AbortReason.MailboxMismatch _, AbortReason.CandidateRejected _ -> true;
-      case AbortReason.CutOff _, AbortReason.LeaderChanged _ -> false;
+      case AbortReason.RootsDiffer _, AbortReason.CutOff _, AbortReason.LeaderChanged _ -> false;
     };
   }
 

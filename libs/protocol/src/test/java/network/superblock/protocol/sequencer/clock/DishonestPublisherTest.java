@@ -21,8 +21,6 @@ import network.superblock.ethereum.block.BlockRef;
 import network.superblock.protocol.InstanceId;
 import network.superblock.protocol.SequenceNumber;
 import network.superblock.protocol.Slot;
-import network.superblock.protocol.mailbox.Digests;
-import network.superblock.protocol.mailbox.MailboxDigest;
 import network.superblock.protocol.mailbox.MailboxRoots;
 import network.superblock.protocol.message.BlockVerdict;
 import network.superblock.protocol.message.Bundle;
@@ -32,6 +30,7 @@ import network.superblock.protocol.message.block.ChainHead;
 import network.superblock.protocol.message.block.LostBundle;
 import network.superblock.protocol.message.vote.Ballot;
 import network.superblock.protocol.message.vote.Decision;
+import network.superblock.protocol.sequencer.TestClient;
 import network.superblock.protocol.sequencer.TestRollup;
 import network.superblock.protocol.sequencer.api.SequencerAlert;
 import network.superblock.protocol.sequencer.api.SequencerAlert.CommitRefused;
@@ -90,19 +89,37 @@ class DishonestPublisherTest {
   @Test
   void aVoteForAnotherBundleDoesNotCount() {
     commitWithPartners(own ->
-        new Ballot.Commit(own.candidate(), own.digests(), Bundle.of(xt("x"), xt("y")).hash()));
+        new Ballot.Commit(
+            own.candidate(), own.digests(), own.roots(), Bundle.of(xt("x"), xt("y")).hash()));
 
     assertRefused("chain 2 has signed no such vote");
   }
 
   @Test
-  void theVotesMustAgree() {
-    var sent = new MailboxDigest(AbiWord.of(1), Hash32.ZERO);
-    var digests = new Digests(new TreeMap<>(Map.of(US, List.of(sent))));
+  void aVoteNamesTheRootsOfItsCandidateBlock() {
+    rollup.start("x");
 
-    commitWithPartners(own -> new Ballot.Commit(own.candidate(), digests, own.bundle()));
+    assertThat(requireNonNull(rollup.votesFor("x").get(US)).ballot().roots().pairs())
+        .isEqualTo(Map.of(PEER, TestClient.ROOTS));
+  }
 
-    assertRefused("chains 2 and 1 have voted for different messages");
+  @Test
+  void aPartnerThatHasRunAnXtAloneGetsNoFurtherCommit() {
+    var ahead = TestClient.ROOTS.mirrored().begun(xt("split").id());
+    var roots = new MailboxRoots(new TreeMap<>(Map.of(US, ahead)));
+
+    commitWithPartners(
+        own -> new Ballot.Commit(own.candidate(), own.digests(), roots, own.bundle()));
+
+    assertRefused("chains 1 and 2 have voted with different mailbox roots");
+  }
+
+  @Test
+  void aPartnerCannotLeaveItsRootsOut() {
+    commitWithPartners(
+        own -> new Ballot.Commit(own.candidate(), own.digests(), MailboxRoots.EMPTY, own.bundle()));
+
+    assertRefused("chains 1 and 2 have voted with different mailbox roots");
   }
 
   @Test
