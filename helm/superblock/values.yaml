@@ -16,6 +16,7 @@ network:
   slotDuration: 12s # -- The length of a slot
   sealCutover: 8s # -- When in a slot the publisher seals it
   scpTimer: 3s # -- How long the publisher waits for votes
+  minL1Depth: 48s # -- How old an OP Stack rollup's L1 origin must be
 l1:
   chainId: null # -- The services refuse a node of another chain
   registry: "" # -- The address of RollupRegistry

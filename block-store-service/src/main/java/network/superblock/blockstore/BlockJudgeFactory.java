@@ -8,18 +8,20 @@ import network.superblock.ethereum.ChainId;
 import network.superblock.ethereum.Hash32;
 import network.superblock.protocol.NetworkId;
 import network.superblock.protocol.RollupKind;
-import network.superblock.protocol.SlotSchedule;
+import network.superblock.protocol.block.BlockCheck;
 import network.superblock.protocol.block.BlockJudge;
 import network.superblock.protocol.block.BlockValidation;
 import network.superblock.protocol.block.BlockValidity;
 import network.superblock.protocol.block.BoundXtsCheck;
 import network.superblock.protocol.block.ChainRules;
 import network.superblock.protocol.block.ExpectedBlock;
+import network.superblock.protocol.block.L1DepthCheck;
 import network.superblock.protocol.block.MailboxCodeCheck;
 import network.superblock.protocol.message.BlockVerdict.CheckedBy;
 import network.superblock.protocol.message.L2Block;
 import network.superblock.service.binding.BindingCache;
 import network.superblock.service.lifecycle.UnavailableException;
+import network.superblock.service.settings.NetworkProperties;
 import org.springframework.stereotype.Component;
 
 /** Makes the judge of a rollup's blocks from the settings and the registry. */
@@ -28,7 +30,7 @@ final class BlockJudgeFactory {
 
   private final RegistryReader registry;
   private final VerifyingClients clients;
-  private final SlotSchedule schedule;
+  private final NetworkProperties network;
   private final BlockStoreProperties settings;
   private final BlockMetrics metrics;
   private final BindingCache bindings;
@@ -36,14 +38,14 @@ final class BlockJudgeFactory {
   BlockJudgeFactory(
       RegistryReader registry,
       VerifyingClients clients,
-      SlotSchedule schedule,
+      NetworkProperties network,
       BlockStoreProperties settings,
       BlockMetrics metrics,
-      NetworkId network) {
-    this.bindings = new BindingCache(network);
+      NetworkId id) {
+    this.bindings = new BindingCache(id);
     this.registry = registry;
     this.clients = clients;
-    this.schedule = schedule;
+    this.network = network;
     this.settings = settings;
     this.metrics = metrics;
   }
@@ -54,7 +56,7 @@ final class BlockJudgeFactory {
     var checkedBy = clients.isRequiredFor(chain) ? CheckedBy.VERIFYING_CLIENT : CheckedBy.EVIDENCE;
     return new BlockJudge(
         new ChainRules(
-            isRegistered ? this::check : BlockJudgeFactory::postpone,
+            isRegistered ? new RegisteredCheck() : BlockJudgeFactory::postpone,
             checkedBy,
             settings.clockTolerance(),
             kindOf(chain)));
@@ -67,12 +69,28 @@ final class BlockJudgeFactory {
     return registered(chain).map(RegisteredRollup::kind).orElse(RollupKind.OWN_CLOCK);
   }
 
-  private BlockValidity check(ExpectedBlock expected, L2Block block) {
-    var mailbox = registered(expected.chain()).orElseThrow().mailbox();
-    var evidence =
-        new MailboxCodeCheck(new BlockValidation(mailbox, schedule), mailbox, mailboxCode());
-    var validation = new BoundXtsCheck(evidence, bindings.forMailbox(mailbox));
-    return metrics.timed(() -> validation.check(expected, block));
+  /** Checks each block with what the registry says at that moment. */
+  private final class RegisteredCheck implements BlockCheck {
+
+    @Override
+    public BlockValidity check(ExpectedBlock expected, L2Block block) {
+      var check = checkOf(expected.chain());
+      return metrics.timed(() -> check.check(expected, block));
+    }
+
+    @Override
+    public BlockValidity checkWithoutXts(ExpectedBlock expected, L2Block block) {
+      return checkOf(expected.chain()).checkWithoutXts(expected, block);
+    }
+
+    private BlockCheck checkOf(ChainId chain) {
+      var mailbox = registered(chain).orElseThrow().mailbox();
+      var evidence =
+          new MailboxCodeCheck(
+              new BlockValidation(mailbox, network.schedule()), mailbox, mailboxCode());
+      return new BoundXtsCheck(
+          new L1DepthCheck(evidence, network.minL1Depth()), bindings.forMailbox(mailbox));
+    }
   }
 
   private Optional<RegisteredRollup> registered(ChainId chain) {

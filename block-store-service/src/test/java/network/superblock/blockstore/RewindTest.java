@@ -123,15 +123,36 @@ class RewindTest {
     assertThat(verdicts.soFar(second)).noneMatch(Finalized.class::isInstance);
   }
 
+  @Test
+  void rejectsACandidateBlockWhoseL1OriginIsShallow() {
+    var xt = xt("shallow");
+    var instance = publisher.start(xt);
+    var candidate = op.next().withL1Depth(47).holding(xt).ended().seal();
+
+    store.vote(instance, 1, candidate);
+
+    assertThat(next(Rejected.class, candidate.hash()).reason()).isEqualTo("shallow_l1_origin");
+    publisher.abort(instance, xt);
+  }
+
+  @Test
+  void acceptsABlockThatBreaksARuleAboutXtsBecauseNobodyCanReplaceIt() {
+    var block = op.adopt(op.next().local("before a stray end").ended());
+
+    store.submit(block);
+
+    assertThat(verdicts.on(block)).isInstanceOf(Accepted.class);
+  }
+
   private XtRequest xt(String name) {
     return TestRollup.xt(name + publisher.slot(), op, store.rollup(PARTNER));
   }
 
   private L2Block include(XtRequest xt) {
     var instance = publisher.start(xt);
-    var candidate = op.next().holding(xt).ended().seal();
+    var candidate = op.next().withL1Depth(48).holding(xt).ended().seal();
     store.vote(instance, 1, candidate);
-    verdicts.on(candidate);
+    next(BlockVerdict.CandidateAccepted.class, candidate.hash());
     publisher.commit(instance, xt);
     var block = op.adopt(op.next().holding(xt).ended().local("pool"));
     store.submit(block);

@@ -23,7 +23,6 @@ import network.superblock.sequencer.building.CoordinatorAccount;
 import network.superblock.sequencer.building.ExecutionClientHealthCheck;
 import network.superblock.sequencer.disk.DataDirectory;
 import network.superblock.sequencer.proxy.EngineProxy;
-import network.superblock.sequencer.proxy.OpStackProperties;
 import network.superblock.sequencer.status.SequencerMonitor;
 import network.superblock.service.binding.BindingCache;
 import network.superblock.service.kafka.TopicClients;
@@ -34,6 +33,7 @@ import network.superblock.service.metrics.AccountMeters;
 import network.superblock.service.security.AccessRule;
 import network.superblock.service.security.AccessRules;
 import network.superblock.service.security.ApiRole;
+import network.superblock.service.settings.NetworkProperties;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnMissingBean;
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Configuration;
@@ -124,10 +124,11 @@ class SequencerServiceConfiguration {
       SlotSchedule schedule,
       ExecutionClient client,
       NetworkId network,
+      NetworkProperties settings,
       SequencerSignatures signatures,
       SequencerProperties sequencer) {
     var bindings = new BindingCache(network).forMailbox(sequencer.mailbox());
-    var op = Optional.ofNullable(sequencer.opStack()).map(OpStackProperties::rules);
+    var op = Optional.ofNullable(sequencer.opStack()).map(it -> it.rules(settings.minL1Depth()));
     var buildsAhead = !(client instanceof AnvilClient);
     return new SequencerRules(
         chain, UUID.randomUUID().toString(), schedule, buildsAhead, bindings, signatures, op);

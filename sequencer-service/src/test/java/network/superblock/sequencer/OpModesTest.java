@@ -282,6 +282,7 @@ class OpModesTest {
     var settings = new HashMap<String, Object>(different);
     settings.put("superblock.sequencer.op-stack.port", port.number());
     settings.put("superblock.sequencer.data-dir", modeFile.getParent());
+    settings.put("superblock.network.min-l1-depth", "0s");
     // A busy machine must not make the test's own decision late.
     settings.put(MAX_DELAY, "unlimited");
     return RunningSequencer.start(network, rollup, settings);

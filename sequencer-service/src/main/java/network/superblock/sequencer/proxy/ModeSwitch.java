@@ -39,6 +39,7 @@ public final class ModeSwitch implements SmartLifecycle {
   private final EngineProxy proxy;
   private final ModeFile file;
   private final String maxBlockDelay;
+  private final Duration minL1Depth;
   private final SequencerStarter starter;
   private final BlockTranslator blocks;
   private final EngineMeters engineMeters;
@@ -70,6 +71,7 @@ public final class ModeSwitch implements SmartLifecycle {
   ModeSwitch(
       EngineProxy proxy,
       OpStackProperties settings,
+      Duration minL1Depth,
       DataDirectory data,
       SequencerStarter starter,
       BlockTranslator blocks,
@@ -79,6 +81,7 @@ public final class ModeSwitch implements SmartLifecycle {
     this.proxy = proxy;
     this.file = new ModeFile(data);
     this.maxBlockDelay = settings.maxBlockDelay();
+    this.minL1Depth = minL1Depth;
     this.starter = starter;
     this.blocks = blocks;
     this.monitor = monitor;
@@ -110,6 +113,7 @@ public final class ModeSwitch implements SmartLifecycle {
         switchingTo,
         maxBlockDelay,
         monitor.report().blockTime(),
+        minL1Depth.toSeconds(),
         engineMeters.addedTimes(),
         observed);
   }

@@ -37,8 +37,9 @@ public record OpStackProperties(
     var _ = parse(maxBlockDelay);
   }
 
-  public OpRules rules() {
-    return new OpRules(parse(maxBlockDelay), maxSafeLag, maxDoubt, maxRestore);
+  /** Returns these settings together with the network's {@code min-l1-depth}. */
+  public OpRules rules(Duration minL1Depth) {
+    return new OpRules(parse(maxBlockDelay), maxSafeLag, maxDoubt, maxRestore, minL1Depth);
   }
 
   private static Optional<Duration> parse(String delay) {

@@ -11,6 +11,7 @@ import network.superblock.sequencer.SequencerStarter;
 import network.superblock.sequencer.building.CoordinatorAccount;
 import network.superblock.sequencer.disk.DataDirectory;
 import network.superblock.sequencer.status.SequencerMonitor;
+import network.superblock.service.settings.NetworkProperties;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnProperty;
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Configuration;
@@ -24,6 +25,7 @@ class ProxyConfiguration {
   ModeSwitch modeSwitch(
       EngineProxy proxy,
       SequencerProperties settings,
+      NetworkProperties network,
       DataDirectory data,
       SequencerStarter starter,
       ExecutionClient client,
@@ -33,6 +35,7 @@ class ProxyConfiguration {
       InstantSource clock) {
     var blocks = new BlockTranslator((OpClient) client, coordinator);
     var opStack = requireNonNull(settings.opStack());
-    return new ModeSwitch(proxy, opStack, data, starter, blocks, monitor, meters, clock);
+    return new ModeSwitch(
+        proxy, opStack, network.minL1Depth(), data, starter, blocks, monitor, meters, clock);
   }
 }

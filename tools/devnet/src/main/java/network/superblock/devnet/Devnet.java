@@ -53,7 +53,13 @@ public final class Devnet implements AutoCloseable {
     progress.accept("starting Kafka, Postgres, L1 and " + facts.chains() + " rollups");
     this.infrastructure =
         new Infrastructure(
-            options.data, facts, ports, l1(options, facts), options.distance, shutdown);
+            options.data,
+            facts,
+            ports,
+            l1(options, facts),
+            options.l1Confs,
+            options.distance,
+            shutdown);
     this.plan = new ServicePlan(options, facts, ports, infrastructure);
     this.services = new ServiceRunner(host(options, progress), shutdown, progress);
     infrastructure.kafkaFailed().thenAccept(services::fail);

@@ -41,6 +41,7 @@ public final class DevnetOptions {
   Duration blockTime = Duration.ofSeconds(1);
   Duration l1Interval = Duration.ofSeconds(2);
   int l1Epoch = 1;
+  int l1Confs = 2;
   Optional<Integer> maxBundleSize = Optional.empty();
   Duration distance = Duration.ZERO;
   ListenAddress listening = ListenAddress.FIXED;
@@ -93,6 +94,15 @@ public final class DevnetOptions {
   /** Keeps L1's blocks open to a reorg for twice this many blocks, instead of two. */
   public DevnetOptions l1Epoch(int blocks) {
     l1Epoch = blocks;
+    return this;
+  }
+
+  /**
+   * Keeps the OP rollups' L1 origins this many blocks deep, instead of two. The network asks for
+   * the same depth, so only a deeper reorg reaches an xT.
+   */
+  public DevnetOptions l1Confs(int blocks) {
+    l1Confs = blocks;
     return this;
   }
 

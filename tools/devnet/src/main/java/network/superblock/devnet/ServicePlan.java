@@ -21,6 +21,7 @@ import network.superblock.devnet.setup.ChainSetup;
 import network.superblock.devnet.setup.Rollup;
 import network.superblock.embedded.Port;
 import network.superblock.embedded.ethereum.Geth;
+import network.superblock.embedded.opstack.OpChain;
 import network.superblock.embedded.opstack.OpChainOptions;
 import network.superblock.ethereum.Address;
 
@@ -241,6 +242,7 @@ public final class ServicePlan {
         .with("superblock.network.slot-duration", facts.slot())
         .with("superblock.network.seal-cutover", facts.schedule().sealCutover())
         .with("superblock.network.scp-timer", facts.schedule().scpTimer())
+        .with("superblock.network.min-l1-depth", OpChain.L1_INTERVAL.multipliedBy(options.l1Confs))
         .with("superblock.l1.url", ports.of(Use.L1).http())
         .with("superblock.l1.poll", facts.slot())
         .with("superblock.l1.chain-id", Chains.L1_CHAIN)

@@ -12,6 +12,7 @@ import java.util.Optional;
  * @param switchingTo the mode that the operator has asked for, while the switch waits
  * @param maxBlockDelay the setting of that name
  * @param blockTime in seconds
+ * @param minL1Depth the network's setting of that name, in seconds
  * @param addedTime how much longer op-node's calls took than the client needed for them
  * @param observed the trials; absent in the modes that make none
  */
@@ -22,6 +23,7 @@ public record ModeReport(
     Optional<Mode> switchingTo,
     String maxBlockDelay,
     long blockTime,
+    long minL1Depth,
     List<Times> addedTime,
     Optional<Observed> observed) {
 

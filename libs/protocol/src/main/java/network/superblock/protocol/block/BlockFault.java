@@ -53,6 +53,8 @@ public enum BlockFault {
   /** It holds xTs, and the account at the mailbox's address does not have the mailbox's code. */
   WRONG_MAILBOX_CODE,
 
+  /** It is a candidate block of an OP rollup, and an ordinary reorg could take its L1 origin. */
+  SHALLOW_L1_ORIGIN,
   /** The verifying client executed the block and got a different result. */
   INVALID_EXECUTION,
   /** A rewind names a common block below the rollup's finalized block. */
@@ -90,6 +92,7 @@ public enum BlockFault {
           WRONG_PROOFS,
           INVALID_PROOF,
           WRONG_MAILBOX_CODE,
+          SHALLOW_L1_ORIGIN,
           INVALID_EXECUTION,
           BELOW_FINALIZED,
           INVALID_REWIND ->

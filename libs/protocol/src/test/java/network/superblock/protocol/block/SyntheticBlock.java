@@ -25,6 +25,7 @@ import network.superblock.ethereum.block.EthereumBlock;
 import network.superblock.ethereum.hash.Keccak256;
 import network.superblock.ethereum.rlp.RlpList;
 import network.superblock.ethereum.rlp.RlpString;
+import network.superblock.ethereum.transaction.Deposit;
 import network.superblock.ethereum.trie.NaiveTrie;
 import network.superblock.ethereum.trie.OrderedRoot;
 import network.superblock.ethereum.trie.PatriciaTrie;
@@ -135,6 +136,19 @@ public final class SyntheticBlock {
   public SyntheticBlock withCode(Hash32 hash) {
     codeHash = hash;
     return this;
+  }
+
+  /** Begins an OP rollup's block, whose L1 origin is older by this many seconds. */
+  public SyntheticBlock withL1Depth(long seconds) {
+    return add(l1Attributes(timestamp.minusSeconds(seconds)), Receipts.success());
+  }
+
+  /** Makes a first deposit that ends with the timestamp of the L1 origin. */
+  public static Bytes l1Attributes(Instant origin) {
+    var none = RlpString.EMPTY;
+    var input = RlpString.of(Bytes.fromHex("%056x".formatted(origin.getEpochSecond())));
+    var fields = RlpList.of(none, RlpString.of(Address.ZERO), none, none, none, none, none, input);
+    return Bytes.of(Deposit.TYPE).concat(fields.encoded());
   }
 
   /** Closes the mailbox after the last xT. */

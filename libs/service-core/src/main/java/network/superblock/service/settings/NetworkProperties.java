@@ -5,6 +5,7 @@ import jakarta.validation.constraints.NotNull;
 import jakarta.validation.constraints.Pattern;
 import java.time.Duration;
 import java.time.Instant;
+import java.time.temporal.ChronoUnit;
 import java.util.Collections;
 import network.superblock.ethereum.Hash32;
 import network.superblock.protocol.Slot;
@@ -12,8 +13,10 @@ import network.superblock.protocol.SlotSchedule;
 import network.superblock.protocol.SuperblockNumber;
 import network.superblock.protocol.message.SettlementEvent.SettledState;
 import network.superblock.protocol.message.settlement.Ledger;
+import org.hibernate.validator.constraints.time.DurationMin;
 import org.springframework.boot.context.properties.ConfigurationProperties;
 import org.springframework.boot.context.properties.bind.DefaultValue;
+import org.springframework.boot.convert.DurationUnit;
 import org.springframework.validation.annotation.Validated;
 
 /**
@@ -25,6 +28,8 @@ import org.springframework.validation.annotation.Validated;
  * @param slotDuration a slot's length
  * @param sealCutover how far into the slot it stops taking xTs
  * @param scpTimer how long the participants of an xT have to vote
+ * @param minL1Depth how much older than an OP rollup's block its L1 origin must be, or the rollup
+ *     takes no xT. The default is four Ethereum slots, which op-node keeps by default
  */
 @Validated
 @ConfigurationProperties("superblock.network")
@@ -38,7 +43,9 @@ public record NetworkProperties(
         String genesisHash,
     @DefaultValue("12s") Duration slotDuration,
     @DefaultValue("8s") Duration sealCutover,
-    @DefaultValue("3s") Duration scpTimer) {
+    @DefaultValue("3s") Duration scpTimer,
+    @DefaultValue("48s") @DurationUnit(ChronoUnit.SECONDS) @DurationMin(nanos = 0)
+        Duration minL1Depth) {
 
   public NetworkProperties {
     var _ = new SlotSchedule(genesis, slotDuration, sealCutover, scpTimer);

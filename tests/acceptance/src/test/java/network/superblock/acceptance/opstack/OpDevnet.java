@@ -47,7 +47,7 @@ import network.superblock.testkit.RawTopics;
 final class OpDevnet extends TestDevnet {
   static final ChainId C = Rollup.number(2).chain();
 
-  /** An L1 reorg may replace this many blocks, which are not final yet. */
+  /** An L1 reorg may replace this many blocks, which are not final yet. They hold the origins. */
   static final int OPEN_L1_BLOCKS = 4;
 
   private final Path data;
@@ -59,6 +59,7 @@ final class OpDevnet extends TestDevnet {
             .chains(3)
             .client(RollupClient.OP_STACK, RollupClient.OP_STACK, RollupClient.ANVIL)
             .l1Epoch(OPEN_L1_BLOCKS / 2)
+            .l1Confs(0)
             .distance(Duration.ofNanos(1)));
     this.data = data;
   }

@@ -1,6 +1,7 @@
 package network.superblock.simulator.opstack;
 
 import java.time.Duration;
+import java.time.Instant;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Deque;
@@ -9,9 +10,15 @@ import java.util.Optional;
 import java.util.TreeSet;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
+import network.superblock.ethereum.Address;
+import network.superblock.ethereum.Bytes;
 import network.superblock.ethereum.Hash32;
 import network.superblock.ethereum.abi.AbiWord;
 import network.superblock.ethereum.hash.Keccak256;
+import network.superblock.ethereum.rlp.RlpList;
+import network.superblock.ethereum.rlp.RlpString;
+import network.superblock.ethereum.transaction.Deposit;
+import network.superblock.protocol.sequencer.api.OpRules;
 import network.superblock.protocol.sequencer.api.SequencerInput;
 import network.superblock.protocol.sequencer.client.BlockAttributes;
 import network.superblock.protocol.sequencer.client.ClientCommand;
@@ -49,6 +56,7 @@ public final class OpNode {
   private ExecutedBlock head;
   private ExecutedBlock finalized;
   private long bypassUntil;
+  private Duration l1Depth = OpRules.DEFAULT.minL1Depth();
 
   /** Counts L1's reorgs. Each gives the later blocks another origin, and so other attributes. */
   private int origin;
@@ -85,6 +93,11 @@ public final class OpNode {
   public void bypassFor(long millis) {
     bypassUntil = clock.millis() + millis;
     start();
+  }
+
+  /** The operator chooses how much older than each block its L1 origin is. */
+  public void keepL1Depth(Duration depth) {
+    l1Depth = depth;
   }
 
   /** L1 takes the origin of the last blocks. op-node builds the same heights again. */
@@ -135,7 +148,17 @@ public final class OpNode {
         timestamp,
         ExecutionClient.COORDINATOR,
         Hash32.of(Keccak256.hash(l1.toArray())),
-        Optional.of(new OpAttributes(l1, List.of(), !derived.isEmpty())));
+        Optional.of(
+            new OpAttributes(
+                l1, List.of(l1Attributes(timestamp.minus(l1Depth))), !derived.isEmpty())));
+  }
+
+  /** Makes a first deposit that ends with the timestamp of the L1 origin. */
+  private static Bytes l1Attributes(Instant origin) {
+    var none = RlpString.EMPTY;
+    var input = RlpString.of(Bytes.fromHex("%056x".formatted(origin.getEpochSecond())));
+    var fields = RlpList.of(none, RlpString.of(Address.ZERO), none, none, none, none, none, input);
+    return Bytes.of(Deposit.TYPE).concat(fields.encoded());
   }
 
   private void getPayload(BlockAttributes job) {

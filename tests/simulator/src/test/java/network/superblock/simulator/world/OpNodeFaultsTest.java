@@ -109,6 +109,20 @@ class OpNodeFaultsTest {
   }
 
   @Test
+  void anXtWaitsUntilTheL1OriginIsDeepEnough() {
+    Scene.playOnOpStack(
+        0,
+        s -> {
+          node(s).keepL1Depth(Duration.ofSeconds(12));
+          s.upon(Decided.class::isInstance, () -> node(s).keepL1Depth(Duration.ofMinutes(1)));
+        },
+        s -> {
+          assertThat(s.said(Decided.class).getFirst().decision()).asString().contains("l1-confs");
+          assertWhole(s);
+        });
+  }
+
+  @Test
   void aBlockThatOpNodeDerivesAgainIsNotPutBackTwice() {
     Scene.playOnOpStack(
         0, s -> onceIncluded(s, () -> node(s).deriveAgain(3)), OpNodeFaultsTest::assertWhole);

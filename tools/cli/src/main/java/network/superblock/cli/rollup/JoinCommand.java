@@ -173,7 +173,7 @@ final class JoinCommand implements Callable<Integer> {
         new NamedService("the sequencer", sequencer, apiKey.read(), "--sequencer")
             .ask(client -> client.sequencer().mode());
     var node = new NodeClient("op-node", "--op-node", opNode);
-    return RollupChecks.opStack(chain, node, mode, Optional.ofNullable(unsafeInterval));
+    return RollupChecks.opStack(chain, node, l1.node(), mode, Optional.ofNullable(unsafeInterval));
   }
 
   private String admission(ChainId chain, RollupKind kind, Address admin) {

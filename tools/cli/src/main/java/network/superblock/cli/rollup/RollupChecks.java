@@ -14,6 +14,7 @@ import network.superblock.ethereum.ChainId;
 import network.superblock.ethereum.transaction.Deposit;
 import network.superblock.protocol.RollupKind;
 import network.superblock.protocol.block.BlockLimits;
+import tools.jackson.databind.JsonNode;
 
 /** Checks that a rollup's programs are set up as a sequencer needs them. It changes nothing. */
 final class RollupChecks {
@@ -67,7 +68,11 @@ final class RollupChecks {
    * @param unsafeInterval op-conductor's setting in seconds, which no API tells
    */
   static List<Finding> opStack(
-      ChainId chain, NodeClient opNode, ModeReport mode, Optional<Integer> unsafeInterval) {
+      ChainId chain,
+      NodeClient opNode,
+      NodeClient l1,
+      ModeReport mode,
+      Optional<Integer> unsafeInterval) {
     var config = opNode.call("optimism_rollupConfig");
     var status = opNode.call("optimism_syncStatus");
     var now = status.at("/unsafe_l2/timestamp").asLong(0);
@@ -93,6 +98,7 @@ final class RollupChecks {
             "op-node",
             "has a safe head that lags by " + safeLag + " s",
             "Check op-batcher. With this lag the sequencer votes on no xT."));
+    findings.add(l1Depth(status, l1, mode.minL1Depth()));
     findings.add(
         Finding.of(
             calls > 0,
@@ -109,6 +115,24 @@ final class RollupChecks {
       findings.add(conductor(blockTime, mode.maxBlockDelay(), unsafeInterval));
     }
     return findings;
+  }
+
+  /** The origin is youngest when op-node has just seen a new L1 block, so that block counts. */
+  private static Finding l1Depth(JsonNode status, NodeClient l1, long minSeconds) {
+    var origin = status.at("/unsafe_l2/l1origin/number").asLong(0);
+    if (origin > l1.height()) {
+      return Finding.bad(
+          "op-node",
+          "has the L1 origin %d, which --l1 does not know".formatted(origin),
+          "--l1 must be in sync with op-node's L1.");
+    }
+    var head = status.at("/head_l1/timestamp").asLong(0);
+    var depth = Math.max(0, head - l1.timestampOf(origin).getEpochSecond());
+    return Finding.of(
+        depth >= minSeconds,
+        "op-node",
+        "keeps its L1 origin %d s deep, and the network asks for %d s".formatted(depth, minSeconds),
+        "Raise its --sequencer.l1-confs. With this depth the rollup takes no xT.");
   }
 
   /** While a block is held, the newest block gets as old as the block time and the delay. */

@@ -175,16 +175,28 @@ class RollupCommandsTest {
     canned.put(
         "optimism_syncStatus", "{'unsafe_l2':{'timestamp':9000},'safe_l2':{'timestamp':10}}");
     canned.put("/api/v1/sequencer/mode", mode(1, "unlimited", 0));
-    assertThat(join(ADMIN, programs).lines()).filteredOn(line -> line.startsWith("BAD")).hasSize(6);
+    assertThat(join(ADMIN, programs).lines()).filteredOn(line -> line.startsWith("BAD")).hasSize(7);
     assertThat(join(ADMIN, programs + " --unsafe-interval 60").out()).contains("BAD  op-conductor");
 
     canned.put("optimism_rollupConfig", "{'l2_chain_id':7,'block_time':2,'isthmus_time':0}");
-    canned.put("optimism_syncStatus", "{'unsafe_l2':{'timestamp':90},'safe_l2':{'timestamp':10}}");
+    canned.put("optimism_syncStatus", syncStatus(0, 48));
     canned.put("/api/v1/sequencer/mode", mode(2, "3s", 4));
     assertThat(join(ADMIN, programs + " --unsafe-interval 5").out()).contains("BAD  op-conductor");
     assertThat(join(ADMIN, programs + " --unsafe-interval 6").out())
         .doesNotContain("BAD")
         .contains("--kind OP_STACK");
+
+    canned.put("optimism_syncStatus", syncStatus(0, 36));
+    assertThat(join(ADMIN, programs).out())
+        .contains("BAD  op-node keeps its L1 origin 36 s deep", "--sequencer.l1-confs");
+    canned.put("optimism_syncStatus", syncStatus(1_000_000, 48));
+    assertThat(join(ADMIN, programs).out()).contains("BAD  op-node has the L1 origin 1000000");
+  }
+
+  private String syncStatus(long origin, long secondsAfterL1Genesis) {
+    return ("{'unsafe_l2':{'timestamp':90,'l1origin':{'number':%d}},'safe_l2':{'timestamp':10},"
+            + "'head_l1':{'timestamp':%d}}")
+        .formatted(origin, l1.timestampOf(0).getEpochSecond() + secondsAfterL1Genesis);
   }
 
   @Test
@@ -228,7 +240,14 @@ class RollupCommandsTest {
     var times = List.of(new ModeReport.Times("other", calls, 1, 1, 1));
     return Answers.json(
         new ModeReport(
-            Mode.OFF, Instant.EPOCH, Optional.empty(), delay, blockTime, times, Optional.empty()));
+            Mode.OFF,
+            Instant.EPOCH,
+            Optional.empty(),
+            delay,
+            blockTime,
+            48,
+            times,
+            Optional.empty()));
   }
 
   private void theNetworkSees(boolean inSlot) {

@@ -44,6 +44,7 @@ public final class Chains {
   private final Path data;
   private final NetworkFacts facts;
   private final Ports ports;
+  private final int l1Confs;
   private final ShutdownSequence shutdown;
   private final Map<Rollup, OpChain> opChains = new ConcurrentHashMap<>();
   private final EthereumNode l1;
@@ -55,10 +56,12 @@ public final class Chains {
       NetworkFacts facts,
       Ports ports,
       NodeOptions l1Options,
+      int l1Confs,
       ShutdownSequence shutdown) {
     this.data = data;
     this.facts = facts;
     this.ports = ports;
+    this.l1Confs = l1Confs;
     this.shutdown = shutdown;
     var options = l1Options.keptIn(data.resolve("l1"));
     this.l1 = shutdown.start("L1", () -> EthereumNode.start(options.on(ports.of(Use.L1))));
@@ -121,6 +124,7 @@ public final class Chains {
     var name = "rollup-" + rollup.chain();
     var options =
         rules
+            .l1Confs(l1Confs)
             .keptIn(data.resolve(name))
             .on(ports.of(Use.NODE, rollup), ports.of(Use.ENGINE, rollup));
     var chain = shutdown.add(name, OpChain.start(l1, options));

@@ -38,6 +38,7 @@ public final class Infrastructure {
    * Starts all parts side by side.
    *
    * @param l1 describes L1, which gets its directory and port here
+   * @param l1Confs how many blocks deep the OP rollups keep their L1 origins
    * @param distance how long data takes between Kafka and the rollups, one way
    * @throws StartFailedException if a part does not start; {@code shutdown} then holds the others
    */
@@ -46,6 +47,7 @@ public final class Infrastructure {
       NetworkFacts facts,
       Ports ports,
       NodeOptions l1,
+      int l1Confs,
       Duration distance,
       ShutdownSequence shutdown) {
     this.shutdown = shutdown;
@@ -59,7 +61,7 @@ public final class Infrastructure {
     try (var threads = Executors.newCachedThreadPool()) {
       var broker = supplyAsync(this::startKafka, threads);
       var server = supplyAsync(this::startPostgres, threads);
-      var nodes = supplyAsync(() -> new Chains(data, facts, ports, l1, shutdown), threads);
+      var nodes = supplyAsync(() -> new Chains(data, facts, ports, l1, l1Confs, shutdown), threads);
       this.kafka = broker.join();
       this.postgres = server.join();
       this.chains = nodes.join();

@@ -39,13 +39,15 @@ class InfrastructureTest {
     BlockRef genesis;
     try (var closing = new ShutdownSequence()) {
       var parts =
-          new Infrastructure(data, facts, new Ports(Port.FREE, true), L1, Duration.ZERO, closing);
+          new Infrastructure(
+              data, facts, new Ports(Port.FREE, true), L1, 0, Duration.ZERO, closing);
       genesis = genesisOf(parts);
       assertIsSetUp(parts, facts);
     }
     try (var closing = new ShutdownSequence()) {
       var parts =
-          new Infrastructure(data, facts, new Ports(Port.FREE, true), L1, Duration.ZERO, closing);
+          new Infrastructure(
+              data, facts, new Ports(Port.FREE, true), L1, 0, Duration.ZERO, closing);
       assertThat(genesisOf(parts)).isEqualTo(genesis);
       assertIsSetUp(parts, facts);
     }

@@ -69,7 +69,10 @@ public final class OpChain implements AutoCloseable {
     }
     var role =
         List.of(
-            "--sequencer.enabled", "--sequencer.l1-confs=0", "--rpc.enable-admin", "--p2p.disable");
+            "--sequencer.enabled",
+            "--sequencer.l1-confs=" + config.options().l1Confs,
+            "--rpc.enable-admin",
+            "--p2p.disable");
     this.node = node("node", client.engine(), role);
     this.batcher = batcher("batcher", client, node);
   }

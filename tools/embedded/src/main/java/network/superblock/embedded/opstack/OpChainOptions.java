@@ -20,6 +20,7 @@ public final class OpChainOptions {
   Port enginePort = Port.FREE;
   Duration blockTime = BLOCK_TIME;
   int sequencingWindow = 3600;
+  int l1Confs;
   Duration jovianAfter = Duration.ZERO;
 
   private OpChainOptions(long chainId) {
@@ -69,6 +70,12 @@ public final class OpChainOptions {
   /** Starts the chain on Isthmus, and activates Jovian this long after its genesis. */
   public OpChainOptions jovianAfter(Duration value) {
     jovianAfter = value;
+    return this;
+  }
+
+  /** Sets how many L1 blocks must follow one before op-node takes it as an origin; at first 0. */
+  public OpChainOptions l1Confs(int blocks) {
+    l1Confs = blocks;
     return this;
   }
 }

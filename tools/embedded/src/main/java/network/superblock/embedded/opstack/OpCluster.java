@@ -116,7 +116,7 @@ public final class OpCluster {
     return List.of(
         "--sequencer.enabled",
         "--sequencer.stopped",
-        "--sequencer.l1-confs=0",
+        "--sequencer.l1-confs=" + config.options().l1Confs,
         "--rpc.enable-admin",
         "--conductor.enabled",
         "--conductor.rpc=" + conductor.http(),

@@ -10,14 +10,20 @@ import java.util.Optional;
  * @param maxSafeLag the rollup votes on nothing while its safe head is older than its head by more
  * @param maxDoubt how long blocks keep an xT possible whose vote has no answer
  * @param maxRestore how long blocks go without the mempool while lost xTs are put back
+ * @param minL1Depth the rollup votes on nothing while its L1 origin is younger; the network sets it
  */
 public record OpRules(
-    Optional<Duration> maxBlockDelay, Duration maxSafeLag, Duration maxDoubt, Duration maxRestore) {
+    Optional<Duration> maxBlockDelay,
+    Duration maxSafeLag,
+    Duration maxDoubt,
+    Duration maxRestore,
+    Duration minL1Depth) {
 
   public static final OpRules DEFAULT =
       new OpRules(
           Optional.of(Duration.ofSeconds(3)),
           Duration.ofMinutes(30),
           Duration.ofMinutes(2),
-          Duration.ofMinutes(10));
+          Duration.ofMinutes(10),
+          Duration.ofSeconds(48));
 }

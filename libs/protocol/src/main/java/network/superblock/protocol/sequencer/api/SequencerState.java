@@ -36,6 +36,8 @@ public sealed interface SequencerState {
     LEAVING("the sequencer is stopping, or leaving the mode on"),
     RESTORING("it puts back xTs that the chain has lost"),
     SAFE_HEAD_LAGS("the safe head lags, so the batcher is down or throttled"),
+    SHALLOW_L1_ORIGIN(
+        "its L1 origin lacks the network's min-l1-depth: raise op-node's --sequencer.l1-confs"),
     PAUSED("it pauses its votes, because a block had to wait for the publisher");
 
     private final String text;

@@ -13,6 +13,7 @@ import java.util.stream.Stream;
 import network.superblock.ethereum.Bytes;
 import network.superblock.ethereum.block.BlockRef;
 import network.superblock.protocol.XtId;
+import network.superblock.protocol.block.L1Depth;
 import network.superblock.protocol.message.BlockVerdict.Rejected;
 import network.superblock.protocol.message.CandidateBlock;
 import network.superblock.protocol.message.L2Block;
@@ -88,6 +89,9 @@ public final class OpBlocks implements RollupBlocks {
 
   private boolean hasVotedOnHead;
   private Duration safeLag = Duration.ZERO;
+
+  /** Until then the L1 origin of op-node's last job lacks the depth that the network asks for. */
+  private Instant shallowUntil = Instant.MIN;
 
   private Knowledge knowledge = Knowledge.NO_FORK_CHOICE;
 
@@ -180,6 +184,14 @@ public final class OpBlocks implements RollupBlocks {
       next.moveTo(head(), next.timestamp());
     }
     next.plan(attributes);
+    shallowUntil = shallowUntil(attributes);
+  }
+
+  /** While op-node catches up, its blocks are close to their origins, but those are old by now. */
+  private Instant shallowUntil(BlockAttributes block) {
+    var depth = L1Depth.of(block.op().orElseThrow().deposits(), block.timestamp());
+    var missing = limits.minL1Depth().minus(depth);
+    return missing.isPositive() ? block.timestamp().plus(missing) : Instant.MIN;
   }
 
   public void request(PayloadRequested call, Instant now) {
@@ -395,6 +407,9 @@ public final class OpBlocks implements RollupBlocks {
     }
     if (safeLag.compareTo(limits.maxSafeLag()) > 0) {
       return Optional.of(WaitReason.SAFE_HEAD_LAGS);
+    }
+    if (now.isBefore(shallowUntil)) {
+      return Optional.of(WaitReason.SHALLOW_L1_ORIGIN);
     }
     return hold.pausesVotes(now) ? Optional.of(WaitReason.PAUSED) : Optional.empty();
   }

@@ -36,7 +36,12 @@ class OpDishonestPublisherTest {
 
   private final TestOpNode node =
       new TestOpNode(
-          new OpRules(Optional.empty(), Duration.ofHours(1), Duration.ofHours(1), MAX_RESTORE));
+          new OpRules(
+              Optional.empty(),
+              Duration.ofHours(1),
+              Duration.ofHours(1),
+              MAX_RESTORE,
+              Duration.ZERO));
   private final TestRollup rollup = node.rollup;
 
   OpDishonestPublisherTest() {

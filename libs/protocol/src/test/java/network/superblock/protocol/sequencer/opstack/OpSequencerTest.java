@@ -96,7 +96,11 @@ class OpSequencerTest {
     var patient =
         new TestOpNode(
             new OpRules(
-                Optional.empty(), Duration.ofHours(1), Duration.ofHours(1), Duration.ofHours(1)));
+                Optional.empty(),
+                Duration.ofHours(1),
+                Duration.ofHours(1),
+                Duration.ofHours(1),
+                Duration.ZERO));
     patient.startJob();
     patient.rollup.start("a");
     patient.ask();
@@ -206,6 +210,28 @@ class OpSequencerTest {
     assertThat(node.votes())
         .extracting(vote -> vote.lifetime().orElseThrow().toMillis())
         .containsExactly(1_700L, 3_700L);
+  }
+
+  @Test
+  void refusesXtsWhileTheL1OriginIsShallow() {
+    node.l1Depth = Duration.ofSeconds(47);
+    node.makeBlock();
+    rollup.start("a");
+    assertThat(node.votes().getLast().ballot()).isInstanceOf(Ballot.Abort.class);
+    assertThat(rollup.status().state()).isEqualTo(new Waiting(WaitReason.SHALLOW_L1_ORIGIN));
+
+    node.l1Depth = Duration.ofSeconds(48);
+    node.makeBlock();
+    assertThat(rollup.status().state()).isEqualTo(new BuildingFree());
+  }
+
+  @Test
+  void anOldBlockMayBeCloseToItsOriginWhileOpNodeCatchesUp() {
+    rollup.advance(Duration.ofMinutes(1));
+    node.l1Depth = Duration.ZERO;
+    node.makeBlock();
+
+    assertThat(rollup.status().state()).isEqualTo(new BuildingFree());
   }
 
   @Test

@@ -12,6 +12,7 @@ import network.superblock.ethereum.BlockNumber;
 import network.superblock.ethereum.Bytes;
 import network.superblock.ethereum.Hash32;
 import network.superblock.ethereum.block.BlockRef;
+import network.superblock.protocol.block.SyntheticBlock;
 import network.superblock.protocol.message.L2Block;
 import network.superblock.protocol.message.Vote;
 import network.superblock.protocol.sequencer.TestClient;
@@ -41,6 +42,7 @@ final class TestOpNode {
   String origin = "first";
 
   Duration safeLag = Duration.ZERO;
+  Duration l1Depth = OpRules.DEFAULT.minL1Depth();
   BlockRef finalized;
   private Optional<BlockAttributes> job = Optional.empty();
   private long request;
@@ -73,7 +75,8 @@ final class TestOpNode {
 
   private BlockAttributes attributes(boolean noTxPool) {
     var head = client.head();
-    var op = new OpAttributes(Bytes.of(origin.getBytes(UTF_8)), List.of(), noTxPool);
+    var l1 = SyntheticBlock.l1Attributes(head.timestamp().plusSeconds(2).minus(l1Depth));
+    var op = new OpAttributes(Bytes.of(origin.getBytes(UTF_8)), List.of(l1), noTxPool);
     return new BlockAttributes(
         head.ref(),
         head.timestamp().plusSeconds(2),

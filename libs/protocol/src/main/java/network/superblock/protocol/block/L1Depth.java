@@ -1,0 +1,39 @@
+package network.superblock.protocol.block;
+
+import java.nio.ByteBuffer;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.List;
+import network.superblock.ethereum.Bytes;
+import network.superblock.ethereum.rlp.MalformedRlpException;
+import network.superblock.ethereum.transaction.Deposit;
+
+/**
+ * Measures how deep the L1 origin of an OP rollup's block lies, as a time. See docs/protocol.md,
+ * "The depth of the L1 origin".
+ */
+public final class L1Depth {
+
+  /** From Ecotone on, the L1 attributes have the origin's timestamp at this byte. */
+  private static final int TIMESTAMP_AT = 20;
+
+  private L1Depth() {}
+
+  /**
+   * Returns the age that a block's L1 origin has at a time, in whole seconds. It is zero if the
+   * origin is later, or if the block's transactions do not begin with the L1 attributes.
+   */
+  public static Duration of(List<Bytes> transactions, Instant time) {
+    try {
+      var input =
+          transactions.isEmpty() ? Bytes.EMPTY : Deposit.decode(transactions.getFirst()).input();
+      if (input.size() < TIMESTAMP_AT + Long.BYTES) {
+        return Duration.ZERO;
+      }
+      var origin = ByteBuffer.wrap(input.toArray()).getLong(TIMESTAMP_AT);
+      return Duration.ofSeconds(origin < 0 ? 0 : Math.max(0, time.getEpochSecond() - origin));
+    } catch (MalformedRlpException _) {
+      return Duration.ZERO;
+    }
+  }
+}
