@@ -39,7 +39,12 @@ final class StartingSequencer implements OpNodeFollower {
   public EngineAnswer getPayload(EngineCall call, Optional<Job> job, Supplier<EngineAnswer> forward)
       throws InterruptedException {
     var clients = forward.get();
-    if (job.filter(Job::noTxPool).isPresent() || note.allows(clients)) {
+    if (job.filter(Job::noTxPool).isPresent()) {
+      // op-node may derive the block of another member, who may have voted on it.
+      note.change(it -> it.withOpen(true));
+      return clients;
+    }
+    if (note.allows(clients)) {
       return clients;
     }
     // Without its attributes, nobody knows whether the job derives a block from L1.

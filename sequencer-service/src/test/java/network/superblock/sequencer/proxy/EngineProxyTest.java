@@ -243,6 +243,18 @@ class EngineProxyTest {
     assertThat(getsTheClientsBlock(third, FIRST)).isTrue();
   }
 
+  @Test
+  void aBlockThatOpNodeDerivesDuringTheStartOpensTheNote() throws IOException {
+    Files.writeString(folder.resolve("restart-note"), "closed " + FIRST + "\n");
+    restartOn();
+    call(forkChoice(FIRST, "{\"noTxPool\":true}"));
+    assertThat(proxy.note().note().isOpen()).isFalse();
+
+    call(GET_PAYLOAD);
+
+    assertThat(folder.resolve("restart-note")).hasContent("open");
+  }
+
   @ParameterizedTest
   @ValueSource(strings = {"open\n", "", "closed\n", "closed 0xaaaa"})
   void givesNoBlockWithAnOpenOrDamagedNote(String note) throws IOException {

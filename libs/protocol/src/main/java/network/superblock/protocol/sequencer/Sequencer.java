@@ -154,7 +154,12 @@ public final class Sequencer {
       case SlotRecordRead(var record) when recovery.isReading() -> recovery.read(record);
       case OwnRecordRead e -> recovery.read(e);
       case HistoryRead _ -> hasReadHistory = true;
-      case ClaimRead e -> recovery.read(e, now).ifPresent(event -> table.on(event, now));
+      case ClaimRead e -> {
+        if (blocks instanceof OpBlocks op && !e.claim().process().equals(rules.process())) {
+          op.noteClaimOfAnother();
+        }
+        recovery.read(e, now).ifPresent(event -> table.on(event, now));
+      }
 
       case SlotRecordRead e -> table.on(e, now);
       case CircReceived e -> table.on(e, now);

@@ -7,9 +7,9 @@ import network.superblock.ethereum.Hash32;
  * Tells the next process of an OP rollup's sequencer whether it may give op-node a block before it
  * has read the log. See docs/protocol.md, "Restarts".
  *
- * <p>A closed note speaks only for this disk's own votes. But each sequencer votes only on a head
- * that it has handed to op-node itself, so no other member of op-conductor has voted on one of
- * {@code own}.
+ * <p>A closed note speaks only for this disk's own votes. But each sequencer votes only on the
+ * second block in a row that it has handed to op-node itself, so no other member of op-conductor
+ * has voted on one of {@code own}.
  *
  * @param isOpen whether a vote may be open, or an xT owed or in doubt
  * @param own the block that this sequencer has handed to op-node last. Until op-node chooses it,

@@ -67,6 +67,12 @@ public final class OpBlocks implements RollupBlocks {
       "the sequencer gives op-node no block until it has learned which xTs it owes. Look at Kafka"
           + " and the publisher; `rollup mode off --force` goes on, and may break those xTs";
 
+  /**
+   * A vote and a closed note need so many own blocks. One is too few: the last leader may have
+   * handed out the same block just as it lost the lead, and then takes that block for its own too.
+   */
+  private static final int OWN_BLOCKS_NEEDED = 2;
+
   private record Request(PayloadRequested call, Instant at) {}
 
   private record Offer(L2Block block, Optional<Repeat> repeat) {}
@@ -95,8 +101,11 @@ public final class OpBlocks implements RollupBlocks {
 
   private Knowledge knowledge = Knowledge.NO_FORK_CHOICE;
 
-  /** Whether this sequencer has handed the head to op-node. It votes on no other head. */
-  private boolean isHeadOwn;
+  /**
+   * The chain ends with so many blocks that this sequencer has chosen since it read another's
+   * claim. A closed note vouches for the first ones.
+   */
+  private long ownBlocks = OWN_BLOCKS_NEEDED;
 
   /** The last change of the note for this head. A new head may have opened the note by itself. */
   private Optional<WriteNote> written = Optional.empty();
@@ -139,8 +148,8 @@ public final class OpBlocks implements RollupBlocks {
     chain.finalized(choice.finalized());
     var hasMoved = !choice.head().equals(head());
     if (hasMoved || knowledge == Knowledge.NO_FORK_CHOICE) {
+      ownBlocks = ownBlocksAt(choice);
       knowledge = knowledgeAt(choice);
-      isHeadOwn = isOwn(choice);
       written = Optional.empty();
       awaitedSince = Optional.of(now);
     }
@@ -149,14 +158,23 @@ public final class OpBlocks implements RollupBlocks {
     }
   }
 
+  /** A block that op-node has derived from L1 may be another member's. */
+  private long ownBlocksAt(HeadChosen choice) {
+    var isDerived = job.isPresent() && !isSequencing();
+    return switch (knowledge) {
+      case NO_FORK_CHOICE -> choice.note().allows(choice.head().hash()) ? ownBlocks : 0;
+      case MISSING -> 0;
+      case COMPLETE -> isOwn(choice) && !isDerived ? ownBlocks + 1 : 0;
+    };
+  }
+
   /** A process that follows the chain sees for itself what a rewind takes. */
   private Knowledge knowledgeAt(HeadChosen choice) {
     if (knowledge == Knowledge.NO_FORK_CHOICE) {
       return choice.note().allows(choice.head().hash()) ? Knowledge.COMPLETE : Knowledge.MISSING;
     }
-    return isOwn(choice) || (isJoined() && !isMadeByAnother(choice))
-        ? knowledge
-        : Knowledge.MISSING;
+    var follows = knowledge == Knowledge.COMPLETE && isJoined() && !isMadeByAnother(choice);
+    return ownBlocks > 0 || follows ? Knowledge.COMPLETE : Knowledge.MISSING;
   }
 
   private void moveTo(HeadChosen choice) {
@@ -230,6 +248,11 @@ public final class OpBlocks implements RollupBlocks {
     return !isOwn(choice) && choice.head().number().compareTo(head().number()) > 0;
   }
 
+  /** That process may still hand out the next block, until it sees blocks that are not its own. */
+  public void noteClaimOfAnother() {
+    ownBlocks = 0;
+  }
+
   private static boolean isOwn(HeadChosen choice) {
     return choice.note().own().contains(choice.head().hash());
   }
@@ -259,7 +282,7 @@ public final class OpBlocks implements RollupBlocks {
         Optional.of(
             new WriteNote(
                 knowledge == Knowledge.MISSING
-                    || !isHeadOwn
+                    || ownBlocks < OWN_BLOCKS_NEEDED
                     || hasVotedOnHead
                     || state instanceof BuildingLocked(Withdrawn _)
                     || planner.mayOweXts()));
@@ -418,7 +441,7 @@ public final class OpBlocks implements RollupBlocks {
   public boolean canVote() {
     return isSequencing()
         && knowledge == Knowledge.COMPLETE
-        && isHeadOwn
+        && ownBlocks >= OWN_BLOCKS_NEEDED
         && chain.isRead()
         && outbox().sent().equals(head())
         && !production.isForUsers(head().number().next())

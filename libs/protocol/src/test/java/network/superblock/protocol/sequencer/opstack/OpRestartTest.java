@@ -5,9 +5,12 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.time.Duration;
 import java.util.List;
 import network.superblock.ethereum.BlockNumber;
+import network.superblock.protocol.message.Vote;
+import network.superblock.protocol.message.vote.Ballot;
 import network.superblock.protocol.sequencer.TestRollup;
 import network.superblock.protocol.sequencer.api.SequencerAlert;
 import network.superblock.protocol.sequencer.api.SequencerInput;
+import network.superblock.protocol.sequencer.api.SequencerState;
 import org.junit.jupiter.api.Test;
 
 /** No restart breaks the xT "a", whose leg succeeds only in the block of its vote. */
@@ -47,6 +50,7 @@ class OpRestartTest {
     assertThat(node.adopt()).isEqualTo("a");
     assertThat(rollup.alarms)
         .containsExactly(new SequencerAlert.BlockLate(new BlockNumber(2), OpBlocks.WITHHOLDING));
+    node.makeBlock();
     assertThat(rollup.note.isOpen()).isFalse();
   }
 
@@ -156,18 +160,46 @@ class OpRestartTest {
     assertThat(node.adopt()).isEqualTo("local");
   }
 
-  /** The member that has made the head may hold a closed note for it. */
+  /** That member may hold a closed note for its block, and for a next one that equals ours. */
   @Test
-  void noProcessVotesOnTheBlockOfAnotherMember() {
+  void noProcessVotesOnTheBlockOfAnotherMemberNorOnTheNext() {
     node.makeBlockAlone("");
     node.startJob();
-    node.waitUntilBefore(1_000);
+    node.waitUntilBefore(400);
     rollup.start("a");
+    node.makeBlock();
     assertThat(node.votes()).isEmpty();
+    assertThat(rollup.note.isOpen()).isTrue();
 
     node.makeBlock();
 
-    assertThat(node.votes()).hasSize(1);
+    assertThat(node.votes())
+        .singleElement()
+        .extracting(Vote::ballot)
+        .isInstanceOf(Ballot.Commit.class);
+  }
+
+  /** The lead has moved while this process started, and the new leader may not read its claim. */
+  @Test
+  void aClosedNoteAllowsNoVoteAfterTheClaimOfAnotherMember() {
+    restart();
+    rollup.claimByAnother();
+    rollup.readTopics();
+
+    rollup.start("a");
+
+    assertThat(rollup.status().state()).isInstanceOf(SequencerState.BuildingLocked.class);
+    assertThat(node.votes()).isEmpty();
+    assertThat(node.makeBlock()).isEqualTo("local");
+  }
+
+  @Test
+  void aClosedNoteDoesNotCoverABlockThatOpNodeDerives() {
+    rollup.restart();
+    node.startJob(true);
+    node.makeBlock();
+
+    assertNoBlockComes();
   }
 
   @Test
