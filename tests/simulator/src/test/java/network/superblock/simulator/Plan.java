@@ -76,19 +76,26 @@ public record Plan(
         Weather.CALM);
   }
 
-  /** Makes some or all of the seed's rollups OP Stack rollups. */
+  /**
+   * Makes some or all of the seed's rollups OP Stack rollups. Some histories outlast the patience.
+   */
   public static Plan withOpStack(long seed) {
     var plan = of(seed);
-    return plan.withOpRollups(1 + (int) (seed % plan.rollups));
+    return plan.withOpRollups(
+        1 + (int) (seed % plan.rollups), seed % 7 == 0 ? 9 : plan.faultySlots);
   }
 
   /** All rollups stay registered, and no sequencer lies. */
   public Plan withOpRollups(int count) {
+    return withOpRollups(count, faultySlots);
+  }
+
+  private Plan withOpRollups(int count, int slots) {
     return new Plan(
         seed,
         rollups,
         count,
-        faultySlots,
+        slots,
         calmSlots,
         xts,
         locals,
@@ -98,6 +105,11 @@ public record Plan(
         /* isOneAbsent= */ false,
         maxConcurrentInstances,
         weather);
+  }
+
+  /** Says whether only a test makes things happen. */
+  public boolean isQuiet() {
+    return xts == 0 && accidents == 0;
   }
 
   private static Weather weather(Dice dice) {

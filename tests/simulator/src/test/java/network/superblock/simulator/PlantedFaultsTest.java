@@ -1,5 +1,6 @@
 package network.superblock.simulator;
 
+import static network.superblock.simulator.sequencer.SequencerBrain.changed;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.fail;
 
@@ -260,26 +261,6 @@ class PlantedFaultsTest {
     return planted(
         Parts.SOUND.withSequencer(
             sequencer -> changed(sequencer, UnaryOperator.identity(), effects)));
-  }
-
-  /** The shipped class that is told something else, or whose wishes are not carried out. */
-  private static SequencerBrain changed(
-      Sequencer sequencer,
-      UnaryOperator<SequencerInput> inputs,
-      BiFunction<SequencerInput, SequencerEffect, Optional<SequencerEffect>> effects) {
-    return new SequencerBrain() {
-      @Override
-      public List<SequencerEffect> on(SequencerInput input, Instant now) {
-        return sequencer.on(inputs.apply(input), now).stream()
-            .flatMap(effect -> effects.apply(input, effect).stream())
-            .toList();
-      }
-
-      @Override
-      public Optional<Instant> wakeAt() {
-        return sequencer.wakeAt();
-      }
-    };
   }
 
   private static Planted planted(Parts parts) {

@@ -2,7 +2,9 @@ package network.superblock.simulator.clock;
 
 import java.time.Instant;
 import java.util.ArrayDeque;
+import java.util.ArrayList;
 import java.util.Deque;
+import java.util.List;
 import java.util.function.Consumer;
 
 /** One run of a process, from its start to its end. What it has in memory ends with it. */
@@ -11,6 +13,10 @@ public final class RunningProcess {
   private final VirtualClock clock;
   private final Consumer<RunningProcess> exited;
   private final Deque<Runnable> waiting = new ArrayDeque<>();
+  private final List<RunningProcess> parts = new ArrayList<>();
+  private Consumer<Runnable> shutdown = Runnable::run;
+  private long pausedMillis;
+  private long pausedAt;
   private boolean isPaused;
   private boolean isCutOff;
   private boolean hasEnded;
@@ -61,17 +67,46 @@ public final class RunningProcess {
     exited.accept(this);
   }
 
+  /** Starts threads that share the process's fate, but can also exit alone. */
+  public RunningProcess part() {
+    var part = new RunningProcess(clock, _ -> {});
+    part.isCutOff = isCutOff;
+    parts.add(part);
+    return part;
+  }
+
+  /** On SIGTERM the hook runs, and the process ends when the hook runs its argument. */
+  public void onShutdown(Consumer<Runnable> hook) {
+    shutdown = hook;
+  }
+
+  /** Returns the time of the process's clock, less all pauses of more than a second. */
+  public Instant runningTime() {
+    return now().minusMillis(pausedMillis);
+  }
+
+  void shutDown(Runnable done) {
+    run(() -> shutdown.accept(done));
+  }
+
   void end() {
+    parts.forEach(RunningProcess::end);
     hasEnded = true;
     waiting.clear();
   }
 
   void pause() {
+    pausedAt = isPaused ? pausedAt : clock.millis();
     isPaused = true;
+    parts.forEach(RunningProcess::pause);
   }
 
   void goOn() {
+    if (isPaused && clock.millis() - pausedAt > 1_000) {
+      pausedMillis += clock.millis() - pausedAt;
+    }
     isPaused = false;
+    List.copyOf(parts).forEach(RunningProcess::goOn);
     while (!waiting.isEmpty() && !isPaused && !hasEnded) {
       waiting.remove().run();
     }
@@ -79,5 +114,6 @@ public final class RunningProcess {
 
   void cutOff(boolean next) {
     isCutOff = next;
+    parts.forEach(part -> part.cutOff(next));
   }
 }

@@ -63,6 +63,11 @@ public final class Service {
     clock.after(millis, this::start);
   }
 
+  /** Sends SIGTERM, and starts another process so many milliseconds after this one has ended. */
+  public void stopFor(long millis) {
+    process.ifPresent(running -> running.shutDown(() -> crashFor(millis)));
+  }
+
   /** Starts another process while the old one goes on for so many milliseconds. */
   public void startSecondFor(long millis) {
     var old = process;

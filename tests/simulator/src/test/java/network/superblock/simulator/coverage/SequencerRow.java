@@ -112,6 +112,7 @@ public enum SequencerRow {
           SequencerEffect.GiveCommand _,
           SequencerEffect.Claim _,
           SequencerEffect.AnswerPayload _,
+          SequencerEffect.WriteNote _,
           SequencerEffect.HeadMoved _ ->
           List.of();
     };

@@ -1,5 +1,6 @@
 package network.superblock.simulator.ethereum;
 
+import java.util.List;
 import java.util.Optional;
 import java.util.function.Consumer;
 import network.superblock.protocol.sequencer.client.ClientAnswer;
@@ -43,6 +44,10 @@ public final class ClientConnection {
     awayUntil = clock.millis() + millis;
   }
 
+  public boolean isAway() {
+    return clock.millis() < awayUntil;
+  }
+
   /** For some time everything takes so many milliseconds more. */
   public void becomeSlowerFor(long duration, long millis) {
     slowness = millis;
@@ -61,7 +66,7 @@ public final class ClientConnection {
 
   /** Asks for the head until there is an answer. */
   public void findHead(RunningProcess caller, Consumer<ExecutedBlock> answer) {
-    if (clock.millis() < awayUntil) {
+    if (isAway()) {
       caller.after(RETRY, () -> findHead(caller, answer));
     } else {
       caller.after(1 + slowness, () -> answer.accept(client.head()));
@@ -73,7 +78,7 @@ public final class ClientConnection {
    * client has not begun gives way to the next one.
    */
   public void give(RunningProcess caller, ClientCommand command, Consumer<ClientAnswer> answer) {
-    if (clock.millis() < awayUntil) {
+    if (isAway()) {
       caller.after(1, () -> answer.accept(new ClientAnswer.Failed("connection refused")));
       return;
     }
@@ -92,6 +97,10 @@ public final class ClientConnection {
   }
 
   private long millisFor(ClientCommand command) {
+    if (client.isTooSlow(command)) {
+      // The dry run ends after 250 ms, but a large block gets none.
+      return dice.pick(List.of(250, 900)) + slowness;
+    }
     var building =
         command instanceof ClientCommand.Build build ? pace.millisFor(build.top().size()) : 0;
     return dice.between(3, 10) + slowness + building;
@@ -99,9 +108,7 @@ public final class ClientConnection {
 
   private void finish(Call call) {
     call.answer(
-        clock.millis() < awayUntil
-            ? new ClientAnswer.Failed("connection lost")
-            : client.answer(call.command));
+        isAway() ? new ClientAnswer.Failed("connection lost") : client.answer(call.command));
     begin();
   }
 

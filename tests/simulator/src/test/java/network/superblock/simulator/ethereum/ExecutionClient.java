@@ -9,6 +9,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.SortedSet;
+import java.util.TreeSet;
 import java.util.function.Consumer;
 import network.superblock.ethereum.Address;
 import network.superblock.ethereum.BlockNumber;
@@ -28,6 +29,7 @@ import network.superblock.protocol.message.vote.VoteRefusal;
 import network.superblock.protocol.message.vote.VoteRefusal.Cause;
 import network.superblock.protocol.scp.LegBudget;
 import network.superblock.protocol.scp.SimulationResult;
+import network.superblock.protocol.sequencer.api.ClientsBlock;
 import network.superblock.protocol.sequencer.client.BlockAttributes;
 import network.superblock.protocol.sequencer.client.ClientAnswer;
 import network.superblock.protocol.sequencer.client.ClientCommand;
@@ -52,6 +54,8 @@ public final class ExecutionClient {
   private final Consumer<ExecutedBlock> watch;
   private final Set<Hash32> executed = new HashSet<>();
   private final Set<Bytes> mempool = new LinkedHashSet<>();
+  private final Set<Bytes> slow = new LinkedHashSet<>();
+  private Optional<Bytes> leaked = Optional.empty();
   private ExecutedBlock head;
   private boolean inventsTokens;
   private boolean acceptsAnything;
@@ -82,6 +86,36 @@ public final class ExecutionClient {
   /** Takes a transaction of a user into the mempool. */
   public void offer(Bytes transaction) {
     mempool.add(transaction);
+  }
+
+  /** Takes a transaction that is cheap in the client's own block, and burns its gas in ours. */
+  public void offerSlow(Bytes transaction) {
+    slow.add(transaction);
+  }
+
+  /** A call with the coordinator's next nonce reaches the mempool. */
+  public void leakCoordinatorCall() {
+    var nonce = head.after().account(COORDINATOR).nonce();
+    leaked =
+        Optional.of(
+            transactions.sign(new Transaction(COORDINATOR, nonce, BEGIN_GAS, new Call.End())));
+  }
+
+  /** Says what the sequencer's port reads from the client's own block. */
+  public ClientsBlock describe(ExecutedBlock own) {
+    return new ClientsBlock(
+        own.transactions().stream()
+            .anyMatch(raw -> transactions.read(raw).sender().equals(COORDINATOR)),
+        Set.copyOf(own.transactions()));
+  }
+
+  /** A light pool part has no room for a slow transaction's gas limit. */
+  boolean isTooSlow(ClientCommand command) {
+    return command instanceof ClientCommand.Build(_, _, Pool.Mempool pool)
+        && !pool.isLight()
+        && slow.stream()
+            .map(transactions::read)
+            .anyMatch(it -> it.nonce() == head.after().account(it.sender()).nonce());
   }
 
   /**
@@ -125,6 +159,7 @@ public final class ExecutionClient {
   /** What a healthy client answers at once. */
   public ClientAnswer answer(ClientCommand command) {
     return switch (command) {
+      case ClientCommand.Build _ when isTooSlow(command) -> new ClientAnswer.TooSlow();
       case ClientCommand.Build(var attributes, var top, var pool) ->
           attributes.parent().equals(head.ref()) ? build(attributes, top, pool) : headIs();
       case ClientCommand.Repeat again ->
@@ -147,10 +182,17 @@ public final class ExecutionClient {
     }
   }
 
-  /** Builds a block without a top on the head, and does not adopt it. */
-  public ExecutedBlock ownBlock(BlockAttributes attributes, Pool pool) {
-    return blocks.of(
-        ((ClientAnswer.Built) build(attributes, List.of(), pool)).block().ref().hash());
+  /** Builds the block of op-node's job on the head, and does not adopt it. */
+  public ExecutedBlock ownBlock(BlockAttributes job) {
+    var execution = new BlockExecution(chain, job.number(), head.after(), inventsTokens);
+    if (!job.op().orElseThrow().noTxPool()) {
+      leaked
+          .filter(raw -> execution.refusal(transactions.read(raw)).isEmpty())
+          .ifPresent(raw -> execution.run(raw, transactions.read(raw)));
+      fill(execution, new TreeSet<>());
+      slow.forEach(raw -> takes(execution, raw));
+    }
+    return seal(job, execution, List.of());
   }
 
   private ClientAnswer repeat(ClientCommand.Repeat command) {
@@ -254,7 +296,7 @@ public final class ExecutionClient {
     if (!top.isEmpty()) {
       call(execution, new Call.End());
     }
-    if (pool instanceof Pool.Mempool(var withheld)) {
+    if (pool instanceof Pool.Mempool(var withheld, _)) {
       fill(execution, withheld);
     }
     if (pool instanceof Pool.Listed(var listed)) {

@@ -15,6 +15,7 @@ import network.superblock.protocol.leadership.LeaderFilter.Reading;
 import network.superblock.protocol.message.BlockVerdict;
 import network.superblock.simulator.ethereum.Blocks;
 import network.superblock.simulator.ethereum.ExecutedBlock;
+import network.superblock.simulator.ethereum.Transaction;
 import network.superblock.simulator.kafka.Published;
 import network.superblock.simulator.kafka.Topics;
 import network.superblock.simulator.opstack.OpNode;
@@ -31,6 +32,7 @@ public final class Invariants {
   private final SentBlocks sentBlocks;
   private final ConsistentCut cut;
   private final OpChains opChains;
+  private final RoomForUsers room;
   private final CommittedXts committed;
   private final List<Invariant> all;
   private final SortedMap<ChainId, OpNode> opNodes = new TreeMap<>();
@@ -43,6 +45,7 @@ public final class Invariants {
     this.cut = new ConsistentCut(blocks, opNodes.keySet());
     this.opChains = new OpChains(blocks, opNodes, patience);
     this.committed = new CommittedXts(blocks, opNodes.keySet());
+    this.room = new RoomForUsers(blocks, opNodes);
     this.all =
         new ArrayList<>(
             List.of(
@@ -51,6 +54,8 @@ public final class Invariants {
                 committed,
                 new VotedLegs(blocks),
                 heads,
+                new BlockOfVote(opNodes),
+                room,
                 opChains,
                 new BoundXts(blocks, bindings, opNodes.keySet()),
                 cut,
@@ -97,6 +102,12 @@ public final class Invariants {
   /** A fault of the rollup's own may delay its blocks until then. */
   public void excuseDelay(ChainId chain, Instant until) {
     blocksOnTime.excuse(chain, until);
+    room.excuse(chain);
+  }
+
+  /** An honest user has sent this transaction to the rollup's mempool. */
+  public void offered(ChainId chain, Transaction transaction) {
+    room.offered(chain, transaction);
   }
 
   /** The rollup lies, or has two sequencers: its blocks may be rejected. */

@@ -1,97 +1,207 @@
 package network.superblock.simulator.opstack;
 
-import java.util.Collections;
+import java.time.Duration;
+import java.time.Instant;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Optional;
+import java.util.TreeMap;
 import java.util.function.Consumer;
-import java.util.function.Supplier;
+import network.superblock.ethereum.Hash32;
+import network.superblock.ethereum.block.BlockRef;
+import network.superblock.protocol.sequencer.Sequencer;
+import network.superblock.protocol.sequencer.api.ClientsBlock;
+import network.superblock.protocol.sequencer.api.OpRules;
 import network.superblock.protocol.sequencer.api.PayloadAnswer;
+import network.superblock.protocol.sequencer.api.RestartNote;
 import network.superblock.protocol.sequencer.api.SequencerEffect;
 import network.superblock.protocol.sequencer.api.SequencerInput;
+import network.superblock.protocol.sequencer.api.SequencerState;
 import network.superblock.protocol.sequencer.client.BlockAttributes;
-import network.superblock.protocol.sequencer.client.ClientCommand;
+import network.superblock.protocol.sequencer.voting.BundleParticipation;
 import network.superblock.simulator.clock.RunningProcess;
 import network.superblock.simulator.ethereum.Blocks;
 import network.superblock.simulator.ethereum.ExecutedBlock;
-import network.superblock.simulator.ethereum.ExecutionClient;
 import network.superblock.simulator.invariant.Violation;
 
-/** The port of one sequencer process. It turns op-node's calls into the sequencer's inputs. */
+/**
+ * The port of one sequencer process, as sequencer-service's package {@code proxy} has it. It keeps
+ * the note, answers by the note alone until a sequencer runs, and then turns calls into inputs.
+ */
 public final class EngineProxy {
 
-  private final RunningProcess process;
-  private final ExecutionClient client;
-  private final Blocks blocks;
-  private final Consumer<SequencerInput> sequencer;
-  private final Map<Long, Consumer<PayloadAnswer>> open = new HashMap<>();
-  private Optional<BlockAttributes> lastJob = Optional.empty();
-  private long requests;
+  private static final Duration MAX_BLOCK_DELAY = OpRules.DEFAULT.maxBlockDelay().orElseThrow();
 
-  EngineProxy(
-      RunningProcess process,
-      ExecutionClient client,
-      Blocks blocks,
-      Consumer<SequencerInput> sequencer) {
+  private record Choice(ExecutedBlock head, ExecutedBlock finalized) {}
+
+  private record Run(Sequencer sequencer, Consumer<SequencerInput> inputs) {}
+
+  /**
+   * A call of getPayload.
+   *
+   * @param clients the client's own block; empty if the client has lost the job
+   * @param caller gets nothing if the call fails
+   */
+  record Request(
+      BlockAttributes job,
+      Optional<ExecutedBlock> clients,
+      Consumer<Optional<ExecutedBlock>> caller) {
+
+    boolean noTxPool() {
+      return job.op().orElseThrow().noTxPool();
+    }
+  }
+
+  private final RunningProcess process;
+  private final OpMember member;
+  private final Blocks blocks;
+  private final Consumer<Hash32> holdEnded;
+  private final Map<Long, Request> open = new TreeMap<>();
+  private final Map<BlockRef, Instant> firstAsked = new HashMap<>();
+  private RestartNote note;
+  private Optional<Run> run = Optional.empty();
+  private Optional<Choice> choice = Optional.empty();
+  private Optional<BlockAttributes> lastJob = Optional.empty();
+  private Optional<Request> early = Optional.empty();
+  private long requests;
+  private boolean mayWait;
+
+  /**
+   * Tells {@code holdEnded} the parent of each block that has waited for max-block-delay in vain.
+   */
+  EngineProxy(RunningProcess process, OpMember member, Blocks blocks, Consumer<Hash32> holdEnded) {
     this.process = process;
-    this.client = client;
+    this.member = member;
     this.blocks = blocks;
-    this.sequencer = sequencer;
+    this.holdEnded = holdEnded;
+    this.note = member.note();
+  }
+
+  /** A sequencer runs from now on, and gets the call that has waited for it. */
+  public void begin(Sequencer sequencer, Consumer<SequencerInput> inputs) {
+    run = Optional.of(new Run(sequencer, inputs));
+    feed(lastJob);
+    var waiting = early;
+    early = Optional.empty();
+    waiting.ifPresent(this::getPayload);
+  }
+
+  /** Another process has claimed the rollup. Only a new job makes the next sequencer claim it. */
+  public void awaitNewSequencer() {
+    run = Optional.empty();
+    lastJob = Optional.empty();
+    open.values().forEach(request -> reply(request, Optional.empty()));
+    open.clear();
+    firstAsked.clear();
+    mayWait = note.isOpen();
+  }
+
+  public void writeNote(boolean isOpen) {
+    keep(note.withOpen(isOpen));
   }
 
   /** Passes the sequencer's answer on to op-node. */
   public void answer(SequencerEffect.AnswerPayload effect) {
-    var caller = open.remove(effect.request());
-    if (caller == null) {
+    var request = open.remove(effect.request());
+    if (request == null) {
       throw new Violation("each getPayload gets one answer", effect.toString());
     }
-    process.after(1, () -> caller.accept(effect.answer()));
+    if (hasHeldInVain(request.job().parent())) {
+      holdEnded.accept(request.job().parent().hash());
+    }
+    reply(
+        request,
+        switch (effect.answer()) {
+          case PayloadAnswer.ClientsOwn _
+              when !request.noTxPool()
+                  && describe(request).filter(ClientsBlock::holdsCoordinatorCall).isPresent() ->
+              throw new Violation(
+                  "no call of the coordinator comes from the mempool", request.job().toString());
+          case PayloadAnswer.ClientsOwn _ -> request.clients();
+          case PayloadAnswer.Block(var block) -> Optional.of(blocks.of(block.hash()));
+          case PayloadAnswer.UnknownPayload _ -> Optional.empty();
+        });
+  }
+
+  private boolean hasHeldInVain(BlockRef parent) {
+    var now = process.runningTime();
+    return !now.isBefore(firstAsked.getOrDefault(parent, now).plus(MAX_BLOCK_DELAY))
+        && run.orElseThrow().sequencer().status(process.now()).state()
+            instanceof SequencerState.BuildingLocked(BundleParticipation.Withdrawn _);
   }
 
   RunningProcess process() {
     return process;
   }
 
+  /** Says whether it has started without a closed note or taken the lead, and made no block yet. */
+  boolean mayWait() {
+    return mayWait;
+  }
+
   void forkChoice(ExecutedBlock head, ExecutedBlock finalized, Optional<BlockAttributes> job) {
-    sequencer.accept(
-        new SequencerInput.HeadChosen(
-            head.ref(),
-            head.parentHash(),
-            head.timestamp(),
-            finalized.timestamp(),
-            finalized.ref()));
-    if (job.isPresent()) {
-      lastJob = job;
-      sequencer.accept(new SequencerInput.NextBlockPlanned(job.get()));
+    keep(note.choosing(head.hash()));
+    var hasGrown =
+        choice.filter(last -> head.number().compareTo(last.head().number()) > 0).isPresent();
+    mayWait |=
+        run.filter(it -> it.sequencer().holdsClaim()).isPresent()
+            ? hasGrown && !note.own().contains(head.hash())
+            : note.isOpen();
+    choice = Optional.of(new Choice(head, finalized));
+    lastJob = job.or(() -> lastJob.filter(it -> it.parent().equals(head.ref())));
+    feed(job);
+  }
+
+  private void feed(Optional<BlockAttributes> job) {
+    if (run.orElse(null) instanceof Run(_, var inputs)
+        && choice.orElse(null) instanceof Choice(var head, var finalized)) {
+      inputs.accept(
+          new SequencerInput.HeadChosen(
+              head.ref(),
+              head.parentHash(),
+              head.timestamp(),
+              finalized.timestamp(),
+              finalized.ref(),
+              note));
+      job.map(SequencerInput.NextBlockPlanned::new).ifPresent(inputs);
     }
   }
 
-  /**
-   * Asks the sequencer for a block.
-   *
-   * @param own gives the client's own block for the job
-   * @param caller gets nothing if the call fails
-   */
-  void getPayload(
-      BlockAttributes job, Supplier<ExecutedBlock> own, Consumer<Optional<ExecutedBlock>> caller) {
-    open.put(++requests, answer -> caller.accept(payload(job, own, answer)));
-    sequencer.accept(new SequencerInput.PayloadRequested(requests, lastJob.filter(job::equals)));
+  void getPayload(Request request) {
+    var job = request.job();
+    var isKnown = lastJob.filter(job::equals).isPresent();
+    var allowed = request.clients().filter(block -> note.allows(block.parentHash()));
+    early = Optional.empty();
+    if (isKnown && run.isPresent()) {
+      open.put(++requests, request);
+      firstAsked.putIfAbsent(job.parent(), process.runningTime());
+      run.get()
+          .inputs()
+          .accept(new SequencerInput.PayloadRequested(requests, job, describe(request)));
+    } else if (isKnown && request.noTxPool()) {
+      writeNote(true);
+      reply(request, request.clients());
+    } else if (!isKnown || allowed.isPresent()) {
+      reply(request, allowed);
+    } else {
+      early = Optional.of(request);
+    }
   }
 
-  private Optional<ExecutedBlock> payload(
-      BlockAttributes job, Supplier<ExecutedBlock> own, PayloadAnswer answer) {
-    if (!client.head().ref().equals(job.parent())) {
-      return Optional.empty();
-    }
-    return switch (answer) {
-      case PayloadAnswer.Untouched _ -> Optional.of(own.get());
-      case PayloadAnswer.ClientsOwn(var withheld) ->
-          Optional.of(own.get())
-              .filter(block -> Collections.disjoint(block.transactions(), withheld))
-              .or(() ->
-                  Optional.of(client.ownBlock(job, new ClientCommand.Pool.Mempool(withheld))));
-      case PayloadAnswer.Block(var block) -> Optional.of(blocks.of(block.hash()));
-      case PayloadAnswer.UnknownPayload _ -> Optional.empty();
-    };
+  private Optional<ClientsBlock> describe(Request request) {
+    return request.clients().map(member.connection().client()::describe);
+  }
+
+  private void reply(Request request, Optional<ExecutedBlock> payload) {
+    payload.ifPresent(block -> {
+      keep(note.handingOut(block.parentHash(), block.hash()));
+      mayWait &= request.noTxPool();
+    });
+    process.after(1, () -> request.caller().accept(payload));
+  }
+
+  private void keep(RestartNote next) {
+    note = next;
+    member.store(next);
   }
 }

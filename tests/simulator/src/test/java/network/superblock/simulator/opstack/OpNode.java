@@ -5,11 +5,11 @@ import java.time.Instant;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Deque;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
-import java.util.TreeSet;
+import java.util.Set;
 import java.util.function.Consumer;
-import java.util.function.Supplier;
 import network.superblock.ethereum.Address;
 import network.superblock.ethereum.Bytes;
 import network.superblock.ethereum.Hash32;
@@ -19,14 +19,14 @@ import network.superblock.ethereum.rlp.RlpList;
 import network.superblock.ethereum.rlp.RlpString;
 import network.superblock.ethereum.transaction.Deposit;
 import network.superblock.protocol.sequencer.api.OpRules;
-import network.superblock.protocol.sequencer.api.SequencerInput;
+import network.superblock.protocol.sequencer.api.RestartNote;
 import network.superblock.protocol.sequencer.client.BlockAttributes;
-import network.superblock.protocol.sequencer.client.ClientCommand;
 import network.superblock.protocol.sequencer.client.OpAttributes;
 import network.superblock.simulator.Dice;
 import network.superblock.simulator.clock.RunningProcess;
 import network.superblock.simulator.clock.VirtualClock;
 import network.superblock.simulator.ethereum.Blocks;
+import network.superblock.simulator.ethereum.ClientConnection;
 import network.superblock.simulator.ethereum.ExecutedBlock;
 import network.superblock.simulator.ethereum.ExecutionClient;
 import network.superblock.simulator.invariant.Violation;
@@ -34,6 +34,7 @@ import network.superblock.simulator.invariant.Violation;
 /**
  * An op-node that sequences. It starts a job on each head, asks for the payload shortly before the
  * block is due, and makes that block the head. It skips no height, and catches up when it is late.
+ * Under op-conductor it stands for the op-nodes of all members.
  */
 public final class OpNode {
 
@@ -42,6 +43,7 @@ public final class OpNode {
 
   private static final Duration SEALING = Duration.ofMillis(50);
   private static final int RETRY_MILLIS = 100;
+  private static final int TIMEOUT_MILLIS = 10_000;
 
   private final VirtualClock clock;
   private final Dice dice;
@@ -52,13 +54,21 @@ public final class OpNode {
   /** The blocks that op-node derives from L1 next. It builds an empty one for an empty entry. */
   private final Deque<Optional<ExecutedBlock>> derived = new ArrayDeque<>();
 
-  private Optional<EngineProxy> proxy = Optional.empty();
+  private final List<OpMember> members = new ArrayList<>();
+  private final Set<Hash32> exposed = new HashSet<>();
+  private int leader;
+  private boolean losesLeadWithPayload;
+  private boolean isJobLost;
+
+  /** op-node has sequenced the head, and no client has it yet. */
+  private boolean isHeadInMemory;
+
   private ExecutedBlock head;
   private ExecutedBlock finalized;
   private long bypassUntil;
   private Duration l1Depth = OpRules.DEFAULT.minL1Depth();
 
-  /** Counts L1's reorgs. Each gives the later blocks another origin, and so other attributes. */
+  /** Counts L1's reorgs and op-node's crashes. Each gives the later blocks other attributes. */
   private int origin;
 
   /** Counts the steps, so that a reset cancels the one that is under way. */
@@ -79,10 +89,68 @@ public final class OpNode {
     next(0, this::startJob);
   }
 
-  /** From now on this process answers at the sequencer's port. */
-  public EngineProxy connect(RunningProcess process, Consumer<SequencerInput> sequencer) {
-    proxy = Optional.of(new EngineProxy(process, client, blocks, sequencer));
-    return proxy.get();
+  /** Adds a machine. The first one leads, and its operator has just switched the mode on. */
+  public OpMember addMember(ClientConnection connection) {
+    var note = members.isEmpty() ? new RestartNote(false, List.of(head.hash())) : RestartNote.OPEN;
+    members.add(new OpMember(connection, note));
+    return members.getLast();
+  }
+
+  /** From now on this process answers at the member's port. */
+  public EngineProxy connect(OpMember member, RunningProcess process) {
+    var port = new EngineProxy(process, member, blocks, exposed::add);
+    member.listen(port);
+    return port;
+  }
+
+  public OpMember leader() {
+    return members.get(leader);
+  }
+
+  /** Returns the leader's place in the order in which the members were added. */
+  public int leaderIndex() {
+    return leader;
+  }
+
+  /** Says whether the rules on restarts let the leader wait for the network now. */
+  public boolean mayWait() {
+    return leader().port().filter(EngineProxy::mayWait).isPresent();
+  }
+
+  /** Says whether an event of "What can still break an xT" has hit the block on this parent. */
+  public boolean isExposed(Hash32 parent) {
+    return exposed.contains(parent);
+  }
+
+  /** op-conductor gives the lead to the next member. */
+  public void moveLead() {
+    leader = (leader + 1) % members.size();
+    start();
+  }
+
+  /** The lead moves when the leader has handed out its next block, so that block is dropped. */
+  public void moveLeadWithNextPayload() {
+    losesLeadWithPayload = true;
+  }
+
+  /** op-node is killed, forgets a block that no client has, and returns with other attributes. */
+  public void crashFor(long millis) {
+    origin++;
+    if (isHeadInMemory) {
+      head = blocks.parentOf(head);
+      isHeadInMemory = false;
+    }
+    next(millis, this::startJob);
+  }
+
+  /**
+   * The leader's client is killed, and loses op-node's job and its last blocks. They come back with
+   * op-node's next fork choice, as they do from the sequencer's journal.
+   */
+  public void crashClientFor(long millis, int lostBlocks) {
+    leader().connection().goAwayFor(millis);
+    isJobLost = true;
+    client.loseBlocks(lostBlocks);
   }
 
   public ExecutedBlock finalized() {
@@ -122,7 +190,9 @@ public final class OpNode {
     var abandoned = new ArrayList<ExecutedBlock>();
     while (abandoned.size() < depth && !head.ref().equals(finalized.ref())) {
       abandoned.addFirst(head);
+      exposed.addAll(List.of(head.hash(), head.parentHash()));
       head = blocks.parentOf(head);
+      isHeadInMemory = false;
     }
     derived.clear();
     start();
@@ -135,6 +205,7 @@ public final class OpNode {
     choose(
         Optional.of(job),
         () -> {
+          isJobLost = false;
           var left = Duration.between(clock.now(), due).toMillis();
           next(Math.max(left, dice.between(4, 20)), () -> getPayload(job));
         });
@@ -162,45 +233,51 @@ public final class OpNode {
   }
 
   private void getPayload(BlockAttributes job) {
-    Supplier<ExecutedBlock> own = () -> clientsOwn(job);
-    if (isBypassing()) {
-      insert(own.get());
-      return;
-    }
+    var own = clientsOwn(job);
     var asked = step;
     Runnable retry = () -> next(blockTime.toMillis(), this::startJob);
-    call(
-        port ->
-            port.getPayload(
-                job,
-                own,
-                payload -> {
-                  if (asked == step) {
-                    payload.ifPresentOrElse(block -> check(job, own, block), retry);
-                  }
-                }),
-        retry);
-  }
-
-  private ExecutedBlock clientsOwn(BlockAttributes job) {
-    if (derived.isEmpty()) {
-      return client.ownBlock(job, new ClientCommand.Pool.Mempool(new TreeSet<>()));
+    Consumer<Optional<ExecutedBlock>> caller =
+        payload -> {
+          if (asked == step) {
+            payload.ifPresentOrElse(block -> take(job, own, block), retry);
+          }
+        };
+    if (isBypassing() || !derived.isEmpty()) {
+      exposed.add(head.hash());
     }
-    return derived.getFirst().orElseGet(() -> client.ownBlock(job, new ClientCommand.Pool.Empty()));
+    if (isBypassing()) {
+      caller.accept(own);
+    } else {
+      call(port -> port.getPayload(new EngineProxy.Request(job, own, caller)), retry);
+    }
   }
 
-  private void check(BlockAttributes job, Supplier<ExecutedBlock> own, ExecutedBlock block) {
+  private Optional<ExecutedBlock> clientsOwn(BlockAttributes job) {
+    if (isJobLost) {
+      return Optional.empty();
+    }
+    var posted = derived.isEmpty() ? Optional.<ExecutedBlock>empty() : derived.getFirst();
+    return posted.or(() -> Optional.of(client.ownBlock(job)));
+  }
+
+  private void take(BlockAttributes job, Optional<ExecutedBlock> own, ExecutedBlock block) {
     if (!block.parentHash().equals(job.parent().hash())
         || !block.timestamp().equals(job.timestamp())
-        || (!derived.isEmpty() && !block.ref().equals(own.get().ref()))) {
+        || (!derived.isEmpty() && !block.ref().equals(own.orElseThrow().ref()))) {
       throw new Violation("op-node gets the block that it asked for", block.ref() + " for " + job);
     }
-    insert(block);
+    if (losesLeadWithPayload) {
+      losesLeadWithPayload = false;
+      moveLead();
+    } else {
+      insert(block);
+    }
   }
 
   /** op-node has gossiped the block, so it insists on it until the client has it. */
   private void insert(ExecutedBlock block) {
     head = block;
+    isHeadInMemory = derived.isEmpty();
     derived.poll();
     var last = block;
     for (var i = 0; i < FINAL_DEPTH && !last.ref().equals(finalized.ref()); i++) {
@@ -211,48 +288,63 @@ public final class OpNode {
   }
 
   private void choose(Optional<BlockAttributes> job, Runnable then) {
-    var chosen = head;
     if (isBypassing()) {
-      client.choose(chosen);
+      spreadHead();
       then.run();
       return;
     }
     var asked = step;
-    var safe = finalized;
+    Runnable retry = () -> next(RETRY_MILLIS, () -> choose(job, then));
     call(
         port -> {
           // A reset closes the connection, so a paused process never reads the old call.
-          if (asked == step) {
-            client.choose(chosen);
-            port.forkChoice(chosen, safe, job);
-            then.run();
+          if (asked != step) {
+            return;
           }
+          if (leader().connection().isAway()) {
+            retry.run();
+            return;
+          }
+          spreadHead();
+          port.forkChoice(head, finalized, job);
+          then.run();
         },
-        () -> next(RETRY_MILLIS, () -> choose(job, then)));
+        retry);
   }
 
-  /** Calls the sequencer's port. The call fails if the process ends before the next step. */
-  private void call(Consumer<EngineProxy> call, Runnable failed) {
-    if (proxy.isEmpty()) {
-      failed.run();
-      return;
+  /** The client adopts the head, and the other members hear of it. */
+  private void spreadHead() {
+    var chosen = head;
+    var safe = finalized;
+    isHeadInMemory = false;
+    client.choose(chosen);
+    for (var member : members) {
+      member
+          .port()
+          .filter(_ -> !member.equals(leader()))
+          .ifPresent(
+              port -> port.process().run(() -> port.forkChoice(chosen, safe, Optional.empty())));
     }
-    var port = proxy.get();
-    watch(port, step, failed);
+  }
+
+  /** Calls the leader's port. The call fails if the process ends or takes too long. */
+  private void call(Consumer<EngineProxy> call, Runnable failed) {
+    var port = leader().port().orElseThrow();
+    watch(port, step, clock.millis() + TIMEOUT_MILLIS, failed);
     port.process().run(() -> call.accept(port));
   }
 
-  private void watch(EngineProxy port, long asked, Runnable failed) {
+  private void watch(EngineProxy port, long asked, long until, Runnable failed) {
     clock.after(
         RETRY_MILLIS,
         () -> {
           if (asked != step) {
             return;
           }
-          if (port.process().hasEnded()) {
+          if (port.process().hasEnded() || clock.millis() >= until) {
             failed.run();
           } else {
-            watch(port, asked, failed);
+            watch(port, asked, until, failed);
           }
         });
   }

@@ -3,6 +3,8 @@ package network.superblock.simulator.sequencer;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.BiFunction;
+import java.util.function.UnaryOperator;
 import network.superblock.protocol.sequencer.Sequencer;
 import network.superblock.protocol.sequencer.api.SequencerEffect;
 import network.superblock.protocol.sequencer.api.SequencerInput;
@@ -21,6 +23,26 @@ public interface SequencerBrain {
       @Override
       public List<SequencerEffect> on(SequencerInput input, Instant now) {
         return sequencer.on(input, now);
+      }
+
+      @Override
+      public Optional<Instant> wakeAt() {
+        return sequencer.wakeAt();
+      }
+    };
+  }
+
+  /** The shipped class that is told something else, or whose wishes are not carried out. */
+  static SequencerBrain changed(
+      Sequencer sequencer,
+      UnaryOperator<SequencerInput> inputs,
+      BiFunction<SequencerInput, SequencerEffect, Optional<SequencerEffect>> effects) {
+    return new SequencerBrain() {
+      @Override
+      public List<SequencerEffect> on(SequencerInput input, Instant now) {
+        return sequencer.on(inputs.apply(input), now).stream()
+            .flatMap(effect -> effects.apply(input, effect).stream())
+            .toList();
       }
 
       @Override

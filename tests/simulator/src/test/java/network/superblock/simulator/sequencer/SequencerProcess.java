@@ -23,6 +23,7 @@ import network.superblock.protocol.message.SequencerClaim;
 import network.superblock.protocol.message.SlotRecord.Opens;
 import network.superblock.protocol.message.Vote;
 import network.superblock.protocol.message.VoteWithdrawn;
+import network.superblock.protocol.sequencer.Sequencer;
 import network.superblock.protocol.sequencer.api.OwnTopic;
 import network.superblock.protocol.sequencer.api.RecentHeads;
 import network.superblock.protocol.sequencer.api.SequencerAlert;
@@ -40,7 +41,6 @@ import network.superblock.simulator.kafka.Receiver;
 import network.superblock.simulator.kafka.Signed;
 import network.superblock.simulator.kafka.Topics;
 import network.superblock.simulator.opstack.EngineProxy;
-import network.superblock.simulator.opstack.OpNode;
 
 /** One run of a rollup's sequencer. */
 public final class SequencerProcess {
@@ -50,6 +50,7 @@ public final class SequencerProcess {
   private final RunningProcess process;
   private final Topics topics;
   private final ChainId chain;
+  private final Sequencer sequencer;
   private final SequencerBrain brain;
   private final Speech speech;
   private final BlockClock blockClock;
@@ -58,13 +59,17 @@ public final class SequencerProcess {
   private final Optional<EngineProxy> proxy;
   private final Deque<SequencerInput> waiting = new ArrayDeque<>();
   private Optional<Instant> wakeAt = Optional.empty();
+  private final Runnable replaced;
+  private Optional<Runnable> drained = Optional.empty();
   private long plans;
   private int unread = 1;
 
   /**
    * Starts to make blocks, and to read the topics as soon as they can be reached.
    *
-   * @param node takes the place of {@code blockClock} on an OP rollup
+   * @param brain passes the inputs to {@code sequencer}
+   * @param replaced runs when another process has claimed the rollup
+   * @param proxy takes the place of {@code blockClock} on an OP rollup
    * @param file outlives the process
    * @param head the client's
    */
@@ -73,10 +78,12 @@ public final class SequencerProcess {
       Kafka kafka,
       Topics topics,
       ChainId chain,
+      Sequencer sequencer,
       SequencerBrain brain,
+      Runnable replaced,
       Speech speech,
       BlockClock blockClock,
-      Optional<OpNode> node,
+      Optional<EngineProxy> proxy,
       ClientConnection client,
       AtomicReference<RecentHeads> file,
       ExecutedBlock head) {
@@ -88,9 +95,18 @@ public final class SequencerProcess {
     this.blockClock = blockClock;
     this.client = client;
     this.file = file;
-    this.proxy = node.map(it -> it.connect(process, this::on));
+    this.sequencer = sequencer;
+    this.replaced = replaced;
+    this.proxy = proxy;
+    proxy.ifPresent(port -> port.begin(sequencer, this::on));
     plan(blockClock.after(head.ref(), head.timestamp(), process.now()));
     kafka.whenReachedBy(process, this::readTopics);
+  }
+
+  /** Stops the voting, and runs {@code done} once the sequencer has delivered what it owes. */
+  public void drain(Runnable done) {
+    drained = Optional.of(done);
+    on(new SequencerInput.LeavingChanged(true));
   }
 
   private void readTopics() {
@@ -195,6 +211,7 @@ public final class SequencerProcess {
       }
       waiting.removeFirst();
     }
+    drained.filter(_ -> sequencer.mayLeave() || !sequencer.holdsClaim()).ifPresent(process::run);
     if (!brain.wakeAt().equals(wakeAt)) {
       wakeAt = brain.wakeAt();
       wakeAt.ifPresent(this::tickAt);
@@ -228,7 +245,8 @@ public final class SequencerProcess {
           partitionOf(topic).send(process, new Signed(chain, claim.term(), claim));
       case SequencerEffect.HeadMoved(var head, var timestamp) ->
           plan(blockClock.after(head, timestamp, process.now()));
-      case SequencerEffect.Report(SequencerAlert.Replaced _) -> process.exit();
+      case SequencerEffect.Report(SequencerAlert.Replaced _) -> replaced.run();
+      case SequencerEffect.WriteNote(var isOpen) -> proxy.orElseThrow().writeNote(isOpen);
       case SequencerEffect.AnswerPayload answer -> proxy.orElseThrow().answer(answer);
       case SequencerEffect.Report _ -> {}
     }

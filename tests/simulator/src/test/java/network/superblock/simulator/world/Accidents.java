@@ -1,6 +1,5 @@
 package network.superblock.simulator.world;
 
-import java.time.Duration;
 import java.util.List;
 import network.superblock.simulator.Dice;
 import network.superblock.simulator.clock.Service;
@@ -12,9 +11,6 @@ final class Accidents {
   /** Less than the leader's silence, more than the SCP timer, more than a slot, in milliseconds. */
   private static final List<Integer> DURATIONS = List.of(60, 250, 900, 2_000, 4_000);
 
-  /** After a fault of its own a rollup's blocks may be late for so many milliseconds more. */
-  private static final int RECOVERY = 1_500;
-
   private final World world;
   private final Dice dice;
 
@@ -24,6 +20,9 @@ final class Accidents {
   }
 
   void happenUntil(int millis) {
+    if (world.plan().isQuiet()) {
+      return;
+    }
     for (var i = 0; i < world.plan().accidents(); i++) {
       world.stage().clock().after(dice.between(1_000, millis), this::happen);
     }
@@ -70,8 +69,9 @@ final class Accidents {
   }
 
   private void befallSequencer(Rollup rollup, int duration) {
-    excuse(rollup, duration);
-    switch (dice.between(0, 2)) {
+    world.excuse(rollup, duration);
+    // Behind op-node a second process is another member, which OpRestarts plays.
+    switch (dice.between(0, rollup.node().isPresent() ? 1 : 2)) {
       case 0 -> rollup.sequencer().crashFor(duration);
       case 1 -> rollup.sequencer().pauseFor(duration);
       default -> rollup.sequencer().startSecondFor(duration);
@@ -82,7 +82,7 @@ final class Accidents {
     var depth = dice.between(1, OpNode.FINAL_DEPTH);
     var kind = dice.between(0, 4);
     world.tell("op-node of chain " + rollup.chain() + ": accident " + kind + ", depth " + depth);
-    excuse(rollup, 0);
+    world.excuse(rollup, 0);
     switch (kind) {
       case 0, 1 -> node.reorg(depth);
       case 2 -> node.endWindow(depth);
@@ -92,19 +92,19 @@ final class Accidents {
   }
 
   private void befallClient(Rollup rollup, int duration) {
-    excuse(rollup, duration);
+    world.excuse(rollup, duration);
     if (dice.chance(0.5)) {
       rollup.connection().goAwayFor(duration);
       var lost = dice.between(0, 3);
       rollup
           .node()
           .ifPresentOrElse(
-              node -> node.deriveAgain(lost),
+              node -> node.crashClientFor(duration, lost),
               () -> world.invariants().lost(rollup.client().loseBlocks(lost)));
     } else {
       int slowness = dice.pick(List.of(80, 300, 5_000));
       rollup.connection().becomeSlowerFor(duration, slowness);
-      excuse(rollup, duration + slowness);
+      world.excuse(rollup, duration + slowness);
     }
   }
 
@@ -112,16 +112,9 @@ final class Accidents {
     var service = dice.pick(world.services());
     service.clock().goAheadBy(dice.between(-400, 400));
     for (var rollup : world.rollups()) {
-      if (rollup.sequencer().equals(service)) {
-        excuse(rollup, Integer.MAX_VALUE);
+      if (rollup.members().contains(service)) {
+        world.excuse(rollup, Integer.MAX_VALUE);
       }
     }
-  }
-
-  private void excuse(Rollup rollup, int duration) {
-    // After a failed getPayload op-node waits for a block time.
-    var retry = rollup.node().map(_ -> rollup.blockClock().blockTime()).orElse(Duration.ZERO);
-    var until = world.stage().clock().now().plus(retry).plusMillis((long) duration + RECOVERY);
-    world.invariants().excuseDelay(rollup.chain(), until);
   }
 }

@@ -42,9 +42,13 @@ final class Scene {
   private int faults;
 
   private Scene(Parts parts, Plan plan, int downtime) {
+    this(parts, plan, downtime, XtKind.PING_PONG);
+  }
+
+  private Scene(Parts parts, Plan plan, int downtime, XtKind kind) {
     this.world = new World(plan, parts);
     this.downtime = downtime;
-    this.xt = world.users().request(XtKind.PING_PONG, List.of(A, B));
+    this.xt = world.users().request(kind, List.of(A, B));
     var topics = world.stage().topics();
     topics.slot().watch(entry -> say(entry.record()));
     for (var chain : world.stage().chains()) {
@@ -97,6 +101,24 @@ final class Scene {
       Parts parts, int downtime, Consumer<Scene> fault, Consumer<Scene> outcome) {
     for (var seed = 1; seed <= SEEDS; seed++) {
       new Scene(parts, Plan.quiet(seed, 3).withOpRollups(seed), downtime).run(fault, outcome);
+    }
+  }
+
+  /**
+   * As {@link #playOnOpStack}, without C. The xT's legs fit only the block of their vote, and its
+   * signer spends their nonces after the commit. It must be settled in the end.
+   */
+  static void playGreedily(Parts parts, int downtime, Consumer<Scene> fault) {
+    var slots = 4 + (int) (downtime / Settings.SMALL.slot().toMillis());
+    for (var seed = 1; seed <= SEEDS; seed++) {
+      var scene =
+          new Scene(
+              parts,
+              Plan.quiet(seed, 2, slots).withOpRollups(seed),
+              downtime,
+              XtKind.TELLING_HEIGHT);
+      new GreedyUsers(scene.world).spendNoncesOnCommit(scene.xt);
+      scene.run(fault, s -> assertThat(s.status()).matches(FinalChecks::isSettled));
     }
   }
 

@@ -171,6 +171,7 @@ final class Users {
     var transaction = new Transaction(Transaction.account(0), sent.size(), GAS, call);
     var raw = world.stage().transactions().sign(transaction);
     sent.add(raw);
+    world.invariants().offered(rollup.chain(), transaction);
     rollup.client().offer(raw);
   }
 

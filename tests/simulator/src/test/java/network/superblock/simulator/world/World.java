@@ -1,7 +1,6 @@
 package network.superblock.simulator.world;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
-import static java.util.Objects.requireNonNull;
 
 import java.time.Duration;
 import java.time.Instant;
@@ -10,8 +9,6 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
-import java.util.concurrent.atomic.AtomicInteger;
-import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Consumer;
 import network.superblock.ethereum.ChainId;
 import network.superblock.ethereum.Hash32;
@@ -25,7 +22,6 @@ import network.superblock.protocol.message.BlockVerdict.Accepted;
 import network.superblock.protocol.message.settlement.Ledger;
 import network.superblock.protocol.sequencer.Sequencer;
 import network.superblock.protocol.sequencer.api.OpRules;
-import network.superblock.protocol.sequencer.api.RecentHeads;
 import network.superblock.protocol.sequencer.api.SequencerRules;
 import network.superblock.protocol.sequencer.api.SequencerSignatures;
 import network.superblock.protocol.sequencer.clock.BlockClock;
@@ -49,7 +45,7 @@ import network.superblock.simulator.kafka.Weather;
 import network.superblock.simulator.opstack.OpNode;
 import network.superblock.simulator.publisher.PublisherReplica;
 import network.superblock.simulator.queue.XtQueue;
-import network.superblock.simulator.sequencer.SequencerProcess;
+import network.superblock.simulator.sequencer.SequencerBrain;
 import network.superblock.simulator.settlement.L1;
 import network.superblock.simulator.settlement.SuperblockPublisher;
 import network.superblock.simulator.store.BlockStore;
@@ -69,6 +65,9 @@ public final class World {
   private static final long MOST_EVENTS = 2_000_000;
 
   private static final int MOST_EXTRA_SLOTS = 4;
+
+  /** After a fault of its own a rollup's blocks may be late for so many milliseconds more. */
+  private static final int RECOVERY = 1_500;
 
   private final Plan plan;
   private final Parts parts;
@@ -93,6 +92,7 @@ public final class World {
   private final OpStatuses opStatuses;
   private final List<Consumer<ExecutedBlock>> adoptionWatchers = new ArrayList<>();
   private Consumer<Object> tell = _ -> {};
+  private int sequencers;
   private boolean isCalm;
 
   public World(Plan plan, Parts parts) {
@@ -149,6 +149,10 @@ public final class World {
     var schedule = stage.rules().schedule();
     var last = new Slot((long) plan.faultySlots() + plan.calmSlots());
     var faulty = (int) Duration.between(START, endOfFaults()).toMillis();
+    if (plan.opRollups() > 0 && !plan.isQuiet() && dishonest.isEmpty()) {
+      new GreedyUsers(this).beBusyUntil(faulty, dice.split());
+      new OpRestarts(this, dice.split()).aimAtVotes();
+    }
     services().forEach(Service::start);
     rollups.forEach(rollup -> rollup.node().ifPresent(OpNode::start));
     users.beBusyUntil(faulty);
@@ -290,6 +294,9 @@ public final class World {
     }
     var due = stage.clock().now();
     for (var rollup : rollups) {
+      if (rollup.node().filter(OpNode::mayWait).isPresent()) {
+        excuse(rollup, SECOND);
+      }
       if (isDue(rollup, due)) {
         var hold =
             rollup.node().flatMap(_ -> OpRules.DEFAULT.maxBlockDelay()).orElse(Duration.ZERO);
@@ -297,6 +304,14 @@ public final class World {
         stage.clock().after(millis, () -> invariants.requireBlock(rollup.chain(), due));
       }
     }
+  }
+
+  /** A fault of the rollup's own lasts so many milliseconds, and may delay its blocks. */
+  void excuse(Rollup rollup, int duration) {
+    // After a failed getPayload op-node waits for a block time.
+    var retry = rollup.node().map(_ -> rollup.blockClock().blockTime()).orElse(Duration.ZERO);
+    var until = stage.clock().now().plus(retry).plusMillis((long) duration + RECOVERY);
+    invariants.excuseDelay(rollup.chain(), until);
   }
 
   private static boolean isDue(Rollup rollup, Instant time) {
@@ -326,44 +341,35 @@ public final class World {
             .filter(_ -> isOpStack(chain))
             .map(_ -> new OpNode(stage.clock(), dice.split(), client, stage.blocks(), blockTime));
     node.ifPresent(it -> invariants.follow(chain, it));
-    var schedule = stage.rules().schedule();
-    var starts = new AtomicInteger();
-    var file = new AtomicReference<>(RecentHeads.NONE);
-    var sequencer =
-        service(process ->
-            connection.findHead(
-                process,
-                head -> {
-                  var name = "sequencer " + starts.incrementAndGet() + " of " + chain;
-                  var rules =
-                      new SequencerRules(
-                          chain,
-                          name,
-                          schedule,
-                          true,
-                          parts.bindings().apply(stage.transactions()),
-                          signatures,
-                          node.map(_ -> OpRules.DEFAULT));
-                  var brain =
-                      parts
-                          .sequencer()
-                          .apply(
-                              new Sequencer(
-                                  rules, head.ref(), head.timestamp(), requireNonNull(file.get())));
-                  new SequencerProcess(
-                      process,
-                      stage.kafka(),
-                      stage.topics(),
-                      chain,
-                      dishonest.map(liar -> liar.deceiving(chain, brain)).orElse(brain),
-                      message -> liars.instead(chain, message),
-                      blockClock,
-                      node,
-                      connection,
-                      file,
-                      head);
-                }));
-    return new Rollup(chain, blockClock, connection, sequencer, node);
+    var rollup = new Rollup(chain, blockClock, connection, new ArrayList<>(), node);
+    addMember(rollup, connection);
+    return rollup;
+  }
+
+  /** Puts an OP rollup under op-conductor, with a second member. Call it before {@link #run}. */
+  void addStandby(Rollup rollup) {
+    addMember(rollup, new ClientConnection(stage.clock(), dice.split(), rollup.client()));
+  }
+
+  private void addMember(Rollup rollup, ClientConnection connection) {
+    rollup.members().add(service(new SequencerMachine(this, rollup, connection)::startIn));
+  }
+
+  /** Returns the rules for a new sequencer, with a name that no other one has. */
+  SequencerRules rulesOf(Rollup rollup) {
+    return new SequencerRules(
+        rollup.chain(),
+        "sequencer " + ++sequencers,
+        stage.rules().schedule(),
+        true,
+        parts.bindings().apply(stage.transactions()),
+        signatures,
+        rollup.node().map(_ -> OpRules.DEFAULT));
+  }
+
+  SequencerBrain brainOf(ChainId chain, Sequencer sequencer) {
+    var brain = parts.sequencer().apply(sequencer);
+    return dishonest.map(liar -> liar.deceiving(chain, brain)).orElse(brain);
   }
 
   private boolean isOpStack(ChainId chain) {
@@ -377,7 +383,7 @@ public final class World {
   List<Service> services() {
     var all = new ArrayList<Service>(replicas);
     for (var rollup : rollups) {
-      all.add(rollup.sequencer());
+      all.addAll(rollup.members());
     }
     all.addAll(List.of(store, queue, superblocks));
     return all;
@@ -410,10 +416,10 @@ public final class World {
   }
 
   private void adopted(ExecutedBlock block) {
-    invariants.adopted(block);
     for (var watcher : adoptionWatchers) {
       watcher.accept(block);
     }
+    invariants.adopted(block);
   }
 
   /** The rollup's operator gives it up: it never comes back. */

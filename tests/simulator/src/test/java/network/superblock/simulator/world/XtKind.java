@@ -60,7 +60,7 @@ public enum XtKind {
   PRETENDING,
   /** One leg's gas limit is over its budget, and so high that its trial may have to wait. */
   OVER_BUDGET,
-  /** Its messages differ from block to block. */
+  /** Its messages differ from block to block, so each leg fits only the block of its vote. */
   TELLING_HEIGHT,
   /** A transaction's nonce is too high. */
   WRONG_NONCE,
@@ -180,7 +180,7 @@ public enum XtKind {
       case TELLING_HEIGHT ->
           isFirst
               ? List.of(new Op.WriteHeight(next, label("H")), read(last, "M"))
-              : List.of(read(last, "H"), write(next, "M"));
+              : List.of(read(last, "H"), new Op.WriteHeight(next, label("M")));
       case HOT ->
           isFirst
               ? List.of(new Op.WriteCount(next, label("C")), read(last, "M"))
