@@ -3,8 +3,9 @@
 (* finality, as docs/protocol.md has them. Its partners always vote 1 and    *)
 (* include their legs, and every instance runs another xT. ContinuousBlocks  *)
 (* covers vote numbers and liars, and SuspendedPairs covers settlement.      *)
+(* Here a new process always waits for the log; OpRestarts covers the note.  *)
 (*                                                                           *)
-(* Time is left out: a hold, a doubt or the publisher's patience may end at  *)
+(* Time is left out: a hold, a doubt or the time to restore may end at       *)
 (* any moment. A block's hash is the chain that ends with it.                *)
 EXTENDS Naturals, Sequences, FiniteSets
 
@@ -32,10 +33,10 @@ VARIABLES
   final,       \* how many blocks the rollup has finalized
 
   \* The sequencer.
-  mode,        \* "free", "voted", "holding", "doubt", "unguarded", "down" or "starting"
+  mode,        \* "free", "voted", "holding", "doubt", "unguarded" or "down"
   known,       \* how many decisions it has read
   legs,        \* the committed xTs whose legs it has
-  givenUp,     \* the xTs that it has reported or read as broken
+  givenUp,     \* the xTs that it has reported as broken
   sent,        \* the chain that its records describe
   topic,       \* its records that block-store-service has not read
 
@@ -76,7 +77,7 @@ Lost == {x \in Outstanding : place[x] # accepted}
 
 (* The xT whose decision the sequencer has not read, if it has voted on it.  *)
 Open == IF mode \in {"voted", "holding", "doubt", "unguarded"} THEN {known + 1} ELSE {}
-IsUp == mode \notin {"down", "starting"}
+IsUp == mode # "down"
 
 Init ==
   /\ decision = <<>> /\ vote = "none" /\ place = [x \in Xts |-> <<>>]
@@ -143,12 +144,6 @@ ReadFinalized ==
   /\ floor' > floor
   /\ UNCHANGED <<log, broken, accepted, node, mode, memory, outbox, excused, counts>>
 
-EndOfPatience ==
-  /\ expiries < MaxExpiries /\ Lost # {}
-  /\ broken' = broken \cup Lost /\ excused' = excused \cup Lost /\ expiries' = expiries + 1
-  /\ UNCHANGED <<log, accepted, floor, node, mode, memory, outbox>>
-  /\ UNCHANGED <<rewinds, crashes, bypasses, timeouts>>
-
 -----------------------------------------------------------------------------
 (* The sequencer                                                             *)
 
@@ -180,11 +175,6 @@ ReadDecided ==
      IN legs' = IF known' \in Committed /\ ~isDropped THEN legs \cup {known'} ELSE legs
   /\ UNCHANGED <<log, store, node, givenUp, outbox, excused, counts>>
 
-ReadBroken ==
-  /\ IsUp /\ ~(broken \cap legs \subseteq givenUp)
-  /\ givenUp' = givenUp \cup (broken \cap legs)
-  /\ UNCHANGED <<log, store, node, mode, known, legs, outbox, excused, counts>>
-
 (* The sequencer follows op-node's head, whoever has made it.                *)
 Report ==
   /\ IsUp /\ sent # chain
@@ -206,6 +196,15 @@ GiveUp ==
              /\ topic' = topic \o SelectSeq([y \in Xts |-> [type |-> "broken", xt |-> y]],
                                             LAMBDA record : record.xt \in all)
   /\ UNCHANGED <<log, store, node, mode, known, legs, sent, excused, counts>>
+
+(* The sequencer gives up an xT that has lost the block of its vote.         *)
+EndOfRestore ==
+  /\ IsUp /\ sent = chain /\ expiries < MaxExpiries /\ expiries' = expiries + 1
+  /\ \E x \in Owed :
+       /\ place[x] # chain
+       /\ givenUp' = givenUp \cup {x} /\ excused' = excused \cup {x}
+       /\ topic' = Append(topic, [type |-> "broken", xt |-> x])
+  /\ UNCHANGED <<log, store, node, mode, known, legs, sent, rewinds, crashes, bypasses, timeouts>>
 
 (* Lost xTs may need several blocks. A draft always fits, as it did at the vote. *)
 Tops ==
@@ -232,13 +231,9 @@ Crash ==
   /\ mode' = "down" /\ crashes' = crashes + 1 /\ known' = 0 /\ legs' = {} /\ givenUp' = {}
   /\ UNCHANGED <<log, store, node, outbox, excused, rewinds, bypasses, timeouts, expiries>>
 
-Restart ==
-  /\ mode = "down" /\ mode' = "starting"
-  /\ UNCHANGED <<log, store, node, memory, outbox, excused, counts>>
-
 (* The topics say what is owed, what was sent, and whether a vote is open.   *)
 Recover ==
-  /\ mode = "starting"
+  /\ mode = "down"
   /\ known' = IF IsRunning THEN Last - 1 ELSE Last
   /\ mode' = IF IsRunning /\ vote # "none" THEN "voted" ELSE "free"
   /\ legs' = Committed \ Held(IF Fault = "legs are kept only until they are accepted"
@@ -254,24 +249,13 @@ Recover ==
 (* The xTs that the rollup has voted on, and that the chain does not hold.   *)
 AtStake == (Committed \cup (IF IsRunning /\ vote # "none" THEN {Last} ELSE {})) \ Held(chain)
 
-ClientsOwnBlock ==
-  /\ Len(chain) < MaxBlocks
+(* The operator has pointed op-node at the client.                           *)
+Bypass ==
+  /\ bypasses < MaxBypasses /\ Len(chain) < MaxBlocks /\ bypasses' = bypasses + 1
   /\ \E spoils \in {{}, AtStake} :
        /\ chain' = Append(chain, Block({}, spoils))
        /\ excused' = excused \cup spoils
-  /\ UNCHANGED <<log, store, abandoned, final, mode, memory, outbox>>
-
-(* The operator has pointed op-node at the client.                           *)
-Bypass ==
-  /\ bypasses < MaxBypasses /\ ClientsOwnBlock
-  /\ bypasses' = bypasses + 1 /\ UNCHANGED <<rewinds, crashes, timeouts, expiries>>
-
-(* A new process could not read the log within max-block-delay.              *)
-ForwardBlindly ==
-  /\ mode = "starting" /\ ClientsOwnBlock
-  /\ IF Fault = "a new process forwards getPayload at once" THEN UNCHANGED timeouts
-     ELSE timeouts < MaxTimeouts /\ timeouts' = timeouts + 1
-  /\ UNCHANGED <<rewinds, crashes, bypasses, expiries>>
+  /\ UNCHANGED <<log, store, abandoned, final, mode, memory, outbox, rewinds, crashes, timeouts, expiries>>
 
 Rewind ==
   /\ rewinds < MaxRewinds
@@ -290,10 +274,10 @@ Finalize ==
   /\ UNCHANGED <<log, store, chain, abandoned, mode, memory, outbox, excused, counts>>
 
 Next ==
-  \/ Start \/ AcceptCandidate \/ Commit \/ Abort \/ Judge \/ ReadFinalized \/ EndOfPatience
-  \/ Vote \/ Hold \/ EndOfHold \/ EndOfDoubt \/ ReadDecided \/ ReadBroken \/ Report \/ GiveUp
-  \/ MakeBlock \/ Crash \/ Restart \/ Recover
-  \/ Bypass \/ ForwardBlindly \/ Rewind \/ DeriveAgain \/ Finalize
+  \/ Start \/ AcceptCandidate \/ Commit \/ Abort \/ Judge \/ ReadFinalized
+  \/ Vote \/ Hold \/ EndOfHold \/ EndOfDoubt \/ ReadDecided \/ EndOfRestore \/ Report \/ GiveUp
+  \/ MakeBlock \/ Crash \/ Recover
+  \/ Bypass \/ Rewind \/ DeriveAgain \/ Finalize
 Spec == Init /\ [][Next]_vars
 
 -----------------------------------------------------------------------------

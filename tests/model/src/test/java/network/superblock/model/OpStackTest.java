@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import java.nio.file.Path;
 import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -18,9 +19,10 @@ class OpStackTest {
   @Tag("acceptance")
   @ParameterizedTest(name = "{0}")
   @CsvSource({
-    "op-doubt, OpRollup, Hold EndOfHold EndOfDoubt Recover ForwardBlindly Bypass GiveUp",
-    "op-rewind, OpRollup, Rewind DeriveAgain GiveUp EndOfPatience ReadBroken",
+    "op-doubt, OpRollup, Hold EndOfHold EndOfDoubt Recover Bypass GiveUp",
+    "op-rewind, OpRollup, Rewind DeriveAgain GiveUp EndOfRestore",
     "op-finality, OpRollup, Rewind DeriveAgain Recover Finalize ReadFinalized",
+    "op-restarts, OpRestarts, Claim Vote ReadAnswer Close MakeBlock DropBlock MoveLead Restart Replace",
     "suspended-pairs, SuspendedPairs, Break Reset Rewind Cut Resume",
   })
   void everyHistoryIsSafe(String configuration, String module, String actions) {
@@ -64,7 +66,6 @@ class OpStackTest {
   @Tag("nightly")
   @ParameterizedTest(name = "{0}")
   @CsvSource({
-    "a new process forwards getPayload at once, op-doubt, MaxXts = 1, HoldingBreaksNothing",
     "a block must hold what was committed on its parent, op-doubt, MaxXts = 1, FollowsOpNode",
     "a block with a broken xT is rejected, op-rewind, MaxXts = 1, FollowsOpNode",
     "xTs are put back in any order, op-rewind, MaxExpiries = 0, EachXtOnce",
@@ -78,5 +79,46 @@ class OpStackTest {
     var result = new Tlc(directory, "OpRollup").check(configuration, fault, bound);
 
     assertThat(result.violated()).hasValue(property);
+  }
+
+  @Tag("acceptance")
+  @ParameterizedTest(name = "{0}")
+  @CsvSource({
+    "a vote leaves the note closed, NoRestartBreaks",
+    "a new leader votes on its first block, NoRestartBreaks",
+    "the client's block is not checked, NoCallFromMempool",
+    "the deposits are no fallback, AlwaysABlock",
+    "the block after a fallback takes an xT, RoomForUsers",
+  })
+  void greedyUsersWinWithoutTheRule(String fault, String property) {
+    var result = new Tlc(directory, "OpRestarts").check("op-restarts", fault);
+
+    assertThat(result.violated()).hasValue(property);
+  }
+
+  @Tag("nightly")
+  @ParameterizedTest(name = "{0}")
+  @CsvSource({
+    "the answer closes the note, NoRestartBreaks",
+    "a lost note counts as closed, NoRestartBreaks",
+    "a closed note names no block, NoRestartBreaks",
+    "a derived block leaves the note closed, NoRestartBreaks",
+    "an earlier vote needs no answer, NoRestartBreaks",
+    "another's claim delays no vote, NoRestartBreaks",
+    "a former leader trusts its claim, NoRestartBreaks",
+    "the candidate is no fallback, NoRestartBreaks",
+    "the users' block is not light, RoomForUsers",
+  })
+  void greedyUsersWinWithoutEachOtherRule(String fault, String property) {
+    greedyUsersWinWithoutTheRule(fault, property);
+  }
+
+  /** docs/protocol.md lists this event under "What can still break an xT". */
+  @Tag("nightly")
+  @Test
+  void greedyUsersWinIfAMemberLosesTheLeadWithTwoBlocksInARow() {
+    var result = new Tlc(directory, "OpRestarts").check("op-restarts", "none", "MaxDropped = 2");
+
+    assertThat(result.violated()).hasValue("NoRestartBreaks");
   }
 }
