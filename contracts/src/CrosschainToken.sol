@@ -8,21 +8,28 @@ import {ERC20Crosschain} from "@openzeppelin/contracts/token/ERC20/extensions/ER
 import {ERC20Permit} from "@openzeppelin/contracts/token/ERC20/extensions/ERC20Permit.sol";
 import {InteroperableAddress} from "@openzeppelin/contracts/utils/draft-InteroperableAddress.sol";
 import {SafeCast} from "@openzeppelin/contracts/utils/math/SafeCast.sol";
+import {HourlyLimit} from "./HourlyLimit.sol";
 
-/// @title OpenZeppelin's cross-chain token, with named peers and a limit on what each of them may mint.
+/// @title OpenZeppelin's cross-chain token, with named peers and limits on what each of them may mint.
 /// @notice A transfer burns here and mints there in one xT. A rollup that turns hostile can mint at most its limit,
-/// plus what this chain has sent to it. A rollup that is no peer can mint nothing.
+/// plus what this chain has sent to it, and only as fast as its hourly limit allows. A rollup that is no peer can mint
+/// nothing.
 contract CrosschainToken is ERC20Crosschain, ERC20Permit, Ownable2Step {
+    using HourlyLimit for HourlyLimit.Allowance;
+
     /// @notice The owner has named no peer on that rollup.
     error NoPeer(uint256 chainId);
 
     /// @notice The transfer would take the peer's net mint above its limit.
     error MintLimitExceeded(uint256 chainId, int256 netMinted, uint256 limit);
 
+    /// @notice The transfer is larger than what is left of the peer's hourly limit.
+    error HourlyLimitExceeded(uint256 chainId, uint256 amount, uint256 available);
+
     /// @notice The receiver has a chain but no address, or the zero address.
     error InvalidReceiver(bytes receiver);
 
-    event PeerSet(uint256 indexed chainId, address token, uint256 mintLimit);
+    event PeerSet(uint256 indexed chainId, address token, uint256 mintLimit, uint256 hourlyLimit);
 
     /// @notice The ERC-7786 gateway.
     address public immutable adapter;
@@ -32,6 +39,8 @@ contract CrosschainToken is ERC20Crosschain, ERC20Permit, Ownable2Step {
 
     /// @notice The tokens received from a rollup, less those sent to it.
     mapping(uint256 chainId => int256) public netMinted;
+
+    mapping(uint256 chainId => HourlyLimit.Allowance) private _hourly;
 
     /// @param owner_ names the peers, and gets the supply
     /// @param supply what exists on this rollup at first; usually zero on all rollups but one
@@ -45,12 +54,21 @@ contract CrosschainToken is ERC20Crosschain, ERC20Permit, Ownable2Step {
         _mint(owner_, supply);
     }
 
-    /// @notice Names this token's contract on another rollup, or changes it or its limit. The net mint stays.
+    /// @notice Names this token's contract on another rollup, or changes it or its limits. What it has minted
+    /// still counts against both.
     /// @param token the zero address stops all transfers to and from that rollup
-    function setPeer(uint256 chainId, address token, uint256 limit) external onlyOwner {
+    /// @param limit the most that `netMinted` may reach
+    /// @param hourlyLimit how far `netMinted` may rise at once, and again in each hour; tokens that come home count too
+    function setPeer(uint256 chainId, address token, uint256 limit, uint256 hourlyLimit) external onlyOwner {
         _setLink(adapter, InteroperableAddress.formatEvmV1(chainId, token), true);
         mintLimit[chainId] = limit;
-        emit PeerSet(chainId, token, limit);
+        _hourly[chainId].setLimit(hourlyLimit);
+        emit PeerSet(chainId, token, limit, hourlyLimit);
+    }
+
+    /// @notice Returns a peer's hourly limit, and how much of it is left now, in the token's smallest unit.
+    function hourlyMint(uint256 chainId) external view returns (uint256 limit, uint256 available) {
+        return (_hourly[chainId].limit(), _hourly[chainId].available());
     }
 
     /// @dev OpenZeppelin cannot remove a link, and a hostile rollup can send in the name of the zero address too.
@@ -66,6 +84,7 @@ contract CrosschainToken is ERC20Crosschain, ERC20Permit, Ownable2Step {
         (address gateway,) = getLink(InteroperableAddress.formatEvmV1(chainId));
         require(gateway != address(0), NoPeer(chainId));
         netMinted[chainId] -= SafeCast.toInt256(amount);
+        _hourly[chainId].giveBack(amount);
         return super._crosschainTransfer(from, InteroperableAddress.formatEvmV1(chainId, receiver), amount);
     }
 
@@ -77,6 +96,9 @@ contract CrosschainToken is ERC20Crosschain, ERC20Permit, Ownable2Step {
         (,, uint256 amount) = abi.decode(payload, (bytes, bytes, uint256));
         int256 net = netMinted[chainId] + SafeCast.toInt256(amount);
         require(net <= 0 || uint256(net) <= mintLimit[chainId], MintLimitExceeded(chainId, net, mintLimit[chainId]));
+        if (!_hourly[chainId].tryTake(amount)) {
+            revert HourlyLimitExceeded(chainId, amount, _hourly[chainId].available());
+        }
         netMinted[chainId] = net;
         super._processMessage(gateway, receiveId, sender, payload);
     }

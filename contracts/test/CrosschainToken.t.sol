@@ -25,8 +25,8 @@ contract CrosschainTokenTest is TwoRollups {
         adapter = new Erc7786Adapter(router);
         onA = new CrosschainToken("Token", "T", address(adapter), address(this), SUPPLY);
         onB = new CrosschainToken("Token", "T", address(adapter), address(this), 0);
-        onA.setPeer(CHAIN_B, address(onB), 0);
-        onB.setPeer(CHAIN_A, address(onA), LIMIT);
+        onA.setPeer(CHAIN_B, address(onB), 0, SUPPLY);
+        onB.setPeer(CHAIN_A, address(onA), LIMIT, SUPPLY);
         onA.transfer(ALICE, SUPPLY);
     }
 
@@ -49,15 +49,62 @@ contract CrosschainTokenTest is TwoRollups {
         _commit(_send(onA, CHAIN_B, 100), _serve(CHAIN_A, 1));
         CrosschainToken inflated = new CrosschainToken("Token", "T", address(adapter), ALICE, 1e30);
         vm.prank(ALICE);
-        inflated.setPeer(CHAIN_A, address(onA), 0);
-        onA.setPeer(CHAIN_B, address(inflated), 0);
+        inflated.setPeer(CHAIN_A, address(onA), 0, SUPPLY);
+        onA.setPeer(CHAIN_B, address(inflated), 0, SUPPLY);
 
         bytes memory reason = abi.encodeWithSelector(CrosschainToken.MintLimitExceeded.selector, CHAIN_B, 1, 0);
         _abortOnA(_serve(CHAIN_B, 1), _send(inflated, CHAIN_A, 101), reason);
     }
 
+    function test_aPeerMintsItsHourlyLimitAndThenOnlyAsTimePasses() external {
+        onB.setPeer(CHAIN_A, address(onA), LIMIT, 100);
+        _mintsExactly(100);
+        _wait(15 minutes);
+        _mintsExactly(25);
+        _wait(10 hours);
+        _mintsExactly(100);
+    }
+
+    function test_tokensThatComeHomeCountAgainstTheHourlyLimit() external {
+        onA.setPeer(CHAIN_B, address(onB), 0, 100);
+        _commit(_send(onA, CHAIN_B, LIMIT), _serve(CHAIN_A, 1));
+
+        bytes memory reason = abi.encodeWithSelector(CrosschainToken.HourlyLimitExceeded.selector, CHAIN_B, 101, 100);
+        _abortOnA(_serve(CHAIN_B, 1), _send(onB, CHAIN_A, 101), reason);
+    }
+
+    function test_aRoundTripDoesNotUseUpTheHourlyLimit() external {
+        onB.setPeer(CHAIN_A, address(onA), LIMIT, 100);
+        _mintsExactly(100);
+        _commit(_serve(CHAIN_B, 1), _send(onB, CHAIN_A, 60));
+        _mintsExactly(60);
+    }
+
+    function test_aNewHourlyLimitKeepsWhatWasUsedAndLetsTokensLeave() external {
+        onB.setPeer(CHAIN_A, address(onA), LIMIT, 100);
+        _mintsExactly(100);
+        _wait(30 minutes);
+        onB.setPeer(CHAIN_A, address(onA), LIMIT, 200);
+        _mintsExactly(150);
+
+        onB.setPeer(CHAIN_A, address(onA), LIMIT, 10);
+        _commit(_serve(CHAIN_B, 1), _send(onB, CHAIN_A, 1));
+        _mintsExactly(0);
+    }
+
+    /// forge-config: default.fuzz.runs = 24
+    function testFuzz_aLegThatFitsTheHourlyLimitFitsInEveryLaterBlock(uint8 minutesBefore, uint16 delay) external {
+        onB.setPeer(CHAIN_A, address(onA), LIMIT, 100);
+        _mintsExactly(100);
+        _wait(uint256(minutesBefore) * 1 minutes);
+        (, uint256 available) = onB.hourlyMint(CHAIN_A);
+
+        _wait(delay);
+        _commit(_send(onA, CHAIN_B, available), _serve(CHAIN_A, 1));
+    }
+
     function test_aContractThatIsNoPeerMintsNothing() external {
-        onB.setPeer(CHAIN_A, address(0xbeef), LIMIT);
+        onB.setPeer(CHAIN_A, address(0xbeef), LIMIT, SUPPLY);
         bytes memory reason = abi.encodeWithSelector(
             ERC7786Recipient.ERC7786RecipientUnauthorizedGateway.selector,
             adapter,
@@ -69,7 +116,7 @@ contract CrosschainTokenTest is TwoRollups {
     /// @dev A hostile rollup can send in the name of any address, so naming another peer does not stop it.
     function test_theZeroAddressCutsAPeerOff() external {
         _commit(_send(onA, CHAIN_B, 100), _serve(CHAIN_A, 1));
-        onA.setPeer(CHAIN_B, address(0), 0);
+        onA.setPeer(CHAIN_B, address(0), 0, SUPPLY);
 
         bytes memory payload = abi.encode("", abi.encodePacked(address(0xbad)), 100);
         address adapterOfB = router.proxyOf(CHAIN_B, address(adapter));
@@ -80,7 +127,7 @@ contract CrosschainTokenTest is TwoRollups {
         bytes memory reason = abi.encodeWithSelector(CrosschainToken.NoPeer.selector, CHAIN_B);
         _abortOnA(_send(onA, CHAIN_B, 1), _serve(CHAIN_A, 1), reason);
 
-        onA.setPeer(CHAIN_B, address(onB), 0);
+        onA.setPeer(CHAIN_B, address(onB), 0, SUPPLY);
         _commit(_serve(CHAIN_B, 1), _send(onB, CHAIN_A, 100));
         vm.assertEq(onA.balanceOf(ALICE), SUPPLY);
     }
@@ -104,7 +151,19 @@ contract CrosschainTokenTest is TwoRollups {
         _abortOnA(_send(onA, 5, 1), _serve(CHAIN_A, 1), abi.encodeWithSelector(CrosschainToken.NoPeer.selector, 5));
         vm.expectPartialRevert(Ownable.OwnableUnauthorizedAccount.selector);
         vm.prank(ALICE);
-        onA.setPeer(5, ALICE, 1);
+        onA.setPeer(5, ALICE, 1, SUPPLY);
+    }
+
+    /// @dev Checks that B refuses one token more from A, and then mints the amount.
+    function _mintsExactly(uint256 amount) private {
+        bytes memory reason =
+            abi.encodeWithSelector(CrosschainToken.HourlyLimitExceeded.selector, CHAIN_A, amount + 1, amount);
+        _abortOnB(_send(onA, CHAIN_B, amount + 1), _serve(CHAIN_A, 1), reason);
+        _commit(_send(onA, CHAIN_B, amount), _serve(CHAIN_A, 1));
+    }
+
+    function _wait(uint256 time) private {
+        vm.warp(vm.getBlockTimestamp() + time);
     }
 
     function _send(CrosschainToken token, uint256 to, uint256 amount) private pure returns (Leg memory) {

@@ -53,7 +53,7 @@ contract OrdersAndTransfersTest is SignedOrders {
         address adapter = address(new Erc7786Adapter(router));
         for (uint256 i = 0; i < 2; i++) tokens[i] = new CrosschainToken("T", "T", adapter, address(this), 2 * FUNDS);
         for (uint256 i = 0; i < 2; i++) {
-            tokens[i].setPeer(chains[1 - i], address(tokens[1 - i]), LIMIT);
+            tokens[i].setPeer(chains[1 - i], address(tokens[1 - i]), LIMIT, type(uint256).max);
             for (uint256 user = 0; user < 2; user++) {
                 tokens[i].transfer(users[user], FUNDS);
                 vm.prank(users[user]);

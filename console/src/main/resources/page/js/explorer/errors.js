@@ -48,6 +48,7 @@ export const WORDS = {
 
   // The cross-chain token.
   NoPeer: 'The token has no peer on rollup {chainId}.',
+  HourlyLimitExceeded: 'The token’s hourly limit lets only {available} come from rollup {chainId} now, not {amount}.',
   MintLimitExceeded: 'Transfers from rollup {chainId} would mint {netMinted} in all, but the token’s limit is {limit}.',
   InvalidReceiver: 'The receiver has no address, or the zero address.',
 

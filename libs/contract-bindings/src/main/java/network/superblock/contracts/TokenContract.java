@@ -22,9 +22,15 @@ public final class TokenContract {
     return TOKEN.creation(name, symbol, SharedContract.adapter(mailbox).address(), owner, supply);
   }
 
-  /** Names the token's contract on another rollup, and the most that it may mint here. */
-  public static Bytes setPeer(ChainId chain, Address token, BigInteger mintLimit) {
-    return TOKEN.call("setPeer", chain, token, mintLimit);
+  /**
+   * Names the token's contract on another rollup. Both limits are in the token's smallest unit.
+   *
+   * @param mintLimit the most that the peer may mint here, beyond what was sent to it
+   * @param hourlyLimit the net amount that may come from it at once, and again in each hour
+   */
+  public static Bytes setPeer(
+      ChainId chain, Address token, BigInteger mintLimit, BigInteger hourlyLimit) {
+    return TOKEN.call("setPeer", chain, token, mintLimit, hourlyLimit);
   }
 
   /** Burns the caller's tokens. The destination's leg must serve one call of this rollup. */

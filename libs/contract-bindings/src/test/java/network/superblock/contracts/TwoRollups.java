@@ -40,8 +40,8 @@ final class TwoRollups {
     deploy(a, supply);
     deploy(b, BigInteger.ZERO);
     var token = contracts.token();
-    a.send(contracts.owner(), token, TokenContract.setPeer(b.id(), token, supply));
-    b.send(contracts.owner(), token, TokenContract.setPeer(a.id(), token, supply));
+    a.send(contracts.owner(), token, TokenContract.setPeer(b.id(), token, supply, supply));
+    b.send(contracts.owner(), token, TokenContract.setPeer(a.id(), token, supply, supply));
   }
 
   private void deploy(TestChain chain, BigInteger supply) {

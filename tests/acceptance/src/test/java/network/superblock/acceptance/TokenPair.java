@@ -57,7 +57,7 @@ public final class TokenPair {
       clients.put(chain, new NodeClient(url));
       addresses.put(chain, deploy(chain, creation(chain.equals(A) ? SUPPLY : 0)));
     }
-    send(A, TokenContract.setPeer(B, on(B), BigInteger.ZERO));
+    send(A, TokenContract.setPeer(B, on(B), BigInteger.ZERO, BigInteger.valueOf(SUPPLY)));
     limitMinting(mintLimit);
   }
 
@@ -86,7 +86,7 @@ public final class TokenPair {
 
   /** Lets A mint this much on B, beyond what B has sent to it. */
   public void limitMinting(long limit) {
-    send(B, TokenContract.setPeer(A, on(A), BigInteger.valueOf(limit)));
+    send(B, TokenContract.setPeer(A, on(A), BigInteger.valueOf(limit), BigInteger.valueOf(SUPPLY)));
   }
 
   /** Gives tokens on A to a new user, who has no ether. */

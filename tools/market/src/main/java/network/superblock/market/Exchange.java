@@ -75,8 +75,10 @@ record Exchange(Side a, Side b, Address remoteSwap, Address swapRouter) {
     batch.create(
         MarketCode.own(
             "OneBlockTransfer", router, side.gold(), peer.chain(), peer.oneBlockTransfer()));
-    batch.call(side.gold(), TokenContract.setPeer(peer.chain(), peer.gold(), ISSUE), CALL_GAS);
-    batch.call(side.silver(), TokenContract.setPeer(peer.chain(), peer.silver(), ISSUE), CALL_GAS);
+    batch.call(
+        side.gold(), TokenContract.setPeer(peer.chain(), peer.gold(), ISSUE, ISSUE), CALL_GAS);
+    batch.call(
+        side.silver(), TokenContract.setPeer(peer.chain(), peer.silver(), ISSUE, ISSUE), CALL_GAS);
   }
 
   /** Adds the ether, tokens and allowances that a role needs for some hours. */

@@ -43,6 +43,9 @@ public final class GenesisState {
   /** The demo token moves between this many rollups, from the first on. */
   private static final int TOKEN_PEERS = 3;
 
+  /** This is all that the peers have together, so it holds up no demo and no benchmark. */
+  private static final BigInteger HOURLY_LIMIT = SUPPLY.multiply(BigInteger.valueOf(TOKEN_PEERS));
+
   private GenesisState() {}
 
   public static SortedMap<Address, Account> of(Rollup rollup) {
@@ -89,7 +92,9 @@ public final class GenesisState {
     var batch = new TransactionBatch(chain, Accounts.owner(), CALL_GAS);
     for (var index = 0; index < TOKEN_PEERS; index++) {
       if (index != rollup.index()) {
-        batch.call(token, TokenContract.setPeer(Rollup.number(index).chain(), token, SUPPLY));
+        batch.call(
+            token,
+            TokenContract.setPeer(Rollup.number(index).chain(), token, SUPPLY, HOURLY_LIMIT));
       }
     }
     for (var user : Accounts.users()) {
