@@ -71,7 +71,7 @@ public final class OrderRelay {
   private final FairCalls turns = new FairCalls("relay", 8, 6, Duration.ofSeconds(1));
 
   /** All callers whose orders keep failing share one slow place. */
-  private final FairCalls slowTurns = FairCalls.paced("relay-slowly", Duration.ZERO);
+  private final FairCalls slowTurns = FairCalls.paced("relay-slowly", 1, Duration.ZERO);
 
   private final FailingCallers failing = new FailingCallers();
   private final Map<Object, CompletableFuture<Void>> running = new ConcurrentHashMap<>();

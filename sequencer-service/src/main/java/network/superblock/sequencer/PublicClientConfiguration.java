@@ -53,7 +53,7 @@ class PublicClientConfiguration {
 
   @Bean
   PublicCalls publicCalls(PublicClient clients) {
-    return new PublicCalls(clients, clock, settings.nodeTimeout());
+    return new PublicCalls(clients, clock, settings.nodeTimeout(), settings.extraMethods());
   }
 
   @Bean

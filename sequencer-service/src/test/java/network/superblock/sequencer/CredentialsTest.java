@@ -128,6 +128,29 @@ class CredentialsTest {
         .isTrue();
   }
 
+  /** A caller's filters show under which name the sequencer counts a call. */
+  @Test
+  void onlyTheQueueCallsInTheNameOfAUser() {
+    var token =
+        QueueToken.sign(
+                networkId,
+                CHAIN,
+                SimulationPurpose.USER,
+                QUEUE,
+                TestNetwork.keyOf(QUEUE),
+                network.clock().instant())
+            .header();
+    var user = QueueToken.USER_HEADER;
+    for (var i = 0; i < 64; i++) {
+      call("eth_newFilter", QueueToken.HEADER, token, user, "10.0.0.4").required("result");
+    }
+
+    assertThat(call("eth_newFilter", FROM, "10.0.0.4").toString()).contains("too many filters");
+    assertThat(call("eth_newFilter", QueueToken.HEADER, token, user, "10.0.0.5").has("result"))
+        .isTrue();
+    assertThat(call("eth_newFilter", FROM, "10.0.0.6", user, "10.0.0.4").has("result")).isTrue();
+  }
+
   private static String token(ChainId chain, Signer key, Duration age) {
     var issued = network.clock().instant().minus(age);
     return QueueToken.sign(networkId, chain, SimulationPurpose.OFFER, QUEUE, key, issued).header();

@@ -104,6 +104,7 @@ class JsonRpcTest {
   @Test
   void labelsNoMetricWithAMethodThatAUserInvents() {
     fails(-32601, sequencer.call("eth_invented"));
+    sequencer.call("eth_chainId");
     var calls = sequencer.service().client().actuator().metric("superblock.rpc.calls");
     assertThat(calls.availableTags().toString())
         .contains("forwarded")
@@ -124,6 +125,9 @@ class JsonRpcTest {
         "miner_stop",
         "txpool_content",
         "eth_sendTransaction",
+        "eth_createAccessList",
+        "eth_simulateV1",
+        "eth_getAccount",
         "eth_sign",
         "eth_signTransaction",
         "eth_sendUnsignedTransaction",

@@ -169,9 +169,10 @@ class PublicCallsTest {
           eth_estimateGas | [{"gaſ":"0xffffffff"}] | as gas
           eth_call | [{},"latest",{},{"number":"0x2"}] | a block's number
           eth_fillTransaction | [{"blobs":["0x00"]}] | no blobs
-          eth_simulateV1 | [{"blockStateCalls":[{"calls":[{"gas":"0xffffff"}]},{"calls":[{}]}]}] | gas together
-          eth_simulateV1 | [{"blockStateCalls":[{"calls":[null]}]}] | each is an object
-          eth_simulateV1 | [{"blockStateCalls":[{"Calls":[{}]}]}] | write Calls as calls
+          eth_call | [{"blobs":["0x00"]}] | no blobs
+          eth_call | [null] | a call is an object
+          eth_fillTransaction | [{"gas":"0x5208","GAS":null}] | write GAS as gas
+          eth_feeHistory | ["0X400","latest",[50]] | a number of blocks
           eth_getLogs | [{"FromBlock":"0x0"}] | write FromBlock as fromBlock
           eth_getLogs | [{"fromBlock":"0x0","toBlock":"0xffffff"}] | beyond current head
           """)

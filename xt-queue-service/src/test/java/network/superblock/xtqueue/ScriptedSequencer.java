@@ -38,6 +38,7 @@ final class ScriptedSequencer implements AutoCloseable {
   private final HttpServer server;
   private final Map<String, String> results = new ConcurrentHashMap<>();
   private volatile String token = "";
+  private volatile String user = "";
   private volatile Function<SimulateLegRequest, String> script =
       _ -> error(-32601, "no such method");
 
@@ -79,6 +80,10 @@ final class ScriptedSequencer implements AutoCloseable {
     return QueueToken.parse(token);
   }
 
+  String lastUser() {
+    return user;
+  }
+
   void answers(String rest) {
     script = _ -> rest;
   }
@@ -103,6 +108,7 @@ final class ScriptedSequencer implements AutoCloseable {
   private void serve(HttpExchange exchange) throws IOException {
     try (exchange) {
       token = String.valueOf(exchange.getRequestHeaders().getFirst(QueueToken.HEADER));
+      user = String.valueOf(exchange.getRequestHeaders().getFirst(QueueToken.USER_HEADER));
       var request = JSON.readTree(exchange.getRequestBody().readAllBytes());
       var answer =
           "{\"jsonrpc\":\"2.0\",\"id\":%s,%s}".formatted(request.get("id"), answer(request));

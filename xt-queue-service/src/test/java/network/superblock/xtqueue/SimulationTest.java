@@ -253,6 +253,8 @@ class SimulationTest {
     } finally {
       held.dispose();
     }
+    simulator.simulate("10.0.0.7", Mono.just(xt)).block();
+    assertThat(onA.lastUser()).isEqualTo("10.0.0.7");
   }
 
   @Test

@@ -1,7 +1,7 @@
 package network.superblock.sequencer.calls;
 
-import static network.superblock.sequencer.calls.GasCap.field;
-import static network.superblock.sequencer.calls.GasCap.isAbsent;
+import static network.superblock.sequencer.calls.WorkLimits.field;
+import static network.superblock.sequencer.calls.WorkLimits.isAbsent;
 
 import java.time.Duration;
 import java.time.InstantSource;

@@ -1,7 +1,5 @@
 package network.superblock.sequencer.calls;
 
-import static network.superblock.sequencer.calls.GasCap.field;
-
 import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
@@ -19,8 +17,6 @@ final class OpenFilters {
 
   private static final int PER_CALLER = 64;
   private static final int ALL = 2_048;
-  private static final int ALTERNATIVES = 64;
-  private static final int CRITERIA_LENGTH = 16_384;
 
   /** Geth drops a filter five to ten minutes after the last call for its changes. */
   private static final Duration FORGOTTEN = Duration.ofMinutes(10);
@@ -34,14 +30,8 @@ final class OpenFilters {
     this.clock = clock;
   }
 
-  /** Throws a {@link JsonRpcException} unless the caller may open a filter with these criteria. */
-  synchronized void requireRoom(String caller, JsonNode criteria) {
-    var topics = field(criteria, "topics").valueStream().mapToInt(JsonNode::size).sum();
-    if (field(criteria, "address").size() + topics > ALTERNATIVES
-        || criteria.toString().length() > CRITERIA_LENGTH) {
-      throw JsonRpcException.invalidParams(
-          "a filter lists at most " + ALTERNATIVES + " addresses and topics");
-    }
+  /** Throws a {@link JsonRpcException} unless the caller may open one more filter. */
+  synchronized void requireRoom(String caller) {
     var oldest = clock.instant().minus(FORGOTTEN);
     filters.values().removeIf(filter -> filter.polled().isBefore(oldest));
     var own = filters.values().stream().filter(filter -> filter.caller().equals(caller)).count();

@@ -7,7 +7,6 @@ import java.util.Set;
 import java.util.concurrent.Callable;
 import java.util.function.Function;
 import java.util.function.Supplier;
-import java.util.regex.Pattern;
 import network.superblock.clients.execution.ExecutionClient;
 import network.superblock.ethereum.jsonrpc.JsonRpcException;
 import network.superblock.service.jsonrpc.FairCalls;
@@ -18,61 +17,46 @@ import reactor.core.publisher.Mono;
 import reactor.core.publisher.Sinks;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.ArrayNode;
+import tools.jackson.databind.node.ObjectNode;
 
 /**
  * Passes users' calls to the execution clients, within limits that leave the processor to block
- * building. Cheap reads never wait for executions. See docs/rollups/sequencer.md, "Limits".
+ * building. Cheap reads never wait for executions, and no caller gets all places of a queue. See
+ * docs/rollups/sequencer.md, "Limits".
  */
 public final class PublicCalls {
-
-  /** These need only the chain, so a second client can answer them. */
-  private static final Set<String> EXECUTIONS =
-      Set.of(
-          "eth_call",
-          "eth_estimateGas",
-          "eth_createAccessList",
-          "eth_simulateV1",
-          "eth_fillTransaction",
-          "eth_feeHistory",
-          "eth_getProof",
-          "eth_getStorageValues");
-
-  private static final Pattern CHEAP =
-      Pattern.compile(
-          "(net|web3)_\\w+|eth_(chainId|blockNumber|gasPrice|maxPriorityFeePerGas|blobBaseFee|baseFee"
-              + "|syncing|config|get(Balance|Code|StorageAt|TransactionCount|Header\\w+))");
-
-  /** The client loads a block's body or receipts for these, and users choose their size. */
-  private static final Pattern LOOKUPS =
-      Pattern.compile(
-          "eth_get((Raw)?Transaction(By\\w+|Receipt)|Block(By|Transaction)\\w+|Uncle\\w+)");
 
   private static final Duration SLOW = Duration.ofMillis(250);
 
   private final PublicClient clients;
   private final FairCalls reads = new FairCalls("public-read", 16, 4, SLOW);
-  private final FairCalls lookups = new FairCalls("public-lookup", 2, 2, SLOW);
-  private final FairCalls largeReads = FairCalls.paced("public-large-read", Duration.ZERO);
-  private final FairCalls filterChanges = FairCalls.paced("public-filter", SLOW);
+  private final FairCalls lookups = new FairCalls("public-lookup", 3, 2, SLOW);
+  private final FairCalls largeReads = FairCalls.paced("public-large-read", 2, Duration.ZERO);
+  private final FairCalls filterChanges = FairCalls.paced("public-filter", 2, SLOW);
   private final LargeAnswers large = new LargeAnswers();
   private final Duration patience;
   private final FairCalls executions;
   private final FairCalls offerSimulations;
   private final OpenFilters filters;
   private final LogSearch logs;
+  private final Set<String> extraMethods;
 
   /**
    * Sets the limits up.
    *
    * @param timeout limits a search for logs. A call that runs twice as long fails for its caller
+   * @param extraMethods further methods to forward; nothing bounds the work of one such call
    */
-  public PublicCalls(PublicClient clients, InstantSource clock, Duration timeout) {
+  public PublicCalls(
+      PublicClient clients, InstantSource clock, Duration timeout, Set<String> extraMethods) {
+    this.extraMethods = Set.copyOf(extraMethods);
     this.clients = clients;
     this.patience = timeout.multipliedBy(2);
-    var atATime = clients.hasSecondClient() ? 4 : 1;
-    this.executions = new FairCalls("public-execution", atATime, Math.ceilDiv(atATime, 2), SLOW);
+    var perCaller = clients.hasSecondClient() ? 2 : 1;
+    var forOffers = clients.hasSecondClient() ? 4 : 1;
+    this.executions = new FairCalls("public-execution", 2 * perCaller, perCaller, SLOW);
     this.offerSimulations =
-        new FairCalls("offer-simulation", atATime, atATime, ChronoUnit.FOREVER.getDuration());
+        new FairCalls("offer-simulation", forOffers, forOffers, ChronoUnit.FOREVER.getDuration());
     this.filters = new OpenFilters(clock);
     this.logs = new LogSearch(clock, timeout);
   }
@@ -109,9 +93,13 @@ public final class PublicCalls {
                 () -> new UnavailableException("the execution client does not answer in time")));
   }
 
-  /** Gives a client's result for a call, or fails with a {@link JsonRpcException}. */
+  /**
+   * Gives a client's result for a call, or fails with a {@link JsonRpcException}. It forwards only
+   * the methods that it names. Before you add one, find what bounds its work in the client: gas
+   * does not for {@code eth_createAccessList} and {@code eth_simulateV1}.
+   */
   public Mono<JsonNode> forward(Caller caller, String method, ArrayNode parameters) {
-    GasCap.apply(method, parameters);
+    WorkLimits.apply(method, parameters);
     var first = parameters.path(0);
     Function<ExecutionClient, JsonNode> call =
         client -> client.read(method, parameters.values().toArray());
@@ -123,8 +111,8 @@ public final class PublicCalls {
               filters
                   .criteriaOf(first)
                   .orElseThrow(() -> JsonRpcException.refused("filter not found")));
-      case "eth_newFilter" -> open(caller, first, call);
-      case "eth_newBlockFilter", "eth_newPendingTransactionFilter" -> open(caller, first, call);
+      case "eth_newFilter", "eth_newBlockFilter", "eth_newPendingTransactionFilter" ->
+          open(caller, first, call);
       case "eth_getFilterChanges" ->
           run(
                   filters.collectsContent(first) ? filterChanges : reads,
@@ -139,18 +127,56 @@ public final class PublicCalls {
               LargeAnswers.key(method, parameters),
               call);
       case "eth_uninstallFilter" -> read(caller, call).doOnNext(_ -> filters.closed(first));
-      default -> {
-        if (EXECUTIONS.contains(method)) {
-          yield execute(caller, () -> call.apply(clients.forExecution()));
-        }
-        if (LOOKUPS.matcher(method).matches() && !namesPending(parameters)) {
-          yield bySize(
-              lookups, clients::forReads, caller, LargeAnswers.key(method, parameters), call);
-        }
-        yield isCheap(method, parameters)
-            ? read(caller, call)
-            : execute(caller, () -> call.apply(clients.forReads()));
-      }
+      case "eth_call",
+          "eth_estimateGas",
+          "eth_feeHistory",
+          "eth_getProof",
+          "eth_getStorageValues" ->
+          execute(caller, () -> call.apply(clients.forExecution()));
+      case "eth_fillTransaction" -> execute(caller, () -> fill(clients.forExecution(), first));
+      // The client loads a block's body or receipts for these, and users choose their size.
+      case "eth_getBlockByHash",
+          "eth_getBlockByNumber",
+          "eth_getBlockTransactionCountByHash",
+          "eth_getBlockTransactionCountByNumber",
+          "eth_getTransactionByHash",
+          "eth_getTransactionByBlockHashAndIndex",
+          "eth_getTransactionByBlockNumberAndIndex",
+          "eth_getRawTransactionByHash",
+          "eth_getRawTransactionByBlockHashAndIndex",
+          "eth_getRawTransactionByBlockNumberAndIndex",
+          "eth_getTransactionReceipt",
+          "eth_getUncleByBlockHashAndIndex",
+          "eth_getUncleByBlockNumberAndIndex",
+          "eth_getUncleCountByBlockHash",
+          "eth_getUncleCountByBlockNumber" ->
+          namesPending(parameters)
+              ? executeOnFirst(caller, call)
+              : bySize(
+                  lookups, clients::forReads, caller, LargeAnswers.key(method, parameters), call);
+      case "eth_getBalance", "eth_getCode", "eth_getStorageAt", "eth_getHeaderByNumber" ->
+          namesPending(parameters) ? executeOnFirst(caller, call) : read(caller, call);
+      case "eth_baseFee",
+          "eth_blobBaseFee",
+          "eth_blockNumber",
+          "eth_capabilities",
+          "eth_chainId",
+          "eth_config",
+          "eth_gasPrice",
+          "eth_getHeaderByHash",
+          "eth_getTransactionCount",
+          "eth_maxPriorityFeePerGas",
+          "eth_syncing",
+          "net_listening",
+          "net_peerCount",
+          "net_version",
+          "web3_clientVersion",
+          "web3_sha3" ->
+          read(caller, call);
+      default ->
+          extraMethods.contains(method)
+              ? executeOnFirst(caller, call)
+              : Mono.error(JsonRpcException.methodNotFound(method));
     };
   }
 
@@ -171,14 +197,27 @@ public final class PublicCalls {
     return run(queue, caller, turn).flatMap(answer -> answer);
   }
 
+  /** Geth executes its mempool to make the pending block. It knows a pending nonce without that. */
   private static boolean namesPending(ArrayNode parameters) {
     return parameters.toString().contains("\"pending\"");
   }
 
-  /** Geth executes its mempool to make the pending block. It knows a pending nonce without that. */
-  private static boolean isCheap(String method, ArrayNode parameters) {
-    return CHEAP.matcher(method).matches()
-        && (method.equals("eth_getTransactionCount") || !namesPending(parameters));
+  private Mono<JsonNode> executeOnFirst(Caller caller, Function<ExecutionClient, JsonNode> call) {
+    return execute(caller, () -> call.apply(clients.forReads()));
+  }
+
+  /** Estimates the gas first, because the client's own estimate would not keep our limit. */
+  private static JsonNode fill(ExecutionClient client, JsonNode given) {
+    if (!(given instanceof ObjectNode call)) {
+      throw JsonRpcException.invalidParams("invalid argument 0: a call is an object");
+    }
+    if (WorkLimits.isAbsent(WorkLimits.field(call, "gas"))) {
+      // The nonce may lie behind transactions that still wait.
+      var estimate = call.arrayNode().add(call.deepCopy().without("nonce"));
+      WorkLimits.apply("eth_estimateGas", estimate);
+      call.set("gas", client.read("eth_estimateGas", estimate.get(0)));
+    }
+    return client.read("eth_fillTransaction", call);
   }
 
   private Mono<JsonNode> search(Caller caller, JsonNode criteria) {
@@ -194,7 +233,7 @@ public final class PublicCalls {
     return read(
         caller,
         client -> {
-          filters.requireRoom(caller.name(), criteria);
+          filters.requireRoom(caller.name());
           var id = call.apply(client);
           filters.opened(caller.name(), id, criteria);
           return id;

@@ -8,6 +8,8 @@ import network.superblock.protocol.NetworkId;
 import network.superblock.service.lifecycle.UnavailableException;
 import network.superblock.service.security.ServiceCallers;
 import network.superblock.service.simulation.QueueToken;
+import network.superblock.service.simulation.SimulationPurpose;
+import org.jspecify.annotations.Nullable;
 import org.springframework.http.HttpHeaders;
 import org.springframework.stereotype.Component;
 
@@ -32,7 +34,12 @@ final class QueueCallers implements ServiceCallers {
     return Optional.ofNullable(headers.getFirst(QueueToken.HEADER))
         .flatMap(QueueToken::parse)
         .filter(this::isSignedByTheQueue)
-        .map(token -> token.purpose().callerName());
+        .map(token -> nameOf(token.purpose(), headers.getFirst(QueueToken.USER_HEADER)));
+  }
+
+  /** Under one name, all users of the queue would wait behind the slowest of them. */
+  private static String nameOf(SimulationPurpose purpose, @Nullable String user) {
+    return purpose == SimulationPurpose.USER && user != null ? user : purpose.callerName();
   }
 
   private boolean isSignedByTheQueue(QueueToken token) {

@@ -2,7 +2,6 @@ package network.superblock.sequencer.http;
 
 import java.util.HashSet;
 import java.util.List;
-import java.util.Set;
 import java.util.function.Supplier;
 import java.util.regex.Pattern;
 import network.superblock.clients.execution.ExecutionClient;
@@ -37,15 +36,10 @@ final class RpcMethods {
 
   private static final JsonNodeFactory NODES = JsonNodeFactory.instance;
 
-  /** Other methods sign with the client's keys, steer the client, or can keep it busy for long. */
-  private static final Pattern PUBLIC =
-      Pattern.compile("(eth|net|web3)_(?!sign|send|resend|submit)\\w+");
-
   private final PublicCalls calls;
   private final SimulateLegRpcMethod simulations;
   private final WalletPublisherClient publisher;
   private final SettledTags tags;
-  private final Set<String> extraMethods;
   private final NetworkId network;
   private final ChainId chain;
   private final Address mailbox;
@@ -65,7 +59,6 @@ final class RpcMethods {
     this.simulations = simulations;
     this.publisher = publisher;
     this.tags = tags;
-    this.extraMethods = settings.extraMethods();
   }
 
   /** Gives the result of a call, or fails with a {@link JsonRpcException}. */
@@ -104,9 +97,6 @@ final class RpcMethods {
   }
 
   private Mono<JsonNode> forward(Caller caller, String method, ArrayNode given) {
-    if (!PUBLIC.matcher(method).matches() && !extraMethods.contains(method)) {
-      throw JsonRpcException.methodNotFound(method);
-    }
     // A filter would keep the number that the tag has now, and never report anything.
     if (method.equals("eth_newFilter")
         && SettledTags.NAMES.contains(given.at("/0/toBlock").asString(""))) {

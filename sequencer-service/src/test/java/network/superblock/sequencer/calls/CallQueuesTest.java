@@ -9,8 +9,10 @@ import java.lang.reflect.Proxy;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
+import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.atomic.AtomicInteger;
@@ -20,6 +22,8 @@ import network.superblock.service.security.Caller;
 import network.superblock.service.simulation.SimulationPurpose;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 import org.springframework.http.HttpHeaders;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
@@ -38,7 +42,7 @@ class CallQueuesTest {
               getClass().getClassLoader(),
               new Class<?>[] {ExecutionClient.class},
               (_, _, call) -> {
-                if (call[0].equals("eth_call")) {
+                if (call[0].equals("eth_call") || Arrays.deepToString(call).contains("slow")) {
                   release.await();
                 }
                 if (call[0].equals("eth_getTransactionReceipt")
@@ -56,16 +60,18 @@ class CallQueuesTest {
       new PublicCalls(
           new PublicClient(client, Optional.empty()),
           InstantSource.fixed(Instant.EPOCH),
-          Duration.ofSeconds(5));
+          Duration.ofMinutes(1),
+          Set.of("txpool_status"));
 
   @Test
-  void executionsRunOneAtATimeAndHoldUpNeitherReadsNorTheQueuesSimulations() {
+  void executionsRunTwoAtATimeAndHoldUpNeitherReadsNorTheQueuesSimulations() {
+    var _ = call("another hog", "eth_call", "latest");
     var _ = call("hog", "eth_call", "latest");
     var executions =
         List.of(
             call("a", "eth_estimateGas", "latest"),
             call("b", "eth_getBalance", "pending"),
-            call("c", "eth_methodOfANewerClient", "latest"));
+            call("c", "txpool_status", "latest"));
     try {
       assertThat(call("hog", "eth_getBalance", "latest").join()).isNotNull();
       var queue = caller(SimulationPurpose.OFFER.callerName());
@@ -78,18 +84,42 @@ class CallQueuesTest {
   }
 
   @Test
-  void aLargeReceiptIsReadOneAtATimeAndOtherReceiptsWaitForNothing() {
+  void aLargeReceiptIsReadTwoAtATimeAndOtherReceiptsWaitForNothing() {
     receipt("first", "0xab").join();
     var _ = call("hog", "eth_call", "latest");
     var large = IntStream.range(0, 16).mapToObj(i -> receipt("hog" + i, "0xAB")).toList();
     try {
-      await().until(() -> largeReads.get() > 1);
+      await().until(() -> largeReads.get() > 2);
       var honest = IntStream.range(0, 200).mapToObj(i -> receipt("wallet", "0x" + i)).toList();
 
       assertThat(honest).allMatch(answer -> answer.join().get("wasHeld").asBoolean());
-      assertThat(largeReads).hasValue(2);
+      assertThat(largeReads).hasValue(3);
     } finally {
       large.forEach(answer -> answer.cancel(true));
+      release.countDown();
+    }
+  }
+
+  @ParameterizedTest
+  @ValueSource(
+      strings = {
+        "eth_estimateGas",
+        "eth_getBlockByNumber",
+        "eth_getBalance",
+        "eth_getFilterChanges"
+      })
+  void noCallerHoldsAllPlaces(String method) {
+    var filter = call("wallet", "eth_newFilter", "latest").join();
+    var slow = JsonMapper.shared().createArrayNode().add(filter).add("slow");
+    var quick = JsonMapper.shared().createArrayNode().add(filter);
+    try {
+      for (var i = 0; i < 20; i++) {
+        var _ = calls.forward(caller("hog"), method, slow.deepCopy()).toFuture();
+      }
+
+      assertThat(calls.forward(caller("wallet"), method, quick).toFuture())
+          .succeedsWithin(Duration.ofSeconds(30));
+    } finally {
       release.countDown();
     }
   }
@@ -100,13 +130,13 @@ class CallQueuesTest {
         new PublicCalls(
             new PublicClient(client, Optional.empty()),
             InstantSource.fixed(Instant.EPOCH),
-            Duration.ofMillis(1));
+            Duration.ofMillis(1),
+            Set.of());
     var late = hasty.execute(caller("hog"), () -> client.read("eth_call")).toFuture();
     assertThatThrownBy(late::join).hasMessageContaining("does not answer in time");
 
     var wasHeld = new CompletableFuture<Boolean>();
-    var _ =
-        hasty.execute(caller("next"), () -> wasHeld.complete(release.getCount() > 0)).toFuture();
+    var _ = hasty.execute(caller("hog"), () -> wasHeld.complete(release.getCount() > 0)).toFuture();
     release.countDown();
 
     assertThat(wasHeld.join()).isFalse();
@@ -118,7 +148,11 @@ class CallQueuesTest {
   }
 
   private CompletableFuture<JsonNode> call(String caller, String method, String block) {
-    var parameters = JsonMapper.shared().createArrayNode().add("0x").add(block);
+    var parameters =
+        JsonMapper.shared()
+            .createArrayNode()
+            .add(JsonMapper.shared().createObjectNode())
+            .add(block);
     return calls.forward(caller(caller), method, parameters).toFuture();
   }
 

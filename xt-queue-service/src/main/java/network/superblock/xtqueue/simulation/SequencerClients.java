@@ -5,6 +5,7 @@ import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
 import java.util.Map;
+import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Executors;
 import java.util.function.Function;
@@ -13,6 +14,7 @@ import network.superblock.ethereum.ChainId;
 import network.superblock.ethereum.jsonrpc.JsonRpcException;
 import network.superblock.ethereum.jsonrpc.MalformedResponseException;
 import network.superblock.ethereum.signature.Signer;
+import network.superblock.jsonrpc.CallGuard;
 import network.superblock.jsonrpc.JsonRpcClient;
 import network.superblock.messages.Sender;
 import network.superblock.protocol.NetworkId;
@@ -43,15 +45,13 @@ final class SequencerClients {
 
   private record Use(ChainId chain, SimulationPurpose purpose) {}
 
-  private record Client(URI endpoint, JsonRpcClient rpc) {}
-
   private final SequencerEndpoints endpoints;
   private final CallGuardFactory guards;
   private final NetworkId network;
   private final Sender sender;
   private final Signer signer;
   private final InstantSource clock;
-  private final Map<Use, Client> clients = new ConcurrentHashMap<>();
+  private final Map<ChainId, CallGuard> guardsByChain = new ConcurrentHashMap<>();
   private final Map<Use, QueueToken> tokens = new ConcurrentHashMap<>();
 
   SequencerClients(
@@ -72,7 +72,7 @@ final class SequencerClients {
   /**
    * Runs calls to one sequencer, or fails with a {@link SimulationException} that names it.
    *
-   * @param timeout limits each call; a purpose always has the same one
+   * @param timeout limits each call
    * @param calls may throw an {@link IllegalArgumentException} for an answer that it cannot read
    */
   <T> Mono<T> ask(
@@ -83,7 +83,14 @@ final class SequencerClients {
     return Mono.defer(() -> Mono.justOrEmpty(endpoints.endpointOf(chain)))
         .switchIfEmpty(fail(Kind.SEQUENCER_SILENT, chain, "no endpoint is registered for it"))
         .publishOn(THREADS)
-        .map(endpoint -> calls.apply(client(new Use(chain, purpose), endpoint, timeout)))
+        .transformDeferredContextual((found, context) ->
+            found.map(endpoint ->
+                calls.apply(
+                    client(
+                        new Use(chain, purpose),
+                        context.getOrEmpty(QueueToken.USER_HEADER),
+                        endpoint,
+                        timeout))))
         .onErrorResume(failure ->
             switch (failure) {
               case UnavailableException _ ->
@@ -96,19 +103,23 @@ final class SequencerClients {
             });
   }
 
-  private JsonRpcClient client(Use use, URI endpoint, Duration timeout) {
-    var known = clients.get(use);
-    if (known != null && known.endpoint().equals(endpoint)) {
-      return known.rpc();
-    }
-    Interceptor withToken =
-        call ->
-            call.proceed(
-                call.request().newBuilder().header(QueueToken.HEADER, token(use).header()).build());
-    var guard = guards.create("sequencer-" + use.chain());
-    var rpc = new JsonRpcClient(endpoint, timeout, MAX_ANSWER, guard, withToken);
-    clients.put(use, new Client(endpoint, rpc));
-    return rpc;
+  /** Has all calls of some work count as this user's at the sequencers. */
+  static <T> Mono<T> onBehalfOf(String user, Mono<T> work) {
+    return work.contextWrite(context -> context.put(QueueToken.USER_HEADER, user));
+  }
+
+  /** All these clients share their connections. */
+  private JsonRpcClient client(Use use, Optional<String> user, URI endpoint, Duration timeout) {
+    Interceptor withNames =
+        call -> {
+          var headers =
+              call.request().headers().newBuilder().set(QueueToken.HEADER, token(use).header());
+          user.ifPresent(name -> headers.addUnsafeNonAscii(QueueToken.USER_HEADER, name));
+          return call.proceed(call.request().newBuilder().headers(headers.build()).build());
+        };
+    var guard =
+        guardsByChain.computeIfAbsent(use.chain(), chain -> guards.create("sequencer-" + chain));
+    return new JsonRpcClient(endpoint, timeout, MAX_ANSWER, guard, withNames);
   }
 
   private QueueToken token(Use use) {

@@ -85,7 +85,8 @@ public final class XtSimulator {
 
   /** Runs a user's work within the capacity and the time of one simulation. */
   <T> Mono<T> forUser(String caller, Mono<T> work) {
-    return forUsers.take(caller, inTime(SimulationPurpose.USER, work));
+    return forUsers.take(
+        caller, inTime(SimulationPurpose.USER, SequencerClients.onBehalfOf(caller, work)));
   }
 
   <T> Mono<T> ask(ChainId chain, SimulationPurpose purpose, Function<JsonRpcClient, T> calls) {

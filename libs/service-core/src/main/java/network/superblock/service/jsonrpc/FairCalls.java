@@ -24,8 +24,8 @@ public final class FairCalls {
   /** Beyond this number only callers with no waiting call get a place. */
   private static final int WAITING = 2_048;
 
-  /** A paced queue stays idle this many times as long as a slow call took. */
-  private static final int PAUSE = 2;
+  /** Slow calls fill one part in this many of a paced queue's time. */
+  private static final int PARTS = 3;
 
   private final int atATime;
   private final int perCaller;
@@ -61,11 +61,12 @@ public final class FairCalls {
   }
 
   /**
-   * Makes a queue with one place, in which calls longer than {@code slow} fill a third of the time
-   * at most, however many callers make them. Such a call's caller waits five times its length.
+   * Makes a queue in which calls longer than {@code slow} fill a third of the time at most, however
+   * many callers make them. A caller gets one place, and waits at least five times the length of
+   * such a call.
    */
-  public static FairCalls paced(String name, Duration slow) {
-    return new FairCalls(name, 1, 1, slow, PAUSE);
+  public static FairCalls paced(String name, int places, Duration slow) {
+    return new FairCalls(name, places, 1, slow, PARTS * places - 1);
   }
 
   /**
@@ -147,7 +148,7 @@ public final class FairCalls {
       var rest = took.compareTo(slow) > 0 ? took.toNanos() : 0;
       sleep(rest * pause);
       ended(caller);
-      sleep(rest * (pause + 1));
+      sleep(rest * Math.ceilDiv(pause + 1, atATime));
       rested(caller);
     }
   }

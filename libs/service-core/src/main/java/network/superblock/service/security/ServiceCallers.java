@@ -6,6 +6,9 @@ import org.springframework.http.HttpHeaders;
 /** Recognises requests of the network's own services, which have no API key. */
 public interface ServiceCallers {
 
-  /** Names the service that the headers prove to be the caller. It must not block. */
+  /**
+   * Names the service that the headers prove to be the caller, or the user for whom it calls. It
+   * must not block.
+   */
   Optional<String> nameOf(HttpHeaders headers);
 }

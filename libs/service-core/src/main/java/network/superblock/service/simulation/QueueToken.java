@@ -30,6 +30,9 @@ public record QueueToken(
 
   public static final String HEADER = "Superblock-Queue-Token";
 
+  /** Beside a token for {@code USER}, this header names the caller for whom the queue asks. */
+  public static final String USER_HEADER = "Superblock-User";
+
   /** The queue signs a new token after this time. */
   public static final Duration RENEWAL = Duration.ofMinutes(1);
 

@@ -1,0 +1,128 @@
+package network.superblock.sequencer.calls;
+
+import network.superblock.clients.execution.rpc.Hex;
+import network.superblock.ethereum.jsonrpc.JsonRpcException;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.node.ArrayNode;
+import tools.jackson.databind.node.ObjectNode;
+
+/** Bounds the work of a user's call, whatever the client's own settings are. */
+final class WorkLimits {
+
+  /** No transaction can have more gas (EIP-7825). */
+  static final long GAS = 1 << 24;
+
+  private static final long SMALLEST_TRANSACTION = 21_000;
+  private static final int PROOF_KEYS = 1_024;
+  private static final int HISTORY = 1_024;
+
+  /** For percentiles the client loads each block's transactions and receipts. */
+  private static final int HISTORY_WITH_PERCENTILES = 32;
+
+  /** Geth hashes each address and topic again for each block that it searches. */
+  private static final int ALTERNATIVES = 64;
+
+  private static final int CRITERIA_LENGTH = 16_384;
+
+  private WorkLimits() {}
+
+  /**
+   * Lowers the gas or the number of blocks in a call's parameters to its limit.
+   *
+   * @throws JsonRpcException if the call asks for other work beyond a limit
+   */
+  static void apply(String method, ArrayNode parameters) {
+    var first = parameters.path(0);
+    switch (method) {
+      case "eth_call" -> limitExecution(parameters, 1);
+      // Geth's estimate takes a smaller limit for none.
+      case "eth_estimateGas" -> limitExecution(parameters, SMALLEST_TRANSACTION);
+      case "eth_fillTransaction" -> requireNoBlobs(first);
+      case "eth_feeHistory" -> limitHistory(parameters);
+      case "eth_getProof" ->
+          require(
+              parameters.path(1).size() <= PROOF_KEYS,
+              "a proof has at most " + PROOF_KEYS + " keys");
+      case "eth_getLogs",
+          "eth_newFilter",
+          "eth_newBlockFilter",
+          "eth_newPendingTransactionFilter" ->
+          limitCriteria(first);
+      default -> {}
+    }
+  }
+
+  private static void limitExecution(ArrayNode parameters, long leastGas) {
+    if (!(parameters.path(0) instanceof ObjectNode call)) {
+      throw JsonRpcException.invalidParams("invalid argument 0: a call is an object");
+    }
+    var gas = gasOf(call);
+    setGas(call, gas >= leastGas ? Math.min(gas, GAS) : GAS);
+    requireNoBlobs(call);
+    // BLOCKHASH would walk the whole chain back to such a number, for 20 gas.
+    require(
+        isAbsent(field(parameters.path(3), "number")), "a call cannot override a block's number");
+  }
+
+  /** No gas pays for a blob's proofs. */
+  private static void requireNoBlobs(JsonNode call) {
+    require(isAbsent(field(call, "blobs")), "this rollup takes no blobs");
+  }
+
+  /** The method's specification lets a node answer with fewer blocks. */
+  private static void limitHistory(ArrayNode parameters) {
+    var text = parameters.path(0).asString("");
+    require(
+        text.matches("0x\\p{XDigit}{1,15}|0|[1-9]\\d{0,17}"),
+        "invalid argument 0: expected a number of blocks");
+    var most = parameters.path(2).isEmpty() ? HISTORY : HISTORY_WITH_PERCENTILES;
+    parameters.set(0, Hex.of(Math.min(Long.decode(text), most)));
+  }
+
+  private static void limitCriteria(JsonNode criteria) {
+    var topics = field(criteria, "topics").valueStream().mapToInt(JsonNode::size).sum();
+    require(
+        field(criteria, "address").size() + topics <= ALTERNATIVES
+            && criteria.toString().length() <= CRITERIA_LENGTH,
+        "a filter lists at most " + ALTERNATIVES + " addresses and topics");
+  }
+
+  private static void require(boolean holds, String rule) {
+    if (!holds) {
+      throw JsonRpcException.invalidParams(rule);
+    }
+  }
+
+  /** Returns 0 if the call names no gas. */
+  private static long gasOf(ObjectNode call) {
+    var gas = field(call, "gas");
+    if (isAbsent(gas)) {
+      return 0;
+    }
+    var text = gas.isString() ? gas.stringValue() : "";
+    if (!text.matches("0x\\p{XDigit}{1,16}")) {
+      throw JsonRpcException.invalidParams("gas is a hex number of at most 64 bits");
+    }
+    var value = Long.parseUnsignedLong(text.substring(2), 16);
+    return value < 0 ? Long.MAX_VALUE : value;
+  }
+
+  /** Anvil reads {@code gasLimit} as another name for {@code gas}. */
+  private static void setGas(ObjectNode call, long gas) {
+    call.put("gas", Hex.of(gas)).remove("gasLimit");
+  }
+
+  static boolean isAbsent(JsonNode value) {
+    return value.isMissingNode() || value.isNull();
+  }
+
+  /** Geth matches names in any case, so another spelling would get past the limits. */
+  static JsonNode field(JsonNode object, String name) {
+    for (var other : object.propertyNames()) {
+      if (other.equalsIgnoreCase(name) && !other.equals(name)) {
+        throw JsonRpcException.invalidParams("write " + other + " as " + name);
+      }
+    }
+    return object.path(name);
+  }
+}
