@@ -70,3 +70,10 @@ test('a lane names outstanding xTs and blocks that are kept back, if there are a
   assert.equal(words({ outstandingXts: ['0x01', '0x02'] }), `${words({})}, 2 xTs outstanding`);
   assert.equal(words({ blocksKeptBack: 1 }), `${words({})}, 1 block kept back`);
 });
+
+test('a lane gives the age of its last block, and does not call a frozen rollup building', () => {
+  const headAt = '2026-01-01T00:00:00Z';
+  const report = { state: 'BUILDING_FREE', head: { number: 7 }, headAt, blockTime: 1, outstandingXts: [] };
+  assert.equal(statusTextOf({ chain: 77777, report }, null, Date.parse(headAt) + 720_000, true),
+    'held up, block #7, 720 s old, every 1 s');
+});

@@ -5,6 +5,7 @@ import { test } from 'node:test';
 import { nothing, reduce } from '../../main/resources/page/js/state/store.js';
 import { clockOf, placeIn } from '../../main/resources/page/js/state/slots.js';
 import { progressOf } from '../../main/resources/page/js/state/xts.js';
+import { brokenXts, troubles } from '../../main/resources/page/js/state/progress.js';
 import { newestFirst } from '../../main/resources/page/js/state/superblocks.js';
 import { announcement, summary } from '../../main/resources/page/js/state/services.js';
 
@@ -193,4 +194,18 @@ test('what happens is told in words, newest first', () => {
     'xT 0xababab…abab aborted: timed out', '77777 votes for xT 0xababab…abab', 'xT 0xababab…abab starts on 77777, 88888',
   ]);
   assert.equal(state.log[0].tone, 'bad');
+});
+
+test('live services are not good while a health check fails or is silent', () => {
+  const live = configured.services.map(({ id, label }) => ({ type: 'service/state', id, label, status: 'live', at: 0 }));
+  const answer = (id, components) => ({ type: 'progress', id, health: components && { components } });
+  const tone = (state) => summary(state.services, troubles(state.progress)).tone;
+
+  const suspended = play(configured, ...live,
+    answer('xt-queue-service', { brokenXts: { status: 'UP', details: { count: 2 } } }),
+    answer('slots', { pairs: { status: 'DOWN', details: { reason: '1 and 2' } } }));
+  assert.deepEqual([tone(suspended), troubles(suspended.progress)], ['bad', ['slots: 1 and 2']]);
+  const resumed = reduce(suspended, answer('slots', { pairs: { status: 'UP' } }));
+  assert.deepEqual([tone(resumed), brokenXts(resumed.progress)], ['good', 2]);
+  assert.equal(tone(reduce(resumed, answer('slots'))), 'bad');
 });

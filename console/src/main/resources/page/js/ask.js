@@ -2,7 +2,7 @@
 
 const PATIENCE = 8000;
 
-/** The answer's JSON; throws an Error with the service's own words for what is wrong, and its `status`. */
+/** The answer's JSON; throws an Error with the service's own words for what is wrong, its `status` and `json`. */
 export async function ask(url, body) {
   const request = { signal: AbortSignal.timeout(PATIENCE), cache: 'no-store' };
   if (body !== undefined) {
@@ -20,7 +20,7 @@ export async function ask(url, body) {
   const json = await answer.json().catch(() => null);
   if (answer.ok) return json;
   const words = json?.detail ?? json?.title ?? `the network answers ${answer.status}`;
-  throw Object.assign(new Error(words), { status: answer.status });
+  throw Object.assign(new Error(words), { status: answer.status, json });
 }
 
 /** Calls a rollup's JSON-RPC, and returns the result. Another team may run the node that answers. */

@@ -15,6 +15,8 @@ import { drawSuperblocks } from './view/superblocks.js';
 import { followTheme } from './view/theme.js';
 import { drawXts } from './view/xts.js';
 
+const WITH_PROGRESS = ['slots', 'xts', 'superblocks', 'sequencer'];
+
 followTheme();
 offerSearch();
 start().catch((failure) => stop(`The console cannot start: ${failure.message}`));
@@ -39,6 +41,7 @@ async function start() {
   const listeners = new Map(services.map((service) => [service.id, listen(service, store)]));
   follow((event) => listeners.get(event.service)?.(event),
     () => listeners.forEach((listener) => listener({ type: 'unreachable' })));
+  services.filter(({ kind }) => WITH_PROGRESS.includes(kind)).forEach(({ id }) => watchProgress(id, store));
   if (network.demos) offerDemos(store);
   tick(store);
 }
@@ -63,7 +66,7 @@ function draw() {
 
 function paint(state, before) {
   const changed = (...parts) => parts.some((part) => state[part] !== before[part]);
-  if (changed('slots', 'lanes')) drawLanes(state);
+  if (changed('slots', 'lanes', 'progress')) drawLanes(state);
   if (changed('slots')) {
     drawPast(state.slots);
     drawClock(state.slots);
@@ -72,7 +75,7 @@ function paint(state, before) {
   if (changed('superblocks')) drawSuperblocks(state.superblocks);
   if (changed('peers', 'services')) drawPeers(state);
   if (changed('log')) drawLog(state.log);
-  if (changed('services')) drawServices(state.services);
+  if (changed('services', 'progress')) drawServices(state);
 }
 
 function listen(service, store) {
@@ -97,6 +100,16 @@ function listen(service, store) {
       refresh();
     } else if (feed.types.includes(type)) feed.onEvent(type, data);
   };
+}
+
+/** A stream stays connected while nothing moves, so only the health checks tell of a standstill. */
+async function watchProgress(id, store) {
+  if (!document.hidden) {
+    // A failing check answers 503, with the same JSON.
+    const health = await ask(`/services/${id}/actuator/health/progress`).catch((failure) => failure.json);
+    store.dispatch({ type: 'progress', id, health });
+  }
+  setTimeout(() => watchProgress(id, store), 3000);
 }
 
 function tick(store) {

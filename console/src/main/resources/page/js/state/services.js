@@ -18,7 +18,7 @@ function heard(state, { id, status, at }) {
 }
 
 /** In a word for the top of the page. */
-export function summary(state) {
+export function summary(state, troubles = []) {
   const all = Object.values(state);
   const lost = all.filter((each) => each.status === 'lost');
   const live = all.filter((each) => each.status === 'live');
@@ -27,6 +27,7 @@ export function summary(state) {
       tone: 'bad',
       text: lost.length === 1 ? `${lost[0].label} unreachable` : `${lost.length} of ${all.length} services unreachable`,
     };
+  if (troubles.length > 0) return { tone: 'bad', text: 'the network is held up' };
   if (live.length === all.length) return { tone: 'good', text: `all ${all.length} services live` };
   return { tone: 'wait', text: `connecting, ${live.length} of ${all.length}` };
 }

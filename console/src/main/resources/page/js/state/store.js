@@ -2,16 +2,20 @@
 
 import { lanes } from './lanes.js';
 import { log } from './log.js';
+import { progress } from './progress.js';
 import { services } from './services.js';
 import { noSlots, slots } from './slots.js';
 import { superblocks } from './superblocks.js';
 import { noXts, xts } from './xts.js';
 
-export const nothing = { services: {}, slots: noSlots, lanes: {}, xts: noXts, superblocks: {}, peers: {}, log: [] };
+export const nothing = {
+  services: {}, progress: {}, slots: noSlots, lanes: {}, xts: noXts, superblocks: {}, peers: {}, log: [],
+};
 
 export function reduce(state, action) {
   return {
     services: services(state.services, action),
+    progress: progress(state.progress, action),
     slots: slots(state.slots, action),
     lanes: lanes(state.lanes, action),
     xts: xts(state.xts, action),

@@ -2,7 +2,7 @@
 
 import { byId, el, hidden, keyed, set, text } from '../dom.js';
 import { placeIn } from '../state/slots.js';
-import { clockTime, count, plural, sequencerState, short } from '../text.js';
+import { clockTime, count, plural, sequencerState, short, wholeSeconds } from '../text.js';
 
 const MARKS = {
   start: 'xT starts',
@@ -17,10 +17,10 @@ const MARKS = {
 };
 
 export function drawLanes(state) {
-  const { slots, lanes, services } = state;
+  const { slots, lanes } = state;
   const slot = slots.latest === null ? null : slots.byNumber[slots.latest];
   const all = Object.values(lanes).sort((a, b) => a.chain - b.chain);
-  keyed(byId('lanes'), all, (lane) => lane.chain, create, (row, lane) => fill(row, lane, slot, services));
+  keyed(byId('lanes'), all, (lane) => lane.chain, create, (row, lane) => fill(row, lane, slot, state));
 }
 
 function create() {
@@ -32,20 +32,23 @@ function create() {
       el('ol', { class: 'marks' })));
 }
 
-function fill(row, lane, slot, services) {
+function fill(row, lane, slot, { services, progress, slots }) {
   const lost = services[`sequencer-${lane.chain}`]?.status === 'lost';
-  set(row, 'data-lost', lost);
+  const isHeldUp = progress[`sequencer-${lane.chain}`]?.reasons.length > 0;
+  set(row, 'data-lost', lost || isHeldUp);
   const [name, statusText] = row.firstElementChild.children;
   text(name, lane.chain);
-  text(statusText, lost ? 'sequencer unreachable' : statusTextOf(lane, slot));
+  text(statusText, lost ? 'sequencer unreachable' : statusTextOf(lane, slot, Date.now() + slots.offset, isHeldUp));
   const marks = slot ? lane.marks.filter((mark) => Date.parse(mark.at) >= Date.parse(slot.startedAt)) : [];
   keyed(row.querySelector('.marks'), marks, (mark) => mark.key, createMark, (mark, each) => place(mark, each, slot));
 }
 
-export function statusTextOf({ chain, report }, slot) {
+/** @param now the network's time, in milliseconds */
+export function statusTextOf({ chain, report }, slot, now, isHeldUp) {
   if (!report) return 'no answer yet';
-  const words = [sequencerState(report.state)];
+  const words = [isHeldUp ? 'held up' : sequencerState(report.state)];
   if (report.head) words.push(`block #${count(report.head.number)}`);
+  if (report.headAt) words.push(`${wholeSeconds(now - Date.parse(report.headAt))} old`);
   words.push(`every ${report.blockTime} s`);
   if (report.outstandingXts.length > 0) words.push(`${plural(report.outstandingXts.length, 'xT')} outstanding`);
   if (report.blocksKeptBack > 0) words.push(`${plural(report.blocksKeptBack, 'block')} kept back`);

@@ -1,13 +1,19 @@
 // Who is there: services and peers; and the log.
 
 import { byId, el, keyed, set, text } from '../dom.js';
+import { brokenXts, troubles } from '../state/progress.js';
 import { summary } from '../state/services.js';
-import { clockTime, shortPeer } from '../text.js';
+import { clockTime, plural, shortPeer } from '../text.js';
 
 const WORDS = { connecting: 'connecting', live: 'live', lost: 'unreachable, trying again' };
 
-export function drawServices(services) {
-  const whole = summary(services);
+export function drawServices({ services, progress }) {
+  const found = troubles(progress);
+  const whole = summary(services, found);
+  byId('troubles').hidden = found.length === 0;
+  keyed(byId('troubles'), found.entries(), ([index]) => index, () => el('li'), (item, [, words]) => text(item, words));
+  byId('broken').hidden = brokenXts(progress) === 0;
+  text(byId('broken').firstElementChild, plural(brokenXts(progress), 'xT is broken', 'xTs are broken'));
   set(byId('connection'), 'data-tone', whole.tone);
   text(byId('connection-text'), whole.text);
   keyed(byId('service-list'), Object.values(services), (each) => each.id, createService, fillService);

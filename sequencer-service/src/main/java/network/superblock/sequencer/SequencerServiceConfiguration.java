@@ -101,10 +101,13 @@ class SequencerServiceConfiguration {
 
   @Bean
   DependencyMonitor l2HealthIndicator(
-      ExecutionClient client, CoordinatorAccount coordinator, MeterRegistry meters) {
+      ExecutionClient client,
+      CoordinatorAccount coordinator,
+      SequencerMonitor monitor,
+      MeterRegistry meters) {
     var account = new AccountMeters(meters, "coordinator", coordinator.address());
     return DependencyMonitor.of(
-        new ExecutionClientHealthCheck(client, coordinator.address(), account));
+        new ExecutionClientHealthCheck(client, coordinator.address(), account, monitor::probed));
   }
 
   /** Writes preconfirmations, which are of no use when they come late. */

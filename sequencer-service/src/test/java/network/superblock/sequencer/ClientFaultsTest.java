@@ -141,7 +141,9 @@ class ClientFaultsTest {
     try (var rollup = TestRollup.onAnvil(71_068, network.clock());
         var sequencer = RunningSequencer.start(network, rollup)) {
       sequencer.makeBlocks(network.clock(), 1);
-      assertThat(sequencer.service().health("progress").status()).isEqualTo("UP");
+      assertNoProgress(sequencer, "takes no xT");
+      sequencer.awaitReady();
+      assertThat(sequencer.service().health("liveness").isUp()).isTrue();
 
       sequencer.makeBlocks(network.clock(), 11);
       assertNoProgress(sequencer, "last 12 blocks are not accepted");

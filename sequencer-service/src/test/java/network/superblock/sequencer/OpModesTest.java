@@ -100,7 +100,8 @@ class OpModesTest {
     assertThat(report.mode()).isEqualTo(Mode.OBSERVE);
     assertThat(report.observed().orElseThrow().differences()).isEmpty();
     assertThat(report.addedTime()).allMatch(times -> times.count() > 0);
-    assertThat(sequencer.service().health("progress").status()).isEqualTo("UP");
+    await().atMost(PATIENCE).until(() -> sequencer.service().health("progress").isUp());
+    assertThat(sequencer.report().headAt()).isPresent();
     sequencer.awaitMetric("superblock_sequencer_block_delay_seconds_count\\S* [1-9]");
     await()
         .atMost(PATIENCE)
@@ -276,6 +277,20 @@ class OpModesTest {
               assertThat(mistaken.report().outOfStep().orElse(""))
                   .contains("set superblock.sequencer.op-stack.port"));
     }
+  }
+
+  @Test
+  @Order(12)
+  void saysThatBlocksStandStillAlsoInTheModeOffAndStaysReady() {
+    ask("off");
+    chain.node().process().stop();
+
+    await()
+        .atMost(PATIENCE)
+        .untilAsserted(() ->
+            assertThat(sequencer.service().health("progress").reason())
+                .containsPattern("last block is \\d+ s old"));
+    assertThat(sequencer.service().isReady()).isTrue();
   }
 
   private RunningSequencer start(Map<String, ?> different) {

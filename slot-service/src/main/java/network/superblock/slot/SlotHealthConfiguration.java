@@ -17,4 +17,9 @@ class SlotHealthConfiguration {
   HealthIndicator rollupsHealthIndicator(SlotHealth health) {
     return health::rollups;
   }
+
+  @Bean
+  HealthIndicator pairsHealthIndicator(SlotHealth health) {
+    return health::pairs;
+  }
 }

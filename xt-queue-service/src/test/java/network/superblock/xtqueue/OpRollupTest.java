@@ -10,6 +10,7 @@ import static network.superblock.xtqueue.Wallet.A;
 import static network.superblock.xtqueue.Wallet.B;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.time.Duration;
 import java.util.List;
 import java.util.Set;
 import java.util.TreeSet;
@@ -94,6 +95,11 @@ class OpRollupTest {
             List.of(new BrokenXt(xt, "it reverts")),
             true));
     scene.awaitStatus(xt, BROKEN);
+    Awaitility.await()
+        .atMost(Duration.ofMinutes(1))
+        .untilAsserted(() ->
+            assertThat(client.actuator().health("progress").toString())
+                .containsPattern("brokenXts=.*count=[1-9]"));
     assertThat(client.xts().get(xt).hasEnded()).isTrue();
     assertThat(requireNonNull(client.xts().get(xt).reason()).summary())
         .contains(common.hash().toString(), "it reverts");

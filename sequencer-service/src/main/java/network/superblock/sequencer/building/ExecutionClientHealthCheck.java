@@ -1,7 +1,9 @@
 package network.superblock.sequencer.building;
 
+import java.util.function.Consumer;
 import network.superblock.clients.execution.ExecutionClient;
 import network.superblock.ethereum.Address;
+import network.superblock.ethereum.block.BlockHeader;
 import network.superblock.service.lifecycle.Dependency;
 import network.superblock.service.metrics.AccountMeters;
 import org.web3j.utils.Numeric;
@@ -12,12 +14,17 @@ public final class ExecutionClientHealthCheck implements Dependency {
   private final ExecutionClient client;
   private final Address coordinator;
   private final AccountMeters account;
+  private final Consumer<BlockHeader> heads;
 
   public ExecutionClientHealthCheck(
-      ExecutionClient client, Address coordinator, AccountMeters account) {
+      ExecutionClient client,
+      Address coordinator,
+      AccountMeters account,
+      Consumer<BlockHeader> heads) {
     this.client = client;
     this.coordinator = coordinator;
     this.account = account;
+    this.heads = heads;
   }
 
   @Override
@@ -32,7 +39,7 @@ public final class ExecutionClientHealthCheck implements Dependency {
 
   @Override
   public void probe() {
-    var _ = client.head();
+    heads.accept(client.head());
     var balance = client.read("eth_getBalance", coordinator.toString(), "latest");
     account.update(Numeric.toBigInt(balance.asString()));
   }

@@ -11,8 +11,9 @@ import org.springframework.boot.health.contributor.HealthIndicator;
 import org.springframework.stereotype.Component;
 
 /**
- * Reports whether the rollup makes blocks and the network accepts them. Liveness and readiness do
- * not depend on it: a restart would mend nothing, and wallets must still be served.
+ * Reports whether the rollup makes blocks, the network accepts them, and the sequencer takes xTs.
+ * Liveness and readiness do not depend on it: a restart would mend nothing, and wallets must still
+ * be served.
  */
 @Component("blocksHealthIndicator")
 final class BlocksHealth implements HealthIndicator {
@@ -38,28 +39,45 @@ final class BlocksHealth implements HealthIndicator {
 
   @Override
   public Health health() {
+    var report = monitor.report();
+    var age = report.headAt().map(at -> Duration.between(at, clock.instant()));
+    var health = Health.up();
+    age.ifPresent(it -> health.withDetail("lastBlockAgeSeconds", Math.max(0, it.toSeconds())));
+    var trouble = standstill(report, age);
     if (monitor.isResting()) {
-      return Health.up().build();
+      report.outOfStep().ifPresent(why -> health.withDetail("resting", why));
+    } else {
+      trouble =
+          trouble
+              .or(() -> ofLeader(unaccepted(report)))
+              .or(builder::objection)
+              .or(registration::fault)
+              .or(() ->
+                  ofLeader(report.outOfStep().map(why -> "the sequencer takes no xT: " + why)));
     }
-    return trouble(monitor.report())
-        .or(builder::objection)
-        .or(registration::fault)
-        .map(reason -> Health.down().withDetail("reason", reason))
-        .orElseGet(Health::up)
-        .build();
+    trouble.ifPresent(reason -> health.down().withDetail("reason", reason));
+    return health.build();
   }
 
-  private Optional<String> trouble(SequencerReport report) {
-    if (report.headAt().isEmpty()) {
+  /** A follower of op-conductor sends no block and takes no xT, and that is no fault. */
+  private Optional<String> ofLeader(Optional<String> trouble) {
+    return trouble.filter(_ -> !monitor.isFollowing());
+  }
+
+  private static Optional<String> standstill(SequencerReport report, Optional<Duration> age) {
+    if (age.isEmpty()) {
       return Optional.of("the rollup makes no blocks yet: " + report.outOfStep().orElse(""));
     }
-    var blockTime = Duration.ofSeconds(report.blockTime());
-    var age = Duration.between(report.headAt().get(), clock.instant());
-    if (age.compareTo(blockTime.plus(TOLERATED)) > 0) {
+    if (age.get().compareTo(TOLERATED.plusSeconds(report.blockTime())) > 0) {
       return Optional.of(
           "the rollup's last block is %d s old: look at its execution client and at the alarms"
-              .formatted(age.toSeconds()));
+              .formatted(age.get().toSeconds()));
     }
+    return Optional.empty();
+  }
+
+  private static Optional<String> unaccepted(SequencerReport report) {
+    var blockTime = Duration.ofSeconds(report.blockTime());
     if (report.rejection().isPresent()) {
       return Optional.of(
           "the block store rejects %s; see docs/operators/alerts.md, \"A rejected block\""

@@ -17,6 +17,7 @@ import network.superblock.api.sequencer.SequencerReport;
 import network.superblock.api.sequencer.SequencerReport.AlarmReport;
 import network.superblock.api.sequencer.SequencerStreamEvent;
 import network.superblock.ethereum.ChainId;
+import network.superblock.ethereum.block.BlockHeader;
 import network.superblock.protocol.XtId;
 import network.superblock.protocol.message.L2Block;
 import network.superblock.protocol.message.ProtocolMessage;
@@ -24,6 +25,7 @@ import network.superblock.protocol.message.Vote;
 import network.superblock.protocol.message.VoteWithdrawn;
 import network.superblock.protocol.message.vote.Ballot;
 import network.superblock.protocol.sequencer.api.SequencerAlert;
+import network.superblock.protocol.sequencer.api.SequencerState;
 import network.superblock.protocol.sequencer.api.SequencerStatus;
 import network.superblock.protocol.sequencer.clock.BlockClock;
 import network.superblock.service.http.NewEventSignal;
@@ -51,6 +53,7 @@ public final class SequencerMonitor {
   private volatile Optional<SequencerStatus> status = Optional.empty();
   private volatile String waiting = "starting";
   private volatile boolean isResting;
+  private volatile Optional<BlockHeader> clientsHead = Optional.empty();
 
   public SequencerMonitor(
       ChainId chain,
@@ -93,6 +96,19 @@ public final class SequencerMonitor {
 
   boolean isResting() {
     return isResting;
+  }
+
+  /** Says whether another member of an op-conductor cluster may be doing the work. */
+  boolean isFollowing() {
+    return status
+        .filter(now ->
+            now.state().equals(new SequencerState.Waiting(SequencerState.WaitReason.FOLLOWING)))
+        .isPresent();
+  }
+
+  /** Notes the execution client's head, which the report shows while the sequencer rests. */
+  public void probed(BlockHeader head) {
+    clientsHead = Optional.of(head);
   }
 
   public void stands(SequencerStatus now) {
@@ -146,7 +162,9 @@ public final class SequencerMonitor {
     }
     return status
         .map(s -> SequencerReports.of(chain, blockTime, s, registration.fault(), last))
-        .orElseGet(() -> SequencerReports.waiting(chain, blockTime, waiting, last));
+        .orElseGet(() ->
+            SequencerReports.waiting(
+                chain, blockTime, clientsHead.filter(_ -> isResting), waiting, last));
   }
 
   public RecentEvents<SequencerStreamEvent> events() {

@@ -7,6 +7,7 @@ import java.util.Optional;
 import network.superblock.api.sequencer.SequencerReport;
 import network.superblock.api.sequencer.SequencerReport.AlarmReport;
 import network.superblock.ethereum.ChainId;
+import network.superblock.ethereum.block.BlockHeader;
 import network.superblock.protocol.sequencer.api.SequencerState;
 import network.superblock.protocol.sequencer.api.SequencerStatus;
 
@@ -41,12 +42,16 @@ final class SequencerReports {
   }
 
   static SequencerReport waiting(
-      ChainId chain, Duration blockTime, String reason, List<AlarmReport> alarms) {
+      ChainId chain,
+      Duration blockTime,
+      Optional<BlockHeader> head,
+      String reason,
+      List<AlarmReport> alarms) {
     return new SequencerReport(
         chain,
         "WAITING",
-        Optional.empty(),
-        Optional.empty(),
+        head.map(BlockHeader::ref),
+        head.map(BlockHeader::timestamp),
         blockTime.toSeconds(),
         Optional.of(reason),
         List.of(),

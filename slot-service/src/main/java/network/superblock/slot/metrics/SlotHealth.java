@@ -1,5 +1,6 @@
 package network.superblock.slot.metrics;
 
+import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
 import java.util.ArrayList;
@@ -16,8 +17,9 @@ import org.springframework.boot.health.contributor.Health;
 import org.springframework.stereotype.Component;
 
 /**
- * Reports whether slots start and rollups deliver blocks. Readiness does not depend on it, because
- * the replica can still serve what it knows, and another replica would see the same.
+ * Reports whether slots start, rollups deliver blocks and all pairs may trade. Readiness does not
+ * depend on it, because the replica can still serve what it knows, and another replica would see
+ * the same.
  */
 @Component
 public final class SlotHealth implements SlotObserver {
@@ -29,6 +31,7 @@ public final class SlotHealth implements SlotObserver {
   private final InstantSource clock;
   private final Instant began;
   private Optional<SlotOpening> last = Optional.empty();
+  private Instant openedAt = Instant.EPOCH;
 
   public SlotHealth(SlotSchedule schedule, InstantSource clock) {
     this.schedule = schedule;
@@ -40,6 +43,7 @@ public final class SlotHealth implements SlotObserver {
   public synchronized void read(SlotEntry entry, SlotState state) {
     if (entry.record() instanceof Opens opens) {
       last = Optional.of(opens.opening());
+      openedAt = entry.timestamp();
     }
   }
 
@@ -65,7 +69,7 @@ public final class SlotHealth implements SlotObserver {
   }
 
   /** Is down while a rollup has had no accepted block in the last slots. */
-  public Health rollups() {
+  public synchronized Health rollups() {
     var opening = last();
     if (opening.isEmpty() || opening.get().heads().isEmpty()) {
       return Health.unknown().build();
@@ -81,10 +85,11 @@ public final class SlotHealth implements SlotObserver {
       }
       details.put(
           chain.toString(),
-          "block %s in slot %s%s"
+          "block %s in slot %s, %d s old when this slot opened%s"
               .formatted(
                   rollup.head().number(),
                   slot,
+                  Math.max(0, Duration.between(rollup.head().timestamp(), openedAt).toSeconds()),
                   rollup.outstanding().isEmpty()
                       ? ""
                       : ", " + rollup.outstanding().size() + " bundles outstanding"));
@@ -97,6 +102,27 @@ public final class SlotHealth implements SlotObserver {
         "the network accepts no blocks of chain %s: look at the sequencer and block-store-service"
             .formatted(String.join(", ", silent)));
     return Health.down().withDetails(details).build();
+  }
+
+  /**
+   * Is down while two rollups of the slot are a suspended pair. One that has left does not count.
+   */
+  public Health pairs() {
+    var opening = last();
+    if (opening.isEmpty()) {
+      return Health.unknown().build();
+    }
+    var rollups = opening.get().heads().keySet();
+    var suspended =
+        opening.get().ledger().suspended().keySet().stream()
+            .filter(pair -> rollups.contains(pair.first()) && rollups.contains(pair.second()))
+            .map(pair -> pair.first() + " and " + pair.second())
+            .toList();
+    if (suspended.isEmpty()) {
+      return Health.up().build();
+    }
+    var reason = "these pairs are suspended until both admins run superblock rollup resume: ";
+    return Health.down().withDetail("reason", reason + String.join(", ", suspended)).build();
   }
 
   private synchronized Optional<SlotOpening> last() {

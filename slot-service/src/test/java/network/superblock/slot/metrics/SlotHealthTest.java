@@ -8,6 +8,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.time.Instant;
 import network.superblock.protocol.Slot;
 import network.superblock.protocol.message.SlotRecord;
+import network.superblock.protocol.message.settlement.ChainPair;
 import network.superblock.service.clock.ManualClock;
 import org.junit.jupiter.api.Test;
 import org.springframework.boot.health.contributor.Status;
@@ -56,13 +57,25 @@ class SlotHealthTest {
     assertThat(rollups()).isEqualTo(Status.UNKNOWN);
     read(open(3, startOf(2), startOf(1)));
     assertThat(rollups()).isEqualTo(Status.UP);
+    clock.set(startOf(4));
     read(open(4, startOf(3), startOf(1)));
     assertThat(rollups()).isEqualTo(Status.DOWN);
     assertThat(health.rollups().getDetails())
-        .containsEntry("77777", "block 3 in slot 3, 1 bundles outstanding")
-        .containsEntry("88888", "block 3 in slot 1, 1 bundles outstanding");
+        .containsEntry(
+            "77777", "block 3 in slot 3, 12 s old when this slot opened, 1 bundles outstanding")
+        .containsEntry(
+            "88888", "block 3 in slot 1, 36 s old when this slot opened, 1 bundles outstanding");
     read(open(5, startOf(4), startOf(4)));
     assertThat(rollups()).isEqualTo(Status.UP);
+  }
+
+  @Test
+  void aSuspendedPairIsRedUntilItIsResumed() {
+    read(open(3, startOf(2), startOf(2), ChainPair.of(SlotRecords.A, SlotRecords.B)));
+    assertThat(health.pairs().getStatus()).isEqualTo(Status.DOWN);
+    assertThat(health.pairs().toString()).contains("77777 and 88888", "rollup resume");
+    read(open(4));
+    assertThat(health.pairs().getStatus()).isEqualTo(Status.UP);
   }
 
   private static Instant startOf(long slot) {

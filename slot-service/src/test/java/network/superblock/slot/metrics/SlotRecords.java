@@ -7,6 +7,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.SortedMap;
+import java.util.SortedSet;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import network.superblock.ethereum.BlockNumber;
@@ -28,6 +29,7 @@ import network.superblock.protocol.message.SlotRecord.Outcome;
 import network.superblock.protocol.message.SlotRecord.SlotClosed;
 import network.superblock.protocol.message.SlotRecord.StartSlot;
 import network.superblock.protocol.message.block.ChainHead;
+import network.superblock.protocol.message.settlement.ChainPair;
 import network.superblock.protocol.message.settlement.CommittedBundle;
 import network.superblock.protocol.message.settlement.L1BlockRef;
 import network.superblock.protocol.message.settlement.Ledger;
@@ -59,7 +61,9 @@ final class SlotRecords {
   }
 
   /** A slot that starts when the last block of A is as old as that, and of B. */
-  static StartSlot open(long number, Instant lastOfA, Instant lastOfB) {
+  static StartSlot open(long number, Instant lastOfA, Instant lastOfB, ChainPair... suspended) {
+    var pairs = new TreeMap<ChainPair, SortedSet<ChainId>>();
+    List.of(suspended).forEach(pair -> pairs.put(pair, new TreeSet<>()));
     var rollups = new TreeMap<ChainId, RollupLedger>();
     rollups.put(A, rollup(lastOfA));
     rollups.put(B, rollup(lastOfB));
@@ -80,7 +84,9 @@ final class SlotRecords {
                 new Slot(number - 1),
                 rollups,
                 unsettled(),
-                0)));
+                0,
+                pairs,
+                new TreeMap<>())));
   }
 
   /** A slot that starts while both have new blocks. */

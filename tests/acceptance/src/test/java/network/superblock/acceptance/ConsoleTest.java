@@ -58,7 +58,7 @@ class ConsoleTest {
     var superblock = Long.toString(superblockOf(xt));
     browser.await().until(() -> showsAsFinal(superblock));
     assertThat(browser.count(".lane")).isEqualTo(2);
-    browser.awaitParts(".lane", "every 1 s");
+    browser.awaitParts(".lane", " s old, every 1 s");
     browser.await().until(() -> browser.count(".peers tbody tr") == 2);
     pictures();
 

@@ -50,6 +50,10 @@ class DoctorTest {
             "ok   the coordinator of rollup 88888 has ",
             "ok   the relayer's poorest key on rollup 77777 has ether for ",
             "ok   the queue takes xTs",
+            "ok   no pair of rollups is suspended",
+            "ok   no xT is BROKEN",
+            "ok   rollup 77777: its last block is ",
+            "ok   rollup 77777: the network has block ",
             "ok   sbcp.slot has lost nothing",
             "on the rollups [77777, 88888]")
         .doesNotContain("ok   kafka", "ok   L1");

@@ -187,6 +187,9 @@ public interface ReportRepository extends Repository<ReportRepository.ReportRow,
       """)
   Mono<Depth> depth();
 
+  @Query("SELECT count(*) FROM xt WHERE status = 'BROKEN'")
+  Mono<Long> countBroken();
+
   record Pause(@Nullable Instant since) {}
 
   @Query("SELECT paused_since AS since FROM queue")

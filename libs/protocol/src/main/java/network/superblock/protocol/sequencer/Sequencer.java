@@ -32,6 +32,7 @@ import network.superblock.protocol.sequencer.api.SequencerInput.SlotRecordRead;
 import network.superblock.protocol.sequencer.api.SequencerInput.Ticked;
 import network.superblock.protocol.sequencer.api.SequencerInput.VerdictRead;
 import network.superblock.protocol.sequencer.api.SequencerRules;
+import network.superblock.protocol.sequencer.api.SequencerState;
 import network.superblock.protocol.sequencer.api.SequencerState.BuildingLocked;
 import network.superblock.protocol.sequencer.api.SequencerState.Waiting;
 import network.superblock.protocol.sequencer.api.SequencerStatus;
@@ -132,7 +133,7 @@ public final class Sequencer {
 
   public SequencerStatus status(Instant now) {
     return new SequencerStatus(
-        table.state(),
+        shownState(),
         blocks.head(),
         blocks.next().timestamp(),
         outOfStep(now),
@@ -224,6 +225,18 @@ public final class Sequencer {
     throw new IllegalStateException("a rollup on our own clock has no op-node");
   }
 
+  /**
+   * The table sees a follower of op-conductor as reading, but operators must tell the two apart.
+   */
+  private SequencerState shownState() {
+    return hasReadHistory
+            && recovery.isReading()
+            && blocks instanceof OpBlocks op
+            && !op.isSequencing()
+        ? new Waiting(SequencerState.WaitReason.FOLLOWING)
+        : table.state();
+  }
+
   private Optional<String> outOfStep(Instant now) {
     if (recovery.isReplaced()) {
       return Optional.of("another process is the rollup's sequencer");
@@ -231,7 +244,7 @@ public final class Sequencer {
     if (blocks instanceof OpBlocks op && op.withholdsBlocks()) {
       return Optional.of(OpBlocks.WITHHOLDING);
     }
-    if (table.state() instanceof Waiting(var reason)) {
+    if (shownState() instanceof Waiting(var reason)) {
       return Optional.of(reason.text());
     }
     return heardAt.isBefore(now.minus(rules.schedule().duration()).minus(LATENESS))

@@ -158,15 +158,20 @@ final class OpDevnet extends TestDevnet {
 
   /** Runs {@code superblock rollup ...}, which must end with this code, and returns its output. */
   static String rollupCommand(int code, String words) {
+    return command(code, "rollup " + words);
+  }
+
+  /** Runs any command in the same way. */
+  static String command(int code, String words) {
     var printed = new StringWriter();
     var writer = new PrintWriter(printed, true);
-    var arguments = Stream.of(("rollup " + words).split(" "));
+    var arguments = Stream.of(words.split(" "));
     var ended =
         SuperblockCommand.commandLine()
             .setOut(writer)
             .setErr(writer)
             .execute(arguments.toArray(String[]::new));
-    assertThat(ended).as("rollup %s printed %s", words, printed).isEqualTo(code);
+    assertThat(ended).as("%s printed %s", words, printed).isEqualTo(code);
     return printed.toString();
   }
 

@@ -69,7 +69,10 @@ class OpFaultsTest extends OnOpDevnet {
         });
 
     network.waitFor(xt.id(), BROKEN);
+    var doctor = "doctor --url " + network.devnet().endpoints().console();
+    assertThat(OpDevnet.command(1, doctor)).contains("BAD  xT " + xt.id() + " is BROKEN");
     Await.within(LIMIT).until(() -> network.slots().suspendedPairs().size() == 1);
+    assertThat(OpDevnet.command(1, doctor)).contains("are a suspended pair", "reports DOWN: pairs");
     assertThat(verdictCounters()).containsPattern("verdict=\"broken\".* [1-9]");
     RecordedMetrics.assertRaises("XtBroken", network.devnet().endpoints().blockStoreService());
     RecordedMetrics.assertRaises("PairSuspended", network.devnet().endpoints().slotService());
@@ -87,6 +90,7 @@ class OpFaultsTest extends OnOpDevnet {
     }
     Await.within(LIMIT).until(() -> network.slots().suspendedPairs().isEmpty());
     commitsAnXt();
+    assertThat(OpDevnet.command(0, doctor + " --wait 1m")).contains("stops no pair any more");
   }
 
   @Test

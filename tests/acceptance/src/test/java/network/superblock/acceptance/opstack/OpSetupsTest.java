@@ -36,6 +36,7 @@ import network.superblock.embedded.opstack.OpPrograms;
 import network.superblock.ethereum.Bytes;
 import network.superblock.protocol.RollupKind;
 import network.superblock.protocol.message.XtRequest;
+import network.superblock.testkit.RunningService;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
@@ -174,6 +175,12 @@ class OpSetupsTest {
     network.waitFor(submit().id(), COMMITTED);
     cluster.transferLead(all.get(1), all.get(2));
     awaitMined(sent.getLast());
+
+    for (var member : sequencers) {
+      var service = new RunningService(member.http());
+      Await.within(TestDevnet.LIMIT)
+          .untilAsserted(() -> assertThat(service.health("progress").reason()).isEmpty());
+    }
   }
 
   private void addRollup(UnaryOperator<OpChainOptions> rules) {

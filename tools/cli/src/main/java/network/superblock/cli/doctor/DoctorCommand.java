@@ -182,6 +182,7 @@ public final class DoctorCommand implements Callable<Integer> {
     try {
       var listed = console.ask(SuperblockClient::network);
       findings.addAll(NetworkChecks.of(console.url(), listed));
+      findings.addAll(PairChecks.of(console.url()));
       findings.addAll(Doctor.clocks(console.url(), listed, ThisMachine::now));
       findings.add(
           asksKafka

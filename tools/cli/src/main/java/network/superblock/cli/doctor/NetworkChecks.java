@@ -27,6 +27,8 @@ final class NetworkChecks {
   /** An account with less ether counts as empty. The alert BalanceLow warns long before that. */
   private static final double LEAST_ETHER = 0.001;
 
+  private static final String NO_PROGRESS = "blocks stand still, are not accepted, or hold no xTs";
+
   private final URI url;
   private final List<Finding> findings = new ArrayList<>();
 
@@ -57,7 +59,7 @@ final class NetworkChecks {
     switch (listed.kind()) {
       case SLOTS -> {
         rollups(service);
-        blocks("rollups:", service);
+        acceptedBlocks(service);
       }
       case XTS -> check("the queue", () -> List.of(admission(service)));
       case BLOCKS -> verifyingClients(service);
@@ -68,7 +70,7 @@ final class NetworkChecks {
       case SEQUENCER -> {
         var rollup = "rollup " + listed.chainId();
         funds("the coordinator of " + rollup, rollup, service);
-        blocks(rollup + ":", service);
+        ownBlocks(rollup + ":", service);
         settledHeads(rollup + ":", service);
       }
       case GATEWAY, RELAYER -> {}
@@ -239,12 +241,37 @@ final class NetworkChecks {
         "wait until %s has reached its node".formatted(service.name()));
   }
 
-  private void blocks(String place, NamedService service) {
-    progress(
-        service,
-        place,
-        "blocks come and are accepted",
-        "blocks stand still, are not accepted, or hold no xTs");
+  /** The publisher also knows the rollups whose sequencers are not behind this address. */
+  private void acceptedBlocks(NamedService slots) {
+    progress(slots, "rollups:", "blocks come and are accepted", NO_PROGRESS)
+        .map(health -> health.components().get("rollups"))
+        .ifPresent(rollups ->
+            rollups
+                .details()
+                .forEach((chain, block) ->
+                    findings.add(
+                        Finding.good(
+                            "rollup " + chain + ":", "the network has " + block.asString("")))));
+  }
+
+  private void ownBlocks(String place, NamedService sequencer) {
+    var details =
+        progress(sequencer, place, "blocks come", NO_PROGRESS)
+            .map(health -> health.components().get("blocks"))
+            .map(HealthReport::details)
+            .orElse(Map.of());
+    var age = details.get("lastBlockAgeSeconds");
+    if (age != null) {
+      findings.add(Finding.good(place, "its last block is %s s old".formatted(age)));
+    }
+    var resting = details.get("resting");
+    if (resting != null) {
+      findings.add(
+          Finding.bad(
+              place,
+              "takes no xT, because " + resting.asString(""),
+              "run superblock rollup mode on"));
+    }
   }
 
   private void settledHeads(String place, NamedService sequencer) {
@@ -257,12 +284,16 @@ final class NetworkChecks {
     }
   }
 
-  private void progress(NamedService service, String place, String up, String down) {
+  /** Reports the checks of progress, and returns them if they pass. */
+  private Optional<HealthReport> progress(
+      NamedService service, String place, String up, String down) {
     try {
-      health(service, "progress");
+      var health = health(service, "progress");
       findings.add(Finding.good(place, up));
+      return Optional.of(health);
     } catch (RefusedException | UnreachableException e) {
       findings.add(Finding.bad(place, down, e));
+      return Optional.empty();
     }
   }
 

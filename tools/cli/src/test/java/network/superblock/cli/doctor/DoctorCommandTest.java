@@ -22,6 +22,8 @@ import network.superblock.api.network.NetworkReport;
 import network.superblock.api.network.NetworkReport.Kind;
 import network.superblock.api.network.NetworkReport.ServiceReport;
 import network.superblock.api.order.RelayerTerms;
+import network.superblock.api.slot.CurrentSlot;
+import network.superblock.api.slot.SlotReport;
 import network.superblock.cli.Answers;
 import network.superblock.cli.Terminal;
 import network.superblock.cli.command.Exit;
@@ -31,6 +33,8 @@ import network.superblock.ethereum.Address;
 import network.superblock.ethereum.ChainId;
 import network.superblock.ethereum.signature.SigningKey;
 import network.superblock.ethereum.transaction.Wei;
+import network.superblock.protocol.Slot;
+import network.superblock.protocol.Term;
 import network.superblock.protocol.XtId;
 import network.superblock.protocol.queue.StatusName;
 import org.junit.jupiter.api.AfterEach;
@@ -138,6 +142,70 @@ class DoctorCommandTest {
             "rollup 2: blocks stand still, are not accepted, or hold no xTs: sequencer-2 reports"
                 + " DOWN: blocks: old",
             "rollup 2: cannot confirm its heads on L1: sequencer-2 reports DOWN: foreign");
+  }
+
+  @Test
+  void aSequencerThatRestsIsBadAlthoughItsBlocksCome() {
+    actuator("sequencer-2", BALANCE, gauge(1.0));
+    actuator(
+        "sequencer-2",
+        "health/progress",
+        """
+        {"status":"UP","components":{"blocks":{"status":"UP","details":{"resting":"the mode is off"}}}}
+        """);
+
+    assertThat(bad(ONE_SEQUENCER))
+        .containsExactly(
+            "rollup 2: takes no xT, because the mode is off: run superblock rollup mode on");
+  }
+
+  @Test
+  void aBrokenXtIsBadAtOnceAndUntilItsPairIsResumed() {
+    var xt = Answers.xt(XtId.fromHex("01".repeat(32)), StatusName.COMMITTED, StatusName.BROKEN);
+    Answers.put(answers, xt);
+    answers.put("/api/v1/xts?status=BROKEN&limit=20", Answers.page(xt));
+
+    assertThat(badPairs(-1, "[]")).singleElement().asString().contains(xt.xtId() + " is BROKEN");
+    assertThat(badPairs(11, "[{\"chainIds\":[1,2],\"resetBy\":[1]}]"))
+        .hasSize(2)
+        .first()
+        .asString()
+        .contains("rollups 1 and 2 are a suspended pair", "rollup resume as the admin of 2;");
+    assertThat(badPairs(23, "[]")).isEmpty();
+    assertThat(badPairs(23, "[{\"chainIds\":[1,3],\"resetBy\":[]}]"))
+        .as("rollup 3 has left")
+        .isEmpty();
+  }
+
+  /** Checks a slot of rollups 1 and 2 that has started this many seconds after the xT broke. */
+  private List<String> badPairs(int seconds, String suspended) {
+    var at = Instant.ofEpochSecond(seconds);
+    var slot =
+        new SlotReport(
+            new Slot(1),
+            "FREE",
+            List.of(new ChainId(1), new ChainId(2)),
+            at,
+            at,
+            List.of(),
+            Optional.empty());
+    answers.put(
+        "/api/v1/slots/current",
+        Answers.json(
+            new CurrentSlot(
+                at,
+                at,
+                Duration.ofSeconds(12),
+                slot.slot(),
+                new Term(1),
+                "a",
+                "a",
+                Optional.of(slot))));
+    answers.put("/api/v1/rollups/suspended-pairs", suspended);
+    return PairChecks.of(url()).stream()
+        .filter(finding -> !finding.good())
+        .map(DoctorCommandTest::text)
+        .toList();
   }
 
   @Test

@@ -28,6 +28,7 @@ public sealed interface SequencerState {
   /** Why a sequencer takes no xT. */
   enum WaitReason {
     READING("it reads the topics after its start"),
+    FOLLOWING("its op-node builds no blocks, so it only follows"),
     NOT_JOINED("no slot has named the rollup so far"),
     NOT_NAMED("the slot does not name the rollup"),
     OUTDATED("the publisher speaks a newer protocol"),

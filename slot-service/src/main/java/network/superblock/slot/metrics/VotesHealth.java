@@ -1,0 +1,109 @@
+package network.superblock.slot.metrics;
+
+import static network.superblock.protocol.message.vote.VoteRefusal.Cause.BLOCK_FULL;
+import static network.superblock.protocol.message.vote.VoteRefusal.Cause.HEAD_MOVED;
+import static network.superblock.protocol.message.vote.VoteRefusal.Cause.NONCE_TOO_HIGH;
+
+import java.time.Duration;
+import java.time.Instant;
+import java.time.InstantSource;
+import java.util.Collection;
+import java.util.List;
+import java.util.NavigableMap;
+import java.util.Set;
+import java.util.StringJoiner;
+import java.util.TreeMap;
+import network.superblock.ethereum.ChainId;
+import network.superblock.messages.log.SlotEntry;
+import network.superblock.protocol.SlotSchedule;
+import network.superblock.protocol.message.SlotRecord.Decided;
+import network.superblock.protocol.message.vote.Decision;
+import network.superblock.protocol.message.vote.Decision.AbortReason;
+import network.superblock.protocol.message.vote.ReasonText;
+import network.superblock.protocol.message.vote.VoteRefusal;
+import network.superblock.protocol.slot.SlotState;
+import network.superblock.slot.SlotObserver;
+import org.springframework.boot.health.contributor.Health;
+import org.springframework.boot.health.contributor.HealthIndicator;
+import org.springframework.stereotype.Component;
+
+/**
+ * Reports the rollups on which every xT fails through no fault of its own. Such a rollup may make
+ * its blocks on time, and another team may run it, so only the decisions show it.
+ */
+@Component("votesHealthIndicator")
+final class VotesHealth implements SlotObserver, HealthIndicator {
+
+  /** Without new xTs nothing would show that a rollup has been mended. */
+  private static final Duration REMEMBERED = Duration.ofMinutes(1);
+
+  /** A rollup's failures in a row, with the reason for the last one. */
+  private record Streak(Instant first, Instant last, AbortReason reason) {}
+
+  private final Duration tolerated;
+  private final InstantSource clock;
+  private final NavigableMap<ChainId, Streak> streaks = new TreeMap<>();
+
+  VotesHealth(SlotSchedule schedule, InstantSource clock) {
+    this.tolerated = schedule.duration();
+    this.clock = clock;
+  }
+
+  @Override
+  public synchronized void read(SlotEntry entry, SlotState state) {
+    if (!(entry.record() instanceof Decided decided)) {
+      return;
+    }
+    var at = entry.timestamp();
+    forget(at);
+    switch (decided.decision()) {
+      case Decision.Commit commit -> commit.votes().keySet().forEach(streaks::remove);
+      case Decision.Abort(var reason, _) -> {
+        for (var chain : atFault(reason)) {
+          streaks.merge(
+              chain, new Streak(at, at, reason), (old, _) -> new Streak(old.first(), at, reason));
+        }
+      }
+    }
+  }
+
+  /** Is down once a rollup has failed for the length of a slot, until it commits an xT. */
+  @Override
+  public synchronized Health health() {
+    forget(clock.instant());
+    var reasons = new StringJoiner("; ");
+    streaks.forEach((chain, streak) -> {
+      var lasted = Duration.between(streak.first(), streak.last());
+      if (lasted.compareTo(tolerated) >= 0) {
+        reasons.add(
+            "rollup %s has let no xT commit for %d s, so look at its sequencer: %s"
+                .formatted(chain, lasted.toSeconds(), ReasonText.of(streak.reason())));
+      }
+    });
+    return reasons.length() == 0
+        ? Health.up().build()
+        : Health.down().withDetail("reason", reasons.toString()).build();
+  }
+
+  private void forget(Instant now) {
+    streaks.values().removeIf(streak -> streak.last().plus(REMEMBERED).isBefore(now));
+  }
+
+  private static Collection<ChainId> atFault(AbortReason reason) {
+    return switch (reason) {
+      case AbortReason.VotedDown(var chain, var refusal) ->
+          isOwnFault(refusal) ? Set.of(chain) : Set.of();
+      case AbortReason.CandidateRejected rejected -> Set.of(rejected.chain());
+      case AbortReason.TimedOut(var silent) -> silent;
+      case AbortReason.RootsDiffer(var one, var other) -> List.of(one, other);
+      case AbortReason.MailboxMismatch _, AbortReason.CutOff _, AbortReason.LeaderChanged _ ->
+          Set.of();
+    };
+  }
+
+  /** Users can bring these three causes about, and must not make a rollup look broken. */
+  private static boolean isOwnFault(VoteRefusal refusal) {
+    return refusal.isForNow()
+        && !Set.of(BLOCK_FULL, HEAD_MOVED, NONCE_TOO_HIGH).contains(refusal.cause());
+  }
+}

@@ -1,0 +1,97 @@
+package network.superblock.cli.doctor;
+
+import static java.util.Objects.requireNonNullElse;
+
+import java.net.URI;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.List;
+import java.util.stream.Collectors;
+import network.superblock.api.slot.SuspendedPair;
+import network.superblock.api.xt.EventReport;
+import network.superblock.api.xt.XtReport;
+import network.superblock.cli.command.Finding;
+import network.superblock.cli.command.NamedService;
+import network.superblock.cli.command.RefusedException;
+import network.superblock.cli.command.UnreachableException;
+import network.superblock.ethereum.ChainId;
+import network.superblock.protocol.queue.StatusName;
+
+/** Finds the suspended pairs of rollups, and the broken xTs that have led to them. */
+final class PairChecks {
+  private static final int MOST_XTS = 20;
+  private static final String HANDBOOK = "see docs/operators/alerts.md, ";
+
+  private PairChecks() {}
+
+  /** Checks the network at this address. Its findings are good again once each pair is resumed. */
+  static List<Finding> of(URI url) {
+    var slots = new NamedService("slot-service", url);
+    var queue = new NamedService("xt-queue-service", url);
+    var findings = new ArrayList<Finding>();
+    try {
+      // The slot comes first, so that the pairs are at least as new as its start.
+      var slot =
+          slots
+              .ask(client -> client.slots().current())
+              .slot()
+              .orElseThrow(() -> new RefusedException("wait for the first slot"));
+      // A rollup that has left the network cannot resume its pairs.
+      var pairs =
+          slots.ask(client -> client.slots().suspendedPairs()).stream()
+              .filter(pair -> slot.rollups().containsAll(pair.chainIds()))
+              .toList();
+      pairs.forEach(pair -> findings.add(suspended(pair)));
+      if (pairs.isEmpty()) {
+        findings.add(Finding.good("no pair of rollups", "is suspended"));
+      }
+      var broken = queue.ask(client -> client.xts().withStatus(StatusName.BROKEN, MOST_XTS, null));
+      for (var xt : broken.items()) {
+        findings.add(
+            broken(queue.ask(client -> client.xts().get(xt.xtId())), pairs, slot.startedAt()));
+      }
+      if (broken.items().isEmpty()) {
+        findings.add(Finding.good("no xT", "is BROKEN"));
+      }
+    } catch (RefusedException | UnreachableException e) {
+      findings.add(Finding.bad("suspended pairs and broken xTs", "cannot be checked", e));
+    }
+    return findings;
+  }
+
+  private static Finding suspended(SuspendedPair pair) {
+    var missing =
+        pair.chainIds().stream().filter(chain -> !pair.resetBy().contains(chain)).toList();
+    var remedy =
+        missing.isEmpty()
+            ? "both admins have resumed it, so wait two slots"
+            : "agree on any loss, then run superblock rollup resume as the admin of "
+                + named(missing);
+    return Finding.bad(
+        "rollups " + named(pair.chainIds()),
+        "are a suspended pair",
+        remedy + "; " + HANDBOOK + "PairSuspended");
+  }
+
+  /** The pair of an xT that has broken in this slot is listed only from the next slot on. */
+  private static Finding broken(XtReport xt, List<SuspendedPair> pairs, Instant slotStart) {
+    var place = "xT " + xt.xtId();
+    var isNew =
+        requireNonNullElse(xt.timeline(), List.<EventReport>of()).stream()
+            .anyMatch(
+                event -> event.status() == StatusName.BROKEN && !event.at().isBefore(slotStart));
+    if (!isNew && pairs.stream().noneMatch(pair -> xt.chains().containsAll(pair.chainIds()))) {
+      return Finding.good(place, "is BROKEN, but stops no pair any more");
+    }
+    return Finding.bad(
+        place,
+        "is BROKEN",
+        "find out what it has moved on rollups %s; %sXtBroken"
+            .formatted(named(xt.chains()), HANDBOOK));
+  }
+
+  private static String named(Collection<ChainId> chains) {
+    return chains.stream().map(ChainId::toString).collect(Collectors.joining(" and "));
+  }
+}
