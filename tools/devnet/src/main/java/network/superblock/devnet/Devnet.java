@@ -35,6 +35,7 @@ public final class Devnet implements AutoCloseable {
   private final Infrastructure infrastructure;
   private final ServicePlan plan;
   private final ServiceRunner services;
+  private final Optional<ConductedRollup> conducted;
   private final ShutdownSequence shutdown;
 
   private Devnet(DevnetOptions options, ShutdownSequence shutdown, Consumer<String> progress) {
@@ -64,12 +65,20 @@ public final class Devnet implements AutoCloseable {
     this.services = new ServiceRunner(host(options, progress), shutdown, progress);
     infrastructure.kafkaFailed().thenAccept(services::fail);
     shutdown.add("demo signer", new DemoSigner(ports.of(Use.DEMO_SIGNER), endpoints.sequencers()));
-    services.launch(plan.services());
+    this.conducted =
+        options.underConductor
+            ? Optional.of(new ConductedRollup(plan, chains(), shutdown))
+            : Optional.empty();
+    var all = conducted.map(it -> it.withMembers(plan.services())).orElseGet(plan::services);
+    services.launch(all);
     // op-node starts only when its Engine API answers, and that is the sequencer's.
-    for (var rollup : facts.rollups()) {
+    for (var rollup : facts.rollups().subList(conducted.isPresent() ? 1 : 0, facts.chains())) {
       chains().opChain(rollup).ifPresent(chain -> chain.sequence(plan.proxy(rollup).http()));
     }
-    services.awaitInStep(plan.services());
+    conducted.ifPresent(ConductedRollup::sequence);
+    // A member that follows is never in step.
+    var members = conducted.map(ConductedRollup::sequencers).orElse(List.of());
+    services.awaitInStep(all.stream().filter(it -> !members.contains(it)).toList());
   }
 
   /**
@@ -154,6 +163,11 @@ public final class Devnet implements AutoCloseable {
 
   public Chains chains() {
     return infrastructure.chains();
+  }
+
+  /** Returns the first rollup's members, if it runs under op-conductor. */
+  public Optional<ConductedRollup> conducted() {
+    return conducted;
   }
 
   public ServicePlan plan() {

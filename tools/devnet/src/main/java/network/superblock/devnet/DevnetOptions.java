@@ -46,6 +46,7 @@ public final class DevnetOptions {
   Duration distance = Duration.ZERO;
   ListenAddress listening = ListenAddress.FIXED;
   Hosting hosting = Hosting.ONE_JVM;
+  boolean underConductor;
   Optional<URI> traces = Optional.empty();
 
   private DevnetOptions(Path data) {
@@ -70,6 +71,12 @@ public final class DevnetOptions {
   /** Sets what the rollups run on, in order. The last entry also holds for all later rollups. */
   public DevnetOptions client(RollupClient... values) {
     clients = Optional.of(List.of(values));
+    return this;
+  }
+
+  /** Gives the first rollup three members under op-conductor. It must be a new OP rollup. */
+  public DevnetOptions underConductor() {
+    underConductor = true;
     return this;
   }
 

@@ -40,6 +40,11 @@ public record ServerProcess(ProcessHandle handle) {
     }
     signal("CONT");
     signal(signal);
+    awaitEnd();
+  }
+
+  /** Waits until the process has ended. Kills it after 20 s. */
+  public void awaitEnd() {
     if (!Polling.until(TIMEOUT, this::isGone)) {
       kill();
     }

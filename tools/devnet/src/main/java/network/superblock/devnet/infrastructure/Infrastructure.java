@@ -5,6 +5,7 @@ import static java.util.concurrent.CompletableFuture.supplyAsync;
 
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletionException;
@@ -30,7 +31,7 @@ public final class Infrastructure {
   private final Port kafkaOfRollups;
   private final PostgresDatabase database;
   private final Chains chains;
-  private Optional<DelayProxy> link = Optional.empty();
+  private Optional<TcpProxy> link = Optional.empty();
   private EmbeddedKafka kafka;
   private EmbeddedPostgres postgres;
 
@@ -74,7 +75,8 @@ public final class Infrastructure {
   private KafkaOptions withDelayedListener(KafkaOptions options, Duration distance) {
     var hidden = Port.findFree();
     link =
-        Optional.of(shutdown.add("delay proxy", new DelayProxy(kafkaOfRollups, hidden, distance)));
+        Optional.of(
+            shutdown.add("delay proxy", new TcpProxy(kafkaOfRollups, List.of(hidden), distance)));
     var controller = Port.findFree().address();
     var listeners = "CONTROLLER://" + controller + ",PLAINTEXT://" + options.port().address();
     return options.with(

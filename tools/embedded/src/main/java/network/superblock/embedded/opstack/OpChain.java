@@ -1,5 +1,7 @@
 package network.superblock.embedded.opstack;
 
+import static java.util.stream.Collectors.joining;
+
 import java.io.IOException;
 import java.net.URI;
 import java.nio.file.Files;
@@ -9,6 +11,7 @@ import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Supplier;
 import network.superblock.contracts.OpStackStubs;
 import network.superblock.contracts.node.NodeClient;
 import network.superblock.embedded.DataDirectory;
@@ -73,8 +76,8 @@ public final class OpChain implements AutoCloseable {
             "--sequencer.l1-confs=" + config.options().l1Confs,
             "--rpc.enable-admin",
             "--p2p.disable");
-    this.node = node("node", client.engine(), role);
-    this.batcher = batcher("batcher", client, node);
+    this.node = node("node", client.engine(), () -> role);
+    this.batcher = batcher("batcher", List.of(client), List.of(node));
   }
 
   /** Starts a temporary L1 for tests. A block is final after eight more, which allows a reorg. */
@@ -152,7 +155,7 @@ public final class OpChain implements AutoCloseable {
   private synchronized Replica startedReplica() {
     if (replica.isEmpty()) {
       var geth = startClient("replica-client", Port.FREE, Port.FREE);
-      var reader = node("replica-node", geth.engine(), List.of("--p2p.disable"));
+      var reader = node("replica-node", geth.engine(), () -> List.of("--p2p.disable"));
       reader.process().start();
       replica = Optional.of(new Replica(geth, reader));
     }
@@ -212,18 +215,21 @@ public final class OpChain implements AutoCloseable {
     return config;
   }
 
-  OpNode node(String name, URI engine, List<String> role) {
+  OpNode node(String name, URI engine, Supplier<List<String>> role) {
     var created = new OpNode(config, name, engine, role);
     own(created.process());
     return created;
   }
 
-  SupervisedProcess batcher(String name, Geth blocks, OpNode heads) {
+  /** Of several sequencers, op-batcher follows the one that makes the blocks. */
+  SupervisedProcess batcher(String name, List<Geth> blocks, List<OpNode> heads) {
     var flags =
         List.of(
             "--l1-eth-rpc=" + config.l1().rpc(),
-            "--l2-eth-rpc=" + blocks.node().rpc(),
-            "--rollup-rpc=" + heads.process().rpc(),
+            "--l2-eth-rpc="
+                + blocks.stream().map(it -> it.node().rpc().toString()).collect(joining(",")),
+            "--rollup-rpc="
+                + heads.stream().map(it -> it.process().rpc().toString()).collect(joining(",")),
             "--private-key=" + config.key("batcher").exportHex(),
             "--data-availability-type=calldata",
             // These post each block as soon as L1 allows, so that it is final within seconds.

@@ -4,7 +4,11 @@ import java.net.URI;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.concurrent.ConcurrentSkipListMap;
 import java.util.function.BooleanSupplier;
+import java.util.function.Supplier;
 import network.superblock.embedded.Polling;
 import network.superblock.embedded.Port;
 import network.superblock.embedded.StartFailedException;
@@ -45,6 +49,11 @@ public final class OpCluster {
       return node.call("admin_sequencerActive").asBoolean();
     }
 
+    /** Says whether its op-conductor would let it lead. */
+    public boolean isHealthy() {
+      return ask("sequencerHealthy").asBoolean();
+    }
+
     private JsonNode ask(String method, Object... parameters) {
       return JsonRpcClient.of(conductor.rpc()).call("conductor_" + method, parameters);
     }
@@ -52,9 +61,20 @@ public final class OpCluster {
 
   private final OpChain chain;
   private final List<Member> members = new ArrayList<>();
+  private final Map<String, String> gossipAddresses = new ConcurrentSkipListMap<>();
+  private final SupervisedProcess batcher;
 
-  private OpCluster(OpChain chain) {
+  /** From then on, a conductor that starts again takes part at once. */
+  private volatile boolean isFormed;
+
+  private OpCluster(OpChain chain, List<Sequencer> sequencers) {
     this.chain = chain;
+    sequencers.forEach(this::add);
+    this.batcher =
+        chain.batcher(
+            "cluster-batcher",
+            members.stream().map(Member::client).toList(),
+            members.stream().map(Member::node).toList());
   }
 
   /**
@@ -63,23 +83,22 @@ public final class OpCluster {
    * @throws StartFailedException if a program fails, or the cluster does not form
    */
   public static OpCluster start(OpChain chain, List<Sequencer> sequencers) {
-    var cluster = new OpCluster(chain);
-    sequencers.forEach(cluster::add);
+    var cluster = new OpCluster(chain, sequencers);
     var first = cluster.members.getFirst();
     await("no Raft leader", () -> first.ask("leader").asBoolean());
     for (var other : cluster.members.subList(1, sequencers.size())) {
       first.ask("addServerAsVoter", other.name(), other.raft().address(), 0);
     }
     first.node().call("admin_startSequencer", first.node().unsafeHead().hash().toString());
-    // The first member's client gets every block, whoever leads.
-    chain.batcher("cluster-batcher", first.client(), first.node()).start();
+    cluster.batcher.start();
     for (var member : cluster.members) {
       await(
           member.name() + " does not follow",
           () -> member.node().unsafeHead().number().value() > 0);
-      await(member.name() + " is not healthy", () -> member.ask("sequencerHealthy").asBoolean());
+      await(member.name() + " is not healthy", member::isHealthy);
     }
     cluster.members.forEach(member -> member.ask("resume"));
+    cluster.isFormed = true;
     return cluster;
   }
 
@@ -88,31 +107,40 @@ public final class OpCluster {
     var name = "member-" + members.size();
     var raft = Port.findFree();
     var conductorPort = Port.findFree();
-    var node = chain.node(name + "-node", sequencer.engine(), nodeFlags(name, conductorPort));
+    var gossip = Port.findFree();
+    var node =
+        chain.node(
+            name + "-node", sequencer.engine(), () -> nodeFlags(name, conductorPort, gossip));
     node.process().start();
-    var flags =
-        List.of(
-            "--paused",
-            "--raft.bootstrap=" + members.isEmpty(),
-            "--raft.server.id=" + name,
-            "--raft.storage.dir=" + config.root().resolve(name + "-conductor"),
-            "--consensus.addr=127.0.0.1",
-            "--consensus.port=" + raft.number(),
-            "--rollup.config=" + config.rollup(),
-            "--node.rpc=" + node.process().rpc(),
-            "--execution.rpc=" + sequencer.client().node().rpc(),
-            "--healthcheck.interval=1",
-            "--healthcheck.unsafe-interval=" + UNSAFE_INTERVAL.toSeconds(),
-            "--healthcheck.min-peer-count=1");
+    gossipAddresses.put(name, node.call("opp2p_self").required("addresses").required(0).asString());
+    Supplier<List<String>> flags =
+        () ->
+            List.of(
+                "--paused=" + !isFormed,
+                "--raft.bootstrap=" + members.isEmpty(),
+                "--raft.server.id=" + name,
+                // Otherwise two unhealthy members may pass the lead between them.
+                "--raft.round-robin-leader-transfer",
+                "--raft.storage.dir=" + config.root().resolve(name + "-conductor"),
+                "--consensus.addr=127.0.0.1",
+                "--consensus.port=" + raft.number(),
+                "--rollup.config=" + config.rollup(),
+                "--node.rpc=" + node.process().rpc(),
+                "--execution.rpc=" + sequencer.client().node().rpc(),
+                "--healthcheck.interval=1",
+                "--healthcheck.unsafe-interval=" + UNSAFE_INTERVAL.toSeconds(),
+                "--healthcheck.min-peer-count=1");
     var conductor =
-        OpService.process(config, name + "-conductor", "op-conductor", conductorPort, () -> flags);
+        OpService.process(config, name + "-conductor", "op-conductor", conductorPort, flags);
     chain.own(conductor).start();
     members.add(new Member(name, sequencer.client(), node, conductor, raft));
   }
 
-  private List<String> nodeFlags(String name, Port conductor) {
+  private List<String> nodeFlags(String name, Port conductor, Port gossip) {
     var config = chain.config();
-    var peers = members.stream().map(OpCluster::gossipAddress).toList();
+    // A member that starts again dials all others, who would take a minute to dial it.
+    var peers = new TreeMap<>(gossipAddresses);
+    peers.remove(name);
     return List.of(
         "--sequencer.enabled",
         "--sequencer.stopped",
@@ -123,16 +151,18 @@ public final class OpCluster {
         "--p2p.sequencer.key=" + config.key("gossip").exportHex(),
         "--p2p.priv.raw=" + config.key(name).exportHex(),
         "--p2p.listen.ip=127.0.0.1",
-        "--p2p.listen.tcp=" + Port.findFree().number(),
-        "--p2p.static=" + String.join(",", peers),
+        "--p2p.listen.tcp=" + gossip.number(),
+        "--p2p.static=" + String.join(",", peers.values()),
+        // The clients have no peers, so op-node must fetch the blocks that it has missed.
+        "--syncmode.req-resp",
         "--p2p.no-discovery",
         "--p2p.bootnodes=" + NO_BOOTNODE,
         "--p2p.peerstore.path=memory",
         "--p2p.discovery.path=memory");
   }
 
-  private static String gossipAddress(Member member) {
-    return member.node().call("opp2p_self").required("addresses").required(0).asString();
+  public SupervisedProcess batcher() {
+    return batcher;
   }
 
   /** Returns the members in the order of their sequencers. */

@@ -5,6 +5,7 @@ import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 import java.util.concurrent.atomic.AtomicReference;
+import java.util.function.Supplier;
 import network.superblock.embedded.Port;
 import network.superblock.embedded.SupervisedProcess;
 import network.superblock.ethereum.BlockNumber;
@@ -19,12 +20,12 @@ public final class OpNode {
   private final SupervisedProcess process;
   private final JsonRpcClient rpc;
 
-  OpNode(OpConfig config, String name, URI firstEngine, List<String> role) {
+  OpNode(OpConfig config, String name, URI firstEngine, Supplier<List<String>> role) {
     var address = new AtomicReference<>(firstEngine);
     this.engine = address;
     this.process =
         OpService.process(
-            config, name, "op-node", Port.findFree(), () -> flags(config, address, role));
+            config, name, "op-node", Port.findFree(), () -> flags(config, address, role.get()));
     this.rpc = JsonRpcClient.of(process.rpc());
   }
 

@@ -1,14 +1,17 @@
 package network.superblock.devnet.infrastructure;
 
 import java.io.IOException;
-import java.net.ConnectException;
 import java.net.InetAddress;
 import java.net.ServerSocket;
 import java.net.Socket;
+import java.net.SocketException;
 import java.nio.ByteBuffer;
 import java.nio.channels.Channels;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.Collections;
+import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executors;
@@ -18,21 +21,22 @@ import network.superblock.embedded.Port;
 import network.superblock.embedded.StartFailedException;
 
 /** Forwards TCP connections on loopback, and delays their data in both directions. */
-final class DelayProxy implements AutoCloseable {
+public final class TcpProxy implements AutoCloseable {
   private final ServerSocket server;
   private final Duration delay;
   private volatile Optional<Hold> hold = Optional.empty();
 
   private record Hold(Predicate<byte[]> stalls, CompletableFuture<Void> released) {}
 
-  DelayProxy(Port listen, Port target, Duration delay) {
+  /** Gives each new connection to the next target that takes it. */
+  public TcpProxy(Port listen, List<Port> targets, Duration delay) {
     this.delay = delay;
     try {
       this.server = new ServerSocket(listen.number(), 0, InetAddress.getLoopbackAddress());
     } catch (IOException e) {
-      throw new StartFailedException("the delay proxy cannot listen on " + listen.address(), e);
+      throw new StartFailedException("the proxy cannot listen on " + listen.address(), e);
     }
-    Thread.ofVirtual().start(() -> accept(target));
+    Thread.ofVirtual().start(() -> accept(new ArrayList<>(targets)));
   }
 
   /** While {@code meanwhile} runs, a connection stalls at the first answer that passes the test. */
@@ -52,22 +56,29 @@ final class DelayProxy implements AutoCloseable {
         .ifPresent(it -> it.released().join());
   }
 
-  private void accept(Port target) {
+  private void accept(List<Port> targets) {
     try {
       while (true) {
-        var client = server.accept();
-        try {
-          var upstream = new Socket(InetAddress.getLoopbackAddress(), target.number());
-          Thread.ofVirtual().start(() -> forward(client, upstream, false));
-          Thread.ofVirtual().start(() -> forward(upstream, client, true));
-        } catch (ConnectException _) {
-          // The target is down, and may come back.
-          client.close();
-        }
+        connect(server.accept(), targets);
       }
     } catch (IOException _) {
       // The proxy has closed.
     }
+  }
+
+  private void connect(Socket client, List<Port> targets) throws IOException {
+    for (var i = 0; i < targets.size(); i++) {
+      Collections.rotate(targets, 1);
+      try {
+        var upstream = new Socket(InetAddress.getLoopbackAddress(), targets.getFirst().number());
+        Thread.ofVirtual().start(() -> forward(client, upstream, false));
+        Thread.ofVirtual().start(() -> forward(upstream, client, true));
+        return;
+      } catch (SocketException _) {
+        // This target is down, and may come back.
+      }
+    }
+    client.close();
   }
 
   private void forward(Socket from, Socket to, boolean isAnswer) {

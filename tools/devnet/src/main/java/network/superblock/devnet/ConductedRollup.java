@@ -1,0 +1,91 @@
+package network.superblock.devnet;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
+import network.superblock.devnet.infrastructure.Chains;
+import network.superblock.devnet.infrastructure.ShutdownSequence;
+import network.superblock.devnet.infrastructure.TcpProxy;
+import network.superblock.devnet.service.ServiceSpec;
+import network.superblock.embedded.Port;
+import network.superblock.embedded.StartFailedException;
+import network.superblock.embedded.opstack.OpChain;
+import network.superblock.embedded.opstack.OpCluster;
+
+/**
+ * Runs a devnet's first rollup under op-conductor, as the chart does. Each of three members has its
+ * own sequencer, client and folder. The rollup's one address leads to any member that is up,
+ * whether it leads or not.
+ */
+public final class ConductedRollup {
+  private static final int MEMBERS = 3;
+
+  private final OpChain chain;
+  private final ServiceSpec single;
+  private final List<ServiceSpec> sequencers = new ArrayList<>();
+  private final List<OpCluster.Sequencer> engines = new ArrayList<>();
+  private Optional<OpCluster> cluster = Optional.empty();
+
+  /** Starts the members' clients, and opens the rollup's address. */
+  ConductedRollup(ServicePlan plan, Chains chains, ShutdownSequence shutdown) {
+    var node = chains.rollups().getFirst();
+    this.chain =
+        chains
+            .opChain(node.rollup())
+            .orElseThrow(() -> new StartFailedException("op-conductor needs an OP rollup"));
+    this.single = plan.sequencer(node);
+    for (var i = 0; i < MEMBERS; i++) {
+      add(i, chains.modeFile(node.rollup()));
+    }
+    var ports = sequencers.stream().map(ServiceSpec::port).toList();
+    shutdown.add("load balancer", new TcpProxy(single.port(), ports, Duration.ZERO));
+  }
+
+  private void add(int member, Path mode) {
+    var name = "member-" + member;
+    var client =
+        member == 0 ? chain.client() : chain.startClient(name + "-client", Port.FREE, Port.FREE);
+    var folder = chain.directory().resolve(name + "-sequencer");
+    try {
+      Files.copy(mode, Files.createDirectories(folder).resolve(mode.getFileName()));
+    } catch (IOException e) {
+      throw new StartFailedException("cannot create a new member in " + folder, e);
+    }
+    var http = Port.findFree();
+    var proxy = Port.findFree();
+    sequencers.add(
+        new ServiceSpec(single.label() + "-" + member, single.program(), http, single.settings())
+            .with("server.port", http.number())
+            .with("superblock.sequencer.node", client.node().rpc())
+            .with("superblock.sequencer.engine", client.engine())
+            .with("superblock.sequencer.data-dir", folder)
+            .with("superblock.sequencer.op-stack.port", proxy.number()));
+    engines.add(new OpCluster.Sequencer(client, proxy.http()));
+  }
+
+  /** Puts the members' sequencers in the place of the rollup's single one. */
+  List<ServiceSpec> withMembers(List<ServiceSpec> services) {
+    return services.stream()
+        .flatMap(it -> it.equals(single) ? sequencers.stream() : Stream.of(it))
+        .toList();
+  }
+
+  /** Starts op-node and op-conductor for each member. The sequencers must answer already. */
+  void sequence() {
+    cluster = Optional.of(OpCluster.start(chain, engines));
+  }
+
+  /** Returns the sequencers in the order of the cluster's members. */
+  public List<ServiceSpec> sequencers() {
+    return List.copyOf(sequencers);
+  }
+
+  public OpCluster cluster() {
+    return cluster.orElseThrow();
+  }
+}
