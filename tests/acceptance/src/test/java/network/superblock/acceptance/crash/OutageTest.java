@@ -14,6 +14,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
 import network.superblock.acceptance.BlockCount;
+import network.superblock.acceptance.KafkaProcess;
 import network.superblock.acceptance.TestDevnet;
 import network.superblock.acceptance.WholeNetwork;
 import network.superblock.protocol.message.XtRequest;
@@ -75,8 +76,9 @@ class OutageTest {
     payers.forEach(Payer::close);
   }
 
+  /** The short bank test has the other outages. In these two a sequencer waits for an answer. */
   @ParameterizedTest
-  @EnumSource
+  @EnumSource(names = {"PUBLISHER_PAUSED", "KAFKA_PAUSED"})
   void anOutageOfMoreThanASlot(Outage outage) {
     survives(outage, TestDevnet.SLOT.plusSeconds(1));
   }
@@ -136,20 +138,27 @@ class OutageTest {
   }
 
   private void pauseKafka(Duration length) {
-    network.withKafkaProcess(kafka -> {
-      commitsWithin(TestDevnet.LIMIT);
-      xts.add(network.submitPingPong());
-      pause(length, List.of(kafka));
-    });
+    KafkaProcess.during(
+        network.devnet(),
+        network.data(),
+        kafka -> {
+          commitsWithin(TestDevnet.LIMIT);
+          xts.add(network.submitPingPong());
+          pause(length, List.of(kafka.handle()));
+        });
   }
 
   private void killKafka(Duration length) {
-    network.withKafkaProcess(kafka -> {
-      commitsWithin(TestDevnet.LIMIT);
-      xts.add(network.submitPingPong());
-      kafka.destroyForcibly();
-      waitOut(length);
-    });
+    KafkaProcess.during(
+        network.devnet(),
+        network.data(),
+        kafka -> {
+          commitsWithin(TestDevnet.LIMIT);
+          xts.add(network.submitPingPong());
+          kafka.kill();
+          kafka.stop();
+          waitOut(length);
+        });
     commitsWithin(TO_GO_ON);
   }
 

@@ -12,7 +12,6 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
-import java.util.function.Consumer;
 import java.util.stream.Stream;
 import network.superblock.acceptance.Await;
 import network.superblock.acceptance.BlockCount;
@@ -224,18 +223,6 @@ public final class ProcessDevnet extends TestDevnet {
   /** The Postgres server. Each connection has a child process. */
   ProcessHandle postgres() {
     return processIn(data.resolve("postgres/data/postmaster.pid"));
-  }
-
-  /** Moves Kafka out of this JVM while {@code test} runs, and kills it there afterwards. */
-  void withKafkaProcess(Consumer<ProcessHandle> test) {
-    devnet()
-        .infrastructure()
-        .withoutKafka(() -> {
-          try (var kafka =
-              KafkaProcess.start(data.resolve("kafka"), devnet().endpoints().kafka())) {
-            test.accept(kafka.handle());
-          }
-        });
   }
 
   private static ProcessHandle processIn(Path pidFile) {

@@ -8,11 +8,8 @@ import network.superblock.acceptance.BlockCount;
 import network.superblock.acceptance.WholeNetwork;
 import network.superblock.acceptance.browser.Browser;
 import network.superblock.embedded.ServerProcess;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.ValueSource;
 
 /** Kills a service's process. The devnet restarts it, xTs commit again, and no block is late. */
 @WholeNetwork
@@ -37,31 +34,6 @@ class RecoveryTest {
           "#log", "block-store-service is unreachable", "block-store-service is back");
       assertThat(browser.complaints()).isEmpty();
     }
-    commitsAtomically();
-    blocks.forEach(BlockCount::assertOnTime);
-  }
-
-  /** The other tests crash all services but these two. */
-  @ParameterizedTest
-  @ValueSource(strings = {"p2p-gateway-77777", "console"})
-  void aKilledGatewayOrConsoleServesAgain(String label) {
-    aKilledServiceServesAgain(label);
-  }
-
-  @ParameterizedTest
-  @Tag("nightly")
-  @ValueSource(
-      strings = {
-        "slot-service",
-        "xt-queue-service",
-        "block-store-service",
-        "superblock-service",
-        "sequencer-88888"
-      })
-  void aKilledServiceServesAgain(String label) {
-    var blocks =
-        label.equals("sequencer-" + B) ? network.countBlocks(A) : network.countBlocks(A, B);
-    killAndAwaitReturn(label);
     commitsAtomically();
     blocks.forEach(BlockCount::assertOnTime);
   }

@@ -108,18 +108,6 @@ class OpFaultsTest extends OnOpDevnet {
   }
 
   @Test
-  void opGethIsKilledRightAfterAnXt() {
-    var xt = submit(Demo.PINGPONG, A, B);
-    network.awaitMined(xt, B);
-
-    network.chain(B).client().node().kill();
-    network.chain(B).client().node().awaitAnswer();
-
-    network.awaitMined(xt, B);
-    commitsAnXt();
-  }
-
-  @Test
   void aDepositArrivesInABlockWithATop() {
     Await.within(LIMIT)
         .until(() -> {

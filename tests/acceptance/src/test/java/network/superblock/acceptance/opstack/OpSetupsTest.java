@@ -214,6 +214,7 @@ class OpSetupsTest {
             .with("server.port", http.number())
             .with("superblock.sequencer.node", geth.node().rpc())
             .with("superblock.sequencer.engine", geth.engine())
+            .with("superblock.sequencer.data-dir", chain.directory().resolve(name + "-sequencer"))
             .with("superblock.sequencer.op-stack.port", proxy.number()));
     return new OpCluster.Sequencer(geth, proxy.http());
   }

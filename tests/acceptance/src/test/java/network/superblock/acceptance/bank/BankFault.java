@@ -1,0 +1,80 @@
+package network.superblock.acceptance.bank;
+
+import static java.util.stream.Collectors.joining;
+
+import java.time.Duration;
+import java.util.List;
+import java.util.stream.Stream;
+import network.superblock.ethereum.ChainId;
+
+/**
+ * Signals that reach some processes at the same moment. As text: {@code COMMIT KILL sequencer-A +
+ * STOP kafka 8}.
+ */
+record BankFault(Moment moment, List<Strike> strikes) {
+
+  enum Moment {
+    /** A greedy user has just read its commit. */
+    COMMIT,
+    /** The struck rollup has just made its block after such a commit. */
+    BLOCK,
+    /** The publisher has decided a bundle and not yet written that, so the votes are open. */
+    VOTE,
+    /** The network has just healed. */
+    ANY
+  }
+
+  enum Signal {
+    TERM,
+    KILL,
+    STOP
+  }
+
+  /**
+   * One signal for one process.
+   *
+   * @param process one of {@link BankNetwork#processes}
+   * @param pause how long {@code STOP} lasts; zero for the other signals
+   */
+  record Strike(Signal signal, String process, Duration pause) {
+
+    static Strike parse(String text) {
+      var words = text.strip().split(" ", -1);
+      var signal = Signal.valueOf(words[0]);
+      return new Strike(
+          signal,
+          words[1],
+          Duration.ofSeconds(signal == Signal.STOP ? Long.parseLong(words[2]) : 0));
+    }
+
+    /** Says whether the rollup needs this process for its blocks. */
+    boolean stops(ChainId rollup) {
+      return process.matches(
+          "(follower-)?(sequencer|client|op-node|conductor)-" + BankNetwork.letterOf(rollup));
+    }
+
+    boolean silencesPublisher() {
+      return process.equals("kafka") || process.equals("slot-service");
+    }
+
+    @Override
+    public String toString() {
+      return signal + " " + process + (pause.isZero() ? "" : " " + pause.toSeconds());
+    }
+  }
+
+  static BankFault parse(String text) {
+    var parts = text.strip().split(" ", 2);
+    return new BankFault(
+        Moment.valueOf(parts[0]), Stream.of(parts[1].split("\\+")).map(Strike::parse).toList());
+  }
+
+  boolean stops(ChainId rollup) {
+    return strikes.stream().anyMatch(it -> it.stops(rollup));
+  }
+
+  @Override
+  public String toString() {
+    return moment + " " + strikes.stream().map(Strike::toString).collect(joining(" + "));
+  }
+}

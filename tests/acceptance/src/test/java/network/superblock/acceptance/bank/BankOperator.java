@@ -1,0 +1,69 @@
+package network.superblock.acceptance.bank;
+
+import static network.superblock.acceptance.TestDevnet.A;
+import static network.superblock.acceptance.TestDevnet.B;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.io.IOException;
+import java.io.PrintWriter;
+import java.io.StringWriter;
+import java.io.UncheckedIOException;
+import java.nio.file.Files;
+import java.util.List;
+import network.superblock.acceptance.TestDevnet;
+import network.superblock.cli.SuperblockCli;
+import network.superblock.cli.command.Exit;
+import network.superblock.devnet.setup.Accounts;
+
+/**
+ * Runs the command line against the network. Each command must end with the given exit code, and
+ * returns what it has printed.
+ */
+record BankOperator(BankNetwork network) {
+
+  String doctor(int exit) {
+    return run(exit, "doctor", "--url=" + network.console().url());
+  }
+
+  /** Call it only when no rollup owes an xT, because it has no patience. */
+  String audit(int exit) {
+    return run(
+        exit,
+        "audit",
+        "--l1=" + network.devnet().endpoints().l1(),
+        "--settlement=" + TestDevnet.ON_L1.settlement(),
+        "--rollup=" + network.clientsOf(A).getFirst(),
+        "--rollup=" + network.clientsOf(B).getFirst(),
+        "--patience=10s");
+  }
+
+  /** Both admins reset their roots. */
+  void resumeThePair() {
+    var key = network.data().resolve("admin.key");
+    try {
+      Files.writeString(key, Accounts.owner().privateKey());
+    } catch (IOException e) {
+      throw new UncheckedIOException(e);
+    }
+    for (var own : List.of(A, B)) {
+      run(
+          Exit.OK,
+          "rollup",
+          "resume",
+          "--partner=" + (own.equals(A) ? B : A),
+          "--node=" + network.leadingClientOf(own),
+          "--key-file=" + key,
+          "--url=" + network.console().url());
+    }
+  }
+
+  private static String run(int exit, String... line) {
+    var said = new StringWriter();
+    var out = new PrintWriter(said);
+    var code = SuperblockCli.commandLine().setOut(out).setErr(out).execute(line);
+    assertThat(code)
+        .as("%s said: %s", line[0], said.toString().replaceAll("(?m)^ok .*\\n", ""))
+        .isEqualTo(exit);
+    return said.toString();
+  }
+}
