@@ -12,6 +12,7 @@ import network.superblock.protocol.sequencer.TestRollup;
 import network.superblock.protocol.sequencer.api.OpRules;
 import network.superblock.protocol.sequencer.api.PayloadAnswer;
 import network.superblock.protocol.sequencer.api.SequencerInput.LeavingChanged;
+import network.superblock.protocol.sequencer.api.SequencerState;
 import network.superblock.protocol.sequencer.api.SequencerState.BuildingFree;
 import network.superblock.protocol.sequencer.api.SequencerState.WaitReason;
 import network.superblock.protocol.sequencer.api.SequencerState.Waiting;
@@ -265,9 +266,12 @@ class OpSequencerTest {
     follower.startJob(true);
     assertThat(follower.ask()).contains(new PayloadAnswer.ClientsOwn());
     assertThat(follower.rollup.hasClaimed()).isFalse();
+    var following = new SequencerState.Waiting(SequencerState.WaitReason.FOLLOWING);
+    assertThat(follower.rollup.status().state()).isEqualTo(following);
 
     follower.startJob();
     assertThat(follower.rollup.hasClaimed()).isTrue();
+    assertThat(follower.rollup.status().state()).isNotEqualTo(following);
   }
 
   @Test
