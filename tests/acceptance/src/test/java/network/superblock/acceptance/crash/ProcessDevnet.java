@@ -15,12 +15,14 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.stream.Stream;
 import network.superblock.acceptance.Await;
 import network.superblock.acceptance.BlockCount;
+import network.superblock.acceptance.GreedyUser;
 import network.superblock.acceptance.Refusals;
 import network.superblock.acceptance.TestDevnet;
 import network.superblock.api.network.HealthReport;
 import network.superblock.client.ApiException;
 import network.superblock.client.SuperblockClient;
 import network.superblock.devnet.DevnetOptions.Hosting;
+import network.superblock.devnet.chain.DevKey;
 import network.superblock.devnet.demo.Demo;
 import network.superblock.devnet.network.RollupClient;
 import network.superblock.devnet.service.ServiceSpec;
@@ -148,15 +150,21 @@ public final class ProcessDevnet extends TestDevnet {
         .until(() -> clientOf(label).actuator().health("readiness"), HealthReport::isUp);
   }
 
-  /** A PingPong xT of a user of its own; the last user is {@link Payment#PAYER}. */
+  /** A PingPong xT of a user of its own. */
   XtRequest signPingPong() {
-    return sign(Demo.PINGPONG, Accounts.user(users++ % (Accounts.USERS - 1)));
+    return sign(Demo.PINGPONG, nextUser());
   }
 
-  /** Submits a new xT, which the queue must take at once. */
+  /** Takes turns among the demo users but the last, who is {@link Payment#PAYER}. */
+  DevKey nextUser() {
+    return Accounts.user(users++ % (Accounts.USERS - 1));
+  }
+
+  /** Submits a new xT of a greedy user, which the queue must take at once. */
   XtRequest submitPingPong() {
     var xt = signPingPong();
     submit(xt);
+    GreedyUser.offerNoncesAfterTheCommit(this, xt);
     return xt;
   }
 
@@ -167,7 +175,7 @@ public final class ProcessDevnet extends TestDevnet {
     return xt;
   }
 
-  /** Submits an xT to a queue that may be down. Sending the same xT again is safe. */
+  /** Submits a greedy user's xT to a queue that may be down. Sending the same xT again is safe. */
   void submitWhenTheQueueIsBack(XtRequest xt) {
     var refusal =
         Await.within(LIMIT)
@@ -177,6 +185,7 @@ public final class ProcessDevnet extends TestDevnet {
                 () -> Refusals.of(() -> queue().submit(xt)),
                 it -> it.isEmpty() || it.get().status() != 503);
     assertThat(refusal).isEmpty();
+    GreedyUser.offerNoncesAfterTheCommit(this, xt);
   }
 
   /** Whether the xT's timeline at the queue has this event. */

@@ -7,6 +7,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 import network.superblock.acceptance.BlockCount;
+import network.superblock.acceptance.GreedyUser;
 import network.superblock.acceptance.TestDevnet;
 import network.superblock.acceptance.WholeNetwork;
 import network.superblock.protocol.message.BlockVerdict.CheckedBy;
@@ -125,7 +126,10 @@ class ServiceCrashTest {
         label.equals(SEQUENCER) && !ProcessDevnet.ON_GETH
             ? Optional.<Payment>empty()
             : Optional.of(Payment.send(network));
-    var xt = network.signPingPong();
+    var xt =
+        label.equals(SEQUENCER)
+            ? GreedyUser.signForOneBlock(network, network.nextUser())
+            : network.signPingPong();
     network.arm(label, point, "halt");
     network.submitWhenTheQueueIsBack(xt);
     network.awaitReached(label, point);

@@ -17,6 +17,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
 import network.superblock.acceptance.Await;
+import network.superblock.acceptance.GreedyUser;
 import network.superblock.acceptance.Results;
 import network.superblock.acceptance.browser.Browser;
 import network.superblock.acceptance.browser.FirstApp;
@@ -154,7 +155,11 @@ class OpStackTest extends OnOpDevnet {
   @MethodSource("everyFaultAtEveryCall")
   void survives(String call, Fault fault, Owed owed) {
     var point = "sequencer.engine." + call;
-    var xt = network.sign(Demo.PINGPONG, network.nextUser());
+    // A running sequencer that gets no decision may give up the block of its vote.
+    var xt =
+        owed == Owed.A_COMMITTED_XT_THAT_IT_HAS_NOT_READ
+            ? network.sign(Demo.PINGPONG, network.nextUser())
+            : GreedyUser.signForOneBlock(network, network.nextUser());
     Runnable strike =
         () -> {
           sequencerOfA.awaitReached(point);
@@ -167,12 +172,12 @@ class OpStackTest extends OnOpDevnet {
         sequencerOfA.pauseAt(point);
         strike.run();
         sequencerOfA.awaitInStep();
-        submit(xt);
+        submitGreedily(xt);
       }
       case A_COMMITTED_XT -> {
         var decision = "sequencer.read.Decided";
         sequencerOfA.pauseAt(decision);
-        submit(xt);
+        submitGreedily(xt);
         sequencerOfA.awaitReached(decision);
         sequencerOfA.pauseAt(point);
         sequencerOfA.release(decision);
@@ -183,7 +188,7 @@ class OpStackTest extends OnOpDevnet {
               .devnet()
               .infrastructure()
               .withoutDecisions(() -> {
-                network.waitFor(submit(xt).id(), COMMITTED);
+                network.waitFor(submitGreedily(xt).id(), COMMITTED);
                 sequencerOfA.pauseAt(point);
                 strike.run();
               });
@@ -191,6 +196,11 @@ class OpStackTest extends OnOpDevnet {
 
     awaitMined(xt);
     sequencerOfA.awaitInStep();
+  }
+
+  private XtRequest submitGreedily(XtRequest xt) {
+    GreedyUser.offerNoncesAfterTheCommit(network, submit(xt));
+    return xt;
   }
 
   private void strike(Fault fault) {
