@@ -47,6 +47,14 @@ public final class BenchCommand implements Callable<Integer> {
       description = "a built checkout of another commit, with which 'cost' compares this one")
   private Optional<Path> baseline = Optional.empty();
 
+  @Option(
+      names = "--swappers",
+      split = ",",
+      paramLabel = "<count>",
+      defaultValue = "4,200",
+      description = "how many users swap in each run of the market (${DEFAULT-VALUE})")
+  private List<Integer> swappers = List.of();
+
   public static void main(String[] args) {
     System.exit(new CommandLine(new BenchCommand()).execute(args));
   }
@@ -74,7 +82,7 @@ public final class BenchCommand implements Callable<Integer> {
   private void measure(Suite each, Results results) {
     results.tell(each.toString());
     try {
-      each.benchmark(baseline).run(brief ? RunFraction.SHORT : RunFraction.FULL, results);
+      each.benchmark(baseline, swappers).run(brief ? RunFraction.SHORT : RunFraction.FULL, results);
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
       results.failed(each.toString(), e);

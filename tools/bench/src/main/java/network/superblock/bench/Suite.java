@@ -1,6 +1,7 @@
 package network.superblock.bench;
 
 import java.nio.file.Path;
+import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
 import network.superblock.bench.admission.AdmissionBenchmark;
@@ -37,11 +38,14 @@ enum Suite {
   GOSSIP,
   SCALE;
 
-  /** Only {@link #COST} compares itself with the build in {@code baseline}. */
-  Benchmark benchmark(Optional<Path> baseline) {
+  /**
+   * Only {@link #COST} compares itself with the build in {@code baseline}, and only the markets
+   * have {@code swappers}.
+   */
+  Benchmark benchmark(Optional<Path> baseline, List<Integer> swappers) {
     return switch (this) {
-      case MARKET -> new MarketBenchmark(toString(), RollupClient.GETH);
-      case MARKET_OP_STACK -> new MarketBenchmark(toString(), RollupClient.OP_STACK);
+      case MARKET -> new MarketBenchmark(toString(), RollupClient.GETH, swappers);
+      case MARKET_OP_STACK -> new MarketBenchmark(toString(), RollupClient.OP_STACK, swappers);
       case DECISION -> new DecisionBenchmark();
       case ASSEMBLY -> new AssemblyBenchmark();
       case ADMISSION -> new AdmissionBenchmark();

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Instant;
+import java.util.List;
 import java.util.Optional;
 import network.superblock.bench.report.JsonReport;
 import network.superblock.bench.report.Machine;
@@ -28,9 +29,9 @@ class SmokeTest {
   @Test
   void measuresAndReports() throws Exception {
     var results = new Results(_ -> {});
-    Suite.DECISION.benchmark(Optional.empty()).run(TINY, results);
-    Suite.ASSEMBLY.benchmark(Optional.empty()).run(TINY, results);
-    Suite.GOSSIP.benchmark(Optional.empty()).run(TINY, results);
+    Suite.DECISION.benchmark(Optional.empty(), List.of()).run(TINY, results);
+    Suite.ASSEMBLY.benchmark(Optional.empty(), List.of()).run(TINY, results);
+    Suite.GOSSIP.benchmark(Optional.empty(), List.of()).run(TINY, results);
 
     assertThat(results.measurements())
         .extracting(measured -> measured.id())

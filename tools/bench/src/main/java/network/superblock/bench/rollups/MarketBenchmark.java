@@ -19,7 +19,6 @@ import network.superblock.market.MarketNetwork;
 /** Measures the market with few users and with many. It fails unless the books balance. */
 public final class MarketBenchmark implements Benchmark {
 
-  private static final List<Integer> SWAPPERS = List.of(4, 200);
   private static final Duration WARM_UP = Duration.ofSeconds(10);
   private static final Duration LOAD = Duration.ofSeconds(60);
   private static final Duration PATIENCE = Duration.ofMinutes(2);
@@ -27,11 +26,13 @@ public final class MarketBenchmark implements Benchmark {
 
   private final String name;
   private final RollupClient client;
+  private final List<Integer> crowds;
 
-  /** Takes the name with which the ids of its measurements begin. */
-  public MarketBenchmark(String name, RollupClient client) {
+  /** Takes the name with which the ids of its measurements begin, and the swappers of each run. */
+  public MarketBenchmark(String name, RollupClient client, List<Integer> crowds) {
     this.name = name;
     this.client = client;
+    this.crowds = List.copyOf(crowds);
   }
 
   @Override
@@ -47,7 +48,7 @@ public final class MarketBenchmark implements Benchmark {
               ChainSetup.ON_ROLLUPS.mailbox(),
               Accounts.user(0).signingKey(),
               devnet.nodes());
-      for (var swappers : SWAPPERS) {
+      for (var swappers : crowds) {
         try (var market = Market.open(network, Crowd.of(swappers), SEED)) {
           measure(market, swappers, fraction, results);
         }
