@@ -204,6 +204,7 @@ final class OpNodeChain {
     // Without the report, the store rejects each new block because its height is taken.
     if (outbox.rejection().isPresent()) {
       reports.forEach(topics);
+      reportIfDropped(accepted);
     }
     outbox
         .probe()
@@ -211,6 +212,16 @@ final class OpNodeChain {
           reports.forEach(topics);
           topics.accept(block);
         });
+  }
+
+  /** The store ignores our report if that of an earlier process has led it to another branch. */
+  private void reportIfDropped(BlockRef accepted) {
+    if (followed.isTipInChain()
+        && followed.contradicts(accepted)
+        && !reports.cover(accepted)
+        && isAbove(accepted, outbox.accepted())) {
+      topics.accept(new RewindReport(rules.chain(), outbox.accepted(), accepted.hash()));
+    }
   }
 
   private void refuseAnchorAbove(BlockRef head) {

@@ -40,6 +40,11 @@ final class PendingReports {
     }
   }
 
+  /** Says whether a report has told the block store that this block is dropped. */
+  boolean cover(BlockRef block) {
+    return reports.stream().anyMatch(it -> it.earlier().contains(block));
+  }
+
   void clear() {
     reports.clear();
   }

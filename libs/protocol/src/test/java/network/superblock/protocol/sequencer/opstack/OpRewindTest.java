@@ -5,6 +5,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.time.Duration;
 import java.util.List;
 import java.util.stream.IntStream;
+import network.superblock.ethereum.abi.AbiWord;
+import network.superblock.ethereum.block.BlockRef;
 import network.superblock.protocol.message.L2Block;
 import network.superblock.protocol.message.RewindReport;
 import network.superblock.protocol.message.block.BrokenXt;
@@ -156,6 +158,23 @@ class OpRewindTest {
     rollup.startSlot();
 
     assertThat(rollup.sent).endsWith(report, block, report, block);
+  }
+
+  /** The store was away while an earlier process reported a rewind and sent other blocks. */
+  @Test
+  void reportsAnAcceptedBlockOfABranchThatItHasNeverFollowed() {
+    node.rewindTo(4);
+    var common = node.client.head().ref();
+    node.makeBlock();
+    var other = new BlockRef(oldHead.ref().number(), AbiWord.of(1));
+    rollup.reject(node.lastBlockSent(), "height_taken");
+
+    rollup.nameAsAccepted(other);
+    rollup.startSlot();
+
+    assertThat(rollup.lastSent(RewindReport.class))
+        .returns(common, RewindReport::common)
+        .returns(other.hash(), RewindReport::dropped);
   }
 
   @Test
