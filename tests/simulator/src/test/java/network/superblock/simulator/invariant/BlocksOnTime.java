@@ -21,6 +21,13 @@ final class BlocksOnTime extends Invariant {
     excused.merge(chain, until, BlocksOnTime::later);
   }
 
+  /** op-node skips no height, so a block that is late with an excuse delays the next ones. */
+  void catchUp(ExecutedBlock block, Instant now) {
+    if (block.timestamp().isBefore(excused.getOrDefault(block.chain(), Instant.MIN))) {
+      excuse(block.chain(), now);
+    }
+  }
+
   @Override
   void adopted(ExecutedBlock block) {
     reached.merge(block.chain(), block.timestamp(), BlocksOnTime::later);

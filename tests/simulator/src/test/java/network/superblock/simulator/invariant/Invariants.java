@@ -90,7 +90,10 @@ public final class Invariants {
   }
 
   /** A block is its client's new head. */
-  public void adopted(ExecutedBlock block) {
+  public void adopted(ExecutedBlock block, Instant now) {
+    if (opNodes.containsKey(block.chain())) {
+      blocksOnTime.catchUp(block, now);
+    }
     all.forEach(each -> each.adopted(block));
   }
 

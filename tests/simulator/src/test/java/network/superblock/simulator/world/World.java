@@ -419,7 +419,7 @@ public final class World {
     for (var watcher : adoptionWatchers) {
       watcher.accept(block);
     }
-    invariants.adopted(block);
+    invariants.adopted(block, stage.clock().now());
   }
 
   /** The rollup's operator gives it up: it never comes back. */
