@@ -132,13 +132,15 @@ public final class Sequencer {
   }
 
   public SequencerStatus status(Instant now) {
+    // The leader of op-conductor sends the blocks, so a follower keeps none back.
+    var isFollowing = shownState().equals(new Waiting(SequencerState.WaitReason.FOLLOWING));
     return new SequencerStatus(
         shownState(),
         blocks.head(),
         blocks.next().timestamp(),
         outOfStep(now),
         outstanding.ids(),
-        blocks.outbox().countUnsent(blocks.head()),
+        isFollowing ? 0 : blocks.outbox().countUnsent(blocks.head()),
         blocks.outbox().countUnjudged(),
         blocks.outbox().rejection(),
         blocks instanceof OpBlocks op ? op.waiting() : List.of());

@@ -266,6 +266,7 @@ class OpSequencerTest {
     follower.startJob(true);
     assertThat(follower.ask()).contains(new PayloadAnswer.ClientsOwn());
     assertThat(follower.rollup.hasClaimed()).isFalse();
+    assertThat(follower.rollup.status().keptBack()).isZero();
     var following = new SequencerState.Waiting(SequencerState.WaitReason.FOLLOWING);
     assertThat(follower.rollup.status().state()).isEqualTo(following);
 
