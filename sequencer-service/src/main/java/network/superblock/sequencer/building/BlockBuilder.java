@@ -376,6 +376,10 @@ public final class BlockBuilder {
       return known;
     }
     var header = client.block(block.number()).orElseGet(client::head);
+    // Other clients refuse the build and name their head. This one may get the block back first.
+    if (client instanceof OpClient && !header.ref().equals(block)) {
+      throw new UnavailableException("the execution client lacks op-node's head " + block);
+    }
     var nonce =
         client.read(
             "eth_getTransactionCount",
