@@ -1,5 +1,4 @@
 package network.superblock.simulator.world;
-import network.superblock.protocol.mailbox.PairRoots;
 
 import static java.util.Objects.requireNonNull;
 
@@ -21,6 +20,7 @@ import network.superblock.ethereum.block.BlockRef;
 import network.superblock.protocol.InstanceId;
 import network.superblock.protocol.block.BlockFault;
 import network.superblock.protocol.mailbox.MailboxRoots;
+import network.superblock.protocol.mailbox.PairRoots;
 import network.superblock.protocol.message.BlockVerdict;
 import network.superblock.protocol.message.Bundle;
 import network.superblock.protocol.message.CandidateBlock;
@@ -239,8 +239,14 @@ final class DishonestPublisher {
     real.forEach((peer, vote) -> roots.put(peer, vote.ballot().roots().towards(chain).mirrored()));
     var copied = real.firstEntry().getValue();
     var ballot = copied.ballot();
-    return new CountedVote(copied.number(),
-        new Ballot.Commit(ballot.candidate(), ballot.digests(), new MailboxRoots(roots), ballot.bundle(), ballot.signature()));
+    return new CountedVote(
+        copied.number(),
+        new Ballot.Commit(
+            ballot.candidate(),
+            ballot.digests(),
+            new MailboxRoots(roots),
+            ballot.bundle(),
+            ballot.signature()));
   }
 
   private List<SequencerInput> naming(SlotOpening honest, L2Block block) {
