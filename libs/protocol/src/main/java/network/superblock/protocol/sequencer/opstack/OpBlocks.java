@@ -93,6 +93,9 @@ public final class OpBlocks implements RollupBlocks {
   /** We have answered getPayload with these blocks since the head last moved. */
   private final Map<BlockRef, Offer> offers = new HashMap<>();
 
+  /** op-node has its answer for the job. It leaves this head now, so a further build would fail. */
+  private boolean isJobAnswered;
+
   private boolean hasVotedOnHead;
   private Duration safeLag = Duration.ZERO;
 
@@ -195,6 +198,7 @@ public final class OpBlocks implements RollupBlocks {
       return;
     }
     job = Optional.of(attributes);
+    isJobAnswered = false;
     if (!isOpenToUs(attributes)) {
       return;
     }
@@ -331,6 +335,7 @@ public final class OpBlocks implements RollupBlocks {
   }
 
   private void offer(PayloadAnswer answer) {
+    isJobAnswered = true;
     if (answer instanceof PayloadAnswer.Block(var block)) {
       offers.put(block.ref(), new Offer(block, production.repeat()));
     }
@@ -368,7 +373,10 @@ public final class OpBlocks implements RollupBlocks {
 
   @Override
   public Optional<ClientCommand> command(SequencerState state, Instant now) {
-    return production.command(next.dueSince().isPresent()).or(() -> chain.command(maySend(state)));
+    return production
+        .command(next.dueSince().isPresent())
+        .filter(_ -> !isJobAnswered)
+        .or(() -> chain.command(maySend(state)));
   }
 
   @Override

@@ -82,4 +82,17 @@ class OpFallbackTest {
 
     assertThat(rollup.alarms).singleElement().isInstanceOf(SequencerAlert.BlockLate.class);
   }
+
+  @Test
+  void aBuildThatFailsBecauseOpNodeHasTakenTheFallbackRaisesNoAlarm() {
+    node.client.offer("begin");
+    rollup.holdClient();
+    node.ask();
+    runUntilThePoolPart();
+    rollup.advance(OpProduction.POOL_PATIENCE);
+
+    rollup.answerHeld(new ClientAnswer.Failed("op-node has another head"));
+
+    assertThat(rollup.alarms).isEmpty();
+  }
 }
