@@ -170,7 +170,7 @@ public final class Sequencer {
       case BlockDue e -> table.on(e, now);
 
       case NextBlockPlanned(var attributes) when blocks instanceof OpBlocks op ->
-          op.plan(attributes);
+          op.plan(attributes, now);
       case NextBlockPlanned(var attributes) -> blocks.next().plan(attributes);
       case BlockFetched(var block) -> blocks.know(block);
       case ClientAnswered e -> client.answered(e, now).ifPresent(event -> table.on(event, now));
@@ -179,7 +179,7 @@ public final class Sequencer {
         if (opBlocks().isMadeByAnother(e)) {
           recovery.doubtClaim();
         }
-        opBlocks().choose(e, now);
+        opBlocks().choose(e);
       }
       case PayloadRequested e -> opBlocks().request(e, now);
       case Ticked _ -> {}

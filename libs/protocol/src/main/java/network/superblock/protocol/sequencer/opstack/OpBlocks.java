@@ -146,7 +146,7 @@ public final class OpBlocks implements RollupBlocks {
 
   // op-node's calls
 
-  public void choose(HeadChosen choice, Instant now) {
+  public void choose(HeadChosen choice) {
     safeLag = Duration.between(choice.safeTimestamp(), choice.timestamp());
     chain.finalized(choice.finalized());
     var hasMoved = !choice.head().equals(head());
@@ -154,7 +154,6 @@ public final class OpBlocks implements RollupBlocks {
       ownBlocks = ownBlocksAt(choice);
       knowledge = knowledgeAt(choice);
       written = Optional.empty();
-      awaitedSince = Optional.of(now);
     }
     if (hasMoved) {
       moveTo(choice);
@@ -193,9 +192,12 @@ public final class OpBlocks implements RollupBlocks {
   }
 
   /** Once a vote rests on the attributes, they stay for this parent. op-node accepts that. */
-  public void plan(BlockAttributes attributes) {
+  public void plan(BlockAttributes attributes, Instant now) {
     if (!attributes.parent().equals(head())) {
       return;
+    }
+    if (job.isEmpty()) {
+      awaitedSince = Optional.of(now);
     }
     job = Optional.of(attributes);
     isJobAnswered = false;
@@ -223,7 +225,7 @@ public final class OpBlocks implements RollupBlocks {
     if (!isOpenToUs(call.job())) {
       answer(new PayloadAnswer.ClientsOwn());
     } else if (call.job().parent().equals(head())) {
-      plan(call.job());
+      plan(call.job(), now);
     } else {
       // op-node only cancels a job on a parent that it has left.
       answer(new PayloadAnswer.UnknownPayload());
@@ -342,7 +344,7 @@ public final class OpBlocks implements RollupBlocks {
     answer(answer);
   }
 
-  /** While op-node catches up, each block gets a whole block time from its parent on. */
+  /** While op-node catches up, each block gets a whole block time from its first job on. */
   private Optional<Instant> lateAt() {
     return job.filter(OpBlocks::isOpenToUs)
         .map(BlockAttributes::timestamp)
