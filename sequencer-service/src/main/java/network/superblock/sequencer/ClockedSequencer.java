@@ -71,11 +71,10 @@ final class ClockedSequencer implements BlockSource, SmartLifecycle {
     throw new IllegalStateException("only an OP rollup keeps a note");
   }
 
-  /**
-   * Such a sequencer leaves only to stop, and {@link SequencerStarter.Run#drain} waits for that.
-   */
   @Override
-  public void mayLeave() {}
+  public void mayLeave() {
+    throw new IllegalStateException("nobody has asked the sequencer to leave");
+  }
 
   /** A restarted process takes over again, so the rollup goes on if the other one has ended. */
   @Override

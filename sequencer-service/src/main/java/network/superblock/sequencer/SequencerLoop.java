@@ -37,7 +37,8 @@ final class SequencerLoop {
   private final SequencerMonitor monitor;
   private Instant nextTick = Instant.MAX;
   private boolean isLeaving;
-  private volatile CompletableFuture<Boolean> drained = new CompletableFuture<>();
+  private boolean isStopping;
+  private final CompletableFuture<Boolean> drained = new CompletableFuture<>();
 
   SequencerLoop(
       Sequencer sequencer,
@@ -63,11 +64,9 @@ final class SequencerLoop {
    * @return false if that takes longer than {@code patience}, or if the loop has failed
    */
   boolean drain(Duration patience) {
-    var done = new CompletableFuture<Boolean>();
-    drained = done;
-    var _ = inbox.ended().thenRun(() -> done.complete(false));
-    inbox.at(clock.instant(), new SequencerInput.LeavingChanged(true));
-    return done.completeOnTimeout(false, patience.toMillis(), TimeUnit.MILLISECONDS).join();
+    var _ = inbox.ended().thenRun(() -> drained.complete(false));
+    inbox.at(clock.instant(), new SequencerInput.Stopping());
+    return drained.completeOnTimeout(false, patience.toMillis(), TimeUnit.MILLISECONDS).join();
   }
 
   void accept(List<SequencerInput> batch) {
@@ -78,6 +77,7 @@ final class SequencerLoop {
       if (input instanceof SequencerInput.LeavingChanged changed) {
         isLeaving = changed.isLeaving();
       }
+      isStopping |= input instanceof SequencerInput.Stopping;
       if (input instanceof SequencerInput.SlotRecordRead(var record)) {
         Failpoints.reach("sequencer.read", List.of(record));
       }
@@ -90,7 +90,7 @@ final class SequencerLoop {
     if (isLeaving && sequencer.mayLeave()) {
       source.mayLeave();
     }
-    if (isLeaving && (sequencer.mayLeave() || !sequencer.holdsClaim())) {
+    if (isStopping && (sequencer.mayLeave() || !sequencer.holdsClaim())) {
       drained.complete(true);
     }
     sequencer

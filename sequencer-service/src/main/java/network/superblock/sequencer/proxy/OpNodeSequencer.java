@@ -182,9 +182,7 @@ final class OpNodeSequencer implements BlockSource, OpNodeFollower, AutoCloseabl
 
   @Override
   public void mayLeave() {
-    if (isLeaving.get()) {
-      events.accept(this, Event.MAY_LEAVE);
-    }
+    events.accept(this, Event.MAY_LEAVE);
   }
 
   /** Under op-conductor this is an ordinary change of the leader, so it raises no alarm. */

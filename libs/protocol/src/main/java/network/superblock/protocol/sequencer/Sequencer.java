@@ -175,6 +175,12 @@ public final class Sequencer {
       case BlockFetched(var block) -> blocks.know(block);
       case ClientAnswered e -> client.answered(e, now).ifPresent(event -> table.on(event, now));
       case LeavingChanged e -> table.on(e, now);
+      case SequencerInput.Stopping _ -> {
+        table.on(new LeavingChanged(true), now);
+        if (blocks instanceof OpBlocks op) {
+          op.stop();
+        }
+      }
       case HeadChosen e -> {
         if (opBlocks().isMadeByAnother(e)) {
           recovery.doubtClaim();

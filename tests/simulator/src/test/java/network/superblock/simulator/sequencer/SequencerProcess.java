@@ -106,7 +106,7 @@ public final class SequencerProcess {
   /** Stops the voting, and runs {@code done} once the sequencer has delivered what it owes. */
   public void drain(Runnable done) {
     drained = Optional.of(done);
-    on(new SequencerInput.LeavingChanged(true));
+    on(new SequencerInput.Stopping());
   }
 
   private void readTopics() {

@@ -77,11 +77,13 @@ public sealed interface SequencerInput {
       implements SequencerInput {}
 
   /**
-   * The operator wants the process to stop or to leave the mode {@code on}, or takes that wish
-   * back. A leaving rollup takes no further xT, and {@code Sequencer.mayLeave()} says when it owes
-   * nothing.
+   * The operator wants an OP rollup to leave the mode {@code on}, or takes that wish back. A
+   * leaving rollup takes no further xT, and {@code Sequencer.mayLeave()} says when it owes nothing.
    */
   record LeavingChanged(boolean isLeaving) implements SequencerInput, SequencerEvent {}
+
+  /** The process ends in a few seconds. Until then it acts as a leaving one. */
+  record Stopping() implements SequencerInput {}
 
   /** The client has answered the command with this number. */
   record ClientAnswered(long command, ClientAnswer answer) implements SequencerInput {}

@@ -263,6 +263,11 @@ public final class OpBlocks implements RollupBlocks {
     return choice.note().own().contains(choice.head().hash());
   }
 
+  /** The next process would wait for the answer to an open vote, so this one does too. */
+  public void stop() {
+    hold.liftLimit();
+  }
+
   /** Ends the wait if it can. Call it only while all votes of other processes are read. */
   public void learn(SequencerState state, Instant now) {
     if (withholdsBlocks()

@@ -24,6 +24,7 @@ final class PayloadHold {
   private static final Duration QUIET_TIME = Duration.ofMinutes(1);
 
   private final OpRules rules;
+  private Optional<Duration> limit;
 
   /** The first getPayload that came during the current silence. */
   private Optional<Instant> since = Optional.empty();
@@ -34,6 +35,12 @@ final class PayloadHold {
 
   PayloadHold(OpRules rules) {
     this.rules = rules;
+    this.limit = rules.maxBlockDelay();
+  }
+
+  /** From now on only the answer ends a hold. */
+  void liftLimit() {
+    limit = Optional.empty();
   }
 
   /**
@@ -85,6 +92,6 @@ final class PayloadHold {
   }
 
   private Optional<Instant> endsAt() {
-    return since.flatMap(start -> rules.maxBlockDelay().map(start::plus));
+    return since.flatMap(start -> limit.map(start::plus));
   }
 }

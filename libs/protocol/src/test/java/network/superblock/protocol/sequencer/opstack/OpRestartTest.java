@@ -225,4 +225,16 @@ class OpRestartTest {
 
     assertThat(node.adopt()).isEqualTo("a local");
   }
+
+  @Test
+  void aStoppingProcessLeavesAVoteWithoutAnAnswerToTheNextOne() {
+    rollup.start("a");
+    rollup.on(new SequencerInput.Stopping());
+    node.ask();
+
+    rollup.advance(LONG);
+
+    assertThat(node.answer()).isEmpty();
+    assertThat(rollup.note.isOpen()).isTrue();
+  }
 }
