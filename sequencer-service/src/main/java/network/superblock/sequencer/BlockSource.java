@@ -21,6 +21,9 @@ public interface BlockSource {
 
   void answer(long request, PayloadAnswer answer);
 
+  /** Hears after each step whether op-node may get the client's own block next. */
+  default void needsClientsBlock(boolean isNeeded) {}
+
   /** Opens or closes the restart note. It throws if an open note does not reach the disk. */
   void writeNote(boolean isOpen);
 

@@ -86,6 +86,7 @@ final class SequencerLoop {
       outbox.flush();
     }
     var now = clock.instant();
+    source.needsClientsBlock(sequencer.needsClientsBlock());
     monitor.stands(sequencer.status(now));
     if (isLeaving && sequencer.mayLeave()) {
       source.mayLeave();

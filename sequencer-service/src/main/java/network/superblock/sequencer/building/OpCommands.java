@@ -8,6 +8,7 @@ import java.util.function.BiFunction;
 import java.util.stream.Stream;
 import network.superblock.clients.execution.BuildResult;
 import network.superblock.clients.execution.Payload;
+import network.superblock.clients.execution.PoolPart;
 import network.superblock.clients.execution.opstack.OpClient;
 import network.superblock.ethereum.Bytes;
 import network.superblock.ethereum.hash.Keccak256;
@@ -89,7 +90,15 @@ final class OpCommands {
   }
 
   private ClientAnswer putBack(Repeat command, List<ExecutedTop.Run> first, List<Bytes> pool) {
-    var built = client.build(command.attributes(), signedAgain(command, first, 0), pool);
+    var top = signedAgain(command, first, 0);
+    // Later legs may need the old pool part, so at its own height it gets all the time it takes.
+    var built =
+        command.attributes().number().equals(command.first().number())
+            ? client.build(command.attributes(), top, pool)
+            : client.buildInTime(command.attributes(), top, pool);
+    if (built instanceof BuildResult.TooSlow) {
+      return putBack(command, first, PoolPart.of(pool, top, OpClient.lightly(_ -> true)).raw());
+    }
     // Users' deposits can fill one block, and the next one has room again.
     if (isFull(built) && command.attributes().depositCount() > 1) {
       return new Failed("the block's deposits leave no room for the lost xTs");

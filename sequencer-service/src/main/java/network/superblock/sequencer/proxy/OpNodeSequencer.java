@@ -57,6 +57,7 @@ final class OpNodeSequencer implements BlockSource, OpNodeFollower, AutoCloseabl
       new CompletableFuture<>();
   private final AtomicBoolean isLeaving = new AtomicBoolean();
   private volatile boolean isEnded;
+  private volatile boolean needsClientsBlock = true;
   private Optional<ForkChoice> fed = Optional.empty();
 
   OpNodeSequencer(
@@ -98,14 +99,16 @@ final class OpNodeSequencer implements BlockSource, OpNodeFollower, AutoCloseabl
   @Override
   public EngineAnswer getPayload(EngineCall call, Optional<Job> job, Supplier<EngineAnswer> forward)
       throws InterruptedException {
-    var clients = forward.get();
     if (job.isEmpty()) {
+      var clients = forward.get();
       return proxy.note().allows(clients) ? clients : EngineAnswer.unknownPayload(call);
     }
     try {
       feedForkChoice();
-      return switch (decide(blocks.attributes(job.get()), blocks.clientsBlock(clients))) {
-        case PayloadAnswer.ClientsOwn _ -> clients;
+      // A transaction can be slow only without the top, and a committed xT must not wait for it.
+      var clients = needsClientsBlock ? Optional.of(forward.get()) : Optional.<EngineAnswer>empty();
+      return switch (decide(blocks.attributes(job.get()), clients.flatMap(blocks::clientsBlock))) {
+        case PayloadAnswer.ClientsOwn _ -> clients.orElseGet(forward);
         case PayloadAnswer.Block(var block) ->
             EngineAnswer.result(call, BlockTranslator.envelope(block));
         case PayloadAnswer.UnknownPayload _ -> EngineAnswer.unknownPayload(call);
@@ -169,6 +172,11 @@ final class OpNodeSequencer implements BlockSource, OpNodeFollower, AutoCloseabl
   @Override
   public void answer(long request, PayloadAnswer answer) {
     Optional.ofNullable(requests.get(request)).ifPresent(open -> open.complete(answer));
+  }
+
+  @Override
+  public void needsClientsBlock(boolean isNeeded) {
+    needsClientsBlock = isNeeded;
   }
 
   @Override

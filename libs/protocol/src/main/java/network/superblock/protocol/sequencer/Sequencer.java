@@ -126,6 +126,11 @@ public final class Sequencer {
         && blocks.isAtRest();
   }
 
+  /** Says whether the answer to op-node's next getPayload may be the client's own block. */
+  public boolean needsClientsBlock() {
+    return blocks instanceof OpBlocks op && !op.mayOweXts();
+  }
+
   /** Says whether this process has won the rollup. No other one has anything to deliver. */
   public boolean holdsClaim() {
     return !recovery.isReading() && !recovery.isReplaced();

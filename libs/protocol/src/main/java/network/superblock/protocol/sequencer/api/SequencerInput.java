@@ -71,7 +71,7 @@ public sealed interface SequencerInput {
    *
    * @param request any number that differs from those of earlier requests
    * @param job the attributes for which the client gave out the payload id
-   * @param clients the block of that job; empty if the client has lost the job
+   * @param clients the block of that job; empty if the client has lost the job, or was not asked
    */
   record PayloadRequested(long request, BlockAttributes job, Optional<ClientsBlock> clients)
       implements SequencerInput {}

@@ -268,6 +268,11 @@ public final class OpBlocks implements RollupBlocks {
     hold.liftLimit();
   }
 
+  /** Says whether the chain may lack an xT, so that the client's own block is no answer. */
+  public boolean mayOweXts() {
+    return planner.mayOweXts();
+  }
+
   /** Ends the wait if it can. Call it only while all votes of other processes are read. */
   public void learn(SequencerState state, Instant now) {
     if (withholdsBlocks()
