@@ -91,6 +91,10 @@ final class BlockTranslator {
             all.stream().map(PoolTransaction::raw).collect(Collectors.toSet())));
   }
 
+  Instant headTimestamp() {
+    return client.head().timestamp();
+  }
+
   /** Says whether the rollup has its mailbox, which it gets when it joins the network. */
   boolean hasMailbox() {
     return !Hex.bytes(client.read("eth_getCode", coordinator.mailbox().toString(), "latest"))

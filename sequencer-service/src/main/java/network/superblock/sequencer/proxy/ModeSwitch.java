@@ -36,6 +36,9 @@ public final class ModeSwitch implements SmartLifecycle {
   private static final Logger log = LoggerFactory.getLogger(ModeSwitch.class);
   private static final Duration AFTER_FAILURE = Duration.ofSeconds(5);
 
+  /** A client whose head is older may still be syncing. */
+  private static final Duration SYNCED_AGE = Duration.ofMinutes(1);
+
   private final EngineProxy proxy;
   private final ModeFile file;
   private final String maxBlockDelay;
@@ -285,17 +288,29 @@ public final class ModeSwitch implements SmartLifecycle {
 
   /**
    * Chooses the mode if there is no file. A new rollup observes. But one that has its mailbox has
-   * joined before, so this sequencer has lost its disk, and may owe an xT.
+   * joined before, so this sequencer has lost its disk, and may owe an xT. A client that still
+   * syncs may not have reached the mailbox, so its word is not final.
    */
   private void findMode() {
+    if (!isRunning || file.read().isPresent()) {
+      return;
+    }
     try {
-      if (isRunning && !hasMode) {
-        switchTo(blocks.hasMailbox() ? Mode.ON : Mode.OBSERVE);
+      var isSynced = blocks.headTimestamp().isAfter(clock.instant().minus(SYNCED_AGE));
+      var mode = blocks.hasMailbox() ? Mode.ON : Mode.OBSERVE;
+      if (isSynced || mode == Mode.ON) {
+        switchTo(mode);
+        return;
+      }
+      if (!hasMode) {
+        enter(mode);
       }
     } catch (UnavailableException | JsonRpcException e) {
-      monitor.waiting(Failures.describe(e));
-      later(AFTER_FAILURE, this::findMode);
+      if (!hasMode) {
+        monitor.waiting(Failures.describe(e));
+      }
     }
+    later(AFTER_FAILURE, this::findMode);
   }
 
   @Override
