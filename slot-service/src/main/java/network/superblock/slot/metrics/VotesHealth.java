@@ -8,11 +8,11 @@ import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
 import java.util.Collection;
+import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.NavigableMap;
+import java.util.Map;
 import java.util.Set;
 import java.util.StringJoiner;
-import java.util.TreeMap;
 import network.superblock.ethereum.ChainId;
 import network.superblock.messages.log.SlotEntry;
 import network.superblock.protocol.SlotSchedule;
@@ -42,7 +42,9 @@ final class VotesHealth implements SlotObserver, HealthIndicator {
 
   private final Duration tolerated;
   private final InstantSource clock;
-  private final NavigableMap<ChainId, Streak> streaks = new TreeMap<>();
+
+  /** A key names one rollup, or a pair whose roots differ. */
+  private final Map<List<ChainId>, Streak> streaks = new LinkedHashMap<>();
 
   VotesHealth(SlotSchedule schedule, InstantSource clock) {
     this.tolerated = schedule.duration();
@@ -57,11 +59,12 @@ final class VotesHealth implements SlotObserver, HealthIndicator {
     var at = entry.timestamp();
     forget(at);
     switch (decided.decision()) {
-      case Decision.Commit commit -> commit.votes().keySet().forEach(streaks::remove);
+      case Decision.Commit commit ->
+          streaks.keySet().removeIf(commit.votes().keySet()::containsAll);
       case Decision.Abort(var reason, _) -> {
-        for (var chain : atFault(reason)) {
+        for (var chains : atFault(reason)) {
           streaks.merge(
-              chain, new Streak(at, at, reason), (old, _) -> new Streak(old.first(), at, reason));
+              chains, new Streak(at, at, reason), (old, _) -> new Streak(old.first(), at, reason));
         }
       }
     }
@@ -72,12 +75,16 @@ final class VotesHealth implements SlotObserver, HealthIndicator {
   public synchronized Health health() {
     forget(clock.instant());
     var reasons = new StringJoiner("; ");
-    streaks.forEach((chain, streak) -> {
+    streaks.forEach((chains, streak) -> {
       var lasted = Duration.between(streak.first(), streak.last());
       if (lasted.compareTo(tolerated) >= 0) {
         reasons.add(
-            "rollup %s has let no xT commit for %d s, so look at its sequencer: %s"
-                .formatted(chain, lasted.toSeconds(), ReasonText.of(streak.reason())));
+            "rollup %s has let no xT%s commit for %d s, so look at its sequencer: %s"
+                .formatted(
+                    chains.getFirst(),
+                    chains.size() == 1 ? "" : " with rollup " + chains.getLast(),
+                    lasted.toSeconds(),
+                    ReasonText.of(streak.reason())));
       }
     });
     return reasons.length() == 0
@@ -89,13 +96,13 @@ final class VotesHealth implements SlotObserver, HealthIndicator {
     streaks.values().removeIf(streak -> streak.last().plus(REMEMBERED).isBefore(now));
   }
 
-  private static Collection<ChainId> atFault(AbortReason reason) {
+  private static Collection<List<ChainId>> atFault(AbortReason reason) {
     return switch (reason) {
       case AbortReason.VotedDown(var chain, var refusal) ->
-          isOwnFault(refusal) ? Set.of(chain) : Set.of();
-      case AbortReason.CandidateRejected rejected -> Set.of(rejected.chain());
-      case AbortReason.TimedOut(var silent) -> silent;
-      case AbortReason.RootsDiffer(var one, var other) -> List.of(one, other);
+          isOwnFault(refusal) ? Set.of(List.of(chain)) : Set.of();
+      case AbortReason.CandidateRejected rejected -> Set.of(List.of(rejected.chain()));
+      case AbortReason.TimedOut(var silent) -> silent.stream().map(List::of).toList();
+      case AbortReason.RootsDiffer(var one, var other) -> Set.of(List.of(one, other));
       case AbortReason.MailboxMismatch _, AbortReason.CutOff _, AbortReason.LeaderChanged _ ->
           Set.of();
     };

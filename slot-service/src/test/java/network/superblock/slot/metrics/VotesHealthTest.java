@@ -41,6 +41,21 @@ class VotesHealthTest {
   }
 
   @Test
+  void aSplitPairStaysRedWhileItsRollupsTradeWithOthers() {
+    var other = new ChainId(99);
+    var split = Decision.abort(new Decision.AbortReason.RootsDiffer(A, other));
+    decided(split);
+    for (var chain : List.of(A, other)) {
+      var counted = new TreeMap<ChainId, Decision.CountedVote>();
+      counted.put(chain, null);
+      decided(new Decision.Commit(counted));
+    }
+    clock.advance(Duration.ofSeconds(12));
+
+    assertThat(decided(split)).isEqualTo(Status.DOWN);
+  }
+
+  @Test
   void oldRefusalsAreForgotten() {
     refusedAfter(0, Cause.RECOVERING);
     assertThat(refusedAfter(12, Cause.NODE_UNAVAILABLE)).isEqualTo(Status.DOWN);
