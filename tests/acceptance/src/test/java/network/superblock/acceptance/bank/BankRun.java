@@ -208,6 +208,8 @@ final class BankRun implements AutoCloseable {
     var timeline = requireNonNull(xt.timeline());
     var committedAt =
         timeline.stream().filter(it -> it.status().wasCommitted()).findFirst().orElseThrow().at();
+    var startedAt =
+        timeline.stream().filter(it -> it.status() == StatusName.STARTED).toList().getLast().at();
     var reason = requireNonNull(xt.reason());
     var story =
         "xT %s, committed at %s, is BROKEN: %s".formatted(xt.xtId(), committedAt, reason.summary());
@@ -215,8 +217,7 @@ final class BankRun implements AutoCloseable {
         .as("%s", story)
         .isNotEmpty()
         .allMatch(
-            rollup ->
-                incidents.stream().anyMatch(it -> it.excuses(rollup, xt.queuedAt(), committedAt)),
+            rollup -> incidents.stream().anyMatch(it -> it.excuses(rollup, startedAt, committedAt)),
             "excused");
     if (excused.add(xt.xtId())) {
       System.out.println("Excused: " + story);

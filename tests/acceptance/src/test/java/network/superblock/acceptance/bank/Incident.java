@@ -24,14 +24,14 @@ record Incident(BankFault fault, Instant began, Instant silentAt) {
    * schedule can cause only one: a running sequencer with an open vote gets no answer for {@code
    * max-block-delay}.
    */
-  boolean excuses(ChainId brokenOn, Instant queuedAt, Instant committedAt) {
+  boolean excuses(ChainId brokenOn, Instant startedAt, Instant committedAt) {
     var sequencer = "sequencer-" + BankNetwork.letterOf(brokenOn);
     var own = fault.strikes().stream().filter(it -> it.process().equals(sequencer)).findAny();
     if (own.filter(it -> it.signal() != Signal.STOP).isPresent()) {
       return false;
     }
     var enough = own.map(Strike::pause).orElse(Duration.ZERO).plus(MAX_BLOCK_DELAY);
-    return queuedAt.isBefore(silentAt)
+    return startedAt.isBefore(silentAt)
         && committedAt.isAfter(began.minus(IN_FLIGHT))
         && fault.strikes().stream()
             .filter(Strike::silencesPublisher)

@@ -24,11 +24,11 @@ class IncidentTest {
     "VOTE STOP kafka 9 + STOP sequencer-A 6, -1, 0, true",
   })
   void excusesOnlyAnOpenVoteOfARunningSequencer(
-      String fault, int queued, int committed, boolean excused) {
+      String fault, int started, int committed, boolean excused) {
     var now = Instant.EPOCH;
     var incident = new Incident(BankFault.parse(fault), now, now);
 
-    assertThat(incident.excuses(A, now.plusSeconds(queued), now.plusSeconds(committed)))
+    assertThat(incident.excuses(A, now.plusSeconds(started), now.plusSeconds(committed)))
         .isEqualTo(excused);
   }
 }
