@@ -13,7 +13,7 @@ import network.superblock.protocol.XtId;
 import network.superblock.protocol.queue.StatusName;
 
 /**
- * What the queue says of one xT of the market, and what the rollups have done with it.
+ * Holds the queue's status of one xT of the market, and what the rollups have done with it.
  *
  * @param committedAt the time of the queue's event; empty if it has not committed
  * @param reason why it broke, aborted or was queued again last

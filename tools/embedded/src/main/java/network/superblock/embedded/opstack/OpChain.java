@@ -221,7 +221,7 @@ public final class OpChain implements AutoCloseable {
     return created;
   }
 
-  /** Of several sequencers, op-batcher follows the one that makes the blocks. */
+  /** op-batcher follows whichever of the sequencers makes the blocks. */
   SupervisedProcess batcher(String name, List<Geth> blocks, List<OpNode> heads) {
     var flags =
         List.of(

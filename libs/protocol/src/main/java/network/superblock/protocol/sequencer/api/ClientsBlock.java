@@ -4,7 +4,7 @@ import java.util.Set;
 import network.superblock.ethereum.Bytes;
 
 /**
- * What the sequencer must know of the block that the client has built from its mempool alone.
+ * Describes the block that the client has built from its mempool alone.
  *
  * @param holdsCoordinatorCall whether the coordinator has signed one of its transactions
  * @param suspects its signed transactions, or at least all that may belong to a leg

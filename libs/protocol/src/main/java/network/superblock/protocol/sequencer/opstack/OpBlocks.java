@@ -254,7 +254,7 @@ public final class OpBlocks implements RollupBlocks {
     return !isOwn(choice) && choice.head().number().compareTo(head().number()) > 0;
   }
 
-  /** That process may still hand out the next block, until it sees blocks that are not its own. */
+  /** Counts our blocks anew, because the process that has claimed may still hand out the next. */
   public void noteClaimOfAnother() {
     ownBlocks = 0;
   }

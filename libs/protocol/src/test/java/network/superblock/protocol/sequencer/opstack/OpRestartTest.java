@@ -160,7 +160,7 @@ class OpRestartTest {
     assertThat(node.adopt()).isEqualTo("local");
   }
 
-  /** That member may hold a closed note for its block, and for a next one that equals ours. */
+  /** The last leader may hold a closed note for its block, and for a next one that equals ours. */
   @Test
   void noProcessVotesOnTheBlockOfAnotherMemberNorOnTheNext() {
     node.makeBlockAlone("");
