@@ -1,0 +1,117 @@
+------------------------------- MODULE Credit -------------------------------
+(* A design that the services do not run yet: the publisher plans an xT's   *)
+(* messages beforehand, and credit limits who may spoil a plan.             *)
+(*                                                                          *)
+(* An xT that fails pays nothing, and its whole bundle has run in vain.     *)
+(* This model shows how much an attacker can waste in the ways that         *)
+(* PlannedBundles leaves open. Gas and time have one unit: the attacker's   *)
+(* smallest xT. It has a wallet for each xT and drops one that is in debt,  *)
+(* so a fault costs it only what the xT has reserved. Plans are fresh, and  *)
+(* honest xTs with credit always wait.                                      *)
+EXTENDS Naturals
+
+CONSTANTS
+  Size,        \* the gas of a full bundle
+  Cover,       \* how many commits earn the credit for one xT
+  Factor,      \* the gas that may run in vain for each paid gas: Size + Size / Cover
+  BackOff,     \* the tail stays out for this multiple of the time that it has wasted
+  MaxPaid,     \* the attacker pays at most this
+  Fault        \* the rule that is left out, or "none"
+
+VARIABLES
+  paid,        \* the gas of the attacker's commits
+  credit,      \* its credit that no xT has reserved
+  suspects,    \* how many of its xTs are suspects
+  inPrefix,    \* how many of its xTs are in a prefix that is offered again
+  wasted,      \* the gas that its xTs with credit have made run in vain
+  pause,       \* how long the tail stays out
+  excess,      \* BackOff times the tail's waste, less the time that others have had since
+  victim       \* an honest xT: "waiting", "suspect", "committed" or "charged"
+
+vars == <<paid, credit, suspects, inPrefix, wasted, pause, excess, victim>>
+
+Less(a, b) == IF a > b THEN a - b ELSE 0
+Unless(fault, amount) == IF Fault = fault THEN 0 ELSE amount
+
+Init ==
+  /\ paid = 0 /\ credit = 0 /\ suspects = 0 /\ inPrefix = 0 /\ wasted = 0
+  /\ pause = 0 /\ excess = 0 /\ victim = "waiting"
+
+Pays(released) == paid < MaxPaid /\ paid' = paid + 1 /\ credit' = credit + 1 + released
+Reserved == Unless("an xT reserves no credit", Cover)
+SpoilsBundle == credit >= Cover /\ credit' = credit - Reserved /\ wasted' = wasted + Size
+
+TailWastes(gas, counted) ==
+  /\ pause = 0 /\ pause' = BackOff * counted
+  /\ excess' = excess + BackOff * gas
+
+Commit == Pays(0) /\ UNCHANGED <<suspects, inPrefix, wasted, pause, excess, victim>>
+
+OthersCommit ==
+  /\ pause' = Less(pause, Size) /\ excess' = Less(excess, Size)
+  /\ UNCHANGED <<paid, credit, suspects, inPrefix, wasted, victim>>
+
+(* An xT without credit cannot change the xTs before it, but they must run  *)
+(* again. So the back-off counts their gas too.                             *)
+TailLeavesPlan ==
+  /\ TailWastes(Size, IF Fault = "the back-off counts only the gas of the tail" THEN 1 ELSE Size)
+  /\ UNCHANGED <<paid, credit, suspects, inPrefix, wasted, victim>>
+
+LeavePlan == SpoilsBundle /\ suspects' = suspects + 1 /\ UNCHANGED <<paid, inPrefix, pause, excess, victim>>
+
+(* A saboteur follows the plan, and makes an honest xT behind it leave.     *)
+Sabotage ==
+  /\ SpoilsBundle /\ inPrefix' = inPrefix + 1
+  /\ victim' = IF victim = "waiting" THEN "suspect" ELSE victim
+  /\ UNCHANGED <<paid, suspects, pause, excess>>
+
+(* Neither a saboteur nor a suspect that behaves when it is alone is ever   *)
+(* at fault. Each has spoiled a bundle for the price of one small xT.       *)
+PrefixCommits ==
+  /\ inPrefix > 0 /\ inPrefix' = inPrefix - 1 /\ Pays(Reserved)
+  /\ UNCHANGED <<suspects, wasted, pause, excess, victim>>
+
+SuspectCommits ==
+  /\ suspects > 0 /\ suspects' = suspects - 1 /\ pause = 0 /\ Pays(Reserved)
+  /\ UNCHANGED <<inPrefix, wasted, pause, excess, victim>>
+
+Forfeits(fault) == credit' = credit + Reserved - Unless(fault, Reserved)
+
+SuspectFails ==
+  /\ suspects > 0 /\ suspects' = suspects - 1 /\ Forfeits("a fault costs no credit")
+  /\ pause = 0 \/ Fault = "a suspect does not wait for the tail"
+  /\ pause' = pause + BackOff /\ excess' = excess + BackOff
+  /\ UNCHANGED <<paid, inPrefix, wasted, victim>>
+
+(* A signer can end its xT at will: by a short deadline, by using the nonce *)
+(* or by a failure in screening. So an xT that was in a spoiled bundle, up  *)
+(* to the one that left the plan, gets its credit back only by a commit.    *)
+SuspectEnds ==
+  /\ suspects > 0 /\ suspects' = suspects - 1 /\ Forfeits("a suspect may expire for free")
+  /\ UNCHANGED <<paid, inPrefix, wasted, pause, excess, victim>>
+
+PrefixEnds ==
+  /\ inPrefix > 0 /\ inPrefix' = inPrefix - 1 /\ Forfeits("an xT of the prefix may expire for free")
+  /\ UNCHANGED <<paid, suspects, wasted, pause, excess, victim>>
+
+(* That rule cannot spare a victim whose deadline passes while the tail is  *)
+(* out. So the victim is safe only if it lasts until its turn.              *)
+VictimEnds ==
+  /\ victim = "suspect"
+  /\ \/ pause = 0 /\ victim' = "committed"
+     \/ pause > 0 /\ Fault = "a victim expires while the tail is out" /\ victim' = "charged"
+  /\ UNCHANGED <<paid, credit, suspects, inPrefix, wasted, pause, excess>>
+
+Next ==
+  \/ Commit \/ OthersCommit \/ TailLeavesPlan \/ LeavePlan \/ Sabotage \/ PrefixCommits
+  \/ SuspectCommits \/ SuspectFails \/ SuspectEnds \/ PrefixEnds \/ VictimEnds
+Spec == Init /\ [][Next]_vars
+
+WasteIsPaid == wasted <= Factor * paid
+
+(* In any stretch of time, the tail wastes one bundle, and a part           *)
+(* 1 / BackOff of the time that the others get.                             *)
+FixedShare == excess <= BackOff * Size
+
+VictimIsFree == victim # "charged"
+=============================================================================
