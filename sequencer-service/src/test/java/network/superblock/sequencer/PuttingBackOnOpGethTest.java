@@ -7,6 +7,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.util.List;
 import java.util.Optional;
 import network.superblock.clients.execution.Payload;
+import network.superblock.clients.execution.rpc.Hex;
 import network.superblock.ethereum.Bytes;
 import network.superblock.ethereum.Hash32;
 import network.superblock.ethereum.block.EthereumBlock;
@@ -84,6 +85,27 @@ class PuttingBackOnOpGethTest {
     seal(again.rlp());
     assertThat(builder.carryOut(new ReadBlock(again.ref().number())))
         .isEqualTo(new BlockRead(again, lost.includedXts()));
+  }
+
+  @Test
+  void leavesOutAnOldPoolPartThatHasBecomeSlow() throws MalformedRlpException {
+    var leg = legs.sign(ALICE, legs.program().write(6));
+    // This code burns its gas on ecrecover in every block but the next one.
+    var code =
+        "4363%08x1415600c57005b601b602052600160405260016060525b5f5f60805f60015afa50601c56"
+            .formatted(rollup.client().head().number().next().value());
+    var nonce =
+        Hex.quantity(
+            rollup.client().read("eth_getTransactionCount", BOB.address().toString(), "latest"));
+    var light = legs.sign(BOB, nonce, 100_000, TestLegs.FEE, legs.program());
+    var slow = legs.sign(BOB, nonce + 1, 45_000_000, TestLegs.FEE, legs.program().add(code));
+    var lost = build(List.of(leg), List.of(), List.of(light, slow));
+    assertThat(EthereumBlock.decode(lost.block()).transactions()).endsWith(light, slow);
+    seal(build(List.of(), List.of(), List.of()).block());
+
+    var again = ((Built) putBack(lost, lost.includedXts())).block();
+
+    assertThat(EthereumBlock.decode(again.rlp()).transactions()).containsAll(leg).endsWith(light);
   }
 
   @Test

@@ -586,6 +586,10 @@ public final class TestRollup {
     return sequencer.mayLeave();
   }
 
+  public boolean needsClientsBlock() {
+    return sequencer.needsClientsBlock();
+  }
+
   public boolean hasClaimed() {
     return ownTopics.stream().anyMatch(ClaimRead.class::isInstance);
   }

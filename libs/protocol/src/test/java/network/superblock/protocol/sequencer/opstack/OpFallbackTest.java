@@ -10,7 +10,7 @@ import network.superblock.protocol.sequencer.client.ClientAnswer;
 import network.superblock.protocol.sequencer.client.ClientCommand;
 import org.junit.jupiter.api.Test;
 
-/** op-node gets a block in time, although a user makes ours slow and no xT has committed. */
+/** op-node gets a block in time, although a user makes ours or the client's own slow. */
 class OpFallbackTest {
 
   private final TestOpNode node = TestOpNode.sequencing();
@@ -71,6 +71,17 @@ class OpFallbackTest {
     assertThat(runUntilThePoolPart().isLight()).isTrue();
     rollup.releaseClient();
     assertThat(node.adopt()).isEqualTo("local");
+  }
+
+  @Test
+  void theClientsBlockIsNotNeededWhileAnXtIsOwed() {
+    node.commit("a");
+    node.client.offer("local");
+    assertThat(rollup.needsClientsBlock()).isFalse();
+
+    assertThat(node.makeBlock()).isEqualTo("a local");
+
+    assertThat(rollup.needsClientsBlock()).isTrue();
   }
 
   @Test

@@ -107,7 +107,8 @@ final class TestOpNode {
   /** Calls getPayload at op-node's usual time, and returns the answer if it comes at once. */
   Optional<PayloadAnswer> ask() {
     waitUntilBefore(50);
-    rollup.on(new PayloadRequested(++request, job.orElseThrow(), Optional.of(clientsBlock())));
+    var clients = Optional.of(clientsBlock()).filter(_ -> rollup.needsClientsBlock());
+    rollup.on(new PayloadRequested(++request, job.orElseThrow(), clients));
     return answer();
   }
 
