@@ -1,5 +1,7 @@
 package network.superblock.protocol.slot;
 
+import static java.util.Objects.requireNonNull;
+
 import java.util.TreeMap;
 import network.superblock.protocol.message.SlotRecord;
 import network.superblock.protocol.message.SlotRecord.Decided;
@@ -82,7 +84,7 @@ public final class SlotLogApplier {
 
   private static InSlot decide(InSlot s, Decided decided) {
     var running = new TreeMap<>(s.running());
-    running.remove(decided.instance());
-    return s.with(s.openSlot().decided(decided), running);
+    var chains = requireNonNull(running.remove(decided.instance())).start().bundle().chains();
+    return s.with(s.openSlot().decided(decided, chains), running);
   }
 }

@@ -290,6 +290,8 @@ class SlotProtocolTest {
     var reason = new AbortReason.RootsDiffer(B, C);
     scenario.then(aborts(FIRST, abc, reason));
     assertThat(new Decision.Abort(reason, List.of()).isCausedByAnXt()).isFalse();
+    assertThat(scenario.state().ledger().suspensions().pairs())
+        .containsOnlyKeys(ChainPair.of(B, C));
   }
 
   /** Otherwise a rollup could fill the ledger with them. */
@@ -300,6 +302,7 @@ class SlotProtocolTest {
     voteWithRoots(scenario, AB, B, Map.of(A, PairRoots.NONE, C, PairRoots.NONE));
 
     scenario.then(aborts(FIRST, AB, new AbortReason.RootsDiffer(B, C)));
+    assertThat(scenario.state().ledger().suspensions().pairs()).isEmpty();
   }
 
   private static void voteWithRoots(

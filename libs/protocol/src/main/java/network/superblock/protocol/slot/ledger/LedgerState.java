@@ -171,6 +171,18 @@ public record LedgerState(
         superblocks);
   }
 
+  /**
+   * Suspends two participants that have signed different roots, because only their resets can make
+   * them agree again. A vote's roots towards any other chain suspend nobody.
+   */
+  public LedgerState aborted(Decision.AbortReason reason, Set<ChainId> participants) {
+    return reason instanceof Decision.AbortReason.RootsDiffer(var one, var other)
+            && !one.equals(other)
+            && participants.containsAll(List.of(one, other))
+        ? with(suspensions.withNew(List.of(ChainPair.of(one, other))))
+        : this;
+  }
+
   public LedgerState sealed(Slot slot) {
     return new LedgerState(
         number,

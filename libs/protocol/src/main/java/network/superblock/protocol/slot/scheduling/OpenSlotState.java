@@ -37,13 +37,13 @@ public record OpenSlotState(
     return new OpenSlotState(slot, ledger, leftOut, next.next(), offers);
   }
 
-  public OpenSlotState decided(SlotRecord.Decided end) {
+  public OpenSlotState decided(SlotRecord.Decided end, SortedSet<ChainId> participants) {
     return switch (end.decision()) {
       case Decision.Commit commit ->
           with(ledger.committed(end.instance(), end.xts(), commit)).with(offers.used(end.xts()));
-      case Decision.Abort abort when end.putsOff() ->
-          with(offers.putOff(end.xts(), abort.blamed()));
-      case Decision.Abort _ -> with(offers.used(end.xts()));
+      case Decision.Abort(var reason, var blamed) ->
+          with(ledger.aborted(reason, participants))
+              .with(end.putsOff() ? offers.putOff(end.xts(), blamed) : offers.used(end.xts()));
     };
   }
 

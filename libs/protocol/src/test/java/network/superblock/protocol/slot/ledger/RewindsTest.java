@@ -42,6 +42,7 @@ import network.superblock.protocol.message.block.LostBundle;
 import network.superblock.protocol.message.block.PairChanges;
 import network.superblock.protocol.message.settlement.ChainPair;
 import network.superblock.protocol.message.settlement.RollupLedger;
+import network.superblock.protocol.message.vote.Ballot;
 import network.superblock.protocol.publishing.ClosedSlotChecker;
 import network.superblock.protocol.publishing.SlotCheckResult;
 import network.superblock.protocol.slot.Fixtures;
@@ -145,6 +146,30 @@ class RewindsTest {
 
     reset(B, A);
     assertThat(starts(xt("again", A, B))).as("after a repeated command").isTrue();
+  }
+
+  @Test
+  void suspendsAPairWhoseVotesSignDifferentRootsUntilBothHaveReset() {
+    var xt = xt("differ", A, B);
+    var instance = story.when(offer(slot, xt, 0)).written(StartSc.class).instance();
+    var vote = votesFor(instance, xt, A, 1);
+    var honest = (Ballot.Commit) vote.ballot();
+    var lie =
+        new Ballot.Commit(honest.candidate(), honest.digests(), roots(B, SENT), honest.bundle());
+    story.when(accepts(instance, A, 1)).when(vote.with(lie));
+    story.when(accepts(instance, B, 1)).when(votesFor(instance, xt, B, 1));
+    trade(BC);
+    nextSlot();
+
+    assertThat(lastBuilt().heads()).containsOnlyKeys(A, B, C);
+    assertThat(suspended()).containsOnlyKeys(PAIR);
+    assertThat(starts(xt("pair", A, B))).isFalse();
+
+    reset(A, B);
+    reset(B, A);
+    nextSlot();
+
+    assertThat(starts(xt("again", A, B))).isTrue();
   }
 
   @Test
