@@ -53,6 +53,11 @@ public final class ConductedRollup {
     var folder = chain.directory().resolve(name + "-sequencer");
     try {
       Files.copy(mode, Files.createDirectories(folder).resolve(mode.getFileName()));
+      // The first member makes the first block, and no two members may share a closed note.
+      var note = mode.resolveSibling(Chains.NOTE_FILE);
+      if (member == 0 && Files.exists(note)) {
+        Files.move(note, folder.resolve(Chains.NOTE_FILE));
+      }
     } catch (IOException e) {
       throw new StartFailedException("cannot create a new member in " + folder, e);
     }

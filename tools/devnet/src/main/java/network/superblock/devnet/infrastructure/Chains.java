@@ -25,12 +25,16 @@ import network.superblock.embedded.ethereum.GethOptions;
 import network.superblock.embedded.ethereum.NodeOptions;
 import network.superblock.embedded.opstack.OpChain;
 import network.superblock.embedded.opstack.OpChainOptions;
+import network.superblock.ethereum.block.BlockRef;
 import network.superblock.protocol.NetworkId;
 import network.superblock.protocol.RollupKind;
 
 /** Runs L1 and the rollups' execution clients, with the network's contracts on them. */
 public final class Chains {
   public static final long L1_CHAIN = 1337;
+
+  /** An OP rollup's sequencer keeps its restart note in this file, beside its mode. */
+  public static final String NOTE_FILE = "restart-note";
 
   /**
    * Holds a rollup's execution clients.
@@ -129,7 +133,7 @@ public final class Chains {
             .on(ports.of(Use.NODE, rollup), ports.of(Use.ENGINE, rollup));
     var chain = shutdown.add(name, OpChain.start(l1, options));
     opChains.put(rollup, chain);
-    takePartFromTheStart(modeFile(rollup));
+    takePartFromTheStart(modeFile(rollup), new NodeClient(chain.client().node().rpc()).genesis());
     var verifier =
         chain.startClient(
             "verifier", ports.of(Use.VERIFIER, rollup), ports.of(Use.VERIFIER_ENGINE, rollup));
@@ -150,10 +154,15 @@ public final class Chains {
     return data.resolve("rollup-" + rollup.chain());
   }
 
-  /** Without the file a sequencer would only observe. A mode that a user has chosen stays. */
-  private static void takePartFromTheStart(Path modeFile) {
+  /**
+   * Gives a new sequencer the mode {@code on}, and a closed note for the genesis block. Without the
+   * note it would look as if it had lost its disk, and hold block 1 until it has read the log. The
+   * files of a sequencer that has run stay.
+   */
+  static void takePartFromTheStart(Path modeFile, BlockRef genesis) {
     try {
       if (!Files.exists(modeFile)) {
+        Files.writeString(modeFile.resolveSibling(NOTE_FILE), "closed " + genesis.hash() + "\n");
         Files.writeString(modeFile, "on\n");
       }
     } catch (IOException e) {

@@ -8,6 +8,7 @@ import network.superblock.ethereum.BlockNumber;
 import network.superblock.protocol.message.Vote;
 import network.superblock.protocol.message.vote.Ballot;
 import network.superblock.protocol.sequencer.TestRollup;
+import network.superblock.protocol.sequencer.api.OpRules;
 import network.superblock.protocol.sequencer.api.SequencerAlert;
 import network.superblock.protocol.sequencer.api.SequencerInput;
 import network.superblock.protocol.sequencer.api.SequencerState;
@@ -91,6 +92,18 @@ class OpRestartTest {
       node.client.offer(payment);
       assertThat(node.makeBlock()).isEqualTo(payment);
     }
+  }
+
+  @Test
+  void aClosedNoteForTheGenesisBlockKeepsBlock1FromBeingLate() {
+    var fresh = new TestOpNode(OpRules.DEFAULT);
+    fresh.rollup.restart();
+    fresh.startJob();
+
+    fresh.makeBlock();
+    fresh.makeBlock();
+
+    assertThat(fresh.rollup.alarms).isEmpty();
   }
 
   @Test
