@@ -67,12 +67,6 @@ public final class OpBlocks implements RollupBlocks {
       "the sequencer gives op-node no block until it has learned which xTs it owes. Look at Kafka"
           + " and the publisher; `rollup mode off --force` goes on, and may break those xTs";
 
-  /**
-   * A vote and a closed note need so many own blocks. One is too few: the last leader may have
-   * handed out the same block just as it lost the lead, and then takes that block for its own too.
-   */
-  private static final int OWN_BLOCKS_NEEDED = 2;
-
   private record Request(PayloadRequested call, Instant at) {}
 
   private record Offer(L2Block block, Optional<Repeat> repeat) {}
@@ -102,29 +96,13 @@ public final class OpBlocks implements RollupBlocks {
   /** Until then the L1 origin of op-node's last job lacks the depth that the network asks for. */
   private Instant shallowUntil = Instant.MIN;
 
-  private Knowledge knowledge = Knowledge.NO_FORK_CHOICE;
-
-  /**
-   * The chain ends with so many blocks that this sequencer has chosen since it read another's
-   * claim. A closed note vouches for the first ones.
-   */
-  private long ownBlocks = OWN_BLOCKS_NEEDED;
+  private Knowledge knowledge = Knowledge.atStart();
 
   /** The last change of the note for this head. A new head may have opened the note by itself. */
   private Optional<WriteNote> written = Optional.empty();
 
   /** The next block counts as late a block time after this, or after its timestamp. */
   private Optional<Instant> awaitedSince = Optional.empty();
-
-  /** Says whether this process knows what the next block owes. */
-  private enum Knowledge {
-    /** op-node has not called yet. Its first fork choice comes with the note. */
-    NO_FORK_CHOICE,
-    /** Another process may have voted. Invariant: the note is open, and op-node gets no block. */
-    MISSING,
-    /** The note or the log has told it, and no other process has made a block since. */
-    COMPLETE
-  }
 
   public OpBlocks(
       SequencerRules rules,
@@ -150,9 +128,8 @@ public final class OpBlocks implements RollupBlocks {
     safeLag = Duration.between(choice.safeTimestamp(), choice.timestamp());
     chain.finalized(choice.finalized());
     var hasMoved = !choice.head().equals(head());
-    if (hasMoved || knowledge == Knowledge.NO_FORK_CHOICE) {
-      ownBlocks = ownBlocksAt(choice);
-      knowledge = knowledgeAt(choice);
+    if (hasMoved || knowledge instanceof Knowledge.NoForkChoice) {
+      knowledge = knowledge.after(choice, moveOf(choice));
       written = Optional.empty();
     }
     if (hasMoved) {
@@ -161,22 +138,14 @@ public final class OpBlocks implements RollupBlocks {
   }
 
   /** A block that op-node has derived from L1 may be another member's. */
-  private long ownBlocksAt(HeadChosen choice) {
+  private Knowledge.Move moveOf(HeadChosen choice) {
     var isDerived = job.isPresent() && !isSequencing();
-    return switch (knowledge) {
-      case NO_FORK_CHOICE -> choice.note().allows(choice.head().hash()) ? ownBlocks : 0;
-      case MISSING -> 0;
-      case COMPLETE -> isOwn(choice) && !isDerived ? ownBlocks + 1 : 0;
-    };
-  }
-
-  /** A process that follows the chain sees for itself what a rewind takes. */
-  private Knowledge knowledgeAt(HeadChosen choice) {
-    if (knowledge == Knowledge.NO_FORK_CHOICE) {
-      return choice.note().allows(choice.head().hash()) ? Knowledge.COMPLETE : Knowledge.MISSING;
+    if (isOwn(choice) && !isDerived) {
+      return Knowledge.Move.OWN;
     }
-    var follows = knowledge == Knowledge.COMPLETE && isJoined() && !isMadeByAnother(choice);
-    return ownBlocks > 0 || follows ? Knowledge.COMPLETE : Knowledge.MISSING;
+    return isJoined() && !isMadeByAnother(choice)
+        ? Knowledge.Move.FOLLOWED
+        : Knowledge.Move.FOREIGN;
   }
 
   private void moveTo(HeadChosen choice) {
@@ -254,9 +223,8 @@ public final class OpBlocks implements RollupBlocks {
     return !isOwn(choice) && choice.head().number().compareTo(head().number()) > 0;
   }
 
-  /** Counts our blocks anew, because the process that has claimed may still hand out the next. */
   public void noteClaimOfAnother() {
-    ownBlocks = 0;
+    knowledge = knowledge.afterClaimOfAnother();
   }
 
   private static boolean isOwn(HeadChosen choice) {
@@ -278,7 +246,7 @@ public final class OpBlocks implements RollupBlocks {
     if (withholdsBlocks()
         && !(state instanceof BuildingLocked(Inherited _))
         && !chain.lacksCandidateOn(head())) {
-      knowledge = Knowledge.COMPLETE;
+      knowledge = new Knowledge.Complete(0);
       // The wait must not use up the time that the client has for the block.
       request = request.map(open -> new Request(open.call(), now));
     }
@@ -286,7 +254,7 @@ public final class OpBlocks implements RollupBlocks {
 
   /** Says whether op-node wants a block, and gets none until this process knows what it owes. */
   public boolean withholdsBlocks() {
-    return isSequencing() && knowledge == Knowledge.MISSING;
+    return isSequencing() && knowledge instanceof Knowledge.Missing;
   }
 
   /**
@@ -297,12 +265,11 @@ public final class OpBlocks implements RollupBlocks {
     var wanted =
         Optional.of(
             new WriteNote(
-                knowledge == Knowledge.MISSING
-                    || ownBlocks < OWN_BLOCKS_NEEDED
+                !knowledge.allowsVote()
                     || hasVotedOnHead
                     || state instanceof BuildingLocked(Withdrawn _)
                     || planner.mayOweXts()));
-    if (knowledge == Knowledge.NO_FORK_CHOICE || wanted.equals(written)) {
+    if (knowledge instanceof Knowledge.NoForkChoice || wanted.equals(written)) {
       return Optional.empty();
     }
     written = wanted;
@@ -460,8 +427,7 @@ public final class OpBlocks implements RollupBlocks {
   @Override
   public boolean canVote() {
     return isSequencing()
-        && knowledge == Knowledge.COMPLETE
-        && ownBlocks >= OWN_BLOCKS_NEEDED
+        && knowledge.allowsVote()
         && chain.isRead()
         && outbox().sent().equals(head())
         && !production.isForUsers(head().number().next())
