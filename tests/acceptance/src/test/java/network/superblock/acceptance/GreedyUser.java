@@ -4,6 +4,9 @@ import static java.util.Objects.requireNonNull;
 import static network.superblock.acceptance.TestDevnet.A;
 import static network.superblock.acceptance.TestDevnet.B;
 
+import java.net.URI;
+import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import network.superblock.bench.rollups.Fixtures;
 import network.superblock.contracts.PingPongContract;
@@ -11,6 +14,7 @@ import network.superblock.devnet.chain.DevKey;
 import network.superblock.devnet.setup.Accounts;
 import network.superblock.devnet.setup.ChainSetup;
 import network.superblock.ethereum.Bytes;
+import network.superblock.ethereum.ChainId;
 import network.superblock.ethereum.Hash32;
 import network.superblock.ethereum.transaction.TransactionSender;
 import network.superblock.market.RollupNodes;
@@ -49,11 +53,17 @@ public final class GreedyUser {
    * rollup's mempool gets a payment with the nonce of its leg.
    */
   public static void offerNoncesAfterTheCommit(TestDevnet network, XtRequest xt) {
+    offerNoncesAfterTheCommit(network, xt, network.forMarket().nodes());
+  }
+
+  /** Does the same at these execution clients, which the devnet need not know. */
+  public static void offerNoncesAfterTheCommit(
+      TestDevnet network, XtRequest xt, Map<ChainId, List<URI>> nodes) {
     var signer = TransactionSender.of(xt.transactionsOn(A).getFirst()).orElseThrow();
     var key = Accounts.user(Accounts.users().indexOf(signer)).signingKey();
-    var nodes = network.forMarket().nodes();
     var rollups =
         xt.chains().stream()
+            .filter(nodes::containsKey)
             .map(chain -> new RollupNodes(chain, requireNonNull(nodes.get(chain))))
             .toList();
     Thread.startVirtualThread(() -> {

@@ -59,6 +59,22 @@ class RelayerCrashTest {
     assertThat(token.balance(A, user.address())).isEqualTo(70 - 2 * TokenPair.FEE);
   }
 
+  @ParameterizedTest
+  @ValueSource(strings = {"relayer.xt-stored", "relayer.xt-submitted"})
+  void aGreedyUserCannotSpendTheNonceOfAnOrderThatTheRelayerNeverAnswered(String point) {
+    var order = token.order(user, 0, 10, 10);
+    var rival = token.order(user, 0, 90, 90);
+
+    killAt(point, order);
+    network.restart(RELAYER);
+    var refusal = Refusals.await(status -> status < 500, () -> relayer.relay(rival));
+    var _ = token.relay(order);
+
+    assertThat(refusal.name()).isEqualTo("nonce-taken");
+    assertThat(token.balance(B, user.address())).isEqualTo(10);
+    assertThat(token.balance(A, user.address())).isEqualTo(90 - TokenPair.FEE);
+  }
+
   @Test
   void anOrderThatFailsAfterItsSimulationGetsItsReasonAndCanBeSentAgain() {
     var order = token.order(user, 0, 10, 10);

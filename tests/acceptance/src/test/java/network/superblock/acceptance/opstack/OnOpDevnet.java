@@ -10,6 +10,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import network.superblock.acceptance.Await;
+import network.superblock.acceptance.GreedyUser;
 import network.superblock.acceptance.TestDevnet;
 import network.superblock.acceptance.WholeNetwork;
 import network.superblock.bench.attacks.Bytecode;
@@ -78,6 +79,12 @@ abstract class OnOpDevnet {
   XtRequest submit(XtRequest xt) {
     network.submit(xt);
     committed.add(xt);
+    return xt;
+  }
+
+  /** Its user also offers the legs' nonces to the mempools, as soon as the xT has committed. */
+  XtRequest submitGreedily(XtRequest xt) {
+    GreedyUser.offerNoncesAfterTheCommit(network, submit(xt));
     return xt;
   }
 

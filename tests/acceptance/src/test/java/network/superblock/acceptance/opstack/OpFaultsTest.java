@@ -27,11 +27,13 @@ import network.superblock.bench.attacks.HostileInput;
 import network.superblock.devnet.demo.Demo;
 import network.superblock.devnet.setup.Accounts;
 import network.superblock.ethereum.Bytes;
+import network.superblock.ethereum.ChainId;
 import network.superblock.ethereum.block.EthereumBlock;
 import network.superblock.ethereum.rlp.MalformedRlpException;
 import network.superblock.ethereum.transaction.Deposit;
 import network.superblock.ethereum.transaction.Wei;
 import network.superblock.protocol.message.RewindReport;
+import network.superblock.protocol.message.XtRequest;
 import network.superblock.testkit.RecordedMetrics;
 import network.superblock.testkit.RunningService;
 import org.junit.jupiter.api.Tag;
@@ -53,6 +55,11 @@ class OpFaultsTest extends OnOpDevnet {
       Bytes.fromHex(
           "0x36602a575f544314600c57005b601b602052600160405260016060525b5f5f60805f60015afa50601c56"
               + "5b435f55");
+
+  @Override
+  XtRequest submit(Demo demo, ChainId from, ChainId to) {
+    return submitGreedily(network.demos().sign(demo, network.nextUser(), from, to));
+  }
 
   @Test
   void anXtThatCannotBePutBackSuspendsOnlyItsPairUntilTheAdminsResumeIt() {

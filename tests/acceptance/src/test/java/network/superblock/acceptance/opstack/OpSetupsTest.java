@@ -6,6 +6,7 @@ import static network.superblock.protocol.queue.StatusName.COMMITTED;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
+import java.net.URI;
 import java.nio.file.Path;
 import java.security.SecureRandom;
 import java.time.Duration;
@@ -16,6 +17,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.function.UnaryOperator;
 import network.superblock.acceptance.Await;
+import network.superblock.acceptance.GreedyUser;
 import network.superblock.acceptance.TestDevnet;
 import network.superblock.acceptance.WholeNetwork;
 import network.superblock.contracts.node.NodeClient;
@@ -56,6 +58,7 @@ import org.junit.jupiter.api.io.TempDir;
 class OpSetupsTest {
   private final List<ServiceSpec> sequencers = new ArrayList<>();
   private final List<XtRequest> sent = new ArrayList<>();
+  private final List<URI> mempools = new ArrayList<>();
   private TestDevnet network;
   private Devnet devnet;
   private int rollups = 2;
@@ -89,6 +92,7 @@ class OpSetupsTest {
       sequencers.forEach(devnet.services()::stop);
       sequencers.clear();
       sent.clear();
+      mempools.clear();
       chain.close();
     }
   }
@@ -189,6 +193,7 @@ class OpSetupsTest {
     var node = devnet.chains().startOpRollup(rollup, rules.apply(options));
     chain = devnet.chains().opChain(rollup).orElseThrow();
     client = new NodeClient(node.node().rpc());
+    mempools.add(node.node().rpc());
     sequencers.add(devnet.plan().sequencer(node));
     var endpoint = sequencers.getFirst().http();
     ChainSetup.register(
@@ -206,6 +211,7 @@ class OpSetupsTest {
   /** Plans one more sequencer with the same keys, on an op-geth of its own. */
   private OpCluster.Sequencer addMember(String name) {
     Geth geth = chain.startClient(name, Port.FREE, Port.FREE);
+    mempools.add(geth.node().rpc());
     var first = sequencers.getFirst();
     var http = Port.findFree();
     var proxy = Port.findFree();
@@ -226,6 +232,8 @@ class OpSetupsTest {
     var user = Accounts.user(users++ % (Accounts.USERS - 1));
     var xt = demos.sign(Demo.PINGPONG, user, A, rollup.chain());
     network.submitOnceItsRollupsAreKnown(xt);
+    GreedyUser.offerNoncesAfterTheCommit(
+        network, xt, Map.of(rollup.chain(), List.copyOf(mempools)));
     sent.add(xt);
     return xt;
   }

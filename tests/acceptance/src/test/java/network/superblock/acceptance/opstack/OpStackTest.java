@@ -198,11 +198,6 @@ class OpStackTest extends OnOpDevnet {
     sequencerOfA.awaitInStep();
   }
 
-  private XtRequest submitGreedily(XtRequest xt) {
-    GreedyUser.offerNoncesAfterTheCommit(network, submit(xt));
-    return xt;
-  }
-
   private void strike(Fault fault) {
     switch (fault) {
       case KILL -> {
