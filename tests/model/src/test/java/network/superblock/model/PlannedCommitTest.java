@@ -12,7 +12,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 
 /** Checks the models of planned messages. The services do not run this design yet. */
 @Timeout(300)
-class PlannerTest {
+class PlannedCommitTest {
 
   @TempDir private Path directory = Path.of("");
 
