@@ -103,6 +103,22 @@ tests:
               summary: The queue admits xTs of chain 1 without checking their funds.
               action: Make sure that the queue reaches the endpoint that this rollup has registered.
               runbook: docs/operators/alerts.md#queuecannotreadaccounts
+  - name: the planning node of one rollup is behind
+    interval: 1m
+    input_series:
+      - { series: 'superblock_queue_planning_calls_total{chain="1",result="behind"}', values: '0+60x20' }
+      - { series: 'superblock_queue_planning_calls_total{chain="2",result="silent"}', values: '0+1x20' }
+      - { series: 'superblock_queue_planning_calls_total{chain="2",result="answered"}', values: '0+60x20' }
+    alert_rule_test:
+      - { eval_time: 2m, alertname: PlanningNodeFails, exp_alerts: [] }
+      - eval_time: 5m
+        alertname: PlanningNodeFails
+        exp_alerts:
+          - exp_labels: { severity: warn, chain: "1" }
+            exp_annotations:
+              summary: Simulations on chain 1 fail, so prepare and the relayer do not work for it.
+              action: Check that the rollup's planning node runs, has the APIs eth and debug, and gets its blocks.
+              runbook: docs/operators/alerts.md#planningnodefails
   - name: a record is refused
     interval: 5s
     input_series:

@@ -169,6 +169,16 @@ groups:
           summary: The queue admits xTs of chain {{ $labels.chain }} without checking their funds.
           action: Make sure that the queue reaches the endpoint that this rollup has registered.
           runbook: docs/operators/alerts.md#queuecannotreadaccounts
+      - alert: PlanningNodeFails
+        expr: >-
+          sum by (chain) (rate(superblock_queue_planning_calls_total{result!="answered"}[5m]))
+          / sum by (chain) (rate(superblock_queue_planning_calls_total[5m])) > 0.5
+        for: 2m
+        labels: { severity: warn }
+        annotations:
+          summary: Simulations on chain {{ $labels.chain }} fail, so prepare and the relayer do not work for it.
+          action: Check that the rollup's planning node runs, has the APIs eth and debug, and gets its blocks.
+          runbook: docs/operators/alerts.md#planningnodefails
       - alert: DeadLetters
         expr: >-
           sum by (topic, reason) (

@@ -40,6 +40,8 @@ export type PreparedXt = {
   binding: Binding;
   /** These transactions do not use the mailbox, so they could also run without the xT. Do not pay with one. */
   unsafeAlone: Schemas['TransactionPlace'][];
+  /** What each transaction did on its rollup's newest block, in the same order. It is the network's word. */
+  results: Schemas['PreparedXt.PredictedResult'][];
 };
 
 /** The body of `POST /api/v1/xts`. */
@@ -86,6 +88,7 @@ export async function prepareXt<calls extends readonly unknown[]>(
       transactions: all.flatMap((calls, i) => calls.map((call, j) => completed(call, proposed[i].transactions[j]))),
       binding: { networkId, hash, deadline: parameters.deadline ?? whole(deadline) },
       unsafeAlone: unsafeAmong(all, answer.unsafeAlone),
+      results: proposed.flatMap((leg) => leg.results),
     };
     checkBinding(prepared);
   } catch (error) {

@@ -16,9 +16,11 @@ rollups:
     engine: http://rollup-901.example.org:8551
     secondClient: { node: "http://rpc-901.example.org:8545", engine: "http://rpc-901.example.org:8551" }
     verifier: http://verifier-901.example.org:8551
+    planningNode: http://verifier-901.example.org:8545
   "902":
     sequencerUrl: https://rpc.other-team.example
     verifier: http://verifier-902.example.org:8551
+    planningNode: http://verifier-902.example.org:8545
     trustedNode: http://replica-902.example.org:8545
     explorer: https://explorer.other-team.example
 keys:

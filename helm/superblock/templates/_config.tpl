@@ -18,6 +18,17 @@ superblock:
   {{- if eq $name "superblock-service" | and (not (dig "publishing" "signer" "" $own)) }}
   publishing: { key-file: /etc/superblock/keys/publisher.key }
   {{- end }}
+  {{- $planning := dict }}
+  {{- if eq $name "xt-queue-service" }}{{ range $chain, $rollup := $values.rollups }}
+    {{- $node := $rollup.planningNode }}
+    {{- if and $rollup.runClients (hasKey $.all "block-store-service") (not $node) }}
+      {{- $node = include "superblock.nameOf" (list $.root (print "verifier-" $chain)) | printf "http://%s:8545" }}
+    {{- end }}
+    {{- with $node }}{{ $_ := set $planning $chain . }}{{ end }}
+  {{- end }}{{ end }}
+  {{- with $planning }}
+  queue: { planning-nodes: {{ toJson . }} }
+  {{- end }}
   {{- with get $values.rollups (.service.chain | default "") }}
   sequencer:
     mailbox: {{ required "A rollup's mailbox is empty." .mailbox | quote }}

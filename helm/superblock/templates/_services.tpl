@@ -77,8 +77,7 @@ The services of this release by name, in JSON. Each has its values merged over `
 
 {{/*
 The geths of this release by name, in JSON: (list $ <services>). Each has its chain, its entries, and:
-  driver  the one service that may reach it
-  ports   the ports that this service uses
+  callers  the only services that may reach it, each with the ports that it uses
 */}}
 {{- define "superblock.clients" -}}
 {{- $clients := dict }}
@@ -86,11 +85,13 @@ The geths of this release by name, in JSON: (list $ <services>). Each has its ch
   {{- $sequencer := print "sequencer-" $chain }}
   {{- $both := dict "chain" $chain "genesis" (printf "rollup-%s.genesis.json" $chain) }}
   {{- if hasKey (last $) $sequencer }}
-    {{- $own := dict "driver" $sequencer "jwt" (print $sequencer ".jwt") "ports" (list 8545 8551) }}
+    {{- $own := dict "callers" (dict $sequencer (list 8545 8551)) "jwt" (print $sequencer ".jwt") }}
     {{- $_ := set $clients (print "geth-" $chain) (merge $own $both) }}
   {{- end }}
   {{- if hasKey (last $) "block-store-service" }}
-    {{- $own := dict "driver" "block-store-service" "jwt" (printf "verifier-%s.jwt" $chain) "ports" (list 8551) }}
+    {{- $callers := dict "block-store-service" (list 8551) }}
+    {{- if not $rollup.planningNode }}{{ $_ := set $callers "xt-queue-service" (list 8545) }}{{ end }}
+    {{- $own := dict "callers" $callers "jwt" (printf "verifier-%s.jwt" $chain) }}
     {{- $_ := set $clients (print "verifier-" $chain) (merge $own $both) }}
   {{- end }}
 {{- end }}{{ end }}

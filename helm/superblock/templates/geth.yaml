@@ -11,10 +11,8 @@ kind: Service
 spec:
   selector: {{ toJson $selector }}
   ports:
-    {{- range .ports }}
-    {{- $port := eq (int .) 8545 | ternary "rpc" "authrpc" }}
-    - { name: {{ $port }}, port: {{ . }}, targetPort: {{ $port }}, protocol: TCP }
-    {{- end }}
+    - { name: rpc, port: 8545, targetPort: rpc, protocol: TCP }
+    - { name: authrpc, port: 8551, targetPort: authrpc, protocol: TCP }
 ---
 apiVersion: apps/v1
 kind: StatefulSet

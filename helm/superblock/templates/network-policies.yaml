@@ -94,13 +94,15 @@ spec:
     matchLabels: {{- include "superblock.selector" (list $ $name) | nindent 6 }}
   policyTypes: [Ingress]
   ingress:
+    {{- range $caller, $ports := .callers }}
     - from:
         - podSelector:
-            matchLabels: {{- include "superblock.selector" (list $ .driver) | nindent 14 }}
+            matchLabels: {{- include "superblock.selector" (list $ $caller) | nindent 14 }}
       ports:
-        {{- range .ports }}
+        {{- range $ports }}
         - { port: {{ . }}, protocol: TCP }
         {{- end }}
+    {{- end }}
 {{- end }}
 {{- if hasKey $services "p2p-gateway" }}
 ---

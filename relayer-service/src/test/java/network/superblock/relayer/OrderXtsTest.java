@@ -113,7 +113,7 @@ class OrderXtsTest {
         prepared.add(
             PreparedTransaction.of(leg.chainId(), SENDER, body, PreparedXt.Format.STANDARD));
       }
-      legs.add(new PreparedLeg(leg.chainId(), prepared));
+      legs.add(new PreparedLeg(leg.chainId(), prepared, List.of()));
     }
     var hash = XtBinding.of(new NetworkId("test"), DEADLINE, all).hash();
     var binding = new PreparedXt.Binding("test", hash, DEADLINE.getEpochSecond());

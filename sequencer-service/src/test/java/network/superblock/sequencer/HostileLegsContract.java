@@ -25,15 +25,15 @@ import network.superblock.ethereum.transaction.Wei;
 import network.superblock.protocol.mailbox.MailboxHeader;
 import network.superblock.protocol.mailbox.MailboxMessage;
 import network.superblock.protocol.message.vote.VoteRefusal;
+import network.superblock.protocol.planning.SimulatedLeg;
+import network.superblock.protocol.planning.SimulatedLeg.CallResult;
 import network.superblock.protocol.scp.LegBudget;
 import network.superblock.protocol.scp.SimulationResult;
 import network.superblock.protocol.scp.SimulationResult.Failed;
 import network.superblock.protocol.scp.SimulationResult.MissingMessage;
 import network.superblock.protocol.scp.SimulationResult.Succeeded;
 import network.superblock.protocol.sequencer.client.ClientAnswer.TopRefused;
-import network.superblock.service.simulation.SimulateLegRequest;
 import network.superblock.service.simulation.SimulateLegRequest.Call;
-import network.superblock.service.simulation.SimulatedLeg.Usage;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
@@ -196,7 +196,7 @@ abstract class HostileLegsContract {
             .map(nonce -> legs.sign(BOB, nonce, LegBudget.GAS_LIMITS / 2 + 1, fee, legs.program()))
             .toList();
 
-    assertRefused(legs.simulate(new SimulateLegRequest(leg, NOTHING)).result(), OVER_BUDGET);
+    assertRefused(legs.simulate(leg).result(), OVER_BUDGET);
     assertRefused(legs.trial(leg, NOTHING), OVER_BUDGET);
     assertThat(legs.calls).isEmpty();
   }
@@ -253,23 +253,74 @@ abstract class HostileLegsContract {
   void unsignedCallsSeeEachOtherAndReportTheirGas() {
     var stranger = Address.fromHex("ab".repeat(20));
     var ping = PingPongContract.ping(PingPongXts.PEER, stranger, Hash32.ZERO, Bytes.EMPTY).input();
-    var calls =
-        List.of(
-            new Call(ALICE.address(), Optional.of(stranger), Wei.of(5), Bytes.EMPTY, 0),
-            new Call(stranger, Optional.of(rollup.pingPong()), Wei.ZERO, ping, 0),
-            new Call(stranger, Optional.of(BOB.address()), Wei.of(5), Bytes.EMPTY, 0));
+    var funding = new Call(ALICE.address(), Optional.of(stranger), Wei.of(5), Bytes.EMPTY, 0);
+    var asking = new Call(stranger, Optional.of(rollup.pingPong()), Wei.ZERO, ping, 0);
+    var paying = new Call(stranger, Optional.of(BOB.address()), Wei.of(5), Bytes.EMPTY, 0);
 
-    var waiting = legs.simulate(SimulateLegRequest.unsigned(calls, NOTHING)).result();
-    var done =
-        legs.simulate(SimulateLegRequest.unsigned(calls, answerTo((MissingMessage) waiting)));
+    var waiting = legs.simulate(NOTHING, funding, asking, paying).result();
+    var done = legs.simulate(answerTo((MissingMessage) waiting), funding, asking, paying);
 
     assertThat(done.transactions())
-        .extracting(Usage::usedMailbox)
+        .extracting(CallResult::usedMailbox)
         .containsExactly(false, true, false);
     assertThat(done.transactions().getFirst().gasUsed()).isEqualTo(21_000);
     assertThat(legs.calls).containsExactly("simulation");
-    var unfunded = legs.simulate(SimulateLegRequest.unsigned(calls.subList(2, 3), NOTHING));
+    var unfunded = legs.simulate(NOTHING, paying);
     assertRefused(unfunded.result(), INVALID_TRANSACTION);
+  }
+
+  @Test
+  void aRoundWithoutATraceGivesWhatTheTraceGives() {
+    var ping = PingPongContract.ping(PingPongXts.PEER, BOB.address(), Hash32.ZERO, Bytes.EMPTY);
+    var call =
+        Transaction.call(0, 1_000_000, TestLegs.FEE, TestLegs.FEE, rollup.pingPong(), ping.input());
+    var leg = List.of(SignedTransaction.sign(call, ALICE, rollup.chain()).raw());
+
+    var first = legs.simulate(leg);
+    var inbox = answerTo(missing(first.result(), 0, 0));
+    var second = legs.simulate(legs.round(inbox, false), leg);
+    var traced = legs.simulate(legs.round(inbox, true), leg);
+
+    assertThat(List.of(first, second)).noneMatch(SimulatedLeg::traced);
+    assertThat(second.result()).isEqualTo(legs.trial(leg, inbox)).isInstanceOf(Succeeded.class);
+    assertThat(second.transactions()).isEqualTo(traced.transactions());
+    assertThat(second.transactions().getFirst().logs()).hasSizeGreaterThan(1);
+  }
+
+  @Test
+  void thePlannerFindsAMissThatAContractWrapsOrCatches() {
+    var exchange = legs.program().write(1).read(2).write(3).read(4);
+    var catching = legs.program().inner(exchange);
+    var wrapping = legs.program().innerOrRevert(exchange);
+
+    for (var program : List.of(exchange, catching, wrapping)) {
+      var planner = legs.plan(program);
+      var inbox = planner.repetitionOf(rollup.chain()).inbox();
+
+      assertThat(planner.objection()).isEmpty();
+      assertThat(inbox).hasSize(2);
+      assertThat(legs.trial(legs.sign(ALICE, program), inbox))
+          .isEqualTo(planner.lastAnswerOf(rollup.chain()).result());
+    }
+  }
+
+  @Test
+  void aRoundWithoutATraceKeepsTheBudgetOfGas() {
+    var leg = legs.sign(ALICE, legs.program().write(1).fill(140));
+
+    assertRefused(legs.simulate(leg).result(), OVER_BUDGET);
+  }
+
+  @Test
+  void aLegsResultsKeepTheirOrderAndAreCutToSize() {
+    // Each of these writes a log without topics, of 1, 2 and 3 bytes and of 32 KiB.
+    var inner = legs.program().add("60025fa0");
+    var program = legs.program().add("60015fa0").inner(inner).add("60035fa0").add("6180005fa0");
+
+    var result = legs.simulate(legs.sign(ALICE, program)).transactions().getFirst();
+
+    assertThat(result.logs()).map(log -> log.data().size()).containsExactly(1, 2, 3);
+    assertThat(result.cut()).isTrue();
   }
 
   @Test
@@ -284,7 +335,7 @@ abstract class HostileLegsContract {
     var create = new Call(BOB.address(), Optional.empty(), Wei.ZERO, creation, 0);
     var clear = new Call(BOB.address(), contract, Wei.ZERO, Bytes.EMPTY, 0);
 
-    var result = legs.simulate(SimulateLegRequest.unsigned(List.of(create, clear, clear), NOTHING));
+    var result = legs.simulate(NOTHING, create, clear, clear);
 
     assertThat(assertRefused(result.result(), EXECUTION_FAILED).transaction())
         .map(VoteRefusal.LegTransaction::index)
@@ -297,13 +348,13 @@ abstract class HostileLegsContract {
     var creation = Bytes.fromHex("5f5f60015f60045afa3d6010575f5ffd5b");
     var create = new Call(BOB.address(), Optional.empty(), Wei.ZERO, creation, 0);
 
-    var result = legs.simulate(SimulateLegRequest.unsigned(List.of(create, create), NOTHING));
+    var result = legs.simulate(NOTHING, create, create);
 
     assertThat(result.result()).isInstanceOf(Succeeded.class);
   }
 
   private void assertSimulated(VoteRefusal.Cause cause, Bytes... leg) {
-    assertRefused(legs.simulate(new SimulateLegRequest(List.of(leg), NOTHING)).result(), cause);
+    assertRefused(legs.simulate(List.of(leg)).result(), cause);
   }
 
   static VoteRefusal assertRefused(SimulationResult result, VoteRefusal.Cause cause) {

@@ -9,7 +9,6 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import network.superblock.protocol.scp.SimulationResult;
-import network.superblock.service.simulation.SimulateLegRequest;
 import network.superblock.testkit.ProcessMemory;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -49,8 +48,7 @@ class HostileLegsOnGethTest extends HostileLegsContract {
 
     for (var i = 0; i < 20; i++) {
       var leg = legs.sign(ALICE, legs.program().fill(110 + i));
-      assertThat(legs.simulate(new SimulateLegRequest(leg, NOTHING)).result())
-          .isInstanceOf(SimulationResult.Succeeded.class);
+      assertThat(legs.simulate(leg).result()).isInstanceOf(SimulationResult.Succeeded.class);
       var reverting = legs.sign(ALICE, legs.program().fill(110 + i), legs.program().revert());
       assertThat(legs.trial(reverting, NOTHING)).isInstanceOf(SimulationResult.Failed.class);
     }

@@ -6,7 +6,7 @@ import static network.superblock.sequencer.TestRollup.COORDINATOR;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.util.List;
-import java.util.Optional;
+import network.superblock.ethereum.Address;
 import network.superblock.ethereum.Bytes;
 import network.superblock.ethereum.block.EthereumBlock;
 import network.superblock.ethereum.rlp.MalformedRlpException;
@@ -14,11 +14,11 @@ import network.superblock.ethereum.transaction.L1Fees;
 import network.superblock.ethereum.transaction.Wei;
 import network.superblock.protocol.mailbox.CoordinatorCost;
 import network.superblock.protocol.message.vote.VoteRefusal;
+import network.superblock.protocol.scp.LegBudget;
 import network.superblock.protocol.scp.SimulationResult;
 import network.superblock.protocol.sequencer.client.ClientAnswer;
 import network.superblock.protocol.sequencer.client.ClientCommand;
 import network.superblock.sequencer.building.BlockBuilder;
-import network.superblock.service.simulation.SimulateLegRequest;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
@@ -65,7 +65,7 @@ class HostileLegsOnOpGethTest extends HostileLegsContract {
   void theTipsMustCoverTheL1FeesToo() {
     var start = rollup.client().blockStart(rollup.client().head(), legs.next());
     var baseFee = start.baseFee();
-    var generous = new SimulateLegRequest(legs.sign(BOB, legs.program()), NOTHING);
+    var generous = legs.sign(BOB, legs.program());
     var gas = legs.simulate(generous).transactions().getFirst().gasUsed();
     var forGas = CoordinatorCost.sufficientTip(1, NOTHING, gas, baseFee, L1Fees.NONE);
     var forAll = CoordinatorCost.sufficientTip(1, NOTHING, gas, baseFee, start.l1Fees());
@@ -74,12 +74,36 @@ class HostileLegsOnOpGethTest extends HostileLegsContract {
 
     assertRefused(legs.run(NOTHING, List.of(low)), VoteRefusal.Cause.TIPS_TOO_LOW);
     assertThat(legs.run(NOTHING, List.of(enough))).isInstanceOf(SimulationResult.Succeeded.class);
-    var unsigned =
-        SimulateLegRequest.unsigned(
-            List.of(
-                new SimulateLegRequest.Call(
-                    BOB.address(), Optional.of(ALICE.address()), Wei.ZERO, Bytes.EMPTY, 0)),
-            NOTHING);
-    assertThat(legs.simulate(unsigned).l1Fees()).isEqualTo(start.l1Fees());
+    assertRefused(legs.simulate(List.of(low)).result(), VoteRefusal.Cause.TIPS_TOO_LOW);
+  }
+
+  /** A round leaves the deposits out, so it holds for each block whose deposits leave it alone. */
+  @Test
+  void noDepositSpoilsARound() {
+    var node = rollup.opNode();
+    var ether = Wei.of(1_000_000_000_000_000_000L);
+    var stranger = Address.fromHex("dd".repeat(20));
+    var attributes =
+        node.plan(
+            node.payment(stranger, ether, ALICE.address(), ether, 21_000),
+            // The first pays more than it mints, and the second lacks the intrinsic gas.
+            node.payment(stranger, ether, BOB.address(), ether.times(9), 21_000),
+            node.payment(stranger, ether, BOB.address(), ether, 1),
+            node.deposit(stranger, LegBudget.GAS_USED, Bytes.fromHex("fe")),
+            node.deposit(stranger, 1_000_000, legs.program().write(1).bytes()));
+    var program = legs.program().write(1).read(2);
+
+    var planner = legs.plan(program);
+    var planned = planner.lastAnswerOf(rollup.chain());
+    var inbox = planner.repetitionOf(rollup.chain()).inbox();
+    var top = legs.command(List.of(legs.sign(ALICE, program)), inbox).top();
+    var answer =
+        legs.runner.run(
+            new ClientCommand.Build(attributes, top, new ClientCommand.Pool.Empty()), () -> true);
+
+    assertThat(planner.objection()).isEmpty();
+    assertThat(planned.traced()).isFalse();
+    assertThat(((ClientAnswer.Built) answer.orElseThrow()).results())
+        .containsExactly(planned.result());
   }
 }

@@ -48,6 +48,12 @@ final class InitCode {
     return store(program.code.toString()).add("61%04x5f5ff050".formatted(program.size()));
   }
 
+  /** Runs another program in an inner frame, and reverts without data if that does. */
+  InitCode innerOrRevert(InitCode program) {
+    store(program.code.toString()).add("61%04x5f5ff0".formatted(program.size()));
+    return add("61%04x575f5ffd5b".formatted(size() + 7));
+  }
+
   /** Calls an account again and again, each time with the same memory as its input. */
   InitCode calls(int account, int count, int inputSize) {
     return repeat(count, "5f5f62%06x5f61%04x5afa50".formatted(inputSize, account));

@@ -3,6 +3,7 @@ package network.superblock.sequencer;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.lang.reflect.InvocationTargetException;
+import java.math.BigInteger;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -12,7 +13,9 @@ import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.function.Consumer;
 import network.superblock.clients.execution.ExecutionClient;
 import network.superblock.clients.execution.rpc.Hex;
+import network.superblock.clients.simulation.LegSimulator;
 import network.superblock.ethereum.Bytes;
+import network.superblock.ethereum.abi.AbiWord;
 import network.superblock.ethereum.hash.Keccak256;
 import network.superblock.ethereum.signature.SigningKey;
 import network.superblock.ethereum.transaction.SignedTransaction;
@@ -22,7 +25,12 @@ import network.superblock.protocol.InstanceId;
 import network.superblock.protocol.SequenceNumber;
 import network.superblock.protocol.Slot;
 import network.superblock.protocol.XtId;
+import network.superblock.protocol.mailbox.MailboxAccess;
+import network.superblock.protocol.mailbox.MailboxHeader;
 import network.superblock.protocol.mailbox.MailboxMessage;
+import network.superblock.protocol.planning.Planner;
+import network.superblock.protocol.planning.Round;
+import network.superblock.protocol.planning.SimulatedLeg;
 import network.superblock.protocol.scp.Leg;
 import network.superblock.protocol.scp.LegBudget;
 import network.superblock.protocol.scp.SimulationResult;
@@ -31,11 +39,10 @@ import network.superblock.protocol.sequencer.client.ClientAnswer;
 import network.superblock.protocol.sequencer.client.ClientCommand;
 import network.superblock.protocol.sequencer.client.TopXt;
 import network.superblock.sequencer.building.BlockBuilder;
-import network.superblock.sequencer.building.LegSimulator;
 import network.superblock.sequencer.building.TrialRunner;
 import network.superblock.service.clock.ManualClock;
+import network.superblock.service.simulation.AnnouncedBlock;
 import network.superblock.service.simulation.SimulateLegRequest;
-import network.superblock.service.simulation.SimulatedLeg;
 
 /** Runs legs on a real client, in trials and in simulations. The clock stands still. */
 final class TestLegs {
@@ -99,13 +106,13 @@ final class TestLegs {
         type, nonce, gas, fee, fee, Optional.empty(), Wei.ZERO, program.bytes(), List.of());
   }
 
-  /** Returns the result of Alice's leg, which must be the same in a trial and in a simulation. */
+  /** Returns the result of Alice's leg, which must be the same in a trial and in a traced round. */
   SimulationResult run(List<MailboxMessage> inbox, InitCode... programs) {
     return run(inbox, sign(TestRollup.ALICE, programs));
   }
 
   SimulationResult run(List<MailboxMessage> inbox, List<Bytes> leg) {
-    var simulated = simulate(new SimulateLegRequest(leg, inbox)).result();
+    var simulated = simulate(round(inbox, true), leg).result();
     var tried = trial(leg, inbox);
     if (tried instanceof SimulationResult.Failed(var one)
         && simulated instanceof SimulationResult.Failed(var other)) {
@@ -142,12 +149,64 @@ final class TestLegs {
     return new XtId(Keccak256.hash(leg.getFirst()));
   }
 
-  SimulatedLeg simulate(SimulateLegRequest request) {
+  Round round(List<MailboxMessage> inbox, boolean isTraced) {
+    return new Round(rollup.chain(), new TreeSet<>(Set.of(PingPongXts.PEER)), inbox, isTraced);
+  }
+
+  /** Runs the first round of a leg, as the planner asks for it. */
+  SimulatedLeg simulate(List<Bytes> leg) {
+    return simulate(round(List.of(), false), leg);
+  }
+
+  SimulatedLeg simulate(Round round, List<Bytes> leg) {
+    return simulate(SimulateLegRequest.signed(round, announce(), leg));
+  }
+
+  SimulatedLeg simulate(List<MailboxMessage> inbox, SimulateLegRequest.Call... leg) {
+    return simulate(SimulateLegRequest.unsigned(round(inbox, false), announce(), List.of(leg)));
+  }
+
+  private SimulatedLeg simulate(SimulateLegRequest request) {
     calls.clear();
-    var head = rollup.client().head();
-    return new LegSimulator(
-            client, rollup.coordinator(), head, next(), request.with(Set.of(PingPongXts.PEER)))
-        .run();
+    return new LegSimulator(client.simulation(request.block()), rollup.mailbox(), request).run();
+  }
+
+  /** Plans a leg whose peer reads all its messages, and answers each with the next session. */
+  Planner plan(InitCode program) {
+    var leg = sign(TestRollup.ALICE, program);
+    var planner = new Planner(List.of(rollup.chain(), PingPongXts.PEER));
+    for (var next = planner.next(); next.isPresent(); next = planner.next()) {
+      var round = next.get();
+      planner.answered(
+          round, round.chain().equals(rollup.chain()) ? simulate(round, leg) : answering(round));
+    }
+    return planner;
+  }
+
+  private static SimulatedLeg answering(Round round) {
+    var accesses = new ArrayList<MailboxAccess>();
+    for (var question : round.inbox()) {
+      var it = question.header();
+      var session = AbiWord.of(new BigInteger(it.session().toArray()).longValueExact() + 1);
+      var back =
+          new MailboxHeader(
+              /* source= */ it.destination(),
+              /* destination= */ it.source(),
+              /* sender= */ it.receiver(),
+              /* receiver= */ it.sender(),
+              session,
+              it.label());
+      accesses.add(new MailboxAccess.Consumed(question));
+      accesses.add(new MailboxAccess.Written(new MailboxMessage(back, Bytes.EMPTY)));
+    }
+    return new SimulatedLeg(new SimulationResult.Succeeded(accesses), List.of(), true);
+  }
+
+  AnnouncedBlock announce() {
+    var next = next();
+    return rollup
+        .coordinator()
+        .announce(next, rollup.client().blockStart(rollup.client().head(), next));
   }
 
   BlockAttributes next() {

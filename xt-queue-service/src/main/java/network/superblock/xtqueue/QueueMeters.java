@@ -82,6 +82,13 @@ public final class QueueMeters {
         .increment();
   }
 
+  /** Counts a call to a planning node of our own: answered, behind, silent or failed. */
+  public void planningNodeAsked(ChainId chain, String result) {
+    meters
+        .counter("superblock.queue.planning.calls", "chain", chain.toString(), "result", result)
+        .increment();
+  }
+
   void withdrawn(long offers) {
     meters.counter("superblock.queue.withdrawals").increment((double) offers);
   }

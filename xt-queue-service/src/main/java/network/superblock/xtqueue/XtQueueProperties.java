@@ -1,6 +1,8 @@
 package network.superblock.xtqueue;
 
+import java.net.URI;
 import java.time.Duration;
+import java.util.Map;
 import network.superblock.protocol.queue.OfferRules;
 import network.superblock.protocol.queue.QueueRules;
 import org.hibernate.validator.constraints.time.DurationMin;
@@ -20,6 +22,8 @@ import org.springframework.validation.annotation.Validated;
  * @param maxOffersPerChain how many of them touch one chain; no bundle is larger
  * @param reserveAfter how old a blocked xT becomes before no lower-ranked one may take its chains;
  *     the slot service has the same setting
+ * @param planningNodes the JSON-RPC address of each rollup's verifying client, by chain id. It
+ *     needs the APIs eth and debug. A rollup without one runs the simulations of its legs itself
  */
 @Validated
 @ConfigurationProperties("superblock.queue")
@@ -30,9 +34,11 @@ public record XtQueueProperties(
     @DefaultValue("7d") @DurationMin(nanos = 1) Duration retention,
     @DefaultValue("1024") int maxOffers,
     @DefaultValue("256") int maxOffersPerChain,
-    @DefaultValue("30s") Duration reserveAfter) {
+    @DefaultValue("30s") Duration reserveAfter,
+    @DefaultValue Map<Long, URI> planningNodes) {
 
   public XtQueueProperties {
+    planningNodes = Map.copyOf(planningNodes);
     var _ = new OfferRules(maxOffers, maxOffersPerChain, reserveAfter);
     var _ = new QueueRules(maxWaiting, maxPerSigner, maxHeadStart);
   }

@@ -21,8 +21,13 @@ final class ManualRegistry {
   /** This rollup is registered, but takes no part now. */
   static final ChainId IDLE = new ChainId(55555);
 
+  /** This rollup has a planning node, which never answers. */
+  static final ChainId VERIFIED = new ChainId(66666);
+
   private static final Map<ChainId, Registration> ROLLUPS =
       Map.of(
+          VERIFIED,
+          Registration.ACTIVE,
           Wallet.A,
           Registration.ACTIVE,
           Wallet.B,
@@ -46,6 +51,7 @@ final class ManualRegistry {
         .service(XtQueueApplication.class, new Sender.Publisher(Role.XT_QUEUE_SERVICE, replica))
         .withDatabase()
         .set("superblock.http.keep-alive", "1s")
+        .set("superblock.queue.planning-nodes." + VERIFIED, "http://127.0.0.1:1")
         // These run on the machine's clock, so a slow machine must not reach them.
         .withBean(Timeouts.class, new Timeouts(TestNetwork.PATIENCE, TestNetwork.PATIENCE))
         .withBean(RollupDirectory.class, chain -> ROLLUPS.getOrDefault(chain, Registration.UNKNOWN))

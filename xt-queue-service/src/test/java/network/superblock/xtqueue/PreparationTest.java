@@ -27,8 +27,9 @@ import network.superblock.protocol.mailbox.MailboxAccess;
 import network.superblock.protocol.mailbox.MailboxHeader;
 import network.superblock.protocol.mailbox.MailboxMessage;
 import network.superblock.protocol.message.vote.VoteRefusal;
+import network.superblock.protocol.planning.SimulatedLeg;
 import network.superblock.protocol.scp.SimulationResult;
-import network.superblock.service.simulation.SimulatedLeg;
+import network.superblock.service.simulation.SimulationJson;
 import network.superblock.testkit.RawHttp;
 import network.superblock.testkit.TestNetwork;
 import org.jspecify.annotations.Nullable;
@@ -49,7 +50,8 @@ class PreparationTest {
   private static final SimulatedLeg REVERTED =
       new SimulatedLeg(
           new SimulationResult.Failed(new VoteRefusal(VoteRefusal.Cause.EXECUTION_FAILED, "no")),
-          List.of());
+          List.of(),
+          true);
 
   private final QueueScene scene = QueueScene.shared();
   private final RawHttp raw = scene.service.raw();
@@ -66,7 +68,7 @@ class PreparationTest {
       sequencer.measures(question -> using(USED, question.calls().size()));
       sequencer.gives("eth_getTransactionCount", "\"0x0\"");
       sequencer.gives("eth_getBalance", "\"0xffffffffffff\"");
-      sequencer.gives("eth_getBlockByNumber", "{\"baseFeePerGas\":\"0x3e8\"}");
+      sequencer.announces(0, Wei.of(BASE_FEE), L1Fees.NONE);
     }
   }
 
@@ -100,7 +102,7 @@ class PreparationTest {
   @Test
   void theTipCoversL1FeesThatDouble() {
     var prices = new L1Fees(Wei.of(5_000_000_000_000L), Wei.of(7_000_000), Wei.of(900_000));
-    onA.measures(_ -> using(USED, 1).with(prices));
+    onA.announces(0, Wei.of(BASE_FEE), prices);
 
     var tip = firstOfLeg(prepare(call), 0).maxPriorityFeePerGas();
 
@@ -151,12 +153,22 @@ class PreparationTest {
 
   @Test
   void aSequencersAbsurdAnswerIsItsOwnFailure() {
-    onB.gives("eth_getBlockByNumber", "{\"baseFeePerGas\":\"0xffffffffffffffffff\"}");
+    onB.announces(0, Wei.of(Long.MAX_VALUE).times(512), L1Fees.NONE);
     assertRefused(() -> prepare(call), 502, "sequencer-declined");
 
     register();
-    behaves(_ -> using(Long.MAX_VALUE, 1));
+    behaves(_ -> using(USED, 2));
     assertRefused(() -> prepare(call), 502, "sequencer-declined");
+
+    var honest = "\"result\":" + SimulationJson.write(using(USED, 1));
+    onA.answers(honest);
+    assertThat(prepare(call).wouldCommit()).isTrue();
+    var large = "0x" + "00".repeat(SimulatedLeg.RESULT_BYTES + 1);
+    for (var absurd :
+        List.of(honest.replace("" + USED, "" + Long.MAX_VALUE), honest.replace("0x", large))) {
+      onA.answers(absurd);
+      assertRefused(() -> prepare(call), 502, "sequencer-declined");
+    }
   }
 
   @ParameterizedTest
@@ -213,9 +225,7 @@ class PreparationTest {
   }
 
   private static SimulatedLeg accessing(MailboxAccess access) {
-    return new SimulatedLeg(
-        new SimulationResult.Succeeded(List.of(access)),
-        List.of(new SimulatedLeg.Usage(USED, true)));
+    return ScriptedSequencer.answerOf(new SimulationResult.Succeeded(List.of(access)), USED, 1);
   }
 
   private void behaves(LongFunction<SimulatedLeg> withGas) {
@@ -226,9 +236,7 @@ class PreparationTest {
   }
 
   private static SimulatedLeg using(long gas, int calls) {
-    return new SimulatedLeg(
-        new SimulationResult.Succeeded(List.of()),
-        Collections.nCopies(calls, new SimulatedLeg.Usage(gas, false)));
+    return ScriptedSequencer.answerOf(new SimulationResult.Succeeded(List.of()), gas, calls);
   }
 
   private static UnsignedCall callOf(Wallet sender, @Nullable Bytes data) {

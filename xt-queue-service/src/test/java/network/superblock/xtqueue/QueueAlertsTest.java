@@ -1,5 +1,6 @@
 package network.superblock.xtqueue;
 
+import static network.superblock.testkit.ProblemAssertions.assertRefused;
 import static network.superblock.testkit.TestNetwork.PATIENCE;
 import static network.superblock.xtqueue.Wallet.A;
 import static network.superblock.xtqueue.Wallet.B;
@@ -7,6 +8,7 @@ import static network.superblock.xtqueue.Wallet.B;
 import java.net.URI;
 import java.time.Duration;
 import java.util.List;
+import network.superblock.api.xt.XtSubmission;
 import network.superblock.testkit.RecordedMetrics;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
@@ -34,6 +36,29 @@ class QueueAlertsTest {
       scene.nextSlot();
     }
     RecordedMetrics.assertRaises("QueueGrowsOld", scene.service.base());
+  }
+
+  @Test
+  void aPlanningNodeThatDoesNotAnswerRaisesAnAlert() {
+    var chain = ManualRegistry.VERIFIED;
+    var metrics = new RecordedMetrics(List.of(scene.service.base()), PATIENCE);
+    var about = "alertname='PlanningNodeFails'";
+    try (var sequencer = new ScriptedSequencer()) {
+      scene.registry.sequencers.put(chain, sequencer.endpoint());
+      metrics.scrapeAndHold();
+      metrics.expectAmong(about);
+
+      for (var seconds = 0; seconds < 360; seconds += 5) {
+        if (seconds % 60 == 0) {
+          var xt = XtSubmission.of(new Wallet(9_003).xt(chain, A));
+          assertRefused(() -> scene.client.xts().simulate(xt), 503, "planning-node-unavailable");
+        }
+        metrics.scrapeNow();
+      }
+    }
+
+    metrics.expectAmong(about, "{alertname='PlanningNodeFails',chain='" + chain + "'}");
+    metrics.verify();
   }
 
   @Test

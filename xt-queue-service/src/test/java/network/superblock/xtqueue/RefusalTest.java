@@ -170,7 +170,7 @@ class RefusalTest {
     }
     assertThat(submission).contains("malformed-body", "body-too-large", "\"202\"");
     assertThat(api.at("/paths/~1api~1v1~1xts~1simulate/post/responses").toString())
-        .contains("sequencer-silent", "simulation-too-deep");
+        .contains("sequencer-silent", "planning-node-unavailable");
     assertThat(api.at("/paths/~1api~1v1~1xts~1prepare/post/responses").toString())
         .contains("PreparedXt", "simulation-busy", "bad-deadline");
     assertThat(api.at("/paths/~1api~1v1~1xts~1{xtId}/delete/responses").toString())

@@ -10,6 +10,7 @@ import java.io.UncheckedIOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.net.URI;
+import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -17,15 +18,22 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Executors;
 import java.util.function.Function;
 import network.superblock.ethereum.Address;
+import network.superblock.ethereum.BlockNumber;
+import network.superblock.ethereum.Bytes;
 import network.superblock.ethereum.ChainId;
+import network.superblock.ethereum.Hash32;
+import network.superblock.ethereum.abi.AbiWord;
+import network.superblock.ethereum.block.BlockRef;
+import network.superblock.ethereum.transaction.L1Fees;
 import network.superblock.ethereum.transaction.Wei;
+import network.superblock.protocol.planning.SimulatedLeg;
 import network.superblock.protocol.queue.Account;
 import network.superblock.protocol.queue.AccountStates;
 import network.superblock.protocol.scp.SimulationResult;
 import network.superblock.service.simulation.AccountsJson;
+import network.superblock.service.simulation.AnnouncedBlock;
 import network.superblock.service.simulation.QueueToken;
 import network.superblock.service.simulation.SimulateLegRequest;
-import network.superblock.service.simulation.SimulatedLeg;
 import network.superblock.service.simulation.SimulationJson;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
@@ -45,6 +53,7 @@ final class ScriptedSequencer implements AutoCloseable {
   private volatile Function<List<Address>, String> accounts = _ -> error(-32601, "no such method");
 
   ScriptedSequencer() {
+    announces(0, Wei.of(1_000), L1Fees.NONE);
     try {
       server = HttpServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 0);
     } catch (IOException e) {
@@ -59,11 +68,25 @@ final class ScriptedSequencer implements AutoCloseable {
     return URI.create("http://127.0.0.1:" + server.getAddress().getPort());
   }
 
+  /** Names the next block from now on. Its parent has this number, also as its hash. */
+  void announces(long parent, Wei baseFee, L1Fees l1Fees) {
+    var nobody = Address.of(new byte[20]);
+    var ref = new BlockRef(new BlockNumber(parent), AbiWord.of(parent));
+    var block = new AnnouncedBlock(ref, 1, nobody, Hash32.ZERO, baseFee, l1Fees, nobody, true);
+    gives(AnnouncedBlock.METHOD, SimulationJson.write(block).toString());
+  }
+
   void simulates(Function<SimulateLegRequest, SimulationResult> simulation) {
-    script =
-        question ->
-            "\"result\":"
-                + SimulationJson.write(new SimulatedLeg(simulation.apply(question), List.of()));
+    measures(question -> answerOf(simulation.apply(question), 50_000, question.size()));
+  }
+
+  /** Makes the answer for a leg whose transactions all use the same gas. */
+  static SimulatedLeg answerOf(SimulationResult result, long gas, int transactions) {
+    if (!(result instanceof SimulationResult.Succeeded(var accesses))) {
+      return new SimulatedLeg(result, List.of(), true);
+    }
+    var each = new SimulatedLeg.CallResult(gas, !accesses.isEmpty(), Bytes.EMPTY, List.of(), false);
+    return new SimulatedLeg(result, Collections.nCopies(transactions, each), true);
   }
 
   /** Also says what each transaction used. */

@@ -11,9 +11,8 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import java.net.URI;
 import java.net.http.HttpRequest.BodyPublishers;
-import java.time.Instant;
 import java.util.List;
-import java.util.concurrent.atomic.AtomicLong;
+import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.stream.IntStream;
 import network.superblock.api.xt.SimulationReport;
 import network.superblock.api.xt.TransactionPlace;
@@ -25,7 +24,7 @@ import network.superblock.ethereum.Address;
 import network.superblock.ethereum.Bytes;
 import network.superblock.ethereum.ChainId;
 import network.superblock.ethereum.Hash32;
-import network.superblock.ethereum.abi.AbiWord;
+import network.superblock.ethereum.transaction.L1Fees;
 import network.superblock.ethereum.transaction.Wei;
 import network.superblock.messages.MessageCodec;
 import network.superblock.protocol.mailbox.MailboxAccess;
@@ -36,14 +35,13 @@ import network.superblock.protocol.mailbox.MailboxMessage;
 import network.superblock.protocol.message.XtRequest;
 import network.superblock.protocol.message.vote.Decision.AbortReason;
 import network.superblock.protocol.message.vote.VoteRefusal;
+import network.superblock.protocol.planning.SimulatedLeg;
 import network.superblock.protocol.scp.SimulationResult;
 import network.superblock.protocol.scp.SimulationResult.Failed;
 import network.superblock.protocol.scp.SimulationResult.MissingMessage;
 import network.superblock.protocol.scp.SimulationResult.Succeeded;
 import network.superblock.service.simulation.QueueToken;
 import network.superblock.service.simulation.SimulateLegRequest;
-import network.superblock.service.simulation.SimulatedLeg;
-import network.superblock.service.simulation.SimulatedLeg.Usage;
 import network.superblock.service.simulation.SimulationPurpose;
 import network.superblock.testkit.RawHttp;
 import network.superblock.xtqueue.simulation.SimulationException;
@@ -103,8 +101,9 @@ class SimulationTest {
 
   @Test
   void namesTheTransactionsThatCouldRunAlone() {
-    onA.measures(_ -> new SimulatedLeg(succeeded(), List.of(new Usage(30_000, true))));
-    onB.measures(_ -> new SimulatedLeg(succeeded(), List.of(new Usage(30_000, false))));
+    var usingMailbox = new SimulatedLeg.CallResult(30_000, true, Bytes.EMPTY, List.of(), false);
+    onA.measures(_ -> new SimulatedLeg(succeeded(), List.of(usingMailbox), true));
+    onB.simulates(_ -> succeeded());
 
     assertThat(simulate(wallet.xt(A, B)).unsafeAlone()).containsExactly(new TransactionPlace(B, 0));
   }
@@ -198,37 +197,32 @@ class SimulationTest {
   }
 
   @Test
-  void aChangedMessageIsTheLegsFaultUnlessTheHeadHasMoved() {
+  void allRoundsOfARollupRunInTheBlockThatItNamedFirst() {
+    var parents = new CopyOnWriteArrayList<Long>();
     onB.simulates(_ -> succeeded(new Written(message(B, A, 1))));
-    onA.measures(question -> neverReading(question).in(Hash32.ZERO, Instant.EPOCH));
+    onA.simulates(question -> {
+      parents.add(question.block().parent().number().value());
+      onA.announces(parents.size(), Wei.ZERO, L1Fees.NONE);
+      return reading(message(B, A, 1), question);
+    });
 
-    var report = simulate(wallet.xt(A, B));
-    assertThat(reasonOf(report).cause()).isEqualTo(VoteRefusal.Cause.EXECUTION_FAILED);
-    assertThat(reasonOf(report).detail()).contains("same messages", "no longer reads");
-
-    onA.measures(
-        question -> neverReading(question).in(AbiWord.of(question.inbox().size()), Instant.EPOCH));
-    assertRefused(() -> simulate(wallet.xt(A, B)), 502, "sequencer-declined");
+    assertThat(simulate(wallet.xt(A, B)).wouldCommit()).isTrue();
+    assertThat(parents).containsExactly(0L, 0L);
   }
 
   @Test
-  void aLaterRoundAsksForTheBlockOfTheFirst() {
-    var heads = new AtomicLong();
-    onB.simulates(_ -> succeeded(new Written(message(B, A, 1))));
-    onA.measures(question -> {
-      var newest = AbiWord.of(heads.incrementAndGet());
-      var parent = question.block().map(SimulatedLeg.NextBlock::parent).orElse(newest);
-      return neverReading(question).in(parent, Instant.EPOCH);
-    });
+  void aPlanningNodeThatIsDownIsAnErrorThatHidesItsAddress() {
+    scene.registry.sequencers.put(ManualRegistry.VERIFIED, onB.endpoint());
+    onA.simulates(_ -> succeeded());
+    onB.simulates(_ -> succeeded());
+    var xt = wallet.xt(A, ManualRegistry.VERIFIED);
 
-    // Only a leg whose rounds have run in one block can be blamed for a change.
-    var report = simulate(wallet.xt(A, B));
-    assertThat(reasonOf(report).cause()).isEqualTo(VoteRefusal.Cause.EXECUTION_FAILED);
-  }
+    var problem = assertRefused(() -> simulate(xt), 503, "planning-node-unavailable");
 
-  private static SimulatedLeg neverReading(SimulateLegRequest question) {
-    var result = question.inbox().isEmpty() ? reading(message(B, A, 1), question) : succeeded();
-    return new SimulatedLeg(result, List.of());
+    assertThat(problem.detail())
+        .contains(ManualRegistry.VERIFIED.toString())
+        .doesNotContain("127.");
+    assertThat(simulate(wallet.xt(A, B)).wouldCommit()).isTrue();
   }
 
   @Test
@@ -309,8 +303,8 @@ class SimulationTest {
 
   @Test
   void messagesWithoutEndExceedTheBudget() {
-    onA.simulates(question -> asking(B, A, question.inbox().size()));
-    onB.simulates(question -> asking(A, B, question.inbox().size()));
+    onA.simulates(question -> asking(B, A, question.round().inbox().size()));
+    onB.simulates(question -> asking(A, B, question.round().inbox().size()));
 
     var report = simulate(wallet.xt(A, B));
 
@@ -330,7 +324,7 @@ class SimulationTest {
   }
 
   private static SimulationResult reading(MailboxMessage wanted, SimulateLegRequest question) {
-    return question.inbox().contains(wanted)
+    return question.round().inbox().contains(wanted)
         ? succeeded(new Consumed(wanted))
         : new MissingMessage(wanted.header(), List.of());
   }

@@ -44,6 +44,8 @@ class ChartSettingsTest {
     "sequencer-900, superblock.sequencer.node, http://one-superblock-geth-900:8545",
     "sequencer-900, superblock.sequencer.engine, http://one-superblock-geth-900:8551",
     "sequencer-900, superblock.sequencer.jwt-secret-file, /etc/superblock/keys/sequencer-900.jwt",
+    "xt-queue-service, superblock.queue.planning-nodes.900, http://one-superblock-verifier-900:8545",
+    "xt-queue-service, superblock.queue.planning-nodes.902, http://verifier-902.example.org:8545",
     "block-store-service, block-store.verifying-clients.900.engine, http://one-superblock-verifier-900:8551",
     "sequencer-901, superblock.identity.sender, sequencer/901",
     "sequencer-901, superblock.sequencer.node, http://secret/sequencer-901.node-url",

@@ -51,17 +51,22 @@ class ClientsTest {
   }
 
   @ParameterizedTest
-  @CsvSource({"geth-900, sequencer-900, 8545 8551", "verifier-900, block-store-service, 8551"})
-  void onlyItsDriverReachesAGeth(String client, String driver, String ports) {
+  @CsvSource({
+    "geth-900, sequencer-900 8545 8551",
+    "verifier-900, block-store-service 8551; xt-queue-service 8545"
+  })
+  void onlyItsOwnServicesReachAGeth(String client, String callers) {
     var rendered = Chart.production();
     var policy = rendered.named("NetworkPolicy", "one-superblock-" + client).path("spec");
     assertThat(policy.at("/podSelector/matchLabels"))
         .isEqualTo(rendered.pod(client).at("/metadata/labels"));
-    assertThat(policy.path("ingress")).hasSize(1);
-    assertThat(policy.at("/ingress/0/from")).hasSize(1);
-    assertThat(policy.path("ingress").findValuesAsString("app.kubernetes.io/component"))
-        .containsExactly(driver);
-    assertThat(String.join(" ", policy.findValuesAsString("port"))).isEqualTo(ports);
+    assertThat(policy.path("ingress"))
+        .allMatch(rule -> rule.path("from").size() == 1)
+        .map(rule ->
+            rule.findValue("app.kubernetes.io/component").asString()
+                + " "
+                + String.join(" ", rule.findValuesAsString("port")))
+        .containsExactly(callers.split("; "));
     // The release's policy opens the ports with these names to others.
     assertThat(rendered.pod(client).at("/spec/containers/0/ports").findValuesAsString("name"))
         .doesNotContainAnyElementsOf(List.of("http", "engine"));

@@ -264,7 +264,8 @@ class XtSignerTest {
     var legs = new LinkedHashMap<ChainId, PreparedLeg>();
     for (var each : transactions) {
       var bound = binding.attachTo(each.body(), MAILBOX);
-      legs.computeIfAbsent(each.chain(), chain -> new PreparedLeg(chain, new ArrayList<>()))
+      legs.computeIfAbsent(
+              each.chain(), chain -> new PreparedLeg(chain, new ArrayList<>(), List.of()))
           .transactions()
           .add(
               PreparedTransaction.of(

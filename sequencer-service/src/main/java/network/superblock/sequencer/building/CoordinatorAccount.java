@@ -28,6 +28,7 @@ import network.superblock.protocol.sequencer.client.BlockAttributes;
 import network.superblock.protocol.sequencer.client.TopXt;
 import network.superblock.protocol.sequencer.opstack.ExecutedTop;
 import network.superblock.sequencer.SequencerProperties;
+import network.superblock.service.simulation.AnnouncedBlock;
 import org.springframework.stereotype.Component;
 
 /**
@@ -67,6 +68,19 @@ public final class CoordinatorAccount {
     return chain;
   }
 
+  /** Describes the next block to a planner, which simulates this account's calls in it. */
+  public AnnouncedBlock announce(BlockAttributes next, BlockStart prices) {
+    return new AnnouncedBlock(
+        next.parent(),
+        next.timestamp().getEpochSecond(),
+        next.feeRecipient(),
+        next.randomness(),
+        prices.baseFee(),
+        prices.l1Fees(),
+        address(),
+        requiresTips);
+  }
+
   /** Recognises a coordinator transaction that a replaced block has left in the mempool. */
   public boolean hasSigned(PoolTransaction transaction) {
     // Recovering a sender is slow. Our calls pay no tip, so geth takes no others that look alike.
@@ -75,12 +89,12 @@ public final class CoordinatorAccount {
 
   /**
    * Refuses a leg whose tips do not cover what this account pays for it, unless the operator has
-   * switched that off. Votes and simulations must both ask.
+   * switched that off.
    *
    * @param partners counts the xT's other rollups
    * @param gasUsed the gas that each transaction of the leg used
    */
-  public Optional<VoteRefusal> checkTips(
+  Optional<VoteRefusal> checkTips(
       int partners,
       List<MailboxMessage> inbox,
       List<Bytes> leg,
@@ -103,15 +117,12 @@ public final class CoordinatorAccount {
     for (var xt : xts) {
       var partners = xt.leg().peers();
       var begin = MailboxContract.begin(block.number(), xt.leg().xt(), partners, xt.inbox());
-      var gas =
-          limitFor(CoordinatorCost.beginGas(partners.size(), xt.inbox()))
-              + CoordinatorCost.NEW_PARTNER_GAS * partners.size();
+      var gas = CoordinatorCost.beginGasLimit(partners.size(), xt.inbox());
       transactions.add(sign(next++, gas, baseFee, begin));
       transactions.addAll(xt.leg().transactions());
     }
     if (!xts.isEmpty()) {
-      transactions.add(
-          sign(next, limitFor(CoordinatorCost.END_GAS), baseFee, MailboxContract.end()));
+      transactions.add(sign(next, CoordinatorCost.endGasLimit(), baseFee, MailboxContract.end()));
     }
     return transactions;
   }
@@ -139,7 +150,7 @@ public final class CoordinatorAccount {
       transactions.add(sign(next++, old.body().gasLimit(), baseFee, begin));
       transactions.addAll(run.leg());
     }
-    transactions.add(sign(next, limitFor(CoordinatorCost.END_GAS), baseFee, MailboxContract.end()));
+    transactions.add(sign(next, CoordinatorCost.endGasLimit(), baseFee, MailboxContract.end()));
     return transactions;
   }
 
@@ -160,10 +171,5 @@ public final class CoordinatorAccount {
     var call = Transaction.call(nonce, gas, baseFee, Wei.ZERO, mailbox, input);
     Function<Transaction, Bytes> sign = it -> SignedTransaction.sign(it, key, chain).raw();
     return input.size() > LARGEST_KEPT ? sign.apply(call) : signed.computeIfAbsent(call, sign);
-  }
-
-  /** Unused gas costs nothing, so the limit leaves room for a chain with other gas prices. */
-  private static long limitFor(long gas) {
-    return gas + gas / 2 + 50_000;
   }
 }

@@ -12,6 +12,7 @@ import network.superblock.clients.execution.BlockStart;
 import network.superblock.clients.execution.CallSummary;
 import network.superblock.clients.execution.ExecutionClient;
 import network.superblock.clients.execution.Payload;
+import network.superblock.clients.simulation.LegResultReader;
 import network.superblock.contracts.MailboxView;
 import network.superblock.ethereum.jsonrpc.ResponseTooLargeException;
 import network.superblock.protocol.XtId;
@@ -22,7 +23,6 @@ import network.superblock.protocol.sequencer.client.ClientAnswer;
 import network.superblock.protocol.sequencer.client.ClientAnswer.TopRefused;
 import network.superblock.protocol.sequencer.client.ClientCommand.Build;
 import network.superblock.protocol.sequencer.client.TopXt;
-import network.superblock.service.simulation.SimulatedLeg.Usage;
 import org.jspecify.annotations.Nullable;
 import org.springframework.stereotype.Component;
 
@@ -169,19 +169,20 @@ public final class TrialRunner {
             mailbox,
             xt.inbox().size(),
             (refusal, i) -> refusal.withTransaction(i, xt.leg().transactions().get(i)));
-    var read =
+    var result =
         reader.read(
             IntStream.range(leg.begin() + 1, leg.end())
                 .mapToObj(i -> block.transaction(i, summaries.get(i)))
                 .toList());
-    if (!(read.result() instanceof SimulationResult.Succeeded)) {
-      return read.result();
+    if (!(result instanceof SimulationResult.Succeeded)) {
+      return result;
     }
-    var gasUsed = read.transactions().stream().map(Usage::gasUsed).toList();
+    var gasUsed =
+        summaries.subList(leg.begin() + 1, leg.end()).stream().map(CallSummary::gasUsed).toList();
     return coordinator
         .checkTips(xt.leg().peers().size(), xt.inbox(), xt.leg().transactions(), gasUsed, prices)
         .<SimulationResult>map(SimulationResult.Failed::new)
-        .orElse(read.result());
+        .orElse(result);
   }
 
   /** Blames every leg of the bundle that is over its budget, and remembers that. */

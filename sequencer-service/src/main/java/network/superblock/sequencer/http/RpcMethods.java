@@ -20,6 +20,7 @@ import network.superblock.sequencer.calls.PublicCalls;
 import network.superblock.sequencer.l1.SettledTags;
 import network.superblock.service.security.Caller;
 import network.superblock.service.simulation.AccountsJson;
+import network.superblock.service.simulation.AnnouncedBlock;
 import network.superblock.service.simulation.SimulateLegRequest;
 import network.superblock.service.simulation.SimulationJson;
 import org.springframework.stereotype.Component;
@@ -69,6 +70,7 @@ final class RpcMethods {
           publisher.submit(
               caller, given.path(0).isObject() ? given.get(0) : bytes(given).toArray());
       case SimulateLegRequest.METHOD -> simulate(caller, given.path(0));
+      case AnnouncedBlock.METHOD -> calls.read(caller, simulations::nextBlock);
       case "superblock_getNetwork" ->
           Mono.just(
               NODES

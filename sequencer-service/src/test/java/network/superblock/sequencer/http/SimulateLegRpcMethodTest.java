@@ -1,19 +1,23 @@
 package network.superblock.sequencer.http;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.TreeSet;
 import network.superblock.clients.execution.BuildResult;
 import network.superblock.clients.execution.ExecutionClient;
 import network.superblock.ethereum.Bytes;
+import network.superblock.protocol.planning.Round;
 import network.superblock.protocol.scp.SimulationResult;
 import network.superblock.protocol.sequencer.clock.BlockClock;
 import network.superblock.sequencer.TestRollup;
 import network.superblock.sequencer.calls.PublicClient;
 import network.superblock.service.clock.ManualClock;
+import network.superblock.service.simulation.AnnouncedBlock;
 import network.superblock.service.simulation.SimulateLegRequest;
 import network.superblock.service.simulation.SimulationJson;
 import network.superblock.testkit.TestNetwork;
@@ -60,23 +64,38 @@ class SimulateLegRpcMethodTest {
   @Test
   void aLaterRoundRunsInTheBlockOfTheFirst() {
     var method = methodOn(rollup.client());
-    var question = payment();
+    var leg = payment();
+    var question = question(nextBlock(), leg);
     var first = SimulationJson.answer(method.answer(question));
     var head = rollup.client().head();
     var next = blocks.after(head.ref(), head.timestamp(), clock.instant());
-    var built = (BuildResult.Built) rollup.client().build(next, question.transactions());
+    var built = (BuildResult.Built) rollup.client().build(next, leg);
     rollup.client().adopt(built.payload());
 
-    assertThat(SimulationJson.answer(method.answer(question.inBlockOf(first)))).isEqualTo(first);
+    assertThat(SimulationJson.answer(method.answer(question))).isEqualTo(first);
+    assertThat(first.result()).isInstanceOf(SimulationResult.Succeeded.class);
     // On the new head the payment's nonce is used.
-    assertThat(SimulationJson.answer(method.answer(question)).result())
+    assertThat(SimulationJson.answer(method.answer(question(nextBlock(), leg))).result())
         .isInstanceOf(SimulationResult.Failed.class);
-    var forgetful = methodOn(rollup.client()).answer(question.inBlockOf(first));
-    assertThat(SimulationJson.answer(forgetful).block().parent()).isEqualTo(built.payload().hash());
+  }
+
+  @Test
+  void refusesABlockWhoseNumberDoesNotFollowItsParent() {
+    var json = SimulationJson.write(nextBlock());
+    json.withObjectProperty("parent").put("number", 0);
+    var question = question(SimulationJson.block(json), payment());
+
+    assertThatThrownBy(() -> methodOn(rollup.client()).answer(question))
+        .hasMessageContaining("does not have the block's parent");
   }
 
   private SimulationResult simulate(ExecutionClient client) {
-    return SimulationJson.answer(methodOn(client).answer(payment())).result();
+    return SimulationJson.answer(methodOn(client).answer(question(nextBlock(), payment())))
+        .result();
+  }
+
+  private AnnouncedBlock nextBlock() {
+    return SimulationJson.block(methodOn(rollup.client()).nextBlock(rollup.client()));
   }
 
   private SimulateLegRpcMethod methodOn(ExecutionClient client) {
@@ -84,8 +103,12 @@ class SimulateLegRpcMethodTest {
     return new SimulateLegRpcMethod(clients, rollup.coordinator(), blocks, clock, pauses::add);
   }
 
-  private SimulateLegRequest payment() {
-    var leg = rollup.leg(TestRollup.ALICE, TestRollup.BOB.address(), Bytes.EMPTY);
-    return new SimulateLegRequest(List.of(leg.raw()), List.of());
+  private List<Bytes> payment() {
+    return List.of(rollup.leg(TestRollup.ALICE, TestRollup.BOB.address(), Bytes.EMPTY).raw());
+  }
+
+  private SimulateLegRequest question(AnnouncedBlock block, List<Bytes> leg) {
+    var round = new Round(rollup.chain(), new TreeSet<>(), List.of(), false);
+    return SimulateLegRequest.signed(round, block, leg);
   }
 }

@@ -51,7 +51,7 @@ public final class ServicePlan {
     services.add(
         withPostgres(publisher(PublisherRole.SUPERBLOCK_SERVICE))
             .with("superblock.publishing.key", Accounts.l1Publisher().privateKey()));
-    services.add(withPostgres(publisher(PublisherRole.XT_QUEUE_SERVICE)));
+    services.add(queue());
     // Gateways start before sequencers, because they do not gossip late preconfirmations.
     for (var rollup : facts.rollups()) {
       services.add(gateway(rollup));
@@ -131,6 +131,17 @@ public final class ServicePlan {
       }
     }
     return store;
+  }
+
+  private ServiceSpec queue() {
+    var queue = withPostgres(publisher(PublisherRole.XT_QUEUE_SERVICE));
+    for (var node : infrastructure.chains().rollups()) {
+      if (node.verifier().isPresent()) {
+        var setting = "superblock.queue.planning-nodes." + node.rollup().chain();
+        queue = queue.with(setting, node.verifier().get().node().rpc());
+      }
+    }
+    return queue;
   }
 
   private ServiceSpec publisher(PublisherRole role) {

@@ -61,11 +61,11 @@ final class RefusalProblems {
       case SEQUENCER_DECLINED ->
           new ProblemType(
               "sequencer-declined", HttpStatus.BAD_GATEWAY, "A sequencer cannot simulate it");
-      case TOO_DEEP ->
+      case PLANNING_NODE_UNAVAILABLE ->
           new ProblemType(
-              "simulation-too-deep",
-              HttpStatus.UNPROCESSABLE_CONTENT,
-              "It is too deep to simulate");
+              "planning-node-unavailable",
+              HttpStatus.SERVICE_UNAVAILABLE,
+              "A planning node is down or behind");
       case TOO_SLOW ->
           new ProblemType(
               "simulation-too-slow", HttpStatus.GATEWAY_TIMEOUT, "The simulation took too long");

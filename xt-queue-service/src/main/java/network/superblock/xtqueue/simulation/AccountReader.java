@@ -19,7 +19,6 @@ import network.superblock.protocol.queue.AccountStates;
 import network.superblock.protocol.queue.NonceUse;
 import network.superblock.service.lifecycle.UnavailableException;
 import network.superblock.service.simulation.AccountsJson;
-import network.superblock.service.simulation.SimulationPurpose;
 import network.superblock.xtqueue.QueueMeters;
 import org.springframework.stereotype.Component;
 import reactor.core.publisher.Flux;
@@ -50,13 +49,13 @@ public final class AccountReader {
 
   private record Question(List<Address> accounts, CompletableFuture<AccountStates> answer) {}
 
-  private final XtSimulator sequencers;
+  private final SequencerClients sequencers;
   private final QueueMeters meters;
   private final Duration patience;
   private final Map<ChainId, Line> lines = new ConcurrentHashMap<>();
 
   AccountReader(
-      XtSimulator sequencers, QueueMeters meters, Optional<XtSimulator.Timeouts> timeouts) {
+      SequencerClients sequencers, QueueMeters meters, Optional<XtSimulator.Timeouts> timeouts) {
     this.sequencers = sequencers;
     this.meters = meters;
     this.patience = timeouts.map(XtSimulator.Timeouts::call).orElse(Duration.ofSeconds(1));
@@ -153,7 +152,7 @@ public final class AccountReader {
       return sequencers
           .ask(
               chain,
-              SimulationPurpose.OFFER,
+              Requester.QUEUE,
               rpc ->
                   AccountsJson.states(chain, accounts, rpc.forward(AccountsJson.METHOD, question)))
           .onErrorReturn(AccountStates.UNKNOWN);

@@ -17,25 +17,23 @@ import network.superblock.api.xt.UnsignedXt.UnsignedLeg;
 import network.superblock.clients.execution.rpc.Hex;
 import network.superblock.ethereum.Address;
 import network.superblock.ethereum.Bytes;
-import network.superblock.ethereum.ChainId;
 import network.superblock.ethereum.Hash32;
 import network.superblock.ethereum.transaction.Transaction;
 import network.superblock.ethereum.transaction.Wei;
 import network.superblock.jsonrpc.JsonRpcClient;
 import network.superblock.protocol.binding.XtBinding;
 import network.superblock.protocol.mailbox.CoordinatorCost;
-import network.superblock.protocol.mailbox.MailboxMessage;
 import network.superblock.protocol.message.vote.VoteRefusal;
+import network.superblock.protocol.planning.Round;
+import network.superblock.protocol.planning.SimulatedLeg;
 import network.superblock.protocol.scp.SimulationResult;
 import network.superblock.service.simulation.SimulateLegRequest;
-import network.superblock.service.simulation.SimulatedLeg;
-import network.superblock.service.simulation.SimulationJson;
 import network.superblock.xtqueue.simulation.SimulationException.Kind;
+import reactor.core.publisher.Mono;
 
 /**
- * Finds the gas limits, fees and nonces of a leg whose calls have succeeded in a simulation. It
- * blocks on the leg's sequencer, and throws an {@link IllegalArgumentException} for an absurd
- * answer. See docs/rollups/submit.md, "Prepare".
+ * Finds the gas limits, fees and nonces of a leg whose calls have succeeded in a simulation. See
+ * docs/rollups/submit.md, "Prepare".
  */
 final class LegPreparation {
 
@@ -47,8 +45,9 @@ final class LegPreparation {
   /** The result for one leg. */
   sealed interface Outcome {}
 
-  /** The transactions lack only the binding. */
-  record Ready(List<XtBinding.Unsigned> transactions) implements Outcome {}
+  /** The transactions lack only the binding. With their gas limits they had these results. */
+  record Ready(List<XtBinding.Unsigned> transactions, List<SimulatedLeg.CallResult> results)
+      implements Outcome {}
 
   record Refused(VoteRefusal refusal) implements Outcome {}
 
@@ -60,63 +59,69 @@ final class LegPreparation {
    */
   record Nonces(long pending, Set<Long> waiting) {}
 
+  private final Simulation simulation;
+  private final SequencerClients sequencers;
   private final UnsignedLeg leg;
-  private final Set<ChainId> partners;
-  private final List<MailboxMessage> inbox;
+  private final Round round;
   private final SimulatedLeg first;
   private final Map<Address, Nonces> known;
 
   /**
    * Starts from the leg's last run in the simulation.
    *
-   * @param inbox the messages that it got
-   * @param known the nonces of each of its senders
+   * @param round repeats that run
+   * @param known the nonces of each of the leg's senders
    */
   LegPreparation(
+      Simulation simulation,
+      SequencerClients sequencers,
       UnsignedLeg leg,
-      Set<ChainId> partners,
-      List<MailboxMessage> inbox,
+      Round round,
       SimulatedLeg first,
       Map<Address, Nonces> known) {
+    this.simulation = simulation;
+    this.sequencers = sequencers;
     this.leg = leg;
-    this.partners = partners;
-    this.inbox = inbox;
+    this.round = round;
     this.first = first;
     this.known = known;
   }
 
-  Outcome run(JsonRpcClient sequencer) {
-    requireUsage(first);
+  /** Prepares the leg, or fails with a {@link SimulationException}. */
+  Mono<Outcome> run() {
     // Half as much again covers the largest refund (EIP-3529) and a dozen nested calls (EIP-150).
     var limits =
         indexes()
             .mapToLong(i -> call(i).gas() == null ? used(first, i) * 3 / 2 : ownGas(call(i)))
             .toArray();
-    for (var trial = 1; ; trial++) {
-      var answer = tryWith(sequencer, limits);
-      var suspects = shortOfGas(answer);
-      if (suspects.isEmpty()) {
-        return fill(sequencer, limits);
-      }
-      if (trial == GAS_TRIALS || !raise(limits, suspects)) {
-        if (answer.result() instanceof SimulationResult.Failed(var refusal)
-            && !refusal.isForNow()) {
-          return new Refused(refusal);
-        }
-        throw SimulationException.at(
-            leg.chainId(),
-            Kind.SEQUENCER_DECLINED,
-            "the calls have another result on each run; try again, or name their gas");
-      }
-    }
+    return tryWith(limits, 1);
   }
 
-  private SimulatedLeg tryWith(JsonRpcClient sequencer, long[] limits) {
+  private Mono<Outcome> tryWith(long[] limits, int trial) {
     var calls = indexes().mapToObj(i -> toSimulate(call(i), limits[i])).toList();
-    var question =
-        SimulationJson.write(
-            SimulateLegRequest.unsigned(calls, inbox).with(partners).inBlockOf(first));
-    return SimulationJson.answer(sequencer.forward(SimulateLegRequest.METHOD, question));
+    return simulation
+        .run(round, (again, block) -> SimulateLegRequest.unsigned(again, block, calls))
+        .flatMap(answer -> {
+          var suspects = shortOfGas(answer);
+          if (suspects.isEmpty()) {
+            return sequencers.ask(
+                leg.chainId(), simulation.requester(), rpc -> fill(rpc, limits, answer));
+          }
+          return trial < GAS_TRIALS && raise(limits, suspects)
+              ? tryWith(limits, trial + 1)
+              : giveUp(answer);
+        });
+  }
+
+  private Mono<Outcome> giveUp(SimulatedLeg last) {
+    if (last.result() instanceof SimulationResult.Failed(var refusal) && !refusal.isForNow()) {
+      return Mono.just(new Refused(refusal));
+    }
+    return Mono.error(
+        SimulationException.at(
+            leg.chainId(),
+            Kind.SEQUENCER_DECLINED,
+            "the calls have another result on each run; try again, or name their gas"));
   }
 
   /** A contract may catch a call that ran out of gas, so success alone does not prove a limit. */
@@ -124,7 +129,7 @@ final class LegPreparation {
     if (answer.result() instanceof SimulationResult.Succeeded now
         && first.result() instanceof SimulationResult.Succeeded before
         && now.accesses().equals(before.accesses())) {
-      requireUsage(answer);
+
       return indexes()
           .filter(i -> Math.abs(used(answer, i) - used(first, i)) > used(first, i) / 10)
           .boxed()
@@ -152,21 +157,22 @@ final class LegPreparation {
     return true;
   }
 
-  private Outcome fill(JsonRpcClient sequencer, long[] limits) {
+  /** It blocks on the sequencer, and throws an IllegalArgumentException for absurd prices. */
+  private Outcome fill(JsonRpcClient sequencer, long[] limits, SimulatedLeg answer) {
     var allGas = indexes().mapToLong(i -> limits[i] + XtBinding.ENTRY_GAS).sum();
     if (allGas > LEG_GAS) {
       var words = "its gas limits add up to %d; a leg may have %d".formatted(allGas, LEG_GAS);
       return new Refused(new VoteRefusal(VoteRefusal.Cause.OVER_BUDGET, words));
     }
-    var head = sequencer.forward("eth_getBlockByNumber", "latest", false);
-    var baseFee = number(Hex.integer(head.path("baseFeePerGas")));
+    var block = simulation.blockOf(leg.chainId());
+    var baseFee = number(block.baseFee().amount());
     // The tips still cover the coordinator if the base fee rises by half and the gas falls a fifth.
     var leastGas = indexes().mapToLong(i -> used(first, i)).sum() * 4 / 5;
     // The L1 fees follow the prices on L1, which may jump between two blocks.
-    var l1Fees = first.l1Fees().times(2);
+    var l1Fees = block.l1Fees().times(2);
     var covering =
         CoordinatorCost.sufficientTip(
-            partners.size(), inbox, leastGas, Wei.of(baseFee * 3 / 2 + 1), l1Fees);
+            round.partners().size(), round.inbox(), leastGas, Wei.of(baseFee * 3 / 2 + 1), l1Fees);
     var nonces = nonces();
     var transactions = new ArrayList<XtBinding.Unsigned>();
     for (var i = 0; i < limits.length; i++) {
@@ -188,7 +194,7 @@ final class LegPreparation {
     }
     return unaffordable(sequencer, transactions)
         .<Outcome>map(Refused::new)
-        .orElseGet(() -> new Ready(transactions));
+        .orElseGet(() -> new Ready(transactions, answer.transactions()));
   }
 
   private List<Long> nonces() {
@@ -242,14 +248,6 @@ final class LegPreparation {
     return Optional.empty();
   }
 
-  private void requireUsage(SimulatedLeg answer) {
-    var usage = answer.transactions();
-    if (usage.size() != leg.calls().size()
-        || usage.stream().anyMatch(each -> each.gasUsed() < 2 || each.gasUsed() > LEG_GAS)) {
-      throw new IllegalArgumentException("the gas does not fit the calls");
-    }
-  }
-
   private static long number(BigInteger value) {
     if (value.signum() < 0 || value.compareTo(BigInteger.valueOf(UnsignedXt.MAX_NUMBER)) > 0) {
       throw new IllegalArgumentException("a nonce or a fee is out of range");
@@ -269,7 +267,7 @@ final class LegPreparation {
     return IntStream.range(0, leg.calls().size());
   }
 
-  /** The sequencer runs a call without the binding, so {@code gasLimit} leaves that out. */
+  /** A simulation runs a call without the binding, so {@code gasLimit} leaves that out. */
   static SimulateLegRequest.Call toSimulate(UnsignedCall call, long gasLimit) {
     return new SimulateLegRequest.Call(
         call.from(), Optional.ofNullable(call.to()), call.wei(), call.input(), gasLimit);

@@ -1,7 +1,6 @@
 package network.superblock.xtqueue.simulation;
 
 import java.net.URI;
-import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
 import java.util.Map;
@@ -40,7 +39,7 @@ final class SequencerClients {
   private static final long MAX_ANSWER = 2 << 20;
 
   /** {@link XtSimulator} bounds the calls. A pool would let users' calls delay the queue's own. */
-  private static final Scheduler THREADS =
+  static final Scheduler THREADS =
       Schedulers.fromExecutorService(Executors.newVirtualThreadPerTaskExecutor());
 
   private record Use(ChainId chain, SimulationPurpose purpose) {}
@@ -51,6 +50,7 @@ final class SequencerClients {
   private final Sender sender;
   private final Signer signer;
   private final InstantSource clock;
+  private final XtSimulator.Timeouts timeouts;
   private final Map<ChainId, CallGuard> guardsByChain = new ConcurrentHashMap<>();
   private final Map<Use, QueueToken> tokens = new ConcurrentHashMap<>();
 
@@ -60,7 +60,9 @@ final class SequencerClients {
       NetworkId network,
       Sender sender,
       Signer signer,
-      InstantSource clock) {
+      InstantSource clock,
+      Optional<XtSimulator.Timeouts> timeouts) {
+    this.timeouts = timeouts.orElse(XtSimulator.Timeouts.DEFAULT);
     this.endpoints = endpoints;
     this.guards = guards;
     this.network = network;
@@ -72,25 +74,13 @@ final class SequencerClients {
   /**
    * Runs calls to one sequencer, or fails with a {@link SimulationException} that names it.
    *
-   * @param timeout limits each call
    * @param calls may throw an {@link IllegalArgumentException} for an answer that it cannot read
    */
-  <T> Mono<T> ask(
-      ChainId chain,
-      SimulationPurpose purpose,
-      Duration timeout,
-      Function<JsonRpcClient, T> calls) {
+  <T> Mono<T> ask(ChainId chain, Requester requester, Function<JsonRpcClient, T> calls) {
     return Mono.defer(() -> Mono.justOrEmpty(endpoints.endpointOf(chain)))
         .switchIfEmpty(fail(Kind.SEQUENCER_SILENT, chain, "no endpoint is registered for it"))
         .publishOn(THREADS)
-        .transformDeferredContextual((found, context) ->
-            found.map(endpoint ->
-                calls.apply(
-                    client(
-                        new Use(chain, purpose),
-                        context.getOrEmpty(QueueToken.USER_HEADER),
-                        endpoint,
-                        timeout))))
+        .map(endpoint -> calls.apply(client(chain, requester, endpoint)))
         .onErrorResume(failure ->
             switch (failure) {
               case UnavailableException _ ->
@@ -103,22 +93,20 @@ final class SequencerClients {
             });
   }
 
-  /** Has all calls of some work count as this user's at the sequencers. */
-  static <T> Mono<T> onBehalfOf(String user, Mono<T> work) {
-    return work.contextWrite(context -> context.put(QueueToken.USER_HEADER, user));
-  }
-
   /** All these clients share their connections. */
-  private JsonRpcClient client(Use use, Optional<String> user, URI endpoint, Duration timeout) {
+  private JsonRpcClient client(ChainId chain, Requester requester, URI endpoint) {
+    var use = new Use(chain, requester.purpose());
     Interceptor withNames =
         call -> {
           var headers =
               call.request().headers().newBuilder().set(QueueToken.HEADER, token(use).header());
-          user.ifPresent(name -> headers.addUnsafeNonAscii(QueueToken.USER_HEADER, name));
+          if (requester.purpose() == SimulationPurpose.USER) {
+            headers.addUnsafeNonAscii(QueueToken.USER_HEADER, requester.name());
+          }
           return call.proceed(call.request().newBuilder().headers(headers.build()).build());
         };
-    var guard =
-        guardsByChain.computeIfAbsent(use.chain(), chain -> guards.create("sequencer-" + chain));
+    var guard = guardsByChain.computeIfAbsent(chain, _ -> guards.create("sequencer-" + chain));
+    var timeout = timeouts.of(requester.purpose()).call();
     return new JsonRpcClient(endpoint, timeout, MAX_ANSWER, guard, withNames);
   }
 

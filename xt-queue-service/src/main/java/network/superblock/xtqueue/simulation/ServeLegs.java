@@ -12,6 +12,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.TreeSet;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
 import network.superblock.api.xt.UnsignedXt;
@@ -24,12 +25,17 @@ import network.superblock.ethereum.Bytes;
 import network.superblock.ethereum.ChainId;
 import network.superblock.ethereum.hash.Keccak256;
 import network.superblock.protocol.mailbox.MailboxAccess;
+import network.superblock.protocol.mailbox.MailboxHeader;
 import network.superblock.protocol.mailbox.MailboxMessage;
 import network.superblock.protocol.message.vote.Decision.AbortReason;
 import network.superblock.protocol.message.vote.VoteRefusal;
+import network.superblock.protocol.planning.Planner;
+import network.superblock.protocol.planning.Round;
+import network.superblock.protocol.planning.SimulatedLeg;
+import network.superblock.protocol.queue.RequestLimits;
 import network.superblock.protocol.scp.SimulationResult;
+import network.superblock.service.simulation.AnnouncedBlock;
 import network.superblock.service.simulation.SimulateLegRequest;
-import network.superblock.service.simulation.SimulatedLeg;
 
 /**
  * Adds a {@code serve} leg for each rollup that a user's calls reach through the router. The legs
@@ -37,7 +43,7 @@ import network.superblock.service.simulation.SimulatedLeg;
  * nothing starts over. It does no I/O, and is confined to one thread. See docs/rollups/submit.md,
  * "Calls between rollups".
  */
-final class ServeLegs implements XtSimulator.Legs {
+final class ServeLegs implements Simulation.Legs {
 
   static final int MAX_ADDED = 8;
 
@@ -76,13 +82,16 @@ final class ServeLegs implements XtSimulator.Legs {
   }
 
   @Override
-  public SimulateLegRequest question(ChainId chain, List<MailboxMessage> inbox) {
+  public SimulateLegRequest question(Round round, AnnouncedBlock block) {
+    return SimulateLegRequest.unsigned(round, block, callsOn(round.chain()));
+  }
+
+  /** Returns the calls that a rollup's leg has by now. */
+  List<SimulateLegRequest.Call> callsOn(ChainId chain) {
     var leg = given.containsKey(chain) ? given.get(chain) : added(chain);
-    var calls =
-        leg.calls().stream()
-            .map(call -> LegPreparation.toSimulate(call, LegPreparation.ownGas(call)))
-            .toList();
-    return SimulateLegRequest.unsigned(calls, inbox);
+    return leg.calls().stream()
+        .map(call -> LegPreparation.toSimulate(call, LegPreparation.ownGas(call)))
+        .toList();
   }
 
   private UnsignedLeg added(ChainId chain) {
@@ -96,44 +105,47 @@ final class ServeLegs implements XtSimulator.Legs {
   }
 
   @Override
-  public void answered(XtSimulationStateMachine machine, SortedMap<ChainId, SimulatedLeg> answers) {
-    answers.forEach((chain, answer) -> {
-      for (var peer : reachedWithoutLeg(chain, answer)) {
-        if (signer.isPresent() && callers.size() < MAX_ADDED && isActive.test(peer)) {
-          callers.put(peer, new ArrayList<>());
-          machine.join(peer);
-        }
+  public void answered(Planner planner, Round round, SimulatedLeg answer) {
+    var partners = new TreeSet<>(round.partners());
+    for (var peer : reachedWithoutLeg(round.chain(), answer)) {
+      if (signer.isPresent() && hasRoomForALeg() && isActive.test(peer)) {
+        callers.put(peer, new ArrayList<>());
+        partners.add(peer);
+        planner.runAgain(peer);
       }
-    });
-    machine.answered(answers);
-    callers.forEach((chain, served) -> serveNextCall(machine, chain, served));
-    // A minimum may be met only by the last call, so its check comes when all calls are known.
-    if (all().stream().allMatch(leg -> machine.hasSucceeded(leg.chainId()))) {
-      callers.keySet().forEach(chain -> checkMinimum(machine, chain));
     }
+    planner.answered(new Round(round.chain(), partners, round.inbox(), round.traced()), answer);
+    callers.forEach((chain, served) -> serveNextCall(planner, chain, served));
+    // A minimum may be met only by the last call, so its check comes when all calls are known.
+    if (all().stream().allMatch(leg -> planner.hasSucceeded(leg.chainId()))) {
+      callers.keySet().forEach(chain -> checkMinimum(planner, chain));
+    }
+  }
+
+  private boolean hasRoomForALeg() {
+    return callers.size() < MAX_ADDED && given.size() + callers.size() < RequestLimits.MAX_CHAINS;
   }
 
   /** A leg that waits serves callbacks by itself, so only a finished leg gets another caller. */
-  private void serveNextCall(
-      XtSimulationStateMachine machine, ChainId chain, List<ChainId> served) {
-    var call = machine.unreadBy(chain).filter(this::isCall).findFirst();
-    if (call.isPresent() && machine.hasSucceeded(chain)) {
+  private void serveNextCall(Planner planner, ChainId chain, List<ChainId> served) {
+    var call = planner.unreadBy(chain).stream().filter(this::isCall).findFirst();
+    if (call.isPresent() && (served.isEmpty() || planner.hasSucceeded(chain))) {
       served.add(call.get().header().source());
-      machine.runAgainWith(call.get());
+      planner.runAgain(chain);
     }
   }
 
-  private void checkMinimum(XtSimulationStateMachine machine, ChainId chain) {
-    var minimum = machine.unreadBy(chain).filter(this::isMinimum).findFirst();
+  private void checkMinimum(Planner planner, ChainId chain) {
+    var minimum = planner.unreadBy(chain).stream().filter(this::isMinimum).findFirst();
     if (minimum.isPresent() && !origins.containsKey(chain)) {
       origins.put(chain, minimum.get().header().source());
-      machine.runAgainWith(minimum.get());
+      planner.runAgain(chain);
     }
   }
 
   /** Says why the finished simulation would not commit, and what to do if a call is the cause. */
-  Optional<AbortReason> objection(XtSimulationStateMachine machine) {
-    return machine
+  Optional<AbortReason> objection(Planner planner) {
+    return planner
         .objection()
         .map(reason -> {
           if (!(reason instanceof AbortReason.VotedDown(var chain, var refusal))) {
@@ -143,7 +155,7 @@ final class ServeLegs implements XtSimulator.Legs {
               chain,
               new VoteRefusal(
                   refusal.cause(),
-                  advice(machine, chain, refusal).orElse(refusal.detail()),
+                  advice(planner, chain, refusal).orElse(refusal.detail()),
                   refusal.transaction(),
                   refusal.revertData(),
                   refusal.missingMessage(),
@@ -151,15 +163,14 @@ final class ServeLegs implements XtSimulator.Legs {
         });
   }
 
-  private Optional<String> advice(
-      XtSimulationStateMachine machine, ChainId chain, VoteRefusal refusal) {
+  private Optional<String> advice(Planner planner, ChainId chain, VoteRefusal refusal) {
     if (refusal.cause() == VoteRefusal.Cause.WRITE_TO_NON_PARTICIPANT) {
-      return reachedWithoutLeg(chain, machine.lastAnswerOf(chain)).stream()
+      return reachedWithoutLeg(chain, planner.lastAnswerOf(chain)).stream()
           .findFirst()
           .map(this::whyNotAdded);
     }
     if (refusal.cause() == VoteRefusal.Cause.MESSAGE_MISSING) {
-      return unservedCall(machine);
+      return unservedCall(planner);
     }
     var data = refusal.revertData();
     return data.size() >= 4 && data.slice(0, 4).equals(SECOND_TRANSACTION)
@@ -180,18 +191,21 @@ final class ServeLegs implements XtSimulator.Legs {
         : "it calls chain %s, which is not an active rollup of this network".formatted(peer);
   }
 
-  private Optional<String> unservedCall(XtSimulationStateMachine machine) {
-    var calls = all().stream().flatMap(leg -> machine.unreadBy(leg.chainId())).filter(this::isCall);
+  private Optional<String> unservedCall(Planner planner) {
+    var calls =
+        all().stream()
+            .flatMap(leg -> planner.unreadBy(leg.chainId()).stream())
+            .filter(this::isCall);
     for (var call : calls.toList()) {
       var from = call.header().source();
       var to = call.header().destination();
-      if (waitsThroughOthers(machine, to, from)) {
+      if (waitsThroughOthers(planner, to, from)) {
         return Optional.of(
             ("chain %s calls chain %s, which waits for a third rollup; calls cannot form a ring,"
                     + " so return a result and let chain %s go on from there")
                 .formatted(from, to, to));
       }
-      if (given.containsKey(to) && machine.hasSucceeded(to)) {
+      if (given.containsKey(to) && planner.hasSucceeded(to)) {
         return Optional.of(
             ("the leg of chain %s does not serve a call from chain %s; add the router's serve to"
                     + " that leg, or leave the leg out and set serveFrom")
@@ -201,12 +215,11 @@ final class ServeLegs implements XtSimulator.Legs {
     return Optional.empty();
   }
 
-  private static boolean waitsThroughOthers(
-      XtSimulationStateMachine machine, ChainId waiter, ChainId last) {
+  private static boolean waitsThroughOthers(Planner planner, ChainId waiter, ChainId last) {
     var seen = new HashSet<ChainId>();
-    var next = machine.awaitedBy(waiter);
+    var next = planner.awaitedBy(waiter).map(MailboxHeader::source);
     while (next.isPresent() && !next.get().equals(last) && seen.add(next.get())) {
-      next = machine.awaitedBy(next.get());
+      next = planner.awaitedBy(next.get()).map(MailboxHeader::source);
     }
     return !seen.isEmpty() && next.equals(Optional.of(last));
   }

@@ -9,7 +9,7 @@ public final class SimulationException extends RuntimeException {
   public enum Kind {
     SEQUENCER_SILENT,
     SEQUENCER_DECLINED,
-    TOO_DEEP,
+    PLANNING_NODE_UNAVAILABLE,
     TOO_SLOW,
     BUSY
   }

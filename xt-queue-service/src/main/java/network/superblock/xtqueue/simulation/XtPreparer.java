@@ -9,7 +9,6 @@ import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
-import java.util.TreeSet;
 import network.superblock.api.xt.PreparedXt;
 import network.superblock.api.xt.PreparedXt.Format;
 import network.superblock.api.xt.PreparedXt.PreparedLeg;
@@ -24,13 +23,14 @@ import network.superblock.ethereum.ChainId;
 import network.superblock.protocol.NetworkId;
 import network.superblock.protocol.binding.XtBinding;
 import network.superblock.protocol.message.vote.Decision.AbortReason;
-import network.superblock.service.simulation.SimulationPurpose;
+import network.superblock.protocol.planning.Planner;
 import network.superblock.xtqueue.RollupDirectory;
 import network.superblock.xtqueue.RollupDirectory.Registration;
 import network.superblock.xtqueue.RollupMailboxes;
 import network.superblock.xtqueue.admission.AdmissionResult;
 import network.superblock.xtqueue.admission.XtValidator;
 import network.superblock.xtqueue.postgres.ReportRepository;
+import network.superblock.xtqueue.xt.LegReports;
 import network.superblock.xtqueue.xt.XtReasons;
 import org.springframework.stereotype.Component;
 import reactor.core.publisher.Flux;
@@ -64,6 +64,7 @@ public final class XtPreparer {
   }
 
   private final XtSimulator simulator;
+  private final SequencerClients sequencers;
   private final XtValidator validator;
   private final ReportRepository waiting;
   private final RollupMailboxes mailboxes;
@@ -73,6 +74,7 @@ public final class XtPreparer {
 
   XtPreparer(
       XtSimulator simulator,
+      SequencerClients sequencers,
       XtValidator validator,
       ReportRepository waiting,
       RollupMailboxes mailboxes,
@@ -80,6 +82,7 @@ public final class XtPreparer {
       NetworkId network,
       InstantSource clock) {
     this.simulator = simulator;
+    this.sequencers = sequencers;
     this.validator = validator;
     this.waiting = waiting;
     this.mailboxes = mailboxes;
@@ -97,7 +100,7 @@ public final class XtPreparer {
   public Mono<PreparedXt> prepare(String caller, UnsignedXt xt, Format format) {
     return Mono.defer(() -> {
       requireAdmissible(xt.legs(), deadlineOf(xt), /* mayGrow= */ xt.serveFrom() != null);
-      return simulator.forUser(caller, Mono.defer(() -> simulate(xt, format)));
+      return simulator.forUser(caller, simulation -> simulate(simulation, xt, format));
     });
   }
 
@@ -108,67 +111,73 @@ public final class XtPreparer {
     }
   }
 
-  private Mono<PreparedXt> simulate(UnsignedXt xt, Format format) {
+  private Mono<PreparedXt> simulate(Simulation simulation, UnsignedXt xt, Format format) {
     var chains = xt.legs().stream().map(UnsignedLeg::chainId).toList();
     var mailbox = mailboxes.mailboxOf(chains.getFirst()).orElseThrow();
     var legs =
         new ServeLegs(xt, mailbox, chain -> rollups.registrationOf(chain) == Registration.ACTIVE);
-    return simulator
-        .play(new XtSimulationStateMachine(new TreeSet<>(chains)), SimulationPurpose.USER, legs)
-        .flatMap(machine ->
-            legs.objection(machine)
+    return simulation
+        .plan(new Planner(chains), legs)
+        .flatMap(planner ->
+            legs.objection(planner)
                 .map(reason -> Mono.just(PreparedXt.refused(XtReasons.of(reason))))
-                .orElseGet(() -> complete(legs.all(), deadlineOf(xt), machine, format)));
+                .orElseGet(
+                    () -> complete(simulation, planner, legs.all(), deadlineOf(xt), format)));
   }
 
   private Mono<PreparedXt> complete(
-      List<UnsignedLeg> legs, Instant deadline, XtSimulationStateMachine machine, Format format) {
+      Simulation simulation,
+      Planner planner,
+      List<UnsignedLeg> legs,
+      Instant deadline,
+      Format format) {
     requireAdmissible(legs, deadline, /* mayGrow= */ false);
+    var chains = legs.stream().map(UnsignedLeg::chainId).toList();
     return Flux.fromIterable(legs)
-        .flatMapSequential(leg -> prepareLeg(leg, machine))
+        .flatMapSequential(leg -> prepareLeg(simulation, planner, leg))
         .collectList()
         .map(outcomes -> {
-          var all = new ArrayList<XtBinding.Unsigned>();
+          var ready = new ArrayList<LegPreparation.Ready>();
           for (var i = 0; i < outcomes.size(); i++) {
             switch (outcomes.get(i)) {
-              case LegPreparation.Ready(var transactions) -> all.addAll(transactions);
+              case LegPreparation.Ready leg -> ready.add(leg);
               case LegPreparation.Refused(var refusal) -> {
-                var chain = legs.get(i).chainId();
-                return PreparedXt.refused(XtReasons.of(new AbortReason.VotedDown(chain, refusal)));
+                var reason = new AbortReason.VotedDown(chains.get(i), refusal);
+                return PreparedXt.refused(XtReasons.of(reason));
               }
             }
           }
+          var all = ready.stream().flatMap(leg -> leg.transactions().stream()).toList();
           var binding = XtBinding.of(network, deadline, all);
           return new PreparedXt(
               true,
               null,
               new PreparedXt.Binding(
                   network.value(), binding.hash(), binding.deadline().getEpochSecond()),
-              legs.stream().map(leg -> bound(leg.chainId(), all, binding, format)).toList(),
-              legs.stream()
-                  .flatMap(leg -> machine.unsafeAlone(leg.chainId(), leg.calls().size()))
-                  .toList());
+              ready.stream().map(leg -> bound(leg, binding, format)).toList(),
+              Simulation.unsafeAlone(planner, chains));
         });
   }
 
   private Mono<LegPreparation.Outcome> prepareLeg(
-      UnsignedLeg leg, XtSimulationStateMachine machine) {
+      Simulation simulation, Planner planner, UnsignedLeg leg) {
     var chain = leg.chainId();
-    var inbox = machine.inboxOf(chain);
-    var first = machine.lastAnswerOf(chain);
+    var round = planner.repetitionOf(chain);
+    var first = planner.lastAnswerOf(chain);
     return Flux.fromIterable(leg.calls())
         .map(UnsignedCall::from)
         .distinct()
-        .concatMap(sender -> noncesOf(chain, sender).map(nonces -> Map.entry(sender, nonces)))
+        .concatMap(sender ->
+            noncesOf(chain, sender, simulation.requester()).map(it -> Map.entry(sender, it)))
         .collectMap(Map.Entry::getKey, Map.Entry::getValue)
-        .map(nonces -> new LegPreparation(leg, machine.partnersOf(chain), inbox, first, nonces))
-        .flatMap(preparation -> simulator.ask(chain, SimulationPurpose.USER, preparation::run));
+        .flatMap(
+            nonces -> new LegPreparation(simulation, sequencers, leg, round, first, nonces).run());
   }
 
   /** The sequencer counts its mempool. It leaves waiting xTs out if the queue answers slowly. */
-  private Mono<LegPreparation.Nonces> noncesOf(ChainId chain, Address sender) {
-    return simulator
-        .ask(chain, SimulationPurpose.USER, rpc -> LegPreparation.pendingNonce(rpc, sender))
+  private Mono<LegPreparation.Nonces> noncesOf(ChainId chain, Address sender, Requester requester) {
+    return sequencers
+        .ask(chain, requester, rpc -> LegPreparation.pendingNonce(rpc, sender))
         .flatMap(pending ->
             waiting
                 .nonces(chain, sender, pending)
@@ -176,16 +185,20 @@ public final class XtPreparer {
                 .map(taken -> new LegPreparation.Nonces(pending, taken)));
   }
 
-  private PreparedLeg bound(
-      ChainId chain, List<XtBinding.Unsigned> all, XtBinding binding, Format format) {
+  private PreparedLeg bound(LegPreparation.Ready leg, XtBinding binding, Format format) {
+    var chain = leg.transactions().getFirst().chain();
     var mailbox = mailboxes.mailboxOf(chain).orElseThrow();
     var transactions =
-        all.stream()
-            .filter(each -> each.chain().equals(chain))
+        leg.transactions().stream()
             .map(each ->
                 PreparedTransaction.of(
                     chain, each.sender(), binding.attachTo(each.body(), mailbox), format));
-    return new PreparedLeg(chain, transactions.toList());
+    var results =
+        leg.results().stream()
+            .map(each ->
+                new PreparedXt.PredictedResult(
+                    each.gasUsed(), each.returnData(), LegReports.of(each.logs()), each.cut()));
+    return new PreparedLeg(chain, transactions.toList(), results.toList());
   }
 
   private Instant deadlineOf(UnsignedXt xt) {

@@ -6,6 +6,7 @@ import network.superblock.api.xt.LegReport;
 import network.superblock.api.xt.LegReport.LogReport;
 import network.superblock.api.xt.LegReport.TransactionReport;
 import network.superblock.ethereum.ChainId;
+import network.superblock.ethereum.block.ContractLog;
 import network.superblock.protocol.message.block.LegResult;
 import org.jspecify.annotations.Nullable;
 import tools.jackson.databind.json.JsonMapper;
@@ -24,12 +25,15 @@ public final class LegReports {
   }
 
   private static TransactionReport report(LegResult.TransactionResult result) {
-    var logs =
-        result.logs().stream()
-            .map(log -> new LogReport(log.contract(), log.topics(), log.data()))
-            .toList();
     return new TransactionReport(
-        result.hash(), "success", result.gasUsed(), logs, result.logsCut());
+        result.hash(), "success", result.gasUsed(), of(result.logs()), result.logsCut());
+  }
+
+  /** Converts logs to the API's form. */
+  public static List<LogReport> of(List<ContractLog> logs) {
+    return logs.stream()
+        .map(log -> new LogReport(log.contract(), log.topics(), log.data()))
+        .toList();
   }
 
   /** Reads a JSON array of legs. */

@@ -9,8 +9,6 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.TreeMap;
-import java.util.TreeSet;
 import java.util.function.Function;
 import java.util.stream.LongStream;
 import network.superblock.api.xt.UnsignedXt;
@@ -28,8 +26,9 @@ import network.superblock.protocol.mailbox.MailboxHeader;
 import network.superblock.protocol.mailbox.MailboxMessage;
 import network.superblock.protocol.message.vote.ReasonText;
 import network.superblock.protocol.message.vote.VoteRefusal;
+import network.superblock.protocol.planning.Planner;
+import network.superblock.protocol.planning.SimulatedLeg;
 import network.superblock.protocol.scp.SimulationResult;
-import network.superblock.service.simulation.SimulatedLeg;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 
@@ -95,6 +94,7 @@ class ServeLegsTest {
     runs(A, APP, minimum, call(A, B, 0), result(B, A, 1));
     runs(B, serve(A), call(A, B, 0), call(B, C, 0), result(C, B, 1), result(B, A, 1));
     runs(C, serve(B), call(B, C, 0), result(C, B, 1));
+    runs(C, serve());
     runs(C, checked, minimum, call(B, C, 0), result(C, B, 1));
 
     assertThat(prepare(USER, A)).isEmpty();
@@ -104,6 +104,7 @@ class ServeLegsTest {
   @Test
   void checksTheMinimumOnARollupThatNobodyCalls() {
     runs(A, APP, message(ORDERS, A, B, 0, 0));
+    runs(B, serve());
     reverts(B, OrdersContract.serve(A, List.of()), Bytes.EMPTY);
 
     assertThat(prepare(USER, A).orElseThrow()).startsWith("chain 2").endsWith("it reverted");
@@ -152,8 +153,10 @@ class ServeLegsTest {
     var calls = LongStream.rangeClosed(2, 10).mapToObj(id -> call(A, new ChainId(id), 0));
     runs(A, APP, calls.toArray(MailboxMessage[]::new));
 
+    LongStream.rangeClosed(2, 9).forEach(id -> runs(new ChainId(id), serve()));
+
     assertThat(prepare(USER, A).orElseThrow()).contains("chain 10, but at most 8 legs");
-    assertThat(trials).containsExactly(A);
+    assertThat(trials).doesNotContain(new ChainId(10));
   }
 
   /** Simulates to the end, and returns the objection in words. */
@@ -161,23 +164,17 @@ class ServeLegsTest {
     var given = List.of(chains).stream().map(chain -> leg(chain, USER, APP)).toList();
     var xt = new UnsignedXt(given, null, serveFrom);
     var legs = new ServeLegs(xt, MAILBOX, chain -> !chain.equals(INACTIVE));
-    var machine = new XtSimulationStateMachine(new TreeSet<>(List.of(chains)));
-    while (!machine.questions().isEmpty()) {
-      var answers = new TreeMap<ChainId, SimulatedLeg>();
-      machine
-          .questions()
-          .forEach((chain, leg) -> {
-            trials.add(chain);
-            var question = legs.question(chain, leg.exchange().delivered());
-            var run = new Run(chain, question.calls().getFirst().data());
-            var script = Optional.ofNullable(scripts.get(run)).orElseThrow();
-            answers.put(chain, new SimulatedLeg(script.apply(question.inbox()), List.of()));
-          });
+    var planner = new Planner(List.of(chains));
+    for (var next = planner.next(); next.isPresent(); next = planner.next()) {
+      var round = next.get();
+      trials.add(round.chain());
+      var run = new Run(round.chain(), legs.callsOn(round.chain()).getFirst().data());
+      var result = Optional.ofNullable(scripts.get(run)).orElseThrow().apply(round.inbox());
       assertThat(trials).hasSizeLessThan(64);
-      legs.answered(machine, answers);
+      legs.answered(planner, round, new SimulatedLeg(result, List.of(), true));
     }
     found = legs.all();
-    return legs.objection(machine).map(ReasonText::of);
+    return legs.objection(planner).map(ReasonText::of);
   }
 
   /** The rollup writes the messages whose source it is, and reads the others. */

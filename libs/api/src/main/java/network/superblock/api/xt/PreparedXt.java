@@ -40,8 +40,23 @@ public record PreparedXt(
    */
   public record Binding(String networkId, Hash32 hash, long deadline) {}
 
-  /** One rollup's transactions. The signed xT must keep the order of legs and transactions. */
-  public record PreparedLeg(ChainId chainId, List<PreparedTransaction> transactions) {}
+  /**
+   * One rollup's transactions. The signed xT must keep the order of legs and transactions.
+   *
+   * @param results what each transaction did in the simulation, in the same order
+   */
+  public record PreparedLeg(
+      ChainId chainId, List<PreparedTransaction> transactions, List<PredictedResult> results) {}
+
+  /**
+   * What a call did on the rollup's newest block. It is a quote and no promise, because the state
+   * may change before the xT runs.
+   *
+   * @param gasUsed without the binding's 6,200
+   * @param cut whether the return data or the last logs are left out; a leg's calls share 32 KiB
+   */
+  public record PredictedResult(
+      long gasUsed, Bytes returnData, List<LegReport.LogReport> logs, boolean cut) {}
 
   public record AccessListItem(String address, List<Hash32> storageKeys) {}
 

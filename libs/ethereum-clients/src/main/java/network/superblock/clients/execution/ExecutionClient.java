@@ -13,6 +13,7 @@ import network.superblock.ethereum.transaction.L1Fees;
 import network.superblock.ethereum.transaction.Wei;
 import network.superblock.protocol.queue.AccountStates;
 import network.superblock.protocol.sequencer.client.BlockAttributes;
+import network.superblock.service.simulation.AnnouncedBlock;
 import tools.jackson.databind.JsonNode;
 
 /**
@@ -76,8 +77,13 @@ public interface ExecutionClient {
   /** Traces the transaction with this index in an executed block. */
   CallWatch.Result watch(Payload executed, int index, CallWatch watch);
 
-  /** Starts a simulation of the block after {@code parent}. It changes nothing in the client. */
-  BlockSimulation simulation(BlockHeader parent, BlockAttributes attributes);
+  /** Returns the attributes to expect for a block that our own clock would give {@code planned}. */
+  default BlockAttributes expectedAttributes(BlockHeader parent, BlockAttributes planned) {
+    return planned;
+  }
+
+  /** Starts a simulation of a block. It changes nothing in the client. */
+  BlockSimulation simulation(AnnouncedBlock block);
 
   /** Reverts the last built or executed block, if the client keeps such blocks on its chain. */
   default void endTrial() {}

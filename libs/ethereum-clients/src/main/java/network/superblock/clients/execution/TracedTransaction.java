@@ -1,15 +1,8 @@
 package network.superblock.clients.execution;
 
-import java.util.List;
-import network.superblock.ethereum.block.ContractLog;
+/** A transaction whose summary counts its calls. */
+public interface TracedTransaction extends ExecutedTransaction {
 
-/** A transaction that the client has run. The logs and a watch may each cost another execution. */
-public interface TracedTransaction {
-
-  CallSummary summary();
-
-  /** Returns the logs of a transaction that has succeeded. */
-  List<ContractLog> logs();
-
+  /** Executes the transaction again, and looks for the first failure of the watched function. */
   CallWatch.Result watch(CallWatch watch);
 }

@@ -7,7 +7,6 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import network.superblock.ethereum.Bytes;
-import network.superblock.ethereum.block.ContractLog;
 import network.superblock.ethereum.block.EthereumBlock;
 import network.superblock.ethereum.block.Receipt;
 import network.superblock.ethereum.hash.Keccak256;
@@ -29,9 +28,6 @@ final class LegResults {
 
   /** The legs in one verdict share this many bytes of logs equally, so it always fits a record. */
   private static final int BYTES_OF_A_VERDICT = 1 << 20;
-
-  /** A log counts this many bytes beside its topics and data, so empty logs are bounded too. */
-  private static final int BYTES_OF_A_LOG = 64;
 
   private LegResults() {}
 
@@ -102,18 +98,10 @@ final class LegResults {
       throws MalformedRlpException {
     var results = new ArrayList<TransactionResult>();
     var gasBefore = Receipt.decode(receipts.getFirst()).cumulativeGasUsed();
-    var left = room;
+    var left = new ResultRoom(room);
     for (var i = 0; i < leg.size(); i++) {
       var receipt = Receipt.decode(receipts.get(i + 1));
-      var logs = new ArrayList<ContractLog>();
-      for (var log : receipt.logs()) {
-        var size = BYTES_OF_A_LOG + 32 * log.topics().size() + log.data().size();
-        if (size > left) {
-          break;
-        }
-        left -= size;
-        logs.add(log);
-      }
+      var logs = left.takeFirst(receipt.logs());
       // Without a verifying client, nothing checks that a rollup's sums of gas grow.
       var gas = Math.max(0, receipt.cumulativeGasUsed() - gasBefore);
       var isCut = logs.size() < receipt.logs().size();

@@ -68,6 +68,20 @@ public final class CoordinatorCost {
         + storing;
   }
 
+  /** Returns a gas limit for {@code begin}. It leaves room for a chain with other gas prices. */
+  public static long beginGasLimit(int partners, List<MailboxMessage> inbox) {
+    return withRoom(beginGas(partners, inbox)) + NEW_PARTNER_GAS * partners;
+  }
+
+  /** Returns a gas limit for {@code end}, with the same room. */
+  public static long endGasLimit() {
+    return withRoom(END_GAS);
+  }
+
+  private static long withRoom(long gas) {
+    return gas + gas / 2 + 50_000;
+  }
+
   /** Returns the bytes that a signed {@code begin} with these messages has at most. */
   public static long beginSize(int partners, List<MailboxMessage> inbox) {
     var words = BEGIN_WORDS + partners;

@@ -1,16 +1,13 @@
 package network.superblock.protocol.scp;
 
-import static java.nio.charset.StandardCharsets.UTF_8;
-import static java.util.stream.Collectors.groupingBy;
 import static network.superblock.protocol.message.vote.VoteRefusal.Cause.EXECUTION_FAILED;
 import static network.superblock.protocol.message.vote.VoteRefusal.Cause.HEAD_MOVED;
-import static network.superblock.protocol.message.vote.VoteRefusal.Cause.LABEL_NOT_UTF8;
 import static network.superblock.protocol.message.vote.VoteRefusal.Cause.OVER_BUDGET;
-import static network.superblock.protocol.message.vote.VoteRefusal.Cause.WRITE_TO_NON_PARTICIPANT;
+import static network.superblock.protocol.scp.MessageChecks.MUST_REPEAT;
+import static network.superblock.protocol.scp.MessageChecks.miss;
+import static network.superblock.protocol.scp.MessageChecks.refusal;
+import static network.superblock.protocol.scp.MessageChecks.toSize;
 
-import java.nio.ByteBuffer;
-import java.nio.charset.CharacterCodingException;
-import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Optional;
@@ -28,10 +25,6 @@ import network.superblock.protocol.scp.SimulationResult.Succeeded;
 
 /** Finds the reasons why a leg cannot commit. See docs/protocol.md, "Executing a leg". */
 final class LegChecks {
-
-  private static final String MUST_REPEAT =
-      "a leg must write and read the same messages each time it runs, so build them from its"
-          + " arguments and read them in calls that do not revert; ";
 
   private LegChecks() {}
 
@@ -70,28 +63,7 @@ final class LegChecks {
   }
 
   private static Optional<VoteRefusal> toWrites(Executing s, List<MailboxMessage> written) {
-    return toSize(written)
-        .or(() -> toRepeats(written))
-        .or(() -> written.stream().flatMap(message -> toWrite(s, message).stream()).findFirst());
-  }
-
-  /** A peer must read all that the leg writes to it, so more than a peer may get is never sent. */
-  private static Optional<VoteRefusal> toSize(List<MailboxMessage> written) {
-    var byPeer = written.stream().collect(groupingBy(message -> message.header().destination()));
-    return byPeer.values().stream().allMatch(InboxLimits::allow)
-        ? Optional.empty()
-        : refusal(OVER_BUDGET, "it writes too much, for " + InboxLimits.TEXT);
-  }
-
-  /** The mailbox refuses a second write, but a contract can forge a miss that lists one. */
-  private static Optional<VoteRefusal> toRepeats(List<MailboxMessage> written) {
-    var headers = new HashSet<MailboxHeader>();
-    for (var message : written) {
-      if (!headers.add(message.header())) {
-        return refusal(EXECUTION_FAILED, "it writes " + message.header().text() + " twice");
-      }
-    }
-    return Optional.empty();
+    return MessageChecks.toWrites(s.leg().chain(), s.leg().peers(), written);
   }
 
   /**
@@ -104,16 +76,6 @@ final class LegChecks {
     Stream.concat(exchange.sent().stream(), written.stream())
         .forEach(message -> latest.put(message.header(), message));
     return toSize(List.copyOf(latest.values())).flatMap(_ -> toSilence(exchange, written));
-  }
-
-  private static Optional<VoteRefusal> toWrite(Executing s, MailboxMessage message) {
-    var header = message.header();
-    if (!s.leg().peers().contains(header.destination())) {
-      return refusal(WRITE_TO_NON_PARTICIPANT, "it writes " + header.text());
-    }
-    return isUtf8(header.label())
-        ? Optional.empty()
-        : refusal(LABEL_NOT_UTF8, "it writes " + header.text());
   }
 
   /** Refuses a leg that would need another version of a message that may not change any more. */
@@ -153,53 +115,21 @@ final class LegChecks {
    */
   private static Optional<VoteRefusal> toReads(
       LegMessages exchange, List<MailboxMessage> consumed) {
-    for (var message : consumed) {
-      if (!exchange.delivered().contains(message)) {
-        return refusal(EXECUTION_FAILED, message.header().text() + " was not delivered for it");
-      }
-    }
-    for (var message : exchange.delivered()) {
-      if (!consumed.contains(message)) {
-        return refusal(HEAD_MOVED, "it no longer reads " + message.header().text());
-      }
-    }
-    return Optional.empty();
+    return MessageChecks.toReads(exchange.delivered(), consumed)
+        .or(() ->
+            exchange.delivered().stream()
+                .filter(message -> !consumed.contains(message))
+                .findFirst()
+                .flatMap(it -> refusal(HEAD_MOVED, "it no longer reads " + it.header().text())));
   }
 
   private static Optional<VoteRefusal> toMiss(Executing s, MailboxHeader header) {
-    if (!s.leg().expects(header)) {
-      return miss(EXECUTION_FAILED, header, ", which no other participant can send");
-    }
-    if (!isUtf8(header.label())) {
-      return miss(LABEL_NOT_UTF8, header, "");
-    }
-    var wanted =
-        s.exchange().arrived().find(header).orElse(new MailboxMessage(header, Bytes.EMPTY));
-    if (!s.exchange().hasRoomFor(wanted)) {
-      return miss(OVER_BUDGET, header, ", but " + InboxLimits.TEXT);
-    }
-    // Refuse a miss of a delivered message, or a contract could fake misses and run for ever.
-    return s.exchange().hasDelivered(header)
-        ? miss(EXECUTION_FAILED, header, " although that was delivered")
-        : Optional.empty();
-  }
-
-  private static boolean isUtf8(Bytes label) {
-    try {
-      UTF_8.newDecoder().decode(ByteBuffer.wrap(label.toArray()));
-      return true;
-    } catch (CharacterCodingException _) {
-      return false;
-    }
-  }
-
-  private static Optional<VoteRefusal> refusal(VoteRefusal.Cause cause, String detail) {
-    return Optional.of(new VoteRefusal(cause, detail));
-  }
-
-  private static Optional<VoteRefusal> miss(
-      VoteRefusal.Cause cause, MailboxHeader header, String remark) {
-    return refusal(cause, "it asks for " + header.text() + remark)
-        .map(refusal -> refusal.withMissingMessage(header));
+    var exchange = s.exchange();
+    var wanted = exchange.arrived().find(header).orElse(new MailboxMessage(header, Bytes.EMPTY));
+    return MessageChecks.toMiss(s.leg().chain(), s.leg().peers(), exchange.delivered(), header)
+        .or(() ->
+            exchange.hasRoomFor(wanted)
+                ? Optional.empty()
+                : miss(OVER_BUDGET, header, ", but " + InboxLimits.TEXT));
   }
 }

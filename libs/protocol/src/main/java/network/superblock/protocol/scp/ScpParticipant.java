@@ -32,11 +32,6 @@ public final class ScpParticipant {
     return new Executing(leg, LegMessages.NONE);
   }
 
-  /** Takes the first version of a message that follows no other. */
-  public static Running receive(Running s, MailboxMessage message) {
-    return receive(s, message, MessageVersion.FIRST);
-  }
-
   /**
    * Takes a peer's message. The leg must run again if it waits for that message, or has read an
    * earlier version.

@@ -21,14 +21,16 @@ public sealed interface SimulationResult {
       accesses = List.copyOf(accesses);
     }
 
-    List<MailboxMessage> written() {
+    /** Returns the messages that they wrote, in order. */
+    public List<MailboxMessage> written() {
       return accesses.stream()
           .filter(Written.class::isInstance)
           .map(MailboxAccess::message)
           .toList();
     }
 
-    List<MailboxMessage> consumed() {
+    /** Returns the messages that they read, in order. */
+    public List<MailboxMessage> consumed() {
       return accesses.stream()
           .filter(Consumed.class::isInstance)
           .map(MailboxAccess::message)

@@ -269,7 +269,7 @@ class ScpParticipantTest {
       UnreadMessages arrived) {
     ParticipantState.Running start = ScpParticipant.start(LEG);
     for (var message : arrived.messages().values()) {
-      start = ScpParticipant.receive(start, message);
+      start = ScpParticipant.receive(start, message, MessageVersion.FIRST);
     }
     return Scenario.given((s, event) -> event.apply((ParticipantState.Running) s), Step.to(start));
   }
@@ -280,7 +280,7 @@ class ScpParticipantTest {
   }
 
   private static Event arrival(MailboxMessage message) {
-    return s -> Step.to(ScpParticipant.receive(s, message));
+    return s -> Step.to(ScpParticipant.receive(s, message, MessageVersion.FIRST));
   }
 
   private static Event succeeded(MailboxAccess... accesses) {

@@ -1,37 +1,24 @@
 package network.superblock.service.simulation;
 
-import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
-import java.util.Set;
-import java.util.SortedSet;
-import java.util.TreeSet;
 import java.util.stream.Stream;
 import network.superblock.ethereum.Address;
 import network.superblock.ethereum.Bytes;
-import network.superblock.ethereum.ChainId;
 import network.superblock.ethereum.transaction.Wei;
-import network.superblock.protocol.mailbox.InboxLimits;
-import network.superblock.protocol.mailbox.MailboxMessage;
+import network.superblock.protocol.planning.Round;
+import network.superblock.protocol.planning.SimulatedLeg;
 import network.superblock.protocol.queue.RequestLimits;
 
 /**
- * Asks a sequencer to deliver messages and try a leg, without keeping the result. The leg has
- * either signed transactions or unsigned calls. The answer is a {@link SimulatedLeg}.
+ * Asks a planning node to run one round of a leg, without keeping the result. The leg has either
+ * signed transactions or unsigned calls. The answer is a {@link SimulatedLeg}.
  *
  * @param transactions the leg's signed transactions, in order
  * @param calls the leg's unsigned calls, in order
- * @param partners the xT's other rollups, which change the leg's gas and the tips that it owes
- * @param inbox the messages to put before them, in order
- * @param block the block of an earlier answer. The leg runs in it again if the sequencer still
- *     knows it, and otherwise in the next block
  */
 public record SimulateLegRequest(
-    List<Bytes> transactions,
-    List<Call> calls,
-    SortedSet<ChainId> partners,
-    List<MailboxMessage> inbox,
-    Optional<SimulatedLeg.NextBlock> block) {
+    Round round, AnnouncedBlock block, List<Bytes> transactions, List<Call> calls) {
 
   /**
    * A transaction that nobody has signed yet. It runs with its sender's next nonce and pays no fee,
@@ -48,17 +35,13 @@ public record SimulateLegRequest(
     }
   }
 
+  /** This JSON-RPC method makes a sequencer the planning node of its rollup. */
   public static final String METHOD = "superblock_simulateTransactions";
 
   public SimulateLegRequest {
     transactions = List.copyOf(transactions);
-    inbox = List.copyOf(inbox);
+
     calls = List.copyOf(calls);
-    partners = Collections.unmodifiableSortedSet(new TreeSet<>(partners));
-    if (partners.size() >= RequestLimits.MAX_CHAINS) {
-      throw new IllegalArgumentException(
-          "an xT has at most " + RequestLimits.MAX_CHAINS + " chains");
-    }
     if (!transactions.isEmpty() && !calls.isEmpty()) {
       throw new IllegalArgumentException("a leg has either transactions or calls");
     }
@@ -73,29 +56,20 @@ public record SimulateLegRequest(
       throw new IllegalArgumentException(
           "a leg has at most " + RequestLimits.MAX_BYTES + " bytes of transactions");
     }
-    if (!InboxLimits.allow(inbox)) {
-      throw new IllegalArgumentException(InboxLimits.TEXT);
-    }
   }
 
   /** Asks about a leg of signed transactions. */
-  public SimulateLegRequest(List<Bytes> transactions, List<MailboxMessage> inbox) {
-    this(transactions, List.of(), new TreeSet<>(), inbox, Optional.empty());
+  public static SimulateLegRequest signed(Round round, AnnouncedBlock block, List<Bytes> leg) {
+    return new SimulateLegRequest(round, block, leg, List.of());
   }
 
   /** Asks about a leg of unsigned calls. */
-  public static SimulateLegRequest unsigned(List<Call> calls, List<MailboxMessage> inbox) {
-    return new SimulateLegRequest(List.of(), calls, new TreeSet<>(), inbox, Optional.empty());
+  public static SimulateLegRequest unsigned(Round round, AnnouncedBlock block, List<Call> leg) {
+    return new SimulateLegRequest(round, block, List.of(), leg);
   }
 
-  /** Asks about the same leg in an xT with these other rollups. */
-  public SimulateLegRequest with(Set<ChainId> others) {
-    return new SimulateLegRequest(transactions, calls, new TreeSet<>(others), inbox, block);
-  }
-
-  /** Asks for the block of an earlier answer, so that both runs start from the same state. */
-  public SimulateLegRequest inBlockOf(SimulatedLeg earlier) {
-    return new SimulateLegRequest(
-        transactions, calls, partners, inbox, Optional.of(earlier.block()));
+  /** Counts the leg's transactions or calls. */
+  public int size() {
+    return transactions.size() + calls.size();
   }
 }

@@ -4,12 +4,12 @@ import com.fasterxml.jackson.annotation.JsonSubTypes;
 import com.fasterxml.jackson.annotation.JsonTypeInfo;
 import network.superblock.api.ProtocolJson;
 import network.superblock.protocol.mailbox.MailboxAccess;
+import network.superblock.protocol.planning.SimulatedLeg;
 import network.superblock.protocol.scp.SimulationResult;
 import tools.jackson.core.JacksonException;
 import tools.jackson.databind.DeserializationFeature;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
-import tools.jackson.databind.node.ObjectNode;
 
 /** Reads and writes simulation requests and results as JSON. */
 public final class SimulationJson {
@@ -48,17 +48,26 @@ public final class SimulationJson {
     return JSON.valueToTree(answer);
   }
 
+  public static JsonNode write(AnnouncedBlock block) {
+    return JSON.valueToTree(block);
+  }
+
+  /**
+   * Reads a sequencer's next block.
+   *
+   * @throws IllegalArgumentException if it is malformed
+   */
+  public static AnnouncedBlock block(JsonNode json) {
+    return read(json, AnnouncedBlock.class);
+  }
+
   /**
    * Reads a question.
    *
    * @throws IllegalArgumentException if it is malformed, or asks for too much
    */
   public static SimulateLegRequest question(JsonNode json) {
-    var complete =
-        json instanceof ObjectNode given && !given.has("block")
-            ? given.deepCopy().putNull("block")
-            : json;
-    return read(complete, SimulateLegRequest.class);
+    return read(json, SimulateLegRequest.class);
   }
 
   /**
@@ -71,6 +80,9 @@ public final class SimulationJson {
   }
 
   private static <T> T read(JsonNode json, Class<T> type) {
+    if (!json.isObject()) {
+      throw new IllegalArgumentException("expected an object");
+    }
     try {
       return JSON.treeToValue(json, type);
     } catch (JacksonException e) {

@@ -1,2 +1,2 @@
-/** Defines the JSON-RPC call that asks a sequencer to simulate one leg of an xT. */
+/** Defines the JSON-RPC calls that the queue makes to a sequencer. */
 package network.superblock.service.simulation;

@@ -9,9 +9,17 @@ import java.net.URI;
 import java.nio.charset.StandardCharsets;
 import java.util.Collections;
 import java.util.List;
+import network.superblock.ethereum.Address;
+import network.superblock.ethereum.BlockNumber;
+import network.superblock.ethereum.Bytes;
+import network.superblock.ethereum.Hash32;
+import network.superblock.ethereum.block.BlockRef;
+import network.superblock.ethereum.transaction.L1Fees;
+import network.superblock.ethereum.transaction.Wei;
+import network.superblock.protocol.planning.SimulatedLeg;
 import network.superblock.protocol.scp.SimulationResult;
+import network.superblock.service.simulation.AnnouncedBlock;
 import network.superblock.service.simulation.SimulateLegRequest;
-import network.superblock.service.simulation.SimulatedLeg;
 import network.superblock.service.simulation.SimulationJson;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
@@ -23,6 +31,18 @@ import tools.jackson.databind.json.JsonMapper;
 public final class FundedAccounts implements AutoCloseable {
 
   private static final String ACCOUNT = "{\"nonce\":\"0x0\",\"balance\":\"0xffffffffffffffffff\"}";
+
+  private static final Address NOBODY = Address.of(new byte[20]);
+  private static final AnnouncedBlock NEXT_BLOCK =
+      new AnnouncedBlock(
+          new BlockRef(new BlockNumber(0), Hash32.ZERO),
+          1,
+          NOBODY,
+          Hash32.ZERO,
+          Wei.of(7),
+          L1Fees.NONE,
+          NOBODY,
+          false);
 
   private final HttpServer server;
 
@@ -42,10 +62,15 @@ public final class FundedAccounts implements AutoCloseable {
     try (exchange) {
       var request = JsonMapper.shared().readTree(exchange.getRequestBody().readAllBytes());
       var question = request.at("/params/0");
-      var isSimulation = request.path("method").asString().equals(SimulateLegRequest.METHOD);
+      var result =
+          switch (request.path("method").asString()) {
+            case AnnouncedBlock.METHOD -> SimulationJson.write(NEXT_BLOCK).toString();
+            case SimulateLegRequest.METHOD -> success(question);
+            default -> accounts(question);
+          };
       var answer =
           "{\"jsonrpc\":\"2.0\",\"id\":%s,\"result\":%s}"
-              .formatted(request.get("id"), isSimulation ? success(question) : accounts(question))
+              .formatted(request.get("id"), result)
               .getBytes(StandardCharsets.UTF_8);
       exchange.sendResponseHeaders(200, answer.length);
       exchange.getResponseBody().write(answer);
@@ -59,9 +84,10 @@ public final class FundedAccounts implements AutoCloseable {
 
   private static String success(JsonNode question) {
     var count = SimulationJson.question(question).transactions().size();
-    var usage = Collections.nCopies(count, new SimulatedLeg.Usage(50_000, false));
+    var each = new SimulatedLeg.CallResult(50_000, false, Bytes.EMPTY, List.of(), false);
     var result = new SimulationResult.Succeeded(List.of());
-    return SimulationJson.write(new SimulatedLeg(result, usage)).toString();
+    return SimulationJson.write(new SimulatedLeg(result, Collections.nCopies(count, each), true))
+        .toString();
   }
 
   @Override

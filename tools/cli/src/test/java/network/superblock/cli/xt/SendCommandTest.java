@@ -137,7 +137,7 @@ class SendCommandTest {
       var prepared =
           PreparedXt.PreparedTransaction.of(
               chain, KEY.address(), bound, PreparedXt.Format.STANDARD);
-      legs.add(new PreparedXt.PreparedLeg(chain, List.of(prepared)));
+      legs.add(new PreparedXt.PreparedLeg(chain, List.of(prepared), List.of()));
     }
     var binding = new PreparedXt.Binding("devnet", xt.binding().hash(), deadline.getEpochSecond());
     network.canned.put(

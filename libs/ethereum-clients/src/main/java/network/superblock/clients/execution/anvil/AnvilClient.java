@@ -45,6 +45,7 @@ import network.superblock.jsonrpc.JsonRpcClient;
 import network.superblock.jsonrpc.JsonRpcClient.Call;
 import network.superblock.protocol.queue.AccountStates;
 import network.superblock.protocol.sequencer.client.BlockAttributes;
+import network.superblock.service.simulation.AnnouncedBlock;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
 import tools.jackson.databind.node.ArrayNode;
@@ -279,13 +280,8 @@ public final class AnvilClient implements ExecutionClient {
   }
 
   @Override
-  public BlockSimulation simulation(BlockHeader parent, BlockAttributes attributes) {
-    return new BlockSimulation(
-        this::simulate,
-        BlockSimulation.Dialect.ANVIL,
-        parent,
-        attributes,
-        blockStart(parent, attributes));
+  public BlockSimulation simulation(AnnouncedBlock block) {
+    return new BlockSimulation(this::simulate, BlockSimulation.Dialect.ANVIL, block);
   }
 
   private synchronized JsonNode simulate(String method, Object... parameters) {

@@ -41,6 +41,7 @@ import network.superblock.jsonrpc.JsonRpcClient;
 import network.superblock.protocol.queue.AccountStates;
 import network.superblock.protocol.sequencer.client.BlockAttributes;
 import network.superblock.service.lifecycle.UnavailableException;
+import network.superblock.service.simulation.AnnouncedBlock;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -232,10 +233,8 @@ public final class GethClient implements ExecutionClient {
   }
 
   @Override
-  public BlockSimulation simulation(BlockHeader parent, BlockAttributes attributes) {
-    var start = blockStart(parent, attributes);
-    return new BlockSimulation(
-        rpc::callUntrusted, BlockSimulation.Dialect.GETH, parent, attributes, start);
+  public BlockSimulation simulation(AnnouncedBlock block) {
+    return new BlockSimulation(rpc::callUntrusted, BlockSimulation.Dialect.GETH, block);
   }
 
   @Override

@@ -45,6 +45,7 @@ import network.superblock.protocol.sequencer.client.BlockAttributes;
 import network.superblock.protocol.sequencer.client.Footprint;
 import network.superblock.protocol.sequencer.client.OpAttributes;
 import network.superblock.service.lifecycle.UnavailableException;
+import network.superblock.service.simulation.AnnouncedBlock;
 import org.jspecify.annotations.Nullable;
 import tools.jackson.databind.JsonNode;
 
@@ -337,17 +338,16 @@ public final class OpClient implements ExecutionClient {
     return geth.watch(executed, index, watch);
   }
 
+  /** Without op-node's attributes, the parent's are the best guess. */
   @Override
-  public BlockSimulation simulation(BlockHeader parent, BlockAttributes attributes) {
-    var start = blockStart(parent, attributes);
-    // Without op-node's attributes, the parent's are the best guess.
-    var block =
-        attributes.op().isPresent()
-            ? attributes
-            : new BlockAttributes(
-                parent.ref(), attributes.timestamp(), parent.feeRecipient(), parent.randomness());
-    return new BlockSimulation(
-        rpc::callUntrusted, BlockSimulation.Dialect.GETH, parent, block, start);
+  public BlockAttributes expectedAttributes(BlockHeader parent, BlockAttributes planned) {
+    return new BlockAttributes(
+        parent.ref(), planned.timestamp(), parent.feeRecipient(), parent.randomness());
+  }
+
+  @Override
+  public BlockSimulation simulation(AnnouncedBlock block) {
+    return geth.simulation(block);
   }
 
   /** Only op-node may move the head of a sequencer's client. This is for its other clients. */

@@ -1,30 +1,31 @@
 package network.superblock.clients.execution.rpc;
 
 import java.math.BigInteger;
+import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.regex.Pattern;
-import java.util.stream.Stream;
-import network.superblock.clients.execution.BlockStart;
 import network.superblock.clients.execution.CallSummary;
 import network.superblock.clients.execution.CallWatch;
+import network.superblock.clients.execution.ExecutedTransaction;
 import network.superblock.clients.execution.TracedTransaction;
 import network.superblock.ethereum.Address;
 import network.superblock.ethereum.Hash32;
-import network.superblock.ethereum.block.BlockHeader;
 import network.superblock.ethereum.block.ContractLog;
 import network.superblock.ethereum.jsonrpc.JsonRpcException;
 import network.superblock.ethereum.transaction.Transaction;
-import network.superblock.protocol.sequencer.client.BlockAttributes;
+import network.superblock.service.simulation.AnnouncedBlock;
+import org.jspecify.annotations.Nullable;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
 import tools.jackson.databind.node.ObjectNode;
 
 /**
- * Runs transactions one after the other as if they were in the next block. Each is a {@code
- * debug_traceCall} that gets the changes of the earlier ones as state overrides. So it needs no
- * signature, the client stores nothing, and a new head does not disturb it. Confined to one thread.
+ * Runs transactions as if they were in the next block. They need no signature, the client stores
+ * nothing, and a new head does not disturb it. The block has no deposits, so none can fail the
+ * simulation. Confined to one thread.
  */
 public final class BlockSimulation {
 
@@ -67,6 +68,9 @@ public final class BlockSimulation {
     ANVIL
   }
 
+  /** A transaction without a signature. It runs with its sender's next nonce. */
+  public record Call(Address sender, Transaction body) {}
+
   /** The outcome of {@link #run}. */
   public sealed interface Outcome {}
 
@@ -78,29 +82,22 @@ public final class BlockSimulation {
 
   private final Rpc rpc;
   private final Dialect dialect;
-  private final BlockStart start;
+
   private final String parent;
   private final Map<String, String> block;
   private final ObjectNode state = JsonMapper.shared().createObjectNode();
 
-  public BlockSimulation(
-      Rpc rpc, Dialect dialect, BlockHeader parent, BlockAttributes attributes, BlockStart start) {
-    this.start = start;
+  public BlockSimulation(Rpc rpc, Dialect dialect, AnnouncedBlock next) {
     this.rpc = rpc;
     this.dialect = dialect;
-    this.parent = parent.hash().toString();
+    this.parent = next.parent().hash().toString();
     this.block =
         Map.of(
-            "number", Hex.of(attributes.number().value()),
-            "time", Hex.of(attributes.timestamp().getEpochSecond()),
-            "feeRecipient", attributes.feeRecipient().toString(),
-            "prevRandao", attributes.randomness().toString(),
-            "baseFeePerGas", Hex.of(start.baseFee().amount()));
-  }
-
-  /** Returns the prices of the simulated block. */
-  public BlockStart start() {
-    return start;
+            "number", Hex.of(next.number().value()),
+            "time", Hex.of(next.timestamp()),
+            "feeRecipient", next.feeRecipient().toString(),
+            "prevRandao", next.randomness().toString(),
+            "baseFeePerGas", Hex.of(next.baseFee().amount()));
   }
 
   /** Returns an account's nonce after the transactions so far. */
@@ -119,9 +116,59 @@ public final class BlockSimulation {
             .orElseGet(() -> rpc.call(method, account.toString(), Map.of("blockHash", parent))));
   }
 
-  /** Runs the next transaction. The client does not check its nonce. */
-  public Outcome run(Address sender, Transaction body) {
-    var step = new Step(Tracers.call(sender, body), state.deepCopy());
+  /**
+   * Runs calls in one {@code eth_simulateV1}, behind the traced ones, and forgets their changes.
+   *
+   * @return the calls' results, whose summaries count no inner calls; empty if the client refuses.
+   *     It does so for one invalid transaction, and anvil also for the creation of a contract
+   */
+  public Optional<List<ExecutedTransaction>> runUntraced(List<Call> calls) {
+    var all = new ArrayList<Map<String, Object>>();
+    for (var call : calls) {
+      all.add(Tracers.call(call.sender(), call.body()));
+      all.getLast().remove("nonce");
+    }
+    try {
+      var results = simulate(all, state);
+      return Optional.of(results.valueStream().map(BlockSimulation::untraced).toList())
+          .filter(each -> each.size() == calls.size());
+    } catch (JsonRpcException _) {
+      return Optional.empty();
+    }
+  }
+
+  private JsonNode simulate(List<Map<String, Object>> calls, ObjectNode before) {
+    var only = Map.of("blockOverrides", block, "stateOverrides", before, "calls", calls);
+    var blocks = rpc.call("eth_simulateV1", Map.of("blockStateCalls", List.of(only)), parent);
+    return Hex.required(blocks.path(0), "calls");
+  }
+
+  /** Geth puts revert data into the error. Anvil and reth put it into {@code returnData}. */
+  private static ExecutedTransaction untraced(JsonNode result) {
+    var error = result.path("error");
+    var output = Hex.field(error, "data").orElseGet(() -> Hex.required(result, "returnData"));
+    var hasFailed = Hex.quantity(Hex.required(result, "status")) != 1;
+    return new Untraced(
+        new CallSummary(
+            hasFailed ? Optional.of(error.path("message").asString("")) : Optional.empty(),
+            Hex.bytes(output),
+            Hex.quantity(Hex.required(result, "gasUsed")),
+            Map.of(),
+            0),
+        result.path("logs").valueStream().map(BlockJson::log).toList());
+  }
+
+  private record Untraced(CallSummary summary, List<ContractLog> logs)
+      implements ExecutedTransaction {}
+
+  /**
+   * Runs the next transaction as a {@code debug_traceCall}, which gets the changes of the earlier
+   * ones as state overrides.
+   */
+  public Outcome run(Call call) {
+    var json = Tracers.call(call.sender(), call.body());
+    json.put("nonce", Hex.of(nonce(call.sender())));
+    var step = new Step(json, state.deepCopy());
     JsonNode results;
     try {
       results = dialect == Dialect.GETH ? step.traceTogether() : step.traceOneByOne();
@@ -162,13 +209,22 @@ public final class BlockSimulation {
     return state.withObjectProperty(account).withObjectProperty("stateDiff");
   }
 
-  /** Lists the logs of a call and its inner calls. Those of one mailbox keep their order. */
-  private static Stream<ContractLog> logsOf(JsonNode call) {
-    return call.has("error")
-        ? Stream.empty()
-        : Stream.concat(
-            call.path("logs").valueStream().map(BlockJson::log),
-            call.path("calls").valueStream().flatMap(BlockSimulation::logsOf));
+  /** Lists the logs of a call and its inner calls. A log's position counts the calls before it. */
+  private static List<ContractLog> logsOf(JsonNode call) {
+    var logs = new ArrayList<ContractLog>();
+    if (call.has("error")) {
+      return logs;
+    }
+    var inner = call.path("calls");
+    var done = 0;
+    for (var log : call.path("logs")) {
+      for (var before = Hex.quantity(Hex.required(log, "position")); done < before; done++) {
+        logs.addAll(logsOf(inner.path(done)));
+      }
+      logs.add(BlockJson.log(log));
+    }
+    inner.valueStream().skip(done).map(BlockSimulation::logsOf).forEach(logs::addAll);
+    return logs;
   }
 
   private record Traced(Step step, CallSummary summary) implements TracedTransaction {
@@ -189,6 +245,7 @@ public final class BlockSimulation {
 
     private final Map<String, Object> call;
     private final ObjectNode before;
+    private @Nullable List<ContractLog> logs;
 
     Step(Map<String, Object> call, ObjectNode before) {
       this.call = call;
@@ -222,16 +279,14 @@ public final class BlockSimulation {
     }
 
     List<ContractLog> logs() {
-      // Anvil's eth_simulateV1 cannot create a contract.
-      if (dialect == Dialect.ANVIL) {
-        return logsOf(trace(Tracers.OUTCOME, Map.of("withLog", true))).toList();
+      if (logs == null) {
+        // Anvil's eth_simulateV1 cannot create a contract.
+        logs =
+            dialect == Dialect.ANVIL
+                ? logsOf(trace(Tracers.OUTCOME, Map.of("withLog", true)))
+                : untraced(simulate(List.of(call), before).path(0)).logs();
       }
-      var only = Map.of("blockOverrides", block, "stateOverrides", before, "calls", List.of(call));
-      var blocks = rpc.call("eth_simulateV1", Map.of("blockStateCalls", List.of(only)), parent);
-      return Hex.required(blocks.at("/0/calls/0"), "logs")
-          .valueStream()
-          .map(BlockJson::log)
-          .toList();
+      return logs;
     }
   }
 }

@@ -26,6 +26,7 @@ import network.superblock.ethereum.block.BlockHeader;
 import network.superblock.ethereum.rlp.RlpList;
 import network.superblock.ethereum.rlp.RlpString;
 import network.superblock.ethereum.transaction.Deposit;
+import network.superblock.ethereum.transaction.Wei;
 import network.superblock.jsonrpc.JsonRpcClient;
 import network.superblock.protocol.sequencer.client.BlockAttributes;
 import tools.jackson.databind.JsonNode;
@@ -97,18 +98,26 @@ public final class TestOpNode implements AutoCloseable {
     return deposit(sender, RlpString.EMPTY, gas, initCode);
   }
 
+  /** Encodes a deposit that mints ether for its sender, and then pays some. */
+  public Bytes payment(Address sender, Wei mint, Address to, Wei value, long gas) {
+    return deposit(sender, RlpString.of(to), mint, value, gas, Bytes.EMPTY);
+  }
+
   private Bytes deposit(Address sender, RlpString to, long gas, Bytes input) {
-    var none = RlpString.EMPTY;
+    return deposit(sender, to, Wei.ZERO, Wei.ZERO, gas, input);
+  }
+
+  private Bytes deposit(Address sender, RlpString to, Wei mint, Wei value, long gas, Bytes input) {
     var source = RlpString.of(Hash32.fromHex("%064x".formatted(++sources)));
     var fields =
         RlpList.of(
             source,
             RlpString.of(sender),
             to,
-            none,
-            none,
+            RlpString.of(mint.amount()),
+            RlpString.of(value.amount()),
             RlpString.of(gas),
-            none,
+            RlpString.EMPTY,
             RlpString.of(input));
     return Bytes.of(Deposit.TYPE).concat(fields.encoded());
   }

@@ -1,4 +1,4 @@
-package network.superblock.sequencer.building;
+package network.superblock.clients.simulation;
 
 import static network.superblock.protocol.message.vote.VoteRefusal.Cause.EXECUTION_FAILED;
 import static network.superblock.protocol.message.vote.VoteRefusal.Cause.MAILBOX_FAILED;
@@ -14,6 +14,7 @@ import network.superblock.contracts.MailboxView;
 import network.superblock.contracts.MailboxView.MissingRead;
 import network.superblock.contracts.Revert;
 import network.superblock.ethereum.Bytes;
+import network.superblock.ethereum.block.ContractLog;
 import network.superblock.protocol.mailbox.MailboxAccess;
 import network.superblock.protocol.mailbox.MailboxAccess.Consumed;
 import network.superblock.protocol.mailbox.MailboxAccess.Written;
@@ -24,21 +25,19 @@ import network.superblock.protocol.scp.SimulationResult;
 import network.superblock.protocol.scp.SimulationResult.Failed;
 import network.superblock.protocol.scp.SimulationResult.MissingMessage;
 import network.superblock.protocol.scp.SimulationResult.Succeeded;
-import network.superblock.service.simulation.SimulatedLeg;
-import network.superblock.service.simulation.SimulatedLeg.Usage;
 
 /**
  * Reads the result of one execution of one leg, for a trial or a simulation. The leg's first failed
  * {@code read} decides, caught or not. Counting the calls of {@code read} mostly shows that none
  * was caught, so only unusual legs need a trace. See docs/protocol.md, "Executing a leg".
  */
-final class LegResultReader {
+public final class LegResultReader {
 
   private final MailboxView mailbox;
   private final int delivered;
   private final BiFunction<VoteRefusal, Integer, VoteRefusal> naming;
   private final List<MailboxAccess> accesses = new ArrayList<>();
-  private final List<Usage> usages = new ArrayList<>();
+  private int index;
   private int traces;
 
   /**
@@ -47,7 +46,7 @@ final class LegResultReader {
    * @param delivered how many messages its {@code begin} delivered
    * @param naming adds the leg's transaction with the given index to a refusal
    */
-  LegResultReader(
+  public LegResultReader(
       MailboxView mailbox, int delivered, BiFunction<VoteRefusal, Integer, VoteRefusal> naming) {
     this.mailbox = mailbox;
     this.delivered = delivered;
@@ -55,7 +54,7 @@ final class LegResultReader {
   }
 
   /** Refuses a leg whose transactions have together done more than its budget allows. */
-  static Optional<VoteRefusal> overBudget(List<CallSummary> leg) {
+  public static Optional<VoteRefusal> overBudget(List<CallSummary> leg) {
     return LegBudget.toWork(
         leg.stream().mapToLong(CallSummary::gasUsed).sum(),
         leg.stream().mapToLong(CallSummary::calls).sum(),
@@ -63,19 +62,29 @@ final class LegResultReader {
   }
 
   /** Describes a failed {@code begin} or {@code end}. */
-  static VoteRefusal mailboxFailed(CallSummary call) {
+  public static VoteRefusal mailboxFailed(CallSummary call) {
     return refusal(MAILBOX_FAILED, call.failure().orElse(""), call.output());
   }
 
   /** Reads the leg's transactions up to the first one that misses a message or fails. */
-  SimulatedLeg read(List<TracedTransaction> leg) {
-    for (var transaction : leg) {
-      var end = next(transaction);
+  public SimulationResult read(List<TracedTransaction> leg) {
+    for (index = 0; index < leg.size(); index++) {
+      var end = next(leg.get(index));
       if (end.isPresent()) {
-        return new SimulatedLeg(end.get(), List.of());
+        return end.get();
       }
     }
-    return new SimulatedLeg(new Succeeded(accesses), usages);
+    return new Succeeded(accesses);
+  }
+
+  /** Reads a leg of one transaction from its logs or its revert data alone. */
+  SimulationResult readUntraced(CallSummary summary, List<ContractLog> logs) {
+    return summary.failed()
+        ? mailbox
+            .missingReadIn(summary.output())
+            .map(this::waiting)
+            .orElseGet(() -> reverted(summary))
+        : new Succeeded(mailbox.accessesOf(logs));
   }
 
   /** Returns the leg's result if it ends with this transaction. */
@@ -90,19 +99,22 @@ final class LegResultReader {
     // Each read that succeeds and lasts leaves one event.
     var end = reads == consumed(own) ? Optional.<SimulationResult>empty() : trace(transaction);
     accesses.addAll(own);
-    usages.add(new Usage(summary.gasUsed(), !own.isEmpty()));
+
     return end;
   }
 
   private SimulationResult afterFailure(TracedTransaction transaction, long reads) {
     var summary = transaction.summary();
-    // The leg asked for each delivered message once, so exactly one more read is the only miss.
+    // If the leg has read each delivered message, exactly one more read is the only miss.
     var isOnlyMiss = consumed(accesses) + reads == delivered + 1;
     var miss = isOnlyMiss ? mailbox.missingReadIn(summary.output()) : Optional.<MissingRead>empty();
     return miss.map(this::waiting)
         .or(() -> reads == 0 ? Optional.empty() : trace(transaction))
-        .orElseGet(() ->
-            failed(refusal(EXECUTION_FAILED, summary.failure().orElse(""), summary.output())));
+        .orElseGet(() -> reverted(summary));
+  }
+
+  private SimulationResult reverted(CallSummary summary) {
+    return failed(refusal(EXECUTION_FAILED, summary.failure().orElse(""), summary.output()));
   }
 
   /** Returns the leg's result if a {@code read} of this transaction failed. */
@@ -139,7 +151,7 @@ final class LegResultReader {
 
   /** Blames the transaction that is being read. */
   private SimulationResult failed(VoteRefusal refusal) {
-    return new Failed(naming.apply(refusal, usages.size()));
+    return new Failed(naming.apply(refusal, index));
   }
 
   private static long consumed(List<MailboxAccess> accesses) {

@@ -1,0 +1,13 @@
+package network.superblock.clients.execution;
+
+import java.util.List;
+import network.superblock.ethereum.block.ContractLog;
+
+/** A transaction that the client has run. */
+public interface ExecutedTransaction {
+
+  CallSummary summary();
+
+  /** Returns the logs of a transaction that has succeeded. That may cost another execution. */
+  List<ContractLog> logs();
+}

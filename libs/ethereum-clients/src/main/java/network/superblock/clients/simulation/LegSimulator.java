@@ -1,0 +1,259 @@
+package network.superblock.clients.simulation;
+
+import static network.superblock.protocol.message.vote.VoteRefusal.Cause.INVALID_TRANSACTION;
+import static network.superblock.protocol.message.vote.VoteRefusal.Cause.MAILBOX_FAILED;
+import static network.superblock.protocol.message.vote.VoteRefusal.Cause.NONCE_TOO_HIGH;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import network.superblock.clients.execution.ExecutedTransaction;
+import network.superblock.clients.execution.TracedTransaction;
+import network.superblock.clients.execution.rpc.BlockSimulation;
+import network.superblock.clients.execution.rpc.BlockSimulation.Call;
+import network.superblock.contracts.MailboxContract;
+import network.superblock.contracts.MailboxView;
+import network.superblock.ethereum.Address;
+import network.superblock.ethereum.Hash32;
+import network.superblock.ethereum.transaction.Transaction;
+import network.superblock.ethereum.transaction.TransactionDecoder;
+import network.superblock.ethereum.transaction.TransactionDecoding;
+import network.superblock.ethereum.transaction.Wei;
+import network.superblock.protocol.XtId;
+import network.superblock.protocol.block.ResultRoom;
+import network.superblock.protocol.mailbox.CoordinatorCost;
+import network.superblock.protocol.message.vote.VoteRefusal;
+import network.superblock.protocol.planning.Round;
+import network.superblock.protocol.planning.SimulatedLeg;
+import network.superblock.protocol.planning.SimulatedLeg.CallResult;
+import network.superblock.protocol.scp.LegBudget;
+import network.superblock.protocol.scp.SimulationResult;
+import network.superblock.service.simulation.SimulateLegRequest;
+
+/**
+ * Runs one round of a leg on an execution client. Nobody signs {@code begin}, and the client stores
+ * nothing. A leg of one transaction needs a single {@code eth_simulateV1}. Any other leg is traced,
+ * one transaction after the other, so that it stops at the end of its budget. So is a leg that the
+ * client refuses to simulate, because only a trace says why. See docs/protocol.md, "Simulation".
+ */
+public final class LegSimulator {
+
+  /**
+   * No transaction gets more gas. It is enough for any leg within its budget: refunds reach a fifth
+   * of the gas (EIP-3529), and nested calls keep some back (EIP-150).
+   */
+  private static final long MOST_GAS = LegBudget.GAS_USED * 3 / 2;
+
+  /** Says whether a block could hold a transaction behind those that have run. */
+  private sealed interface Validity {}
+
+  private record Valid(Call call) implements Validity {}
+
+  private record Refused(VoteRefusal refusal) implements Validity {}
+
+  private final BlockSimulation block;
+  private final MailboxView mailbox;
+  private final SimulateLegRequest leg;
+  private final Round round;
+  private final LegResultReader reader;
+
+  /**
+   * Prepares one round.
+   *
+   * @param block simulates the block that the request names, and has run nothing yet
+   */
+  public LegSimulator(BlockSimulation block, Address mailbox, SimulateLegRequest leg) {
+    this.block = block;
+    this.leg = leg;
+    this.round = leg.round();
+    this.mailbox = new MailboxView(round.chain(), mailbox);
+    this.reader = new LegResultReader(this.mailbox, round.inbox().size(), this::naming);
+  }
+
+  /** Returns the most gas that one execution of this leg can use in a simulation. */
+  public static long mostGasOf(SimulateLegRequest leg) {
+    return leg.calls().isEmpty()
+        ? Math.min(LegBudget.gasLimitOf(leg.transactions()), MOST_GAS)
+        : MOST_GAS;
+  }
+
+  /**
+   * Runs the round. Call it once.
+   *
+   * @throws network.superblock.service.lifecycle.UnavailableException if the client does not answer
+   * @throws network.superblock.ethereum.jsonrpc.JsonRpcException if it cannot trace in this block
+   */
+  public SimulatedLeg run() {
+    var ofCalls = leg.calls().stream().mapToLong(it -> Math.min(it.gasLimit(), Integer.MAX_VALUE));
+    return LegBudget.toGasLimits(LegBudget.gasLimitOf(leg.transactions()) + ofCalls.sum())
+        .map(LegSimulator::refused)
+        .or(this::untraced)
+        .orElseGet(this::traced);
+  }
+
+  private Optional<SimulatedLeg> untraced() {
+    if (round.traced() || leg.size() > 1 || !(validity(0) instanceof Valid(var call))) {
+      return Optional.empty();
+    }
+    return block
+        .runUntraced(List.of(begin(), call))
+        .filter(both -> !both.getFirst().summary().failed())
+        .map(List::getLast)
+        .map(ran ->
+            LegResultReader.overBudget(List.of(ran.summary()))
+                .map(LegSimulator::refused)
+                .orElseGet(() ->
+                    answer(reader.readUntraced(ran.summary(), ran.logs()), List.of(ran), false)));
+  }
+
+  /** Executes the leg up to its first failed transaction. */
+  private SimulatedLeg traced() {
+    var closed = openMailbox();
+    if (closed.isPresent()) {
+      return refused(closed.get());
+    }
+    var executed = new ArrayList<TracedTransaction>();
+    for (var index = 0; index < leg.size(); index++) {
+      var refusal = execute(index, executed);
+      if (refusal.isPresent()) {
+        return refused(refusal.get());
+      }
+      if (executed.getLast().summary().failed()) {
+        break;
+      }
+    }
+    return answer(reader.read(executed), executed, true);
+  }
+
+  private Optional<VoteRefusal> openMailbox() {
+    return switch (block.run(begin())) {
+      case BlockSimulation.Invalid(var reason) ->
+          Optional.of(new VoteRefusal(MAILBOX_FAILED, reason));
+      case BlockSimulation.Ran(var ran) ->
+          ran.summary().failure().map(_ -> LegResultReader.mailboxFailed(ran.summary()));
+    };
+  }
+
+  private Call begin() {
+    var partners = round.partners();
+    var input =
+        MailboxContract.begin(leg.block().number(), new XtId(Hash32.ZERO), partners, round.inbox());
+    var gas = CoordinatorCost.beginGasLimit(partners.size(), round.inbox());
+    return new Call(
+        leg.block().coordinator(),
+        Transaction.call(0, gas, Wei.ZERO, Wei.ZERO, mailbox.mailbox(), input));
+  }
+
+  /** Adds a transaction to {@code executed}, or says why no block would allow it. */
+  private Optional<VoteRefusal> execute(int index, List<TracedTransaction> executed) {
+    return switch (validity(index)) {
+      case Refused(var refusal) -> Optional.of(naming(refusal, index));
+      case Valid(var call) ->
+          switch (block.run(call)) {
+            case BlockSimulation.Invalid(var reason) ->
+                Optional.of(naming(invalid(reason).refusal(), index));
+            case BlockSimulation.Ran(var transaction) -> {
+              executed.add(transaction);
+              yield LegResultReader.overBudget(
+                  executed.stream().map(TracedTransaction::summary).toList());
+            }
+          };
+    };
+  }
+
+  private Validity validity(int index) {
+    if (!leg.calls().isEmpty()) {
+      var call = leg.calls().get(index);
+      var gas = call.gasLimit() == 0 ? MOST_GAS : call.gasLimit();
+      var type = Transaction.Type.DYNAMIC_FEE;
+      return funded(
+          call.from(),
+          new Transaction(
+              type, 0, gas, Wei.ZERO, Wei.ZERO, call.to(), call.value(), call.data(), List.of()));
+    }
+    return switch (new TransactionDecoder(round.chain()).decode(leg.transactions().get(index))) {
+      case TransactionDecoding.Refused refused -> invalid(refused.message());
+      case TransactionDecoding.Decoded(var signed) -> placed(signed.sender(), signed.body());
+    };
+  }
+
+  /** A block would check the nonce and the fee, but a call does not. The words are geth's. */
+  private Validity placed(Address sender, Transaction body) {
+    var next = block.nonce(sender);
+    var nonces = "address %s, tx: %s state: %s".formatted(sender, body.nonce(), next);
+    if (body.nonce() > next) {
+      return new Refused(new VoteRefusal(NONCE_TOO_HIGH, "nonce too high: " + nonces));
+    }
+    if (body.nonce() < next) {
+      return invalid("nonce too low: " + nonces);
+    }
+    if (body.tipCap().compareTo(body.feeCap()) > 0) {
+      return invalid("max priority fee per gas higher than max fee per gas");
+    }
+    var baseFee = leg.block().baseFee();
+    return body.feeCap().compareTo(baseFee) < 0
+        ? invalid("max fee per gas less than block base fee: " + baseFee)
+        : funded(sender, body);
+  }
+
+  private Validity funded(Address sender, Transaction body) {
+    var cost = body.maxCost().amount();
+    var balance = cost.signum() == 0 ? cost : block.balance(sender);
+    if (balance.compareTo(cost) < 0) {
+      return invalid(
+          "insufficient funds for gas * price + value: address %s have %s want %s"
+              .formatted(sender, balance, body.maxCost()));
+    }
+    return new Valid(new Call(sender, body.withGasLimit(Math.min(body.gasLimit(), MOST_GAS))));
+  }
+
+  private SimulatedLeg answer(
+      SimulationResult result, List<? extends ExecutedTransaction> executed, boolean isTraced) {
+    if (!(result instanceof SimulationResult.Succeeded)) {
+      return new SimulatedLeg(result, List.of(), isTraced);
+    }
+    var unpaid = toTips(executed.stream().map(each -> each.summary().gasUsed()).toList());
+    if (unpaid.isPresent()) {
+      return new SimulatedLeg(new SimulationResult.Failed(unpaid.get()), List.of(), isTraced);
+    }
+    var room = new ResultRoom(SimulatedLeg.RESULT_BYTES);
+    var results = new ArrayList<CallResult>();
+    for (var each : executed) {
+      var summary = each.summary();
+      var usedMailbox = !mailbox.accessesOf(each.logs()).isEmpty();
+      results.add(
+          CallResult.within(room, summary.gasUsed(), usedMailbox, summary.output(), each.logs()));
+    }
+    return new SimulatedLeg(result, results, isTraced);
+  }
+
+  private Optional<VoteRefusal> toTips(List<Long> gasUsed) {
+    var prices = leg.block();
+    if (!prices.requiresTips() || leg.transactions().isEmpty()) {
+      return Optional.empty();
+    }
+    return CoordinatorCost.checkTips(
+        round.partners().size(),
+        round.inbox(),
+        leg.transactions(),
+        gasUsed,
+        prices.baseFee(),
+        prices.l1Fees());
+  }
+
+  /** An unsigned call has no hash yet, so it gets the hash zero. */
+  private VoteRefusal naming(VoteRefusal refusal, int index) {
+    return leg.calls().isEmpty()
+        ? refusal.withTransaction(index, leg.transactions().get(index))
+        : refusal.withTransaction(new VoteRefusal.LegTransaction(index, Hash32.ZERO));
+  }
+
+  private static Refused invalid(String reason) {
+    return new Refused(new VoteRefusal(INVALID_TRANSACTION, reason));
+  }
+
+  /** No trace could change such an answer, so it counts as traced. */
+  private static SimulatedLeg refused(VoteRefusal refusal) {
+    return new SimulatedLeg(new SimulationResult.Failed(refusal), List.of(), true);
+  }
+}

@@ -1,0 +1,67 @@
+package network.superblock.protocol.planning;
+
+import java.util.List;
+import network.superblock.ethereum.Bytes;
+import network.superblock.ethereum.block.ContractLog;
+import network.superblock.protocol.block.ResultRoom;
+import network.superblock.protocol.scp.LegBudget;
+import network.superblock.protocol.scp.SimulationResult;
+
+/**
+ * A planning node's answer to a {@link Round}.
+ *
+ * @param transactions one entry for each transaction if the leg has succeeded, else none
+ * @param traced whether the node has looked into the calls, as it also may when nobody asked
+ */
+public record SimulatedLeg(SimulationResult result, List<CallResult> transactions, boolean traced) {
+
+  /** The transactions of a leg share this many bytes of return data and logs. */
+  public static final int RESULT_BYTES = 32 << 10;
+
+  /** A transaction costs 21,000 gas, and refunds give less than half of that back. */
+  private static final long LEAST_GAS = 10_000;
+
+  /**
+   * Says what one transaction did.
+   *
+   * @param gasUsed as in a receipt, after refunds. A gas limit must be higher: refunds reach a
+   *     fifth (EIP-3529), and each nested call keeps back 1/64 (EIP-150)
+   * @param usedMailbox whether it read or wrote a message. Only then does it fail when sent alone
+   * @param cut whether its return data or its last logs are left out, for lack of room
+   */
+  public record CallResult(
+      long gasUsed, boolean usedMailbox, Bytes returnData, List<ContractLog> logs, boolean cut) {
+
+    public CallResult {
+      logs = List.copyOf(logs);
+      if (gasUsed < LEAST_GAS || gasUsed > LegBudget.GAS_LIMITS) {
+        throw new IllegalArgumentException("no transaction uses " + gasUsed + " gas");
+      }
+    }
+
+    /** Keeps as much of a transaction's return data and logs as there is room for. */
+    public static CallResult within(
+        ResultRoom room, long gasUsed, boolean usedMailbox, Bytes output, List<ContractLog> logs) {
+      var returned = room.take(output.size()) ? output : Bytes.EMPTY;
+      var kept = room.takeFirst(logs);
+      var isCut = returned.size() < output.size() || kept.size() < logs.size();
+      return new CallResult(gasUsed, usedMailbox, returned, kept, isCut);
+    }
+  }
+
+  /**
+   * Checks the answer, which a hostile rollup may have written.
+   *
+   * @throws IllegalArgumentException if it exceeds {@link #RESULT_BYTES}
+   */
+  public SimulatedLeg {
+    transactions = List.copyOf(transactions);
+    var room = new ResultRoom(RESULT_BYTES);
+    for (var each : transactions) {
+      if (!room.take(each.returnData().size())
+          || room.takeFirst(each.logs()).size() < each.logs().size()) {
+        throw new IllegalArgumentException("the results exceed " + RESULT_BYTES + " bytes");
+      }
+    }
+  }
+}

@@ -1,0 +1,117 @@
+package network.superblock.protocol.scp;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+import static java.util.stream.Collectors.groupingBy;
+import static network.superblock.protocol.message.vote.VoteRefusal.Cause.EXECUTION_FAILED;
+import static network.superblock.protocol.message.vote.VoteRefusal.Cause.LABEL_NOT_UTF8;
+import static network.superblock.protocol.message.vote.VoteRefusal.Cause.OVER_BUDGET;
+import static network.superblock.protocol.message.vote.VoteRefusal.Cause.WRITE_TO_NON_PARTICIPANT;
+
+import java.nio.ByteBuffer;
+import java.nio.charset.CharacterCodingException;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import network.superblock.ethereum.Bytes;
+import network.superblock.ethereum.ChainId;
+import network.superblock.protocol.mailbox.InboxLimits;
+import network.superblock.protocol.mailbox.MailboxHeader;
+import network.superblock.protocol.mailbox.MailboxMessage;
+import network.superblock.protocol.message.vote.VoteRefusal;
+
+/** Finds the writes and reads that no xT may have, for the planner and for a sequencer. */
+public final class MessageChecks {
+
+  /** Tells an app's author how to avoid a leg whose messages differ from one run to the next. */
+  public static final String MUST_REPEAT =
+      "a leg must write and read the same messages each time it runs, so build them from its"
+          + " arguments and read them in calls that do not revert; ";
+
+  private MessageChecks() {}
+
+  /** Refuses a leg whose messages cannot reach its {@code peers}, the xT's other rollups. */
+  public static Optional<VoteRefusal> toWrites(
+      ChainId chain, Set<ChainId> peers, List<MailboxMessage> written) {
+    return toSize(written)
+        .or(() -> toRepeats(written))
+        .or(() ->
+            written.stream()
+                .flatMap(message -> toWrite(chain, peers, message.header()).stream())
+                .findFirst());
+  }
+
+  /** A peer must read all that the leg writes to it, so more than a peer may get is never sent. */
+  static Optional<VoteRefusal> toSize(List<MailboxMessage> written) {
+    var byPeer = written.stream().collect(groupingBy(message -> message.header().destination()));
+    return byPeer.values().stream().allMatch(InboxLimits::allow)
+        ? Optional.empty()
+        : refusal(OVER_BUDGET, "it writes too much, for " + InboxLimits.TEXT);
+  }
+
+  /** The mailbox refuses a second write, but a contract can forge a miss that lists one. */
+  private static Optional<VoteRefusal> toRepeats(List<MailboxMessage> written) {
+    var headers = new HashSet<MailboxHeader>();
+    for (var message : written) {
+      if (!headers.add(message.header())) {
+        return refusal(EXECUTION_FAILED, "it writes " + message.header().text() + " twice");
+      }
+    }
+    return Optional.empty();
+  }
+
+  private static Optional<VoteRefusal> toWrite(
+      ChainId chain, Set<ChainId> peers, MailboxHeader header) {
+    if (!header.source().equals(chain)) {
+      return refusal(EXECUTION_FAILED, "it cannot write " + header.text());
+    }
+    if (!peers.contains(header.destination())) {
+      return refusal(WRITE_TO_NON_PARTICIPANT, "it writes " + header.text());
+    }
+    return isUtf8(header.label())
+        ? Optional.empty()
+        : refusal(LABEL_NOT_UTF8, "it writes " + header.text());
+  }
+
+  /** Refuses a leg that has read a message which its {@code begin} did not deliver. */
+  public static Optional<VoteRefusal> toReads(
+      List<MailboxMessage> delivered, List<MailboxMessage> consumed) {
+    return consumed.stream()
+        .filter(message -> !delivered.contains(message))
+        .findFirst()
+        .flatMap(it -> refusal(EXECUTION_FAILED, it.header().text() + " was not delivered for it"));
+  }
+
+  /** Refuses a leg that has missed a message for which it makes no sense to wait. */
+  public static Optional<VoteRefusal> toMiss(
+      ChainId chain, Set<ChainId> peers, List<MailboxMessage> delivered, MailboxHeader header) {
+    if (!header.destination().equals(chain) || !peers.contains(header.source())) {
+      return miss(EXECUTION_FAILED, header, ", which no other participant can send");
+    }
+    if (!isUtf8(header.label())) {
+      return miss(LABEL_NOT_UTF8, header, "");
+    }
+    // Refuse a miss of a delivered message, or a contract could fake misses and run for ever.
+    return delivered.stream().anyMatch(message -> message.header().equals(header))
+        ? miss(EXECUTION_FAILED, header, " although that was delivered")
+        : Optional.empty();
+  }
+
+  private static boolean isUtf8(Bytes label) {
+    try {
+      UTF_8.newDecoder().decode(ByteBuffer.wrap(label.toArray()));
+      return true;
+    } catch (CharacterCodingException _) {
+      return false;
+    }
+  }
+
+  static Optional<VoteRefusal> refusal(VoteRefusal.Cause cause, String detail) {
+    return Optional.of(new VoteRefusal(cause, detail));
+  }
+
+  static Optional<VoteRefusal> miss(VoteRefusal.Cause cause, MailboxHeader header, String remark) {
+    return refusal(cause, "it asks for " + header.text() + remark)
+        .map(refusal -> refusal.withMissingMessage(header));
+  }
+}

@@ -1,0 +1,19 @@
+package network.superblock.xtqueue.simulation;
+
+import network.superblock.service.simulation.SimulationPurpose;
+
+/**
+ * Says for whom the queue calls a rollup. Callers take turns there by their names.
+ *
+ * @param name a user's address or the name of a user's API key, or else the queue's own name
+ */
+record Requester(SimulationPurpose purpose, String name) {
+
+  /** The queue calls for itself: before an offer, and at admission. */
+  static final Requester QUEUE =
+      new Requester(SimulationPurpose.OFFER, SimulationPurpose.OFFER.callerName());
+
+  static Requester user(String name) {
+    return new Requester(SimulationPurpose.USER, name);
+  }
+}

@@ -1,0 +1,98 @@
+package network.superblock.xtqueue.simulation;
+
+import static java.util.Objects.requireNonNull;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.ConcurrentHashMap;
+import network.superblock.api.xt.TransactionPlace;
+import network.superblock.ethereum.ChainId;
+import network.superblock.protocol.message.vote.Decision.AbortReason;
+import network.superblock.protocol.message.vote.ReasonText;
+import network.superblock.protocol.message.vote.VoteRefusal;
+import network.superblock.protocol.planning.Planner;
+import network.superblock.protocol.planning.Round;
+import network.superblock.protocol.planning.SimulatedLeg;
+import network.superblock.service.simulation.AnnouncedBlock;
+import network.superblock.service.simulation.SimulateLegRequest;
+import reactor.core.publisher.Mono;
+
+/**
+ * Runs the rounds of one xT, each rollup's in one block. Its methods fail with a {@link
+ * SimulationException}.
+ */
+final class Simulation {
+
+  /** Supplies the content of the xT's legs. */
+  interface Legs {
+
+    SimulateLegRequest question(Round round, AnnouncedBlock block);
+
+    /** Passes an answer to the planner. Legs that grow with the answers do more here. */
+    default void answered(Planner planner, Round round, SimulatedLeg answer) {
+      planner.answered(round, answer);
+    }
+  }
+
+  private final PlanningNodes nodes;
+  private final Requester requester;
+  private final Map<ChainId, AnnouncedBlock> blocks = new ConcurrentHashMap<>();
+
+  Simulation(PlanningNodes nodes, Requester requester) {
+    this.nodes = nodes;
+    this.requester = requester;
+  }
+
+  /** Runs rounds until the planner has a result, and returns the planner. */
+  Mono<Planner> plan(Planner planner, Legs legs) {
+    return Mono.defer(() -> Mono.justOrEmpty(planner.next()))
+        .flatMap(round -> run(round, legs).doOnNext(it -> legs.answered(planner, round, it)))
+        .hasElement()
+        .repeat()
+        .takeWhile(hasRun -> hasRun)
+        .then(Mono.fromCallable(() -> requirePrediction(planner)));
+  }
+
+  /** Runs one round. */
+  Mono<SimulatedLeg> run(Round round, Legs legs) {
+    var chain = round.chain();
+    return Mono.justOrEmpty(blocks.get(chain))
+        .switchIfEmpty(nodes.nextBlock(chain, requester).doOnNext(it -> blocks.put(chain, it)))
+        .flatMap(block -> nodes.run(legs.question(round, block), requester));
+  }
+
+  /** Returns the block of a rollup whose leg has run. */
+  AnnouncedBlock blockOf(ChainId chain) {
+    return requireNonNull(blocks.get(chain));
+  }
+
+  Requester requester() {
+    return requester;
+  }
+
+  /** A rollup's own failure says nothing about the xT. A missing earlier nonce does. */
+  private static Planner requirePrediction(Planner planner) {
+    if (planner.objection().orElse(null) instanceof AbortReason.VotedDown(var chain, var refusal)
+        && refusal.isForNow()
+        && refusal.cause() != VoteRefusal.Cause.NONCE_TOO_HIGH) {
+      throw SimulationException.at(
+          chain, SimulationException.Kind.SEQUENCER_DECLINED, ReasonText.of(refusal));
+    }
+    return planner;
+  }
+
+  /** Lists the transactions of these legs that were not seen to use the mailbox. */
+  static List<TransactionPlace> unsafeAlone(Planner planner, List<ChainId> chains) {
+    var places = new ArrayList<TransactionPlace>();
+    for (var chain : chains) {
+      var results = planner.lastAnswerOf(chain).transactions();
+      for (var index = 0; index < results.size(); index++) {
+        if (!results.get(index).usedMailbox()) {
+          places.add(new TransactionPlace(chain, index));
+        }
+      }
+    }
+    return places;
+  }
+}
