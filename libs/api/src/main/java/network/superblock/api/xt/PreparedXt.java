@@ -49,7 +49,7 @@ public record PreparedXt(
       ChainId chainId, List<PreparedTransaction> transactions, List<PredictedResult> results) {}
 
   /**
-   * What a call did on the rollup's newest block. It is a quote and no promise, because the state
+   * A call's result on the rollup's newest block. It is a quote and no promise, because the state
    * may change before the xT runs.
    *
    * @param gasUsed without the binding's 6,200
