@@ -36,6 +36,10 @@
       <artifactId>ethereum-clients</artifactId>
     </dependency>
     <dependency>
+      <groupId>com.github.ben-manes.caffeine</groupId>
+      <artifactId>caffeine</artifactId>
+    </dependency>
+    <dependency>
       <groupId>network.superblock</groupId>
       <artifactId>messages</artifactId>
     </dependency>

@@ -11,12 +11,13 @@ contract StampedPing {
     mailbox = mailbox_;
   }
 
-  /// @notice Works like PingPong.ping, and puts the block's number into the message.
+  /// @notice Works like PingPong.ping, and puts the block's time and number into the message.
   function ping(uint256 peerChain, address peer, uint256 sessionId, bytes calldata data)
     external
     returns (bytes memory answer)
   {
-    mailbox.write(peerChain, peer, sessionId, "PING", abi.encodePacked(block.number, data));
+    bytes memory stamped = abi.encodePacked(block.timestamp, block.number, data);
+    mailbox.write(peerChain, peer, sessionId, "PING", stamped);
     answer = mailbox.read(peerChain, peer, sessionId, "PONG");
   }
 }

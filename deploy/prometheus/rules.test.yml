@@ -114,11 +114,46 @@ tests:
       - eval_time: 5m
         alertname: PlanningNodeFails
         exp_alerts:
+          - exp_labels: { severity: page, chain: "1" }
+            exp_annotations:
+              summary: Simulations on chain 1 fail, so none of its xTs is planned or prepared.
+              action: The label result of superblock_queue_planning_calls says whether to mend the node or the mailbox.
+              runbook: docs/operators/alerts.md#planningnodefails
+  - name: the planning node of one rollup is slow, and that of another one only now and then
+    interval: 1m
+    input_series:
+      - { series: 'superblock_queue_plan_rounds_total{chain="1",result="slow"}', values: '0+10x20' }
+      - { series: 'superblock_queue_plan_rounds_total{chain="2",result="slow"}', values: '0+10x20' }
+      - { series: 'superblock_queue_plan_rounds_total{chain="2",result="answered"}', values: '0+60x20' }
+    alert_rule_test:
+      - { eval_time: 4m, alertname: PlanningNodeSlow, exp_alerts: [] }
+      - eval_time: 9m
+        alertname: PlanningNodeSlow
+        exp_alerts:
           - exp_labels: { severity: warn, chain: "1" }
             exp_annotations:
-              summary: Simulations on chain 1 fail, so prepare and the relayer do not work for it.
-              action: Check that the rollup's planning node runs, has the APIs eth and debug, and gets its blocks.
-              runbook: docs/operators/alerts.md#planningnodefails
+              summary: Most rounds of plans on chain 1 take over a second.
+              action: Give the rollup's planning node more CPU, or a shorter way to the queue.
+              runbook: docs/operators/alerts.md#planningnodeslow
+  - name: one rollup contradicts its plans, a busy one some, a quiet one a few, and one finds them stale
+    interval: 1m
+    input_series:
+      - { series: 'superblock_queue_plan_votes_total{chain="1",result="contradicted"}', values: '0+10x20' }
+      - { series: 'superblock_queue_plan_votes_total{chain="1",result="confirmed"}', values: '0+1x20' }
+      - { series: 'superblock_queue_plan_votes_total{chain="2",result="contradicted"}', values: '0+10x20' }
+      - { series: 'superblock_queue_plan_votes_total{chain="2",result="confirmed"}', values: '0+60x20' }
+      - { series: 'superblock_queue_plan_votes_total{chain="3",result="contradicted"}', values: '0 1 2 3x17' }
+      - { series: 'superblock_queue_plan_votes_total{chain="4",result="stale"}', values: '0+60x20' }
+    alert_rule_test:
+      - { eval_time: 4m, alertname: PlansContradicted, exp_alerts: [] }
+      - eval_time: 9m
+        alertname: PlansContradicted
+        exp_alerts:
+          - exp_labels: { severity: warn, chain: "1" }
+            exp_annotations:
+              summary: The sequencer of chain 1 votes against most plans that were made for its state.
+              action: Check that the rollup's planning node runs the same client version and forks as its sequencer.
+              runbook: docs/operators/alerts.md#planscontradicted
   - name: a record is refused
     interval: 5s
     input_series:

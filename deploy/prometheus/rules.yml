@@ -174,11 +174,32 @@ groups:
           sum by (chain) (rate(superblock_queue_planning_calls_total{result!="answered"}[5m]))
           / sum by (chain) (rate(superblock_queue_planning_calls_total[5m])) > 0.5
         for: 2m
+        labels: { severity: page }
+        annotations:
+          summary: Simulations on chain {{ $labels.chain }} fail, so none of its xTs is planned or prepared.
+          action: The label result of superblock_queue_planning_calls says whether to mend the node or the mailbox.
+          runbook: docs/operators/alerts.md#planningnodefails
+      - alert: PlanningNodeSlow
+        expr: >-
+          sum by (chain) (rate(superblock_queue_plan_rounds_total{result="slow"}[10m]))
+          / sum by (chain) (rate(superblock_queue_plan_rounds_total[10m])) > 0.5
+        for: 5m
         labels: { severity: warn }
         annotations:
-          summary: Simulations on chain {{ $labels.chain }} fail, so prepare and the relayer do not work for it.
-          action: Check that the rollup's planning node runs, has the APIs eth and debug, and gets its blocks.
-          runbook: docs/operators/alerts.md#planningnodefails
+          summary: Most rounds of plans on chain {{ $labels.chain }} take over a second.
+          action: Give the rollup's planning node more CPU, or a shorter way to the queue.
+          runbook: docs/operators/alerts.md#planningnodeslow
+      - alert: PlansContradicted
+        expr: >-
+          sum by (chain) (rate(superblock_queue_plan_votes_total{result="contradicted"}[10m]))
+          / sum by (chain) (rate(superblock_queue_plan_votes_total[10m])) > 0.5
+          and sum by (chain) (increase(superblock_queue_plan_votes_total{result="contradicted"}[10m])) > 10
+        for: 5m
+        labels: { severity: warn }
+        annotations:
+          summary: The sequencer of chain {{ $labels.chain }} votes against most plans that were made for its state.
+          action: Check that the rollup's planning node runs the same client version and forks as its sequencer.
+          runbook: docs/operators/alerts.md#planscontradicted
       - alert: DeadLetters
         expr: >-
           sum by (topic, reason) (

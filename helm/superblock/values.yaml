@@ -30,7 +30,7 @@ l1:
 # A second geth takes users' calls off the first: secondClient: { node: "http://rpc:8545", engine: "http://rpc:8551" }
 #   "902": { sequencerUrl: "https://rpc.other-team.example", verifier: "http://third-geth:8551" }
 # A rollup needs runClients or a verifier, unless `superblock rollup admit --unverified` has waived that.
-# `planningNode` is the JSON-RPC on which the queue simulates: usually the verifier's, as it is with runClients.
+# `planningNode` is the JSON-RPC on which the queue plans xTs: usually the verifier's, as it is with runClients.
 # `opStack: { members: 1 }` puts the sequencer between op-node and the client: see examples/op-stack.yaml.
 # `trustedNode` is the JSON-RPC of your own replica of an OP Stack rollup. It says which blocks are finalized.
 # `storageClass` is for the sequencer's small volume, which holds the heads that it has sent last.

@@ -29,7 +29,7 @@ kafka:
   bootstrapServers: kafka-0.example.org:9093,kafka-1.example.org:9093,kafka-2.example.org:9093
   protocol: SASL_SSL
   clientCertificate: true
-  topics: { acls: true, users: true, retentionDays: 14, partitions: { sbcp.vote: 16, sbcp.mailbox: 16 } }
+  topics: { acls: true, users: true, retentionDays: 14, partitions: { sbcp.vote: 16, sbcp.block: 16 } }
 postgres: { url: "postgresql://postgres.example.org:6432/superblock", migrator: true }
 imagePullSecrets: [{ name: registry }]
 defaults:

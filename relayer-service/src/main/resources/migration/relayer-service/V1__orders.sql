@@ -12,7 +12,10 @@ CREATE TABLE relayed_order (
   aborts      integer NOT NULL,      -- how many of the order's xTs have aborted
   received_at timestamptz NOT NULL,
   changed_at  timestamptz NOT NULL,
-  caller      text NOT NULL          -- the name of the API key that posted it, or else the IP address
+  caller      text NOT NULL,         -- the name of the API key that posted it, or else the IP address
+  gas_limits  bigint NOT NULL,       -- those of all legs of the xT
+  stake       bigint NOT NULL,       -- the gas that the xT has taken from the user's credit
+  credit      bigint NOT NULL        -- the gas that it has earned its user, less the stakes not returned
 );
 
 -- A failed xT leaves its nonces unused, so a second xT of the same key would wait behind a gap.

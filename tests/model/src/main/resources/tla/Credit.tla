@@ -1,6 +1,6 @@
 ------------------------------- MODULE Credit -------------------------------
-(* A design that the services do not run yet: the publisher plans an xT's   *)
-(* messages beforehand, and credit limits who may spoil a plan.             *)
+(* The publisher plans an xT's messages beforehand, and credit limits who   *)
+(* may spoil a plan. See docs/protocol.md, "Credit".                        *)
 (*                                                                          *)
 (* An xT that fails pays nothing, and its whole bundle has run in vain.     *)
 (* This model shows how much an attacker can waste in the ways that         *)

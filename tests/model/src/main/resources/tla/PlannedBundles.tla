@@ -1,6 +1,6 @@
 --------------------------- MODULE PlannedBundles ---------------------------
-(* A design that the services do not run yet: the publisher plans an xT's   *)
-(* messages beforehand, and the rollups only confirm them.                  *)
+(* The publisher plans an xT's messages beforehand, and the rollups only    *)
+(* confirm them. See docs/protocol.md, "Plans".                             *)
 (*                                                                          *)
 (* An honest publisher's plan can be stale or wrong. This model shows what  *)
 (* then becomes of each xT of a bundle, and who is at fault. In each xT,    *)

@@ -1,6 +1,6 @@
 -------------------------- MODULE PlannedMessages --------------------------
-(* A design that the services do not run yet: the publisher plans an xT's   *)
-(* messages beforehand, and the rollups only confirm them.                  *)
+(* The publisher plans an xT's messages beforehand, and the rollups only    *)
+(* confirm them. See docs/protocol.md, "Plans".                             *)
 (*                                                                          *)
 (* A dishonest publisher can invent messages, reorder them, and show each   *)
 (* rollup another plan. This model shows what honest sequencers must check  *)

@@ -36,8 +36,6 @@ CREATE TABLE xt (
   expires_at timestamptz NOT NULL,
   status text NOT NULL,
   attempts integer NOT NULL,
-  -- The publisher tells offers apart by all starts of an xT, also those of earlier submissions.
-  earlier_attempts integer NOT NULL DEFAULT 0,
   -- Its last instance.
   slot bigint,
   sequence bigint,
@@ -45,16 +43,17 @@ CREATE TABLE xt (
   l1_transaction bytea,
   -- Why it was aborted or queued again last, in JSON.
   reason text,
-  -- The lane in which it may be offered. Without one it is held back, and checked again at check_at.
-  lane text,
+  -- The gas limits of all its legs, and the gas that it has taken from each signer's credit.
+  gas_limits bigint NOT NULL,
+  stake bigint NOT NULL,
+  -- Whether that credit covers it. With NULL it is held back, and checked again at check_at.
+  covered boolean,
   check_at timestamptz,
-  -- Whether it was offered since it got its lane. A newcomer is simulated before its first offer.
-  was_offered boolean NOT NULL DEFAULT false,
   -- Whether it has ended before, and was submitted again.
   resent boolean NOT NULL DEFAULT false,
   -- The xT that has taken one of its nonces. A replaced xT is also withdrawn.
   replaced_by bytea,
-  -- The slot for which it is offered, until that slot decides it or is over.
+  -- The slot for which the leader plans and offers it, until that slot decides it or is over.
   offered_slot bigint,
   ended_at timestamptz
 );
@@ -65,7 +64,7 @@ CREATE INDEX xt_instance ON xt (slot, sequence);
 CREATE INDEX xt_offered ON xt (offered_slot) WHERE offered_slot IS NOT NULL;
 CREATE INDEX xt_expiring ON xt (expires_at) WHERE status = 'QUEUED';
 CREATE INDEX xt_held_back ON xt (check_at, rank)
-  WHERE lane IS NULL AND status = 'QUEUED' AND offered_slot IS NULL;
+  WHERE covered IS NULL AND status = 'QUEUED' AND offered_slot IS NULL;
 CREATE INDEX xt_superblock ON xt (superblock) WHERE superblock IS NOT NULL;
 CREATE INDEX xt_ended ON xt (ended_at) WHERE ended_at IS NOT NULL;
 
@@ -89,6 +88,7 @@ CREATE TABLE leg_result (
   sequence bigint NOT NULL,
   -- Orders the runs within the instance: first its votes, then the blocks that held it.
   run bigint NOT NULL,
+  gas_used bigint NOT NULL,
   -- A LegReport in JSON.
   result text NOT NULL,
   PRIMARY KEY (xt, chain)
@@ -107,13 +107,13 @@ CREATE TABLE rollup_finality (chain bigint PRIMARY KEY, finalized bigint NOT NUL
 -- The pairs of rollups that run no xT in the last slot of the log. The lower chain id comes first.
 CREATE TABLE suspended_pair (first bigint NOT NULL, second bigint NOT NULL, PRIMARY KEY (first, second));
 
--- The queue's order, for each chain and lane: the xTs in QUEUED that have a lane and no offer.
+-- The queue's order, for each chain: the xTs in QUEUED that are not held back and have no offer.
 CREATE TABLE candidate (
   chain bigint NOT NULL,
-  lane text NOT NULL,
+  covered boolean NOT NULL,
   rank bigint NOT NULL,
   xt bigint NOT NULL,
-  PRIMARY KEY (chain, lane, rank, xt)
+  PRIMARY KEY (chain, covered, rank, xt)
 );
 
 -- Counts each signer's xTs in QUEUED or WITHDRAWING.
@@ -176,20 +176,16 @@ CREATE TABLE xt_transaction (
 
 CREATE INDEX xt_transaction_by_hash ON xt_transaction (hash);
 
--- A signer has one reputation for each set of rollups. Both numbers decay from updated_at on.
-CREATE TABLE reputation (
+-- A signer has one credit for each set of rollups. The stakes of its xTs are taken from it already.
+CREATE TABLE credit (
   signer bytea NOT NULL,
   chains bigint[] NOT NULL,
-  credit double precision NOT NULL,
-  failures double precision NOT NULL,
+  gas bigint NOT NULL,
   updated_at timestamptz NOT NULL,
   PRIMARY KEY (signer, chains)
 );
 
-CREATE INDEX reputation_updated ON reputation (updated_at);
-
--- The faults that were counted. Each counts once for an xT, however often somebody sends it again.
-CREATE TABLE penalty (binding bytea NOT NULL, fault text NOT NULL, PRIMARY KEY (binding, fault));
+CREATE INDEX credit_updated ON credit (updated_at);
 
 CREATE TABLE event (
   id bigint GENERATED ALWAYS AS IDENTITY PRIMARY KEY,

@@ -13,12 +13,13 @@ import org.springframework.stereotype.Component;
 
 /**
  * Lends each key to one xT at a time. Postgres knows the keys of stored xTs, so this class adds
- * only those whose xT is being prepared. Safe for many threads.
+ * only those whose xT is being prepared. The first half of the keys serves only the orders that
+ * their users' credit covers, and the second half only the others. Safe for many threads.
  */
 @Component
 public final class KeyPool {
 
-  /** The first keys get the most commits, and so the best standing in the queue. */
+  /** The first keys get the most commits, and so the most credit in the queue. */
   private final SequencedMap<Address, SigningKey> keys = new LinkedHashMap<>();
 
   private final List<Address> addresses;
@@ -39,10 +40,19 @@ public final class KeyPool {
   }
 
   /** Returns a free key. Give it back once its xT is stored, or if there is no xT. */
-  synchronized Optional<SigningKey> take() {
+  synchronized Optional<SigningKey> take(boolean isCovered) {
+    var half = addresses.size() / 2;
+    var fitting =
+        Set.copyOf(
+            isCovered
+                ? addresses.subList(0, Math.max(half, 1))
+                : addresses.subList(half, addresses.size()));
     var busy = new HashSet<>(lent);
     orders.busySenders().toIterable().forEach(row -> busy.add(row.sender()));
-    var free = keys.values().stream().filter(key -> !busy.contains(key.address())).findFirst();
+    var free =
+        keys.values().stream()
+            .filter(key -> fitting.contains(key.address()) && !busy.contains(key.address()))
+            .findFirst();
     free.ifPresent(key -> lent.add(key.address()));
     return free;
   }
@@ -51,7 +61,7 @@ public final class KeyPool {
     lent.remove(key.address());
   }
 
-  /** Uses all other keys first, because this one has lost standing or lacks ether. */
+  /** Uses all other keys first, because this one has lost credit or lacks ether. */
   synchronized void useLast(Address address) {
     var key = keys.get(address);
     if (key != null) {

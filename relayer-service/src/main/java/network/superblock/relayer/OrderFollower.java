@@ -6,14 +6,12 @@ import java.math.BigInteger;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
-import java.util.List;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Supplier;
 import network.superblock.client.SuperblockClient;
 import network.superblock.ethereum.ChainId;
 import network.superblock.relayer.postgres.OrderRepository;
-import network.superblock.relayer.postgres.OrderRepository.OrderRow;
 import network.superblock.relayer.postgres.OrderRepository.Status;
 import network.superblock.service.lifecycle.Failures;
 import network.superblock.service.lifecycle.OutageLog;
@@ -36,9 +34,6 @@ final class OrderFollower implements ServiceTask {
   /** Most xTs are decided within this time. */
   private static final Duration POLL = Duration.ofMillis(400);
 
-  /** Users follow their xTs themselves, so a look is urgent only if the keys run out. */
-  private static final Duration UNHURRIED = Duration.ofSeconds(3);
-
   private static final Duration BETWEEN_BALANCES = Duration.ofMinutes(1);
 
   /** Permit2 still refuses an older order, because its nonce is used. */
@@ -57,7 +52,6 @@ final class OrderFollower implements ServiceTask {
   private final KeyPool keys;
   private final SuperblockClient network;
   private final InstantSource clock;
-  private volatile Instant lastLook = Instant.MIN;
 
   OrderFollower(
       RelayerProperties settings,
@@ -105,19 +99,9 @@ final class OrderFollower implements ServiceTask {
     return orders
         .inStatus(Status.RELAYING, ago(POLL))
         .collectList()
-        .filter(this::isTimeToLook)
         .flatMapMany(Flux::fromIterable)
         .flatMapDelayError(row -> blocking(() -> relay.follow(row)), AT_A_TIME, 1)
         .then();
-  }
-
-  private boolean isTimeToLook(List<OrderRow> relaying) {
-    var isTime =
-        2 * relaying.size() >= keys.addresses().size() || !lastLook.isAfter(ago(UNHURRIED));
-    if (isTime) {
-      lastLook = clock.instant();
-    }
-    return isTime;
   }
 
   private Mono<Void> retryOrders() {

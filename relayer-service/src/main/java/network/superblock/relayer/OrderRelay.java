@@ -7,14 +7,18 @@ import java.math.BigDecimal;
 import java.time.Duration;
 import java.time.InstantSource;
 import java.time.temporal.ChronoUnit;
+import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
+import java.util.concurrent.Callable;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Supplier;
+import java.util.stream.Stream;
 import network.superblock.api.order.SignedOrder;
 import network.superblock.api.xt.XtReason;
+import network.superblock.api.xt.XtReport;
 import network.superblock.api.xt.XtSubmission;
 import network.superblock.client.ApiException;
 import network.superblock.client.SuperblockClient;
@@ -26,6 +30,7 @@ import network.superblock.protocol.XtId;
 import network.superblock.protocol.message.XtRequest;
 import network.superblock.protocol.message.vote.VoteRefusal;
 import network.superblock.protocol.queue.StatusName;
+import network.superblock.protocol.scp.LegBudget;
 import network.superblock.relayer.RelayResult.Busy;
 import network.superblock.relayer.RelayResult.Refusal;
 import network.superblock.relayer.RelayResult.Refused;
@@ -34,6 +39,7 @@ import network.superblock.relayer.RelayResult.WouldFail;
 import network.superblock.relayer.postgres.OrderRepository;
 import network.superblock.relayer.postgres.OrderRepository.OrderRow;
 import network.superblock.relayer.postgres.OrderRepository.Status;
+import network.superblock.relayer.postgres.OrderRepository.UserCredit;
 import network.superblock.relayer.postgres.OrderRepository.UserHistory;
 import network.superblock.service.failpoint.Failpoints;
 import network.superblock.service.jsonrpc.FairCalls;
@@ -63,12 +69,13 @@ public final class OrderRelay {
   private static final Duration LONGEST_RELAY = Duration.ofHours(1);
   private static final Busy WILL_TRY_AGAIN =
       new Busy("The order's xT did not commit, and the relayer will try again. Ask again");
+  private static final Busy NOT_COVERED = new Busy("The user's credit does not cover the order");
   private static final Logger log = LoggerFactory.getLogger(OrderRelay.class);
 
-  private record Attempt(String caller, SigningKey key, boolean followsAborts) {}
+  private record Attempt(String caller, SigningKey key, boolean isCovered, boolean followsAborts) {}
 
-  /** The queue runs eight simulations for one caller, such as the relayer. */
-  private final FairCalls turns = new FairCalls("relay", 8, 6, Duration.ofSeconds(1));
+  /** The queue runs eight simulations for the relayer, while the other places sign and submit. */
+  private final FairCalls turns = new FairCalls("relay", 16, 6, Duration.ofSeconds(1));
 
   /** All callers whose orders keep failing share one slow place. */
   private final FairCalls slowTurns = FairCalls.paced("relay-slowly", 1, Duration.ZERO);
@@ -104,12 +111,21 @@ public final class OrderRelay {
 
   /**
    * Relays an order, or finds its xT. Callers take turns, so one caller's slow orders do not stand
-   * before another's.
+   * before another's. A user with credit has turns of its own, because many may share an address.
    */
   public Mono<RelayResult> relay(String caller, SignedOrder signed) {
-    return (failing.contains(caller, clock.instant()) ? slowTurns : turns)
-        .run(caller, () -> alone(signed.id(), () -> advance(caller, signed)))
-        .timeout(PATIENCE, Mono.just(new Busy("The relayer has no answer yet. Ask again")));
+    Callable<RelayResult> step = () -> alone(signed.id(), () -> advance(caller, signed));
+    var answer =
+        creditOf(caller, signed)
+            .map(credit -> nameInLine(caller, signed, credit))
+            .flatMap(name ->
+                (failing.contains(name, clock.instant()) ? slowTurns : turns).run(name, step));
+    return answer.timeout(
+        PATIENCE, Mono.just(new Busy("The relayer has no answer yet. Ask again")));
+  }
+
+  private static String nameInLine(String caller, SignedOrder signed, UserCredit credit) {
+    return credit.gas() > 0 ? signed.user().toString() : caller;
   }
 
   /** Learns the fate of a stored xT, and submits it if the queue does not know it. */
@@ -163,30 +179,40 @@ public final class OrderRelay {
     if (row.status() != Status.RELAYING) {
       return row.status() == Status.COMMITTED ? new Relayed(row.xt(), false) : WILL_TRY_AGAIN;
     }
-    var status = statusOf(row.xt());
-    if (status.isEmpty()) {
+    var report = reportOf(row.xt());
+    if (report.isEmpty()) {
       return submit(
           row.id(), row.sender(), row.xt(), json.readValue(row.signedXt(), XtSubmission.class));
     }
-    return switch (status.get()) {
+    var status = report.get().status();
+    return switch (status) {
       case QUEUED, WITHDRAWING, STARTED -> new Relayed(row.xt(), false);
       case COMMITTED, INCLUDED, SETTLED, PUBLISHED, FINALIZED, BROKEN -> {
-        if (isTrue(orders.end(row.id(), row.xt(), Status.COMMITTED, 0, clock.instant()))) {
+        var gas = gasUsedBy(report.get());
+        if (isTrue(orders.end(row.id(), row.xt(), Status.COMMITTED, 0, gas, clock.instant()))) {
           countXt("committed");
         }
         yield new Relayed(row.xt(), false);
       }
       case ABORTED, EXPIRED, WITHDRAWN, REPLACED -> {
-        countXt(status.get().name().toLowerCase(Locale.ROOT));
-        yield failed(row.id(), row.sender(), row.xt(), status.get() == StatusName.ABORTED);
+        countXt(status.name().toLowerCase(Locale.ROOT));
+        yield failed(row.id(), row.sender(), row.xt(), status == StatusName.ABORTED);
       }
     };
   }
 
+  private static long gasUsedBy(XtReport xt) {
+    return Stream.ofNullable(xt.results())
+        .flatMap(List::stream)
+        .flatMap(leg -> leg.transactions().stream())
+        .mapToLong(transaction -> Math.min(transaction.gasUsed(), LegBudget.GAS_USED))
+        .sum();
+  }
+
   /** Returns nothing if the queue does not know the xT. */
-  private Optional<StatusName> statusOf(XtId xt) {
+  private Optional<XtReport> reportOf(XtId xt) {
     try {
-      return Optional.of(network.xts().get(xt).status());
+      return Optional.of(network.xts().get(xt));
     } catch (ApiException.Refused e) {
       if (e.is("not-found")) {
         return Optional.empty();
@@ -197,7 +223,7 @@ public final class OrderRelay {
 
   private RelayResult failed(Hash32 id, Address sender, XtId xt, boolean aborted) {
     keys.useLast(sender);
-    orders.end(id, xt, Status.WAITING, aborted ? 1 : 0, clock.instant()).block();
+    orders.end(id, xt, Status.WAITING, aborted ? 1 : 0, 0, clock.instant()).block();
     return WILL_TRY_AGAIN;
   }
 
@@ -223,29 +249,38 @@ public final class OrderRelay {
     if (refusal.isPresent()) {
       return refusal.get();
     }
+    var credit = requireNonNull(creditOf(caller, signed).block());
+    var result = credit.mayCoverNext() ? attempt(caller, signed, credit, true) : NOT_COVERED;
+    return result.equals(NOT_COVERED) ? attempt(caller, signed, credit, false) : result;
+  }
+
+  private RelayResult attempt(
+      String caller, SignedOrder signed, UserCredit credit, boolean isCovered) {
     var history = historyOf(caller, signed);
-    refusal = refusalOfUser(history);
+    var refusal = refusalOfUser(isCovered, history);
     if (refusal.isPresent()) {
       return refusal.get();
     }
-    var key = keys.take();
+    var key = keys.take(isCovered);
     if (key.isEmpty()) {
       return new Busy("All of the relayer's keys are in use. Try again in a moment");
     }
     try {
-      var result =
-          prepare(
-              new Attempt(caller, key.get(), history.aborts() > 0 || history.callerAborts() > 0),
-              signed);
+      var followsAborts = history.aborts() > 0 || history.callerAborts() > 0;
+      var result = prepare(new Attempt(caller, key.get(), isCovered, followsAborts), signed);
       if (result instanceof WouldFail || result instanceof Refused) {
-        failing.failed(caller, clock.instant());
+        failing.failed(nameInLine(caller, signed, credit), clock.instant());
       } else if (result instanceof Relayed) {
-        failing.passed(caller);
+        failing.passed(nameInLine(caller, signed, credit));
       }
       return result;
     } finally {
       keys.giveBack(key.get());
     }
+  }
+
+  private Mono<UserCredit> creditOf(String caller, SignedOrder signed) {
+    return orders.creditOf(caller, signed.user()).defaultIfEmpty(UserCredit.NONE);
   }
 
   private UserHistory historyOf(String caller, SignedOrder signed) {
@@ -256,10 +291,10 @@ public final class OrderRelay {
             .block());
   }
 
-  private Optional<Refused> refusalOfUser(UserHistory history) {
+  private Optional<Refused> refusalOfUser(boolean isCovered, UserHistory history) {
     return history.sameNonce() > 0
         ? Optional.of(new Refused(Refusal.NONCE_TAKEN, "Another order of yours has this nonce"))
-        : terms.refusalOfUser(history.open(), history.aborts(), history.callerAborts());
+        : terms.refusalOfUser(isCovered, history.open(), history.aborts(), history.callerAborts());
   }
 
   private RelayResult prepare(Attempt attempt, SignedOrder signed) {
@@ -328,8 +363,7 @@ public final class OrderRelay {
       }
     }
     // Other orders of the user may have been stored during the simulation.
-    var obstacle =
-        alone(signed.user(), () -> store(attempt.caller(), signed, sender, xt.id(), body));
+    var obstacle = alone(signed.user(), () -> store(attempt, signed, xt, body));
     if (obstacle.isPresent()) {
       return obstacle.get();
     }
@@ -351,10 +385,16 @@ public final class OrderRelay {
 
   /** Returns why the xT was not stored. */
   private Optional<RelayResult> store(
-      String caller, SignedOrder signed, Address sender, XtId xt, XtSubmission body) {
-    var refusal = refusalOfUser(historyOf(caller, signed));
+      Attempt attempt, SignedOrder signed, XtRequest xt, XtSubmission body) {
+    var caller = attempt.caller();
+    var refusal = refusalOfUser(attempt.isCovered(), historyOf(caller, signed));
     if (refusal.isPresent()) {
       return Optional.of(refusal.get());
+    }
+    var gasLimits = LegBudget.gasLimitOf(xt);
+    if (attempt.isCovered()
+        && !requireNonNull(creditOf(caller, signed).block()).covers(gasLimits)) {
+      return Optional.of(NOT_COVERED);
     }
     var stored =
         orders
@@ -365,9 +405,11 @@ public final class OrderRelay {
                 signed.user(),
                 nonceOf(signed),
                 json.writeValueAsString(signed),
-                sender,
-                xt,
+                attempt.key().address(),
+                xt.id(),
                 json.writeValueAsString(body),
+                gasLimits,
+                attempt.isCovered() ? gasLimits : 0,
                 clock.instant())
             .onErrorReturn(DuplicateKeyException.class, false);
     return isTrue(stored)

@@ -12,7 +12,7 @@ import network.superblock.relayer.RelayResult.Refused;
 /** Decides whether the relayer takes an order, before it spends a simulation on it. */
 record OrderTerms(RelayerProperties settings) {
 
-  /** An order that expires while it runs would cost the relayer its standing. */
+  /** An order that expires while it runs would cost the relayer's key its stake. */
   static final Duration LEAST_LIFETIME = Duration.ofSeconds(15);
 
   /** A user's aborted xTs count for this long. */
@@ -21,7 +21,7 @@ record OrderTerms(RelayerProperties settings) {
   private static final int MAX_OPEN = 4;
   private static final int MAX_ABORTS = 3;
 
-  /** New users cost nothing, and the queue bans a key after 50 aborts. */
+  /** New users cost nothing, so the limit for each user is not enough. */
   private static final int MAX_CALLER_ABORTS = 20;
 
   Optional<Refused> refusalOf(SignedOrder signed, Instant now) {
@@ -55,20 +55,21 @@ record OrderTerms(RelayerProperties settings) {
   }
 
   /**
-   * Limits a user, and whoever posts the user's orders.
+   * Limits a user, and whoever posts the user's orders. A covered order pays for its abort with
+   * credit, so earlier aborts do not stop it.
    *
    * @param open how many other orders of the user are under way
    * @param aborts how many xTs of the user's orders have aborted within {@link #MEMORY}
    * @param callerAborts the same for all users of the caller, less one for each commit
    */
-  Optional<Refused> refusalOfUser(long open, long aborts, long callerAborts) {
-    if (callerAborts >= MAX_CALLER_ABORTS) {
+  Optional<Refused> refusalOfUser(boolean isCovered, long open, long aborts, long callerAborts) {
+    if (!isCovered && callerAborts >= MAX_CALLER_ABORTS) {
       return refused(
           Refusal.USER_LIMIT,
           "Too many orders from your IP address or API key have aborted. Wait %d minutes"
               .formatted(MEMORY.toMinutes()));
     }
-    if (aborts >= MAX_ABORTS) {
+    if (!isCovered && aborts >= MAX_ABORTS) {
       return refused(
           Refusal.USER_LIMIT,
           "%d of your xTs have aborted. Wait %d minutes".formatted(aborts, MEMORY.toMinutes()));

@@ -25,7 +25,7 @@ class KeyPoolTest {
   /** Postgres answers with these keys of stored xTs. */
   private Flux<Address> stored = Flux.empty();
 
-  private final KeyPool pool = poolOf(key(1), key(2), key(3));
+  private final KeyPool pool = poolOf(key(1), key(2), key(3), key(4), key(5), key(6));
 
   @Test
   void eachKeyIsLentOnce() {
@@ -33,14 +33,26 @@ class KeyPoolTest {
   }
 
   @Test
+  void ordersWithoutCreditGetOnlyTheSecondHalfOfTheKeys() {
+    assertThat(takeAll(false)).isEqualTo(pool.addresses().subList(3, 6));
+    assertThat(takeAll(true)).containsExactly(FIRST, SECOND, THIRD);
+  }
+
+  @Test
+  void aSingleKeyServesAllOrders() {
+    assertThat(poolOf(key(1)).take(true)).isPresent();
+    assertThat(poolOf(key(1)).take(false)).isPresent();
+  }
+
+  @Test
   void aKeyThatComesBackIsTheFirstChoiceAgain() {
-    pool.giveBack(pool.take().orElseThrow());
+    pool.giveBack(pool.take(true).orElseThrow());
     assertThat(takeAll()).containsExactly(FIRST, SECOND, THIRD);
   }
 
   @Test
   void aKeyStaysBusyUntilItsStoredXtEnds() {
-    var key = pool.take().orElseThrow();
+    var key = pool.take(true).orElseThrow();
     stored = Flux.just(key.address());
     pool.giveBack(key);
     assertThat(takeAll()).containsExactly(SECOND, THIRD);
@@ -53,7 +65,7 @@ class KeyPoolTest {
   void aFailedKeyGoesLastButTheListKeepsItsOrder() {
     pool.useLast(FIRST);
     assertThat(takeAll()).containsExactly(SECOND, THIRD, FIRST);
-    assertThat(pool.addresses()).containsExactly(FIRST, SECOND, THIRD);
+    assertThat(pool.addresses()).startsWith(FIRST, SECOND, THIRD);
   }
 
   @Test
@@ -66,7 +78,7 @@ class KeyPoolTest {
   @Test
   void anOutageOfPostgresLendsNoKeyAndLosesNone() {
     stored = Flux.error(new IllegalStateException("Postgres is away"));
-    assertThatThrownBy(pool::take).hasMessage("Postgres is away");
+    assertThatThrownBy(() -> pool.take(true)).hasMessage("Postgres is away");
 
     stored = Flux.empty();
     assertThat(takeAll()).containsExactly(FIRST, SECOND, THIRD);
@@ -84,9 +96,13 @@ class KeyPoolTest {
         .hasMessageNotContaining("5e5e");
   }
 
-  /** The limit ends the test if the pool lends a key twice. */
   private List<Address> takeAll() {
-    return Stream.generate(pool::take)
+    return takeAll(true);
+  }
+
+  /** The limit ends the test if the pool lends a key twice. */
+  private List<Address> takeAll(boolean isCovered) {
+    return Stream.generate(() -> pool.take(isCovered))
         .limit(4)
         .flatMap(Optional::stream)
         .map(SigningKey::address)

@@ -76,14 +76,23 @@ class OrderTermsTest {
 
   @Test
   void aUserWaitsAfterFourOpenOrdersOrThreeAborts() {
-    assertThat(PAID.refusalOfUser(3, 2, 19)).isEmpty();
-    assertThat(PAID.refusalOfUser(4, 0, 0).map(Refused::refusal)).contains(Refusal.USER_LIMIT);
-    assertThat(PAID.refusalOfUser(0, 3, 0).map(Refused::refusal)).contains(Refusal.USER_LIMIT);
+    assertThat(PAID.refusalOfUser(false, 3, 2, 19)).isEmpty();
+    assertThat(PAID.refusalOfUser(false, 4, 0, 0).map(Refused::refusal))
+        .contains(Refusal.USER_LIMIT);
+    assertThat(PAID.refusalOfUser(false, 0, 3, 0).map(Refused::refusal))
+        .contains(Refusal.USER_LIMIT);
   }
 
   @Test
   void aCallerWaitsAfterTwentyAbortsOfNewUsers() {
-    assertThat(PAID.refusalOfUser(0, 0, 20).map(Refused::refusal)).contains(Refusal.USER_LIMIT);
+    assertThat(PAID.refusalOfUser(false, 0, 0, 20).map(Refused::refusal))
+        .contains(Refusal.USER_LIMIT);
+  }
+
+  @Test
+  void abortsDoNotStopACoveredOrderButOpenOrdersDo() {
+    assertThat(PAID.refusalOfUser(true, 3, 3, 20)).isEmpty();
+    assertThat(PAID.refusalOfUser(true, 4, 0, 0)).isPresent();
   }
 
   private static SignedOrder paying(BigInteger fee) {

@@ -81,6 +81,9 @@ final class SequencerLoop {
       if (input instanceof SequencerInput.SlotRecordRead(var record)) {
         Failpoints.reach("sequencer.read", List.of(record));
       }
+      if (input instanceof SequencerInput.NextBlockPlanned(var next)) {
+        monitor.planned(next);
+      }
       var now = clock.instant();
       sequencer.on(input, now).forEach(effect -> carryOut(effect, now));
       outbox.flush();

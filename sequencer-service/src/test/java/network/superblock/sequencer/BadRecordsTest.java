@@ -7,16 +7,14 @@ import static org.awaitility.Awaitility.await;
 
 import java.util.List;
 import java.util.stream.Stream;
-import network.superblock.ethereum.Bytes;
 import network.superblock.ethereum.ChainId;
 import network.superblock.messages.Sender;
 import network.superblock.messages.Topic;
 import network.superblock.protocol.VoteNumber;
-import network.superblock.protocol.mailbox.MailboxMessage;
-import network.superblock.protocol.message.CircBatch;
 import network.superblock.protocol.message.Vote;
 import network.superblock.protocol.message.XtRequest;
-import network.superblock.protocol.message.vote.CircMessage;
+import network.superblock.protocol.message.vote.Ballot;
+import network.superblock.protocol.message.vote.VoteRefusal;
 import network.superblock.service.kafka.Impostor;
 import network.superblock.testkit.RawTopics;
 import network.superblock.testkit.SpoiledTopics;
@@ -31,7 +29,7 @@ class BadRecordsTest {
 
   private static final Sender OTHER = new Sender.Sequencer(new ChainId(70_099));
   private static final List<String> READ =
-      Stream.of(Topic.SLOT, Topic.VOTE, Topic.BLOCK, Topic.MAILBOX, Topic.BLOCK_VERDICT)
+      Stream.of(Topic.SLOT, Topic.VOTE, Topic.BLOCK, Topic.BLOCK_VERDICT)
           .map(Topic::topicName)
           .toList();
 
@@ -51,17 +49,16 @@ class BadRecordsTest {
 
       // Signed well, by a sequencer of the network, but it says to come from another chain.
       var xt = PingPongXts.next(rollup);
-      var instance = publisher.start(xt);
-      var header = PingPongXts.pongTo(xt, rollup).header();
-      var lie = new MailboxMessage(header, Bytes.of("lie".getBytes(UTF_8)));
-      var circ = new CircBatch(instance, List.of(new CircMessage(xt.id(), lie)));
+      var instance = publisher.start(xt, PingPongXts.planOf(xt, rollup));
+      var refusal = new VoteRefusal(VoteRefusal.Cause.EXECUTION_FAILED, "a lie");
+      var against = new Ballot.Abort(refusal, List.of(xt.id()));
+      var lie = new Vote(instance, xt.id(), rollup.chain(), VoteNumber.NONE.next(), against);
       raw.write(
           new Impostor(TestNetwork.ID.value(), OTHER, TestNetwork.keyOf(OTHER))
-              .sign(Topic.MAILBOX, circ));
-      var reason = "IMPERSONATION: " + OTHER + " speaks for chain " + header.source();
+              .sign(Topic.VOTE, lie));
+      var reason = "IMPERSONATION: " + OTHER + " speaks for chain " + rollup.chain();
       await().atMost(PATIENCE).until(() -> refusals(raw).contains(reason));
 
-      publisher.deliver(instance, xt, PingPongXts.pongTo(xt, rollup));
       build(xt, publisher.vote(instance, VoteNumber.NONE.next()), rollup, sequencer);
       spoiled.awaitPutAside();
     }
@@ -76,7 +73,7 @@ class BadRecordsTest {
   }
 
   private static List<String> refusals(RawTopics raw) {
-    return raw.read(Topic.MAILBOX.deadLetterTopicName()).stream()
+    return raw.read(Topic.VOTE.deadLetterTopicName()).stream()
         .map(letter -> new String(letter.headers().lastHeader("sbcp-refusal").value(), UTF_8))
         .toList();
   }

@@ -22,6 +22,7 @@ import network.superblock.messages.Sender;
 import network.superblock.protocol.NetworkId;
 import network.superblock.service.simulation.QueueToken;
 import network.superblock.service.simulation.SimulateLegRequest;
+import network.superblock.service.simulation.SimulationJson;
 import network.superblock.service.simulation.SimulationPurpose;
 import network.superblock.testkit.RunningService;
 import network.superblock.testkit.TestNetwork;
@@ -114,6 +115,19 @@ class CredentialsTest {
                 own.replace("OFFER", "USER"),
                 "OFFER a 1 0x00"))
         .noneMatch(token -> maySimulate(QueueToken.HEADER, token));
+  }
+
+  @Test
+  void onlyTheQueuesPlannerCanRunABundlesRound() {
+    var key = TestNetwork.keyOf(QUEUE);
+    var now = network.clock().instant();
+    var plan = QueueToken.sign(networkId, CHAIN, SimulationPurpose.PLAN, QUEUE, key, now).header();
+    var screening = token(CHAIN, key, Duration.ZERO);
+    var method = SimulationJson.BUNDLE_METHOD;
+
+    assertThat(call(method, QueueToken.HEADER, plan).at("/error/code").asInt()).isEqualTo(-32602);
+    assertThat(call(method, QueueToken.HEADER, screening).toString()).contains("only the queue");
+    assertThat(call(method, AUTHORIZATION, "Bearer submit").toString()).contains("only the queue");
   }
 
   @Test

@@ -10,7 +10,6 @@ import static network.superblock.sequencer.TestRollup.BOB;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.math.BigInteger;
-import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
@@ -18,6 +17,7 @@ import network.superblock.contracts.PingPongContract;
 import network.superblock.ethereum.Address;
 import network.superblock.ethereum.Bytes;
 import network.superblock.ethereum.Hash32;
+import network.superblock.ethereum.jsonrpc.JsonRpcException;
 import network.superblock.ethereum.transaction.Authorization;
 import network.superblock.ethereum.transaction.SignedTransaction;
 import network.superblock.ethereum.transaction.Transaction;
@@ -32,7 +32,9 @@ import network.superblock.protocol.scp.SimulationResult;
 import network.superblock.protocol.scp.SimulationResult.Failed;
 import network.superblock.protocol.scp.SimulationResult.MissingMessage;
 import network.superblock.protocol.scp.SimulationResult.Succeeded;
+import network.superblock.protocol.sequencer.client.ClientAnswer;
 import network.superblock.protocol.sequencer.client.ClientAnswer.TopRefused;
+import network.superblock.protocol.sequencer.client.ClientCommand;
 import network.superblock.service.simulation.SimulateLegRequest.Call;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
@@ -42,7 +44,10 @@ import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.api.Timeout;
 import org.web3j.crypto.ContractUtils;
 
-/** Trials and simulations must judge hostile legs alike, on every client. */
+/**
+ * Trials and simulations must judge hostile legs alike, on every client. Only a traced simulation
+ * counts calls, and sees a failed read that a contract catches.
+ */
 @Timeout(120)
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 abstract class HostileLegsContract {
@@ -71,21 +76,82 @@ abstract class HostileLegsContract {
   }
 
   @Test
-  void anHonestExchangeNeedsNoTraceAndAMissImportsNothing() {
+  void anHonestExchangeNeedsOneImportAndOnlyAMissNeedsATrace() {
     var ping = legs.program().write(1).read(2).write(3);
 
     var waiting = missing(legs.run(NOTHING, ping), 2, 1);
-    assertThat(legs.calls).doesNotContain("watch", "execute");
+    assertThat(legs.calls).containsOnlyOnce("build", "execute", "trace");
 
     assertThat(legs.run(answerTo(waiting), ping)).isInstanceOf(Succeeded.class);
-    assertThat(legs.calls).doesNotContain("watch");
+    assertThat(legs.calls).containsOnlyOnce("build", "execute").doesNotContain("trace");
+  }
+
+  @Test
+  void allFailedLegsOfABundleShareOneTrace() {
+    var reverting = legs.sign(ALICE, legs.program().write(1), legs.program().add("60015ffd"));
+    var waiting = legs.sign(BOB, legs.program().write(2), legs.program().write(3).read(4));
+
+    var results = resultsOf(legs.command(List.of(reverting, waiting), NOTHING));
+
+    var refusal = assertRefused(results.getFirst(), EXECUTION_FAILED);
+    assertThat(refusal.revertData().size()).isOne();
+    assertThat(refusal.transaction()).map(VoteRefusal.LegTransaction::index).contains(1);
+    missing(results.getLast(), 4, 2, 3);
+    assertThat(legs.calls).containsOnlyOnce("trace");
+  }
+
+  @Test
+  void aFailedLegIsBlamedWithoutAReasonIfATraceWouldEndTooLate() {
+    legs.delay("execute", TestLegs.TIME_LEFT.plusSeconds(1));
+
+    var result = legs.trial(legs.sign(ALICE, legs.program().read(1)), NOTHING);
+
+    assertThat(assertRefused(result, EXECUTION_FAILED).transaction()).isPresent();
+    assertThat(legs.calls).doesNotContain("trace");
+  }
+
+  @Test
+  void aFailedLegIsBlamedAlthoughItsTraceFails() {
+    legs.afterCall =
+        method -> {
+          if (method.equals("trace")) {
+            throw JsonRpcException.refused("execution timeout");
+          }
+        };
+
+    assertRefused(legs.trial(legs.sign(ALICE, legs.program().revert()), NOTHING), EXECUTION_FAILED);
+  }
+
+  @Test
+  void theReceiptsShowWhichLegOfABundleUsesTooMuchGasAndItIsNotRunAgain() {
+    var heavy = legs.sign(BOB, legs.program().fill(70), legs.program().fill(70));
+    var trial = legs.command(List.of(legs.sign(ALICE, legs.program().fill(130)), heavy), NOTHING);
+
+    var results = resultsOf(trial);
+
+    assertThat(results.getFirst()).isInstanceOf(Succeeded.class);
+    assertRefused(results.getLast(), OVER_BUDGET);
+    assertThat(legs.calls).doesNotContain("trace");
+    assertBlamedWithoutRunning(trial, heavy);
+  }
+
+  @Test
+  void aBundleThatUsesMoreThanHalfOfTheBlockIsNotImported() {
+    var burning = legs.program().add("fe");
+    var trial = legs.command(List.of(legs.sign(ALICE, burning), legs.sign(BOB, burning)), NOTHING);
+
+    assertThat(legs.runner.run(trial, () -> true).orElseThrow())
+        .isInstanceOfSatisfying(
+            TopRefused.class,
+            it -> assertThat(it.refusal().cause()).isEqualTo(VoteRefusal.Cause.BLOCK_FULL));
+    assertThat(legs.calls).doesNotContain("execute");
   }
 
   @Test
   void aCaughtMissWaitsAndNothingWrittenAfterItIsSent() {
     var catching = legs.program().write(1).tryRead(2).write(3);
 
-    var waiting = missing(legs.run(NOTHING, catching), 2, 1);
+    var waiting = missing(legs.screen(NOTHING, catching), 2, 1);
 
     assertThat(legs.run(answerTo(waiting), catching))
         .isInstanceOfSatisfying(Succeeded.class, it -> assertThat(it.accesses()).hasSize(3));
@@ -93,15 +159,15 @@ abstract class HostileLegsContract {
 
   @Test
   void theFirstMissCountsWhateverFollowsIt() {
-    missing(legs.run(NOTHING, legs.program().tryRead(1).write(2).read(3)), 1);
-    missing(legs.run(NOTHING, legs.program().tryRead(1).write(2).revert()), 1);
-    missing(legs.run(NOTHING, legs.program().inner(legs.program().read(1)).write(2)), 1);
+    missing(legs.screen(NOTHING, legs.program().tryRead(1).write(2).read(3)), 1);
+    missing(legs.screen(NOTHING, legs.program().tryRead(1).write(2).revert()), 1);
+    missing(legs.screen(NOTHING, legs.program().inner(legs.program().read(1)).write(2)), 1);
   }
 
   @Test
   void aMissHidesTheWritesOfLaterTransactionsButNotOfEarlierOnes() {
     var result =
-        legs.run(
+        legs.screen(
             NOTHING,
             legs.program().write(1),
             legs.program().write(2).tryRead(3),
@@ -120,11 +186,11 @@ abstract class HostileLegsContract {
 
   @Test
   void everyOtherFailedReadAbortsAlthoughItIsCaught() {
-    assertRefused(legs.run(NOTHING, legs.program().tryReadWithoutGas(1)), EXECUTION_FAILED);
+    assertRefused(legs.screen(NOTHING, legs.program().tryReadWithoutGas(1)), EXECUTION_FAILED);
 
     var twice = legs.program().read(1).tryRead(1);
     var inbox = answerTo(missing(legs.run(NOTHING, twice), 1));
-    assertThat(assertRefused(legs.run(inbox, twice), EXECUTION_FAILED).detail())
+    assertThat(assertRefused(legs.screen(inbox, twice), EXECUTION_FAILED).detail())
         .contains("MessageAlreadyRead");
   }
 
@@ -133,7 +199,7 @@ abstract class HostileLegsContract {
     var imitating = legs.program().imitateRead();
 
     assertThat(legs.run(NOTHING, imitating, imitating)).isInstanceOf(Succeeded.class);
-    assertRefused(legs.run(NOTHING, imitating, imitating, imitating), OVER_BUDGET);
+    assertRefused(legs.screen(NOTHING, imitating, imitating, imitating), OVER_BUDGET);
   }
 
   @Test
@@ -159,7 +225,6 @@ abstract class HostileLegsContract {
 
     var waiting = missing(legs.run(unread, leg), 0, 0);
 
-    assertThat(legs.calls).contains("watch");
     assertThat(waiting.header().receiver()).isEqualTo(own);
     assertThat(legs.run(answerTo(waiting), leg)).isInstanceOf(Succeeded.class);
   }
@@ -168,15 +233,15 @@ abstract class HostileLegsContract {
   void callsWithLargeInputsAbortTheLeg() {
     var bomb = legs.program().calls(EMPTY_ACCOUNT, 150, 500_000).revert();
 
-    assertRefused(legs.run(NOTHING, bomb), OVER_BUDGET);
-    assertThat(legs.calls).doesNotContain("watch", "execute");
+    assertRefused(legs.screen(NOTHING, bomb), OVER_BUDGET);
+    assertRefused(legs.trial(legs.sign(ALICE, bomb), NOTHING), EXECUTION_FAILED);
   }
 
   @Test
   void callsThatOnlyTheTracerCountsAbortTheLeg() {
     var withoutInput = legs.program().tryRead(1).calls(EMPTY_ACCOUNT, 1_001, 0);
 
-    assertRefused(legs.run(NOTHING, withoutInput), OVER_BUDGET);
+    assertRefused(legs.screen(NOTHING, withoutInput), OVER_BUDGET);
   }
 
   @Test
@@ -185,7 +250,7 @@ abstract class HostileLegsContract {
     assertRefused(legs.run(NOTHING, legs.program().fill(140)), OVER_BUDGET);
     assertRefused(legs.run(NOTHING, legs.program().fill(70), legs.program().fill(70)), OVER_BUDGET);
     assertRefused(legs.run(NOTHING, legs.program().add("fe")), OVER_BUDGET);
-    assertRefused(legs.run(NOTHING, legs.program().add("621000015ffd")), OVER_BUDGET);
+    assertRefused(legs.screen(NOTHING, legs.program().add("621000015ffd")), OVER_BUDGET);
   }
 
   @Test
@@ -205,8 +270,15 @@ abstract class HostileLegsContract {
   void aHeavyLegThatOutlastsItsBlockIsBlamedAndNotRunAgain() {
     var heavy = legs.sign(BOB, legs.program().fill(140));
     var trial = legs.command(List.of(legs.sign(ALICE, legs.program().write(1)), heavy), NOTHING);
-    legs.afterCall = _ -> legs.clock.advance(Duration.ofSeconds(1));
+    legs.delay("build", TestLegs.TIME_LEFT);
+
     var _ = legs.runner.run(trial, () -> true);
+
+    assertThat(legs.calls).doesNotContain("execute");
+    assertBlamedWithoutRunning(trial, heavy);
+  }
+
+  private void assertBlamedWithoutRunning(ClientCommand.Build trial, List<Bytes> heavy) {
     legs.calls.clear();
 
     assertThat(legs.runner.run(trial, () -> true).orElseThrow())
@@ -222,15 +294,10 @@ abstract class HostileLegsContract {
   @Test
   void aSlowClientBlamesNoLegAndImportsNothingThatWouldDelayTheBlock() {
     var trial = legs.command(List.of(legs.sign(ALICE, legs.program().write(1))), NOTHING);
-    legs.afterCall =
-        method -> {
-          if (method.equals("build") || method.equals("trace")) {
-            legs.clock.advance(Duration.ofMillis(400));
-          }
-        };
+    legs.delay("build", TestLegs.TIME_LEFT.dividedBy(2).plusMillis(1));
 
     assertThat(legs.runner.run(trial, () -> true)).isEmpty();
-    assertThat(legs.calls).contains("trace").doesNotContain("execute");
+    assertThat(legs.calls).contains("build").doesNotContain("execute", "trace");
   }
 
   @Test
@@ -351,6 +418,12 @@ abstract class HostileLegsContract {
     var result = legs.simulate(NOTHING, create, create);
 
     assertThat(result.result()).isInstanceOf(Succeeded.class);
+  }
+
+  List<SimulationResult> resultsOf(ClientCommand.Build trial) {
+    var answer = legs.runner.run(trial, () -> true).orElseThrow();
+    assertThat(answer).isInstanceOf(ClientAnswer.Built.class);
+    return ((ClientAnswer.Built) answer).results();
   }
 
   private void assertSimulated(VoteRefusal.Cause cause, Bytes... leg) {

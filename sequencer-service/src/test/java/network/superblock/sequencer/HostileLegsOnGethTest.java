@@ -1,6 +1,7 @@
 package network.superblock.sequencer;
 
 import static java.util.Objects.requireNonNull;
+import static network.superblock.protocol.message.vote.VoteRefusal.Cause.EXECUTION_FAILED;
 import static network.superblock.protocol.message.vote.VoteRefusal.Cause.OVER_BUDGET;
 import static network.superblock.sequencer.TestRollup.ALICE;
 import static org.assertj.core.api.Assertions.assertThat;
@@ -28,29 +29,29 @@ class HostileLegsOnGethTest extends HostileLegsContract {
   void theTracerGivesUpOnLargeInputsToAPrecompile() {
     var bomb = legs.program().calls(ADD_POINTS, 6_000, 500_000).tryRead(1);
 
-    assertRefused(legs.run(NOTHING, bomb), OVER_BUDGET);
-    assertThat(legs.calls).contains("watch");
+    assertRefused(legs.screen(NOTHING, bomb), OVER_BUDGET);
   }
 
   /** Geth's {@code callTracer} would copy 3 GB for this leg. */
   @Test
   void largeInputsDoNotFillTheClientsMemory() {
-    assertRefused(
-        legs.run(NOTHING, legs.program().calls(EMPTY_ACCOUNT, 6_000, 500_000).revert()),
-        OVER_BUDGET);
+    var bomb = legs.program().calls(EMPTY_ACCOUNT, 6_000, 500_000).revert();
+
+    assertRefused(legs.screen(NOTHING, bomb), OVER_BUDGET);
+    assertRefused(legs.trial(legs.sign(ALICE, bomb), NOTHING), EXECUTION_FAILED);
 
     assertThat(ProcessMemory.peakOf(rollup.process().handle())).isLessThan(500L << 20);
   }
 
   @Test
-  void simulationsAndTrialsThatRevertLeaveNothingOnDisk() throws IOException {
+  void simulationsAndTrialsOverTheBudgetLeaveNothingOnDisk() throws IOException {
     var before = bytesOnDisk();
 
     for (var i = 0; i < 20; i++) {
       var leg = legs.sign(ALICE, legs.program().fill(110 + i));
       assertThat(legs.simulate(leg).result()).isInstanceOf(SimulationResult.Succeeded.class);
-      var reverting = legs.sign(ALICE, legs.program().fill(110 + i), legs.program().revert());
-      assertThat(legs.trial(reverting, NOTHING)).isInstanceOf(SimulationResult.Failed.class);
+      var heavy = legs.sign(ALICE, legs.program().fill(150 + i));
+      assertRefused(legs.trial(heavy, NOTHING), OVER_BUDGET);
     }
 
     assertThat(bytesOnDisk() - before).isLessThan(50_000);

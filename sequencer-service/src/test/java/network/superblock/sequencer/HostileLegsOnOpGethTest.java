@@ -26,9 +26,57 @@ import org.junit.jupiter.api.Test;
 @Tag("acceptance")
 class HostileLegsOnOpGethTest extends HostileLegsContract {
 
+  private static final int MAP_TO_CURVE = 0x10;
+
   @Override
   TestRollup start() {
     return TestRollup.onOpGeth(71_274);
+  }
+
+  @Test
+  void aTrialWhoseDryRunTimesOutIsNotBuilt() {
+    var slow = legs.sign(ALICE, legs.program().calls(MAP_TO_CURVE, 5_000, 64));
+    var trial = legs.command(List.of(slow), NOTHING);
+    legs.clock.set(trial.attributes().timestamp().minusMillis(150));
+
+    assertThat(legs.runner.run(trial, () -> true)).isEmpty();
+    assertThat(legs.calls).contains("runsWithin").doesNotContain("build");
+  }
+
+  @Test
+  void onlyGasLimitsThatCouldMakeTheBlockLateNeedADryRun() {
+    var light = List.of(legs.sign(ALICE, 0, 1_000_000, TestLegs.FEE, legs.program()));
+    var heavy = legs.sign(ALICE, legs.program());
+    legs.clock.set(legs.next().timestamp().minusSeconds(4));
+
+    assertThat(legs.trial(light, NOTHING)).isInstanceOf(SimulationResult.Succeeded.class);
+    assertThat(legs.calls).doesNotContain("runsWithin");
+    assertThat(legs.trial(heavy, NOTHING)).isInstanceOf(SimulationResult.Succeeded.class);
+    assertThat(legs.calls).containsSubsequence("runsWithin", "build");
+  }
+
+  @Test
+  void theDraftsGasLimitsCountTooBecauseItRunsAgain() {
+    var draft = legs.command(List.of(legs.sign(BOB, legs.program())), NOTHING);
+    var light = List.of(legs.sign(ALICE, 0, 1_000_000, TestLegs.FEE, legs.program()));
+    var top =
+        List.of(draft.top().getFirst(), legs.command(List.of(light), NOTHING).top().getFirst());
+    legs.clock.set(draft.attributes().timestamp().minusSeconds(4));
+
+    var results =
+        resultsOf(new ClientCommand.Build(legs.next(), top, new ClientCommand.Pool.Empty()));
+
+    assertThat(results).singleElement().isInstanceOf(SimulationResult.Succeeded.class);
+    assertThat(legs.calls).containsSubsequence("runsWithin", "build");
+  }
+
+  @Test
+  void anInvalidTransactionEndsTheDryRunAndIsBlamed() {
+    var early = List.of(legs.sign(ALICE, 1, LegBudget.GAS_LIMITS, TestLegs.FEE, legs.program()));
+    legs.clock.set(legs.next().timestamp().minusSeconds(4));
+
+    assertRefused(legs.trial(early, NOTHING), VoteRefusal.Cause.NONCE_TOO_HIGH);
+    assertThat(legs.calls).contains("runsWithin");
   }
 
   @Test

@@ -27,7 +27,6 @@ import network.superblock.ethereum.hash.Keccak256;
 import network.superblock.ethereum.transaction.TransactionSender;
 import network.superblock.messages.Sender;
 import network.superblock.messages.Topic;
-import network.superblock.protocol.VoteNumber;
 import network.superblock.protocol.message.SequencerClaim;
 import network.superblock.testkit.TestNetwork;
 import org.junit.jupiter.api.AfterAll;
@@ -162,18 +161,22 @@ class OpModesTest {
   @Order(5)
   void keepsTheLegOfARunningXtOutOfTheClientsOwnBlock() {
     var xt = PingPongXts.next(rollup);
-    var instance = publisher.start(xt);
+    var instance = publisher.start(xt, PingPongXts.planOf(xt, rollup));
     sequencer.awaitState("BUILDING_LOCKED");
     var leg = xt.transactionsOn(rollup.chain()).getFirst();
 
     rollup.client().submit(leg);
-    pay();
-    pay();
+    var vote =
+        publisher.keepRunning(
+            instance,
+            () -> {
+              pay();
+              pay();
+            });
 
     var hash = Keccak256.hash(leg).toString();
     assertThat(rollup.client().read("eth_getTransactionReceipt", hash).isNull()).isTrue();
-    publisher.deliver(instance, xt, PingPongXts.pongTo(xt, rollup));
-    publisher.commit(xt, publisher.vote(instance, VoteNumber.NONE.next()));
+    publisher.commit(xt, vote);
     publisher.blockWith(rollup, instance);
   }
 
@@ -199,7 +202,7 @@ class OpModesTest {
     ask("on");
     sequencer.awaitInStep();
     var xt = PingPongXts.next(rollup);
-    var instance = publisher.start(xt);
+    var instance = publisher.start(xt, PingPongXts.planOf(xt, rollup));
     sequencer.awaitState("BUILDING_LOCKED");
     var leg = xt.transactionsOn(rollup.chain()).getFirst();
     var sender = TransactionSender.of(leg).orElseThrow().toString();
@@ -212,8 +215,12 @@ class OpModesTest {
 
     var slow = sequencer.send(rollup.run(TestRollup.DEPLOYER, Bytes.fromHex(code), 45_000_000));
 
-    await().atMost(PATIENCE).until(() -> sequencer.isMined(slow));
-    pay();
+    publisher.keepRunning(
+        instance,
+        () -> {
+          await().atMost(PATIENCE).until(() -> sequencer.isMined(slow));
+          pay();
+        });
     publisher.abort(xt, instance);
   }
 

@@ -3,6 +3,7 @@ package network.superblock.sequencer;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.util.List;
+import java.util.Map;
 import network.superblock.protocol.VoteNumber;
 import network.superblock.protocol.message.vote.Ballot;
 import network.superblock.protocol.message.vote.VoteRefusal;
@@ -32,8 +33,14 @@ class OverBudgetTest {
       var legs = new TestLegs(rollup);
       var largeInputs = legs.program().calls(0xeeee, 150, 500_000).revert();
       var slowGas = legs.program().calls(MAP_TO_CURVE, 5_000, 64);
+      // Only a tracer copies inputs, so in a trial the first leg is one that reverts.
+      var causes =
+          List.of(
+              Map.entry(largeInputs, VoteRefusal.Cause.EXECUTION_FAILED),
+              Map.entry(slowGas, VoteRefusal.Cause.OVER_BUDGET));
 
-      for (var program : List.of(largeInputs, slowGas)) {
+      for (var each : causes) {
+        var program = each.getKey();
         var xt =
             rollup
                 .newXt()
@@ -52,7 +59,7 @@ class OverBudgetTest {
         assertThat(vote.ballot())
             .isInstanceOfSatisfying(
                 Ballot.Abort.class,
-                it -> assertThat(it.refusal().cause()).isEqualTo(VoteRefusal.Cause.OVER_BUDGET));
+                it -> assertThat(it.refusal().cause()).isEqualTo(each.getValue()));
       }
 
       assertThat(publisher.startAndAwaitVote(PingPongXts.next(rollup), rollup).ballot())

@@ -2,6 +2,7 @@ package network.superblock.sequencer;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import java.util.List;
 import java.util.concurrent.atomic.AtomicInteger;
 import network.superblock.contracts.PingPongContract;
 import network.superblock.ethereum.Bytes;
@@ -21,12 +22,13 @@ final class PingPongXts {
   static final ChainId PEER = new ChainId(70_000);
 
   private static final Bytes HELLO = Bytes.of("hello".getBytes(UTF_8));
+  private static final Bytes PING = Bytes.of("PING".getBytes(UTF_8));
   private static final Bytes PONG = Bytes.of("PONG".getBytes(UTF_8));
   private static final AtomicInteger SESSIONS = new AtomicInteger();
 
   private PingPongXts() {}
 
-  /** An xT that the rollup votes for as soon as it has the pong. */
+  /** An xT that the rollup votes for if it comes with its {@link #planOf plan}. */
   static XtRequest next(TestRollup rollup) {
     var session = Hash32.fromHex("%064x".formatted(SESSIONS.incrementAndGet()));
     var ping = PingPongContract.ping(PEER, rollup.pingPong(), session, HELLO).input();
@@ -39,6 +41,16 @@ final class PingPongXts {
         .add(rollup.chain(), TestRollup.ALICE, leg)
         .add(PEER, TestRollup.ALICE, there)
         .sign();
+  }
+
+  /** Lists the xT's messages, as a planner would find them. */
+  static List<MailboxMessage> planOf(XtRequest xt, TestRollup rollup) {
+    var pong = pongTo(xt, rollup);
+    var session = pong.header().session();
+    var ping =
+        new MailboxHeader(
+            rollup.chain(), PEER, rollup.pingPong(), rollup.pingPong(), session, PING);
+    return List.of(new MailboxMessage(ping, HELLO), pong);
   }
 
   /** What the peer answers. */

@@ -41,7 +41,6 @@ import network.superblock.protocol.mailbox.MailboxRoots;
 import network.superblock.protocol.message.BlockVerdict;
 import network.superblock.protocol.message.Bundle;
 import network.superblock.protocol.message.CandidateBlock;
-import network.superblock.protocol.message.CircBatch;
 import network.superblock.protocol.message.L2Block;
 import network.superblock.protocol.message.ProtocolMessage;
 import network.superblock.protocol.message.SequencerClaim;
@@ -57,7 +56,6 @@ import network.superblock.protocol.message.settlement.RollupLedger.Membership;
 import network.superblock.protocol.message.slot.InputOffsets;
 import network.superblock.protocol.message.slot.SlotOpening;
 import network.superblock.protocol.message.vote.Ballot;
-import network.superblock.protocol.message.vote.CircMessage;
 import network.superblock.protocol.message.vote.Decision;
 import network.superblock.service.clock.WallClock;
 import network.superblock.service.kafka.ReadFrom;
@@ -82,6 +80,8 @@ final class ScriptedPublisher implements AutoCloseable {
   private final List<ProtocolMessage> votes = new CopyOnWriteArrayList<>();
 
   private final Map<ChainId, JudgedRollup> rollups = new HashMap<>();
+  private final Map<InstanceId, VoteNumber> released = new HashMap<>();
+  private boolean isReleasing;
   private long slot = 100;
   private long sequence;
 
@@ -181,17 +181,43 @@ final class ScriptedPublisher implements AutoCloseable {
                 ledger)));
   }
 
-  /** Starts an xT. */
-  synchronized InstanceId start(XtRequest xt) {
+  /** Starts an xT whose plan has no message. */
+  InstanceId start(XtRequest xt) {
+    return start(xt, List.of());
+  }
+
+  /** Starts an xT. Its plan names no base, so it is meant for whatever state it meets. */
+  synchronized InstanceId start(XtRequest xt, List<MailboxMessage> plan) {
     var instance = new InstanceId(new Slot(slot), new SequenceNumber(sequence++));
-    say(new SlotRecord.StartSc(instance, Bundle.of(xt)));
+    say(new SlotRecord.StartSc(instance, new Bundle(List.of(xt), List.of(plan), new TreeMap<>())));
     return instance;
+  }
+
+  /**
+   * Keeps an instance undecided while blocks come: it releases each vote that the rollup withdraws
+   * until {@code meanwhile} has returned. Returns the first vote that it has not released.
+   */
+  Vote keepRunning(InstanceId instance, Runnable meanwhile) {
+    synchronized (this) {
+      isReleasing = true;
+      for (var vote : votes) {
+        if (vote instanceof VoteWithdrawn withdrawn && withdrawn.instance().equals(instance)) {
+          release(withdrawn);
+        }
+      }
+    }
+    meanwhile.run();
+    VoteNumber next;
+    synchronized (this) {
+      isReleasing = false;
+      next = released.getOrDefault(instance, VoteNumber.NONE).next();
+    }
+    return vote(instance, next);
   }
 
   /** Starts an xT and waits until the rollup has voted for it and its candidate is accepted. */
   Vote startAndAwaitVote(XtRequest xt, TestRollup rollup) {
-    var instance = start(xt);
-    deliver(instance, xt, PingPongXts.pongTo(xt, rollup));
+    var instance = start(xt, PingPongXts.planOf(xt, rollup));
     var vote = vote(instance, VoteNumber.NONE.next());
     awaitCandidateAccepted(vote);
     return vote;
@@ -251,7 +277,8 @@ final class ScriptedPublisher implements AutoCloseable {
             ballot.candidate(),
             new Digests(new TreeMap<>(Map.of(own.from(), mirrored))),
             new MailboxRoots(new TreeMap<>(Map.of(own.from(), roots))),
-            ballot.bundle());
+            ballot.bundle(),
+            ballot.plan());
     var vote = new Vote(own.instance(), own.xt(), PingPongXts.PEER, own.number(), peers);
     var key = TestNetwork.keyOf(new Sender.Sequencer(PingPongXts.PEER));
     return new Decision.CountedVote(
@@ -264,14 +291,9 @@ final class ScriptedPublisher implements AutoCloseable {
     say(new SlotRecord.Decided(instance, List.of(xt.id()), Decision.abort(reason)));
   }
 
-  void release(VoteWithdrawn withdrawn) {
+  synchronized void release(VoteWithdrawn withdrawn) {
+    released.put(withdrawn.instance(), withdrawn.number());
     say(new SlotRecord.VoteReleased(withdrawn.instance(), withdrawn.from(), withdrawn.number()));
-  }
-
-  /** Says what the sequencer of the peer would say. */
-  void deliver(InstanceId instance, XtRequest xt, MailboxMessage message) {
-    var batch = new CircBatch(instance, List.of(new CircMessage(xt.id(), message)));
-    network.send(new Sender.Sequencer(PingPongXts.PEER), Topic.MAILBOX, batch);
   }
 
   /** Waits for the rollup's vote of this number. */
@@ -378,8 +400,12 @@ final class ScriptedPublisher implements AutoCloseable {
       var at = received.timestamp();
       switch (received.message()) {
         case Vote vote -> votes.add(vote);
-        case VoteWithdrawn withdrawn -> votes.add(withdrawn);
-
+        case VoteWithdrawn withdrawn -> {
+          votes.add(withdrawn);
+          if (isReleasing) {
+            release(withdrawn);
+          }
+        }
         case SequencerClaim claim when received.topic() == Topic.BLOCK ->
             judge(claim.chain(), new ChainInput.SequencerClaimed(claim.term()));
         // One that was sent again has its verdict.

@@ -8,9 +8,14 @@ import java.time.Instant;
 import java.util.List;
 import network.superblock.embedded.Port;
 import network.superblock.ethereum.BlockNumber;
+import network.superblock.ethereum.Bytes;
 import network.superblock.ethereum.hash.Keccak256;
 import network.superblock.protocol.VoteNumber;
 import network.superblock.protocol.XtId;
+import network.superblock.protocol.mailbox.MailboxMessage;
+import network.superblock.protocol.message.XtRequest;
+import network.superblock.protocol.message.vote.Ballot;
+import network.superblock.protocol.message.vote.VoteRefusal;
 import network.superblock.testkit.TestNetwork;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Tag;
@@ -73,6 +78,38 @@ class SequencerServiceTest {
   }
 
   @Test
+  void votesOnlyForThePlanThatTheReceiptsShow() {
+    var publisher = ScriptedPublisher.start(network);
+    try (var rollup = TestRollup.onAnvil(71_005, network.clock());
+        var sequencer = RunningSequencer.start(network, rollup)) {
+      publisher.open(rollup);
+      sequencer.awaitInStep();
+      var xt = PingPongXts.next(rollup);
+      var ping = PingPongXts.planOf(xt, rollup).getFirst();
+      var pong = PingPongXts.pongTo(xt, rollup);
+      var otherPing = new MailboxMessage(ping.header(), Bytes.EMPTY);
+
+      var withoutPong = refusalOf(publisher, xt, List.of(ping));
+      var withOtherPing = refusalOf(publisher, xt, List.of(otherPing, pong));
+
+      assertThat(withoutPong.cause()).isEqualTo(VoteRefusal.Cause.MESSAGE_MISSING);
+      assertThat(withoutPong.missingMessage()).contains(pong.header());
+      assertThat(withOtherPing.cause()).isEqualTo(VoteRefusal.Cause.EXECUTION_FAILED);
+      assertThat(publisher.startAndAwaitVote(xt, rollup).ballot())
+          .isInstanceOf(Ballot.Commit.class);
+      assertThat(sequencer.alarms()).isEmpty();
+    }
+  }
+
+  private static VoteRefusal refusalOf(
+      ScriptedPublisher publisher, XtRequest xt, List<MailboxMessage> plan) {
+    var vote = publisher.vote(publisher.start(xt, plan), VoteNumber.NONE.next());
+    publisher.abort(xt, vote.instance());
+    assertThat(vote.ballot()).isInstanceOf(Ballot.Abort.class);
+    return ((Ballot.Abort) vote.ballot()).refusal();
+  }
+
+  @Test
   @Tag("acceptance")
   void keepsALegOutOfItsBlocksWhileTheXtRuns() {
     var publisher = inRealTime();
@@ -81,19 +118,23 @@ class SequencerServiceTest {
       publisher.open(rollup);
       sequencer.awaitInStep();
       var xt = PingPongXts.next(rollup);
-      var instance = publisher.start(xt);
+      var instance = publisher.start(xt, PingPongXts.planOf(xt, rollup));
       sequencer.awaitState("BUILDING_LOCKED");
-      rollup.awaitBlocks(1);
-
-      // The sequencer's JSON-RPC refuses a leg, so this one takes another entrance.
       var leg = xt.transactionsOn(rollup.chain()).getFirst();
-      rollup.client().submit(leg);
       var hash = Keccak256.hash(leg).toString();
-      rollup.awaitBlocks(3);
+
+      var vote =
+          publisher.keepRunning(
+              instance,
+              () -> {
+                rollup.awaitBlocks(1);
+                // The sequencer's JSON-RPC refuses a leg, so this one takes another entrance.
+                rollup.client().submit(leg);
+                rollup.awaitBlocks(3);
+              });
       assertThat(sequencer.call("eth_getTransactionReceipt", hash).hasNonNull("result")).isFalse();
 
-      publisher.deliver(instance, xt, PingPongXts.pongTo(xt, rollup));
-      publisher.commit(xt, publisher.vote(instance, VoteNumber.NONE.next()));
+      publisher.commit(xt, vote);
       publisher.blockWith(rollup, instance);
       assertThat(sequencer.call("eth_getTransactionReceipt", hash).at("/result/status").asString())
           .isEqualTo("0x1");

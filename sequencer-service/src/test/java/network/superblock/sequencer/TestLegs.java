@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import java.lang.reflect.InvocationTargetException;
 import java.math.BigInteger;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -28,6 +29,7 @@ import network.superblock.protocol.XtId;
 import network.superblock.protocol.mailbox.MailboxAccess;
 import network.superblock.protocol.mailbox.MailboxHeader;
 import network.superblock.protocol.mailbox.MailboxMessage;
+import network.superblock.protocol.planning.AnnouncedBlock;
 import network.superblock.protocol.planning.Planner;
 import network.superblock.protocol.planning.Round;
 import network.superblock.protocol.planning.SimulatedLeg;
@@ -41,13 +43,15 @@ import network.superblock.protocol.sequencer.client.TopXt;
 import network.superblock.sequencer.building.BlockBuilder;
 import network.superblock.sequencer.building.TrialRunner;
 import network.superblock.service.clock.ManualClock;
-import network.superblock.service.simulation.AnnouncedBlock;
 import network.superblock.service.simulation.SimulateLegRequest;
 
 /** Runs legs on a real client, in trials and in simulations. The clock stands still. */
 final class TestLegs {
 
   static final Wei FEE = Wei.of(100_000_000_000L);
+
+  /** The next block is due after this time, so no trial needs a dry run. */
+  static final Duration TIME_LEFT = Duration.ofMinutes(1);
 
   /** The names of the client's methods that were called, in order. */
   final List<String> calls = new CopyOnWriteArrayList<>();
@@ -76,7 +80,7 @@ final class TestLegs {
             afterCall.accept(method.getName());
           }
         });
-    this.clock = new ManualClock(next().timestamp().minusSeconds(1));
+    this.clock = new ManualClock(next().timestamp().minus(TIME_LEFT));
     this.builder = new BlockBuilder(client, rollup.coordinator());
     this.runner = new TrialRunner(builder, client, rollup.coordinator(), clock);
   }
@@ -122,6 +126,21 @@ final class TestLegs {
       assertThat(simulated).isEqualTo(tried);
     }
     return tried;
+  }
+
+  /** Returns the result of Alice's leg in a traced round, which sees more than a trial does. */
+  SimulationResult screen(List<MailboxMessage> inbox, InitCode... programs) {
+    return simulate(round(inbox, true), sign(TestRollup.ALICE, programs)).result();
+  }
+
+  /** Moves the clock when the client has answered a call of this method. */
+  void delay(String method, Duration by) {
+    afterCall =
+        called -> {
+          if (called.equals(method)) {
+            clock.advance(by);
+          }
+        };
   }
 
   SimulationResult trial(List<Bytes> leg, List<MailboxMessage> inbox) {
@@ -206,7 +225,7 @@ final class TestLegs {
     var next = next();
     return rollup
         .coordinator()
-        .announce(next, rollup.client().blockStart(rollup.client().head(), next));
+        .announce(next, rollup.client().blockStart(rollup.client().head(), next), clock.instant());
   }
 
   BlockAttributes next() {

@@ -150,7 +150,8 @@ class WorstBlocksTest {
                 () -> ((ClientAnswer.Built) builder.carryOut(command)).block(),
                 it -> !it.evidence().laterReceipts().isEmpty());
 
-    var block = accepted(parent, built, new TreeMap<>(Map.of(instance, Bundle.of(xt))));
+    var bundle = new Bundle(List.of(xt), List.of(PingPongXts.planOf(xt, rollup)), new TreeMap<>());
+    var block = accepted(parent, built, new TreeMap<>(Map.of(instance, bundle)));
     assertThat(block.evidence().receipts()).hasSize(3);
     assertThat(block.size()).isLessThan(20_000);
     assertThat(builder.carryOut(new ClientCommand.Adopt(block)))

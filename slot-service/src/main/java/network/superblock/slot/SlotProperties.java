@@ -10,11 +10,6 @@ import org.springframework.boot.context.properties.bind.DefaultValue;
 /**
  * The publisher's settings.
  *
- * @param maxConcurrentInstances how many bundles may be voted on at a time
- * @param maxBundleSize how many xTs one bundle holds at most
- * @param reserveAfter how old a blocked offer becomes before it reserves its chains
- * @param maxWaiting how many offers of a slot wait for their turn at most; the queue's window for
- *     each of its three lanes must fit
  * @param sealGrace how long before a slot's seal no xT starts any more
  * @param maxUnsettled above how many unsettled xTs none starts for the rollups that can't settle
  * @param settleAfter how old the last superblock becomes before one is built without an xT
@@ -26,10 +21,6 @@ import org.springframework.boot.context.properties.bind.DefaultValue;
  */
 @ConfigurationProperties("superblock.slot")
 public record SlotProperties(
-    @DefaultValue("64") int maxConcurrentInstances,
-    @DefaultValue("256") int maxBundleSize,
-    @DefaultValue("30s") Duration reserveAfter,
-    @DefaultValue("3072") int maxWaiting,
     @DefaultValue("250ms") Duration sealGrace,
     @DefaultValue("20000") int maxUnsettled,
     @DefaultValue("10m") Duration settleAfter,
@@ -39,16 +30,7 @@ public record SlotProperties(
     @DefaultValue("5s") Duration appendTimeout) {
 
   SlotRules rules(SlotSchedule schedule) {
-    return new SlotRules(
-        schedule,
-        sealGrace,
-        maxConcurrentInstances,
-        maxBundleSize,
-        reserveAfter,
-        maxWaiting,
-        maxUnsettled,
-        settleAfter,
-        patience);
+    return new SlotRules(schedule, sealGrace, maxUnsettled, settleAfter, patience);
   }
 
   LeadershipRules leadership(String replica) {

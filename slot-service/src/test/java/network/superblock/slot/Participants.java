@@ -4,7 +4,6 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static network.superblock.slot.Replica.eventually;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import java.time.Instant;
 import java.time.temporal.ChronoUnit;
 import java.util.HashMap;
 import java.util.List;
@@ -24,12 +23,14 @@ import network.superblock.messages.Topic;
 import network.superblock.messages.log.SlotEntry;
 import network.superblock.messages.log.SlotLogPosition;
 import network.superblock.protocol.InstanceId;
+import network.superblock.protocol.SequenceNumber;
 import network.superblock.protocol.Slot;
 import network.superblock.protocol.VoteNumber;
 import network.superblock.protocol.mailbox.Digests;
 import network.superblock.protocol.mailbox.MailboxRoots;
 import network.superblock.protocol.message.BlockVerdict;
 import network.superblock.protocol.message.BlockVerdict.CheckedBy;
+import network.superblock.protocol.message.Bundle;
 import network.superblock.protocol.message.SettlementEvent;
 import network.superblock.protocol.message.SlotRecord;
 import network.superblock.protocol.message.SlotRecord.Decided;
@@ -42,7 +43,6 @@ import network.superblock.protocol.message.VoteWithdrawn;
 import network.superblock.protocol.message.XtOffer;
 import network.superblock.protocol.message.XtRequest;
 import network.superblock.protocol.message.block.ChainHead;
-import network.superblock.protocol.message.slot.Lane;
 import network.superblock.protocol.message.slot.SlotOpening;
 import network.superblock.protocol.message.vote.Ballot;
 import network.superblock.protocol.message.vote.CandidateRef;
@@ -114,11 +114,12 @@ final class Participants {
             List.of(
                 new TransactionRequest(A, List.of(Bytes.of(offers, (byte) 1))),
                 new TransactionRequest(B, List.of(Bytes.of(offers, (byte) 2)))));
-    var expiry = Instant.parse("2100-01-01T00:00:00Z");
-    network.send(
-        QUEUE,
-        Topic.XT,
-        new XtOffer(slot, 0, xt, xt.id(), 0, Instant.EPOCH, expiry, List.of(), Lane.ESTABLISHED));
+    var starts =
+        log.stream()
+            .filter(entry -> entry.record() instanceof StartSc start && start.slot().equals(slot))
+            .count();
+    var earliest = new InstanceId(slot, new SequenceNumber(starts));
+    network.send(QUEUE, Topic.XT, new XtOffer(earliest, Bundle.of(xt)));
     return xt;
   }
 

@@ -39,15 +39,18 @@ final class HeldBackChecks {
     this.clock = clock;
   }
 
-  /** Pauses, and then checks a portion of the xTs that are due. It never fails. */
-  Mono<Void> round() {
+  /**
+   * Pauses, checks a portion of the xTs that are due, and says if there were any. It never fails.
+   */
+  Mono<Boolean> round() {
     return Mono.delay(PAUSE)
         .flatMap(_ -> store.heldBack(clock.instant(), PER_ROUND))
         .filter(xts -> !xts.isEmpty())
-        .flatMap(this::check)
+        .delayUntil(this::check)
+        .hasElement()
         .doOnSuccess(_ -> outage.worked())
         .doOnError(e -> outage.failed("cannot check held-back xTs: " + Failures.describe(e)))
-        .onErrorComplete();
+        .onErrorReturn(false);
   }
 
   private Mono<Void> check(List<HeldBackXt> xts) {

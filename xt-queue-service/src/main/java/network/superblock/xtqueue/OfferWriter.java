@@ -6,106 +6,109 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Consumer;
-import network.superblock.api.xt.SimulationReport;
+import network.superblock.ethereum.ChainId;
 import network.superblock.messages.Topic;
 import network.superblock.protocol.Slot;
 import network.superblock.protocol.XtId;
+import network.superblock.protocol.mailbox.MailboxMessage;
+import network.superblock.protocol.message.SlotRecord;
+import network.superblock.protocol.message.XtRequest;
 import network.superblock.protocol.message.XtWithdrawal;
 import network.superblock.protocol.message.vote.Decision;
-import network.superblock.protocol.queue.OfferPlanner;
-import network.superblock.protocol.queue.OfferPlanner.MarkedOffer;
 import network.superblock.protocol.queue.OfferRules;
+import network.superblock.protocol.queue.OfferScheduler;
+import network.superblock.protocol.queue.OfferScheduler.WindowXt;
 import network.superblock.protocol.queue.OfferWindow.WaitingXt;
-import network.superblock.protocol.queue.OpenSlot;
+import network.superblock.protocol.queue.PlanningTask;
 import network.superblock.protocol.queue.XtEventApplier;
 import network.superblock.protocol.queue.XtTransition;
 import network.superblock.service.failpoint.Failpoints;
 import network.superblock.service.kafka.OutgoingMessage;
 import network.superblock.service.kafka.TopicWriter;
-import network.superblock.service.lifecycle.Failures;
 import network.superblock.service.postgres.JsonRows;
 import network.superblock.service.postgres.TopicPositions.Lease;
 import network.superblock.xtqueue.postgres.OfferRepository;
 import network.superblock.xtqueue.postgres.QueueStore;
-import network.superblock.xtqueue.simulation.XtSimulator;
-import network.superblock.xtqueue.xt.XtReasons;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
+import network.superblock.xtqueue.simulation.PlanningTaskRunner;
+import network.superblock.xtqueue.simulation.PreparedPlans;
 import reactor.core.publisher.Flux;
-import reactor.core.publisher.Mono;
 
-/** Connects one leadership's {@link OfferPlanner} to Postgres and Kafka. */
+/** Connects one leadership's {@link OfferScheduler} to Postgres and Kafka. */
 final class OfferWriter {
 
-  private static final Logger log = LoggerFactory.getLogger(OfferWriter.class);
   private static final Duration TIMEOUT = Duration.ofSeconds(10);
 
   private final TopicWriter topic;
   private final XtHaltSwitch haltSwitch;
   private final QueueMeters meters;
-  private final OfferRepository rows;
-  private final XtSimulator simulator;
-  private final OfferPlanner planner;
+  private final OfferScheduler scheduler;
   private final AtomicBoolean hasWriteFailed = new AtomicBoolean();
 
-  /** Makes a writer. It tells {@code aborted} about each xT that fails its simulation. */
+  /** Makes a writer. It tells {@code aborted} about each xT that fails its screening. */
   OfferWriter(
       OfferRepository rows,
       QueueStore store,
+      PreparedPlans prepared,
       Consumer<XtTransition> aborted,
-      XtSimulator simulator,
       Lease lease,
       TopicWriter topic,
       OfferRules rules,
       XtHaltSwitch haltSwitch,
       QueueMeters meters) {
-    this.rows = rows;
-    this.simulator = simulator;
     this.topic = topic;
     this.haltSwitch = haltSwitch;
     this.meters = meters;
-    this.planner = new OfferPlanner(rules, new PostgresOffers(rows, store, aborted, lease, meters));
+    var stored = new PostgresOffers(rows, store, prepared, aborted, lease, meters);
+    this.scheduler = new OfferScheduler(rules, stored, store.openSlot());
   }
 
-  void folded(List<XtEventApplier.XtChange> changes) {
-    planner.folded(changes);
+  void folded(List<SlotRecord> records, List<XtEventApplier.XtChange> changes, Instant now) {
+    for (var record : records) {
+      if (record instanceof SlotRecord.Decided decided) {
+        meters.decided(decided.decision());
+      }
+    }
+    scheduler.folded(records, changes, now);
   }
 
-  /** The end of a simulation; see {@link OfferPlanner#simulated}. */
-  record Simulated(XtId xt, Optional<Decision.AbortReason> failure) {}
-
-  /** Returns the simulations that are due. None of them fails, and each gives one result. */
-  List<Mono<Simulated>> takeSimulations() {
-    return planner.takeSimulations().stream().map(this::simulate).toList();
+  void ended(PlanningTaskRunner.Result result, Instant now) {
+    switch (result) {
+      case PlanningTaskRunner.Announced(var task, var block, var answeredAt) ->
+          scheduler.announced(task.chain(), block, answeredAt, now);
+      case PlanningTaskRunner.Finished(var task) -> scheduler.finished(task, now);
+      case PlanningTaskRunner.Failed(var task, var culprit) -> scheduler.failed(task, culprit, now);
+    }
   }
 
-  private Mono<Simulated> simulate(XtId xt) {
-    return rows.request(xt)
-        .timeout(TIMEOUT)
-        .flatMap(simulator::beforeOffer)
-        .map(OfferWriter::finalFailure)
-        .doOnNext(failure -> meters.simulatedBeforeOffer(failure.isEmpty() ? "passed" : "failed"))
-        .doOnError(failure -> {
-          meters.simulatedBeforeOffer("unanswered");
-          log.debug("{} is offered without a simulation: {}", xt, Failures.describe(failure));
-        })
-        .onErrorComplete()
-        .defaultIfEmpty(Optional.empty())
-        .map(failure -> new Simulated(xt, failure));
+  /** Reads from Postgres which xTs may be planned, and which were withdrawn. */
+  void refill(Instant now) {
+    scheduler.refill(haltSwitch.traffic(), now);
   }
 
-  void simulated(Simulated result, Instant now) {
-    planner.simulated(result.xt(), result.failure(), now);
+  /** Returns the tasks that must start now. Each needs one call of {@link #ended}. */
+  List<PlanningTask> takeTasks() {
+    return scheduler.takeTasks();
+  }
+
+  /** Lists the rollups whose planning nodes must serve no user until the next input. */
+  Set<ChainId> neededNodes() {
+    return scheduler.neededNodes();
+  }
+
+  /** Returns when {@link #writeDue} must run again, even without an input. */
+  Optional<Instant> wakeAt() {
+    return scheduler.wakeAt();
   }
 
   /** Writes the offers and withdrawals that are due, and does not wait for Kafka's answer. */
-  void writeDue(OpenSlot open, Instant now) {
+  void writeDue(Instant now) {
     if (hasWriteFailed.getAndSet(false)) {
-      planner.writeFailed();
+      scheduler.writeFailed();
     }
-    var messages = planner.due(open, haltSwitch.traffic(), now);
+    var messages = scheduler.advance(now);
     if (messages.isEmpty()) {
       return;
     }
@@ -123,24 +126,30 @@ final class OfferWriter {
   private record PostgresOffers(
       OfferRepository rows,
       QueueStore store,
+      PreparedPlans plans,
       Consumer<XtTransition> aborted,
       Lease lease,
       QueueMeters meters)
-      implements OfferPlanner.Store {
+      implements OfferScheduler.Store {
 
     @Override
-    public List<MarkedOffer> offered(Slot slot) {
+    public List<WindowXt> offered(Slot slot) {
       return list(rows.offered(slot));
     }
 
     @Override
-    public List<XtId> toWithdraw(Slot slot, boolean all) {
-      return list(rows.toWithdraw(slot, all).map(WaitingXt::id));
+    public List<XtId> toWithdraw(Slot slot) {
+      return list(rows.toWithdraw(slot).map(WaitingXt::id));
     }
 
     @Override
-    public List<WaitingXt> candidates(List<OfferPlanner.Room> rooms, Instant now) {
+    public List<WaitingXt> candidates(List<OfferScheduler.Room> rooms, Instant now) {
       return list(rows.candidates(new JsonRows(rooms), now));
+    }
+
+    @Override
+    public Optional<List<MailboxMessage>> prepared(XtRequest xt) {
+      return plans.take(xt);
     }
 
     @Override
@@ -149,22 +158,15 @@ final class OfferWriter {
     }
 
     @Override
-    public List<MarkedOffer> mark(List<XtId> xts, Slot slot) {
+    public List<WindowXt> mark(List<XtId> xts, Slot slot) {
       var marked = list(rows.mark(new JsonRows(xts), slot, lease.epoch()));
       Failpoints.reach("xt-queue.offer-marked");
-      marked.forEach(each -> meters.offered(each.offer().lane()));
+      marked.forEach(each -> meters.offered(each.covered()));
       return marked;
     }
 
     private static <T> List<T> list(Flux<T> rows) {
       return requireNonNull(rows.collectList().block(TIMEOUT));
     }
-  }
-
-  /** Returns why the xT would be aborted for good. A missing earlier nonce may still come. */
-  private static Optional<Decision.AbortReason> finalFailure(SimulationReport report) {
-    return Optional.ofNullable(report.reason())
-        .map(XtReasons::toAbortReason)
-        .filter(why -> !why.mayRunAgain());
   }
 }

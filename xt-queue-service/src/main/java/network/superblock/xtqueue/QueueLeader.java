@@ -3,6 +3,7 @@ package network.superblock.xtqueue;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
 import java.util.concurrent.atomic.AtomicBoolean;
@@ -11,7 +12,8 @@ import network.superblock.messages.log.LogPosition;
 import network.superblock.messages.log.ReceivedRecord;
 import network.superblock.messages.log.SlotEntry;
 import network.superblock.protocol.message.BlockVerdict;
-import network.superblock.protocol.queue.OpenSlot;
+import network.superblock.protocol.message.SlotRecord;
+import network.superblock.protocol.queue.PlanningTask;
 import network.superblock.protocol.queue.RecordBatch;
 import network.superblock.protocol.queue.XtTransition;
 import network.superblock.service.inbox.InboxOptions;
@@ -24,7 +26,9 @@ import network.superblock.service.postgres.LeaderLoop;
 import network.superblock.service.postgres.TopicPositions.Lease;
 import network.superblock.xtqueue.postgres.OfferRepository;
 import network.superblock.xtqueue.postgres.QueueStore;
-import network.superblock.xtqueue.simulation.XtSimulator;
+import network.superblock.xtqueue.simulation.PlanningTaskRunner;
+import network.superblock.xtqueue.simulation.PlansFirst;
+import network.superblock.xtqueue.simulation.PreparedPlans;
 import network.superblock.xtqueue.xt.XtReasons;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -34,7 +38,7 @@ import org.springframework.stereotype.Component;
 import reactor.core.Disposable;
 import reactor.core.Disposables;
 
-/** Folds the topics into the store, keeps the publisher supplied with offers, and expires xTs. */
+/** Folds the topics into the store, has bundles planned and offers them, and expires xTs. */
 @Component
 @Scope("prototype")
 final class QueueLeader extends LeaderLoop<QueueLeader.Input> {
@@ -52,16 +56,21 @@ final class QueueLeader extends LeaderLoop<QueueLeader.Input> {
 
   private record StoreChanged() implements Input {}
 
-  private record Simulated(OfferWriter.Simulated result) implements Input {}
+  private record TaskEnded(PlanningTaskRunner.Result result) implements Input {}
 
-  private record HeldBackChecked() implements Input {}
+  private record HeldBackChecked(boolean wereAnyDue) implements Input {}
 
   /** A timer cannot be cancelled, so it says for when it was set. */
   private record Ticked(Instant due) implements Input {}
 
+  /** The scheduler has asked to run again at this time. */
+  private record Woken(Instant due) implements Input {}
+
   private final QueueStore store;
   private final TopicClients topics;
   private final OfferWriter offers;
+  private final PlanningTaskRunner tasks;
+  private final PlansFirst plansFirst;
   private final HeldBackChecks heldBack;
   private final InstantSource clock;
   private final QueueMeters meters;
@@ -70,22 +79,28 @@ final class QueueLeader extends LeaderLoop<QueueLeader.Input> {
   private final Disposable.Swap checking = Disposables.swap();
 
   private boolean isChecking;
+  private int tasksOfTurns;
   private LogPosition position;
-  private OpenSlot slot;
   // Results wait here for their decision, so that one transaction stores both.
   private RecordBatch batch = new RecordBatch();
+  private List<SlotRecord> slotRecords = new ArrayList<>();
+  private Instant wakeAt = Instant.MAX;
   private Instant tickedAt = Instant.MIN;
   private Instant tickAt = Instant.EPOCH;
   private Instant pruneAt = Instant.MIN;
   // While this is false the leader leaves Postgres alone.
   private boolean mayHaveWaiting = true;
+  // A step that brings only a plan or a wake-up does not wait for Postgres.
+  private boolean needsRefill = true;
 
   QueueLeader(
       QueueStore store,
       TopicClients topics,
       OfferRepository offerRows,
       TopicWriter offerTopic,
-      XtSimulator simulator,
+      PlanningTaskRunner tasks,
+      PlansFirst plansFirst,
+      PreparedPlans prepared,
       HeldBackChecks heldBack,
       XtQueueProperties queue,
       XtHaltSwitch haltSwitch,
@@ -94,6 +109,8 @@ final class QueueLeader extends LeaderLoop<QueueLeader.Input> {
     super(new InboxOptions("queue", /* capacity= */ 4096, /* maxBatch= */ 512));
     this.store = store;
     this.topics = topics;
+    this.tasks = tasks;
+    this.plansFirst = plansFirst;
     this.heldBack = heldBack;
     this.clock = clock;
     this.meters = meters;
@@ -102,15 +119,14 @@ final class QueueLeader extends LeaderLoop<QueueLeader.Input> {
         new OfferWriter(
             offerRows,
             store,
+            prepared,
             this::report,
-            simulator,
             lease,
             offerTopic,
             queue.offerRules(),
             haltSwitch,
             meters);
     this.position = lease.position();
-    this.slot = store.openSlot();
   }
 
   @Override
@@ -136,6 +152,7 @@ final class QueueLeader extends LeaderLoop<QueueLeader.Input> {
         };
     onClose(topics.readSlots("slots", lease.position().slot(), slots)::close);
     onClose(checking::dispose);
+    onClose(() -> plansFirst.need(Set.of()));
     inbox().at(Instant.EPOCH, new Ticked(Instant.EPOCH));
   }
 
@@ -153,6 +170,7 @@ final class QueueLeader extends LeaderLoop<QueueLeader.Input> {
         case SlotRead(var entry) when !position.isPast(entry) -> {
           position = position.after(entry);
           batch.add(entry.record(), entry.timestamp());
+          slotRecords.add(entry.record());
         }
         case TopicRead(var record) when !position.isPast(record) -> {
           // A fold writes its corrections first, but they must follow the events of earlier
@@ -168,13 +186,26 @@ final class QueueLeader extends LeaderLoop<QueueLeader.Input> {
         case StoreChanged _ -> {
           isNoticePending.set(false);
           mayHaveWaiting = true;
+          needsRefill = true;
         }
-        case Simulated(var result) -> offers.simulated(result, clock.instant());
-        case HeldBackChecked _ -> isChecking = false;
-        case SlotRead _, TopicRead _, Ticked _ -> {}
+        case TaskEnded(var result) -> {
+          offers.ended(result, clock.instant());
+          if (result.task() instanceof PlanningTask.Screen) {
+            needsRefill = true;
+          } else {
+            tasksOfTurns--;
+          }
+        }
+        case HeldBackChecked(var wereAnyDue) -> {
+          isChecking = false;
+          needsRefill |= wereAnyDue;
+        }
+        case Woken(var due) when due.equals(wakeAt) -> wakeAt = Instant.MAX;
+        case SlotRead _, TopicRead _, Ticked _, Woken _ -> {}
       }
     }
-    if (!batch.isEmpty() || batch.withResults.size() >= MAX_UNSTORED_VERDICTS) {
+    if ((!batch.isEmpty() && !slotRecords.isEmpty())
+        || batch.withResults.size() >= MAX_UNSTORED_VERDICTS) {
       fold();
     }
     var now = clock.instant();
@@ -186,35 +217,57 @@ final class QueueLeader extends LeaderLoop<QueueLeader.Input> {
     if (wasSetBack || inputs.contains(new Ticked(tickAt))) {
       tick(now);
     }
-    if (mayHaveWaiting) {
-      offers.writeDue(slot, clock.instant());
-      startChecks();
+    schedule();
+    // A block's verdict arrives just when the plan for the next block can begin. That plan has
+    // little time, so the verdict waits for its end, or for the next tick.
+    if (!batch.isEmpty() && tasksOfTurns == 0) {
+      fold();
+      schedule();
     }
   }
 
-  /** Starts the work that waits for sequencers. Its results come back as inputs. */
-  private void startChecks() {
-    for (var simulation : offers.takeSimulations()) {
-      simulation.subscribe(result -> inbox().at(Instant.EPOCH, new Simulated(result)));
+  private void schedule() {
+    if (mayHaveWaiting && needsRefill) {
+      needsRefill = false;
+      offers.refill(clock.instant());
     }
-    if (!isChecking) {
+    offers.writeDue(clock.instant());
+    plansFirst.need(offers.neededNodes());
+    startTasks();
+  }
+
+  /** Starts the work that waits for rollups, and the scheduler's timer. They end as inputs. */
+  private void startTasks() {
+    for (var task : offers.takeTasks()) {
+      tasksOfTurns += task instanceof PlanningTask.Screen ? 0 : 1;
+      tasks.start(task, result -> inbox().at(Instant.EPOCH, new TaskEnded(result)));
+    }
+    var wanted = offers.wakeAt().orElse(Instant.MAX);
+    if (wanted.isBefore(wakeAt)) {
+      wakeAt = wanted;
+      inbox().at(wanted, new Woken(wanted));
+    }
+    if (mayHaveWaiting && !isChecking) {
       isChecking = true;
-      var round = heldBack.round().thenReturn(new HeldBackChecked());
+      var round = heldBack.round().map(HeldBackChecked::new);
       checking.replace(round.subscribe(checked -> inbox().at(Instant.EPOCH, checked)));
     }
   }
 
   private void fold() {
     var fold = store.fold(lease, batch, position, clock.instant());
-    slot = batch.openedSlot().orElse(slot);
+    var changes = fold.changes();
+    offers.folded(slotRecords, changes, clock.instant());
     batch = new RecordBatch();
-    offers.folded(fold.changes());
+    slotRecords = new ArrayList<>();
+    mayHaveWaiting |= !changes.isEmpty();
+    needsRefill = true;
     fold.transitions().forEach(this::report);
   }
 
   private void tick(Instant now) {
-    // Pruning stores the position, which must not pass any unstored results.
-    if (!batch.withResults.isEmpty()) {
+    // Pruning stores the position, which must not pass any unstored record.
+    if (!batch.isEmpty() || !batch.withResults.isEmpty()) {
       fold();
     }
     var hasMore = false;
@@ -233,6 +286,7 @@ final class QueueLeader extends LeaderLoop<QueueLeader.Input> {
         pruneAt = now.plus(BETWEEN_PRUNINGS);
       }
     }
+    needsRefill = true;
     tickedAt = now;
     tickAt = hasMore ? clock.instant() : now.plus(TICK);
     inbox().at(tickAt, new Ticked(tickAt));

@@ -6,7 +6,8 @@ import java.time.Duration;
 import java.time.InstantSource;
 import java.util.Locale;
 import network.superblock.ethereum.ChainId;
-import network.superblock.protocol.message.slot.Lane;
+import network.superblock.protocol.message.vote.Decision;
+import network.superblock.protocol.message.vote.VoteRefusal;
 import network.superblock.protocol.queue.XtTransition;
 import network.superblock.service.postgres.LeaderElection;
 import network.superblock.xtqueue.admission.AdmissionResult;
@@ -20,6 +21,9 @@ import reactor.core.publisher.Mono;
 public final class QueueMeters {
 
   private static final Duration SECOND = Duration.ofSeconds(1);
+
+  /** A plan needs several rounds, so with such ones it misses a block of one or two seconds. */
+  private static final Duration SLOW_ROUND = Duration.ofSeconds(1);
 
   private final MeterRegistry meters;
   private final InstantSource clock;
@@ -65,13 +69,49 @@ public final class QueueMeters {
     meters.counter("superblock.queue.events", "event", tag(transition.name())).increment();
   }
 
-  void offered(Lane lane) {
-    meters.counter("superblock.queue.offers", "lane", tag(lane.name())).increment();
+  void offered(boolean covered) {
+    meters.counter("superblock.queue.offers", "covered", String.valueOf(covered)).increment();
   }
 
-  /** Counts a simulation before an offer: passed, failed, or unanswered. */
-  void simulatedBeforeOffer(String result) {
-    meters.counter("superblock.queue.offer.simulations", "result", result).increment();
+  /** Counts the screening of one xT: passed, failed, or unanswered. */
+  public void screened(String result) {
+    meters.counter("superblock.queue.screenings", "result", result).increment();
+  }
+
+  /** Measures all rounds of one plan. */
+  public void planned(Duration time, boolean wasAnswered) {
+    var result = wasAnswered ? "answered" : "unanswered";
+    meters.timer("superblock.queue.plans", "result", result).record(time);
+  }
+
+  /** Counts a round of a plan, which the planning node has answered or has refused as a whole. */
+  public void roundRan(ChainId chain, boolean wasAnswered, Duration took) {
+    var isSlow = took.compareTo(SLOW_ROUND) > 0;
+    var result = isSlow ? "slow" : wasAnswered ? "answered" : "refused";
+    meters
+        .counter("superblock.queue.plan.rounds", "chain", chain.toString(), "result", result)
+        .increment();
+  }
+
+  /** Counts what the rollups' votes have said about a plan: confirmed, stale or contradicted. */
+  void decided(Decision decision) {
+    switch (decision) {
+      case Decision.Commit(var votes) -> votes.keySet().forEach(chain -> voted(chain, "confirmed"));
+      case Decision.Abort(Decision.AbortReason.VotedDown(var chain, var refusal), _) -> {
+        if (refusal.cause() == VoteRefusal.Cause.STALE_PLAN) {
+          voted(chain, "stale");
+        } else if (!refusal.isForNow()) {
+          voted(chain, "contradicted");
+        }
+      }
+      case Decision.Abort _ -> {}
+    }
+  }
+
+  private void voted(ChainId chain, String result) {
+    meters
+        .counter("superblock.queue.plan.votes", "chain", chain.toString(), "result", result)
+        .increment();
   }
 
   /** Counts an xT whose accounts on a chain were asked for. */
@@ -82,7 +122,7 @@ public final class QueueMeters {
         .increment();
   }
 
-  /** Counts a call to a planning node of our own: answered, behind, silent or failed. */
+  /** Counts a call to a planning node: answered, behind, silent, failed or mailbox_failed. */
   public void planningNodeAsked(ChainId chain, String result) {
     meters
         .counter("superblock.queue.planning.calls", "chain", chain.toString(), "result", result)

@@ -18,12 +18,12 @@ import org.springframework.validation.annotation.Validated;
  * @param maxHeadStart how far ahead of its arrival the highest tip can move an xT
  * @param retention how long an xT that has ended is kept; beyond what a settlement rollback can
  *     reach back
- * @param maxOffers how many offers of each lane are open at a time
+ * @param maxOffers how many covered xTs the leader holds ready for its plans, and how many others
  * @param maxOffersPerChain how many of them touch one chain; no bundle is larger
- * @param reserveAfter how old a blocked xT becomes before no lower-ranked one may take its chains;
- *     the slot service has the same setting
+ * @param reserveAfter how old a blocked xT becomes before no lower-ranked one may take its chains
  * @param planningNodes the JSON-RPC address of each rollup's verifying client, by chain id. It
- *     needs the APIs eth and debug. A rollup without one runs the simulations of its legs itself
+ *     needs the APIs eth and debug. A rollup without one runs the rounds of plans and simulations
+ *     itself
  */
 @Validated
 @ConfigurationProperties("superblock.queue")

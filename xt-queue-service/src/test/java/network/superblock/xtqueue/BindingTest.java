@@ -13,7 +13,6 @@ import static network.superblock.xtqueue.Wallet.C;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.math.BigInteger;
-import java.sql.SQLException;
 import java.util.List;
 import network.superblock.api.xt.SignedWithdrawal;
 import network.superblock.api.xt.StatusResponse;
@@ -113,7 +112,7 @@ class BindingTest {
   }
 
   @Test
-  void aCopyWithOtherSignaturesTakesNoSecondPlaceAndCountsOnce() throws SQLException {
+  void aCopyWithOtherSignaturesTakesNoSecondPlace() {
     var swap = new Swap(1, B);
     var id = swap.xt.id();
     scene.submit(swap.xt);
@@ -127,8 +126,6 @@ class BindingTest {
       assertThat(requireNonNull(client.xts().submit(XtSubmission.of(again)).getBody()).xtId())
           .isEqualTo(id);
     }
-
-    assertThat(scene.penaltiesOf(swap.alice)).isOne();
   }
 
   @Test

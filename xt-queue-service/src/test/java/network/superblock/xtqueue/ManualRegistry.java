@@ -3,6 +3,7 @@ package network.superblock.xtqueue;
 import java.net.URI;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import network.superblock.ethereum.ChainId;
 import network.superblock.messages.Role;
@@ -24,6 +25,9 @@ final class ManualRegistry {
   /** This rollup has a planning node, which never answers. */
   static final ChainId VERIFIED = new ChainId(66666);
 
+  /** Each leg succeeds on this sequencer. All tests share it, and it ends with their JVM. */
+  static final URI AGREEABLE = new ScriptedSequencer().endpoint();
+
   private static final Map<ChainId, Registration> ROLLUPS =
       Map.of(
           VERIFIED,
@@ -39,6 +43,17 @@ final class ManualRegistry {
 
   final Map<ChainId, URI> sequencers = new ConcurrentHashMap<>();
   volatile XtTraffic traffic = XtTraffic.OPEN;
+
+  ManualRegistry() {
+    resetSequencers();
+  }
+
+  /** Gives A and B a sequencer on which each leg succeeds, and the other rollups none. */
+  void resetSequencers() {
+    sequencers.put(Wallet.A, AGREEABLE);
+    sequencers.put(Wallet.B, AGREEABLE);
+    sequencers.keySet().retainAll(Set.of(Wallet.A, Wallet.B));
+  }
 
   /** Prepares a replica of the queue that asks this registry and uses the network's database. */
   ServiceBuilder queue(TestNetwork network, String replica) {

@@ -1,7 +1,6 @@
 package network.superblock.xtqueue;
 
 import static java.util.Objects.requireNonNull;
-import static network.superblock.protocol.queue.StatusName.ABORTED;
 import static network.superblock.protocol.queue.StatusName.STARTED;
 import static network.superblock.testkit.TestNetwork.PATIENCE;
 import static network.superblock.xtqueue.QueueAssertions.assertQueued;
@@ -12,7 +11,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import java.sql.SQLException;
-import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -29,7 +27,7 @@ import network.superblock.ethereum.transaction.Transaction;
 import network.superblock.ethereum.transaction.Wei;
 import network.superblock.protocol.XtId;
 import network.superblock.protocol.message.XtRequest;
-import network.superblock.protocol.message.slot.Lane;
+import network.superblock.protocol.message.XtWithdrawal;
 import network.superblock.protocol.message.vote.VoteRefusal;
 import network.superblock.protocol.queue.Account;
 import network.superblock.protocol.queue.AccountStates;
@@ -42,7 +40,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
-/** The queue admits as a mempool does, and simulates the xTs of signers without credit. */
+/** The queue admits as a mempool does, and screens the xTs of signers without credit. */
 @Timeout(240)
 class MempoolTest {
 
@@ -60,7 +58,6 @@ class MempoolTest {
   @AutoClose private final ScriptedSequencer a = new ScriptedSequencer();
   @AutoClose private final ScriptedSequencer b = new ScriptedSequencer();
   private final Map<Account, AccountStates.State> accounts = new ConcurrentHashMap<>();
-  private final AtomicInteger simulations = new AtomicInteger();
   private final Wallet wallet = new Wallet(WALLETS.incrementAndGet());
   private volatile SimulationResult onB = PASSES;
   private int signed;
@@ -74,16 +71,11 @@ class MempoolTest {
           scene.registry.sequencers.put(chain, sequencer.endpoint());
         });
     scene.nextSlot();
-    a.simulates(_ -> PASSES);
-    b.simulates(_ -> {
-      simulations.incrementAndGet();
-      return onB;
-    });
+    b.simulates(_ -> onB);
   }
 
   @AfterEach
   void clear() {
-    scene.registry.sequencers.clear();
     scene.clear();
   }
 
@@ -129,7 +121,7 @@ class MempoolTest {
   }
 
   @Test
-  void aTipThatIsTenPercentHigherReplacesAWaitingXtForGood() throws SQLException {
+  void aTipThatIsTenPercentHigherReplacesAWaitingXtForGood() {
     var first = xt(1);
     submit(first);
 
@@ -139,48 +131,39 @@ class MempoolTest {
     assertThat(timeline(client, first.id())).isEqualTo("QUEUED REPLACED");
     assertThat(client.xts().get(first.id()).replacedBy()).isEqualTo(second);
     assertRefused(first, 409, "withdrawn");
-    assertThat(scene.penaltiesOf(wallet)).isZero();
   }
 
   @Test
-  void replacingAnXtThatHasUsedAnAttemptCostsASpoiledRun() {
-    scene.settle(submit(xt(0)));
+  void aCoveredXtThatLeavesCostsItsStakeAndAStrangerCannotRepeatThat() throws SQLException {
+    scene.settleFor(submit(xt(0)), 3 * GAS);
     has(A, 1, GWEI * GWEI);
     has(B, 1, GWEI * GWEI);
-    var first = submit(xt(1));
-    publisher.awaitStart(first);
-    publisher.votesAgainst(first, B, VoteRefusal.Cause.NODE_UNAVAILABLE);
-    await()
-        .atMost(PATIENCE)
-        .until(() -> timeline(client, first), "QUEUED STARTED REQUEUED"::equals);
+    onB = failure(VoteRefusal.Cause.EXECUTION_FAILED);
+    var failing = xt(1);
 
-    var second = submit(xt(1, 2 * GWEI));
-    assertThat(client.xts().get(second).lane()).isEqualTo(Lane.GOOD);
+    scene.awaitAbort(submit(failing));
+    scene.awaitAbort(submit(failing));
+    assertThat(scene.creditOf(wallet)).isEqualTo(4 * GAS);
 
-    var third = submit(xt(1, 4 * GWEI));
-    assertThat(client.xts().get(third).lane()).isEqualTo(Lane.NEWCOMER);
+    onB = PASSES;
+    for (var tip : List.of(GWEI, 2 * GWEI)) {
+      assertThat(client.xts().get(submit(xt(1, tip))).covered()).isTrue();
+    }
+    assertThat(client.xts().get(submit(xt(1, 4 * GWEI))).covered()).isFalse();
   }
 
   @Test
   void anOfferedXtIsReplacedAtOnceButAStartedOneIsNot() {
-    var busy = submit(xt(new Wallet(WALLETS.incrementAndGet()), 0, GWEI, FEE_CAP, GAS));
-    publisher.awaitStart(busy);
     var first = submit(xt(0));
-    await()
-        .atMost(PATIENCE)
-        .until(() -> {
-          publisher.takeOffers();
-          return publisher.offered().contains(first);
-        });
+    scene.awaitOffer(first);
 
     var second = submit(xt(0, 2 * GWEI));
-    await()
-        .atMost(PATIENCE)
-        .until(() -> {
-          publisher.takeOffers();
-          return publisher.offered().contains(second);
-        });
-    publisher.votesFor(busy);
+    scene.awaitOffer(second);
+    assertThat(publisher.received())
+        .containsSubsequence(
+            new XtWithdrawal(publisher.slot(), first), publisher.offersOf(second).getFirst());
+    publisher.take(second);
+
     scene.awaitStatus(second, STARTED);
 
     assertRefused(xt(0, 4 * GWEI), 409, "nonce-taken");
@@ -193,7 +176,7 @@ class MempoolTest {
   void aStrangerWhoResendsAFailedXtNeitherReplacesNorBlocksItsSigner() {
     onB = failure(VoteRefusal.Cause.EXECUTION_FAILED);
     var failed = xt(0, 5 * GWEI);
-    scene.awaitStatus(submit(failed), ABORTED);
+    scene.awaitAbort(submit(failed));
     onB = PASSES;
     submit(failed);
 
@@ -204,19 +187,19 @@ class MempoolTest {
     var other = new Wallet(WALLETS.incrementAndGet());
     onB = failure(VoteRefusal.Cause.EXECUTION_FAILED);
     var generous = xt(other, 0, 5 * GWEI, FEE_CAP, GAS);
-    scene.awaitStatus(submit(generous), ABORTED);
+    scene.awaitAbort(submit(generous));
     onB = PASSES;
     submit(xt(other, 0, GWEI, FEE_CAP, GAS));
     assertRefused(generous, 409, "nonce-taken");
   }
 
   @Test
-  void anXtThatFailsItsSimulationNeverReachesThePublisher() {
+  void anXtThatFailsItsScreeningNeverReachesThePublisher() {
     onB = failure(VoteRefusal.Cause.EXECUTION_FAILED);
 
     var xt = submit(xt(0));
 
-    scene.awaitStatus(xt, ABORTED);
+    scene.awaitAbort(xt);
     assertThat(timeline(client, xt)).isEqualTo("QUEUED ABORTED");
     assertThat(requireNonNull(client.xts().get(xt).reason()).cause())
         .isEqualTo(VoteRefusal.Cause.EXECUTION_FAILED);
@@ -225,47 +208,32 @@ class MempoolTest {
   }
 
   @Test
-  void aKeyWhoseXtsWaitForNobodysMessageIsThrottledAndThenBanned() {
-    onB = failure(VoteRefusal.Cause.MESSAGE_MISSING);
-    for (var i = 0; i < 11; i++) {
-      awaitAbort(submit(xt(0)));
-    }
-    LongStream.rangeClosed(2, 5).forEach(nonce -> submit(xt(nonce)));
-    assertRefused(xt(6), 429, "signer-limit");
-    scene.withdraw(submit(xt(5, 2 * GWEI)));
-
-    for (var i = 11; i < 51; i++) {
-      awaitAbort(submit(xt(0)));
-    }
-
-    assertRefused(xt(0), 429, "signer-banned");
-  }
-
-  @Test
-  void aSimulationWithoutAnAnswerIsNotTheXtsFault() throws SQLException {
+  void aScreeningWithoutAnAnswerNeitherAbortsNorOffersTheXt() {
     onB = failure(VoteRefusal.Cause.NODE_UNAVAILABLE);
+    var xt = submit(xt(0));
 
-    scene.settle(submit(xt(0)));
+    // One screening asks twice at most, the second time for a trace.
+    publisher.passTimeUntil(() -> b.singleRounds() > 2);
+    publisher.poll();
+    assertThat(publisher.offered()).doesNotContain(xt);
+    assertThat(timeline(client, xt)).isEqualTo("QUEUED");
 
-    assertThat(scene.penaltiesOf(wallet)).isZero();
+    onB = PASSES;
+    scene.settle(xt);
   }
 
   @Test
-  void aNewWalletsRowOfXtsIsSimulatedOnceAndOneFaultEndsItsStanding() {
+  void aRowOfXtsGoesOnAsSoonAsCommitsBringCredit() throws SQLException {
     var xts = LongStream.range(0, 4).mapToObj(nonce -> submit(xt(nonce))).toList();
-    scene.settle(xts.getFirst());
+    scene.putOffChecks();
+
+    scene.settleFor(xts.getFirst(), 2 * GAS);
+    publisher.passTimeUntil(() -> client.xts().get(xts.get(2)).heldBack() == null);
+    assertThat(client.xts().get(xts.get(3)).heldBack()).isTrue();
+    assertThat(scene.creditOf(wallet)).isZero();
+
     publisher.commitAll(xts.subList(1, 4));
-    assertThat(simulations).hasValue(1);
-
-    var bad = submit(xt(4));
-    assertThat(client.xts().get(bad).lane()).isEqualTo(Lane.GOOD);
-    publisher.awaitStart(bad);
-    publisher.votesAgainst(bad, B);
-    scene.awaitStatus(bad, ABORTED);
-
-    has(A, 4, GWEI * GWEI);
-    has(B, 4, GWEI * GWEI);
-    assertThat(client.xts().get(submit(xt(4))).lane()).isEqualTo(Lane.NEWCOMER);
+    assertThat(b.singleRounds()).as("only the first one is screened").isOne();
   }
 
   @Test
@@ -282,7 +250,7 @@ class MempoolTest {
         .atMost(PATIENCE)
         .until(() -> {
           scene.nextSlot();
-          return client.xts().get(xt).lane() != null;
+          return client.xts().get(xt).covered() != null;
         });
     scene.settle(xt);
   }
@@ -368,13 +336,6 @@ class MempoolTest {
 
   private XtId submit(XtRequest xt) {
     return assertQueued(client, xt);
-  }
-
-  private void awaitAbort(XtId xt) {
-    await()
-        .pollInterval(Duration.ofMillis(5))
-        .atMost(PATIENCE)
-        .until(() -> client.xts().get(xt).status(), ABORTED::equals);
   }
 
   private void assertRefused(XtRequest xt, int status, String type) {

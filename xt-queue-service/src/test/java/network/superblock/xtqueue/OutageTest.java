@@ -15,15 +15,21 @@ import static org.awaitility.Awaitility.await;
 import java.util.List;
 import java.util.stream.Stream;
 import network.superblock.api.xt.XtSubmission;
+import network.superblock.contracts.RegisteredRollup;
+import network.superblock.ethereum.ChainId;
 import network.superblock.messages.Role;
 import network.superblock.messages.Sender;
+import network.superblock.protocol.RollupKind;
+import network.superblock.protocol.Slot;
 import network.superblock.protocol.XtId;
 import network.superblock.protocol.queue.XtTraffic;
 import network.superblock.testkit.CutLine;
 import network.superblock.testkit.ManualPublisher;
 import network.superblock.testkit.ProblemAssertions;
 import network.superblock.testkit.RunningService;
+import network.superblock.testkit.TestL1;
 import network.superblock.testkit.TestNetwork;
+import network.superblock.xtqueue.simulation.XtSimulator.Timeouts;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
@@ -43,11 +49,7 @@ class OutageTest {
       var l1 =
           network.startL1(
               List.of(TestPublisher.SENDER, QUEUE, TestPublisher.STORE),
-              Stream.of(A, B)
-                  .map(chain ->
-                      TestNetwork.rollup(
-                          chain, ManualPublisher.anchorOf(chain), TestNetwork.MAILBOX))
-                  .toList());
+              Stream.of(A, B).map(OutageTest::rollup).toList());
       var toL1 = network.lineTo(l1.url().getPort());
       var toPostgres = network.lineTo(network.database().port().number());
       network.stopBroker();
@@ -56,6 +58,7 @@ class OutageTest {
               .service(XtQueueApplication.class, QUEUE)
               .withDatabase(toPostgres)
               .withL1(l1, toL1)
+              .withBean(Timeouts.class, new Timeouts(PATIENCE, PATIENCE))
               .start()) {
         var service = RunningService.of(queue);
         service.awaitAway("kafka", "postgres", "l1");
@@ -93,6 +96,20 @@ class OutageTest {
         }
       }
     }
+  }
+
+  private static RegisteredRollup rollup(ChainId chain) {
+    return new RegisteredRollup(
+        chain,
+        RollupKind.OWN_CLOCK,
+        TestL1.OWNER,
+        ManualPublisher.anchorOf(chain),
+        TestNetwork.keyOf(new Sender.Sequencer(chain)).address(),
+        TestL1.OWNER,
+        TestNetwork.MAILBOX,
+        ManualRegistry.AGREEABLE.toString(),
+        new Slot(1),
+        true);
   }
 
   /** What was taken meanwhile is offered when Kafka is back. */

@@ -17,6 +17,7 @@ import network.superblock.api.xt.PreparedXt.PreparedTransaction;
 import network.superblock.api.xt.UnsignedXt;
 import network.superblock.api.xt.UnsignedXt.UnsignedCall;
 import network.superblock.api.xt.UnsignedXt.UnsignedLeg;
+import network.superblock.client.XtSigner;
 import network.superblock.contracts.CallRouterContract;
 import network.superblock.ethereum.Bytes;
 import network.superblock.ethereum.Hash32;
@@ -74,10 +75,9 @@ class PreparationTest {
 
   @AfterEach
   void close() {
+    scene.clear();
     onA.close();
     onB.close();
-    scene.registry.sequencers.clear();
-    scene.clear();
   }
 
   @Test
@@ -97,6 +97,20 @@ class PreparationTest {
     assertThat(binding.deadline())
         .isEqualTo(scene.network.clock().instant().getEpochSecond() + 600);
     assertThat(prepared.unsafeAlone()).hasSize(2);
+  }
+
+  @Test
+  void anXtThatIsSignedAsItWasPreparedIsNotScreenedAgain() {
+    var newcomer = new Wallet(713);
+    var own = callOf(newcomer, null);
+    var calls = request(List.of(own), own);
+    var signer = new XtSigner(TestNetwork.MAILBOX, List.of(newcomer.key()), scene.network.clock());
+    var xt = signer.allowingUnsafeAlone().sign(calls, prepare(calls));
+    var rounds = onA.singleRounds();
+
+    scene.submit(xt);
+    scene.awaitOffer(xt.id());
+    assertThat(onA.singleRounds()).isEqualTo(rounds);
   }
 
   @Test

@@ -11,7 +11,6 @@ import static network.superblock.protocol.queue.StatusName.SETTLED;
 import static network.superblock.protocol.queue.StatusName.STARTED;
 import static network.superblock.testkit.TestNetwork.PATIENCE;
 import static network.superblock.xtqueue.QueueAssertions.assertKnown;
-import static network.superblock.xtqueue.QueueAssertions.assertQueued;
 import static network.superblock.xtqueue.QueueAssertions.timeline;
 import static network.superblock.xtqueue.Wallet.B;
 import static org.assertj.core.api.Assertions.assertThat;
@@ -21,7 +20,6 @@ import java.math.BigInteger;
 import java.sql.DriverManager;
 import java.sql.SQLException;
 import java.util.List;
-import java.util.TreeSet;
 import java.util.stream.Stream;
 import network.superblock.api.xt.XtReason;
 import network.superblock.client.SuperblockClient;
@@ -30,10 +28,9 @@ import network.superblock.messages.Role;
 import network.superblock.messages.Sender;
 import network.superblock.messages.Topic;
 import network.superblock.protocol.SuperblockNumber;
+import network.superblock.protocol.message.Bundle;
 import network.superblock.protocol.message.SlotRecord.Outcome;
 import network.superblock.protocol.message.SuperblockStatus;
-import network.superblock.protocol.message.XtOffer;
-import network.superblock.protocol.message.XtRequest;
 import network.superblock.protocol.message.settlement.L1BlockRef;
 import network.superblock.protocol.message.vote.VoteRefusal;
 import network.superblock.testkit.SpoiledTopics;
@@ -132,8 +129,9 @@ class QueueLifecycleTest {
   }
 
   @Test
-  void aVoteAgainstItIsItsEnd() throws SQLException {
-    var xt = scene.submitted(3);
+  void aVoteAgainstItIsItsEndAndCostsItsStake() throws SQLException {
+    var wallet = scene.trusted(3);
+    var xt = QueueAssertions.assertQueued(client, wallet.xt(Wallet.A, B));
     publisher.awaitStart(xt);
     publisher.votesAgainst(xt, B);
     scene.awaitStatus(xt, ABORTED);
@@ -142,7 +140,9 @@ class QueueLifecycleTest {
     assertThat(requireNonNull(report.reason()).chains()).containsExactly(B);
     assertThat(requireNonNull(report.reason()).detail()).isEqualTo("no funds");
     assertThat(report.transactions()).isNull();
-    assertThat(penaltiesOf(3)).isOne();
+    assertThat(scene.creditOf(wallet)).isEqualTo(1_800_000);
+    assertThat(scene.metric("superblock_queue_plan_votes_total", "result=\"contradicted\""))
+        .isPositive();
   }
 
   @Test
@@ -164,7 +164,7 @@ class QueueLifecycleTest {
 
   @ParameterizedTest
   @CsvSource({"191,BLOCK_FULL", "192,NODE_UNAVAILABLE", "193,RECOVERING", "194,MAILBOX_FAILED"})
-  void aRollupsOwnTroubleDoesNotEndAnXt(int wallet, VoteRefusal.Cause cause) throws SQLException {
+  void aRollupsOwnTroubleDoesNotEndAnXt(int wallet, VoteRefusal.Cause cause) {
     var xt = scene.submitted(wallet);
     publisher.awaitStart(xt);
     publisher.votesAgainst(xt, B, cause);
@@ -173,7 +173,6 @@ class QueueLifecycleTest {
 
     assertThat(timeline(client, xt))
         .isEqualTo("QUEUED STARTED REQUEUED STARTED COMMITTED INCLUDED SETTLED");
-    assertThat(penaltiesOf(wallet)).isZero();
   }
 
   @Test
@@ -240,7 +239,7 @@ class QueueLifecycleTest {
 
   /** Timeouts end no xT. It runs again at once, then once a slot, then ever more seldom. */
   @Test
-  void anXtThatKeepsTimingOutWaitsLongerAndStillCommits() throws SQLException {
+  void anXtThatKeepsTimingOutWaitsLongerAndStillCommits() {
     var xt = scene.submitted(5);
     publisher.awaitStart(xt);
     publisher.timeOut();
@@ -261,7 +260,6 @@ class QueueLifecycleTest {
     assertThat(publisher.startsOf(xt)).as("after five attempts it skips a slot").isEqualTo(5);
     assertThat(client.xts().get(xt).attempts()).isEqualTo(5);
     assertThat(scene.metric("superblock_queue_events_total", "event=\"requeued\"")).isPositive();
-    assertThat(penaltiesOf(5)).isZero();
 
     publisher.nextSlot();
     scene.settle(xt);
@@ -278,11 +276,6 @@ class QueueLifecycleTest {
     var spoiled = SpoiledTopics.spoil(scene.network.raw(), scene.service, READ);
     scene.settle(scene.submitted(507));
     spoiled.awaitPutAside();
-  }
-
-  /** Counts the aborts that move the wallet's next xTs back in the queue. */
-  private int penaltiesOf(int wallet) throws SQLException {
-    return scene.penaltiesOf(new Wallet(wallet));
   }
 
   private SuperblockStatus included(Outcome.Built built) {
@@ -302,20 +295,17 @@ class QueueLifecycleTest {
   }
 
   @Test
-  void aBundleThatIsPutOffCostsNoAttemptAndSaysWhy() {
-    var first = scene.submitted(481);
-    publisher.awaitStart(first);
-    var good = scene.submitted(482);
-    var bad = scene.submitted(483);
-    await()
-        .atMost(PATIENCE)
-        .until(() -> {
-          publisher.takeOffers();
-          return publisher.offered().containsAll(List.of(good, bad));
-        });
+  void aBundleThatIsPutOffCostsNoAttemptAndSaysWhy() throws SQLException {
+    var ofGood = scene.trusted(482).xt(Wallet.A, B);
+    var blamed = scene.trusted(483);
+    var ofBad = blamed.xt(Wallet.A, B);
+    var good = ofGood.id();
+    var bad = ofBad.id();
+    scene.submitTogether(481, ofGood, ofBad);
 
-    publisher.votesFor(first);
+    publisher.awaitStart(bad);
     publisher.votesAgainst(bad, B);
+    await().atMost(PATIENCE).until(() -> scene.creditOf(blamed) == 1_600_000);
     publisher.commitAll(List.of(good, bad));
 
     for (var xt : List.of(good, bad)) {
@@ -328,34 +318,20 @@ class QueueLifecycleTest {
     }
     var bundles = requireNonNull(client.xts().get(good).bundles());
     assertThat(bundles.getFirst().ranWith()).containsExactly(bad);
+    assertThat(scene.creditOf(blamed)).isEqualTo(2_000_000);
   }
 
   @Test
   void aHigherTipDoesNotOvertakeTheWalletsEarlierNonce() {
-    var wallet = new Wallet(484);
-    // Only a signer with credit has several xTs offered at a time, and gains from its tips.
-    var earlier = wallet.xt(Wallet.A, B);
-    assertQueued(client, earlier);
-    scene.settle(earlier.id());
-    var xts = List.of(wallet.xt(BigInteger.ONE, Wallet.A, B), wallet.xt(Wallet.A, B));
-    xts.forEach(xt -> scene.submit(xt));
+    // Only a signer with credit has several xTs planned at a time, and gains from its tips.
+    var wallet = scene.trusted(484);
+    var cheap = wallet.xt(BigInteger.ONE, Wallet.A, B);
+    var generous = wallet.xt(Wallet.A, B);
+    var ids = List.of(cheap.id(), generous.id());
 
-    var offers = new TreeSet<>(XtOffer.BY_RANK);
-    await()
-        .atMost(PATIENCE)
-        .until(() -> {
-          for (var message : publisher.poll()) {
-            if (message instanceof XtOffer offer && xts.contains(offer.xt())) {
-              offers.add(offer);
-            }
-          }
-          return offers.size() == 2;
-        });
+    scene.submitTogether(485, cheap, generous);
 
-    assertThat(offers).map(XtOffer::xt).isEqualTo(xts);
-    assertThat(offers.first().signers()).containsExactly(wallet.address());
-    var ids = xts.stream().map(XtRequest::id).toList();
-    ids.forEach(publisher::take);
     publisher.commitAll(ids);
+    assertThat(publisher.bundlesOf(generous.id())).map(Bundle::ids).containsExactly(ids);
   }
 }

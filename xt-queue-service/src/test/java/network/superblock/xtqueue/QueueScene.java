@@ -16,6 +16,7 @@ import static org.awaitility.Awaitility.await;
 import java.sql.DriverManager;
 import java.sql.SQLException;
 import java.util.List;
+import java.util.stream.Stream;
 import network.superblock.client.SuperblockClient;
 import network.superblock.embedded.postgres.PostgresDatabase;
 import network.superblock.protocol.XtId;
@@ -23,6 +24,7 @@ import network.superblock.protocol.message.XtRequest;
 import network.superblock.protocol.queue.StatusName;
 import network.superblock.testkit.RunningService;
 import network.superblock.testkit.TestNetwork;
+import network.superblock.xtqueue.postgres.OfferRepository;
 import network.superblock.xtqueue.postgres.QueueStore;
 import network.superblock.xtqueue.simulation.XtSimulator;
 import org.jspecify.annotations.Nullable;
@@ -40,10 +42,12 @@ final class QueueScene {
   final TestPublisher publisher;
   final XtSimulator simulator;
   private final QueueStore store;
+  private final OfferRepository offers;
 
   private QueueScene() {
     var queue = registry.queue(network, "queue").start();
     this.store = queue.getBean(QueueStore.class);
+    this.offers = queue.getBean(OfferRepository.class);
     this.simulator = queue.getBean(XtSimulator.class);
     this.service = RunningService.of(queue);
     this.client = service.client();
@@ -62,6 +66,7 @@ final class QueueScene {
 
   /** What one test leaves would hold the chains that the next one needs. */
   void clear() {
+    registry.resetSequencers();
     // The cutover returns running xTs to the queue, and the list must show them.
     nextSlot();
     await()
@@ -110,12 +115,42 @@ final class QueueScene {
   }
 
   void awaitOffer(XtId xt) {
-    await()
-        .atMost(PATIENCE)
-        .until(() -> {
-          publisher.poll();
-          return publisher.offered().contains(xt);
-        });
+    publisher.awaitOffer(xt);
+  }
+
+  /** Waits until a screening has aborted the xT. */
+  void awaitAbort(XtId xt) {
+    publisher.passTimeUntil(() -> client.xts().get(xt).status() == StatusName.ABORTED);
+  }
+
+  /** Returns a wallet whose credit covers ten xTs. */
+  Wallet trusted(int number) {
+    var wallet = new Wallet(number);
+    settleFor(assertQueued(client, wallet.xt(A, B)), 1_000_000);
+    return wallet;
+  }
+
+  /** The xT uses this much gas on each rollup, and goes into a superblock. */
+  void settleFor(XtId xt, long gas) {
+    publisher.awaitStart(xt);
+    publisher.hasUsed(xt, gas);
+    settle(xt);
+  }
+
+  /** Lets these xTs of trusted wallets gather behind a running one, so one plan takes them all. */
+  void submitTogether(int otherWallet, XtRequest... xts) {
+    var running = submitted(otherWallet);
+    publisher.awaitStart(running);
+    for (var xt : xts) {
+      submit(xt);
+    }
+    var ids = Stream.of(xts).map(XtRequest::id).toList();
+    publisher.passTimeUntil(() -> marked().containsAll(ids));
+    publisher.votesFor(running);
+  }
+
+  private List<XtId> marked() {
+    return offers.offered(publisher.slot()).map(xt -> xt.request().id()).toStream().toList();
   }
 
   void awaitStatus(XtId xt, StatusName status) {
@@ -127,18 +162,26 @@ final class QueueScene {
     return service.metric(name, tag).orElse(-1);
   }
 
-  /** Counts the aborts that move the wallet's next xTs back in the queue. */
-  int penaltiesOf(Wallet wallet) throws SQLException {
-    var sql =
-        "SELECT count(*) FROM xt_queue_service.penalty JOIN xt_queue_service.xt USING (binding)"
-            + " WHERE fault = 'FAILED' AND ? = ANY (signers)";
+  /** Moves the next check of all xTs that are held back beyond the end of the test. */
+  void putOffChecks() throws SQLException {
+    try (var connection =
+            DriverManager.getConnection(database.jdbcUrl(), database.user(), database.password());
+        var statement = connection.createStatement()) {
+      statement.execute(
+          "UPDATE xt_queue_service.xt SET check_at = check_at + '1 hour' WHERE covered IS NULL");
+    }
+  }
+
+  /** Returns the wallet's credit in gas, without what its xTs have staked. */
+  long creditOf(Wallet wallet) throws SQLException {
+    var sql = "SELECT coalesce(sum(gas), 0) FROM xt_queue_service.credit WHERE signer = ?";
     try (var connection =
             DriverManager.getConnection(database.jdbcUrl(), database.user(), database.password());
         var query = connection.prepareStatement(sql)) {
       query.setBytes(1, wallet.address().bytes().toArray());
       try (var rows = query.executeQuery()) {
         assertThat(rows.next()).isTrue();
-        return rows.getInt(1);
+        return rows.getLong(1);
       }
     }
   }

@@ -44,12 +44,11 @@ import network.superblock.protocol.message.block.LegResult;
 import network.superblock.protocol.message.block.PairChanges;
 import network.superblock.protocol.message.settlement.CommittedBundle;
 import network.superblock.protocol.message.settlement.L1BlockRef;
-import network.superblock.protocol.message.slot.Lane;
 import network.superblock.protocol.message.vote.Decision;
 import network.superblock.protocol.queue.Account;
 import network.superblock.protocol.queue.AccountStates;
 import network.superblock.protocol.queue.NonceUse;
-import network.superblock.protocol.queue.OfferPlanner;
+import network.superblock.protocol.queue.OfferScheduler;
 import network.superblock.protocol.queue.OfferWindow.WaitingXt;
 import network.superblock.protocol.queue.RecordBatch;
 import network.superblock.service.postgres.JsonRows;
@@ -93,17 +92,21 @@ class QueueStoreTest {
               .formatted(Wallet.A, Wallet.B));
       assertThat(store.openSlot().slot()).isEqualTo(SLOT);
 
+      var rich = Address.fromHex("%040x".formatted(1));
+      query(
+          "INSERT INTO credit VALUES ('\\x%040x', '{%s,%s}', 7, '%s') RETURNING 1"
+              .formatted(1, Wallet.A, Wallet.B, now));
+
       for (var i = 0; i < BATCHES; i++) {
         store.admit(
             IntStream.range(i * BATCH, (i + 1) * BATCH).mapToObj(n -> request(n, now)).toList());
-        var rooms =
-            Stream.of(Lane.values()).map(lane -> new OfferPlanner.Room(Wallet.A, lane, BATCH));
+        var rooms = Stream.of(true, false).map(it -> new OfferScheduler.Room(Wallet.A, it, BATCH));
         var found = offers.candidates(new JsonRows(rooms.toList()), now);
         var ids = new JsonRows(found.map(WaitingXt::id).toStream().toList());
         assertThat(offers.mark(ids, SLOT, deposed.epoch()).toStream()).isEmpty();
-        var marked =
-            offers.mark(ids, SLOT, lease.epoch()).toStream().map(row -> row.offer().xt()).toList();
-        foldUntilFinalized(store, lease, i, marked, now);
+        var marked = offers.mark(ids, SLOT, lease.epoch()).toStream().toList();
+        assertThat(marked).allMatch(xt -> xt.credit() == (xt.signers().contains(rich) ? 7 : 0));
+        foldUntilFinalized(store, lease, i, marked.stream().map(xt -> xt.request()).toList(), now);
       }
       assertThat(query("SELECT count(*) FROM xt WHERE status = 'FINALIZED'"))
           .containsExactly("" + BATCH * BATCHES);

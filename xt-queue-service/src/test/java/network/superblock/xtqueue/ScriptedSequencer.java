@@ -10,12 +10,17 @@ import java.io.UncheckedIOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.net.URI;
+import java.time.Duration;
+import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.Executors;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Function;
 import network.superblock.ethereum.Address;
 import network.superblock.ethereum.BlockNumber;
@@ -26,34 +31,49 @@ import network.superblock.ethereum.abi.AbiWord;
 import network.superblock.ethereum.block.BlockRef;
 import network.superblock.ethereum.transaction.L1Fees;
 import network.superblock.ethereum.transaction.Wei;
+import network.superblock.protocol.planning.AnnouncedBlock;
+import network.superblock.protocol.planning.BundleRound;
 import network.superblock.protocol.planning.SimulatedLeg;
 import network.superblock.protocol.queue.Account;
 import network.superblock.protocol.queue.AccountStates;
 import network.superblock.protocol.scp.SimulationResult;
 import network.superblock.service.simulation.AccountsJson;
-import network.superblock.service.simulation.AnnouncedBlock;
 import network.superblock.service.simulation.QueueToken;
 import network.superblock.service.simulation.SimulateLegRequest;
 import network.superblock.service.simulation.SimulationJson;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
 
-/** Answers the queue's JSON-RPC calls over HTTP as the test says. */
+/**
+ * Answers the queue's JSON-RPC calls over HTTP as the test says. Until then each leg succeeds, and
+ * it knows no account.
+ */
 final class ScriptedSequencer implements AutoCloseable {
 
   private static final JsonMapper JSON = JsonMapper.shared();
 
+  /** The next block lies above all commits, so it has no draft and holds what has committed. */
+  private static final long FAR_AHEAD = 1_000_000;
+
+  /** A test's clock hardly moves. So a block is due at once, and still has time for votes. */
+  private static final Duration VOTES_FOR = Duration.ofSeconds(12);
+
   private final HttpServer server;
+  private final List<BundleRound> rounds = new CopyOnWriteArrayList<>();
   private final Map<String, String> results = new ConcurrentHashMap<>();
+  private final AtomicInteger singleRounds = new AtomicInteger();
   private volatile String token = "";
   private volatile String user = "";
   private volatile Function<SimulateLegRequest, String> script =
       _ -> error(-32601, "no such method");
-
+  private volatile Function<BundleRound, String> bundles = _ -> error(-32601, "no such method");
   private volatile Function<List<Address>, String> accounts = _ -> error(-32601, "no such method");
 
   ScriptedSequencer() {
-    announces(0, Wei.of(1_000), L1Fees.NONE);
+    announces(FAR_AHEAD, Wei.of(1_000), L1Fees.NONE);
+    simulates(_ -> new SimulationResult.Succeeded(List.of()));
+    // Without this the server's two writes of an answer would wait 40 ms for an acknowledgement.
+    System.setProperty("sun.net.httpserver.nodelay", "true");
     try {
       server = HttpServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 0);
     } catch (IOException e) {
@@ -61,7 +81,8 @@ final class ScriptedSequencer implements AutoCloseable {
     }
     server.setExecutor(Executors.newVirtualThreadPerTaskExecutor());
     server.createContext("/", this::serve);
-    server.start();
+    // The server's thread is a daemon only if a daemon starts it.
+    CompletableFuture.runAsync(server::start, Thread::startVirtualThread).join();
   }
 
   URI endpoint() {
@@ -70,14 +91,58 @@ final class ScriptedSequencer implements AutoCloseable {
 
   /** Names the next block from now on. Its parent has this number, also as its hash. */
   void announces(long parent, Wei baseFee, L1Fees l1Fees) {
-    var nobody = Address.of(new byte[20]);
-    var ref = new BlockRef(new BlockNumber(parent), AbiWord.of(parent));
-    var block = new AnnouncedBlock(ref, 1, nobody, Hash32.ZERO, baseFee, l1Fees, nobody, true);
+    announces(new BlockRef(new BlockNumber(parent), AbiWord.of(parent)), baseFee, l1Fees);
+  }
+
+  void announces(BlockRef parent, Wei baseFee, L1Fees l1Fees) {
+    var nobody = Address.ZERO;
+    var block =
+        new AnnouncedBlock(
+            parent,
+            1,
+            nobody,
+            Hash32.ZERO,
+            baseFee,
+            l1Fees,
+            nobody,
+            true,
+            Duration.ZERO,
+            VOTES_FOR);
     gives(AnnouncedBlock.METHOD, SimulationJson.write(block).toString());
   }
 
+  /** Says how each leg ends, both alone and in a bundle. */
   void simulates(Function<SimulateLegRequest, SimulationResult> simulation) {
     measures(question -> answerOf(simulation.apply(question), 50_000, question.size()));
+    plans(round -> Optional.of(resultsOf(round, simulation)));
+  }
+
+  /** Answers only the rounds of bundles. An empty answer refuses the whole round. */
+  void plans(Function<BundleRound, Optional<List<SimulatedLeg>>> plan) {
+    bundles = round -> "\"result\":" + SimulationJson.writeBundleAnswer(plan.apply(round));
+  }
+
+  /** Each transaction claims to use the mailbox, or the queue would screen its xT for that. */
+  static List<SimulatedLeg> resultsOf(
+      BundleRound round, Function<SimulateLegRequest, SimulationResult> simulation) {
+    var each = new SimulatedLeg.CallResult(50_000, true, Bytes.EMPTY, List.of(), false);
+    var results = new ArrayList<SimulatedLeg>();
+    for (var leg : round.legs()) {
+      var result = simulation.apply(SimulateLegRequest.alone(round, leg));
+      var count = result instanceof SimulationResult.Succeeded ? leg.transactions().size() : 0;
+      results.add(new SimulatedLeg(result, Collections.nCopies(count, each), false));
+    }
+    return results;
+  }
+
+  /** Lists the rounds of bundles that the queue has asked for. */
+  List<BundleRound> rounds() {
+    return List.copyOf(rounds);
+  }
+
+  /** Counts the rounds of single xTs: screenings, and the simulations of users. */
+  int singleRounds() {
+    return singleRounds.get();
   }
 
   /** Makes the answer for a leg whose transactions all use the same gas. */
@@ -109,6 +174,7 @@ final class ScriptedSequencer implements AutoCloseable {
 
   void answers(String rest) {
     script = _ -> rest;
+    bundles = _ -> rest;
   }
 
   /** Answers for the accounts with these nonces and balances. */
@@ -142,14 +208,24 @@ final class ScriptedSequencer implements AutoCloseable {
   }
 
   private String answer(JsonNode request) {
-    if (request.path("method").asString("").equals(AccountsJson.METHOD)) {
-      return accounts.apply(AccountsJson.addresses(request.path("params").get(0)));
-    }
-    if (!request.path("method").asString("").equals(SimulateLegRequest.METHOD)) {
-      var result = results.get(request.path("method").asString(""));
-      return result == null ? error(-32601, "no such method") : "\"result\":" + result;
-    }
-    return script.apply(SimulationJson.question(request.path("params").get(0)));
+    var method = request.path("method").asString("");
+    var question = request.at("/params/0");
+    return switch (method) {
+      case AccountsJson.METHOD -> accounts.apply(AccountsJson.addresses(question));
+      case SimulateLegRequest.METHOD -> {
+        singleRounds.incrementAndGet();
+        yield script.apply(SimulationJson.question(question));
+      }
+      case SimulationJson.BUNDLE_METHOD -> {
+        var round = SimulationJson.bundleRound(question);
+        rounds.add(round);
+        yield bundles.apply(round);
+      }
+      default -> {
+        var result = results.get(method);
+        yield result == null ? error(-32601, "no such method") : "\"result\":" + result;
+      }
+    };
   }
 
   @Override

@@ -4,14 +4,15 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static java.util.Objects.requireNonNull;
 import static network.superblock.testkit.ProblemAssertions.assertProblem;
 import static network.superblock.testkit.ProblemAssertions.assertRefused;
+import static network.superblock.testkit.TestNetwork.PATIENCE;
 import static network.superblock.xtqueue.Wallet.A;
 import static network.superblock.xtqueue.Wallet.B;
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import java.net.URI;
 import java.net.http.HttpRequest.BodyPublishers;
 import java.util.List;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.stream.IntStream;
 import network.superblock.api.xt.SimulationReport;
@@ -44,7 +45,6 @@ import network.superblock.service.simulation.QueueToken;
 import network.superblock.service.simulation.SimulateLegRequest;
 import network.superblock.service.simulation.SimulationPurpose;
 import network.superblock.testkit.RawHttp;
-import network.superblock.xtqueue.simulation.SimulationException;
 import network.superblock.xtqueue.xt.XtReasons;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -52,6 +52,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
+import reactor.core.Disposable;
 import reactor.core.Disposables;
 import reactor.core.publisher.Mono;
 
@@ -77,6 +78,7 @@ class SimulationTest {
 
   @AfterEach
   void close() {
+    scene.registry.resetSequencers();
     onA.close();
     onB.close();
   }
@@ -186,7 +188,7 @@ class SimulationTest {
 
   @ParameterizedTest
   @EnumSource(
-      names = {"BLOCK_FULL", "RECOVERING", "NODE_UNAVAILABLE", "HEAD_MOVED", "MAILBOX_FAILED"})
+      names = {"BLOCK_FULL", "RECOVERING", "NODE_UNAVAILABLE", "STALE_PLAN", "MAILBOX_FAILED"})
   void aRollupsOwnFailureIsAnErrorAndNoPrediction(VoteRefusal.Cause cause) {
     onA.simulates(question -> reading(message(B, A, 1), question));
     onB.simulates(_ -> new Failed(new VoteRefusal(cause, "")));
@@ -199,6 +201,7 @@ class SimulationTest {
   @Test
   void allRoundsOfARollupRunInTheBlockThatItNamedFirst() {
     var parents = new CopyOnWriteArrayList<Long>();
+    onA.announces(0, Wei.ZERO, L1Fees.NONE);
     onB.simulates(_ -> succeeded(new Written(message(B, A, 1))));
     onA.simulates(question -> {
       parents.add(question.block().parent().number().value());
@@ -227,28 +230,33 @@ class SimulationTest {
 
   @Test
   void oneUserTakesNeitherAllPlacesNorThoseOfTheQueue() {
-    onA.simulates(_ -> succeeded());
-    onB.simulates(_ -> succeeded());
     var xt = wallet.xt(A, B);
     var simulator = scene.simulator;
     var held = Disposables.composite();
+    CompletableFuture<SimulationReport> waiting;
     try {
-      for (var user : List.of("hog", "other hog")) {
-        assertThat(simulator.simulate(user, Mono.just(xt)).block()).isNotNull();
-        IntStream.range(0, 8)
-            .forEach(_ -> held.add(simulator.simulate(user, Mono.never()).subscribe()));
-        assertThatThrownBy(() -> simulator.simulate(user, Mono.just(xt)).block())
-            .isInstanceOf(SimulationException.class);
-      }
+      takeAllPlacesOf("127.0.0.1", held);
       assertRefused(() -> simulate(xt), 503, "simulation-busy");
+      assertThat(simulator.simulate("10.0.0.7", Mono.just(xt)).block(PATIENCE)).isNotNull();
+      assertThat(onA.lastUser()).isEqualTo("10.0.0.7");
 
-      assertThat(simulator.beforeOffer(xt).blockOptional().orElseThrow().wouldCommit()).isTrue();
-      assertThat(onA.lastToken().map(QueueToken::purpose)).contains(SimulationPurpose.OFFER);
+      takeAllPlacesOf("other hog", held);
+      waiting = simulator.simulate("10.0.0.8", Mono.just(xt)).toFuture();
+      scene.awaitOffer(scene.submitted(701));
+      assertThat(onA.lastToken().map(QueueToken::purpose)).contains(SimulationPurpose.PLAN);
+      assertThat(waiting).isNotDone();
     } finally {
       held.dispose();
+      scene.clear();
     }
-    simulator.simulate("10.0.0.7", Mono.just(xt)).block();
-    assertThat(onA.lastUser()).isEqualTo("10.0.0.7");
+    assertThat(waiting).succeedsWithin(PATIENCE);
+  }
+
+  /** Eight of the user's simulations run, and the others fill the user's half of the line. */
+  private void takeAllPlacesOf(String user, Disposable.Composite held) {
+    for (var i = 0; i < 8 + 256; i++) {
+      held.add(scene.simulator.simulate(user, Mono.never()).subscribe());
+    }
   }
 
   @Test

@@ -15,6 +15,8 @@ import java.util.Objects;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.function.BooleanSupplier;
+import java.util.stream.Stream;
 import network.superblock.ethereum.Bytes;
 import network.superblock.ethereum.ChainId;
 import network.superblock.ethereum.Hash32;
@@ -27,8 +29,10 @@ import network.superblock.protocol.InstanceId;
 import network.superblock.protocol.Slot;
 import network.superblock.protocol.VoteNumber;
 import network.superblock.protocol.XtId;
+import network.superblock.protocol.mailbox.Digests;
 import network.superblock.protocol.mailbox.MailboxRoots;
 import network.superblock.protocol.message.BlockVerdict;
+import network.superblock.protocol.message.Bundle;
 import network.superblock.protocol.message.ProtocolMessage;
 import network.superblock.protocol.message.SettlementEvent.RollBackFinalized;
 import network.superblock.protocol.message.SettlementEvent.SettledState;
@@ -56,6 +60,9 @@ final class TestPublisher implements AutoCloseable {
 
   static final Sender SENDER = new Sender.Publisher(Role.SLOT_SERVICE, ManualPublisher.NAME);
   static final Sender STORE = new Sender.Publisher(Role.BLOCK_STORE_SERVICE, "store");
+
+  /** The queue's short pauses end while a test waits, but no slot and no timer does. */
+  private static final Duration PER_POLL = Duration.ofMillis(10);
 
   private final TestNetwork network;
   private final ManualPublisher publisher;
@@ -196,61 +203,117 @@ final class TestPublisher implements AutoCloseable {
     return messages;
   }
 
-  /** Takes the offers of an xT that were read before. */
+  /** Takes the offers with this xT that were read before. */
   void take(XtId xt) {
-    for (var message : received) {
-      if (message instanceof XtOffer offer && offer.id().equals(xt)) {
-        publisher.read(offer);
-      }
-    }
+    offersOf(xt).forEach(publisher::read);
+  }
+
+  /** Lists the offers with this xT that were read, oldest first. */
+  List<XtOffer> offersOf(XtId xt) {
+    return offersRead().filter(offer -> offer.bundle().ids().contains(xt)).toList();
+  }
+
+  private Stream<XtOffer> offersRead() {
+    return received.stream().filter(XtOffer.class::isInstance).map(XtOffer.class::cast);
+  }
+
+  /** Lists all that was read from the queue, oldest first. */
+  List<ProtocolMessage> received() {
+    return List.copyOf(received);
+  }
+
+  /** Lists the bundles in which an xT was started. */
+  List<Bundle> bundlesOf(XtId xt) {
+    return publisher.written().stream()
+        .flatMap(
+            record -> record instanceof StartSc start ? Stream.of(start.bundle()) : Stream.empty())
+        .filter(bundle -> bundle.ids().contains(xt))
+        .toList();
+  }
+
+  /** Waits for a condition, and moves the clock a little each time that it does not hold. */
+  void passTimeUntil(BooleanSupplier condition) {
+    await()
+        .pollDelay(Duration.ZERO)
+        .pollInterval(Duration.ofMillis(50))
+        .atMost(PATIENCE)
+        .until(() -> {
+          var holds = condition.getAsBoolean();
+          if (!holds) {
+            network.clock().advance(PER_POLL);
+          }
+          return holds;
+        });
+  }
+
+  /** Waits for an offer with the xT in this slot, and does nothing about it yet. */
+  void awaitOffer(XtId xt) {
+    passTimeUntil(() -> {
+      poll();
+      return offered().contains(xt);
+    });
   }
 
   /** How often an xT was started. */
   long startsOf(XtId xt) {
-    return publisher.written().stream()
-        .filter(record -> record instanceof StartSc start && start.bundle().ids().contains(xt))
-        .count();
+    return bundlesOf(xt).size();
   }
 
   /** What was offered for the slot in progress. */
   Set<XtId> offered() {
-    return received.stream()
-        .filter(message -> message instanceof XtOffer offer && offer.slot().equals(slot()))
-        .map(message -> ((XtOffer) message).id())
+    return offersRead()
+        .filter(offer -> offer.slot().equals(slot()))
+        .flatMap(offer -> offer.bundle().ids().stream())
         .collect(toSet());
   }
 
   /** Takes offers until the xT is being voted on. */
   void awaitStart(XtId xt) {
-    await()
-        .atMost(PATIENCE)
-        .until(() -> {
-          takeOffers();
-          return publisher.running(xt).isPresent();
-        });
+    passTimeUntil(() -> {
+      takeOffers();
+      return publisher.running(xt).isPresent();
+    });
   }
 
   /** Takes offers and commits what starts until all of these are. */
   void commitAll(Collection<XtId> xts) {
     var undecided = new ArrayList<>(xts);
-    await()
-        .atMost(PATIENCE)
-        .until(() -> {
-          takeOffers();
-          for (var xt : List.copyOf(undecided)) {
-            if (publisher.running(xt).isPresent()) {
-              var bundle =
-                  undecided.stream().filter(each -> publisher.running(each).isPresent()).toList();
-              votesFor(xt);
-              undecided.removeAll(bundle);
-            }
-          }
-          return undecided.isEmpty();
-        });
+    passTimeUntil(() -> {
+      takeOffers();
+      for (var xt : List.copyOf(undecided)) {
+        if (publisher.running(xt).isPresent()) {
+          var bundle =
+              undecided.stream().filter(each -> publisher.running(each).isPresent()).toList();
+          votesFor(xt);
+          undecided.removeAll(bundle);
+        }
+      }
+      return undecided.isEmpty();
+    });
+  }
+
+  /** Tells the queue how much gas a running xT has used on each rollup. */
+  void hasUsed(XtId xt, long gas) {
+    var instance = instanceOf(xt);
+    var receipt = new LegResult.TransactionResult(Hash32.ZERO, gas, List.of(), false);
+    var results = List.of(new LegResult(instance, xt, List.of(receipt)));
+    for (var chain : List.of(A, B)) {
+      network.send(
+          STORE,
+          Topic.BLOCK_VERDICT,
+          new BlockVerdict.CandidateAccepted(
+              chain,
+              instance,
+              VoteNumber.NONE.next(),
+              Hash32.ZERO,
+              Digests.NONE,
+              BlockVerdict.CheckedBy.EVIDENCE,
+              results));
+    }
   }
 
   void votesFor(XtId xt) {
-    publisher.voteFor(xt, List.of(A, B));
+    publisher.voteFor(firstBeside(xt), List.of(A, B));
   }
 
   void votesAgainst(XtId xt, ChainId chain) {
@@ -265,7 +328,16 @@ final class TestPublisher implements AutoCloseable {
     var instance = publisher.running(xt).orElseThrow();
     publisher.read(
         new Vote(
-            instance, xt, chain, VoteNumber.NONE.next(), new Ballot.Abort(refusal, List.of(xt))));
+            instance,
+            firstBeside(xt),
+            chain,
+            VoteNumber.NONE.next(),
+            new Ballot.Abort(refusal, List.of(xt))));
+  }
+
+  /** A vote names the first xT of its bundle. */
+  private XtId firstBeside(XtId xt) {
+    return bundlesOf(xt).getLast().firstId();
   }
 
   /** Nobody votes until the SCP timer runs out. */

@@ -1,6 +1,5 @@
 package network.superblock.messages;
 
-import static network.superblock.messages.Scalars.address;
 import static network.superblock.messages.Scalars.bytes;
 import static network.superblock.messages.Scalars.chainId;
 import static network.superblock.messages.Scalars.hash;
@@ -8,66 +7,36 @@ import static network.superblock.messages.Scalars.instance;
 import static network.superblock.messages.Scalars.require;
 import static network.superblock.messages.Scalars.voteNumber;
 import static network.superblock.messages.Scalars.write;
-import static network.superblock.messages.Scalars.xtId;
 
 import com.google.protobuf.ByteString;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import java.util.Set;
 import java.util.TreeMap;
-import java.util.stream.Stream;
 import network.superblock.ethereum.BlockNumber;
 import network.superblock.ethereum.Bytes;
 import network.superblock.ethereum.ChainId;
+import network.superblock.ethereum.Hash32;
 import network.superblock.ethereum.signature.Signature;
 import network.superblock.messages.v1.RollupV1;
 import network.superblock.protocol.mailbox.Digests;
 import network.superblock.protocol.mailbox.MailboxDigest;
-import network.superblock.protocol.mailbox.MailboxHeader;
-import network.superblock.protocol.mailbox.MailboxMessage;
-import network.superblock.protocol.message.Bundle;
-import network.superblock.protocol.message.CircBatch;
-import network.superblock.protocol.message.DoneReport;
 import network.superblock.protocol.message.SlotRecord.Decided;
-import network.superblock.protocol.message.SlotRecord.StartSc;
 import network.superblock.protocol.message.SlotRecord.VoteReleased;
 import network.superblock.protocol.message.SlotRecord.XtsOverdue;
 import network.superblock.protocol.message.Vote;
 import network.superblock.protocol.message.VoteWithdrawn;
 import network.superblock.protocol.message.vote.Ballot;
 import network.superblock.protocol.message.vote.CandidateRef;
-import network.superblock.protocol.message.vote.CircMessage;
 import network.superblock.protocol.message.vote.Decision;
-import network.superblock.protocol.message.vote.MessageVersion;
 
-/** Converts the start, messages, votes and decision of an instance. */
+/** Converts the votes and the decision of an instance. */
 final class InstanceCodec {
 
   private static final int MAX_DIGESTS = 4096;
 
   private InstanceCodec() {}
-
-  static RollupV1.StartSC toWire(StartSc start) {
-    var xts = start.bundle().xts().stream().map(XtCodec::toWire).toList();
-    return RollupV1.StartSC.newBuilder()
-        .setSlot(start.instance().slot().value())
-        .setXtSequenceNumber(start.instance().sequence().value())
-        .setXtRequest(xts.getFirst())
-        .setXtId(write(start.bundle().firstId()))
-        .addAllMoreXtRequests(Scalars.allButFirst(xts))
-        .setInTurn(start.bundle().inTurn())
-        .build();
-  }
-
-  static StartSc fromWire(RollupV1.StartSC in) {
-    var xts = Stream.concat(Stream.of(in.getXtRequest()), in.getMoreXtRequestsList().stream());
-    var bundle = new Bundle(xts.map(XtCodec::fromWire).toList(), in.getInTurn());
-    require(bundle.firstId().equals(xtId(in.getXtId())), "xT id", "does not match");
-    require(Set.copyOf(bundle.xts()).size() == bundle.size(), "the bundle", "names an xT twice");
-    return new StartSc(instance(in.getSlot(), in.getXtSequenceNumber()), bundle);
-  }
 
   static RollupV1.Vote toWire(Vote vote) {
     var out =
@@ -79,9 +48,16 @@ final class InstanceCodec {
             .setVoteNumber(vote.number().value());
     vote.lifetime().ifPresent(time -> out.setLifetimeMs(Math.toIntExact(time.toMillis())));
     return switch (vote.ballot()) {
-      case Ballot.Commit(var candidate, var digests, var roots, var bundle, var signature) ->
+      case Ballot.Commit(
+              var candidate,
+              var digests,
+              var roots,
+              var bundle,
+              var plan,
+              var signature) ->
           out.setVote(true)
               .setBundleHash(write(bundle))
+              .setPlanHash(writePlan(plan))
               .setSignature(write(signature))
               .setCandidate(toWire(candidate))
               .addAllMailboxDigests(toWire(digests))
@@ -113,12 +89,21 @@ final class InstanceCodec {
           digests(in.getMailboxDigestsList()),
           LedgerCodec.roots(in.getMailboxList()),
           hash(in.getBundleHash(), "bundle_hash"),
+          plan(in.getPlanHash()),
           signature(in.getSignature()));
     }
     require(in.getMailboxDigestsCount() == 0, "mailbox_digests", "stand on a vote against");
     return new Ballot.Abort(
         ReasonCodec.fromWire(in.hasReason(), in.getReason()),
         Scalars.xtIds(in.getBlamedXtIdsList(), "blamed_xt_ids"));
+  }
+
+  private static ByteString writePlan(Hash32 plan) {
+    return plan.equals(Hash32.ZERO) ? ByteString.EMPTY : write(plan);
+  }
+
+  private static Hash32 plan(ByteString in) {
+    return in.isEmpty() ? Hash32.ZERO : hash(in, "plan_hash");
   }
 
   /** Whether a signature is there and valid is for those who know the keys. */
@@ -177,7 +162,6 @@ final class InstanceCodec {
         .setInstance(write(withdrawn.instance()))
         .setChainId(write(withdrawn.from()))
         .setVoteNumber(withdrawn.number().value())
-        .setForRevision(withdrawn.isForRevision())
         .build();
   }
 
@@ -185,8 +169,7 @@ final class InstanceCodec {
     return new VoteWithdrawn(
         instance(in.getInstance()),
         chainId(in.getChainId(), "chain_id"),
-        voteNumber(in.getVoteNumber()),
-        in.getForRevision());
+        voteNumber(in.getVoteNumber()));
   }
 
   static RollupV1.VoteReleased toWire(VoteReleased released) {
@@ -235,6 +218,7 @@ final class InstanceCodec {
                 .addAllMailboxDigests(toWire(vote.ballot().digests()))
                 .addAllMailbox(LedgerCodec.toWire(vote.ballot().roots()))
                 .setBundleHash(write(vote.ballot().bundle()))
+                .setPlanHash(writePlan(vote.ballot().plan()))
                 .setSignature(write(vote.ballot().signature())));
       }
       case Decision.Abort(var reason, var blamed) ->
@@ -272,79 +256,7 @@ final class InstanceCodec {
                         digests(vote.getMailboxDigestsList()),
                         LedgerCodec.roots(vote.getMailboxList()),
                         hash(vote.getBundleHash(), "bundle_hash"),
+                        plan(vote.getPlanHash()),
                         signature(vote.getSignature())))));
-  }
-
-  /**
-   * @throws IllegalArgumentException if the label is not UTF-8: the participant must have voted
-   *     against the xT
-   */
-  static RollupV1.CIRCMessage toWire(CircBatch batch) {
-    var out = toWire(batch.messages().getFirst());
-    for (var message : Scalars.allButFirst(batch.messages())) {
-      out.addMore(toWire(message));
-    }
-    return out.setSlot(batch.instance().slot().value())
-        .setXtSequenceNumber(batch.instance().sequence().value())
-        .build();
-  }
-
-  private static RollupV1.CIRCMessage.Builder toWire(CircMessage message) {
-    var header = message.message().header();
-    return RollupV1.CIRCMessage.newBuilder()
-        .setSourceChain(write(header.source()))
-        .setDestinationChain(write(header.destination()))
-        .addSource(write(header.sender()))
-        .addReceiver(write(header.receiver()))
-        .setXtId(XtCodec.toWire(message.xt()))
-        .setLabelBytes(write(header.label()))
-        .addData(write(message.message().data()))
-        .setSessionId(write(header.session()))
-        .setRound(message.version().round())
-        .setDepth(message.version().depth());
-  }
-
-  static CircBatch fromWire(RollupV1.CIRCMessage in) {
-    var messages = Stream.concat(Stream.of(in), in.getMoreList().stream());
-    return new CircBatch(
-        instance(in.getSlot(), in.getXtSequenceNumber()),
-        messages.map(InstanceCodec::message).toList());
-  }
-
-  private static CircMessage message(RollupV1.CIRCMessage in) {
-    var header =
-        new MailboxHeader(
-            chainId(in.getSourceChain(), "source_chain"),
-            chainId(in.getDestinationChain(), "destination_chain"),
-            address(only(in.getSourceList(), "source"), "source"),
-            address(only(in.getReceiverList(), "receiver"), "receiver"),
-            hash(in.getSessionId(), "session_id"),
-            bytes(in.getLabelBytes()));
-    return new CircMessage(
-        XtCodec.fromWire(in.getXtId()),
-        new MailboxMessage(header, bytes(only(in.getDataList(), "data"))),
-        new MessageVersion(in.getRound(), in.getDepth()));
-  }
-
-  static RollupV1.DoneReport toWire(DoneReport report) {
-    return RollupV1.DoneReport.newBuilder()
-        .setInstance(write(report.instance()))
-        .setSourceChain(write(report.source()))
-        .setDestinationChain(write(report.destination()))
-        .setRevisions(report.revisions())
-        .build();
-  }
-
-  static DoneReport fromWire(RollupV1.DoneReport in) {
-    return new DoneReport(
-        instance(in.getInstance()),
-        chainId(in.getSourceChain(), "source_chain"),
-        chainId(in.getDestinationChain(), "destination_chain"),
-        in.getRevisions());
-  }
-
-  private static ByteString only(List<ByteString> values, String field) {
-    require(values.size() == 1, field, "has " + values.size() + " items, not one");
-    return values.getFirst();
   }
 }

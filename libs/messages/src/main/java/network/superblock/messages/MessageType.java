@@ -8,10 +8,7 @@ import java.util.Optional;
 import network.superblock.protocol.message.BlockRequest;
 import network.superblock.protocol.message.BlockVerdict;
 import network.superblock.protocol.message.CandidateBlock;
-import network.superblock.protocol.message.CircBatch;
-import network.superblock.protocol.message.DoneReport;
 import network.superblock.protocol.message.FinalityReport;
-import network.superblock.protocol.message.IdleReport;
 import network.superblock.protocol.message.L2Block;
 import network.superblock.protocol.message.PreconfirmationRecord;
 import network.superblock.protocol.message.ProtocolMessage;
@@ -39,7 +36,6 @@ public enum MessageType {
   XT_REQUEST("xt_request"),
   VOTE("vote"),
   DECIDED("decided"),
-  CIRC_MESSAGE("circ_message"),
   START_SLOT("start_slot"),
   REQUEST_SEAL("request_seal"),
   ROLL_BACK_AND_START_SLOT("roll_back_and_start_slot"),
@@ -59,10 +55,8 @@ public enum MessageType {
   VOTE_RELEASED("vote_released"),
   SEQUENCER_CLAIM("sequencer_claim"),
   XTS_OVERDUE("xts_overdue"),
-  IDLE_REPORT("idle_report"),
   REWIND_REPORT("rewind_report"),
-  FINALITY_REPORT("finality_report"),
-  DONE_REPORT("done_report");
+  FINALITY_REPORT("finality_report");
 
   private static final Map<String, MessageType> BY_NAME =
       Arrays.stream(values()).collect(toUnmodifiableMap(MessageType::wireName, type -> type));
@@ -87,7 +81,6 @@ public enum MessageType {
       case XtRequest _ -> XT_REQUEST;
       case Vote _ -> VOTE;
       case Decided _ -> DECIDED;
-      case CircBatch _ -> CIRC_MESSAGE;
       case StartSlot _ -> START_SLOT;
       case RequestSeal _ -> REQUEST_SEAL;
       case RollBackAndStartSlot _ -> ROLL_BACK_AND_START_SLOT;
@@ -104,8 +97,6 @@ public enum MessageType {
       case PreconfirmationRecord.Commitment _ -> PRECONF_COMMITMENT;
       case PreconfirmationRecord.TxList _ -> PRECONF_TXLIST;
       case VoteWithdrawn _ -> VOTE_WITHDRAWN;
-      case DoneReport _ -> DONE_REPORT;
-      case IdleReport _ -> IDLE_REPORT;
       case RewindReport _ -> REWIND_REPORT;
       case FinalityReport _ -> FINALITY_REPORT;
       case VoteReleased _ -> VOTE_RELEASED;

@@ -18,7 +18,6 @@ final class ReadRights {
       case SLOT -> Set.of(Role.values());
       // A sequencer that restarts reads its own votes and blocks again.
       case VOTE -> Set.of(SLOT_SERVICE, SEQUENCER);
-      case MAILBOX -> Set.of(SEQUENCER);
       case BLOCK -> Set.of(BLOCK_STORE_SERVICE, SEQUENCER);
       case BLOCK_VERDICT -> Set.of(SLOT_SERVICE, XT_QUEUE_SERVICE, SEQUENCER);
       case HEARTBEAT, XT -> Set.of(SLOT_SERVICE);

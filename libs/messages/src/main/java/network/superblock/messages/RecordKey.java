@@ -9,9 +9,7 @@ import network.superblock.protocol.message.BlockRequest;
 import network.superblock.protocol.message.BlockVerdict;
 import network.superblock.protocol.message.CandidateBlock;
 import network.superblock.protocol.message.FinalityReport;
-import network.superblock.protocol.message.IdleReport;
 import network.superblock.protocol.message.L2Block;
-import network.superblock.protocol.message.MailboxRecord;
 import network.superblock.protocol.message.PreconfirmationRecord;
 import network.superblock.protocol.message.ProtocolMessage;
 import network.superblock.protocol.message.RewindReport;
@@ -38,8 +36,6 @@ public final class RecordKey {
     return switch (message) {
       case Vote m -> of(m.from());
       case VoteWithdrawn m -> of(m.from());
-      case IdleReport m -> of(m.from());
-      case MailboxRecord m -> of(m.destination());
       case L2Block m -> of(m.chain());
       case CandidateBlock m -> of(m.block().chain());
       case RewindReport m -> of(m.chain());
@@ -49,7 +45,7 @@ public final class RecordKey {
       case BlockVerdict m -> of(m.chain());
       case PreconfirmationRecord m -> of(m.chain());
       case XtRequest m -> of(m.id());
-      case XtOffer m -> of(m.id());
+      case XtOffer m -> of(m.bundle().firstId());
       case XtWithdrawal m -> of(m.xt());
       case SlotRecord _, SuperblockStatus _, SettlementEvent _ -> Bytes.EMPTY;
     };

@@ -1,9 +1,7 @@
 package network.superblock.messages;
 
 import com.google.protobuf.ByteString;
-import com.google.protobuf.Timestamp;
 import com.google.protobuf.UnsafeByteOperations;
-import java.time.Instant;
 import java.util.Collection;
 import java.util.List;
 import java.util.SortedMap;
@@ -159,24 +157,6 @@ final class Scalars {
   static VoteNumber voteNumber(int value) {
     require(value > 0, "vote_number", "is missing or exceeds 31 bits");
     return new VoteNumber(value);
-  }
-
-  static Timestamp write(Instant instant) {
-    return Timestamp.newBuilder()
-        .setSeconds(instant.getEpochSecond())
-        .setNanos(instant.getNano())
-        .build();
-  }
-
-  static Instant instant(boolean present, Timestamp value, String field) {
-    require(present, field, "is missing");
-    var inRange =
-        value.getSeconds() >= Instant.MIN.getEpochSecond()
-            && value.getSeconds() <= Instant.MAX.getEpochSecond()
-            && value.getNanos() >= 0
-            && value.getNanos() < 1_000_000_000;
-    require(inRange, field, "is no point in time");
-    return Instant.ofEpochSecond(value.getSeconds(), value.getNanos());
   }
 
   /** Reads a text for people. Its sender may be hostile, and readers log it. */

@@ -15,14 +15,12 @@ public enum Topic {
   HEARTBEAT("sbcp.heartbeat", Size.SINGLE, Size.MIB),
   /** Keyed by the voting chain. */
   VOTE("sbcp.vote", Size.BY_KEY, Size.MIB),
-  /** Keyed by the destination chain. */
-  MAILBOX("sbcp.mailbox", Size.BY_KEY, Size.MIB),
   /** Keyed by the block's chain. */
   BLOCK("sbcp.block", Size.BY_KEY, Size.NINE_MIB),
   /** Verdicts and recovered blocks, which may be as large as any, keyed by the block's chain. */
   BLOCK_VERDICT("sbcp.block-verdict", Size.BY_KEY, Size.NINE_MIB),
-  /** One partition keeps a wallet's offers in the order of their nonces. */
-  XT("sbcp.xt", Size.SINGLE, Size.MIB),
+  /** Carries offers and withdrawals in one order. One xT with its messages may fill 1 MiB. */
+  XT("sbcp.xt", Size.SINGLE, 2 * Size.MIB),
   /** Carries the superblocks' statuses and the rollbacks, in one order. */
   SUPERBLOCK("sbcp.superblock", Size.SINGLE, Size.MIB),
   /** Keyed by the preconfirmed chain. */
@@ -69,7 +67,7 @@ public enum Topic {
   /** Says whether writers claim terms here. Readers then drop records with an outdated term. */
   public boolean hasTerms() {
     return switch (this) {
-      case SLOT, HEARTBEAT, VOTE, MAILBOX, BLOCK -> true;
+      case SLOT, HEARTBEAT, VOTE, BLOCK -> true;
       case BLOCK_VERDICT, XT, SUPERBLOCK, PRECONF_COMMITMENT, PRECONF_TXLIST -> false;
     };
   }

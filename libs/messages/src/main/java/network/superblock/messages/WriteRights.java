@@ -42,9 +42,7 @@ final class WriteRights {
               role == SEQUENCER,
               MessageType.VOTE,
               MessageType.VOTE_WITHDRAWN,
-              MessageType.IDLE_REPORT,
               MessageType.SEQUENCER_CLAIM);
-      case MAILBOX -> grant(role == SEQUENCER, MessageType.CIRC_MESSAGE, MessageType.DONE_REPORT);
       case BLOCK ->
           grant(
               role == SEQUENCER,

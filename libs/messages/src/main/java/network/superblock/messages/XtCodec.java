@@ -1,6 +1,5 @@
 package network.superblock.messages;
 
-import static network.superblock.messages.Scalars.instant;
 import static network.superblock.messages.Scalars.require;
 import static network.superblock.messages.Scalars.requireAtMost;
 import static network.superblock.messages.Scalars.slot;
@@ -10,12 +9,10 @@ import static network.superblock.messages.Scalars.xtId;
 import network.superblock.messages.v1.RollupV1;
 import network.superblock.protocol.XtId;
 import network.superblock.protocol.message.TransactionRequest;
-import network.superblock.protocol.message.XtOffer;
 import network.superblock.protocol.message.XtRequest;
 import network.superblock.protocol.message.XtWithdrawal;
-import network.superblock.protocol.message.slot.Lane;
 
-/** Converts xT requests, offers and withdrawals. */
+/** Converts xT requests and withdrawals. */
 final class XtCodec {
 
   // The queue has tighter limits of its own.
@@ -55,36 +52,6 @@ final class XtCodec {
 
   static XtId fromWire(RollupV1.XtID in) {
     return xtId(in.getHash());
-  }
-
-  static RollupV1.XtOffer toWire(XtOffer offer) {
-    return RollupV1.XtOffer.newBuilder()
-        .setSlot(offer.slot().value())
-        .setAttempt(offer.attempt())
-        .setXtRequest(toWire(offer.xt()))
-        .setXtId(write(offer.id()))
-        .setRank(offer.rank())
-        .setQueuedAt(write(offer.queuedAt()))
-        .setExpiresAt(write(offer.expiresAt()))
-        .addAllSigners(offer.signers().stream().map(Scalars::write).toList())
-        .setLane(RollupV1.XtOffer.Lane.valueOf(offer.lane().name()))
-        .build();
-  }
-
-  static XtOffer fromWire(RollupV1.XtOffer in) {
-    return new XtOffer(
-        slot(in.getSlot()),
-        in.getAttempt(),
-        fromWire(in.getXtRequest()),
-        xtId(in.getXtId()),
-        in.getRank(),
-        instant(in.hasQueuedAt(), in.getQueuedAt(), "queued_at"),
-        instant(in.hasExpiresAt(), in.getExpiresAt(), "expires_at"),
-        in.getSignersList().stream().map(signer -> Scalars.address(signer, "signers")).toList(),
-        // A lane of a later version gets the least trust.
-        in.getLane() == RollupV1.XtOffer.Lane.UNRECOGNIZED
-            ? Lane.NEWCOMER
-            : Lane.valueOf(in.getLane().name()));
   }
 
   static RollupV1.XtWithdrawal toWire(XtWithdrawal withdrawal) {

@@ -1,34 +1,38 @@
 package network.superblock.messages;
 
+import static java.util.Collections.nCopies;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import java.time.Instant;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.stream.LongStream;
 import java.util.stream.Stream;
 import network.superblock.ethereum.Bytes;
 import network.superblock.ethereum.ChainId;
 import network.superblock.ethereum.Hash32;
 import network.superblock.protocol.VoteNumber;
 import network.superblock.protocol.mailbox.Digests;
+import network.superblock.protocol.mailbox.InboxLimits;
 import network.superblock.protocol.mailbox.MailboxDigest;
+import network.superblock.protocol.mailbox.MailboxHeader;
 import network.superblock.protocol.mailbox.MailboxMessage;
 import network.superblock.protocol.message.Bundle;
-import network.superblock.protocol.message.CircBatch;
 import network.superblock.protocol.message.ProtocolMessage;
 import network.superblock.protocol.message.SlotRecord;
 import network.superblock.protocol.message.SlotRecord.StartSc;
+import network.superblock.protocol.message.TransactionRequest;
 import network.superblock.protocol.message.Vote;
 import network.superblock.protocol.message.XtOffer;
 import network.superblock.protocol.message.XtRequest;
-import network.superblock.protocol.message.slot.Lane;
 import network.superblock.protocol.message.vote.Ballot;
-import network.superblock.protocol.message.vote.CircMessage;
 import network.superblock.protocol.message.vote.Decision;
 import network.superblock.protocol.message.vote.Decision.AbortReason;
 import network.superblock.protocol.message.vote.VoteRefusal;
+import network.superblock.protocol.queue.RequestLimits;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
@@ -38,17 +42,28 @@ class BundleMessagesTest {
   private static final Sender SENDER = Sender.parse("sequencer/77777");
   private static final XtRequest SECOND = new XtRequest(Samples.XT.transactions().reversed());
   private static final Bundle BUNDLE = Bundle.of(Samples.XT, SECOND);
+  private static final SortedMap<ChainId, Hash32> BASES =
+      new TreeMap<>(Map.of(Samples.A, Samples.hash(1), Samples.B, Samples.hash(2)));
 
   static Stream<ProtocolMessage> messages() {
     var blamed = List.of(SECOND.id());
-    var refusal = new VoteRefusal(VoteRefusal.Cause.HEAD_MOVED, "");
+    var refusal = new VoteRefusal(VoteRefusal.Cause.STALE_PLAN, "");
     var digests = List.of(MailboxDigest.NONE, new MailboxDigest(SECOND.id().hash(), Hash32.ZERO));
-    var message = Samples.circMessage().messages().getFirst();
+    var ping = Samples.circMessage();
+    var empty = new MailboxMessage(ping.header().withLabel(Bytes.EMPTY), Bytes.EMPTY);
+    var planned = new Bundle(BUNDLE.xts(), List.of(List.of(ping, empty), List.of(ping)), BASES);
+    var counted =
+        new Decision.CountedVote(
+            new VoteNumber(1), Samples.withPlan(Samples.COMMIT, planned.planHash()));
     return Stream.of(
         new StartSc(Samples.INSTANCE, BUNDLE),
-        new StartSc(Samples.INSTANCE, new Bundle(BUNDLE.xts(), true)),
-        new CircBatch(
-            Samples.INSTANCE, List.of(message, new CircMessage(SECOND.id(), message.message()))),
+        new StartSc(Samples.INSTANCE, planned),
+        new StartSc(
+            Samples.INSTANCE, new Bundle(BUNDLE.xts(), List.of(List.of(), List.of(ping)), BASES)),
+        new SlotRecord.Decided(
+            Samples.INSTANCE,
+            BUNDLE.ids(),
+            new Decision.Commit(new TreeMap<>(Map.of(Samples.A, counted)))),
         vote(new Ballot.Abort(refusal, blamed)),
         vote(
             new Ballot.Commit(
@@ -60,16 +75,7 @@ class BundleMessagesTest {
             Samples.INSTANCE,
             BUNDLE.ids(),
             new Decision.Abort(new AbortReason.VotedDown(Samples.A, refusal), blamed)),
-        new XtOffer(
-            Samples.SLOT,
-            0,
-            SECOND,
-            SECOND.id(),
-            0,
-            Instant.EPOCH,
-            Instant.EPOCH,
-            List.of(message.message().header().sender()),
-            Lane.ESTABLISHED));
+        new XtOffer(Samples.INSTANCE, planned));
   }
 
   @ParameterizedTest
@@ -80,39 +86,40 @@ class BundleMessagesTest {
   }
 
   @Test
-  void aBatchCannotCarryAMessageOfAnotherSource() {
-    var own = InstanceCodec.toWire(Samples.circMessage());
-    var forged =
-        own.toBuilder()
-            .addMore(own.toBuilder().setSourceChain(Scalars.write(new ChainId(5))))
-            .build();
-
-    assertThatThrownBy(() -> InstanceCodec.fromWire(forged)).hasMessageContaining("one source");
-  }
-
-  @Test
   void aBundleCannotHoldAnXtTwice() {
-    var twice = InstanceCodec.toWire(new StartSc(Samples.INSTANCE, Bundle.of(SECOND, SECOND)));
+    var twice = BundleCodec.toWire(new StartSc(Samples.INSTANCE, Bundle.of(SECOND, SECOND)));
 
-    assertThatThrownBy(() -> InstanceCodec.fromWire(twice)).hasMessageContaining("twice");
+    assertThatThrownBy(() -> BundleCodec.fromWire(twice)).hasMessageContaining("twice");
   }
 
   @Test
-  void everyBatchFitsIntoARecord() {
-    var header = Samples.circMessage().messages().getFirst().message().header();
-    var messages =
-        Stream.of(399, 512, 512, 1)
-            .map(kib ->
-                new CircMessage(
-                    SECOND.id(), new MailboxMessage(header, Bytes.of(new byte[kib * 1024]))))
+  void theLargestXtFitsIntoAnOffer() {
+    var envelope = 64 * 1024;
+    var chains =
+        LongStream.range(0, RequestLimits.MAX_CHAINS)
+            .mapToObj(i -> new ChainId(Long.MAX_VALUE - i))
             .toList();
+    var perChain = RequestLimits.MAX_TRANSACTIONS_PER_CHAIN;
+    var transaction = Bytes.of(new byte[RequestLimits.MAX_BYTES / chains.size() / perChain]);
+    var data = Bytes.of(new byte[InboxLimits.MAX_BYTES / InboxLimits.MAX_MESSAGES + 1]);
+    var app = Samples.circMessage().header().sender();
+    var legs = new ArrayList<TransactionRequest>();
+    var messages = new ArrayList<MailboxMessage>();
+    var bases = new TreeMap<ChainId, Hash32>();
+    for (var chain : chains) {
+      var header = new MailboxHeader(chains.getFirst(), chain, app, app, Hash32.ZERO, Bytes.EMPTY);
+      legs.add(new TransactionRequest(chain, nCopies(perChain, transaction)));
+      messages.addAll(nCopies(InboxLimits.MAX_MESSAGES, new MailboxMessage(header, data)));
+      bases.put(chain, Hash32.ZERO);
+    }
+    var bundle = new Bundle(List.of(new XtRequest(legs)), List.of(messages), bases);
+    var offer = new XtOffer(Samples.INSTANCE, bundle);
 
-    var batches = CircBatch.pack(Samples.INSTANCE, messages);
+    var value = MessageCodec.encode(SENDER, offer);
 
-    assertThat(batches).flatMap(CircBatch::messages).isEqualTo(messages);
-    assertThat(batches)
-        .allMatch(
-            batch -> MessageCodec.encode(SENDER, batch).size() < Topic.MAILBOX.maxMessageBytes());
+    assertThat(MessageCodec.decode(value)).isEqualTo(new Decoding.Decoded(SENDER, offer));
+    assertThat(value.size() + envelope).isLessThan(Topic.XT.maxMessageBytes());
+    assertThat(Topic.XT.maxMessageBytes()).isLessThan(Topic.SLOT.maxMessageBytes());
   }
 
   private static Vote vote(Ballot ballot) {

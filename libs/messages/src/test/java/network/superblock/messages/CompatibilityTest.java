@@ -18,8 +18,8 @@ import org.junit.jupiter.api.Test;
 
 /**
  * Holds the .proto file to its committed inventory, one line for each field, enum value and
- * reserved range. A line may be added, never changed or removed: a peer, a log or a table somewhere
- * still speaks it.
+ * reserved range. A line may be added. A field goes only with a new version of the protocol, and
+ * its number is then reserved: a log or a table somewhere still speaks it.
  */
 class CompatibilityTest {
 

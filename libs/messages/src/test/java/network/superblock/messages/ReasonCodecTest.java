@@ -18,8 +18,7 @@ class ReasonCodecTest {
       new VoteRefusal(VoteRefusal.Cause.EXECUTION_FAILED, "x".repeat(1 << 20))
           .withTransaction(63, HUGE)
           .withRevertData(HUGE)
-          .withMissingMessage(
-              Samples.circMessage().messages().getFirst().message().header().withLabel(HUGE))
+          .withMissingMessage(Samples.circMessage().header().withLabel(HUGE))
           .withMissingTip(new Wei(BigInteger.TWO.pow(256).subtract(BigInteger.ONE)));
 
   @Test

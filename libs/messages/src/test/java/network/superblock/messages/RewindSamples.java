@@ -97,12 +97,14 @@ final class RewindSamples {
             sorted(Map.of(later, broken)),
             0,
             sorted(Map.of(ChainPair.of(A, B), chains(B))),
-            sorted(
-                Map.of(
-                    later,
-                    new CommitProof(
-                        sorted(Map.of(A, SignedVote.of(A, new VoteNumber(2), Samples.COMMIT)))))));
+            sorted(Map.of(later, new CommitProof(sorted(Map.of(A, signedVote()))))));
     return new SlotOpening(
         SLOT.next(), 3, sorted(Map.of(A, HEAD.ref())), Samples.L1_BLOCK, InputOffsets.NONE, ledger);
+  }
+
+  private static SignedVote signedVote() {
+    var ballot = Samples.COMMIT;
+    return new SignedVote(
+        new VoteNumber(2), ballot.candidate(), ballot.roots().exchanges(A), ballot.signature());
   }
 }

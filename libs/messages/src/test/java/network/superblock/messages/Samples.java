@@ -35,9 +35,6 @@ import network.superblock.protocol.mailbox.PairRoots;
 import network.superblock.protocol.message.BlockRequest;
 import network.superblock.protocol.message.Bundle;
 import network.superblock.protocol.message.CandidateBlock;
-import network.superblock.protocol.message.CircBatch;
-import network.superblock.protocol.message.DoneReport;
-import network.superblock.protocol.message.IdleReport;
 import network.superblock.protocol.message.L2Block;
 import network.superblock.protocol.message.PreconfirmationRecord;
 import network.superblock.protocol.message.ProtocolMessage;
@@ -62,12 +59,9 @@ import network.superblock.protocol.message.settlement.Ledger;
 import network.superblock.protocol.message.settlement.RollupLedger;
 import network.superblock.protocol.message.settlement.RollupLedger.Membership;
 import network.superblock.protocol.message.slot.InputOffsets;
-import network.superblock.protocol.message.slot.Lane;
 import network.superblock.protocol.message.slot.SlotOpening;
 import network.superblock.protocol.message.vote.Ballot;
 import network.superblock.protocol.message.vote.CandidateRef;
-import network.superblock.protocol.message.vote.CircMessage;
-import network.superblock.protocol.message.vote.MessageVersion;
 import network.superblock.protocol.message.vote.VoteRefusal;
 
 /** One message of every kind and of every variant of a kind, named as its golden file. */
@@ -134,6 +128,7 @@ public final class Samples {
           new Digests(sorted(Map.of(B, List.of(new MailboxDigest(hash(0x31), Hash32.ZERO))))),
           new MailboxRoots(sorted(Map.of(B, new PairRoots(hash(0x35), hash(0x36))))),
           hash(0x32),
+          Hash32.ZERO,
           hash(0x33).bytes().concat(hash(0x34).bytes()));
 
   private Samples() {}
@@ -152,7 +147,7 @@ public final class Samples {
     var all = new TreeMap<String, ProtocolMessage>();
     all.put("xt_request", XT);
     all.put("start_sc", new StartSc(INSTANCE, Bundle.of(XT)));
-    all.put("circ_message", circMessage());
+    all.put("start_sc-planned", new StartSc(INSTANCE, planned(circMessage())));
     all.put("start_slot", new StartSlot(opening()));
     all.put(
         "roll_back_and_start_slot",
@@ -171,19 +166,7 @@ public final class Samples {
     all.put("l2_block_request", new BlockRequest(A, HEAD_OF_A));
     all.put("sequencer_claim", new SequencerClaim(A, new Term(4), "sequencer-0"));
     all.put("leader_claim", new LeaderClaim(new Term(4), "slot-1"));
-    var queuedAt = Instant.parse("2026-01-02T03:04:05.000000006Z");
-    all.put(
-        "xt_offer",
-        new XtOffer(
-            SLOT,
-            2,
-            XT,
-            XT.id(),
-            -2,
-            queuedAt,
-            queuedAt.plusSeconds(30),
-            List.of(),
-            Lane.NEWCOMER));
+    all.put("xt_offer", new XtOffer(INSTANCE, planned(circMessage())));
     all.put("xt_withdrawal", new XtWithdrawal(SLOT, XT.id()));
     all.put("preconf_commitment", new PreconfirmationRecord.Commitment(A, Bytes.of(new byte[382])));
     all.put(
@@ -200,33 +183,35 @@ public final class Samples {
 
   private static void addVotes(SortedMap<String, ProtocolMessage> all) {
     all.put("vote-commit", vote(COMMIT));
+    all.put("vote-commit-plan", vote(withPlan(COMMIT, hash(0x37))));
     all.put("vote-commit-lifetime", vote(COMMIT).lasting(Duration.ofMillis(1_200)));
     for (var cause : VoteRefusal.Cause.values()) {
       all.put("vote-abort-" + cause, vote(new Ballot.Abort(new VoteRefusal(cause, ""))));
     }
     all.put("vote-abort", vote(new Ballot.Abort(REVERTED)));
     all.put("vote_withdrawn", new VoteWithdrawn(INSTANCE, A, new VoteNumber(2)));
-    var counts = new TreeMap<>(Map.of(B, new IdleReport.Counts(1, 2)));
-    all.put(
-        "idle_report-succeeded", new IdleReport(INSTANCE, A, counts, new IdleReport.Succeeded()));
-    all.put("vote_withdrawn-revision", new VoteWithdrawn(INSTANCE, A, new VoteNumber(2), true));
-    all.put("done_report", new DoneReport(INSTANCE, A, B, 5));
-    var revised = circMessage().messages().getFirst().message();
-    all.put(
-        "circ_message-revised",
-        new CircBatch(
-            INSTANCE, List.of(new CircMessage(XT.id(), revised, new MessageVersion(1, 3)))));
-    var party = Address.fromHex("11".repeat(20));
-    var missing = new MailboxHeader(B, A, party, party, Hash32.ZERO, Bytes.fromHex("41"));
-    var waiting = new IdleReport.Waiting(List.of(XT.id()), VoteRefusal.waitingFor(missing));
-    all.put("idle_report-waiting", new IdleReport(INSTANCE, A, counts, waiting));
+  }
+
+  public static Ballot.Commit withPlan(Ballot.Commit ballot, Hash32 plan) {
+    return new Ballot.Commit(
+        ballot.candidate(),
+        ballot.digests(),
+        ballot.roots(),
+        ballot.bundle(),
+        plan,
+        ballot.signature());
   }
 
   private static Vote vote(Ballot ballot) {
     return new Vote(INSTANCE, XT.id(), A, new VoteNumber(2), ballot);
   }
 
-  public static CircBatch circMessage() {
+  /** The plan of {@link #XT} has these messages, and names the state of one rollup. */
+  static Bundle planned(MailboxMessage... messages) {
+    return new Bundle(List.of(XT), List.of(List.of(messages)), sorted(Map.of(A, hash(0x51))));
+  }
+
+  public static MailboxMessage circMessage() {
     var header =
         new MailboxHeader(
             A,
@@ -235,9 +220,7 @@ public final class Samples {
             Address.fromHex("22".repeat(20)),
             new Hash32(Bytes.of(padded(42))),
             Bytes.of("PING".getBytes(UTF_8)));
-    return new CircBatch(
-        INSTANCE,
-        List.of(new CircMessage(XT.id(), new MailboxMessage(header, Bytes.fromHex("48656c6c6f")))));
+    return new MailboxMessage(header, Bytes.fromHex("48656c6c6f"));
   }
 
   public static L2Block block() {

@@ -14,12 +14,10 @@ import network.superblock.messages.Decoding.Malformed;
 import network.superblock.messages.v1.RollupV1;
 import network.superblock.messages.v1.RollupV1.Message;
 import network.superblock.protocol.VoteNumber;
-import network.superblock.protocol.mailbox.MailboxHeader;
 import network.superblock.protocol.mailbox.MailboxMessage;
-import network.superblock.protocol.message.CircBatch;
+import network.superblock.protocol.message.SlotRecord.StartSc;
 import network.superblock.protocol.message.Vote;
 import network.superblock.protocol.message.vote.Ballot;
-import network.superblock.protocol.message.vote.CircMessage;
 import network.superblock.protocol.message.vote.VoteRefusal;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -145,12 +143,35 @@ class StrictDecodingTest {
 
   @Test
   void refusesAMailboxMessageWithoutExactlyOneSender() {
-    var circ = InstanceCodec.toWire(Samples.circMessage());
-    assertMalformed(out -> out.setCircMessage(circ.toBuilder().setRound(3)), "round");
-    assertMalformed(out -> out.setCircMessage(circ.toBuilder().setDepth(-1)), "depth");
-    assertMalformed(out -> out.setCircMessage(circ.toBuilder().clearSource()), "source has 0");
+    var circ = plannedStart().getCircMessages(0);
+    assertMalformed(withPlan(List.of(circ.toBuilder().clearSource().build())), "source has 0");
     assertMalformed(
-        out -> out.setCircMessage(circ.toBuilder().addData(ByteString.EMPTY)), "data has 2");
+        withPlan(List.of(circ.toBuilder().addData(ByteString.EMPTY).build())), "data has 2");
+  }
+
+  @Test
+  void refusesAPlanThatIsTooLongOrDoesNotFitItsBundle() {
+    var circ = plannedStart().getCircMessages(0);
+    var stranger = circ.toBuilder().setXtId(XtCodec.toWire(Samples.OTHER_XT)).build();
+    var base = plannedStart().getBases(0);
+    var elsewhere = base.toBuilder().setChainId(ByteString.fromHex("05"));
+
+    assertMalformed(withPlan(Collections.nCopies(1025, circ)), "more than 1024");
+    assertMalformed(withPlan(Collections.nCopies(16_385, circ)), "more than 16384");
+    assertMalformed(withPlan(List.of(circ, stranger)), "do not follow");
+    assertMalformed(out -> out.setStartSc(plannedStart().toBuilder().addBases(base)), "twice");
+    assertMalformed(
+        out -> out.setStartSc(plannedStart().toBuilder().addBases(elsewhere)), "does not fit");
+    assertMalformed(out -> out.setXtOffer(RollupV1.XtOffer.newBuilder()), "start is missing");
+  }
+
+  private static RollupV1.StartSC plannedStart() {
+    return BundleCodec.toWire((StartSc) Samples.named("start_sc-planned"));
+  }
+
+  private static Consumer<Message.Builder> withPlan(List<RollupV1.CIRCMessage> plan) {
+    return out ->
+        out.setStartSc(plannedStart().toBuilder().clearCircMessages().addAllCircMessages(plan));
   }
 
   @Test
@@ -187,23 +208,10 @@ class StrictDecodingTest {
 
   @Test
   void hasNoWireFormForALabelThatIsNotUtf8() {
-    var header = Samples.circMessage().messages().getFirst().message().header();
-    var label = Bytes.fromHex("c328");
+    var header = Samples.circMessage().header().withLabel(Bytes.fromHex("c328"));
     var bad =
-        new CircBatch(
-            Samples.INSTANCE,
-            List.of(
-                new CircMessage(
-                    Samples.XT.id(),
-                    new MailboxMessage(
-                        new MailboxHeader(
-                            header.source(),
-                            header.destination(),
-                            header.sender(),
-                            header.receiver(),
-                            header.session(),
-                            label),
-                        Bytes.EMPTY))));
+        new StartSc(Samples.INSTANCE, Samples.planned(new MailboxMessage(header, Bytes.EMPTY)));
+
     assertThatThrownBy(() -> MessageCodec.encode(SENDER, bad))
         .isInstanceOf(IllegalArgumentException.class);
   }

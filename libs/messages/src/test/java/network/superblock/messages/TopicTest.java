@@ -20,10 +20,9 @@ class TopicTest {
     "sbcp.slot, 1, 9437184, SLOT_SERVICE",
     "sbcp.heartbeat, 1, 1048576, SLOT_SERVICE",
     "sbcp.vote, 8, 1048576, SEQUENCER",
-    "sbcp.mailbox, 8, 1048576, SEQUENCER",
     "sbcp.block, 8, 9437184, SEQUENCER",
     "sbcp.block-verdict, 8, 9437184, BLOCK_STORE_SERVICE",
-    "sbcp.xt, 1, 1048576, XT_QUEUE_SERVICE",
+    "sbcp.xt, 1, 2097152, XT_QUEUE_SERVICE",
     "sbcp.superblock, 1, 1048576, SUPERBLOCK_SERVICE",
     "preconf.commitment, 8, 1048576, P2P_GATEWAY SEQUENCER",
     "preconf.txlist, 8, 9437184, P2P_GATEWAY SEQUENCER",
@@ -48,7 +47,6 @@ class TopicTest {
   @Test
   void keysWhatMustStayInOrderAlike() {
     assertThat(RecordKey.of(Samples.named("vote-commit"))).isEqualTo(ascii("77777"));
-    assertThat(RecordKey.of(Samples.named("circ_message"))).isEqualTo(ascii("88888"));
     assertThat(RecordKey.of(Samples.named("xt_offer")))
         .isEqualTo(RecordKey.of(Samples.named("xt_withdrawal")))
         .isEqualTo(ascii(Samples.XT.id().toString()));

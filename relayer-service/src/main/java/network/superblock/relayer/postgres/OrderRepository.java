@@ -6,6 +6,7 @@ import network.superblock.ethereum.Address;
 import network.superblock.ethereum.ChainId;
 import network.superblock.ethereum.Hash32;
 import network.superblock.protocol.XtId;
+import network.superblock.protocol.queue.Credit;
 import org.springframework.data.r2dbc.repository.Modifying;
 import org.springframework.data.r2dbc.repository.Query;
 import org.springframework.data.repository.Repository;
@@ -48,6 +49,25 @@ public interface OrderRepository extends Repository<OrderRepository.OrderRow, Ha
    */
   record UserHistory(long open, long aborts, long sameNonce, long callerAborts) {}
 
+  /**
+   * Holds a user's credit in gas.
+   *
+   * @param lastGasLimits those of the user's newest xT
+   */
+  record UserCredit(long gas, long lastGasLimits) {
+
+    public static final UserCredit NONE = new UserCredit(0, 0);
+
+    public boolean covers(long gasLimits) {
+      return new Credit(gas).covers(gasLimits);
+    }
+
+    /** Guesses whether it covers the next order, whose gas only a simulation will show. */
+    public boolean mayCoverNext() {
+      return gas > 0 && covers(lastGasLimits);
+    }
+  }
+
   @Query("SELECT * FROM relayed_order WHERE id = :id")
   Mono<OrderRow> find(Hash32 id);
 
@@ -75,15 +95,30 @@ public interface OrderRepository extends Repository<OrderRepository.OrderRow, Ha
   Mono<UserHistory> historyOf(
       String caller, Address account, ChainId chain, BigDecimal nonce, Hash32 id, Instant since);
 
+  /**
+   * Sums up a user's newest orders. Anybody can post a forged order in a user's name, so there is
+   * no answer for a caller that has posted none of the committed ones.
+   */
+  @Query(
+      """
+      SELECT sum(credit)::bigint AS gas,
+        (array_agg(gas_limits ORDER BY changed_at DESC))[1] AS last_gas_limits
+      FROM (SELECT credit, gas_limits, changed_at, caller, status FROM relayed_order
+        WHERE account = :account ORDER BY changed_at DESC LIMIT 100) AS newest
+      HAVING bool_or(caller = :caller AND status = 'COMMITTED')
+      """)
+  Mono<UserCredit> creditOf(String caller, Address account);
+
   /** Stores an order's next xT. It yields false if the order has an xT that may still commit. */
   @Modifying
   @Query(
       """
       INSERT INTO relayed_order AS o VALUES
         (:id, :chain, :account, :nonce, :request, 'RELAYING', :sender, :xt, :signedXt, 0, :now, :now,
-          :caller)
+          :caller, :gasLimits, :stake, 0 - :stake)
       ON CONFLICT (id) DO UPDATE SET request = :request, status = 'RELAYING', sender = :sender,
         xt = :xt, signed_xt = :signedXt, changed_at = :now, caller = :caller,
+        gas_limits = :gasLimits, stake = :stake, credit = o.credit - :stake,
         received_at = CASE o.status WHEN 'REFUSED' THEN :now ELSE o.received_at END
       WHERE o.status IN ('WAITING', 'REFUSED')
       """)
@@ -97,16 +132,19 @@ public interface OrderRepository extends Repository<OrderRepository.OrderRow, Ha
       Address sender,
       XtId xt,
       String signedXt,
+      long gasLimits,
+      long stake,
       Instant now);
 
-  /** Records how an xT has ended, which frees its key. */
+  /** Records how an xT has ended, which frees its key. Only a commit returns its stake. */
   @Modifying
   @Query(
       """
-      UPDATE relayed_order SET status = :status, aborts = aborts + :aborts, changed_at = :now
+      UPDATE relayed_order SET status = :status, aborts = aborts + :aborts, changed_at = :now,
+        credit = credit + CASE WHEN :status = 'COMMITTED' THEN stake + :gasUsed ELSE 0 END
       WHERE id = :id AND xt = :xt AND status = 'RELAYING'
       """)
-  Mono<Boolean> end(Hash32 id, XtId xt, Status status, int aborts, Instant now);
+  Mono<Boolean> end(Hash32 id, XtId xt, Status status, int aborts, long gasUsed, Instant now);
 
   /** Gives a waiting order up, or lets it wait anew. */
   @Modifying

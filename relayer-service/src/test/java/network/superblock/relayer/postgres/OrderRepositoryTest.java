@@ -12,6 +12,7 @@ import network.superblock.ethereum.abi.AbiWord;
 import network.superblock.protocol.XtId;
 import network.superblock.relayer.RelayerApplication;
 import network.superblock.relayer.postgres.OrderRepository.Status;
+import network.superblock.relayer.postgres.OrderRepository.UserCredit;
 import network.superblock.relayer.postgres.OrderRepository.UserHistory;
 import network.superblock.service.postgres.TestRepositories;
 import network.superblock.testkit.SharedPostgres;
@@ -20,12 +21,14 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.springframework.dao.DuplicateKeyException;
 
-/** Order {@code n} has the user {@code n}. The tests use a real Postgres. */
+/** Order {@code n} has the user {@code n} unless it names one. The tests use a real Postgres. */
 class OrderRepositoryTest {
 
   private static final ChainId CHAIN = new ChainId(1);
   private static final Instant NOW = Instant.parse("2026-01-01T00:00:00Z");
   private static final String CALLER = "192.0.2.1";
+  private static final long LIMITS = 300;
+  private static final long USED = 200;
   private static final TestRepositories DATABASE =
       new TestRepositories(
           SharedPostgres.databaseOf(OrderRepositoryTest.class), RelayerApplication.NAME);
@@ -74,26 +77,63 @@ class OrderRepositoryTest {
     assertThat(history("192.0.2.2", 2, before)).isEqualTo(new UserHistory(1, 1, 1, 0));
   }
 
+  @Test
+  void aUserEarnsTheGasThatItUsedAndLosesTheStakeOfEachXtThatFails() {
+    start(1, 1, 1, 1, 0);
+    assertThat(creditOf(CALLER)).isEqualTo(UserCredit.NONE);
+    end(1, 1, Status.COMMITTED);
+    assertThat(creditOf(CALLER).mayCoverNext()).isFalse();
+    start(2, 1, 1, 2, 0);
+    end(2, 2, Status.COMMITTED);
+    assertThat(creditOf(CALLER).mayCoverNext()).isTrue();
+
+    start(3, 1, 1, 3, 100);
+    assertThat(creditOf(CALLER)).isEqualTo(new UserCredit(2 * USED - 100, LIMITS));
+    end(3, 3, Status.WAITING);
+    start(3, 1, 1, 4, 50);
+    end(3, 4, Status.COMMITTED);
+    assertThat(creditOf(CALLER).gas()).isEqualTo(3 * USED - 100);
+  }
+
+  @Test
+  void aStrangerCannotPostOrdersOnAUsersCredit() {
+    start(1, 1, 1);
+    end(1, 1, Status.COMMITTED);
+
+    assertThat(creditOf(CALLER).gas()).isEqualTo(USED);
+    assertThat(creditOf("192.0.2.2")).isEqualTo(UserCredit.NONE);
+  }
+
+  private UserCredit creditOf(String caller) {
+    return orders.creditOf(caller, address(1)).blockOptional().orElse(UserCredit.NONE);
+  }
+
   private boolean start(int order, int key, int xt) {
+    return start(order, order, key, xt, 0);
+  }
+
+  private boolean start(int order, int user, int key, int xt, long stake) {
     return requireNonNull(
         orders
             .start(
                 AbiWord.of(order),
                 CALLER,
                 CHAIN,
-                address(order),
-                BigDecimal.ZERO,
+                address(user),
+                BigDecimal.valueOf(order - user),
                 "{}",
                 address(key),
                 xt(xt),
                 "{}",
+                LIMITS,
+                stake,
                 NOW)
             .block());
   }
 
   private boolean end(int order, int xt, Status status) {
     var aborts = status == Status.WAITING ? 1 : 0;
-    return requireNonNull(orders.end(AbiWord.of(order), xt(xt), status, aborts, NOW).block());
+    return requireNonNull(orders.end(AbiWord.of(order), xt(xt), status, aborts, USED, NOW).block());
   }
 
   private UserHistory history(String caller, int user, Instant since) {

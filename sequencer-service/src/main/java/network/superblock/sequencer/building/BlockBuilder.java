@@ -83,7 +83,11 @@ public final class BlockBuilder {
   public ClientAnswer carryOut(ClientCommand command) {
     try {
       return switch (command) {
-        case ClientCommand.Build build -> build(build, payload -> execute(build, payload));
+        case ClientCommand.Build build ->
+            build(
+                build,
+                signedTop(build.attributes(), build.top()),
+                payload -> execute(build, payload));
         case ClientCommand.Adopt(var block) -> adopt(block);
 
         case ClientCommand.ReadBlock(var number) -> read(number);
@@ -133,10 +137,14 @@ public final class BlockBuilder {
     return BlockLimits.objection(gasLimit);
   }
 
-  /** Builds the block, and passes it to {@code next} unless the client refuses. */
-  ClientAnswer build(ClientCommand.Build command, Function<Payload, ClientAnswer> next) {
+  /**
+   * Builds the block, and passes it to {@code next} unless the client refuses.
+   *
+   * @param top the command's {@link #signedTop}
+   */
+  ClientAnswer build(
+      ClientCommand.Build command, List<Bytes> top, Function<Payload, ClientAnswer> next) {
     var attributes = command.attributes();
-    var top = signedTop(attributes, command.top());
     var built =
         switch (command.pool()) {
           case Pool.Empty _ -> client.build(attributes, top);

@@ -1,5 +1,7 @@
 package network.superblock.sequencer.building;
 
+import java.time.Duration;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
@@ -24,11 +26,13 @@ import network.superblock.libp2p.wire.LruMap;
 import network.superblock.protocol.mailbox.CoordinatorCost;
 import network.superblock.protocol.mailbox.MailboxMessage;
 import network.superblock.protocol.message.vote.VoteRefusal;
+import network.superblock.protocol.planning.AnnouncedBlock;
 import network.superblock.protocol.sequencer.client.BlockAttributes;
 import network.superblock.protocol.sequencer.client.TopXt;
 import network.superblock.protocol.sequencer.opstack.ExecutedTop;
+import network.superblock.protocol.sequencer.opstack.OpBlocks;
+import network.superblock.protocol.sequencer.voting.VoteMargin;
 import network.superblock.sequencer.SequencerProperties;
-import network.superblock.service.simulation.AnnouncedBlock;
 import org.springframework.stereotype.Component;
 
 /**
@@ -46,6 +50,9 @@ public final class CoordinatorAccount {
   private final Address mailbox;
   private final boolean requiresTips;
 
+  /** The sequencer casts no vote for a block within this time before its timestamp. */
+  private final Duration margin;
+
   /** Later trials and the block itself repeat most calls, and signing them again is slow. */
   private final Map<Transaction, Bytes> signed = Collections.synchronizedMap(new LruMap<>(1024));
 
@@ -54,6 +61,8 @@ public final class CoordinatorAccount {
     this.chain = chain;
     this.mailbox = sequencer.mailbox();
     this.requiresTips = sequencer.requireTips();
+    this.margin =
+        VoteMargin.LEAST.plus(sequencer.opStack() == null ? Duration.ZERO : OpBlocks.LEAD);
   }
 
   public Address address() {
@@ -69,7 +78,7 @@ public final class CoordinatorAccount {
   }
 
   /** Describes the next block to a planner, which simulates this account's calls in it. */
-  public AnnouncedBlock announce(BlockAttributes next, BlockStart prices) {
+  public AnnouncedBlock announce(BlockAttributes next, BlockStart prices, Instant now) {
     return new AnnouncedBlock(
         next.parent(),
         next.timestamp().getEpochSecond(),
@@ -78,7 +87,18 @@ public final class CoordinatorAccount {
         prices.baseFee(),
         prices.l1Fees(),
         address(),
-        requiresTips);
+        requiresTips,
+        left(now, next.timestamp()),
+        votesFor(next.timestamp(), now));
+  }
+
+  /** Returns how long the sequencer still votes for the block with this timestamp; may be zero. */
+  public Duration votesFor(Instant timestamp, Instant now) {
+    return left(now, timestamp.minus(margin));
+  }
+
+  private static Duration left(Instant now, Instant until) {
+    return until.isAfter(now) ? Duration.between(now, until) : Duration.ZERO;
   }
 
   /** Recognises a coordinator transaction that a replaced block has left in the mempool. */

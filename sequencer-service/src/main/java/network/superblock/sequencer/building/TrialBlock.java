@@ -1,76 +1,109 @@
 package network.superblock.sequencer.building;
 
 import java.util.List;
+import java.util.Optional;
+import java.util.OptionalInt;
 import java.util.function.BooleanSupplier;
+import java.util.stream.IntStream;
 import network.superblock.clients.execution.CallSummary;
-import network.superblock.clients.execution.CallWatch;
 import network.superblock.clients.execution.ExecutionClient;
 import network.superblock.clients.execution.Payload;
-import network.superblock.clients.execution.TracedTransaction;
 import network.superblock.ethereum.Bytes;
 import network.superblock.ethereum.block.ContractLog;
+import network.superblock.ethereum.block.Receipt;
+import network.superblock.ethereum.jsonrpc.JsonRpcException;
+import network.superblock.ethereum.jsonrpc.ResponseTooLargeException;
+import network.superblock.protocol.message.vote.VoteRefusal;
+import network.superblock.service.lifecycle.UnavailableException;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A trial's block, which the client has built. The client imports it only when somebody needs its
- * receipts or a trace: an import leaves the block on disk, and no other block is imported
- * meanwhile.
+ * A trial's block, which the client has built and imported. Receipts have no revert data, so the
+ * first question about a failure costs one trace, if the time allows it.
  */
 final class TrialBlock {
 
-  /** The next execution would not end before the block is due, or nobody waits for it any more. */
-  static final class TooLateException extends RuntimeException {
-    TooLateException() {
-      super(null, null, false, false);
-    }
-  }
+  private static final String NO_REASON =
+      "a transaction fails, and the client gave no reason in time";
 
   private final ExecutionClient client;
   private final Payload payload;
   private final BooleanSupplier hasTime;
-  private @Nullable List<Bytes> receipts;
+  private final List<Bytes> encodedReceipts;
+  private final List<Receipt> receipts;
+  private @Nullable List<CallSummary> summaries;
 
-  /** Asks {@code hasTime} before each further execution of the block. */
-  TrialBlock(ExecutionClient client, Payload payload, BooleanSupplier hasTime) {
+  private TrialBlock(
+      ExecutionClient client, Payload payload, BooleanSupplier hasTime, List<Bytes> receipts) {
     this.client = client;
     this.payload = payload;
     this.hasTime = hasTime;
+    this.encodedReceipts = receipts;
+    this.receipts = receipts.stream().map(BlockBuilder::receipt).toList();
   }
 
-  /** Returns the encoded receipts, and imports the block for them if that has not happened yet. */
-  List<Bytes> receipts() {
-    if (receipts == null) {
-      requireTime();
-      BlockBuilder.requireValid(client.execute(payload));
-      receipts = client.receipts(payload);
+  /**
+   * Imports a built block. That leaves it on disk, and no other block is imported meanwhile.
+   *
+   * @param hasTime says whether one more execution of the block may start
+   */
+  static TrialBlock imported(ExecutionClient client, Payload payload, BooleanSupplier hasTime) {
+    BlockBuilder.requireValid(client.execute(payload));
+    return new TrialBlock(client, payload, hasTime, client.receipts(payload));
+  }
+
+  List<Bytes> encodedReceipts() {
+    return encodedReceipts;
+  }
+
+  int size() {
+    return receipts.size();
+  }
+
+  /** Returns the index of the first failed transaction in a range, which excludes {@code to}. */
+  OptionalInt firstFailed(int from, int to) {
+    return IntStream.range(from, to).filter(i -> !receipts.get(i).succeeded()).findFirst();
+  }
+
+  /** Returns the gas of each transaction in a range. */
+  List<Long> gasUsed(int from, int to) {
+    return IntStream.range(from, to).mapToObj(i -> gasBefore(i + 1) - gasBefore(i)).toList();
+  }
+
+  private long gasBefore(int index) {
+    return index == 0 ? 0 : receipts.get(index - 1).cumulativeGasUsed();
+  }
+
+  /** Returns the logs of all transactions in a range. */
+  List<ContractLog> logs(int from, int to) {
+    return receipts.subList(from, to).stream().flatMap(it -> it.logs().stream()).toList();
+  }
+
+  /** Returns the revert data of a failed transaction; empty if there is no trace. */
+  Optional<Bytes> revertData(int index) {
+    return summary(index).map(CallSummary::output);
+  }
+
+  /** Says why a transaction has failed, as far as that is known. */
+  VoteRefusal refusal(VoteRefusal.Cause cause, int index) {
+    return summary(index)
+        .map(it -> it.refusal(cause))
+        .orElseGet(() -> new VoteRefusal(cause, NO_REASON));
+  }
+
+  private Optional<CallSummary> summary(int index) {
+    if (summaries == null) {
+      summaries = hasTime.getAsBoolean() ? trace() : List.of();
     }
-    return receipts;
+    return index < summaries.size() ? Optional.of(summaries.get(index)) : Optional.empty();
   }
 
-  TracedTransaction transaction(int index, CallSummary summary) {
-    return new TracedTransaction() {
-      @Override
-      public CallSummary summary() {
-        return summary;
-      }
-
-      @Override
-      public List<ContractLog> logs() {
-        return BlockBuilder.receipt(receipts().get(index)).logs();
-      }
-
-      @Override
-      public CallWatch.Result watch(CallWatch watch) {
-        var _ = receipts();
-        requireTime();
-        return client.watch(payload, index, watch);
-      }
-    };
-  }
-
-  private void requireTime() {
-    if (!hasTime.getAsBoolean()) {
-      throw new TooLateException();
+  private List<CallSummary> trace() {
+    try {
+      return client.trace(payload);
+    } catch (ResponseTooLargeException | JsonRpcException | UnavailableException _) {
+      // The receipts have decided already, and a leg must not escape its blame by spoiling a trace.
+      return List.of();
     }
   }
 }

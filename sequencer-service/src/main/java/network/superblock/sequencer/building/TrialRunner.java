@@ -1,5 +1,8 @@
 package network.superblock.sequencer.building;
 
+import static network.superblock.protocol.message.vote.VoteRefusal.Cause.EXECUTION_FAILED;
+import static network.superblock.protocol.message.vote.VoteRefusal.Cause.MAILBOX_FAILED;
+
 import java.time.Duration;
 import java.time.InstantSource;
 import java.util.ArrayList;
@@ -7,15 +10,14 @@ import java.util.List;
 import java.util.Optional;
 import java.util.function.BooleanSupplier;
 import java.util.function.Function;
-import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import network.superblock.clients.execution.BlockStart;
 import network.superblock.clients.execution.CallSummary;
 import network.superblock.clients.execution.ExecutionClient;
 import network.superblock.clients.execution.Payload;
-import network.superblock.clients.simulation.LegResultReader;
 import network.superblock.contracts.MailboxView;
+import network.superblock.ethereum.Bytes;
 import network.superblock.ethereum.jsonrpc.ResponseTooLargeException;
-import network.superblock.protocol.XtId;
 import network.superblock.protocol.message.vote.VoteRefusal;
 import network.superblock.protocol.scp.LegBudget;
 import network.superblock.protocol.scp.SimulationResult;
@@ -27,12 +29,18 @@ import org.jspecify.annotations.Nullable;
 import org.springframework.stereotype.Component;
 
 /**
- * Runs trials, and keeps each leg within its {@link LegBudget}. The client builds the block, sums
- * up its transactions, and imports it only if that is needed. Confined to one thread. See
+ * Runs trials, and keeps each leg within its {@link LegBudget}. The client builds the block and
+ * imports it once, and the receipts give the legs' results. Confined to one thread. See
  * docs/protocol.md, "Budgets".
  */
 @Component
 public final class TrialRunner {
+
+  /** The slowest gas that we have seen op-geth run took about this long. */
+  private static final Duration SLOWEST_GAS = Duration.ofNanos(550);
+
+  /** The time until the block is due must suffice for the dry run, the build and the import. */
+  private static final int RUNS_WITH_DRY_RUN = 3;
 
   private final BlockBuilder builder;
   private final ExecutionClient client;
@@ -47,6 +55,13 @@ public final class TrialRunner {
   private record Placed(TopXt xt, int begin) {
     int end() {
       return begin + 1 + xt.leg().transactions().size();
+    }
+  }
+
+  /** The next execution would not end before the block is due, or nobody waits for it any more. */
+  private static final class TooLateException extends RuntimeException {
+    TooLateException() {
+      super(null, null, false, false);
     }
   }
 
@@ -84,17 +99,24 @@ public final class TrialRunner {
     }
     try {
       return Optional.of(build(trial, bundle, isWanted));
-    } catch (TrialBlock.TooLateException _) {
+    } catch (TooLateException _) {
       return Optional.empty();
+    } catch (ResponseTooLargeException _) {
+      return Optional.of(BlockBuilder.full(trial.top(), "its transactions return too much data"));
     } catch (RuntimeException e) {
       return Optional.of(BlockBuilder.failed(trial, e));
     }
   }
 
   private ClientAnswer build(Build trial, List<Placed> bundle, BooleanSupplier isWanted) {
+    var top = builder.signedTop(trial.attributes(), trial.top());
+    if (!isSafeToBuild(trial, top) || !isWanted.getAsBoolean()) {
+      throw new TooLateException();
+    }
     var start = clock.instant();
     return builder.build(
         trial,
+        top,
         payload -> {
           // Each further execution of these transactions takes about as long as the first one.
           var took = Duration.between(start, clock.instant());
@@ -102,8 +124,25 @@ public final class TrialRunner {
           BooleanSupplier hasTime =
               () -> isWanted.getAsBoolean() && !clock.instant().plus(took).isAfter(due);
           return refuseForGas(trial, bundle, payload)
-              .orElseGet(() -> examine(trial, bundle, payload, hasTime));
+              .orElseGet(() ->
+                  hasTime.getAsBoolean()
+                      ? examine(trial, bundle, payload, hasTime)
+                      : refuseLate(trial, bundle, payload).orElseThrow(TooLateException::new));
         });
+  }
+
+  /**
+   * Behind op-node a build holds the lock that the next block needs, and nothing can stop it. A
+   * contract can tell any simulation from a block, so the dry run gets the very same transactions.
+   */
+  private boolean isSafeToBuild(Build trial, List<Bytes> top) {
+    var attributes = trial.attributes();
+    var left = Duration.between(clock.instant(), attributes.timestamp());
+    var gas =
+        trial.top().stream().mapToLong(xt -> LegBudget.gasLimitOf(xt.leg().transactions())).sum();
+    return attributes.op().isEmpty()
+        || SLOWEST_GAS.multipliedBy(gas).compareTo(left) <= 0
+        || client.runsWithin(attributes, top, left.dividedBy(RUNS_WITH_DRY_RUN));
   }
 
   /** The header alone may show that the block has used too much gas. */
@@ -119,7 +158,7 @@ public final class TrialRunner {
     var all = block.block().transactions();
     var begin = all.get(bundle.getFirst().begin());
     var coordinators = LegBudget.gasLimitOf(List.of(begin, all.getLast()));
-    return refuse(bundle, _ -> LegBudget.toWork(gasUsed - coordinators, 0, 0));
+    return refuse(bundle, _ -> toGasUsed(gasUsed - coordinators));
   }
 
   /** Anybody can send deposits, so their gas must not count against a leg. */
@@ -127,84 +166,95 @@ public final class TrialRunner {
     return block.header().gasUsed() - builder.start(trial.attributes()).gasUsed();
   }
 
-  private ClientAnswer examine(
-      Build trial, List<Placed> bundle, Payload payload, BooleanSupplier hasTime) {
-    // A late trial goes on if it may find a leg over its budget. That leg would be late each time.
-    if (!hasTime.getAsBoolean() && gasOfTop(trial, payload) <= LegBudget.GAS_USED) {
-      throw new TrialBlock.TooLateException();
+  /**
+   * A leg over its budget would be late each time, so a late trial still looks for one. It uses a
+   * trace, because an import would hold up the block.
+   */
+  private Optional<ClientAnswer> refuseLate(Build trial, List<Placed> bundle, Payload block) {
+    if (gasOfTop(trial, block) <= LegBudget.GAS_USED) {
+      return Optional.empty();
     }
-    List<CallSummary> summaries;
-    try {
-      summaries = client.trace(payload);
-    } catch (ResponseTooLargeException _) {
-      return BlockBuilder.full(trial.top(), "its transactions return too much data");
-    }
-    // A deposit may fail.
-    var draft = summaries.subList(trial.attributes().depositCount(), bundle.getFirst().begin());
-    if (draft.stream().anyMatch(CallSummary::failed)) {
-      return new ClientAnswer.Failed("a committed xT fails in block " + payload.header().ref());
-    }
-    return refuse(
-            bundle, it -> LegResultReader.overBudget(summaries.subList(it.begin() + 1, it.end())))
-        .orElseGet(() -> {
-          var block = new TrialBlock(client, payload, hasTime);
-          var prices = builder.start(trial.attributes());
-          var results = bundle.stream().map(it -> result(it, summaries, block, prices)).toList();
-          return results.stream().allMatch(SimulationResult.Succeeded.class::isInstance)
-              ? builder.proven(trial, payload, block.receipts(), results)
-              : BlockBuilder.unproven(payload, results);
-        });
+    var gasUsed = client.trace(block).stream().map(CallSummary::gasUsed).toList();
+    return refuse(bundle, it -> toGasUsed(sum(gasUsed.subList(it.begin() + 1, it.end()))));
   }
 
-  private SimulationResult result(
-      Placed leg, List<CallSummary> summaries, TrialBlock block, BlockStart prices) {
-    for (var call : List.of(summaries.get(leg.begin()), summaries.getLast())) {
-      if (call.failed()) {
-        return new SimulationResult.Failed(LegResultReader.mailboxFailed(call));
+  private ClientAnswer examine(
+      Build trial, List<Placed> bundle, Payload payload, BooleanSupplier hasTime) {
+    var block = TrialBlock.imported(client, payload, hasTime);
+    // A deposit may fail.
+    if (block
+        .firstFailed(trial.attributes().depositCount(), bundle.getFirst().begin())
+        .isPresent()) {
+      return new ClientAnswer.Failed("a committed xT fails in block " + payload.header().ref());
+    }
+    // The import may have ended too late for this answer to count, so this only remembers.
+    var _ = refuse(bundle, it -> toGasUsed(sum(block.gasUsed(it.begin() + 1, it.end()))));
+    var prices = builder.start(trial.attributes());
+    var results = bundle.stream().map(it -> result(it, block, prices)).toList();
+    return results.stream().allMatch(SimulationResult.Succeeded.class::isInstance)
+        ? builder.proven(trial, payload, block.encodedReceipts(), results)
+        : BlockBuilder.unproven(payload, results);
+  }
+
+  private SimulationResult result(Placed leg, TrialBlock block, BlockStart prices) {
+    for (var call : List.of(leg.begin(), block.size() - 1)) {
+      if (block.firstFailed(call, call + 1).isPresent()) {
+        return new SimulationResult.Failed(block.refusal(MAILBOX_FAILED, call));
       }
     }
-    var xt = leg.xt();
-    var reader =
-        new LegResultReader(
-            mailbox,
-            xt.inbox().size(),
-            (refusal, i) -> refusal.withTransaction(i, xt.leg().transactions().get(i)));
-    var result =
-        reader.read(
-            IntStream.range(leg.begin() + 1, leg.end())
-                .mapToObj(i -> block.transaction(i, summaries.get(i)))
-                .toList());
-    if (!(result instanceof SimulationResult.Succeeded)) {
-      return result;
+    var first = leg.begin() + 1;
+    var gasUsed = block.gasUsed(first, leg.end());
+    var tooMuch = toGasUsed(sum(gasUsed));
+    if (tooMuch.isPresent()) {
+      return new SimulationResult.Failed(tooMuch.get());
     }
-    var gasUsed =
-        summaries.subList(leg.begin() + 1, leg.end()).stream().map(CallSummary::gasUsed).toList();
+    var failed = block.firstFailed(first, leg.end());
+    if (failed.isPresent()) {
+      return failure(leg, block, failed.getAsInt());
+    }
+    var xt = leg.xt();
     return coordinator
         .checkTips(xt.leg().peers().size(), xt.inbox(), xt.leg().transactions(), gasUsed, prices)
         .<SimulationResult>map(SimulationResult.Failed::new)
-        .orElse(result);
+        .orElseGet(
+            () -> new SimulationResult.Succeeded(mailbox.accessesOf(block.logs(first, leg.end()))));
   }
 
-  /** Blames every leg of the bundle that is over its budget, and remembers that. */
+  /** Describes a leg whose first failed transaction has this index in the block. */
+  private SimulationResult failure(Placed leg, TrialBlock block, int failed) {
+    var first = leg.begin() + 1;
+    var refusal = block.refusal(EXECUTION_FAILED, failed);
+    var miss = block.revertData(failed).flatMap(mailbox::missingReadIn);
+    if (miss.isEmpty()) {
+      var raw = leg.xt().leg().transactions().get(failed - first);
+      return new SimulationResult.Failed(refusal.withTransaction(failed - first, raw));
+    }
+    var before = new SimulationResult.Succeeded(mailbox.accessesOf(block.logs(first, failed)));
+    var written = Stream.concat(before.written().stream(), miss.get().writesBefore().stream());
+    return new SimulationResult.MissingMessage(miss.get().header(), written.toList());
+  }
+
+  private static Optional<VoteRefusal> toGasUsed(long gas) {
+    return LegBudget.toWork(gas, 0, 0);
+  }
+
+  private static long sum(List<Long> gas) {
+    return gas.stream().mapToLong(Long::longValue).sum();
+  }
+
+  /** Blames the bundle's first leg that is over its budget, and remembers that. */
   private Optional<ClientAnswer> refuse(
       List<Placed> bundle, Function<Placed, Optional<VoteRefusal>> check) {
-    var refusals = new ArrayList<VoteRefusal>();
-    var blamed = new ArrayList<XtId>();
-    for (var leg : bundle) {
-      check
-          .apply(leg)
-          .ifPresent(refusal -> {
-            refusals.add(refusal);
-            blamed.add(leg.xt().leg().xt());
-          });
+    for (var placed : bundle) {
+      var refusal = check.apply(placed);
+      if (refusal.isPresent()) {
+        var leg = placed.xt().leg();
+        var refused = new TopRefused(leg.instance(), refusal.get(), List.of(leg.xt()));
+        overBudget = refused;
+        return Optional.of(refused);
+      }
     }
-    if (refusals.isEmpty()) {
-      return Optional.empty();
-    }
-    var refused =
-        new TopRefused(bundle.getFirst().xt().leg().instance(), refusals.getFirst(), blamed);
-    overBudget = refused;
-    return Optional.of(refused);
+    return Optional.empty();
   }
 
   /** The running bundle is the last instance of the top. The draft comes before it. */

@@ -37,6 +37,7 @@ public final class PublicCalls {
   private final Duration patience;
   private final FairCalls executions;
   private final FairCalls offerSimulations;
+  private final FairCalls plans = new FairCalls("plan", 2, 2, ChronoUnit.FOREVER.getDuration());
   private final OpenFilters filters;
   private final LogSearch logs;
   private final Set<String> extraMethods;
@@ -71,10 +72,15 @@ public final class PublicCalls {
     return run(lookups, caller, () -> work.apply(clients.forReads()));
   }
 
-  /** Runs work that executes code. The queue's simulations before an offer wait for no user. */
+  /** Runs work that executes code. The queue's screening waits for no user. */
   public <T> Mono<T> execute(Caller caller, Callable<T> work) {
     var isBeforeOffer = caller.name().equals(SimulationPurpose.OFFER.callerName());
     return run(isBeforeOffer ? offerSimulations : executions, caller, work);
+  }
+
+  /** Runs a round of the queue's plan, which waits neither for users nor for screening. */
+  public <T> Mono<T> plan(Caller caller, Callable<T> work) {
+    return run(plans, caller, work);
   }
 
   /** A late call fails for its caller, but keeps its place while the client works on it. */

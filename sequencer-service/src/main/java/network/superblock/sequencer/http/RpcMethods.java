@@ -15,14 +15,15 @@ import network.superblock.ethereum.transaction.TransactionDecoder;
 import network.superblock.ethereum.transaction.TransactionDecoding;
 import network.superblock.protocol.NetworkId;
 import network.superblock.protocol.binding.XtBinding;
+import network.superblock.protocol.planning.AnnouncedBlock;
 import network.superblock.sequencer.SequencerProperties;
 import network.superblock.sequencer.calls.PublicCalls;
 import network.superblock.sequencer.l1.SettledTags;
 import network.superblock.service.security.Caller;
 import network.superblock.service.simulation.AccountsJson;
-import network.superblock.service.simulation.AnnouncedBlock;
 import network.superblock.service.simulation.SimulateLegRequest;
 import network.superblock.service.simulation.SimulationJson;
+import network.superblock.service.simulation.SimulationPurpose;
 import org.springframework.stereotype.Component;
 import reactor.core.publisher.Mono;
 import tools.jackson.databind.JsonNode;
@@ -70,6 +71,7 @@ final class RpcMethods {
           publisher.submit(
               caller, given.path(0).isObject() ? given.get(0) : bytes(given).toArray());
       case SimulateLegRequest.METHOD -> simulate(caller, given.path(0));
+      case SimulationJson.BUNDLE_METHOD -> plan(caller, given.path(0));
       case AnnouncedBlock.METHOD -> calls.read(caller, simulations::nextBlock);
       case "superblock_getNetwork" ->
           Mono.just(
@@ -96,6 +98,15 @@ final class RpcMethods {
     }
     return calls.execute(
         caller, () -> simulations.answer(parsed(() -> SimulationJson.question(question))));
+  }
+
+  /** A bundle's round may take as long as a whole block, so no user may ask for one. */
+  private Mono<JsonNode> plan(Caller caller, JsonNode round) {
+    if (!caller.name().equals(SimulationPurpose.PLAN.callerName())) {
+      throw JsonRpcException.refused("only the queue plans bundles; use POST /api/v1/xts/simulate");
+    }
+    return calls.plan(
+        caller, () -> simulations.answer(parsed(() -> SimulationJson.bundleRound(round))));
   }
 
   private Mono<JsonNode> forward(Caller caller, String method, ArrayNode given) {

@@ -5,16 +5,21 @@ import java.time.InstantSource;
 import java.util.Optional;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.Consumer;
+import java.util.function.Supplier;
 import network.superblock.clients.execution.ExecutionClient;
+import network.superblock.clients.simulation.BundleSimulator;
 import network.superblock.clients.simulation.LegSimulator;
+import network.superblock.ethereum.ChainId;
 import network.superblock.ethereum.block.BlockHeader;
 import network.superblock.ethereum.jsonrpc.JsonRpcException;
+import network.superblock.protocol.planning.AnnouncedBlock;
+import network.superblock.protocol.planning.BundleRound;
 import network.superblock.protocol.scp.LegBudget;
 import network.superblock.protocol.sequencer.client.BlockAttributes;
 import network.superblock.protocol.sequencer.clock.BlockClock;
 import network.superblock.sequencer.building.CoordinatorAccount;
 import network.superblock.sequencer.calls.PublicClient;
-import network.superblock.service.simulation.AnnouncedBlock;
+import network.superblock.sequencer.status.SequencerMonitor;
 import network.superblock.service.simulation.SimulateLegRequest;
 import network.superblock.service.simulation.SimulationJson;
 import org.springframework.beans.factory.annotation.Autowired;
@@ -31,9 +36,21 @@ final class SimulateLegRpcMethod {
   /** A due block usually needs this long to become the head. */
   private static final Duration ADOPTION = Duration.ofMillis(50);
 
+  /**
+   * op-node names a block's attributes some tens of milliseconds after it has chosen the parent.
+   */
+  private static final Duration BETWEEN_LOOKS = Duration.ofMillis(10);
+
+  private static final int LOOKS = 10;
+
+  /** Committed xTs fit half a block, but their gas limits may be many times what they use. */
+  private static final int BLOCKS_OF_A_DRAFT = 8;
+
   private final PublicClient clients;
   private final CoordinatorAccount coordinator;
   private final BlockClock blockClock;
+  private final Supplier<Optional<BlockAttributes>> planned;
+  private final BundleSimulator bundles;
   private final InstantSource clock;
   private final Consumer<Duration> pause;
 
@@ -42,19 +59,29 @@ final class SimulateLegRpcMethod {
       PublicClient clients,
       CoordinatorAccount coordinator,
       BlockClock blockClock,
+      SequencerMonitor monitor,
       InstantSource clock) {
-    this(clients, coordinator, blockClock, clock, time -> LockSupport.parkNanos(time.toNanos()));
+    this(
+        clients,
+        coordinator,
+        blockClock,
+        monitor::lastPlanned,
+        clock,
+        time -> LockSupport.parkNanos(time.toNanos()));
   }
 
   SimulateLegRpcMethod(
       PublicClient clients,
       CoordinatorAccount coordinator,
       BlockClock blockClock,
+      Supplier<Optional<BlockAttributes>> planned,
       InstantSource clock,
       Consumer<Duration> pause) {
     this.clients = clients;
     this.coordinator = coordinator;
     this.blockClock = blockClock;
+    this.planned = planned;
+    this.bundles = new BundleSimulator(coordinator.chain(), coordinator.mailbox());
     this.clock = clock;
     this.pause = pause;
   }
@@ -62,8 +89,32 @@ final class SimulateLegRpcMethod {
   /** Returns the {@link AnnouncedBlock} that follows the client's head. */
   JsonNode nextBlock(ExecutionClient client) {
     var head = client.head();
-    var next = client.expectedAttributes(head, after(head));
-    return SimulationJson.write(coordinator.announce(next, client.blockStart(head, next)));
+    var next = plannedAfter(head).orElseGet(() -> client.expectedAttributes(head, after(head)));
+    var prices = client.blockStart(head, next);
+    return SimulationJson.write(coordinator.announce(next, prices, clock.instant()));
+  }
+
+  /**
+   * Returns the sequencer's own plan for the next block, because the randomness of an OP rollup
+   * changes with its L1 origin. It leaves op-node's deposits out: with them, asking for the prices
+   * would build a block.
+   */
+  private Optional<BlockAttributes> plannedAfter(BlockHeader head) {
+    for (var looks = 0; looks < LOOKS && awaitsOpNode(head); looks++) {
+      pause.accept(BETWEEN_LOOKS);
+    }
+    return planned
+        .get()
+        .filter(next -> next.parent().equals(head.ref()))
+        .map(it ->
+            new BlockAttributes(it.parent(), it.timestamp(), it.feeRecipient(), it.randomness()));
+  }
+
+  private boolean awaitsOpNode(BlockHeader head) {
+    return planned
+        .get()
+        .filter(last -> last.op().isPresent() && last.number().equals(head.number()))
+        .isPresent();
   }
 
   /**
@@ -76,24 +127,53 @@ final class SimulateLegRpcMethod {
   JsonNode answer(SimulateLegRequest question) {
     var client = clients.forExecution();
     var head = client.head();
-    requireOwnParent(client, head, question);
-    var left = Duration.between(clock.instant(), after(head).timestamp());
-    var longest = LegBudget.longestExecution(LegSimulator.mostGasOf(question));
-    if (!clients.hasSecondClient() && left.compareTo(longest) < 0) {
-      pause.accept(left.isNegative() ? ADOPTION : left.plus(ADOPTION));
-    }
+    requireOwnParent(client, head, question.round().chain(), question.block());
+    letBlockPass(head, LegSimulator.mostGasOf(question));
     var block = client.simulation(question.block());
     return SimulationJson.write(new LegSimulator(block, coordinator.mailbox(), question).run());
   }
 
+  /**
+   * Runs a bundle's round, unless its gas limits exceed a block or its answer is too large. Waiting
+   * for the next block makes a plan stale, so the round waits only if no vote could come in time.
+   *
+   * @throws JsonRpcException if the request names another chain, or a parent that this one lacks
+   * @throws network.superblock.service.lifecycle.UnavailableException if the client cannot simulate
+   */
+  JsonNode answer(BundleRound round) {
+    var client = clients.forExecution();
+    var head = client.head();
+    requireOwnParent(client, head, round.chain(), round.block());
+    var refusal = SimulationJson.writeBundleAnswer(Optional.empty());
+    var ofLegs = BundleSimulator.gasLimitOf(round.legs());
+    var ofDraft = BundleSimulator.gasLimitOf(round.draft());
+    if (ofLegs > head.gasLimit() || ofDraft / BLOCKS_OF_A_DRAFT > head.gasLimit()) {
+      return refusal;
+    }
+    if (coordinator.votesFor(after(head).timestamp(), clock.instant()).isZero()) {
+      letBlockPass(head, ofDraft + ofLegs);
+    }
+    var answer =
+        SimulationJson.writeBundleAnswer(bundles.run(client.simulation(round.block()), round));
+    return SimulationJson.fits(answer) ? answer : refusal;
+  }
+
+  /** Waits for the next block if this much gas could delay it. */
+  private void letBlockPass(BlockHeader head, long gas) {
+    var left = Duration.between(clock.instant(), after(head).timestamp());
+    if (!clients.hasSecondClient() && left.compareTo(LegBudget.longestExecution(gas)) < 0) {
+      pause.accept(left.isNegative() ? ADOPTION : left.plus(ADOPTION));
+    }
+  }
+
   /** With a false number, BLOCKHASH would walk the whole chain back for 20 gas. */
   private void requireOwnParent(
-      ExecutionClient client, BlockHeader head, SimulateLegRequest question) {
-    var parent = question.block().parent();
+      ExecutionClient client, BlockHeader head, ChainId chain, AnnouncedBlock block) {
+    var parent = block.parent();
     var isKnown =
         parent.equals(head.ref())
             || client.block(parent.number()).map(BlockHeader::ref).equals(Optional.of(parent));
-    if (!isKnown || !question.round().chain().equals(coordinator.chain())) {
+    if (!isKnown || !chain.equals(coordinator.chain())) {
       throw JsonRpcException.refused(
           "this chain does not have the block's parent; ask " + AnnouncedBlock.METHOD + " again");
     }

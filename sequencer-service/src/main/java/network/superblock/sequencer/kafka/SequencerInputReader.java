@@ -21,7 +21,6 @@ import network.superblock.protocol.binding.BindingSource;
 import network.superblock.protocol.message.BlockVerdict;
 import network.superblock.protocol.message.CandidateBlock;
 import network.superblock.protocol.message.L2Block;
-import network.superblock.protocol.message.MailboxRecord;
 import network.superblock.protocol.message.SequencerClaim;
 import network.superblock.protocol.message.SlotRecord;
 import network.superblock.protocol.message.Vote;
@@ -54,8 +53,7 @@ public final class SequencerInputReader implements AutoCloseable {
 
   private static final Logger log = LoggerFactory.getLogger(SequencerInputReader.class);
   private static final Set<Topic> OTHERS =
-      EnumSet.of(
-          Topic.VOTE, Topic.BLOCK, Topic.MAILBOX, Topic.BLOCK_VERDICT, Topic.PRECONF_COMMITMENT);
+      EnumSet.of(Topic.VOTE, Topic.BLOCK, Topic.BLOCK_VERDICT, Topic.PRECONF_COMMITMENT);
 
   /** The clocks of brokers and writers may differ by this much. */
   private static final Duration MARGIN = Duration.ofMinutes(1);
@@ -251,8 +249,6 @@ public final class SequencerInputReader implements AutoCloseable {
           Optional.of(
               new SequencerInput.ClaimRead(
                   received.topic() == Topic.VOTE ? OwnTopic.VOTES : OwnTopic.BLOCKS, claim));
-      case MailboxRecord circ when circ.destination().equals(chain) ->
-          Optional.of(new SequencerInput.CircReceived(circ));
       case BlockVerdict verdict when verdict.chain().equals(chain) ->
           Optional.of(new SequencerInput.VerdictRead(verdict));
       default -> Optional.empty();

@@ -11,9 +11,7 @@ import network.superblock.protocol.Term;
 import network.superblock.protocol.message.BlockRequest;
 import network.superblock.protocol.message.CandidateBlock;
 import network.superblock.protocol.message.FinalityReport;
-import network.superblock.protocol.message.IdleReport;
 import network.superblock.protocol.message.L2Block;
-import network.superblock.protocol.message.MailboxRecord;
 import network.superblock.protocol.message.ProtocolMessage;
 import network.superblock.protocol.message.RewindReport;
 import network.superblock.protocol.message.SequencerClaim;
@@ -147,8 +145,7 @@ public final class SequencerWriter implements AutoCloseable {
 
   private static Topic topicOf(ProtocolMessage message) {
     return switch (message) {
-      case Vote _, VoteWithdrawn _, IdleReport _ -> Topic.VOTE;
-      case MailboxRecord _ -> Topic.MAILBOX;
+      case Vote _, VoteWithdrawn _ -> Topic.VOTE;
       case L2Block _, CandidateBlock _, BlockRequest _, RewindReport _, FinalityReport _ ->
           Topic.BLOCK;
       default -> throw new IllegalArgumentException("no sequencer sends a " + message.getClass());

@@ -27,6 +27,7 @@ import network.superblock.protocol.message.vote.Ballot;
 import network.superblock.protocol.sequencer.api.SequencerAlert;
 import network.superblock.protocol.sequencer.api.SequencerState;
 import network.superblock.protocol.sequencer.api.SequencerStatus;
+import network.superblock.protocol.sequencer.client.BlockAttributes;
 import network.superblock.protocol.sequencer.clock.BlockClock;
 import network.superblock.service.http.NewEventSignal;
 import network.superblock.service.http.RecentEvents;
@@ -54,6 +55,7 @@ public final class SequencerMonitor {
   private volatile String waiting = "starting";
   private volatile boolean isResting;
   private volatile Optional<BlockHeader> clientsHead = Optional.empty();
+  private volatile Optional<BlockAttributes> planned = Optional.empty();
 
   public SequencerMonitor(
       ChainId chain,
@@ -109,6 +111,16 @@ public final class SequencerMonitor {
   /** Notes the execution client's head, which the report shows while the sequencer rests. */
   public void probed(BlockHeader head) {
     clientsHead = Optional.of(head);
+  }
+
+  /** Notes the attributes with which the sequencer will make its next block. */
+  public void planned(BlockAttributes next) {
+    planned = Optional.of(next);
+  }
+
+  /** Returns the block that was planned last. It may have become the head since. */
+  public Optional<BlockAttributes> lastPlanned() {
+    return planned;
   }
 
   public void stands(SequencerStatus now) {

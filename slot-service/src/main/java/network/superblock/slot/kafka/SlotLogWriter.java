@@ -27,6 +27,7 @@ public final class SlotLogWriter implements AutoCloseable {
   private final LongSupplier read;
   private Optional<TopicWriter> open = Optional.empty();
   private Optional<Term> writing = Optional.empty();
+  private boolean closed;
 
   /**
    * Opens no connection yet.
@@ -103,6 +104,10 @@ public final class SlotLogWriter implements AutoCloseable {
   }
 
   private synchronized TopicWriter writer() {
+    // A heartbeat that the closing has ended comes here, to try the log.
+    if (closed) {
+      throw new IllegalStateException("the writer is closed");
+    }
     if (open.isEmpty()) {
       open = Optional.of(clients.logWriter("slot-log", deliveryTimeout));
     }
@@ -111,6 +116,9 @@ public final class SlotLogWriter implements AutoCloseable {
 
   @Override
   public void close() {
+    synchronized (this) {
+      closed = true;
+    }
     closeLog();
     heartbeats.close();
   }

@@ -83,8 +83,7 @@ final class RollupMetrics implements SlotObserver {
     }
     if (message instanceof VoteWithdrawn withdrawn) {
       var chain = withdrawn.from().toString();
-      var reason = withdrawn.isForRevision() ? "revision" : "block";
-      meters.counter("superblock.scp.withdrawn", "chain", chain, "reason", reason).increment();
+      meters.counter("superblock.scp.withdrawn", "chain", chain).increment();
     }
   }
 

@@ -1,8 +1,8 @@
 package network.superblock.slot.metrics;
 
 import static network.superblock.protocol.message.vote.VoteRefusal.Cause.BLOCK_FULL;
-import static network.superblock.protocol.message.vote.VoteRefusal.Cause.HEAD_MOVED;
 import static network.superblock.protocol.message.vote.VoteRefusal.Cause.NONCE_TOO_HIGH;
+import static network.superblock.protocol.message.vote.VoteRefusal.Cause.STALE_PLAN;
 
 import java.time.Duration;
 import java.time.Instant;
@@ -111,6 +111,6 @@ final class VotesHealth implements SlotObserver, HealthIndicator {
   /** Users can bring these three causes about, and must not make a rollup look broken. */
   private static boolean isOwnFault(VoteRefusal refusal) {
     return refusal.isForNow()
-        && !Set.of(BLOCK_FULL, HEAD_MOVED, NONCE_TOO_HIGH).contains(refusal.cause());
+        && !Set.of(BLOCK_FULL, STALE_PLAN, NONCE_TOO_HIGH).contains(refusal.cause());
   }
 }

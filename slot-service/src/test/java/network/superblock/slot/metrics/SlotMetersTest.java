@@ -79,7 +79,7 @@ class SlotMetersTest {
         A,
         new Ballot.Commit(candidate, Digests.NONE, MailboxRoots.EMPTY, Bundle.of(XT).hash()));
     rollups.received(new VoteWithdrawn(instance, A, VoteNumber.NONE.next()));
-    rollups.received(new VoteWithdrawn(instance, B, VoteNumber.NONE.next(), true));
+    rollups.received(new VoteWithdrawn(instance, B, VoteNumber.NONE.next()));
     clock.advance(Duration.ofMillis(30));
     var refusal = new VoteRefusal(VoteRefusal.Cause.MESSAGE_MISSING, "");
     vote(instance, B, new Ballot.Abort(refusal));
@@ -92,9 +92,8 @@ class SlotMetersTest {
     assertThat(count("superblock.scp.votes", "chain", "77777", "ballot", "commit")).isEqualTo(1);
     assertThat(count("superblock.scp.votes", "chain", "88888", "ballot", "message_missing"))
         .isEqualTo(1);
-    assertThat(count("superblock.scp.withdrawn", "chain", "77777", "reason", "block")).isEqualTo(1);
-    assertThat(count("superblock.scp.withdrawn", "chain", "88888", "reason", "revision"))
-        .isEqualTo(1);
+    assertThat(count("superblock.scp.withdrawn", "chain", "77777")).isEqualTo(1);
+    assertThat(count("superblock.scp.withdrawn", "chain", "88888")).isEqualTo(1);
   }
 
   @Test

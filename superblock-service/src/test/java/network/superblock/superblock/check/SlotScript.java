@@ -12,6 +12,7 @@ import network.superblock.ethereum.Hash32;
 import network.superblock.protocol.SlotSchedule;
 import network.superblock.protocol.mailbox.MailboxRoots;
 import network.superblock.protocol.mailbox.PairRoots;
+import network.superblock.protocol.message.Bundle;
 import network.superblock.protocol.message.SettlementEvent;
 import network.superblock.protocol.message.SettlementEvent.SettledState;
 import network.superblock.protocol.message.SlotRecord;
@@ -20,7 +21,6 @@ import network.superblock.protocol.message.SlotRecord.SlotClosed;
 import network.superblock.protocol.message.TransactionRequest;
 import network.superblock.protocol.message.XtOffer;
 import network.superblock.protocol.message.XtRequest;
-import network.superblock.protocol.message.slot.Lane;
 import network.superblock.testkit.ManualPublisher;
 import network.superblock.testkit.TestNetwork;
 
@@ -76,17 +76,7 @@ public final class SlotScript {
     // No xT starts with a rollup whose last block is old.
     publisher.makeBlocks();
     var xt = xt("in slot " + publisher.slot());
-    publisher.read(
-        new XtOffer(
-            publisher.slot(),
-            0,
-            xt,
-            xt.id(),
-            0,
-            SCHEDULE.genesis(),
-            publisher.cutover(),
-            List.of(),
-            Lane.ESTABLISHED));
+    publisher.read(new XtOffer(publisher.state().openSlot().nextInstance(), Bundle.of(xt)));
     publisher.voteFor(xt.id(), List.of(A, B));
     var there = hash("to " + B + " up to " + publisher.slot());
     var back = hash("to " + A + " up to " + publisher.slot());

@@ -7,13 +7,17 @@ import static network.superblock.acceptance.TestDevnet.eventsOf;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.util.List;
+import java.util.Optional;
 import java.util.stream.IntStream;
 import network.superblock.api.xt.XtReason;
 import network.superblock.devnet.chain.DevKey;
 import network.superblock.devnet.demo.Demo;
 import network.superblock.devnet.setup.Accounts;
+import network.superblock.devnet.setup.Rollup;
+import network.superblock.ethereum.Bytes;
 import network.superblock.ethereum.ChainId;
 import network.superblock.protocol.message.vote.VoteRefusal;
+import network.superblock.protocol.queue.StatusName;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.api.TestInstance.Lifecycle;
@@ -34,7 +38,7 @@ class AbortedXtTest {
 
   AbortedXtTest(TestDevnet network) {
     this.network = network;
-    // The queue does not simulate the xTs of these users, because each has had a commit.
+    // Each of these users has had a commit, so its xT joins a batch before it is screened.
     IntStream.rangeClosed(6, 9)
         .mapToObj(user -> network.send(Demo.PINGPONG, Accounts.user(user)))
         .toList()
@@ -56,33 +60,52 @@ class AbortedXtTest {
 
   @Test
   void aBridgeWithoutFundsAbortsOnBothChains() {
-    var reason = assertLeftNoTrace(bridge);
+    var reason = assertScreenedOut(bridge);
     assertVotedDown(reason, A, VoteRefusal.Cause.EXECUTION_FAILED);
     assertThat(reason.detail()).contains("ERC20InsufficientBalance");
   }
 
   @Test
   void anXtThatWaitsForAMessageThatNobodySendsAborts() {
-    assertVotedDown(assertRanAndLeftNoTrace(unsent), B, VoteRefusal.Cause.MESSAGE_MISSING);
+    assertVotedDown(assertScreenedOut(unsent), B, VoteRefusal.Cause.MESSAGE_MISSING);
   }
 
   @Test
-  void aWriteThatNobodyReadsAbortsAtTheVote() {
-    assertMailboxesDiffer(assertRanAndLeftNoTrace(unread));
+  void aWriteThatNobodyReadsAborts() {
+    assertMailboxesDiffer(assertScreenedOut(unread));
   }
 
   @Test
-  void readsInAnotherOrderAbortAtTheVote() {
-    assertMailboxesDiffer(assertRanAndLeftNoTrace(disordered));
+  void readsInAnotherOrderAbort() {
+    assertMailboxesDiffer(assertScreenedOut(disordered));
   }
 
   @Test
-  void aWriteToAChainThatTakesNoPartAbortsAtTheVote() {
-    assertVotedDown(assertRanAndLeftNoTrace(astray), A, VoteRefusal.Cause.WRITE_TO_NON_PARTICIPANT);
+  void aWriteToAChainThatTakesNoPartAborts() {
+    assertVotedDown(assertScreenedOut(astray), A, VoteRefusal.Cause.WRITE_TO_NON_PARTICIPANT);
   }
 
-  private XtReason assertRanAndLeftNoTrace(Case sent) {
-    assertThat(eventsOf(sent.xt().end())).contains("STARTED");
+  @Test
+  void anXtThatFailsOnlyInARealBlockAbortsAtTheVote() {
+    var user = Accounts.user(10);
+    var before = holdings(user);
+    var toItself = Optional.of(user.address());
+    var payment = DevKey.unsigned(network.rollup(A).nextNonce(user), toItself, Bytes.EMPTY, 50_000);
+    var failing =
+        UnforeseenFailure.on(network, Rollup.number(1), network.rollup(B).nextNonce(user));
+    var key = user.signingKey();
+    var xt = network.demos().newXt().add(A, key, payment).add(B, key, failing).sign();
+
+    var report = network.waitFor(network.submit(xt), StatusName.ABORTED);
+
+    assertThat(eventsOf(report)).contains("STARTED").doesNotContain("COMMITTED");
+    assertVotedDown(requireNonNull(report.reason()), B, VoteRefusal.Cause.EXECUTION_FAILED);
+    assertThat(holdings(user)).isEqualTo(before);
+  }
+
+  /** Returns the reason of an xT that has held no rollup. */
+  private XtReason assertScreenedOut(Case sent) {
+    assertThat(eventsOf(sent.xt().end())).doesNotContain("STARTED");
     return assertLeftNoTrace(sent);
   }
 

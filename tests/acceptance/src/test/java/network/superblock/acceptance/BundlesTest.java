@@ -5,6 +5,7 @@ import static network.superblock.protocol.queue.StatusName.ABORTED;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.security.SecureRandom;
+import java.sql.SQLException;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.IntStream;
@@ -25,7 +26,9 @@ import network.superblock.ethereum.Hash32;
 import network.superblock.ethereum.transaction.Transaction;
 import network.superblock.protocol.message.XtRequest;
 import network.superblock.protocol.message.vote.VoteRefusal;
+import org.junit.jupiter.api.DynamicTest;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.TestFactory;
 import org.junit.jupiter.api.Timeout;
 
 /** Good, failing and conflicting xTs share bundles on a real network. */
@@ -45,7 +48,9 @@ class BundlesTest {
   }
 
   @Test
-  void eachXtEndsAsItWouldAlone() {
+  void eachXtEndsAsItWouldAlone() throws SQLException {
+    // Only covered xTs of one wallet share a bundle.
+    Credits.grant(network, Stream.of(0, 1, 2).map(it -> Accounts.user(it).address()).toList());
     var demos = new Demos(network.devnet().endpoints().sequencers(), new SecureRandom());
     var numbered = create(demos, A, Fixtures.numberedPingCreation());
     var chainedOnA = create(demos, A, Fixtures.chainedPingCreation());
@@ -73,8 +78,14 @@ class BundlesTest {
         .noneMatch(reason ->
             reason != null
                 && Boolean.TRUE.equals(reason.blamed())
-                && reason.cause() == VoteRefusal.Cause.HEAD_MOVED);
+                && reason.cause() == VoteRefusal.Cause.STALE_PLAN);
     assertThat(finalized(chained)).hasSameSizeAs(chained);
+  }
+
+  /** On anvil the sequencers run the rounds. {@link PlanningNodeTest} does the same on geth. */
+  @TestFactory
+  List<DynamicTest> unusualLegsCommit() {
+    return new UnusualLegs(network).allCommit();
   }
 
   private static boolean ranWithOthersAtFirst(XtReport report) {

@@ -20,14 +20,12 @@ import network.superblock.market.Trade;
 import network.superblock.market.TraderRole;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Runs the market on anvil, so that it is tested on a machine without the other clients too. */
 @WholeNetwork
-@Tag(WholeNetwork.UNTIMED)
 @Timeout(400)
 class MarketTest {
 

@@ -72,19 +72,20 @@ class RegistryChangeTest {
                 .anyMatch(line -> line.matches("superblock_dead_letters_total.*} [1-9].*")));
     saysThatItIsNotRegistered(new RunningService(servicesOf(joining).getLast().http()));
     send(RegistryContract.waiveVerification(C, true));
-    var registered = send(RegistryContract.register(entry(ROLLUP, "http://first.invalid")));
+    var registered = send(RegistryContract.register(entry(ROLLUP, endpointOf(joining))));
     awaitRegistry(RollupReport::active);
     commitsAnXtWith(starting.join(), Accounts.user(10));
 
     leave(joining);
     var changed =
         new Rollup(ROLLUP.index(), C, DevKey.named("the rollup's other key"), ROLLUP.coordinator());
-    var update = entry(changed, "http://second.invalid");
+    var back = new RollupNode(changed, joining.node(), Optional.empty(), Optional.empty());
+    // The slash makes it another endpoint for the registry.
+    var update = entry(changed, endpointOf(back) + "/");
     send(RegistryContract.setEndpoint(C, update.endpoint()));
     send(RegistryContract.setKeys(C, update.admin(), update.sequencer(), update.coordinator()));
     awaitRegistry(rollup -> isAs(rollup, update));
     theOthersGoOn();
-    var back = new RollupNode(changed, joining.node(), Optional.empty(), Optional.empty());
     var joined = join(back);
     commitsAnXtWith(joined, Accounts.user(11));
 
@@ -174,6 +175,11 @@ class RegistryChangeTest {
         endpoint,
         new Slot(1),
         true);
+  }
+
+  /** The queue plans the rollup's xTs through this address. */
+  private String endpointOf(RollupNode node) {
+    return servicesOf(node).getLast().http().toString();
   }
 
   private static BlockRef genesisOf(RollupNode on) {

@@ -16,12 +16,19 @@ import org.junit.jupiter.api.extension.ParameterResolver;
 
 /**
  * Keeps at most one network running, and gives it to the constructors of test classes. A network
- * stops before the first class that does not take it. Classes run in the order of their names, so
- * the classes of a package share one start.
+ * stops before the first class that does not take it. {@link NetworkOrder} keeps the classes of one
+ * network together.
  */
 final class SharedDevnet implements BeforeAllCallback, ParameterResolver {
 
   private static final Namespace NAMESPACE = Namespace.create(SharedDevnet.class);
+
+  /** Says which shared network a class takes. */
+  enum Kind {
+    ONE_JVM,
+    PROCESSES,
+    NONE
+  }
 
   private record Running(TestDevnet network, Path data) implements AutoCloseable {
     @Override
@@ -31,11 +38,18 @@ final class SharedDevnet implements BeforeAllCallback, ParameterResolver {
     }
   }
 
+  static Kind kindFor(Class<?> test) {
+    return Stream.of(test.getDeclaredConstructors())
+        .flatMap(constructor -> Stream.of(constructor.getParameterTypes()))
+        .filter(TestDevnet.class::isAssignableFrom)
+        .map(type -> type == ProcessDevnet.class ? Kind.PROCESSES : Kind.ONE_JVM)
+        .findFirst()
+        .orElse(Kind.NONE);
+  }
+
   @Override
   public void beforeAll(ExtensionContext test) {
-    if (Stream.of(test.getRequiredTestClass().getDeclaredConstructors())
-        .flatMap(constructor -> Stream.of(constructor.getParameterTypes()))
-        .noneMatch(TestDevnet.class::isAssignableFrom)) {
+    if (kindFor(test.getRequiredTestClass()) == Kind.NONE) {
       stop(test);
     }
   }

@@ -11,6 +11,7 @@ import java.security.SecureRandom;
 import java.time.Duration;
 import java.time.InstantSource;
 import java.util.List;
+import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import network.superblock.api.block.BlockReport;
@@ -38,6 +39,8 @@ import network.superblock.devnet.network.RollupClient;
 import network.superblock.devnet.setup.Accounts;
 import network.superblock.devnet.setup.ChainSetup;
 import network.superblock.devnet.setup.Rollup;
+import network.superblock.ethereum.Address;
+import network.superblock.ethereum.Bytes;
 import network.superblock.ethereum.ChainId;
 import network.superblock.market.MarketNetwork;
 import network.superblock.protocol.XtId;
@@ -200,6 +203,19 @@ public class TestDevnet implements AutoCloseable {
   /** A demo xT from A to B, signed and not sent. */
   public XtRequest sign(Demo demo, DevKey user) {
     return demos.sign(demo, user, A, B);
+  }
+
+  /** Has the user pay at least this much gas in one xT, whose legs call the precompile BLAKE2F. */
+  public void earnCredit(DevKey user, long gas, ChainId... chains) {
+    var blake2f = Optional.of(Address.fromHex("%040x".formatted(9)));
+    var rounds = gas / chains.length;
+    var input = Bytes.fromHex("%08x".formatted(rounds) + "00".repeat(209));
+    var xt = demos.newXt();
+    for (var chain : chains) {
+      var call = DevKey.unsigned(rollup(chain).nextNonce(user), blake2f, input, rounds + 50_000);
+      xt.add(chain, user.signingKey(), call);
+    }
+    waitFor(submit(xt.sign()), StatusName.INCLUDED);
   }
 
   /** Submits a new xT, which the queue must take at once. */

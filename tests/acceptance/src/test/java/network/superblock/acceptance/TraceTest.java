@@ -59,7 +59,6 @@ class TraceTest {
             "send xt_offer",
             "send start_sc",
             "receive start_sc",
-            "send circ_message",
             "send vote",
             "send decided",
             "send l2_block",

@@ -33,7 +33,6 @@ class ContinuousBlocksTest {
     "liar, ContinuousBlocks, LieInAVote SendAnyBlock AcceptCandidate LosePatience",
     "lying-votes, ContinuousBlocks, LieInAVote WithdrawForNoReason SendAnyBlock",
     "lost-records, SlotTopic, Lose ReadAgain Begin",
-    "bundles, Bundles, P2_Start P3_Commit P3_Abort P3_PutOff",
     "dishonest-publisher, DishonestPublisher, Q1_ReadOpening Q5_ReadCommit Restart LoseBlocks",
     "one-split, DishonestPublisher, Q5_ReadCommit",
   })
@@ -68,18 +67,6 @@ class ContinuousBlocksTest {
   })
   void everyRuleForLostRecordsIsNeeded(String fault, String property) {
     var result = new Tlc(directory, "SlotTopic").check("lost-records", fault);
-    assertThat(result.violated()).hasValue(property);
-  }
-
-  @ParameterizedTest(name = "{0}")
-  @CsvSource({
-    "an xT aborts although it did not run alone, OwnDecision",
-    "the leader commits a part of a candidate block, OwnDecision",
-    "a bundle without blame keeps its size, NoStarvation",
-  })
-  void everyRuleForBundlesIsNeeded(String fault, String property) {
-    var result = new Tlc(directory, "Bundles").check("bundles", fault);
-
     assertThat(result.violated()).hasValue(property);
   }
 

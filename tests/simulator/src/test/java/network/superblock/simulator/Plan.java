@@ -12,11 +12,10 @@ import network.superblock.simulator.kafka.Weather;
  * @param xts how many xTs users submit while faults last
  * @param locals how many local transactions each rollup gets while faults last
  * @param accidents how many crashes, pauses and outages there are
- * @param liars how many times a sequencer begins to lie
+ * @param liars how many times a sequencer begins to lie, and at times a planning node or the queue
  * @param hasRollBacks whether L1 replaces blocks and settlement goes back
  * @param isOneAbsent whether a rollup is not registered all the time; never with rollbacks, which
  *     retire whoever is not there
- * @param maxConcurrentInstances how many xTs may be voted on at a time
  */
 public record Plan(
     long seed,
@@ -30,7 +29,6 @@ public record Plan(
     int liars,
     boolean hasRollBacks,
     boolean isOneAbsent,
-    int maxConcurrentInstances,
     Weather weather) {
 
   private static final int CALM_SLOTS = 5;
@@ -50,7 +48,6 @@ public record Plan(
         dice.chance(0.3) ? dice.between(1, 2) : 0,
         hasRollBacks,
         !hasRollBacks && dice.chance(0.3),
-        dice.pick(List.of(1, 64, 64)),
         weather(dice));
   }
 
@@ -72,7 +69,6 @@ public record Plan(
         /* liars= */ 0,
         /* hasRollBacks= */ false,
         /* isOneAbsent= */ false,
-        /* maxConcurrentInstances= */ 64,
         Weather.CALM);
   }
 
@@ -103,7 +99,6 @@ public record Plan(
         /* liars= */ 0,
         hasRollBacks,
         /* isOneAbsent= */ false,
-        maxConcurrentInstances,
         weather);
   }
 

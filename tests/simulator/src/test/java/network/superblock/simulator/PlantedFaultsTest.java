@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.fail;
 
 import java.time.Instant;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
@@ -26,6 +27,7 @@ import network.superblock.protocol.block.BlockValidity.Invalid;
 import network.superblock.protocol.block.BlockValidity.Valid;
 import network.superblock.protocol.block.ExpectedBlock;
 import network.superblock.protocol.mailbox.Digests;
+import network.superblock.protocol.mailbox.MailboxAccess;
 import network.superblock.protocol.message.BlockVerdict.CandidateAccepted;
 import network.superblock.protocol.message.BlockVerdict.CheckedBy;
 import network.superblock.protocol.message.L2Block;
@@ -47,6 +49,7 @@ import network.superblock.protocol.slot.PublisherEffect.Append;
 import network.superblock.protocol.slot.PublisherInput.InputRead;
 import network.superblock.simulator.invariant.Violation;
 import network.superblock.simulator.publisher.PublisherBrain;
+import network.superblock.simulator.sequencer.FalseReceipts;
 import network.superblock.simulator.sequencer.SequencerBrain;
 import org.junit.jupiter.api.Test;
 
@@ -176,6 +179,19 @@ class PlantedFaultsTest {
               return Optional.of(new SequencerEffect.Send(term, vote.with(ballot)));
             })
         .isCaughtAs("the decision on an xT does not depend on its bundle");
+  }
+
+  /** The sequencer takes each write for earlier than all reads, so a deadlock can commit. */
+  @Test
+  void nobodyChecksThatAMessageIsWrittenBeforeItIsRead() {
+    UnaryOperator<List<MailboxAccess>> writesFirst =
+        accesses ->
+            accesses.stream()
+                .sorted(Comparator.comparing(MailboxAccess.Consumed.class::isInstance))
+                .toList();
+    Function<Sequencer, SequencerBrain> careless =
+        it -> SequencerBrain.of(it).reading(input -> FalseReceipts.in(input, writesFirst));
+    planted(Parts.SOUND.withSequencer(careless)).isCaughtAs("no forged message runs");
   }
 
   /** A vote counts as if its candidate block had been accepted. */

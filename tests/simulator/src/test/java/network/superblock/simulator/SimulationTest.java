@@ -67,9 +67,9 @@ class SimulationTest {
   }
 
   @Test
-  void bundlesOfSixteenCommit() {
+  void bundlesOfSixteenOrMoreCommit() {
     assertThat(
-            LongStream.rangeClosed(1, SEEDS).anyMatch(seed -> runOnce(seed).largestBundle() == 16))
+            LongStream.rangeClosed(1, SEEDS).anyMatch(seed -> runOnce(seed).largestBundle() >= 16))
         .isTrue();
   }
 

@@ -87,10 +87,6 @@ public final class ManualPublisher {
         new SlotRules(
             schedule,
             /* sealGrace= */ Duration.ofMillis(250),
-            /* maxConcurrentInstances= */ 64,
-            /* maxBundleSize= */ 16,
-            /* reserveAfter= */ Duration.ofSeconds(30),
-            /* maxWaiting= */ 1024,
             /* maxUnsettled= */ 20_000,
             /* settleAfter= */ Duration.ofMinutes(10),
             /* patience= */ 25);
@@ -164,12 +160,10 @@ public final class ManualPublisher {
       read(
           new CandidateAccepted(
               chain, instance, number, candidate.hash(), Digests.NONE, CheckedBy.EVIDENCE));
+      var bundle = state().instance(instance).start().bundle();
       var ballot =
           new Ballot.Commit(
-              candidate,
-              Digests.NONE,
-              MailboxRoots.EMPTY,
-              requireNonNull(state().running().get(instance)).start().bundle().hash());
+              candidate, Digests.NONE, MailboxRoots.EMPTY, bundle.hash(), bundle.planHash());
       read(new Vote(instance, xt, chain, number, ballot));
     }
   }

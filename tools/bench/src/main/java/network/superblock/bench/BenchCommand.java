@@ -31,6 +31,11 @@ public final class BenchCommand implements Callable<Integer> {
       description = "some of ${COMPLETION-CANDIDATES}")
   private List<Suite> only = List.of();
 
+  @Option(
+      names = "--main",
+      description = "the markets, 'baseline' and the starvations, beside those of --only")
+  private boolean mainParts;
+
   @Option(names = "--short", description = "measure for a third of the time")
   private boolean brief;
 
@@ -44,7 +49,7 @@ public final class BenchCommand implements Callable<Integer> {
   @Option(
       names = "--baseline",
       paramLabel = "<folder>",
-      description = "a built checkout of another commit, with which 'cost' compares this one")
+      description = "a built checkout of another commit, for the markets and 'baseline'")
   private Optional<Path> baseline = Optional.empty();
 
   @Option(
@@ -93,6 +98,11 @@ public final class BenchCommand implements Callable<Integer> {
   }
 
   private Set<Suite> chosen() {
-    return only.isEmpty() ? EnumSet.allOf(Suite.class) : EnumSet.copyOf(only);
+    var chosen = EnumSet.noneOf(Suite.class);
+    chosen.addAll(only);
+    if (mainParts) {
+      chosen.addAll(Suite.mainParts());
+    }
+    return chosen.isEmpty() ? EnumSet.allOf(Suite.class) : chosen;
   }
 }

@@ -3,7 +3,6 @@ package network.superblock.bench;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.time.Duration;
-import java.util.List;
 import network.superblock.bench.network.DevnetProcess;
 import network.superblock.bench.rollups.XtWallets;
 import network.superblock.bench.rollups.XtWallets.Workload;
@@ -18,7 +17,7 @@ class FixturesTest {
   /** Each wallet sends one transfer, and {@code saturate} throws if one does not commit. */
   @Test
   void transfersCommitOnTheBridgeThatTheWalletsDeploy() throws Exception {
-    try (var devnet = DevnetProcess.start(List.of(), _ -> {});
+    try (var devnet = DevnetProcess.startQuickly(_ -> {});
         var wallets = new XtWallets(devnet)) {
       assertThat(wallets.saturate(Workload.TRANSFER, Duration.ZERO)).isEqualTo(200);
     }

@@ -4,6 +4,7 @@ import java.security.SecureRandom;
 import java.time.Duration;
 import java.util.Collections;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.function.Consumer;
 import network.superblock.devnet.DevnetOptions.Hosting;
@@ -116,7 +117,7 @@ public final class Devnet implements AutoCloseable {
     }
     var failpoints = options.hosting == Hosting.PROCESSES_WITH_FAILPOINTS;
     return (service, ended) ->
-        new ServiceProcess(service, options.data, failpoints, progress, ended);
+        new ServiceProcess(service, options.data, failpoints, Map.of(), progress, ended);
   }
 
   private static NetworkFacts loadOrCreate(DevnetOptions options) {

@@ -42,7 +42,6 @@ public final class DevnetOptions {
   Duration l1Interval = Duration.ofSeconds(2);
   int l1Epoch = 1;
   int l1Confs = 2;
-  Optional<Integer> maxBundleSize = Optional.empty();
   Duration distance = Duration.ZERO;
   ListenAddress listening = ListenAddress.FIXED;
   Hosting hosting = Hosting.ONE_JVM;
@@ -110,11 +109,6 @@ public final class DevnetOptions {
    */
   public DevnetOptions l1Confs(int blocks) {
     l1Confs = blocks;
-    return this;
-  }
-
-  public DevnetOptions maxBundleSize(int value) {
-    maxBundleSize = Optional.of(value);
     return this;
   }
 

@@ -62,13 +62,9 @@ public final class ServicePlan {
     services.add(relayer());
     // The publisher starts last, so that all rollups take part in its first slot.
     // It reads the registry twice a slot, because the devnet's L1 is final within seconds.
-    var slots =
-        publisher(PublisherRole.SLOT_SERVICE).with("superblock.l1.poll", facts.slot().dividedBy(2));
     services.add(
-        options
-            .maxBundleSize
-            .map(size -> slots.with("superblock.slot.max-bundle-size", size))
-            .orElse(slots));
+        publisher(PublisherRole.SLOT_SERVICE)
+            .with("superblock.l1.poll", facts.slot().dividedBy(2)));
     return services;
   }
 

@@ -16,12 +16,11 @@ import network.superblock.protocol.message.settlement.ChainPair;
 import network.superblock.protocol.queue.AccountStates;
 import network.superblock.protocol.queue.AdmissionRefusal;
 import network.superblock.protocol.queue.Clearance;
+import network.superblock.protocol.queue.CreditBook;
 import network.superblock.protocol.queue.NonceBook;
 import network.superblock.protocol.queue.Objection;
 import network.superblock.protocol.queue.QueueRank;
 import network.superblock.protocol.queue.QueueRules;
-import network.superblock.protocol.queue.ReputationBook;
-import network.superblock.protocol.queue.Standing;
 import network.superblock.protocol.queue.StatusName;
 import network.superblock.xtqueue.admission.AdmissionResult.Refused;
 import network.superblock.xtqueue.admission.XtValidation.Passed;
@@ -37,7 +36,7 @@ public final class BatchAdmission {
       Hash32 binding, XtId id, StatusName status, boolean failed, boolean withdrawn) {}
 
   /** An xT that enters the queue. */
-  public record NewXt(XtId id, Passed request, long rank, Clearance clearance) {}
+  public record NewXt(XtId id, Passed request, long rank, Clearance clearance, long stake) {}
 
   /** A waiting xT gives its place to a new one. */
   public record Replacement(XtId id, XtId replacedBy) {}
@@ -53,7 +52,7 @@ public final class BatchAdmission {
       int waiting,
       List<KnownXt> known,
       Map<Address, Integer> waitingOfSigners,
-      ReputationBook reputations,
+      CreditBook credits,
       NonceBook nonces,
       Set<ChainPair> suspended) {}
 
@@ -89,18 +88,25 @@ public final class BatchAdmission {
     if (xt.objection().isPresent()) {
       return xt.objection().get();
     }
-    var pair = suspendedAmong(xt.signed().chains());
+    var pair = suspendedAmong(xt.xt().chains());
     if (pair.isPresent()) {
       return new Refused(
           AdmissionRefusal.PAIR_SUSPENDED,
           "Chains " + pair.get() + " are suspended until both admins resume the pair");
     }
-    var objection = objectionTo(request, before != null);
+    var id = before == null ? xt.id() : before.id();
+    var signed = xt.signed(before != null);
+    var now = xt.receivedAt();
+    var hasCredit = stored.credits().covers(signed);
+    var clearance = nonces.clear(id, xt.nonces(), hasCredit, request.accounts(), now, now);
+    var objection = objectionTo(request, signed.isResent(), clearance);
     if (objection.isPresent()) {
       return new Refused(objection.get().reason(), objection.get().detail());
     }
-    var id = before == null ? xt.id() : before.id();
-    enter(id, request);
+    if (clearance.isCovered()) {
+      stored.credits().stake(signed);
+    }
+    enter(id, request, clearance, stored.credits().stakeOf(signed));
     return new AdmissionResult.Queued(id);
   }
 
@@ -112,15 +118,8 @@ public final class BatchAdmission {
     return replacements;
   }
 
-  private Optional<Objection> objectionTo(Request request, boolean isResent) {
+  private Optional<Objection> objectionTo(Request request, boolean isResent, Clearance clearance) {
     var xt = request.xt();
-    var standing = stored.reputations().standingOf(xt.signed(), xt.receivedAt());
-    if (standing == Standing.BANNED) {
-      return Optional.of(
-          new Objection(
-              AdmissionRefusal.SIGNER_BANNED,
-              "Too many xTs of one of its signers have failed; try again in some minutes"));
-    }
     var objection =
         request
             .accounts()
@@ -133,7 +132,8 @@ public final class BatchAdmission {
     var ofSigners = new TreeMap<Address, Integer>();
     xt.signers().forEach(signer -> ofSigners.put(signer, waitingOfSigners.getOrDefault(signer, 0)));
     var isVerified = request.accounts().covers(xt.nonces());
-    return rules.objectionTo(standing, isVerified, stored.waiting() + entered.size(), ofSigners);
+    var waiting = stored.waiting() + entered.size();
+    return rules.objectionTo(clearance.isCovered(), isVerified, waiting, ofSigners);
   }
 
   private Optional<ChainPair> suspendedAmong(Collection<ChainId> chains) {
@@ -142,19 +142,17 @@ public final class BatchAdmission {
         : ChainPair.among(chains).stream().filter(stored.suspended()::contains).findFirst();
   }
 
-  private void enter(XtId id, Request request) {
+  private void enter(XtId id, Request request, Clearance clearance, long stake) {
     var xt = request.xt();
-    var now = xt.receivedAt();
     var binding = xt.binding().hash();
     known.put(binding, new KnownXt(binding, id, StatusName.QUEUED, false, false));
     xt.signers().forEach(signer -> waitingOfSigners.merge(signer, 1, Integer::sum));
     nonces.replacedBy(xt.nonces()).forEach(old -> replacements.add(new Replacement(old, id)));
 
-    var lane = stored.reputations().laneOf(xt.signed(), now);
-    var earned = QueueRank.of(now, request.accounts().lowestTip(xt.nonces()), lane, rules);
+    var tip = request.accounts().lowestTip(xt.nonces());
+    var earned = QueueRank.of(xt.receivedAt(), tip, clearance.isCovered(), rules);
     var rank = nonces.rank(id, xt.nonces(), earned);
-    var clearance = nonces.clear(id, xt.nonces(), lane, request.accounts(), now, now);
     nonces.take(id, xt.nonces());
-    entered.add(new NewXt(id, xt, rank, clearance));
+    entered.add(new NewXt(id, xt, rank, clearance, stake));
   }
 }

@@ -8,8 +8,9 @@ import network.superblock.protocol.XtId;
 import network.superblock.protocol.binding.BindingCheck;
 import network.superblock.protocol.binding.XtBinding;
 import network.superblock.protocol.message.XtRequest;
+import network.superblock.protocol.queue.CreditBook;
 import network.superblock.protocol.queue.NonceUse;
-import network.superblock.protocol.queue.ReputationBook;
+import network.superblock.protocol.scp.LegBudget;
 
 /** The result of checking a submission by itself, without looking at the queue. */
 public sealed interface XtValidation permits XtValidation.Passed, AdmissionResult.Refused {
@@ -35,8 +36,9 @@ public sealed interface XtValidation permits XtValidation.Passed, AdmissionResul
       return nonces.stream().map(use -> use.account().signer()).distinct().sorted().toList();
     }
 
-    public ReputationBook.SignedXt signed() {
-      return new ReputationBook.SignedXt(binding.hash(), signers(), xt.chains());
+    public CreditBook.SignedXt signed(boolean isResent) {
+      var gasLimits = LegBudget.gasLimitOf(xt);
+      return new CreditBook.SignedXt(id, signers(), xt.chains(), gasLimits, 0, 0, isResent);
     }
   }
 }

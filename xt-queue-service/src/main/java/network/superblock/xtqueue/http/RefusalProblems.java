@@ -41,8 +41,6 @@ final class RefusalProblems {
       case NONCE_TAKEN -> type(refusal, HttpStatus.CONFLICT, "Another xT holds a nonce");
       case REPLACEMENT_UNDERPRICED ->
           type(refusal, HttpStatus.CONFLICT, "The tip is too low to replace a waiting xT");
-      case SIGNER_BANNED ->
-          type(refusal, HttpStatus.TOO_MANY_REQUESTS, "Too many xTs of a signer have failed");
       case TOO_LARGE ->
           type(refusal, HttpStatus.CONTENT_TOO_LARGE, "The transactions are too large");
       case SIGNER_LIMIT ->

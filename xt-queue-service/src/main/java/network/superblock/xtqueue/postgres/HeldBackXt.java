@@ -5,5 +5,5 @@ import java.util.List;
 import network.superblock.protocol.XtId;
 import network.superblock.protocol.queue.NonceUse;
 
-/** A queued xT without a lane: it waits for an earlier nonce, or must be checked again. */
+/** A queued xT that waits for an earlier nonce or for credit, or must be checked again. */
 public record HeldBackXt(XtId id, long rank, Instant queuedAt, List<NonceUse> nonces) {}

@@ -12,6 +12,7 @@ import network.superblock.ethereum.Hash32;
 import network.superblock.messages.MessageCodec;
 import network.superblock.protocol.XtId;
 import network.superblock.protocol.queue.NonceUse;
+import network.superblock.protocol.scp.LegBudget;
 import network.superblock.xtqueue.admission.BatchAdmission;
 import network.superblock.xtqueue.xt.RollupContracts;
 
@@ -28,6 +29,8 @@ record NewXtRow(
     long rank,
     Instant queuedAt,
     Instant expiresAt,
+    long gasLimits,
+    long stake,
     @JsonUnwrapped ClearanceColumns clearance) {
 
   record NonceRow(
@@ -67,6 +70,8 @@ record NewXtRow(
         entering.rank(),
         request.receivedAt(),
         request.binding().deadline(),
+        LegBudget.gasLimitOf(request.xt()),
+        entering.stake(),
         ClearanceColumns.of(entering.clearance()));
   }
 }

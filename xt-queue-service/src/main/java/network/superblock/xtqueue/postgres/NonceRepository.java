@@ -10,7 +10,7 @@ import org.springframework.data.repository.Repository;
 import reactor.core.publisher.Flux;
 import reactor.core.publisher.Mono;
 
-/** Reads the nonces that xTs hold, and moves xTs between their lanes and being held back. */
+/** Reads the nonces that xTs hold, and holds xTs back and lets them go on. */
 interface NonceRepository extends Repository<XtRow, Long> {
 
   /** One transaction of an xT that is held back. */
@@ -24,7 +24,8 @@ interface NonceRepository extends Repository<XtRow, Long> {
         FROM jsonb_to_recordset(:nonces) AS i(chain bigint, signer bytea, nonce bigint)) i, LATERAL (
         SELECT * FROM xt_nonce WHERE (chain, signer, nonce) = (i.chain, i.signer, i.nonce) LIMIT 1
       ) n, LATERAL (
-        SELECT id, status, offered_slot, lane, check_at, rank, resent FROM xt WHERE seq = n.xt LIMIT 1
+        SELECT id, status, offered_slot, covered, check_at, rank, resent
+        FROM xt WHERE seq = n.xt LIMIT 1
       ) x
       """)
   Flux<NonceBook.HeldNonce> held(JsonRows nonces);
@@ -40,32 +41,50 @@ interface NonceRepository extends Repository<XtRow, Long> {
       """)
   Flux<NonceBook.Reserved> reserved(JsonRows nonces);
 
-  /** Takes the lanes from these xTs, and from all xTs with later nonces of their signers. */
+  /** Holds back these xTs, and all xTs with later nonces of their signers. */
   @Query(
       """
       WITH firsts AS (
         SELECT chain, signer, min(nonce) AS nonce FROM xt_nonce
         WHERE xt = ANY (ARRAY(SELECT jsonb_array_elements_text(:seqs)::bigint)) GROUP BY chain, signer
       ), found AS (
-        SELECT seq, chains, lane, rank FROM xt
+        SELECT seq, chains, covered, rank FROM xt
         WHERE seq = ANY (ARRAY(
             SELECT n.xt FROM firsts f JOIN xt_nonce n USING (chain, signer) WHERE n.nonce >= f.nonce))
-          AND lane IS NOT NULL AND (status = 'QUEUED' OR status = 'STARTED') IS TRUE
+          AND covered IS NOT NULL AND (status = 'QUEUED' OR status = 'STARTED') IS TRUE
         FOR UPDATE
       ), dequeued AS (
         DELETE FROM candidate
-        WHERE (chain, lane, rank, xt) IN (SELECT unnest(chains), lane, rank, seq FROM found)
+        WHERE (chain, covered, rank, xt) IN (SELECT unnest(chains), covered, rank, seq FROM found)
       )
-      UPDATE xt SET lane = NULL, check_at = :now WHERE seq = ANY (ARRAY(SELECT seq FROM found))
+      UPDATE xt SET covered = NULL, check_at = :now WHERE seq = ANY (ARRAY(SELECT seq FROM found))
       """)
   Mono<Void> holdBack(JsonRows seqs, Instant now);
+
+  /**
+   * Brings the next check forward for the first xTs that are held back behind these ones. It takes
+   * two for each, because a commit returns one stake and earns less than another one.
+   */
+  @Query(
+      """
+      UPDATE xt SET check_at = :now WHERE seq = ANY (ARRAY(
+        SELECT behind.xt FROM (
+          SELECT chain, signer, max(nonce) AS nonce, count(*) AS count FROM xt_nonce
+          WHERE xt = ANY (ARRAY(SELECT jsonb_array_elements_text(:seqs)::bigint))
+          GROUP BY chain, signer) done, LATERAL (
+          SELECT n.xt FROM xt_nonce n
+          WHERE n.chain = done.chain AND n.signer = done.signer AND n.nonce > done.nonce
+            AND (SELECT covered IS NULL FROM xt WHERE seq = n.xt)
+          ORDER BY n.nonce LIMIT 2 * done.count) behind))
+      """)
+  Mono<Void> checkSoon(JsonRows seqs, Instant now);
 
   /** Lists the transactions of the xTs whose next check is due, the earliest check first. */
   @Query(
       """
       SELECT x.id, x.rank, x.queued_at, n.* FROM (
         SELECT seq, id, rank, queued_at, check_at FROM xt
-        WHERE lane IS NULL AND status = 'QUEUED' AND offered_slot IS NULL AND check_at <= :now
+        WHERE covered IS NULL AND status = 'QUEUED' AND offered_slot IS NULL AND check_at <= :now
         ORDER BY check_at, rank LIMIT :limit) x
       JOIN xt_nonce n ON n.xt = x.seq ORDER BY x.rank, x.seq
       """)
@@ -75,13 +94,16 @@ interface NonceRepository extends Repository<XtRow, Long> {
   @Query(
       """
       WITH checked AS (
-        UPDATE xt x SET lane = u.lane, rank = u.rank, check_at = coalesce(u.check_at, x.check_at),
-          was_offered = false
-        FROM jsonb_to_recordset(:xts) AS u(id bytea, lane text, rank bigint, check_at timestamptz)
-        WHERE x.id = u.id AND (x.lane IS NULL AND x.status = 'QUEUED' AND x.offered_slot IS NULL) IS TRUE
-        RETURNING x.seq, x.chains, x.lane, x.rank
+        UPDATE xt x SET
+          covered = u.covered, rank = u.rank, check_at = coalesce(u.check_at, x.check_at)
+        FROM jsonb_to_recordset(:xts)
+          AS u(id bytea, covered boolean, rank bigint, check_at timestamptz)
+        WHERE x.id = u.id
+          AND (x.covered IS NULL AND x.status = 'QUEUED' AND x.offered_slot IS NULL) IS TRUE
+        RETURNING x.seq, x.chains, x.covered, x.rank
       )
-      INSERT INTO candidate SELECT unnest(chains), lane, rank, seq FROM checked WHERE lane IS NOT NULL
+      INSERT INTO candidate
+      SELECT unnest(chains), covered, rank, seq FROM checked WHERE covered IS NOT NULL
       """)
   Mono<Void> saveChecks(JsonRows xts);
 }

@@ -37,7 +37,16 @@ interface QueueRepository extends Repository<XtRow, Long> {
   @Query("UPDATE queue SET paused_since = CASE WHEN :paused THEN coalesce(paused_since, :now) END")
   Mono<Void> pause(boolean paused, Instant now);
 
-  @Query("SELECT slot, chains FROM queue")
+  /**
+   * The events know every instance, whereas the row of an xT that is sent again forgets its own.
+   */
+  @Query(
+      """
+      SELECT slot, chains, (
+        SELECT coalesce(max(sequence) + 1, 0) FROM event e
+        WHERE name = 'STARTED' AND e.slot = queue.slot) AS next
+      FROM queue
+      """)
   Mono<OpenSlot> openSlot();
 
   @Query(
@@ -65,25 +74,26 @@ interface QueueRepository extends Repository<XtRow, Long> {
           + XtRow.COLUMNS)
   Flux<XtRow> markReplaced(JsonRows replacements);
 
-  /** Queues new xTs. An xT that has failed enters again in its old row. */
+  /** Queues new xTs and takes their stakes. An xT that has failed enters again in its old row. */
   @Query(
       """
       WITH input AS (
         SELECT * FROM jsonb_to_recordset(:xts) AS i(id bytea, binding bytea, request bytea,
           chains bigint[], signers bytea[], nonces jsonb, legs jsonb, transactions jsonb,
-          rank bigint, queued_at timestamptz, expires_at timestamptz, lane text, check_at timestamptz)
+          rank bigint, queued_at timestamptz, expires_at timestamptz, covered boolean,
+          check_at timestamptz, gas_limits bigint, stake bigint)
       ), entered AS (
         INSERT INTO xt (id, binding, request, chains, signers, rank, queued_at, expires_at, status,
-          attempts, lane, check_at)
+          attempts, covered, check_at, gas_limits, stake)
         SELECT id, binding, request, chains, signers, rank, queued_at, expires_at, 'QUEUED', 0,
-          lane, check_at
+          covered, check_at, gas_limits, stake
         FROM input
         ON CONFLICT (id) DO UPDATE SET
-          status = 'QUEUED', attempts = 0, earlier_attempts = xt.earlier_attempts + xt.attempts,
+          status = 'QUEUED', attempts = 0,
           rank = excluded.rank, queued_at = excluded.queued_at,
           slot = NULL, sequence = NULL, reason = NULL, offered_slot = NULL, ended_at = NULL,
-          lane = excluded.lane, check_at = excluded.check_at, was_offered = false, resent = true
-        RETURNING seq, id, chains, signers, rank, queued_at, lane
+          covered = excluded.covered, check_at = excluded.check_at, resent = true
+        RETURNING seq, id, chains, signers, rank, queued_at, covered
       ), events AS (
         INSERT INTO event (xt, at, name, status, attempts)
         SELECT seq, queued_at, 'QUEUED', 'QUEUED', 0 FROM entered ORDER BY seq
@@ -100,8 +110,8 @@ interface QueueRepository extends Repository<XtRow, Long> {
       ), by_signer AS (
         INSERT INTO xt_signer SELECT unnest(signers), seq FROM entered ON CONFLICT DO NOTHING
       ), candidates AS (
-        INSERT INTO candidate SELECT unnest(chains), lane, rank, seq FROM entered
-        WHERE lane IS NOT NULL
+        INSERT INTO candidate SELECT unnest(chains), covered, rank, seq FROM entered
+        WHERE covered IS NOT NULL
       ), by_nonce AS (
         INSERT INTO xt_nonce SELECT n.chain, n.signer, n.nonce, seq, n.tip, n.fee_cap, n.gas_cost
         FROM entered JOIN input USING (id), jsonb_populate_recordset(NULL::xt_nonce, nonces) n
@@ -111,10 +121,12 @@ interface QueueRepository extends Repository<XtRow, Long> {
       ), counts AS (
         INSERT INTO signer SELECT s, count(*) FROM entered, unnest(signers) s GROUP BY s
         ON CONFLICT (signer) DO UPDATE SET waiting = signer.waiting + excluded.waiting
+      ), waiting AS (
+        UPDATE queue SET waiting = waiting + (SELECT count(*) FROM entered)
       )
-      UPDATE queue SET waiting = waiting + (SELECT count(*) FROM entered)
-      """)
-  Mono<Void> enter(JsonRows xts);
+      """
+          + CreditRepository.SAVE)
+  Mono<Void> enter(JsonRows xts, JsonRows credits);
 
   /** Also locks the row, because the leader marks offers without the queue's lock. */
   @Query("UPDATE xt SET withdrawn = true WHERE id = :id RETURNING" + XtRow.COLUMNS)
@@ -125,8 +137,11 @@ interface QueueRepository extends Repository<XtRow, Long> {
           + "WHERE status = 'QUEUED' AND offered_slot IS NULL AND expires_at <= :now LIMIT :limit FOR UPDATE")
   Flux<XtRow> lockExpired(Instant now, int limit);
 
-  @Query(XTS + "WHERE id = :id AND status = 'QUEUED' AND offered_slot IS NULL FOR UPDATE")
-  Flux<XtRow> lockUnlessOffered(XtId id);
+  /** Takes a queued xT out of the leader's window, and locks it. */
+  @Query(
+      "UPDATE xt SET offered_slot = NULL WHERE id = :id AND status = 'QUEUED' RETURNING"
+          + XtRow.COLUMNS)
+  Flux<XtRow> unmarkQueued(XtId id);
 
   @Query(XTS + WITH_IDS)
   Flux<XtRow> withIds(JsonRows ids);
@@ -160,13 +175,14 @@ interface QueueRepository extends Repository<XtRow, Long> {
           slot bigint, sequence bigint, superblock bigint, l1_transaction bytea,
           offered_slot bigint, at timestamptz, reason text, waiting int)
         WHERE x.seq = u.seq
-        RETURNING x.seq, x.chains, x.signers, x.rank, x.status, x.offered_slot, x.lane, u.waiting
+        RETURNING x.seq, x.chains, x.signers, x.rank, x.status, x.offered_slot, x.covered, u.waiting
       ), dequeued AS (
-        DELETE FROM candidate WHERE (chain, lane, rank, xt) IN (
-          SELECT unnest(chains), lane, rank, seq FROM changed WHERE waiting = -1)
+        DELETE FROM candidate WHERE (chain, covered, rank, xt) IN (
+          SELECT unnest(chains), covered, rank, seq FROM changed WHERE waiting = -1)
       ), requeued AS (
-        INSERT INTO candidate SELECT unnest(chains), lane, rank, seq FROM changed
-        WHERE status = 'QUEUED' AND offered_slot IS NULL AND lane IS NOT NULL ON CONFLICT DO NOTHING
+        INSERT INTO candidate SELECT unnest(chains), covered, rank, seq FROM changed
+        WHERE status = 'QUEUED' AND offered_slot IS NULL AND covered IS NOT NULL
+        ON CONFLICT DO NOTHING
       ), freed AS (
         DELETE FROM xt_nonce WHERE xt = ANY (ARRAY(
           SELECT seq FROM changed WHERE status = 'BROKEN' OR status IN
@@ -228,9 +244,8 @@ interface QueueRepository extends Repository<XtRow, Long> {
         DELETE FROM xt WHERE seq = ANY (ARRAY(
           SELECT seq FROM xt WHERE ended_at < :before AND expires_at < :now
           ORDER BY ended_at LIMIT :limit))
-        RETURNING seq, binding, chains, signers
+        RETURNING seq, chains, signers
       ),
-      penalties AS (DELETE FROM penalty USING old WHERE penalty.binding = old.binding),
       by_chain AS (DELETE FROM xt_chain WHERE (chain, xt) IN (SELECT unnest(chains), seq FROM old)),
       by_signer AS (
         DELETE FROM xt_signer WHERE (signer, xt) IN (SELECT unnest(signers), seq FROM old)),
@@ -247,7 +262,7 @@ interface QueueRepository extends Repository<XtRow, Long> {
   /** Deletes the rows that no xT needs any more. */
   @Query(
       """
-      WITH reputations AS (DELETE FROM reputation WHERE updated_at < :reputationsBefore),
+      WITH credits AS (DELETE FROM credit WHERE updated_at < :creditsBefore),
       signers AS (DELETE FROM signer WHERE waiting = 0),
       inclusions AS (
         DELETE FROM inclusion
@@ -255,5 +270,5 @@ interface QueueRepository extends Repository<XtRow, Long> {
       DELETE FROM superblock s
       WHERE seen_at < :before AND NOT EXISTS (SELECT FROM xt WHERE xt.superblock = s.number)
       """)
-  Mono<Void> pruneRest(Instant before, Instant reputationsBefore);
+  Mono<Void> pruneRest(Instant before, Instant creditsBefore);
 }

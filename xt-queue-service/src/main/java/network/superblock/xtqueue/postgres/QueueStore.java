@@ -19,10 +19,10 @@ import network.superblock.protocol.XtId;
 import network.superblock.protocol.message.settlement.ChainPair;
 import network.superblock.protocol.message.vote.Decision;
 import network.superblock.protocol.queue.AccountStates;
+import network.superblock.protocol.queue.Credit;
 import network.superblock.protocol.queue.Inclusion;
 import network.superblock.protocol.queue.OpenSlot;
 import network.superblock.protocol.queue.RecordBatch;
-import network.superblock.protocol.queue.Reputation;
 import network.superblock.protocol.queue.RollupFinality;
 import network.superblock.protocol.queue.StatusName;
 import network.superblock.protocol.queue.SuperblockEntry;
@@ -105,8 +105,9 @@ public final class QueueStore {
               var batch = new BatchAdmission(queue.queueRules(), stored);
               var answers = requests.stream().map(batch::admit).toList();
               var entered = JsonRows.of(batch.entered(), xt -> NewXtRow.of(xt, contracts));
+              var credits = SignerBooks.changedRows(stored.credits(), now);
               return replace(batch.replacements(), now)
-                  .thenMany(entered.ifAny(rows::enter))
+                  .thenMany(entered.ifAny(xts -> rows.enter(xts, credits)))
                   .then(Mono.just(answers));
             });
     return result(transactions.transactional(work));
@@ -126,10 +127,13 @@ public final class QueueStore {
                 .flatMap(xts -> save(foldOf(xts, List.of(), List.of()).withdrawAll(now), now)));
   }
 
-  /** Aborts an xT that has failed its simulation, unless it has left the queue or is offered. */
+  /**
+   * Aborts an xT that has failed its screening, if it is still queued. The caller must know that no
+   * offer of it can start.
+   */
   public List<XtTransition> abort(XtId id, Decision.AbortReason reason, Instant now) {
     var event = new XtEvent.FailedSimulation(reason);
-    var work = rows.lockUnlessOffered(id).collectList().flatMap(xts -> apply(xts, event, now));
+    var work = rows.unmarkQueued(id).collectList().flatMap(xts -> apply(xts, event, now));
     return result(locked(work)).transitions();
   }
 
@@ -138,7 +142,7 @@ public final class QueueStore {
     return signers.due(now, limit).timeout(TIMEOUT);
   }
 
-  /** Gives each of the xTs its lane if it may be offered now, or the time of its next check. */
+  /** Lets each of the xTs be offered if it may be now, or sets the time of its next check. */
   public Mono<Void> check(List<HeldBackXt> xts, AccountStates accounts, Instant now) {
     return locked(signers.check(xts, accounts, now)).timeout(TIMEOUT);
   }
@@ -212,7 +216,7 @@ public final class QueueStore {
    */
   public int prune(Lease lease, LogPosition position, Instant now) {
     var before = now.minus(queue.retention());
-    var rest = rows.pruneRest(before, now.minus(Reputation.MEMORY));
+    var rest = rows.pruneRest(before, now.minus(Credit.MEMORY));
     var work =
         rows.pruneXts(before, now, PORTION)
             .delayUntil(count -> count < PORTION ? rest : Mono.empty());

@@ -10,7 +10,6 @@ import network.superblock.ethereum.Bytes;
 import network.superblock.ethereum.ChainId;
 import network.superblock.ethereum.Hash32;
 import network.superblock.protocol.XtId;
-import network.superblock.protocol.message.slot.Lane;
 import network.superblock.service.http.StreamEvent;
 import network.superblock.xtqueue.xt.LegReports;
 import network.superblock.xtqueue.xt.XtReasons;
@@ -25,7 +24,7 @@ import reactor.core.publisher.Mono;
 /** The queries behind the REST API and the metrics. */
 public interface ReportRepository extends Repository<ReportRepository.ReportRow, Long> {
 
-  String COLUMNS = "SELECT binding, signers, queued_at, lane," + XtRow.COLUMNS;
+  String COLUMNS = "SELECT binding, signers, queued_at, covered," + XtRow.COLUMNS;
   String PAGE = " AND (:status IS NULL OR status = :status) ORDER BY seq DESC LIMIT :limit";
   String PAGE_ON_CHAIN = " AND (:chain IS NULL OR :chain = ANY (chains))" + PAGE;
   String OF_SIGNER =
@@ -44,7 +43,7 @@ public interface ReportRepository extends Repository<ReportRepository.ReportRow,
       List<Address> signers,
       Instant queuedAt,
       Instant expiresAt,
-      @Nullable Lane lane,
+      @Nullable Boolean covered,
       @Nullable XtId replacedBy,
       @Nullable String reason,
       @Nullable Bytes request) {}
@@ -182,7 +181,7 @@ public interface ReportRepository extends Repository<ReportRepository.ReportRow,
   @Query(
       """
       SELECT waiting,
-        (SELECT min(queued_at) FROM xt WHERE status = 'QUEUED' AND lane IS NOT NULL) AS oldest
+        (SELECT min(queued_at) FROM xt WHERE status = 'QUEUED' AND covered IS NOT NULL) AS oldest
       FROM queue
       """)
   Mono<Depth> depth();

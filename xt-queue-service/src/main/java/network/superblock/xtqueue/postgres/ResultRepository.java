@@ -11,6 +11,7 @@ import network.superblock.protocol.Slot;
 import network.superblock.protocol.XtId;
 import network.superblock.protocol.message.BlockVerdict;
 import network.superblock.protocol.message.block.LegResult;
+import network.superblock.protocol.scp.LegBudget;
 import network.superblock.service.postgres.JsonRows;
 import network.superblock.xtqueue.xt.LegReports;
 import org.springframework.data.r2dbc.repository.Query;
@@ -28,6 +29,7 @@ interface ResultRepository extends Repository<ResultRepository.ResultRow, Long> 
       Slot slot,
       SequenceNumber sequence,
       long run,
+      long gasUsed,
       String result,
       List<OrderLog> orders) {
 
@@ -56,6 +58,13 @@ interface ResultRepository extends Repository<ResultRepository.ResultRow, Long> 
       };
     }
 
+    /** A rollup without a verifying client could claim any number, so each one is bounded. */
+    private static long gasUsedBy(LegResult leg) {
+      return leg.transactions().stream()
+          .mapToLong(each -> Math.min(each.gasUsed(), LegBudget.GAS_USED))
+          .sum();
+    }
+
     private static Stream<ResultRow> of(ChainId chain, long run, List<LegResult> legs) {
       return legs.stream()
           .map(leg ->
@@ -65,6 +74,7 @@ interface ResultRepository extends Repository<ResultRepository.ResultRow, Long> 
                   leg.instance().slot(),
                   leg.instance().sequence(),
                   run,
+                  gasUsedBy(leg),
                   LegReports.toJson(chain, leg),
                   OrderLog.of(leg)));
     }
@@ -79,13 +89,14 @@ interface ResultRepository extends Repository<ResultRepository.ResultRow, Long> 
       WITH input AS (
         SELECT DISTINCT ON (x.seq, i.chain) x.seq AS xt, i.*
         FROM jsonb_to_recordset(:rows) AS i(id bytea, chain bigint, slot bigint, sequence bigint,
-          run bigint, result text, orders jsonb)
+          run bigint, gas_used bigint, result text, orders jsonb)
         JOIN xt x USING (id) ORDER BY x.seq, i.chain, i.slot DESC, i.sequence DESC, i.run DESC
       ), saved AS (
-        INSERT INTO leg_result AS old SELECT xt, chain, slot, sequence, run, result FROM input
+        INSERT INTO leg_result AS old
+        SELECT xt, chain, slot, sequence, run, gas_used, result FROM input
         ON CONFLICT (xt, chain) DO UPDATE SET
           slot = excluded.slot, sequence = excluded.sequence, run = excluded.run,
-          result = excluded.result
+          gas_used = excluded.gas_used, result = excluded.result
         WHERE (excluded.slot, excluded.sequence, excluded.run) > (old.slot, old.sequence, old.run)
         RETURNING xt, chain
       ), users AS (

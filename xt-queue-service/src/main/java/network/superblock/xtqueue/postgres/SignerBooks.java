@@ -18,22 +18,21 @@ import network.superblock.protocol.XtId;
 import network.superblock.protocol.message.settlement.ChainPair;
 import network.superblock.protocol.queue.Account;
 import network.superblock.protocol.queue.AccountStates;
+import network.superblock.protocol.queue.CreditBook;
+import network.superblock.protocol.queue.CreditBook.SignedXt;
 import network.superblock.protocol.queue.NonceBook;
 import network.superblock.protocol.queue.NonceUse;
-import network.superblock.protocol.queue.Reputation;
-import network.superblock.protocol.queue.ReputationBook;
-import network.superblock.protocol.queue.ReputationBook.SignedXt;
 import network.superblock.protocol.queue.XtEventApplier.XtChange;
+import network.superblock.protocol.queue.XtStatus;
 import network.superblock.service.postgres.JsonRows;
 import network.superblock.xtqueue.admission.BatchAdmission;
-import network.superblock.xtqueue.postgres.ReputationRepository.SignedRow;
-import network.superblock.xtqueue.postgres.ReputationRepository.SignerRow;
+import network.superblock.xtqueue.postgres.CreditRepository.SignerRow;
 import org.springframework.stereotype.Component;
 import reactor.core.publisher.Mono;
 
 /**
- * Loads and stores the signers' nonces and reputations. {@link QueueStore} calls it while it holds
- * the queue's lock.
+ * Loads and stores the signers' nonces and credits. {@link QueueStore} calls it while it holds the
+ * queue's lock.
  */
 @Component
 final class SignerBooks {
@@ -45,21 +44,19 @@ final class SignerBooks {
     }
   }
 
-  private record ReputationRow(
-      Address signer,
-      SortedSet<ChainId> chains,
-      double credit,
-      double failures,
-      Instant updatedAt) {}
+  private record CreditRow(
+      Address signer, SortedSet<ChainId> chains, long gas, Instant updatedAt) {}
+
+  private record Stake(XtId id, long stake) {}
 
   private record Check(XtId id, long rank, @JsonUnwrapped ClearanceColumns clearance) {}
 
   private final NonceRepository nonces;
-  private final ReputationRepository reputations;
+  private final CreditRepository credits;
 
-  SignerBooks(NonceRepository nonces, ReputationRepository reputations) {
+  SignerBooks(NonceRepository nonces, CreditRepository credits) {
     this.nonces = nonces;
-    this.reputations = reputations;
+    this.credits = credits;
   }
 
   /** Loads what the admission of a batch must know about its signers. */
@@ -79,13 +76,8 @@ final class SignerBooks {
     var reserved =
         JsonRows.of(firstNonces.entrySet(), each -> new NonceKey(each.getKey(), each.getValue()))
             .ifAny(nonces::reserved);
-    var penalties =
-        JsonRows.of(known, BatchAdmission.KnownXt::binding).ifAny(reputations::penalties);
-    return Mono.zip(
-            signers(requests.stream().map(each -> each.xt().signed()).toList()),
-            penalties.collectList(),
-            held(uses),
-            reserved.collectList())
+    var signed = requests.stream().map(each -> each.xt().signed(/* isResent= */ false)).toList();
+    return Mono.zip(signers(signed), held(uses), reserved.collectList())
         .map(found ->
             new BatchAdmission.Stored(
                 queue.paused(),
@@ -93,31 +85,39 @@ final class SignerBooks {
                 known,
                 found.getT1().stream()
                     .collect(toMap(row -> row.key().signer(), SignerRow::waiting, Math::max)),
-                bookOf(found.getT1(), found.getT2()),
-                new NonceBook(found.getT3(), found.getT4()),
+                bookOf(found.getT1()),
+                new NonceBook(found.getT2(), found.getT3()),
                 suspended));
   }
 
   /** Stores what the changes mean for the signers. It must come before the xTs are stored. */
   Mono<Void> account(List<XtChange> changes, Instant now) {
-    var losing = changes.stream().filter(ReputationBook::losesLane).toList();
-    var counting = changes.stream().filter(ReputationBook::counts).toList();
-    return JsonRows.of(losing, change -> change.after().seq())
+    var doubted = changes.stream().filter(CreditBook::needsNewCheck).toList();
+    var making = changes.stream().filter(SignerBooks::makesWay).toList();
+    var counting = changes.stream().filter(CreditBook::counts).toList();
+    return JsonRows.of(doubted, change -> change.after().seq())
         .ifAny(seqs -> nonces.holdBack(seqs, now))
+        .thenMany(
+            JsonRows.of(making, change -> change.after().seq())
+                .ifAny(seqs -> nonces.checkSoon(seqs, now)))
         .then(counting.isEmpty() ? Mono.empty() : count(counting, now));
+  }
+
+  /** A commit brings credit for the signers' later xTs, and a block lets them be screened. */
+  private static boolean makesWay(XtChange change) {
+    return change.transitions().stream()
+        .map(each -> each.xt().status())
+        .anyMatch(it -> it instanceof XtStatus.Committed || it instanceof XtStatus.Included);
   }
 
   private Mono<Void> count(List<XtChange> changes, Instant now) {
     return signed(changes.stream().map(change -> change.after().id()).toList())
         .flatMap(xts ->
-            reputationsOf(xts.values())
+            signers(xts.values())
+                .map(SignerBooks::bookOf)
                 .flatMap(book -> {
-                  for (var change : changes) {
-                    book.apply(change, requireNonNull(xts.get(change.after().id())), now);
-                  }
-                  return reputations.save(
-                      JsonRows.of(book.changed().entrySet(), SignerBooks::rowOf),
-                      new JsonRows(book.newPenalties()));
+                  book.apply(changes, xts);
+                  return save(book, now);
                 }));
   }
 
@@ -135,23 +135,28 @@ final class SignerBooks {
         .collectList();
   }
 
-  /** Gives each xT its lane, or the time of its next check. */
+  /** Lets each xT be offered, or sets the time of its next check. */
   Mono<Void> check(List<HeldBackXt> xts, AccountStates accounts, Instant now) {
     var held = held(xts.stream().flatMap(xt -> xt.nonces().stream()).toList());
     return signed(xts.stream().map(HeldBackXt::id).toList())
         .flatMap(signed ->
-            Mono.zip(reputationsOf(signed.values()), held)
+            Mono.zip(signers(signed.values()), held)
                 .flatMap(found -> {
+                  var credit = bookOf(found.getT1());
                   var book = new NonceBook(found.getT2(), List.of());
                   var checks = new ArrayList<Check>();
                   for (var xt : xts) {
-                    var lane = found.getT1().laneOf(requireNonNull(signed.get(xt.id())), now);
+                    var own = requireNonNull(signed.get(xt.id()));
+                    var hasCredit = credit.covers(own);
                     var result =
-                        book.clear(xt.id(), xt.nonces(), lane, accounts, xt.queuedAt(), now);
+                        book.clear(xt.id(), xt.nonces(), hasCredit, accounts, xt.queuedAt(), now);
+                    if (result.isCovered()) {
+                      credit.stake(own);
+                    }
                     var rank = book.rank(xt.id(), xt.nonces(), xt.rank());
                     checks.add(new Check(xt.id(), rank, ClearanceColumns.of(result)));
                   }
-                  return nonces.saveChecks(new JsonRows(checks));
+                  return nonces.saveChecks(new JsonRows(checks)).then(save(credit, now));
                 }));
   }
 
@@ -162,29 +167,27 @@ final class SignerBooks {
   }
 
   private Mono<Map<XtId, SignedXt>> signed(List<XtId> ids) {
-    return reputations.signed(new JsonRows(ids)).collectMap(SignedRow::id, SignedRow::xt);
+    return credits.signed(new JsonRows(ids)).collectMap(SignedXt::id);
   }
 
   private Mono<List<SignerRow>> signers(Collection<SignedXt> xts) {
     var keys = xts.stream().flatMap(xt -> xt.keys().stream()).distinct().toList();
-    return reputations.signers(new JsonRows(keys)).collectList();
+    return credits.signers(new JsonRows(keys)).collectList();
   }
 
-  private Mono<ReputationBook> reputationsOf(Collection<SignedXt> xts) {
-    var penalties = reputations.penalties(JsonRows.of(xts, SignedXt::binding)).collectList();
-    return Mono.zip(signers(xts), penalties, SignerBooks::bookOf);
+  private Mono<Void> save(CreditBook book, Instant now) {
+    var stakes = JsonRows.of(book.stakes().entrySet(), it -> new Stake(it.getKey(), it.getValue()));
+    return book.changed().isEmpty() ? Mono.empty() : credits.save(changedRows(book, now), stakes);
   }
 
-  private static ReputationBook bookOf(
-      List<SignerRow> rows, List<ReputationBook.Penalty> penalties) {
-    return new ReputationBook(
-        rows.stream().collect(toMap(SignerRow::key, SignerRow::reputation)), penalties);
+  private static CreditBook bookOf(List<SignerRow> rows) {
+    return new CreditBook(rows.stream().collect(toMap(SignerRow::key, SignerRow::credit)));
   }
 
-  private static ReputationRow rowOf(Map.Entry<ReputationBook.Key, Reputation> entry) {
-    var key = entry.getKey();
-    var value = entry.getValue();
-    return new ReputationRow(
-        key.signer(), key.chains(), value.credit(), value.failures(), value.updatedAt());
+  /** Returns the rows of the table {@code credit} that the book has changed. */
+  static JsonRows changedRows(CreditBook book, Instant now) {
+    return JsonRows.of(
+        book.changed().entrySet(),
+        it -> new CreditRow(it.getKey().signer(), it.getKey().chains(), it.getValue().gas(), now));
   }
 }

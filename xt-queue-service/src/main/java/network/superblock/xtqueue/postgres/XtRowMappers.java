@@ -20,16 +20,14 @@ import network.superblock.protocol.SequenceNumber;
 import network.superblock.protocol.Slot;
 import network.superblock.protocol.SuperblockNumber;
 import network.superblock.protocol.XtId;
-import network.superblock.protocol.message.XtOffer;
-import network.superblock.protocol.message.slot.Lane;
 import network.superblock.protocol.queue.Account;
 import network.superblock.protocol.queue.Clearance;
+import network.superblock.protocol.queue.Credit;
+import network.superblock.protocol.queue.CreditBook;
 import network.superblock.protocol.queue.NonceBook;
 import network.superblock.protocol.queue.NonceUse;
-import network.superblock.protocol.queue.OfferPlanner.MarkedOffer;
+import network.superblock.protocol.queue.OfferScheduler.WindowXt;
 import network.superblock.protocol.queue.OfferWindow.WaitingXt;
-import network.superblock.protocol.queue.Reputation;
-import network.superblock.protocol.queue.ReputationBook;
 import network.superblock.protocol.queue.StatusName;
 import network.superblock.service.postgres.ProtocolConverters;
 import network.superblock.xtqueue.xt.XtStatusColumns;
@@ -54,12 +52,10 @@ class XtRowMappers {
         ConverterBuilder.reading(Row.class, NonceBook.Reserved.class, XtRowMappers::reserved),
         ConverterBuilder.reading(
             Row.class, NonceRepository.HeldBackRow.class, XtRowMappers::heldBack),
-        ConverterBuilder.reading(
-            Row.class, ReputationRepository.SignerRow.class, XtRowMappers::signer),
-        ConverterBuilder.reading(
-            Row.class, ReputationRepository.SignedRow.class, XtRowMappers::signed),
+        ConverterBuilder.reading(Row.class, CreditRepository.SignerRow.class, XtRowMappers::signer),
+        ConverterBuilder.reading(Row.class, CreditBook.SignedXt.class, XtRowMappers::signed),
         ConverterBuilder.reading(Row.class, WaitingXt.class, XtRowMappers::candidate),
-        ConverterBuilder.reading(Row.class, MarkedOffer.class, XtRowMappers::offer));
+        ConverterBuilder.reading(Row.class, WindowXt.class, XtRowMappers::marked));
   }
 
   private static XtRow xt(Row row) {
@@ -90,8 +86,7 @@ class XtRowMappers {
         get(row, "rank", Long.class),
         chains(row),
         get(row, "queued_at", Instant.class),
-        lane(row),
-        get(row, "was_offered", Boolean.class));
+        isCovered(row));
   }
 
   private static NonceBook.HeldNonce heldNonce(Row row) {
@@ -111,9 +106,9 @@ class XtRowMappers {
         wei(row, "tip"),
         wei(row, "gas_cost"),
         stage,
-        row.get("lane") == null
+        row.get("covered") == null
             ? new Clearance.HeldBack(get(row, "check_at", Instant.class))
-            : new Clearance.Ready(lane(row)),
+            : new Clearance.Ready(isCovered(row)),
         get(row, "rank", Long.class),
         get(row, "resent", Boolean.class));
   }
@@ -135,21 +130,22 @@ class XtRowMappers {
         id(row), get(row, "rank", Long.class), get(row, "queued_at", Instant.class), use);
   }
 
-  private static ReputationRepository.SignerRow signer(Row row) {
-    var updatedAt = row.get("updated_at", Instant.class);
-    return new ReputationRepository.SignerRow(
-        new ReputationBook.Key(Address.of(get(row, "signer", byte[].class)), chains(row)),
-        updatedAt == null
-            ? Reputation.NONE
-            : new Reputation(
-                get(row, "credit", Double.class), get(row, "failures", Double.class), updatedAt),
+  private static CreditRepository.SignerRow signer(Row row) {
+    return new CreditRepository.SignerRow(
+        new CreditBook.Key(Address.of(get(row, "signer", byte[].class)), chains(row)),
+        new Credit(get(row, "gas", Long.class)),
         get(row, "waiting", Integer.class));
   }
 
-  private static ReputationRepository.SignedRow signed(Row row) {
-    var binding = Hash32.of(get(row, "binding", byte[].class));
-    return new ReputationRepository.SignedRow(
-        id(row), new ReputationBook.SignedXt(binding, signers(row), chains(row)));
+  private static CreditBook.SignedXt signed(Row row) {
+    return new CreditBook.SignedXt(
+        id(row),
+        signers(row),
+        chains(row),
+        get(row, "gas_limits", Long.class),
+        get(row, "gas_used", Long.class),
+        get(row, "stake", Long.class),
+        get(row, "resent", Boolean.class));
   }
 
   private static Account account(Row row) {
@@ -161,29 +157,24 @@ class XtRowMappers {
     return new Wei(get(row, column, BigDecimal.class).toBigIntegerExact());
   }
 
-  /** An xT may lose its lane while its offer is open. */
-  private static Lane lane(Row row) {
-    var name = row.get("lane", String.class);
-    return name == null ? Lane.NEWCOMER : Lane.valueOf(name);
+  /** An xT may be held back while its offer is open. */
+  private static boolean isCovered(Row row) {
+    return Boolean.TRUE.equals(row.get("covered", Boolean.class));
   }
 
   private static List<Address> signers(Row row) {
     return Stream.of(get(row, "signers", ByteBuffer[].class)).map(XtRowMappers::address).toList();
   }
 
-  private static MarkedOffer offer(Row row) {
-    var offer =
-        new XtOffer(
-            new Slot(get(row, "offered_slot", Long.class)),
-            get(row, "starts", Integer.class),
-            XtRow.request(Bytes.of(get(row, "request", byte[].class))),
-            id(row),
-            get(row, "rank", Long.class),
-            get(row, "queued_at", Instant.class),
-            get(row, "expires_at", Instant.class),
-            signers(row),
-            lane(row));
-    return new MarkedOffer(offer, get(row, "queued", Boolean.class));
+  private static WindowXt marked(Row row) {
+    return new WindowXt(
+        XtRow.request(Bytes.of(get(row, "request", byte[].class))),
+        get(row, "rank", Long.class),
+        get(row, "expires_at", Instant.class),
+        signers(row),
+        isCovered(row),
+        get(row, "credit", Long.class),
+        get(row, "queued", Boolean.class));
   }
 
   private static Address address(ByteBuffer stored) {

@@ -2,22 +2,31 @@ package network.superblock.xtqueue.simulation;
 
 import java.time.Duration;
 import java.time.temporal.ChronoUnit;
+import java.util.Collections;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.function.Function;
 import network.superblock.clients.execution.rpc.BlockSimulation;
 import network.superblock.clients.execution.rpc.Hex;
 import network.superblock.clients.jsonrpc.CallGuardFactory;
+import network.superblock.clients.simulation.BundleSimulator;
 import network.superblock.clients.simulation.LegSimulator;
+import network.superblock.ethereum.Address;
 import network.superblock.ethereum.ChainId;
 import network.superblock.ethereum.block.BlockRef;
 import network.superblock.jsonrpc.JsonRpcClient;
+import network.superblock.protocol.message.vote.VoteRefusal;
+import network.superblock.protocol.planning.AnnouncedBlock;
+import network.superblock.protocol.planning.BundleRound;
 import network.superblock.protocol.planning.SimulatedLeg;
 import network.superblock.protocol.scp.SimulationResult;
 import network.superblock.service.jsonrpc.FairCalls;
 import network.superblock.service.lifecycle.Failures;
 import network.superblock.service.lifecycle.UnavailableException;
-import network.superblock.service.simulation.AnnouncedBlock;
 import network.superblock.service.simulation.SimulateLegRequest;
 import network.superblock.service.simulation.SimulationJson;
 import network.superblock.service.simulation.SimulationPurpose;
@@ -45,14 +54,31 @@ final class PlanningNodes {
   /** A verifying client gets each block after the block store, some tens of milliseconds late. */
   private static final Duration POLL = Duration.ofMillis(20);
 
-  private static final Duration SLOW = Duration.ofMillis(250);
+  private static final Duration NEVER_SLOW = ChronoUnit.FOREVER.getDuration();
 
-  /** One client. Its queues leave it time for verdicts, and users delay no round for an offer. */
-  private record Node(JsonRpcClient rpc, FairCalls forUsers, FairCalls forOffers) {}
+  /**
+   * One client. Its queues leave it time for verdicts. Each purpose has its own, so neither users
+   * nor screening delay a plan.
+   *
+   * @param planning waits less long than {@code rpc}, because a late plan is of no use
+   */
+  private record Node(
+      JsonRpcClient rpc,
+      JsonRpcClient planning,
+      FairCalls forUsers,
+      FairCalls forScreening,
+      FairCalls forPlans) {}
 
+  private record Mailbox(ChainId chain, Address address) {}
+
+  private record SharedBlock(AnnouncedBlock block, long untilNanos) {}
+
+  private final Map<ChainId, SharedBlock> announced = new ConcurrentHashMap<>();
   private final Map<ChainId, Node> nodes = new HashMap<>();
+  private final Map<Mailbox, BundleSimulator> simulators = new ConcurrentHashMap<>();
   private final SequencerClients sequencers;
   private final RollupMailboxes mailboxes;
+  private final PlansFirst plansFirst;
   private final QueueMeters meters;
   private final XtSimulator.Timeouts timeouts;
 
@@ -60,11 +86,13 @@ final class PlanningNodes {
       XtQueueProperties settings,
       SequencerClients sequencers,
       RollupMailboxes mailboxes,
+      PlansFirst plansFirst,
       CallGuardFactory guards,
       QueueMeters meters,
       Optional<XtSimulator.Timeouts> timeouts) {
     this.sequencers = sequencers;
     this.mailboxes = mailboxes;
+    this.plansFirst = plansFirst;
     this.meters = meters;
     this.timeouts = timeouts.orElse(XtSimulator.Timeouts.DEFAULT);
     settings
@@ -72,34 +100,63 @@ final class PlanningNodes {
         .forEach((chain, url) -> {
           var name = "planning-node-" + chain;
           var timeout = this.timeouts.of(SimulationPurpose.USER).call();
+          var guard = guards.create(name);
           nodes.put(
               new ChainId(chain),
               new Node(
-                  new JsonRpcClient(url, timeout, MAX_ANSWER, guards.create(name)),
-                  new FairCalls(name, 4, 2, SLOW),
-                  new FairCalls(name, 2, 2, ChronoUnit.FOREVER.getDuration())));
+                  new JsonRpcClient(url, timeout, MAX_ANSWER, guard),
+                  new JsonRpcClient(url, this.timeouts.call(), MAX_ANSWER, guard),
+                  new FairCalls(name, 4, 2, NEVER_SLOW),
+                  new FairCalls(name, 2, 2, NEVER_SLOW),
+                  new FairCalls(name, 2, 2, NEVER_SLOW)));
         });
   }
 
   /**
    * Asks a rollup's sequencer for its next block, and waits until the planning node has the parent.
-   * So a simulation sees every transaction whose receipt a user has read.
+   * So a simulation sees every transaction whose receipt a user has read. Simulations share the
+   * answer until the sequencer may begin to build that block.
    */
   Mono<AnnouncedBlock> nextBlock(ChainId chain, Requester requester) {
-    return sequencers
-        .ask(chain, requester, rpc -> SimulationJson.block(rpc.forward(AnnouncedBlock.METHOD)))
-        .delayUntil(block ->
-            Mono.justOrEmpty(nodes.get(chain))
-                .flatMap(node -> awaitParent(chain, node, block.parent(), requester)));
+    return Mono.defer(() -> {
+      var askedAt = System.nanoTime();
+      var shared = announced.get(chain);
+      if (shared != null && askedAt - shared.untilNanos() < 0) {
+        return Mono.just(shared.block());
+      }
+      return announcement(chain, requester)
+          .delayUntil(block -> awaitParent(chain, block, requester))
+          .doOnNext(block -> {
+            var lasts = Collections.min(List.of(block.dueIn(), block.votesFor()));
+            announced.put(chain, new SharedBlock(block, askedAt + lasts.toNanos()));
+          });
+    });
+  }
+
+  /** Asks a rollup's sequencer for its next block. */
+  Mono<AnnouncedBlock> announcement(ChainId chain, Requester requester) {
+    return sequencers.ask(
+        chain, requester, rpc -> SimulationJson.block(rpc.forward(AnnouncedBlock.METHOD)));
+  }
+
+  /** Waits until the rollup's planning node has the parent of an announced block. */
+  Mono<Void> awaitParent(ChainId chain, AnnouncedBlock block, Requester requester) {
+    return Mono.justOrEmpty(nodes.get(chain))
+        .flatMap(node -> awaitParent(chain, node, block.parent(), requester))
+        .then();
   }
 
   private Mono<Boolean> awaitParent(ChainId chain, Node node, BlockRef parent, Requester asking) {
+    var hasAnswered = new AtomicBoolean();
     var lack = "it does not have block %s yet".formatted(parent.number());
+    Mono<Boolean> late =
+        Mono.defer(() -> hasAnswered.get() ? unavailable(chain, "behind", lack) : silent(chain));
     return Mono.fromCallable(() -> hasAdopted(node, parent))
         .subscribeOn(SequencerClients.THREADS)
+        .doOnNext(_ -> hasAnswered.set(true))
         .filter(has -> has)
         .repeatWhenEmpty(tries -> tries.delayElements(POLL))
-        .timeout(timeouts.of(asking.purpose()).call(), unavailable(chain, "behind", lack))
+        .timeout(timeouts.of(asking.purpose()).call(), late)
         .transform(call -> explained(chain, call));
   }
 
@@ -114,28 +171,90 @@ final class PlanningNodes {
     var chain = question.round().chain();
     var node = nodes.get(chain);
     if (node == null) {
-      return sequencers.ask(chain, requester, rpc -> askSequencer(rpc, question));
+      return runOnSequencer(chain, requester, rpc -> askSequencer(rpc, question))
+          .doOnNext(it -> answered(chain, List.of(it)));
     }
     var mailbox = mailboxes.mailboxOf(chain).orElseThrow();
     var block =
         new BlockSimulation(
             node.rpc()::callUntrusted, BlockSimulation.Dialect.GETH, question.block());
-    var queue = requester.purpose() == SimulationPurpose.USER ? node.forUsers() : node.forOffers();
-    return queue
-        .run(requester.name(), new LegSimulator(block, mailbox, question)::run)
-        .doOnNext(_ -> meters.planningNodeAsked(chain, "answered"))
+    var leg = new LegSimulator(block, mailbox, question);
+    var answer =
+        requester.purpose() == SimulationPurpose.USER
+            ? node.forUsers().run(requester.name(), () -> runBehindPlans(chain, leg))
+            : node.forScreening().run(requester.name(), leg::run);
+    return answer
+        .doOnNext(it -> answered(chain, List.of(it)))
         .transform(call -> explained(chain, call));
+  }
+
+  private SimulatedLeg runBehindPlans(ChainId chain, LegSimulator leg) throws InterruptedException {
+    plansFirst.await(chain);
+    return leg.run();
+  }
+
+  /** Runs a bundle's round. The result is empty if the node refuses the whole round. */
+  Mono<Optional<List<SimulatedLeg>>> run(BundleRound round) {
+    var chain = round.chain();
+    var node = nodes.get(chain);
+    if (node == null) {
+      return runOnSequencer(chain, Requester.PLANNER, rpc -> askSequencer(rpc, round))
+          .doOnNext(legs -> answered(chain, legs.orElse(List.of())));
+    }
+    var block =
+        new BlockSimulation(
+            node.planning()::callUntrusted, BlockSimulation.Dialect.GETH, round.block());
+    return node.forPlans()
+        .run(Requester.PLANNER.name(), () -> simulatorOf(chain).run(block, round))
+        .doOnNext(legs -> answered(chain, legs.orElse(List.of())))
+        .transform(call -> explained(chain, call));
+  }
+
+  /** Users can use up their share of a sequencer, so their failures do not count against it. */
+  private <T> Mono<T> runOnSequencer(
+      ChainId chain, Requester requester, Function<JsonRpcClient, T> round) {
+    return sequencers
+        .ask(chain, requester, round)
+        .doOnError(
+            SimulationException.class,
+            e -> {
+              if (requester.purpose() != SimulationPurpose.USER) {
+                var isSilent = e.kind() == SimulationException.Kind.SEQUENCER_SILENT;
+                meters.planningNodeAsked(chain, isSilent ? "silent" : "failed");
+              }
+            });
+  }
+
+  /** No xT whose {@code begin} fails reaches a vote, so only this count shows that fault. */
+  private void answered(ChainId chain, List<SimulatedLeg> legs) {
+    var hasMailboxFailed =
+        legs.stream()
+            .anyMatch(leg ->
+                leg.result() instanceof SimulationResult.Failed(var why)
+                    && why.cause() == VoteRefusal.Cause.MAILBOX_FAILED);
+    meters.planningNodeAsked(chain, hasMailboxFailed ? "mailbox_failed" : "answered");
+  }
+
+  private BundleSimulator simulatorOf(ChainId chain) {
+    return simulators.computeIfAbsent(
+        new Mailbox(chain, mailboxes.mailboxOf(chain).orElseThrow()),
+        mailbox -> new BundleSimulator(mailbox.chain(), mailbox.address()));
   }
 
   private static SimulatedLeg askSequencer(JsonRpcClient rpc, SimulateLegRequest question) {
     var answer =
         SimulationJson.answer(
             rpc.forward(SimulateLegRequest.METHOD, SimulationJson.write(question)));
-    var expected = answer.result() instanceof SimulationResult.Succeeded ? question.size() : 0;
-    if (answer.transactions().size() != expected) {
-      throw new IllegalArgumentException("the results do not fit the leg");
-    }
+    SimulationJson.requireFit(answer, question.size());
     return answer;
+  }
+
+  /** The sequencer would not read a larger request, so the planner must try fewer legs. */
+  private static Optional<List<SimulatedLeg>> askSequencer(JsonRpcClient rpc, BundleRound round) {
+    var question = SimulationJson.write(round);
+    return SimulationJson.fits(question)
+        ? SimulationJson.bundleAnswer(rpc.forward(SimulationJson.BUNDLE_METHOD, question), round)
+        : Optional.empty();
   }
 
   /** The client's words may name its address, so only the log gets them. */
@@ -145,9 +264,13 @@ final class PlanningNodes {
         failure -> {
           log.debug("the planning node of chain {} failed: {}", chain, Failures.describe(failure));
           return failure instanceof UnavailableException
-              ? unavailable(chain, "silent", "it does not answer")
+              ? silent(chain)
               : unavailable(chain, "failed", "it cannot run the leg");
         });
+  }
+
+  private <T> Mono<T> silent(ChainId chain) {
+    return unavailable(chain, "silent", "it does not answer");
   }
 
   private <T> Mono<T> unavailable(ChainId chain, String result, String detail) {

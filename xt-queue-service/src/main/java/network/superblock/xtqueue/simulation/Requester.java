@@ -9,7 +9,11 @@ import network.superblock.service.simulation.SimulationPurpose;
  */
 record Requester(SimulationPurpose purpose, String name) {
 
-  /** The queue calls for itself: before an offer, and at admission. */
+  /** The queue plans a bundle. */
+  static final Requester PLANNER =
+      new Requester(SimulationPurpose.PLAN, SimulationPurpose.PLAN.callerName());
+
+  /** The queue calls for itself, to screen an xT and at admission. */
   static final Requester QUEUE =
       new Requester(SimulationPurpose.OFFER, SimulationPurpose.OFFER.callerName());
 

@@ -38,7 +38,7 @@ final class SequencerClients {
 
   private static final long MAX_ANSWER = 2 << 20;
 
-  /** {@link XtSimulator} bounds the calls. A pool would let users' calls delay the queue's own. */
+  /** The callers bound the calls. A pool would let users' calls delay the queue's own. */
   static final Scheduler THREADS =
       Schedulers.fromExecutorService(Executors.newVirtualThreadPerTaskExecutor());
 

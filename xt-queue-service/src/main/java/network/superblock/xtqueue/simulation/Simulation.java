@@ -11,10 +11,10 @@ import network.superblock.ethereum.ChainId;
 import network.superblock.protocol.message.vote.Decision.AbortReason;
 import network.superblock.protocol.message.vote.ReasonText;
 import network.superblock.protocol.message.vote.VoteRefusal;
+import network.superblock.protocol.planning.AnnouncedBlock;
 import network.superblock.protocol.planning.Planner;
 import network.superblock.protocol.planning.Round;
 import network.superblock.protocol.planning.SimulatedLeg;
-import network.superblock.service.simulation.AnnouncedBlock;
 import network.superblock.service.simulation.SimulateLegRequest;
 import reactor.core.publisher.Mono;
 

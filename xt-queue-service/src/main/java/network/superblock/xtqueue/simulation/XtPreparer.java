@@ -38,7 +38,7 @@ import reactor.core.publisher.Mono;
 
 /**
  * Runs unsigned calls together, and turns them into bound transactions that are ready to sign. It
- * stores and reserves nothing. Safe for many threads.
+ * reserves nothing. Safe for many threads.
  */
 @Component
 public final class XtPreparer {
@@ -69,6 +69,7 @@ public final class XtPreparer {
   private final ReportRepository waiting;
   private final RollupMailboxes mailboxes;
   private final RollupDirectory rollups;
+  private final PreparedPlans plans;
   private final NetworkId network;
   private final InstantSource clock;
 
@@ -79,6 +80,7 @@ public final class XtPreparer {
       ReportRepository waiting,
       RollupMailboxes mailboxes,
       RollupDirectory rollups,
+      PreparedPlans plans,
       NetworkId network,
       InstantSource clock) {
     this.simulator = simulator;
@@ -87,6 +89,7 @@ public final class XtPreparer {
     this.waiting = waiting;
     this.mailboxes = mailboxes;
     this.rollups = rollups;
+    this.plans = plans;
     this.network = network;
     this.clock = clock;
   }
@@ -149,6 +152,7 @@ public final class XtPreparer {
           }
           var all = ready.stream().flatMap(leg -> leg.transactions().stream()).toList();
           var binding = XtBinding.of(network, deadline, all);
+          plans.add(binding, planner.messages());
           return new PreparedXt(
               true,
               null,

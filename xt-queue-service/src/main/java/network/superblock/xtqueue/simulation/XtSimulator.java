@@ -1,18 +1,19 @@
 package network.superblock.xtqueue.simulation;
 
 import java.time.Duration;
-import java.util.HashMap;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Function;
 import network.superblock.api.xt.SimulationReport;
 import network.superblock.api.xt.SimulationReport.VoteReport;
 import network.superblock.ethereum.ChainId;
+import network.superblock.ethereum.jsonrpc.JsonRpcException;
 import network.superblock.protocol.message.TransactionRequest;
 import network.superblock.protocol.message.XtRequest;
 import network.superblock.protocol.message.vote.VoteRefusal;
 import network.superblock.protocol.planning.Planner;
+import network.superblock.service.jsonrpc.FairCalls;
 import network.superblock.service.simulation.SimulateLegRequest;
 import network.superblock.service.simulation.SimulationPurpose;
 import network.superblock.xtqueue.simulation.SimulationException.Kind;
@@ -20,6 +21,7 @@ import network.superblock.xtqueue.xt.XtReasons;
 import org.jspecify.annotations.Nullable;
 import org.springframework.stereotype.Component;
 import reactor.core.publisher.Mono;
+import reactor.core.publisher.Sinks;
 
 /**
  * Predicts whether an xT would commit, and stores nothing. A report is always about the xT: when a
@@ -29,10 +31,11 @@ import reactor.core.publisher.Mono;
 @Component
 public final class XtSimulator {
 
-  /** The queue may run this many simulations before offers, and its users as many again. */
-  public static final int AT_A_TIME = 16;
-
+  private static final int AT_A_TIME = 16;
   private static final int PER_CALLER = 8;
+
+  /** A waiting simulation holds its request. One caller may fill half of the line. */
+  private static final int WAITING = 512;
 
   /** How long a whole simulation may take, and one call to a rollup. */
   public record Timeouts(Duration simulation, Duration call) {
@@ -42,7 +45,7 @@ public final class XtSimulator {
     /** Users' rounds take turns with those of all other users. */
     Timeouts of(SimulationPurpose purpose) {
       return switch (purpose) {
-        case OFFER -> this;
+        case PLAN, OFFER -> this;
         case USER -> new Timeouts(simulation.multipliedBy(2), call.multipliedBy(2));
       };
     }
@@ -50,8 +53,8 @@ public final class XtSimulator {
 
   private final PlanningNodes nodes;
   private final Timeouts timeouts;
-  private final Places forOffers = new Places(AT_A_TIME);
-  private final Places forUsers = new Places(PER_CALLER);
+  private final FairCalls users =
+      FairCalls.withShortLine("user-simulation", AT_A_TIME, PER_CALLER, WAITING);
 
   XtSimulator(PlanningNodes nodes, Optional<Timeouts> timeouts) {
     this.nodes = nodes;
@@ -59,36 +62,50 @@ public final class XtSimulator {
   }
 
   /**
-   * Simulates an xT that the queue is about to offer. These simulations have their own capacity,
-   * here and at the planning nodes, so no user's simulation delays them.
-   */
-  public Mono<SimulationReport> beforeOffer(XtRequest xt) {
-    return within(forOffers, Requester.QUEUE, simulation -> report(xt, simulation));
-  }
-
-  /**
    * Simulates an xT for a user.
    *
    * @param caller names the user, who gets only a part of the users' capacity
-   * @param validation yields the xT; it runs only if there is room for another simulation
+   * @param validation yields the xT; it runs only in the caller's turn
    */
   public Mono<SimulationReport> simulate(String caller, Mono<XtRequest> validation) {
     return forUser(caller, simulation -> validation.flatMap(xt -> report(xt, simulation)));
   }
 
-  /** Runs a user's work within the capacity and the time of one simulation. */
+  /**
+   * Runs a user's work in that user's turn, and within the time of one simulation. It refuses the
+   * work only if the line is full or too slow. A user who hangs up frees the place.
+   */
   <T> Mono<T> forUser(String caller, Function<Simulation, Mono<T>> work) {
-    return within(forUsers, Requester.user(caller), work);
+    var limited =
+        Mono.defer(() -> work.apply(new Simulation(nodes, Requester.user(caller))))
+            .timeout(timeouts.of(SimulationPurpose.USER).simulation(), failure(Kind.TOO_SLOW));
+    return Mono.deferContextual(context -> {
+      var hungUp = Sinks.<Boolean>one();
+      var running = limited.takeUntilOther(hungUp.asMono()).contextWrite(context);
+      var hasBegun = new AtomicBoolean();
+      // A user who has waited this long needs a new deadline and a new quote.
+      var waitedTooLong =
+          Mono.delay(timeouts.simulation())
+              .filter(_ -> !hasBegun.get())
+              .switchIfEmpty(Mono.never());
+      return users
+          .run(
+              caller,
+              () -> {
+                hasBegun.set(true);
+                return running.blockOptional();
+              })
+          .timeout(waitedTooLong, failure(Kind.BUSY))
+          .onErrorResume(JsonRpcException.class, _ -> failure(Kind.BUSY))
+          .flatMap(Mono::justOrEmpty)
+          .doOnCancel(() -> {
+            var _ = hungUp.tryEmitValue(true);
+          });
+    });
   }
 
-  private <T> Mono<T> within(
-      Places places, Requester requester, Function<Simulation, Mono<T>> work) {
-    return places.take(
-        requester.name(),
-        Mono.defer(() -> work.apply(new Simulation(nodes, requester)))
-            .timeout(
-                timeouts.of(requester.purpose()).simulation(),
-                Mono.error(() -> new SimulationException(Kind.TOO_SLOW, "Try again in a moment"))));
+  private static <T> Mono<T> failure(Kind kind) {
+    return Mono.error(() -> new SimulationException(kind, "Try again in a moment"));
   }
 
   private static Mono<SimulationReport> report(XtRequest xt, Simulation simulation) {
@@ -99,35 +116,6 @@ public final class XtSimulator {
             (round, block) ->
                 SimulateLegRequest.signed(round, block, xt.transactionsOn(round.chain())))
         .map(planner -> report(xt, chains, planner));
-  }
-
-  /** Counts the running simulations of one purpose. */
-  private static final class Places {
-
-    private final int perCaller;
-    private final Map<String, Integer> taken = new HashMap<>();
-
-    Places(int perCaller) {
-      this.perCaller = perCaller;
-    }
-
-    /** The place is free again before the result is given, so the receiver can use it at once. */
-    <T> Mono<T> take(String caller, Mono<T> work) {
-      return Mono.using(() -> enter(caller), _ -> work, this::leave);
-    }
-
-    private synchronized String enter(String caller) {
-      var all = taken.values().stream().mapToInt(Integer::intValue).sum();
-      if (all >= AT_A_TIME || taken.getOrDefault(caller, 0) >= perCaller) {
-        throw new SimulationException(Kind.BUSY, "Try again in a moment");
-      }
-      taken.merge(caller, 1, Integer::sum);
-      return caller;
-    }
-
-    private synchronized void leave(String caller) {
-      taken.computeIfPresent(caller, (_, count) -> count == 1 ? null : count - 1);
-    }
   }
 
   private static SimulationReport report(XtRequest xt, List<ChainId> chains, Planner planner) {

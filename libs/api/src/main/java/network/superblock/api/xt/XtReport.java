@@ -13,7 +13,6 @@ import network.superblock.protocol.SequenceNumber;
 import network.superblock.protocol.Slot;
 import network.superblock.protocol.SuperblockNumber;
 import network.superblock.protocol.XtId;
-import network.superblock.protocol.message.slot.Lane;
 import network.superblock.protocol.queue.StatusName;
 import org.jspecify.annotations.Nullable;
 
@@ -29,8 +28,9 @@ import org.jspecify.annotations.Nullable;
  * @param hasEnded whether only a settlement rollback can still change the status
  * @param deadline the latest timestamp of a block that may hold it
  * @param reason why it was aborted or queued again last
- * @param lane how far the queue trusts it, while it is queued and may be offered
- * @param heldBack true while it is queued but waits for an earlier nonce, or for a new check
+ * @param covered whether its signers' credit covers it, while it is queued and may be offered
+ * @param heldBack true while it is queued but waits for an earlier nonce, for credit, or for a new
+ *     check
  * @param replacedBy the xT that has taken one of its nonces
  * @param blocks the accepted blocks that hold it, as far as they are known
  * @param transactions absent until the xT is decided 1: before, anyone could submit a leg alone
@@ -53,7 +53,7 @@ public record XtReport(
     List<Address> signers,
     Instant queuedAt,
     Instant deadline,
-    @Nullable Lane lane,
+    @Nullable Boolean covered,
     @Nullable Boolean heldBack,
     @Nullable XtId replacedBy,
     @Nullable XtReason reason,

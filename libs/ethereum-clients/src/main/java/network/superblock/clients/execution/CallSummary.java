@@ -4,7 +4,9 @@ import java.util.Collections;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Optional;
+import network.superblock.contracts.Revert;
 import network.superblock.ethereum.Bytes;
+import network.superblock.protocol.message.vote.VoteRefusal;
 
 /**
  * Sums up one transaction's execution. The client makes it without copying the input of any inner
@@ -32,6 +34,17 @@ public record CallSummary(
 
   public boolean failed() {
     return failure.isPresent();
+  }
+
+  /** Says why the transaction has failed. */
+  public VoteRefusal refusal(VoteRefusal.Cause cause) {
+    return refusal(cause, failure.orElse(""), output);
+  }
+
+  /** Says why any call has failed. One that ran out of gas returns no data, so the client says. */
+  public static VoteRefusal refusal(VoteRefusal.Cause cause, String clientsWords, Bytes output) {
+    var words = output.isEmpty() ? clientsWords : Revert.of(output).text();
+    return new VoteRefusal(cause, words).withRevertData(output);
   }
 
   public long calls() {

@@ -1,5 +1,6 @@
 package network.superblock.clients.execution;
 
+import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Predicate;
@@ -11,9 +12,9 @@ import network.superblock.ethereum.Hash32;
 import network.superblock.ethereum.block.BlockHeader;
 import network.superblock.ethereum.transaction.L1Fees;
 import network.superblock.ethereum.transaction.Wei;
+import network.superblock.protocol.planning.AnnouncedBlock;
 import network.superblock.protocol.queue.AccountStates;
 import network.superblock.protocol.sequencer.client.BlockAttributes;
-import network.superblock.service.simulation.AnnouncedBlock;
 import tools.jackson.databind.JsonNode;
 
 /**
@@ -74,8 +75,13 @@ public interface ExecutionClient {
    */
   List<CallSummary> trace(Payload built);
 
-  /** Traces the transaction with this index in an executed block. */
-  CallWatch.Result watch(Payload executed, int index, CallWatch watch);
+  /**
+   * Says whether these transactions, behind the deposits, run within {@code limit}. Only a client
+   * whose build holds up the next block finds out, and it does so without building them.
+   */
+  default boolean runsWithin(BlockAttributes attributes, List<Bytes> transactions, Duration limit) {
+    return true;
+  }
 
   /** Returns the attributes to expect for a block that our own clock would give {@code planned}. */
   default BlockAttributes expectedAttributes(BlockHeader parent, BlockAttributes planned) {

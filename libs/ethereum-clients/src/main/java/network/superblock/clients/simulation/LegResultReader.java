@@ -1,7 +1,6 @@
 package network.superblock.clients.simulation;
 
 import static network.superblock.protocol.message.vote.VoteRefusal.Cause.EXECUTION_FAILED;
-import static network.superblock.protocol.message.vote.VoteRefusal.Cause.MAILBOX_FAILED;
 
 import java.util.ArrayList;
 import java.util.List;
@@ -9,12 +8,11 @@ import java.util.Optional;
 import java.util.function.BiFunction;
 import network.superblock.clients.execution.CallSummary;
 import network.superblock.clients.execution.CallWatch;
+import network.superblock.clients.execution.ExecutedTransaction;
 import network.superblock.clients.execution.TracedTransaction;
 import network.superblock.contracts.MailboxView;
 import network.superblock.contracts.MailboxView.MissingRead;
-import network.superblock.contracts.Revert;
 import network.superblock.ethereum.Bytes;
-import network.superblock.ethereum.block.ContractLog;
 import network.superblock.protocol.mailbox.MailboxAccess;
 import network.superblock.protocol.mailbox.MailboxAccess.Consumed;
 import network.superblock.protocol.mailbox.MailboxAccess.Written;
@@ -61,11 +59,6 @@ public final class LegResultReader {
         leg.stream().mapToLong(it -> it.inputBytes() + it.output().size()).sum());
   }
 
-  /** Describes a failed {@code begin} or {@code end}. */
-  public static VoteRefusal mailboxFailed(CallSummary call) {
-    return refusal(MAILBOX_FAILED, call.failure().orElse(""), call.output());
-  }
-
   /** Reads the leg's transactions up to the first one that misses a message or fails. */
   public SimulationResult read(List<TracedTransaction> leg) {
     for (index = 0; index < leg.size(); index++) {
@@ -77,14 +70,19 @@ public final class LegResultReader {
     return new Succeeded(accesses);
   }
 
-  /** Reads a leg of one transaction from its logs or its revert data alone. */
-  SimulationResult readUntraced(CallSummary summary, List<ContractLog> logs) {
-    return summary.failed()
-        ? mailbox
+  /** Reads a leg from its logs, or from the revert data of its first failed transaction. */
+  SimulationResult readUntraced(List<ExecutedTransaction> leg) {
+    for (index = 0; index < leg.size(); index++) {
+      var summary = leg.get(index).summary();
+      if (summary.failed()) {
+        return mailbox
             .missingReadIn(summary.output())
             .map(this::waiting)
-            .orElseGet(() -> reverted(summary))
-        : new Succeeded(mailbox.accessesOf(logs));
+            .orElseGet(() -> reverted(summary));
+      }
+      accesses.addAll(mailbox.accessesOf(leg.get(index).logs()));
+    }
+    return new Succeeded(accesses);
   }
 
   /** Returns the leg's result if it ends with this transaction. */
@@ -114,7 +112,7 @@ public final class LegResultReader {
   }
 
   private SimulationResult reverted(CallSummary summary) {
-    return failed(refusal(EXECUTION_FAILED, summary.failure().orElse(""), summary.output()));
+    return failed(summary.refusal(EXECUTION_FAILED));
   }
 
   /** Returns the leg's result if a {@code read} of this transaction failed. */
@@ -132,10 +130,12 @@ public final class LegResultReader {
           mailbox
               .missingReadIn(output)
               .map(this::waiting)
-              .or(() ->
-                  Optional.of(
-                      failed(refusal(EXECUTION_FAILED, "a read failed: " + reason, output))));
+              .or(() -> Optional.of(failed(readFailed(reason, output))));
     };
+  }
+
+  private static VoteRefusal readFailed(String reason, Bytes output) {
+    return CallSummary.refusal(EXECUTION_FAILED, "a read failed: " + reason, output);
   }
 
   private SimulationResult waiting(MissingRead miss) {
@@ -156,11 +156,5 @@ public final class LegResultReader {
 
   private static long consumed(List<MailboxAccess> accesses) {
     return accesses.stream().filter(Consumed.class::isInstance).count();
-  }
-
-  /** A call that ran out of gas returns no data, so only the client can say why. */
-  private static VoteRefusal refusal(VoteRefusal.Cause cause, String clientsWords, Bytes output) {
-    var words = output.isEmpty() ? clientsWords : Revert.of(output).text();
-    return new VoteRefusal(cause, words).withRevertData(output);
   }
 }

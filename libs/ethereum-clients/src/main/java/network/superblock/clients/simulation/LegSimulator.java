@@ -7,6 +7,7 @@ import static network.superblock.protocol.message.vote.VoteRefusal.Cause.NONCE_T
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.SortedSet;
 import network.superblock.clients.execution.ExecutedTransaction;
 import network.superblock.clients.execution.TracedTransaction;
 import network.superblock.clients.execution.rpc.BlockSimulation;
@@ -14,6 +15,8 @@ import network.superblock.clients.execution.rpc.BlockSimulation.Call;
 import network.superblock.contracts.MailboxContract;
 import network.superblock.contracts.MailboxView;
 import network.superblock.ethereum.Address;
+import network.superblock.ethereum.Bytes;
+import network.superblock.ethereum.ChainId;
 import network.superblock.ethereum.Hash32;
 import network.superblock.ethereum.transaction.Transaction;
 import network.superblock.ethereum.transaction.TransactionDecoder;
@@ -22,7 +25,9 @@ import network.superblock.ethereum.transaction.Wei;
 import network.superblock.protocol.XtId;
 import network.superblock.protocol.block.ResultRoom;
 import network.superblock.protocol.mailbox.CoordinatorCost;
+import network.superblock.protocol.mailbox.MailboxMessage;
 import network.superblock.protocol.message.vote.VoteRefusal;
+import network.superblock.protocol.planning.AnnouncedBlock;
 import network.superblock.protocol.planning.Round;
 import network.superblock.protocol.planning.SimulatedLeg;
 import network.superblock.protocol.planning.SimulatedLeg.CallResult;
@@ -34,7 +39,7 @@ import network.superblock.service.simulation.SimulateLegRequest;
  * Runs one round of a leg on an execution client. Nobody signs {@code begin}, and the client stores
  * nothing. A leg of one transaction needs a single {@code eth_simulateV1}. Any other leg is traced,
  * one transaction after the other, so that it stops at the end of its budget. So is a leg that the
- * client refuses to simulate, because only a trace says why. See docs/protocol.md, "Simulation".
+ * client refuses to simulate, because only a trace says why. See docs/protocol.md, "Screening".
  */
 public final class LegSimulator {
 
@@ -98,12 +103,11 @@ public final class LegSimulator {
     return block
         .runUntraced(List.of(begin(), call))
         .filter(both -> !both.getFirst().summary().failed())
-        .map(List::getLast)
+        .map(both -> List.of(both.getLast()))
         .map(ran ->
-            LegResultReader.overBudget(List.of(ran.summary()))
+            LegResultReader.overBudget(List.of(ran.getFirst().summary()))
                 .map(LegSimulator::refused)
-                .orElseGet(() ->
-                    answer(reader.readUntraced(ran.summary(), ran.logs()), List.of(ran), false)));
+                .orElseGet(() -> answer(reader.readUntraced(ran), ran, false)));
   }
 
   /** Executes the leg up to its first failed transaction. */
@@ -130,18 +134,25 @@ public final class LegSimulator {
       case BlockSimulation.Invalid(var reason) ->
           Optional.of(new VoteRefusal(MAILBOX_FAILED, reason));
       case BlockSimulation.Ran(var ran) ->
-          ran.summary().failure().map(_ -> LegResultReader.mailboxFailed(ran.summary()));
+          ran.summary().failure().map(_ -> ran.summary().refusal(MAILBOX_FAILED));
     };
   }
 
   private Call begin() {
-    var partners = round.partners();
-    var input =
-        MailboxContract.begin(leg.block().number(), new XtId(Hash32.ZERO), partners, round.inbox());
-    var gas = CoordinatorCost.beginGasLimit(partners.size(), round.inbox());
+    var nameless = new XtId(Hash32.ZERO);
+    return begin(leg.block(), mailbox.mailbox(), nameless, round.partners(), round.inbox());
+  }
+
+  static Call begin(
+      AnnouncedBlock block,
+      Address mailbox,
+      XtId xt,
+      SortedSet<ChainId> partners,
+      List<MailboxMessage> inbox) {
+    var input = MailboxContract.begin(block.number(), xt, partners, inbox);
+    var gas = CoordinatorCost.beginGasLimit(partners.size(), inbox);
     return new Call(
-        leg.block().coordinator(),
-        Transaction.call(0, gas, Wei.ZERO, Wei.ZERO, mailbox.mailbox(), input));
+        block.coordinator(), Transaction.call(0, gas, Wei.ZERO, Wei.ZERO, mailbox, input));
   }
 
   /** Adds a transaction to {@code executed}, or says why no block would allow it. */
@@ -187,13 +198,18 @@ public final class LegSimulator {
     if (body.nonce() < next) {
       return invalid("nonce too low: " + nonces);
     }
+    return toFees(body, leg.block().baseFee())
+        .<Validity>map(Refused::new)
+        .orElseGet(() -> funded(sender, body));
+  }
+
+  static Optional<VoteRefusal> toFees(Transaction body, Wei baseFee) {
     if (body.tipCap().compareTo(body.feeCap()) > 0) {
-      return invalid("max priority fee per gas higher than max fee per gas");
+      return Optional.of(invalid("max priority fee per gas higher than max fee per gas").refusal());
     }
-    var baseFee = leg.block().baseFee();
     return body.feeCap().compareTo(baseFee) < 0
-        ? invalid("max fee per gas less than block base fee: " + baseFee)
-        : funded(sender, body);
+        ? Optional.of(invalid("max fee per gas less than block base fee: " + baseFee).refusal())
+        : Optional.empty();
   }
 
   private Validity funded(Address sender, Transaction body) {
@@ -204,7 +220,11 @@ public final class LegSimulator {
           "insufficient funds for gas * price + value: address %s have %s want %s"
               .formatted(sender, balance, body.maxCost()));
     }
-    return new Valid(new Call(sender, body.withGasLimit(Math.min(body.gasLimit(), MOST_GAS))));
+    return new Valid(capped(sender, body));
+  }
+
+  static Call capped(Address sender, Transaction body) {
+    return new Call(sender, body.withGasLimit(Math.min(body.gasLimit(), MOST_GAS)));
   }
 
   private SimulatedLeg answer(
@@ -212,7 +232,7 @@ public final class LegSimulator {
     if (!(result instanceof SimulationResult.Succeeded)) {
       return new SimulatedLeg(result, List.of(), isTraced);
     }
-    var unpaid = toTips(executed.stream().map(each -> each.summary().gasUsed()).toList());
+    var unpaid = toTips(leg.block(), round.partners(), round.inbox(), leg.transactions(), executed);
     if (unpaid.isPresent()) {
       return new SimulatedLeg(new SimulationResult.Failed(unpaid.get()), List.of(), isTraced);
     }
@@ -227,18 +247,19 @@ public final class LegSimulator {
     return new SimulatedLeg(result, results, isTraced);
   }
 
-  private Optional<VoteRefusal> toTips(List<Long> gasUsed) {
-    var prices = leg.block();
-    if (!prices.requiresTips() || leg.transactions().isEmpty()) {
+  /** Checks the tips of a leg that has succeeded. A leg of unsigned calls owes none. */
+  static Optional<VoteRefusal> toTips(
+      AnnouncedBlock prices,
+      SortedSet<ChainId> partners,
+      List<MailboxMessage> inbox,
+      List<Bytes> signed,
+      List<? extends ExecutedTransaction> executed) {
+    if (!prices.requiresTips() || signed.isEmpty()) {
       return Optional.empty();
     }
+    var gasUsed = executed.stream().map(each -> each.summary().gasUsed()).toList();
     return CoordinatorCost.checkTips(
-        round.partners().size(),
-        round.inbox(),
-        leg.transactions(),
-        gasUsed,
-        prices.baseFee(),
-        prices.l1Fees());
+        partners.size(), inbox, signed, gasUsed, prices.baseFee(), prices.l1Fees());
   }
 
   /** An unsigned call has no hash yet, so it gets the hash zero. */
@@ -253,7 +274,7 @@ public final class LegSimulator {
   }
 
   /** No trace could change such an answer, so it counts as traced. */
-  private static SimulatedLeg refused(VoteRefusal refusal) {
+  static SimulatedLeg refused(VoteRefusal refusal) {
     return new SimulatedLeg(new SimulationResult.Failed(refusal), List.of(), true);
   }
 }

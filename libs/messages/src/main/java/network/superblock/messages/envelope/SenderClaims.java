@@ -12,9 +12,7 @@ import network.superblock.protocol.message.BlockRequest;
 import network.superblock.protocol.message.BlockVerdict;
 import network.superblock.protocol.message.CandidateBlock;
 import network.superblock.protocol.message.FinalityReport;
-import network.superblock.protocol.message.IdleReport;
 import network.superblock.protocol.message.L2Block;
-import network.superblock.protocol.message.MailboxRecord;
 import network.superblock.protocol.message.PreconfirmationRecord;
 import network.superblock.protocol.message.ProtocolMessage;
 import network.superblock.protocol.message.RewindReport;
@@ -84,8 +82,6 @@ final class SenderClaims {
     return switch (message) {
       case Vote m -> Optional.of(m.from());
       case VoteWithdrawn m -> Optional.of(m.from());
-      case IdleReport m -> Optional.of(m.from());
-      case MailboxRecord m -> Optional.of(m.source());
       case L2Block m -> Optional.of(m.chain());
       case CandidateBlock m -> Optional.of(m.block().chain());
       case RewindReport m -> Optional.of(m.chain());

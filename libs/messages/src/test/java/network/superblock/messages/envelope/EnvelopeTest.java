@@ -112,7 +112,7 @@ class EnvelopeTest {
     var signed = sequencerA.sign(Topic.VOTE, vote);
     var other = sequencerA.sign(Topic.VOTE, Samples.named("vote-abort"));
 
-    assertRefused(signed.with(EnvelopeHeader.MESSAGE_TYPE, "circ_message"), Fault.NOT_ALLOWED_HERE);
+    assertRefused(signed.with(EnvelopeHeader.MESSAGE_TYPE, "l2_block"), Fault.NOT_ALLOWED_HERE);
     assertRefused(signed.with(EnvelopeHeader.SENDER, SEQUENCER_B.id()), Fault.UNKNOWN_KEY);
     assertRefused(
         signed.with(EnvelopeHeader.KEY_ID, KEY_B.address().toString()), Fault.UNKNOWN_KEY);
@@ -169,7 +169,9 @@ class EnvelopeTest {
                     ballot.digests(),
                     MailboxRoots.EMPTY,
                     ballot.bundle(),
+                    ballot.plan(),
                     ballot.signature())),
+            vote.with(Samples.withPlan(ballot, Samples.hash(1))),
             vote.with(ballot.signed(Bytes.of((byte) 1))))) {
       assertRefused(sequencerA.sign(Topic.VOTE, bad), Fault.BAD_SIGNATURE);
     }

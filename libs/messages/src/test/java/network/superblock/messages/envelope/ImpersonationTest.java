@@ -46,7 +46,7 @@ class ImpersonationTest {
 
   @ParameterizedTest
   @ValueSource(
-      strings = {"vote-commit", "circ_message", "l2_block", "l2_block_request", "preconf_txlist"})
+      strings = {"vote-commit", "vote_withdrawn", "l2_block", "l2_block_request", "preconf_txlist"})
   void refusesASequencerThatSpeaksForAnotherChain(String name) {
     var message = Samples.named(name);
     var topic =
@@ -94,8 +94,8 @@ class ImpersonationTest {
   void refusesSignedGarbageAndAValueOfAnotherTypeOrSender() {
     var key = RecordKey.of(Samples.A);
     assertRefused(signedByA(key, Bytes.fromHex("ffff")), Fault.MALFORMED);
-    var circ = MessageCodec.encode(SEQUENCER_A, Samples.circMessage());
-    assertRefused(signedByA(key, circ), Fault.HEADER_MISMATCH);
+    var withdrawal = MessageCodec.encode(SEQUENCER_A, Samples.named("vote_withdrawn"));
+    assertRefused(signedByA(key, withdrawal), Fault.HEADER_MISMATCH);
     var fromB = MessageCodec.encode(SEQUENCER_B, vote);
     assertRefused(signedByA(key, fromB), Fault.HEADER_MISMATCH);
   }

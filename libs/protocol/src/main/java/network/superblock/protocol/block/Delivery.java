@@ -59,7 +59,7 @@ record Delivery(SortedMap<InstanceId, BundleProgress.Lost> held, List<BlockVerdi
       var places =
           IntStream.range(0, ids.size()).filter(i -> holds.contains(ids.get(i))).boxed().toList();
       if (!places.isEmpty()) {
-        var rest = new Bundle(places.stream().map(xts::get).toList(), owed.bundle().inTurn());
+        var rest = Bundle.of(places.stream().map(xts::get).toList());
         held.put(
             each.getKey(), new BundleProgress.Lost(rest, owed.digests().at(places), block.hash()));
       }

@@ -9,7 +9,7 @@ import java.util.List;
  */
 public final class InboxLimits {
 
-  /** Each message costs another trial, and reading them all must fit a leg's budget of gas. */
+  /** Each message may cost the planner a round, and all reads must fit a leg's budget of gas. */
   public static final int MAX_MESSAGES = 32;
 
   /** The most bytes that the labels and the data of all messages may have together. */

@@ -1,21 +1,30 @@
 package network.superblock.protocol.message;
 
 import java.util.Collection;
+import java.util.Collections;
 import java.util.List;
+import java.util.SortedMap;
 import java.util.SortedSet;
+import java.util.TreeMap;
 import network.superblock.ethereum.ChainId;
 import network.superblock.ethereum.Hash32;
 import network.superblock.ethereum.abi.AbiWord;
 import network.superblock.ethereum.hash.Keccak256;
 import network.superblock.protocol.XtId;
+import network.superblock.protocol.mailbox.MailboxFold;
+import network.superblock.protocol.mailbox.MailboxMessage;
 
 /**
- * The xTs that one instance runs, in the order of their execution. They all name the same rollups.
- * See docs/protocol.md, "Bundles".
+ * The xTs that one instance runs, in the order of their execution, and their plan. They all name
+ * the same rollups. A plan is a prediction, and sequencers trust none of it. See docs/protocol.md,
+ * "Plans".
  *
- * @param inTurn whether each xT sends its messages only after the earlier ones have succeeded
+ * @param messages for each xT all its messages, each one written before it is read
+ * @param bases for each rollup the {@link #baseOf state} on which the planner ran its legs. On any
+ *     other state the plan is stale, and it is no xT's fault if the plan does not hold
  */
-public record Bundle(List<XtRequest> xts, boolean inTurn) {
+public record Bundle(
+    List<XtRequest> xts, List<List<MailboxMessage>> messages, SortedMap<ChainId, Hash32> bases) {
 
   /** Readers refuse a bundle of more xTs. */
   public static final int MAX_SIZE = 1024;
@@ -25,14 +34,25 @@ public record Bundle(List<XtRequest> xts, boolean inTurn) {
       throw new IllegalArgumentException("a bundle has 1 to " + MAX_SIZE + " xTs");
     }
     xts = List.copyOf(xts);
+    messages = messages.stream().map(List::copyOf).toList();
+    bases = Collections.unmodifiableSortedMap(new TreeMap<>(bases));
     var chains = xts.getFirst().chains();
     if (!xts.stream().allMatch(xt -> xt.chains().equals(chains))) {
       throw new IllegalArgumentException("the xTs of a bundle must name the same rollups");
     }
+    if (messages.size() != xts.size() || !chains.containsAll(bases.keySet())) {
+      throw new IllegalArgumentException("the plan does not fit the bundle's xTs and rollups");
+    }
   }
 
+  /** Makes a bundle whose plan has no message and names no state. */
+  public static Bundle of(List<XtRequest> xts) {
+    return new Bundle(xts, Collections.nCopies(xts.size(), List.of()), new TreeMap<>());
+  }
+
+  /** Makes a bundle whose plan has no message and names no state. */
   public static Bundle of(XtRequest... xts) {
-    return new Bundle(List.of(xts), false);
+    return of(List.of(xts));
   }
 
   public List<XtId> ids() {
@@ -56,6 +76,15 @@ public record Bundle(List<XtRequest> xts, boolean inTurn) {
     return xts.getFirst().concerns(chain);
   }
 
+  /**
+   * Lists the messages that {@code begin} delivers on a rollup to the xT at this place, 0 first.
+   */
+  public List<MailboxMessage> inboxOf(int place, ChainId chain) {
+    return messages.get(place).stream()
+        .filter(message -> message.header().destination().equals(chain))
+        .toList();
+  }
+
   /** Names the bundle's rollups and its xTs in order. Each vote for the bundle signs it. */
   public Hash32 hash() {
     return hashOf(chains(), ids());
@@ -66,6 +95,35 @@ public record Bundle(List<XtRequest> xts, boolean inTurn) {
     var hasher = new Keccak256().update(AbiWord.of(chains.size()).bytes());
     chains.stream().sorted().forEach(chain -> hasher.update(AbiWord.of(chain).bytes()));
     xts.forEach(xt -> hasher.update(xt.hash().bytes()));
+    return Hash32.of(hasher.digest());
+  }
+
+  /**
+   * Names all messages in their order, and the xT of each. It is zero if there is none. Each vote
+   * for the bundle signs it, or a publisher could show each rollup of a ring another order.
+   */
+  public Hash32 planHash() {
+    var hash = Hash32.ZERO;
+    for (var place = 0; place < messages.size(); place++) {
+      for (var message : messages.get(place)) {
+        var placed = Keccak256.hash(hash.bytes().concat(AbiWord.of(place).bytes()));
+        hash = MailboxFold.fold(placed, message);
+      }
+    }
+    return hash;
+  }
+
+  /**
+   * Names the state on which a rollup runs a bundle.
+   *
+   * @param timestamp the block's, in seconds since 1970
+   * @param randomness the block's {@code prevrandao}
+   * @param draft the xTs that have committed for this block before the bundle, in order
+   */
+  public static Hash32 baseOf(Hash32 parent, long timestamp, Hash32 randomness, List<XtId> draft) {
+    var hasher = new Keccak256().update(parent.bytes()).update(AbiWord.of(timestamp).bytes());
+    hasher.update(randomness.bytes());
+    draft.forEach(xt -> hasher.update(xt.hash().bytes()));
     return Hash32.of(hasher.digest());
   }
 }

@@ -85,17 +85,12 @@ public sealed interface SlotRecord extends ProtocolMessage {
       xts = List.copyOf(xts);
     }
 
-    /** Says whether the xTs just run again. A 0 counts against an xT only if it ran alone. */
+    /**
+     * Says whether the xTs just run again. A 0 counts against an xT only if it ran alone, on the
+     * state for which it was planned.
+     */
     public boolean putsOff() {
-      return xts.size() > 1 && !decision.isCommit();
-    }
-
-    /** Lists the xTs that have wasted the instance's time through their own fault. */
-    public List<XtId> culprits() {
-      if (!(decision instanceof Decision.Abort abort) || !abort.isCausedByAnXt()) {
-        return List.of();
-      }
-      return putsOff() ? abort.blamed() : xts;
+      return decision instanceof Decision.Abort abort && (xts.size() > 1 || abort.isForStalePlan());
     }
   }
 

@@ -10,14 +10,6 @@ import network.superblock.protocol.VoteNumber;
  * SlotRecord.VoteReleased}.
  *
  * @param number every vote up to this one is withdrawn, also one that is read later
- * @param isForRevision a peer has revised a message, so the bundle need not be too large
  */
-public record VoteWithdrawn(
-    InstanceId instance, ChainId from, VoteNumber number, boolean isForRevision)
-    implements ProtocolMessage {
-
-  /** Makes a withdrawal for a block that is due, or after a restart. */
-  public VoteWithdrawn(InstanceId instance, ChainId from, VoteNumber number) {
-    this(instance, from, number, false);
-  }
-}
+public record VoteWithdrawn(InstanceId instance, ChainId from, VoteNumber number)
+    implements ProtocolMessage {}

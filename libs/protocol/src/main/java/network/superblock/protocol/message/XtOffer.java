@@ -1,48 +1,19 @@
 package network.superblock.protocol.message;
 
-import java.time.Instant;
-import java.util.Comparator;
-import java.util.List;
-import network.superblock.ethereum.Address;
+import network.superblock.protocol.InstanceId;
 import network.superblock.protocol.Slot;
-import network.superblock.protocol.XtId;
-import network.superblock.protocol.message.slot.Lane;
 
 /**
- * The queue offers an xT for one slot; the publisher starts it or not.
+ * The queue offers a planned bundle, and the publisher starts it or not. See docs/protocol.md, P2.
  *
- * @param slot the slot of the log, already open when the queue made the offer
- * @param attempt how often the xT was started before, which reveals a late or repeated offer
- * @param id the request's identity
- * @param rank its priority in the queue: the lowest starts first
- * @param queuedAt when the xT first entered the queue
- * @param expiresAt it must not start after this time
- * @param signers the wallets that signed it: their later xTs must not overtake it
- * @param lane how far the queue trusts it
+ * @param earliest the first instance whose start the queue had not read. The offer is void in any
+ *     other slot, and once this instance or a later one has started on one of its rollups. So a
+ *     late or repeated offer starts nothing. The leader does not check that it has come this far: a
+ *     queue that names a later instance gains only what a second offer would give it
  */
-public record XtOffer(
-    Slot slot,
-    int attempt,
-    XtRequest xt,
-    XtId id,
-    long rank,
-    Instant queuedAt,
-    Instant expiresAt,
-    List<Address> signers,
-    Lane lane)
-    implements ProtocolMessage {
+public record XtOffer(InstanceId earliest, Bundle bundle) implements ProtocolMessage {
 
-  /** Orders by rank, then by id. */
-  public static final Comparator<XtOffer> BY_RANK =
-      Comparator.comparingLong(XtOffer::rank).thenComparing(XtOffer::id);
-
-  public XtOffer {
-    if (!xt.id().equals(id)) {
-      throw new IllegalArgumentException("xT id does not match: " + id);
-    }
-    if (attempt < 0) {
-      throw new IllegalArgumentException("attempt must not be negative");
-    }
-    signers = List.copyOf(signers);
+  public Slot slot() {
+    return earliest.slot();
   }
 }

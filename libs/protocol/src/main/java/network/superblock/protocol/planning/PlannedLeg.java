@@ -28,10 +28,15 @@ final class PlannedLeg {
   private Optional<Run> last = Optional.empty();
 
   /** A failed round shows no writes, so the earlier ones stay. */
-  private List<MailboxMessage> written = List.of();
+  private List<MailboxMessage> written;
 
   private int rounds;
   private boolean isTraced;
+
+  /** Starts with a guess at what the leg writes. */
+  PlannedLeg(List<MailboxMessage> seeds) {
+    this.written = seeds;
+  }
 
   void ran(Round round, SimulatedLeg answer) {
     var result =
@@ -88,6 +93,10 @@ final class PlannedLeg {
   /** Returns the result of the last round, if it is of this kind. */
   <R extends SimulationResult> Optional<R> ended(Class<R> kind) {
     return last.map(Run::result).filter(kind::isInstance).map(kind::cast);
+  }
+
+  List<MailboxMessage> written() {
+    return written;
   }
 
   List<MailboxMessage> writtenTo(ChainId peer) {

@@ -25,7 +25,7 @@ import network.superblock.protocol.scp.SimulationResult.Succeeded;
 /**
  * Finds the messages of one xT, or the reason why it cannot commit. The caller runs each {@link
  * #next} round on that rollup's planning node, always in the same block, and passes the answer in.
- * Confined to one thread. See docs/protocol.md, "Simulation".
+ * Confined to one thread. See docs/protocol.md, "Screening".
  *
  * <p>A leg runs again whenever its partners have written something else than it last got. Rounds
  * are cheap because they show only logs and revert data. But a contract can hide a missed {@code
@@ -52,18 +52,27 @@ public final class Planner {
 
   /** Plans an xT on these rollups. It saves a round if the leg that writes first is the first. */
   public Planner(List<ChainId> chains) {
-    chains.forEach(this::runAgain);
+    this(chains, List.of());
+  }
+
+  /** Starts from the messages of an earlier plan. Those that still hold save their rounds. */
+  public Planner(List<ChainId> chains, List<MailboxMessage> seeds) {
+    for (var chain : chains) {
+      var own = seeds.stream().filter(it -> it.header().source().equals(chain));
+      legs.put(chain, new PlannedLeg(own.toList()));
+      turns.add(chain);
+    }
   }
 
   /** Has a leg run whose calls have changed. A rollup that had no leg yet joins the xT. */
   public void runAgain(ChainId chain) {
-    legs.computeIfAbsent(chain, _ -> new PlannedLeg()).forgetLastRound();
+    legs.computeIfAbsent(chain, _ -> new PlannedLeg(List.of())).forgetLastRound();
     turns.add(chain);
   }
 
   /** Returns the round to run now; empty when the planning is over. */
   public Optional<Round> next() {
-    if (turns.stream().anyMatch(chain -> overBudget(chain).isPresent())) {
+    if (isOverBudget()) {
       return Optional.empty();
     }
     return first(this::isStale)
@@ -91,7 +100,17 @@ public final class Planner {
     return legs.values().stream().flatMap(leg -> leg.writtenTo(chain).stream()).toList();
   }
 
-  private boolean isStale(ChainId chain) {
+  boolean isOverBudget() {
+    return turns.stream().anyMatch(chain -> overBudget(chain).isPresent());
+  }
+
+  /** Says whether some transaction may have caught a miss, which only a trace would show. */
+  boolean hasTransactionWithoutMessage() {
+    return legs.values().stream().anyMatch(PlannedLeg::hasTransactionWithoutMessage);
+  }
+
+  /** Says whether the leg has not run yet with all that its partners last wrote. */
+  boolean isStale(ChainId chain) {
     return leg(chain).last().filter(run -> run.round().inbox().equals(inboxOf(chain))).isEmpty();
   }
 
@@ -164,12 +183,27 @@ public final class Planner {
     return read.toList().equals(leg(writer).writtenTo(reader));
   }
 
-  private Optional<AbortReason> cycle() {
-    var accesses =
+  private MessageOrder order() {
+    return MessageOrder.of(
         legs.values().stream()
             .flatMap(leg -> leg.ended(Succeeded.class).stream())
-            .map(Succeeded::accesses);
-    return MessageOrder.neverWritten(accesses.toList())
+            .map(Succeeded::accesses)
+            .toList());
+  }
+
+  /** Lists the messages, each written before it is read. The xT must have no objection. */
+  public List<MailboxMessage> messages() {
+    return order().written();
+  }
+
+  /** Lists what the legs last wrote, which seeds the xT's next plan. */
+  public List<MailboxMessage> seeds() {
+    return legs.values().stream().flatMap(leg -> leg.written().stream()).toList();
+  }
+
+  private Optional<AbortReason> cycle() {
+    return order()
+        .neverWritten()
         .map(MailboxMessage::header)
         .map(it -> new AbortReason.VotedDown(it.destination(), VoteRefusal.waitingFor(it)));
   }

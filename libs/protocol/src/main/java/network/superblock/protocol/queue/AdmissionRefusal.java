@@ -29,8 +29,6 @@ public enum AdmissionRefusal {
   NONCE_TAKEN,
   /** A waiting xT holds a nonce, and the tip is not 10 % higher. */
   REPLACEMENT_UNDERPRICED,
-  /** Too many xTs of a signer have failed lately. */
-  SIGNER_BANNED,
   QUEUE_FULL,
   /** One of the signers has too many xTs waiting. */
   SIGNER_LIMIT,

@@ -15,7 +15,6 @@ import java.util.Optional;
 import java.util.Set;
 import network.superblock.ethereum.transaction.Wei;
 import network.superblock.protocol.XtId;
-import network.superblock.protocol.message.slot.Lane;
 
 /**
  * Knows which xT holds which nonce, as far as one transaction has loaded that. It decides whether
@@ -209,63 +208,58 @@ public final class NonceBook {
   /**
    * Decides whether an xT may be offered, and remembers that for the xTs behind it.
    *
-   * @param lane the lane that its signers have earned
+   * @param hasCredit whether its signers' credit covers it
    */
   public Clearance clear(
       XtId xt,
       List<NonceUse> uses,
-      Lane lane,
+      boolean hasCredit,
       AccountStates accounts,
       Instant queuedAt,
       Instant now) {
     var later = now.plus(waitAt(Duration.between(queuedAt, now)));
-    Clearance clearance = new Clearance.Ready(lane);
-    for (var use : firstOfEachAccount(uses)) {
-      if (clearance instanceof Clearance.Ready(var sofar)) {
-        clearance = clear(use, sofar, accounts, later, now);
-      }
-    }
-    // A lower lane may make it wait for an account that has passed in a higher one.
-    if (clearance instanceof Clearance.Ready(var lower) && lower != lane) {
-      return clear(xt, uses, lower, accounts, queuedAt, now);
-    }
+    var firsts = firstOfEachAccount(uses);
+    // If an ordinary transaction has used a nonce meanwhile, the screening ends the xT.
+    var isCovered = hasCredit && firsts.stream().noneMatch(use -> isUsed(use, accounts));
+    var clearance =
+        firsts.stream()
+            .map(use -> clear(use, isCovered, accounts, later, now))
+            .filter(Clearance.HeldBack.class::isInstance)
+            .findFirst()
+            .orElse(new Clearance.Ready(isCovered));
     cleared.put(xt, clearance);
     return clearance;
   }
 
   private Clearance clear(
-      NonceUse use, Lane lane, AccountStates accounts, Instant later, Instant now) {
-    var ready = new Clearance.Ready(lane);
+      NonceUse use, boolean isCovered, AccountStates accounts, Instant later, Instant now) {
+    var ready = new Clearance.Ready(isCovered);
     var heldBack = new Clearance.HeldBack(later);
     var next = accounts.stateOf(use.account()).map(AccountStates.State::nonce);
     if (next.isPresent() && use.nonce() <= next.get()) {
-      // If an ordinary transaction has used the nonce meanwhile, the simulation ends the xT.
-      return use.nonce() == next.get() ? ready : new Clearance.Ready(Lane.NEWCOMER);
+      return ready;
     }
     var before = holderOf(use.account(), use.nonce() - 1);
     if (before.isEmpty()) {
       return next.isPresent() ? heldBack : ready;
     }
-    // A simulation runs on the newest block, so it cannot follow an xT that is in no block yet.
-    var isSimulated = lane == Lane.NEWCOMER;
+    // A screening runs on the newest block, so it cannot follow an xT that is in no block yet.
     return switch (stageOf(before.get())) {
       case LEAVING -> heldBack;
-      case COMMITTED -> isSimulated && next.isPresent() ? heldBack : ready;
-      case STARTED -> isSimulated ? heldBack : ready;
-      case OFFERED -> isSimulated || !isTrusted(clearanceOf(before.get())) ? heldBack : ready;
-      case ENTERING, WAITING ->
+      case COMMITTED -> isCovered || next.isEmpty() ? ready : heldBack;
+      case STARTED -> isCovered ? ready : heldBack;
+      case ENTERING, WAITING, OFFERED ->
           switch (clearanceOf(before.get())) {
             // Both are checked in the same round, so a long row of xTs starts all at once.
             case Clearance.HeldBack first -> first.checkAt().isAfter(now) ? first : heldBack;
-            // Each lane is ranked apart, so it must stay in the lane of the xT before it.
-            case Clearance.Ready first ->
-                !isTrusted(first) || lane.isBelow(first.lane()) ? heldBack : first;
+            // The tail is ranked apart, so a covered xT could overtake an xT of the tail.
+            case Clearance.Ready first -> isCovered && first.covered() ? ready : heldBack;
           };
     };
   }
 
-  private static boolean isTrusted(Clearance clearance) {
-    return clearance instanceof Clearance.Ready(var lane) && lane != Lane.NEWCOMER;
+  private static boolean isUsed(NonceUse use, AccountStates accounts) {
+    return accounts.stateOf(use.account()).filter(it -> use.nonce() < it.nonce()).isPresent();
   }
 
   /** The longer an xT has waited, the less often the queue asks its sequencers. */

@@ -3,7 +3,7 @@ package network.superblock.protocol.queue;
 import java.time.Duration;
 
 /**
- * How many xTs of each lane the queue keeps in front of the publisher.
+ * How many covered xTs the queue keeps in front of the publisher, and how many others.
  *
  * @param maxOffers how many offers may be open at a time
  * @param maxPerChain how many of them may touch one chain: enough to keep it busy, few enough that

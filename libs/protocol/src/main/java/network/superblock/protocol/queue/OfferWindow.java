@@ -7,33 +7,21 @@ import java.util.Collections;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
-import java.util.Set;
 import java.util.SortedSet;
 import java.util.TreeMap;
 import java.util.TreeSet;
-import java.util.function.Predicate;
 import network.superblock.ethereum.ChainId;
 import network.superblock.protocol.XtId;
-import network.superblock.protocol.message.slot.Lane;
 
 /**
- * Tracks the open offers of one lane and spreads them over the chains, so that xTs for busy chains
- * do not crowd out the others. See docs/protocol.md, "The publisher".
+ * Tracks open offers and spreads them over the chains, so that xTs for busy chains do not crowd out
+ * the others. See docs/protocol.md, "The queue".
  */
 public final class OfferWindow {
 
-  /**
-   * A waiting xT that may run in the slot.
-   *
-   * @param wasOffered whether it has had an offer since it got this lane
-   */
+  /** A waiting xT that may run in the slot. */
   public record WaitingXt(
-      XtId id,
-      long rank,
-      SortedSet<ChainId> chains,
-      Instant queuedAt,
-      Lane lane,
-      boolean wasOffered) {
+      XtId id, long rank, SortedSet<ChainId> chains, Instant queuedAt, boolean covered) {
 
     /** Orders by rank, then by id. */
     public static final Comparator<WaitingXt> BY_RANK =
@@ -71,11 +59,6 @@ public final class OfferWindow {
     return openOffers.size();
   }
 
-  /** Counts the open offers for exactly these chains. */
-  int sizeOf(Set<ChainId> chains) {
-    return (int) openOffers.values().stream().filter(chains::equals).count();
-  }
-
   /** Returns the chains that have room for one more offer; none when the window is full. */
   public SortedSet<ChainId> withRoom(Collection<ChainId> chains) {
     var open = new TreeSet<ChainId>();
@@ -91,11 +74,6 @@ public final class OfferWindow {
 
   /** Adds the candidates that fit, best rank first, and returns them. */
   public List<WaitingXt> fill(Collection<WaitingXt> candidates, Instant now) {
-    return fill(candidates, now, _ -> true);
-  }
-
-  /** Fills the window, but asks {@code admits} last about each candidate that fits. */
-  List<WaitingXt> fill(Collection<WaitingXt> candidates, Instant now, Predicate<WaitingXt> admits) {
     var ordered = new TreeSet<>(WaitingXt.BY_RANK);
     ordered.addAll(candidates);
     var chosen = new ArrayList<WaitingXt>();
@@ -108,10 +86,8 @@ public final class OfferWindow {
         continue;
       }
       if (hasRoom(candidate, reserved)) {
-        if (admits.test(candidate)) {
-          add(candidate.id(), candidate.chains());
-          chosen.add(candidate);
-        }
+        add(candidate.id(), candidate.chains());
+        chosen.add(candidate);
       } else if (isReserving(candidate, now)) {
         reserved.addAll(candidate.chains());
       }

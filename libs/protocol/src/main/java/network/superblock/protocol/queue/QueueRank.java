@@ -2,7 +2,6 @@ package network.superblock.protocol.queue;
 
 import java.math.BigInteger;
 import java.time.Instant;
-import network.superblock.protocol.message.slot.Lane;
 
 /**
  * Ranks xTs by a virtual arrival time, which is fixed at admission. A higher tip makes it earlier,
@@ -14,8 +13,8 @@ public final class QueueRank {
   // Tips from 1 wei to 2^50 wei (about 1,126 gwei) spread over the whole head start.
   private static final int TIP_BITS = 50;
 
-  /** A signer without credit may never pay its tip, so every such tip counts as 1 gwei. */
-  private static final BigInteger TIP_OF_A_NEWCOMER = BigInteger.TEN.pow(9);
+  /** An xT that is not covered may never pay its tip, so every such tip counts as 1 gwei. */
+  private static final BigInteger TIP_WITHOUT_CREDIT = BigInteger.TEN.pow(9);
 
   private QueueRank() {}
 
@@ -24,13 +23,12 @@ public final class QueueRank {
    *
    * @param lowestTip the lowest effective tip (wei per gas) signed in any leg: nothing unsigned can
    *     buy priority
-   * @param lane the lane that its signers have earned
    */
-  public static long of(Instant queuedAt, BigInteger lowestTip, Lane lane, QueueRules rules) {
+  public static long of(Instant queuedAt, BigInteger lowestTip, boolean covered, QueueRules rules) {
     if (lowestTip.signum() < 0) {
       throw new IllegalArgumentException("a tip is not negative");
     }
-    var tip = lane == Lane.NEWCOMER ? TIP_OF_A_NEWCOMER : lowestTip;
+    var tip = covered ? lowestTip : TIP_WITHOUT_CREDIT;
     var headStart =
         rules.maxHeadStart().toMillis() * Math.min(tip.bitLength(), TIP_BITS) / TIP_BITS;
     return queuedAt.toEpochMilli() - headStart;

@@ -43,22 +43,16 @@ public record QueueRules(int maxQueued, int maxPerSigner, Duration maxHeadStart)
    * @param waitingOfSigners how many of them each of its signers has
    */
   public Optional<Objection> objectionTo(
-      Standing standing, boolean isVerified, int waiting, Map<Address, Integer> waitingOfSigners) {
+      boolean isCovered, boolean isVerified, int waiting, Map<Address, Integer> waitingOfSigners) {
     var tenth = Math.ceilDiv(maxQueued, 10);
-    var places =
-        switch (standing) {
-          case BANNED, THROTTLED, NEW -> isVerified ? Math.ceilDiv(maxQueued, 2) : tenth;
-          case GOOD -> maxQueued - maxQueued / 4;
-          case ESTABLISHED -> maxQueued;
-        };
+    var places = isCovered ? maxQueued : isVerified ? Math.ceilDiv(maxQueued, 2) : tenth;
     if (waiting >= places) {
       return Objection.of(
           AdmissionRefusal.QUEUE_FULL,
           "The queue takes this xT only while fewer than " + places + " wait; try again later");
     }
-    var isLimited =
-        standing == Standing.THROTTLED || (standing != Standing.ESTABLISHED && waiting >= tenth);
-    var limit = isLimited ? Math.min(FEW_PER_SIGNER, maxPerSigner) : maxPerSigner;
+    var limit =
+        isCovered || waiting < tenth ? maxPerSigner : Math.min(FEW_PER_SIGNER, maxPerSigner);
     for (var signer : waitingOfSigners.entrySet()) {
       if (signer.getValue() >= limit) {
         return Objection.of(

@@ -8,7 +8,6 @@ import network.superblock.ethereum.Bytes;
 import network.superblock.ethereum.ChainId;
 import network.superblock.protocol.InstanceId;
 import network.superblock.protocol.XtId;
-import network.superblock.protocol.mailbox.MailboxHeader;
 import network.superblock.protocol.message.XtRequest;
 
 /**
@@ -41,10 +40,5 @@ public record Leg(
     var peers = new TreeSet<>(xt.chains());
     peers.remove(chain);
     return new Leg(instance, xt.id(), chain, peers, xt.transactionsOn(chain));
-  }
-
-  /** Says whether the message goes from a peer of this leg to its chain. */
-  boolean expects(MailboxHeader header) {
-    return header.destination().equals(chain) && peers.contains(header.source());
   }
 }

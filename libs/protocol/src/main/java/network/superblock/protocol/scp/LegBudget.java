@@ -5,6 +5,7 @@ import java.util.List;
 import java.util.Optional;
 import network.superblock.ethereum.Bytes;
 import network.superblock.ethereum.transaction.TransactionDecoder;
+import network.superblock.protocol.message.XtRequest;
 import network.superblock.protocol.message.vote.VoteRefusal;
 
 /**
@@ -16,7 +17,7 @@ public final class LegBudget {
   /** The sum of a leg's gas limits. EIP-7825 has the same cap for one transaction. */
   public static final long GAS_LIMITS = 1 << 24;
 
-  /** The gas that a leg uses. A trial executes it three times, and must fit between two blocks. */
+  /** The gas that a leg uses. A trial builds and imports it, and must fit between two blocks. */
   public static final long GAS_USED = 3_000_000;
 
   /** The calls that a leg makes, at any depth. */
@@ -38,6 +39,11 @@ public final class LegBudget {
     return transactions.stream()
         .mapToLong(raw -> Math.min(TransactionDecoder.gasLimitOf(raw), Integer.MAX_VALUE))
         .sum();
+  }
+
+  /** Sums up the gas limits of all legs of an xT. */
+  public static long gasLimitOf(XtRequest xt) {
+    return xt.transactions().stream().mapToLong(leg -> gasLimitOf(leg.transactions())).sum();
   }
 
   /** Estimates the longest time that one execution with this much gas may take. */

@@ -42,7 +42,7 @@ public final class MessageChecks {
   }
 
   /** A peer must read all that the leg writes to it, so more than a peer may get is never sent. */
-  static Optional<VoteRefusal> toSize(List<MailboxMessage> written) {
+  private static Optional<VoteRefusal> toSize(List<MailboxMessage> written) {
     var byPeer = written.stream().collect(groupingBy(message -> message.header().destination()));
     return byPeer.values().stream().allMatch(InboxLimits::allow)
         ? Optional.empty()
@@ -110,7 +110,8 @@ public final class MessageChecks {
     return Optional.of(new VoteRefusal(cause, detail));
   }
 
-  static Optional<VoteRefusal> miss(VoteRefusal.Cause cause, MailboxHeader header, String remark) {
+  private static Optional<VoteRefusal> miss(
+      VoteRefusal.Cause cause, MailboxHeader header, String remark) {
     return refusal(cause, "it asks for " + header.text() + remark)
         .map(refusal -> refusal.withMissingMessage(header));
   }

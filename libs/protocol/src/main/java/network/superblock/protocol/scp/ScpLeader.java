@@ -21,7 +21,6 @@ import network.superblock.protocol.XtId;
 import network.superblock.protocol.message.BlockVerdict.CandidateAccepted;
 import network.superblock.protocol.message.BlockVerdict.Rejected;
 import network.superblock.protocol.message.Bundle;
-import network.superblock.protocol.message.IdleReport;
 import network.superblock.protocol.message.Vote;
 import network.superblock.protocol.message.VoteWithdrawn;
 import network.superblock.protocol.message.vote.Ballot;
@@ -35,11 +34,7 @@ import network.superblock.protocol.message.vote.Decision.CountedVote;
  * topics, so they may arrive in any order. See docs/protocol.md, P3 to P5.
  */
 public record ScpLeader(
-    List<XtId> xts,
-    Hash32 bundle,
-    boolean inTurn,
-    SortedMap<ChainId, Participant> participants,
-    DeadlockDetector idle) {
+    List<XtId> xts, Hash32 bundle, Hash32 plan, SortedMap<ChainId, Participant> participants) {
 
   private static final String WRONG_MESSAGES = "wrong_messages";
   private static final String WRONG_BUNDLE = "wrong_bundle";
@@ -53,23 +48,11 @@ public record ScpLeader(
     for (var chain : bundle.chains()) {
       silent.put(chain, Participant.SILENT);
     }
-    return new ScpLeader(
-        bundle.ids(), bundle.hash(), bundle.inTurn(), silent, DeadlockDetector.NO_REPORTS);
+    return new ScpLeader(bundle.ids(), bundle.hash(), bundle.planHash(), silent);
   }
 
   public ScpLeader voted(Vote vote) {
     return with(vote.from(), participant -> participant.voted(vote));
-  }
-
-  public ScpLeader reported(IdleReport report) {
-    return participants.containsKey(report.from())
-        ? new ScpLeader(xts, bundle, inTurn, participants, idle.with(report))
-        : this;
-  }
-
-  /** Says whether a block came due for some participant while its vote was open. */
-  public boolean hasLostAVote() {
-    return participants.values().stream().anyMatch(Participant::hasLostAVote);
   }
 
   /** Says whether the withdrawal comes from a participant and was not answered yet. */
@@ -79,7 +62,7 @@ public record ScpLeader(
   }
 
   public ScpLeader withdrawn(VoteWithdrawn withdrawal) {
-    return with(withdrawal.from(), participant -> participant.withdrawn(withdrawal));
+    return with(withdrawal.from(), participant -> participant.withdrawn(withdrawal.number()));
   }
 
   public ScpLeader accepted(CandidateAccepted verdict) {
@@ -97,16 +80,13 @@ public record ScpLeader(
    */
   public Optional<Decision> decision(Duration age) {
     for (var each : participants.entrySet()) {
-      var objection = each.getValue().objection(each.getKey(), bundle);
+      var objection = each.getValue().objection(each.getKey(), bundle, plan);
       if (objection.isPresent()) {
         return objection.map(this::withinBundle);
       }
     }
     if (!silent(age).isEmpty()) {
-      // An old report may still say that a leg waits, although a new head has let it succeed.
-      return participants.values().stream().noneMatch(each -> each.votes().isEmpty())
-          ? Optional.empty()
-          : idle.deadlock(participants.keySet(), xts, inTurn).map(this::withinBundle);
+      return Optional.empty();
     }
     var commits = new TreeMap<ChainId, CountedVote>();
     participants.forEach((chain, participant) ->
@@ -124,17 +104,7 @@ public record ScpLeader(
 
   /** Returns the reason for an abort by the SCP timer (P5). */
   public AbortReason timedOut(Duration age) {
-    var isOwnFault =
-        xts.size() == 1
-            && !haveAllVoted()
-            && idle.hasSeenManyRounds()
-            && participants.entrySet().stream()
-                .allMatch(each -> each.getValue().hasVoted() || idle.hasHeardFrom(each.getKey()));
-    return new AbortReason.TimedOut(isOwnFault ? new TreeSet<>() : silent(age));
-  }
-
-  private boolean haveAllVoted() {
-    return participants.values().stream().allMatch(Participant::hasVoted);
+    return new AbortReason.TimedOut(silent(age));
   }
 
   /** Lists the participants whose vote or verdict is missing, or whose vote is overdue. */
@@ -181,21 +151,19 @@ public record ScpLeader(
     }
     var next = new TreeMap<>(participants);
     next.put(chain, change.apply(participant));
-    return new ScpLeader(xts, bundle, inTurn, next, idle);
+    return new ScpLeader(xts, bundle, plan, next);
   }
 
   /**
    * The votes and verdicts of one participant.
    *
    * @param withdrawn its votes up to this one do not count
-   * @param hasLostAVote whether it has withdrawn one for another reason than a revised message
    * @param votes those after it; the last one counts
    * @param accepted the verdicts on its valid candidate blocks, by the number of the vote
    * @param rejected its invalid blocks, each with the rule that it breaks
    */
   public record Participant(
       VoteNumber withdrawn,
-      boolean hasLostAVote,
       SortedMap<VoteNumber, Vote> votes,
       SortedMap<VoteNumber, CandidateAccepted> accepted,
       SortedMap<Hash32, String> rejected) {
@@ -203,52 +171,31 @@ public record ScpLeader(
     private static final Participant SILENT =
         new Participant(
             VoteNumber.NONE,
-            false,
             Collections.emptySortedMap(),
             Collections.emptySortedMap(),
             Collections.emptySortedMap());
 
-    private boolean hasWithdrawn() {
-      return withdrawn.isAfter(VoteNumber.NONE);
-    }
-
-    private boolean hasVoted() {
-      return hasWithdrawn() || !votes.isEmpty();
-    }
-
     private Participant voted(Vote vote) {
       return vote.number().isAfter(withdrawn)
-          ? new Participant(
-              withdrawn, hasLostAVote, and(votes, vote.number(), vote), accepted, rejected)
+          ? new Participant(withdrawn, and(votes, vote.number(), vote), accepted, rejected)
           : this;
     }
 
-    private Participant withdrawn(VoteWithdrawn withdrawal) {
-      var later = new TreeMap<>(votes.tailMap(withdrawal.number().next()));
-      return new Participant(
-          withdrawal.number(),
-          hasLostAVote || !withdrawal.isForRevision(),
-          later,
-          accepted,
-          rejected);
+    private Participant withdrawn(VoteNumber upTo) {
+      return new Participant(upTo, new TreeMap<>(votes.tailMap(upTo.next())), accepted, rejected);
     }
 
     private Participant accepted(CandidateAccepted verdict) {
-      return new Participant(
-          withdrawn, hasLostAVote, votes, and(accepted, verdict.vote(), verdict), rejected);
+      return new Participant(withdrawn, votes, and(accepted, verdict.vote(), verdict), rejected);
     }
 
     private Participant rejected(Rejected verdict) {
       return new Participant(
-          withdrawn,
-          hasLostAVote,
-          votes,
-          accepted,
-          and(rejected, verdict.hash(), verdict.reason()));
+          withdrawn, votes, accepted, and(rejected, verdict.hash(), verdict.reason()));
     }
 
     /** Returns why the participant's current vote rules out a 1, if it does. */
-    private Optional<Decision.Abort> objection(ChainId chain, Hash32 bundle) {
+    private Optional<Decision.Abort> objection(ChainId chain, Hash32 bundle, Hash32 plan) {
       if (votes.isEmpty()) {
         return Optional.empty();
       }
@@ -257,9 +204,10 @@ public record ScpLeader(
             Optional.of(new Decision.Abort(new AbortReason.VotedDown(chain, refusal), blamed));
         case Ballot.Commit commit -> {
           var candidate = commit.candidate().hash();
-          // The partners would refuse a commit that rests on a vote for another bundle.
+          // The partners would refuse a commit that rests on a vote for another bundle or plan.
+          var isForAnother = !commit.bundle().equals(bundle) || !commit.plan().equals(plan);
           yield Optional.ofNullable(rejected.get(candidate))
-              .or(() -> Optional.of(WRONG_BUNDLE).filter(_ -> !commit.bundle().equals(bundle)))
+              .or(() -> Optional.of(WRONG_BUNDLE).filter(_ -> isForAnother))
               .or(() ->
                   verdictOn(commit)
                       .filter(verdict -> !verdict.digests().equals(commit.digests()))

@@ -76,7 +76,7 @@ final class ClientScheduler {
   /** Q2: returns the trial that the running bundle needs, if it fits before the next block. */
   private Optional<Build> trial(SequencerState state, Instant now) {
     if (!(state instanceof BuildingLocked(Unvoted(var legs, _)))
-        || !legs.needExecution()
+        || legs.haveSucceeded()
         || !blocks.canVote()) {
       return Optional.empty();
     }

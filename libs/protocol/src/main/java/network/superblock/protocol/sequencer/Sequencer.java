@@ -19,7 +19,6 @@ import network.superblock.protocol.sequencer.api.SequencerEvent.NewHead;
 import network.superblock.protocol.sequencer.api.SequencerInput;
 import network.superblock.protocol.sequencer.api.SequencerInput.BlockDue;
 import network.superblock.protocol.sequencer.api.SequencerInput.BlockFetched;
-import network.superblock.protocol.sequencer.api.SequencerInput.CircReceived;
 import network.superblock.protocol.sequencer.api.SequencerInput.ClaimRead;
 import network.superblock.protocol.sequencer.api.SequencerInput.ClientAnswered;
 import network.superblock.protocol.sequencer.api.SequencerInput.HeadChosen;
@@ -50,8 +49,7 @@ import network.superblock.protocol.sequencer.voting.BundleParticipation.Unanswer
  * <p>It passes each input to one of three parts. {@link SequencerRecovery} reads the topics after a
  * start and claims the rollup. {@link SequencerTable} holds the state and the rows Q1 to Q10.
  * {@link ClientScheduler} gives the execution client its commands. The parts do not know each
- * other: the first and the last tell the table what has happened by a {@link SequencerEvent}. After
- * each input {@link IdleReporter} looks at the state, for Q11.
+ * other: the first and the last tell the table what has happened by a {@link SequencerEvent}.
  */
 public final class Sequencer {
 
@@ -64,7 +62,6 @@ public final class Sequencer {
   private final SequencerRecovery recovery;
   private final SequencerTable table;
   private final ClientScheduler client;
-  private final IdleReporter idle;
   private final List<SequencerEffect> effects = new ArrayList<>();
   private boolean hasReadHistory;
 
@@ -89,7 +86,6 @@ public final class Sequencer {
     this.recovery = new SequencerRecovery(rules, blocks, outstanding, effects::add);
     this.table = new SequencerTable(rules, blocks, outstanding, this::send, this::report);
     this.client = new ClientScheduler(blocks, effects::add);
-    this.idle = new IdleReporter(rules.chain(), this::send);
   }
 
   /** Takes an input and returns the effects, in the order in which to carry them out. */
@@ -170,7 +166,6 @@ public final class Sequencer {
       }
 
       case SlotRecordRead e -> table.on(e, now);
-      case CircReceived e -> table.on(e, now);
       case VerdictRead e -> table.on(e, now);
       case BlockDue e -> table.on(e, now);
 
@@ -209,13 +204,11 @@ public final class Sequencer {
     }
     table.on(new Ticked(), now);
     client.advance(table.state(), now);
-    idle.advance(table.state(), now);
     if (blocks instanceof OpBlocks op) {
       // The note must be open before a vote of this very step leaves.
       op.noteToWrite(table.state()).ifPresent(effects::addFirst);
     }
-    return Stream.of(table.alarms(), client.alarms(), idle.alarms())
-        .flatMap(alarms -> alarms)
+    return Stream.concat(table.alarms(), client.alarms())
         .filter(alarm -> alarm.isAfter(now))
         .min(Instant::compareTo);
   }

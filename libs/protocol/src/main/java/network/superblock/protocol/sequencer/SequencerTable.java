@@ -1,7 +1,6 @@
 package network.superblock.protocol.sequencer;
 
 import static network.superblock.protocol.message.vote.VoteRefusal.Cause.BLOCK_FULL;
-import static network.superblock.protocol.message.vote.VoteRefusal.Cause.MESSAGE_MISSING;
 import static network.superblock.protocol.message.vote.VoteRefusal.Cause.NODE_UNAVAILABLE;
 import static network.superblock.protocol.message.vote.VoteRefusal.Cause.RECOVERING;
 
@@ -18,8 +17,6 @@ import network.superblock.protocol.VoteNumber;
 import network.superblock.protocol.XtId;
 import network.superblock.protocol.message.BlockVerdict;
 import network.superblock.protocol.message.CandidateBlock;
-import network.superblock.protocol.message.CircBatch;
-import network.superblock.protocol.message.MailboxRecord;
 import network.superblock.protocol.message.ProtocolMessage;
 import network.superblock.protocol.message.SlotRecord.Decided;
 import network.superblock.protocol.message.SlotRecord.LeaderClaim;
@@ -42,7 +39,6 @@ import network.superblock.protocol.sequencer.api.SequencerEvent.TrialExecuted;
 import network.superblock.protocol.sequencer.api.SequencerEvent.TrialFailed;
 import network.superblock.protocol.sequencer.api.SequencerEvent.TrialRefused;
 import network.superblock.protocol.sequencer.api.SequencerInput.BlockDue;
-import network.superblock.protocol.sequencer.api.SequencerInput.CircReceived;
 import network.superblock.protocol.sequencer.api.SequencerInput.LeavingChanged;
 import network.superblock.protocol.sequencer.api.SequencerInput.SlotRecordRead;
 import network.superblock.protocol.sequencer.api.SequencerInput.Ticked;
@@ -65,7 +61,6 @@ import network.superblock.protocol.sequencer.voting.BundleParticipation.Unanswer
 import network.superblock.protocol.sequencer.voting.BundleParticipation.Unvoted;
 import network.superblock.protocol.sequencer.voting.BundleParticipation.Voted;
 import network.superblock.protocol.sequencer.voting.BundleParticipation.Withdrawn;
-import network.superblock.protocol.sequencer.voting.EarlyMessages;
 import network.superblock.protocol.sequencer.voting.VoteMargin;
 import network.superblock.protocol.sequencer.voting.XtVoting;
 
@@ -78,9 +73,6 @@ final class SequencerTable {
   /** How long a due block waits for the answer to a withdrawal. */
   static final Duration ANSWER_PATIENCE = Duration.ofMillis(200);
 
-  /** Each vote costs a verdict, so a peer's revisions must not cause any number of them. */
-  private static final int MOST_VOTES = 8;
-
   private record When(SequencerState state, SequencerEvent event) {}
 
   private final SequencerRules rules;
@@ -90,7 +82,6 @@ final class SequencerTable {
   private final XtVoting voting;
   private final Readiness readiness;
   private final VerdictApplier verdicts;
-  private final EarlyMessages early = new EarlyMessages();
   private final VoteMargin margin = new VoteMargin();
 
   /** The hash of the candidate block of this process's last vote 1. */
@@ -99,7 +90,7 @@ final class SequencerTable {
   /** The highest instance in which this process has voted 1. */
   private Optional<InstanceId> highestVoted = Optional.empty();
 
-  /** A vote rests on this trial, and so does the draft after a commit. */
+  /** A vote rests on this trial. */
   private Optional<TrialExecuted> lastTrial = Optional.empty();
 
   private SequencerState state = new Waiting(WaitReason.READING);
@@ -127,7 +118,6 @@ final class SequencerTable {
   Stream<Instant> alarms() {
     return switch (state) {
       case BuildingLocked(Withdrawn p) -> Stream.of(p.until());
-      case BuildingLocked(Unvoted p) -> Stream.of(p.legs().deadline());
       case BuildingLocked _, Ready _, Waiting _ -> Stream.empty();
     };
   }
@@ -153,21 +143,16 @@ final class SequencerTable {
       case When(Ready _, SlotRecordRead(StartSc r)) when outstanding.startsHere(r) -> start(r, now);
       case When(Waiting s, SlotRecordRead(StartSc r)) when outstanding.startsHere(r) ->
           refuseAtOnce(s, r);
-      case When(BuildingLocked(Voted p), CircReceived(var circ)) when isOf(p, circ.instance()) ->
-          withdrawIfRevised(p, circ);
-      case When(BuildingLocked(Taken p), CircReceived(var circ)) when isOf(p, circ.instance()) ->
-          new BuildingLocked(p.with(p.legs().receiving(circ)));
-      case When(_, CircReceived(CircBatch circ)) when outstanding.isOpen(circ.instance()) ->
-          keepEarly(circ);
 
-      // Q3, or Q4 if a leg has failed
+      // Q3, or Q4 if a leg has left the plan
       case When(BuildingLocked(Unvoted p), TrialExecuted e) -> takeResults(p, e, now);
 
       // Q4
       case When(BuildingLocked(Unvoted p), TrialRefused e) when mayFitNextBlock(p, e) ->
           awaitNextBlock();
-      case When(BuildingLocked(Unvoted p), TrialRefused(_, var a)) when isOf(p, a.instance()) ->
-          new BuildingLocked(voting.refuse(p, a.refusal(), a.blamed()));
+      case When(BuildingLocked(Unvoted p), TrialRefused(var trial, var a))
+          when isOf(p, a.instance()) ->
+          new BuildingLocked(voting.refused(p, trial, a));
       case When(BuildingLocked(Unvoted p), TrialRefused(_, var a)) ->
           blameClient(p, "it refuses an xT that has committed");
       case When(BuildingLocked(Unvoted p), TrialFailed(var why)) -> blameClient(p, why);
@@ -175,10 +160,9 @@ final class SequencerTable {
           refuseForNow(p, now);
       case When(BuildingLocked(Unvoted p), Ticked _) when !barred(p, now).isEmpty() ->
           blameBarred(p, now);
-      // Q3, if the legs have waited for a peer's report
+      // Q3, if the vote could not be cast right after the trial
       case When(BuildingLocked(Unvoted p), Ticked _) when p.legs().haveSucceeded() ->
           voteIfDone(p, now);
-      case When(BuildingLocked(Unvoted p), Ticked _) -> blameOverdue(p, now);
 
       // Q5
       case When(BuildingLocked(var p), SlotRecordRead(Decided r))
@@ -209,10 +193,6 @@ final class SequencerTable {
       case When(BuildingLocked(Withdrawn p), SlotRecordRead(VoteReleased r)) when answers(p, r) ->
           executeAgain(p);
 
-      case When(BuildingLocked(Voted p), SlotRecordRead(VoteReleased r))
-          when isRevised(p) && releases(r, p.instance(), p.number()) ->
-          executeAgain(p);
-
       // Submission
       case When(_, SlotRecordRead(RequestSeal r)) -> seal(r);
 
@@ -233,7 +213,6 @@ final class SequencerTable {
           When(_, SlotRecordRead(Decided _)),
           When(_, SlotRecordRead(XtsOverdue _)),
           When(_, SlotRecordRead(SlotClosed _)),
-          When(_, CircReceived _),
           When(_, BlockDue _),
           When(_, NewHead _),
           When(_, TrialExecuted _),
@@ -256,16 +235,8 @@ final class SequencerTable {
   }
 
   private boolean answers(Unanswered withdrawal, VoteReleased release) {
-    return releases(release, withdrawal.instance(), withdrawal.number());
-  }
-
-  private boolean releases(VoteReleased release, InstanceId instance, VoteNumber number) {
-    return release.equals(new VoteReleased(instance, rules.chain(), number));
-  }
-
-  /** A peer has revised a message since the vote. */
-  private static boolean isRevised(Voted voted) {
-    return !voted.legs().owedReports().isEmpty();
+    return release.equals(
+        new VoteReleased(withdrawal.instance(), rules.chain(), withdrawal.number()));
   }
 
   /**
@@ -347,8 +318,7 @@ final class SequencerTable {
   private SequencerState start(StartSc start, Instant now) {
     var legs =
         BundleLegs.start(start, rules.chain(), rules.schedule().scpTimer(), rules.bindings(), now);
-    return new BuildingLocked(
-        new Unvoted(legs.receiving(early.take(start.instance())), VoteNumber.NONE));
+    return new BuildingLocked(voting.start(legs));
   }
 
   private SequencerState refuseAtOnce(Waiting waiting, StartSc start) {
@@ -357,57 +327,33 @@ final class SequencerTable {
     return waiting;
   }
 
-  /**
-   * The vote stays open until the leader answers, because the peer may have lied and voted too. So
-   * the state stays as it is, and a commit still joins the draft.
-   */
-  private SequencerState withdrawIfRevised(Voted voted, MailboxRecord record) {
-    var next = voted.with(voted.legs().receiving(record));
-    if (isRevised(next) && !isRevised(voted) && voted.number().value() < MOST_VOTES) {
-      voting.withdrawForRevision(voted);
-    }
-    return new BuildingLocked(next);
-  }
-
-  private SequencerState keepEarly(CircBatch messages) {
-    early.add(messages);
-    return state;
-  }
-
-  /** Sends the legs' new messages, and votes if that is all. */
   private SequencerState takeResults(Unvoted unvoted, TrialExecuted executed, Instant now) {
     lastTrial = Optional.of(executed);
-    var results = executed.built().results();
-    var ofBundle = results.subList(results.size() - unvoted.legs().top().size(), results.size());
-    var tried = unvoted.legs().afterTrialIn(executed.trial().attributes());
-    var next = voting.executed(unvoted.with(tried), ofBundle);
-    return next instanceof Unvoted running && running.legs().haveSucceeded()
-        ? voteIfDone(running, now)
+    var next = voting.executed(unvoted, executed.trial(), executed.built().results());
+    return next instanceof Unvoted confirmed
+        ? voteIfDone(confirmed, now)
         : new BuildingLocked(next);
   }
 
-  /** All legs have succeeded. Votes 1, unless a peer's report is missing or a block is near. */
+  /** All legs have succeeded. Votes 1, unless the rollup cannot vote now or a block is near. */
   private SequencerState voteIfDone(Unvoted unvoted, Instant now) {
-    var reported = voting.reportDone(unvoted);
-    // A new head or a new version takes a leg's success back, so the last trial still holds.
+    // A new head takes the legs' success back, so the last trial still holds.
     var executed = lastTrial.orElseThrow();
     var legs = executed.trial().top().size();
-    var needed = margin.before(legs, legs - reported.legs().all().size());
-    if (reported.legs().awaitReport()
-        || !blocks.canVote()
-        || !blocks.next().isDueAfter(now.plus(needed))) {
-      return new BuildingLocked(reported);
+    var needed = margin.before(legs, legs - unvoted.legs().top().size());
+    if (!blocks.canVote() || !blocks.next().isDueAfter(now.plus(needed))) {
+      return new BuildingLocked(unvoted);
     }
     var candidate = rules.block(executed.built().block(), executed.trial().top());
-    blocks.votedWith(new CandidateBlock(reported.instance(), reported.number().next(), candidate));
+    blocks.votedWith(new CandidateBlock(unvoted.instance(), unvoted.number().next(), candidate));
     lastCandidate = candidate.hash();
     highestVoted =
         highestVoted
-            .filter(it -> it.compareTo(reported.instance()) > 0)
-            .or(() -> Optional.of(reported.instance()));
+            .filter(it -> it.compareTo(unvoted.instance()) > 0)
+            .or(() -> Optional.of(unvoted.instance()));
     margin.voted(legs, now);
     var overdueAt = executed.trial().attributes().timestamp().plus(ANSWER_PATIENCE);
-    return new BuildingLocked(voting.vote(reported, candidate, overdueAt));
+    return new BuildingLocked(voting.vote(unvoted, candidate, overdueAt));
   }
 
   private SequencerState awaitNextBlock() {
@@ -431,16 +377,6 @@ final class SequencerTable {
         voting.refuse(unvoted, new VoteRefusal(NODE_UNAVAILABLE, detail), List.of()));
   }
 
-  /** One xT whose message never comes must not make its whole bundle miss the timer. */
-  private SequencerState blameOverdue(Unvoted unvoted, Instant now) {
-    var overdue = unvoted.legs().overdue(now);
-    if (overdue.isEmpty()) {
-      return state;
-    }
-    var why = new VoteRefusal(MESSAGE_MISSING, "the rest of the bundle is done");
-    return new BuildingLocked(voting.refuse(unvoted, why, overdue));
-  }
-
   private SequencerState refuseCommit(Decided commit, Instant now) {
     reportNoOpenVote(commit);
     return readiness.idle(now);
@@ -459,9 +395,7 @@ final class SequencerTable {
   private SequencerState addToDraft(Taken voted, Decided decided, Instant now) {
     if (outstanding.read(decided)) {
       margin.committed(now);
-      // The legs may have received a revision since, but the commit is for what the vote has shown.
-      var top = lastTrial.orElseThrow().trial().top();
-      blocks.next().commit(top.subList(top.size() - voted.legs().all().size(), top.size()));
+      blocks.next().commit(voted.legs().top());
     }
     return readiness.idle(now);
   }

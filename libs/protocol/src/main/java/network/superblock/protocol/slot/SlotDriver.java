@@ -16,6 +16,7 @@ import network.superblock.protocol.message.slot.InputOffsets;
 import network.superblock.protocol.slot.PublisherInput.InputRead;
 import network.superblock.protocol.slot.SlotEvent.CutoverNear;
 import network.superblock.protocol.slot.SlotEvent.CutoverReached;
+import network.superblock.protocol.slot.SlotEvent.OffersReadAgain;
 import network.superblock.protocol.slot.SlotEvent.Received;
 import network.superblock.protocol.slot.SlotEvent.SlotDue;
 import network.superblock.protocol.slot.SlotEvent.TookLead;
@@ -86,7 +87,7 @@ final class SlotDriver {
 
   void hasReadInputs(Instant now) {
     hasReadInputs = true;
-    heldOffers.forEach(offer -> on(new Received(offer), now));
+    on(new OffersReadAgain(List.copyOf(heldOffers)), now);
     heldOffers.clear();
   }
 

@@ -1,5 +1,6 @@
 package network.superblock.protocol.slot;
 
+import java.util.List;
 import network.superblock.protocol.InstanceId;
 import network.superblock.protocol.Slot;
 import network.superblock.protocol.message.ProtocolMessage;
@@ -19,6 +20,9 @@ sealed interface SlotEvent {
   record SlotDue(Slot slot, ActiveRollups rollups, InputOffsets inputs) implements SlotEvent {}
 
   record Received(ProtocolMessage message) implements SlotEvent {}
+
+  /** A new leader has read the slot's offers and withdrawals again, in this order. */
+  record OffersReadAgain(List<ProtocolMessage> messages) implements SlotEvent {}
 
   record VotingTimedOut(InstanceId instance) implements SlotEvent {}
 

@@ -79,7 +79,7 @@ public final class SlotLogApplier {
   private static InSlot start(InSlot s, StartSc start) {
     var running = new TreeMap<>(s.running());
     running.put(start.instance(), new Instance(start, ScpLeader.of(start.bundle())));
-    return s.with(s.openSlot().started(), running);
+    return s.with(s.openSlot().started(start), running);
   }
 
   private static InSlot decide(InSlot s, Decided decided) {

@@ -5,7 +5,6 @@ import static java.util.Objects.requireNonNull;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
-import java.util.Collections;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -18,7 +17,7 @@ import network.superblock.protocol.message.BlockVerdict;
 import network.superblock.protocol.message.BlockVerdict.Accepted;
 import network.superblock.protocol.message.BlockVerdict.CandidateAccepted;
 import network.superblock.protocol.message.BlockVerdict.Rejected;
-import network.superblock.protocol.message.IdleReport;
+import network.superblock.protocol.message.ProtocolMessage;
 import network.superblock.protocol.message.SettlementEvent.RollBackFinalized;
 import network.superblock.protocol.message.SlotRecord;
 import network.superblock.protocol.message.SlotRecord.Decided;
@@ -40,6 +39,7 @@ import network.superblock.protocol.message.vote.Decision.AbortReason;
 import network.superblock.protocol.scp.ScpLeader;
 import network.superblock.protocol.slot.SlotEvent.CutoverNear;
 import network.superblock.protocol.slot.SlotEvent.CutoverReached;
+import network.superblock.protocol.slot.SlotEvent.OffersReadAgain;
 import network.superblock.protocol.slot.SlotEvent.Received;
 import network.superblock.protocol.slot.SlotEvent.SlotDue;
 import network.superblock.protocol.slot.SlotEvent.TookLead;
@@ -52,11 +52,8 @@ import network.superblock.protocol.slot.ledger.LedgerState;
 import network.superblock.protocol.slot.ledger.LedgerState.Superblocks;
 import network.superblock.protocol.slot.ledger.LedgerVerdicts;
 import network.superblock.protocol.slot.ledger.SettlementCut;
-import network.superblock.protocol.slot.scheduling.BundleHistory;
-import network.superblock.protocol.slot.scheduling.BundleScheduler;
-import network.superblock.protocol.slot.scheduling.LaneShares;
 import network.superblock.protocol.slot.scheduling.SlotRules;
-import network.superblock.protocol.slot.scheduling.WithheldVotes;
+import network.superblock.protocol.slot.scheduling.StartConditions;
 
 /**
  * The leader's table. Each row bears its number from docs/protocol.md, "The publisher". The records
@@ -65,43 +62,31 @@ import network.superblock.protocol.slot.scheduling.WithheldVotes;
 final class SlotProtocol {
 
   private final SlotRules rules;
-  private final BundleHistory pastBundles;
-  private final LaneShares shares;
-  private final WithheldVotes withheld;
-  private final BundleScheduler scheduler;
+  private final StartConditions conditions;
 
   /** When this leader started each running instance. It aborts those of earlier leaders (P0). */
   private final Map<InstanceId, Instant> startedAt = new HashMap<>();
 
   SlotProtocol(SlotRules rules) {
     this.rules = rules;
-    this.pastBundles = new BundleHistory(rules);
-    this.shares = new LaneShares(rules);
-    this.withheld = new WithheldVotes(rules);
-    this.scheduler = new BundleScheduler(rules, pastBundles, shares, withheld);
+    this.conditions = new StartConditions(rules);
   }
 
   private record When(SlotState state, SlotEvent event) {}
 
   Step<SlotState, SlotRecord> on(SlotState state, SlotEvent event, Instant now) {
-    if (event instanceof Received(var message)) {
-      withheld.heard(message, now);
-    }
     return switch (new When(state, event)) {
       // P0
-      case When(InSlot s, TookLead _) -> abortRunning(s, new AbortReason.LeaderChanged(), now);
+      case When(InSlot s, TookLead _) -> abortRunning(s, new AbortReason.LeaderChanged());
       // P1, P10
       case When(StartingSlot s, SlotDue e) when e.slot().isAfter(s.ledger().sealed()) -> open(s, e);
       // P2
-      case When(InSlot s, Received(XtOffer offer)) when offer.slot().equals(s.openSlot().slot()) ->
-          offer(s, offer, now);
-      case When(InSlot s, Received(XtWithdrawal e)) when e.slot().equals(s.openSlot().slot()) ->
-          Step.to(s.with(s.openSlot().with(s.openSlot().offers().without(e.xt()))));
+      case When(InSlot s, Received(XtOffer e)) -> offer(s, List.of(e), now);
+      case When(InSlot s, Received(XtWithdrawal e)) -> offer(s, List.of(e), now);
+      case When(InSlot s, OffersReadAgain(var messages)) -> offer(s, messages, now);
       // P3
       case When(InSlot s, Received(Vote vote)) when s.running().containsKey(vote.instance()) ->
           count(s, vote.instance(), voting -> voting.voted(vote), now);
-      case When(InSlot s, Received(IdleReport e)) when s.running().containsKey(e.instance()) ->
-          count(s, e.instance(), voting -> voting.reported(e), now);
       case When(InSlot s, Received(CandidateAccepted e))
           when s.running().containsKey(e.instance()) ->
           count(s, e.instance(), voting -> voting.accepted(e), now);
@@ -117,7 +102,7 @@ final class SlotProtocol {
           startOrSeal(Step.to(new Sealing(s.openSlot(), s.running())), now);
       // P7
       case When(InSlot s, CutoverReached(var slot)) when slot.equals(s.openSlot().slot()) ->
-          abortRunning(s, new AbortReason.CutOff(), now).then(next -> seal((InSlot) next));
+          abortRunning(s, new AbortReason.CutOff()).then(next -> seal((InSlot) next));
       // P8
       case When(SlotState s, Received(Accepted block)) -> accept(s, block, now);
       case When(SlotState s, Received(BlockVerdict.Rewound e)) ->
@@ -132,6 +117,7 @@ final class SlotProtocol {
       case When(_, TookLead _),
           When(_, SlotDue _),
           When(_, Received _),
+          When(_, OffersReadAgain _),
           When(_, VotingTimedOut _),
           When(_, CutoverNear _),
           When(_, CutoverReached _) ->
@@ -140,7 +126,6 @@ final class SlotProtocol {
   }
 
   private Step<SlotState, SlotRecord> open(StartingSlot s, SlotDue e) {
-    shares.slotOpened();
     var registered =
         LedgerVerdicts.reviewed(s.ledger(), rules.patience()).registered(e.rollups().anchors());
     return switch (registered.superblocks()) {
@@ -169,46 +154,46 @@ final class SlotProtocol {
         ledger.toLedger());
   }
 
-  private Step<SlotState, SlotRecord> offer(InSlot s, XtOffer offer, Instant now) {
-    var offers = s.openSlot().offers().with(offer, rules.maxWaiting());
-    var step = Step.<SlotState, SlotRecord>to(s.with(s.openSlot().with(offers)));
-    return Collections.disjoint(s.busyChains(), offer.xt().chains())
-        ? startOrSeal(step, now)
-        : step;
+  /** Applies all messages before any start, so that no replaced or withdrawn offer starts. */
+  private Step<SlotState, SlotRecord> offer(InSlot s, List<ProtocolMessage> messages, Instant now) {
+    var slot = s.openSlot().slot();
+    var offers = s.openSlot().offers();
+    for (var message : messages) {
+      if (message instanceof XtOffer offer && offer.slot().equals(slot)) {
+        offers = offers.with(offer);
+      } else if (message instanceof XtWithdrawal withdrawal && withdrawal.slot().equals(slot)) {
+        offers = offers.without(withdrawal.xt());
+      }
+    }
+    return startOrSeal(Step.to(s.with(s.openSlot().with(offers))), now);
   }
 
   /** Starts what can start now. A slot that is being sealed needs only its last decision. */
   private Step<SlotState, SlotRecord> startOrSeal(Step<SlotState, SlotRecord> step, Instant now) {
     return switch (step.state()) {
       case Building s -> {
-        var next = step;
-        var instance = s.openSlot().nextInstance();
         var running = s.running().values().stream().map(it -> it.start().bundle()).toList();
-        for (var start : scheduler.startable(s.openSlot(), running, now)) {
-          next = write(next, new StartSc(instance, start.bundle()));
-          startedAt.put(instance, now);
-          pastBundles.started(instance, start.lane(), now);
-          shares.started(instance, start.lane(), now);
-          withheld.started(instance, now);
-          instance = new InstanceId(instance.slot(), instance.sequence().next());
+        var bundle = conditions.next(s.openSlot(), running, now);
+        if (bundle.isEmpty()) {
+          yield step;
         }
-        yield next;
+        var instance = s.openSlot().nextInstance();
+        startedAt.put(instance, now);
+        yield startOrSeal(write(step, new StartSc(instance, bundle.get())), now);
       }
       case Sealing s when s.running().isEmpty() -> step.then(_ -> seal(s));
       case Sealing _, StartingSlot _ -> step;
     };
   }
 
-  /**
-   * Applies a vote, report or verdict to an instance, and decides it if nothing else is missing.
-   */
+  /** Applies a vote or verdict to an instance, and decides it if nothing else is missing. */
   private Step<SlotState, SlotRecord> count(
       InSlot s, InstanceId id, UnaryOperator<ScpLeader> reading, Instant now) {
     var next = s.with(id, reading);
     return next.instance(id)
         .voting()
         .decision(ageOf(id, now))
-        .map(decision -> startOrSeal(decide(Step.to(next), id, decision, now), now))
+        .map(decision -> startOrSeal(decide(Step.to(next), id, decision), now))
         .orElseGet(() -> Step.to(next));
   }
 
@@ -224,31 +209,26 @@ final class SlotProtocol {
 
   private Step<SlotState, SlotRecord> timeOut(InSlot s, InstanceId id, Instant now) {
     var reason = s.instance(id).voting().timedOut(ageOf(id, now));
-    return decide(Step.to(s), id, Decision.abort(reason), now);
+    return decide(Step.to(s), id, Decision.abort(reason));
   }
 
   private Duration ageOf(InstanceId id, Instant now) {
     return Duration.between(requireNonNull(startedAt.get(id)), now);
   }
 
-  private Step<SlotState, SlotRecord> abortRunning(InSlot s, AbortReason reason, Instant now) {
+  private Step<SlotState, SlotRecord> abortRunning(InSlot s, AbortReason reason) {
     Step<SlotState, SlotRecord> step = Step.to(s);
     for (var id : s.running().keySet()) {
-      step = decide(step, id, Decision.abort(reason), now);
+      step = decide(step, id, Decision.abort(reason));
     }
     return step;
   }
 
   private Step<SlotState, SlotRecord> decide(
-      Step<SlotState, SlotRecord> step, InstanceId id, Decision decision, Instant now) {
+      Step<SlotState, SlotRecord> step, InstanceId id, Decision decision) {
     var instance = ((InSlot) step.state()).instance(id);
     startedAt.remove(id);
-    pastBundles.decided(instance.start(), instance.voting(), decision, step.state().ledger(), now);
-    withheld.decided(instance.start(), decision, step.state().ledger(), now);
-    var end = new Decided(id, instance.voting().xts(), decision);
-    var offers = ((InSlot) step.state()).openSlot().offers();
-    shares.decided(end, instance.start().bundle().chains(), offers, now);
-    return write(step, end);
+    return write(step, new Decided(id, instance.voting().xts(), decision));
   }
 
   /** Seals the slot, in which no instance runs any more. */
@@ -287,13 +267,7 @@ final class SlotProtocol {
             && block.xts().stream().anyMatch(xt -> xt.slot().equals(ledger.sealed()))
             && !ledger.isSealedSlotOwed();
     Step<SlotState, SlotRecord> step = isLast ? close(Step.to(next)) : Step.to(next);
-    return s instanceof InSlot before
-            && next instanceof InSlot after
-            && (!scheduler.isReady(before.openSlot(), block.chain(), now)
-                || scheduler.hasPausedOffers())
-            && scheduler.isReady(after.openSlot(), block.chain(), now)
-        ? startOrSeal(step, now)
-        : step;
+    return startOrSeal(step, now);
   }
 
   private Step<SlotState, SlotRecord> close(Step<SlotState, SlotRecord> step) {

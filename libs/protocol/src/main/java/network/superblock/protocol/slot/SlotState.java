@@ -1,15 +1,11 @@
 package network.superblock.protocol.slot;
 
-import static java.util.stream.Collectors.toCollection;
-
 import java.util.Collections;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.SortedMap;
-import java.util.SortedSet;
 import java.util.TreeMap;
-import java.util.TreeSet;
 import java.util.function.UnaryOperator;
 import network.superblock.ethereum.ChainId;
 import network.superblock.protocol.InstanceId;
@@ -72,13 +68,6 @@ public sealed interface SlotState {
           .filter(each -> each.getValue().start().bundle().concerns(chain))
           .map(Map.Entry::getKey)
           .findFirst();
-    }
-
-    /** The chains that take part in a running instance. */
-    default SortedSet<ChainId> busyChains() {
-      return running().values().stream()
-          .flatMap(instance -> instance.voting().participants().keySet().stream())
-          .collect(toCollection(TreeSet::new));
     }
   }
 

@@ -87,7 +87,7 @@ class LegResultsTest {
       candidate.receipts.add(receipt(21_000, Collections.nCopies(10, log(1024 - 64 - 32))));
     }
 
-    story.reads(new StartSc(instance(0), new Bundle(xts, false)));
+    story.reads(new StartSc(instance(0), Bundle.of(xts)));
     story.votes(instance(0), 1, candidate.ended().seal());
 
     assertThat(results())

@@ -13,7 +13,6 @@ import network.superblock.ethereum.Bytes;
 import network.superblock.ethereum.ChainId;
 import network.superblock.ethereum.Hash32;
 import network.superblock.protocol.XtId;
-import network.superblock.protocol.message.slot.Lane;
 import network.superblock.protocol.queue.OfferWindow.WaitingXt;
 import org.junit.jupiter.api.Test;
 
@@ -73,7 +72,7 @@ class OfferWindowTest {
   }
 
   private static WaitingXt xt(int rank, Instant queuedAt, long... chains) {
-    return new WaitingXt(idOf(rank), rank, chains(chains), queuedAt, Lane.GOOD, false);
+    return new WaitingXt(idOf(rank), rank, chains(chains), queuedAt, true);
   }
 
   private static XtId idOf(int number) {

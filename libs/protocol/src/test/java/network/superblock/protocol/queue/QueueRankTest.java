@@ -4,7 +4,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import java.math.BigInteger;
 import java.time.Instant;
-import network.superblock.protocol.message.slot.Lane;
 import org.junit.jupiter.api.Test;
 
 class QueueRankTest {
@@ -32,12 +31,12 @@ class QueueRankTest {
 
   @Test
   void aNewcomersTipBuysNothing() {
-    var huge = QueueRank.of(NOON, BigInteger.TWO.pow(50), Lane.NEWCOMER, QueueRules.DEFAULT);
+    var huge = QueueRank.of(NOON, BigInteger.TWO.pow(50), false, QueueRules.DEFAULT);
 
     assertThat(huge).isEqualTo(rank(NOON, GWEI));
   }
 
   private static long rank(Instant queuedAt, BigInteger tip) {
-    return QueueRank.of(queuedAt, tip, Lane.GOOD, QueueRules.DEFAULT);
+    return QueueRank.of(queuedAt, tip, true, QueueRules.DEFAULT);
   }
 }

@@ -12,24 +12,22 @@ class QueueRulesTest {
 
   @ParameterizedTest
   @CsvSource({
-    "NEW, false, 9999, 0, ''",
-    "NEW, false, 10000, 0, QUEUE_FULL",
-    "NEW, true, 49999, 0, ''",
-    "NEW, true, 50000, 0, QUEUE_FULL",
-    "GOOD, false, 74999, 0, ''",
-    "GOOD, true, 75000, 0, QUEUE_FULL",
-    "ESTABLISHED, true, 99999, 999, ''",
-    "ESTABLISHED, true, 100000, 0, QUEUE_FULL",
-    "NEW, true, 9999, 999, ''",
-    "GOOD, true, 10000, 4, SIGNER_LIMIT",
-    "THROTTLED, true, 3, 3, ''",
-    "THROTTLED, true, 4, 4, SIGNER_LIMIT"
+    "false, false, 9999, 0, ''",
+    "false, false, 10000, 0, QUEUE_FULL",
+    "false, true, 49999, 0, ''",
+    "false, true, 50000, 0, QUEUE_FULL",
+    "true, false, 99999, 999, ''",
+    "true, true, 100000, 0, QUEUE_FULL",
+    "true, true, 1000, 1000, SIGNER_LIMIT",
+    "false, true, 9999, 999, ''",
+    "false, true, 10000, 3, ''",
+    "false, true, 10000, 4, SIGNER_LIMIT"
   })
   void theLessAnXtHasProvenTheSoonerTheQueueIsFullForIt(
-      Standing standing, boolean isVerified, int waiting, int ofSigner, String refusal) {
+      boolean isCovered, boolean isVerified, int waiting, int ofSigner, String refusal) {
     var signers = Map.of(Address.fromHex("11".repeat(20)), ofSigner);
 
-    var objection = QueueRules.DEFAULT.objectionTo(standing, isVerified, waiting, signers);
+    var objection = QueueRules.DEFAULT.objectionTo(isCovered, isVerified, waiting, signers);
 
     assertThat(objection.map(it -> it.reason().name()).orElse("")).isEqualTo(refusal);
   }

@@ -9,7 +9,6 @@ import java.util.List;
 import network.superblock.protocol.VoteNumber;
 import network.superblock.protocol.message.BlockVerdict;
 import network.superblock.protocol.message.CandidateBlock;
-import network.superblock.protocol.message.IdleReport;
 import network.superblock.protocol.message.L2Block;
 import network.superblock.protocol.message.SlotRecord.VoteReleased;
 import network.superblock.protocol.message.Vote;
@@ -198,7 +197,7 @@ class SequencerTest {
     rollup.client.execution = _ -> new SimulationResult.Failed(why);
     rollup.start("x");
     rollup.abort("x");
-    rollup.startBundle(false, "y", "z");
+    rollup.startBundle("y", "z");
 
     assertThat(rollup.lastSent(Vote.class).ballot()).isEqualTo(new Ballot.Abort(why, List.of()));
     assertThat(why.isForNow()).isTrue();
@@ -223,8 +222,7 @@ class SequencerTest {
     assertThat(rollup.sent).isEmpty();
     rollup.blockDue();
     assertThat(rollup.sent)
-        .hasExactlyElementsOfTypes(
-            IdleReport.class, L2Block.class, CandidateBlock.class, Vote.class);
+        .hasExactlyElementsOfTypes(L2Block.class, CandidateBlock.class, Vote.class);
     assertThat(rollup.lastSent(CandidateBlock.class).block().number().value()).isEqualTo(2);
   }
 

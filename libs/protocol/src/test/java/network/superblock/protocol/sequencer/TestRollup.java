@@ -85,7 +85,6 @@ import network.superblock.protocol.sequencer.clock.BlockClock;
  */
 public final class TestRollup {
 
-  public static final Duration IDLE_PATIENCE = IdleReporter.PATIENCE;
   public static final ChainId US = new ChainId(1);
   public static final ChainId PEER = new ChainId(2);
   public static final Instant GENESIS = Instant.parse("2026-01-01T00:00:00Z");
@@ -412,16 +411,32 @@ public final class TestRollup {
   }
 
   public void start(XtRequest xt) {
-    var instance = new InstanceId(new Slot(slot), new SequenceNumber(sequence++));
-    instances.put(xt.id(), instance);
-    read(new SlotRecord.StartSc(instance, Bundle.of(xt)));
+    start(Bundle.of(xt));
   }
 
-  public void startBundle(boolean inTurn, String... names) {
+  /** Starts an instance, which goes by the name of its first xT. */
+  public InstanceId start(Bundle bundle) {
     var instance = new InstanceId(new Slot(slot), new SequenceNumber(sequence++));
-    read(
-        new SlotRecord.StartSc(
-            instance, new Bundle(Stream.of(names).map(TestRollup::xt).toList(), inTurn)));
+    instances.put(bundle.firstId(), instance);
+    read(new SlotRecord.StartSc(instance, bundle));
+    return instance;
+  }
+
+  public void startBundle(String... names) {
+    start(Bundle.of(Stream.of(names).map(TestRollup::xt).toList()));
+  }
+
+  public BlockAttributes nextBlock() {
+    return next.orElseThrow();
+  }
+
+  /** Names the state of the next block behind this draft, as a planner does. */
+  public Hash32 baseBehind(List<String> draft) {
+    return Bundle.baseOf(
+        nextBlock().parent().hash(),
+        nextBlock().timestamp().getEpochSecond(),
+        nextBlock().randomness(),
+        draft.stream().map(name -> xt(name).id()).toList());
   }
 
   public InstanceId instanceOf(String name) {
@@ -438,9 +453,9 @@ public final class TestRollup {
   }
 
   /** Decided 1 for a bundle, on the rollup's last vote. */
-  public void commitBundle(InstanceId instance, String... names) {
+  public void commitBundle(String... names) {
     var xts = Stream.of(names).map(name -> xt(name).id()).toList();
-    instances.put(xts.getFirst(), instance);
+    var instance = instanceOf(names[0]);
     read(new SlotRecord.Decided(instance, xts, new Decision.Commit(votesFor(names[0]))));
   }
 
@@ -469,7 +484,8 @@ public final class TestRollup {
             ballot.candidate(),
             new Digests(new TreeMap<>(Map.of(US, mirrored))),
             new MailboxRoots(new TreeMap<>(Map.of(US, roots))),
-            ballot.bundle());
+            ballot.bundle(),
+            ballot.plan());
     return new TreeMap<>(Map.of(US, TestSignatures.sign(own), PEER, peersVote(name, peers)));
   }
 

@@ -10,6 +10,7 @@ import java.util.Map;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.stream.Stream;
+import network.superblock.ethereum.Address;
 import network.superblock.ethereum.BlockNumber;
 import network.superblock.ethereum.Bytes;
 import network.superblock.ethereum.ChainId;
@@ -23,6 +24,8 @@ import network.superblock.protocol.SlotSchedule;
 import network.superblock.protocol.VoteNumber;
 import network.superblock.protocol.mailbox.Digests;
 import network.superblock.protocol.mailbox.MailboxDigest;
+import network.superblock.protocol.mailbox.MailboxHeader;
+import network.superblock.protocol.mailbox.MailboxMessage;
 import network.superblock.protocol.mailbox.MailboxRoots;
 import network.superblock.protocol.message.BlockVerdict.Accepted;
 import network.superblock.protocol.message.BlockVerdict.CandidateAccepted;
@@ -40,7 +43,6 @@ import network.superblock.protocol.message.block.ChainHead;
 import network.superblock.protocol.message.block.HeadSignature;
 import network.superblock.protocol.message.settlement.L1BlockRef;
 import network.superblock.protocol.message.settlement.Ledger;
-import network.superblock.protocol.message.slot.Lane;
 import network.superblock.protocol.message.vote.Ballot;
 import network.superblock.protocol.message.vote.CandidateRef;
 import network.superblock.protocol.message.vote.Decision;
@@ -56,7 +58,7 @@ public final class Fixtures {
   public static final SlotSchedule SCHEDULE =
       new SlotSchedule(
           GENESIS, Duration.ofSeconds(12), Duration.ofSeconds(8), Duration.ofSeconds(3));
-  public static final SlotRules RULES = rules(64, 20_000);
+  public static final SlotRules RULES = rules(20_000);
 
   public static final ChainId A = new ChainId(77777);
   public static final ChainId B = new ChainId(88888);
@@ -68,14 +70,10 @@ public final class Fixtures {
 
   private Fixtures() {}
 
-  static SlotRules rules(int maxConcurrentInstances, int maxUnsettled) {
+  static SlotRules rules(int maxUnsettled) {
     return new SlotRules(
         SCHEDULE,
         /* sealGrace= */ Duration.ofMillis(250),
-        maxConcurrentInstances,
-        /* maxBundleSize= */ 32,
-        /* reserveAfter= */ Duration.ofSeconds(30),
-        /* maxWaiting= */ 100,
         maxUnsettled,
         /* settleAfter= */ Duration.ofMinutes(10),
         /* patience= */ 25);
@@ -110,21 +108,21 @@ public final class Fixtures {
             .toList());
   }
 
-  public static XtOffer offer(Slot slot, XtRequest xt, int attempt) {
-    return offer(slot, xt, attempt, 0, SCHEDULE.startOf(slot));
+  /** A bundle of one xT, whose plan has a message from A to B for each label. */
+  public static Bundle planned(XtRequest xt, String... labels) {
+    var app = Address.fromHex("11".repeat(20));
+    var messages =
+        Stream.of(labels)
+            .map(label -> Bytes.of(label.getBytes(UTF_8)))
+            .map(label -> new MailboxHeader(A, B, app, app, Hash32.ZERO, label))
+            .map(header -> new MailboxMessage(header, Bytes.EMPTY))
+            .toList();
+    return new Bundle(List.of(xt), List.of(messages), new TreeMap<>(Map.of(A, hash("base"))));
   }
 
-  public static XtOffer offer(Slot slot, XtRequest xt, int attempt, long rank, Instant queuedAt) {
-    return new XtOffer(
-        slot,
-        attempt,
-        xt,
-        xt.id(),
-        rank,
-        queuedAt,
-        SCHEDULE.endOf(slot),
-        List.of(),
-        Lane.ESTABLISHED);
+  /** The offer of a queue that has read so many starts of the slot. */
+  public static XtOffer offer(Slot slot, XtRequest xt, int startsRead) {
+    return new XtOffer(instance(slot, startsRead), Bundle.of(xt));
   }
 
   public static InstanceId instance(Slot slot, int sequence) {
@@ -162,7 +160,9 @@ public final class Fixtures {
   public static Vote votesHavingSent(StartSc start, ChainId from, ChainId peer) {
     var plain = ballot(start.bundle(), from, 1);
     return votesFor(start, from, 1)
-        .with(new Ballot.Commit(plain.candidate(), digests(peer), plain.roots(), plain.bundle()));
+        .with(
+            new Ballot.Commit(
+                plain.candidate(), digests(peer), plain.roots(), plain.bundle(), plain.plan()));
   }
 
   public static VoteWithdrawn withdraws(InstanceId instance, ChainId from, int number) {
@@ -240,6 +240,7 @@ public final class Fixtures {
         new CandidateRef(new BlockNumber(2), candidate(chain, number), block(chain, 1).hash()),
         Digests.NONE,
         MailboxRoots.EMPTY,
-        bundle.hash());
+        bundle.hash(),
+        bundle.planHash());
   }
 }

@@ -20,6 +20,7 @@ import network.superblock.protocol.Slot;
 import network.superblock.protocol.Term;
 import network.superblock.protocol.VoteNumber;
 import network.superblock.protocol.XtId;
+import network.superblock.protocol.message.Bundle;
 import network.superblock.protocol.message.SlotRecord.Decided;
 import network.superblock.protocol.message.SlotRecord.Opens;
 import network.superblock.protocol.message.SlotRecord.Outcome;
@@ -27,6 +28,7 @@ import network.superblock.protocol.message.SlotRecord.RequestSeal;
 import network.superblock.protocol.message.SlotRecord.SlotClosed;
 import network.superblock.protocol.message.SlotRecord.StartSc;
 import network.superblock.protocol.message.SlotRecord.VoteReleased;
+import network.superblock.protocol.message.XtOffer;
 import network.superblock.protocol.message.XtRequest;
 import network.superblock.protocol.message.vote.Decision;
 import network.superblock.protocol.slot.PublisherInput.InputRead;
@@ -64,9 +66,8 @@ class PublisherHistoryTest {
             Fixtures.RULES, _ -> Optional.of(Fixtures.rollups(CHAINS.toArray(ChainId[]::new))));
     private final SortedMap<ChainId, TestRollup> rollups = new TreeMap<>();
     private final Random random;
-    private final SortedMap<XtId, Integer> attempts = new TreeMap<>();
     private final SortedMap<XtId, XtRequest> xts = new TreeMap<>();
-    private Optional<Slot> open = Optional.empty();
+    private Optional<InstanceId> earliest = Optional.empty();
     private int read;
 
     History(Random random) {
@@ -121,12 +122,12 @@ class PublisherHistoryTest {
       }
       for (; read < world.log.size(); read++) {
         switch (world.log.get(read)) {
-          case Opens opens -> open = Optional.of(opens.slot());
+          case Opens opens -> earliest = Optional.of(Fixtures.instance(opens.slot(), 0));
+          case StartSc(var started, _) ->
+              earliest = Optional.of(new InstanceId(started.slot(), started.sequence().next()));
           case Decided(_, var ids, Decision.Abort(var reason, _))
-              when ids.size() == 1 && reason.mayRunAgain() -> {
-            attempts.merge(ids.getFirst(), 1, Integer::sum);
-            offer(ids.getFirst());
-          }
+              when ids.size() == 1 && reason.mayRunAgain() ->
+              offer(ids.getFirst());
           default -> {}
         }
       }
@@ -134,11 +135,10 @@ class PublisherHistoryTest {
 
     /** Perhaps more than once. */
     private void offer(XtId id) {
-      if (open.isEmpty()) {
+      if (earliest.isEmpty()) {
         return;
       }
-      var offer =
-          Fixtures.offer(open.get(), requireNonNull(xts.get(id)), attempts.getOrDefault(id, 0));
+      var offer = new XtOffer(earliest.get(), Bundle.of(requireNonNull(xts.get(id))));
       for (var copies = random.nextInt(3); copies >= 0; copies--) {
         world.inputs.add(offer);
       }

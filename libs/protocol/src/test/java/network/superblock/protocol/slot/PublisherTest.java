@@ -31,6 +31,7 @@ import network.superblock.protocol.message.SlotRecord.RequestSeal;
 import network.superblock.protocol.message.SlotRecord.StartSc;
 import network.superblock.protocol.message.SlotRecord.StartSlot;
 import network.superblock.protocol.message.XtRequest;
+import network.superblock.protocol.message.XtWithdrawal;
 import network.superblock.protocol.message.vote.Decision.AbortReason;
 import network.superblock.protocol.slot.PublisherInput.LogCaughtUp;
 import network.superblock.protocol.slot.PublisherInput.TimePassed;
@@ -120,6 +121,54 @@ class PublisherTest {
     world.inputs.add(offer(FIRST_SLOT, AB, 1));
     world.run(Duration.ofMillis(200));
     assertThat(world.logged(StartSc.class)).endsWith(startSc(instance(FIRST_SLOT, 1), AB));
+  }
+
+  @Test
+  void aNewLeaderReadsTheOffersAgainAndStartsNoneThatWasUsed() {
+    var one = voting();
+    for (var chain : List.of(A, B)) {
+      world.inputs.add(votesFor(FIRST, AB, chain, 1));
+      world.inputs.add(accepts(FIRST, chain, 1));
+    }
+    world.run(Duration.ofMillis(200));
+
+    takeOverFrom(one);
+
+    assertThat(world.logged(StartSc.class)).containsExactly(startSc(FIRST, AB));
+  }
+
+  @Test
+  void aNewLeaderStartsTheOfferThatWaitedAndNotTheOneThatItReplaced() {
+    var one = voting();
+    var waiting = xt("waiting", A, B);
+    world.inputs.add(offer(FIRST_SLOT, xt("replaced", A, B), 1));
+    world.inputs.add(offer(FIRST_SLOT, waiting, 1));
+    world.run(Duration.ofMillis(200));
+
+    takeOverFrom(one);
+
+    assertThat(world.logged(StartSc.class))
+        .containsExactly(startSc(FIRST, AB), startSc(instance(FIRST_SLOT, 1), waiting));
+  }
+
+  @Test
+  void aNewLeaderStartsNoOfferThatWasWithdrawn() {
+    var one = voting();
+    var withdrawn = xt("withdrawn", A, B);
+    world.inputs.add(offer(FIRST_SLOT, withdrawn, 1));
+    world.inputs.add(new XtWithdrawal(FIRST_SLOT, withdrawn.id()));
+    world.run(Duration.ofMillis(200));
+
+    takeOverFrom(one);
+
+    assertThat(world.logged(StartSc.class)).containsExactly(startSc(FIRST, AB));
+  }
+
+  private void takeOverFrom(PublisherWorld.Replica leader) {
+    leader.isPaused = true;
+    var next = world.start("two");
+    world.run(Duration.ofSeconds(2));
+    assertThat(next.publisher.leadershipState()).isInstanceOf(LeaderState.class);
   }
 
   @Test

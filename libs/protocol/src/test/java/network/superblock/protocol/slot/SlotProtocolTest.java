@@ -43,6 +43,7 @@ import network.superblock.protocol.message.SlotRecord.Outcome;
 import network.superblock.protocol.message.SlotRecord.RequestSeal;
 import network.superblock.protocol.message.SlotRecord.RollBackAndStartSlot;
 import network.superblock.protocol.message.SlotRecord.SlotClosed;
+import network.superblock.protocol.message.SlotRecord.StartSc;
 import network.superblock.protocol.message.SlotRecord.StartSlot;
 import network.superblock.protocol.message.SlotRecord.VoteReleased;
 import network.superblock.protocol.message.SlotRecord.XtsOverdue;
@@ -110,20 +111,12 @@ class SlotProtocolTest {
     SlotScenario.opened(RULES, A, B, C, new ChainId(7))
         .when(offer(SLOT, AB, 0))
         .then(startSc(FIRST, AB))
-        .when(offer(SLOT, BC, 0))
+        .when(offer(SLOT, BC, 1))
         .thenNothing()
         .when(offer(SLOT, xt("c7", C, new ChainId(7)), 0))
         .then(startSc(SECOND, xt("c7", C, new ChainId(7))))
         .when(votesAgainst(FIRST, AB, A, Fixtures.REVERTED))
         .then(aborts(FIRST, AB, new AbortReason.VotedDown(A, Fixtures.REVERTED)));
-  }
-
-  @Test
-  void p2AtMostAsManyRunAsTheRulesAllow() {
-    SlotScenario.opened(rules(1, 100), A, B, C, new ChainId(7))
-        .when(offer(SLOT, AB, 0))
-        .when(offer(SLOT, xt("c7", C, new ChainId(7)), 0))
-        .thenNothing();
   }
 
   @Test
@@ -162,7 +155,7 @@ class SlotProtocolTest {
   @Test
   void p2AboveTheLimitNoXtStartsForTheRollupsThatCannotSettle() {
     var scenario =
-        commit(SlotScenario.opened(rules(64, 1), A, B, C).when(offer(SLOT, AB, 0)), FIRST, AB);
+        commit(SlotScenario.opened(rules(1), A, B, C).when(offer(SLOT, AB, 0)), FIRST, AB);
     // A delivers, B stays away: neither settles, although A alone could go on.
     seal(scenario, SLOT).opens(SLOT.next(), A, B, C);
     scenario.when(accepted(A, 2, scenario.now(), FIRST)).when(accepted(C, 2, scenario.now()));
@@ -187,25 +180,10 @@ class SlotProtocolTest {
         .when(offer(SLOT.next(), AB, 0))
         .thenNothing()
         .when(offer(SLOT, xt("first", B, C), 0))
-        .when(offer(SLOT, AB, 0))
+        .when(offer(SLOT, AB, 1))
         .when(new XtWithdrawal(SLOT, AB.id()))
         .when(votesAgainst(FIRST, xt("first", B, C), B, Fixtures.REVERTED))
         .then(aborts(FIRST, xt("first", B, C), new AbortReason.VotedDown(B, Fixtures.REVERTED)));
-  }
-
-  @Test
-  void p2AnOldXtReservesItsChains() {
-    var scenario = opened().when(offer(SLOT, AB, 0));
-    var long0 = scenario.now().minus(Duration.ofMinutes(1));
-    var wide = xt("wide", A, B, C);
-    scenario
-        .when(offer(SLOT, wide, 0, 1, long0))
-        .when(offer(SLOT, xt("bc", B, C), 0, 2, scenario.now()))
-        .thenNothing()
-        .when(votesAgainst(FIRST, AB, A, Fixtures.REVERTED))
-        .then(
-            aborts(FIRST, AB, new AbortReason.VotedDown(A, Fixtures.REVERTED)),
-            startSc(SECOND, wide));
   }
 
   @Test
@@ -368,7 +346,7 @@ class SlotProtocolTest {
     var scenario = voting();
     scenario
         .when(new CutoverNear(SLOT))
-        .when(offer(SLOT, xt("c", C, A), 0))
+        .when(offer(SLOT, xt("c", C, A), 1))
         .thenNothing()
         .endsIn(Sealing.class);
   }
@@ -462,6 +440,53 @@ class SlotProtocolTest {
         .then(
             aborts(
                 FIRST, AB, new AbortReason.CandidateRejected(A, candidate(A, 1), "wrong_bundle")));
+  }
+
+  @Test
+  void p3AVoteForAnotherPlanIsTheFaultOfItsSequencer() {
+    var planned = new StartSc(FIRST, Fixtures.planned(AB, "ping", "pong"));
+    var reordered = new StartSc(FIRST, Fixtures.planned(AB, "pong", "ping"));
+
+    opened()
+        .whenOffered(planned.bundle())
+        .then(planned)
+        .when(votesFor(planned, A, 1))
+        .thenNothing()
+        .when(votesFor(reordered, B, 1))
+        .then(
+            aborts(
+                FIRST, AB, new AbortReason.CandidateRejected(B, candidate(B, 1), "wrong_bundle")));
+  }
+
+  @Test
+  void p3DigestsThatDifferBlameOnlyTheirXt() {
+    var scenario = opened().whenOffered(AB, xt("second", A, B));
+    var running = scenario.written(StartSc.class);
+
+    scenario
+        .when(votesHavingSent(running, A, B))
+        .when(acceptsHavingSent(FIRST, A, B))
+        .when(votesFor(running, B, 1))
+        .when(accepts(FIRST, B, 1));
+
+    assertThat(scenario.written(Decided.class).decision())
+        .isEqualTo(new Decision.Abort(new AbortReason.MailboxMismatch(A, B), List.of(AB.id())));
+  }
+
+  @Test
+  void p3AVoteBlamesOnlyXtsOfTheBundle() {
+    var second = xt("second", A, B);
+    var against = new Ballot.Abort(Fixtures.REVERTED, List.of(BC.id(), second.id()));
+    var reason = new AbortReason.VotedDown(A, Fixtures.REVERTED);
+
+    opened()
+        .whenOffered(AB, second)
+        .when(votesFor(FIRST, AB, A, 1).with(against))
+        .then(
+            new Decided(
+                FIRST,
+                List.of(AB.id(), second.id()),
+                new Decision.Abort(reason, List.of(second.id()))));
   }
 
   @Test

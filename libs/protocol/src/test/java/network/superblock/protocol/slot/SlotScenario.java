@@ -8,8 +8,11 @@ import java.util.Map;
 import network.superblock.ethereum.ChainId;
 import network.superblock.protocol.InstanceId;
 import network.superblock.protocol.Slot;
+import network.superblock.protocol.message.Bundle;
 import network.superblock.protocol.message.ProtocolMessage;
 import network.superblock.protocol.message.SlotRecord;
+import network.superblock.protocol.message.XtOffer;
+import network.superblock.protocol.message.XtRequest;
 import network.superblock.protocol.message.slot.InputOffsets;
 import network.superblock.protocol.slot.SlotEvent.Received;
 import network.superblock.protocol.slot.SlotEvent.SlotDue;
@@ -46,12 +49,17 @@ public final class SlotScenario {
     return this;
   }
 
-  public SlotScenario whenVotingTimedOut(InstanceId instance) {
-    return when(new SlotEvent.VotingTimedOut(instance));
+  /** A queue that has read the whole log offers the xTs. */
+  public SlotScenario whenOffered(XtRequest... xts) {
+    return whenOffered(Bundle.of(xts));
   }
 
-  public SlotScenario whenCutoverNear(Slot slot) {
-    return when(new SlotEvent.CutoverNear(slot));
+  public SlotScenario whenOffered(Bundle bundle) {
+    return when(new XtOffer(((SlotState.InSlot) state).openSlot().nextInstance(), bundle));
+  }
+
+  public SlotScenario whenVotingTimedOut(InstanceId instance) {
+    return when(new SlotEvent.VotingTimedOut(instance));
   }
 
   public SlotScenario whenCutoverReached(Slot slot) {
@@ -126,8 +134,7 @@ public final class SlotScenario {
           List.of(
               common,
               s.openSlot().nextInstance(),
-              s.openSlot().offers().decisions(),
-              s.openSlot().offers().blamed(),
+              s.openSlot().offers().lastStarts(),
               s.running().keySet());
     };
   }

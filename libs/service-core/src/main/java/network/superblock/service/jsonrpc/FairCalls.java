@@ -1,6 +1,7 @@
 package network.superblock.service.jsonrpc;
 
 import java.time.Duration;
+import java.time.temporal.ChronoUnit;
 import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.HashMap;
@@ -21,7 +22,6 @@ public final class FairCalls {
 
   private static final int WAITING_PER_CALLER = 256;
 
-  /** Beyond this number only callers with no waiting call get a place. */
   private static final int WAITING = 2_048;
 
   /** Slow calls fill one part in this many of a paced queue's time. */
@@ -31,6 +31,10 @@ public final class FairCalls {
   private final int perCaller;
   private final Duration slow;
   private final int pause;
+
+  /** Beyond this number only callers with no waiting call get a place. */
+  private final int maxWaiting;
+
   private final ThreadFactory threads;
 
   /** The caller whose turn is next comes first. */
@@ -49,10 +53,12 @@ public final class FairCalls {
    * @param slow after a longer call, its caller does without that place for as long again
    */
   public FairCalls(String name, int atATime, int perCaller, Duration slow) {
-    this(name, atATime, perCaller, slow, 0);
+    this(name, atATime, perCaller, slow, 0, WAITING);
   }
 
-  private FairCalls(String name, int atATime, int perCaller, Duration slow, int pause) {
+  private FairCalls(
+      String name, int atATime, int perCaller, Duration slow, int pause, int maxWaiting) {
+    this.maxWaiting = maxWaiting;
     this.pause = pause;
     this.atATime = atATime;
     this.perCaller = perCaller;
@@ -66,7 +72,12 @@ public final class FairCalls {
    * such a call.
    */
   public static FairCalls paced(String name, int places, Duration slow) {
-    return new FairCalls(name, places, 1, slow, PARTS * places - 1);
+    return new FairCalls(name, places, 1, slow, PARTS * places - 1, WAITING);
+  }
+
+  /** Makes a queue for calls that hold much memory, so fewer may wait. No call counts as slow. */
+  public static FairCalls withShortLine(String name, int atATime, int perCaller, int maxWaiting) {
+    return new FairCalls(name, atATime, perCaller, ChronoUnit.FOREVER.getDuration(), 0, maxWaiting);
   }
 
   /**
@@ -98,7 +109,7 @@ public final class FairCalls {
 
   private synchronized boolean add(String caller, Runnable task) {
     var own = waiting.get(caller);
-    if (own != null && (own.size() >= WAITING_PER_CALLER || allWaiting >= WAITING)) {
+    if (own != null && (own.size() >= WAITING_PER_CALLER || allWaiting >= maxWaiting)) {
       return false;
     }
     waiting.computeIfAbsent(caller, _ -> new ArrayDeque<>()).add(task);

@@ -1,5 +1,7 @@
 package network.superblock.service.lifecycle;
 
+import io.micrometer.core.instrument.MeterRegistry;
+import io.micrometer.core.instrument.binder.logging.LogbackMetrics;
 import java.util.Map;
 import network.superblock.service.failpoint.Failpoints;
 import org.springframework.boot.WebApplicationType;
@@ -45,7 +47,18 @@ public final class ServiceApplication {
         settings.entrySet().stream()
             .map(setting -> "--" + setting.getKey() + "=" + setting.getValue())
             .toArray(String[]::new);
-    return application(main, name, false).initializers(initializer).run(args);
+    ApplicationContextInitializer<GenericApplicationContext> sharedLog =
+        context -> context.registerBean(LogbackMetrics.class, NoLogMetrics::new);
+    return application(main, name, false).initializers(sharedLog, initializer).run(args);
+  }
+
+  /**
+   * Services in one JVM share their log, so none can count its own lines. Micrometer's counter
+   * would also stay registered with Logback, and keep a stopped service in memory.
+   */
+  private static final class NoLogMetrics extends LogbackMetrics {
+    @Override
+    public void bindTo(MeterRegistry registry) {}
   }
 
   private static SpringApplicationBuilder application(Class<?> main, String name, boolean alone) {

@@ -20,7 +20,7 @@ import network.superblock.protocol.NetworkId;
 /**
  * Proves to a sequencer that a call comes from the queue. The queue signs it with its registered
  * key, so they need no shared secret. The signature covers the network and the chain, so a
- * sequencer cannot use the token at another one. See docs/protocol.md, "Simulation".
+ * sequencer cannot use the token at another one. See docs/protocol.md, "Plans".
  *
  * @param replica the name of the queue's replica
  * @param issuedAt in seconds since 1970
@@ -40,7 +40,7 @@ public record QueueToken(
   private static final Duration VALIDITY = Duration.ofMinutes(3);
 
   private static final Pattern FORM =
-      Pattern.compile("(OFFER|USER) ([A-Za-z0-9._-]{1,64}) (\\d{1,12}) (0x\\p{XDigit}{128})");
+      Pattern.compile("(PLAN|OFFER|USER) ([A-Za-z0-9._-]{1,64}) (\\d{1,12}) (0x\\p{XDigit}{128})");
 
   /** Signs a token for the sequencer of {@code chain}. It blocks if the signer is remote. */
   public static QueueToken sign(

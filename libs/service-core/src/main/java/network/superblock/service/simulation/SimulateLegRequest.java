@@ -6,6 +6,8 @@ import java.util.stream.Stream;
 import network.superblock.ethereum.Address;
 import network.superblock.ethereum.Bytes;
 import network.superblock.ethereum.transaction.Wei;
+import network.superblock.protocol.planning.AnnouncedBlock;
+import network.superblock.protocol.planning.BundleRound;
 import network.superblock.protocol.planning.Round;
 import network.superblock.protocol.planning.SimulatedLeg;
 import network.superblock.protocol.queue.RequestLimits;
@@ -61,6 +63,12 @@ public record SimulateLegRequest(
   /** Asks about a leg of signed transactions. */
   public static SimulateLegRequest signed(Round round, AnnouncedBlock block, List<Bytes> leg) {
     return new SimulateLegRequest(round, block, leg, List.of());
+  }
+
+  /** Asks for a trace of one leg of a bundle's round, without the draft and the other legs. */
+  public static SimulateLegRequest alone(BundleRound bundle, BundleRound.SignedLeg leg) {
+    var round = new Round(bundle.chain(), leg.partners(), leg.inbox(), true);
+    return signed(round, bundle.block(), leg.transactions());
   }
 
   /** Asks about a leg of unsigned calls. */

@@ -2,8 +2,15 @@ package network.superblock.service.simulation;
 
 import com.fasterxml.jackson.annotation.JsonSubTypes;
 import com.fasterxml.jackson.annotation.JsonTypeInfo;
+import java.time.Duration;
+import java.util.Collections;
+import java.util.List;
+import java.util.Optional;
 import network.superblock.api.ProtocolJson;
 import network.superblock.protocol.mailbox.MailboxAccess;
+import network.superblock.protocol.message.Bundle;
+import network.superblock.protocol.planning.AnnouncedBlock;
+import network.superblock.protocol.planning.BundleRound;
 import network.superblock.protocol.planning.SimulatedLeg;
 import network.superblock.protocol.scp.SimulationResult;
 import tools.jackson.core.JacksonException;
@@ -13,6 +20,20 @@ import tools.jackson.databind.json.JsonMapper;
 
 /** Reads and writes simulation requests and results as JSON. */
 public final class SimulationJson {
+
+  /**
+   * This JSON-RPC method of a sequencer runs a {@link BundleRound}, for a rollup without a planning
+   * node. Only the queue may call it.
+   */
+  public static final String BUNDLE_METHOD = "superblock_simulateBundle";
+
+  /**
+   * A bundle's round and its answer each fit this, which is less than a sequencer's largest body.
+   */
+  public static final int MAX_BUNDLE_BYTES = 1_000_000;
+
+  /** No rollup makes the queue wait longer than this for its next block. */
+  private static final Duration LONGEST_WAIT = Duration.ofSeconds(12);
 
   private static final JsonMapper JSON =
       JsonMapper.builder()
@@ -40,6 +61,27 @@ public final class SimulationJson {
   })
   private interface Accesses {}
 
+  /** A refused round has no legs. */
+  private record BundleAnswer(boolean refused, List<SimulatedLeg> legs) {
+    BundleAnswer {
+      legs = List.copyOf(legs);
+    }
+  }
+
+  /** Says whether a bundle's round or its answer is small enough to be sent. */
+  public static boolean fits(JsonNode json) {
+    return JSON.writeValueAsBytes(json).length <= MAX_BUNDLE_BYTES;
+  }
+
+  public static JsonNode write(BundleRound round) {
+    return JSON.valueToTree(round);
+  }
+
+  /** Writes the answer to a bundle's round, which is empty for a refusal. */
+  public static JsonNode writeBundleAnswer(Optional<List<SimulatedLeg>> legs) {
+    return JSON.valueToTree(new BundleAnswer(legs.isEmpty(), legs.orElse(List.of())));
+  }
+
   public static JsonNode write(SimulateLegRequest question) {
     return JSON.valueToTree(question);
   }
@@ -53,12 +95,80 @@ public final class SimulationJson {
   }
 
   /**
-   * Reads a sequencer's next block.
+   * Reads a sequencer's next block, and limits its durations to 0 to 12 seconds.
    *
    * @throws IllegalArgumentException if it is malformed
    */
   public static AnnouncedBlock block(JsonNode json) {
-    return read(json, AnnouncedBlock.class);
+    var block = read(json, AnnouncedBlock.class);
+    return new AnnouncedBlock(
+        block.parent(),
+        block.timestamp(),
+        block.feeRecipient(),
+        block.randomness(),
+        block.baseFee(),
+        block.l1Fees(),
+        block.coordinator(),
+        block.requiresTips(),
+        bounded(block.dueIn()),
+        bounded(block.votesFor()));
+  }
+
+  private static Duration bounded(Duration time) {
+    return time.isNegative() ? Duration.ZERO : Collections.min(List.of(time, LONGEST_WAIT));
+  }
+
+  /**
+   * Reads a bundle's round.
+   *
+   * @throws IllegalArgumentException if it is malformed, or asks for too much
+   */
+  public static BundleRound bundleRound(JsonNode json) {
+    var round = read(json, BundleRound.class);
+    if (round.legs().isEmpty() || round.legs().size() > Bundle.MAX_SIZE) {
+      throw new IllegalArgumentException("a round has 1 to " + Bundle.MAX_SIZE + " legs");
+    }
+    for (var legs : List.of(round.draft(), round.legs())) {
+      legs.forEach(leg -> SimulateLegRequest.alone(round, leg));
+    }
+    return round;
+  }
+
+  /**
+   * Reads the answer to a bundle's round, which a hostile rollup may have written.
+   *
+   * @return one result for each leg; empty if the rollup has refused the round
+   * @throws IllegalArgumentException if it is malformed, or does not fit the round
+   */
+  public static Optional<List<SimulatedLeg>> bundleAnswer(JsonNode json, BundleRound round) {
+    var answer = read(json, BundleAnswer.class);
+    if (answer.refused()) {
+      return Optional.empty();
+    }
+    if (answer.legs().size() != round.legs().size()) {
+      throw new IllegalArgumentException("the results do not fit the round");
+    }
+    for (var place = 0; place < answer.legs().size(); place++) {
+      var leg = answer.legs().get(place);
+      requireFit(leg, round.legs().get(place).transactions().size());
+      if (leg.transactions().stream()
+          .anyMatch(it -> !it.returnData().isEmpty() || !it.logs().isEmpty())) {
+        throw new IllegalArgumentException("a bundle's results have no return data and no logs");
+      }
+    }
+    return Optional.of(answer.legs());
+  }
+
+  /**
+   * Checks that an answer describes each transaction of a leg that has succeeded, and no other.
+   *
+   * @throws IllegalArgumentException if it does not
+   */
+  public static void requireFit(SimulatedLeg answer, int transactions) {
+    var expected = answer.result() instanceof SimulationResult.Succeeded ? transactions : 0;
+    if (answer.transactions().size() != expected) {
+      throw new IllegalArgumentException("the results do not fit the leg");
+    }
   }
 
   /**

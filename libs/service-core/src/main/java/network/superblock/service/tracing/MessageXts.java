@@ -8,10 +8,7 @@ import network.superblock.protocol.XtId;
 import network.superblock.protocol.message.BlockRequest;
 import network.superblock.protocol.message.BlockVerdict;
 import network.superblock.protocol.message.CandidateBlock;
-import network.superblock.protocol.message.CircBatch;
-import network.superblock.protocol.message.DoneReport;
 import network.superblock.protocol.message.FinalityReport;
-import network.superblock.protocol.message.IdleReport;
 import network.superblock.protocol.message.L2Block;
 import network.superblock.protocol.message.PreconfirmationRecord;
 import network.superblock.protocol.message.ProtocolMessage;
@@ -56,10 +53,9 @@ final class MessageXts {
   List<XtId> of(ProtocolMessage message) {
     return switch (message) {
       case XtRequest request -> List.of(request.id());
-      case XtOffer offer -> List.of(offer.id());
+      case XtOffer offer -> offer.bundle().ids();
       case XtWithdrawal withdrawal -> List.of(withdrawal.xt());
       case StartSc start -> start.bundle().ids();
-      case CircBatch circ -> circ.messages().stream().map(each -> each.xt()).distinct().toList();
       case Vote vote -> List.of(vote.xt());
       case Decided decided -> decided.xts();
       case RequestSeal seal -> seal.includedXts();
@@ -72,8 +68,6 @@ final class MessageXts {
       case SuperblockStatus status -> recall(status.hash());
       // These messages name only an instance, or concern no xT.
       case VoteWithdrawn _,
-          IdleReport _,
-          DoneReport _,
           VoteReleased _,
           XtsOverdue _,
           SlotClosed _,

@@ -51,6 +51,17 @@ class FairCallsTest {
   }
 
   @Test
+  void aShortLineTakesOnlyNewCallersOnceItIsFull() {
+    var calls = FairCalls.withShortLine("test", 1, 1, 2);
+    for (var i = 0; i < 1 + 2; i++) {
+      var _ = call(calls, "hog");
+    }
+
+    assertThat(call(calls, "hog")).isCompletedExceptionally();
+    assertThat(call(calls, "honest")).isNotDone();
+  }
+
+  @Test
   void hangingUpDropsAWaitingCallButFreesNoRunningOne() {
     var calls = new FairCalls("test", 1, 1, NEVER);
     var running = call(calls, "running");

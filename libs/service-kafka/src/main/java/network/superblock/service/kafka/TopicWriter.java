@@ -35,6 +35,7 @@ public final class TopicWriter implements AutoCloseable {
   private final boolean stopsAtFailure;
   private volatile @Nullable Producer<byte[], byte[]> producer;
   private volatile @Nullable Exception failure;
+  private volatile boolean closed;
 
   /**
    * Opens a writer.
@@ -109,14 +110,22 @@ public final class TopicWriter implements AutoCloseable {
         });
   }
 
-  /** Waits a few seconds for pending records, unless the writer stops at a failure. */
+  /**
+   * Waits a few seconds for pending records, unless the writer stops at a failure. Later appends
+   * fail.
+   */
   @Override
   public void close() {
+    closed = true;
     producers.destroy();
   }
 
   private CompletableFuture<AppendedRecord> send(
       SignedRecord signed, XtTracer.SendSpans traced, Instant at) {
+    // The factory would open a new producer, which nobody closes.
+    if (closed) {
+      return CompletableFuture.failedFuture(new IllegalStateException("the writer is closed"));
+    }
     var earlier = failure;
     if (stopsAtFailure && earlier != null) {
       return CompletableFuture.failedFuture(earlier);

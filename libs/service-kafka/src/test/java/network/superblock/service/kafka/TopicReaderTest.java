@@ -49,6 +49,16 @@ class TopicReaderTest extends TopicReading {
   }
 
   @Test
+  void aClosedWriterOpensNoNewConnection() throws Exception {
+    var writer = queue.writer("test");
+    writer.append(outgoing(1)).get();
+
+    writer.close();
+
+    assertThat(writer.append(outgoing(2))).isCompletedExceptionally();
+  }
+
+  @Test
   void keepsTheOrderOfABatchInEachPartition() throws Exception {
     var writer = closing(queue.writer("test"));
     var all = IntStream.range(0, 500).mapToObj(Messages::outgoing).toList();

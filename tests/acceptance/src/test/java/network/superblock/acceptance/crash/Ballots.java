@@ -4,7 +4,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import java.time.Duration;
 import java.util.HashMap;
-import java.util.HashSet;
 import java.util.Map;
 import java.util.Set;
 import network.superblock.cli.kafka.Broker;
@@ -15,13 +14,11 @@ import network.superblock.messages.MessageCodec;
 import network.superblock.messages.Topic;
 import network.superblock.protocol.InstanceId;
 import network.superblock.protocol.VoteNumber;
-import network.superblock.protocol.message.IdleReport;
 import network.superblock.protocol.message.SlotRecord.Decided;
 import network.superblock.protocol.message.Vote;
 import network.superblock.protocol.message.vote.Ballot;
 import network.superblock.protocol.message.vote.Decision;
 import network.superblock.protocol.message.vote.Decision.AbortReason;
-import network.superblock.protocol.message.vote.VoteRefusal;
 import org.apache.kafka.clients.consumer.KafkaConsumer;
 import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.serialization.ByteArrayDeserializer;
@@ -32,9 +29,6 @@ final class Ballots {
   private record Voter(InstanceId instance, ChainId chain, VoteNumber number) {}
 
   private final Map<Voter, Ballot> cast = new HashMap<>();
-
-  /** The rollups that have reported a leg that waits for a message, by instance. */
-  private final Map<InstanceId, Set<ChainId>> waiting = new HashMap<>();
 
   private Ballots() {}
 
@@ -62,11 +56,6 @@ final class Ballots {
   }
 
   private void add(Decoding record) {
-    if (record
-        instanceof
-        Decoding.Decoded(_, IdleReport(var instance, var from, _, IdleReport.Waiting _))) {
-      waiting.computeIfAbsent(instance, _ -> new HashSet<>()).add(from);
-    }
     if (!(record instanceof Decoding.Decoded(_, Vote vote))) {
       return;
     }
@@ -79,7 +68,7 @@ final class Ballots {
     }
   }
 
-  /** 1 rests on every participant's vote, a refusal on a vote 0, and a deadlock on a report. */
+  /** 1 rests on every participant's vote, and a refusal on a vote 0. */
   void requireFor(Decided decided, Set<ChainId> participants) {
     switch (decided.decision()) {
       case Decision.Commit(var votes) -> {
@@ -89,12 +78,6 @@ final class Ballots {
                 .as("the vote of %s that led to %s", chain, decided)
                 .isEqualTo(counted.ballot()));
       }
-      case Decision.Abort(AbortReason.VotedDown(var chain, var why), _)
-          when why.cause() == VoteRefusal.Cause.MESSAGE_MISSING
-              && why.missingMessage().isPresent() ->
-          assertThat(waiting.get(decided.instance()))
-              .as("the rollups whose reports led to %s", decided)
-              .contains(chain);
       case Decision.Abort(AbortReason.VotedDown(var chain, _), _) ->
           assertThat(cast.entrySet())
               .as("a vote of %s that led to %s", chain, decided)

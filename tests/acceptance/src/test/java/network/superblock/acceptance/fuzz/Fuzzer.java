@@ -6,11 +6,13 @@ import static network.superblock.acceptance.TestDevnet.B;
 import static network.superblock.protocol.queue.StatusName.INCLUDED;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.sql.SQLException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.Random;
 import java.util.stream.Stream;
+import network.superblock.acceptance.Credits;
 import network.superblock.acceptance.Refusals;
 import network.superblock.acceptance.TestDevnet;
 import network.superblock.api.xt.XtSubmission;
@@ -94,8 +96,8 @@ final class Fuzzer {
     node.send(BlobTransaction.sign(call, keys.next(), chain));
   }
 
-  /** Returns accounts that have committed one xT, so that their next one reaches the rollups. */
-  List<SigningKey> trustedKeys(int count) {
+  /** Returns accounts with one commit and much credit, so that their next xT joins a batch. */
+  List<SigningKey> trustedKeys(int count) throws SQLException {
     var trusted = Stream.generate(keys::next).limit(count).toList();
     var xts = new ArrayList<XtId>();
     for (var key : trusted) {
@@ -103,6 +105,7 @@ final class Fuzzer {
       xts.add(network.submit(network.demos().newXt().add(A, key, call).add(B, key, call).sign()));
     }
     xts.forEach(xt -> network.waitFor(xt, INCLUDED));
+    Credits.grant(network, trusted.stream().map(SigningKey::address).toList());
     return trusted;
   }
 

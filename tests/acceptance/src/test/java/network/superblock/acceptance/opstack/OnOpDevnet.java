@@ -12,12 +12,14 @@ import java.util.Optional;
 import network.superblock.acceptance.Await;
 import network.superblock.acceptance.GreedyUser;
 import network.superblock.acceptance.TestDevnet;
+import network.superblock.acceptance.UnforeseenFailure;
 import network.superblock.acceptance.WholeNetwork;
 import network.superblock.bench.attacks.Bytecode;
 import network.superblock.contracts.RelayContract;
 import network.superblock.devnet.chain.DevKey;
 import network.superblock.devnet.demo.Demo;
 import network.superblock.devnet.setup.ChainSetup;
+import network.superblock.devnet.setup.Rollup;
 import network.superblock.ethereum.Address;
 import network.superblock.ethereum.Bytes;
 import network.superblock.ethereum.ChainId;
@@ -101,13 +103,6 @@ abstract class OnOpDevnet {
     awaitMined(submit(Demo.PINGPONG, A, B));
   }
 
-  /** Returns a user who has committed an xT, so that the next one reaches the rollups unchecked. */
-  DevKey trustedUser() {
-    var user = network.nextUser();
-    awaitMined(submit(network.sign(Demo.PINGPONG, user)));
-    return user;
-  }
-
   Address deployOnA(Bytes code) {
     var creation = Bytecode.creationOf(code);
     var receipt = network.nextUser().transact(network.client(A), Optional.empty(), creation, GAS);
@@ -117,7 +112,7 @@ abstract class OnOpDevnet {
   /**
    * Signs an xT that calls {@code guard} on A, and then sends a message to B.
    *
-   * @param commits if not, the leg on B reverts while A votes 1
+   * @param commits if not, the leg on B passes its plan and reverts at the vote, while A votes 1
    */
   XtRequest guardedBy(Address guard, long argument, DevKey user, boolean commits) {
     var relay = ChainSetup.ON_ROLLUPS.relay();
@@ -126,16 +121,19 @@ abstract class OnOpDevnet {
     var onA = network.client(A).nextNonce(user.address());
     var onB = network.client(B).nextNonce(user.address());
     var send = RelayContract.send(B, relay, session, labels, Bytes.EMPTY);
-    var receive =
-        commits ? RelayContract.receiveAll(A, relay, session, labels) : Bytes.fromHex("0xbad0");
+    var receive = RelayContract.receiveAll(A, relay, session, labels);
     var input = AbiWord.of(argument).bytes();
     var key = user.signingKey();
-    return network
-        .demos()
-        .newXt()
-        .add(A, key, DevKey.unsigned(onA, Optional.of(guard), input, GAS))
-        .add(A, key, DevKey.unsigned(onA + 1, Optional.of(relay), send, GAS))
-        .add(B, key, DevKey.unsigned(onB, Optional.of(relay), receive, GAS))
-        .sign();
+    var xt =
+        network
+            .demos()
+            .newXt()
+            .add(A, key, DevKey.unsigned(onA, Optional.of(guard), input, GAS))
+            .add(A, key, DevKey.unsigned(onA + 1, Optional.of(relay), send, GAS))
+            .add(B, key, DevKey.unsigned(onB, Optional.of(relay), receive, GAS));
+    if (!commits) {
+      xt.add(B, key, UnforeseenFailure.on(network, Rollup.number(1), onB + 1));
+    }
+    return xt.sign();
   }
 }

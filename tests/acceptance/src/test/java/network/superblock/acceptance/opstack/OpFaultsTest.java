@@ -128,7 +128,7 @@ class OpFaultsTest extends OnOpDevnet {
 
   @Test
   void theBeginOfAReleasedCandidateIsNeverMinedFromTheMempool() throws MalformedRlpException {
-    var xt = guardedBy(Accounts.owner().address(), 0, trustedUser(), false);
+    var xt = guardedBy(Accounts.owner().address(), 0, network.nextUser(), false);
     network
         .devnet()
         .infrastructure()

@@ -220,7 +220,7 @@ class OpStackTest extends OnOpDevnet {
   void decidesLate(int seconds, boolean commits) {
     var client = network.client(A);
     var counter = deployOnA(COUNTER);
-    var xt = guardedBy(counter, 0, trustedUser(), commits);
+    var xt = guardedBy(counter, 0, network.nextUser(), commits);
     var user = network.nextUser();
     var rival =
         user.sign(
@@ -252,7 +252,7 @@ class OpStackTest extends OnOpDevnet {
   @ParameterizedTest
   @ValueSource(booleans = {true, false})
   void decidesOneSecondLate(boolean commits) {
-    var xt = guardedBy(deployOnA(COUNTER), 0, trustedUser(), commits);
+    var xt = guardedBy(deployOnA(COUNTER), 0, network.nextUser(), commits);
 
     withoutTheDecisionOn(xt, commits, () -> sleep(Duration.ofSeconds(1)));
 

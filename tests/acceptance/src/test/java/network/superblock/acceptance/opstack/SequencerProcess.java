@@ -10,6 +10,7 @@ import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.Map;
 import network.superblock.acceptance.Await;
 import network.superblock.api.sequencer.SequencerReport;
 import network.superblock.client.SequencerApi;
@@ -34,7 +35,8 @@ final class SequencerProcess implements AutoCloseable {
   }
 
   private ServiceProcess launch() {
-    return new ServiceProcess(service, data, true, System.out::println, System.out::println);
+    return new ServiceProcess(
+        service, data, true, Map.of(), System.out::println, System.out::println);
   }
 
   /** Makes the thread that comes to a point wait there until {@link #release}. */

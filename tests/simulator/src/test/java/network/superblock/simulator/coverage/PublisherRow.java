@@ -5,7 +5,6 @@ import network.superblock.protocol.message.SlotRecord;
 import network.superblock.protocol.message.SlotRecord.Outcome;
 import network.superblock.protocol.message.vote.Decision;
 import network.superblock.protocol.message.vote.Decision.AbortReason;
-import network.superblock.protocol.message.vote.VoteRefusal;
 import network.superblock.protocol.slot.PublisherEffect;
 
 /** The rows of docs/protocol.md, "The publisher", told apart by the records that they write. */
@@ -13,10 +12,10 @@ public enum PublisherRow {
   P0_LEADER_CHANGED,
   P1_START_SLOT,
   P2_START_XT,
-  P2_START_IN_TURN,
+
   P3_COMMIT,
   P3_VOTED_DOWN,
-  P3_DEADLOCK,
+
   P3_MISMATCH,
   P3_CANDIDATE_REJECTED,
   P4_RELEASE,
@@ -41,7 +40,7 @@ public enum PublisherRow {
       case SlotRecord.LeaderClaim _ -> List.of();
       case SlotRecord.StartSlot _ -> List.of(P1_START_SLOT);
       case SlotRecord.RollBackAndStartSlot _ -> List.of(P10_ROLL_BACK);
-      case SlotRecord.StartSc(_, var bundle) when bundle.inTurn() -> List.of(P2_START_IN_TURN);
+
       case SlotRecord.StartSc _ -> List.of(P2_START_XT);
       case SlotRecord.Decided decided -> List.of(of(decided.decision()));
       case SlotRecord.VoteReleased _ -> List.of(P4_RELEASE);
@@ -59,10 +58,6 @@ public enum PublisherRow {
       case Decision.Commit _ -> P3_COMMIT;
       case Decision.Abort(var reason, _) ->
           switch (reason) {
-            case AbortReason.VotedDown(_, var why)
-                when why.missingMessage().isPresent()
-                    && why.cause() == VoteRefusal.Cause.MESSAGE_MISSING ->
-                P3_DEADLOCK;
             case AbortReason.VotedDown _ -> P3_VOTED_DOWN;
             case AbortReason.MailboxMismatch _, AbortReason.RootsDiffer _ -> P3_MISMATCH;
             case AbortReason.CandidateRejected _ -> P3_CANDIDATE_REJECTED;

@@ -3,7 +3,6 @@ package network.superblock.simulator.coverage;
 import java.util.ArrayList;
 import java.util.List;
 import network.superblock.protocol.message.BlockRequest;
-import network.superblock.protocol.message.IdleReport;
 import network.superblock.protocol.message.ProtocolMessage;
 import network.superblock.protocol.message.SlotRecord.Decided;
 import network.superblock.protocol.message.SlotRecord.Opens;
@@ -37,7 +36,8 @@ public enum SequencerRow {
   Q4_LABEL_NOT_UTF8,
   Q4_RECOVERING,
   Q4_NODE_UNAVAILABLE,
-  Q4_HEAD_MOVED,
+  Q4_MESSAGE_MISSING,
+  Q4_STALE_PLAN,
   Q5_COMMIT,
   Q5_FORGET,
   Q6_BLOCK_DUE,
@@ -48,7 +48,7 @@ public enum SequencerRow {
   Q8_KEPT_BACK,
   Q8_DECIDED_AFTER_ALL,
   Q9_REJECTED,
-  Q11_IDLE,
+
   SUBMISSION,
   REPLACED_BY_ANOTHER_PROCESS;
 
@@ -121,7 +121,7 @@ public enum SequencerRow {
   private static List<SequencerRow> of(ProtocolMessage message) {
     return switch (message) {
       case BlockRequest _ -> List.of(Q1_FETCH_BLOCK);
-      case IdleReport _ -> List.of(Q11_IDLE);
+
       case VoteWithdrawn _ -> List.of(Q7_WITHDRAW);
       case Vote vote ->
           switch (vote.ballot()) {
@@ -141,8 +141,9 @@ public enum SequencerRow {
       case LABEL_NOT_UTF8 -> List.of(Q4_LABEL_NOT_UTF8);
       case RECOVERING -> List.of(Q4_RECOVERING);
       case NODE_UNAVAILABLE -> List.of(Q4_NODE_UNAVAILABLE);
-      case HEAD_MOVED -> List.of(Q4_HEAD_MOVED);
-      case MESSAGE_MISSING, BLOCK_FULL, NONCE_TOO_HIGH -> List.of();
+      case STALE_PLAN -> List.of(Q4_STALE_PLAN);
+      case MESSAGE_MISSING -> List.of(Q4_MESSAGE_MISSING);
+      case BLOCK_FULL, NONCE_TOO_HIGH -> List.of();
       case OVER_BUDGET -> List.of();
       case BAD_BINDING, DEADLINE_PASSED -> List.of();
       case TIPS_TOO_LOW, MAILBOX_FAILED -> List.of();

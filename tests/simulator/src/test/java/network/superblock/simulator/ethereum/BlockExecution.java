@@ -22,7 +22,17 @@ import network.superblock.simulator.ethereum.State.Account;
 final class BlockExecution {
 
   private static final long GAS_LIMIT = 7_000_000;
+  static final long BEGIN_GAS = 60_000;
+  private static final long MESSAGE_GAS = 20_000;
   static final Address COUNTER = Mailbox.address(0xcc);
+
+  enum Mode {
+    BLOCK,
+    /** The client was changed: what is burned stays with its owner. */
+    BLOCK_WITH_INVENTED_TOKENS,
+    /** A planning node simulates the block, and a contract can tell. */
+    PLAN
+  }
 
   /** What a transaction came to. */
   sealed interface Result {
@@ -40,22 +50,17 @@ final class BlockExecution {
   }
 
   private final BlockNumber number;
-  private final boolean inventsTokens;
+  private final Mode mode;
   private final Mailbox mailbox;
   private final List<Bytes> transactions = new ArrayList<>();
   private State state;
   private long gas;
   private boolean hasLied;
 
-  /**
-   * Begins a block.
-   *
-   * @param inventsTokens whether the client was changed: what is burned stays with its owner
-   */
-  BlockExecution(ChainId chain, BlockNumber number, State before, boolean inventsTokens) {
+  BlockExecution(ChainId chain, BlockNumber number, State before, Mode mode) {
     this.number = number;
     this.state = before;
-    this.inventsTokens = inventsTokens;
+    this.mode = mode;
     this.mailbox = new Mailbox(chain, before.mailbox());
   }
 
@@ -74,8 +79,11 @@ final class BlockExecution {
 
   /** Why the transaction cannot be the next one; empty if it can. */
   Optional<VoteRefusal> refusal(Transaction transaction) {
-    if (transaction.nonce() != nonceOf(transaction.sender())) {
-      return Optional.of(new VoteRefusal(Cause.INVALID_TRANSACTION, "wrong nonce"));
+    if (transaction.nonce() > nonceOf(transaction.sender())) {
+      return Optional.of(new VoteRefusal(Cause.NONCE_TOO_HIGH, "nonce too high"));
+    }
+    if (transaction.nonce() < nonceOf(transaction.sender())) {
+      return Optional.of(new VoteRefusal(Cause.INVALID_TRANSACTION, "nonce too low"));
     }
     if (gas + transaction.gas() > GAS_LIMIT) {
       return Optional.of(new VoteRefusal(Cause.BLOCK_FULL, ""));
@@ -98,6 +106,20 @@ final class BlockExecution {
       state = before;
     }
     return result;
+  }
+
+  /** Executes a call of the coordinator. */
+  void call(Call call, Transactions signed) {
+    var messages = call instanceof Call.Begin begin ? begin.messages().size() : 0;
+    var sender = ExecutionClient.COORDINATOR;
+    var transaction =
+        new Transaction(sender, nonceOf(sender), BEGIN_GAS + MESSAGE_GAS * messages, call);
+    run(signed.sign(transaction), transaction);
+  }
+
+  /** Lists what the last transaction did to the mailbox, also if it then failed. */
+  List<MailboxAccess> lastAccesses() {
+    return mailbox.accesses();
   }
 
   State after() {
@@ -137,7 +159,7 @@ final class BlockExecution {
 
   /** Empty if the script goes on. */
   private Optional<Result> run(Op op, int session, Address sender) {
-    if (!mailbox.isOpen()) {
+    if (!mailbox.isOpen() && !(op instanceof Op.Count)) {
       return Optional.of(new Result.Reverted("Closed"));
     }
     return switch (op) {
@@ -151,11 +173,14 @@ final class BlockExecution {
         mailbox.write(new MailboxMessage(mailbox.sent(to, session, label), height));
         yield Optional.empty();
       }
-      case Op.WriteCount(var to, var label) -> {
-        var count = nonceOf(COUNTER) + 1;
-        state = state.with(COUNTER, new Account(count, 0));
-        yield run(new Op.Write(to, label, AbiWord.of(count).bytes()), session, sender);
+      case Op.InBlock(var real) ->
+          mode == Mode.PLAN ? Optional.empty() : run(real, session, sender);
+      case Op.Count _ -> {
+        count();
+        yield Optional.empty();
       }
+      case Op.WriteCount(var to, var label) ->
+          run(new Op.Write(to, label, AbiWord.of(count()).bytes()), session, sender);
       case Op.Read(var from, var label) -> {
         var header = mailbox.received(from, session, label);
         if (mailbox.wasRead(header)) {
@@ -175,7 +200,7 @@ final class BlockExecution {
         if (state.account(sender).tokens() < tokens) {
           yield Optional.of(new Result.Reverted("too few tokens"));
         }
-        if (inventsTokens) {
+        if (mode == Mode.BLOCK_WITH_INVENTED_TOKENS) {
           hasLied = true;
         } else {
           give(sender, -tokens);
@@ -194,6 +219,12 @@ final class BlockExecution {
         yield amount.isPresent() ? Optional.empty() : Optional.of(missed(header));
       }
     };
+  }
+
+  private long count() {
+    var count = nonceOf(COUNTER) + 1;
+    state = state.with(COUNTER, new Account(count, 0));
+    return count;
   }
 
   private Result missed(MailboxHeader header) {

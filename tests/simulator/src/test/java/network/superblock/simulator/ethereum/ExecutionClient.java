@@ -23,7 +23,6 @@ import network.superblock.ethereum.transaction.Wei;
 import network.superblock.protocol.XtId;
 import network.superblock.protocol.mailbox.CoordinatorCost;
 import network.superblock.protocol.mailbox.MailboxAccess;
-import network.superblock.protocol.mailbox.MailboxMessage;
 import network.superblock.protocol.message.L2Block;
 import network.superblock.protocol.message.vote.VoteRefusal;
 import network.superblock.protocol.message.vote.VoteRefusal.Cause;
@@ -45,9 +44,6 @@ public final class ExecutionClient {
 
   public static final Address COORDINATOR = Mailbox.address(0xc0);
 
-  private static final long BEGIN_GAS = 60_000;
-  private static final long MESSAGE_GAS = 20_000;
-
   private final ChainId chain;
   private final Transactions transactions;
   private final Blocks blocks;
@@ -57,7 +53,7 @@ public final class ExecutionClient {
   private final Set<Bytes> slow = new LinkedHashSet<>();
   private Optional<Bytes> leaked = Optional.empty();
   private ExecutedBlock head;
-  private boolean inventsTokens;
+  private BlockExecution.Mode mode = BlockExecution.Mode.BLOCK;
   private boolean acceptsAnything;
   private boolean refusesTops;
 
@@ -98,7 +94,8 @@ public final class ExecutionClient {
     var nonce = head.after().account(COORDINATOR).nonce();
     leaked =
         Optional.of(
-            transactions.sign(new Transaction(COORDINATOR, nonce, BEGIN_GAS, new Call.End())));
+            transactions.sign(
+                new Transaction(COORDINATOR, nonce, BlockExecution.BEGIN_GAS, new Call.End())));
   }
 
   /** Says what the sequencer's port reads from the client's own block. */
@@ -123,7 +120,7 @@ public final class ExecutionClient {
    * its own inventions.
    */
   public void inventTokens(boolean next) {
-    inventsTokens = next;
+    mode = next ? BlockExecution.Mode.BLOCK_WITH_INVENTED_TOKENS : BlockExecution.Mode.BLOCK;
     acceptsAnything = true;
   }
 
@@ -184,7 +181,7 @@ public final class ExecutionClient {
 
   /** Builds the block of op-node's job on the head, and does not adopt it. */
   public ExecutedBlock ownBlock(BlockAttributes job) {
-    var execution = new BlockExecution(chain, job.number(), head.after(), inventsTokens);
+    var execution = new BlockExecution(chain, job.number(), head.after(), mode);
     if (!job.op().orElseThrow().noTxPool()) {
       leaked
           .filter(raw -> execution.refusal(transactions.read(raw)).isEmpty())
@@ -198,7 +195,7 @@ public final class ExecutionClient {
   private ClientAnswer repeat(ClientCommand.Repeat command) {
     var number = command.attributes().number();
     var first = blocks.of(command.first().hash());
-    var execution = new BlockExecution(chain, number, head.after(), inventsTokens);
+    var execution = new BlockExecution(chain, number, head.after(), mode);
     if (command.around() instanceof ClientCommand.Around.Behind(var block)) {
       for (var raw : blocks.of(block.hash()).transactions()) {
         execution.run(raw, transactions.read(raw));
@@ -280,7 +277,7 @@ public final class ExecutionClient {
     if (refusesTops && !top.isEmpty()) {
       return new ClientAnswer.Failed("insufficient funds of the coordinator");
     }
-    var execution = new BlockExecution(chain, attributes.number(), head.after(), inventsTokens);
+    var execution = new BlockExecution(chain, attributes.number(), head.after(), mode);
     var results = new ArrayList<SimulationResult>();
     for (var xt : top) {
       var refusal =
@@ -373,13 +370,7 @@ public final class ExecutionClient {
   }
 
   private void call(BlockExecution execution, Call call) {
-    var gas = call instanceof Call.Begin begin ? gasOf(begin.messages()) : BEGIN_GAS;
-    var transaction = new Transaction(COORDINATOR, execution.nonceOf(COORDINATOR), gas, call);
-    execution.run(transactions.sign(transaction), transaction);
-  }
-
-  private static long gasOf(List<MailboxMessage> messages) {
-    return BEGIN_GAS + MESSAGE_GAS * messages.size();
+    execution.call(call, transactions);
   }
 
   private ExecutedBlock seal(

@@ -25,6 +25,12 @@ public sealed interface Op {
 
   record Revert() implements Op {}
 
+  /** Raises the shared counter. It needs no mailbox, so a local transaction can do it too. */
+  record Count() implements Op {}
+
+  /** Tells a plan from a block, and does {@code op} only in a block. */
+  record InBlock(Op op) implements Op {}
+
   /** Takes so many of the sender's tokens away and writes their number to the other chain. */
   record Burn(ChainId to, Bytes label, long tokens) implements Op {}
 

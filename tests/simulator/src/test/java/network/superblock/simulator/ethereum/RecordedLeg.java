@@ -52,12 +52,19 @@ record RecordedLeg(Call.Begin begin, List<Bytes> transactions) {
     return footprints;
   }
 
+  private static boolean usesCounter(Op op) {
+    return switch (op) {
+      case Op.WriteCount _, Op.ReadCount _, Op.Count _ -> true;
+      case Op.InBlock(var real) -> usesCounter(real);
+      default -> false;
+    };
+  }
+
   private static Footprint footprint(Bytes raw, Transaction transaction, Optional<XtId> xt) {
     var keys = new HashSet<Footprint.Key>();
     keys.add(new Footprint.Key(transaction.sender(), Optional.empty()));
     if (transaction.call() instanceof Call.Script script
-        && script.ops().stream()
-            .anyMatch(op -> op instanceof Op.WriteCount || op instanceof Op.ReadCount)) {
+        && script.ops().stream().anyMatch(RecordedLeg::usesCounter)) {
       keys.add(new Footprint.Key(BlockExecution.COUNTER, Optional.of(Hash32.ZERO)));
     }
     return new Footprint(raw, transaction.sender(), xt, keys, keys);

@@ -12,7 +12,7 @@ import network.superblock.ethereum.transaction.Wei;
 public record Transaction(Address sender, long nonce, long gas, Call call, Wei tip) {
 
   /** The base fee of every simulated block. */
-  static final Wei BASE_FEE = Wei.of(7);
+  public static final Wei BASE_FEE = Wei.of(7);
 
   /** Makes a transaction whose tip covers the delivery of a few small messages. */
   public Transaction(Address sender, long nonce, long gas, Call call) {

@@ -1,7 +1,9 @@
 package network.superblock.simulator.ethereum;
 
 import java.time.Instant;
+import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 import network.superblock.ethereum.Bytes;
 import network.superblock.ethereum.ChainId;
@@ -11,6 +13,8 @@ import network.superblock.protocol.XtId;
 import network.superblock.protocol.binding.BindingSource;
 import network.superblock.protocol.binding.LegBinding;
 import network.superblock.protocol.binding.XtBinding;
+import network.superblock.protocol.mailbox.MailboxMessage;
+import network.superblock.protocol.mailbox.MailboxRoots;
 import network.superblock.protocol.message.XtRequest;
 
 /** Every transaction that was ever signed: short bytes stand for it on the wire. */
@@ -57,6 +61,24 @@ public final class Transactions implements BindingSource {
       throw new IllegalArgumentException("no transaction " + raw);
     }
     return transaction;
+  }
+
+  /** Lists the constant messages in an xT's scripts, whether or not its legs get that far. */
+  public List<MailboxMessage> scriptedWrites(XtRequest xt) {
+    var messages = new ArrayList<MailboxMessage>();
+    for (var chain : xt.chains()) {
+      var mailbox = new Mailbox(chain, MailboxRoots.EMPTY);
+      for (var each : xt.transactionsOn(chain)) {
+        if (read(each).call() instanceof Call.Script(var session, var ops)) {
+          for (var op : ops) {
+            if (op instanceof Op.Write(var to, var label, var data)) {
+              messages.add(new MailboxMessage(mailbox.sent(to, session, label), data));
+            }
+          }
+        }
+      }
+    }
+    return messages;
   }
 
   /** The sequencer reads the gas limit from the fifth field, as EIP-1559 has it. */

@@ -5,10 +5,12 @@ import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
+import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import network.superblock.ethereum.ChainId;
 import network.superblock.ethereum.Hash32;
+import network.superblock.protocol.XtId;
 import network.superblock.protocol.binding.BindingSource;
 import network.superblock.protocol.leadership.LeaderFilter;
 import network.superblock.protocol.leadership.LeaderFilter.Reading;
@@ -27,6 +29,7 @@ public final class Invariants {
   public static final Duration TOLERANCE = Duration.ofMillis(250);
 
   private final BlocksOnTime blocksOnTime = new BlocksOnTime();
+  private final OneDecision decisions = new OneDecision();
   private final OneHead heads = new OneHead();
   private final Blocks blocks;
   private final SentBlocks sentBlocks;
@@ -49,10 +52,11 @@ public final class Invariants {
     this.all =
         new ArrayList<>(
             List.of(
-                new OneDecision(),
+                decisions,
                 new CountedVotes(),
                 committed,
                 new VotedLegs(blocks),
+                new TrueMessages(blocks),
                 heads,
                 new BlockOfVote(opNodes),
                 room,
@@ -82,6 +86,11 @@ public final class Invariants {
   public void follow(ChainId chain, OpNode node) {
     opNodes.put(chain, node);
     sentBlocks.distrust(chain);
+  }
+
+  /** Returns the xTs that the log has committed. */
+  public Set<XtId> committedXts() {
+    return decisions.committed();
   }
 
   /** Says whether a broken xT keeps two of the chains from trading. */
@@ -128,6 +137,7 @@ public final class Invariants {
   public void distrustPublisher() {
     all.retainAll(List.of(blocksOnTime, heads));
     all.add(new VotedLegs(blocks));
+    all.add(new TrueMessages(blocks));
     all.add(new OneSplit(blocks, opNodes.keySet()));
     all.add(new KeptChain(blocks, opNodes.keySet()));
   }

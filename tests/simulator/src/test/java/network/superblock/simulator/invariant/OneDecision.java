@@ -3,6 +3,7 @@ package network.superblock.simulator.invariant;
 import java.util.Collections;
 import java.util.HashMap;
 import java.util.HashSet;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -19,10 +20,14 @@ final class OneDecision extends Invariant {
 
   private final Map<InstanceId, List<XtId>> running = new HashMap<>();
   private final Set<InstanceId> started = new HashSet<>();
-  private final Set<XtId> committed = new HashSet<>();
+  private final Set<XtId> committed = new LinkedHashSet<>();
 
   OneDecision() {
     super("one decision for an instance");
+  }
+
+  Set<XtId> committed() {
+    return committed;
   }
 
   @Override

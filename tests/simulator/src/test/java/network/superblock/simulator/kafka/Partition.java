@@ -38,6 +38,15 @@ public final class Partition<T> {
     producers.computeIfAbsent(from, _ -> new Producer<>(kafka, this, from)).send(value);
   }
 
+  /** Sends records in their order. At times the last ones are lost, and the sender learns of it. */
+  public void send(RunningProcess from, List<T> batch, Runnable failed) {
+    var landing = kafka.landing(batch.size());
+    batch.subList(0, landing.records()).forEach(value -> send(from, value));
+    if (!landing.isKnown()) {
+      from.after(Kafka.DELIVERY_TIMEOUT, failed);
+    }
+  }
+
   /**
    * Sends records as one batch and says whether all are known to be there. After a no they may be
    * there in part; nothing more of them will come.

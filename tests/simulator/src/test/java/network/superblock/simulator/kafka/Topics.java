@@ -11,7 +11,6 @@ import network.superblock.protocol.message.SlotRecord;
  * Everything that is said in the network.
  *
  * @param votes also their withdrawals and the sequencers' claims
- * @param mailbox by the message's destination
  * @param blocks also candidate blocks, requests for blocks and the sequencers' claims
  * @param verdicts also the blocks that were asked for
  * @param xts offers and withdrawals
@@ -20,7 +19,6 @@ public record Topics(
     Partition<Published> slot,
     Partition<Term> heartbeats,
     PerChain<Signed> votes,
-    PerChain<Signed> mailbox,
     PerChain<Signed> blocks,
     PerChain<ProtocolMessage> verdicts,
     Partition<ProtocolMessage> xts,
@@ -31,7 +29,6 @@ public record Topics(
         kafka.partition("slot-0"),
         kafka.partition("heartbeat-0"),
         new PerChain<>(kafka, "vote", chains),
-        new PerChain<>(kafka, "mailbox", chains),
         new PerChain<>(kafka, "block", chains),
         new PerChain<>(kafka, "verdict", chains),
         kafka.partition("xt-0"),

@@ -211,7 +211,8 @@ public final class OpNode {
         });
   }
 
-  private BlockAttributes attributes() {
+  /** Returns the attributes of the job on op-node's head. */
+  public BlockAttributes attributes() {
     var timestamp = head.timestamp().plus(blockTime);
     var l1 = AbiWord.of(origin).bytes();
     return new BlockAttributes(

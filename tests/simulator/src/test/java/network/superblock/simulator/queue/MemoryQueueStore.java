@@ -23,58 +23,58 @@ import network.superblock.ethereum.Hash32;
 import network.superblock.protocol.Slot;
 import network.superblock.protocol.SuperblockNumber;
 import network.superblock.protocol.XtId;
-import network.superblock.protocol.message.XtOffer;
+import network.superblock.protocol.message.SlotRecord;
 import network.superblock.protocol.message.XtRequest;
-import network.superblock.protocol.message.slot.Lane;
 import network.superblock.protocol.message.vote.Decision;
+import network.superblock.protocol.queue.Credit;
+import network.superblock.protocol.queue.CreditBook;
 import network.superblock.protocol.queue.Inclusion;
-import network.superblock.protocol.queue.OfferPlanner;
-import network.superblock.protocol.queue.OfferPlanner.MarkedOffer;
+import network.superblock.protocol.queue.OfferScheduler;
+import network.superblock.protocol.queue.OfferScheduler.WindowXt;
 import network.superblock.protocol.queue.OfferWindow.WaitingXt;
 import network.superblock.protocol.queue.OpenSlot;
 import network.superblock.protocol.queue.QueueRank;
 import network.superblock.protocol.queue.QueueRules;
 import network.superblock.protocol.queue.RecordBatch;
-import network.superblock.protocol.queue.ReputationBook;
 import network.superblock.protocol.queue.RollupFinality;
-import network.superblock.protocol.queue.Standing;
 import network.superblock.protocol.queue.SuperblockEntry;
 import network.superblock.protocol.queue.XtEntry;
 import network.superblock.protocol.queue.XtEvent;
 import network.superblock.protocol.queue.XtEventApplier;
 import network.superblock.protocol.queue.XtLifecycle;
 import network.superblock.protocol.queue.XtStatus;
+import network.superblock.protocol.scp.LegBudget;
 
 /**
  * Stands in for the queue's tables in Postgres. Like the service, it hands the fold only the rows
  * that a batch names, so a key that a batch forgets shows here too.
  */
-final class MemoryQueueStore implements OfferPlanner.Store {
+final class MemoryQueueStore implements OfferScheduler.Store {
 
   private static final Comparator<Row> BY_RANK =
       Comparator.<Row>comparingLong(row -> row.rank).thenComparingLong(row -> row.entry.seq());
 
   private static final class Row {
     final XtRequest request;
-    final ReputationBook.SignedXt signed;
+    final CreditBook.SignedXt signed;
     final long rank;
     final Instant queuedAt;
     XtEntry entry;
-    Lane lane;
-    boolean wasOffered;
+    boolean covered;
+
     int attempts;
     Slot lastStartedIn = new Slot(0);
 
     Row(
         XtRequest request,
-        ReputationBook.SignedXt signed,
-        Lane lane,
+        CreditBook.SignedXt signed,
+        boolean covered,
         long rank,
         Instant queuedAt,
         XtEntry entry) {
       this.request = request;
       this.signed = signed;
-      this.lane = lane;
+      this.covered = covered;
       this.rank = rank;
       this.queuedAt = queuedAt;
       this.entry = entry;
@@ -82,6 +82,11 @@ final class MemoryQueueStore implements OfferPlanner.Store {
 
     SortedSet<ChainId> chains() {
       return entry.constraints().participants();
+    }
+
+    void mark(Optional<Slot> slot) {
+      entry =
+          new XtEntry(entry.seq(), entry.id(), entry.constraints(), entry.status(), slot, false);
     }
 
     boolean isCandidate() {
@@ -102,14 +107,18 @@ final class MemoryQueueStore implements OfferPlanner.Store {
   private final Map<XtId, Row> xts = new LinkedHashMap<>();
   private final Map<Hash32, SuperblockEntry> superblocks = new HashMap<>();
   private final List<Inclusion> inclusions = new ArrayList<>();
-  private final ReputationBook reputations = new ReputationBook(Map.of(), List.of());
+  private final CreditBook credits = new CreditBook(Map.of());
   private boolean trustsAll;
   private final Map<ChainId, RollupFinality> finality = new TreeMap<>();
   private OpenSlot openSlot = new OpenSlot(new Slot(0), new TreeSet<>());
 
-  /** Makes every xT enter as if its signers had a long history. */
+  /** Makes every xT enter as if its signers had credit without end. */
   void trustAllSigners() {
     trustsAll = true;
+  }
+
+  long stakeOf(XtId xt) {
+    return credits.stakeOf(row(xt).signed);
   }
 
   OpenSlot openSlot() {
@@ -122,35 +131,47 @@ final class MemoryQueueStore implements OfferPlanner.Store {
     return statuses;
   }
 
-  /** Queues an xT, unless it is known or a signer is banned. No xT waits for a nonce here. */
+  /** Queues an xT, unless it is known. No xT waits for a nonce here. */
   void admit(XtRequest xt, List<Address> signers, BigInteger tip, Instant now, Instant expiresAt) {
-    var signed = new ReputationBook.SignedXt(xt.id().hash(), signers, xt.chains());
-    if (reputations.standingOf(signed, now) == Standing.BANNED) {
+    if (xts.containsKey(xt.id())) {
       return;
     }
-    var lane = trustsAll ? Lane.ESTABLISHED : reputations.laneOf(signed, now);
-    var rank = QueueRank.of(now, tip, lane, QueueRules.DEFAULT);
+    var gas = LegBudget.gasLimitOf(xt);
+    // The simulated clients count no gas, so each xT uses as much as a prepared one would.
+    var signed = new CreditBook.SignedXt(xt.id(), signers, xt.chains(), gas, gas * 2 / 3, 0, false);
+    var covered = cover(signed);
+    var rank = QueueRank.of(now, tip, covered, QueueRules.DEFAULT);
     var constraints = new XtLifecycle.XtConstraints(xt.chains(), expiresAt);
     var entry =
         new XtEntry(
             xts.size(), xt.id(), constraints, new XtStatus.Queued(0), Optional.empty(), false);
-    xts.putIfAbsent(entry.id(), new Row(xt, signed, lane, rank, now, entry));
+    xts.put(entry.id(), new Row(xt, signed, covered, rank, now, entry));
   }
 
-  XtRequest request(XtId id) {
-    return row(id).request;
+  private boolean cover(CreditBook.SignedXt xt) {
+    var covers = credits.covers(xt);
+    if (covers) {
+      credits.stake(xt);
+    }
+    return covers || trustsAll;
   }
 
   @Override
   public void abort(XtId xt, Decision.AbortReason reason, Instant now) {
-    if (row(xt).isCandidate()) {
-      apply(List.of(row(xt).entry), new XtEvent.FailedSimulation(reason), now);
+    var row = row(xt);
+    if (row.entry.status() instanceof XtStatus.Queued) {
+      row.mark(Optional.empty());
+      apply(List.of(row.entry), new XtEvent.FailedSimulation(reason), now);
     }
   }
 
   void withdraw(XtId id, Instant now) {
     var row = xts.get(id);
     if (row != null) {
+      var xt = row.entry;
+      var withdrawn =
+          new XtLifecycle.XtConstraints(row.chains(), xt.constraints().expiresAt(), true);
+      row.entry = new XtEntry(xt.seq(), xt.id(), withdrawn, xt.status(), xt.offeredIn(), false);
       var event = new XtEvent.WithdrawalRequested(row.entry.offeredIn().isPresent());
       apply(List.of(row.entry), event, now);
     }
@@ -162,7 +183,7 @@ final class MemoryQueueStore implements OfferPlanner.Store {
   }
 
   /** Stores the effects of a batch, and returns the xTs that have changed. */
-  List<XtEventApplier.XtChange> fold(RecordBatch batch, Instant now) {
+  List<XtEventApplier.XtChange> fold(RecordBatch batch, List<SlotRecord> records) {
     var affectedSuperblocks =
         superblocks.values().stream()
             .filter(each ->
@@ -184,25 +205,30 @@ final class MemoryQueueStore implements OfferPlanner.Store {
                     .toList())
             .with(finality.values());
     openSlot = batch.openedSlot().orElse(openSlot);
-    return save(fold.on(batch), now);
+    for (var record : records) {
+      if (record instanceof SlotRecord.StartSc(var instance, _)) {
+        openSlot = new OpenSlot(openSlot.slot(), openSlot.chains(), instance.sequence().next());
+      }
+    }
+    return save(fold.on(batch));
   }
 
   @Override
-  public List<MarkedOffer> offered(Slot slot) {
-    return offeredIn(slot).sorted(BY_RANK).map(MemoryQueueStore::offerOf).toList();
+  public List<WindowXt> offered(Slot slot) {
+    return offeredIn(slot).sorted(BY_RANK).map(this::inWindow).toList();
   }
 
   @Override
-  public List<XtId> toWithdraw(Slot slot, boolean all) {
+  public List<XtId> toWithdraw(Slot slot) {
     return offeredIn(slot)
-        .filter(row -> all || row.entry.status() instanceof XtStatus.Withdrawing)
+        .filter(row -> row.entry.constraints().withdrawn())
         .map(row -> row.entry.id())
         .toList();
   }
 
   /** Answers as {@code OfferRepository.candidates} does. */
   @Override
-  public List<WaitingXt> candidates(List<OfferPlanner.Room> rooms, Instant now) {
+  public List<WaitingXt> candidates(List<OfferScheduler.Room> rooms, Instant now) {
     var ready =
         xts.values().stream()
             .filter(row -> row.isCandidate() && !row.isExpiredAt(now))
@@ -213,25 +239,19 @@ final class MemoryQueueStore implements OfferPlanner.Store {
     return rooms.stream()
         .flatMap(room ->
             ready.stream()
-                .filter(row -> row.lane == room.lane() && row.chains().contains(room.chain()))
+                .filter(row -> row.covered == room.covered())
+                .filter(row -> row.chains().contains(room.chain()))
                 .limit(room.places()))
         .distinct()
-        .map(row ->
-            new WaitingXt(
-                row.entry.id(), row.rank, row.chains(), row.queuedAt, row.lane, row.wasOffered))
+        .map(it -> new WaitingXt(it.entry.id(), it.rank, it.chains(), it.queuedAt, it.covered))
         .toList();
   }
 
   @Override
-  public List<MarkedOffer> mark(List<XtId> ids, Slot slot) {
+  public List<WindowXt> mark(List<XtId> ids, Slot slot) {
     var rows = ids.stream().map(this::row).filter(Row::isCandidate).sorted(BY_RANK).toList();
-    for (var row : rows) {
-      var xt = row.entry;
-      row.entry =
-          new XtEntry(xt.seq(), xt.id(), xt.constraints(), xt.status(), Optional.of(slot), false);
-      row.wasOffered = true;
-    }
-    return rows.stream().map(MemoryQueueStore::offerOf).toList();
+    rows.forEach(row -> row.mark(Optional.of(slot)));
+    return rows.stream().map(this::inWindow).toList();
   }
 
   private static boolean isAffected(XtEntry xt, RecordBatch batch) {
@@ -253,18 +273,19 @@ final class MemoryQueueStore implements OfferPlanner.Store {
   }
 
   private void apply(Collection<XtEntry> entries, XtEvent event, Instant now) {
-    save(new XtEventApplier(lifecycle, entries, List.of(), List.of()).applyToAll(event, now), now);
+    save(new XtEventApplier(lifecycle, entries, List.of(), List.of()).applyToAll(event, now));
   }
 
-  private List<XtEventApplier.XtChange> save(XtEventApplier fold, Instant now) {
+  private List<XtEventApplier.XtChange> save(XtEventApplier fold) {
     var changes = fold.changes();
+    var signed = new HashMap<XtId, CreditBook.SignedXt>();
+    changes.forEach(change -> signed.put(change.after().id(), row(change.after().id()).signed));
+    credits.apply(changes.stream().filter(CreditBook::counts).toList(), signed);
     for (var change : changes) {
       var row = row(change.after().id());
       row.entry = change.after();
-      reputations.apply(change, row.signed, now);
-      if (ReputationBook.losesLane(change)) {
-        row.lane = reputations.laneOf(row.signed, now);
-        row.wasOffered = false;
+      if (CreditBook.needsNewCheck(change) && !row.entry.isLeaving()) {
+        row.covered = cover(row.signed);
       }
       for (var transition : change.transitions()) {
         if (transition.xt().status() instanceof XtStatus.Started(var attempts, var instance)) {
@@ -285,20 +306,21 @@ final class MemoryQueueStore implements OfferPlanner.Store {
     return changes;
   }
 
-  private static MarkedOffer offerOf(Row row) {
+  private WindowXt inWindow(Row row) {
     var xt = row.entry;
-    var offer =
-        new XtOffer(
-            xt.offeredIn().orElseThrow(),
-            row.attempts,
-            row.request,
-            xt.id(),
-            row.rank,
-            row.queuedAt,
-            xt.constraints().expiresAt(),
-            row.signed.signers(),
-            row.lane);
-    return new MarkedOffer(offer, xt.status() instanceof XtStatus.Queued);
+    var signers = row.signed.keys();
+    var least =
+        signers.stream()
+            .mapToLong(it -> credits.changed().getOrDefault(it, Credit.NONE).gas())
+            .min();
+    return new WindowXt(
+        row.request,
+        row.rank,
+        xt.constraints().expiresAt(),
+        row.signed.signers(),
+        row.covered,
+        trustsAll ? Long.MAX_VALUE : least.orElse(0) * signers.size(),
+        xt.status() instanceof XtStatus.Queued);
   }
 
   private Stream<Row> offeredIn(Slot slot) {

@@ -1,5 +1,7 @@
 package network.superblock.simulator.queue;
 
+import static java.util.Objects.requireNonNull;
+
 import java.math.BigInteger;
 import java.time.Duration;
 import java.time.Instant;
@@ -8,45 +10,63 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.BiConsumer;
+import java.util.function.Consumer;
 import java.util.function.Function;
+import java.util.function.UnaryOperator;
 import network.superblock.ethereum.Address;
+import network.superblock.ethereum.ChainId;
 import network.superblock.protocol.XtId;
 import network.superblock.protocol.leadership.LeaderFilter;
 import network.superblock.protocol.leadership.LeaderFilter.Reading;
+import network.superblock.protocol.message.Bundle;
 import network.superblock.protocol.message.ProtocolMessage;
+import network.superblock.protocol.message.SlotRecord;
+import network.superblock.protocol.message.XtOffer;
 import network.superblock.protocol.message.XtRequest;
-import network.superblock.protocol.message.vote.Decision;
-import network.superblock.protocol.queue.OfferPlanner;
+import network.superblock.protocol.planning.BundlePlanner;
+import network.superblock.protocol.planning.BundleRound;
+import network.superblock.protocol.planning.Round;
+import network.superblock.protocol.planning.SimulatedLeg;
 import network.superblock.protocol.queue.OfferRules;
+import network.superblock.protocol.queue.OfferScheduler;
+import network.superblock.protocol.queue.PlanningTask;
 import network.superblock.protocol.queue.RecordBatch;
 import network.superblock.protocol.queue.XtStatus;
 import network.superblock.protocol.queue.XtTraffic;
 import network.superblock.simulator.clock.RunningProcess;
+import network.superblock.simulator.ethereum.PlanningNode;
 import network.superblock.simulator.kafka.Partition;
 import network.superblock.simulator.kafka.Published;
 import network.superblock.simulator.kafka.Topics;
 
 /**
- * Connects the shipped fold and {@link OfferPlanner} to the simulated topics and to a store in
- * memory. The store and the positions in the topics outlive the queue's processes.
+ * Connects the shipped fold and {@link OfferScheduler} to the simulated topics and planning nodes,
+ * and to a store in memory. The store and the positions in the topics outlive the queue's
+ * processes.
  */
 public final class XtQueue {
 
   private static final int TICK_MILLIS = 1_000;
-  private static final int SIMULATION_MILLIS = 20;
 
   private final Topics topics;
   private final OfferRules offerRules;
+  private final Function<ChainId, PlanningNode> nodes;
+  private final UnaryOperator<Bundle> forgery;
   private final MemoryQueueStore store = new MemoryQueueStore();
   private final Map<Partition<?>, Long> positions = new HashMap<>();
   private LeaderFilter filter = LeaderFilter.atStart();
-  // By default every xT passes, so that bad xTs of all kinds reach the publisher.
-  private Function<XtRequest, Optional<Decision.AbortReason>> simulation = _ -> Optional.empty();
   private Optional<Leader> leader = Optional.empty();
 
-  public XtQueue(Topics topics, OfferRules offerRules) {
+  /** Each planned bundle passes {@code forgery} on its way to the topic. */
+  public XtQueue(
+      Topics topics,
+      OfferRules offerRules,
+      Function<ChainId, PlanningNode> nodes,
+      UnaryOperator<Bundle> forgery) {
     this.topics = topics;
     this.offerRules = offerRules;
+    this.nodes = nodes;
+    this.forgery = forgery;
   }
 
   /** Lets a new process take the store over, which deposes the one before. */
@@ -56,14 +76,9 @@ public final class XtQueue {
     next.start();
   }
 
-  /** Makes every xT enter as if its signers had a long history. */
+  /** Makes every xT enter as if its signers had credit without end. */
   public void trustAllSigners() {
     store.trustAllSigners();
-  }
-
-  /** Sets what the simulation before an offer finds wrong with an xT. */
-  public void simulateWith(Function<XtRequest, Optional<Decision.AbortReason>> next) {
-    simulation = next;
   }
 
   /** Takes a user's request; a known one changes nothing. */
@@ -71,6 +86,11 @@ public final class XtQueue {
     var now = leader().process.now();
     store.admit(xt, signers, BigInteger.valueOf(tip), now, now.plus(expiresIn));
     leader().storeChanged();
+  }
+
+  /** Says whether an xT has run on its signers' credit. */
+  public boolean wasCovered(XtId xt) {
+    return store.stakeOf(xt) > 0;
   }
 
   /** A user wants the xT back. */
@@ -92,7 +112,8 @@ public final class XtQueue {
   private final class Leader {
 
     private final RunningProcess process;
-    private final OfferPlanner offers = new OfferPlanner(offerRules, store);
+    private final OfferScheduler offers = new OfferScheduler(offerRules, store, store.openSlot());
+    private Optional<Instant> wakeAt = Optional.empty();
 
     Leader(RunningProcess process) {
       this.process = process;
@@ -108,7 +129,7 @@ public final class XtQueue {
     }
 
     void storeChanged() {
-      process.run(() -> step(() -> {}));
+      process.run(() -> step(this::refill));
     }
 
     private <T> void read(Partition<T> partition, BiConsumer<T, Instant> receiver) {
@@ -125,6 +146,7 @@ public final class XtQueue {
     private void tick() {
       step(() -> {
         store.expire(process.now());
+        refill();
         process.after(TICK_MILLIS, this::tick);
       });
     }
@@ -135,14 +157,104 @@ public final class XtQueue {
         return;
       }
       work.run();
-      for (var message : offers.due(store.openSlot(), XtTraffic.OPEN, process.now())) {
-        topics.xts().send(process, message);
+      var messages = offers.advance(process.now()).stream().map(this::forged).toList();
+      if (!messages.isEmpty()) {
+        topics.xts().send(process, messages, () -> step(offers::writeFailed));
       }
-      for (var xt : offers.takeSimulations()) {
-        var failure = simulation.apply(store.request(xt));
-        process.after(
-            SIMULATION_MILLIS, () -> step(() -> offers.simulated(xt, failure, process.now())));
+      offers.takeTasks().forEach(task -> process.after(0, () -> run(task)));
+      if (!offers.wakeAt().equals(wakeAt)) {
+        wakeAt = offers.wakeAt();
+        wakeAt.ifPresent(this::wakeAt);
       }
+    }
+
+    private void refill() {
+      offers.refill(XtTraffic.OPEN, process.now());
+    }
+
+    private ProtocolMessage forged(ProtocolMessage message) {
+      return message instanceof XtOffer(var earliest, var bundle)
+          ? new XtOffer(earliest, forgery.apply(bundle))
+          : message;
+    }
+
+    /** The virtual clock counts whole milliseconds, so this rounds up. */
+    private void wakeAt(Instant instant) {
+      process.at(
+          instant.plusNanos(999_999),
+          () -> {
+            if (wakeAt.equals(Optional.of(instant))) {
+              wakeAt = Optional.empty();
+              step(() -> {});
+            }
+          });
+    }
+
+    private void run(PlanningTask task) {
+      switch (task) {
+        case PlanningTask.Announce(var chain) ->
+            nodes
+                .apply(chain)
+                .announce(
+                    process,
+                    orFail(
+                        task,
+                        chain,
+                        it ->
+                            step(() ->
+                                offers.announced(
+                                    chain, it.block(), it.answeredAt(), process.now()))));
+        case PlanningTask.Plan(var planner) ->
+            planner
+                .next(process.now())
+                .ifPresentOrElse(round -> run(task, planner, round), () -> finish(task));
+        case PlanningTask.Screen screen ->
+            screen
+                .planner()
+                .next()
+                .ifPresentOrElse(round -> run(screen, round), () -> finish(task));
+      }
+    }
+
+    private void run(PlanningTask task, BundlePlanner planner, BundleRound round) {
+      Consumer<PlanningNode.RoundAnswer> goOn =
+          answer -> {
+            switch (answer) {
+              case PlanningNode.RoundAnswer.Ran(var legs) -> planner.answered(round, legs);
+              case PlanningNode.RoundAnswer.Refused _ -> planner.refused(round);
+            }
+            run(task);
+          };
+      nodes.apply(round.chain()).run(process, round, orFail(task, round.chain(), goOn));
+    }
+
+    private void run(PlanningTask.Screen task, Round round) {
+      var chain = round.chain();
+      Consumer<SimulatedLeg> goOn =
+          answer -> {
+            task.planner().answered(round, answer);
+            run(task);
+          };
+      var block = requireNonNull(task.blocks().get(chain));
+      nodes.apply(chain).run(process, task.xt(), round, block, orFail(task, chain, goOn));
+    }
+
+    private <T> Consumer<Optional<T>> orFail(PlanningTask task, ChainId chain, Consumer<T> goOn) {
+      Runnable fail = () -> end(task, () -> offers.failed(task, Optional.of(chain), process.now()));
+      return answer -> answer.ifPresentOrElse(goOn, fail);
+    }
+
+    private void finish(PlanningTask task) {
+      end(task, () -> offers.finished(task, process.now()));
+    }
+
+    private void end(PlanningTask task, Runnable report) {
+      step(() -> {
+        report.run();
+        if (task instanceof PlanningTask.Screen) {
+          refill();
+        }
+      });
     }
 
     private void foldIfAccepted(Published entry, Instant at) {
@@ -157,7 +269,10 @@ public final class XtQueue {
       var batch = new RecordBatch();
       batch.add(message, at);
       if (!batch.isEmpty()) {
-        offers.folded(store.fold(batch, process.now()));
+        var records =
+            message instanceof SlotRecord record ? List.of(record) : List.<SlotRecord>of();
+        offers.folded(records, store.fold(batch, records), process.now());
+        refill();
       }
     }
   }

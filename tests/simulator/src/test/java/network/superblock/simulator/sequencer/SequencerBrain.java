@@ -17,6 +17,22 @@ public interface SequencerBrain {
   /** When the next {@link SequencerInput.Ticked} is needed; empty when none is. */
   Optional<Instant> wakeAt();
 
+  /** Returns this brain with changed inputs. */
+  default SequencerBrain reading(UnaryOperator<SequencerInput> inputs) {
+    var brain = this;
+    return new SequencerBrain() {
+      @Override
+      public List<SequencerEffect> on(SequencerInput input, Instant now) {
+        return brain.on(inputs.apply(input), now);
+      }
+
+      @Override
+      public Optional<Instant> wakeAt() {
+        return brain.wakeAt();
+      }
+    };
+  }
+
   /** The shipped class as it is. */
   static SequencerBrain of(Sequencer sequencer) {
     return new SequencerBrain() {

@@ -14,9 +14,7 @@ import network.superblock.protocol.message.BlockRequest;
 import network.superblock.protocol.message.BlockVerdict;
 import network.superblock.protocol.message.CandidateBlock;
 import network.superblock.protocol.message.FinalityReport;
-import network.superblock.protocol.message.IdleReport;
 import network.superblock.protocol.message.L2Block;
-import network.superblock.protocol.message.MailboxRecord;
 import network.superblock.protocol.message.ProtocolMessage;
 import network.superblock.protocol.message.RewindReport;
 import network.superblock.protocol.message.SequencerClaim;
@@ -116,7 +114,7 @@ public final class SequencerProcess {
     for (var topic : OwnTopic.values()) {
       read(partitionOf(topic), since, (_, signed) -> readOwn(topic, signed));
     }
-    read(topics.mailbox().of(chain), since, this::readMessage);
+
     read(topics.verdicts().of(chain), since, this::readVerdict);
     caughtUp();
   }
@@ -181,12 +179,6 @@ public final class SequencerProcess {
       case SequencerClaim claim -> on(new SequencerInput.ClaimRead(topic, claim));
       case BlockRequest _ -> {}
       default -> on(new SequencerInput.OwnRecordRead(signed.term(), signed.message()));
-    }
-  }
-
-  private void readMessage(long offset, Signed signed) {
-    if (signed.message() instanceof MailboxRecord circ) {
-      on(new SequencerInput.CircReceived(circ));
     }
   }
 
@@ -270,10 +262,10 @@ public final class SequencerProcess {
   private void send(Term term, ProtocolMessage message) {
     var partition =
         switch (message) {
-          case Vote _, VoteWithdrawn _, IdleReport _ -> topics.votes().of(chain);
+          case Vote _, VoteWithdrawn _ -> topics.votes().of(chain);
           case L2Block _, CandidateBlock _, BlockRequest _, RewindReport _, FinalityReport _ ->
               topics.blocks().of(chain);
-          case MailboxRecord circ -> topics.mailbox().of(circ.destination());
+
           default -> throw new IllegalArgumentException("no sequencer sends " + message);
         };
     partition.send(process, new Signed(chain, term, message));

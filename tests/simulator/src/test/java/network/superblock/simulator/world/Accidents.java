@@ -3,6 +3,7 @@ package network.superblock.simulator.world;
 import java.util.List;
 import network.superblock.simulator.Dice;
 import network.superblock.simulator.clock.Service;
+import network.superblock.simulator.ethereum.PlanningNode;
 import network.superblock.simulator.opstack.OpNode;
 
 /** Crashes, pauses, outages and wrong clocks. With the calm slots everything is back. */
@@ -45,7 +46,7 @@ final class Accidents {
       return;
     }
     int duration = dice.pick(DURATIONS);
-    var kind = dice.between(0, 11);
+    var kind = dice.between(0, 12);
     world.tell("accident " + kind + " for " + duration + " ms");
     switch (kind) {
       case 0, 1, 2 -> befall(dice.pick(world.replicas()), duration);
@@ -56,6 +57,7 @@ final class Accidents {
       case 8 -> befall(world.store(), duration);
       case 9 -> world.misjudgeFor(dice.pick(world.rollups()).chain(), duration);
       case 10 -> befall(dice.pick(List.of(world.queue(), world.superblocks())), duration);
+      case 11 -> befall(dice.pick(world.rollups()).planningNode(), duration);
       default -> setClockWrong();
     }
   }
@@ -65,6 +67,14 @@ final class Accidents {
       case 0 -> service.crashFor(duration);
       case 1 -> service.pauseFor(duration);
       default -> service.cutOffFor(duration);
+    }
+  }
+
+  private void befall(PlanningNode node, int duration) {
+    if (dice.chance(0.5)) {
+      node.goAwayFor(duration);
+    } else {
+      node.becomeSlowerFor(duration, dice.pick(List.of(80, 300, 5_000)));
     }
   }
 

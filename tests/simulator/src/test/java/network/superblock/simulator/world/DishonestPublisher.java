@@ -49,6 +49,7 @@ import network.superblock.protocol.sequencer.api.SequencerInput.SlotRecordRead;
 import network.superblock.protocol.sequencer.api.SequencerInput.VerdictRead;
 import network.superblock.simulator.Dice;
 import network.superblock.simulator.kafka.Signed;
+import network.superblock.simulator.queue.PlanForgery;
 import network.superblock.simulator.sequencer.SequencerBrain;
 
 /**
@@ -69,6 +70,8 @@ final class DishonestPublisher {
     SPLIT,
     /** It tells one rollup of only the first xT of a bundle. */
     OTHER_BUNDLE,
+    /** It shows a rollup other messages, or another order, and commits if that rollup votes. */
+    OTHER_PLAN,
     /** It names a candidate block or an old block as accepted, and hands it out. */
     OPENING,
     /** It goes back in the ledger to before a candidate block, and lists its xTs as outstanding. */
@@ -87,6 +90,7 @@ final class DishonestPublisher {
   private final Set<Lie> told = EnumSet.noneOf(Lie.class);
   private final Set<SequencerAlert> alarms = new HashSet<>();
   private final Map<InstanceId, Bundle> bundles = new HashMap<>();
+  private final Set<InstanceId> forged = new HashSet<>();
   private final Map<InstanceId, SortedMap<ChainId, CountedVote>> votes = new HashMap<>();
   private final Map<ChainId, List<CandidateBlock>> candidates = new HashMap<>();
 
@@ -175,7 +179,7 @@ final class DishonestPublisher {
     var hasVoted = candidates.containsKey(chain);
     return switch (honest) {
       case SlotRecordRead(Decided(var instance, _, Decision.Abort _))
-          when canCommit(instance, chain) && tells(Lie.COMMIT) ->
+          when canCommit(instance, chain) && (forged.contains(instance) || tells(Lie.COMMIT)) ->
           List.of(new SlotRecordRead(commit(instance)));
       case SlotRecordRead(VoteReleased(var instance, _, _))
           when canCommit(instance, chain) && tells(Lie.COMMIT_AFTER_RELEASE) ->
@@ -187,7 +191,13 @@ final class DishonestPublisher {
                   new Decided(instance, xts, Decision.abort(new AbortReason.CutOff()))));
       case SlotRecordRead(StartSc(var instance, var bundle))
           when bundle.size() > 1 && tells(Lie.OTHER_BUNDLE) ->
-          List.of(new SlotRecordRead(new StartSc(instance, Bundle.of(bundle.xts().getFirst()))));
+          List.of(new SlotRecordRead(new StartSc(instance, firstOf(bundle))));
+      case SlotRecordRead(StartSc(var instance, var bundle)) when tells(Lie.OTHER_PLAN) -> {
+        forged.add(instance);
+        var forgery = dice.pick(List.of(PlanForgery.values()));
+        var other = forgery.applyTo(bundle, _ -> true, world.stage().transactions());
+        yield List.of(new SlotRecordRead(new StartSc(instance, other)));
+      }
       case SlotRecordRead(StartSlot(var opening)) when hasVoted && tells(Lie.OPENING) ->
           naming(opening, anyCandidateOf(chain).block());
       case SlotRecordRead(StartSlot(var opening)) when hasVoted && tells(Lie.LEDGER) ->
@@ -204,6 +214,10 @@ final class DishonestPublisher {
           rewinding(block, anyCandidateOf(chain));
       default -> List.of(honest);
     };
+  }
+
+  private static Bundle firstOf(Bundle bundle) {
+    return new Bundle(bundle.xts().subList(0, 1), bundle.messages().subList(0, 1), bundle.bases());
   }
 
   private boolean tells(Lie lie) {
@@ -246,6 +260,7 @@ final class DishonestPublisher {
             ballot.digests(),
             new MailboxRoots(roots),
             ballot.bundle(),
+            ballot.plan(),
             ballot.signature()));
   }
 

@@ -99,7 +99,6 @@ class DishonestPublisherTest {
             /* liars= */ 0,
             /* hasRollBacks= */ false,
             /* isOneAbsent= */ false,
-            busy.maxConcurrentInstances(),
             busy.weather());
     var world = new World(plan, parts);
     var publisher = world.corruptPublisher(lies);

@@ -5,6 +5,7 @@ import static java.util.Objects.requireNonNull;
 import java.util.HashSet;
 import java.util.Set;
 import network.superblock.ethereum.Bytes;
+import network.superblock.protocol.XtId;
 import network.superblock.protocol.message.vote.Decision.AbortReason;
 import network.superblock.protocol.message.vote.VoteRefusal;
 import network.superblock.protocol.queue.XtStatus;
@@ -26,7 +27,14 @@ final class FinalChecks {
       requireLocals(rollup);
     }
     var statuses = world.xts().statuses();
-    world.users().kinds().forEach((xt, kind) -> requireOwnFate(kind, statuses.get(xt)));
+    world.users().kinds().forEach((xt, kind) -> requireOwnFate(xt, kind, statuses.get(xt)));
+    for (var xt : world.invariants().committedXts()) {
+      var status = statuses.get(xt);
+      require(
+          status instanceof XtStatus.Final || status instanceof XtStatus.Broken,
+          "the queue gives up no xT that commits",
+          xt + " is " + status);
+    }
     for (var xt : world.users().mustSettle()) {
       require(
           isSettled(requireNonNull(statuses.get(xt))) || world.users().isShutOut(xt),
@@ -41,14 +49,15 @@ final class FinalChecks {
   }
 
   /** No neighbour can make a good xT abort, or carry a bad one into a block. */
-  private void requireOwnFate(XtKind kind, @Nullable XtStatus status) {
-    var mayCommit = kind.isGood() || kind == XtKind.TELLING_HEIGHT;
+  private void requireOwnFate(XtId xt, XtKind kind, @Nullable XtStatus status) {
+    var mayCommit = kind.mayCommit();
     if (status instanceof XtStatus.Aborted(AbortReason.VotedDown(_, var refusal))
         && refusal.cause() == VoteRefusal.Cause.DEADLINE_PASSED) {
       return;
     }
     // A liar can abort any xT that it takes part in, in a bundle or not.
-    if (mayCommit && world.plan().liars() > 0) {
+    var hasLiars = world.plan().liars() > 0 || world.liars().hasLiedAboutPlans();
+    if (mayCommit && hasLiars && !world.users().mustSettle().contains(xt)) {
       return;
     }
     require(

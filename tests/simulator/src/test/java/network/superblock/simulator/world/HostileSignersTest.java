@@ -7,19 +7,18 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
-import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import network.superblock.ethereum.Address;
 import network.superblock.protocol.XtId;
 import network.superblock.protocol.message.SlotRecord;
 import network.superblock.protocol.message.vote.Decision;
-import network.superblock.protocol.message.vote.VoteRefusal;
 import network.superblock.simulator.ethereum.Pace;
 import network.superblock.simulator.ethereum.Transaction;
 import org.junit.jupiter.api.Tag;
@@ -27,7 +26,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** Honest wallets keep their share of the rollups. See docs/protocol.md, "Lanes". */
+/** Honest wallets keep their share of the rollups. See docs/protocol.md, "Credit". */
 class HostileSignersTest {
 
   private static final double SHARE = 0.7;
@@ -36,24 +35,24 @@ class HostileSignersTest {
 
   @Test
   void failingKeysDoNotTakeTheMomentsBetweenAWalletsXts() {
-    newKeysWhoseXtsPassTheSimulationAndThenFailTakeOnlyTheirShare(1, XtKind.REVERTING);
+    newKeysWhoseXtsPassTheSimulationAndThenFailTakeOnlyTheirShare(1, XtKind.FAILING_IN_BLOCK);
   }
 
   @Tag("acceptance")
   @ParameterizedTest(name = "{0} wallets against {1}")
-  @CsvSource({"1, DEADLOCK", "6, NEVER_SENT"})
+  @CsvSource({"1, DEADLOCK", "6, NEVER_SENT", "6, FAILING_IN_BLOCK"})
   void newKeysWhoseXtsPassTheSimulationAndThenFailTakeOnlyTheirShare(int wallets, XtKind kind) {
     var network = new Network(wallets);
 
-    network.load.offering(kind, 10);
+    network.load.withBlindPlanner().offering(kind, 10);
 
     assertThat(network.honestCommits()).isGreaterThanOrEqualTo(SHARE * undisturbed(wallets));
-    assertThat(network.load.decisions()).anyMatch(end -> !end.culprits().isEmpty());
+    assertThat(network.load.decisions()).anyMatch(HostileSignersTest::isSpoiled);
   }
 
   @Tag("acceptance")
   @Test
-  void keysThatPayForOneCommitAndThenFailDoNotReachEstablishedWallets() {
+  void keysThatPayForOneCommitAndThenFailStayInTheTail() {
     var network = new Network(6);
 
     for (var key = 0; key < 100; key++) {
@@ -64,7 +63,39 @@ class HostileSignersTest {
     }
 
     assertThat(network.honestCommits()).isGreaterThanOrEqualTo(SHARE * undisturbed(6));
-    assertThat(network.load.decisions()).anyMatch(end -> !end.culprits().isEmpty());
+    assertThat(network.load.decisions()).anyMatch(HostileSignersTest::isSpoiled);
+  }
+
+  /** All xTs have the same gas limits, and use two thirds of them. */
+  @Tag("acceptance")
+  @Test
+  void aKeyWastesNoMoreThanTheGasThatItHasPaidAndOneBundle() {
+    var network = new Network(6);
+    var wallet = Transaction.account(5_000);
+    var commits = 12;
+    network.at(-ATTACK_SECONDS - 9, () -> network.payAndThenFail(wallet, 0, commits));
+    var wasted = new HashMap<XtId, Integer>();
+    network
+        .world
+        .stage()
+        .topics()
+        .slot()
+        .watch(entry -> {
+          // A suspect's later runs are on the tail's time.
+          if (entry.record() instanceof SlotRecord.Decided end
+              && end.decision() instanceof Decision.Abort abort
+              && isSpoiled(end)) {
+            (end.putsOff() ? abort.blamed() : end.xts())
+                .forEach(xt -> wasted.putIfAbsent(xt, end.xts().size()));
+          }
+        });
+
+    assertThat(network.honestCommits()).isGreaterThanOrEqualTo(SHARE * undisturbed(6));
+    assertThat(wasted.keySet().removeIf(xt -> !network.world.xts().wasCovered(xt)))
+        .as("the attack goes on in the tail")
+        .isTrue();
+    assertThat(wasted.values().stream().mapToInt(size -> size).sum())
+        .isBetween(1, commits * 2 / 3 + Collections.max(wasted.values()));
   }
 
   @Tag("acceptance")
@@ -72,21 +103,21 @@ class HostileSignersTest {
   void xtsThatFailTheSimulationNeverStartAndANewWalletCommitsAtOnce() {
     var network = new Network(6);
     var world = network.load.world();
-    var missing = new VoteRefusal(VoteRefusal.Cause.MESSAGE_MISSING, "");
-    world
-        .xts()
-        .simulateWith(xt ->
-            world.users().kinds().get(xt.id()) == XtKind.DEADLOCK
-                ? Optional.of(new Decision.AbortReason.VotedDown(A, missing))
-                : Optional.empty());
+
     network.load.offering(XtKind.DEADLOCK, 10);
     var committedAt = new ArrayList<Instant>();
     Runnable note = () -> committedAt.add(world.stage().clock().now());
     network.at(-10, () -> network.send(XtKind.PING_PONG, Transaction.account(999), 0, note));
 
     assertThat(network.honestCommits()).isGreaterThanOrEqualTo(SHARE * undisturbed(6));
-    assertThat(network.load.decisions()).allMatch(end -> end.culprits().isEmpty());
+    assertThat(network.load.decisions()).noneMatch(HostileSignersTest::isSpoiled);
     assertThat(committedAt.getFirst()).isBefore(world.endOfFaults().minusSeconds(10 - 2));
+  }
+
+  private static boolean isSpoiled(SlotRecord.Decided end) {
+    return end.decision() instanceof Decision.Abort abort
+        && abort.isCausedByAnXt()
+        && (!end.putsOff() || !abort.blamed().isEmpty());
   }
 
   private static double undisturbed(int wallets) {
@@ -146,7 +177,17 @@ class HostileSignersTest {
     /** The key sends a failing xT at a moment of its own, so that each could spoil a bundle. */
     void failLater(Address wallet) {
       var delay = ++failing * 240;
-      world.stage().clock().after(delay, () -> send(XtKind.REVERTING, wallet, 1, () -> {}));
+      world.stage().clock().after(delay, () -> send(XtKind.FAILING_IN_BLOCK, wallet, 1, () -> {}));
+    }
+
+    /** The key pays for so many commits, and then sends a failing xT every second. */
+    void payAndThenFail(Address wallet, long nonce, int commits) {
+      if (nonce < commits) {
+        send(XtKind.PING_PONG, wallet, nonce, () -> payAndThenFail(wallet, nonce + 1, commits));
+      } else if (!world.isCalm()) {
+        send(XtKind.FAILING_IN_BLOCK, wallet, nonce, () -> {});
+        world.stage().clock().after(1_000, () -> payAndThenFail(wallet, nonce, commits));
+      }
     }
 
     private void keepSending(Address wallet, long nonce) {

@@ -10,24 +10,59 @@ import java.util.ArrayList;
 import java.util.List;
 import network.superblock.ethereum.ChainId;
 import network.superblock.protocol.XtId;
-import network.superblock.protocol.message.CircBatch;
 import network.superblock.protocol.message.SlotRecord.Decided;
 import network.superblock.protocol.message.XtRequest;
+import network.superblock.simulator.ethereum.Op;
+import network.superblock.simulator.ethereum.Pace;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.EnumSource;
 
-/** Many xTs send one shared counter. See docs/protocol.md, "Revised messages". */
+/** Many xTs send one shared counter. See docs/protocol.md, "Plans". */
 class HotContractTest {
 
   private static final int XTS = 12;
+  private static final int PER_SECOND = 4;
 
   @Test
-  void theyCommitTogetherAfterOneRevision() {
+  void theyCommitTogether() {
     assertCommitTogether(XtKind.HOT, List.of(A, B));
   }
 
   @Test
-  void aRevisionTravelsRoundARing() {
+  void theyCommitTogetherRoundARing() {
     assertCommitTogether(XtKind.HOT_RING, List.of(A, B, C));
+  }
+
+  @ParameterizedTest
+  @EnumSource(names = {"HOT", "CHAINED"})
+  void theyAllCommitAlthoughALocalUserMovesTheCounterInEachBlock(XtKind kind) {
+    var load = new Load(1, new Pace(20, 4), new Pace(20, 4), 10).offering(kind, PER_SECOND);
+    var world = load.world();
+    world.onAdoption(block -> {
+      for (var rollup : world.rollups()) {
+        if (rollup.chain().equals(block.chain()) && !world.isCalm()) {
+          world.users().sendLocal(rollup, new Op.Count());
+        }
+      }
+    });
+
+    assertThat(load.run()).isGreaterThan(0.9 * PER_SECOND);
+    assertThat(world.xts().statuses().values()).allMatch(FinalChecks::isSettled);
+  }
+
+  /** Their victims become suspects and run alone, which is slow. So the spoilers are few. */
+  @Test
+  void aNeighbourThatMovesTheCounterOnlyInABlockAbortsNobody() {
+    var load =
+        new Load(1, new Pace(20, 4), new Pace(20, 4), 10)
+            .ofSignersWithCredit()
+            .offering(XtKind.SPOILING, 0.5)
+            .offering(XtKind.HOT, PER_SECOND);
+
+    assertThat(load.run()).isGreaterThan(0.7 * PER_SECOND);
+    assertThat(load.decisions()).anyMatch(each -> !each.decision().isCommit());
+    assertThat(load.world().xts().statuses().values()).allMatch(FinalChecks::isSettled);
   }
 
   private static void assertCommitTogether(XtKind kind, List<ChainId> chains) {
@@ -41,10 +76,6 @@ class HotContractTest {
           assertThat(decisions).flatMap(Decided::xts).containsAll(hot);
           hot.clear();
           assertThat(decisions).anyMatch(each -> each.xts().size() >= XTS / 2);
-          assertThat(s.said(CircBatch.class))
-              .flatMap(CircBatch::messages)
-              .map(circ -> circ.version().round())
-              .containsOnly(0, 1);
         });
   }
 

@@ -1,26 +1,45 @@
 package network.superblock.simulator.world;
 
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import network.superblock.ethereum.ChainId;
 import network.superblock.ethereum.Hash32;
+import network.superblock.protocol.XtId;
 import network.superblock.protocol.message.BlockVerdict.Accepted;
 import network.superblock.protocol.message.BlockVerdict.Rejected;
+import network.superblock.protocol.message.Bundle;
 import network.superblock.protocol.message.ProtocolMessage;
+import network.superblock.protocol.message.XtRequest;
+import network.superblock.protocol.sequencer.api.SequencerInput;
 import network.superblock.simulator.Dice;
 import network.superblock.simulator.ethereum.Forgery;
+import network.superblock.simulator.ethereum.PlanningNode;
+import network.superblock.simulator.queue.PlanForgery;
 import network.superblock.simulator.sequencer.Speech;
 import network.superblock.simulator.world.Liar.Lie;
 
-/** Rollups whose sequencers lie for a while. With the calm slots they are honest again. */
+/** Sequencers, planning nodes and a queue that lie. With the calm slots they are honest again. */
 final class Liars {
+
+  /** How a bad xT gets past the planner. */
+  enum Smuggling {
+    HIDDEN_FAILURE,
+    HIDDEN_MESSAGES,
+    /** The nodes hide its messages, and the queue then plans all that its scripts may write. */
+    SCRIPTED_MESSAGES
+  }
 
   private final World world;
   private final Dice dice;
   private final Forgery forgery;
   private final Map<ChainId, Liar> lying = new HashMap<>();
+  private final Set<XtId> scripted = new HashSet<>();
+  private Optional<PlanForgery> queuesLie = Optional.empty();
+  private boolean hasLiedAboutPlans;
 
   Liars(World world, Dice dice) {
     this.world = world;
@@ -36,7 +55,61 @@ final class Liars {
           .after(
               dice.between(500, millis),
               () -> lie(dice.pick(world.rollups()), dice.pick(List.of(Lie.values()))));
+      if (dice.chance(0.6)) {
+        world.stage().clock().after(dice.between(500, millis), this::lieAboutPlans);
+      }
     }
+  }
+
+  private void lieAboutPlans() {
+    if (dice.chance(0.5)) {
+      forgePlans(dice.pick(List.of(PlanForgery.values())));
+    } else {
+      lie(dice.pick(world.rollups()), dice.pick(List.of(PlanningNode.Claim.values())));
+    }
+  }
+
+  /** From now on the rollup's planning node says this about every leg. */
+  void lie(Rollup rollup, PlanningNode.Claim claim) {
+    if (!world.isCalm()) {
+      world.tell("the planning node of chain " + rollup.chain() + " begins to claim " + claim);
+      hasLiedAboutPlans = true;
+      rollup.planningNode().claim(claim);
+    }
+  }
+
+  /** Says whether a plan or a screening of a good xT may have been false. */
+  boolean hasLiedAboutPlans() {
+    return hasLiedAboutPlans;
+  }
+
+  /** From now on the queue forges the plan of each xT. */
+  void forgePlans(PlanForgery lie) {
+    world.tell("the queue begins to forge plans: " + lie);
+    hasLiedAboutPlans = true;
+    queuesLie = Optional.of(lie);
+  }
+
+  /** The lies concern only this xT, and go on in the calm slots. */
+  void smuggle(XtRequest xt, Smuggling way) {
+    var claim =
+        way == Smuggling.HIDDEN_FAILURE
+            ? PlanningNode.Claim.NO_FAILURE
+            : PlanningNode.Claim.NO_MESSAGES;
+    xt.chains().forEach(chain -> world.planningNodeOf(chain).claim(xt.id(), claim));
+    if (way == Smuggling.SCRIPTED_MESSAGES) {
+      scripted.add(xt.id());
+    }
+  }
+
+  /** Returns the bundle that the queue offers in place of the one that it has planned. */
+  Bundle instead(Bundle planned) {
+    var signed = world.stage().transactions();
+    var bundle = PlanForgery.SCRIPTED.applyTo(planned, scripted::contains, signed);
+    return queuesLie
+        .filter(_ -> !world.isCalm())
+        .map(lie -> lie.applyTo(bundle, _ -> true, signed))
+        .orElse(bundle);
   }
 
   /** From now on the rollup's sequencer lies in this way. */
@@ -48,6 +121,9 @@ final class Liars {
     world.invariants().distrust(rollup.chain());
     world.invariants().excuseDelay(rollup.chain(), world.endOfFaults().plusSeconds(2));
     lying.put(rollup.chain(), new Liar(lie, forgery));
+    if (lie == Lie.INVENTED_MESSAGE) {
+      lie(rollup, PlanningNode.Claim.OTHER_DATA);
+    }
     if (lie != Lie.INVENTED_TOKENS) {
       return;
     }
@@ -55,6 +131,12 @@ final class Liars {
     if (!world.stage().verified().contains(rollup.chain())) {
       world.invariants().expectInvention();
     }
+  }
+
+  /** A sequencer that invents messages pretends to itself that its legs have written them. */
+  SequencerInput instead(ChainId chain, SequencerInput honest) {
+    var liar = lying.get(chain);
+    return liar == null ? honest : liar.instead(honest);
   }
 
   /** What the rollup's sequencer says in place of an honest message. */

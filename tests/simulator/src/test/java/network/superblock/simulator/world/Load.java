@@ -19,18 +19,22 @@ final class Load {
   /** The streams flow for three slots, after one in which the network starts. */
   private static final int SECONDS = 36;
 
-  /** In the first of them the leader learns the size of a bundle. */
+  /** In the first of them the queue learns the size of a bundle. */
   private static final int MEASURED_SECONDS = 24;
 
   private static final Duration GRACE = Duration.ofSeconds(12);
 
   private final World world;
+  private boolean isPlannerBlind;
   private final List<Decided> decisions = new ArrayList<>();
 
   /** Each record takes up to {@code kafkaMillis} to the brokers, and again to its reader. */
   Load(long seed, Pace clients, Pace verifyingClients, int kafkaMillis) {
     world = new World(Plan.quiet(seed, 2), Parts.SOUND, Settings.SHIPPED);
     world.rollups().forEach(rollup -> rollup.connection().workAt(clients));
+    // A round neither builds nor imports a block.
+    var rounds = new Pace(clients.perBlock() / 4, clients.perLeg() / 4);
+    world.rollups().forEach(rollup -> rollup.planningNode().workAt(rounds));
     world.blockStore().workAt(verifyingClients);
     world.stage().kafka().become(new Weather(kafkaMillis / 2, kafkaMillis, 0, 0, 0));
     world
@@ -44,9 +48,15 @@ final class Load {
         });
   }
 
-  /** Lets the streams come from established signers, although each xT has a new key. */
-  Load ofEstablishedSigners() {
+  /** Lets the streams come from signers with credit, although each xT has a new key. */
+  Load ofSignersWithCredit() {
     world.xts().trustAllSigners();
+    return this;
+  }
+
+  /** Lets the bad xTs of all streams get past the planner. */
+  Load withBlindPlanner() {
+    isPlannerBlind = true;
     return this;
   }
 
@@ -68,6 +78,9 @@ final class Load {
 
   private void submit(XtKind kind, Instant now, Instant deadline) {
     var xt = world.users().request(kind, List.of(A, B));
+    if (isPlannerBlind && !kind.mayCommit()) {
+      world.liars().smuggle(xt, Liars.Smuggling.HIDDEN_MESSAGES);
+    }
     world.users().submit(xt, Duration.between(now, deadline));
   }
 

@@ -35,7 +35,7 @@ class OutageTest {
     }
   }
 
-  /** Both rollups have voted for the xT, but their messages do not match. */
+  /** One rollup has voted for the xT, and the other one against it. */
   @Test
   void kafkaIsAwayRightAfterADecisionAgainst() {
     for (var outage : List.of(2_000, 10_000)) {
@@ -43,10 +43,10 @@ class OutageTest {
           outage,
           s -> {
             var users = s.world().users();
-            var unread = users.request(XtKind.UNREAD, List.of(A, Scene.B));
-            s.after(5_400, () -> users.submit(unread, Duration.ofMinutes(5)));
+            var failing = users.request(XtKind.FAILING_IN_BLOCK, List.of(A, Scene.B));
+            s.after(5_400, () -> users.submit(failing, Duration.ofMinutes(5)));
             s.upon(
-                message -> message instanceof Decided end && end.xts().contains(unread.id()),
+                message -> message instanceof Decided end && end.xts().contains(failing.id()),
                 () -> s.world().stage().kafka().goAwayFor(outage));
           },
           s ->

@@ -13,16 +13,18 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.EnumSource;
 
-/** See docs/protocol.md, "Overload" and "Deadlock". Every run also checks all invariants. */
+/** See docs/protocol.md, "Bundles". Every run also checks all invariants. */
 class OverloadTest {
 
-  /** The capacity is the largest bundle that such a machine commits within one block of 1 s. */
+  /**
+   * The capacity is the largest bundle that such a machine plans and commits in one block of 1 s.
+   */
   @Tag("acceptance")
   @ParameterizedTest(name = "{0}")
   @CsvSource({
     "a slow block store, 30, 5, 100, 30, 30, 11",
     "a block store that needs most of a block time, 20, 2, 350, 15, 20, 6",
-    "slow Kafka, 40, 8, 100, 10, 80, 12",
+    "slow Kafka, 40, 8, 100, 10, 80, 8",
     "slow clients, 60, 8, 200, 10, 40, 12",
   })
   void threeTimesTheCapacityCommitsNearlyAsMuchAsThePeak(
@@ -50,12 +52,12 @@ class OverloadTest {
   void aStarvedNetworkKeepsCommittingAndEndsNoXtBeforeItsDeadline() {
     var load =
         new Load(1, new Pace(20, 2), new Pace(350, 15), 20)
-            .ofEstablishedSigners()
+            .ofSignersWithCredit()
             .offering(XtKind.BRIDGE, 12);
 
     assertThat(load.run()).isGreaterThan(3.5);
 
-    // The leader keeps trying a slightly larger bundle, and such a try may time out.
+    // The queue keeps trying a slightly larger bundle, and such a try may time out.
     assertThat(countTimeouts(load)).isLessThanOrEqualTo(load.decisions().size() / 10);
     assertThat(load.world().xts().statuses().values())
         .allMatch(status -> FinalChecks.isSettled(status) || status instanceof XtStatus.Expired);

@@ -1,12 +1,18 @@
 package network.superblock.simulator.world;
 
+import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import network.superblock.ethereum.ChainId;
+import network.superblock.ethereum.transaction.L1Fees;
+import network.superblock.protocol.planning.AnnouncedBlock;
 import network.superblock.protocol.sequencer.clock.BlockClock;
+import network.superblock.protocol.sequencer.voting.VoteMargin;
 import network.superblock.simulator.clock.Service;
 import network.superblock.simulator.ethereum.ClientConnection;
 import network.superblock.simulator.ethereum.ExecutionClient;
+import network.superblock.simulator.ethereum.PlanningNode;
+import network.superblock.simulator.ethereum.Transaction;
 import network.superblock.simulator.opstack.OpNode;
 
 /**
@@ -18,11 +24,37 @@ record Rollup(
     ChainId chain,
     BlockClock blockClock,
     ClientConnection connection,
+    PlanningNode planningNode,
     List<Service> members,
     Optional<OpNode> node) {
 
   ExecutionClient client() {
     return connection.client();
+  }
+
+  /** Returns the next block, as the leading sequencer announces it now. */
+  AnnouncedBlock nextBlock() {
+    var now = sequencer().clock().now();
+    var head = client().head();
+    var next =
+        node.map(OpNode::attributes)
+            .orElseGet(() -> blockClock.after(head.ref(), head.timestamp(), now));
+    var dueIn = Duration.between(now, next.timestamp());
+    return new AnnouncedBlock(
+        next.parent(),
+        next.timestamp().getEpochSecond(),
+        next.feeRecipient(),
+        next.randomness(),
+        Transaction.BASE_FEE,
+        L1Fees.NONE,
+        ExecutionClient.COORDINATOR,
+        /* requiresTips= */ true,
+        notNegative(dueIn),
+        notNegative(dueIn.minus(VoteMargin.LEAST)));
+  }
+
+  private static Duration notNegative(Duration time) {
+    return time.isNegative() ? Duration.ZERO : time;
   }
 
   /** Returns the member that leads now. */

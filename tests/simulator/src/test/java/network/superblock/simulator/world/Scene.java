@@ -54,7 +54,7 @@ final class Scene {
     for (var chain : world.stage().chains()) {
       topics.votes().of(chain).watch(signed -> say(signed.message()));
       topics.blocks().of(chain).watch(signed -> say(signed.message()));
-      topics.mailbox().of(chain).watch(signed -> say(signed.message()));
+
       topics.verdicts().of(chain).watch(this::say);
     }
     after(SUBMITTED, () -> world.users().submit(xt, Duration.ofMinutes(5)));

@@ -7,7 +7,6 @@ import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Predicate;
 import network.superblock.protocol.message.BlockVerdict.Accepted;
 import network.superblock.protocol.message.CandidateBlock;
-import network.superblock.protocol.message.CircBatch;
 import network.superblock.protocol.message.L2Block;
 import network.superblock.protocol.message.SlotRecord.Decided;
 import network.superblock.protocol.message.SlotRecord.StartSc;
@@ -20,7 +19,7 @@ class SequencerFaultsTest {
   @Test
   void beforeTheVote() {
     strikesUpon(StartSc.class::isInstance);
-    strikesUpon(CircBatch.class::isInstance);
+
     strikesUpon(CandidateBlock.class::isInstance);
   }
 

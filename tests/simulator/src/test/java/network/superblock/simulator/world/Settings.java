@@ -13,44 +13,31 @@ import network.superblock.protocol.slot.scheduling.SlotRules;
  * @param unverified how probably a rollup has no verifying client
  */
 record Settings(
-    Duration slot,
-    Duration scpTimer,
-    int maxBundleSize,
-    int maxWaiting,
-    OfferRules offers,
-    double slowBlocks,
-    double unverified) {
+    Duration slot, Duration scpTimer, OfferRules offers, double slowBlocks, double unverified) {
 
   /** Short slots and low limits, so that a short history reaches them. */
   static final Settings SMALL =
       new Settings(
           Duration.ofSeconds(3),
           Duration.ofMillis(800),
-          /* maxBundleSize= */ 16,
-          /* maxWaiting= */ 64,
           new OfferRules(48, 24, Duration.ofSeconds(9)),
           /* slowBlocks= */ 0.2,
           /* unverified= */ 0.3);
 
-  /** The times and the bundle size that the services have by default. */
+  /** The times and the window that the services have by default. */
   static final Settings SHIPPED =
       new Settings(
           Duration.ofSeconds(12),
           Duration.ofSeconds(3),
-          /* maxBundleSize= */ 256,
-          /* maxWaiting= */ 1_024,
           new OfferRules(1_024, 512, Duration.ofSeconds(9)),
           /* slowBlocks= */ 0,
           /* unverified= */ 0);
 
-  SlotRules rules(Instant genesis, int maxConcurrentInstances) {
+  SlotRules rules(Instant genesis) {
     return new SlotRules(
         new SlotSchedule(genesis, slot, slot.multipliedBy(2).dividedBy(3), scpTimer),
         /* sealGrace= */ Duration.ofMillis(250),
-        maxConcurrentInstances,
-        maxBundleSize,
-        /* reserveAfter= */ Duration.ofSeconds(5),
-        maxWaiting,
+
         /* maxUnsettled= */ 1_000,
         /* settleAfter= */ Duration.ofSeconds(12),
         /* patience= */ 4);

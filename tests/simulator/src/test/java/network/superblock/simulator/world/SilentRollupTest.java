@@ -8,6 +8,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.function.BiConsumer;
 import network.superblock.ethereum.ChainId;
 import network.superblock.protocol.message.SlotRecord.Decided;
 import network.superblock.protocol.message.vote.Decision.Abort;
@@ -16,23 +17,41 @@ import network.superblock.simulator.Parts;
 import network.superblock.simulator.Plan;
 import network.superblock.simulator.world.Liar.Lie;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
-/** See docs/protocol.md, "Withheld votes". Every run also checks all invariants. */
+/** See docs/protocol.md, "Waste". Every run also checks all invariants. */
 class SilentRollupTest {
 
-  /**
-   * The last two slots in which the rollup is silent. The leader needs the time before to learn.
-   */
+  /** The last two slots in which the rollup is silent. The queue needs the time before to learn. */
   private static final Duration MEASURED = Duration.ofSeconds(24);
+
+  private static final Duration SILENCE = Duration.ofSeconds(42);
 
   @Test
   void aRollupThatNeverVotesLeavesItsPartnerMostOfItsTimeAndRecovers() {
+    assertPartnerGoesOn((world, rollup) -> world.liars().lie(rollup, Lie.NO_VOTE));
+  }
+
+  @Test
+  void soDoesOneWhosePlanningNodeIsAway() {
+    assertPartnerGoesOn((_, rollup) -> rollup.planningNode().goAwayFor(SILENCE.toMillis()));
+  }
+
+  /** Each call takes almost as long as the queue waits, or longer. */
+  @ParameterizedTest
+  @ValueSource(ints = {400, 900, 5_000})
+  void soDoesOneWhosePlanningNodeIsSlow(int millis) {
+    assertPartnerGoesOn(
+        (_, rollup) -> rollup.planningNode().becomeSlowerFor(SILENCE.toMillis(), millis));
+  }
+
+  private static void assertPartnerGoesOn(BiConsumer<World, Rollup> silence) {
     var world = new World(Plan.quiet(1, 3), Parts.SOUND, Settings.SHIPPED);
     var clock = world.stage().clock();
     var end = world.endOfFaults();
     world.xts().trustAllSigners();
-    clock.at(
-        end.minusSeconds(42), () -> world.liars().lie(world.rollups().getFirst(), Lie.NO_VOTE));
+    clock.at(end.minus(SILENCE), () -> silence.accept(world, world.rollups().getFirst()));
     for (var at = end.minusSeconds(40); at.isBefore(end); at = at.plusSeconds(1)) {
       clock.at(at, () -> submit(world, A));
       clock.at(at, () -> submit(world, C));

@@ -18,6 +18,7 @@ import network.superblock.protocol.XtId;
 import network.superblock.protocol.message.XtRequest;
 import network.superblock.simulator.Dice;
 import network.superblock.simulator.ethereum.Call;
+import network.superblock.simulator.ethereum.Op;
 import network.superblock.simulator.ethereum.Transaction;
 
 /** They submit xTs and local transactions, take some back, and try a leg on its own. */
@@ -112,10 +113,19 @@ final class Users {
     var count = dice.pick(List.of(3, 6, 10, 20));
     var bad = dice.between(0, 2 * count);
     for (var i = 0; i < count; i++) {
-      submit(
-          request(dice.pick(i == bad ? List.of(XtKind.values()) : GOOD), pair),
-          Duration.ofSeconds(10));
+      var kind = dice.pick(i == bad ? List.of(XtKind.values()) : GOOD);
+      submit(randomRequest(kind, pair), Duration.ofSeconds(10));
     }
+  }
+
+  /** Most bad xTs get past the planner, so that the sequencers must refuse them. */
+  private XtRequest randomRequest(XtKind kind, List<ChainId> chains) {
+    var xt = request(kind, chains);
+    world.tell(xt.id() + " is of the kind " + kind);
+    if (!kind.mayCommit() && dice.chance(0.75)) {
+      world.liars().smuggle(xt, dice.pick(List.of(Liars.Smuggling.values())));
+    }
+    return xt;
   }
 
   /** Tries until the queue takes it. */
@@ -146,7 +156,7 @@ final class Users {
 
   private void submit() {
     var kind = dice.chance(0.7) ? dice.pick(GOOD) : dice.pick(List.of(XtKind.values()));
-    var xt = request(kind, world.living());
+    var xt = randomRequest(kind, world.living());
     submit(xt, Duration.ofSeconds(dice.between(5, 60)));
     if (dice.chance(0.1)) {
       after(dice.between(0, 4_000), () -> world.queue().run(() -> world.xts().withdraw(xt.id())));
@@ -165,9 +175,9 @@ final class Users {
     }
   }
 
-  void sendLocal(Rollup rollup) {
+  void sendLocal(Rollup rollup, Op... ops) {
     var sent = locals.computeIfAbsent(rollup.chain(), _ -> new ArrayList<>());
-    var call = new Call.Script(0, List.of());
+    var call = new Call.Script(0, List.of(ops));
     var transaction = new Transaction(Transaction.account(0), sent.size(), GAS, call);
     var raw = world.stage().transactions().sign(transaction);
     sent.add(raw);

@@ -1,13 +1,16 @@
 package network.superblock.simulator.world;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
+import static java.util.Objects.requireNonNull;
 
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.function.Consumer;
 import network.superblock.ethereum.ChainId;
@@ -19,7 +22,9 @@ import network.superblock.protocol.SuperblockNumber;
 import network.superblock.protocol.block.BoundXtsCheck;
 import network.superblock.protocol.leadership.LeadershipRules;
 import network.superblock.protocol.message.BlockVerdict.Accepted;
+import network.superblock.protocol.message.Bundle;
 import network.superblock.protocol.message.settlement.Ledger;
+import network.superblock.protocol.planning.AnnouncedBlock;
 import network.superblock.protocol.sequencer.Sequencer;
 import network.superblock.protocol.sequencer.api.OpRules;
 import network.superblock.protocol.sequencer.api.SequencerRules;
@@ -36,6 +41,7 @@ import network.superblock.simulator.ethereum.Blocks;
 import network.superblock.simulator.ethereum.ClientConnection;
 import network.superblock.simulator.ethereum.ExecutedBlock;
 import network.superblock.simulator.ethereum.ExecutionClient;
+import network.superblock.simulator.ethereum.PlanningNode;
 import network.superblock.simulator.ethereum.Transactions;
 import network.superblock.simulator.invariant.Invariants;
 import network.superblock.simulator.kafka.Kafka;
@@ -77,6 +83,7 @@ public final class World {
   private final Invariants invariants;
   private final List<Service> replicas = new ArrayList<>();
   private final List<Rollup> rollups = new ArrayList<>();
+  private final Map<ChainId, PlanningNode> planningNodes = new TreeMap<>();
   private final BlockStore blockStore;
   private final Service store;
   private final Service queue;
@@ -127,7 +134,8 @@ public final class World {
             stage.blocks(),
             dice.split());
     this.store = service(blockStore::startIn);
-    this.xts = new XtQueue(stage.topics(), settings.offers());
+    this.xts =
+        new XtQueue(stage.topics(), settings.offers(), this::planningNodeOf, this::asOffered);
     this.queue = service(xts::startIn);
     this.l1 = new L1(stage.genesis().hash());
     this.settlement = new SuperblockPublisher(stage.topics(), l1, stage.genesis());
@@ -209,7 +217,7 @@ public final class World {
     for (var chain : stage.chains()) {
       stage.topics().votes().of(chain).watch(tell::accept);
       stage.topics().blocks().of(chain).watch(tell::accept);
-      stage.topics().mailbox().of(chain).watch(tell::accept);
+
       stage.topics().verdicts().of(chain).watch(tell::accept);
     }
     stage.topics().xts().watch(tell::accept);
@@ -257,6 +265,7 @@ public final class World {
     liars.repent();
     services().forEach(Service::recover);
     rollups.forEach(rollup -> rollup.connection().recover());
+    planningNodes.values().forEach(PlanningNode::recover);
   }
 
   private void mineL1() {
@@ -341,9 +350,35 @@ public final class World {
             .filter(_ -> isOpStack(chain))
             .map(_ -> new OpNode(stage.clock(), dice.split(), client, stage.blocks(), blockTime));
     node.ifPresent(it -> invariants.follow(chain, it));
-    var rollup = new Rollup(chain, blockClock, connection, new ArrayList<>(), node);
+    var planningNode =
+        new PlanningNode(
+            chain,
+            stage.clock(),
+            dice.split(),
+            stage.blocks(),
+            stage.transactions(),
+            receiver -> announce(chain, receiver));
+    planningNodes.put(chain, planningNode);
+    var rollup = new Rollup(chain, blockClock, connection, planningNode, new ArrayList<>(), node);
     addMember(rollup, connection);
     return rollup;
+  }
+
+  /** A sequencer that is down, or whose client is away, announces nothing. */
+  private void announce(ChainId chain, Consumer<AnnouncedBlock> receiver) {
+    for (var rollup : rollups) {
+      if (rollup.chain().equals(chain) && !rollup.connection().isAway()) {
+        rollup.sequencer().run(() -> receiver.accept(rollup.nextBlock()));
+      }
+    }
+  }
+
+  PlanningNode planningNodeOf(ChainId chain) {
+    return requireNonNull(planningNodes.get(chain));
+  }
+
+  private Bundle asOffered(Bundle planned) {
+    return liars.instead(planned);
   }
 
   /** Puts an OP rollup under op-conductor, with a second member. Call it before {@link #run}. */
@@ -368,7 +403,7 @@ public final class World {
   }
 
   SequencerBrain brainOf(ChainId chain, Sequencer sequencer) {
-    var brain = parts.sequencer().apply(sequencer);
+    var brain = parts.sequencer().apply(sequencer).reading(input -> liars.instead(chain, input));
     return dishonest.map(liar -> liar.deceiving(chain, brain)).orElse(brain);
   }
 
@@ -402,7 +437,7 @@ public final class World {
         clock,
         kafka,
         Topics.of(kafka, chains),
-        settings.rules(GENESIS, plan.maxConcurrentInstances()),
+        settings.rules(GENESIS),
         Ledger.genesis(Hash32.of(Keccak256.hash("genesis superblock".getBytes(UTF_8)))),
         chains,
         verified,

@@ -39,10 +39,14 @@ public enum XtKind {
   HOT,
   /** Sends a shared counter round a ring, so each message changes with the one before. */
   HOT_RING,
-  /** Each request depends on the answer to the xT before, so many of them conflict in a bundle. */
+  /** Each request depends on the answer to the xT before, so each one costs a plan more rounds. */
   CHAINED,
+  /** Raises the shared counter only in a block, so the hot xTs behind it leave their plan. */
+  SPOILING,
   /** One leg fails. */
   REVERTING,
+  /** One leg succeeds in every plan, and fails in every block. */
+  FAILING_IN_BLOCK,
   /** A write that nobody reads. */
   UNREAD,
   /** Reads in another order than written. */
@@ -58,11 +62,11 @@ public enum XtKind {
   BINARY_LABEL,
   /** Pretends to miss a message that it was given. */
   PRETENDING,
-  /** One leg's gas limit is over its budget, and so high that its trial may have to wait. */
+  /** One leg's gas limit is over its budget. */
   OVER_BUDGET,
   /** Its messages differ from block to block, so each leg fits only the block of its vote. */
   TELLING_HEIGHT,
-  /** A transaction's nonce is too high. */
+  /** A transaction's nonce is too low. */
   WRONG_NONCE,
   /** Its signers did not sign it as a whole, and a dishonest queue offers it. */
   UNBOUND,
@@ -86,8 +90,10 @@ public enum XtKind {
   /** Whether nothing but an accident can keep it from committing. */
   public boolean isGood() {
     return switch (this) {
-      case SILENT, ONE_WAY, PING_PONG, DEEP, RING, LONG, BRIDGE, HOT, HOT_RING, CHAINED -> true;
+      case SILENT, ONE_WAY, PING_PONG, DEEP, RING, LONG, BRIDGE, HOT, HOT_RING, CHAINED, SPOILING ->
+          true;
       case REVERTING,
+          FAILING_IN_BLOCK,
           UNREAD,
           OUT_OF_ORDER,
           DEADLOCK,
@@ -107,6 +113,10 @@ public enum XtKind {
           TOO_POOR ->
           false;
     };
+  }
+
+  boolean mayCommit() {
+    return isGood() || this == TELLING_HEIGHT;
   }
 
   /**
@@ -153,7 +163,7 @@ public enum XtKind {
     var signed = new ArrayList<Bytes>();
     for (var part = 0; part < (this == LONG ? 2 : 1); part++) {
       var call = new Call.Script(number, ops(members, place, part));
-      var nonce = first + (this == WRONG_NONCE && place == 1 ? 7 : part);
+      var nonce = first + (this == WRONG_NONCE && place == 1 ? -1 : part);
       var gas = this == OVER_BUDGET && place == 1 ? LegBudget.GAS_LIMITS + 1 : GAS;
       var transaction =
           this == WITHOUT_TIP && place == 1
@@ -208,6 +218,12 @@ public enum XtKind {
           isFirst ? List.of(write(next, "L" + part)) : part == 0 ? longReads(last) : List.of();
       case REVERTING ->
           isFirst ? List.of(write(next, "M")) : List.of(read(last, "M"), new Op.Revert());
+      case FAILING_IN_BLOCK ->
+          isFirst
+              ? List.of(write(next, "M"))
+              : List.of(read(last, "M"), new Op.InBlock(new Op.Revert()));
+      case SPOILING ->
+          List.of(isFirst ? write(next, "M") : read(last, "M"), new Op.InBlock(new Op.Count()));
       case UNREAD -> isFirst ? List.of(write(next, "M")) : List.of();
       case OUT_OF_ORDER ->
           isFirst

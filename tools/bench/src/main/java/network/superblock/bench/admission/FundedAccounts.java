@@ -7,18 +7,22 @@ import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.net.URI;
 import java.nio.charset.StandardCharsets;
+import java.time.Duration;
+import java.time.Instant;
 import java.util.Collections;
 import java.util.List;
+import java.util.Optional;
 import network.superblock.ethereum.Address;
 import network.superblock.ethereum.BlockNumber;
 import network.superblock.ethereum.Bytes;
 import network.superblock.ethereum.Hash32;
+import network.superblock.ethereum.abi.AbiWord;
 import network.superblock.ethereum.block.BlockRef;
 import network.superblock.ethereum.transaction.L1Fees;
 import network.superblock.ethereum.transaction.Wei;
+import network.superblock.protocol.planning.AnnouncedBlock;
 import network.superblock.protocol.planning.SimulatedLeg;
 import network.superblock.protocol.scp.SimulationResult;
-import network.superblock.service.simulation.AnnouncedBlock;
 import network.superblock.service.simulation.SimulateLegRequest;
 import network.superblock.service.simulation.SimulationJson;
 import tools.jackson.databind.JsonNode;
@@ -26,23 +30,13 @@ import tools.jackson.databind.json.JsonMapper;
 
 /**
  * Answers the queue as a sequencer does whose accounts all have funds and no transactions. Every
- * simulated leg succeeds.
+ * simulated leg succeeds, and a block is due at each whole second.
  */
 public final class FundedAccounts implements AutoCloseable {
 
   private static final String ACCOUNT = "{\"nonce\":\"0x0\",\"balance\":\"0xffffffffffffffffff\"}";
 
   private static final Address NOBODY = Address.of(new byte[20]);
-  private static final AnnouncedBlock NEXT_BLOCK =
-      new AnnouncedBlock(
-          new BlockRef(new BlockNumber(0), Hash32.ZERO),
-          1,
-          NOBODY,
-          Hash32.ZERO,
-          Wei.of(7),
-          L1Fees.NONE,
-          NOBODY,
-          false);
 
   private final HttpServer server;
 
@@ -64,8 +58,9 @@ public final class FundedAccounts implements AutoCloseable {
       var question = request.at("/params/0");
       var result =
           switch (request.path("method").asString()) {
-            case AnnouncedBlock.METHOD -> SimulationJson.write(NEXT_BLOCK).toString();
-            case SimulateLegRequest.METHOD -> success(question);
+            case AnnouncedBlock.METHOD -> SimulationJson.write(nextBlock()).toString();
+            case SimulateLegRequest.METHOD -> leg(question);
+            case SimulationJson.BUNDLE_METHOD -> bundle(question);
             default -> accounts(question);
           };
       var answer =
@@ -82,12 +77,38 @@ public final class FundedAccounts implements AutoCloseable {
         .formatted(String.join(",", Collections.nCopies(question.size(), ACCOUNT)));
   }
 
-  private static String success(JsonNode question) {
-    var count = SimulationJson.question(question).transactions().size();
+  private static AnnouncedBlock nextBlock() {
+    var now = Instant.now();
+    var second = now.getEpochSecond();
+    var dueIn = Duration.between(now, Instant.ofEpochSecond(second + 1));
+    var parent = new BlockRef(new BlockNumber(second), AbiWord.of(second));
+    return new AnnouncedBlock(
+        parent,
+        second + 1,
+        NOBODY,
+        Hash32.ZERO,
+        Wei.of(7),
+        L1Fees.NONE,
+        NOBODY,
+        false,
+        dueIn,
+        dueIn);
+  }
+
+  private static String leg(JsonNode question) {
+    return SimulationJson.write(success(SimulationJson.question(question).size())).toString();
+  }
+
+  private static String bundle(JsonNode question) {
+    var legs = SimulationJson.bundleRound(question).legs().stream();
+    var results = legs.map(leg -> success(leg.transactions().size())).toList();
+    return SimulationJson.writeBundleAnswer(Optional.of(results)).toString();
+  }
+
+  private static SimulatedLeg success(int transactions) {
     var each = new SimulatedLeg.CallResult(50_000, false, Bytes.EMPTY, List.of(), false);
     var result = new SimulationResult.Succeeded(List.of());
-    return SimulationJson.write(new SimulatedLeg(result, Collections.nCopies(count, each), true))
-        .toString();
+    return new SimulatedLeg(result, Collections.nCopies(transactions, each), true);
   }
 
   @Override

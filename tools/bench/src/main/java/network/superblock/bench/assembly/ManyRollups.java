@@ -16,6 +16,7 @@ import network.superblock.ethereum.Hash32;
 import network.superblock.ethereum.block.BlockRef;
 import network.superblock.ethereum.hash.Keccak256;
 import network.superblock.protocol.InstanceId;
+import network.superblock.protocol.SequenceNumber;
 import network.superblock.protocol.Slot;
 import network.superblock.protocol.SlotSchedule;
 import network.superblock.protocol.SuperblockNumber;
@@ -29,6 +30,7 @@ import network.superblock.protocol.mailbox.PairRoots;
 import network.superblock.protocol.message.BlockVerdict.Accepted;
 import network.superblock.protocol.message.BlockVerdict.CandidateAccepted;
 import network.superblock.protocol.message.BlockVerdict.CheckedBy;
+import network.superblock.protocol.message.Bundle;
 import network.superblock.protocol.message.ProtocolMessage;
 import network.superblock.protocol.message.SettlementEvent.SettledState;
 import network.superblock.protocol.message.SlotRecord;
@@ -42,7 +44,6 @@ import network.superblock.protocol.message.block.ChainHead;
 import network.superblock.protocol.message.block.HeadSignature;
 import network.superblock.protocol.message.settlement.L1BlockRef;
 import network.superblock.protocol.message.settlement.Ledger;
-import network.superblock.protocol.message.slot.Lane;
 import network.superblock.protocol.message.vote.Ballot;
 import network.superblock.protocol.message.vote.CandidateRef;
 import network.superblock.protocol.slot.ActiveRollups;
@@ -84,10 +85,6 @@ final class ManyRollups {
         new SlotRules(
             SCHEDULE,
             /* sealGrace= */ Duration.ofMillis(250),
-            /* maxConcurrentInstances= */ count,
-            /* maxBundleSize= */ 16,
-            /* reserveAfter= */ Duration.ofSeconds(30),
-            /* maxWaiting= */ count,
             /* maxUnsettled= */ 10 * count,
             /* settleAfter= */ Duration.ofMinutes(10),
             /* patience= */ 25);
@@ -156,9 +153,7 @@ final class ManyRollups {
 
   private void offer(Slot slot, int index) {
     var xt = new XtRequest(List.of(leg(index), leg(index + 1)));
-    hear(
-        new XtOffer(
-            slot, 0, xt, xt.id(), index, now, now.plusSeconds(60), List.of(), Lane.ESTABLISHED));
+    hear(new XtOffer(new InstanceId(slot, new SequenceNumber(0)), Bundle.of(xt)));
   }
 
   private void vote(StartSc start, ChainId chain, ChainId peer) {

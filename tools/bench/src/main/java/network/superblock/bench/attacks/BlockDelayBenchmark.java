@@ -23,6 +23,7 @@ import network.superblock.bench.rollups.BareClient;
 import network.superblock.bench.rollups.HeadMonitor;
 import network.superblock.contracts.node.NodeClient;
 import network.superblock.devnet.demo.Demos;
+import network.superblock.devnet.network.RollupClient;
 import network.superblock.devnet.setup.Accounts;
 import network.superblock.devnet.setup.Rollup;
 
@@ -76,8 +77,7 @@ public final class BlockDelayBenchmark implements Benchmark {
   private static Map<HostileInput, Double> onNetwork(RunFraction fraction, Results results)
       throws Exception {
     var chain = ATTACKED.chain();
-    var options =
-        List.of("-D" + DevnetHost.CLIENT + "=GETH", "-D" + DevnetHost.HOSTING + "=PROCESSES");
+    var options = DevnetHost.inProcesses(RollupClient.GETH);
     try (var devnet = DevnetProcess.start(options, results::tell);
         var heads = new HeadMonitor(requireNonNull(devnet.nodes().get(chain)))) {
       var demos = new Demos(devnet.sequencers(), new SecureRandom());
@@ -116,10 +116,7 @@ public final class BlockDelayBenchmark implements Benchmark {
         round.play(input);
       }
       var delays = new Latencies();
-      heads.delaysSince(from, delays);
-      // A rollup that stands still has no late block to show, so the wait for the next one counts.
-      var next = heads.node().timestampOf(heads.node().height()).plusSeconds(1);
-      delays.add(Math.max(0, Duration.between(next, Instant.now()).toNanos()));
+      heads.delaysUntilNow(from, delays);
       worst.put(input, delays.percentile(99));
     }
     return worst;

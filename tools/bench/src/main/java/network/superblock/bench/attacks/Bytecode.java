@@ -18,7 +18,9 @@ public final class Bytecode {
     STOP(0x00),
     SUB(0x03),
     LT(0x10),
+    ISZERO(0x15),
     KECCAK256(0x20),
+    ADDRESS(0x30),
     BALANCE(0x31),
     CALLVALUE(0x34),
     CALLDATASIZE(0x36),
@@ -122,11 +124,20 @@ public final class Bytecode {
             .op(Op.RETURNDATASIZE)
             .op(Op.REVERT, 0)
             .bytes();
+    return skipIfSet(revert);
+  }
+
+  /** Takes a value from the stack, and stops with success unless it is zero. */
+  public Bytecode stopIfSet() {
+    return op(Op.ISZERO).skipIfSet(new Bytecode().op(Op.STOP).bytes());
+  }
+
+  private Bytecode skipIfSet(Bytes skipped) {
     // The jump takes four bytes: PUSH2, its two bytes, and JUMPI.
-    var after = code.size() + 4 + revert.size();
+    var after = code.size() + 4 + skipped.size();
     return push(Bytes.of((byte) (after >> 8), (byte) after))
         .op(Op.JUMPI)
-        .raw(revert)
+        .raw(skipped)
         .op(Op.JUMPDEST);
   }
 

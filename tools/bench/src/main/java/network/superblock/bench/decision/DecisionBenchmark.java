@@ -4,11 +4,13 @@ import java.time.Duration;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
 import java.util.List;
+import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.Semaphore;
+import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.ThreadLocalRandom;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import network.superblock.bench.Benchmark;
 import network.superblock.bench.RunFraction;
 import network.superblock.bench.kafka.BackgroundConsumer;
@@ -25,24 +27,27 @@ import network.superblock.messages.Decoding;
 import network.superblock.messages.MessageCodec;
 import network.superblock.messages.Topic;
 import network.superblock.messages.envelope.SignedRecord;
+import network.superblock.protocol.InstanceId;
+import network.superblock.protocol.SequenceNumber;
 import network.superblock.protocol.Slot;
 import network.superblock.protocol.SlotSchedule;
+import network.superblock.protocol.message.Bundle;
 import network.superblock.protocol.message.ProtocolMessage;
 import network.superblock.protocol.message.SlotRecord;
 import network.superblock.protocol.message.TransactionRequest;
 import network.superblock.protocol.message.XtOffer;
 import network.superblock.protocol.message.XtRequest;
-import network.superblock.protocol.message.slot.Lane;
+import network.superblock.protocol.message.vote.Decision;
 
 /** Measures how many xTs slot-service decides on real Kafka when the sequencers vote at once. */
 public final class DecisionBenchmark implements Benchmark {
 
   private static final int XTS = 40_000;
-  private static final int OPEN_OFFERS = 768;
+  private static final int BUNDLE_SIZE = 256;
   private static final int TRANSACTION_BYTES = 200;
   private static final Duration SLOT = Duration.ofMinutes(20);
 
-  private final Semaphore room = new Semaphore(OPEN_OFFERS);
+  private final BlockingQueue<Decision> decisions = new LinkedBlockingQueue<>();
 
   @Override
   public void run(RunFraction fraction, Results results) throws Exception {
@@ -62,19 +67,21 @@ public final class DecisionBenchmark implements Benchmark {
         var rollups = new ScriptedRollups(broker.bootstrapServers());
         var _ = readLog(broker.bootstrapServers(), rollups, slot)) {
       var open = slot.get(1, TimeUnit.MINUTES);
-      decide(offers(open, fraction.of(XTS), rollups), rollups);
-      var offers = offers(open, fraction.of(XTS), rollups);
+      var bundles = Math.ceilDiv(fraction.of(XTS), BUNDLE_SIZE);
+      decide(offers(open, 0, bundles, rollups), rollups);
+      var offers = offers(open, bundles, bundles, rollups);
+      var xts = bundles * BUNDLE_SIZE;
       var processor = CpuTime.millis();
       var begin = System.nanoTime();
       decide(offers, rollups);
-      var rate = offers.size() * 1e9 / (System.nanoTime() - begin);
+      var rate = xts * 1e9 / (System.nanoTime() - begin);
       return List.of(
           Measurement.of("decision.rate", "scripted sequencers, decided xTs, 1 pair", rate, "/s")
               .against(Target.atLeast(5_000)),
           Measurement.of(
               "decision.processor",
               "  processor time for each, with Kafka and the script",
-              (CpuTime.millis() - processor) / offers.size(),
+              (CpuTime.millis() - processor) / xts,
               "ms"));
     }
   }
@@ -100,39 +107,38 @@ public final class DecisionBenchmark implements Benchmark {
         slot.complete(opens.slot());
       }
       case SlotRecord.StartSc start -> rollups.vote(start);
-      case SlotRecord.Decided end when !end.putsOff() -> room.release(end.xts().size());
+      case SlotRecord.Decided end -> decisions.add(end.decision());
       default -> {}
     }
   }
 
+  /** Makes one offer at a time, as the queue does. */
   private void decide(List<SignedRecord> offers, ScriptedRollups rollups)
       throws InterruptedException {
     for (var offer : offers) {
-      awaitRoom(1, rollups);
       rollups.offer(offer);
-    }
-    awaitRoom(OPEN_OFFERS, rollups);
-    room.release(OPEN_OFFERS);
-  }
-
-  private void awaitRoom(int offers, ScriptedRollups rollups) throws InterruptedException {
-    if (!room.tryAcquire(offers, 1, TimeUnit.MINUTES)) {
-      throw new IllegalStateException(
-          "no decision for a minute; failed writes: " + rollups.failures());
+      var decision = decisions.poll(1, TimeUnit.MINUTES);
+      if (decision == null || !decision.isCommit()) {
+        throw new IllegalStateException(
+            "a bundle ended with %s; failed writes: %s".formatted(decision, rollups.failures()));
+      }
     }
   }
 
-  private static List<SignedRecord> offers(Slot slot, int count, ScriptedRollups rollups) {
-    var now = Instant.now();
-    return IntStream.range(0, count)
+  private static List<SignedRecord> offers(
+      Slot slot, int first, int count, ScriptedRollups rollups) {
+    return IntStream.range(first, first + count)
         .parallel()
-        .mapToObj(rank -> {
-          var xt = new XtRequest(Participants.CHAINS.stream().map(DecisionBenchmark::leg).toList());
-          return rollups.signed(
-              new XtOffer(
-                  slot, 0, xt, xt.id(), rank, now, now.plus(SLOT), List.of(), Lane.ESTABLISHED));
+        .mapToObj(sequence -> {
+          var xts = Stream.generate(DecisionBenchmark::xt).limit(BUNDLE_SIZE).toList();
+          var instance = new InstanceId(slot, new SequenceNumber(sequence));
+          return rollups.signed(new XtOffer(instance, Bundle.of(xts)));
         })
         .toList();
+  }
+
+  private static XtRequest xt() {
+    return new XtRequest(Participants.CHAINS.stream().map(DecisionBenchmark::leg).toList());
   }
 
   private static TransactionRequest leg(ChainId chain) {

@@ -31,8 +31,8 @@ import network.superblock.service.kafka.TopicWriter;
 import org.apache.kafka.clients.producer.KafkaProducer;
 
 /**
- * Plays the queue, sequencers that vote for every xT at once, and a block store that accepts every
- * block. Only the signing of offers may run outside the reader's thread.
+ * Plays the queue, sequencers that vote for every bundle at once, and a block store that accepts
+ * every block. Only the signing of offers may run outside the reader's thread.
  */
 final class ScriptedRollups implements AutoCloseable {
 
@@ -66,7 +66,7 @@ final class ScriptedRollups implements AutoCloseable {
     write(others, offer);
   }
 
-  /** Both chains' candidate blocks are valid, and both vote for the xT. */
+  /** Both chains' candidate blocks are valid, and both vote for the bundle. */
   void vote(StartSc start) {
     var signed = new ArrayList<SignedRecord>();
     for (var chain : start.bundle().chains()) {

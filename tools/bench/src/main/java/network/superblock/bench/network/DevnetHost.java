@@ -3,7 +3,7 @@ package network.superblock.bench.network;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
-import java.util.Optional;
+import java.util.List;
 import network.superblock.devnet.Devnet;
 import network.superblock.devnet.DevnetOptions;
 import network.superblock.devnet.DevnetOptions.Hosting;
@@ -30,10 +30,13 @@ public final class DevnetHost {
   /** Names a {@link Hosting}. */
   public static final String HOSTING = "superblock.devnet.hosting";
 
-  /** Sets how many xTs a bundle holds at most. */
-  public static final String BUNDLE_SIZE = "superblock.devnet.bundle-size";
-
   private DevnetHost() {}
+
+  /** Returns the options for rollups on this client, and a process for each service. */
+  public static List<String> inProcesses(RollupClient client) {
+    return List.of(
+        "-D" + CLIENT + "=" + client.name(), "-D" + HOSTING + "=" + Hosting.PROCESSES.name());
+  }
 
   /** Runs in the given directory until the standard input ends. */
   public static void main(String[] args) throws IOException {
@@ -47,7 +50,6 @@ public final class DevnetHost {
             .blockTime(Duration.parse(System.getProperty(BLOCK_TIME, "PT1S")))
             .distance(Duration.parse(System.getProperty(DISTANCE, "PT0S")))
             .in(Hosting.valueOf(System.getProperty(HOSTING, "ONE_JVM")));
-    Optional.ofNullable(Integer.getInteger(BUNDLE_SIZE)).ifPresent(options::maxBundleSize);
     try (var devnet = Devnet.start(options, line -> System.err.println("  " + line))) {
       ForkedJvm.reportReady(describe(devnet).toString());
       var _ = System.in.read();

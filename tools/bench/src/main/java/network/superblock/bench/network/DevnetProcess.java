@@ -20,10 +20,10 @@ import network.superblock.ethereum.ChainId;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
 
-/** A devnet in a JVM of its own, started as {@code ./superblock devnet} starts it. */
+/** Runs a devnet in a JVM of its own. */
 public final class DevnetProcess implements AutoCloseable {
 
-  // The superblock script uses the same flags.
+  // The superblock script uses the same flags. ChartJvm overrides those for a quick start.
   private static final List<String> FLAGS =
       List.of(
           "-XX:+UseG1GC",
@@ -37,6 +37,8 @@ public final class DevnetProcess implements AutoCloseable {
           "-XX:+UseTransparentHugePages",
           "--enable-native-access=ALL-UNNAMED",
           "--sun-misc-unsafe-memory-access=allow");
+
+  private static final String CLASS_PATH = System.getProperty("java.class.path", "");
 
   private static final List<String> KINDS =
       List.of(
@@ -60,11 +62,13 @@ public final class DevnetProcess implements AutoCloseable {
   private final JsonNode endpoints;
 
   /** The devnet takes the services' jars from the checkout around {@code directory}. */
-  private DevnetProcess(Path directory, String classPath, List<String> options) throws IOException {
+  private DevnetProcess(
+      Path directory, String classPath, List<String> options, Map<String, String> environment)
+      throws IOException {
     var flags = Stream.concat(FLAGS.stream(), options.stream()).toList();
     this.jvm =
         ForkedJvm.startIn(
-            directory, classPath, flags, Map.of(), DevnetHost.class, data.root().toString());
+            directory, classPath, flags, environment, DevnetHost.class, data.root().toString());
     try {
       this.endpoints = JsonMapper.shared().readTree(jvm.awaitReady());
     } catch (IOException e) {
@@ -73,14 +77,20 @@ public final class DevnetProcess implements AutoCloseable {
   }
 
   /**
-   * Returns when all services are ready.
+   * Returns when all services are ready. They run with the options of {@link ChartJvm}.
    *
    * @param options JVM flags with settings of the services or of {@link DevnetHost}
    */
   public static DevnetProcess start(List<String> options, Consumer<String> progress)
       throws IOException {
     progress.accept("  starting a devnet " + String.join(" ", options));
-    return new DevnetProcess(Path.of("."), System.getProperty("java.class.path", ""), options);
+    return new DevnetProcess(Path.of("."), CLASS_PATH, options, ChartJvm.ENVIRONMENT);
+  }
+
+  /** Starts the devnet as {@code ./superblock devnet} does: in one JVM, and for a quick start. */
+  public static DevnetProcess startQuickly(Consumer<String> progress) throws IOException {
+    progress.accept("  starting a devnet as a user does");
+    return new DevnetProcess(Path.of("."), CLASS_PATH, List.of(), Map.of());
   }
 
   /** Starts the devnet of another checkout, which must have been built. */
@@ -94,7 +104,7 @@ public final class DevnetProcess implements AutoCloseable {
       }
       jars.add(name);
     }
-    return new DevnetProcess(checkout, jars.toString(), options);
+    return new DevnetProcess(checkout, jars.toString(), options, ChartJvm.ENVIRONMENT);
   }
 
   public ProcessHandle handle() {

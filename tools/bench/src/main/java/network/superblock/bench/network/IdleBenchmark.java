@@ -43,7 +43,7 @@ public final class IdleBenchmark implements Benchmark {
   }
 
   private static void memory(RunFraction fraction, Results results) throws Exception {
-    try (var devnet = DevnetProcess.start(List.of(), results::tell)) {
+    try (var devnet = DevnetProcess.startQuickly(results::tell)) {
       Thread.sleep(fraction.of(MEASURED));
       var used = mebibytes(devnet.handle());
       for (var process : family(devnet.postgres()).toList()) {

@@ -25,7 +25,8 @@ public record Measurement(String id, String what, double value, String unit, Tar
     return target.bound().map(bound -> value / bound);
   }
 
+  /** Empty without a target, and for a ratio to zero, which proves nothing. */
   public Optional<Boolean> isMet() {
-    return target.isMetBy(value);
+    return Double.isFinite(value) ? target.isMetBy(value) : Optional.empty();
   }
 }

@@ -7,7 +7,7 @@ import java.util.Locale;
 /** Formats the results as a text table. */
 public final class Table {
 
-  private static final String ROW = "%-88s %12s %12s %7s  %s";
+  private static final String ROW = "%-104s %12s %12s %7s  %s";
 
   private Table() {}
 

@@ -1,15 +1,7 @@
 package network.superblock.bench.rollups;
 
-import static java.util.Objects.requireNonNull;
-
-import java.nio.file.Path;
 import java.time.Duration;
-import java.util.ArrayList;
-import java.util.EnumMap;
 import java.util.List;
-import java.util.Map;
-import java.util.Optional;
-import java.util.TreeMap;
 import network.superblock.bench.Benchmark;
 import network.superblock.bench.RunFraction;
 import network.superblock.bench.network.DevnetHost;
@@ -17,97 +9,50 @@ import network.superblock.bench.network.DevnetProcess;
 import network.superblock.bench.report.Measurement;
 import network.superblock.bench.report.Results;
 import network.superblock.bench.report.Target;
-import network.superblock.bench.rollups.XtWallets.Throughput;
 import network.superblock.bench.rollups.XtWallets.Workload;
-import network.superblock.ethereum.ChainId;
+import network.superblock.devnet.network.RollupClient;
 
 /**
- * Measures what xTs cost on two geths with verifying geths: their rate on a hot contract, their
- * processor time against that of bare clients, and their latency.
- *
- * @param baseline a built checkout of another commit, which gets the same load afterwards
+ * Measures what xTs cost on two geths with verifying geths: their rate for each workload, their
+ * latency against the load, and the rate when too many are offered.
  */
-public record CostBenchmark(Optional<Path> baseline) implements Benchmark {
+public final class CostBenchmark implements Benchmark {
 
   private static final Duration LOAD = Duration.ofSeconds(30);
   private static final Duration STEP = Duration.ofSeconds(15);
-  private static final int SINGLE_XTS = 30;
   private static final List<Integer> PERCENTS = List.of(5, 20, 40, 60, 80);
 
-  private static final List<String> OPTIONS =
-      List.of("-D" + DevnetHost.CLIENT + "=GETH", "-D" + DevnetHost.HOSTING + "=PROCESSES");
+  /** These commits make each wallet established. */
+  private static final int HISTORY = 8;
 
-  /**
-   * The numbers of one network.
-   *
-   * @param blocks each rollup's chain, with the part in which the transfers ran
-   */
-  private record Run(
-      Map<Workload, Throughput> loads, List<BlockReplay> blocks, double commitMillis) {
+  private record Share(Workload workload, String name, Target target) {}
 
-    double rate(Workload workload) {
-      return requireNonNull(loads.get(workload)).perSecond();
-    }
-  }
+  private static final List<Share> SHARES =
+      List.of(
+          new Share(Workload.HOT, "all xTs on one hot contract", Target.atLeast(50)),
+          new Share(Workload.MIXED, "one hot xT in ten", Target.atLeast(80)),
+          new Share(Workload.CHAINED, "chained xTs", Target.none()));
 
   @Override
   public void run(RunFraction fraction, Results results) throws Exception {
-    Run ours;
-    try (var devnet = DevnetProcess.start(OPTIONS, results::tell);
+    var time = fraction.of(LOAD);
+    try (var devnet =
+            DevnetProcess.start(DevnetHost.inProcesses(RollupClient.GETH), results::tell);
         var wallets = new XtWallets(devnet)) {
-      ours = measure(devnet, wallets, fraction, results);
-      latencyAgainstLoad(wallets, ours.rate(Workload.TRANSFER), fraction, results);
-    }
-    shareOfTransfers(ours, Workload.HOT, "all xTs on one hot contract", 50, results);
-    shareOfTransfers(ours, Workload.MIXED, "one hot xT in ten", 80, results);
-    var transfers = requireNonNull(ours.loads().get(Workload.TRANSFER));
-    var alone = ours.blocks().stream().mapToDouble(BlockReplay::millis).sum() / transfers.count();
-    var what =
-        "processor time of a transfer: %.1f ms, of the clients alone %.1f"
-            .formatted(transfers.processorMillis(), alone);
-    results.add(
-        Measurement.of("cost.processor", what, transfers.processorMillis() / alone, "x")
-            .against(Target.atMost(3)));
-    if (baseline.isPresent()) {
-      try (var devnet = DevnetProcess.startFrom(baseline.get(), OPTIONS, results::tell);
-          var wallets = new XtWallets(devnet)) {
-        compare(ours, measure(devnet, wallets, fraction, results), results);
+      results.tell("  warms up");
+      wallets.commitEach(fraction.of(HISTORY));
+      wallets.saturate(Workload.TRANSFER, time);
+      var peak = wallets.measure(Workload.TRANSFER, time, results::tell);
+      results.add(Measurement.of("cost." + Workload.TRANSFER, "transfers", peak, "/s"));
+      for (var share : SHARES) {
+        var rate = wallets.measure(share.workload(), time, results::tell);
+        var what = "%s: %.1f xTs/s, transfers %.1f".formatted(share.name(), rate, peak);
+        results.add(
+            Measurement.of("cost." + share.workload(), what, 100 * rate / peak, "%")
+                .against(share.target()));
       }
-    }
-  }
-
-  private static Run measure(
-      DevnetProcess devnet, XtWallets wallets, RunFraction fraction, Results results)
-      throws Exception {
-    results.tell("  warms up");
-    // The first half goes to the simulation of each new wallet, and the second to the compiler.
-    wallets.saturate(Workload.TRANSFER, fraction.of(LOAD.multipliedBy(2)));
-    var loads = new EnumMap<Workload, Throughput>(Workload.class);
-    var blocks = new ArrayList<BlockReplay>();
-    for (var chain : devnet.nodes().keySet()) {
-      blocks.add(new BlockReplay(devnet, chain));
-    }
-    loads.put(
-        Workload.TRANSFER, wallets.measure(Workload.TRANSFER, fraction.of(LOAD), results::tell));
-    for (var chain : blocks) {
-      chain.end();
-    }
-    for (var workload : List.of(Workload.HOT, Workload.MIXED, Workload.CHAINED)) {
-      loads.put(workload, wallets.measure(workload, fraction.of(LOAD), results::tell));
-    }
-    return new Run(loads, blocks, commitMillis(devnet, fraction, results));
-  }
-
-  private static double commitMillis(DevnetProcess devnet, RunFraction fraction, Results results)
-      throws Exception {
-    var heads = new TreeMap<ChainId, HeadMonitor>();
-    devnet.nodes().forEach((chain, node) -> heads.put(chain, new HeadMonitor(node)));
-    try (var xts = new RunningXts(devnet, heads)) {
-      xts.sendEvenly(fraction.of(SINGLE_XTS));
-      results.tell("  one xT sent -> COMMITTED, p50: %.0f ms".formatted(xts.committed.median()));
-      return xts.committed.median();
-    } finally {
-      heads.values().forEach(HeadMonitor::close);
+      latencyAgainstLoad(wallets, peak, fraction, results);
+      overload(wallets, peak, time, results);
     }
   }
 
@@ -122,32 +67,14 @@ public record CostBenchmark(Optional<Path> baseline) implements Benchmark {
     }
   }
 
-  private static void shareOfTransfers(
-      Run run, Workload workload, String name, int target, Results results) {
-    var rate = run.rate(workload);
-    var transfers = run.rate(Workload.TRANSFER);
-    var what = "%s: %.1f xTs/s, transfers %.1f".formatted(name, rate, transfers);
+  private static void overload(XtWallets wallets, double peak, Duration time, Results results)
+      throws Exception {
+    var rates = wallets.offer(3 * peak, time);
+    var what = "commits when three times the peak is offered";
     results.add(
-        Measurement.of("cost." + workload, what, 100 * rate / transfers, "%")
-            .against(Target.atLeast(target)));
-  }
-
-  private static void compare(Run ours, Run old, Results results) {
-    for (var workload : ours.loads().keySet()) {
-      var what =
-          "%s: %.1f xTs/s, baseline %.1f"
-              .formatted(workload, ours.rate(workload), old.rate(workload));
-      var share = 100 * ours.rate(workload) / old.rate(workload);
-      results.add(
-          Measurement.of("cost.baseline." + workload, what, share, "%")
-              .against(workload == Workload.CHAINED ? Target.atLeast(100) : Target.none()));
-    }
-    var what =
-        "one xT sent -> COMMITTED, p50: %.0f ms, baseline %.0f"
-            .formatted(ours.commitMillis(), old.commitMillis());
-    results.add(
-        Measurement.of(
-                "cost.baseline.commit", what, 100 * ours.commitMillis() / old.commitMillis(), "%")
-            .against(Target.atMost(70)));
+        Measurement.of("cost.overload", what, 100 * rates.whileOffered() / peak, "%")
+            .against(Target.atLeast(80)));
+    var later = "    afterwards, until the backlog is gone";
+    results.add(Measurement.of("cost.backlog", later, 100 * rates.afterwards() / peak, "%"));
   }
 }

@@ -53,6 +53,12 @@ public final class Fixtures {
     return withWords(bytecode("StampedPing"), MAILBOX);
   }
 
+  /** Creates a ConstructorPing, which pings this peer meanwhile. */
+  public static Bytes constructorPingCreation(ChainId chain, Address peer, Hash32 session) {
+    return withWords(
+        bytecode("ConstructorPing"), MAILBOX, AbiWord.of(chain), AbiWord.of(peer), session);
+  }
+
   /** Creates a ChainedPing, which takes both calls of PingPong. */
   public static Bytes chainedPingCreation() {
     return withWords(bytecode("ChainedPing"), MAILBOX);

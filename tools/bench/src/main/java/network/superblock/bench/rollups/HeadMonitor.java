@@ -62,6 +62,16 @@ public final class HeadMonitor implements AutoCloseable {
     });
   }
 
+  /** Records the same, and how overdue the next block is, since a rollup may stand still. */
+  public void delaysUntilNow(Instant from, Latencies delays) {
+    var now = Instant.now();
+    var head = node.height();
+    var newest = node.timestampOf(head);
+    var next = newest.plus(Duration.between(node.timestampOf(head - 1), newest));
+    delays.add(Math.max(0, Duration.between(next, now).toNanos()));
+    delaysSince(from, delays);
+  }
+
   /** The longest time without a new block since {@code from}. */
   Duration longestGapSince(Instant from) {
     var longest = Duration.ZERO;

@@ -4,15 +4,22 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.Locale;
+import java.util.Map;
+import java.util.OptionalDouble;
 import java.util.TreeMap;
 import network.superblock.bench.report.Latencies;
 import network.superblock.bench.report.Measurement;
 import network.superblock.bench.report.Results;
+import network.superblock.bench.report.Target;
 import network.superblock.market.Trade;
 import network.superblock.market.TraderRole;
 
-/** Turns the trades of one crowd into measurements, with ids such as {@code market.4.swaps}. */
-record MarketNumbers(String benchmark, int swappers, Results results) {
+/**
+ * Turns the trades of one crowd into measurements, with ids such as {@code market.4.swaps}.
+ *
+ * @param targets by the end of the id, such as {@code swaps.p50}
+ */
+record MarketNumbers(String benchmark, int swappers, Map<String, Target> targets, Results results) {
 
   /**
    * Rates count the commits from {@code begin} to {@code end}. All other numbers also cover the
@@ -36,13 +43,23 @@ record MarketNumbers(String benchmark, int swappers, Results results) {
             "times"));
   }
 
+  /** Returns the value that was added with this end of an id; empty if there is none. */
+  OptionalDouble valueOf(String id) {
+    var whole = "%s.%d.%s".formatted(benchmark, swappers, id);
+    return results.measurements().stream()
+        .filter(it -> it.id().equals(whole))
+        .mapToDouble(Measurement::value)
+        .findFirst();
+  }
+
   void add(String id, String what, double value, String unit) {
     results.add(
         Measurement.of(
-            "%s.%d.%s".formatted(benchmark, swappers, id),
-            "%s, %d users: %s".formatted(benchmark, swappers, what),
-            value,
-            unit));
+                "%s.%d.%s".formatted(benchmark, swappers, id),
+                "%s, %d users: %s".formatted(benchmark, swappers, what),
+                value,
+                unit)
+            .against(targets.getOrDefault(id, Target.none())));
   }
 
   private void addKind(String kind, List<Trade> trades, Instant begin, Instant end) {

@@ -93,18 +93,20 @@ public final class OpStackBenchmark implements Benchmark {
   }
 
   static DevnetProcess start(RollupClient client, Results results) throws Exception {
-    return DevnetProcess.start(
-        List.of(
-            "-D" + DevnetHost.CLIENT + "=" + client.name(),
-            "-D" + DevnetHost.HOSTING + "=PROCESSES",
-            "-D" + DevnetHost.BLOCK_TIME + "=" + OpChainOptions.BLOCK_TIME),
-        results::tell);
+    return DevnetProcess.start(options(client), results::tell);
+  }
+
+  private static List<String> options(RollupClient client) {
+    return List.of(
+        "-D" + DevnetHost.CLIENT + "=" + client.name(),
+        "-D" + DevnetHost.HOSTING + "=PROCESSES",
+        "-D" + DevnetHost.BLOCK_TIME + "=" + OpChainOptions.BLOCK_TIME);
   }
 
   static double transfersPerSecond(XtWallets wallets, RunFraction fraction, Results results)
       throws Exception {
     results.tell("  warms up");
-    wallets.saturate(Workload.TRANSFER, fraction.of(TRANSFERS));
+    wallets.commitEach(fraction.of(XtWallets.COMMITS_FOR_CREDIT));
     var begin = System.nanoTime();
     var count = wallets.saturate(Workload.TRANSFER, fraction.of(TRANSFERS));
     return count * 1e9 / (System.nanoTime() - begin);

@@ -51,9 +51,7 @@ public final class OrdersBenchmark implements Benchmark {
       }
       results.tell("  transfers: %.1f/s".formatted(transfers));
 
-      // The first load also earns the relayer's keys their standing in the queue.
-      var _ = swaps.perSecond("swaps to warm up", fraction.of(LOAD));
-      var rate = swaps.perSecond("swaps", fraction.of(LOAD));
+      var rate = swaps.warmRate(fraction.of(LOAD));
       var what = "swaps on one pool: %.1f/s, bundled transfers %.1f".formatted(rate, transfers);
       results.add(
           Measurement.of("orders.swaps", what, 100 * rate / transfers, "%")
@@ -68,6 +66,16 @@ public final class OrdersBenchmark implements Benchmark {
           Measurement.of("orders.result.p50", time, millis, "ms").against(Target.atMost(300)));
       swaps.checkBalances();
     }
+  }
+
+  /** Measures only the rate, on a devnet of any build. */
+  static double perSecond(DevnetProcess devnet, RunFraction fraction, Results results)
+      throws Exception {
+    var sender = new OrderSender(new SuperblockClient(devnet.console()), PAUSE);
+    var swaps = new Swaps(devnet, sender, results);
+    var rate = swaps.warmRate(fraction.of(LOAD));
+    swaps.checkBalances();
+    return rate;
   }
 
   /** Lets users swap on an app that it deploys. Each user waits for the last order's result. */
@@ -95,6 +103,12 @@ public final class OrdersBenchmark implements Benchmark {
               .limit(USERS)
               .toList();
       app.fund(a, users);
+    }
+
+    /** Measures a second load. The first one earns the users and the keys their credit. */
+    double warmRate(Duration time) throws Exception {
+      var _ = perSecond("swaps to warm up", time);
+      return perSecond("swaps", time);
     }
 
     /** Lets all users swap for this long. The rate includes the wait for the last results. */

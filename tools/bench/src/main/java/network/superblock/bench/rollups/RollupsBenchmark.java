@@ -26,9 +26,6 @@ import network.superblock.ethereum.ChainId;
 /**
  * Two rollups on geth, each with a geth that checks its blocks, and blocks of one second: how soon
  * xTs are decided and in blocks, and how late blocks are under load and without the publisher.
- *
- * <p>The devnet runs without the optimizing compiler, as it always does. On two cores that compiler
- * takes half a core for many minutes, and a run would measure its work.
  */
 public final class RollupsBenchmark implements Benchmark {
 
@@ -206,7 +203,7 @@ public final class RollupsBenchmark implements Benchmark {
   }
 
   /** Sums the processor time of the descendants that were started with {@code argument}. */
-  static Duration processorTime(ProcessHandle parent, String argument) {
+  private static Duration processorTime(ProcessHandle parent, String argument) {
     return parent
         .descendants()
         .map(ProcessHandle::info)

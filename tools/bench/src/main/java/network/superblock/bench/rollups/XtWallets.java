@@ -7,7 +7,6 @@ import java.time.Instant;
 import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.Random;
 import java.util.concurrent.Callable;
@@ -15,7 +14,9 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
 import network.superblock.bench.network.Decisions;
@@ -55,6 +56,9 @@ public final class XtWallets implements AutoCloseable {
     CHAINED
   }
 
+  /** This many transfers use more gas than one xT's limits, so the next xT is covered. */
+  static final int COMMITS_FOR_CREDIT = 8;
+
   private static final int WALLETS = 200;
   private static final long GAS = 500_000;
   private static final Wei GWEI = new Wei(BigInteger.TEN.pow(9));
@@ -74,12 +78,7 @@ public final class XtWallets implements AutoCloseable {
   private final List<Account> wallets = Stream.generate(Account::new).limit(WALLETS).toList();
 
   /** Holds the commits a second while too many xTs were offered, and after the offers had ended. */
-  public record Overload(double whileOffered, double afterwards) {}
-
-  /**
-   * Holds how many xTs have committed, how fast, and the processor time of all processes for each.
-   */
-  record Throughput(int count, double perSecond, double processorMillis) {}
+  record Overload(double whileOffered, double afterwards) {}
 
   private static final class Account {
     final SigningKey key = SigningKey.generate(new SecureRandom());
@@ -145,34 +144,75 @@ public final class XtWallets implements AutoCloseable {
   public int saturate(Workload workload, Duration time) throws Exception {
     var end = Instant.now().plus(time);
     var committed = new AtomicInteger();
+    saturate(workload, () -> Instant.now().isBefore(end), committed);
+    return committed.get();
+  }
+
+  private void saturate(Workload workload, BooleanSupplier goesOn, AtomicInteger committed)
+      throws Exception {
     var tasks = new ArrayList<Callable<Account>>();
     for (var wallet : wallets) {
       tasks.add(() -> {
         do {
           send(wallet, workload);
           committed.incrementAndGet();
-        } while (Instant.now().isBefore(end));
+        } while (goesOn.getAsBoolean());
         return wallet;
       });
     }
     runAll(tasks);
-    return committed.get();
   }
 
-  /** Saturates the network, and tells what each kind of process has spent on one xT. */
-  Throughput measure(Workload workload, Duration time, Consumer<String> progress) throws Exception {
+  /** Lets all wallets send transfers until the load is closed. */
+  public Load startTransfers() {
+    return new Load(this);
+  }
+
+  /** Keeps the network saturated, so that periods can be compared without a start or an end. */
+  public static final class Load implements AutoCloseable {
+
+    private final AtomicInteger committed = new AtomicInteger();
+    private final AtomicBoolean goesOn = new AtomicBoolean(true);
+    private final CompletableFuture<Boolean> ended = new CompletableFuture<>();
+
+    private Load(XtWallets wallets) {
+      Thread.startVirtualThread(() -> {
+        try {
+          wallets.saturate(Workload.TRANSFER, goesOn::get, committed);
+          ended.complete(true);
+        } catch (Exception e) {
+          ended.completeExceptionally(e);
+        }
+      });
+    }
+
+    /** Waits for this long, and returns the commits a second meanwhile. */
+    public double rateOver(Duration time) throws InterruptedException {
+      var before = committed.get();
+      var begin = System.nanoTime();
+      Thread.sleep(time);
+      return (committed.get() - before) * 1e9 / (System.nanoTime() - begin);
+    }
+
+    /** Waits for the last decisions, and throws if one of the load's xTs did not commit. */
+    @Override
+    public void close() {
+      goesOn.set(false);
+      ended.join();
+    }
+  }
+
+  /**
+   * Saturates the network, tells what each kind of process spent on an xT, and returns the rate.
+   */
+  double measure(Workload workload, Duration time, Consumer<String> progress) throws Exception {
     var before = devnet.processorMillis();
     var begin = System.nanoTime();
     var count = saturate(workload, time);
     var rate = count * 1e9 / (System.nanoTime() - begin);
-    var used = sum(devnet.processorMillis()) - sum(before);
     var costs = devnet.describeProcessorMillis(before, count);
     progress.accept("  %s: %.1f xTs/s; processor ms for each: %s".formatted(workload, rate, costs));
-    return new Throughput(count, rate, used / count);
-  }
-
-  private static double sum(Map<String, Long> millis) {
-    return millis.values().stream().mapToLong(Long::longValue).sum();
+    return rate;
   }
 
   /** Lets each wallet commit this many transfers. */
@@ -193,7 +233,7 @@ public final class XtWallets implements AutoCloseable {
    * Offers transfers at a fixed rate without waiting for decisions, and returns when all are
    * decided. A wallet whose xT is refused offers the same nonce at its next turn.
    */
-  public Overload offer(double perSecond, Duration time) throws Exception {
+  Overload offer(double perSecond, Duration time) throws Exception {
     var begin = Instant.now();
     var end = begin.plus(time);
     var turn = Duration.ofNanos((long) (1e9 / perSecond));

@@ -11,6 +11,7 @@ import java.util.Map;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.function.Consumer;
+import network.superblock.bench.network.ChartJvm;
 import network.superblock.contracts.PublisherRole;
 import network.superblock.contracts.node.NodeClient;
 import network.superblock.devnet.infrastructure.Chains;
@@ -42,15 +43,8 @@ final class PublisherProcesses {
           PublisherRole.XT_QUEUE_SERVICE,
           PublisherRole.SLOT_SERVICE);
 
-  // The devnet gives its services the same compiler and collector.
   private static final List<String> KAFKA_FLAGS =
-      List.of(
-          "-XX:+UseG1GC",
-          "-XX:TieredStopAtLevel=1",
-          "-XX:CompileThresholdScaling=0.25",
-          "-Xmx512m",
-          "--enable-native-access=ALL-UNNAMED",
-          "--sun-misc-unsafe-memory-access=allow");
+      List.of("--enable-native-access=ALL-UNNAMED", "--sun-misc-unsafe-memory-access=allow");
 
   private static final Duration L1_INTERVAL = Duration.ofSeconds(2);
 
@@ -68,7 +62,8 @@ final class PublisherProcesses {
     var data = shutdown.add("directory", DataDirectory.temporary().lock("benchmark")).root();
     var broker =
         shutdown.add(
-            "Kafka", ForkedJvm.start(KAFKA_FLAGS, Map.of(), KafkaHost.class, data.toString()));
+            "Kafka",
+            ForkedJvm.start(KAFKA_FLAGS, ChartJvm.ENVIRONMENT, KafkaHost.class, data.toString()));
     var tables = data.resolve("postgres");
     var postgres = shutdown.add("Postgres", EmbeddedPostgres.start(PostgresOptions.keptIn(tables)));
     this.database = postgres.createDatabase("superblock");
@@ -79,7 +74,8 @@ final class PublisherProcesses {
     this.kafka = broker.awaitReady();
     ROLES.forEach(role -> services.put(role, service(role)));
     new ServiceRunner(
-            (service, ended) -> new ServiceProcess(service, data, false, progress, ended),
+            (service, ended) ->
+                new ServiceProcess(service, data, false, ChartJvm.ENVIRONMENT, progress, ended),
             shutdown,
             progress)
         .launch(List.copyOf(services.values()));

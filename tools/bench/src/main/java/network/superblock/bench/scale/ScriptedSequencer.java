@@ -73,7 +73,11 @@ final class ScriptedSequencer {
     var peers = bundle.chains().stream().filter(peer -> !peer.equals(chain)).toList();
     var ballot =
         new Ballot.Commit(
-            candidate, Digests.NONE, block.evidence().rootsTowards(peers), bundle.hash());
+            candidate,
+            Digests.NONE,
+            block.evidence().rootsTowards(peers),
+            bundle.hash(),
+            bundle.planHash());
     kafka.accept(Topic.BLOCK, new CandidateBlock(start.instance(), FIRST_VOTE, block));
     kafka.accept(
         Topic.VOTE, new Vote(start.instance(), bundle.firstId(), chain, FIRST_VOTE, ballot));

@@ -1,14 +1,17 @@
 package network.superblock.bench.rollups;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.tuple;
 
 import java.time.Instant;
 import java.util.Collections;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Collectors;
 import network.superblock.bench.report.Measurement;
 import network.superblock.bench.report.Results;
+import network.superblock.bench.report.Target;
 import network.superblock.market.Trade;
 import network.superblock.market.Trade.Outcome;
 import network.superblock.market.TraderRole;
@@ -29,7 +32,7 @@ class MarketNumbersTest {
             swap(21, Outcome.ABANDONED, 0, false),
             swap(30, Outcome.COMMITTED, 1, false));
 
-    new MarketNumbers("market", 4, results)
+    new MarketNumbers("market", 4, Map.of("swaps.lost", Target.atMost(0)), results)
         .addTrades(trades, Instant.ofEpochSecond(10), Instant.ofEpochSecond(20));
 
     assertThat(
@@ -42,6 +45,17 @@ class MarketNumbersTest {
         .containsEntry("market.4.swaps.first", 50.0)
         .containsEntry("market.4.setbacks.requeued.cutover", 3.0)
         .containsEntry("market.4.transfers", 0.0);
+    assertThat(results.measurements())
+        .filteredOn(it -> it.isMet().isPresent())
+        .extracting(Measurement::id, Measurement::isMet)
+        .containsExactly(tuple("market.4.swaps.lost", Optional.of(false)));
+  }
+
+  @Test
+  void aRatioToABaselineWithoutSwapsMeetsNoTarget() {
+    var ratio = Measurement.of("ratio", "", Double.POSITIVE_INFINITY, "x");
+
+    assertThat(ratio.against(Target.atLeast(5)).isMet()).isEmpty();
   }
 
   private static Trade swap(long endSecond, Outcome outcome, int attempts, boolean missesMinimum) {

@@ -4,16 +4,16 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static java.util.stream.Collectors.joining;
 
 import java.util.Collection;
+import java.util.List;
 import network.superblock.ethereum.Hash32;
 import network.superblock.protocol.InstanceId;
 import network.superblock.protocol.XtId;
+import network.superblock.protocol.mailbox.MailboxMessage;
 import network.superblock.protocol.message.BlockRequest;
 import network.superblock.protocol.message.BlockVerdict;
+import network.superblock.protocol.message.Bundle;
 import network.superblock.protocol.message.CandidateBlock;
-import network.superblock.protocol.message.CircBatch;
-import network.superblock.protocol.message.DoneReport;
 import network.superblock.protocol.message.FinalityReport;
-import network.superblock.protocol.message.IdleReport;
 import network.superblock.protocol.message.L2Block;
 import network.superblock.protocol.message.PreconfirmationRecord;
 import network.superblock.protocol.message.ProtocolMessage;
@@ -54,12 +54,13 @@ final class MessageText {
       case LeaderClaim m -> "%s leads, term %s".formatted(m.leader(), m.term());
       case Opens m -> "slot %s starts: %s".formatted(m.slot(), blocks(m));
       case StartSc m ->
-          "slot %s   %s %s on %s"
+          "slot %s   %s %s on %s%s"
               .formatted(
                   m.slot(),
                   xts(m.bundle().ids()),
                   m.bundle().size() == 1 ? "starts" : "start",
-                  list(m.bundle().chains()));
+                  list(m.bundle().chains()),
+                  plan(m.bundle()));
       case VoteReleased m ->
           "slot %s   %s may vote again on instance %s".formatted(m.slot(), m.chain(), m.instance());
       case XtsOverdue m ->
@@ -71,19 +72,8 @@ final class MessageText {
       case VoteWithdrawn m ->
           "slot %s   %s withdraws its vote on instance %s"
               .formatted(m.instance().slot(), m.from(), m.instance());
-      case IdleReport m ->
-          "slot %s   %s %s in instance %s"
-              .formatted(
-                  m.instance().slot(),
-                  m.from(),
-                  m.legs() instanceof IdleReport.Waiting ? "waits for a message" : "is done",
-                  m.instance());
-      case DoneReport m ->
-          "slot %s   %s tells %s that it is done with the revisions of instance %s"
-              .formatted(m.instance().slot(), m.source(), m.destination(), m.instance());
       case SequencerClaim m ->
           "%s is the sequencer of %s, term %s".formatted(m.process(), m.chain(), m.term());
-      case CircBatch m -> message(m);
       case BlockVerdict m -> verdict(m);
       case SuperblockStatus m -> superblock(m);
       case SettlementEvent m -> rollBack(m);
@@ -105,7 +95,8 @@ final class MessageText {
       case FinalityReport m ->
           "%s reports block #%s as finalized".formatted(m.chain(), m.block().number());
       case XtOffer m ->
-          "slot %s   xT %s offered on %s".formatted(m.slot(), brief(m.id()), list(m.xt().chains()));
+          "slot %s   %s offered on %s"
+              .formatted(m.slot(), xts(m.bundle().ids()), list(m.bundle().chains()));
       case XtWithdrawal m -> "slot %s   xT %s withdrawn".formatted(m.slot(), brief(m.xt()));
       case XtRequest m -> "xT %s requested on %s".formatted(brief(m.id()), list(m.chains()));
       case PreconfirmationRecord.Commitment m -> "commitment of " + m.chain();
@@ -155,19 +146,17 @@ final class MessageText {
         .formatted(vote.instance().slot(), brief(vote.xt()), vote.from(), ballot.strip());
   }
 
-  private static String message(CircBatch batch) {
-    var circ = batch.messages().getFirst();
-    var more = batch.messages().size() - 1;
-    var header = circ.message().header();
-    return "slot %s   xT %s message %s%s from %s to %s%s"
-        .formatted(
-            batch.instance().slot(),
-            brief(circ.xt()),
-            label(header.label().toArray()),
-            circ.version().round() == 0 ? "" : " in round " + circ.version().round(),
-            header.source(),
-            header.destination(),
-            more == 0 ? "" : ", and " + more + " more");
+  private static String plan(Bundle bundle) {
+    var messages = bundle.messages().stream().flatMap(List::stream).toList();
+    if (messages.size() > LISTED) {
+      return ", with " + messages.size() + " messages";
+    }
+    return messages.stream()
+        .map(MailboxMessage::header)
+        .map(header ->
+            ", message %s from %s to %s"
+                .formatted(label(header.label().toArray()), header.source(), header.destination()))
+        .collect(joining());
   }
 
   private static String label(byte... label) {

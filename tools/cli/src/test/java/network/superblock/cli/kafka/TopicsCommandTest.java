@@ -76,9 +76,9 @@ class TopicsCommandTest {
 
       var first = topics("--partitions=sbcp.vote=2", "--retention-days=14");
       assertThat(first.code()).as(first.err()).isZero();
-      assertThat(first.lines()).contains("created 20 of the 20 topics");
-      soon(() -> assertThat(as("slot-service", "first").topics()).hasSize(20));
-      soon(() -> assertThat(as("sequencer-901", "rollup").topics()).hasSize(20));
+      assertThat(first.lines()).contains("created 18 of the 18 topics");
+      soon(() -> assertThat(as("slot-service", "first").topics()).hasSize(18));
+      soon(() -> assertThat(as("sequencer-901", "rollup").topics()).hasSize(18));
       soon(() ->
           assertThat(rights())
               .contains(
@@ -108,8 +108,8 @@ class TopicsCommandTest {
       assertThat(other.out()).doesNotContain("set the password");
       var again = topics("--partitions=sbcp.vote=4", "--rollup-quota-mib=1");
       assertThat(again.code()).as(again.err()).isZero();
-      assertThat(again.lines()).contains("created 0 of the 20 topics");
-      soon(() -> assertThat(as("slot-service", "second").topics()).hasSize(20));
+      assertThat(again.lines()).contains("created 0 of the 18 topics");
+      soon(() -> assertThat(as("slot-service", "second").topics()).hasSize(18));
       assertThatThrownBy(as("slot-service", "first")::topics).hasMessageContaining("refuses");
       assertThat(rights()).containsExactlyInAnyOrderElementsOf(granted);
       assertThat(as("admin", "root").topics())

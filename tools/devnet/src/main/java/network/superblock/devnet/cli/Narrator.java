@@ -24,7 +24,7 @@ import org.apache.kafka.common.serialization.ByteArrayDeserializer;
 final class Narrator implements AutoCloseable {
 
   private static final Set<Topic> TOPICS =
-      EnumSet.of(Topic.SLOT, Topic.VOTE, Topic.MAILBOX, Topic.BLOCK_VERDICT, Topic.SUPERBLOCK);
+      EnumSet.of(Topic.SLOT, Topic.VOTE, Topic.BLOCK_VERDICT, Topic.SUPERBLOCK);
 
   private final KafkaConsumer<byte[], byte[]> consumer;
   private final Narration narration = new Narration();

@@ -35,9 +35,7 @@ public record NetworkFile(Path directory) {
     }
     try {
       var json = JSON.readTree(path());
-      // Later versions only added fields to the records of version 2.
-      var version = json.path("protocol").asInt(1);
-      if (version >= 2 && version <= SlotOpening.VERSION) {
+      if (json.path("protocol").asInt(1) == SlotOpening.VERSION) {
         return Optional.of(facts(json));
       }
     } catch (RuntimeException e) {

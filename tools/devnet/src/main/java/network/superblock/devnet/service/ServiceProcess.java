@@ -9,6 +9,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
+import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
 import network.superblock.embedded.ServerProcess;
@@ -19,8 +20,8 @@ import tools.jackson.databind.json.JsonMapper;
 public final class ServiceProcess implements ServiceHost.StartedService {
   static final String JAVA = Path.of(System.getProperty("java.home"), "bin", "java").toString();
 
-  // These flags make a JVM start quickly. The serial collector's pauses would delay blocks.
-  private static final List<String> FLAGS =
+  /** These flags make a JVM start quickly. The serial collector's pauses would delay blocks. */
+  public static final List<String> FLAGS =
       List.of(
           "-XX:+UseG1GC",
           "-XX:TieredStopAtLevel=1",
@@ -38,6 +39,7 @@ public final class ServiceProcess implements ServiceHost.StartedService {
           "-XX:+ExitOnOutOfMemoryError",
           "--enable-native-access=ALL-UNNAMED",
           "--sun-misc-unsafe-memory-access=allow");
+
   private static final int MOST_RESTARTS = 5;
   private static final Duration STABLE_AFTER = Duration.ofSeconds(15);
 
@@ -55,12 +57,14 @@ public final class ServiceProcess implements ServiceHost.StartedService {
    * Starts the process.
    *
    * @param data the absolute path of the devnet's directory, which gets the log and the process ID
+   * @param environment variables that the process gets beside those of this one
    * @param ended gets the reason when this class gives up
    */
   public ServiceProcess(
       ServiceSpec service,
       Path data,
       boolean failpoints,
+      Map<String, String> environment,
       Consumer<String> progress,
       Consumer<String> ended) {
     this.label = service.label();
@@ -78,6 +82,7 @@ public final class ServiceProcess implements ServiceHost.StartedService {
         command.add("-D" + Failpoints.DIRECTORY + "=" + directory);
       }
       command.addAll(List.of("-jar", UnpackedJar.of(service.program()).toString()));
+      builder.environment().putAll(environment);
       // The settings hold keys, and every user of the machine can read a command line.
       var settings = JsonMapper.shared().writeValueAsString(service.settings());
       builder.environment().put("SPRING_APPLICATION_JSON", settings);

@@ -17,7 +17,7 @@ public final class Accounts {
   /** How many demo users have money and tokens on every rollup. */
   public static final int USERS = 16;
 
-  private static final int RELAYER_KEYS = 64;
+  private static final int RELAYER_KEYS = 128;
 
   private Accounts() {}
 

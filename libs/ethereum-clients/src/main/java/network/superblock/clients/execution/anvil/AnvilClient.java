@@ -17,7 +17,6 @@ import network.superblock.clients.execution.BuildResult.Cause;
 import network.superblock.clients.execution.BuildResult.OtherHead;
 import network.superblock.clients.execution.BuildResult.Refused;
 import network.superblock.clients.execution.CallSummary;
-import network.superblock.clients.execution.CallWatch;
 import network.superblock.clients.execution.ExecutionClient;
 import network.superblock.clients.execution.Payload;
 import network.superblock.clients.execution.PayloadStatus;
@@ -43,9 +42,9 @@ import network.superblock.ethereum.transaction.TransactionDecoding;
 import network.superblock.ethereum.transaction.TransactionDecoding.Decoded;
 import network.superblock.jsonrpc.JsonRpcClient;
 import network.superblock.jsonrpc.JsonRpcClient.Call;
+import network.superblock.protocol.planning.AnnouncedBlock;
 import network.superblock.protocol.queue.AccountStates;
 import network.superblock.protocol.sequencer.client.BlockAttributes;
-import network.superblock.service.simulation.AnnouncedBlock;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
 import tools.jackson.databind.node.ArrayNode;
@@ -272,11 +271,6 @@ public final class AnvilClient implements ExecutionClient {
   @Override
   public synchronized List<CallSummary> trace(Payload built) {
     return at(built, traces::summaries);
-  }
-
-  @Override
-  public synchronized CallWatch.Result watch(Payload executed, int index, CallWatch watch) {
-    return at(executed, _ -> traces.watch(executed.block().transactions().get(index), watch));
   }
 
   @Override

@@ -4,13 +4,10 @@ import java.util.List;
 import java.util.Map;
 import java.util.stream.IntStream;
 import network.superblock.clients.execution.CallSummary;
-import network.superblock.clients.execution.CallWatch;
 import network.superblock.clients.execution.rpc.EthereumRpc;
 import network.superblock.clients.execution.rpc.Hex;
 import network.superblock.clients.execution.rpc.Tracers;
-import network.superblock.ethereum.Bytes;
 import network.superblock.ethereum.Hash32;
-import network.superblock.ethereum.hash.Keccak256;
 import tools.jackson.databind.JsonNode;
 
 /** Traces the transactions of a block that anvil has mined. Anvil runs one tracer at a time. */
@@ -28,12 +25,6 @@ record AnvilTraces(EthereumRpc rpc) {
           return Tracers.summary(outcome, selectors.get(i));
         })
         .toList();
-  }
-
-  CallWatch.Result watch(Bytes transaction, CallWatch watch) {
-    var hash = Keccak256.hash(transaction).toString();
-    var options = Map.of("tracer", Tracers.script(watch));
-    return Tracers.watched(() -> rpc.callUntrusted("debug_traceTransaction", hash, options));
   }
 
   private List<JsonNode> trace(Hash32 block, String tracer, Map<String, ?> configuration) {

@@ -9,7 +9,6 @@ import network.superblock.clients.execution.BuildResult.Built;
 import network.superblock.clients.execution.BuildResult.OtherHead;
 import network.superblock.clients.execution.BuildResult.Refused;
 import network.superblock.clients.execution.CallSummary;
-import network.superblock.clients.execution.CallWatch;
 import network.superblock.clients.execution.DaLimit;
 import network.superblock.clients.execution.ExecutionClient;
 import network.superblock.clients.execution.Payload;
@@ -27,6 +26,7 @@ import network.superblock.clients.execution.engine.PayloadStatusV1;
 import network.superblock.clients.execution.rpc.BlockSimulation;
 import network.superblock.clients.execution.rpc.EthereumRpc;
 import network.superblock.clients.execution.rpc.Hex;
+import network.superblock.clients.execution.rpc.Tracers;
 import network.superblock.ethereum.Address;
 import network.superblock.ethereum.BlockNumber;
 import network.superblock.ethereum.Bytes;
@@ -36,12 +36,11 @@ import network.superblock.ethereum.block.BlockHeader;
 import network.superblock.ethereum.block.EthereumBlock;
 import network.superblock.ethereum.jsonrpc.JsonRpcException;
 import network.superblock.ethereum.rlp.MalformedRlpException;
-import network.superblock.ethereum.transaction.TransactionDecoder;
 import network.superblock.jsonrpc.JsonRpcClient;
+import network.superblock.protocol.planning.AnnouncedBlock;
 import network.superblock.protocol.queue.AccountStates;
 import network.superblock.protocol.sequencer.client.BlockAttributes;
 import network.superblock.service.lifecycle.UnavailableException;
-import network.superblock.service.simulation.AnnouncedBlock;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -68,7 +67,6 @@ public final class GethClient implements ExecutionClient {
   private final EthereumRpc rpc;
   private final EngineApi engineApi;
   private final EngineApi testingApi;
-  private final GethTraces traces;
 
   /** The client found this block valid last, so it can adopt it without executing it again. */
   private volatile Hash32 executed = Hash32.ZERO;
@@ -95,7 +93,6 @@ public final class GethClient implements ExecutionClient {
     this.rpc = new EthereumRpc(rpc, chain, start);
     this.engineApi = new EngineApi(this.engine);
     this.testingApi = new EngineApi(this.rpc);
-    this.traces = new GethTraces(this.rpc, new TransactionDecoder(chain));
   }
 
   @Override
@@ -224,12 +221,10 @@ public final class GethClient implements ExecutionClient {
 
   @Override
   public List<CallSummary> trace(Payload built) {
-    return traces.summaries(built);
-  }
-
-  @Override
-  public CallWatch.Result watch(Payload executed, int index, CallWatch watch) {
-    return traces.watch(executed, index, watch);
+    var block = built.block().encoded().toString();
+    return rpc.traceBlock("debug_traceBlock", block, Tracers.SUMMARY).stream()
+        .map(Tracers::summary)
+        .toList();
   }
 
   @Override

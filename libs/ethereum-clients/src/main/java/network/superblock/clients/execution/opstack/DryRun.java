@@ -1,6 +1,7 @@
 package network.superblock.clients.execution.opstack;
 
 import java.time.Duration;
+import java.time.temporal.ChronoUnit;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
@@ -14,12 +15,14 @@ import network.superblock.clients.execution.rpc.EthereumRpc;
 import network.superblock.ethereum.Bytes;
 import network.superblock.ethereum.block.BlockHeader;
 import network.superblock.ethereum.block.EthereumBlock;
+import network.superblock.ethereum.jsonrpc.JsonRpcException;
 import network.superblock.ethereum.transaction.TransactionDecoder;
 
 /**
- * Times a pool part before the client builds it. op-geth cannot stop a build, and op-node's next
- * call waits for it. A trace runs the same code, and nobody waits for that. The client's own block
- * says nothing about the time, because a transaction can see the top and only then burn its gas.
+ * Times a pool part or a trial before the client builds it. op-geth cannot stop a build, and
+ * op-node's next call waits for it. A trace runs the same code, and nobody waits for that. No other
+ * run says anything about the time, because a transaction can see the top and only then burn its
+ * gas.
  */
 final class DryRun {
 
@@ -30,10 +33,6 @@ final class DryRun {
   private static final long HARMLESS_GAS = 3_000_000;
 
   private static final long INTRINSIC_GAS = 21_000;
-
-  /** op-geth applies the timeout to each transaction. */
-  private static final Map<String, String> OPTIONS =
-      Map.of("tracer", "noopTracer", "timeout", LIMIT.toMillis() + "ms");
 
   private DryRun() {}
 
@@ -74,6 +73,26 @@ final class DryRun {
   }
 
   /**
+   * Says whether a trace of the whole block ends within the limit, at its last transaction or at an
+   * invalid one. A block that is too large to send fails, because a trial may pay for nothing.
+   */
+  static boolean endsWithin(EthereumRpc rpc, Bytes block, Duration limit) {
+    var whole = limit.truncatedTo(ChronoUnit.MILLIS);
+    if (!whole.isPositive() || block.size() > OpClient.LARGEST_BLOCK_SENT) {
+      return false;
+    }
+    var deadline = System.nanoTime() + whole.toNanos();
+    var isAnswered =
+        trace(rpc, block, whole)
+            .handle(
+                (_, failure) -> failure == null || failure.getCause() instanceof JsonRpcException)
+            .completeOnTimeout(false, whole.toNanos(), TimeUnit.NANOSECONDS)
+            .join();
+    // The client's own timeout is an error too, but it never comes before the deadline.
+    return isAnswered && System.nanoTime() - deadline < 0;
+  }
+
+  /**
    * Returns a test that accepts transactions as long as they need no dry run together. It counts
    * those. None gets more than half of what is left, so one gas limit cannot take all the room.
    */
@@ -94,11 +113,17 @@ final class DryRun {
    * stop a precompile, so we stop waiting at the deadline, and are free for the next block.
    */
   private static boolean runs(EthereumRpc rpc, Bytes block, long deadline) {
-    return CompletableFuture.supplyAsync(
-            () -> rpc.callUntrusted("debug_traceBlock", block.toString(), OPTIONS),
-            Thread::startVirtualThread)
+    return trace(rpc, block, LIMIT)
         .handle((_, failure) -> failure == null)
         .completeOnTimeout(false, deadline - System.nanoTime(), TimeUnit.NANOSECONDS)
         .join();
+  }
+
+  /** op-geth applies the timeout to each transaction. */
+  private static CompletableFuture<?> trace(EthereumRpc rpc, Bytes block, Duration timeout) {
+    var options = Map.of("tracer", "noopTracer", "timeout", timeout.toMillis() + "ms");
+    return CompletableFuture.supplyAsync(
+        () -> rpc.callUntrusted("debug_traceBlock", block.toString(), options),
+        Thread::startVirtualThread);
   }
 }

@@ -1,5 +1,6 @@
 package network.superblock.clients.execution.opstack;
 
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -16,7 +17,6 @@ import network.superblock.clients.execution.BuildResult;
 import network.superblock.clients.execution.BuildResult.Built;
 import network.superblock.clients.execution.BuildResult.Refused;
 import network.superblock.clients.execution.CallSummary;
-import network.superblock.clients.execution.CallWatch;
 import network.superblock.clients.execution.ExecutionClient;
 import network.superblock.clients.execution.Payload;
 import network.superblock.clients.execution.PayloadStatus;
@@ -34,18 +34,19 @@ import network.superblock.ethereum.Bytes;
 import network.superblock.ethereum.ChainId;
 import network.superblock.ethereum.Hash32;
 import network.superblock.ethereum.block.BlockHeader;
+import network.superblock.ethereum.block.EthereumBlock;
 import network.superblock.ethereum.jsonrpc.JsonRpcException;
 import network.superblock.ethereum.transaction.Deposit;
 import network.superblock.ethereum.transaction.L1Fees;
 import network.superblock.ethereum.transaction.TransactionSender;
 import network.superblock.ethereum.transaction.Wei;
 import network.superblock.jsonrpc.JsonRpcClient;
+import network.superblock.protocol.planning.AnnouncedBlock;
 import network.superblock.protocol.queue.AccountStates;
 import network.superblock.protocol.sequencer.client.BlockAttributes;
 import network.superblock.protocol.sequencer.client.Footprint;
 import network.superblock.protocol.sequencer.client.OpAttributes;
 import network.superblock.service.lifecycle.UnavailableException;
-import network.superblock.service.simulation.AnnouncedBlock;
 import org.jspecify.annotations.Nullable;
 import tools.jackson.databind.JsonNode;
 
@@ -76,7 +77,7 @@ public final class OpClient implements ExecutionClient {
   private volatile @Nullable KnownStart lastStart;
   private volatile @Nullable Estimate lastEstimate;
 
-  private record KnownStart(BlockAttributes attributes, BlockStart start) {}
+  private record KnownStart(BlockAttributes attributes, BlockHeader header, BlockStart start) {}
 
   private record Estimate(Hash32 parent, BlockStart start) {}
 
@@ -154,7 +155,7 @@ public final class OpClient implements ExecutionClient {
             new Wei(block.header().baseFee()),
             block.header().gasUsed(),
             OpBlockRules.feesOf(block.transactions().getFirst()));
-    lastStart = new KnownStart(attributes, start);
+    lastStart = new KnownStart(attributes, block.header(), start);
     return start;
   }
 
@@ -237,6 +238,17 @@ public final class OpClient implements ExecutionClient {
   public BuildResult buildInTime(BlockAttributes attributes, List<Bytes> top, List<Bytes> pool) {
     var header = depositsOnly(attributes).header();
     return filler(opOf(attributes), top, inTime(attributes, header, top)).fromList(pool);
+  }
+
+  @Override
+  public boolean runsWithin(BlockAttributes attributes, List<Bytes> transactions, Duration limit) {
+    var known = lastStart;
+    var header =
+        known != null && known.attributes().equals(attributes)
+            ? known.header()
+            : depositsOnly(attributes).header();
+    var all = Stream.concat(opOf(attributes).deposits().stream(), transactions.stream()).toList();
+    return DryRun.endsWithin(rpc, new EthereumBlock(header, all).encoded(), limit);
   }
 
   private Function<List<Bytes>, BuildResult> inTime(
@@ -331,11 +343,6 @@ public final class OpClient implements ExecutionClient {
   @Override
   public AccountProof prove(Payload executed, Address account, List<Hash32> slots) {
     return geth.prove(executed, account, slots);
-  }
-
-  @Override
-  public CallWatch.Result watch(Payload executed, int index, CallWatch watch) {
-    return geth.watch(executed, index, watch);
   }
 
   /** Without op-node's attributes, the parent's are the best guess. */

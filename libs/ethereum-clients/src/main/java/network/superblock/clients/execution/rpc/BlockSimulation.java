@@ -15,8 +15,9 @@ import network.superblock.ethereum.Address;
 import network.superblock.ethereum.Hash32;
 import network.superblock.ethereum.block.ContractLog;
 import network.superblock.ethereum.jsonrpc.JsonRpcException;
+import network.superblock.ethereum.jsonrpc.ResponseTooLargeException;
 import network.superblock.ethereum.transaction.Transaction;
-import network.superblock.service.simulation.AnnouncedBlock;
+import network.superblock.protocol.planning.AnnouncedBlock;
 import org.jspecify.annotations.Nullable;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
@@ -29,6 +30,7 @@ import tools.jackson.databind.node.ObjectNode;
  */
 public final class BlockSimulation {
 
+  private static final int NO_SUCH_METHOD = -32601;
   private static final String CHANGES = "prestateTracer";
   private static final Map<String, Object> AS_DIFFERENCE = Map.of("diffMode", true);
 
@@ -120,7 +122,9 @@ public final class BlockSimulation {
    * Runs calls in one {@code eth_simulateV1}, behind the traced ones, and forgets their changes.
    *
    * @return the calls' results, whose summaries count no inner calls; empty if the client refuses.
-   *     It does so for one invalid transaction, and anvil also for the creation of a contract
+   *     It does so for one invalid transaction and for too much gas, and anvil also for the
+   *     creation of a contract. Logs beyond the largest answer count as a refusal too
+   * @throws JsonRpcException if the client lacks the method, the parent or its state
    */
   public Optional<List<ExecutedTransaction>> runUntraced(List<Call> calls) {
     var all = new ArrayList<Map<String, Object>>();
@@ -132,7 +136,15 @@ public final class BlockSimulation {
       var results = simulate(all, state);
       return Optional.of(results.valueStream().map(BlockSimulation::untraced).toList())
           .filter(each -> each.size() == calls.size());
-    } catch (JsonRpcException _) {
+    } catch (ResponseTooLargeException _) {
+      return Optional.empty();
+    } catch (JsonRpcException e) {
+      if (e.code() == NO_SUCH_METHOD) {
+        throw e;
+      }
+      // Clients word their errors differently. This call fails too if the parent's state is
+      // missing.
+      rpc.call("eth_getBalance", calls.getFirst().sender().toString(), Map.of("blockHash", parent));
       return Optional.empty();
     }
   }

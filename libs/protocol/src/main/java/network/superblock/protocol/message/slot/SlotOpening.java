@@ -29,7 +29,7 @@ public record SlotOpening(
     Ledger ledger) {
 
   /** This code implements this version of the protocol. */
-  public static final int VERSION = 5;
+  public static final int VERSION = 6;
 
   public SlotOpening {
     heads = Collections.unmodifiableSortedMap(new TreeMap<>(heads));

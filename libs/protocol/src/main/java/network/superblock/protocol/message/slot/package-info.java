@@ -1,2 +1,2 @@
-/** Defines the values with which a slot opens, and the lanes of its offers. */
+/** Defines the values with which a slot opens. */
 package network.superblock.protocol.message.slot;

@@ -40,19 +40,17 @@ public sealed interface Decision {
 
     /** Says whether the xT that ran alone, or the blamed ones, wasted the rollups' time. */
     public boolean isCausedByAnXt() {
-      return !reason.mayRunAgain()
-          || isForNonceGap()
-          || (reason instanceof AbortReason.TimedOut timeout && timeout.isOwnFault());
+      return !reason.mayRunAgain() || isForNonceGap();
     }
 
-    /** Says whether a leg did not repeat what it wrote or read in an earlier execution. */
-    public boolean isForChangedMessage() {
+    /** Says whether an xT has left a plan that was made for another state. */
+    public boolean isForStalePlan() {
       return reason instanceof AbortReason.VotedDown(_, var refusal)
-          && refusal.cause() == VoteRefusal.Cause.HEAD_MOVED;
+          && refusal.cause() == VoteRefusal.Cause.STALE_PLAN;
     }
 
     /** The queue offers no xT with a nonce gap, so its signer has made the gap afterwards. */
-    public boolean isForNonceGap() {
+    private boolean isForNonceGap() {
       return reason instanceof AbortReason.VotedDown(_, var refusal)
           && refusal.cause() == VoteRefusal.Cause.NONCE_TOO_HIGH;
     }
@@ -70,7 +68,7 @@ public sealed interface Decision {
 
   sealed interface AbortReason {
 
-    /** A participant voted against it, or waits in a deadlock ({@code MESSAGE_MISSING}). */
+    /** A participant voted against it. */
     record VotedDown(ChainId chain, VoteRefusal refusal) implements AbortReason {}
 
     /** All voted for it, but what one chain sent is not what the other consumed. */
@@ -94,20 +92,12 @@ public sealed interface Decision {
     /**
      * The SCP timer ran out.
      *
-     * @param silent the chains whose votes or verdicts were missing; none if {@link #isOwnFault}
+     * @param silent the chains whose votes or verdicts were missing
      */
     record TimedOut(SortedSet<ChainId> silent) implements AbortReason {
 
       public TimedOut {
         silent = Collections.unmodifiableSortedSet(new TreeSet<>(silent));
-      }
-
-      /**
-       * Says whether the xT ran alone, all its rollups were answering, and it used up the time with
-       * round after round of messages. A slow or absent part of the network never makes this true.
-       */
-      public boolean isOwnFault() {
-        return silent.isEmpty();
       }
     }
 

@@ -24,8 +24,6 @@ public final class ReasonText {
       case AbortReason.CandidateRejected r ->
           "the candidate block of chain %s is not valid: %s"
               .formatted(r.chain(), UntrustedText.clean(r.fault()));
-      case AbortReason.TimedOut t when t.isOwnFault() ->
-          "the time ran out while its legs were still exchanging messages";
       case AbortReason.TimedOut t ->
           "the time ran out without a counted vote from "
               + t.silent().stream().map(chain -> "chain " + chain).collect(joining(", "));
@@ -48,7 +46,7 @@ public final class ReasonText {
           case BLOCK_FULL -> "the block is full";
           case RECOVERING -> "the sequencer has not caught up";
           case NODE_UNAVAILABLE -> "the execution client is not available";
-          case HEAD_MOVED -> "the state changed while the leg ran";
+          case STALE_PLAN -> "the state changed after it was planned";
           case NONCE_TOO_HIGH -> "the nonce of " + transaction + " is too high";
           case OVER_BUDGET -> "the leg exceeds a limit";
           case TIPS_TOO_LOW -> "the tips are " + refusal.missingTip() + " wei too low";

@@ -17,8 +17,9 @@ import network.superblock.protocol.mailbox.MailboxRoots;
  * A vote 1 in the short form that its sequencer signs. See docs/protocol.md, "A commit proves
  * itself".
  *
- * @param exchanges the {@link MailboxRoots#exchanges hash of the running roots} towards each other
- *     participant. It covers all xTs and messages of that pair, up to and including this bundle's
+ * @param exchanges towards each other participant, the {@link MailboxRoots#exchanges hash of the
+ *     running roots} hashed with the plan. It covers all xTs and messages of that pair, up to and
+ *     including this bundle's, and two rollups that agree on it have confirmed the same plan
  * @param signature 64 bytes as in EIP-2098
  */
 public record SignedVote(
@@ -32,8 +33,9 @@ public record SignedVote(
   }
 
   public static SignedVote of(ChainId from, VoteNumber number, Ballot.Commit ballot) {
-    return new SignedVote(
-        number, ballot.candidate(), ballot.roots().exchanges(from), ballot.signature());
+    var exchanges = new TreeMap<>(ballot.roots().exchanges(from));
+    exchanges.replaceAll((_, roots) -> Keccak256.hash(roots.bytes().concat(ballot.plan().bytes())));
+    return new SignedVote(number, ballot.candidate(), exchanges, ballot.signature());
   }
 
   /**

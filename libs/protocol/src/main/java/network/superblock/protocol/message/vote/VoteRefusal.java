@@ -31,7 +31,7 @@ public record VoteRefusal(
   public static final int MAX_LABEL = 256;
 
   public enum Cause {
-    /** A transaction reverted or ran out of gas, or the leg changed its messages by itself. */
+    /** A transaction reverted or ran out of gas, or the leg did not repeat its planned messages. */
     EXECUTION_FAILED,
     /** The client refuses a transaction: its signature, used nonce, fee, balance or chain ID. */
     INVALID_TRANSACTION,
@@ -39,7 +39,7 @@ public record VoteRefusal(
     WRITE_TO_NON_PARTICIPANT,
     /** A message's label is not UTF-8 and cannot cross the wire. */
     LABEL_NOT_UTF8,
-    /** The xT waits for a message that no leg writes, or that holds up the rest of its bundle. */
+    /** The xT waits for a message that no leg writes. */
     MESSAGE_MISSING,
     /** The xT's gas limits do not fit what is left of the block. */
     BLOCK_FULL,
@@ -47,8 +47,8 @@ public record VoteRefusal(
     RECOVERING,
     /** The sequencer's execution client does not answer. */
     NODE_UNAVAILABLE,
-    /** A new head, or an earlier xT of its bundle, changes a message that the xT has sent. */
-    HEAD_MOVED,
+    /** The xT has left a plan that was made for another state, or it ran alone behind a draft. */
+    STALE_PLAN,
     /** An earlier transaction of the same account must come first. */
     NONCE_TOO_HIGH,
     /** The leg needs more gas, steps, bytes or messages than a leg may have. */
@@ -136,7 +136,7 @@ public record VoteRefusal(
           DEADLINE_PASSED,
           MESSAGE_MISSING ->
           false;
-      case BLOCK_FULL, RECOVERING, NODE_UNAVAILABLE, HEAD_MOVED, NONCE_TOO_HIGH, MAILBOX_FAILED ->
+      case BLOCK_FULL, RECOVERING, NODE_UNAVAILABLE, STALE_PLAN, NONCE_TOO_HIGH, MAILBOX_FAILED ->
           true;
     };
   }

@@ -3,7 +3,6 @@ package network.superblock.protocol.sequencer.api;
 import java.util.Optional;
 import network.superblock.protocol.message.slot.SlotOpening;
 import network.superblock.protocol.sequencer.api.SequencerInput.BlockDue;
-import network.superblock.protocol.sequencer.api.SequencerInput.CircReceived;
 import network.superblock.protocol.sequencer.api.SequencerInput.LeavingChanged;
 import network.superblock.protocol.sequencer.api.SequencerInput.SlotRecordRead;
 import network.superblock.protocol.sequencer.api.SequencerInput.Ticked;
@@ -20,7 +19,6 @@ import network.superblock.protocol.sequencer.voting.BundleParticipation.Inherite
  */
 public sealed interface SequencerEvent
     permits SlotRecordRead,
-        CircReceived,
         VerdictRead,
         BlockDue,
         Ticked,

@@ -7,7 +7,6 @@ import network.superblock.ethereum.block.BlockRef;
 import network.superblock.protocol.Term;
 import network.superblock.protocol.message.BlockVerdict;
 import network.superblock.protocol.message.L2Block;
-import network.superblock.protocol.message.MailboxRecord;
 import network.superblock.protocol.message.ProtocolMessage;
 import network.superblock.protocol.message.SequencerClaim;
 import network.superblock.protocol.message.SlotRecord;
@@ -19,9 +18,6 @@ public sealed interface SequencerInput {
 
   /** The current leader wrote this record to the slot topic. */
   record SlotRecordRead(SlotRecord record) implements SequencerInput, SequencerEvent {}
-
-  /** The sequencer of another chain sent messages to this rollup. */
-  record CircReceived(MailboxRecord circ) implements SequencerInput, SequencerEvent {}
 
   record VerdictRead(BlockVerdict verdict) implements SequencerInput, SequencerEvent {}
 

@@ -15,7 +15,7 @@ public sealed interface SequencerState {
   default SortedSet<Bytes> withheld() {
     var transactions = new TreeSet<Bytes>();
     if (this instanceof BuildingLocked(BundleParticipation.Taken taken)) {
-      for (var each : taken.legs().all()) {
+      for (var each : taken.legs().top()) {
         transactions.addAll(each.leg().transactions());
       }
     }

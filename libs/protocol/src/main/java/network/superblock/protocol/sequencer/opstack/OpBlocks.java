@@ -60,7 +60,7 @@ public final class OpBlocks implements RollupBlocks {
    * A block is due this long before its timestamp. op-node asks for it 50 ms before, and the rest
    * is for the answer to a withdrawal and for the pool part.
    */
-  static final Duration LEAD = Duration.ofMillis(250);
+  public static final Duration LEAD = Duration.ofMillis(250);
 
   /** Tells an operator why the rollup makes no blocks, and what can be done. */
   public static final String WITHHOLDING =

@@ -19,16 +19,14 @@ public sealed interface BundleParticipation {
     /** The number of the last vote, 0 before the first. */
     VoteNumber number();
 
-    Taken with(BundleLegs next);
-
     @Override
     default InstanceId instance() {
-      return legs().all().getFirst().leg().instance();
+      return legs().instance();
     }
 
     @Override
     default XtId xt() {
-      return legs().all().getFirst().leg().xt();
+      return legs().bundle().firstId();
     }
   }
 
@@ -40,28 +38,14 @@ public sealed interface BundleParticipation {
   }
 
   /** The sequencer has not voted, or the publisher has released its votes. */
-  record Unvoted(BundleLegs legs, VoteNumber number) implements Taken {
-    @Override
-    public Unvoted with(BundleLegs next) {
-      return new Unvoted(next, number);
-    }
-  }
+  record Unvoted(BundleLegs legs, VoteNumber number) implements Taken {}
 
-  /** The vote is open. If it was withdrawn for a revision, it stays so until the answer comes. */
-  record Voted(BundleLegs legs, VoteNumber number) implements Taken {
-    @Override
-    public Voted with(BundleLegs next) {
-      return new Voted(next, number);
-    }
-  }
+  /** The vote is open. */
+  record Voted(BundleLegs legs, VoteNumber number) implements Taken {}
 
   /** The vote was withdrawn for a due block, which waits for the answer up to {@code until}. */
-  record Withdrawn(BundleLegs legs, VoteNumber number, Instant until) implements Taken, Unanswered {
-    @Override
-    public Withdrawn with(BundleLegs next) {
-      return new Withdrawn(next, number, until);
-    }
-  }
+  record Withdrawn(BundleLegs legs, VoteNumber number, Instant until)
+      implements Taken, Unanswered {}
 
   /** The sequencer has withdrawn all votes that an earlier process may have cast. */
   record Inherited(InstanceId instance, XtId xt, VoteNumber number) implements Unanswered {}

@@ -2,8 +2,6 @@ package network.superblock.protocol.sequencer.voting;
 
 import java.time.Duration;
 import java.time.Instant;
-import java.util.ArrayList;
-import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.function.Consumer;
 import network.superblock.ethereum.ChainId;
@@ -11,25 +9,23 @@ import network.superblock.protocol.InstanceId;
 import network.superblock.protocol.VoteNumber;
 import network.superblock.protocol.XtId;
 import network.superblock.protocol.message.CandidateBlock;
-import network.superblock.protocol.message.CircBatch;
 import network.superblock.protocol.message.L2Block;
 import network.superblock.protocol.message.ProtocolMessage;
 import network.superblock.protocol.message.Vote;
 import network.superblock.protocol.message.VoteWithdrawn;
 import network.superblock.protocol.message.vote.Ballot;
 import network.superblock.protocol.message.vote.CandidateRef;
-import network.superblock.protocol.message.vote.CircMessage;
 import network.superblock.protocol.message.vote.VoteRefusal;
-import network.superblock.protocol.scp.ParticipantState;
-import network.superblock.protocol.scp.ParticipantState.Running;
-import network.superblock.protocol.scp.ScpParticipant;
+import network.superblock.protocol.scp.PlanChecks;
 import network.superblock.protocol.scp.SimulationResult;
+import network.superblock.protocol.sequencer.client.ClientAnswer.TopRefused;
+import network.superblock.protocol.sequencer.client.ClientCommand.Build;
 import network.superblock.protocol.sequencer.voting.BundleParticipation.Refused;
 import network.superblock.protocol.sequencer.voting.BundleParticipation.Unvoted;
 import network.superblock.protocol.sequencer.voting.BundleParticipation.Voted;
 import network.superblock.protocol.sequencer.voting.BundleParticipation.Withdrawn;
 
-/** Writes a sequencer's mailbox messages, votes and withdrawals for one instance. */
+/** Writes a sequencer's votes and withdrawals for one instance. */
 public final class XtVoting {
 
   private final ChainId chain;
@@ -40,48 +36,46 @@ public final class XtVoting {
     this.topics = topics;
   }
 
-  /**
-   * Takes the result of each leg and sends their new messages. If some cannot commit, it votes
-   * against the bundle and blames them.
-   */
-  public BundleParticipation executed(Unvoted participation, List<SimulationResult> results) {
-    var running = new ArrayList<Running>();
-    var refused = new LinkedHashMap<XtId, VoteRefusal>();
-    var messages = new ArrayList<CircMessage>();
-    var counts = true;
-    for (var i = 0; i < participation.legs().all().size(); i++) {
-      var before = participation.legs().all().get(i);
-      if (!counts || i >= results.size()) {
-        running.add(ScpParticipant.again(before));
-        continue;
-      }
-      var step =
-          participation.legs().mayRevise()
-              ? ScpParticipant.revised(before, results.get(i))
-              : ScpParticipant.executed(
-                  before, results.get(i), participation.legs().areUndisturbed());
-      counts = !participation.legs().inTurn() || step.state() instanceof ParticipantState.Executed;
-      messages.addAll(step.effects());
-      switch (step.state()) {
-        case Running leg -> running.add(leg);
-        case ParticipantState.Refused(var leg, var why) -> refused.put(leg.xt(), why);
+  /** Takes a bundle that starts, and votes against it at once if its plan cannot be true. */
+  public BundleParticipation start(BundleLegs legs) {
+    var participation = new Unvoted(legs, VoteNumber.NONE);
+    var bundle = legs.bundle();
+    for (var place = 0; place < bundle.size(); place++) {
+      var why = PlanChecks.toPlan(bundle.chains(), bundle.messages().get(place));
+      if (why.isPresent()) {
+        return refuse(participation, why.get(), List.of(legs.top().get(place).leg().xt()));
       }
     }
-    if (!refused.isEmpty()) {
-      return refuse(participation, refused.firstEntry().getValue(), List.copyOf(refused.keySet()));
-    }
-    CircBatch.pack(participation.instance(), messages).forEach(topics);
-    return participation.with(participation.legs().with(running).sending(messages));
+    return participation;
   }
 
-  /** Tells each peer that has revised a message that the legs have succeeded on that version. */
-  public Unvoted reportDone(Unvoted participation) {
-    var reports = participation.legs().reports();
-    for (var report : participation.legs().owedReports()) {
-      topics.accept(report);
-      reports = reports.sending(report);
+  /**
+   * Takes the results of a trial, and votes against the bundle if an xT has left the plan. It
+   * blames only the first one, because all later xTs have run on a state that nobody has planned.
+   *
+   * @param results they end with one for each leg
+   */
+  public BundleParticipation executed(
+      Unvoted participation, Build trial, List<SimulationResult> results) {
+    var legs = participation.legs();
+    var ofBundle = results.subList(results.size() - legs.top().size(), results.size());
+    for (var place = 0; place < ofBundle.size(); place++) {
+      var leg = legs.top().get(place).leg();
+      var why = PlanChecks.toResult(leg, legs.bundle().messages().get(place), ofBundle.get(place));
+      if (why.isPresent()) {
+        return refuse(participation, StalePlans.excuse(why.get(), legs, trial), List.of(leg.xt()));
+      }
     }
-    return participation.with(participation.legs().with(reports));
+    var confirmed = ofBundle.stream().map(SimulationResult.Succeeded.class::cast).toList();
+    return new Unvoted(legs.confirmedBy(confirmed), participation.number());
+  }
+
+  /** Votes against a bundle that the client has refused, and blames the first xT that it names. */
+  public Refused refused(Unvoted participation, Build trial, TopRefused answer) {
+    return refuse(
+        participation,
+        StalePlans.excuse(answer.refusal(), participation.legs(), trial),
+        answer.blamed().stream().limit(1).toList());
   }
 
   /**
@@ -93,8 +87,10 @@ public final class XtVoting {
     var legs = participation.legs();
     var number = participation.number().next();
     var ref = new CandidateRef(candidate.number(), candidate.hash(), candidate.parentHash());
-    var roots = candidate.evidence().rootsTowards(legs.all().getFirst().leg().peers());
-    var ballot = new Ballot.Commit(ref, legs.digests(), roots, legs.hash());
+    var roots = candidate.evidence().rootsTowards(legs.top().getFirst().leg().peers());
+    var ballot =
+        new Ballot.Commit(
+            ref, legs.digests(), roots, legs.bundle().hash(), legs.bundle().planHash());
     topics.accept(new CandidateBlock(participation.instance(), number, candidate));
     topics.accept(
         new Vote(participation.instance(), participation.xt(), chain, number, ballot)
@@ -120,10 +116,6 @@ public final class XtVoting {
   public Withdrawn withdraw(Voted participation, Instant until) {
     withdraw(participation.instance(), participation.number());
     return new Withdrawn(participation.legs(), participation.number(), until);
-  }
-
-  public void withdrawForRevision(Voted participation) {
-    topics.accept(new VoteWithdrawn(participation.instance(), chain, participation.number(), true));
   }
 
   public void withdraw(InstanceId instance, VoteNumber number) {

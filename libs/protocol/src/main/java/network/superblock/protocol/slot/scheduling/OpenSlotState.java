@@ -33,17 +33,14 @@ public record OpenSlotState(
     return new InstanceId(slot, next);
   }
 
-  public OpenSlotState started() {
-    return new OpenSlotState(slot, ledger, leftOut, next.next(), offers);
+  public OpenSlotState started(SlotRecord.StartSc start) {
+    return new OpenSlotState(slot, ledger, leftOut, next.next(), offers.started(start));
   }
 
   public OpenSlotState decided(SlotRecord.Decided end, SortedSet<ChainId> participants) {
     return switch (end.decision()) {
-      case Decision.Commit commit ->
-          with(ledger.committed(end.instance(), end.xts(), commit)).with(offers.used(end.xts()));
-      case Decision.Abort(var reason, var blamed) ->
-          with(ledger.aborted(reason, participants))
-              .with(end.putsOff() ? offers.putOff(end.xts(), blamed) : offers.used(end.xts()));
+      case Decision.Commit commit -> with(ledger.committed(end.instance(), end.xts(), commit));
+      case Decision.Abort abort -> with(ledger.aborted(abort.reason(), participants));
     };
   }
 

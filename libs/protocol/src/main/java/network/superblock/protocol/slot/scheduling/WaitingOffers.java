@@ -1,78 +1,60 @@
 package network.superblock.protocol.slot.scheduling;
 
+import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+import network.superblock.ethereum.ChainId;
+import network.superblock.protocol.InstanceId;
 import network.superblock.protocol.XtId;
+import network.superblock.protocol.message.Bundle;
+import network.superblock.protocol.message.SlotRecord.StartSc;
 import network.superblock.protocol.message.XtOffer;
-import org.pcollections.PMap;
-import org.pcollections.PSet;
-import org.pcollections.TreePMap;
-import org.pcollections.TreePSet;
 
 /**
- * The offers of a slot. An offer stands until a decision counts for its xT, so an xT that is put
- * off keeps its rank. See docs/protocol.md, P2.
+ * The offers of a slot that have not started. No two of them share a rollup. See docs/protocol.md,
+ * P2.
  *
- * @param firstAttempts the attempt of each xT's first offer in this slot
- * @param decisions how many decisions have counted for each xT in this slot. A new leader reads all
- *     offers again, and finds the used ones by these two numbers
- * @param putOffs how often each xT was put off in this slot
- * @param blamed the xTs that have spoiled a bundle in this slot and must run alone
+ * @param waiting the offers, oldest first
+ * @param lastStarts the last instance of this slot on each rollup. It follows from the log, so a
+ *     new leader that reads all offers again knows the used ones
  */
-public record WaitingOffers(
-    PMap<XtId, XtOffer> byId,
-    PMap<XtId, Integer> firstAttempts,
-    PMap<XtId, Integer> decisions,
-    PMap<XtId, Integer> putOffs,
-    PSet<XtId> blamed) {
+public record WaitingOffers(List<XtOffer> waiting, Map<ChainId, InstanceId> lastStarts) {
 
-  static final WaitingOffers NONE =
-      new WaitingOffers(
-          TreePMap.empty(), TreePMap.empty(), TreePMap.empty(), TreePMap.empty(), TreePSet.empty());
+  static final WaitingOffers NONE = new WaitingOffers(List.of(), Map.of());
 
-  List<XtOffer> byRank() {
-    return byId.values().stream().sorted(XtOffer.BY_RANK).toList();
-  }
-
-  /** Adds the offer unless it is used already. Above {@code limit} it drops the worst-ranked. */
-  public WaitingOffers with(XtOffer offer, int limit) {
-    var first = firstAttempts.getOrDefault(offer.id(), offer.attempt());
-    var isUsed = offer.attempt() - first < decisions.getOrDefault(offer.id(), 0);
-    var kept = isUsed ? byId : byId.plus(offer.id(), offer);
-    if (kept.size() > limit) {
-      kept = kept.minus(Collections.max(kept.values(), XtOffer.BY_RANK).id());
+  /** Adds the offer in place of those that share a rollup with it, unless it is void. */
+  public WaitingOffers with(XtOffer offer) {
+    if (isVoid(offer)) {
+      return this;
     }
-    return new WaitingOffers(
-        kept, firstAttempts.plus(offer.id(), first), decisions, putOffs, blamed);
+    var next = new ArrayList<>(apartFrom(offer.bundle()));
+    next.add(offer);
+    return new WaitingOffers(List.copyOf(next), lastStarts);
   }
 
+  /** Drops the offer that holds the xT. */
   public WaitingOffers without(XtId xt) {
-    return new WaitingOffers(byId.minus(xt), firstAttempts, decisions, putOffs, blamed);
+    var others = waiting.stream().filter(offer -> !offer.bundle().ids().contains(xt)).toList();
+    return new WaitingOffers(others, lastStarts);
   }
 
-  WaitingOffers used(List<XtId> xts) {
-    return new WaitingOffers(
-        byId.minusAll(xts), firstAttempts, raised(decisions, xts), putOffs, blamed);
+  WaitingOffers started(StartSc start) {
+    var starts = new TreeMap<>(lastStarts);
+    start.bundle().chains().forEach(chain -> starts.put(chain, start.instance()));
+    return new WaitingOffers(apartFrom(start.bundle()), Collections.unmodifiableMap(starts));
   }
 
-  WaitingOffers putOff(List<XtId> xts, List<XtId> culprits) {
-    return new WaitingOffers(
-        byId, firstAttempts, decisions, raised(putOffs, xts), blamed.plusAll(culprits));
+  private boolean isVoid(XtOffer offer) {
+    return offer.bundle().chains().stream()
+        .map(lastStarts::get)
+        .anyMatch(last -> last != null && last.compareTo(offer.earliest()) >= 0);
   }
 
-  boolean isBlamed(XtOffer offer) {
-    return blamed.contains(offer.id());
-  }
-
-  int putOffsOf(XtOffer offer) {
-    return putOffs.getOrDefault(offer.id(), 0);
-  }
-
-  private static PMap<XtId, Integer> raised(PMap<XtId, Integer> before, List<XtId> xts) {
-    var counts = before;
-    for (var xt : xts) {
-      counts = counts.plus(xt, counts.getOrDefault(xt, 0) + 1);
-    }
-    return counts;
+  private List<XtOffer> apartFrom(Bundle bundle) {
+    return waiting.stream()
+        .filter(offer -> Collections.disjoint(offer.bundle().chains(), bundle.chains()))
+        .toList();
   }
 }

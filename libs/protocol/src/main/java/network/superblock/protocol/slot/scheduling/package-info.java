@@ -1,2 +1,2 @@
-/** Chooses the offers that start next, and bundles them. See docs/protocol.md, "Bundles". */
+/** Holds the waiting offers and chooses those that start next. See docs/protocol.md, P2. */
 package network.superblock.protocol.slot.scheduling;

@@ -34,7 +34,7 @@ class SequencerBindingTest {
     rollup.bindings.put(xt("late").id(), until(GENESIS));
     rollup.bindings.put(xt("far").id(), until(GENESIS.plusSeconds(3661)));
 
-    rollup.startBundle(false, "good", "late", "far");
+    rollup.startBundle("good", "late", "far");
 
     assertThat(abort().refusal().cause()).isEqualTo(Cause.DEADLINE_PASSED);
     assertThat(abort().blamed()).containsExactly(xt("late").id(), xt("far").id());

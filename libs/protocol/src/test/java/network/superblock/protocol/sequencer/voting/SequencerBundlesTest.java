@@ -1,86 +1,180 @@
 package network.superblock.protocol.sequencer.voting;
 
+import static java.util.Objects.requireNonNull;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.fail;
 
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
-import java.util.stream.Stream;
+import java.util.Map;
+import java.util.TreeMap;
 import network.superblock.ethereum.Address;
 import network.superblock.ethereum.Bytes;
 import network.superblock.ethereum.ChainId;
 import network.superblock.ethereum.Hash32;
 import network.superblock.protocol.XtId;
+import network.superblock.protocol.mailbox.Digests;
 import network.superblock.protocol.mailbox.MailboxAccess;
+import network.superblock.protocol.mailbox.MailboxAccess.Consumed;
+import network.superblock.protocol.mailbox.MailboxAccess.Written;
 import network.superblock.protocol.mailbox.MailboxHeader;
 import network.superblock.protocol.mailbox.MailboxMessage;
+import network.superblock.protocol.message.Bundle;
 import network.superblock.protocol.message.CandidateBlock;
-import network.superblock.protocol.message.CircBatch;
-import network.superblock.protocol.message.IdleReport;
-import network.superblock.protocol.message.L2Block;
+import network.superblock.protocol.message.SlotRecord.Decided;
 import network.superblock.protocol.message.Vote;
 import network.superblock.protocol.message.vote.Ballot;
-import network.superblock.protocol.message.vote.CircMessage;
+import network.superblock.protocol.message.vote.Decision;
 import network.superblock.protocol.message.vote.VoteRefusal;
+import network.superblock.protocol.message.vote.VoteRefusal.Cause;
 import network.superblock.protocol.scp.SimulationResult;
 import network.superblock.protocol.sequencer.TestClient;
 import network.superblock.protocol.sequencer.TestRollup;
-import network.superblock.protocol.sequencer.api.SequencerInput;
+import network.superblock.protocol.sequencer.api.SequencerAlert;
 import network.superblock.protocol.sequencer.client.ClientAnswer;
+import network.superblock.protocol.sequencer.client.ClientCommand;
+import network.superblock.protocol.sequencer.client.TopXt;
 import org.junit.jupiter.api.Test;
 
-/** The sequencer's rules of docs/protocol.md, "Bundles". */
+/** The sequencer's rules of docs/protocol.md, "Bundles" and "Plans". */
 class SequencerBundlesTest {
 
   private static final Address CONTRACT = Address.fromHex("11".repeat(20));
   private static final MailboxMessage PING = message(TestRollup.US, TestRollup.PEER);
   private static final MailboxMessage PONG = message(TestRollup.PEER, TestRollup.US);
+  private static final SimulationResult.Succeeded ASKS =
+      succeeded(new Written(PING), new Consumed(PONG));
   private static final XtId X = TestRollup.xt("x").id();
   private static final XtId Y = TestRollup.xt("y").id();
 
   private final TestRollup rollup = TestRollup.inStep();
 
   @Test
-  void sendsOneBatchOneCandidateBlockAndOneVote() {
-    pingBothAndAnswer(X, Y);
+  void runsTheBundleOnceAndSendsOneCandidateBlockAndOneVote() {
+    var runs = new ArrayList<TopXt>();
+    rollup.client.execution =
+        xt -> {
+          runs.add(xt);
+          return ASKS;
+        };
+    var bundle = planned(PING, PONG);
+
+    rollup.start(bundle);
+    rollup.advance(Duration.ofMillis(100));
+
+    assertThat(runs).map(TopXt::inbox).containsExactly(List.of(PONG), List.of(PONG));
+    assertThat(rollup.sent).hasExactlyElementsOfTypes(CandidateBlock.class, Vote.class);
+    assertThat(rollup.lastSent(CandidateBlock.class).block().includedXts()).containsExactly(X, Y);
+    var ballot = (Ballot.Commit) rollup.lastSent(Vote.class).ballot();
+    assertThat(ballot.bundle()).isEqualTo(bundle.hash());
+    assertThat(ballot.plan()).isEqualTo(bundle.planHash());
+    assertThat(ballot.digests()).isEqualTo(Digests.of(List.of(ASKS.accesses(), ASKS.accesses())));
+  }
+
+  @Test
+  void theBlockDeliversThePlannedMessagesOfACommittedBundle() {
+    rollup.client.execution = _ -> ASKS;
+    rollup.start(planned(PING, PONG));
+
+    rollup.commitBundle("x", "y");
+    rollup.holdClient();
+    rollup.blockDue();
+
+    assertThat(((ClientCommand.Build) rollup.heldCommand()).top())
+        .map(TopXt::inbox)
+        .containsExactly(List.of(PONG), List.of(PONG));
+  }
+
+  @Test
+  void refusesACommitWhosePeerHasSignedAnotherPlan() {
+    rollup.client.execution = _ -> ASKS;
+    rollup.start(planned(PING, PONG));
+    var votes = rollup.votesFor("x");
+    var peers = requireNonNull(votes.get(TestRollup.PEER)).ballot();
+    var other = planned(PONG, PING).planHash();
+    votes.put(
+        TestRollup.PEER,
+        rollup.peersVote(
+            "x",
+            new Ballot.Commit(
+                peers.candidate(), peers.digests(), peers.roots(), peers.bundle(), other)));
+
+    rollup.read(new Decided(rollup.instanceOf("x"), List.of(X, Y), new Decision.Commit(votes)));
+    rollup.blockDue();
+
+    assertThat(rollup.alarms).hasExactlyElementsOfTypes(SequencerAlert.CommitRefused.class);
+    assertThat(rollup.client.contentOf(1)).isEmpty();
+  }
+
+  @Test
+  void aTransfersPlanSurvivesANewHead() {
+    rollup.client.execution = _ -> succeeded(new Written(PING));
+    var bundle = planned(PING);
+    rollup.blockDue();
+
+    rollup.start(bundle);
+    rollup.blockDue();
+    rollup.release();
 
     assertThat(rollup.sent)
-        .hasExactlyElementsOfTypes(CircBatch.class, CandidateBlock.class, Vote.class);
-    assertThat(rollup.lastSent(CircBatch.class).messages())
-        .map(CircMessage::xt)
-        .containsExactly(X, Y);
-    assertThat(rollup.lastSent(CandidateBlock.class).block().includedXts()).containsExactly(X, Y);
+        .filteredOn(Vote.class::isInstance)
+        .map(vote -> ((Ballot.Commit) ((Vote) vote).ballot()).candidate().number().value())
+        .containsExactly(2L, 3L);
   }
 
   @Test
-  void inTurnAnXtSendsOnlyAfterTheEarlierOneHasSucceeded() {
-    pingAndAwaitPong();
-    rollup.startBundle(true, "x", "y");
-    assertThat(rollup.lastSent(CircBatch.class).messages()).map(CircMessage::xt).containsExactly(X);
+  void aNewHeadExcusesAChangedMessage() {
+    rollup.client.execution = _ -> ASKS;
+    rollup.start(planned(PING, PONG));
 
-    answer(X);
-    assertThat(rollup.lastSent(CircBatch.class).messages()).map(CircMessage::xt).containsExactly(Y);
-
-    answer(Y);
-    assertThat(rollup.lastSent(CandidateBlock.class).block().includedXts()).containsExactly(X, Y);
-  }
-
-  @Test
-  void reportsOnceThatItIsIdleAndCountsARepeatedMessageOnce() {
-    pingBothAndAnswer(X);
-    answer(X);
-    rollup.advance(TestRollup.IDLE_PATIENCE.minusMillis(1));
-    assertThat(rollup.sent).as("a short wait").noneMatch(IdleReport.class::isInstance);
-
-    rollup.advance(Duration.ofMillis(100));
+    rollup.client.execution = _ -> TestClient.SUCCESS;
     rollup.blockDue();
-    rollup.advance(Duration.ofMillis(100));
+    rollup.release();
 
-    assertThat(rollup.sent).filteredOn(IdleReport.class::isInstance).hasSize(1);
-    var report = rollup.lastSent(IdleReport.class);
-    assertThat(report.towards(TestRollup.PEER)).isEqualTo(new IdleReport.Counts(2, 1));
-    assertThat(report.legs())
-        .isEqualTo(new IdleReport.Waiting(List.of(Y), VoteRefusal.waitingFor(PONG.header())));
+    assertBlames(X, Cause.STALE_PLAN);
+  }
+
+  @Test
+  void refusesAMessageThatThePublisherHasForgedInItsName() {
+    rollup.client.execution =
+        xt -> xt.leg().xt().equals(X) ? succeeded(new Written(PING)) : TestClient.SUCCESS;
+
+    rollup.start(planned(PING));
+
+    assertBlames(Y, Cause.EXECUTION_FAILED);
+    assertThat(abort().refusal().detail()).contains("must write and read the same messages");
+    assertThat(rollup.sent).hasExactlyElementsOfTypes(Vote.class);
+  }
+
+  @Test
+  void refusesAMessageFromANonParticipantWithoutRunningItOnAnyHead() {
+    rollup.client.execution = _ -> fail("a forged plan ran");
+    var bundle = planned(PING);
+    var forged = List.of(message(new ChainId(3), TestRollup.US));
+    rollup.blockDue();
+
+    rollup.start(new Bundle(bundle.xts(), List.of(List.of(PING), forged), bundle.bases()));
+
+    assertBlames(Y, Cause.EXECUTION_FAILED);
+  }
+
+  @Test
+  void messagesThatJustifyEachOtherNeverGetAVote() {
+    rollup.client.execution = _ -> succeeded(new Consumed(PONG), new Written(PING));
+
+    rollup.start(planned(PING, PONG));
+
+    assertBlames(X, Cause.EXECUTION_FAILED);
+  }
+
+  @Test
+  void blamesAnXtWhoseMessageIsMissingAtOnce() {
+    rollup.client.execution = _ -> new SimulationResult.MissingMessage(PONG.header(), List.of());
+
+    rollup.start(planned(PING));
+
+    assertBlames(X, Cause.MESSAGE_MISSING);
   }
 
   @Test
@@ -97,51 +191,25 @@ class SequencerBundlesTest {
   }
 
   @Test
-  void blamesAnXtWhoseMessageIsMissingAfterHalfTheTimer() {
-    pingBothAndAnswer(X);
-    rollup.blockDue();
-    rollup.advance(Duration.ofMillis(499));
-    assertThat(rollup.sent).noneMatch(Vote.class::isInstance);
-
-    rollup.advance(Duration.ofMillis(1));
-
-    assertThat(blamed()).containsExactly(Y);
-  }
-
-  @Test
-  void blamesNobodyIfMostXtsWaitBecauseThePeerIsSlow() {
-    pingBothAndAnswer();
-    rollup.blockDue();
-
-    rollup.advance(Duration.ofMillis(999));
-
-    assertThat(rollup.sent).noneMatch(Vote.class::isInstance);
-  }
-
-  @Test
-  void inTurnBlamesTheXtThatWaitsAfterThreeQuartersOfTheTimer() {
-    pingAndAwaitPong();
-    rollup.startBundle(true, "x", "y");
-    rollup.blockDue();
-    rollup.blockDue();
-    rollup.advance(Duration.ofMillis(249));
-    assertThat(rollup.sent).noneMatch(Vote.class::isInstance);
-
-    rollup.advance(Duration.ofMillis(1));
-
-    assertThat(blamed()).containsExactly(X);
-  }
-
-  @Test
-  void blamesEveryXtThatFails() {
-    var failure =
-        new SimulationResult.Failed(new VoteRefusal(VoteRefusal.Cause.EXECUTION_FAILED, ""));
+  void blamesOnlyTheFirstXtThatFails() {
+    var failure = new SimulationResult.Failed(new VoteRefusal(Cause.EXECUTION_FAILED, ""));
     rollup.client.execution =
         xt -> List.of(X, Y).contains(xt.leg().xt()) ? failure : TestClient.SUCCESS;
 
-    rollup.startBundle(false, "x", "good", "y");
+    rollup.startBundle("good", "x", "fine", "y");
 
-    assertThat(blamed()).containsExactly(X, Y);
+    assertBlames(X, Cause.EXECUTION_FAILED);
+  }
+
+  @Test
+  void blamesOnlyTheFirstXtThatTheClientRefuses() {
+    rollup.holdClient();
+    var instance = rollup.start(planned());
+
+    var why = new VoteRefusal(Cause.INVALID_TRANSACTION, "");
+    rollup.answerHeld(new ClientAnswer.TopRefused(instance, why, List.of(X, Y)));
+
+    assertBlames(X, Cause.INVALID_TRANSACTION);
   }
 
   @Test
@@ -152,24 +220,13 @@ class SequencerBundlesTest {
     rollup.holdClient();
     rollup.start("x");
 
-    var full = new VoteRefusal(VoteRefusal.Cause.BLOCK_FULL, "");
+    var full = new VoteRefusal(Cause.BLOCK_FULL, "");
     rollup.answerHeld(new ClientAnswer.TopRefused(rollup.instanceOf("x"), full, List.of()));
     rollup.releaseClient();
     assertThat(rollup.sent).isEmpty();
 
     rollup.blockDue();
     assertThat(rollup.lastSent(CandidateBlock.class).block().includedXts()).containsExactly(X);
-  }
-
-  @Test
-  void aLegThatWaitsForAMessageDoesNotRunAgainOnANewHead() {
-    pingBothAndAnswer();
-    rollup.client.execution = _ -> fail("the leg ran again without its message");
-
-    rollup.blockDue();
-
-    assertThat(rollup.sent)
-        .hasExactlyElementsOfTypes(CircBatch.class, IdleReport.class, L2Block.class);
   }
 
   @Test
@@ -188,79 +245,25 @@ class SequencerBundlesTest {
     assertThat(rollup.lastSent(CandidateBlock.class).block().includedXts()).containsExactly(X);
   }
 
-  @Test
-  void aLegThatChangesItsMessageInTheSameBlockFailsForGood() {
-    pingAndAwaitPong();
-    rollup.startBundle(false, "x");
-
-    var refusal = answerAndTakeBackPing();
-
-    assertThat(refusal.cause()).isEqualTo(VoteRefusal.Cause.EXECUTION_FAILED);
-    assertThat(refusal.detail()).contains("must write and read the same messages");
+  /** Plans x and y for the next block, each with these messages. */
+  private Bundle planned(MailboxMessage... messages) {
+    return new Bundle(
+        List.of(TestRollup.xt("x"), TestRollup.xt("y")),
+        List.of(List.of(messages), List.of(messages)),
+        new TreeMap<>(Map.of(TestRollup.US, rollup.baseBehind(List.of()))));
   }
 
-  @Test
-  void inTurnAChangedMessageIsTheLegsOwnFaultToo() {
-    pingAndAwaitPong();
-    rollup.startBundle(true, "x", "y");
-
-    assertThat(answerAndTakeBackPing().cause()).isEqualTo(VoteRefusal.Cause.EXECUTION_FAILED);
-    assertThat(blamed()).containsExactly(X);
+  private static SimulationResult.Succeeded succeeded(MailboxAccess... accesses) {
+    return new SimulationResult.Succeeded(List.of(accesses));
   }
 
-  @Test
-  void aNewHeadExcusesAChangedMessage() {
-    pingAndAwaitPong();
-    rollup.startBundle(false, "x");
-    rollup.blockDue();
-
-    assertThat(answerAndTakeBackPing().cause()).isEqualTo(VoteRefusal.Cause.HEAD_MOVED);
+  private void assertBlames(XtId xt, Cause cause) {
+    assertThat(abort().blamed()).containsExactly(xt);
+    assertThat(abort().refusal().cause()).isEqualTo(cause);
   }
 
-  @Test
-  void theOtherLegsOfABundleExcuseAChangedMessage() {
-    pingAndAwaitPong();
-    rollup.startBundle(false, "y", "x");
-
-    assertThat(answerAndTakeBackPing().cause()).isEqualTo(VoteRefusal.Cause.HEAD_MOVED);
-  }
-
-  private VoteRefusal answerAndTakeBackPing() {
-    var honest = rollup.client.execution;
-    rollup.client.execution = xt -> xt.leg().xt().equals(X) ? TestClient.SUCCESS : honest.apply(xt);
-    answer(X);
-    return ((Ballot.Abort) rollup.lastSent(Vote.class).ballot()).refusal();
-  }
-
-  private void pingBothAndAnswer(XtId... answered) {
-    pingAndAwaitPong();
-    rollup.startBundle(false, "x", "y");
-    answer(answered);
-  }
-
-  private void pingAndAwaitPong() {
-    var done =
-        new SimulationResult.Succeeded(
-            List.of(new MailboxAccess.Written(PING), new MailboxAccess.Consumed(PONG)));
-    rollup.client.execution =
-        xt ->
-            xt.inbox().isEmpty()
-                ? new SimulationResult.MissingMessage(PONG.header(), List.of(PING))
-                : done;
-  }
-
-  private void answer(XtId... answered) {
-    var answers = Stream.of(answered).map(xt -> new CircMessage(xt, PONG)).toList();
-    if (answers.isEmpty()) {
-      return;
-    }
-    rollup.on(
-        new SequencerInput.CircReceived(
-            new CircBatch(rollup.lastSent(CircBatch.class).instance(), answers)));
-  }
-
-  private List<XtId> blamed() {
-    return ((Ballot.Abort) rollup.lastSent(Vote.class).ballot()).blamed();
+  private Ballot.Abort abort() {
+    return (Ballot.Abort) rollup.lastSent(Vote.class).ballot();
   }
 
   private static MailboxMessage message(ChainId from, ChainId to) {

@@ -11,7 +11,6 @@ import static network.superblock.protocol.slot.Fixtures.block;
 import static network.superblock.protocol.slot.Fixtures.commits;
 import static network.superblock.protocol.slot.Fixtures.hash;
 import static network.superblock.protocol.slot.Fixtures.instance;
-import static network.superblock.protocol.slot.Fixtures.offer;
 import static network.superblock.protocol.slot.Fixtures.votesFor;
 import static network.superblock.protocol.slot.Fixtures.xt;
 import static org.assertj.core.api.Assertions.assertThat;
@@ -151,7 +150,7 @@ class RewindsTest {
   @Test
   void suspendsAPairWhoseVotesSignDifferentRootsUntilBothHaveReset() {
     var xt = xt("differ", A, B);
-    var instance = story.when(offer(slot, xt, 0)).written(StartSc.class).instance();
+    var instance = story.whenOffered(xt).written(StartSc.class).instance();
     var vote = votesFor(instance, xt, A, 1);
     var honest = (Ballot.Commit) vote.ballot();
     var lie =
@@ -256,11 +255,11 @@ class RewindsTest {
   }
 
   private boolean starts(XtRequest xt) {
-    return !story.when(offer(slot, xt, 0)).written().isEmpty();
+    return !story.whenOffered(xt).written().isEmpty();
   }
 
   private InstanceId commit(XtRequest xt) {
-    var instance = story.when(offer(slot, xt, 0)).written(StartSc.class).instance();
+    var instance = story.whenOffered(xt).written(StartSc.class).instance();
     for (var chain : xt.chains()) {
       story.when(accepts(instance, chain, 1)).when(votesFor(instance, xt, chain, 1));
     }

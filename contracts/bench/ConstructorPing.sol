@@ -1,0 +1,14 @@
+// SPDX-License-Identifier: Apache-2.0
+pragma solidity ^0.8.37;
+
+import {IMailbox} from "../src/IMailbox.sol";
+
+/// @title A contract that pings while it is created.
+contract ConstructorPing {
+  bytes public answer;
+
+  constructor(IMailbox mailbox, uint256 peerChain, address peer, uint256 sessionId) {
+    mailbox.write(peerChain, peer, sessionId, "PING", "");
+    answer = mailbox.read(peerChain, peer, sessionId, "PONG");
+  }
+}

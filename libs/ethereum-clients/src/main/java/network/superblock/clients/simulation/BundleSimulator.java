@@ -1,0 +1,178 @@
+package network.superblock.clients.simulation;
+
+import static network.superblock.protocol.message.vote.VoteRefusal.Cause.INVALID_TRANSACTION;
+import static network.superblock.protocol.message.vote.VoteRefusal.Cause.MAILBOX_FAILED;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import network.superblock.clients.execution.ExecutedTransaction;
+import network.superblock.clients.execution.rpc.BlockSimulation;
+import network.superblock.clients.execution.rpc.BlockSimulation.Call;
+import network.superblock.contracts.MailboxView;
+import network.superblock.ethereum.Address;
+import network.superblock.ethereum.Bytes;
+import network.superblock.ethereum.ChainId;
+import network.superblock.ethereum.transaction.TransactionDecoding;
+import network.superblock.protocol.message.vote.VoteRefusal;
+import network.superblock.protocol.planning.AnnouncedBlock;
+import network.superblock.protocol.planning.BundleRound;
+import network.superblock.protocol.planning.BundleRound.SignedLeg;
+import network.superblock.protocol.planning.SimulatedLeg;
+import network.superblock.protocol.planning.SimulatedLeg.CallResult;
+import network.superblock.protocol.scp.LegBudget;
+import network.superblock.protocol.scp.SimulationResult;
+import network.superblock.service.simulation.SimulateLegRequest;
+
+/**
+ * Runs the rounds of one rollup's bundles, each as a single {@code eth_simulateV1}. It asks for no
+ * account, so it checks no nonce, and the client refuses the whole round for a sender without
+ * funds. Safe for many threads. See docs/protocol.md, "Plans".
+ */
+public final class BundleSimulator {
+
+  /** Says whether a leg runs in the round. */
+  private sealed interface PreparedLeg {}
+
+  /** The first of the calls is the leg's {@code begin}. */
+  private record Included(List<Call> calls) implements PreparedLeg {}
+
+  /** No state could make the leg valid in this block. */
+  private record LeftOut(VoteRefusal refusal) implements PreparedLeg {}
+
+  private final MailboxView mailbox;
+  private final DecodedTransactions transactions;
+
+  public BundleSimulator(ChainId chain, Address mailbox) {
+    this.mailbox = new MailboxView(chain, mailbox);
+    this.transactions = new DecodedTransactions(chain);
+  }
+
+  /** Sums up the gas limits of legs. A leg that exceeds its budget never runs, and adds nothing. */
+  public static long gasLimitOf(List<SignedLeg> legs) {
+    return legs.stream()
+        .mapToLong(leg -> LegBudget.gasLimitOf(leg.transactions()))
+        .filter(gas -> gas <= LegBudget.GAS_LIMITS)
+        .sum();
+  }
+
+  /**
+   * Runs a round. If the client refuses a single leg without a draft, that leg is traced instead.
+   *
+   * @param block simulates the round's block, and has run nothing yet
+   * @return one result for each of the round's legs; empty if the client refuses the whole call
+   * @throws network.superblock.service.lifecycle.UnavailableException if the client does not answer
+   * @throws network.superblock.ethereum.jsonrpc.JsonRpcException if it lacks the parent's state
+   */
+  public Optional<List<SimulatedLeg>> run(BlockSimulation block, BundleRound round) {
+    var calls = new ArrayList<Call>();
+    round.draft().forEach(leg -> calls.addAll(callsOf(prepare(leg, round.block()))));
+    var ofDraft = calls.size();
+    var legs = round.legs().stream().map(leg -> prepare(leg, round.block())).toList();
+    legs.forEach(leg -> calls.addAll(callsOf(leg)));
+    if (calls.size() == ofDraft) {
+      return Optional.of(read(round, legs, List.of()));
+    }
+    return block
+        .runUntraced(calls)
+        .map(all -> read(round, legs, all.subList(ofDraft, all.size())))
+        .or(() -> traceIfAlone(block, round));
+  }
+
+  private static List<Call> callsOf(PreparedLeg leg) {
+    return leg instanceof Included(var calls) ? calls : List.of();
+  }
+
+  private PreparedLeg prepare(SignedLeg leg, AnnouncedBlock block) {
+    var overBudget = LegBudget.toGasLimits(LegBudget.gasLimitOf(leg.transactions()));
+    if (overBudget.isPresent()) {
+      return new LeftOut(overBudget.get());
+    }
+    var calls = new ArrayList<Call>();
+    calls.add(LegSimulator.begin(block, mailbox.mailbox(), leg.xt(), leg.partners(), leg.inbox()));
+    for (var index = 0; index < leg.transactions().size(); index++) {
+      switch (transactions.decode(leg.transactions().get(index))) {
+        case TransactionDecoding.Refused refused -> {
+          var invalid = new VoteRefusal(INVALID_TRANSACTION, refused.message());
+          return new LeftOut(naming(leg, invalid, index));
+        }
+        case TransactionDecoding.Decoded(var signed) -> {
+          var underpriced = LegSimulator.toFees(signed.body(), block.baseFee());
+          if (underpriced.isPresent()) {
+            return new LeftOut(naming(leg, underpriced.get(), index));
+          }
+          calls.add(LegSimulator.capped(signed.sender(), signed.body()));
+        }
+      }
+    }
+    return new Included(calls);
+  }
+
+  private List<SimulatedLeg> read(
+      BundleRound round, List<PreparedLeg> legs, List<ExecutedTransaction> executed) {
+    var answers = new ArrayList<SimulatedLeg>();
+    var next = 0;
+    for (var place = 0; place < legs.size(); place++) {
+      switch (legs.get(place)) {
+        case LeftOut(var refusal) -> answers.add(LegSimulator.refused(refusal));
+        case Included(var calls) -> {
+          var own = executed.subList(next, next + calls.size());
+          answers.add(read(round.legs().get(place), round.block(), own));
+          next += calls.size();
+        }
+      }
+    }
+    return answers;
+  }
+
+  private SimulatedLeg read(SignedLeg leg, AnnouncedBlock block, List<ExecutedTransaction> calls) {
+    var begin = calls.getFirst().summary();
+    if (begin.failed()) {
+      return LegSimulator.refused(begin.refusal(MAILBOX_FAILED));
+    }
+    var ran = upToFirstFailure(calls.subList(1, calls.size()));
+    var overBudget =
+        LegResultReader.overBudget(ran.stream().map(ExecutedTransaction::summary).toList());
+    if (overBudget.isPresent()) {
+      return LegSimulator.refused(overBudget.get());
+    }
+    var result =
+        new LegResultReader(mailbox, leg.inbox().size(), (why, index) -> naming(leg, why, index))
+            .readUntraced(ran);
+    if (!(result instanceof SimulationResult.Succeeded)) {
+      return new SimulatedLeg(result, List.of(), false);
+    }
+    return LegSimulator.toTips(block, leg.partners(), leg.inbox(), leg.transactions(), ran)
+        .map(unpaid -> new SimulatedLeg(new SimulationResult.Failed(unpaid), List.of(), false))
+        .orElseGet(() -> new SimulatedLeg(result, ran.stream().map(this::brief).toList(), false));
+  }
+
+  /** The client also runs the transactions behind a failed one, which say nothing about the leg. */
+  private static List<ExecutedTransaction> upToFirstFailure(List<ExecutedTransaction> leg) {
+    var succeeded = (int) leg.stream().takeWhile(each -> !each.summary().failed()).count();
+    return leg.subList(0, Math.min(succeeded + 1, leg.size()));
+  }
+
+  private Optional<List<SimulatedLeg>> traceIfAlone(BlockSimulation block, BundleRound round) {
+    if (round.legs().size() > 1 || !round.draft().isEmpty()) {
+      return Optional.empty();
+    }
+    var alone = SimulateLegRequest.alone(round, round.legs().getFirst());
+    var traced = new LegSimulator(block, mailbox.mailbox(), alone).run();
+    var results =
+        traced.transactions().stream().map(it -> brief(it.gasUsed(), it.usedMailbox())).toList();
+    return Optional.of(List.of(new SimulatedLeg(traced.result(), results, true)));
+  }
+
+  private CallResult brief(ExecutedTransaction ran) {
+    return brief(ran.summary().gasUsed(), !mailbox.accessesOf(ran.logs()).isEmpty());
+  }
+
+  private static CallResult brief(long gasUsed, boolean usedMailbox) {
+    return new CallResult(gasUsed, usedMailbox, Bytes.EMPTY, List.of(), /* cut= */ true);
+  }
+
+  private static VoteRefusal naming(SignedLeg leg, VoteRefusal refusal, int index) {
+    return refusal.withTransaction(index, leg.transactions().get(index));
+  }
+}

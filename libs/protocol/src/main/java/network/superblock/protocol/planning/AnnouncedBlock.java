@@ -1,0 +1,42 @@
+package network.superblock.protocol.planning;
+
+import java.time.Duration;
+import network.superblock.ethereum.Address;
+import network.superblock.ethereum.BlockNumber;
+import network.superblock.ethereum.Hash32;
+import network.superblock.ethereum.block.BlockRef;
+import network.superblock.ethereum.transaction.L1Fees;
+import network.superblock.ethereum.transaction.Wei;
+
+/**
+ * A rollup's next block, as its sequencer expects it. All rounds of one simulation run in it, so a
+ * busy contract holds still.
+ *
+ * @param timestamp in seconds since 1970
+ * @param randomness what contracts read as {@code prevrandao}
+ * @param l1Fees the prices that the rollup charges beside gas; the tips must cover them too
+ * @param coordinator the account that calls {@code begin}
+ * @param requiresTips whether a leg's tips must cover what the coordinator pays for it
+ * @param dueIn how long after this announcement the block is due; zero if it is late
+ * @param votesFor how long after this announcement the sequencer still votes for this block; may be
+ *     zero. Both are durations, so the clocks of the queue and the sequencer need not agree
+ */
+public record AnnouncedBlock(
+    BlockRef parent,
+    long timestamp,
+    Address feeRecipient,
+    Hash32 randomness,
+    Wei baseFee,
+    L1Fees l1Fees,
+    Address coordinator,
+    boolean requiresTips,
+    Duration dueIn,
+    Duration votesFor) {
+
+  /** This JSON-RPC method of a sequencer returns the block. It has no parameter. */
+  public static final String METHOD = "superblock_getNextBlock";
+
+  public BlockNumber number() {
+    return parent.number().next();
+  }
+}

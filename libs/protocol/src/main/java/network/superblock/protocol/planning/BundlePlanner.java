@@ -1,0 +1,275 @@
+package network.superblock.protocol.planning;
+
+import static java.util.Objects.requireNonNull;
+
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.HashSet;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.SequencedMap;
+import java.util.Set;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import network.superblock.ethereum.ChainId;
+import network.superblock.ethereum.Hash32;
+import network.superblock.protocol.XtId;
+import network.superblock.protocol.mailbox.MailboxMessage;
+import network.superblock.protocol.message.Bundle;
+import network.superblock.protocol.message.TransactionRequest;
+import network.superblock.protocol.message.XtRequest;
+import network.superblock.protocol.planning.BundleRound.SignedLeg;
+import network.superblock.protocol.queue.RequestLimits;
+
+/**
+ * Finds the messages of a whole batch of xTs for the same rollups. The caller runs each {@link
+ * #next} round on that rollup's planning node, and passes the answer in. One thread at a time may
+ * use it. See docs/protocol.md, "Plans".
+ *
+ * <p>An xT has <i>settled</i> when it and all xTs before it have run on each rollup with what their
+ * partners last wrote. No later round can change its result, so the settled xTs are always a valid
+ * plan once those that have failed are gone.
+ */
+public final class BundlePlanner {
+
+  /** The batch is cut after this many rounds on each rollup. A swap without seeds needs four. */
+  static final int ROUNDS = 8;
+
+  /** The tail gets this many more on each rollup, once the xTs before it have settled. */
+  static final int ROUNDS_OF_THE_TAIL = 2;
+
+  /** A bundle ends at this size, so that its offer, start and votes each fit into a record. */
+  static final int FULL_BYTES = 512 * 1024;
+
+  private static final int HEADER_BYTES = 160;
+  private static final int DIGEST_BYTES = 80;
+
+  /**
+   * An xT of the batch.
+   *
+   * @param after the xTs of the batch that hold its signers' earlier nonces
+   * @param seeds the messages of its last plan or screening
+   * @param isScreened whether a trace has shown that it hides no missed message
+   * @param isTail whether it must not keep the xTs before it waiting
+   */
+  public record Candidate(
+      XtId id,
+      XtRequest xt,
+      Set<XtId> after,
+      List<MailboxMessage> seeds,
+      boolean isScreened,
+      boolean isTail) {}
+
+  /** The state on which a rollup runs the batch: its next block, and that block's draft. */
+  public record Base(AnnouncedBlock block, List<SignedLeg> draft) {
+
+    /** Returns the hash by which a sequencer tells whether the plan is stale. */
+    public Hash32 hash() {
+      var drafted = draft.stream().map(SignedLeg::xt).toList();
+      return Bundle.baseOf(block.parent().hash(), block.timestamp(), block.randomness(), drafted);
+    }
+  }
+
+  private record Member(Candidate candidate, Planner planner) {}
+
+  private final SortedMap<ChainId, Base> bases;
+  private final Instant stopAt;
+  private final List<Member> all;
+  private final List<Member> batch;
+
+  /**
+   * Holds for each rollup how many xTs at the batch's start its last round ran in this very order.
+   * The rollup that has waited longest for a round comes first.
+   */
+  private final SequencedMap<ChainId, Integer> ran = new LinkedHashMap<>();
+
+  private final List<XtId> failed = new ArrayList<>();
+  private Optional<XtId> unsettled = Optional.empty();
+  private int rounds;
+  private int roundsOfTheTail;
+
+  /**
+   * Plans these xTs in this order.
+   *
+   * @param stopAt from when on the batch gets only half its rounds. It always gets these, or a slow
+   *     machine would make each xT run alone
+   */
+  public BundlePlanner(List<Candidate> xts, SortedMap<ChainId, Base> bases, Instant stopAt) {
+    var chains =
+        xts.getFirst().xt().transactions().stream().map(TransactionRequest::chain).toList();
+    this.bases = bases;
+    this.stopAt = stopAt;
+    this.all = xts.stream().map(it -> new Member(it, new Planner(chains, it.seeds()))).toList();
+    this.batch = new ArrayList<>(all);
+    chains.forEach(chain -> ran.put(chain, 0));
+    // Seeds hold the first leg's question. It is usually the answer that changes with the state.
+    if (!xts.getFirst().seeds().isEmpty()) {
+      ran.putLast(chains.getFirst(), 0);
+    }
+  }
+
+  /** Returns the round to run now; empty when the planning is over. */
+  public Optional<BundleRound> next(Instant now) {
+    removeFailed();
+    var settled = countSettled();
+    if (settled < batch.size() && mustStop(settled, now)) {
+      cutAt(settled);
+    }
+    return ran.keySet().stream()
+        .filter(chain -> countCurrent(chain) < batch.size())
+        .findFirst()
+        .map(this::round);
+  }
+
+  /**
+   * Takes the planning node's answer to the last round.
+   *
+   * @throws IllegalArgumentException unless it has one result for each leg
+   */
+  public void answered(BundleRound round, List<SimulatedLeg> answers) {
+    if (answers.size() != batch.size()) {
+      throw new IllegalArgumentException("the results do not fit the round");
+    }
+    rounds++;
+    roundsOfTheTail += waitsOnlyForTheTail(countSettled()) ? 1 : 0;
+    for (var i = 0; i < batch.size(); i++) {
+      var planner = batch.get(i).planner();
+      planner.answered(planner.repetitionOf(round.chain()), answers.get(i));
+    }
+    ran.putLast(round.chain(), batch.size());
+  }
+
+  /**
+   * Notes that the node has refused the last round as a whole. It does not say for which xT, so a
+   * tail behind covered xTs takes the blame.
+   */
+  public void refused(BundleRound round) {
+    var covered = (int) batch.stream().takeWhile(it -> !it.candidate().isTail()).count();
+    if (covered > 0 && covered < batch.size()) {
+      var tail = batch.subList(covered, batch.size());
+      tail.forEach(member -> failed.add(member.candidate().id()));
+      tail.clear();
+      return;
+    }
+    if (round.legs().size() == 1) {
+      failed.add(batch.getFirst().candidate().id());
+    }
+    batch.subList(batch.size() / 2, batch.size()).clear();
+  }
+
+  private BundleRound round(ChainId chain) {
+    var legs = new ArrayList<SignedLeg>();
+    for (var member : batch) {
+      var round = member.planner().repetitionOf(chain);
+      var transactions = member.candidate().xt().transactionsOn(chain);
+      legs.add(
+          new SignedLeg(member.candidate().id(), round.partners(), round.inbox(), transactions));
+    }
+    var base = requireNonNull(bases.get(chain));
+    return new BundleRound(chain, base.block(), base.draft(), legs);
+  }
+
+  private int countCurrent(ChainId chain) {
+    return (int)
+        batch.stream()
+            .limit(requireNonNull(ran.get(chain)))
+            .takeWhile(member -> !member.planner().isStale(chain))
+            .count();
+  }
+
+  private int countSettled() {
+    return ran.keySet().stream().mapToInt(this::countCurrent).min().orElseThrow();
+  }
+
+  /** All failed xTs leave together, so the rest runs again only once for them. */
+  private void removeFailed() {
+    var settled = countSettled();
+    var gone = new HashSet<XtId>();
+    var staying = new ArrayList<Member>();
+    for (var i = 0; i < batch.size(); i++) {
+      var member = batch.get(i);
+      var follows = !Collections.disjoint(gone, member.candidate().after());
+      if (follows || member.planner().isOverBudget() || (i < settled && hasFailed(member))) {
+        gone.add(member.candidate().id());
+        if (!follows) {
+          failed.add(member.candidate().id());
+        }
+        ran.replaceAll((_, count) -> Math.min(count, staying.size()));
+      } else {
+        staying.add(member);
+      }
+    }
+    batch.clear();
+    batch.addAll(staying);
+  }
+
+  private static boolean hasFailed(Member member) {
+    return member.planner().objection().isPresent()
+        || (!member.candidate().isScreened() && member.planner().hasTransactionWithoutMessage());
+  }
+
+  private boolean mustStop(int settled, Instant now) {
+    return rounds >= (now.isBefore(stopAt) ? ROUNDS : ROUNDS / 2) * ran.size()
+        || (waitsOnlyForTheTail(settled) && roundsOfTheTail >= ROUNDS_OF_THE_TAIL * ran.size());
+  }
+
+  private boolean waitsOnlyForTheTail(int settled) {
+    return settled < batch.size()
+        && batch.get(settled).candidate().isTail()
+        && !batch.getFirst().candidate().isTail();
+  }
+
+  /** The first xT always stays, so even the slowest machine finishes a plan. */
+  private void cutAt(int settled) {
+    if (waitsOnlyForTheTail(settled)) {
+      unsettled = Optional.of(batch.get(settled).candidate().id());
+    }
+    batch.subList(Math.max(1, settled), batch.size()).clear();
+  }
+
+  /** Returns the plan once there is no {@link #next} round; empty if no xT is left. */
+  public Optional<Bundle> bundle() {
+    var xts = new ArrayList<XtRequest>();
+    var messages = new ArrayList<List<MailboxMessage>>();
+    var bytes = 0L;
+    for (var member : batch) {
+      var own = member.planner().messages();
+      bytes += RequestLimits.sizeOf(member.candidate().xt());
+      bytes += own.stream().mapToLong(message -> HEADER_BYTES + message.size()).sum();
+      bytes += (long) DIGEST_BYTES * bases.size() * bases.size();
+      if (bytes > FULL_BYTES && !xts.isEmpty()) {
+        break;
+      }
+      xts.add(member.candidate().xt());
+      messages.add(own);
+    }
+    var hashes = new TreeMap<ChainId, Hash32>();
+    bases.forEach((chain, base) -> hashes.put(chain, base.hash()));
+    return xts.isEmpty() ? Optional.empty() : Optional.of(new Bundle(xts, messages, hashes));
+  }
+
+  /** Lists the xTs that need a screening. A neighbour may have made them fail. */
+  public List<XtId> failed() {
+    return List.copyOf(failed);
+  }
+
+  /** Returns the xT of the tail for which the others could wait no longer, if there was one. */
+  public Optional<XtId> unsettled() {
+    return unsettled;
+  }
+
+  /** Returns what each xT last wrote, which seeds its next plan. */
+  public Map<XtId, List<MailboxMessage>> seeds() {
+    var seeds = new LinkedHashMap<XtId, List<MailboxMessage>>();
+    all.forEach(member -> seeds.put(member.candidate().id(), member.planner().seeds()));
+    return seeds;
+  }
+
+  /** Counts the rounds that have been answered, on all rollups together. */
+  public int rounds() {
+    return rounds;
+  }
+}

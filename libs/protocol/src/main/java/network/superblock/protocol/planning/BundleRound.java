@@ -1,0 +1,42 @@
+package network.superblock.protocol.planning;
+
+import java.util.Collections;
+import java.util.List;
+import java.util.SortedSet;
+import java.util.TreeSet;
+import network.superblock.ethereum.Bytes;
+import network.superblock.ethereum.ChainId;
+import network.superblock.protocol.XtId;
+import network.superblock.protocol.mailbox.MailboxMessage;
+
+/**
+ * Asks a rollup's planning node to run {@code [draft][begin, leg]...} once. The answer is one
+ * {@link SimulatedLeg} for each of {@code legs}, without the transactions' return data and logs.
+ *
+ * @param draft the xTs that have committed for this block; their results do not matter
+ * @param legs the bundle's legs, in order. One that fails does not stop those behind it
+ */
+public record BundleRound(
+    ChainId chain, AnnouncedBlock block, List<SignedLeg> draft, List<SignedLeg> legs) {
+
+  /**
+   * One xT's part of the round.
+   *
+   * @param partners the xT's other rollups
+   * @param inbox the messages that {@code begin} delivers
+   */
+  public record SignedLeg(
+      XtId xt, SortedSet<ChainId> partners, List<MailboxMessage> inbox, List<Bytes> transactions) {
+
+    public SignedLeg {
+      partners = Collections.unmodifiableSortedSet(new TreeSet<>(partners));
+      inbox = List.copyOf(inbox);
+      transactions = List.copyOf(transactions);
+    }
+  }
+
+  public BundleRound {
+    draft = List.copyOf(draft);
+    legs = List.copyOf(legs);
+  }
+}

@@ -1,0 +1,104 @@
+package network.superblock.protocol.queue;
+
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Set;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import network.superblock.ethereum.ChainId;
+import network.superblock.protocol.message.TransactionRequest;
+import network.superblock.protocol.planning.AnnouncedBlock;
+import network.superblock.protocol.planning.Planner;
+import network.superblock.protocol.queue.PendingXt.Screening;
+import network.superblock.protocol.queue.PlannedRollup.NextBlock;
+
+/** Screens the xTs that need it, a few at a time. See docs/protocol.md, "Screening". */
+final class Screenings {
+
+  // A slow rollup holds the screenings of its own groups, and leaves the other rollups some.
+  private static final int PER_GROUP = 2;
+  private static final int PER_CHAIN = 4;
+  private static final int AT_A_TIME = 16;
+
+  private final XtWindow window;
+  private final PlannedRollups rollups;
+  private final DueWork work;
+  private final List<PlanningTask.Screen> running = new ArrayList<>();
+
+  Screenings(XtWindow window, PlannedRollups rollups, DueWork work) {
+    this.window = window;
+    this.rollups = rollups;
+    this.work = work;
+  }
+
+  /** Starts the screenings that are due, those of covered xTs first, and repetitions last. */
+  void start(Instant now) {
+    var needing =
+        window.byRank().stream()
+            .filter(
+                xt -> xt.screening == Screening.NEEDED && xt.isWaiting(now) && xt.after.isEmpty())
+            .sorted(
+                Comparator.comparing(PendingXt::isTail)
+                    .thenComparingInt(xt -> xt.unclearScreenings));
+    for (var xt : needing.toList()) {
+      if (!work.waitsFor(xt.screenAt, now) && hasRoomFor(xt.chains)) {
+        var blocks = rollups.nextBlocks(xt.chains, xt.screenAt, now);
+        if (!blocks.isEmpty()) {
+          start(xt, blocks);
+        }
+      }
+    }
+  }
+
+  private boolean hasRoomFor(Set<ChainId> chains) {
+    var groups = running.stream().map(it -> it.blocks().keySet()).toList();
+    return groups.size() < AT_A_TIME
+        && Collections.frequency(groups, chains) < PER_GROUP
+        && chains.stream()
+            .allMatch(
+                chain -> groups.stream().filter(it -> it.contains(chain)).count() < PER_CHAIN);
+  }
+
+  private void start(PendingXt xt, SortedMap<ChainId, NextBlock> next) {
+    var blocks = new TreeMap<ChainId, AnnouncedBlock>();
+    next.forEach((chain, it) -> blocks.put(chain, it.block()));
+    xt.chains.forEach(on -> xt.judgedAfter.putIfAbsent(on, rollups.get(on).lastCommitted()));
+    xt.screening = Screening.RUNNING;
+    var chains = xt.request().transactions().stream().map(TransactionRequest::chain).toList();
+    // A screening takes no seeds, so that its result depends on no neighbour.
+    running.add(new PlanningTask.Screen(xt.request(), new Planner(chains), blocks));
+    work.start(running.getLast());
+  }
+
+  void finished(PlanningTask.Screen task, Instant now) {
+    running.remove(task);
+    window.recall(task.xt().id()).ifPresent(xt -> judge(xt, task, now));
+  }
+
+  void failed(PlanningTask.Screen task, Instant now) {
+    running.remove(task);
+    window.recall(task.xt().id()).ifPresent(xt -> xt.screenLater(now, now));
+  }
+
+  private void judge(PendingXt xt, PlanningTask.Screen task, Instant now) {
+    var objection = task.planner().objection();
+    if (objection.isEmpty()) {
+      xt.passed(task.planner().messages());
+      return;
+    }
+    // The xT may need what a draft brings, and the draft may run otherwise in a round.
+    var lacksADraft =
+        task.blocks().entrySet().stream()
+            .filter(each -> !xt.isJudgedIn(each.getKey(), each.getValue().number()))
+            .map(each -> rollups.get(each.getKey()).askAt())
+            .max(Comparator.naturalOrder());
+    if (objection.get().mayRunAgain() || lacksADraft.isPresent() || xt.mayStart) {
+      xt.screenLater(lacksADraft.orElse(now), now);
+    } else {
+      window.abort(xt, objection.get(), now);
+    }
+  }
+}

@@ -1,0 +1,605 @@
+package network.superblock.protocol.queue;
+
+import static network.superblock.protocol.message.vote.VoteRefusal.Cause.BLOCK_FULL;
+import static network.superblock.protocol.message.vote.VoteRefusal.Cause.EXECUTION_FAILED;
+import static network.superblock.protocol.message.vote.VoteRefusal.Cause.RECOVERING;
+import static network.superblock.protocol.message.vote.VoteRefusal.Cause.STALE_PLAN;
+import static network.superblock.protocol.planning.ToyRollups.Kind.ASKING;
+import static network.superblock.protocol.planning.ToyRollups.Kind.COUNTING;
+import static network.superblock.protocol.planning.ToyRollups.Kind.FAILING;
+import static network.superblock.protocol.planning.ToyRollups.Kind.NEEDING_TO_BE_FIRST;
+import static network.superblock.protocol.planning.ToyRollups.Kind.RESTLESS;
+import static network.superblock.protocol.queue.SchedulerScene.B;
+import static network.superblock.protocol.queue.SchedulerScene.C;
+import static network.superblock.protocol.queue.SchedulerScene.GOOD;
+import static network.superblock.protocol.queue.SchedulerScene.NEWCOMER;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+import network.superblock.ethereum.ChainId;
+import network.superblock.ethereum.abi.AbiWord;
+import network.superblock.protocol.message.ProtocolMessage;
+import network.superblock.protocol.message.XtOffer;
+import network.superblock.protocol.message.XtWithdrawal;
+import network.superblock.protocol.message.vote.Decision.AbortReason;
+import network.superblock.protocol.planning.BundlePlanner;
+import network.superblock.protocol.planning.ToyRollups;
+import org.junit.jupiter.api.Test;
+
+/** The rules of docs/protocol.md, "Plans" and "Bundles". */
+class OfferSchedulerTest {
+
+  private final SchedulerScene scene = new SchedulerScene();
+
+  @Test
+  void offersNothingUntilTheHaltSwitchIsReadAndOpen() {
+    var xt = scene.submit(GOOD, ASKING);
+    for (var traffic : List.of(XtTraffic.NOT_READ_YET, XtTraffic.HALTED)) {
+      scene.traffic = traffic;
+      assertThat(scene.settle()).isEmpty();
+    }
+    scene.traffic = XtTraffic.OPEN;
+
+    assertThat(scene.offer().bundle().ids()).containsExactly(xt);
+    assertThat(scene.settle()).isEmpty();
+  }
+
+  @Test
+  void aHaltWithdrawsAnOfferOnceAndSoDoesANewLeader() {
+    var xt = scene.submit(GOOD, ASKING);
+    var offer = scene.offer();
+    var withdrawal = new XtWithdrawal(offer.slot(), xt);
+    scene.traffic = XtTraffic.HALTED;
+
+    scene.settle();
+    scene.settle();
+    assertThat(scene.written).containsExactly(offer, withdrawal);
+
+    scene.takeOver();
+    scene.settle();
+    assertThat(scene.written).containsExactly(offer, withdrawal, withdrawal);
+  }
+
+  @Test
+  void theOthersOfAWithdrawnOfferArePlannedAgainAtOnce() {
+    var gone = scene.submit(GOOD, ASKING);
+    var other = scene.submit(GOOD, ASKING);
+    var first = scene.offer();
+
+    scene.withdrawn.add(gone);
+
+    assertThat(scene.offer().bundle().ids()).containsExactly(other);
+    assertThat(scene.written.get(1)).isEqualTo(new XtWithdrawal(first.slot(), gone));
+  }
+
+  @Test
+  void offersAgainAfterAFailedWriteATakeoverASealAndASilence() {
+    scene.submit(GOOD, ASKING);
+    var offer = scene.offer();
+
+    scene.scheduler.writeFailed();
+    assertThat(scene.offer()).isEqualTo(offer);
+    scene.takeOver();
+    assertThat(scene.offer()).isEqualTo(offer);
+    scene.nextSlot();
+    assertThat(scene.offer().slot()).isEqualTo(offer.slot().next());
+    scene.pass(800);
+    scene.settle();
+    assertThat(scene.scheduler.wakeAt()).contains(scene.now.plusMillis(2_200));
+    scene.pass(2_200);
+    assertThat(scene.offer().bundle().ids()).isEqualTo(offer.bundle().ids());
+  }
+
+  @Test
+  void aPlanningNodeWithoutAnAnswerAbortsNothingAndOffersNothing() {
+    scene.submit(NEWCOMER, FAILING);
+    var good = scene.submit(GOOD, ASKING);
+    scene.withoutNode.add(B);
+
+    assertThat(scene.settle()).isEmpty();
+    assertThat(scene.aborted).isEmpty();
+
+    scene.withoutNode.clear();
+    scene.pass(250);
+    assertThat(scene.offer().bundle().ids()).containsExactly(good);
+  }
+
+  @Test
+  void aRollupThatIsDownHoldsNoPartner() {
+    scene.submit(GOOD, ASKING);
+    scene.down.add(B);
+    scene.settle();
+    scene.pass(2_000);
+    var other = scene.submit(GOOD, ASKING, 100_000, C);
+
+    assertThat(scene.offer().bundle().ids()).containsExactly(other);
+  }
+
+  @Test
+  void aPlanRunsBehindTheDraftButNotBehindThatOfASealedSlot() {
+    scene.submit(GOOD, COUNTING);
+    var first = scene.offer();
+    scene.commit(first);
+    scene.submit(GOOD, COUNTING);
+
+    var second = scene.offer();
+    assertThat(second.bundle().inboxOf(0, B).getFirst().data()).isEqualTo(AbiWord.of(2).bytes());
+    assertThat(second.bundle().bases()).isNotEqualTo(first.bundle().bases());
+    assertThat(second.earliest().sequence()).isEqualTo(first.earliest().sequence().next());
+
+    scene.commit(second);
+    scene.nextSlot();
+    scene.submit(GOOD, COUNTING);
+    assertThat(scene.settle()).isEmpty();
+    scene.nextBlock();
+    assertThat(scene.settle()).hasSize(1);
+  }
+
+  @Test
+  void aGroupThatComesTooLateWaitsForOneBlockAtMost() {
+    scene.pass(850);
+    scene.submit(GOOD, ASKING);
+
+    assertThat(scene.settle()).isEmpty();
+    assertThat(scene.scheduler.wakeAt()).contains(scene.now.plusMillis(150));
+
+    scene.pass(1_000);
+    assertThat(scene.settle()).hasSize(1);
+  }
+
+  @Test
+  void anXtWaitsForItsSignersEarlierOneInAnotherGroup() {
+    var first = scene.submit(NEWCOMER, ASKING, 100_000, C, 7);
+    var second = scene.submit(GOOD, ASKING, 100_000, B, 7);
+    var third = scene.submit(GOOD, ASKING, 100_000, B, 7);
+
+    var offer = scene.offer();
+    assertThat(offer.bundle().ids()).containsExactly(first);
+    scene.commit(offer);
+    assertThat(scene.offer().bundle().ids()).containsExactly(second, third);
+  }
+
+  @Test
+  void anXtThatLeavesAFreshPlanRunsAloneAndFirstInABlock() {
+    var suspect = scene.submit(GOOD, ASKING);
+    var other = scene.submit(GOOD, ASKING);
+    var first = scene.offer();
+    scene.refuse(first, EXECUTION_FAILED, suspect);
+
+    var alone = scene.offer();
+    assertThat(alone.bundle().ids()).containsExactly(suspect);
+
+    scene.refuse(alone, RECOVERING);
+    scene.nextBlock();
+    scene.withdrawn.add(suspect);
+    assertThat(scene.offer().bundle().ids()).containsExactly(other);
+  }
+
+  @Test
+  void aSuspectDoesNotRunBehindADraft() {
+    scene.submit(GOOD, ASKING);
+    scene.commit(scene.offer());
+    var suspect = scene.submit(NEWCOMER, ASKING);
+    scene.refuse(scene.offer(), EXECUTION_FAILED, suspect);
+    assertThat(scene.settle()).isEmpty();
+    var other = scene.submit(GOOD, ASKING);
+
+    var rest = scene.offer();
+    assertThat(rest.bundle().ids()).containsExactly(other);
+    scene.commit(rest);
+    assertThat(scene.settle()).isEmpty();
+
+    scene.nextBlock();
+    scene.nextSlot();
+    scene.submit(GOOD, ASKING);
+    assertThat(scene.offer().bundle().ids()).containsExactly(suspect);
+  }
+
+  @Test
+  void theThirdStalePlanMakesASuspect() {
+    var xt = scene.submit(GOOD, ASKING);
+    scene.submit(GOOD, ASKING);
+    for (var i = 0; i < 3; i++) {
+      var offer = scene.offer();
+      assertThat(offer.bundle().size()).isEqualTo(2);
+      scene.refuse(offer, STALE_PLAN, xt);
+      scene.nextBlock();
+    }
+
+    assertThat(scene.offer().bundle().ids()).containsExactly(xt);
+  }
+
+  @Test
+  void theAllowanceFollowsThePaceAndHalvesAfterALoss() {
+    IntStream.range(0, 100).forEach(_ -> scene.submit(GOOD, ASKING, 500_000, B));
+    var first = scene.offer();
+    assertThat(first.bundle().size()).isEqualTo(12);
+
+    scene.pass(400);
+    scene.commit(first);
+    scene.nextBlock();
+    var second = scene.offer();
+    assertThat(second.bundle().size()).isEqualTo(24);
+
+    scene.refuse(second, BLOCK_FULL);
+    assertThat(scene.settle()).as("it waits for the next block").isEmpty();
+    scene.nextBlock();
+    assertThat(scene.offer().bundle().size()).isEqualTo(12);
+  }
+
+  @Test
+  void lateCommitsShrinkABundleButDoNotMakeXtsRunAlone() {
+    IntStream.range(0, 200).forEach(_ -> scene.submit(GOOD, ASKING, 500_000, B));
+    for (var size : List.of(12, 10, 8, 7, 6, 5, 4, 3, 3, 3)) {
+      var offer = scene.offer();
+      assertThat(offer.bundle().size()).isEqualTo(size);
+      scene.pass(2_500);
+      scene.commit(offer);
+      scene.nextBlock();
+    }
+  }
+
+  @Test
+  void bundlesGrowAgainAfterALossHoweverSlowTheMachineIs() {
+    IntStream.range(0, 200).forEach(_ -> scene.submit(GOOD, ASKING, 500_000, B));
+    scene.timeOut(scene.offer());
+    var sizes = new ArrayList<Integer>();
+    for (var i = 0; i < 14; i++) {
+      scene.nextBlock();
+      var offer = scene.offer();
+      sizes.add(offer.bundle().size());
+      scene.pass(990);
+      scene.commit(offer);
+    }
+
+    assertThat(sizes).isSorted().startsWith(6).endsWith(12);
+  }
+
+  @Test
+  void aSlowGroupWaitsForTheNextBlockIfItsLastTurnWouldNotFit() {
+    scene.submit(GOOD, ASKING);
+    var first = scene.offer();
+    scene.pass(800);
+    scene.commit(first);
+    scene.nextBlock();
+    scene.pass(500);
+    scene.submit(GOOD, ASKING);
+
+    assertThat(scene.settle()).isEmpty();
+    scene.nextBlock();
+    assertThat(scene.settle()).hasSize(1);
+  }
+
+  @Test
+  void theXtsBeforeABlamedOneAreOfferedWithoutThoseBehindIt() {
+    var before = scene.submit(GOOD, ASKING);
+    var blamed = scene.submit(GOOD, ASKING);
+    scene.submit(GOOD, ASKING);
+    scene.refuse(scene.offer(), EXECUTION_FAILED, blamed);
+
+    assertThat(scene.offer().bundle().ids()).containsExactly(before);
+  }
+
+  @Test
+  void aTrustedXtThatIsBlamedBehindADraftOnlyWaitsForTheNextBlock() {
+    scene.submit(GOOD, ASKING);
+    scene.commit(scene.offer());
+    var blamed = scene.submit(GOOD, ASKING);
+    scene.refuse(scene.offer(), EXECUTION_FAILED, blamed);
+    assertThat(scene.settle()).isEmpty();
+
+    var other = scene.submit(GOOD, ASKING);
+    scene.nextBlock();
+    assertThat(scene.offer().bundle().ids()).containsExactly(blamed, other);
+  }
+
+  @Test
+  void trustedXtsLeaveAQuarterToTheTail() {
+    var tail = Stream.generate(() -> scene.submit(NEWCOMER, ASKING, 500_000, B)).limit(8).toList();
+    scene.pass(850);
+    scene.settle();
+    IntStream.range(0, 50).forEach(_ -> scene.submit(GOOD, ASKING, 500_000, B));
+    scene.nextBlock();
+
+    assertThat(scene.offer().bundle().ids()).hasSize(12).endsWith(tail.get(1), tail.get(2));
+  }
+
+  @Test
+  void anOfferThatNeverStartsGetsNoMoreTimeFromANewSlot() {
+    scene.submit(GOOD, ASKING, 100_000, B);
+    scene.offer();
+    var other = scene.submit(GOOD, ASKING, 100_000, SchedulerScene.C);
+    scene.pass(2_000);
+    scene.nextSlot();
+    scene.offer();
+    scene.pass(1_000);
+
+    assertThat(scene.offer().bundle().ids()).containsExactly(other);
+  }
+
+  @Test
+  void aBundleThatIsRefusedForGoodWithoutBlameIsHalved() {
+    IntStream.range(0, 4).forEach(_ -> scene.submit(GOOD, ASKING, 500_000, B));
+    scene.refuse(scene.offer(), EXECUTION_FAILED);
+    scene.nextBlock();
+
+    assertThat(scene.offer().bundle().size()).isEqualTo(2);
+  }
+
+  @Test
+  void plansThatMissTheirBlockMakeNoSuspect() {
+    scene.submit(GOOD, ASKING);
+    scene.submit(GOOD, ASKING);
+    for (var i = 0; i < 4; i++) {
+      var late = scene.offer();
+      scene.pass(1_100);
+      scene.refuse(late, STALE_PLAN, late.bundle().firstId());
+      scene.nextBlock();
+      scene.submit(GOOD, ASKING);
+      var small = scene.offer();
+      assertThat(small.bundle().size()).as("no xT runs alone").isGreaterThan(1);
+      scene.refuse(small, RECOVERING);
+      scene.nextBlock();
+    }
+  }
+
+  @Test
+  void theHeaviestXtOfALateBundleGoesToTheTail() {
+    var heavy = scene.submit(GOOD, ASKING, 200_000, B);
+    var light = scene.submit(GOOD, ASKING);
+    var late = scene.offer();
+    scene.pass(1_100);
+    scene.refuse(late, STALE_PLAN, light);
+
+    assertThat(scene.offer().bundle().ids()).containsExactly(light, heavy);
+  }
+
+  @Test
+  void aPlanThatEndsTooLateIsGivenUpButNotTwiceInARow() {
+    scene.submit(GOOD, ASKING);
+    scene.timeOfAPlan = Duration.ofMillis(850);
+    assertThat(scene.settle()).isEmpty();
+
+    scene.nextBlock();
+    assertThat(scene.settle()).hasSize(1);
+  }
+
+  @Test
+  void onlyTheFirstBundleOfABlockNeedsThePlanningNodesAndOnlyWhileItsRollupsVote() {
+    scene.submit(GOOD, ASKING);
+    scene.scheduler.refill(scene.traffic, scene.now);
+    scene.scheduler.advance(scene.now);
+    assertThat(scene.scheduler.neededNodes()).as("the announcements").hasSize(2);
+    var first = scene.offer();
+    assertThat(scene.scheduler.neededNodes()).isEqualTo(first.bundle().chains());
+
+    scene.commit(first);
+    scene.submit(GOOD, ASKING);
+    var behindTheDraft = scene.offer();
+    assertThat(scene.scheduler.neededNodes()).isEmpty();
+
+    scene.commit(behindTheDraft);
+    scene.nextBlock();
+    scene.submit(GOOD, ASKING);
+    scene.offer();
+    scene.pass(800);
+    scene.settle();
+    assertThat(scene.scheduler.neededNodes()).isEmpty();
+  }
+
+  @Test
+  void aGroupThatIsBehindNeedsThePlanningNodesUntilItHasCaughtUp() {
+    IntStream.range(0, 13).forEach(_ -> scene.submit(GOOD, ASKING, 500_000, B));
+    var full = scene.offer();
+    scene.pass(790);
+    scene.commit(full);
+    assertThat(scene.settle()).isEmpty();
+    assertThat(scene.scheduler.neededNodes()).isEqualTo(full.bundle().chains());
+
+    scene.nextBlock();
+    scene.commit(scene.offer());
+    scene.settle();
+    assertThat(scene.scheduler.neededNodes()).isEmpty();
+  }
+
+  @Test
+  void aRollupThatStaysAwayDoesNotKeepUsersOffItsPartnersPlanningNode() {
+    scene.submit(GOOD, ASKING);
+    scene.timeOut(scene.offer());
+    scene.down.add(B);
+    scene.settle();
+    assertThat(scene.scheduler.neededNodes()).contains(SchedulerScene.A);
+
+    scene.pass(3_000);
+    scene.settle();
+    assertThat(scene.scheduler.neededNodes()).isEmpty();
+  }
+
+  @Test
+  void aSmallBundleThatLeavesTimeLetsTheNextOneGrowQuickly() {
+    scene.submit(GOOD, ASKING, 500_000, B);
+    scene.timeOut(scene.offer());
+    IntStream.range(0, 20).forEach(_ -> scene.submit(GOOD, ASKING, 500_000, B));
+    var small = scene.offer();
+    scene.pass(500);
+    scene.commit(small);
+    scene.nextBlock();
+
+    assertThat(scene.offer().bundle().size()).isGreaterThanOrEqualTo(small.bundle().size() + 4);
+  }
+
+  @Test
+  void planningNodesThatLagMoreThanABlockStillGetPlans() {
+    var xt = scene.submit(NEWCOMER, ASKING);
+    var offers = new ArrayList<ProtocolMessage>();
+    var asked = new ArrayDeque<Map.Entry<ChainId, Instant>>();
+    for (var step = 0; step < 20 && offers.isEmpty(); step++) {
+      scene.scheduler.refill(scene.traffic, scene.now);
+      offers.addAll(scene.scheduler.advance(scene.now));
+      for (var task : scene.scheduler.takeTasks()) {
+        if (task instanceof PlanningTask.Announce(var chain)) {
+          asked.add(Map.entry(chain, scene.now));
+        } else {
+          scene.run(task);
+        }
+      }
+      scene.pass(1_100);
+      // The two rollups never answer at the same time.
+      var first = asked.poll();
+      if (first != null) {
+        var block = ToyRollups.blockAt(first.getValue());
+        scene.scheduler.announced(first.getKey(), block, first.getValue(), scene.now);
+      }
+    }
+
+    assertThat(offers).map(it -> ((XtOffer) it).bundle().ids()).containsExactly(List.of(xt));
+  }
+
+  @Test
+  void aCoveredXtDoesNotOvertakeItsSignersNewcomer() {
+    var first = scene.submit(NEWCOMER, ASKING, 100_000, B, 7);
+    scene.prepared.add(first);
+    scene.submit(GOOD, ASKING, 100_000, B, 7);
+    var other = scene.submit(GOOD, ASKING);
+
+    assertThat(scene.offer().bundle().ids()).containsExactly(other, first);
+  }
+
+  @Test
+  void anXtLeavesAPlanWithItsSignersEarlierOne() {
+    var other = scene.submit(GOOD, ASKING);
+    scene.submit(GOOD, NEEDING_TO_BE_FIRST, 100_000, B, 7);
+    scene.submit(GOOD, ASKING, 100_000, B, 7);
+
+    assertThat(scene.offer().bundle().ids()).containsExactly(other);
+  }
+
+  @Test
+  void anXtWhoseDeadlineComesBeforeTheNextBlockIsNotPlanned() {
+    var other = scene.submit(GOOD, ASKING);
+    scene.lifetime = Duration.ofMillis(900);
+    scene.submit(GOOD, ASKING);
+
+    assertThat(scene.offer().bundle().ids()).containsExactly(other);
+  }
+
+  @Test
+  void behindADraftEvenTheFirstXtMustFitTheAllowance() {
+    scene.submit(GOOD, ASKING);
+    var first = scene.offer();
+    scene.pass(100);
+    scene.commit(first);
+    var heavy = scene.submit(GOOD, ASKING, 8_000_000, B);
+    assertThat(scene.settle()).isEmpty();
+
+    scene.nextBlock();
+    assertThat(scene.offer().bundle().ids()).containsExactly(heavy);
+  }
+
+  @Test
+  void aPlanStartsFromTheMessagesOfTheLastOne() {
+    scene.submit(GOOD, ASKING);
+    scene.refuse(scene.offer(), RECOVERING);
+    scene.nextBlock();
+    scene.offer();
+
+    assertThat(scene.plans).map(BundlePlanner::rounds).containsExactly(3, 2);
+  }
+
+  @Test
+  void aLoneXtMissesWithEachStalePlan() {
+    var xt = scene.submit(GOOD, ASKING);
+    for (var i = 0; i < 3; i++) {
+      scene.refuse(scene.offer(), STALE_PLAN);
+      scene.nextBlock();
+    }
+    scene.submit(GOOD, ASKING);
+
+    assertThat(scene.offer().bundle().ids()).containsExactly(xt);
+  }
+
+  @Test
+  void aTailThatKeepsHoldingUpBatchesRunsAlone() {
+    scene.submit(GOOD, ASKING);
+    var restless = scene.submit(NEWCOMER, RESTLESS);
+    scene.prepared.add(restless);
+    for (var i = 0; i < 3; i++) {
+      scene.abort(scene.offer(), new AbortReason.LeaderChanged());
+    }
+
+    scene.settle();
+
+    assertThat(scene.plans.get(3).seeds()).containsOnlyKeys(restless);
+  }
+
+  @Test
+  void aStalePlanMakesTheQueueAskTheRollupAgain() {
+    var blamed = scene.submit(GOOD, ASKING);
+    scene.submit(GOOD, ASKING);
+    scene.refuse(scene.offer(), STALE_PLAN, blamed);
+
+    assertThat(scene.nextTasks()).containsExactly(new PlanningTask.Announce(B));
+    assertThat(scene.nextTasks()).as("one question at a time").isEmpty();
+  }
+
+  @Test
+  void aBlocksDraftHoldsOnlyTheCommitsForThatBlock() {
+    for (var block = 0; block < 2; block++) {
+      scene.nextBlock();
+      for (var count = 1; count <= 3; count++) {
+        scene.submit(GOOD, COUNTING);
+        var offer = scene.offer();
+        assertThat(offer.bundle().inboxOf(0, B).getFirst().data())
+            .isEqualTo(AbiWord.of(count).bytes());
+        scene.commit(offer);
+      }
+    }
+  }
+
+  @Test
+  void neitherARecoveringRollupNorANewLeaderShrinksABundle() {
+    IntStream.range(0, 20).forEach(_ -> scene.submit(GOOD, ASKING, 500_000, B));
+    var first = scene.offer();
+    scene.abort(first, new AbortReason.LeaderChanged());
+    scene.refuse(scene.offer(), RECOVERING);
+    scene.nextBlock();
+
+    assertThat(scene.offer().bundle().ids()).isEqualTo(first.bundle().ids());
+  }
+
+  @Test
+  void aWithdrawalIsWrittenAgainAfterAFailedWrite() {
+    var xt = scene.submit(GOOD, ASKING);
+    var offer = scene.offer();
+    scene.withdrawn.add(xt);
+    scene.settle();
+
+    scene.scheduler.writeFailed();
+    scene.settle();
+
+    var withdrawal = new XtWithdrawal(offer.slot(), xt);
+    assertThat(scene.written).containsExactly(offer, withdrawal, withdrawal);
+  }
+
+  @Test
+  void newcomersFillOnlyTheirOwnPlacesInTheWindowAndAWithdrawnOneFreesItsPlace() {
+    scene.down.add(B);
+    var newcomers = Stream.generate(() -> scene.submit(NEWCOMER, ASKING)).limit(300).toList();
+    scene.settle();
+    var covered = scene.submit(GOOD, ASKING);
+    scene.settle();
+    assertThat(scene.marked).hasSize(257).contains(covered);
+
+    scene.withdrawn.add(newcomers.getFirst());
+    scene.settle();
+    scene.settle();
+    assertThat(scene.marked).hasSize(258);
+  }
+}

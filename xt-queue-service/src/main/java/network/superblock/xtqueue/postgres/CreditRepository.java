@@ -1,0 +1,51 @@
+package network.superblock.xtqueue.postgres;
+
+import network.superblock.protocol.queue.Credit;
+import network.superblock.protocol.queue.CreditBook;
+import network.superblock.service.postgres.JsonRows;
+import org.springframework.data.r2dbc.repository.Query;
+import org.springframework.data.repository.Repository;
+import reactor.core.publisher.Flux;
+import reactor.core.publisher.Mono;
+
+/** Reads and writes the signers' credits, and the stakes of xTs. */
+interface CreditRepository extends Repository<XtRow, Long> {
+
+  String SAVE =
+      """
+      INSERT INTO credit SELECT * FROM jsonb_populate_recordset(NULL::credit, :credits)
+      ON CONFLICT (signer, chains) DO UPDATE SET
+        gas = excluded.gas, updated_at = excluded.updated_at
+      """;
+
+  /** A signer's credit for one set of rollups, and how many xTs it has waiting in all. */
+  record SignerRow(CreditBook.Key key, Credit credit, int waiting) {}
+
+  @Query(
+      """
+      SELECT id, signers, chains, gas_limits, stake, resent,
+        (SELECT coalesce(sum(gas_used), 0)::bigint FROM leg_result WHERE xt = seq) AS gas_used
+      FROM xt
+      """
+          + QueueRepository.WITH_IDS)
+  Flux<CreditBook.SignedXt> signed(JsonRows ids);
+
+  @Query(
+      """
+      SELECT i.*,
+        coalesce((SELECT gas FROM credit WHERE signer = i.signer AND chains = i.chains), 0) AS gas,
+        coalesce((SELECT waiting FROM signer WHERE signer = i.signer), 0) AS waiting
+      FROM jsonb_to_recordset(:keys) AS i(signer bytea, chains bigint[])
+      """)
+  Flux<SignerRow> signers(JsonRows keys);
+
+  @Query(
+      """
+      WITH staked AS (
+        UPDATE xt x SET stake = i.stake
+        FROM jsonb_to_recordset(:stakes) AS i(id bytea, stake bigint) WHERE x.id = i.id
+      )
+      """
+          + SAVE)
+  Mono<Void> save(JsonRows credits, JsonRows stakes);
+}

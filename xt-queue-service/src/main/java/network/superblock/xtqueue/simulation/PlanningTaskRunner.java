@@ -1,0 +1,163 @@
+package network.superblock.xtqueue.simulation;
+
+import static java.util.Objects.requireNonNull;
+
+import java.time.Duration;
+import java.time.Instant;
+import java.time.InstantSource;
+import java.util.Optional;
+import java.util.concurrent.ThreadFactory;
+import java.util.function.Consumer;
+import network.superblock.ethereum.ChainId;
+import network.superblock.protocol.planning.AnnouncedBlock;
+import network.superblock.protocol.planning.BundlePlanner;
+import network.superblock.protocol.queue.PlanningTask;
+import network.superblock.service.lifecycle.Failures;
+import network.superblock.service.simulation.SimulateLegRequest;
+import network.superblock.xtqueue.QueueMeters;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+import org.springframework.stereotype.Component;
+import reactor.core.publisher.Mono;
+
+/**
+ * Runs the tasks of the queue's leader, each on a virtual thread and within a time limit. Only that
+ * thread uses the task's planner, so no late answer can change it after the task has ended.
+ */
+@Component
+public final class PlanningTaskRunner {
+
+  private static final Logger log = LoggerFactory.getLogger(PlanningTaskRunner.class);
+
+  /** Says how a task has ended. */
+  public sealed interface Result {
+    PlanningTask task();
+  }
+
+  /** The sequencer named its next block at {@code answeredAt}, and the planning node is ready. */
+  public record Announced(PlanningTask.Announce task, AnnouncedBlock block, Instant answeredAt)
+      implements Result {}
+
+  /** The task's planner has no next round. */
+  public record Finished(PlanningTask task) implements Result {}
+
+  /** The task got no definite answer from the {@code culprit}. There is none for our own fault. */
+  public record Failed(PlanningTask task, Optional<ChainId> culprit) implements Result {}
+
+  private static final class UnansweredException extends RuntimeException {
+
+    private final transient ChainId chain;
+
+    UnansweredException(ChainId chain, Throwable cause) {
+      super("chain " + chain + " has not answered", cause);
+      this.chain = chain;
+    }
+  }
+
+  private final ThreadFactory threads = Thread.ofVirtual().name("planning").factory();
+  private final PlanningNodes nodes;
+  private final QueueMeters meters;
+  private final InstantSource clock;
+  private final XtSimulator.Timeouts timeouts;
+
+  PlanningTaskRunner(
+      PlanningNodes nodes,
+      QueueMeters meters,
+      InstantSource clock,
+      Optional<XtSimulator.Timeouts> timeouts) {
+    this.nodes = nodes;
+    this.meters = meters;
+    this.clock = clock;
+    this.timeouts = timeouts.orElse(XtSimulator.Timeouts.DEFAULT);
+  }
+
+  /** Starts a task, and gives exactly one result to {@code ended} on the task's thread. */
+  public void start(PlanningTask task, Consumer<Result> ended) {
+    threads.newThread(() -> ended.accept(measured(task))).start();
+  }
+
+  private Result measured(PlanningTask task) {
+    var start = System.nanoTime();
+    var result = run(task, start);
+    var isFinished = result instanceof Finished;
+    switch (task) {
+      case PlanningTask.Announce _ -> {}
+      case PlanningTask.Plan _ -> meters.planned(since(start), isFinished);
+      case PlanningTask.Screen _ when !isFinished -> meters.screened("unanswered");
+      case PlanningTask.Screen screen ->
+          meters.screened(screen.planner().objection().isEmpty() ? "passed" : "failed");
+    }
+    return result;
+  }
+
+  private Result run(PlanningTask task, long start) {
+    try {
+      return switch (task) {
+        case PlanningTask.Announce announce -> announce(announce);
+        case PlanningTask.Plan(var planner) -> {
+          plan(planner, start);
+          yield new Finished(task);
+        }
+        case PlanningTask.Screen screen -> {
+          screen(screen, start);
+          yield new Finished(task);
+        }
+      };
+    } catch (UnansweredException e) {
+      log.debug("a planning task has failed: {}", Failures.describe(e));
+      return new Failed(task, Optional.of(e.chain));
+    } catch (RuntimeException e) {
+      log.error("a planning task has failed", e);
+      return new Failed(task, Optional.empty());
+    }
+  }
+
+  /** The sequencer and the planning node each have the time of one call. */
+  private Result announce(PlanningTask.Announce task) {
+    var chain = task.chain();
+    var announced =
+        nodes
+            .announcement(chain, Requester.PLANNER)
+            .map(block -> new Announced(task, block, clock.instant()))
+            .delayUntil(it -> nodes.awaitParent(chain, it.block(), Requester.PLANNER));
+    return await(chain, announced, timeouts.simulation());
+  }
+
+  /** A plan holds its rollups, so it gets only half the time of a simulation. */
+  private void plan(BundlePlanner planner, long start) {
+    var limit = timeouts.simulation().dividedBy(2);
+    for (var next = planner.next(clock.instant());
+        next.isPresent();
+        next = planner.next(clock.instant())) {
+      var round = next.get();
+      var askedAt = clock.instant();
+      var answer = await(round.chain(), nodes.run(round), limit.minus(since(start)));
+      meters.roundRan(
+          round.chain(), answer.isPresent(), Duration.between(askedAt, clock.instant()));
+      answer.ifPresentOrElse(legs -> planner.answered(round, legs), () -> planner.refused(round));
+    }
+  }
+
+  private void screen(PlanningTask.Screen task, long start) {
+    var planner = task.planner();
+    for (var next = planner.next(); next.isPresent(); next = planner.next()) {
+      var round = next.get();
+      var chain = round.chain();
+      var block = requireNonNull(task.blocks().get(chain));
+      var question = SimulateLegRequest.signed(round, block, task.xt().transactionsOn(chain));
+      var call = Mono.defer(() -> nodes.run(question, Requester.QUEUE));
+      planner.answered(round, await(chain, call, timeouts.simulation().minus(since(start))));
+    }
+  }
+
+  private static <T> T await(ChainId chain, Mono<T> call, Duration left) {
+    return requireNonNull(
+        call.timeout(left.isNegative() ? Duration.ZERO : left)
+            .onErrorMap(failure -> new UnansweredException(chain, failure))
+            .block());
+  }
+
+  private static Duration since(long start) {
+    return Duration.ofNanos(System.nanoTime() - start);
+  }
+}
