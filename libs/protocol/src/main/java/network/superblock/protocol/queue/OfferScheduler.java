@@ -263,7 +263,7 @@ public final class OfferScheduler {
         messages.add(new XtWithdrawal(slot.slot(), xt.id));
         if (turns.get(xt.chains) instanceof Offered(var turn, var offer, _) && holds(offer, xt)) {
           turns.remove(xt.chains);
-          order.group(xt.chains).chargeTailFor(List.of(xt), turn, now);
+          order.group(xt.chains).chargeCulprits(List.of(xt), turn, now);
         }
       }
     }
@@ -323,7 +323,7 @@ public final class OfferScheduler {
     var gone = xts.stream().filter(xt -> !xt.isWaiting(now)).toList();
     if (traffic != XtTraffic.OPEN || xts.size() < bundle.size() || !gone.isEmpty()) {
       turns.remove(chains);
-      order.group(chains).chargeTailFor(gone, turn, now);
+      order.group(chains).chargeCulprits(gone, turn, now);
       return Optional.empty();
     }
     for (var xt : xts) {

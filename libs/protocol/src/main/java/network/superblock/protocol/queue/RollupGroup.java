@@ -226,9 +226,22 @@ final class RollupGroup {
   }
 
   /** Charges the tail for a wasted turn, if one of the possible culprits stands there. */
-  void chargeTailFor(List<PendingXt> culprits, Turn turn, Instant now) {
-    if (culprits.stream().anyMatch(PendingXt::isTail)) {
+  private void chargeTailFor(List<PendingXt> xts, Turn turn, Instant now) {
+    if (xts.stream().anyMatch(PendingXt::isTail)) {
       backOff.chargeTail(chains, turn.wasteAt(now), now);
+    }
+  }
+
+  /**
+   * Charges a wasted turn to the xTs that have spoiled it, by failing or by leaving. The tail pays
+   * for covered culprits too, or an attacker would get both parties' shares.
+   */
+  void chargeCulprits(List<PendingXt> culprits, Turn turn, Instant now) {
+    if (!culprits.isEmpty()) {
+      backOff.chargeTail(chains, turn.wasteAt(now), now);
+    }
+    if (!culprits.stream().allMatch(PendingXt::isTail)) {
+      backOff.charge(new BackOff.Covered(chains), turn.wasteAt(now), now);
     }
   }
 
@@ -262,12 +275,10 @@ final class RollupGroup {
         xts.stream()
             .filter(xt -> !isLate && (isLoneAndStale || abort.blamed().contains(xt.id)))
             .toList();
-    // The tail pays for covered culprits too, or an attacker would get both parties' shares.
-    if (!blamed.isEmpty() || xts.stream().anyMatch(PendingXt::isTail)) {
-      backOff.chargeTail(chains, turn.wasteAt(now), now);
-    }
-    if (blamed.stream().anyMatch(xt -> !xt.isTail())) {
-      backOff.charge(new BackOff.Covered(chains), turn.wasteAt(now), now);
+    if (blamed.isEmpty()) {
+      chargeTailFor(xts, turn, now);
+    } else {
+      chargeCulprits(blamed, turn, now);
     }
     if (blamed.stream().noneMatch(PendingXt::isTail)) {
       voters.forEach(on -> backOff.charge(new BackOff.Rollups(Set.of(on)), turn.wasteAt(now), now));

@@ -167,6 +167,32 @@ class WasteTest {
   }
 
   @Test
+  void keysWithLittleCreditWithdrawOnlyAFewBundlesOfThoseWithMore() {
+    scene.submit(GOOD, ASKING);
+    var commits = 0;
+    for (var block = 0; block < 120; block++) {
+      scene.creditOfCovered = 5_000;
+      var hostile = scene.submit(GOOD, ASKING, 25_000, B);
+      scene.creditOfCovered = 1_000_000;
+      for (var offer : scene.settle()) {
+        scene.pass(900);
+        if (offer.bundle().ids().contains(hostile)) {
+          scene.withdrawn.add(hostile);
+          scene.nextTasks().forEach(scene::run);
+        } else {
+          scene.commit(offer);
+          scene.submit(GOOD, ASKING);
+          commits++;
+        }
+      }
+      scene.withdrawn.add(hostile);
+      scene.nextBlock();
+    }
+
+    assertThat(commits).as("blocks with a commit, of 120").isGreaterThan(80);
+  }
+
+  @Test
   void aTailPausesWhosePlansEndTooLate() {
     scene.submit(NEWCOMER, ASKING);
     scene.timeOfAPlan = Duration.ofMillis(1_900);
