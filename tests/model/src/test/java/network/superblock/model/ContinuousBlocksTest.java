@@ -15,7 +15,7 @@ import org.junit.jupiter.params.provider.CsvSource;
  * Every history that the bounds allow keeps the invariants of docs/protocol.md. If one of its rules
  * is left out TLC finds a history that breaks them, so its silence means something.
  */
-@Tag("acceptance")
+@Tag("nightly")
 @Timeout(value = 15, unit = TimeUnit.MINUTES)
 class ContinuousBlocksTest {
 

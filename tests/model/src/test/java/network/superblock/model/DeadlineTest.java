@@ -11,7 +11,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /** Checks the model of an xT's deadline. */
-@Tag("acceptance")
+@Tag("nightly")
 @Timeout(300)
 class DeadlineTest {
 

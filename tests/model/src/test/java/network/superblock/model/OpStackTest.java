@@ -11,12 +11,12 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /** Checks the rules for OP Stack rollups, and shows for each rule what goes wrong without it. */
+@Tag("nightly")
 @Timeout(1800)
 class OpStackTest {
 
   @TempDir private Path directory = Path.of("");
 
-  @Tag("acceptance")
   @ParameterizedTest(name = "{0}")
   @CsvSource({
     "op-doubt, OpRollup, Hold EndOfHold EndOfDoubt Recover Bypass GiveUp",
@@ -33,7 +33,6 @@ class OpStackTest {
     assertThat(actions.split(" ")).allMatch(action -> result.taken(action) > 0);
   }
 
-  @Tag("acceptance")
   @ParameterizedTest(name = "{0}")
   @CsvSource({
     "the block is not held, op-doubt, HoldingBreaksNothing",
@@ -49,7 +48,6 @@ class OpStackTest {
     assertThat(result.violated()).hasValue(property);
   }
 
-  @Tag("nightly")
   @ParameterizedTest(name = "{0}")
   @CsvSource({
     "a reset suspends no pair",
@@ -63,7 +61,6 @@ class OpStackTest {
     assertThat(result.violated()).hasValue("RootsAgree");
   }
 
-  @Tag("nightly")
   @ParameterizedTest(name = "{0}")
   @CsvSource({
     "a block must hold what was committed on its parent, op-doubt, MaxXts = 1, FollowsOpNode",
@@ -81,7 +78,6 @@ class OpStackTest {
     assertThat(result.violated()).hasValue(property);
   }
 
-  @Tag("acceptance")
   @ParameterizedTest(name = "{0}")
   @CsvSource({
     "a vote leaves the note closed, NoRestartBreaks",
@@ -96,7 +92,6 @@ class OpStackTest {
     assertThat(result.violated()).hasValue(property);
   }
 
-  @Tag("nightly")
   @ParameterizedTest(name = "{0}")
   @CsvSource({
     "the answer closes the note, NoRestartBreaks",
@@ -114,7 +109,6 @@ class OpStackTest {
   }
 
   /** docs/protocol.md lists this event under "What can still break an xT". */
-  @Tag("nightly")
   @Test
   void greedyUsersWinIfAMemberLosesTheLeadWithTwoBlocksInARow() {
     var result = new Tlc(directory, "OpRestarts").check("op-restarts", "none", "MaxDropped = 2");

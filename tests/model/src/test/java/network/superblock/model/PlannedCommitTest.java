@@ -11,12 +11,12 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /** Checks the models of planned messages. The services do not run this design yet. */
+@Tag("nightly")
 @Timeout(300)
 class PlannedCommitTest {
 
   @TempDir private Path directory = Path.of("");
 
-  @Tag("acceptance")
   @ParameterizedTest(name = "{0}")
   @CsvSource({
     "PlannedMessages, Find Vote Commit",
@@ -31,7 +31,6 @@ class PlannedCommitTest {
     assertThat(actions.split(" ")).allMatch(action -> result.taken(action) > 0);
   }
 
-  @Tag("nightly")
   @ParameterizedTest(name = "{0}: {1}")
   @CsvSource({
     "PlannedMessages, MaxSteps = 2",
@@ -46,7 +45,6 @@ class PlannedCommitTest {
     assertThat(result.isComplete()).as(result.output()).isTrue();
   }
 
-  @Tag("acceptance")
   @ParameterizedTest(name = "{0}")
   @CsvSource({
     "a message may come from a chain outside the xT, NothingForgedRuns",
@@ -56,7 +54,6 @@ class PlannedCommitTest {
     assertThat(check("PlannedMessages", fault).violated()).hasValue(property);
   }
 
-  @Tag("nightly")
   @ParameterizedTest(name = "{0}")
   @CsvSource({
     "a message may come from its receiver, NothingForgedRuns",
@@ -73,7 +70,6 @@ class PlannedCommitTest {
     everyCheckOfAPlanIsNeeded(fault, property);
   }
 
-  @Tag("nightly")
   @ParameterizedTest(name = "{0}")
   @CsvSource({
     "a sequencer trusts the plan, MaxErrors = 0, OwnDecision",
@@ -92,7 +88,6 @@ class PlannedCommitTest {
     assertThat(check("PlannedBundles", fault, bound).violated()).hasValue(property);
   }
 
-  @Tag("nightly")
   @ParameterizedTest(name = "{0}")
   @CsvSource({
     "an xT reserves no credit, WasteIsPaid",
@@ -107,7 +102,6 @@ class PlannedCommitTest {
   }
 
   /** The last row shows that an attacker wastes a whole bundle for each small xT that it pays. */
-  @Tag("nightly")
   @ParameterizedTest(name = "{0}: {3}")
   @CsvSource({
     "PlannedMessages, a leg looks at its answer before it asks, MaxSteps = 0, WrittenBeforeRead",

@@ -10,7 +10,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
-@Tag("acceptance")
+@Tag("nightly")
 @Timeout(400)
 class FixturesTest {
 

@@ -37,6 +37,7 @@ import network.superblock.protocol.message.SlotRecord.StartSc;
 import network.superblock.testkit.RecordedMetrics;
 import network.superblock.testkit.RunningService;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
@@ -76,6 +77,7 @@ class LostRecordsTest {
 
   /** The publisher may write once before it notices, and that may be a StartSC. */
   @Test
+  @Tag("nightly")
   void aTopicThatCameBackAtOnceIsRebuilt(@TempDir Path old) {
     var heads = loseRecords(old, Duration.ZERO);
     var xt = submitInVain();

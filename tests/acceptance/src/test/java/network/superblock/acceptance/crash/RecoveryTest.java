@@ -8,6 +8,7 @@ import network.superblock.acceptance.BlockCount;
 import network.superblock.acceptance.WholeNetwork;
 import network.superblock.acceptance.browser.Browser;
 import network.superblock.embedded.ServerProcess;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
@@ -22,6 +23,7 @@ class RecoveryTest {
   }
 
   @Test
+  @Tag("nightly")
   void theConsoleShowsAKilledServiceAndItsReturn() {
     var blocks = network.countBlocks(A, B);
     try (var browser = Browser.start()) {

@@ -16,6 +16,7 @@ import network.superblock.client.RelayerApi;
 import network.superblock.devnet.chain.DevKey;
 import network.superblock.devnet.setup.Accounts;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -45,8 +46,15 @@ class RelayerCrashTest {
     network.disarm();
   }
 
+  @Test
+  void anOrderThatWasNotStoredRunsOnce() {
+    anOrderRunsOnce("relayer.xt-signed");
+  }
+
+  /** In the second tier, the greedy user's test kills the relayer at these two points. */
   @ParameterizedTest
-  @ValueSource(strings = {"relayer.xt-signed", "relayer.xt-stored", "relayer.xt-submitted"})
+  @Tag("nightly")
+  @ValueSource(strings = {"relayer.xt-stored", "relayer.xt-submitted"})
   void anOrderRunsOnce(String point) {
     var order = token.order(user, 0, 10, 10);
     killAt(point, order);

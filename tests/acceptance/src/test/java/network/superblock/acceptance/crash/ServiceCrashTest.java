@@ -104,6 +104,7 @@ class ServiceCrashTest {
   }
 
   @Test
+  @Tag("nightly")
   void blockStoreAfterRecordingAVerdictBeforeTellingIt() {
     survives("block-store-service", "block-store.verdict-recorded");
   }

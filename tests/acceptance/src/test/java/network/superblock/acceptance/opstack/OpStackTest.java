@@ -80,6 +80,7 @@ class OpStackTest extends OnOpDevnet {
   }
 
   @Test
+  @Tag("nightly")
   void theFirstAppSwapsInABrowser() throws Exception {
     try (var browser = Browser.start();
         var app = FirstApp.start(network, "op-stack")) {

@@ -30,6 +30,7 @@ class DevnetImageTest {
   private final int port = Port.findFree().number();
 
   @Test
+  @Tag("nightly")
   void theImageBecomesHealthyAndPassesTheChartsTest() throws Exception {
     var log = directory.resolve("devnet.log").toFile();
     var builder = new ProcessBuilder(command());
