@@ -12,7 +12,8 @@ import java.util.Map;
 public final class ChartJvm {
 
   private static final String CHART =
-      "-XX:+UseG1GC -XX:MaxRAMPercentage=70 -XX:+ExitOnOutOfMemoryError";
+      "-XX:+UseG1GC -XX:MaxRAMPercentage=70 -XX:+ExitOnOutOfMemoryError"
+          + " -XX:FreqInlineSize=50 -XX:InlineSmallCode=500";
 
   // A pod may use this much memory, and the heap gets 70 % of it.
   private static final String POD = "-XX:MaxRAM=1536m -Xmx1076m";
