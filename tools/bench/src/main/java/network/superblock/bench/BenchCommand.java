@@ -9,6 +9,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.Callable;
+import network.superblock.bench.network.WarmDevnet;
 import network.superblock.bench.report.JsonReport;
 import network.superblock.bench.report.Machine;
 import network.superblock.bench.report.Results;
@@ -33,7 +34,7 @@ public final class BenchCommand implements Callable<Integer> {
 
   @Option(
       names = "--main",
-      description = "the markets, 'baseline' and the starvations, beside those of --only")
+      description = "the parts from 'baseline' to 'distance', beside those of --only")
   private boolean mainParts;
 
   @Option(names = "--short", description = "measure for a third of the time")
@@ -49,7 +50,7 @@ public final class BenchCommand implements Callable<Integer> {
   @Option(
       names = "--baseline",
       paramLabel = "<folder>",
-      description = "a built checkout of another commit, for the markets and 'baseline'")
+      description = "a built checkout of another commit, for the two baselines")
   private Optional<Path> baseline = Optional.empty();
 
   @Option(
@@ -73,8 +74,10 @@ public final class BenchCommand implements Callable<Integer> {
     System.out.println(machine.inWords());
     var results = new Results(System.out::println);
     var began = Instant.now();
-    for (var each : chosen()) {
-      measure(each, results);
+    try (var warm = new WarmDevnet()) {
+      for (var each : chosen()) {
+        measure(each, warm, results);
+      }
     }
     System.out.println();
     Table.of(results).forEach(System.out::println);
@@ -84,10 +87,14 @@ public final class BenchCommand implements Callable<Integer> {
     return results.failures().isEmpty() ? 0 : 1;
   }
 
-  private void measure(Suite each, Results results) {
+  private void measure(Suite each, WarmDevnet warm, Results results) {
     results.tell(each.toString());
     try {
-      each.benchmark(baseline, swappers).run(brief ? RunFraction.SHORT : RunFraction.FULL, results);
+      if (!each.sharesDevnet()) {
+        warm.close();
+      }
+      each.benchmark(warm, baseline, swappers)
+          .run(brief ? RunFraction.SHORT : RunFraction.FULL, results);
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
       results.failed(each.toString(), e);

@@ -12,9 +12,11 @@ import network.superblock.bench.attacks.BlockDelayBenchmark;
 import network.superblock.bench.attacks.StarvationBenchmark;
 import network.superblock.bench.decision.DecisionBenchmark;
 import network.superblock.bench.network.IdleBenchmark;
+import network.superblock.bench.network.WarmDevnet;
 import network.superblock.bench.preconfirmation.GossipBenchmark;
 import network.superblock.bench.rollups.BaselineBenchmark;
 import network.superblock.bench.rollups.CostBenchmark;
+import network.superblock.bench.rollups.DistanceBenchmark;
 import network.superblock.bench.rollups.MarketBenchmark;
 import network.superblock.bench.rollups.OpStackBenchmark;
 import network.superblock.bench.rollups.OrdersBenchmark;
@@ -24,11 +26,13 @@ import network.superblock.devnet.network.RollupClient;
 
 /** Names the benchmarks on the command line. */
 enum Suite {
-  MARKET,
-  MARKET_OP_STACK,
   BASELINE,
+  MARKET,
   STARVATION,
+  BASELINE_OP_STACK,
+  MARKET_OP_STACK,
   STARVATION_OP_STACK,
+  DISTANCE,
   DECISION,
   ASSEMBLY,
   ADMISSION,
@@ -43,21 +47,25 @@ enum Suite {
 
   /** Returns the parts by which we judge the network. */
   static Set<Suite> mainParts() {
-    return EnumSet.range(MARKET, STARVATION_OP_STACK);
+    return EnumSet.range(BASELINE, DISTANCE);
   }
 
-  /**
-   * The markets and {@link #BASELINE} compare this build with the one in {@code baseline}. Only the
-   * markets have {@code swappers}.
-   */
-  Benchmark benchmark(Optional<Path> baseline, List<Integer> swappers) {
+  /** Says whether it runs on the {@link WarmDevnet}. The others need the machine for themselves. */
+  boolean sharesDevnet() {
+    return EnumSet.range(BASELINE, STARVATION_OP_STACK).contains(this);
+  }
+
+  /** Only the two baselines use {@code baseline}, and only the markets use {@code swappers}. */
+  Benchmark benchmark(WarmDevnet warm, Optional<Path> baseline, List<Integer> swappers) {
+    var name = toString();
     return switch (this) {
-      case MARKET -> new MarketBenchmark(toString(), RollupClient.GETH, swappers, baseline);
-      case MARKET_OP_STACK ->
-          new MarketBenchmark(toString(), RollupClient.OP_STACK, swappers, baseline);
-      case BASELINE -> new BaselineBenchmark(baseline);
-      case STARVATION -> new StarvationBenchmark(toString(), RollupClient.GETH);
-      case STARVATION_OP_STACK -> new StarvationBenchmark(toString(), RollupClient.OP_STACK);
+      case BASELINE -> new BaselineBenchmark(name, RollupClient.GETH, warm, baseline);
+      case MARKET -> new MarketBenchmark(name, RollupClient.GETH, warm, swappers);
+      case STARVATION -> new StarvationBenchmark(name, RollupClient.GETH, warm);
+      case BASELINE_OP_STACK -> new BaselineBenchmark(name, RollupClient.OP_STACK, warm, baseline);
+      case MARKET_OP_STACK -> new MarketBenchmark(name, RollupClient.OP_STACK, warm, swappers);
+      case STARVATION_OP_STACK -> new StarvationBenchmark(name, RollupClient.OP_STACK, warm);
+      case DISTANCE -> new DistanceBenchmark();
       case DECISION -> new DecisionBenchmark();
       case ASSEMBLY -> new AssemblyBenchmark();
       case ADMISSION -> new AdmissionBenchmark();

@@ -7,6 +7,7 @@ import java.nio.file.Path;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
+import network.superblock.bench.network.WarmDevnet;
 import network.superblock.bench.report.JsonReport;
 import network.superblock.bench.report.Machine;
 import network.superblock.bench.report.Results;
@@ -29,9 +30,9 @@ class SmokeTest {
   @Test
   void measuresAndReports() throws Exception {
     var results = new Results(_ -> {});
-    Suite.DECISION.benchmark(Optional.empty(), List.of()).run(TINY, results);
-    Suite.ASSEMBLY.benchmark(Optional.empty(), List.of()).run(TINY, results);
-    Suite.GOSSIP.benchmark(Optional.empty(), List.of()).run(TINY, results);
+    for (var part : List.of(Suite.DECISION, Suite.ASSEMBLY, Suite.GOSSIP)) {
+      part.benchmark(new WarmDevnet(), Optional.empty(), List.of()).run(TINY, results);
+    }
 
     assertThat(results.measurements())
         .extracting(measured -> measured.id())

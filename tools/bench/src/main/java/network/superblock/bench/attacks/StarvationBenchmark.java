@@ -9,8 +9,8 @@ import java.util.concurrent.Future;
 import java.util.concurrent.TimeUnit;
 import network.superblock.bench.Benchmark;
 import network.superblock.bench.RunFraction;
-import network.superblock.bench.network.DevnetHost;
 import network.superblock.bench.network.DevnetProcess;
+import network.superblock.bench.network.WarmDevnet;
 import network.superblock.bench.report.Latencies;
 import network.superblock.bench.report.Measurement;
 import network.superblock.bench.report.Results;
@@ -25,7 +25,8 @@ import network.superblock.devnet.network.RollupClient;
  *
  * @param name with which the ids of its measurements begin
  */
-public record StarvationBenchmark(String name, RollupClient client) implements Benchmark {
+public record StarvationBenchmark(String name, RollupClient client, WarmDevnet warm)
+    implements Benchmark {
 
   private static final Duration ATTACK = Duration.ofMinutes(1);
   private static final Duration CALM = Duration.ofSeconds(20);
@@ -38,12 +39,7 @@ public record StarvationBenchmark(String name, RollupClient client) implements B
 
   @Override
   public void run(RunFraction fraction, Results results) throws Exception {
-    try (var devnet = DevnetProcess.start(DevnetHost.inProcesses(client), results::tell)) {
-      measure(devnet, fraction, results);
-    }
-  }
-
-  void measure(DevnetProcess devnet, RunFraction fraction, Results results) throws Exception {
+    var devnet = warm.on(client, results::tell);
     try (var honest = new XtWallets(devnet);
         var attacker = new Attacker(devnet, client);
         var blocks = new Blocks(devnet)) {

@@ -1,51 +1,60 @@
 package network.superblock.bench.rollups;
 
+import static java.util.Objects.requireNonNull;
+
 import java.nio.file.Path;
 import java.time.Duration;
-import java.util.List;
+import java.util.EnumMap;
+import java.util.Locale;
+import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
-import java.util.function.ToDoubleFunction;
 import network.superblock.bench.Benchmark;
 import network.superblock.bench.RunFraction;
 import network.superblock.bench.network.DevnetHost;
 import network.superblock.bench.network.DevnetProcess;
+import network.superblock.bench.network.WarmDevnet;
 import network.superblock.bench.report.Measurement;
 import network.superblock.bench.report.Results;
 import network.superblock.bench.report.Target;
 import network.superblock.bench.rollups.XtWallets.Workload;
 import network.superblock.devnet.network.RollupClient;
 import network.superblock.ethereum.ChainId;
+import network.superblock.market.Crowd;
 
 /**
- * Compares this build with another: transfers and a lone PingPong on geth, and the relayer's orders
- * on the OP Stack. The machine's speed drifts, so our build runs before and after the other one.
+ * Compares this build with another. The machine's speed drifts, so they take their turns one right
+ * after the other. Each gets a new devnet and the same loads in the same order.
  *
+ * @param name with which the ids of its measurements begin
  * @param baseline a built checkout of another commit; without one there is nothing to measure
  */
-public record BaselineBenchmark(Optional<Path> baseline) implements Benchmark {
+public record BaselineBenchmark(
+    String name, RollupClient client, WarmDevnet warm, Optional<Path> baseline)
+    implements Benchmark {
 
   /** Each wallet commits this many transfers first, so that both builds are equally warm. */
   private static final int HISTORY = 12;
 
   private static final Duration LOAD = Duration.ofSeconds(30);
   private static final int LONE_XTS = 20;
+  private static final int SWAPPERS = 200;
 
-  private record OnGeth(double transfersPerSecond, double decisionMillis) {}
+  /** Names a number that both builds give. The target is for ours divided by the other's. */
+  private enum Compared {
+    TRANSFERS("transfers a second", Target.atLeast(1)),
+    DECISION("ms to a lone PingPong's decision, p50", Target.atMost(1)),
+    ORDERS("orders a second", Target.atLeast(3)),
+    SWAPS("swaps a second in the market of " + SWAPPERS, Target.atLeast(5));
 
-  private interface Turn<T> {
-    T on(DevnetProcess devnet) throws Exception;
-  }
+    private final String what;
 
-  private record Turns<T>(T before, T baseline, T after) {
+    @SuppressWarnings("ImmutableEnumChecker") // A target is immutable.
+    private final Target target;
 
-    /** Divides the mean of our two values by the baseline's. */
-    Measurement ratio(String id, String what, ToDoubleFunction<T> number) {
-      var first = number.applyAsDouble(before);
-      var last = number.applyAsDouble(after);
-      var old = number.applyAsDouble(baseline);
-      var text = "%s: %.1f and %.1f, baseline %.1f".formatted(what, first, last, old);
-      return Measurement.of("baseline." + id, text, (first + last) / 2 / old, "x");
+    Compared(String what, Target target) {
+      this.what = what;
+      this.target = target;
     }
   }
 
@@ -55,48 +64,42 @@ public record BaselineBenchmark(Optional<Path> baseline) implements Benchmark {
       results.tell("  is left out, because no --baseline was given");
       return;
     }
-    var geth = inTurns(RollupClient.GETH, devnet -> onGeth(devnet, fraction, results), results);
-    results.add(
-        geth.ratio("transfers", "transfers a second", OnGeth::transfersPerSecond)
-            .against(Target.atLeast(1)));
-    results.add(
-        geth.ratio("decision", "ms to a lone PingPong's decision, p50", OnGeth::decisionMillis)
-            .against(Target.atMost(1)));
-    var orders =
-        inTurns(
-            RollupClient.OP_STACK,
-            devnet -> OrdersBenchmark.perSecond(devnet, fraction, results),
-            results);
-    results.add(
-        orders
-            .ratio("orders", "orders a second on the OP Stack", Double::doubleValue)
-            .against(Target.atLeast(3)));
-  }
-
-  private <T> Turns<T> inTurns(RollupClient client, Turn<T> turn, Results results)
-      throws Exception {
+    warm.close();
+    Map<Compared, Double> theirs;
     var options = DevnetHost.inProcesses(client);
-    var before = ours(options, turn, results);
-    T old;
-    try (var devnet = DevnetProcess.startFrom(baseline.orElseThrow(), options, results::tell)) {
-      old = turn.on(devnet);
+    try (var devnet = DevnetProcess.startFrom(baseline.get(), options, results::tell)) {
+      theirs = turn(devnet, fraction, results);
     }
-    return new Turns<>(before, old, ours(options, turn, results));
+    turn(warm.on(client, results::tell), fraction, results)
+        .forEach((number, ours) -> {
+          var old = requireNonNull(theirs.get(number));
+          var id = name + "." + number.name().toLowerCase(Locale.ROOT);
+          var text = "%s: %s: %.2f, the other build %.2f".formatted(name, number.what, ours, old);
+          results.add(Measurement.of(id, text, ours / old, "x").against(number.target));
+        });
   }
 
-  private static <T> T ours(List<String> options, Turn<T> turn, Results results) throws Exception {
-    try (var devnet = DevnetProcess.start(options, results::tell)) {
-      return turn.on(devnet);
-    }
-  }
-
-  private static OnGeth onGeth(DevnetProcess devnet, RunFraction fraction, Results results)
+  private Map<Compared, Double> turn(DevnetProcess devnet, RunFraction fraction, Results results)
       throws Exception {
+    var values = new EnumMap<Compared, Double>(Compared.class);
+    if (client == RollupClient.GETH) {
+      values.put(Compared.TRANSFERS, transfersPerSecond(devnet, fraction, results));
+      values.put(Compared.DECISION, decisionMillis(devnet, fraction, results));
+    } else {
+      values.put(Compared.ORDERS, OrdersBenchmark.perSecond(devnet, fraction, results));
+    }
+    var swaps = MarketBenchmark.valueOf("swaps", devnet, Crowd.of(SWAPPERS), fraction);
+    results.tell("  the market: %.2f swaps/s".formatted(swaps));
+    values.put(Compared.SWAPS, swaps);
+    return values;
+  }
+
+  private static double transfersPerSecond(
+      DevnetProcess devnet, RunFraction fraction, Results results) throws Exception {
     try (var wallets = new XtWallets(devnet)) {
       results.tell("  warms up");
       wallets.commitEach(fraction.of(HISTORY));
-      var transfers = wallets.measure(Workload.TRANSFER, fraction.of(LOAD), results::tell);
-      return new OnGeth(transfers, decisionMillis(devnet, fraction, results));
+      return wallets.measure(Workload.TRANSFER, fraction.of(LOAD), results::tell);
     }
   }
 

@@ -1,16 +1,13 @@
 package network.superblock.bench.rollups;
 
-import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import network.superblock.bench.Benchmark;
 import network.superblock.bench.RunFraction;
-import network.superblock.bench.network.DevnetHost;
 import network.superblock.bench.network.DevnetProcess;
+import network.superblock.bench.network.WarmDevnet;
 import network.superblock.bench.report.CpuTime;
 import network.superblock.bench.report.Results;
 import network.superblock.bench.report.Target;
@@ -27,11 +24,9 @@ import network.superblock.market.TraderRole;
  *
  * @param name with which the ids of its measurements begin
  * @param crowds the swappers of each run
- * @param baseline a built checkout of another commit, which gets the large crowds too
  */
 public record MarketBenchmark(
-    String name, RollupClient client, List<Integer> crowds, Optional<Path> baseline)
-    implements Benchmark {
+    String name, RollupClient client, WarmDevnet warm, List<Integer> crowds) implements Benchmark {
 
   private static final Duration WARM_UP = Duration.ofSeconds(10);
   private static final Duration LOAD = Duration.ofSeconds(60);
@@ -46,13 +41,9 @@ public record MarketBenchmark(
           "swaps.p50", Target.atMost(1_000),
           "swaps.p99", Target.atMost(3_000),
           "swaps.lost", Target.atMost(0),
-          "swaps.far", Target.atMost(150));
+          "swaps.forfeits", Target.atMost(0));
   private static final Map<String, Target> FOR_MANY =
-      Map.of("swaps.baseline", Target.atLeast(5), "swaps.undisturbed", Target.atLeast(80));
-
-  /** The pauses let this user's swaps meet every moment of a block. */
-  private static final Crowd LONE_SWAPPER =
-      Crowd.NOBODY.with(TraderRole.SWAPPER, 1).withPause(Duration.ofMillis(500));
+      Map.of("swaps.undisturbed", Target.atLeast(80));
 
   public MarketBenchmark {
     crowds = List.copyOf(crowds);
@@ -60,24 +51,13 @@ public record MarketBenchmark(
 
   @Override
   public void run(RunFraction fraction, Results results) throws Exception {
-    var large = new ArrayList<MarketNumbers>();
-    try (var devnet = DevnetProcess.start(options(), results::tell)) {
-      for (var swappers : crowds) {
-        var numbers = new MarketNumbers(name, swappers, targetsFor(swappers), results);
-        measure(devnet, Crowd.of(swappers), fraction, numbers);
-        if (swappers > FEW) {
-          large.add(numbers);
-          compareWithoutLocalTrader(devnet, fraction, numbers);
-        }
+    var devnet = warm.on(client, results::tell);
+    for (var swappers : crowds) {
+      var numbers = new MarketNumbers(name, swappers, targetsFor(swappers), results);
+      measure(devnet, Crowd.of(swappers), fraction, numbers);
+      if (swappers > FEW) {
+        compareWithoutLocalTrader(devnet, fraction, numbers);
       }
-    }
-    if (baseline.isPresent()) {
-      for (var numbers : large) {
-        compareWithBaseline(baseline.get(), fraction, numbers);
-      }
-    }
-    if (client == RollupClient.GETH && crowds.stream().anyMatch(swappers -> swappers <= FEW)) {
-      compareDistances(fraction, results);
     }
   }
 
@@ -88,14 +68,7 @@ public record MarketBenchmark(
     return client == RollupClient.GETH ? FOR_FEW : Map.of();
   }
 
-  private List<String> options(String... more) {
-    var options = new ArrayList<>(List.of(more));
-    options.add("-D" + DevnetHost.CLIENT + "=" + client.name());
-    options.add("-D" + DevnetHost.HOSTING + "=PROCESSES");
-    return options;
-  }
-
-  private void compareWithoutLocalTrader(
+  private static void compareWithoutLocalTrader(
       DevnetProcess devnet, RunFraction fraction, MarketNumbers numbers)
       throws InterruptedException {
     var crowd = Crowd.of(numbers.swappers()).with(TraderRole.LOCAL_TRADER, 0);
@@ -105,41 +78,10 @@ public record MarketBenchmark(
         "swaps.undisturbed", what, 100 * numbers.valueOf("swaps").orElseThrow() / calm, "%");
   }
 
-  /** The machine's speed drifts, so our build runs both before and after the baseline. */
-  private void compareWithBaseline(Path checkout, RunFraction fraction, MarketNumbers numbers)
-      throws Exception {
-    var crowd = Crowd.of(numbers.swappers());
-    double old;
-    try (var devnet = DevnetProcess.startFrom(checkout, options(), numbers.results()::tell)) {
-      old = valueOf("swaps", devnet, crowd, fraction);
-    }
-    try (var devnet = DevnetProcess.start(options(), numbers.results()::tell)) {
-      var after = valueOf("swaps", devnet, crowd, fraction);
-      var ours = (numbers.valueOf("swaps").orElseThrow() + after) / 2;
-      var what = "%.2f swaps/s, baseline %.2f".formatted(ours, old);
-      numbers.add("swaps.baseline", what, ours / old, "x");
-    }
-  }
-
-  private void compareDistances(RunFraction fraction, Results results) throws Exception {
-    var near = loneSwapMillis(Duration.ZERO, fraction, results);
-    var far = loneSwapMillis(Duration.ofMillis(40), fraction, results);
-    var what = "a swap with rollups 40 ms away, p50: %.0f ms, near %.0f".formatted(far, near);
-    new MarketNumbers(name, 1, FOR_FEW, results).add("swaps.far", what, far - near, "ms");
-  }
-
-  private double loneSwapMillis(Duration distance, RunFraction fraction, Results results)
-      throws Exception {
-    var options = options("-D" + DevnetHost.DISTANCE + "=" + distance);
-    try (var devnet = DevnetProcess.start(options, results::tell)) {
-      return valueOf("swaps.p50", devnet, LONE_SWAPPER, fraction);
-    }
-  }
-
   /** Runs a market that only serves a comparison, and returns one of its numbers. */
-  private double valueOf(String id, DevnetProcess devnet, Crowd crowd, RunFraction fraction)
+  static double valueOf(String id, DevnetProcess devnet, Crowd crowd, RunFraction fraction)
       throws InterruptedException {
-    var numbers = new MarketNumbers(name, 0, Map.of(), new Results(_ -> {}));
+    var numbers = new MarketNumbers("comparison", 0, Map.of(), new Results(_ -> {}));
     measure(devnet, crowd, fraction, numbers);
     return numbers.valueOf(id).orElseThrow(() -> new IllegalStateException("no swap committed"));
   }

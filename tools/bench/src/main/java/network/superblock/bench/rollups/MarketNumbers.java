@@ -33,6 +33,11 @@ record MarketNumbers(String benchmark, int swappers, Map<String, Target> targets
     addKind("transfers", trades.stream().filter(it -> !it.role().swaps()).toList(), begin, end);
     var relayed = swaps.stream().filter(it -> it.role() == TraderRole.RELAYED_SWAPPER).toList();
     add("orders", "swaps through the relayer", rate(relayed, begin, end), "/s");
+    add(
+        "swaps.forfeits",
+        "swaps whose xT ended without a commit, which costs its stake",
+        swaps.stream().filter(MarketNumbers::lostAnXt).count(),
+        "swaps");
     var setbacks = new TreeMap<String, Integer>();
     swaps.forEach(swap -> swap.setbacks().forEach(it -> setbacks.merge(it, 1, Integer::sum)));
     setbacks.forEach((cause, count) ->
@@ -90,6 +95,11 @@ record MarketNumbers(String benchmark, int swappers, Map<String, Target> targets
         .filter(gas -> gas > 0)
         .average()
         .ifPresent(gas -> add(kind + ".gas", kind + ", both legs, mean", gas, "gas"));
+  }
+
+  /** A commit returns all credit. But an order can commit after an earlier xT of it has ended. */
+  private static boolean lostAnXt(Trade trade) {
+    return trade.setbacks().stream().anyMatch(it -> it.matches("(ABORTED|EXPIRED).*"));
   }
 
   private static double rate(List<Trade> trades, Instant begin, Instant end) {

@@ -111,7 +111,9 @@ public final class XtWallets implements AutoCloseable {
     var payer = SigningKey.fromHex(Accounts.user(0).privateKey());
     var bridge = Fixtures.BRIDGE;
     var deployer = Optional.of(Create2Deployer.ADDRESS);
-    var _ = Accounts.user(0).transact(rollup, deployer, bridge.deployment(), bridge.gas());
+    if (rollup.codeAt(BRIDGE).isEmpty()) {
+      var _ = Accounts.user(0).transact(rollup, deployer, bridge.deployment(), bridge.gas());
+    }
     var nonce = rollup.nextNonce(payer.address());
     var last = Hash32.ZERO;
     for (var wallet : wallets) {

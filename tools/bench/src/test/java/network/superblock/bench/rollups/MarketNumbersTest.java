@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.tuple;
 
 import java.time.Instant;
+import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 import java.util.Map;
@@ -42,6 +43,7 @@ class MarketNumbersTest {
         .containsEntry("market.4.swaps.p50", 14_000.0)
         .containsEntry("market.4.swaps.slowest", 30_000.0)
         .containsEntry("market.4.swaps.lost", 1.0)
+        .containsEntry("market.4.swaps.forfeits", 1.0)
         .containsEntry("market.4.swaps.first", 50.0)
         .containsEntry("market.4.setbacks.requeued.cutover", 3.0)
         .containsEntry("market.4.transfers", 0.0);
@@ -59,7 +61,11 @@ class MarketNumbersTest {
   }
 
   private static Trade swap(long endSecond, Outcome outcome, int attempts, boolean missesMinimum) {
-    var setbacks = Collections.nCopies(Math.max(0, attempts - 1), "REQUEUED CUTOVER");
+    var setbacks =
+        new ArrayList<>(Collections.nCopies(Math.max(0, attempts - 1), "REQUEUED CUTOVER"));
+    if (outcome == Outcome.FAILED) {
+      setbacks.add("ABORTED VOTED_DOWN");
+    }
     return new Trade(
         TraderRole.SWAPPER,
         missesMinimum,

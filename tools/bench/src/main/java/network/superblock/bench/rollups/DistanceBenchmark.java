@@ -1,0 +1,40 @@
+package network.superblock.bench.rollups;
+
+import java.time.Duration;
+import java.util.ArrayList;
+import network.superblock.bench.Benchmark;
+import network.superblock.bench.RunFraction;
+import network.superblock.bench.network.DevnetHost;
+import network.superblock.bench.network.DevnetProcess;
+import network.superblock.bench.report.Measurement;
+import network.superblock.bench.report.Results;
+import network.superblock.bench.report.Target;
+import network.superblock.devnet.network.RollupClient;
+import network.superblock.market.Crowd;
+import network.superblock.market.TraderRole;
+
+/** Measures how much longer a lone swap takes if the rollups are 40 ms away from Kafka. */
+public final class DistanceBenchmark implements Benchmark {
+
+  /** The pauses let this user's swaps meet every moment of a block. */
+  private static final Crowd LONE_SWAPPER =
+      Crowd.NOBODY.with(TraderRole.SWAPPER, 1).withPause(Duration.ofMillis(500));
+
+  @Override
+  public void run(RunFraction fraction, Results results) throws Exception {
+    var near = swapMillis(Duration.ZERO, fraction, results);
+    var far = swapMillis(Duration.ofMillis(40), fraction, results);
+    var what = "a swap with rollups 40 ms away, p50: %.0f ms, near %.0f".formatted(far, near);
+    results.add(
+        Measurement.of("distance.swaps", what, far - near, "ms").against(Target.atMost(150)));
+  }
+
+  private static double swapMillis(Duration distance, RunFraction fraction, Results results)
+      throws Exception {
+    var options = new ArrayList<>(DevnetHost.inProcesses(RollupClient.GETH));
+    options.add("-D" + DevnetHost.DISTANCE + "=" + distance);
+    try (var devnet = DevnetProcess.start(options, results::tell)) {
+      return MarketBenchmark.valueOf("swaps.p50", devnet, LONE_SWAPPER, fraction);
+    }
+  }
+}
