@@ -89,6 +89,16 @@ class SuperblockClientTest {
     assertThat(client.xts().admission()).isEqualTo(new AdmissionReport(true, null, XtTraffic.OPEN));
   }
 
+  @Test
+  void aCauseOfAnotherVersionDoesNotEndAWait() {
+    var reason = "'reason': {'kind': 'VOTED_DOWN', 'summary': 'No.', 'cause': 'NEW'}, 'final'";
+    var putOff = event(1, QUEUED).replace("'final'", reason);
+    streams.add(begun(200, EVENTS, putOff + event(2, COMMITTED)));
+    answers.add(report(COMMITTED));
+
+    assertThat(client.waitFor(XT, COMMITTED, LONG).status()).isEqualTo(COMMITTED);
+  }
+
   @ParameterizedTest
   @ValueSource(
       strings = {

@@ -1,5 +1,8 @@
 package network.superblock.api.xt;
 
+import static com.fasterxml.jackson.annotation.JsonFormat.Feature.READ_UNKNOWN_ENUM_VALUES_AS_NULL;
+
+import com.fasterxml.jackson.annotation.JsonFormat;
 import com.fasterxml.jackson.annotation.JsonInclude;
 import com.fasterxml.jackson.annotation.JsonSetter;
 import com.fasterxml.jackson.annotation.Nulls;
@@ -17,7 +20,7 @@ import org.jspecify.annotations.Nullable;
  *
  * @param summary the whole reason in one sentence, for people
  * @param chains the rollups that it is about: those that voted against it, disagreed or were silent
- * @param cause of a vote against it
+ * @param cause of a vote against it; a client reads one that it does not know as null
  * @param detail the voter's own words, or the rule that a candidate block breaks
  * @param transaction the transaction of that rollup's leg that caused the vote
  * @param revertData the start of what that transaction reverted with
@@ -30,7 +33,7 @@ public record XtReason(
     Kind kind,
     String summary,
     @JsonSetter(nulls = Nulls.AS_EMPTY) List<ChainId> chains,
-    @Nullable Cause cause,
+    @JsonFormat(with = READ_UNKNOWN_ENUM_VALUES_AS_NULL) @Nullable Cause cause,
     @Nullable String detail,
     @Nullable BlamedTransaction transaction,
     @Nullable Bytes revertData,
