@@ -2,8 +2,10 @@ package network.superblock.bench.rollups;
 
 import java.time.Duration;
 import java.time.Instant;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
+import java.util.stream.IntStream;
 import network.superblock.bench.Benchmark;
 import network.superblock.bench.RunFraction;
 import network.superblock.bench.network.DevnetProcess;
@@ -11,6 +13,8 @@ import network.superblock.bench.network.WarmDevnet;
 import network.superblock.bench.report.CpuTime;
 import network.superblock.bench.report.Results;
 import network.superblock.bench.report.Target;
+import network.superblock.contracts.node.NodeClient;
+import network.superblock.devnet.chain.DevKey;
 import network.superblock.devnet.network.RollupClient;
 import network.superblock.devnet.setup.Accounts;
 import network.superblock.devnet.setup.ChainSetup;
@@ -93,11 +97,20 @@ public record MarketBenchmark(
         MarketNetwork.of(
             devnet.console(),
             ChainSetup.ON_ROLLUPS.mailbox(),
-            Accounts.user(0).signingKey(),
+            richestUser(devnet).signingKey(),
             devnet.nodes());
     try (var market = Market.open(network, crowd, SEED)) {
       measure(market, fraction, numbers);
     }
+  }
+
+  /** A large market takes a third of a user's ether, and one devnet may see many markets. */
+  private static DevKey richestUser(DevnetProcess devnet) {
+    var rollup = new NodeClient(devnet.nodes().firstEntry().getValue());
+    return IntStream.range(0, Accounts.USERS)
+        .mapToObj(Accounts::user)
+        .max(Comparator.comparing(user -> rollup.balance(user.address()).amount()))
+        .orElseThrow();
   }
 
   private static void measure(Market market, RunFraction fraction, MarketNumbers numbers)
