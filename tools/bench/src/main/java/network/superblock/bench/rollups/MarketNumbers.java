@@ -36,7 +36,7 @@ record MarketNumbers(String benchmark, int swappers, Map<String, Target> targets
     add(
         "swaps.forfeits",
         "swaps whose xT ended without a commit, which costs its stake",
-        swaps.stream().filter(MarketNumbers::lostAnXt).count(),
+        (double) swaps.stream().filter(MarketNumbers::lostAnXt).count(),
         "swaps");
     var setbacks = new TreeMap<String, Integer>();
     swaps.forEach(swap -> swap.setbacks().forEach(it -> setbacks.merge(it, 1, Integer::sum)));
