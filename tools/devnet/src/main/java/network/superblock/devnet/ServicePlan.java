@@ -107,6 +107,8 @@ public final class ServicePlan {
     var relayer = ServiceSpec.of(program.programName(), program, ports.of(Use.RELAYER_SERVICE));
     return withPostgres(withoutApiKeys(relayer))
         .with("relayer.network", ports.of(Use.CONSOLE).http())
+        // Without a key, all its users would share one place in line with this machine's users.
+        .with("relayer.api-key", "relayer")
         .with("relayer.mailbox", ChainSetup.ON_ROLLUPS.mailbox())
         .with("relayer.keys", keys.collect(joining(",")))
         .with("relayer.chains", chains.collect(joining(",")))

@@ -88,6 +88,12 @@ record ApiKeys(List<Key> keys) {
         .reduce((_, last) -> last);
   }
 
+  /** Makes a key without roles. It is named after its hash, because logs show the name. */
+  static Key unlisted(String bearer) {
+    var hash = Bytes.of(sha256(bearer));
+    return new Key(hash.slice(0, 8).toHex(), List.of(), hash);
+  }
+
   private static byte[] sha256(String text) {
     try {
       return MessageDigest.getInstance("SHA-256").digest(text.getBytes(UTF_8));

@@ -6,6 +6,7 @@ import java.net.Inet6Address;
 import java.net.InetAddress;
 import java.time.Duration;
 import java.util.HexFormat;
+import java.util.Optional;
 import java.util.Set;
 import java.util.function.Supplier;
 import network.superblock.service.http.ProblemType;
@@ -19,7 +20,10 @@ import org.springframework.web.server.WebFilter;
 import org.springframework.web.server.WebFilterChain;
 import reactor.core.publisher.Mono;
 
-/** Limits each caller's writes. A caller is a service, a valid API key, or else an address. */
+/**
+ * Limits each caller's writes. A caller is a service, a valid API key, or else an address. On a
+ * devnet all callers share one address, and every key is valid.
+ */
 final class RateLimits implements WebFilter {
 
   static final Set<HttpMethod> READING =
@@ -28,6 +32,7 @@ final class RateLimits implements WebFilter {
   private record Allowance(String name, int requests) {}
 
   private final SecurityProperties.Limit limit;
+  private final boolean takesEveryKey;
   private final boolean anybodyMaySubmit;
   private final Supplier<ApiKeys> keys;
   private final ServiceCallers services;
@@ -35,7 +40,8 @@ final class RateLimits implements WebFilter {
 
   RateLimits(SecurityProperties settings, Supplier<ApiKeys> keys, ServiceCallers services) {
     this.limit = settings.limit();
-    this.anybodyMaySubmit = settings.publicSubmission() || settings.keysFile() == null;
+    this.takesEveryKey = settings.keysFile() == null;
+    this.anybodyMaySubmit = settings.publicSubmission() || takesEveryKey;
     this.keys = keys;
     this.services = services;
     this.limiters = new ConcurrentLruCache<>(limit.callers(), this::newLimiter);
@@ -81,7 +87,7 @@ final class RateLimits implements WebFilter {
     var bearer = ApiKeys.bearerOf(request);
     bearer.ifPresent(identity::setBearerAuth);
     return bearer
-        .flatMap(keys.get()::find)
+        .flatMap(key -> takesEveryKey ? Optional.of(ApiKeys.unlisted(key)) : keys.get().find(key))
         .map(key ->
             new Caller(
                 limiterOf("key " + key.name(), limit.perKey()),
