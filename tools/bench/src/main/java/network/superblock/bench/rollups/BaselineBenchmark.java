@@ -11,6 +11,7 @@ import java.util.Optional;
 import java.util.TreeMap;
 import network.superblock.bench.Benchmark;
 import network.superblock.bench.RunFraction;
+import network.superblock.bench.network.DecisionSteps;
 import network.superblock.bench.network.DevnetHost;
 import network.superblock.bench.network.DevnetProcess;
 import network.superblock.bench.network.WarmDevnet;
@@ -107,11 +108,13 @@ public record BaselineBenchmark(
       throws Exception {
     var heads = new TreeMap<ChainId, HeadMonitor>();
     devnet.nodes().forEach((chain, node) -> heads.put(chain, new HeadMonitor(node)));
-    try (var xts = new RunningXts(devnet, heads)) {
+    try (var xts = new RunningXts(devnet, heads);
+        var steps = new DecisionSteps(devnet.kafka())) {
       xts.sendEvenly(fraction.of(LONE_XTS));
       results.tell(
           "  a lone PingPong, p50: decided after %.0f ms, COMMITTED after %.0f"
               .formatted(xts.decided.median(), xts.committed.median()));
+      results.tell("  its steps in ms, p50: " + steps.describe(xts.timelines));
       return xts.decided.median();
     } finally {
       heads.values().forEach(HeadMonitor::close);

@@ -6,11 +6,14 @@ import java.security.SecureRandom;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
+import network.superblock.bench.network.DecisionSteps;
 import network.superblock.bench.network.Decisions;
 import network.superblock.bench.network.DevnetProcess;
 import network.superblock.bench.network.Submissions;
@@ -48,6 +51,8 @@ final class RunningXts implements AutoCloseable {
 
   Latencies committed = new Latencies();
   Latencies included = new Latencies();
+
+  final List<DecisionSteps.Timeline> timelines = new ArrayList<>();
 
   RunningXts(DevnetProcess devnet, Map<ChainId, HeadMonitor> heads) {
     this.demos = new Demos(devnet.sequencers(), random);
@@ -102,11 +107,14 @@ final class RunningXts implements AutoCloseable {
   private void sendOne() throws InterruptedException, ExecutionException, TimeoutException {
     var xt = demos.sign(Demo.PINGPONG, Accounts.user(sent++ % USERS), a, b);
     var begin = System.nanoTime();
+    var sentAt = Instant.now();
     queue.submit(xt);
+    var admittedAt = Instant.now();
     if (!decisions.of(xt.id()).get(BOUND_SECONDS, TimeUnit.SECONDS).isCommit()) {
       return;
     }
     decided.add(System.nanoTime() - begin);
+    timelines.add(new DecisionSteps.Timeline(sentAt, admittedAt, Instant.now()));
     while (!hasBeenCommitted(xt)) {
       Thread.sleep(Duration.ofMillis(5));
     }
