@@ -83,7 +83,7 @@ class BundleSimulatorTest {
       var head = rollup.client().head();
       var next = rollup.next(TestRollup.COORDINATOR.address());
       var prices = rollup.client().blockStart(head, next);
-      this.block = rollup.coordinator().announce(next, prices, head.timestamp());
+      this.block = rollup.coordinator().announce(next, head.gasLimit(), prices, head.timestamp());
     }
 
     @AfterAll

@@ -225,7 +225,11 @@ final class TestLegs {
     var next = next();
     return rollup
         .coordinator()
-        .announce(next, rollup.client().blockStart(rollup.client().head(), next), clock.instant());
+        .announce(
+            next,
+            rollup.client().head().gasLimit(),
+            rollup.client().blockStart(rollup.client().head(), next),
+            clock.instant());
   }
 
   BlockAttributes next() {

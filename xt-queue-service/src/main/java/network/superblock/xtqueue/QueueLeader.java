@@ -90,7 +90,7 @@ final class QueueLeader extends LeaderLoop<QueueLeader.Input> {
   private Instant pruneAt = Instant.MIN;
   // While this is false the leader leaves Postgres alone.
   private boolean mayHaveWaiting = true;
-  // A step that brings only a plan or a wake-up does not wait for Postgres.
+  // A step that brings only a task's result or a wake-up does not wait for Postgres.
   private boolean needsRefill = true;
 
   QueueLeader(
@@ -190,11 +190,7 @@ final class QueueLeader extends LeaderLoop<QueueLeader.Input> {
         }
         case TaskEnded(var result) -> {
           offers.ended(result, clock.instant());
-          if (result.task() instanceof PlanningTask.Screen) {
-            needsRefill = true;
-          } else {
-            tasksOfTurns--;
-          }
+          tasksOfTurns -= result.task() instanceof PlanningTask.Screen ? 0 : 1;
         }
         case HeldBackChecked(var wereAnyDue) -> {
           isChecking = false;

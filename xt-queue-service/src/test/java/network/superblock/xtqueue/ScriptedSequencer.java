@@ -95,18 +95,23 @@ final class ScriptedSequencer implements AutoCloseable {
   }
 
   void announces(BlockRef parent, Wei baseFee, L1Fees l1Fees) {
+    announces(parent, baseFee, l1Fees, Duration.ZERO);
+  }
+
+  void announces(BlockRef parent, Wei baseFee, L1Fees l1Fees, Duration dueIn) {
     var nobody = Address.ZERO;
     var block =
         new AnnouncedBlock(
             parent,
             1,
+            60_000_000,
             nobody,
             Hash32.ZERO,
             baseFee,
             l1Fees,
             nobody,
             true,
-            Duration.ZERO,
+            dueIn,
             VOTES_FOR);
     gives(AnnouncedBlock.METHOD, SimulationJson.write(block).toString());
   }

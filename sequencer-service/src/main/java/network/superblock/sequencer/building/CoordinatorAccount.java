@@ -78,10 +78,12 @@ public final class CoordinatorAccount {
   }
 
   /** Describes the next block to a planner, which simulates this account's calls in it. */
-  public AnnouncedBlock announce(BlockAttributes next, BlockStart prices, Instant now) {
+  public AnnouncedBlock announce(
+      BlockAttributes next, long gasLimit, BlockStart prices, Instant now) {
     return new AnnouncedBlock(
         next.parent(),
         next.timestamp().getEpochSecond(),
+        gasLimit,
         next.feeRecipient(),
         next.randomness(),
         prices.baseFee(),

@@ -91,7 +91,8 @@ final class SimulateLegRpcMethod {
     var head = client.head();
     var next = plannedAfter(head).orElseGet(() -> client.expectedAttributes(head, after(head)));
     var prices = client.blockStart(head, next);
-    return SimulationJson.write(coordinator.announce(next, prices, clock.instant()));
+    return SimulationJson.write(
+        coordinator.announce(next, head.gasLimit(), prices, clock.instant()));
   }
 
   /**

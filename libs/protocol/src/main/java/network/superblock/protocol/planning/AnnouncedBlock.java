@@ -13,6 +13,7 @@ import network.superblock.ethereum.transaction.Wei;
  * busy contract holds still.
  *
  * @param timestamp in seconds since 1970
+ * @param gasLimit its parent's, from which it hardly differs
  * @param randomness what contracts read as {@code prevrandao}
  * @param l1Fees the prices that the rollup charges beside gas; the tips must cover them too
  * @param coordinator the account that calls {@code begin}
@@ -24,6 +25,7 @@ import network.superblock.ethereum.transaction.Wei;
 public record AnnouncedBlock(
     BlockRef parent,
     long timestamp,
+    long gasLimit,
     Address feeRecipient,
     Hash32 randomness,
     Wei baseFee,

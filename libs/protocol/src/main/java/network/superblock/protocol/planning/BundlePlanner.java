@@ -17,12 +17,14 @@ import java.util.TreeMap;
 import network.superblock.ethereum.ChainId;
 import network.superblock.ethereum.Hash32;
 import network.superblock.protocol.XtId;
+import network.superblock.protocol.mailbox.CoordinatorCost;
 import network.superblock.protocol.mailbox.MailboxMessage;
 import network.superblock.protocol.message.Bundle;
 import network.superblock.protocol.message.TransactionRequest;
 import network.superblock.protocol.message.XtRequest;
 import network.superblock.protocol.planning.BundleRound.SignedLeg;
 import network.superblock.protocol.queue.RequestLimits;
+import network.superblock.protocol.scp.LegBudget;
 
 /**
  * Finds the messages of a whole batch of xTs for the same rollups. The caller runs each {@link
@@ -249,6 +251,29 @@ public final class BundlePlanner {
     var hashes = new TreeMap<ChainId, Hash32>();
     bases.forEach((chain, base) -> hashes.put(chain, base.hash()));
     return xts.isEmpty() ? Optional.empty() : Optional.of(new Bundle(xts, messages, hashes));
+  }
+
+  /**
+   * Returns the gas limits of as many xTs like those of the plan as would fill one of its blocks.
+   * There must be a {@link #bundle}.
+   */
+  public long gasLimitsOfAFullBlock() {
+    var limits = batch.stream().mapToLong(it -> LegBudget.gasLimitOf(it.candidate().xt())).sum();
+    var times =
+        bases.entrySet().stream()
+            .mapToDouble(it -> (double) it.getValue().block().gasLimit() / gasUsedOn(it.getKey()));
+    return Math.max(0, (long) (limits * times.min().orElseThrow()));
+  }
+
+  private long gasUsedOn(ChainId chain) {
+    var gas = CoordinatorCost.END_GAS;
+    for (var member : batch) {
+      var round = member.planner().repetitionOf(chain);
+      var results = member.planner().lastAnswerOf(chain).transactions();
+      gas += CoordinatorCost.beginGas(round.partners().size(), round.inbox());
+      gas += results.stream().mapToLong(SimulatedLeg.CallResult::gasUsed).sum();
+    }
+    return gas;
   }
 
   /** Lists the xTs that need a screening. A neighbour may have made them fail. */

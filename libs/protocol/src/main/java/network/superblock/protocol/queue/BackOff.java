@@ -53,6 +53,10 @@ final class BackOff {
     return repaidAt.getOrDefault(party, now).isAfter(now.plus(BURST));
   }
 
+  boolean isTailPaused(Set<ChainId> chains, Instant now) {
+    return chains.stream().anyMatch(chain -> isPaused(new Tail(chain), now));
+  }
+
   /** Says whether the group or one of its rollups is paused. */
   boolean isPaused(Set<ChainId> group, Instant now) {
     return isPaused(new Rollups(group), now)

@@ -14,12 +14,19 @@ final class Pace {
   private static final long FIRST_GAS_A_SECOND = 16_000_000;
 
   private long gasASecond = FIRST_GAS_A_SECOND;
+  private long gasOfABlock = Long.MAX_VALUE;
   private Duration lastTurn = Duration.ZERO;
   private Duration lastCommit = Duration.ZERO;
 
-  /** Returns the gas that would be decided within this time. */
+  /** Returns the gas that would be decided within this time, and has room in the blocks. */
   long allowance(Duration time) {
-    return gasASecond / 1000 * time.toMillis();
+    // xTs may use half of a block, and the next ones may be a little heavier than the last.
+    return Math.min(gasASecond / 1000 * time.toMillis(), gasOfABlock / 16 * 7);
+  }
+
+  /** Takes the gas that would fill a block, judging by the last plan. */
+  void planned(long gasOfAFullBlock) {
+    gasOfABlock = gasOfAFullBlock;
   }
 
   /** Returns how long before the last moment for votes a plan must start to have a chance. */

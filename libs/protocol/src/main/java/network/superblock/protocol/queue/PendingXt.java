@@ -60,7 +60,7 @@ final class PendingXt {
   final Map<ChainId, BlockNumber> judgedAfter = new HashMap<>();
 
   Instant screenAt;
-  int unclearScreenings;
+  int unclearRuns;
   private int misses;
   private boolean wasMovedToTail;
 
@@ -147,8 +147,16 @@ final class PendingXt {
    * never gets a definite answer is screened about 15 times in an hour.
    */
   void screenLater(Instant earliest, Instant now) {
-    var doubled = now.plusMillis(100L << Math.min(unclearScreenings++, 20));
     screening = Screening.NEEDED;
-    screenAt = Collections.max(List.of(earliest, doubled));
+    screenAt = Collections.max(List.of(earliest, afterUnclearRun(now)));
+  }
+
+  /** Keeps it out of plans for twice as long as the last time. */
+  void planLater(Instant now) {
+    notBefore = afterUnclearRun(now);
+  }
+
+  private Instant afterUnclearRun(Instant now) {
+    return now.plusMillis(100L << Math.min(unclearRuns++, 20));
   }
 }

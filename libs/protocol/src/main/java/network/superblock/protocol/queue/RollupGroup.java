@@ -7,6 +7,7 @@ import java.time.Instant;
 import java.util.Collections;
 import java.util.Comparator;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -62,9 +63,15 @@ final class RollupGroup {
     }
 
     /** Returns its length so far. A leader that was paused must not charge its own delay. */
-    Duration wasteAt(Instant now) {
+    Duration lengthAt(Instant now) {
       var most = 2 * BackOff.PATIENCE.toMillis();
       return Duration.ofMillis(Math.clamp(Duration.between(beganAt, now).toMillis(), 0, most));
+    }
+
+    /** Returns what its failure costs: also the rest of its block, if no such turn fits there. */
+    Duration wasteAt(Instant now) {
+      var fitsAgain = now.plus(lengthAt(now)).isBefore(votesUntil());
+      return lengthAt(fitsAgain ? now : Collections.max(List.of(now, dueAt)));
     }
   }
 
@@ -99,8 +106,9 @@ final class RollupGroup {
   /**
    * The xTs that stood before the last one that left a plan. One of them may have caused that, so
    * the next plan takes only them. Otherwise it could make a suspect of one xT after the other.
+   * Those of a paused tail stay here, or each new culprit behind them would keep them out again.
    */
-  private Set<PendingXt> prefix = Set.of();
+  private Set<PendingXt> prefix = new HashSet<>();
 
   private boolean hasGivenUp;
   private Instant offeredAt = Instant.EPOCH;
@@ -135,7 +143,7 @@ final class RollupGroup {
     if (batch.xts().isEmpty()) {
       return Optional.empty();
     }
-    prefix = Set.of();
+    ready.forEach(prefix::remove);
     skipped.clear();
     waitsSince = Instant.MAX;
     var dueAt = Collections.min(next.stream().map(NextBlock::dueAt).toList());
@@ -189,7 +197,7 @@ final class RollupGroup {
     planner.unsettled().flatMap(window::recall).ifPresent(PendingXt::missed);
     for (var xt : window.recall(planner.failed())) {
       if (xt.isTail()) {
-        backOff.chargeTail(chains, turn.wasteAt(now).dividedBy(seeds.size()), now);
+        backOff.chargeTail(chains, turn.lengthAt(now).dividedBy(seeds.size()), now);
       }
       // An xT that works alone has failed for its neighbours, which stay until the next block.
       if (xt.screening == Screening.PASSED) {
@@ -202,6 +210,7 @@ final class RollupGroup {
       backOff.charge(new BackOff.Rollups(chains), turn.wasteAt(now), now);
     }
     var bundle = planner.bundle();
+    bundle.ifPresent(_ -> pace.planned(planner.gasLimitsOfAFullBlock()));
     // An offer that misses its block may spoil the next one too. On a slow machine every offer is
     // that late, so only every other plan is given up.
     hasGivenUp =
@@ -241,7 +250,7 @@ final class RollupGroup {
       backOff.chargeTail(chains, turn.wasteAt(now), now);
     }
     if (!culprits.stream().allMatch(PendingXt::isTail)) {
-      backOff.charge(new BackOff.Covered(chains), turn.wasteAt(now), now);
+      backOff.charge(new BackOff.Covered(chains), turn.lengthAt(now), now);
     }
   }
 
@@ -292,6 +301,10 @@ final class RollupGroup {
       // Nothing will have changed before the next block.
       notBefore = turn.dueAt();
       if (!hasCause(reason, VoteRefusal.Cause.RECOVERING)) {
+        // These 0s use up no attempt, so one slow xT could hold the tail until its deadline.
+        heaviestOf(xts)
+            .filter(xt -> xt.isTail() && (isStale || xts.size() > 1))
+            .ifPresent(xt -> xt.planLater(now));
         lostForItsSize(turn, xts, now);
       }
     }
@@ -299,15 +312,22 @@ final class RollupGroup {
 
   private void lostForItsSize(Turn turn, List<PendingXt> xts, Instant now) {
     behindUntil = now.plus(BackOff.PATIENCE);
-    pace.lost(turn.draftGas() + Batch.gasOf(xts), turn.time());
-    xts.reversed().stream()
-        .max(Comparator.comparingLong(xt -> xt.gas))
-        .ifPresent(PendingXt::moveToTail);
+    // A tail that pauses makes the next bundle smaller already. If it could halve the pace too,
+    // the covered xTs would lose far more than the tail's share of the time.
+    var covered = xts.stream().filter(xt -> !xt.isTail()).count();
+    if (covered == 0 || covered == xts.size() || !backOff.isTailPaused(chains, now)) {
+      pace.lost(turn.draftGas() + Batch.gasOf(xts), turn.time());
+    }
+    heaviestOf(xts).ifPresent(PendingXt::moveToTail);
+  }
+
+  private static Optional<PendingXt> heaviestOf(List<PendingXt> xts) {
+    return xts.reversed().stream().max(Comparator.comparingLong(xt -> xt.gas));
   }
 
   private void blame(Turn turn, List<PendingXt> xts, List<PendingXt> blamed, boolean isStale) {
     if (!isStale) {
-      prefix = Set.copyOf(xts.subList(0, xts.indexOf(blamed.getFirst())));
+      prefix = new HashSet<>(xts.subList(0, xts.indexOf(blamed.getFirst())));
     }
     for (var xt : blamed) {
       // A draft can run otherwise in a plan than in its block, and then fails all xTs behind it.

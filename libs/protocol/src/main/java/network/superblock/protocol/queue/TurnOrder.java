@@ -132,8 +132,7 @@ final class TurnOrder {
       RollupGroup group, Map<RollupGroup, List<PendingXt>> ready, Instant now) {
     var xts = requireNonNull(ready.get(group));
     var isPaused = backOff.isPaused(group.chains, now);
-    var isTailPaused =
-        group.chains.stream().anyMatch(chain -> backOff.isPaused(new BackOff.Tail(chain), now));
+    var isTailPaused = backOff.isTailPaused(group.chains, now);
     if (!isPaused && !isTailPaused) {
       return xts;
     }

@@ -88,6 +88,7 @@ public final class ToyRollups {
     return new AnnouncedBlock(
         new BlockRef(new BlockNumber(second), AbiWord.of(second + 1)),
         second + 1,
+        60_000_000,
         nobody,
         Hash32.ZERO,
         Wei.ZERO,

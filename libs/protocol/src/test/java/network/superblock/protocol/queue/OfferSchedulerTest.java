@@ -7,6 +7,7 @@ import static network.superblock.protocol.message.vote.VoteRefusal.Cause.STALE_P
 import static network.superblock.protocol.planning.ToyRollups.Kind.ASKING;
 import static network.superblock.protocol.planning.ToyRollups.Kind.COUNTING;
 import static network.superblock.protocol.planning.ToyRollups.Kind.FAILING;
+import static network.superblock.protocol.planning.ToyRollups.Kind.LARGE;
 import static network.superblock.protocol.planning.ToyRollups.Kind.NEEDING_TO_BE_FIRST;
 import static network.superblock.protocol.planning.ToyRollups.Kind.RESTLESS;
 import static network.superblock.protocol.queue.SchedulerScene.B;
@@ -25,6 +26,7 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import network.superblock.ethereum.ChainId;
 import network.superblock.ethereum.abi.AbiWord;
+import network.superblock.protocol.mailbox.CoordinatorCost;
 import network.superblock.protocol.message.ProtocolMessage;
 import network.superblock.protocol.message.XtOffer;
 import network.superblock.protocol.message.XtWithdrawal;
@@ -232,6 +234,24 @@ class OfferSchedulerTest {
     assertThat(scene.settle()).as("it waits for the next block").isEmpty();
     scene.nextBlock();
     assertThat(scene.offer().bundle().size()).isEqualTo(12);
+  }
+
+  @Test
+  void aFastGroupFillsAlmostHalfOfEachBlockAndStillLeavesRoomForTheTail() {
+    scene.submit(GOOD, LARGE);
+    var first = scene.offer();
+    var gasOfEach = CoordinatorCost.beginGas(1, first.bundle().inboxOf(0, B));
+    scene.commit(first);
+    scene.nextBlock();
+    IntStream.range(0, 20).forEach(_ -> scene.submit(GOOD, LARGE));
+    var newcomer = scene.submit(NEWCOMER, LARGE);
+    scene.prepared.add(newcomer);
+
+    var bundle = scene.offer().bundle();
+
+    var block = ToyRollups.blockAt(scene.now).gasLimit();
+    assertThat(bundle.size() * gasOfEach).isBetween(block / 3, block / 2);
+    assertThat(bundle.ids()).endsWith(newcomer);
   }
 
   @Test

@@ -117,6 +117,19 @@ class ScreeningsTest {
   }
 
   @Test
+  void aFloodOfNewcomersIsScreenedOnlyAsFastAsBundlesTakeIt() {
+    IntStream.range(0, 200).forEach(_ -> scene.submit(NEWCOMER, ASKING));
+
+    var offer = scene.offer();
+    assertThat(scene.screened).hasSize(64);
+
+    scene.commit(offer);
+    var ofOtherRollups = scene.submit(NEWCOMER, C, D);
+    scene.settle();
+    assertThat(scene.screened).hasSize(64 + offer.bundle().size() + 1).contains(ofOtherRollups);
+  }
+
+  @Test
   void anXtThatNeverGetsAnAnswerIsScreenedEverMoreRarely() {
     scene.withoutNode.add(B);
     scene.submit(NEWCOMER, ASKING);

@@ -21,6 +21,7 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.function.Predicate;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import network.superblock.ethereum.ChainId;
 import network.superblock.protocol.XtId;
 import network.superblock.protocol.message.XtOffer;
@@ -74,11 +75,86 @@ class WasteTest {
   }
 
   @Test
+  void aTailThatFailsTooLateForASecondTurnPaysForTheWholeBlock() {
+    scene.submit(GOOD, ASKING);
+    var hostile = scene.submit(NEWCOMER, ASKING);
+    scene.prepared.add(hostile);
+    var spoiled = 0;
+
+    for (var block = 0; block < 100; block++) {
+      var offer = scene.offer();
+      scene.pass(450);
+      if (offer.bundle().ids().contains(hostile)) {
+        scene.refuse(offer, EXECUTION_FAILED, hostile);
+        scene.withdrawn.add(hostile);
+        hostile = scene.submit(NEWCOMER, ASKING);
+        scene.prepared.add(hostile);
+        spoiled++;
+      } else {
+        scene.commit(offer);
+        scene.submit(GOOD, ASKING);
+      }
+      scene.nextBlock();
+    }
+
+    assertThat(spoiled).isBetween(20, 24);
+  }
+
+  @Test
+  void aNewcomerThatStoodBeforeTheCulpritGoesFirstWhenThePauseEnds() {
+    scene.submit(GOOD, ASKING);
+    var tail = Stream.generate(() -> scene.submit(NEWCOMER, ASKING)).limit(3).toList();
+    scene.prepared.addAll(tail);
+    var spoiled = scene.offer();
+    scene.pass(4_000);
+    scene.refuse(spoiled, EXECUTION_FAILED, tail.get(1));
+
+    for (var block = 0; block < 5; block++) {
+      var covered = scene.offer();
+      assertThat(covered.bundle().ids()).doesNotContainAnyElementsOf(tail);
+      scene.commit(covered);
+      scene.submit(GOOD, ASKING);
+      scene.nextBlock();
+    }
+
+    assertThat(scene.offer().bundle().ids()).containsExactly(tail.getFirst());
+  }
+
+  @Test
+  void aTailThatPausesForALateBundleLeavesTheCoveredXtsTheirPace() {
+    IntStream.range(0, 30).forEach(_ -> scene.submit(GOOD, ASKING, 500_000, B));
+    scene.prepared.add(scene.submit(NEWCOMER, ASKING, 500_000, B));
+    var late = scene.offer();
+
+    scene.pass(1_000);
+    scene.timeOut(late);
+
+    var covered = scene.offer();
+    assertThat(covered.bundle().size()).isEqualTo(late.bundle().size()).isEqualTo(12);
+    scene.timeOut(covered);
+    assertThat(scene.offer().bundle().size()).as("their own loss counts").isEqualTo(6);
+  }
+
+  @Test
+  void anXtThatMakesEachBundleLateLetsTheNewcomersBehindItPass() {
+    var slow = scene.submit(NEWCOMER, ASKING, 8_000_000, B);
+    var next = scene.submit(NEWCOMER, ASKING);
+    var late = scene.offer();
+    assertThat(late.bundle().ids()).containsExactly(slow);
+
+    scene.pass(1_100);
+    scene.refuse(late, STALE_PLAN, slow);
+
+    assertThat(scene.offer().bundle().ids()).containsExactly(next);
+    assertThat(scene.aborted).isEmpty();
+  }
+
+  @Test
   void aTailThatMakesPlansMissTheirBlockPauses() {
     var hostile = scene.submit(NEWCOMER, ASKING);
     for (var i = 0; i < 3; i++) {
       var late = scene.offer();
-      scene.pass(1_900);
+      scene.pass(1_500);
       scene.refuse(late, STALE_PLAN, hostile);
       scene.nextBlock();
     }

@@ -104,6 +104,7 @@ public final class SimulationJson {
     return new AnnouncedBlock(
         block.parent(),
         block.timestamp(),
+        block.gasLimit(),
         block.feeRecipient(),
         block.randomness(),
         block.baseFee(),

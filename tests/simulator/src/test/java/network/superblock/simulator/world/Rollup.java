@@ -43,6 +43,8 @@ record Rollup(
     return new AnnouncedBlock(
         next.parent(),
         next.timestamp().getEpochSecond(),
+        // This is more than its blocks hold, so that some bundles do not fit.
+        /* gasLimit= */ 60_000_000,
         next.feeRecipient(),
         next.randomness(),
         Transaction.BASE_FEE,

@@ -85,6 +85,7 @@ public final class FundedAccounts implements AutoCloseable {
     return new AnnouncedBlock(
         parent,
         second + 1,
+        /* gasLimit= */ 60_000_000,
         NOBODY,
         Hash32.ZERO,
         Wei.of(7),
