@@ -25,11 +25,16 @@ final class ManualRegistry {
   /** This rollup has a planning node, which never answers. */
   static final ChainId VERIFIED = new ChainId(66666);
 
+  /** Only one test uses this rollup, because the queue remembers its next block for 12 s. */
+  static final ChainId SLOW_BLOCKS = new ChainId(44444);
+
   /** Each leg succeeds on this sequencer. All tests share it, and it ends with their JVM. */
   static final URI AGREEABLE = new ScriptedSequencer().endpoint();
 
   private static final Map<ChainId, Registration> ROLLUPS =
       Map.of(
+          SLOW_BLOCKS,
+          Registration.ACTIVE,
           VERIFIED,
           Registration.ACTIVE,
           Wallet.A,

@@ -9,6 +9,9 @@ import java.sql.SQLException;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.stream.IntStream;
 import network.superblock.ethereum.Address;
 import network.superblock.ethereum.Bytes;
 import network.superblock.ethereum.ChainId;
@@ -24,6 +27,7 @@ import network.superblock.protocol.message.XtOffer;
 import network.superblock.protocol.message.XtRequest;
 import network.superblock.protocol.message.vote.VoteRefusal;
 import network.superblock.protocol.planning.BundleRound.SignedLeg;
+import network.superblock.protocol.queue.StatusName;
 import network.superblock.protocol.scp.SimulationResult;
 import network.superblock.service.simulation.SimulateLegRequest;
 import org.junit.jupiter.api.AfterEach;
@@ -194,6 +198,32 @@ class PlanningTest {
         .map(XtOffer::slot)
         .containsExactly(publisher.slot(), publisher.slot());
     assertThat(publisher.startsOf(xt)).isOne();
+  }
+
+  @Test
+  void theVerdictsOnBlocksAreStoredOnlyAfterThePlanThatRuns() {
+    var committed = scene.submitted(8_017);
+    publisher.commitAll(List.of(committed));
+    scene.awaitStatus(committed, StatusName.COMMITTED);
+    var isPlanning = new AtomicBoolean();
+    var outcome = new CompletableFuture<SimulationResult>();
+    b.plans(round -> {
+      isPlanning.set(true);
+      return Optional.of(ScriptedSequencer.resultsOf(round, _ -> outcome.join()));
+    });
+    try {
+      scene.submitted(8_018);
+      publisher.passTimeUntil(isPlanning::get);
+      scene.awaitStep(8_019);
+
+      publisher.makeBlocks();
+      IntStream.range(8_020, 8_023).forEach(scene::awaitStep);
+
+      assertThat(scene.client.xts().get(committed).status()).isEqualTo(StatusName.COMMITTED);
+    } finally {
+      outcome.complete(PASSES);
+    }
+    scene.awaitStatus(committed, StatusName.INCLUDED);
   }
 
   private static boolean isOf(XtRequest xt, SimulateLegRequest leg) {

@@ -149,6 +149,12 @@ final class QueueScene {
     publisher.votesFor(running);
   }
 
+  /** Returns when the leader has taken a new step. The clock stands still, so no tick comes. */
+  void awaitStep(int otherWallet) {
+    var xt = submitted(otherWallet);
+    await().atMost(PATIENCE).until(() -> marked().contains(xt));
+  }
+
   private List<XtId> marked() {
     return offers.offered(publisher.slot()).map(xt -> xt.request().id()).toStream().toList();
   }

@@ -11,6 +11,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import java.net.URI;
 import java.net.http.HttpRequest.BodyPublishers;
+import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CopyOnWriteArrayList;
@@ -22,9 +23,11 @@ import network.superblock.api.xt.XtSubmission;
 import network.superblock.client.SuperblockClient;
 import network.superblock.embedded.Port;
 import network.superblock.ethereum.Address;
+import network.superblock.ethereum.BlockNumber;
 import network.superblock.ethereum.Bytes;
 import network.superblock.ethereum.ChainId;
 import network.superblock.ethereum.Hash32;
+import network.superblock.ethereum.block.BlockRef;
 import network.superblock.ethereum.transaction.L1Fees;
 import network.superblock.ethereum.transaction.Wei;
 import network.superblock.messages.MessageCodec;
@@ -211,6 +214,24 @@ class SimulationTest {
 
     assertThat(simulate(wallet.xt(A, B)).wouldCommit()).isTrue();
     assertThat(parents).containsExactly(0L, 0L);
+  }
+
+  @Test
+  void simulationsShareAnAnnouncementUntilItsBlockIsDue() {
+    scene.registry.sequencers.put(ManualRegistry.SLOW_BLOCKS, onB.endpoint());
+    var parents = new CopyOnWriteArrayList<Long>();
+    onB.simulates(question -> {
+      parents.add(question.block().parent().number().value());
+      return succeeded();
+    });
+
+    for (var number = 0; number < 3; number++) {
+      var parent = new BlockRef(new BlockNumber(number), Hash32.ZERO);
+      onB.announces(parent, Wei.ZERO, L1Fees.NONE, number == 0 ? Duration.ZERO : PATIENCE);
+      assertThat(simulate(wallet.xt(A, ManualRegistry.SLOW_BLOCKS)).wouldCommit()).isTrue();
+    }
+
+    assertThat(parents).containsExactly(0L, 1L, 1L);
   }
 
   @Test

@@ -1,11 +1,13 @@
 package network.superblock.acceptance;
 
+import java.sql.Connection;
 import java.sql.DriverManager;
 import java.sql.SQLException;
 import java.util.List;
 import network.superblock.ethereum.Address;
+import network.superblock.protocol.XtId;
 
-/** Writes credit into the queue's database. Earning it for generous gas limits takes minutes. */
+/** Reads and writes credit in the queue's database. Earning much of it takes minutes. */
 public final class Credits {
 
   private static final String GRANT =
@@ -18,9 +20,7 @@ public final class Credits {
 
   /** Gives each signer 100,000,000 gas for xTs between the rollups A and B. */
   public static void grant(TestDevnet network, List<Address> signers) throws SQLException {
-    var database = network.devnet().infrastructure().database();
-    try (var connection =
-            DriverManager.getConnection(database.jdbcUrl(), database.user(), database.password());
+    try (var connection = connect(network);
         var grant = connection.prepareStatement(GRANT)) {
       for (var signer : signers) {
         grant.setBytes(1, signer.bytes().toArray());
@@ -29,5 +29,22 @@ public final class Credits {
         grant.executeUpdate();
       }
     }
+  }
+
+  /** Says whether credit has covered an xT. The API says so only while the xT waits. */
+  static boolean hasCovered(TestDevnet network, XtId xt) {
+    var sql = "SELECT FROM xt_queue_service.xt WHERE id = ? AND covered";
+    try (var connection = connect(network);
+        var query = connection.prepareStatement(sql)) {
+      query.setBytes(1, xt.hash().bytes().toArray());
+      return query.executeQuery().next();
+    } catch (SQLException e) {
+      throw new IllegalStateException(e);
+    }
+  }
+
+  private static Connection connect(TestDevnet network) throws SQLException {
+    var database = network.devnet().infrastructure().database();
+    return DriverManager.getConnection(database.jdbcUrl(), database.user(), database.password());
   }
 }

@@ -201,12 +201,10 @@ final class UnusualLegs {
   }
 
   private void commit(List<XtRequest> xts, boolean isCovered) {
-    for (var xt : xts) {
-      // An xT that has started already does not say whether it was covered.
-      assertThat(network.report(network.submit(xt)).covered()).isIn(isCovered, null);
-    }
+    xts.forEach(network::submit);
     for (var xt : xts) {
       network.waitFor(xt.id(), INCLUDED);
+      assertThat(Credits.hasCovered(network, xt.id())).isEqualTo(isCovered);
       assertThat(accesses(xt, A)).hasExactlyElementsOfTypes(Written.class, Consumed.class);
       assertThat(accesses(xt, B)).hasExactlyElementsOfTypes(Consumed.class, Written.class);
     }

@@ -1,0 +1,36 @@
+package network.superblock.xtqueue.simulation;
+
+import static network.superblock.testkit.TestNetwork.PATIENCE;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
+
+import java.time.Duration;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import org.junit.jupiter.api.Test;
+import reactor.core.publisher.Mono;
+
+class XtSimulatorTest {
+
+  private static final Duration LIMIT = Duration.ofMillis(200);
+
+  @SuppressWarnings("NullAway") // No simulation of this test reaches a planning node.
+  private final XtSimulator simulator =
+      new XtSimulator(null, Optional.of(new XtSimulator.Timeouts(LIMIT, LIMIT)));
+
+  @Test
+  void aUserWhoGetsNoTurnInTimeIsToldToComeBack() {
+    var end = new CompletableFuture<Mono<String>>();
+    try {
+      for (var place = 0; place < 8; place++) {
+        simulator.forUser("user", _ -> end.join()).onErrorComplete().subscribe();
+      }
+
+      assertThatExceptionOfType(SimulationException.class)
+          .isThrownBy(() -> simulator.forUser("user", _ -> Mono.just("ran")).block(PATIENCE))
+          .satisfies(e -> assertThat(e.kind()).isEqualTo(SimulationException.Kind.BUSY));
+    } finally {
+      end.complete(Mono.empty());
+    }
+  }
+}
