@@ -50,6 +50,11 @@ record Batch(List<PendingXt> xts, boolean isFull) {
     return false;
   }
 
+  /** Returns the allowance that these covered xTs need beside a tail. */
+  static long allowanceFor(List<PendingXt> covered) {
+    return gasOf(covered) * TAIL_PART / (TAIL_PART - 1);
+  }
+
   static long gasOf(Collection<PendingXt> xts) {
     return xts.stream().mapToLong(xt -> xt.gas).sum();
   }

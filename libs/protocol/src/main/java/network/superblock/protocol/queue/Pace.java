@@ -68,9 +68,12 @@ final class Pace {
 
   /**
    * Takes a bundle that was lost for its size, and halves the allowance for the time that it had.
+   *
+   * @param kept the allowance does not fall below this gas
    */
-  void lost(long gas, Duration time) {
-    gasASecond = Math.max(100_000, Math.min(gasASecond, perSecond(gas, time)) / 2);
+  void lost(long gas, long kept, Duration time) {
+    var half = Math.min(gasASecond, perSecond(gas, time)) / 2;
+    gasASecond = Math.max(100_000, Math.clamp(perSecond(kept, time), half, gasASecond));
   }
 
   private static long perSecond(long gas, Duration time) {

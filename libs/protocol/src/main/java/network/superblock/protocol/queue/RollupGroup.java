@@ -312,12 +312,12 @@ final class RollupGroup {
 
   private void lostForItsSize(Turn turn, List<PendingXt> xts, Instant now) {
     behindUntil = now.plus(BackOff.PATIENCE);
-    // A tail that pauses makes the next bundle smaller already. If it could halve the pace too,
-    // the covered xTs would lose far more than the tail's share of the time.
-    var covered = xts.stream().filter(xt -> !xt.isTail()).count();
-    if (covered == 0 || covered == xts.size() || !backOff.isTailPaused(chains, now)) {
-      pace.lost(turn.draftGas() + Batch.gasOf(xts), turn.time());
-    }
+    // A tail that pauses makes the next bundle smaller already. If it could also take the covered
+    // xTs' room, they would lose far more than the tail's share of the time.
+    var covered = xts.stream().filter(xt -> !xt.isTail()).toList();
+    var losesItsTail = covered.size() < xts.size() && backOff.isTailPaused(chains, now);
+    var kept = losesItsTail ? Batch.allowanceFor(covered) : 0;
+    pace.lost(turn.draftGas() + Batch.gasOf(xts), kept, turn.time());
     heaviestOf(xts).ifPresent(PendingXt::moveToTail);
   }
 

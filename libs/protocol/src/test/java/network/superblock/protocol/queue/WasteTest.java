@@ -136,6 +136,20 @@ class WasteTest {
   }
 
   @Test
+  void aLargeTailThatWasLateComesBackSmaller() {
+    scene.submit(GOOD, ASKING, 500_000, B);
+    IntStream.range(0, 30)
+        .forEach(_ -> scene.prepared.add(scene.submit(NEWCOMER, ASKING, 500_000, B)));
+    var late = scene.offer();
+
+    scene.pass(1_000);
+    scene.timeOut(late);
+    scene.pass(5_000);
+
+    assertThat(scene.offer().bundle().size()).isEqualTo(late.bundle().size() / 2);
+  }
+
+  @Test
   void anXtThatMakesEachBundleLateLetsTheNewcomersBehindItPass() {
     var slow = scene.submit(NEWCOMER, ASKING, 8_000_000, B);
     var next = scene.submit(NEWCOMER, ASKING);
