@@ -15,6 +15,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.locks.LockSupport;
+import java.util.stream.LongStream;
 import java.util.stream.Stream;
 import network.superblock.clients.execution.BuildResult;
 import network.superblock.clients.execution.TestClient;
@@ -84,24 +85,35 @@ class OpPoolPartTest {
         Bytes.fromHex(
             "73%s31601a57005b601b602052600160405260016060525b5f5f60805f60015afa50602a56"
                 .formatted("ab".repeat(20)));
+    // op-reth's mempool learns the gas limit from the first block.
+    node.seal(built(client.build(node.plan(), List.of())));
     var gas = client.head().gasLimit() - 2_000_000;
-    var slow = TestClient.sign(BOB, users.nonce(BOB), Optional.empty(), program, 0, gas).raw();
-    client.submit(slow);
+    // A fast machine burns one block's gas within the dry run's limit, but not that of eight.
+    var slow =
+        LongStream.range(0, 8)
+            .mapToObj(nonce -> TestClient.sign(BOB, nonce, Optional.empty(), program, 0, gas).raw())
+            .toList();
+    slow.forEach(client::submit);
     var harmless = users.pay(ALICE, CAROL.address()).raw();
 
-    var behindHarmless = client.build(planWith(1), List.of(harmless), _ -> true);
+    var behindHarmless = client.build(planWith(slow.size()), List.of(harmless), _ -> true);
     var waking = users.pay(ALICE, STRANGER).raw();
-    var behindWaking = client.build(planWith(1), List.of(waking), _ -> true);
+    var behindWaking = client.build(planWith(slow.size()), List.of(waking), _ -> true);
 
-    assertThat(signedIn(built(behindHarmless))).containsExactly(harmless, slow);
+    assertThat(signedIn(built(behindHarmless))).containsExactlyElementsOf(behind(harmless, slow));
     assertThat(behindWaking).isEqualTo(new BuildResult.TooSlow());
-    assertThat(client.buildInTime(planWith(1), List.of(), List.of(waking, slow)))
+    assertThat(client.buildInTime(planWith(slow.size()), List.of(), behind(waking, slow)))
         .isEqualTo(new BuildResult.TooSlow());
 
     var honest = users.pay(CAROL, ALICE.address()).raw();
     client.submit(honest);
-    var light = client.build(planWith(2), List.of(waking), OpClient.lightly(_ -> true));
+    var light =
+        client.build(planWith(slow.size() + 1), List.of(waking), OpClient.lightly(_ -> true));
     assertThat(signedIn(built(light))).containsExactly(waking, honest);
+  }
+
+  private static List<Bytes> behind(Bytes first, List<Bytes> others) {
+    return Stream.concat(Stream.of(first), others.stream()).toList();
   }
 
   /** Starts jobs until the client's own block holds this many transactions of its mempool. */
