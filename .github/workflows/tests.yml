@@ -85,3 +85,31 @@ jobs:
       - if: failure()
         uses: actions/upload-artifact@v4
         with: { name: higher-tiers-reports, path: "**/target/surefire-reports" }
+
+  # The OP tests on the newest release of op-reth. CONTRIBUTING.md says how to set OP_RETH_IMAGE.
+  op-reth:
+    runs-on: ubuntu-24.04
+    timeout-minutes: 90
+    env:
+      IMAGE: ${{ vars.OP_RETH_IMAGE }}
+    steps:
+      - uses: actions/checkout@v5
+      - uses: actions/setup-java@v5
+        with: { distribution: temurin, java-version: 25, cache: maven }
+      - uses: actions/setup-node@v5
+        with: { node-version: 20 }
+      - uses: actions/setup-go@v6
+        with: { go-version: stable, cache: false }
+      - name: Take op-reth out of its newest official image
+        shell: bash
+        run: |
+          : "${IMAGE:?set the repository variable OP_RETH_IMAGE}"
+          tag=$(skopeo list-tags "docker://$IMAGE" | jq -r '.Tags[]' | grep -Ex 'v[0-9]+(\.[0-9]+){2}' | sort -V | tail -n 1)
+          docker cp "$(docker create "$IMAGE:$tag"):/usr/local/bin/op-reth" "$RUNNER_TEMP/op-reth"
+          "$RUNNER_TEMP/op-reth" --version
+          echo "OP_RETH=$RUNNER_TEMP/op-reth" >> "$GITHUB_ENV"
+      - run: OP_VERIFIER=op-geth ./superblock devnet --client op-stack --submit pingpong --exit-after-submit
+      - run: ./mvnw package -pl :acceptance -am -Pacceptance -Dtest='%regex[.*(Op[A-Z].*|ClientCheck|Bank)Test.class]'
+      - if: failure()
+        uses: actions/upload-artifact@v4
+        with: { name: op-reth-reports, path: "**/target/surefire-reports" }

@@ -13,7 +13,7 @@ rollups:
   "902":
     mailbox: "0x2000000000000000000000000000000000000001"
     # Each pod puts its number in place of ${POD_INDEX}, also in the Secret's sequencer-902.node-url.
-    engine: http://op-geth-${POD_INDEX}.op-geth:8551
+    engine: http://op-reth-${POD_INDEX}.op-reth:8551
     # op-node number 0 gets --l2=http://<fullname>-sequencer-902-0:8551. Without op-conductor there is one member.
     opStack: { members: 3 }
 defaults: { enabled: false }

@@ -82,9 +82,7 @@ class SequencerServiceConfiguration {
     }
     var inTurn =
         new JsonRpcClient(engine, timeout, LARGEST_ANSWER, guard, proxy.get().turns(), token);
-    var client = new OpClient(inTurn, rpc, chain);
-    proxy.get().tellVersions(client::follow);
-    return client;
+    return new OpClient(inTurn, rpc, chain);
   }
 
   /** Behind op-node there is no such bean, because the mode decides when the sequencer runs. */

@@ -64,9 +64,9 @@ class BundleSimulatorTest {
   }
 
   @Nested
-  class OnOpGeth extends Rounds {
-    OnOpGeth() {
-      super(TestRollup.onOpGeth(71_303));
+  class OnOpStack extends Rounds {
+    OnOpStack() {
+      super(TestRollup.onOpStack(71_303));
     }
   }
 

@@ -1,17 +1,25 @@
 package network.superblock.sequencer;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
+import static java.util.Objects.requireNonNull;
 import static network.superblock.testkit.TestNetwork.PATIENCE;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
+import com.sun.net.httpserver.HttpServer;
 import java.io.IOException;
+import java.net.InetAddress;
+import java.net.InetSocketAddress;
+import java.net.URI;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 import network.superblock.api.sequencer.Mode;
 import network.superblock.api.sequencer.ModeReport;
@@ -28,6 +36,9 @@ import network.superblock.ethereum.transaction.TransactionSender;
 import network.superblock.messages.Sender;
 import network.superblock.messages.Topic;
 import network.superblock.protocol.message.SequencerClaim;
+import network.superblock.protocol.message.Vote;
+import network.superblock.protocol.planning.AnnouncedBlock;
+import network.superblock.testkit.RawHttp;
 import network.superblock.testkit.TestNetwork;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AfterEach;
@@ -226,22 +237,74 @@ class OpModesTest {
 
   @Test
   @Order(8)
-  void aClientThatLosesItsLastBlocksGetsTheSameOnesBack() {
+  void aClientThatLosesItsLastBlocksGetsTheSameOnesBack() throws IOException {
     var xt = PingPongXts.next(rollup);
     var vote = publisher.startAndAwaitVote(xt, rollup);
     publisher.commit(xt, vote);
     var block = publisher.blockWith(rollup, vote.instance());
     heads.add(rollup.client().head().ref());
 
-    // A kill loses blocks only now and then.
-    rollup.client().read("debug_setHead", Hex.of(block.head().number().value() - 1));
+    chain.loseBlocksAfter(block.head().number().value() - 1);
 
     await().atMost(PATIENCE).until(() -> rollup.height() > heads.getLast().number().value());
     assertThat(sequencer.alarms()).doesNotContain("BlocksReplaced");
   }
 
+  /** No op-node sends an unknown attribute yet, so a relay adds one, which the client ignores. */
   @Test
   @Order(9)
+  void anUnknownForkStopsVotesButNoBlock() throws IOException {
+    var isActive = new AtomicBoolean(true);
+    chain
+        .node()
+        .pointAt(
+            relay(call ->
+                isActive.get()
+                    ? call.replace(
+                        "\"suggestedFeeRecipient\"", "\"fresh\":1,\"suggestedFeeRecipient\"")
+                    : call));
+    await().atMost(PATIENCE).until(() -> sequencer.alarms().contains("UnknownFork"));
+
+    var xt = PingPongXts.next(rollup);
+    var instance = publisher.start(xt, PingPongXts.planOf(xt, rollup));
+    pay();
+    pay();
+
+    assertThat(network.read(Topic.VOTE))
+        .noneMatch(it -> it.message() instanceof Vote vote && vote.instance().equals(instance));
+    assertThat(sequencer.service().health("progress").reason())
+        .contains("the payload attribute fresh");
+    assertThat(sequencer.call(AnnouncedBlock.METHOD).at("/error/message").asString())
+        .contains("upgrade the sequencer");
+    publisher.abort(xt, instance);
+    isActive.set(false);
+    sequencer.awaitInStep();
+    rollup.awaitBlocks(2);
+  }
+
+  /** Passes op-node's calls to the sequencer with a change, and returns its own address. */
+  private URI relay(UnaryOperator<String> change) throws IOException {
+    var server = HttpServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 0);
+    server.setExecutor(Thread::startVirtualThread);
+    server.createContext(
+        "/",
+        exchange -> {
+          try (exchange) {
+            var call = new String(exchange.getRequestBody().readAllBytes(), UTF_8);
+            var token = requireNonNull(exchange.getRequestHeaders().getFirst("Authorization"));
+            var answer =
+                new RawHttp(port.http()).with("Authorization", token).post("/", change.apply(call));
+            exchange.sendResponseHeaders(answer.status(), 0);
+            exchange.getResponseBody().write(answer.text().getBytes(UTF_8));
+          }
+        });
+    server.start();
+    network.<AutoCloseable>closing(() -> server.stop(0));
+    return URI.create("http://127.0.0.1:" + server.getAddress().getPort());
+  }
+
+  @Test
+  @Order(10)
   void deliversWhatItOwesBeforeItStopsAndThenNeedsNoKafka() {
     var xt = PingPongXts.next(rollup);
     publisher.commit(xt, publisher.startAndAwaitVote(xt, rollup));
@@ -256,7 +319,7 @@ class OpModesTest {
   }
 
   @Test
-  @Order(10)
+  @Order(11)
   void aProcessThatHasLostItsDiskGivesNoBlockWithoutKafkaUntilItIsForced() throws IOException {
     sequencer.close();
     Files.delete(modeFile);
@@ -275,7 +338,7 @@ class OpModesTest {
   }
 
   @Test
-  @Order(11)
+  @Order(12)
   void aSequencerWithoutTheSettingsForOpNodeBuildsNothing() {
     try (var mistaken = RunningSequencer.start(network, rollup)) {
       await()
@@ -287,7 +350,7 @@ class OpModesTest {
   }
 
   @Test
-  @Order(12)
+  @Order(13)
   void saysThatBlocksStandStillAlsoInTheModeOffAndStaysReady() {
     ask("off");
     chain.node().process().stop();

@@ -144,7 +144,7 @@ public final class TestRollup implements AutoCloseable {
   }
 
   /** Starts an OP rollup that makes no block by itself, for trials and simulations. */
-  static TestRollup onOpGeth(long number) {
+  static TestRollup onOpStack(long number) {
     var node = TestOpNode.start(number);
     var process = node.chain().client().node();
     return new TestRollup(new ChainId(number), process, node.client(), Map.of(), Optional.of(node));

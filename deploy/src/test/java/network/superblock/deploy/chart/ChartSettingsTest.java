@@ -74,7 +74,7 @@ class ChartSettingsTest {
   void aMemberUnderOpConductorDrivesTheClientWithItsNumber() {
     var member = environment(Chart.render(Chart.OP_STACK), "sequencer-902");
     assertThat(member.get("superblock.sequencer.engine"))
-        .isEqualTo("http://op-geth-0.op-geth:8551");
+        .isEqualTo("http://op-reth-0.op-reth:8551");
     assertThat(member.get("superblock.sequencer.data-dir")).isEqualTo("/var/lib/superblock");
   }
 

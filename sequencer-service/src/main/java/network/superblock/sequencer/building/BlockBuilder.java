@@ -217,7 +217,7 @@ public final class BlockBuilder {
   }
 
   /** Throws an {@link UnavailableException} unless the client has executed its own block. */
-  static void requireValid(PayloadStatus status) {
+  public static void requireValid(PayloadStatus status) {
     switch (status) {
       case PayloadStatus.Valid _ -> {}
       case PayloadStatus.Syncing(var remedy) -> throw new UnavailableException(remedy);
@@ -240,6 +240,14 @@ public final class BlockBuilder {
     var slots = List.copyOf(MailboxLayout.provenSlots(peers));
     var topEnd = command.attributes().depositCount() + sizeOf(command.top());
     var block = block(payload, evidence.withTop(payload, receipts, topEnd, slots));
+    // Behind op-node only a vote needs its proofs now. Any other block is read again when it is
+    // adopted.
+    if (block.evidence().lacksProofs()
+        && (command.isTrial() || command.attributes().op().isEmpty())) {
+      return new Failed(
+          "the client gives no proofs for block %s; if that lasts, run `rollup check-client`"
+              .formatted(block.ref()));
+    }
     var size = block.evidence().sizeWith(block.rlp(), block.requests());
     if (size > BlockLimits.MAX_BYTES) {
       var why = "the block and the receipts of its xTs have %d bytes".formatted(size);

@@ -7,7 +7,6 @@ import network.superblock.clients.execution.ExecutionClient;
 import network.superblock.clients.execution.Payload;
 import network.superblock.ethereum.Bytes;
 import network.superblock.ethereum.ChainId;
-import network.superblock.ethereum.jsonrpc.JsonRpcException;
 import network.superblock.ethereum.transaction.Deposit;
 import network.superblock.protocol.block.BlockLimits;
 import network.superblock.protocol.mailbox.MailboxEvent;
@@ -42,13 +41,7 @@ final class BlockReader {
             .flatMap(top -> top.runs().stream())
             .map(ExecutedTop.Run::xt)
             .toList();
-    BlockEvidence shown;
-    try {
-      shown = evidenceOf(block, receipts);
-    } catch (JsonRpcException _) {
-      // The client has forgotten the state of an old block, but it keeps the receipts.
-      shown = new BlockEvidence(receipts, List.of(), List.of());
-    }
+    var shown = evidenceOf(block, receipts);
     return new BlockRead(
         BlockBuilder.block(block, isTooLarge(block, shown) ? evidence.withoutTop(block) : shown),
         xts);

@@ -45,7 +45,8 @@ record EvidenceReader(ExecutionClient client, Address mailbox) {
   }
 
   /**
-   * Shows what a block's top has done, and that nothing behind it has opened the mailbox.
+   * Shows what a block's top has done, and that nothing behind it has opened the mailbox. If the
+   * client gives no proofs, the evidence has all receipts in their place.
    *
    * @param receipts all of the block's
    * @param topEnd counts the transactions of the deposits and the top
@@ -66,8 +67,13 @@ record EvidenceReader(ExecutionClient client, Address mailbox) {
     if (slots.isEmpty()) {
       return new BlockEvidence(receipts.subList(0, shown), later, List.of(), List.of());
     }
-    var proof = client.prove(block, mailbox, List.copyOf(slots));
-    return new BlockEvidence(receipts.subList(0, shown), later, proof.account(), proof.slots());
+    try {
+      var proof = client.prove(block, mailbox, List.copyOf(slots));
+      return new BlockEvidence(receipts.subList(0, shown), later, proof.account(), proof.slots());
+    } catch (JsonRpcException _) {
+      // The client has forgotten an old state, or shows this one only when the block is adopted.
+      return new BlockEvidence(receipts, List.of(), List.of());
+    }
   }
 
   private boolean mayReset(Payload block) {

@@ -175,7 +175,13 @@ public final class TrialRunner {
       return Optional.empty();
     }
     var gasUsed = client.trace(block).stream().map(CallSummary::gasUsed).toList();
-    return refuse(bundle, it -> toGasUsed(sum(gasUsed.subList(it.begin() + 1, it.end()))));
+    // A trace ends early at a transaction that passes far more bytes than a leg may.
+    return refuse(
+        bundle,
+        it ->
+            it.end() <= gasUsed.size()
+                ? toGasUsed(sum(gasUsed.subList(it.begin() + 1, it.end())))
+                : Optional.of(LegBudget.untraceable()).filter(_ -> it.begin() < gasUsed.size()));
   }
 
   private ClientAnswer examine(

@@ -65,7 +65,7 @@ final class SimulateLegRpcMethod {
         clients,
         coordinator,
         blockClock,
-        monitor::lastPlanned,
+        () -> lastPlanned(monitor),
         clock,
         time -> LockSupport.parkNanos(time.toNanos()));
   }
@@ -84,6 +84,18 @@ final class SimulateLegRpcMethod {
     this.bundles = new BundleSimulator(coordinator.chain(), coordinator.mailbox());
     this.clock = clock;
     this.pause = pause;
+  }
+
+  /**
+   * Without an announcement the queue starts no xT, so no partner waits for a vote that never
+   * comes.
+   */
+  private static Optional<BlockAttributes> lastPlanned(SequencerMonitor monitor) {
+    var unknown = monitor.unknownFork();
+    if (unknown.isPresent()) {
+      throw JsonRpcException.refused(unknown.get());
+    }
+    return monitor.lastPlanned();
   }
 
   /** Returns the {@link AnnouncedBlock} that follows the client's head. */

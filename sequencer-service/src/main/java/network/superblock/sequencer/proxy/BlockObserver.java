@@ -85,8 +85,8 @@ final class BlockObserver implements OpNodeFollower, AutoCloseable {
   @Override
   public void forkChosen() {
     var job = proxy.forkChoice().flatMap(ForkChoice::job);
-    if (!job.equals(newest.getAndSet(job)) && proxy.knowsVersions()) {
-      job.filter(it -> !it.noTxPool() && it.timestamp().isAfter(clock.instant().plus(TOO_SOON)))
+    if (!job.equals(newest.getAndSet(job))) {
+      job.filter(it -> !it.isClosed() && it.timestamp().isAfter(clock.instant().plus(TOO_SOON)))
           .ifPresent(it -> thread.run(() -> trial = tried(it)));
     }
   }

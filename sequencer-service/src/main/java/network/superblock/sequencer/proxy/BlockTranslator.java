@@ -28,6 +28,7 @@ import network.superblock.protocol.sequencer.api.ClientsBlock;
 import network.superblock.protocol.sequencer.api.RestartNote;
 import network.superblock.protocol.sequencer.api.SequencerInput.HeadChosen;
 import network.superblock.protocol.sequencer.client.BlockAttributes;
+import network.superblock.sequencer.building.BlockBuilder;
 import network.superblock.sequencer.building.CoordinatorAccount;
 import network.superblock.sequencer.proxy.ForkChoice.Job;
 import network.superblock.service.lifecycle.UnavailableException;
@@ -62,7 +63,7 @@ final class BlockTranslator {
   }
 
   BlockAttributes attributes(Job job) {
-    return OpJson.attributes(header(job.parent()).ref(), job.attributes());
+    return OpJson.attributes(header(job.parent()).ref(), job.attributes(), job.isClosed());
   }
 
   /** Returns the result of getPayload for a block that the client may never have seen. */
@@ -112,8 +113,11 @@ final class BlockTranslator {
    */
   Payload trial(Job job) {
     var attributes = attributes(job);
-    client.check(attributes);
-    return payloadOf(client.build(attributes, List.of()));
+    var block = payloadOf(client.build(attributes, List.of()));
+    BlockBuilder.requireValid(client.execute(block));
+    var _ = client.receipts(block);
+    var _ = client.prove(block, coordinator.mailbox(), List.of());
+    return block;
   }
 
   private boolean isOurs(PoolTransaction transaction) {

@@ -14,6 +14,7 @@ import java.util.Objects;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
 import network.superblock.api.sequencer.ModeReport;
+import network.superblock.protocol.sequencer.api.SequencerAlert;
 import network.superblock.sequencer.status.SequencerMonitor;
 
 /** Measures op-node's calls in every mode. Safe for many threads. */
@@ -51,6 +52,16 @@ final class EngineMeters {
     var added = call.age().minus(answer.clientTime());
     Objects.requireNonNull(exported.get(call.kind())).record(added);
     Objects.requireNonNull(reported.get(call.kind())).record(added);
+  }
+
+  /**
+   * Reports an unknown fork. A block that op-node derives from L1 may be of an old one, and does
+   * not count.
+   */
+  void jobStarted(ForkChoice.Job job) {
+    if (!job.noTxPool()) {
+      monitor.forkSeen(job.unknownFork().map(SequencerAlert.UnknownFork::new), clock.instant());
+    }
   }
 
   /** Notes that op-node has left the parent of a block that was due at this time. */

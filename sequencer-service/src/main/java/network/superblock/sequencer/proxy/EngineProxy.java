@@ -4,13 +4,9 @@ import java.net.InetSocketAddress;
 import java.net.URI;
 import java.time.Duration;
 import java.time.Instant;
-import java.util.EnumSet;
-import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.ConcurrentHashMap;
-import java.util.function.Consumer;
 import network.superblock.api.sequencer.Mode;
 import network.superblock.clients.execution.geth.EngineToken;
 import network.superblock.ethereum.Hash32;
@@ -31,7 +27,8 @@ public final class EngineProxy implements AutoCloseable {
   /** op-node waits this long for an answer to getPayload, and then starts its job again. */
   static final Duration ABANDONED = Duration.ofSeconds(10);
 
-  private final ForkChoiceTurns turns = new ForkChoiceTurns();
+  private final UnknownForkDetector forks = new UnknownForkDetector();
+  private final ForkChoiceTurns turns = new ForkChoiceTurns(forks);
   private final EngineForwarder client;
   private final Optional<Mode> firstMode;
   private final NoteFile note;
@@ -39,8 +36,6 @@ public final class EngineProxy implements AutoCloseable {
   private final EnginePort port;
   private volatile OpNodeFollower follower;
   private volatile Optional<EngineMeters> meters = Optional.empty();
-  private final Map<EngineCall.Kind, String> versions = new ConcurrentHashMap<>();
-  private Consumer<String> versionListener = _ -> {};
 
   /**
    * Opens the port, and forwards from then on.
@@ -103,24 +98,6 @@ public final class EngineProxy implements AutoCloseable {
     leadWith(new StartingSequencer(note));
   }
 
-  /** Tells the listener the method versions that op-node has used, and each later change. */
-  public synchronized void tellVersions(Consumer<String> listener) {
-    versionListener = listener;
-    versions.values().forEach(listener);
-  }
-
-  /** Says whether op-node has called each method that a trial needs. */
-  boolean knowsVersions() {
-    return versions.keySet().containsAll(EnumSet.complementOf(EnumSet.of(EngineCall.Kind.OTHER)));
-  }
-
-  private synchronized void noteVersion(EngineCall call) {
-    if (call.kind() != EngineCall.Kind.OTHER
-        && !call.method().equals(versions.put(call.kind(), call.method()))) {
-      versionListener.accept(call.method());
-    }
-  }
-
   private EngineAnswer measured(EngineCall call) {
     var answer = answer(call);
     meters.ifPresent(it -> it.answered(call, answer));
@@ -128,7 +105,7 @@ public final class EngineProxy implements AutoCloseable {
   }
 
   private EngineAnswer answer(EngineCall call) {
-    noteVersion(call);
+    forks.noteVersion(call);
     return switch (call.kind()) {
       case FORK_CHOICE -> chooseFork(call);
       case GET_PAYLOAD -> getPayload(call);
@@ -145,6 +122,9 @@ public final class EngineProxy implements AutoCloseable {
     }
     var stored = CompletableFuture.runAsync(() -> journal.add(call), Thread::startVirtualThread);
     var answer = forwardRestoring(call);
+    if (answer.payloadStatus().equals("VALID")) {
+      forks.noteBlock(call);
+    }
     stored.join();
     return answer;
   }
@@ -182,6 +162,7 @@ public final class EngineProxy implements AutoCloseable {
         .ifPresent(this::blockMade);
     var started = turns.latest().flatMap(ForkChoice::job);
     if (started.isPresent() && !started.equals(job)) {
+      meters.ifPresent(it -> it.jobStarted(started.get()));
       Failpoints.reach("sequencer.engine.job-started");
     }
     return answer;

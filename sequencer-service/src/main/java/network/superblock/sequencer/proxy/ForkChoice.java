@@ -19,8 +19,9 @@ record ForkChoice(Hash32 head, Hash32 safe, Hash32 finalized, Optional<Job> job)
    *
    * @param id the client's payload id
    * @param attributes op-node's, whole and unchanged
+   * @param unknownFork the sign of a fork that we do not know, as of the job's start
    */
-  record Job(String id, Hash32 parent, JsonNode attributes) {
+  record Job(String id, Hash32 parent, JsonNode attributes, Optional<String> unknownFork) {
 
     Instant timestamp() {
       return Instant.ofEpochSecond(Hex.quantity(attributes.path("timestamp")));
@@ -30,10 +31,15 @@ record ForkChoice(Hash32 head, Hash32 safe, Hash32 finalized, Optional<Job> job)
     boolean noTxPool() {
       return attributes.path("noTxPool").asBoolean(false);
     }
+
+    /** Says whether op-node gets the client's own block, whatever the rollup owes. */
+    boolean isClosed() {
+      return noTxPool() || unknownFork.isPresent();
+    }
   }
 
   /** Reads op-node's call and the client's answer. Empty unless the client has moved its head. */
-  static Optional<ForkChoice> of(EngineCall call, EngineAnswer answer) {
+  static Optional<ForkChoice> of(EngineCall call, EngineAnswer answer, UnknownForkDetector forks) {
     var result = answer.parseResult();
     if (!result.at("/payloadStatus/status").asString("").equals("VALID")) {
       return Optional.empty();
@@ -45,7 +51,7 @@ record ForkChoice(Hash32 head, Hash32 safe, Hash32 finalized, Optional<Job> job)
             .path("payloadId")
             .stringValueOpt()
             .filter(_ -> params.path(1).isObject())
-            .map(id -> new Job(id, head, params.get(1)));
+            .map(id -> new Job(id, head, params.get(1), forks.signFor(params.get(1))));
     return Optional.of(
         new ForkChoice(
             head, hash(params, "safeBlockHash"), hash(params, "finalizedBlockHash"), job));

@@ -26,11 +26,16 @@ final class ForkChoiceTurns implements Interceptor {
   private static final int JOBS_KEPT = 16;
 
   private final ReentrantLock turn = new ReentrantLock(/* fair= */ true);
+  private final UnknownForkDetector forks;
   private final Deque<Job> jobs = new ArrayDeque<>();
   private Optional<ForkChoice> latest = Optional.empty();
 
   /** After a fork choice without a clear answer, the client may or may not have followed it. */
   private boolean isHeadCertain;
+
+  ForkChoiceTurns(UnknownForkDetector forks) {
+    this.forks = forks;
+  }
 
   /** Makes a fork choice of op-node with {@code forward}, and returns the client's answer. */
   EngineAnswer inTurn(EngineCall call, Supplier<EngineAnswer> forward) {
@@ -38,7 +43,7 @@ final class ForkChoiceTurns implements Interceptor {
     try {
       doubtHead();
       var answer = forward.get();
-      ForkChoice.of(call, answer).ifPresent(this::note);
+      ForkChoice.of(call, answer, forks).ifPresent(this::note);
       return answer;
     } finally {
       turn.unlock();

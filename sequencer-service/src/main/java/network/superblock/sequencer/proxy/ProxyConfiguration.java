@@ -6,6 +6,7 @@ import io.micrometer.core.instrument.MeterRegistry;
 import java.time.InstantSource;
 import network.superblock.clients.execution.ExecutionClient;
 import network.superblock.clients.execution.opstack.OpClient;
+import network.superblock.jsonrpc.JsonRpcClient;
 import network.superblock.sequencer.SequencerProperties;
 import network.superblock.sequencer.SequencerStarter;
 import network.superblock.sequencer.building.CoordinatorAccount;
@@ -20,6 +21,11 @@ import org.springframework.context.annotation.Configuration;
 @Configuration(proxyBeanMethods = false)
 @ConditionalOnProperty(OpStackProperties.PORT)
 class ProxyConfiguration {
+
+  @Bean
+  ClientCheckAtStart clientCheck(JsonRpcClient l2Rpc) {
+    return new ClientCheckAtStart(l2Rpc);
+  }
 
   @Bean
   ModeSwitch modeSwitch(

@@ -39,7 +39,7 @@ final class StartingSequencer implements OpNodeFollower {
   public EngineAnswer getPayload(EngineCall call, Optional<Job> job, Supplier<EngineAnswer> forward)
       throws InterruptedException {
     var clients = forward.get();
-    if (job.filter(Job::noTxPool).isPresent()) {
+    if (job.filter(Job::isClosed).isPresent()) {
       // op-node may derive the block of another member, who may have voted on it.
       note.change(it -> it.withOpen(true));
       return clients;

@@ -33,11 +33,18 @@ import network.superblock.service.http.NewEventSignal;
 import network.superblock.service.http.RecentEvents;
 import network.superblock.service.http.StreamEvent;
 import network.superblock.service.kafka.Registration;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 import org.springframework.stereotype.Component;
 
 /** Holds the sequencer's status and events. The loop's thread writes, and any thread reads. */
 @Component
 public final class SequencerMonitor {
+
+  private static final Logger log = LoggerFactory.getLogger(SequencerMonitor.class);
+
+  /** A lasting alarm is raised again this often, so that its alert lasts too. */
+  private static final Duration ALARM_INTERVAL = Duration.ofMinutes(1);
 
   private static final int EVENTS_KEPT = 4_096;
   private static final int ALARMS_KEPT = 20;
@@ -54,6 +61,8 @@ public final class SequencerMonitor {
   private volatile Optional<SequencerStatus> status = Optional.empty();
   private volatile String waiting = "starting";
   private volatile boolean isResting;
+  private volatile Optional<String> unknownFork = Optional.empty();
+  private volatile Instant nextForkAlarm = Instant.MIN;
   private volatile Optional<BlockHeader> clientsHead = Optional.empty();
   private volatile Optional<BlockAttributes> planned = Optional.empty();
 
@@ -80,7 +89,7 @@ public final class SequencerMonitor {
     }
     gauge("superblock.sequencer.outstanding", s -> s.outstanding().size());
     gauge("superblock.sequencer.kept.back", SequencerStatus::keptBack);
-    gauge("superblock.sequencer.in.step", s -> s.outOfStep().isEmpty() ? 1 : 0);
+    gauge("superblock.sequencer.in.step", s -> outOfStep(s).isEmpty() ? 1 : 0);
   }
 
   /** Notes that no sequencer runs although one should, and why. */
@@ -102,10 +111,11 @@ public final class SequencerMonitor {
 
   /** Says whether another member of an op-conductor cluster may be doing the work. */
   boolean isFollowing() {
-    return status
-        .filter(now ->
-            now.state().equals(new SequencerState.Waiting(SequencerState.WaitReason.FOLLOWING)))
-        .isPresent();
+    return unknownFork.isEmpty()
+        && status
+            .filter(now ->
+                now.state().equals(new SequencerState.Waiting(SequencerState.WaitReason.FOLLOWING)))
+            .isPresent();
   }
 
   /** Notes the execution client's head, which the report shows while the sequencer rests. */
@@ -121,6 +131,21 @@ public final class SequencerMonitor {
   /** Returns the block that was planned last. It may have become the head since. */
   public Optional<BlockAttributes> lastPlanned() {
     return planned;
+  }
+
+  /** Notes whether op-node's newest job belongs to an unknown fork, and raises the alarm if so. */
+  public void forkSeen(Optional<SequencerAlert.UnknownFork> unknown, Instant now) {
+    unknownFork = unknown.map(SequencerAlert::text);
+    if (unknown.isPresent() && !now.isBefore(nextForkAlarm)) {
+      nextForkAlarm = now.plus(ALARM_INTERVAL);
+      log.error("{}", unknown.get().text());
+      alarmed(unknown.get(), now);
+    }
+  }
+
+  /** Says why the rollup takes no xT, if it has activated an unknown fork. */
+  public Optional<String> unknownFork() {
+    return unknownFork;
   }
 
   public void stands(SequencerStatus now) {
@@ -173,10 +198,19 @@ public final class SequencerMonitor {
       last = List.copyOf(alarms);
     }
     return status
-        .map(s -> SequencerReports.of(chain, blockTime, s, registration.fault(), last))
+        .map(s -> SequencerReports.of(chain, blockTime, s, outOfStep(s), last))
         .orElseGet(() ->
             SequencerReports.waiting(
-                chain, blockTime, clientsHead.filter(_ -> isResting), waiting, last));
+                chain,
+                blockTime,
+                clientsHead.filter(_ -> isResting),
+                unknownFork.orElse(waiting),
+                last));
+  }
+
+  /** Without its registration the sequencer cannot even read its own claim, and only waits. */
+  private Optional<String> outOfStep(SequencerStatus now) {
+    return unknownFork.or(() -> now.outOfStep().map(reason -> registration.fault().orElse(reason)));
   }
 
   public RecentEvents<SequencerStreamEvent> events() {

@@ -20,7 +20,7 @@ final class SequencerReports {
       ChainId chain,
       Duration blockTime,
       SequencerStatus status,
-      Optional<String> unregistered,
+      Optional<String> outOfStep,
       List<AlarmReport> alarms) {
     return new SequencerReport(
         chain,
@@ -28,8 +28,7 @@ final class SequencerReports {
         Optional.of(status.head()),
         Optional.of(status.timestamp()),
         blockTime.toSeconds(),
-        // Without its registration the sequencer cannot even read its own claim, and only waits.
-        status.outOfStep().map(reason -> unregistered.orElse(reason)),
+        outOfStep,
         status.outstanding(),
         status.keptBack(),
         status.unjudged(),

@@ -18,6 +18,7 @@ import java.security.GeneralSecurityException;
 import java.util.Base64;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.ExecutorService;
@@ -227,6 +228,46 @@ class EngineProxyTest {
     assertThat(held.join().text())
         .isEqualTo(
             "{\"jsonrpc\":\"2.0\",\"id\":\"seven\",\"error\":{\"code\":1,\"message\":\"0x01\"}}");
+  }
+
+  /** With its note lost, this process would hold any other block until it has read the log. */
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      textBlock =
+          """
+          engine_getPayloadV6 | {}                              | {}                        | engine_getPayloadV6
+          engine_newPayloadV5 | {}                              | {}                        | engine_newPayloadV5
+          engine_newPayloadV4 | {"transactions":["0x7e","0x7d"]} | {}                        | type 0x7D
+          engine_newPayloadV4 | {"transactions":["0xf8","0x04"]} | {"transactions":["0x7c"]} | type 0x7C
+          engine_getPayloadV5 | {}                              | {"unused":null,"fresh":1} | attribute fresh
+          """)
+  void passesTheBlocksOfAnUnknownForkOnUnchanged(
+      String method, String parameter, String attributes, String sign) throws IOException {
+    restartOn();
+    call("{\"method\":\"%s\",\"params\":[%s]}".formatted(method, parameter));
+
+    call(forkChoice(FIRST, attributes));
+
+    assertThat(unknownFork().orElse("none")).endsWith(sign);
+    assertThat(call(GET_PAYLOAD).text()).isEqualTo(VALID);
+    assertThat(received).endsWith(forkChoice(FIRST, attributes), GET_PAYLOAD);
+  }
+
+  @Test
+  void neitherAnInvalidBlockNorTheSyncOfOldForksStopsXts() throws IOException {
+    restartOn();
+    call("{\"method\":\"engine_newPayloadV2\"}");
+    answers = request -> request.contains("0x7d") ? VALID.replace("VALID", "INVALID") : VALID;
+    call("{\"method\":\"engine_newPayloadV4\",\"params\":[{\"transactions\":[\"0x7d\"]}]}");
+
+    call(forkChoice(FIRST, "{}"));
+
+    assertThat(unknownFork()).isEmpty();
+  }
+
+  private Optional<String> unknownFork() {
+    return proxy.forkChoice().flatMap(ForkChoice::job).orElseThrow().unknownFork();
   }
 
   @Test

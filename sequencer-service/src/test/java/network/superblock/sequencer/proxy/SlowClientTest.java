@@ -123,7 +123,7 @@ class SlowClientTest {
             .put("suggestedFeeRecipient", ANYBODY.toString())
             .put("prevRandao", Hash32.ZERO.toString());
     attributes.putArray("transactions");
-    var job = Optional.of(new ForkChoice.Job("0x01", head.hash(), attributes));
+    var job = Optional.of(new ForkChoice.Job("0x01", head.hash(), attributes, Optional.empty()));
     try (var source = new OpNodeSequencer(proxy, blocks, clock, (_, _) -> {})) {
       source.begin(
           new HeadIs(head.ref(), head.timestamp()),

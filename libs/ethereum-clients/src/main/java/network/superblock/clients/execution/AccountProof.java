@@ -2,6 +2,8 @@ package network.superblock.clients.execution;
 
 import java.util.List;
 import network.superblock.ethereum.Bytes;
+import network.superblock.ethereum.block.BlockHeader;
+import network.superblock.ethereum.hash.Keccak256;
 import network.superblock.protocol.message.block.BlockEvidence.StorageProof;
 
 /**
@@ -14,5 +16,10 @@ public record AccountProof(List<Bytes> account, List<StorageProof> slots) {
   public AccountProof {
     account = List.copyOf(account);
     slots = List.copyOf(slots);
+  }
+
+  /** Says whether the proof begins at this block's state root. It checks no further node. */
+  public boolean isOf(BlockHeader block) {
+    return !account.isEmpty() && Keccak256.hash(account.getFirst()).equals(block.stateRoot());
   }
 }

@@ -11,10 +11,11 @@ import network.superblock.ethereum.transaction.L1Fees;
  * Limit".
  *
  * @param limit the block's gas limit
- * @param perByte the footprint of each byte after compression; zero if there is no limit
+ * @param perByte the footprint of each byte after compression; zero before Jovian
  */
 public record DaLimit(long limit, long perByte) {
 
+  /** A rollup on our own clock has no such limit. */
   public static final DaLimit NONE = new DaLimit(Long.MAX_VALUE, 0);
 
   /** Returns the largest footprint that a signed transaction of this size can have. */

@@ -66,12 +66,18 @@ public interface ExecutionClient {
    */
   List<Bytes> receipts(Payload executed);
 
-  /** Proves an account and some storage slots in the state of an executed block (EIP-1186). */
+  /**
+   * Proves an account and some storage slots in the state of an executed block (EIP-1186).
+   *
+   * @throws network.superblock.ethereum.jsonrpc.JsonRpcException if the client has forgotten that
+   *     state, or shows it only once the block is adopted
+   */
   AccountProof prove(Payload executed, Address account, List<Hash32> slots);
 
   /**
    * Sums up each transaction of a block that this client has built on its head. Geth stores nothing
-   * for it, so the block need not be executed first.
+   * for it, so the block need not be executed first. The list may end before a transaction whose
+   * calls pass too many bytes to be traced.
    */
   List<CallSummary> trace(Payload built);
 

@@ -3,13 +3,16 @@ package network.superblock.clients.execution;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashSet;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
 import network.superblock.ethereum.Address;
 import network.superblock.ethereum.Bytes;
 import network.superblock.ethereum.jsonrpc.JsonRpcException;
+import network.superblock.ethereum.transaction.TransactionDecoder;
 
 /**
  * The part of a block that comes from the mempool, behind the top. A transaction that is left out
@@ -102,6 +105,24 @@ public record PoolPart(List<PoolTransaction> transactions, Set<Address> leftOut)
     var all = new HashSet<>(leftOut);
     all.addAll(kept.leftOut);
     return new PoolPart(kept.transactions, all);
+  }
+
+  /**
+   * Keeps transactions whose gas limits fit together. A high limit costs nothing, so the highest
+   * ones go.
+   */
+  public PoolPart within(long gas) {
+    var limits = new LinkedHashMap<Bytes, Long>();
+    raw().forEach(raw -> limits.put(raw, TransactionDecoder.gasLimitOf(raw)));
+    var fitting = new HashSet<Bytes>();
+    var left = gas;
+    for (var each : limits.entrySet().stream().sorted(Map.Entry.comparingByValue()).toList()) {
+      left -= each.getValue();
+      if (left >= 0) {
+        fitting.add(each.getKey());
+      }
+    }
+    return keeping(it -> fitting.contains(it.raw()));
   }
 
   /** Removes the last {@code count} transactions. */

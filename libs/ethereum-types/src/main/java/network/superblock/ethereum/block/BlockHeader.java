@@ -6,7 +6,6 @@ import network.superblock.ethereum.Address;
 import network.superblock.ethereum.BlockNumber;
 import network.superblock.ethereum.Bytes;
 import network.superblock.ethereum.Hash32;
-import network.superblock.ethereum.hash.Keccak256;
 import network.superblock.ethereum.rlp.MalformedRlpException;
 import network.superblock.ethereum.rlp.RlpList;
 import network.superblock.ethereum.rlp.RlpString;
@@ -45,7 +44,6 @@ public record BlockHeader(
     Hash32 requestsHash) {
 
   private static final int FIELDS = 21;
-  private static final int BLOOM_BYTES = 256;
   private static final Hash32 NO_OMMERS = RlpList.of().hash();
   private static final long LATEST_SECOND = Instant.MAX.getEpochSecond();
 
@@ -57,7 +55,7 @@ public record BlockHeader(
     if (!fields.string(1).toHash().equals(NO_OMMERS)) {
       throw new MalformedRlpException("the header names ommers");
     }
-    if (fields.string(6).value().size() != BLOOM_BYTES) {
+    if (fields.string(6).value().size() != LogsBloom.BYTES) {
       throw new MalformedRlpException("the bloom filter does not have 256 bytes");
     }
     return new BlockHeader(
@@ -150,17 +148,7 @@ public record BlockHeader(
    * none, but anybody can make it say yes. See the yellow paper, section 4.4.1.
    */
   public boolean mayHaveLog(Address contract, Hash32 topic) {
-    return isInBloom(contract.bytes()) && isInBloom(topic.bytes());
-  }
-
-  private boolean isInBloom(Bytes item) {
-    var hash = Keccak256.hash(item).bytes();
-    for (var i = 0; i < 6; i += 2) {
-      var bit = ((hash.get(i) & 0x07) << 8) | (hash.get(i + 1) & 0xff);
-      if ((logsBloom.get(BLOOM_BYTES - 1 - bit / 8) & (1 << (bit % 8))) == 0) {
-        return false;
-      }
-    }
-    return true;
+    return LogsBloom.mayHold(logsBloom, contract.bytes())
+        && LogsBloom.mayHold(logsBloom, topic.bytes());
   }
 }

@@ -63,6 +63,9 @@ public final class TestClient {
   /** The contract that a transaction or leg reads and changes; by default one of its own. */
   public final Map<String, String> contracts = new HashMap<>();
 
+  /** op-reth proves the first block after a rewind only once it has adopted it. */
+  public boolean provesRepeats = true;
+
   private final Map<String, XtId> legs = new HashMap<>();
 
   TestClient(Instant genesis) {
@@ -150,7 +153,10 @@ public final class TestClient {
           new BlockEvidence.StorageProof(
               MailboxLayout.outboxRoot(peer), ROOTS.outbox(), List.of()));
     }
-    var evidence = new BlockEvidence(List.of(), List.of(), slots);
+    return with(block, new BlockEvidence(List.of(), List.of(), slots));
+  }
+
+  private static BuiltBlock with(BuiltBlock block, BlockEvidence evidence) {
     return new BuiltBlock(
         block.ref(),
         block.parentHash(),
@@ -181,7 +187,9 @@ public final class TestClient {
           .filter(part -> !legs.containsKey(part))
           .forEach(parts::add);
     }
-    return new ClientAnswer.Built(block(attributes, String.join(" ", parts)), List.of());
+    var block = block(attributes, String.join(" ", parts));
+    var onlyReceipts = new BlockEvidence(List.of(Bytes.EMPTY), List.of(), List.of());
+    return new ClientAnswer.Built(provesRepeats ? block : with(block, onlyReceipts), List.of());
   }
 
   private ClientAnswer trace(L2Block block) {
@@ -261,7 +269,8 @@ public final class TestClient {
       block = parentOf(block);
     }
     return new ClientAnswer.BlockRead(
-        block, partsOf(block.rlp()).stream().filter(legs::containsKey).map(legs::get).toList());
+        block.evidence().lacksProofs() ? with(block, BlockEvidence.NONE) : block,
+        partsOf(block.rlp()).stream().filter(legs::containsKey).map(legs::get).toList());
   }
 
   private BuiltBlock block(BlockRef parent, long number, Instant time, String content) {

@@ -74,6 +74,14 @@ final class LiveChain {
     seen.add(client.blockAt(receipt.height()));
   }
 
+  void checkTheClient() {
+    var options =
+        "--node %s --engine %s --jwt-secret-file %s"
+            .formatted(node(), chain.client().engine(), chain.client().jwtSecret());
+    assertThat(rollupCommand(0, "check-client " + options))
+        .contains("can give proofs before it adopts a block");
+  }
+
   void putTheSequencerInBetween() {
     var proxy = network.devnet().plan().proxy(ROLLUP).http();
     network.devnet().services().launch(List.of(sequencer));

@@ -19,6 +19,7 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Collectors;
+import java.util.stream.LongStream;
 import network.superblock.acceptance.Await;
 import network.superblock.acceptance.BlockCount;
 import network.superblock.bench.attacks.Bytecode;
@@ -26,6 +27,7 @@ import network.superblock.bench.attacks.FreshKeys;
 import network.superblock.bench.attacks.HostileInput;
 import network.superblock.devnet.demo.Demo;
 import network.superblock.devnet.setup.Accounts;
+import network.superblock.embedded.opstack.OpClientProgram;
 import network.superblock.ethereum.Bytes;
 import network.superblock.ethereum.ChainId;
 import network.superblock.ethereum.block.EthereumBlock;
@@ -142,8 +144,10 @@ class OpFaultsTest extends OnOpDevnet {
     network.awaitBlocks(A, 1);
 
     // A begin has no tip, so op-geth takes it only if its operator has allowed that.
-    assertThatThrownBy(() -> client.send(top.getFirst())).hasMessageContaining("below minimum");
-    client.call("miner_setGasPrice", "0x0");
+    if (network.chain(A).program() == OpClientProgram.OP_GETH) {
+      assertThatThrownBy(() -> client.send(top.getFirst())).hasMessageContaining("below minimum");
+      client.call("miner_setGasPrice", "0x0");
+    }
     top.forEach(client::send);
 
     var send = hashOf(xt.transactionsOn(A).getLast());
@@ -208,12 +212,17 @@ class OpFaultsTest extends OnOpDevnet {
           var xt = submit(guardedBy(ambush, 0, network.nextUser(), true));
           var user = network.nextUser();
           var nonce = client.nextNonce(user.address());
-          var slow = user.sign(client.chain(), nonce, Optional.of(ambush), Bytes.EMPTY, 45 * GAS);
+          // A fast machine burns one block's gas within the dry run's limit, but not that of eight.
+          var slow =
+              LongStream.range(nonce, nonce + 8)
+                  .mapToObj(it ->
+                      user.sign(client.chain(), it, Optional.of(ambush), Bytes.EMPTY, 45 * GAS))
+                  .toList();
           network.waitFor(xt.id(), COMMITTED);
-          client.send(slow);
+          slow.reversed().forEach(client::send);
           var sent = Instant.now();
           var height = network.awaitMined(xt, A);
-          assertThat(client.awaitSuccess(hashOf(slow)).height()).isGreaterThan(height);
+          assertThat(client.awaitSuccess(hashOf(slow.getFirst())).height()).isGreaterThan(height);
           return sent.plusMillis(600).isBefore(client.timestampOf(height));
         });
 

@@ -105,14 +105,19 @@ class OpSetupsTest {
   }
 
   @Test
-  void aForkActivatesWhileXtsRun() {
+  void forksActivateWhileXtsRun() {
     var jovianAfter = Duration.ofSeconds(60);
-    addRollup(options -> options.jovianAfter(jovianAfter));
+    var karstAfter = jovianAfter.plusSeconds(20);
+    addRollup(options -> options.jovianAfter(jovianAfter).karstAfter(karstAfter));
     sequenceAlone();
     var fork = client.timestampOf(0).plus(jovianAfter);
 
     assertThat(client.timestampOf(awaitMined(submit()))).isBefore(fork);
-    Await.within(LIMIT).until(() -> client.timestampOf(awaitMined(submit())).isAfter(fork));
+    Await.within(LIMIT)
+        .until(() ->
+            client
+                .timestampOf(awaitMined(submit()))
+                .isAfter(client.timestampOf(0).plus(karstAfter)));
   }
 
   @Test
@@ -208,7 +213,7 @@ class OpSetupsTest {
     devnet.services().awaitInStep(sequencers);
   }
 
-  /** Plans one more sequencer with the same keys, on an op-geth of its own. */
+  /** Plans one more sequencer with the same keys, on a client of its own. */
   private OpCluster.Sequencer addMember(String name) {
     Geth geth = chain.startClient(name, Port.FREE, Port.FREE);
     mempools.add(geth.node().rpc());

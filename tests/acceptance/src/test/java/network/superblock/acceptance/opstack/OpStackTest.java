@@ -97,6 +97,7 @@ class OpStackTest extends OnOpDevnet {
   void aChainWithHistoryJoinsTakesPartAndLeavesWithoutReplacingABlock() throws IOException {
     var live = new LiveChain(network);
     live.pay();
+    live.checkTheClient();
     live.putTheSequencerInBetween();
     live.pay();
     assertThat(live.mode("")).contains("The mode is observe");

@@ -136,7 +136,7 @@ final class JoinCommand implements Callable<Integer> {
     var registry = new Registry(l1.node(), registryAddress);
     var setup = new RollupSetup(client, registry, key, sequencerKey, coordinator);
     var kind = setup.kind();
-    var findings = new ArrayList<>(RollupChecks.client(client));
+    var findings = new ArrayList<>(CheckClientCommand.reading(url));
     if (kind == RollupKind.OP_STACK) {
       findings.addAll(checkOpStack(setup.chain()));
     }

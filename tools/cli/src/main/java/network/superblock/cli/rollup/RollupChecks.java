@@ -3,11 +3,9 @@ package network.superblock.cli.rollup;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import network.superblock.api.sequencer.ModeReport;
 import network.superblock.cli.command.Finding;
-import network.superblock.contracts.Create2Deployer;
 import network.superblock.contracts.node.NodeClient;
 import network.superblock.contracts.node.NodeException;
 import network.superblock.ethereum.ChainId;
@@ -28,37 +26,15 @@ final class RollupChecks {
     return client.codeAt(Deposit.L1_BLOCK).isEmpty() ? RollupKind.OWN_CLOCK : RollupKind.OP_STACK;
   }
 
-  /** Makes the checks that work through a sequencer's public JSON-RPC too. */
-  static List<Finding> chain(NodeClient client) {
-    var account = Create2Deployer.ADDRESS.toString();
+  /** This check works through a sequencer's public JSON-RPC too. */
+  static Finding gasLimit(NodeClient client) {
     var head = client.call("eth_getBlockByNumber", "latest", false);
     var gasLimit = Long.decode(head.required("gasLimit").asString());
-    return List.of(
-        Finding.of(
-            gasLimit <= BlockLimits.MAX_GAS_LIMIT,
-            "client",
-            "has a gas limit of " + gasLimit,
-            "Lower it to " + BlockLimits.MAX_GAS_LIMIT + ", or the rollup gets no xTs."),
-        answers(
-            client,
-            "Use a client that gives proofs (EIP-1186).",
-            "eth_getProof",
-            account,
-            List.of(),
-            "latest"));
-  }
-
-  /** Checks the methods that only the client's own JSON-RPC serves. */
-  static List<Finding> client(NodeClient client) {
-    return List.of(
-        answers(
-            client,
-            "Add debug to --http.api.",
-            "debug_traceCall",
-            Map.of("to", Create2Deployer.ADDRESS.toString()),
-            "latest",
-            Map.of("tracer", "prestateTracer")),
-        answers(client, "Add txpool to --http.api.", "txpool_status"));
+    return Finding.of(
+        gasLimit <= BlockLimits.MAX_GAS_LIMIT,
+        "client",
+        "has a gas limit of " + gasLimit,
+        "Lower it to " + BlockLimits.MAX_GAS_LIMIT + ", or the rollup gets no xTs.");
   }
 
   /**
@@ -167,16 +143,6 @@ final class RollupChecks {
       return opNode.call("admin_conductorEnabled").asBoolean(false);
     } catch (NodeException.Refused _) {
       return false;
-    }
-  }
-
-  private static Finding answers(
-      NodeClient client, String remedy, String method, Object... parameters) {
-    try {
-      var _ = client.call(method, parameters);
-      return Finding.good("client", "answers " + method);
-    } catch (NodeException.Refused _) {
-      return Finding.bad("client", "refuses " + method, remedy);
     }
   }
 }

@@ -26,7 +26,12 @@ import tools.jackson.databind.json.JsonMapper;
 @Command(
     name = "rollup",
     description = "Takes a rollup into the network and out again.",
-    subcommands = {JoinCommand.class, AdmitCommand.class, ModeCommand.class})
+    subcommands = {
+      CheckClientCommand.class,
+      JoinCommand.class,
+      AdmitCommand.class,
+      ModeCommand.class
+    })
 public final class RollupCommand {
 
   @Command(

@@ -92,7 +92,7 @@ final class RollupSetup {
 
   /** Returns the results of all checks. Call it after planning, because it counts the gas. */
   List<Finding> findings() {
-    findings.addAll(0, RollupChecks.chain(client));
+    findings.addFirst(RollupChecks.gasLimit(client));
     checkFunds("coordinator", coordinator, client, COORDINATOR_GAS);
     // The sequencer keeps the coordinator's transactions out of the pool part.
     findings.add(

@@ -25,6 +25,7 @@ import network.superblock.embedded.ethereum.GethOptions;
 import network.superblock.embedded.ethereum.NodeOptions;
 import network.superblock.embedded.opstack.OpChain;
 import network.superblock.embedded.opstack.OpChainOptions;
+import network.superblock.embedded.opstack.OpPrograms;
 import network.superblock.ethereum.block.BlockRef;
 import network.superblock.protocol.NetworkId;
 import network.superblock.protocol.RollupKind;
@@ -39,7 +40,7 @@ public final class Chains {
   /**
    * Holds a rollup's execution clients.
    *
-   * @param builder the same process as {@code node}, if the rollup runs on geth or op-geth
+   * @param builder the same process as {@code node}, unless the rollup runs on anvil
    * @param verifier a second one that executes the blocks again
    */
   public record RollupNode(
@@ -136,7 +137,10 @@ public final class Chains {
     takePartFromTheStart(modeFile(rollup), new NodeClient(chain.client().node().rpc()).genesis());
     var verifier =
         chain.startClient(
-            "verifier", ports.of(Use.VERIFIER, rollup), ports.of(Use.VERIFIER_ENGINE, rollup));
+            "verifier",
+            OpPrograms.ofThisProcess().verifier(),
+            ports.of(Use.VERIFIER, rollup),
+            ports.of(Use.VERIFIER_ENGINE, rollup));
     var builder = chain.client();
     return new RollupNode(rollup, builder.node(), Optional.of(builder), Optional.of(verifier));
   }

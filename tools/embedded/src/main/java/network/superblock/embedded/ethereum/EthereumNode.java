@@ -12,7 +12,7 @@ import network.superblock.ethereum.jsonrpc.JsonRpcException;
 import network.superblock.ethereum.jsonrpc.MalformedResponseException;
 import network.superblock.jsonrpc.JsonRpcClient;
 
-/** Runs anvil, {@link Geth} or op-geth on loopback, and restarts it when it dies. */
+/** Runs anvil, {@link Geth}, op-geth or op-reth on loopback, and restarts it when it dies. */
 public final class EthereumNode extends SupervisedProcess {
   private static final Duration PROBE_TIMEOUT = Duration.ofSeconds(2);
 

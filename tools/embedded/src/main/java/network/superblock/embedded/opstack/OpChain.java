@@ -18,6 +18,7 @@ import network.superblock.embedded.DataDirectory;
 import network.superblock.embedded.DataDirectory.LockedDirectory;
 import network.superblock.embedded.Polling;
 import network.superblock.embedded.Port;
+import network.superblock.embedded.ServerCommand;
 import network.superblock.embedded.StartFailedException;
 import network.superblock.embedded.SupervisedProcess;
 import network.superblock.embedded.ethereum.EthereumNode;
@@ -32,7 +33,7 @@ import network.superblock.ethereum.transaction.Wei;
 import network.superblock.jsonrpc.JsonRpcClient;
 
 /**
- * Runs one OP Stack rollup on an anvil L1. At first only the sequencer's op-geth runs, so that the
+ * Runs one OP Stack rollup on an anvil L1. At first only the sequencer's client runs, so that the
  * caller can put something between it and op-node. Closing the chain ends all its programs.
  */
 public final class OpChain implements AutoCloseable {
@@ -86,7 +87,7 @@ public final class OpChain implements AutoCloseable {
   }
 
   /**
-   * Creates the chain or continues a saved one, and returns when its op-geth answers.
+   * Creates the chain or continues a saved one, and returns when its client answers.
    *
    * @param l1 an anvil, which several chains may share; the caller closes it
    * @throws StartFailedException if a program is missing or fails, or a port is in use
@@ -112,7 +113,7 @@ public final class OpChain implements AutoCloseable {
     return directory.root();
   }
 
-  /** Returns the sequencer's op-geth. All programs of the chain share its JWT secret. */
+  /** Returns the sequencer's client. All programs of the chain share its JWT secret. */
   public Geth client() {
     return client;
   }
@@ -133,21 +134,35 @@ public final class OpChain implements AutoCloseable {
     batcher.start();
   }
 
-  /** Starts one more op-geth of this chain, without an op-node: a verifying client, for example. */
+  /** Returns the program of the sequencer's client. */
+  public OpClientProgram program() {
+    return OpClientProgram.savedIn(directory.resolve("client")).orElse(config.options().client);
+  }
+
+  /** Starts one more client like the sequencer's, without an op-node. */
   public Geth startClient(String name, Port rpc, Port engine) {
-    var program = OpGethCommand.PROGRAM;
-    var data = SupervisedProcess.lock(DataDirectory.kept(directory.resolve(name)), program);
+    return startClient(name, program(), rpc, engine);
+  }
+
+  /** Starts one more client of this chain, without an op-node. A saved one keeps its program. */
+  public Geth startClient(String name, OpClientProgram wanted, Port rpc, Port engine) {
+    var program = OpClientProgram.savedIn(directory.resolve(name)).orElse(wanted);
+    var data = SupervisedProcess.lock(DataDirectory.kept(directory.resolve(name)), program.label());
     return data.startOn(
         rpc,
         port ->
             engine.startOn(enginePort -> {
-              var command = new OpGethCommand(config, data, port, enginePort);
-              var started = own(new EthereumNode(program, command, data, port, chainId()));
+              ServerCommand command =
+                  switch (program) {
+                    case OP_GETH -> new OpGethCommand(config, data, port, enginePort);
+                    case OP_RETH -> new OpRethCommand(config, data, port, enginePort);
+                  };
+              var started = own(new EthereumNode(program.label(), command, data, port, chainId()));
               return new Geth(started, enginePort.http(), config.jwtSecret());
             }));
   }
 
-  /** Returns an op-geth whose op-node reads only L1. The first call starts the two. */
+  /** Returns a client whose op-node reads only L1. The first call starts the two. */
   public Geth replica() {
     return startedReplica().client();
   }
@@ -176,6 +191,22 @@ public final class OpChain implements AutoCloseable {
           "L1 gives only %s, not %s".formatted(reader.node().safeHead(), block));
     }
     return new NodeClient(reader.client().node().rpc()).blockAt(height).equals(block);
+  }
+
+  /**
+   * Makes the sequencer's client lose its blocks after this one. A kill does so only now and then.
+   */
+  public void loseBlocksAfter(long number) throws IOException {
+    switch (program()) {
+      case OP_GETH ->
+          JsonRpcClient.of(client.node().rpc())
+              .call("debug_setHead", "0x" + Long.toHexString(number));
+      case OP_RETH -> {
+        client.node().stop();
+        OpRethCommand.unwind(config, directory.resolve("client"), number);
+        client.node().start();
+      }
+    }
   }
 
   /** Sends a user's deposit to L1. The rollup mints {@code value} and calls {@code to} with it. */
@@ -216,7 +247,7 @@ public final class OpChain implements AutoCloseable {
   }
 
   OpNode node(String name, URI engine, Supplier<List<String>> role) {
-    var created = new OpNode(config, name, engine, role);
+    var created = new OpNode(config, program(), name, engine, role);
     own(created.process());
     return created;
   }

@@ -2,6 +2,7 @@ package network.superblock.embedded.opstack;
 
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import network.superblock.embedded.DataDirectory;
@@ -21,6 +22,8 @@ public final class OpChainOptions {
   Duration blockTime = BLOCK_TIME;
   int sequencingWindow = 3600;
   int l1Confs;
+  OpClientProgram client = OpPrograms.ofThisProcess().client();
+  Optional<Duration> karstAfter = Optional.empty();
   Duration jovianAfter = Duration.ZERO;
 
   private OpChainOptions(long chainId) {
@@ -43,7 +46,13 @@ public final class OpChainOptions {
     return this;
   }
 
-  /** Sets the ports of the sequencer's op-geth. */
+  /** Runs a new chain on this client, whatever {@link OpPrograms#client} says. */
+  public OpChainOptions client(OpClientProgram program) {
+    client = program;
+    return this;
+  }
+
+  /** Sets the ports of the sequencer's client. */
   public OpChainOptions on(Port rpc, Port engine) {
     port = rpc;
     enginePort = engine;
@@ -70,6 +79,15 @@ public final class OpChainOptions {
   /** Starts the chain on Isthmus, and activates Jovian this long after its genesis. */
   public OpChainOptions jovianAfter(Duration value) {
     jovianAfter = value;
+    return this;
+  }
+
+  /**
+   * Activates Karst this long after the genesis. op-node then sends its upgrade block. A client
+   * that does not know the fork keeps the rules of Jovian.
+   */
+  public OpChainOptions karstAfter(Duration value) {
+    karstAfter = Optional.of(value);
     return this;
   }
 

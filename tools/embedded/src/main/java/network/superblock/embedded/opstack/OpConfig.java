@@ -123,6 +123,7 @@ record OpConfig(Path root, OpChainOptions options, EthereumNode l1) {
     var config = ethereumRules(options.chainId).put("mergeNetsplitBlock", 0).put("bedrockBlock", 0);
     OP_FORKS.forEach(fork -> config.put(fork + "Time", 0));
     config.put("jovianTime", jovianTime(time)).set("optimism", feeRules());
+    options.karstAfter.ifPresent(after -> config.put("karstTime", time + after.toSeconds()));
     // From Jovian on the extra data has version 1, and ends with the lowest base fee.
     var extraData = jovianTime(time) == 0 ? "0x01%s0000000000000000" : "0x00%s";
     var genesis =
@@ -164,6 +165,7 @@ record OpConfig(Path root, OpChainOptions options, EthereumNode l1) {
             .put("jovian_time", jovianTime(time))
             .set("chain_op_config", feeRules());
     OP_FORKS.forEach(fork -> rollup.put(fork + "_time", 0));
+    options.karstAfter.ifPresent(after -> rollup.put("karst_time", time + after.toSeconds()));
     var genesis = rollup.putObject("genesis").put("l2_time", time);
     genesis.set("l1", reference(origin)).set("l2", reference(first));
     genesis

@@ -13,7 +13,7 @@ import network.superblock.embedded.ServerCommand;
 /** Gives op-geth's command line, and hands it the genesis before its first start. */
 record OpGethCommand(OpConfig config, LockedDirectory directory, Port port, Port enginePort)
     implements ServerCommand {
-  static final String PROGRAM = "op-geth";
+  private static final String PROGRAM = OpClientProgram.OP_GETH.label();
 
   private static final List<String> OPTIONS =
       List.of(

@@ -20,17 +20,26 @@ public final class OpNode {
   private final SupervisedProcess process;
   private final JsonRpcClient rpc;
 
-  OpNode(OpConfig config, String name, URI firstEngine, Supplier<List<String>> role) {
+  OpNode(
+      OpConfig config,
+      OpClientProgram client,
+      String name,
+      URI firstEngine,
+      Supplier<List<String>> role) {
     var address = new AtomicReference<>(firstEngine);
     this.engine = address;
     this.process =
         OpService.process(
-            config, name, "op-node", Port.findFree(), () -> flags(config, address, role.get()));
+            config,
+            name,
+            "op-node",
+            Port.findFree(),
+            () -> flags(config, client, address, role.get()));
     this.rpc = JsonRpcClient.of(process.rpc());
   }
 
   private static List<String> flags(
-      OpConfig config, AtomicReference<URI> engine, List<String> role) {
+      OpConfig config, OpClientProgram client, AtomicReference<URI> engine, List<String> role) {
     var flags = new ArrayList<>(role);
     Collections.addAll(
         flags,
@@ -43,7 +52,7 @@ public final class OpNode {
         "--l1.http-poll-interval=500ms",
         "--l1.epoch-poll-interval=1s",
         "--l2=" + engine.get(),
-        "--l2.enginekind=geth",
+        "--l2.enginekind=" + client.engineKind(),
         "--l2.jwt-secret=" + config.jwtSecret());
     return flags;
   }

@@ -16,7 +16,8 @@ import network.superblock.embedded.StartFailedException;
 
 /**
  * Finds op-geth, op-node, op-batcher and op-conductor, and builds them with Go if they are missing.
- * They are in the folder that {@code OP_STACK} names, or else in the user's cache.
+ * They are in the folder that {@code OP_STACK} names, or else in the user's cache. We never build
+ * op-reth.
  */
 public final class OpPrograms {
   private static final List<String> NAMES =
@@ -27,6 +28,8 @@ public final class OpPrograms {
 
   private final Path folder;
   private final String searchPath;
+  private final String opReth;
+  private final String verifier;
 
   OpPrograms(Map<String, String> variables) {
     var home = variables.getOrDefault("HOME", System.getProperty("user.home", ""));
@@ -35,10 +38,45 @@ public final class OpPrograms {
     this.folder =
         Path.of(named.isBlank() ? cache + "/superblock/op-stack" : named).toAbsolutePath();
     this.searchPath = variables.getOrDefault("PATH", "");
+    this.opReth = variables.getOrDefault("OP_RETH", "");
+    this.verifier = variables.getOrDefault("OP_VERIFIER", "");
   }
 
   public static OpPrograms ofThisProcess() {
     return new OpPrograms(System.getenv());
+  }
+
+  /** Returns the client of a new chain: op-reth if {@code OP_RETH} names it, and else op-geth. */
+  public OpClientProgram client() {
+    return opReth.isBlank() ? OpClientProgram.OP_GETH : OpClientProgram.OP_RETH;
+  }
+
+  /**
+   * Returns the program of a new verifying client. It is {@link #client}, unless {@code
+   * OP_VERIFIER} names the other one.
+   *
+   * @throws StartFailedException if that variable names neither
+   */
+  public OpClientProgram verifier() {
+    return verifier.isBlank()
+        ? client()
+        : Stream.of(OpClientProgram.values())
+            .filter(it -> it.label().equals(verifier))
+            .findFirst()
+            .orElseThrow(() ->
+                new StartFailedException(
+                    "OP_VERIFIER must be op-geth or op-reth, not " + verifier));
+  }
+
+  /** Returns op-reth's path, and throws a {@link StartFailedException} if it is missing. */
+  String opReth() {
+    var program = Path.of(opReth).toAbsolutePath();
+    if (!Files.isRegularFile(program) || !Files.isExecutable(program)) {
+      throw new StartFailedException(
+          "this client runs on op-reth, so OP_RETH must be that program's full path, not '%s'"
+              .formatted(opReth));
+    }
+    return program.toString();
   }
 
   public boolean areInstalled() {

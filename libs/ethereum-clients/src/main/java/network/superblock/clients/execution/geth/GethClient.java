@@ -48,7 +48,7 @@ import tools.jackson.databind.JsonNode;
 
 /**
  * A geth, or a client that answers the same calls. It also executes and adopts the blocks of an OP
- * Stack rollup, so op-geth can be a verifying client.
+ * Stack rollup, so op-reth and op-geth can be verifying clients.
  */
 public final class GethClient implements ExecutionClient {
 
@@ -248,7 +248,7 @@ public final class GethClient implements ExecutionClient {
     if (choose(hash) && isHead(hash)) {
       return new Valid();
     }
-    // op-geth never goes back on its own chain. It builds and executes on any block of it, though.
+    // An OP client never goes back on its own chain. It executes on any block of it, though.
     if (payload.block().isOpStack() && isAdopted(payload.header())) {
       return new Valid();
     }

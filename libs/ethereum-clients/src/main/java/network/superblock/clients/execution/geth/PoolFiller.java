@@ -26,7 +26,10 @@ import network.superblock.service.lifecycle.UnavailableException;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Puts a pool part behind one top, for a client that builds a whole list or nothing. */
+/**
+ * Puts a pool part behind one top. Geth builds a whole list or nothing, and op-reth skips what is
+ * invalid.
+ */
 public final class PoolFiller {
 
   private static final Logger log = LoggerFactory.getLogger(PoolFiller.class);
@@ -117,6 +120,12 @@ public final class PoolFiller {
       var transactions = new ArrayList<>(top);
       transactions.addAll(pool.raw());
       var result = build.apply(transactions);
+      if (result instanceof Built(var payload)) {
+        var held = new HashSet<>(payload.block().transactions());
+        return new Filled(
+            result,
+            held.containsAll(transactions) ? pool : pool.keeping(it -> held.contains(it.raw())));
+      }
       if (!(result instanceof Refused refused)) {
         return new Filled(result, pool);
       }
@@ -161,10 +170,17 @@ public final class PoolFiller {
               .findFirst();
       return index.isPresent() ? pool.before(index.getAsInt()) : pool;
     }
-    if (da.perByte() > 0) {
-      return pool.keeping(da.roomAfter(top.stream().mapToLong(da::atMost).sum()));
+    if (da.equals(DaLimit.NONE)) {
+      // Geth does not say by how much the block is too full.
+      return pool.withoutLast(mempool / 10 + 1);
     }
-    // Geth does not say by how much the block is too full.
-    return pool.withoutLast(mempool / 10 + 1);
+    var smaller = pool.keeping(da.roomAfter(top.stream().mapToLong(da::atMost).sum()));
+    // op-reth names no transaction, and does not say which of the two limits is reached.
+    if (smaller.transactions().size() == raw.size()
+        && !raw.isEmpty()
+        && build.apply(top) instanceof Built(var topOnly)) {
+      return pool.within(topOnly.header().gasLimit() - topOnly.header().gasUsed());
+    }
+    return smaller;
   }
 }

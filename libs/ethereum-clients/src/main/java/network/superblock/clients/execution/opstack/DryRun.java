@@ -4,6 +4,7 @@ import java.time.Duration;
 import java.time.temporal.ChronoUnit;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
@@ -58,7 +59,7 @@ final class DryRun {
       }
       var all = Stream.concat(before.stream(), pool.stream().limit(end)).toList();
       var block = new EthereumBlock(header, all).encoded();
-      if (block.size() > OpClient.LARGEST_BLOCK_SENT) {
+      if (block.size() > BlockTracer.LARGEST_BLOCK_SENT) {
         return true;
       }
       var isValid = runs(rpc, block, deadline);
@@ -78,7 +79,7 @@ final class DryRun {
    */
   static boolean endsWithin(EthereumRpc rpc, Bytes block, Duration limit) {
     var whole = limit.truncatedTo(ChronoUnit.MILLIS);
-    if (!whole.isPositive() || block.size() > OpClient.LARGEST_BLOCK_SENT) {
+    if (!whole.isPositive() || block.size() > BlockTracer.LARGEST_BLOCK_SENT) {
       return false;
     }
     var deadline = System.nanoTime() + whole.toNanos();
@@ -116,6 +117,16 @@ final class DryRun {
     return trace(rpc, block, LIMIT)
         .handle((_, failure) -> failure == null)
         .completeOnTimeout(false, deadline - System.nanoTime(), TimeUnit.NANOSECONDS)
+        .join();
+  }
+
+  /** Returns the client's words for why the block's last transaction is invalid. */
+  static Optional<String> objection(EthereumRpc rpc, EthereumBlock block) {
+    return trace(rpc, block.encoded(), LIMIT)
+        .handle((_, failure) ->
+            failure != null && failure.getCause() instanceof JsonRpcException refusal
+                ? Optional.of(refusal.nodeMessage())
+                : Optional.<String>empty())
         .join();
   }
 

@@ -1,6 +1,7 @@
 package network.superblock.clients.execution.opstack;
 
 import java.math.BigInteger;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
 import network.superblock.clients.execution.BuildResult;
@@ -12,13 +13,10 @@ import network.superblock.clients.execution.Payload;
 import network.superblock.clients.execution.WrongClientException;
 import network.superblock.clients.execution.rpc.Hex;
 import network.superblock.ethereum.Bytes;
-import network.superblock.ethereum.block.BlockHeader;
-import network.superblock.ethereum.hash.Keccak256;
 import network.superblock.ethereum.rlp.MalformedRlpException;
 import network.superblock.ethereum.transaction.Deposit;
 import network.superblock.ethereum.transaction.L1Fees;
-import network.superblock.ethereum.transaction.TransactionDecoder;
-import network.superblock.ethereum.transaction.TransactionSender;
+import network.superblock.protocol.scp.LegBudget;
 import network.superblock.protocol.sequencer.client.OpAttributes;
 
 /** Reads the prices and limits of an OP Stack block, and checks a block that a client has built. */
@@ -39,32 +37,55 @@ final class OpBlockRules {
 
   static DaLimit daLimitOf(OpAttributes attributes) {
     var input = l1Attributes(attributes.deposits().getFirst());
-    if (input.size() < FOOTPRINT_AT + 2) {
-      return DaLimit.NONE;
-    }
-    var perByte = new BigInteger(1, input.slice(FOOTPRINT_AT, FOOTPRINT_AT + 2).toArray());
+    var perByte =
+        input.size() < FOOTPRINT_AT + 2
+            ? BigInteger.ZERO
+            : new BigInteger(1, input.slice(FOOTPRINT_AT, FOOTPRINT_AT + 2).toArray());
     var gasLimit = Hex.quantity(Hex.required(OpJson.unchanged(attributes), "gasLimit"));
     return new DaLimit(gasLimit, perByte.longValue());
   }
 
+  /**
+   * Says whether these transactions fit behind the deposits, however much of their gas they use.
+   */
+  static boolean surelyFit(OpAttributes attributes, List<Bytes> transactions) {
+    var da = daLimitOf(attributes);
+    var ofDeposits = attributes.deposits().stream().mapToLong(it -> deposit(it).gasLimit()).sum();
+    return transactions.isEmpty()
+        || (ofDeposits + LegBudget.gasLimitOf(transactions) <= da.limit()
+            && transactions.stream().mapToLong(da::atMost).sum() <= da.limit());
+  }
+
   private static Bytes l1Attributes(Bytes firstDeposit) {
+    return deposit(firstDeposit).input();
+  }
+
+  static Deposit deposit(Bytes raw) {
     try {
-      return Deposit.decode(firstDeposit).input();
-    } catch (MalformedRlpException _) {
-      throw new WrongClientException("a block does not begin with the L1 attributes");
+      return Deposit.decode(raw);
+    } catch (MalformedRlpException e) {
+      throw new WrongClientException("a block's deposit cannot be read: " + e.getMessage());
     }
   }
 
-  /** Finds the two faults for which a client still returns a block. */
-  static BuildResult checked(Payload built, List<Bytes> wanted) {
-    var header = built.header();
-    var held = built.block().transactions();
-    for (var i = 0; i < wanted.size(); i++) {
-      if (i == held.size() || !held.get(i).equals(wanted.get(i))) {
-        return leftOut(wanted.get(i), header);
-      }
+  /**
+   * Throws a {@link WrongClientException} if the client has added a transaction of an unknown fork.
+   */
+  static void requireKnownTypes(Payload built) {
+    var unknown = KnownForks.unknownType(built.block().transactions());
+    if (unknown.isPresent()) {
+      throw new WrongClientException(
+          "the execution client's block has %s: upgrade the sequencer".formatted(unknown.get()));
     }
-    if (held.size() > wanted.size()) {
+  }
+
+  /**
+   * Finds the faults for which a client still returns a block, apart from a missing transaction.
+   */
+  static BuildResult checked(Payload built, List<Bytes> listed) {
+    var header = built.header();
+    requireKnownTypes(built);
+    if (!new HashSet<>(listed).containsAll(built.block().transactions())) {
       throw new WrongClientException("the execution client ignores noTxPool");
     }
     // From Jovian on, this field is the DA footprint. No client accepts a block with more.
@@ -76,14 +97,5 @@ final class OpBlockRules {
               .formatted(header.blobGasUsed(), header.gasLimit()));
     }
     return new Built(built);
-  }
-
-  /** op-reth skips an invalid transaction and does not say why. */
-  private static Refused leftOut(Bytes transaction, BlockHeader header) {
-    var fits = TransactionDecoder.gasLimitOf(transaction) <= header.gasLimit() - header.gasUsed();
-    return new Refused(
-        fits ? Cause.INVALID : Cause.BLOCK_FULL,
-        TransactionSender.of(transaction),
-        "the execution client left out tx: " + Keccak256.hash(transaction));
   }
 }

@@ -3,7 +3,6 @@ package network.superblock.clients.execution.opstack;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Function;
@@ -21,13 +20,11 @@ import network.superblock.clients.execution.ExecutionClient;
 import network.superblock.clients.execution.Payload;
 import network.superblock.clients.execution.PayloadStatus;
 import network.superblock.clients.execution.PoolTransaction;
-import network.superblock.clients.execution.WrongClientException;
 import network.superblock.clients.execution.geth.GethClient;
 import network.superblock.clients.execution.geth.PoolFiller;
 import network.superblock.clients.execution.rpc.BlockSimulation;
 import network.superblock.clients.execution.rpc.EthereumRpc;
 import network.superblock.clients.execution.rpc.Hex;
-import network.superblock.clients.execution.rpc.Tracers;
 import network.superblock.ethereum.Address;
 import network.superblock.ethereum.BlockNumber;
 import network.superblock.ethereum.Bytes;
@@ -35,11 +32,13 @@ import network.superblock.ethereum.ChainId;
 import network.superblock.ethereum.Hash32;
 import network.superblock.ethereum.block.BlockHeader;
 import network.superblock.ethereum.block.EthereumBlock;
+import network.superblock.ethereum.hash.Keccak256;
 import network.superblock.ethereum.jsonrpc.JsonRpcException;
 import network.superblock.ethereum.transaction.Deposit;
 import network.superblock.ethereum.transaction.L1Fees;
 import network.superblock.ethereum.transaction.TransactionSender;
 import network.superblock.ethereum.transaction.Wei;
+import network.superblock.ethereum.trie.OrderedRoot;
 import network.superblock.jsonrpc.JsonRpcClient;
 import network.superblock.protocol.planning.AnnouncedBlock;
 import network.superblock.protocol.queue.AccountStates;
@@ -51,21 +50,24 @@ import org.jspecify.annotations.Nullable;
 import tools.jackson.databind.JsonNode;
 
 /**
- * An op-geth or op-reth, on which a sequencer builds. Every block begins with the deposits of
+ * An op-reth or op-geth, on which a sequencer builds. Every block begins with the deposits of
  * op-node's attributes, and payloads, receipts and traces include them. Safe for many threads.
  *
- * <p>A build starts with a fork choice for the block's parent. That moves op-geth back to a parent
- * that op-node has abandoned, so the caller's connection to the engine must drop such calls.
+ * <p>A build starts with a fork choice for the block's parent. That moves the client back to a
+ * parent that op-node has abandoned, so the caller's connection to the engine must drop such calls.
  */
 public final class OpClient implements ExecutionClient {
 
-  private static final String START = "start op-geth or op-reth with --http.api eth,debug,txpool";
+  private static final String START = "start op-reth or op-geth with --http.api eth,debug,txpool";
 
   /** op-geth's error for a listed transaction begins with these words. */
   private static final String REFUSAL = "failed to force-include tx";
 
-  /** op-geth's plain endpoint takes 5 MiB, and hex doubles a block's size. */
-  static final int LARGEST_BLOCK_SENT = 2 << 20;
+  /**
+   * op-reth shows a block that it has not adopted only under this tag, and only the last new child
+   * of its head.
+   */
+  private static final String PENDING = "pending";
 
   private final EthereumRpc rpc;
   private final OpEngine engine;
@@ -73,11 +75,13 @@ public final class OpClient implements ExecutionClient {
   /** Everything but building works as on geth. */
   private final GethClient geth;
 
-  private volatile boolean isChecked;
+  private volatile @Nullable KnownProof lastProof;
   private volatile @Nullable KnownStart lastStart;
   private volatile @Nullable Estimate lastEstimate;
 
   private record KnownStart(BlockAttributes attributes, BlockHeader header, BlockStart start) {}
+
+  private record KnownProof(Address account, List<Hash32> slots, AccountProof proof) {}
 
   private record Estimate(Hash32 parent, BlockStart start) {}
 
@@ -91,44 +95,6 @@ public final class OpClient implements ExecutionClient {
     this.rpc = new EthereumRpc(rpc, chain, START);
     this.engine = new OpEngine(new EthereumRpc(engine, chain, START));
     this.geth = new GethClient(engine, rpc, chain, START);
-  }
-
-  /** Hears the name of a method that op-node has called, and builds with that version from now. */
-  public void follow(String method) {
-    engine.follow(method);
-  }
-
-  /**
-   * Checks that the client gives receipts, traces and proofs for a block that it has not adopted.
-   * It leaves a block of only the deposits on the client's disk.
-   *
-   * @throws WrongClientException if not; the message names the flag
-   */
-  public void check(BlockAttributes attributes) {
-    var block = depositsOnly(attributes);
-    requireValid(block);
-    var size = block.block().transactions().size();
-    require("receipts", START, () -> receipts(block).size() == size);
-    require("traces", START, () -> trace(block).size() == size);
-    require(
-        "proofs",
-        "start op-reth with --rpc.eth-proof-window 64",
-        () -> !prove(block, attributes.feeRecipient(), List.of()).account().isEmpty());
-    isChecked = true;
-  }
-
-  private static void require(String what, String remedy, Supplier<Boolean> isComplete) {
-    var why = "its answer is incomplete";
-    try {
-      if (isComplete.get()) {
-        return;
-      }
-    } catch (JsonRpcException e) {
-      why = e.nodeMessage();
-    }
-    throw new WrongClientException(
-        "the execution client gives no %s for a block that it has not adopted (%s): %s"
-            .formatted(what, why, remedy));
   }
 
   /** The rollup's own rules set the base fee, so only its client can tell it. */
@@ -145,9 +111,6 @@ public final class OpClient implements ExecutionClient {
         lastEstimate = estimate;
       }
       return estimate.start();
-    }
-    if (!isChecked) {
-      check(attributes);
     }
     var block = depositsOnly(attributes).block();
     var start =
@@ -180,11 +143,30 @@ public final class OpClient implements ExecutionClient {
 
   @Override
   public BuildResult build(BlockAttributes attributes, List<Bytes> transactions) {
+    return buildAtLeast(transactions.size(), attributes, transactions);
+  }
+
+  /**
+   * Builds a block with the first {@code required} transactions. op-reth leaves out later ones that
+   * are invalid.
+   */
+  private BuildResult buildAtLeast(
+      int required, BlockAttributes attributes, List<Bytes> transactions) {
     var op = opOf(attributes);
     var all = new ArrayList<>(op.deposits());
     all.addAll(transactions);
     try {
-      return OpBlockRules.checked(engine.build(attributes.parent().hash(), op, all), all);
+      Supplier<Optional<Payload>> job = () -> engine.build(attributes.parent().hash(), op, all);
+      var first = job.get();
+      if (first.isEmpty() && !OpBlockRules.surelyFit(op, transactions)) {
+        return new Refused(
+            BuildResult.Cause.BLOCK_FULL,
+            Optional.empty(),
+            "the transactions exceed the block's gas or DA footprint");
+      }
+      var built = first.or(job).orElseThrow(OpClient::lostJob);
+      return firstLeftOut(built, all.subList(0, op.deposits().size() + required))
+          .orElseGet(() -> OpBlockRules.checked(built, all));
     } catch (JsonRpcException e) {
       var data = String.valueOf(e.data());
       if (!data.contains(REFUSAL)) {
@@ -192,6 +174,29 @@ public final class OpClient implements ExecutionClient {
       }
       return Refused.inGethsWords(OpJson.errorIn(data));
     }
+  }
+
+  private static UnavailableException lostJob() {
+    return new UnavailableException(
+        "the execution client has ended a job without a block; see its log");
+  }
+
+  /** op-reth skips an invalid transaction without a word. A trace ends there, and says why. */
+  private Optional<BuildResult> firstLeftOut(Payload built, List<Bytes> wanted) {
+    var held = built.block().transactions();
+    for (var i = 0; i < wanted.size(); i++) {
+      var raw = wanted.get(i);
+      if (i == held.size() || !held.get(i).equals(raw)) {
+        var why =
+            DryRun.objection(rpc, new EthereumBlock(built.header(), wanted.subList(0, i + 1)));
+        var reason =
+            "the execution client left out tx: %s: %s"
+                .formatted(Keccak256.hash(raw), why.orElse("it is invalid"));
+        return Optional.of(
+            new Refused(Refused.inGethsWords(reason).cause(), TransactionSender.of(raw), reason));
+      }
+    }
+    return Optional.empty();
   }
 
   /**
@@ -202,7 +207,9 @@ public final class OpClient implements ExecutionClient {
   public BuildResult build(
       BlockAttributes attributes, List<Bytes> top, Predicate<PoolTransaction> admitted) {
     var op = opOf(attributes);
-    var own = engine.clientsOwn(attributes.parent().hash(), op);
+    Supplier<Optional<Payload>> job = () -> engine.clientsOwn(attributes.parent().hash(), op);
+    var own = job.get().or(job).orElseThrow(OpClient::lostJob);
+    OpBlockRules.requireKnownTypes(own);
     var all = own.block().transactions();
     var chosen = all.subList(Math.min(op.deposits().size(), all.size()), all.size());
     var built =
@@ -220,7 +227,8 @@ public final class OpClient implements ExecutionClient {
    * @param optional signed transactions, each sender's by nonce
    */
   public BuildResult build(BlockAttributes attributes, List<Bytes> forced, List<Bytes> optional) {
-    return filler(opOf(attributes), forced, list -> build(attributes, list)).fromList(optional);
+    return filler(opOf(attributes), forced, list -> buildAtLeast(forced.size(), attributes, list))
+        .fromList(optional);
   }
 
   /**
@@ -256,7 +264,7 @@ public final class OpClient implements ExecutionClient {
     var before = Stream.concat(opOf(attributes).deposits().stream(), top.stream()).toList();
     return list ->
         DryRun.isQuick(rpc, header, before, list.subList(top.size(), list.size()))
-            ? build(attributes, list)
+            ? buildAtLeast(top.size(), attributes, list)
             : new BuildResult.TooSlow();
   }
 
@@ -273,21 +281,22 @@ public final class OpClient implements ExecutionClient {
 
   @Override
   public List<CallSummary> trace(Payload built) {
-    return traceBlock(built, Tracers.SUMMARY).stream().map(Tracers::summary).toList();
+    return tracer(built).summaries();
   }
 
   /**
    * Says what each transaction behind the deposits of a built block reads and changes. The results
-   * name no xT.
+   * name no xT, and end where {@link #trace} does.
    *
    * @param ignored accounts that do not count, beside the L1 attributes and the fee vaults
    */
   public List<Footprint> footprints(Payload built, Set<Address> ignored) {
     var accesses = new StateAccesses(ignored, built.header().feeRecipient());
     var all = built.block().transactions();
-    var reads = traceBlock(built, StateAccesses.READS);
-    var writes = traceBlock(built, StateAccesses.WRITES);
-    return IntStream.range(Deposit.countIn(all), all.size())
+    var tracer = tracer(built);
+    var reads = tracer.trace(StateAccesses.READS);
+    var writes = tracer.trace(StateAccesses.WRITES);
+    return IntStream.range(Deposit.countIn(all), reads.size())
         .parallel()
         .mapToObj(i ->
             new Footprint(
@@ -299,13 +308,8 @@ public final class OpClient implements ExecutionClient {
         .toList();
   }
 
-  private List<JsonNode> traceBlock(Payload built, Map<String, ?> options) {
-    var block = built.block().encoded();
-    if (block.size() <= LARGEST_BLOCK_SENT) {
-      return rpc.traceBlock("debug_traceBlock", block.toString(), options);
-    }
-    requireValid(built);
-    return rpc.traceBlock("debug_traceBlockByHash", built.hash().toString(), options);
+  private BlockTracer tracer(Payload built) {
+    return new BlockTracer(rpc, built.block(), () -> requireValid(built));
   }
 
   private void requireValid(Payload built) {
@@ -335,14 +339,56 @@ public final class OpClient implements ExecutionClient {
     return geth.execute(payload);
   }
 
+  /**
+   * After a rewind the client's head is still the old one, so op-reth shows a new block only to a
+   * trace.
+   */
   @Override
   public List<Bytes> receipts(Payload executed) {
-    return geth.receipts(executed);
+    return Stream.<Supplier<List<Bytes>>>of(
+            () -> geth.receipts(executed),
+            () -> Hex.bytesList(rpc.call("debug_getRawReceipts", PENDING)),
+            () -> tracer(executed).receipts())
+        .map(OpClient::noneIfRefused)
+        .filter(receipts -> OrderedRoot.of(receipts).equals(executed.header().receiptsRoot()))
+        .findFirst()
+        .orElseThrow(() ->
+            new UnavailableException(
+                "the execution client gives no receipts that fit block "
+                    + executed.header().ref()));
   }
 
+  private static List<Bytes> noneIfRefused(Supplier<List<Bytes>> receipts) {
+    try {
+      return receipts.get();
+    } catch (JsonRpcException _) {
+      return List.of();
+    }
+  }
+
+  /**
+   * Keeps the last proof, because op-reth 2 does not make a block pending again that is built a
+   * second time.
+   */
   @Override
   public AccountProof prove(Payload executed, Address account, List<Hash32> slots) {
-    return geth.prove(executed, account, slots);
+    var known = lastProof;
+    if (known != null
+        && known.account().equals(account)
+        && known.slots().equals(slots)
+        && known.proof().isOf(executed.header())) {
+      return known.proof();
+    }
+    try {
+      return geth.prove(executed, account, slots);
+    } catch (JsonRpcException byHash) {
+      var proof = rpc.prove(PENDING, account, slots);
+      if (!proof.isOf(executed.header())) {
+        throw byHash;
+      }
+      lastProof = new KnownProof(account, slots, proof);
+      return proof;
+    }
   }
 
   /** Without op-node's attributes, the parent's are the best guess. */
@@ -365,7 +411,7 @@ public final class OpClient implements ExecutionClient {
 
   @Override
   public JsonNode read(String method, Object... parameters) {
-    return geth.read(method, parameters);
+    return new PublicReads(rpc).read(method, parameters);
   }
 
   @Override

@@ -4,6 +4,7 @@ import static network.superblock.clients.execution.engine.EngineJson.MAPPER;
 
 import java.time.Duration;
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.locks.LockSupport;
 import network.superblock.clients.execution.Payload;
 import network.superblock.clients.execution.engine.ForkchoiceStateV1;
@@ -19,8 +20,7 @@ import tools.jackson.databind.JsonNode;
 /** Starts jobs in the client and fetches their blocks, without losing op-node's own job. */
 final class OpEngine {
 
-  private static final String FORK_CHOICE = "engine_forkchoiceUpdatedV";
-  private static final String GET_PAYLOAD = "engine_getPayloadV";
+  private static final int UNKNOWN_PAYLOAD = -38001;
   private static final int UNSUPPORTED_FORK = -38005;
 
   /** op-geth keeps its last ten jobs. The margin is for jobs that we have not counted. */
@@ -30,8 +30,7 @@ final class OpEngine {
   private static final Duration TO_READ_MEMPOOL = Duration.ofMillis(50);
 
   private final EthereumRpc engine;
-  private volatile String forkChoice = FORK_CHOICE + 3;
-  private volatile String getPayload = GET_PAYLOAD + 4;
+  private volatile boolean isKarst;
 
   private Hash32 countedParent = Hash32.ZERO;
   private int jobs;
@@ -43,16 +42,13 @@ final class OpEngine {
     this.engine = engine;
   }
 
-  void follow(String method) {
-    if (method.startsWith(FORK_CHOICE)) {
-      forkChoice = method;
-    } else if (method.startsWith(GET_PAYLOAD)) {
-      getPayload = method;
-    }
-  }
-
-  /** Builds a block of these transactions, deposits included. op-reth may leave some out. */
-  Payload build(Hash32 parent, OpAttributes attributes, List<Bytes> transactions) {
+  /**
+   * Builds a block of these transactions, deposits included. op-reth leaves invalid ones out.
+   *
+   * @return empty if the job is gone. op-reth ends a job without a word if a transaction does not
+   *     fit, and also when another caller fetches the same block
+   */
+  Optional<Payload> build(Hash32 parent, OpAttributes attributes, List<Bytes> transactions) {
     var id = start(parent, OpJson.withOnly(attributes, transactions));
     if (countJob(parent) >= JOBS_BEFORE_LOSS) {
       // The client ignores this while it has op-node's job, and else starts that job again.
@@ -62,8 +58,11 @@ final class OpEngine {
     return fetch(id);
   }
 
-  /** Fetches the block of op-node's own job. The job then reads the mempool no more. */
-  Payload clientsOwn(Hash32 parent, OpAttributes attributes) {
+  /**
+   * Fetches the block of op-node's own job, unless op-node is doing so just now. The job then reads
+   * the mempool no more.
+   */
+  Optional<Payload> clientsOwn(Hash32 parent, OpAttributes attributes) {
     var id = start(parent, OpJson.unchanged(attributes));
     for (var until = filledAt;
         until - System.nanoTime() > 0 && !Thread.currentThread().isInterrupted(); ) {
@@ -75,7 +74,7 @@ final class OpEngine {
   /** Fails if op-node has left this parent, because the connection then drops our fork choice. */
   void requireHead(Hash32 parent) {
     JsonNode state = MAPPER.valueToTree(ForkchoiceStateV1.of(parent));
-    engine.call(forkChoice, state, MAPPER.nullNode());
+    engine.call(KnownForks.FORK_CHOICE, state, MAPPER.nullNode());
   }
 
   private synchronized int countJob(Hash32 parent) {
@@ -87,7 +86,7 @@ final class OpEngine {
   /** The zero hashes leave op-node's safe and finalized blocks as they are. */
   private String start(Hash32 parent, JsonNode attributes) {
     JsonNode state = MAPPER.valueToTree(ForkchoiceStateV1.of(parent));
-    var answer = engine.call(forkChoice, state, attributes);
+    var answer = engine.call(KnownForks.FORK_CHOICE, state, attributes);
     return Hex.field(answer, "payloadId")
         .map(JsonNode::asString)
         .orElseThrow(() ->
@@ -96,18 +95,33 @@ final class OpEngine {
                     .formatted(parent, answer.path("payloadStatus"))));
   }
 
-  /** After our restart we may have to build before op-node has shown which version is right. */
-  private Payload fetch(String id) {
-    var method = getPayload;
+  private Optional<Payload> fetch(String id) {
     try {
-      return OpJson.payload(engine.call(method, id));
+      return Optional.of(OpJson.payload(getPayload(id)));
     } catch (JsonRpcException e) {
-      if (e.code() != UNSUPPORTED_FORK || !method.equals(GET_PAYLOAD + 4)) {
+      if (e.code() == UNKNOWN_PAYLOAD) {
+        return Optional.empty();
+      }
+      throw e;
+    }
+  }
+
+  /** We do not know the rollup's schedule of forks, so the client's error tells us the version. */
+  private JsonNode getPayload(String id) {
+    var guess = isKarst;
+    try {
+      return getPayload(id, guess);
+    } catch (JsonRpcException e) {
+      if (e.code() != UNSUPPORTED_FORK) {
         throw e;
       }
-      var payload = OpJson.payload(engine.call(GET_PAYLOAD + 5, id));
-      getPayload = GET_PAYLOAD + 5;
-      return payload;
+      var envelope = getPayload(id, !guess);
+      isKarst = !guess;
+      return envelope;
     }
+  }
+
+  private JsonNode getPayload(String id, boolean asInKarst) {
+    return engine.call(asInKarst ? KnownForks.GET_PAYLOAD_FROM_KARST : KnownForks.GET_PAYLOAD, id);
   }
 }

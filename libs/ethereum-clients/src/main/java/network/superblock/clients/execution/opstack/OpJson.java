@@ -2,6 +2,7 @@ package network.superblock.clients.execution.opstack;
 
 import static network.superblock.clients.execution.engine.EngineJson.MAPPER;
 
+import java.math.BigInteger;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
@@ -11,6 +12,7 @@ import network.superblock.clients.execution.engine.ExecutionPayloadV3;
 import network.superblock.clients.execution.rpc.Hex;
 import network.superblock.ethereum.Bytes;
 import network.superblock.ethereum.block.BlockRef;
+import network.superblock.ethereum.block.EthereumBlock;
 import network.superblock.protocol.sequencer.client.BlockAttributes;
 import network.superblock.protocol.sequencer.client.OpAttributes;
 import network.superblock.service.lifecycle.UnavailableException;
@@ -26,19 +28,49 @@ public final class OpJson {
 
   private OpJson() {}
 
-  /** Reads the second parameter of op-node's fork choice for {@code parent}. */
-  public static BlockAttributes attributes(BlockRef parent, JsonNode attributes) {
+  /**
+   * Reads the second parameter of op-node's fork choice for {@code parent}.
+   *
+   * @param isClosed whether we must add nothing to the block, as with {@code noTxPool}
+   */
+  public static BlockAttributes attributes(BlockRef parent, JsonNode attributes, boolean isClosed) {
     var op =
         new OpAttributes(
             Bytes.of(MAPPER.writeValueAsBytes(attributes)),
             Hex.bytesList(attributes.path("transactions")),
-            attributes.path("noTxPool").asBoolean(false));
+            isClosed);
     return new BlockAttributes(
         parent,
         Instant.ofEpochSecond(Hex.quantity(Hex.required(attributes, "timestamp"))),
         Hex.address(Hex.required(attributes, "suggestedFeeRecipient")),
         Hex.hash(Hex.required(attributes, "prevRandao")),
         Optional.of(op));
+  }
+
+  /**
+   * Makes attributes for a child of this block, without op-node. The child has the same L1
+   * attributes and fee parameters. Clients build and execute it, but no op-node would take it.
+   */
+  public static BlockAttributes attributesAfter(EthereumBlock parent) {
+    var header = parent.header();
+    // The extra data has a version and eight bytes of parameters. Jovian appends the lowest base
+    // fee.
+    var extra = header.extraData();
+    var json =
+        MAPPER
+            .createObjectNode()
+            .put("timestamp", Hex.of(header.timestamp().getEpochSecond() + 1))
+            .put("prevRandao", header.randomness().toString())
+            .put("suggestedFeeRecipient", header.feeRecipient().toString())
+            .put("parentBeaconBlockRoot", header.parentBeaconBlockRoot().toString())
+            .put("gasLimit", Hex.of(header.gasLimit()))
+            .put("eip1559Params", extra.slice(1, 9).toString());
+    if (extra.size() > 9) {
+      json.put("minBaseFee", new BigInteger(1, extra.slice(9, 17).toArray()));
+    }
+    json.putArray("withdrawals");
+    json.putArray("transactions").add(parent.transactions().getFirst().toString());
+    return attributes(header.ref(), json, /* isClosed= */ false);
   }
 
   /** Reads the result of {@code engine_getPayloadV4} or {@code V5}, and checks the block's hash. */

@@ -34,7 +34,10 @@ public final class BlockSimulation {
   private static final String CHANGES = "prestateTracer";
   private static final Map<String, Object> AS_DIFFERENCE = Map.of("diffMode", true);
 
-  /** Geth begins the error for an invalid transaction with the first words. Anvil has no prefix. */
+  /**
+   * Geth begins the error for an invalid transaction with the first words. The others have no
+   * prefix.
+   */
   private static final Pattern INVALID =
       Pattern.compile("(?i)^tracing failed|intrinsic gas|insufficient funds|initcode size");
 
@@ -66,6 +69,7 @@ public final class BlockSimulation {
 
   /** The clients differ in the tracers that they offer. */
   public enum Dialect {
+    /** Geth, op-geth and op-reth. */
     GETH,
     ANVIL
   }
@@ -175,23 +179,29 @@ public final class BlockSimulation {
 
   /**
    * Runs the next transaction as a {@code debug_traceCall}, which gets the changes of the earlier
-   * ones as state overrides.
+   * ones as state overrides. It counts as failed if its calls pass more than {@link
+   * Tracers#MOST_INPUT_BYTES}.
    */
   public Outcome run(Call call) {
     var json = Tracers.call(call.sender(), call.body());
     json.put("nonce", Hex.of(nonce(call.sender())));
     var step = new Step(json, state.deepCopy());
-    JsonNode results;
     try {
-      results = dialect == Dialect.GETH ? step.traceTogether() : step.traceOneByOne();
+      var selectors =
+          step.trace(dialect == Dialect.GETH ? Tracers.SELECTORS : SELECTORS_SCRIPT, Map.of());
+      if (Tracers.inputBytes(selectors) > Tracers.MOST_INPUT_BYTES) {
+        return new Ran(new Traced(step, Tracers.summaryWithoutOutcome(selectors)));
+      }
+      var results = dialect == Dialect.GETH ? step.traceTogether() : step.traceOneByOne();
+      apply(Hex.required(results, CHANGES));
+      return new Ran(
+          new Traced(step, Tracers.summary(Hex.required(results, Tracers.OUTCOME), selectors)));
     } catch (JsonRpcException e) {
       if (INVALID.matcher(e.nodeMessage()).find()) {
         return new Invalid(e.nodeMessage().replace("tracing failed: ", ""));
       }
       throw e;
     }
-    apply(Hex.required(results, CHANGES));
-    return new Ran(new Traced(step, Tracers.summary(results)));
   }
 
   private void apply(JsonNode changes) {
@@ -221,24 +231,6 @@ public final class BlockSimulation {
     return state.withObjectProperty(account).withObjectProperty("stateDiff");
   }
 
-  /** Lists the logs of a call and its inner calls. A log's position counts the calls before it. */
-  private static List<ContractLog> logsOf(JsonNode call) {
-    var logs = new ArrayList<ContractLog>();
-    if (call.has("error")) {
-      return logs;
-    }
-    var inner = call.path("calls");
-    var done = 0;
-    for (var log : call.path("logs")) {
-      for (var before = Hex.quantity(Hex.required(log, "position")); done < before; done++) {
-        logs.addAll(logsOf(inner.path(done)));
-      }
-      logs.add(BlockJson.log(log));
-    }
-    inner.valueStream().skip(done).map(BlockSimulation::logsOf).forEach(logs::addAll);
-    return logs;
-  }
-
   private record Traced(Step step, CallSummary summary) implements TracedTransaction {
 
     @Override
@@ -266,20 +258,12 @@ public final class BlockSimulation {
 
     JsonNode traceTogether() {
       return trace(
-          "muxTracer",
-          Map.of(
-              Tracers.OUTCOME,
-              Tracers.ONLY_TOP_CALL,
-              Tracers.SELECTORS,
-              Map.of(),
-              CHANGES,
-              AS_DIFFERENCE));
+          "muxTracer", Map.of(Tracers.OUTCOME, Tracers.ONLY_TOP_CALL, CHANGES, AS_DIFFERENCE));
     }
 
     JsonNode traceOneByOne() {
       var results = JsonMapper.shared().createObjectNode();
       results.set(Tracers.OUTCOME, trace(Tracers.OUTCOME, Tracers.ONLY_TOP_CALL));
-      results.set(Tracers.SELECTORS, trace(SELECTORS_SCRIPT, Map.of()));
       return results.set(CHANGES, trace(CHANGES, AS_DIFFERENCE));
     }
 
@@ -295,7 +279,7 @@ public final class BlockSimulation {
         // Anvil's eth_simulateV1 cannot create a contract.
         logs =
             dialect == Dialect.ANVIL
-                ? logsOf(trace(Tracers.OUTCOME, Map.of("withLog", true)))
+                ? Tracers.logsOf(trace(Tracers.OUTCOME, Tracers.WITH_LOGS))
                 : untraced(simulate(List.of(call), before).path(0)).logs();
       }
       return logs;

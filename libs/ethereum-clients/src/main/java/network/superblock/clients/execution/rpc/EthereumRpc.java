@@ -169,9 +169,14 @@ public final class EthereumRpc {
 
   /** Proves an account and some of its storage slots in a block's state (EIP-1186). */
   public AccountProof prove(Hash32 block, Address account, List<Hash32> slots) {
+    return prove(block.toString(), account, slots);
+  }
+
+  /** Does the same for a block that a tag or a number in hex names. */
+  public AccountProof prove(String block, Address account, List<Hash32> slots) {
 
     var keys = slots.stream().map(Hash32::toString).toList();
-    var proof = call("eth_getProof", account.toString(), keys, block.toString());
+    var proof = call("eth_getProof", account.toString(), keys, block);
     var proofs = new ArrayList<StorageProof>();
     for (var slot : Hex.required(proof, "storageProof")) {
       proofs.add(

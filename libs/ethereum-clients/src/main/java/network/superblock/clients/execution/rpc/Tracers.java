@@ -1,13 +1,17 @@
 package network.superblock.clients.execution.rpc;
 
+import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.function.Supplier;
 import network.superblock.clients.execution.CallSummary;
 import network.superblock.clients.execution.CallWatch;
 import network.superblock.ethereum.Address;
 import network.superblock.ethereum.Bytes;
 import network.superblock.ethereum.Hash32;
+import network.superblock.ethereum.block.ContractLog;
 import network.superblock.ethereum.jsonrpc.JsonRpcException;
 import network.superblock.ethereum.transaction.AccessListEntry;
 import network.superblock.ethereum.transaction.Authorization;
@@ -15,9 +19,12 @@ import network.superblock.ethereum.transaction.Transaction;
 import tools.jackson.databind.JsonNode;
 
 /**
- * Configures the tracers of the {@code debug} methods, and reads their results. We never ask geth's
- * {@code callTracer} for inner calls: that tracer keeps a copy of every input, and a call with 500
- * kB of input costs only 100 gas.
+ * Configures the tracers of the {@code debug} methods, and reads their results.
+ *
+ * <p>A call with 500 kB of input costs only 100 gas, so a tracer that keeps a copy of each input
+ * can use up the client's memory. Geth's {@code callTracer} does so if we ask for inner calls.
+ * op-reth's always does, and so does its {@code prestateTracer}. {@link #SELECTORS} keeps no copy
+ * in either client, so it runs first and measures the inputs.
  */
 public final class Tracers {
 
@@ -29,7 +36,13 @@ public final class Tracers {
 
   public static final Map<String, Object> ONLY_TOP_CALL = Map.of("onlyTopCall", true);
 
-  /** These options run both tracers, for {@link #summary}. */
+  /** With this, {@link #OUTCOME} returns all inner calls with their inputs, for {@link #logsOf}. */
+  public static final Map<String, Object> WITH_LOGS = Map.of("withLog", true);
+
+  /** No trace that copies inputs runs on more bytes of them. A leg's budget is far smaller. */
+  public static final long MOST_INPUT_BYTES = 16 << 20;
+
+  /** These options run both tracers, for {@link #summary}. Only geth takes them. */
   public static final Map<String, Object> SUMMARY =
       options("muxTracer", Map.of(OUTCOME, ONLY_TOP_CALL, SELECTORS, Map.of()));
 
@@ -50,21 +63,58 @@ public final class Tracers {
 
   /** Reads the results of {@link #OUTCOME} and {@link #SELECTORS} for one transaction. */
   public static CallSummary summary(JsonNode outcome, JsonNode selectors) {
-    var calls = new HashMap<Bytes, Long>();
-    var bytes = 0L;
-    // A key is the selector, a dash, and the size of the rest of the input.
-    for (var entry : selectors.properties()) {
-      var dash = entry.getKey().indexOf('-');
-      var count = entry.getValue().asLong();
-      calls.merge(Bytes.fromHex(entry.getKey().substring(0, dash)), count, Long::sum);
-      bytes += count * (SELECTOR_SIZE + Long.parseLong(entry.getKey().substring(dash + 1)));
-    }
     return new CallSummary(
         Hex.field(outcome, "error").map(JsonNode::asString),
         Hex.field(outcome, "output").map(Hex::bytes).orElse(Bytes.EMPTY),
         Hex.quantity(Hex.required(outcome, "gasUsed")),
-        calls,
-        bytes);
+        callsBySelector(selectors),
+        inputBytes(selectors));
+  }
+
+  /** Sums up a transaction that passes too many bytes for any tracer but {@link #SELECTORS}. */
+  static CallSummary summaryWithoutOutcome(JsonNode selectors) {
+    return new CallSummary(
+        Optional.of("it passes too many bytes to be traced"),
+        Bytes.EMPTY,
+        0,
+        callsBySelector(selectors),
+        inputBytes(selectors));
+  }
+
+  /** A key is the selector, a dash, and the size of the rest of the input. */
+  private static Map<Bytes, Long> callsBySelector(JsonNode selectors) {
+    var calls = new HashMap<Bytes, Long>();
+    selectors.forEachEntry((key, count) ->
+        calls.merge(Bytes.fromHex(key.substring(0, key.indexOf('-'))), count.asLong(), Long::sum));
+    return calls;
+  }
+
+  /** Reads from the result of {@link #SELECTORS} how many bytes all calls of a transaction pass. */
+  public static long inputBytes(JsonNode selectors) {
+    var bytes = 0L;
+    for (var entry : selectors.properties()) {
+      var rest = Long.parseLong(entry.getKey().substring(entry.getKey().indexOf('-') + 1));
+      bytes += entry.getValue().asLong() * (SELECTOR_SIZE + rest);
+    }
+    return bytes;
+  }
+
+  /** Lists the logs of a call and its inner calls. A log's position counts the calls before it. */
+  public static List<ContractLog> logsOf(JsonNode call) {
+    var logs = new ArrayList<ContractLog>();
+    if (call.has("error")) {
+      return logs;
+    }
+    var inner = call.path("calls");
+    var done = 0;
+    for (var log : call.path("logs")) {
+      for (var before = Hex.quantity(Hex.required(log, "position")); done < before; done++) {
+        logs.addAll(logsOf(inner.path(done)));
+      }
+      logs.add(BlockJson.log(log));
+    }
+    inner.valueStream().skip(done).map(Tracers::logsOf).forEach(logs::addAll);
+    return logs;
   }
 
   /** Returns the source of the JavaScript tracer for a watch. */

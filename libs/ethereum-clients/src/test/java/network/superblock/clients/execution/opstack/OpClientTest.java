@@ -49,7 +49,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.api.Timeout;
 
-/** The tests share one real op-geth, and each leaves its mempool empty. */
+/** The tests share one real client, and each leaves its mempool empty. */
 @Tag("acceptance")
 @Timeout(180)
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)

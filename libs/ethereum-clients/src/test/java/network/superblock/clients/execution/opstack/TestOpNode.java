@@ -32,8 +32,8 @@ import network.superblock.protocol.sequencer.client.BlockAttributes;
 import tools.jackson.databind.JsonNode;
 
 /**
- * Runs a real op-geth on the fork Jovian, and makes op-node's calls one by one. So a test chooses
- * the deposits, and no block comes while it looks at one.
+ * Runs a real op-reth or op-geth on the fork Jovian, and makes op-node's calls one by one. So a
+ * test chooses the deposits, and no block comes while it looks at one.
  */
 public final class TestOpNode implements AutoCloseable {
 
@@ -63,19 +63,23 @@ public final class TestOpNode implements AutoCloseable {
   }
 
   public static TestOpNode start(long chainId) {
+    return start(OpChainOptions.of(chainId));
+  }
+
+  static TestOpNode start(OpChainOptions options) {
     assumeTrue(
         OpPrograms.ofThisProcess().areInstalled(),
         "op-geth is missing: CONTRIBUTING.md says how to build it");
     var l1 = OpChain.startL1();
     try {
-      return new TestOpNode(l1, OpChain.start(l1, OpChainOptions.of(chainId)));
+      return new TestOpNode(l1, OpChain.start(l1, options));
     } catch (RuntimeException e) {
       l1.close();
       throw e;
     }
   }
 
-  static JsonRpcClient engineOf(Geth geth) {
+  public static JsonRpcClient engineOf(Geth geth) {
     var token = EngineToken.of(geth.jwtSecret(), InstantSource.system());
     return TestNodes.client(geth.engine(), token, Duration.ofSeconds(60));
   }
@@ -127,7 +131,8 @@ public final class TestOpNode implements AutoCloseable {
     return planAfter(client.head(), deposits);
   }
 
-  BlockAttributes planAfter(BlockHeader parent, Bytes... deposits) {
+  /** Starts a job on any block of the chain, as op-node does after a rewind. */
+  public BlockAttributes planAfter(BlockHeader parent, Bytes... deposits) {
     var all = new ArrayList<>(List.of(deposits));
     all.addFirst(deposit(SYSTEM, RlpString.of(L1_BLOCK), 1_000_000, L1_ATTRIBUTES));
     var json =
@@ -142,7 +147,7 @@ public final class TestOpNode implements AutoCloseable {
             .put("minBaseFee", 0);
     json.putArray("withdrawals");
     json.set("transactions", MAPPER.valueToTree(all));
-    var attributes = OpJson.attributes(parent.ref(), json);
+    var attributes = OpJson.attributes(parent.ref(), json, /* isClosed= */ false);
     var _ = jobOf(attributes);
     return attributes;
   }

@@ -43,6 +43,11 @@ public record BlockEvidence(
     this(receipts, List.of(), mailboxAccount, mailboxSlots);
   }
 
+  /** Says whether it has receipts but no proof. That is not enough for a block with xTs. */
+  public boolean lacksProofs() {
+    return !receipts.isEmpty() && mailboxAccount.isEmpty();
+  }
+
   /** Counts the bytes of a block, its requests and these receipts. The proofs are small. */
   public long sizeWith(Bytes block, List<Bytes> requests) {
     return block.size()

@@ -4,6 +4,7 @@ import java.time.Instant;
 import java.util.Collections;
 import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.SequencedSet;
 import java.util.function.Consumer;
@@ -100,6 +101,12 @@ final class OpNodeChain {
 
   /** The search for the last common block has passed these blocks, from the old tip down. */
   private final SequencedSet<BlockRef> abandoned = new LinkedHashSet<>();
+
+  /**
+   * The last block that has put xTs back without proofs, with its command. No other is built before
+   * it is read.
+   */
+  private Map<BlockRef, Repeat> unread = Map.of();
 
   OpNodeChain(
       SequencerRules rules,
@@ -299,7 +306,8 @@ final class OpNodeChain {
   }
 
   /**
-   * Takes op-node's new head.
+   * Takes op-node's new head. op-reth proves some blocks only now, so those are read like any
+   * other.
    *
    * @param ours the head, if it is a block with which we answered getPayload
    * @param repeat the command that built that block, if it puts xTs back
@@ -308,7 +316,11 @@ final class OpNodeChain {
     followed.moveTo(choice.head(), choice.parentHash());
     refuseAnchorAbove(choice.head());
     if (isJoined() && ours.isPresent() && choice.parentHash().equals(followed.tip().hash())) {
-      append(ours.get(), repeat);
+      if (ours.get().evidence().lacksProofs()) {
+        unread = repeat.map(it -> Map.of(choice.head(), it)).orElse(Map.of());
+      } else {
+        append(ours.get(), repeat);
+      }
     }
   }
 
@@ -410,7 +422,7 @@ final class OpNodeChain {
     if (block.number().compareTo(followed.tip().number()) <= 0) {
       outbox.fill(block);
     } else if (followed.leadsTo(block.parentHash())) {
-      append(block, Optional.empty());
+      append(block, Optional.ofNullable(unread.get(block.ref())));
     }
     return true;
   }

@@ -76,6 +76,21 @@ class OpRewindTest {
   }
 
   @Test
+  void readsABlockAgainThatTheClientCouldNotProveAndStillKnowsWhatItGivesUp() {
+    node.client.provesRepeats = false;
+    node.client.unrepeatable.add("a");
+    node.rewindTo(2);
+
+    assertThat(node.makeBlock()).isEqualTo("b local");
+    assertThat(node.lastBlockSent().broken())
+        .map(BrokenXt::xt)
+        .containsExactly(TestRollup.xt("a").id());
+    assertThat(makeBlocks(3)).containsExactly("", "c", "new");
+    assertThat(rollup.blocksSent()).noneMatch(it -> it.evidence().lacksProofs());
+    rollup.assertSentUpTo(6);
+  }
+
+  @Test
   void givesUpOnlyTheXtThatFails() {
     node.client.unrepeatable.add("a");
     node.rewindTo(2);

@@ -4,6 +4,7 @@ import static network.superblock.sequencer.TestRollup.ALICE;
 import static network.superblock.sequencer.TestRollup.BOB;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import network.superblock.clients.execution.Payload;
@@ -38,13 +39,11 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.api.Timeout;
 
-/**
- * A real op-geth repeats, traces and reads blocks with xTs. Each block has a deposit that fails.
- */
+/** A real client repeats, traces and reads blocks with xTs. Each block has a deposit that fails. */
 @Tag("acceptance")
 @Timeout(120)
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
-class PuttingBackOnOpGethTest {
+class PuttingBackOnOpStackTest {
 
   private TestRollup rollup;
   private TestLegs legs;
@@ -52,7 +51,7 @@ class PuttingBackOnOpGethTest {
 
   @BeforeAll
   void startClient() {
-    rollup = TestRollup.onOpGeth(71_275);
+    rollup = TestRollup.onOpStack(71_275);
     legs = new TestLegs(rollup);
     builder = new BlockBuilder(rollup.client(), rollup.coordinator());
   }
@@ -87,6 +86,29 @@ class PuttingBackOnOpGethTest {
         .isEqualTo(new BlockRead(again, lost.includedXts()));
   }
 
+  /**
+   * The client's head is still the lost block, so op-reth gives neither receipts nor proofs for the
+   * new one.
+   */
+  @Test
+  void putsAnXtBackAtItsOwnHeightAfterARewind() throws MalformedRlpException {
+    var parent = rollup.client().head();
+    var lost = build(List.of(legs.sign(ALICE, legs.program().write(7))), List.of(), List.of());
+    seal(lost.block());
+    var attributes = rollup.opNode().planAfter(parent);
+
+    var again =
+        (Built)
+            builder.carryOut(
+                new Repeat(attributes, lost, lost.includedXts(), new Around.OldPools(List.of())));
+
+    seal(again.block().rlp());
+    var read = (BlockRead) builder.carryOut(new ReadBlock(lost.number()));
+    assertThat(read.block().ref()).isEqualTo(again.block().ref()).isNotEqualTo(lost.ref());
+    assertThat(read.xts()).isEqualTo(lost.includedXts());
+    assertThat(rootsOf(read.block().evidence())).isEqualTo(rootsOf(lost.evidence()));
+  }
+
   @Test
   void leavesOutAnOldPoolPartThatHasBecomeSlow() throws MalformedRlpException {
     var leg = legs.sign(ALICE, legs.program().write(6));
@@ -98,9 +120,14 @@ class PuttingBackOnOpGethTest {
         Hex.quantity(
             rollup.client().read("eth_getTransactionCount", BOB.address().toString(), "latest"));
     var light = legs.sign(BOB, nonce, 100_000, TestLegs.FEE, legs.program());
-    var slow = legs.sign(BOB, nonce + 1, 45_000_000, TestLegs.FEE, legs.program().add(code));
-    var lost = build(List.of(leg), List.of(), List.of(light, slow));
-    assertThat(EthereumBlock.decode(lost.block()).transactions()).endsWith(light, slow);
+    // A fast machine burns one block's gas within the dry run's limit, but not that of eight.
+    var pool = new ArrayList<>(List.of(light));
+    for (var i = 1; i <= 8; i++) {
+      pool.add(legs.sign(BOB, nonce + i, 45_000_000, TestLegs.FEE, legs.program().add(code)));
+    }
+    var lost = build(List.of(leg), List.of(), pool);
+    assertThat(EthereumBlock.decode(lost.block()).transactions())
+        .endsWith(pool.toArray(Bytes[]::new));
     seal(build(List.of(), List.of(), List.of()).block());
 
     var again = ((Built) putBack(lost, lost.includedXts())).block();

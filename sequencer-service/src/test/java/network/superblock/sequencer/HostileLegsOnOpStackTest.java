@@ -24,13 +24,13 @@ import org.junit.jupiter.api.Test;
 
 /** In every block here, a stranger's deposit fails and burns more gas than a leg may use. */
 @Tag("acceptance")
-class HostileLegsOnOpGethTest extends HostileLegsContract {
+class HostileLegsOnOpStackTest extends HostileLegsContract {
 
   private static final int MAP_TO_CURVE = 0x10;
 
   @Override
   TestRollup start() {
-    return TestRollup.onOpGeth(71_274);
+    return TestRollup.onOpStack(71_274);
   }
 
   @Test

@@ -1,0 +1,340 @@
+package network.superblock.clients.check;
+
+import static java.util.Objects.requireNonNull;
+
+import java.io.UncheckedIOException;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.BooleanSupplier;
+import java.util.stream.Stream;
+import network.superblock.clients.execution.BuildResult;
+import network.superblock.clients.execution.CallWatch;
+import network.superblock.clients.execution.ExecutedTransaction;
+import network.superblock.clients.execution.ExecutionClient;
+import network.superblock.clients.execution.Payload;
+import network.superblock.clients.execution.PayloadStatus;
+import network.superblock.clients.execution.TracedTransaction;
+import network.superblock.clients.execution.WrongClientException;
+import network.superblock.clients.execution.geth.GethClient;
+import network.superblock.clients.execution.opstack.KnownForks;
+import network.superblock.clients.execution.opstack.OpClient;
+import network.superblock.clients.execution.opstack.OpJson;
+import network.superblock.clients.execution.rpc.BlockSimulation;
+import network.superblock.clients.execution.rpc.EthereumRpc;
+import network.superblock.clients.execution.rpc.Hex;
+import network.superblock.ethereum.Address;
+import network.superblock.ethereum.BlockNumber;
+import network.superblock.ethereum.Bytes;
+import network.superblock.ethereum.ChainId;
+import network.superblock.ethereum.Hash32;
+import network.superblock.ethereum.abi.AbiWord;
+import network.superblock.ethereum.block.BlockHeader;
+import network.superblock.ethereum.jsonrpc.JsonRpcException;
+import network.superblock.ethereum.transaction.Deposit;
+import network.superblock.ethereum.transaction.L1Fees;
+import network.superblock.ethereum.transaction.Transaction;
+import network.superblock.ethereum.transaction.Wei;
+import network.superblock.ethereum.trie.OrderedRoot;
+import network.superblock.jsonrpc.JsonRpcClient;
+import network.superblock.protocol.planning.AnnouncedBlock;
+import network.superblock.protocol.sequencer.client.BlockAttributes;
+
+/**
+ * Finds out whether an execution client can do all that the network needs, by making each kind of
+ * call with the services' own code. It adopts no block and sends no transaction. The command line
+ * runs it too, so it must load no class of Spring.
+ */
+public final class ClientCheck {
+
+  /**
+   * The result of one check.
+   *
+   * @param ability what the client must do, as in "give proofs"
+   * @param failure what went wrong; empty if the client can do it
+   * @param remedy what an operator should do after a failure, in sentences
+   */
+  public record Result(String ability, Optional<String> failure, String remedy) {}
+
+  /**
+   * A sequencer that has been away proves its blocks late. Even a client that prunes keeps so many
+   * states.
+   */
+  private static final int PROOF_DEPTH = 32;
+
+  /** A live chain may get a new block during each attempt to build on its head. */
+  private static final int ATTEMPTS = 10;
+
+  private static final String DEBUG =
+      "Add debug to --http.api, or else use a version that the handbook lists.";
+  private static final String VERSION =
+      "Use a client and a fork that the handbook lists, without flashblocks.";
+  private static final String NO_HINT = "look at --http.api";
+
+  /** This init code reverts with the block's timestamp. */
+  private static final Bytes REVERTS_WITH_TIME = Bytes.fromHex("425f5260205ffd");
+
+  private static final Address SENDER = Address.fromHex("5b".repeat(20));
+
+  private final JsonRpcClient node;
+  private final ChainId chain;
+  private final EthereumRpc rpc;
+  private final boolean isOpStack;
+
+  /**
+   * Asks the client for its chain, and fails as the calls of {@code node} do if it gets no answer.
+   *
+   * @param node the client's own JSON-RPC, not a sequencer's
+   */
+  public ClientCheck(JsonRpcClient node) {
+    this.node = node;
+    this.chain = new ChainId(Hex.quantity(node.call("eth_chainId")));
+    this.rpc = new EthereumRpc(node, chain, NO_HINT);
+    this.isOpStack =
+        !Hex.bytes(node.call("eth_getCode", Deposit.L1_BLOCK.toString(), "latest")).isEmpty();
+  }
+
+  /** Checks what needs no Engine API. anvil is only for development, and gets no check. */
+  public List<Result> reading() {
+    if (answers("anvil_nodeInfo")) {
+      return List.of();
+    }
+    var client = client(node);
+    var header = check("give headers of a known fork", VERSION, () -> rpc.head().gasLimit() > 0);
+    if (header.failure().isPresent()) {
+      return List.of(header);
+    }
+    var head = rpc.head();
+    var old = new BlockNumber(Math.max(0, head.number().value() - PROOF_DEPTH));
+    var results = new ArrayList<Result>();
+    Collections.addAll(
+        results,
+        header,
+        check(
+            "give raw blocks and receipts",
+            DEBUG,
+            () -> hasReceipts(client, client.payload(head.number()).orElseThrow())),
+        check(
+            "give proofs for older blocks",
+            "Start op-reth with --rpc.eth-proof-window=10000, and geth with --gcmode=archive.",
+            () ->
+                rpc.prove(Hex.of(old.value()), SENDER, List.of(Hash32.ZERO))
+                    .isOf(rpc.header(old).orElseThrow())),
+        check("tell prices and accounts", VERSION, () -> tellsPrices(client, head)),
+        check(
+            "simulate the next block",
+            "Use a version with eth_simulateV1.",
+            () -> simulates(client, head)),
+        check("trace a call", DEBUG, () -> tracesCall(client, head)),
+        check(
+            "run a JavaScript tracer",
+            "Add debug to --http.api. op-reth needs its feature js-tracer, as in the official images.",
+            () ->
+                traced(simulation(client, head))
+                        .watch(new CallWatch(SENDER, Bytes.fromHex("00000000"), 1, 1))
+                    instanceof CallWatch.NoFailure),
+        check(
+            "list its mempool",
+            "Add txpool to --http.api.",
+            () ->
+                client.mempoolNonces(SENDER).isEmpty()
+                    && rpc.call("txpool_contentFrom", SENDER.toString()).has("pending")));
+    // Only geth and op-geth show their database. With the right options each state root is a key in
+    // it.
+    if (answers("debug_dbAncients")) {
+      results.add(
+          check(
+              "keep its last blocks when it is killed",
+              "Start it with --state.scheme=hash --gcmode=archive. The path scheme and pruning keep recent states only in memory.",
+              () -> rpc.call("debug_dbGet", head.stateRoot().toString()).isString()));
+    }
+    return results;
+  }
+
+  /**
+   * Builds a block on the client's head, and checks what a vote needs of it. That block stays on a
+   * geth's disk.
+   *
+   * @param engine the client's own Engine API, with its token
+   */
+  public List<Result> building(JsonRpcClient engine) {
+    var client = client(engine);
+    var reached =
+        check(
+            "answer on its Engine API",
+            "Check that address, and the file of its --authrpc.jwtsecret.",
+            () -> client.block(new BlockNumber(0)).equals(rpc.header(new BlockNumber(0))));
+    if (reached.failure().isPresent()) {
+      return List.of(reached);
+    }
+    for (var attempt = 1; ; attempt++) {
+      var head = client.head();
+      var results = buildingOn(client, head);
+      if (results.stream().allMatch(it -> it.failure().isEmpty())
+          || head.equals(client.head())
+          || attempt == ATTEMPTS) {
+        return Stream.concat(Stream.of(reached), results.stream()).toList();
+      }
+    }
+  }
+
+  private List<Result> buildingOn(ExecutionClient client, BlockHeader head) {
+    var built = new ArrayList<Payload>();
+    var builds =
+        check(
+            "build a block from a list",
+            isOpStack
+                ? "Let it sync, and add debug to --http.api. " + VERSION
+                : "Start geth 1.17.10 or newer with testing in --http.api.",
+            () ->
+                client.build(attributesAfter(client, head), List.of())
+                        instanceof BuildResult.Built(var payload)
+                    && built.add(payload));
+    if (built.isEmpty()) {
+      return List.of(builds);
+    }
+    var block = built.getFirst();
+    return List.of(
+        builds,
+        check(
+            "execute that block",
+            VERSION,
+            () -> client.execute(block) instanceof PayloadStatus.Valid),
+        check(
+            "give proofs before it adopts a block",
+            VERSION,
+            () -> client.prove(block, SENDER, List.of(Hash32.ZERO)).isOf(block.header())),
+        check("give receipts before it adopts a block", DEBUG, () -> hasReceipts(client, block)),
+        check("trace a block before it adopts it", DEBUG, () -> tracesBlock(client, block)));
+  }
+
+  private BlockAttributes attributesAfter(ExecutionClient client, BlockHeader head) {
+    if (!isOpStack) {
+      return after(head);
+    }
+    var parent = client.payload(head.number()).orElseThrow().block();
+    if (!parent.isOpStack()) {
+      throw new WrongClientException("it has no block of op-node yet");
+    }
+    var unknown = KnownForks.unknownType(parent.transactions());
+    if (unknown.isPresent()) {
+      throw new WrongClientException("its head has " + unknown.get());
+    }
+    return OpJson.attributesAfter(parent);
+  }
+
+  private static BlockAttributes after(BlockHeader head) {
+    return BlockAttributes.after(head.ref(), head.timestamp().plusSeconds(1), SENDER);
+  }
+
+  private static boolean hasReceipts(ExecutionClient client, Payload block) {
+    return OrderedRoot.of(client.receipts(block)).equals(block.header().receiptsRoot());
+  }
+
+  private boolean tracesBlock(ExecutionClient client, Payload block) {
+    if (client instanceof OpClient op) {
+      var _ = op.footprints(block, Set.of());
+      var _ =
+          rpc.traceBlock(
+              "debug_traceBlock",
+              block.block().encoded().toString(),
+              Map.of("tracer", "noopTracer"));
+    }
+    return client.trace(block).size() == block.block().transactions().size();
+  }
+
+  private boolean tellsPrices(ExecutionClient client, BlockHeader head) {
+    var _ = client.blockStart(head, after(head));
+    var _ = client.accounts(List.of(SENDER));
+    return rpc.call("eth_getHeaderByNumber", Hex.of(head.number().value())).has("hash");
+  }
+
+  private static boolean simulates(ExecutionClient client, BlockHeader head) {
+    return simulation(client, head)
+        .runUntraced(List.of(probe()))
+        .filter(ran -> ranAfter(head, ran.getFirst()))
+        .isPresent();
+  }
+
+  /** The second call gets the first one's changes as overrides. */
+  private static boolean tracesCall(ExecutionClient client, BlockHeader head) {
+    var block = simulation(client, head);
+    var _ = traced(block);
+    return ranAfter(head, traced(block)) && block.nonce(SENDER) == 2;
+  }
+
+  private static boolean ranAfter(BlockHeader head, ExecutedTransaction probe) {
+    var time = AbiWord.of(after(head).timestamp().getEpochSecond());
+    return probe.summary().failed() && probe.summary().output().equals(time.bytes());
+  }
+
+  private static TracedTransaction traced(BlockSimulation block) {
+    return switch (block.run(probe())) {
+      case BlockSimulation.Ran(var transaction) -> transaction;
+      case BlockSimulation.Invalid(var reason) -> throw new WrongClientException(reason);
+    };
+  }
+
+  /** Its sender has no funds and offers no fee, as in a user's unsigned call. */
+  private static BlockSimulation.Call probe() {
+    return new BlockSimulation.Call(
+        SENDER,
+        new Transaction(
+            Transaction.Type.DYNAMIC_FEE,
+            0,
+            100_000,
+            Wei.ZERO,
+            Wei.ZERO,
+            Optional.empty(),
+            Wei.ZERO,
+            REVERTS_WITH_TIME,
+            List.of()));
+  }
+
+  private static BlockSimulation simulation(ExecutionClient client, BlockHeader head) {
+    return client.simulation(
+        new AnnouncedBlock(
+            head.ref(),
+            after(head).timestamp().getEpochSecond(),
+            head.gasLimit(),
+            head.feeRecipient(),
+            head.randomness(),
+            new Wei(head.baseFee()),
+            L1Fees.NONE,
+            SENDER,
+            /* requiresTips= */ false,
+            Duration.ZERO,
+            Duration.ZERO));
+  }
+
+  private ExecutionClient client(JsonRpcClient engine) {
+    return isOpStack ? new OpClient(engine, node, chain) : new GethClient(engine, node, chain);
+  }
+
+  private boolean answers(String method) {
+    try {
+      return !node.call(method).isNull();
+    } catch (JsonRpcException _) {
+      return false;
+    }
+  }
+
+  /** A client of any version may answer anything, so each exception counts as its failure. */
+  private static Result check(String ability, String remedy, BooleanSupplier isRight) {
+    try {
+      return new Result(
+          ability,
+          isRight.getAsBoolean() ? Optional.empty() : Optional.of("its answer is wrong"),
+          remedy);
+    } catch (UncheckedIOException e) {
+      return new Result(
+          ability, Optional.of(String.valueOf(requireNonNull(e.getCause()).getMessage())), remedy);
+    } catch (RuntimeException e) {
+      return new Result(ability, Optional.of(String.valueOf(e.getMessage())), remedy);
+    }
+  }
+}

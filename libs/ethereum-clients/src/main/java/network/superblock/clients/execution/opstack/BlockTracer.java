@@ -1,0 +1,132 @@
+package network.superblock.clients.execution.opstack;
+
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.IntStream;
+import network.superblock.clients.execution.CallSummary;
+import network.superblock.clients.execution.rpc.EthereumRpc;
+import network.superblock.clients.execution.rpc.Hex;
+import network.superblock.clients.execution.rpc.Tracers;
+import network.superblock.ethereum.Address;
+import network.superblock.ethereum.Bytes;
+import network.superblock.ethereum.block.EthereumBlock;
+import network.superblock.ethereum.block.LogsBloom;
+import network.superblock.ethereum.block.Receipt;
+import network.superblock.ethereum.transaction.Deposit;
+import tools.jackson.databind.JsonNode;
+
+/**
+ * Traces a built block, up to the first transaction whose calls pass more than {@link
+ * Tracers#MOST_INPUT_BYTES}. Tracing that one could use up op-reth's memory.
+ */
+final class BlockTracer {
+
+  /** op-geth's plain endpoint takes 5 MiB, and hex doubles a block's size. */
+  static final int LARGEST_BLOCK_SENT = 2 << 20;
+
+  /** A deposit's receipt has had this version since the fork Canyon. */
+  private static final long DEPOSIT_RECEIPT_VERSION = 1;
+
+  private final EthereumRpc rpc;
+  private final EthereumBlock block;
+  private final Runnable execute;
+  private final List<JsonNode> selectors;
+
+  /**
+   * Runs the first trace, which measures the inputs.
+   *
+   * @param execute makes the client import the block
+   */
+  BlockTracer(EthereumRpc rpc, EthereumBlock block, Runnable execute) {
+    this.rpc = rpc;
+    this.block = block;
+    this.execute = execute;
+    this.selectors =
+        trace(block.transactions().size(), Tracers.options(Tracers.SELECTORS, Map.of())).stream()
+            .takeWhile(it -> Tracers.inputBytes(it) <= Tracers.MOST_INPUT_BYTES)
+            .toList();
+  }
+
+  List<CallSummary> summaries() {
+    var outcomes = trace(Tracers.options(Tracers.OUTCOME, Tracers.ONLY_TOP_CALL));
+    return IntStream.range(0, outcomes.size())
+        .mapToObj(i -> Tracers.summary(outcomes.get(i), selectors.get(i)))
+        .toList();
+  }
+
+  /**
+   * Puts the block's receipts together from a trace. The caller must check them against the header,
+   * because some or all are missing if the block passes too many bytes.
+   */
+  List<Bytes> receipts() {
+    // This trace returns each input, so the limit holds for the whole block.
+    if (selectors.stream().mapToLong(Tracers::inputBytes).sum() > Tracers.MOST_INPUT_BYTES) {
+      return List.of();
+    }
+    var receipts = new ArrayList<Bytes>();
+    var nonces = new HashMap<String, Long>();
+    var gasUsed = 0L;
+    for (var call : trace(Tracers.options(Tracers.OUTCOME, Tracers.WITH_LOGS))) {
+      var raw = block.transactions().get(receipts.size());
+      var logs = Tracers.logsOf(call);
+      var ofDeposit =
+          Deposit.is(raw)
+              ? List.of(nextNonce(nonces, raw), DEPOSIT_RECEIPT_VERSION)
+              : List.<Long>of();
+      gasUsed += Hex.quantity(Hex.required(call, "gasUsed"));
+      var hasSucceeded = !call.has("error") && !(Deposit.is(raw) && isEmpty(call));
+      receipts.add(
+          new Receipt(
+                  KnownForks.typeOf(raw),
+                  hasSucceeded,
+                  gasUsed,
+                  LogsBloom.of(logs),
+                  logs,
+                  ofDeposit)
+              .encoded());
+    }
+    return receipts;
+  }
+
+  /**
+   * A deposit that fails before its call has a trace without an error. op-reth shows it as a call
+   * of the zero address that uses all its gas. If a real call looks so, the header's root shows our
+   * mistake.
+   */
+  private static boolean isEmpty(JsonNode call) {
+    return call.path("type").asString("").equals("STOP")
+        || (call.path("to").asString("").equals(Address.ZERO.toString())
+            && call.path("gas").equals(call.path("gasUsed")));
+  }
+
+  /** A deposit does not name its nonce, but its receipt does. */
+  private long nextNonce(Map<String, Long> used, Bytes deposit) {
+    var parent = block.header().parentHash().toString();
+    return used.compute(
+        OpBlockRules.deposit(deposit).sender().toString(),
+        (sender, last) ->
+            last == null
+                ? Hex.quantity(rpc.call("eth_getTransactionCount", sender, parent))
+                : last + 1);
+  }
+
+  /** Returns a tracer's result for each transaction that is safe to trace. */
+  List<JsonNode> trace(Map<String, ?> options) {
+    return trace(selectors.size(), options);
+  }
+
+  private List<JsonNode> trace(int count, Map<String, ?> options) {
+    var sent = new EthereumBlock(block.header(), block.transactions().subList(0, count)).encoded();
+    if (sent.size() > LARGEST_BLOCK_SENT && count == block.transactions().size()) {
+      execute.run();
+      var hash = block.header().hash().toString();
+      // op-reth does not find a block that it has not adopted, but it takes larger requests.
+      if (!rpc.call("eth_getHeaderByHash", hash).isNull()) {
+        return rpc.traceBlock("debug_traceBlockByHash", hash, options);
+      }
+    }
+    return rpc.traceBlock("debug_traceBlock", sent.toString(), options);
+  }
+}

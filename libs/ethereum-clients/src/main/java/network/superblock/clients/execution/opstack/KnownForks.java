@@ -1,0 +1,68 @@
+package network.superblock.clients.execution.opstack;
+
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import network.superblock.ethereum.Bytes;
+import network.superblock.ethereum.transaction.Deposit;
+import tools.jackson.databind.JsonNode;
+
+/**
+ * Lists what op-node and its client exchange in the forks from Isthmus to Karst. Anything else
+ * belongs to a fork whose blocks we might build wrongly. Each method names the first unknown thing
+ * for an operator. See docs/protocol.md, "Unknown forks".
+ */
+public final class KnownForks {
+
+  static final String FORK_CHOICE = "engine_forkchoiceUpdatedV3";
+  static final String GET_PAYLOAD = "engine_getPayloadV4";
+  static final String GET_PAYLOAD_FROM_KARST = "engine_getPayloadV5";
+
+  private static final Set<String> METHODS =
+      Set.of(FORK_CHOICE, GET_PAYLOAD, GET_PAYLOAD_FROM_KARST, "engine_newPayloadV4");
+
+  private static final Set<String> ATTRIBUTES =
+      Set.of(
+          "timestamp",
+          "prevRandao",
+          "suggestedFeeRecipient",
+          "withdrawals",
+          "parentBeaconBlockRoot",
+          "transactions",
+          "noTxPool",
+          "gasLimit",
+          "eip1559Params",
+          "minBaseFee");
+
+  /** Legacy transactions, EIP-2930, EIP-1559, EIP-7702, and deposits. */
+  private static final Set<Integer> TRANSACTION_TYPES = Set.of(0, 1, 2, 4, (int) Deposit.TYPE);
+
+  private KnownForks() {}
+
+  /** Checks the version of a fork choice, a getPayload or a newPayload. */
+  public static Optional<String> unknownMethod(String method) {
+    return METHODS.contains(method) ? Optional.empty() : Optional.of("the method " + method);
+  }
+
+  /** Checks the names of payload attributes. One that is null belongs to no active fork. */
+  public static Optional<String> unknownAttribute(JsonNode attributes) {
+    return attributes.propertyNames().stream()
+        .filter(name -> attributes.hasNonNull(name) && !ATTRIBUTES.contains(name))
+        .findFirst()
+        .map(name -> "the payload attribute " + name);
+  }
+
+  /** Checks the types of encoded transactions (EIP-2718). The first byte of each is enough. */
+  public static Optional<String> unknownType(List<Bytes> transactions) {
+    return transactions.stream()
+        .map(KnownForks::typeOf)
+        .filter(type -> !TRANSACTION_TYPES.contains(type))
+        .findFirst()
+        .map("the transaction type 0x%02X"::formatted);
+  }
+
+  /** A legacy transaction has the type 0, and begins with a byte of 0xc0 or more. */
+  static int typeOf(Bytes transaction) {
+    return transaction.isEmpty() ? 0 : Math.max(0, transaction.get(0));
+  }
+}

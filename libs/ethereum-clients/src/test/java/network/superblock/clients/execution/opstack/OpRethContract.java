@@ -1,0 +1,254 @@
+package network.superblock.clients.execution.opstack;
+
+import static network.superblock.clients.execution.TestClient.ALICE;
+import static network.superblock.clients.execution.TestClient.BOB;
+import static network.superblock.clients.execution.TestClient.CAROL;
+import static network.superblock.clients.execution.TestClient.CHAIN;
+import static network.superblock.clients.execution.TestClient.DAVE;
+import static network.superblock.clients.execution.TestClient.ERIN;
+import static network.superblock.clients.execution.TestClient.PAUPER;
+import static network.superblock.clients.execution.opstack.OpClientTest.assertRefused;
+import static network.superblock.clients.execution.opstack.OpClientTest.built;
+import static network.superblock.clients.execution.opstack.OpClientTest.signedIn;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.awaitility.Awaitility.await;
+
+import java.time.Duration;
+import java.time.InstantSource;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import network.superblock.clients.execution.BuildResult;
+import network.superblock.clients.execution.BuildResult.Cause;
+import network.superblock.clients.execution.Payload;
+import network.superblock.clients.execution.PayloadStatus;
+import network.superblock.clients.execution.TestClient;
+import network.superblock.clients.execution.geth.EngineToken;
+import network.superblock.clients.execution.rpc.Hex;
+import network.superblock.clients.jsonrpc.TestNodes;
+import network.superblock.embedded.opstack.OpChainOptions;
+import network.superblock.embedded.opstack.OpClientProgram;
+import network.superblock.ethereum.Address;
+import network.superblock.ethereum.Bytes;
+import network.superblock.ethereum.jsonrpc.JsonRpcException;
+import network.superblock.ethereum.signature.SigningKey;
+import network.superblock.ethereum.transaction.Wei;
+import network.superblock.ethereum.trie.OrderedRoot;
+import network.superblock.jsonrpc.JsonRpcClient;
+import network.superblock.protocol.sequencer.client.BlockAttributes;
+import okhttp3.Interceptor;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.TestInstance;
+import org.junit.jupiter.api.Timeout;
+
+/**
+ * Shows each way in which op-reth differs from op-geth, and that we work with it. The same tests
+ * run on the real program and on {@link RethStandIn}, which keeps that one true.
+ */
+@Tag("acceptance")
+@Timeout(180)
+@TestInstance(TestInstance.Lifecycle.PER_CLASS)
+abstract class OpRethContract {
+
+  private static final Duration PATIENCE = Duration.ofMinutes(1);
+  private static final Address STRANGER = Address.fromHex("ab".repeat(20));
+
+  /**
+   * This init code writes a log, makes a creation that writes one and reverts, and writes a third.
+   */
+  private static final Bytes LOGGING =
+      Bytes.fromHex("60075f5fa1655f5fa05f5ffd5f526006601a5ff05060205fa0");
+
+  TestOpNode node;
+  private JsonRpcClient rpc;
+  private OpClient client;
+  private TestClient users;
+
+  abstract OpClientProgram program();
+
+  abstract Interceptor inBetween();
+
+  @BeforeAll
+  void start() {
+    node = TestOpNode.start(OpChainOptions.of(CHAIN.value()).client(program()));
+    var between = inBetween();
+    rpc = TestNodes.client(node.chain().client().node().rpc(), between, PATIENCE);
+    client = through(between);
+    users = new TestClient(client, node.chain().client().node(), () -> {});
+    node.seal(built(client.build(node.plan(), List.of())));
+  }
+
+  @AfterAll
+  void stop() {
+    if (node != null) {
+      node.close();
+    }
+  }
+
+  @Test
+  void readsTheNewestBlockUnderPendingAndTakesNoOtherBlocksAnswer() {
+    var attributes = node.plan();
+    var first = executed(attributes, logging(ALICE));
+    var second = executed(attributes, pay(BOB));
+
+    assertThatThrownBy(() ->
+            rpc.call("eth_getProof", STRANGER.toString(), List.of(), second.hash().toString()))
+        .hasMessageContaining("not found");
+    assertThat(client.prove(second, STRANGER, List.of()).isOf(second.header())).isTrue();
+    assertThatThrownBy(() -> client.prove(first, STRANGER, List.of()))
+        .hasMessageContaining("not found");
+    assertHasReceipts(second);
+    assertHasReceipts(first);
+  }
+
+  @Test
+  void provesATrialAgainWhenTheBlockGetsNothingMore() {
+    var attributes = node.plan();
+    var proof = client.prove(executed(attributes, pay(ALICE)), STRANGER, List.of());
+    var _ = executed(attributes);
+
+    assertThat(client.prove(executed(attributes, pay(ALICE)), STRANGER, List.of()))
+        .isEqualTo(proof);
+  }
+
+  @Test
+  void getsTheReceiptsOfTheFirstBlockAfterARewindFromATrace() {
+    var parent = client.head();
+    node.seal(executed(node.plan()));
+    var attributes =
+        node.planAfter(
+            parent,
+            node.deposit(STRANGER, 200_000, LOGGING),
+            node.deposit(STRANGER, 100_000, Bytes.fromHex("5f5fa0fe")),
+            node.payment(STRANGER, Wei.ZERO, BOB.address(), Wei.of(Long.MAX_VALUE), 30_000),
+            node.payment(STRANGER, Wei.ZERO, BOB.address(), Wei.ZERO, 1));
+
+    var block =
+        executed(attributes, logging(ALICE), creating(BOB, Bytes.fromHex("5f5fa05f5ffd"), 100_000));
+
+    assertThatThrownBy(() -> client.prove(block, STRANGER, List.of()))
+        .isInstanceOf(JsonRpcException.class);
+    assertHasReceipts(block);
+    node.seal(block);
+    assertThat(client.prove(block, STRANGER, List.of()).isOf(block.header())).isTrue();
+  }
+
+  @Test
+  void saysWhyATransactionWasLeftOut() {
+    var attributes = node.plan();
+    var good = pay(ALICE);
+    var early = TestClient.sign(BOB, 9_999, Optional.of(STRANGER), Bytes.EMPTY, 1, 21_000).raw();
+
+    assertRefused(client.build(attributes, List.of(pay(PAUPER), good)), Cause.UNFUNDED, PAUPER);
+    assertRefused(client.build(attributes, List.of(good, early)), Cause.NONCE_TOO_HIGH, BOB);
+    assertThat(signedIn(built(client.build(attributes, List.of(), List.of(pay(PAUPER), good)))))
+        .containsExactly(good);
+  }
+
+  @Test
+  void aJobThatEndsWithoutABlockMeansThatTheBlockIsFull() {
+    var attributes = node.plan();
+    var top = creating(ALICE, Bytes.fromHex("fe"), 2_000_000);
+    var greedy = creating(BOB, Bytes.EMPTY, client.head().gasLimit() - 1_000_000);
+    var wanted = pay(CAROL);
+
+    assertThat(client.build(attributes, List.of(top, greedy)))
+        .isInstanceOfSatisfying(
+            BuildResult.Refused.class,
+            it -> {
+              assertThat(it.cause()).isEqualTo(Cause.BLOCK_FULL);
+              assertThat(it.transaction()).isEmpty();
+            });
+    assertThat(signedIn(built(client.build(attributes, List.of(top), List.of(greedy, wanted)))))
+        .containsExactly(top, wanted);
+  }
+
+  @Test
+  void noTraceThatCopiesInputsReachesATransactionWithGigabytesOfThem() {
+    // This code passes 500 kB to an empty account until its gas ends.
+    var bomb = creating(BOB, Bytes.fromHex("5b5f5f6207a1205f61eeee5afa505f56"), 1_200_000);
+    var block = executed(node.plan(), pay(ALICE), bomb, pay(CAROL));
+
+    assertThat(client.trace(block)).hasSize(2);
+    assertThat(client.footprints(block, Set.of())).hasSize(1);
+  }
+
+  @Test
+  void usersSeeNothingOfATrial() {
+    var erin = ERIN.address().toString();
+    var balance = client.read("eth_getBalance", erin, "latest");
+    client.submit(pay(DAVE));
+    var _ = executed(node.plan(), pay(ERIN));
+
+    assertThat(rpc.call("eth_getBalance", erin, "pending")).isNotEqualTo(balance);
+    for (var tag : List.of("pending", "Pending", Map.of("blockNumber", "pending"))) {
+      assertThat(client.read("eth_getBalance", erin, tag)).isEqualTo(balance);
+      assertThat(client.read("eth_getTransactionCount", erin, tag).asString()).isEqualTo("0x0");
+    }
+    assertThat(Hex.hash(client.read("eth_getBlockByNumber", "pending", false).get("hash")))
+        .isEqualTo(client.head().hash());
+    await()
+        .atMost(PATIENCE)
+        .until(() ->
+            Hex.quantity(
+                    client.read("eth_getTransactionCount", DAVE.address().toString(), "pending"))
+                == 1);
+  }
+
+  @Test
+  void usersGetProofsOnlyForRecentBlocks() {
+    var old = client.head();
+    var account = STRANGER.toString();
+    var names =
+        List.of(
+            Hex.of(old.number().value()),
+            old.hash().toString(),
+            Map.of("blockHash", old.hash().toString()));
+    names.forEach(it ->
+        assertThat(client.read("eth_getProof", account, List.of(), it).has("accountProof"))
+            .isTrue());
+
+    for (var i = 0; i < 128; i++) {
+      node.seal(executed(node.plan()));
+    }
+
+    names.forEach(it ->
+        assertThatThrownBy(() -> client.read("eth_getProof", account, List.of(), it))
+            .hasMessageContaining("last 128 blocks"));
+  }
+
+  OpClient through(Interceptor between) {
+    var real = node.chain().client();
+    var token = EngineToken.of(real.jwtSecret(), InstantSource.system());
+    var engine =
+        new JsonRpcClient(real.engine(), PATIENCE, 64 << 20, TestNodes.guard(), token, between);
+    return new OpClient(engine, TestNodes.client(real.node().rpc(), between, PATIENCE), CHAIN);
+  }
+
+  private Payload executed(BlockAttributes attributes, Bytes... transactions) {
+    var block = built(client.build(attributes, List.of(transactions)));
+    assertThat(client.execute(block)).isEqualTo(new PayloadStatus.Valid());
+    return block;
+  }
+
+  private void assertHasReceipts(Payload block) {
+    assertThat(OrderedRoot.of(client.receipts(block))).isEqualTo(block.header().receiptsRoot());
+  }
+
+  private Bytes pay(SigningKey from) {
+    return users.pay(from, STRANGER).raw();
+  }
+
+  private Bytes logging(SigningKey from) {
+    return creating(from, LOGGING, 200_000);
+  }
+
+  private Bytes creating(SigningKey from, Bytes initCode, long gas) {
+    return TestClient.sign(from, users.nonce(from), Optional.empty(), initCode, 0, gas).raw();
+  }
+}

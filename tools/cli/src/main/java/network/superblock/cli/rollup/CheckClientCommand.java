@@ -1,0 +1,102 @@
+package network.superblock.cli.rollup;
+
+import java.io.UncheckedIOException;
+import java.net.URI;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
+import java.util.concurrent.Callable;
+import java.util.stream.Stream;
+import network.superblock.cli.clock.ThisMachine;
+import network.superblock.cli.command.Exit;
+import network.superblock.cli.command.Finding;
+import network.superblock.cli.command.Output;
+import network.superblock.cli.command.RefusedException;
+import network.superblock.clients.check.ClientCheck;
+import network.superblock.clients.execution.geth.EngineToken;
+import network.superblock.contracts.node.NodeClient;
+import network.superblock.jsonrpc.CallGuard;
+import network.superblock.jsonrpc.JsonRpcClient;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
+
+/** Runs all of {@link ClientCheck}. It needs no sequencer, no network and no key. */
+@Command(
+    name = "check-client",
+    description = {
+      "Checks that an execution client can do all that the network needs, and says what to change.",
+      "It builds one block on the client's head. It adopts no block and sends no transaction."
+    })
+final class CheckClientCommand implements Callable<Integer> {
+
+  private static final Duration TIMEOUT = Duration.ofSeconds(10);
+  private static final long LARGEST_ANSWER = 24 << 20;
+
+  @Option(names = "--node", required = true, description = "the client's JSON-RPC")
+  private URI node = URI.create("");
+
+  @Option(
+      names = "--engine",
+      required = true,
+      description = "the client's own Engine API, not the sequencer's")
+  private URI engine = URI.create("");
+
+  @Option(
+      names = "--jwt-secret-file",
+      required = true,
+      description = "the client's --authrpc.jwtsecret")
+  private Path secret = Path.of("");
+
+  @Mixin private Output output = new Output();
+
+  @Override
+  public Integer call() {
+    var token = token();
+    var gasLimit = RollupChecks.gasLimit(new NodeClient("the client", "--node", node));
+    output.finding(gasLimit);
+    var check = checkOf(node);
+    var reading = findings(check.reading());
+    reading.forEach(output::finding);
+    var building =
+        findings(
+            check.building(
+                new JsonRpcClient(engine, TIMEOUT, LARGEST_ANSWER, CallGuard.NONE, token)));
+    building.forEach(output::finding);
+    var isFit =
+        gasLimit.good()
+            && Stream.concat(reading.stream(), building.stream()).allMatch(Finding::good);
+    output.say(
+        "next",
+        isFit ? "the client is ready for a sequencer" : "mend what is BAD, and run this again");
+    return isFit ? Exit.OK : Exit.NO;
+  }
+
+  private EngineToken token() {
+    try {
+      return EngineToken.of(secret, ThisMachine::now);
+    } catch (UncheckedIOException | IllegalArgumentException e) {
+      throw new RefusedException(String.valueOf(e.getMessage()));
+    }
+  }
+
+  /** Makes the checks that need no Engine API. */
+  static List<Finding> reading(URI node) {
+    return findings(checkOf(node).reading());
+  }
+
+  private static ClientCheck checkOf(URI node) {
+    return new ClientCheck(new JsonRpcClient(node, TIMEOUT, LARGEST_ANSWER, CallGuard.NONE));
+  }
+
+  private static List<Finding> findings(List<ClientCheck.Result> results) {
+    return results.stream()
+        .map(it ->
+            it.failure()
+                .map(why ->
+                    Finding.bad(
+                        "client", "cannot %s: %s".formatted(it.ability(), why), it.remedy()))
+                .orElseGet(() -> Finding.good("client", "can " + it.ability())))
+        .toList();
+  }
+}

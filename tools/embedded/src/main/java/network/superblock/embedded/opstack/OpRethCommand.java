@@ -1,0 +1,85 @@
+package network.superblock.embedded.opstack;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.List;
+import network.superblock.embedded.DataDirectory.LockedDirectory;
+import network.superblock.embedded.Port;
+import network.superblock.embedded.ServerCommand;
+
+/** Gives op-reth's command line. It reads op-geth's genesis file. */
+record OpRethCommand(OpConfig config, LockedDirectory directory, Port port, Port enginePort)
+    implements ServerCommand {
+
+  /** docs/rollups/op-stack.md gives the reason for each. */
+  private static final List<String> AS_IN_THE_HANDBOOK =
+      List.of(
+          "--http",
+          "--http.api=eth,net,web3,debug,txpool,miner",
+          "--rpc.eth-proof-window=10000",
+          "--builder.interval=100ms",
+          "--builder.deadline=2",
+          "--engine.persistence-threshold=0",
+          "--engine.memory-block-buffer-target=0");
+
+  /** Several clients share one small machine, and none has a peer. */
+  private static final List<String> FOR_ONE_MACHINE =
+      List.of(
+          // A new database would count as 4 GiB.
+          "--db.growth-step=64MB",
+          "--engine.cross-block-cache-size=64",
+          "--engine.legacy-state-root",
+          "--engine.disable-prewarming",
+          "--rollup.disable-tx-pool-gossip",
+          "--addr=127.0.0.1",
+          "--port=0",
+          "--disable-discovery",
+          "--nat=none",
+          "--ipcdisable",
+          "--log.file.max-files=0",
+          "--color=never",
+          "-vv");
+
+  /**
+   * Removes the blocks after this one from a stopped client. A running one ignores {@code
+   * debug_setHead}.
+   */
+  static void unwind(OpConfig config, Path directory, long number) throws IOException {
+    var log = directory.resolve("unwind.log");
+    var process =
+        new ProcessBuilder(
+                OpPrograms.ofThisProcess().opReth(),
+                "stage",
+                "unwind",
+                "--chain=" + config.genesis(),
+                "--datadir=" + directory.resolve("data"),
+                "--db.growth-step=64MB",
+                "--log.file.max-files=0",
+                "to-block",
+                Long.toString(number))
+            .redirectErrorStream(true)
+            .redirectOutput(log.toFile())
+            .start();
+    if (process.onExit().join().exitValue() != 0) {
+      throw new IOException("op-reth does not unwind:\n" + Files.readString(log));
+    }
+  }
+
+  @Override
+  public List<String> prepare() {
+    var line = new ArrayList<>(List.of(OpPrograms.ofThisProcess().opReth(), "node"));
+    line.addAll(AS_IN_THE_HANDBOOK);
+    line.addAll(FOR_ONE_MACHINE);
+    Collections.addAll(
+        line,
+        "--chain=" + config.genesis(),
+        "--datadir=" + directory.resolve("data"),
+        "--http.port=" + port.number(),
+        "--authrpc.port=" + enginePort.number(),
+        "--authrpc.jwtsecret=" + config.jwtSecret());
+    return line;
+  }
+}
