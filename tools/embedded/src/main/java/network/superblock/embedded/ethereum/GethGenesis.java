@@ -48,7 +48,10 @@ public final class GethGenesis {
     var entry = accounts.putObject(address.toString());
     entry.put("balance", hex(account.balance()));
     entry.put("nonce", hex(account.nonce()));
-    entry.put("code", account.code().toString());
+    // op-reth 2 takes an account with empty code for a contract, and refuses its transactions.
+    if (!account.code().isEmpty()) {
+      entry.put("code", account.code().toString());
+    }
     var storage = entry.putObject("storage");
     account.storage().forEach((slot, value) -> storage.put(slot.toString(), value.toString()));
   }
