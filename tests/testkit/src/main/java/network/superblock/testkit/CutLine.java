@@ -12,11 +12,12 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 
-/** A TCP line to a server on loopback that a test can cut and mend. It is cut at first. */
+/** A TCP line to a server on loopback that a test can cut, mend and silence. It is cut at first. */
 public final class CutLine implements AutoCloseable {
 
   private final ServerSocket entrance;
-  private final int server;
+  private volatile int server;
+  private final Set<Socket> silent = ConcurrentHashMap.newKeySet();
   private final Set<Socket> sockets = ConcurrentHashMap.newKeySet();
   private volatile boolean mended;
   private volatile Optional<String> lost = Optional.empty();
@@ -43,6 +44,16 @@ public final class CutLine implements AutoCloseable {
 
   public void mend() {
     mended = true;
+  }
+
+  /** The open connections lose all further data, and neither end learns of it. New ones work. */
+  public void silence() {
+    silent.addAll(sockets);
+  }
+
+  /** New connections go to the server on this port. */
+  public void leadTo(int other) {
+    server = other;
   }
 
   /** Ends all connections and takes no other. */
@@ -89,31 +100,27 @@ public final class CutLine implements AutoCloseable {
     sockets.add(client);
     sockets.add(upstream);
     upstream.connect(new InetSocketAddress(InetAddress.getLoopbackAddress(), server));
-    Thread.ofVirtual().start(() -> pump(client, upstream));
-    Thread.ofVirtual().start(() -> answer(upstream, client));
+    Thread.ofVirtual().start(() -> pump(client, upstream, false));
+    Thread.ofVirtual().start(() -> pump(upstream, client, true));
   }
 
-  private static void pump(Socket from, Socket to) {
-    try (from;
-        to) {
-      from.getInputStream().transferTo(to.getOutputStream());
-    } catch (IOException _) {
-      // Cut, or closed by either side.
-    }
-  }
-
-  private void answer(Socket server, Socket client) {
-    try (server;
-        client) {
+  private void pump(Socket from, Socket to, boolean isAnswer) {
+    try {
       var buffer = new byte[8192];
-      for (var size = read(server, buffer); size >= 0; size = read(server, buffer)) {
-        if (isLost(new String(buffer, 0, size, ISO_8859_1))) {
-          return;
+      for (var size = read(from, buffer); size >= 0; size = read(from, buffer)) {
+        if (isAnswer && isLost(new String(buffer, 0, size, ISO_8859_1))) {
+          break;
         }
-        client.getOutputStream().write(buffer, 0, size);
+        if (!silent.contains(from)) {
+          to.getOutputStream().write(buffer, 0, size);
+        }
       }
     } catch (IOException _) {
       // Cut, or closed by either side.
+    }
+    close(from);
+    if (!silent.contains(from)) {
+      close(to);
     }
   }
 

@@ -1,28 +1,35 @@
 package network.superblock.service.postgres;
 
-import io.r2dbc.spi.ConnectionFactory;
+import io.r2dbc.pool.ConnectionPool;
+import java.sql.SQLException;
 import java.time.Duration;
 import network.superblock.service.lifecycle.Dependency;
 import org.flywaydb.core.Flyway;
+import org.postgresql.PGConnection;
 import org.springframework.r2dbc.core.DatabaseClient;
 
 /** Migrates the service's schema as soon as Postgres answers, and probes it afterwards. */
 final class Postgres implements Dependency {
 
   private static final Duration PROBE_TIMEOUT = Duration.ofSeconds(3);
-  private static final String STANDBY =
-      "it is read-only, a standby that takes no writes: promote it, or name the primary in"
-          + " superblock.postgres.url";
+  static final String STANDBY =
+      "its address leads to a standby, which takes no writes. That passes with a failover; if none runs, name the primary in superblock.postgres.url";
+  private static final String POOLER =
+      "its address leads to a pooler such as PgBouncer. A service holds locks and listens in its sessions, and has a small pool of its own: name Postgres itself in superblock.postgres.url";
   private static final String SWITCHED =
       "it is read-only, by default_transaction_read_only: see that its disk is not full, and reset"
           + " the setting of the server, the database or the role";
 
   private final Flyway flyway;
   private final DatabaseClient database;
+  private final DatabaseClient pastThePool;
+  private final PooledSessions sessions;
 
-  record SessionStatus(int id, boolean standby, boolean readOnly) {}
+  record SessionStatus(int id, boolean readOnly) {}
 
-  Postgres(Flyway flyway, ConnectionFactory connections) {
+  Postgres(Flyway flyway, ConnectionPool connections, PooledSessions sessions) {
+    this.sessions = sessions;
+    this.pastThePool = DatabaseClient.create(connections.unwrap());
     this.flyway = flyway;
     this.database = DatabaseClient.create(connections);
   }
@@ -33,25 +40,39 @@ final class Postgres implements Dependency {
   }
 
   @Override
-  public void open() {
+  public void open() throws SQLException {
+    requirePrimary();
     flyway.migrate();
+  }
+
+  /** A pooler greets its clients with an invented process id. */
+  private void requirePrimary() throws SQLException {
+    try (var connection = flyway.getConfiguration().getDataSource().getConnection();
+        var statement = connection.createStatement();
+        var row = statement.executeQuery("SELECT pg_backend_pid(), pg_is_in_recovery()")) {
+      row.next();
+      if (row.getInt(1) != connection.unwrap(PGConnection.class).getBackendPID()) {
+        throw new IllegalStateException(POOLER);
+      }
+      if (row.getBoolean(2)) {
+        throw new IllegalStateException(STANDBY);
+      }
+    }
   }
 
   /** A read-only database counts as away, because every service writes. */
   @Override
   public void probe() {
+    sessions.closeSilent(pastThePool).block(PROBE_TIMEOUT);
     var session =
         database
             .sql(
-                "SELECT pg_backend_pid() AS id, pg_is_in_recovery() AS standby,"
+                "SELECT pg_backend_pid() AS id,"
                     + " current_setting('transaction_read_only')::boolean AS read_only")
             .mapProperties(SessionStatus.class)
             .one()
             .blockOptional(PROBE_TIMEOUT)
             .orElseThrow();
-    if (session.standby()) {
-      throw new IllegalStateException(STANDBY);
-    }
     if (!session.readOnly()) {
       return;
     }

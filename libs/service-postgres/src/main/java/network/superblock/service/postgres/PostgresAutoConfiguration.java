@@ -1,6 +1,13 @@
 package network.superblock.service.postgres;
 
+import static java.util.Objects.requireNonNull;
+
+import io.r2dbc.pool.ConnectionPool;
+import io.r2dbc.pool.ConnectionPoolConfiguration;
+import io.r2dbc.spi.ConnectionFactories;
 import io.r2dbc.spi.ConnectionFactory;
+import io.r2dbc.spi.ConnectionFactoryOptions;
+import io.r2dbc.spi.Option;
 import network.superblock.service.lifecycle.DependencyMonitor;
 import network.superblock.service.lifecycle.LifecycleAutoConfiguration;
 import org.flywaydb.core.Flyway;
@@ -8,6 +15,7 @@ import org.springframework.boot.autoconfigure.AutoConfiguration;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnMissingBean;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnProperty;
 import org.springframework.boot.flyway.autoconfigure.FlywayMigrationStrategy;
+import org.springframework.boot.r2dbc.autoconfigure.R2dbcProperties;
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Import;
 import org.springframework.data.r2dbc.convert.R2dbcCustomConversions;
@@ -16,16 +24,35 @@ import org.springframework.r2dbc.connection.R2dbcTransactionManager;
 @AutoConfiguration(
     before = LifecycleAutoConfiguration.class,
     beforeName = {
+      "org.springframework.boot.r2dbc.autoconfigure.R2dbcAutoConfiguration",
       "org.springframework.boot.r2dbc.autoconfigure.R2dbcTransactionManagerAutoConfiguration",
       "org.springframework.boot.data.r2dbc.autoconfigure.DataR2dbcAutoConfiguration"
-    },
-    afterName = {
-      "org.springframework.boot.r2dbc.autoconfigure.R2dbcAutoConfiguration",
-      "org.springframework.boot.flyway.autoconfigure.FlywayAutoConfiguration"
     })
 @ConditionalOnProperty(PostgresSettings.URL)
-@Import(TopicPositions.class)
+@Import({TopicPositions.class, PooledSessions.class})
 public class PostgresAutoConfiguration {
+
+  /** Spring Boot's own pool has no hooks for lending a connection and taking it back. */
+  @Bean(destroyMethod = "dispose")
+  ConnectionPool connectionFactory(R2dbcProperties settings, PooledSessions sessions) {
+    var options = ConnectionFactoryOptions.builder();
+    settings.getProperties().forEach((name, value) -> options.option(Option.valueOf(name), value));
+    options
+        .option(ConnectionFactoryOptions.USER, requireNonNull(settings.getUsername()))
+        .option(ConnectionFactoryOptions.PASSWORD, requireNonNull(settings.getPassword()))
+        .from(ConnectionFactoryOptions.parse(requireNonNull(settings.getUrl())));
+    var pool = settings.getPool();
+    var patience = requireNonNull(pool.getMaxAcquireTime());
+    return new ConnectionPool(
+        ConnectionPoolConfiguration.builder(ConnectionFactories.get(options.build()))
+            .initialSize(pool.getInitialSize())
+            .maxSize(pool.getMaxSize())
+            .maxAcquireTime(patience)
+            .maxCreateConnectionTime(patience)
+            .postAllocate(sessions::lend)
+            .preRelease(sessions::takeBack)
+            .build());
+  }
 
   /** A service starts without Postgres; the monitor migrates when it comes. */
   @Bean
@@ -34,8 +61,9 @@ public class PostgresAutoConfiguration {
   }
 
   @Bean
-  DependencyMonitor postgresHealthIndicator(Flyway flyway, ConnectionFactory connections) {
-    return DependencyMonitor.of(new Postgres(flyway, connections));
+  DependencyMonitor postgresHealthIndicator(
+      Flyway flyway, ConnectionPool connections, PooledSessions sessions) {
+    return DependencyMonitor.of(new Postgres(flyway, connections, sessions));
   }
 
   @Bean

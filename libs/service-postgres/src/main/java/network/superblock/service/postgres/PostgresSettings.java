@@ -59,6 +59,10 @@ public final class PostgresSettings implements EnvironmentPostProcessor, Ordered
     derived.put("spring.r2dbc.properties.schema", schema);
     derived.put("spring.r2dbc.properties.applicationName", service);
     derived.put("spring.r2dbc.properties.connectTimeout", "PT3S");
+    // This is the default of libpq and of Flyway's driver. It must not weaken what the URL demands.
+    if (!url.matches("(?i).*[?&]ssl(mode)?=.*")) {
+      derived.put("spring.r2dbc.properties.sslMode", "prefer");
+    }
     derived.put("spring.r2dbc.pool.initial-size", "1");
     derived.put("spring.r2dbc.pool.max-size", "${superblock.postgres.pool:8}");
     derived.put("spring.r2dbc.pool.max-acquire-time", "5s");
