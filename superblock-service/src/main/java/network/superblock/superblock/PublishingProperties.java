@@ -26,7 +26,8 @@ import org.springframework.validation.annotation.Validated;
  * @param replaceAfter after how many L1 blocks a transaction gets a higher fee
  * @param bumpPercent how much higher; nodes refuse less than 10
  * @param maxFeeGwei never more for a unit of gas, in gwei
- * @param maxPriorityFeeGwei never more than this of it for the block's producer, in gwei
+ * @param maxPriorityFeeGwei the most of it for the block's producer, in gwei. A replacement may
+ *     pass it by one bump if the base fee has overtaken the offer
  * @param maxGas never more gas for one superblock; each of its heads takes about 17,000
  * @param gasBufferPercent how much more gas than estimated is allowed
  * @param retention how long a superblock can be gone back to after it became final; no shorter than

@@ -6,12 +6,17 @@ import java.util.Optional;
  * The publisher's limits on gas fees.
  *
  * @param maxFee never more than this, in wei
- * @param maxPriorityFee never more than this on top of the base fee, in wei
+ * @param maxPriorityFee the most on top of the base fee, in wei; but see {@link #replacing}
  * @param bumpPercent how much more a replacement offers; nodes refuse less than 10
  */
 public record FeeRules(long maxFee, long maxPriorityFee, int bumpPercent) {
 
   private static final int LEAST_BUMP = 10;
+
+  /**
+   * A replacement tips at least this part of the cap, because percents of next to nothing stay so.
+   */
+  private static final int LEAST_TIP_DIVISOR = 100;
 
   public FeeRules {
     if (maxPriorityFee <= 0 || maxFee < maxPriorityFee) {
@@ -35,13 +40,19 @@ public record FeeRules(long maxFee, long maxPriorityFee, int bumpPercent) {
     return Optional.of(new GasFee(max, Math.min(priority, max)));
   }
 
-  /** Makes an offer that replaces {@code before}; empty when that would break a cap. */
+  /**
+   * Makes an offer that replaces {@code before}; empty when that would break a cap. Nodes want both
+   * fees raised, so the tip may pass its cap by one bump each time that the base fee overtakes the
+   * offer.
+   */
   Optional<GasFee> replacing(GasFee before, GasMarket market) {
-    var priority =
-        Math.max(bumped(before.priority()), Math.min(market.priorityFee(), maxPriorityFee));
+    var usual =
+        Math.clamp(market.priorityFee(), maxPriorityFee / LEAST_TIP_DIVISOR, maxPriorityFee);
+    var priority = Math.max(bumped(before.priority()), usual);
+    var isOvertaken = before.max() <= market.baseFee();
     var wanted = Math.addExact(Math.multiplyExact(market.baseFee(), 2), priority);
     var max = Math.max(bumped(before.max()), Math.min(wanted, maxFee));
-    return max > maxFee || priority > maxPriorityFee
+    return max > maxFee || (priority > maxPriorityFee && !isOvertaken)
         ? Optional.empty()
         : Optional.of(new GasFee(max, priority));
   }
