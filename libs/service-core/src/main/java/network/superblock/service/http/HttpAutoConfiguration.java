@@ -11,6 +11,7 @@ import org.springframework.context.annotation.Import;
 import org.springframework.core.Ordered;
 import org.springframework.core.annotation.Order;
 import org.springframework.http.HttpHeaders;
+import org.springframework.http.MediaType;
 import org.springframework.http.server.reactive.ServerHttpResponse;
 import org.springframework.web.cors.CorsConfiguration;
 import org.springframework.web.cors.reactive.CorsConfigurationSource;
@@ -62,6 +63,22 @@ public class HttpAutoConfiguration {
       }
       var detail = "The body has " + length + " bytes; the limit is " + limit;
       return Mono.error(ProblemType.BODY_TOO_LARGE.exception(detail));
+    };
+  }
+
+  /** nginx would keep a stream's events until they fill its buffer. */
+  @Bean
+  WebFilter unbufferedStreams() {
+    return (exchange, chain) -> {
+      var response = exchange.getResponse();
+      response.beforeCommit(() -> {
+        if (MediaType.TEXT_EVENT_STREAM.equalsTypeAndSubtype(
+            response.getHeaders().getContentType())) {
+          response.getHeaders().set("X-Accel-Buffering", "no");
+        }
+        return Mono.empty();
+      });
+      return chain.filter(exchange);
     };
   }
 

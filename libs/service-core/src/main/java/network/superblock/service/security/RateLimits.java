@@ -9,6 +9,7 @@ import java.util.HexFormat;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Supplier;
+import java.util.regex.Pattern;
 import network.superblock.service.http.ProblemType;
 import org.springframework.http.HttpHeaders;
 import org.springframework.http.HttpMethod;
@@ -28,6 +29,9 @@ final class RateLimits implements WebFilter {
 
   static final Set<HttpMethod> READING =
       Set.of(HttpMethod.GET, HttpMethod.HEAD, HttpMethod.OPTIONS);
+
+  /** Some load balancers add the caller's port, which is another one for each connection. */
+  private static final Pattern WITH_PORT = Pattern.compile("^([\\d.]+|\\[.+]):\\d+$");
 
   private record Allowance(String name, int requests) {}
 
@@ -105,7 +109,7 @@ final class RateLimits implements WebFilter {
       var peer = request.getRemoteAddress();
       return peer == null || peer.isUnresolved() ? "unknown" : network(peer.getAddress());
     }
-    var hop = hops[hops.length - limit.trustedProxies()];
+    var hop = WITH_PORT.matcher(hops[hops.length - limit.trustedProxies()]).replaceFirst("$1");
     try {
       return network(InetAddress.ofLiteral(hop));
     } catch (IllegalArgumentException _) {

@@ -268,7 +268,9 @@ class HttpTest {
     api.events.add(new StreamEvent<>(1, "made", "one"));
     api.events.add(new StreamEvent<>(2, "made", "two"));
     var request = request("/events").header("Last-Event-ID", "1").build();
-    try (var lines = client.send(request, BodyHandlers.ofLines()).body()) {
+    var response = client.send(request, BodyHandlers.ofLines());
+    try (var lines = response.body()) {
+      assertThat(response.headers().firstValue("X-Accel-Buffering")).contains("no");
       var each = lines.filter(line -> !line.isEmpty()).iterator();
       assertThat(List.of(each.next(), each.next()))
           .containsExactlyInAnyOrder(":connected", "retry:1000");
