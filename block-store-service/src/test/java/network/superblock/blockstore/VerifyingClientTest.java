@@ -51,6 +51,7 @@ import network.superblock.protocol.message.L2Block;
 import network.superblock.protocol.message.block.BlockEvidence;
 import network.superblock.protocol.message.block.ChainHead;
 import network.superblock.protocol.sequencer.client.BlockAttributes;
+import network.superblock.testkit.PostgresAdmin;
 import network.superblock.testkit.RecordedMetrics;
 import network.superblock.testkit.RunningService;
 import network.superblock.testkit.TestL1;
@@ -129,7 +130,7 @@ class VerifyingClientTest {
       alone.close();
 
       // The client is new: the store gives it the blocks that it lacks.
-      var verified = store.replica("a").setAll(settings()).start();
+      var verified = store.replica("a").setAll(settings(verifier)).start();
       client = client(verified);
       assertThat(verdicts.on(second))
           .asInstanceOf(type(Accepted.class))
@@ -169,7 +170,28 @@ class VerifyingClientTest {
                   MailboxContract.activate(KEY.address(), permit.bytes())));
       store.submit(withMailbox);
       assertThat(verdicts.on(withMailbox)).isInstanceOf(Accepted.class);
+
+      var next = adopt(client);
+      verified.close();
+      asksForASnapshotBeyondTheRetention(store, next);
+      store.replica("a").setAll(settings(verifier)).start();
+      assertThat(verdicts.on(next)).isInstanceOf(Accepted.class);
+
       refusesACandidateWithAnInventedBalance(client, store);
+    }
+  }
+
+  /** The client has lost its disk, and the store no longer has block 1. */
+  private static void asksForASnapshotBeyondTheRetention(TestStore store, L2Block next) {
+    new PostgresAdmin(store.network.database())
+        .inside("DELETE FROM block_store_service.block WHERE number = 1");
+    try (var empty = start();
+        var replica = store.replica("a").setAll(settings(empty)).start()) {
+      var service = RunningService.of(replica);
+      store.submit(next);
+
+      TestStore.eventually(
+          () -> assertThat(healthOf(service)).contains("it needs block 1", "from a snapshot"));
     }
   }
 
@@ -244,7 +266,7 @@ class VerifyingClientTest {
     return store.health("verifyingClients").details().toString();
   }
 
-  private Map<String, String> settings() {
+  private static Map<String, String> settings(Geth verifier) {
     var client = "block-store.verifying-clients.77777.";
     return Map.of(
         client + "engine",

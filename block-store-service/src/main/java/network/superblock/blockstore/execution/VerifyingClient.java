@@ -13,7 +13,9 @@ import network.superblock.blockstore.postgres.BlockArchive;
 import network.superblock.clients.execution.ExecutionClient;
 import network.superblock.clients.execution.Payload;
 import network.superblock.clients.execution.PayloadStatus;
+import network.superblock.ethereum.BlockNumber;
 import network.superblock.ethereum.ChainId;
+import network.superblock.ethereum.Hash32;
 import network.superblock.ethereum.block.EthereumBlock;
 import network.superblock.ethereum.rlp.MalformedRlpException;
 import network.superblock.protocol.block.ChainInput;
@@ -121,24 +123,42 @@ final class VerifyingClient implements AutoCloseable {
     }
   }
 
-  /** A client that lost its last blocks, or is new, gets them from the store, oldest first. */
+  /**
+   * A client that lost its last blocks, or is new, gets them from the store, oldest first and one
+   * at a time.
+   */
   private void giveParentsOf(L2Block block) {
-    var missing = new ArrayDeque<L2Block>();
-    var parent = parentOf(block);
-    while (parent.isPresent() && !tasks.isShutdown()) {
-      missing.push(parent.get());
-      if (!(client.execute(payload(parent.get())) instanceof PayloadStatus.Syncing)) {
-        break;
-      }
-      parent = parentOf(parent.get());
+    giveAcceptedBelow(block.number());
+    // The client's head or this block may lie on a branch that the rollup has left.
+    var missing = new ArrayDeque<Hash32>();
+    var parent = archive.find(chain, block.parentHash());
+    while (parent.isPresent()
+        && !tasks.isShutdown()
+        && client.execute(payload(parent.get())) instanceof PayloadStatus.Syncing) {
+      missing.push(parent.get().hash());
+      parent = archive.find(chain, parent.get().parentHash());
     }
-    for (var each : missing) {
-      var _ = client.execute(payload(each));
+    for (var hash : missing) {
+      var _ = archive.find(chain, hash).map(it -> client.execute(payload(it)));
     }
   }
 
-  private Optional<L2Block> parentOf(L2Block block) {
-    return archive.find(chain, block.parentHash());
+  /** Each block moves the client's head, so no work is lost if this is cut short. */
+  private void giveAcceptedBelow(BlockNumber end) {
+    var next = client.head().number().next();
+    var oldest = archive.oldest(chain).orElse(end);
+    if (next.compareTo(oldest) < 0) {
+      throw new UnavailableException(
+          "it needs block %s, and the store begins at block %s: restore the client from a snapshot of another node"
+              .formatted(next, oldest));
+    }
+    for (; next.compareTo(end) < 0 && !tasks.isShutdown(); next = next.next()) {
+      trouble = Optional.of("it gets its blocks back, and is at %s of %s".formatted(next, end));
+      var status = archive.accepted(chain, next).map(it -> client.adopt(payload(it)));
+      if (!(status.orElse(null) instanceof PayloadStatus.Valid)) {
+        return;
+      }
+    }
   }
 
   private static Payload payload(L2Block block) {

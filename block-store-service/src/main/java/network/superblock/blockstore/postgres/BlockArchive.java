@@ -7,6 +7,7 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
 import network.superblock.blockstore.postgres.BlockQueries.BlockBody;
+import network.superblock.ethereum.BlockNumber;
 import network.superblock.ethereum.ChainId;
 import network.superblock.ethereum.Hash32;
 import network.superblock.ethereum.block.BlockRef;
@@ -57,6 +58,16 @@ public final class BlockArchive {
   /** Says whether the block is in the rollup's accepted chain. */
   public boolean isAccepted(ChainId chain, BlockRef block) {
     return requireNonNull(rewinds.isAccepted(chain, block.number(), block.hash()).block(TIMEOUT));
+  }
+
+  /** Finds the accepted block of a height. */
+  public Optional<L2Block> accepted(ChainId chain, BlockNumber number) {
+    return queries.bodyAt(chain, number).map(BlockBody::message).blockOptional(TIMEOUT);
+  }
+
+  /** Returns the lowest height whose block is still stored. */
+  public Optional<BlockNumber> oldest(ChainId chain) {
+    return queries.oldest(chain).map(BlockNumber::new).blockOptional(TIMEOUT);
   }
 
   /** Looks up what the judge needs for a rewind. */

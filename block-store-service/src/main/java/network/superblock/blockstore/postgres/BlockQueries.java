@@ -53,6 +53,12 @@ public interface BlockQueries extends Repository<BlockReport, Hash32> {
   @Query("SELECT message, verdict FROM block WHERE chain_id = :chain AND hash = :hash")
   Mono<BlockBody> body(ChainId chain, Hash32 hash);
 
+  @Query("SELECT message, verdict FROM block WHERE chain_id = :chain AND number = :number")
+  Mono<BlockBody> bodyAt(ChainId chain, BlockNumber number);
+
+  @Query("SELECT number FROM block WHERE chain_id = :chain ORDER BY number LIMIT 1")
+  Mono<Long> oldest(ChainId chain);
+
   @Query("SELECT * FROM event WHERE id > :after ORDER BY id LIMIT :limit")
   Flux<BlockEvent> events(long after, int limit);
 
