@@ -2,10 +2,11 @@
 pragma solidity ^0.8.37;
 
 import {Ownable, Ownable2Step} from "@openzeppelin/contracts/access/Ownable2Step.sol";
+import {Math} from "@openzeppelin/contracts/utils/math/Math.sol";
 import {EnumerableSet} from "@openzeppelin/contracts/utils/structs/EnumerableSet.sol";
 
 /// @title Lists the rollups, and the keys that the publisher's services sign with.
-/// @notice Read at a finalized block; a change takes effect at the first slot after its finality.
+/// @notice Services follow it through `changes`. A change takes effect at the first slot after its finality.
 /// See docs/protocol.md, "L1" and "Envelopes".
 contract RollupRegistry is Ownable2Step {
     using EnumerableSet for EnumerableSet.AddressSet;
@@ -51,6 +52,15 @@ contract RollupRegistry is Ownable2Step {
         address key;
     }
 
+    /// @notice A stored copy of an event. Nodes prune old logs and old states, but each has the newest state.
+    /// @param selector the event's first topic
+    /// @param arguments all of the event's, indexed or not, in the ABI's encoding
+    struct Change {
+        uint64 blockNumber;
+        bytes32 selector;
+        bytes arguments;
+    }
+
     error InvalidChainId(uint256 chainId);
     error MissingField(string name);
     error AlreadyRegistered(uint256 chainId);
@@ -66,7 +76,7 @@ contract RollupRegistry is Ownable2Step {
     event RollupDeactivated(uint256 indexed chainId);
     event VerificationWaived(uint256 indexed chainId, bool waived);
     event XtsHalted(bool halted);
-    event MailboxOwnerNamed(address indexed account);
+    event MailboxCodeNamed(bytes32 codeHash);
     event PublisherKeyAdded(PublisherRole indexed role, address indexed key);
     event PublisherKeyRemoved(PublisherRole indexed role, address indexed key);
 
@@ -88,9 +98,18 @@ contract RollupRegistry is Ownable2Step {
     /// owns the registry, so the mailbox's address and code follow from it.
     address public immutable mailboxOwner;
 
-    constructor(address initialOwner) Ownable(initialOwner) {
+    /// @notice The hash of the code that every rollup's mailbox must have. A later release of the services may compile
+    /// other code, and still accepts this one.
+    bytes32 public immutable mailboxCodeHash;
+
+    Change[] private _changes;
+
+    constructor(address initialOwner, bytes32 codeHash) Ownable(initialOwner) {
+        require(codeHash != bytes32(0), MissingField("mailboxCodeHash"));
         mailboxOwner = msg.sender;
-        emit MailboxOwnerNamed(msg.sender);
+        mailboxCodeHash = codeHash;
+        emit MailboxCodeNamed(codeHash);
+        _record(MailboxCodeNamed.selector, abi.encode(codeHash));
     }
 
     /// @notice Admits a rollup, or brings a deactivated one back, with a new anchor. The admin can do neither: the
@@ -110,6 +129,7 @@ contract RollupRegistry is Ownable2Step {
         _rollups[chainId].active = true;
         sequencerUntil[chainId][entry.sequencer] = type(uint256).max;
         emit RollupRegistered(_rollups[chainId]);
+        _record(RollupRegistered.selector, abi.encode(_rollups[chainId]));
     }
 
     /// @notice Changes an active rollup's keys. Only its admin may.
@@ -123,6 +143,7 @@ contract RollupRegistry is Ownable2Step {
         rollup_.sequencer = sequencer;
         rollup_.coordinator = coordinator;
         emit RollupUpdated(rollup_);
+        _record(RollupUpdated.selector, abi.encode(rollup_));
     }
 
     /// @notice Changes where an active rollup's sequencer answers.
@@ -131,6 +152,7 @@ contract RollupRegistry is Ownable2Step {
         require(bytes(endpoint).length != 0, MissingField("endpoint"));
         rollup_.endpoint = endpoint;
         emit RollupUpdated(rollup_);
+        _record(RollupUpdated.selector, abi.encode(rollup_));
     }
 
     /// @notice Takes a rollup out: its admin leaves, or the owner suspends it. Its entry stays, so that its past
@@ -141,6 +163,7 @@ contract RollupRegistry is Ownable2Step {
         rollup_.active = false;
         sequencerUntil[chainId][rollup_.sequencer] = block.timestamp;
         emit RollupDeactivated(chainId);
+        _record(RollupDeactivated.selector, abi.encode(chainId));
     }
 
     /// @notice Lets a rollup go without a verifying client, or demands one again. With a waiver the partners must
@@ -148,6 +171,7 @@ contract RollupRegistry is Ownable2Step {
     function waiveVerification(uint256 chainId, bool waived) external onlyOwner {
         verificationWaived[chainId] = waived;
         emit VerificationWaived(chainId, waived);
+        _record(VerificationWaived.selector, abi.encode(chainId, waived));
     }
 
     /// @notice Halts cross-chain transactions, or lets them go on. Blocks and settlement are not affected.
@@ -161,11 +185,24 @@ contract RollupRegistry is Ownable2Step {
         require(key != address(0), MissingField("key"));
         require(_publisherKeys[role].add(key), PublisherKeyExists(role, key));
         emit PublisherKeyAdded(role, key);
+        _record(PublisherKeyAdded.selector, abi.encode(role, key));
     }
 
     function removePublisherKey(PublisherRole role, address key) external onlyOwner {
         require(_publisherKeys[role].remove(key), UnknownPublisherKey(role, key));
         emit PublisherKeyRemoved(role, key);
+        _record(PublisherKeyRemoved.selector, abi.encode(role, key));
+    }
+
+    /// @notice A page of all changes to rollups, waivers and keys, oldest first.
+    /// @return head the block of this call, which shows whether the node lags
+    /// @return page up to `most` changes, after the first `skipped` ones
+    function changes(uint256 skipped, uint256 most) external view returns (uint256 head, Change[] memory page) {
+        page = new Change[](Math.min(most, Math.saturatingSub(_changes.length, skipped)));
+        for (uint256 i = 0; i < page.length; i++) {
+            page[i] = _changes[skipped + i];
+        }
+        return (block.number, page);
     }
 
     /// @notice Every rollup ever registered, in order of registration, the inactive ones too.
@@ -200,6 +237,10 @@ contract RollupRegistry is Ownable2Step {
 
     function isPublisherKey(PublisherRole role, address key) external view returns (bool) {
         return _publisherKeys[role].contains(key);
+    }
+
+    function _record(bytes32 selector, bytes memory arguments) private {
+        _changes.push(Change(uint64(block.number), selector, arguments));
     }
 
     function _active(uint256 chainId) private view returns (Rollup storage rollup_) {

@@ -20,7 +20,7 @@ function registration(uint256 chainId, address sequencer) pure returns (bytes me
 
 /// @notice Owns a registry, changes it in any order, and predicts which changes succeed.
 contract RegistryOwner {
-    RollupRegistry public immutable registry = new RollupRegistry(address(this));
+    RollupRegistry public immutable registry = new RollupRegistry(address(this), keccak256("mailbox"));
 
     uint256[] public order;
     uint256 public registered;

@@ -14,7 +14,7 @@ abstract contract SignedHeads {
     SuperblockSettlement public settlement;
 
     function deploy(uint256 rollups) internal {
-        registry = new RollupRegistry(address(this));
+        registry = new RollupRegistry(address(this), keccak256("mailbox"));
         settlement = new SuperblockSettlement(address(this), address(this), GENESIS, registry, "test");
         for (uint256 chainId = 1; chainId <= rollups; chainId++) register(chainId, chainId);
     }

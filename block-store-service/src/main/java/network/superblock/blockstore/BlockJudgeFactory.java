@@ -5,7 +5,6 @@ import network.superblock.blockstore.execution.VerifyingClients;
 import network.superblock.clients.l1.RegistryReader;
 import network.superblock.contracts.RegisteredRollup;
 import network.superblock.ethereum.ChainId;
-import network.superblock.ethereum.Hash32;
 import network.superblock.protocol.NetworkId;
 import network.superblock.protocol.RollupKind;
 import network.superblock.protocol.block.BlockCheck;
@@ -87,7 +86,9 @@ final class BlockJudgeFactory {
       var mailbox = registered(chain).orElseThrow().mailbox();
       var evidence =
           new MailboxCodeCheck(
-              new BlockValidation(mailbox, network.schedule()), mailbox, mailboxCode());
+              new BlockValidation(mailbox, network.schedule()),
+              mailbox,
+              registry.finalized().mailboxCode().orElseThrow());
       return new BoundXtsCheck(
           new L1DepthCheck(evidence, network.minL1Depth()), bindings.forMailbox(mailbox));
     }
@@ -103,15 +104,5 @@ final class BlockJudgeFactory {
 
   private static BlockValidity postpone(ExpectedBlock expected, L2Block block) {
     throw new UnavailableException("L1 does not know chain " + expected.chain() + " yet");
-  }
-
-  private Hash32 mailboxCode() {
-    return registry
-        .finalized()
-        .mailboxCode()
-        .orElseThrow(() ->
-            new IllegalStateException(
-                "the mailbox's code is unknown, because superblock.l1.deployed-at lies after the"
-                    + " block in which the registry was deployed"));
   }
 }

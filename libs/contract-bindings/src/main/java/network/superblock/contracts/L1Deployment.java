@@ -26,7 +26,7 @@ public record L1Deployment(Address registry, Address settlement) {
   /**
    * The data of the creation transactions, for the deployer's nonces 0 and 1.
    *
-   * @param owner of the registry, and the settlement authority
+   * @param owner the deployer, who becomes the owner of the registry and the settlement authority
    */
   public List<Bytes> creations(
       Address owner, Address publisher, Hash32 genesisHash, NetworkId network) {

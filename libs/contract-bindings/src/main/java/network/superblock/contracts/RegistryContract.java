@@ -6,9 +6,11 @@ import java.util.List;
 import network.superblock.ethereum.Address;
 import network.superblock.ethereum.Bytes;
 import network.superblock.ethereum.ChainId;
+import network.superblock.ethereum.Hash32;
+import network.superblock.ethereum.block.ContractLog;
 
 /**
- * Calls of the rollup registry on L1. See docs/protocol.md, "L1". Read it at a finalized block.
+ * Calls of the rollup registry on L1. See docs/protocol.md, "L1". Only final changes count.
  *
  * <p>A method that returns {@link Bytes} gives the input of a transaction. The owner sends it,
  * unless the method says otherwise.
@@ -17,8 +19,45 @@ public final class RegistryContract {
 
   private RegistryContract() {}
 
+  /** An event that the registry has stored, with the number of its L1 block. */
+  public record Change(long block, RegistryLog event) {}
+
+  /** Some changes, oldest first, and the number of the block at which the node has read them. */
+  public record ChangePage(long head, List<Change> changes) {}
+
+  /** Creates a registry that its owner deploys. */
   public static Bytes creation(Address owner) {
-    return REGISTRY.creation(owner);
+    return creation(owner, MailboxContract.codeHash(owner));
+  }
+
+  /**
+   * Creates a registry. {@code mailboxCode} is {@link MailboxContract#codeHash} of the deployer.
+   */
+  public static Bytes creation(Address owner, Hash32 mailboxCode) {
+    return REGISTRY.creation(owner, mailboxCode);
+  }
+
+  /** Up to {@code most} changes after the first {@code skipped} ones, final or not. */
+  public static ContractCall<ChangePage> changes(long skipped, long most) {
+    return REGISTRY.query(
+        v -> new ChangePage(v.number(), v.list(each -> change(each.nested()))),
+        "changes",
+        skipped,
+        most);
+  }
+
+  private static Change change(AbiValues fields) {
+    var block = fields.number();
+    var event = new ContractLog(Address.ZERO, List.of(fields.word()), fields.bytes());
+    return new Change(
+        block,
+        RegistryLog.of(event)
+            .orElseThrow(() -> new AbiMismatchException("an unknown change of the registry")));
+  }
+
+  /** The hash of the code that every rollup's mailbox must have. */
+  public static ContractCall<Hash32> mailboxCodeHash() {
+    return REGISTRY.query(AbiValues::word, "mailboxCodeHash");
   }
 
   /**

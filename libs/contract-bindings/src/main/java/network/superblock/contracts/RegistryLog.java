@@ -1,8 +1,8 @@
 package network.superblock.contracts;
 
 import java.util.Optional;
-import network.superblock.ethereum.Address;
 import network.superblock.ethereum.ChainId;
+import network.superblock.ethereum.Hash32;
 import network.superblock.ethereum.block.ContractLog;
 
 /** An event of the rollup registry. */
@@ -18,8 +18,8 @@ public sealed interface RegistryLog {
   /** The owner lets a rollup go without a verifying client, or demands one again. */
   record VerificationWaived(ChainId chain, boolean waived) implements RegistryLog {}
 
-  /** The registry was deployed by this account, which every mailbox names as its owner. */
-  record MailboxOwnerNamed(Address account) implements RegistryLog {}
+  /** The registry was deployed. Every rollup's mailbox must have the code with this hash. */
+  record MailboxCodeNamed(Hash32 codeHash) implements RegistryLog {}
 
   record PublisherKeyAdded(PublisherKey key) implements RegistryLog {}
 
@@ -37,7 +37,7 @@ public sealed interface RegistryLog {
           case "RollupUpdated" -> new RollupUpdated(RegisteredRollup.of(v.nested()));
           case "RollupDeactivated" -> new RollupDeactivated(v.chainId());
           case "VerificationWaived" -> new VerificationWaived(v.chainId(), v.flag());
-          case "MailboxOwnerNamed" -> new MailboxOwnerNamed(v.address());
+          case "MailboxCodeNamed" -> new MailboxCodeNamed(v.word());
           case "PublisherKeyAdded" -> new PublisherKeyAdded(PublisherKey.of(v));
           case "PublisherKeyRemoved" -> new PublisherKeyRemoved(PublisherKey.of(v));
           default -> null;

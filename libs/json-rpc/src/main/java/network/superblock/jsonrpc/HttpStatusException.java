@@ -3,7 +3,6 @@ package network.superblock.jsonrpc;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import java.io.IOException;
-import java.util.stream.Stream;
 import okhttp3.HttpUrl;
 import okhttp3.Response;
 
@@ -15,7 +14,6 @@ public final class HttpStatusException extends IOException {
 
   private static final long serialVersionUID = 1;
   private static final int SHOWN = 120;
-  private static final int SHORTEST_SECRET = 8;
 
   public HttpStatusException(Response response, byte[] body) {
     super(describe(response.code(), wordsOf(body, response.request().url())));
@@ -30,15 +28,9 @@ public final class HttpStatusException extends IOException {
         : message;
   }
 
-  /** Health is public, and a provider's error may repeat the API key that is part of its URL. */
   private static String wordsOf(byte[] body, HttpUrl url) {
-    var text = new String(body, 0, Math.min(body.length, BYTES_READ), UTF_8);
-    var values = url.queryParameterNames().stream().map(url::queryParameter);
-    for (var part : Stream.concat(url.pathSegments().stream(), values).toList()) {
-      if (part != null && part.length() >= SHORTEST_SECRET) {
-        text = text.replace(part, "...");
-      }
-    }
+    var text =
+        UrlSecrets.removedFrom(new String(body, 0, Math.min(body.length, BYTES_READ), UTF_8), url);
     var line = text.replaceAll("[\\s\\p{Cc}]+", " ").strip();
     return line.length() <= SHOWN ? line : line.substring(0, SHOWN) + "...";
   }

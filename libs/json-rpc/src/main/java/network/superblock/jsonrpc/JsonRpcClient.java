@@ -3,6 +3,7 @@ package network.superblock.jsonrpc;
 import static java.util.Objects.requireNonNull;
 
 import java.io.IOException;
+import java.io.InterruptedIOException;
 import java.net.URI;
 import java.time.Duration;
 import java.util.HashMap;
@@ -21,6 +22,7 @@ import okhttp3.HttpUrl;
 import okhttp3.Interceptor;
 import okhttp3.MediaType;
 import okhttp3.OkHttpClient;
+import okhttp3.Protocol;
 import okhttp3.RequestBody;
 import org.web3j.protocol.ObjectMapperFactory;
 import org.web3j.protocol.Web3j;
@@ -29,6 +31,7 @@ import org.web3j.protocol.core.Response;
 import tools.jackson.core.JacksonException;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
+import tools.jackson.databind.node.ObjectNode;
 
 /**
  * Calls one node by JSON-RPC 2.0 over HTTP, and waits on the caller's thread. Making a block takes
@@ -59,6 +62,9 @@ public final class JsonRpcClient {
       new OkHttpClient.Builder()
           .connectionPool(newPool())
           .addNetworkInterceptor(JsonRpcClient::withoutDelay)
+          .addNetworkInterceptor(UrlSecrets::logIn)
+          // A timeout closes a connection of HTTP/1.1. One of HTTP/2 would serve the next call too.
+          .protocols(List.of(Protocol.HTTP_1_1))
           .followRedirects(false)
           .readTimeout(Duration.ZERO)
           .writeTimeout(Duration.ZERO)
@@ -259,7 +265,13 @@ public final class JsonRpcClient {
             // Geth would compress each answer, which takes longer than sending it.
             .header("Accept-Encoding", "identity")
             .post(RequestBody.create(JSON.writeValueAsBytes(content), JSON_TYPE));
-    return client.newCall(request.build()).execute();
+    try {
+      return client.newCall(request.build()).execute();
+    } catch (InterruptedIOException e) {
+      // The idle connections may be silent too, and each would cost another timeout.
+      client.connectionPool().evictAll();
+      throw e;
+    }
   }
 
   private JsonNode body(String what, okhttp3.Response response) throws IOException {
@@ -268,7 +280,8 @@ public final class JsonRpcClient {
       throw new ResponseTooLargeException(what + " was answered with too many bytes");
     }
     if (response.code() == UNAUTHORIZED) {
-      throw new UnauthorizedException(source.readUtf8().strip());
+      throw new UnauthorizedException(
+          UrlSecrets.removedFrom(source.readUtf8().strip(), response.request().url()));
     }
     var bytes = source.readByteArray();
     var body = parse(bytes);
@@ -278,6 +291,13 @@ public final class JsonRpcClient {
     }
     if (body.isMissingNode()) {
       throw malformed(what, "no JSON");
+    }
+    for (var answer : body.isArray() ? body : List.of(body)) {
+      if (answer.path("error") instanceof ObjectNode error && error.path("message").isString()) {
+        error.put(
+            "message",
+            UrlSecrets.removedFrom(error.path("message").asString(), response.request().url()));
+      }
     }
     return body;
   }

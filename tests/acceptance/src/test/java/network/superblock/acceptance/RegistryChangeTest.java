@@ -44,7 +44,7 @@ import org.junit.jupiter.api.Timeout;
 @WholeNetwork
 class RegistryChangeTest {
 
-  private static final long GAS = 500_000;
+  private static final long GAS = 1_000_000;
   private static final Rollup ROLLUP = Rollup.number(2);
   private static final ChainId C = ROLLUP.chain();
 

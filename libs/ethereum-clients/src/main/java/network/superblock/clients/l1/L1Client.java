@@ -7,10 +7,13 @@ import java.math.BigInteger;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.stream.Stream;
 import network.superblock.contracts.ContractCall;
+import network.superblock.contracts.RegistryContract;
 import network.superblock.ethereum.Address;
 import network.superblock.ethereum.Bytes;
 import network.superblock.ethereum.Hash32;
@@ -39,6 +42,10 @@ import tools.jackson.databind.JsonNode;
 public final class L1Client {
 
   private static final int ATTEMPTS = 6;
+
+  /** Every provider takes a query of so many blocks, so its refusal has another cause. */
+  private static final int SMALLEST_RANGE = 5;
+
   private static final int RESOURCE_UNAVAILABLE = -32002;
 
   private final JsonRpcClient rpc;
@@ -150,6 +157,31 @@ public final class L1Client {
     return function.read(Bytes.fromHex(get(web3 -> web3.ethCall(call, at))));
   }
 
+  /**
+   * Reads the registry's changes from a node that has reached a block. It needs no older state than
+   * the node's newest.
+   *
+   * @param skipped how many changes the caller has already
+   */
+  List<RegistryContract.Change> registryChanges(
+      Address registry, long skipped, int most, long reached) {
+    var function = RegistryContract.changes(skipped, most);
+    var call = Map.of("to", registry.toString(), "data", function.input().toString());
+    return ask(node -> {
+      // A node that has not reached the deployment returns nothing.
+      var returned =
+          node.call("eth_call", call, "latest")
+              .stringValueOpt()
+              .map(Bytes::fromHex)
+              .filter(it -> !it.isEmpty());
+      var page = function.read(returned.orElseThrow(() -> noResult("eth_call")));
+      if (page.head() < reached) {
+        throw behind("eth_call", page.head(), reached);
+      }
+      return page.changes();
+    });
+  }
+
   /** Returns the error for a node whose head is below a block that is known. */
   public static JsonRpcException behind(String method, long head, long known) {
     return new JsonRpcException(
@@ -159,23 +191,46 @@ public final class L1Client {
         null);
   }
 
-  /** The events of a contract from one block to another, both included, in order. */
-  public List<PlacedLog> logs(Address contract, long from, long to) {
-    return logs(List.of(new EthFilter(height(from), height(to), contract.toString())), to);
-  }
-
-  /** Works like {@link #logs(Address, long, long)}, for the events with these first topics. */
+  /**
+   * The events of a contract with these first topics, from one block to another, both included, in
+   * order.
+   */
   public List<PlacedLog> logs(Address contract, List<Hash32> events, long from, long to) {
-    var filter = new EthFilter(height(from), height(to), contract.toString());
-    filter.addOptionalTopics(events.stream().map(Hash32::toString).toArray(String[]::new));
-    return logs(List.of(filter), to);
+    var topics = events.stream().map(Hash32::toString).toArray(String[]::new);
+    return scan(contract, List.of(filter -> filter.addOptionalTopics(topics)), from, to);
   }
 
-  private List<PlacedLog> logs(List<EthFilter> filters, long to) {
+  /**
+   * Providers limit a query's blocks or its results, each in its own words. So any refusal halves
+   * the range.
+   */
+  private List<PlacedLog> scan(
+      Address contract, List<Consumer<EthFilter>> filters, long first, long last) {
+    var logs = new ArrayList<PlacedLog>();
+    var range = last - first + 1;
+    for (var from = first; from <= last; ) {
+      var to = Math.min(last, from + range - 1);
+      var query = query(contract, filters, from, to);
+      try {
+        logs.addAll(to - from < SMALLEST_RANGE ? ask(query) : query.apply(rpc));
+        from = to + 1;
+      } catch (JsonRpcException | MalformedResponseException _) {
+        range = Math.ceilDiv(to - from + 1, 2);
+      }
+    }
+    return logs;
+  }
+
+  private static Function<JsonRpcClient, List<PlacedLog>> query(
+      Address contract, List<Consumer<EthFilter>> filters, long from, long to) {
     // A lagging node may silently omit logs, so the same batch also asks for its head.
     var batch = new ArrayList<>(List.of(Call.of("eth_blockNumber")));
-    filters.forEach(filter -> batch.add(Call.of("eth_getLogs", filter)));
-    return ask(node -> {
+    for (var topics : filters) {
+      var filter = new EthFilter(height(from), height(to), contract.toString());
+      topics.accept(filter);
+      batch.add(Call.of("eth_getLogs", filter));
+    }
+    return node -> {
       var results = node.callAll(batch);
       var head =
           results
@@ -192,26 +247,25 @@ public final class L1Client {
           .sorted(Comparator.comparing(Log::getBlockNumber).thenComparing(Log::getLogIndex))
           .map(L1Client::placed)
           .toList();
-    });
+    };
   }
 
   /**
-   * Works like {@link #logs(Address, long, long)}, for the events that match one of the filters.
+   * Works like {@link #logs}, for the events that match one of the filters.
    *
    * @param filters each lists an event's topics, of which an empty one matches any value. No event
    *     may match two filters
    */
   public List<PlacedLog> logsMatching(
       Address contract, List<List<Optional<Hash32>>> filters, long from, long to) {
-    var all = new ArrayList<EthFilter>();
-    for (var topics : filters) {
-      var filter = new EthFilter(height(from), height(to), contract.toString());
-      for (var topic : topics) {
-        topic.ifPresentOrElse(it -> filter.addSingleTopic(it.toString()), filter::addNullTopic);
-      }
-      all.add(filter);
-    }
-    return logs(all, to);
+    return scan(contract, filters.stream().map(L1Client::matching).toList(), from, to);
+  }
+
+  private static Consumer<EthFilter> matching(List<Optional<Hash32>> topics) {
+    return filter ->
+        topics.forEach(topic ->
+            topic.ifPresentOrElse(
+                it -> filter.addSingleTopic(it.toString()), filter::addNullTopic));
   }
 
   private static JsonRpcException noResult(String method) {

@@ -8,6 +8,7 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Objects;
+import java.util.Set;
 import java.util.concurrent.Executors;
 import java.util.concurrent.atomic.AtomicLong;
 import network.superblock.jsonrpc.CallGuard;
@@ -39,6 +40,7 @@ final class L1Endpoints implements Interceptor {
   private final List<Endpoint> endpoints = new ArrayList<>();
   private final L1Properties properties;
 
+  private final RetryAfter retryAfter = new RetryAfter();
   private final AtomicLong errors = new AtomicLong();
 
   L1Endpoints(L1Properties properties, MeterRegistry meters) {
@@ -63,7 +65,8 @@ final class L1Endpoints implements Interceptor {
 
   JsonRpcClient client(CallGuard guard) {
     var first = properties.url().getFirst();
-    return new JsonRpcClient(first, properties.timeout(), LARGEST_RESPONSE, guard, this);
+    return new JsonRpcClient(
+        first, properties.timeout(), LARGEST_RESPONSE, guard, this, retryAfter);
   }
 
   /** Wraps {@code l1}, so that the endpoints are compared before it is opened or probed. */
@@ -119,7 +122,11 @@ final class L1Endpoints implements Interceptor {
 
   /** Makes every other status an outage, so that the call is tried again, at another endpoint. */
   private static Response successful(Response response) throws IOException {
-    if (!response.isSuccessful()) {
+    // Some providers refuse a range of blocks with these, and a JSON-RPC error.
+    var isRefusal =
+        Set.of(400, 413).contains(response.code())
+            && response.peekBody(ERROR_BYTES).string().contains("\"error\":");
+    if (!response.isSuccessful() && !isRefusal) {
       try (response) {
         var words = response.peekBody(HttpStatusException.BYTES_READ).bytes();
         throw new HttpStatusException(response, words);
@@ -160,7 +167,9 @@ final class L1Endpoints implements Interceptor {
     Endpoint(String name, URI url) {
       this.name = name;
       this.url = HttpUrl.get(url.toString());
-      this.rpc = new JsonRpcClient(url, properties.timeout(), LARGEST_RESPONSE, CallGuard.NONE);
+      this.rpc =
+          new JsonRpcClient(
+              url, properties.timeout(), LARGEST_RESPONSE, CallGuard.NONE, retryAfter);
       this.outage = new OutageLog(log, name + " is back");
       this.fault = name + " was not asked yet";
     }

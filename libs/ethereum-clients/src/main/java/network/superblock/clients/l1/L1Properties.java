@@ -22,10 +22,10 @@ import org.springframework.validation.annotation.Validated;
  * @param chainId L1's chain id; if it is set, a service does not work with a node of another chain
  * @param registry the address of RollupRegistry
  * @param settlement the address of SuperblockSettlement; for the services that use it
- * @param deployedAt the L1 block from which the registry's events are read
+ * @param deployedAt the L1 block from which the settlement contract's events are read
  * @param poll how often the service looks for new final blocks
  * @param timeout of one call
- * @param logRange how many blocks one query of events spans at most
+ * @param logRange how many blocks one query of events spans at most; a refused query is halved
  */
 @Validated
 @ConfigurationProperties("superblock.l1")

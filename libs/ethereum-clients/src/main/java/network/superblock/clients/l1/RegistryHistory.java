@@ -5,16 +5,15 @@ import java.util.List;
 import java.util.NavigableMap;
 import java.util.Set;
 import java.util.TreeMap;
-import network.superblock.clients.l1.L1Client.PlacedLog;
 import network.superblock.contracts.PublisherRole;
 import network.superblock.contracts.RegisteredRollup;
-import network.superblock.contracts.RegistryLog;
+import network.superblock.contracts.RegistryContract;
 import network.superblock.ethereum.Address;
 import network.superblock.messages.Sender;
 import network.superblock.protocol.message.settlement.L1BlockRef;
 
 /**
- * The registry at every final L1 block, folded from its events. The map holds the registry after
+ * The registry at every final L1 block, folded from its changes. The map holds the registry after
  * each block that changed it.
  */
 record RegistryHistory(RegistryView head, NavigableMap<Long, RegistryView> changes) {
@@ -33,16 +32,12 @@ record RegistryHistory(RegistryView head, NavigableMap<Long, RegistryView> chang
   }
 
   /** The history up to a later final block. */
-  RegistryHistory extended(List<PlacedLog> events, L1BlockRef until) {
-    var extended = new TreeMap<>(changes);
+  RegistryHistory extended(List<RegistryContract.Change> later, L1BlockRef until) {
+    var extended = later.isEmpty() ? changes : new TreeMap<>(changes);
     var view = head;
-    for (var event : events) {
-      var change = RegistryLog.of(event.log());
-      if (change.isEmpty()) {
-        continue;
-      }
-      view = view.after(change.get(), event.block());
-      extended.put(event.block().number(), view);
+    for (var change : later) {
+      view = view.after(change.event());
+      extended.put(change.block(), view);
     }
     return new RegistryHistory(view.at(until), extended);
   }

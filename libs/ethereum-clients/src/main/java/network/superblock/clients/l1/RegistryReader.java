@@ -7,7 +7,7 @@ import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
-import network.superblock.clients.l1.L1Client.PlacedLog;
+import network.superblock.contracts.RegistryContract;
 import network.superblock.messages.Sender;
 import network.superblock.messages.envelope.KeyRing;
 import network.superblock.messages.envelope.SenderKeys;
@@ -22,8 +22,9 @@ import org.web3j.protocol.Web3j;
 import org.web3j.protocol.core.DefaultBlockParameterName;
 
 /**
- * Reads the registry's events up to the last final L1 block, again and again, so that the registry
- * is known as it stood at any final block, however long the node keeps its states.
+ * Follows the changes that the registry stores, up to the last final L1 block. So the registry is
+ * known as it stood at any final block, without old logs or old states, and a start takes no longer
+ * in an old network.
  */
 public final class RegistryReader implements Dependency, KeyRing {
 
@@ -34,10 +35,18 @@ public final class RegistryReader implements Dependency, KeyRing {
   // Ethereum makes this many blocks in a week, which is how long Kafka keeps the votes.
   private static final long RECENT_BLOCKS = 50_400;
 
+  // A page of whole entries takes about 3 million gas.
+  private static final int PAGE = 64;
+
   private final L1Client l1;
   private final L1Properties properties;
   private final InstantSource clock;
   private volatile @Nullable RegistryHistory history;
+
+  /** These final changes are not in the history yet. They outlast a failure on a later page. */
+  private final List<RegistryContract.Change> unapplied = new ArrayList<>();
+
+  private long changesRead;
   private Instant refreshed = Instant.MIN;
   private @Nullable RuntimeException failure;
 
@@ -77,8 +86,7 @@ public final class RegistryReader implements Dependency, KeyRing {
     extend();
     if (finalized().rollups().isEmpty() && finalized().publisherKeys().isEmpty()) {
       throw new IllegalStateException(
-          "the registry is empty: add the publisher's keys and wait until they are final, or"
-              + " check superblock.l1.deployed-at");
+          "the registry is empty: add the publisher's keys and wait until they are final");
     }
   }
 
@@ -102,7 +110,10 @@ public final class RegistryReader implements Dependency, KeyRing {
    * @throws UnavailableException if none was seen since the service started
    */
   public RegistryView at(L1BlockRef block) {
-    return known().at(block.number());
+    var known = known();
+    return block.number() < known.head().at().number()
+        ? known.at(block.number()).at(block)
+        : known.head();
   }
 
   @Override
@@ -153,24 +164,26 @@ public final class RegistryReader implements Dependency, KeyRing {
   private synchronized void extend() {
     var until = finalizedBlock();
     var known = history;
-    var from = known == null ? properties.deployedAt() : known.head().at().number() + 1;
-    if (known != null && until.number() < from) {
+    if (known != null && until.number() <= known.head().at().number()) {
       return;
     }
-    var events = events(from, until.number());
-    history = (known == null ? RegistryHistory.before(until) : known).extended(events, until);
-    if (!events.isEmpty()) {
+    readUpTo(until.number());
+    // An earlier attempt may have read further, from a node that knew a later final block.
+    var later = unapplied.stream().takeWhile(it -> it.block() <= until.number()).toList();
+    history = (known == null ? RegistryHistory.before(until) : known).extended(later, until);
+    unapplied.subList(0, later.size()).clear();
+    if (!later.isEmpty()) {
       log.info("the registry changed, as of final L1 block {}", until.number());
     }
   }
 
-  private List<PlacedLog> events(long from, long until) {
-    var events = new ArrayList<PlacedLog>();
-    for (var start = from; start <= until; start += properties.logRange()) {
-      var end = Math.min(until, start + properties.logRange() - 1);
-      events.addAll(l1.logs(properties.registry(), start, end));
+  private void readUpTo(long finalized) {
+    for (var size = PAGE; size == PAGE; ) {
+      var page = l1.registryChanges(properties.registry(), changesRead, PAGE, finalized);
+      size = (int) page.stream().takeWhile(it -> it.block() <= finalized).count();
+      unapplied.addAll(page.subList(0, size));
+      changesRead += size;
     }
-    return events;
   }
 
   private L1BlockRef finalizedBlock() {

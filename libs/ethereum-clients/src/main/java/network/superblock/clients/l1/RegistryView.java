@@ -8,7 +8,6 @@ import java.util.SortedSet;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.function.BiConsumer;
-import network.superblock.contracts.MailboxContract;
 import network.superblock.contracts.PublisherKey;
 import network.superblock.contracts.PublisherRole;
 import network.superblock.contracts.RegisteredRollup;
@@ -31,8 +30,8 @@ import network.superblock.protocol.message.settlement.L1BlockRef;
  * @param rollups every rollup ever registered, the inactive ones too
  * @param publisherKeys who may sign for each of the publisher's services
  * @param waived the rollups that may go without a verifying client
- * @param mailboxCode the hash of the code that every rollup's mailbox must have; empty if the
- *     events were read from a block after the registry's deployment
+ * @param mailboxCode the hash of the code that every rollup's mailbox must have; empty before the
+ *     registry's deployment
  */
 public record RegistryView(
     L1BlockRef at,
@@ -77,38 +76,29 @@ public record RegistryView(
     return new RegistryView(block, rollups, publisherKeys, waived, mailboxCode);
   }
 
-  /** The registry after an event of {@code block}. */
-  RegistryView after(RegistryLog change, L1BlockRef block) {
+  /** The registry after an event. */
+  RegistryView after(RegistryLog change) {
     var chains = new TreeMap<>(rollups);
     var keys = new TreeMap<>(publisherKeys);
     var waivers = new TreeSet<>(waived);
     var code = mailboxCode;
     switch (change) {
-      case RegistryLog.MailboxOwnerNamed(var owner) ->
-          code = Optional.of(MailboxContract.codeHash(owner));
+      case RegistryLog.MailboxCodeNamed(var hash) -> code = Optional.of(hash);
       case RollupRegistered(var rollup) -> chains.put(rollup.chain(), rollup);
-      case RollupUpdated(var rollup) -> chains.put(known(rollup.chain()).chain(), rollup);
-      case RollupDeactivated(var chain) -> chains.put(chain, known(chain).deactivated());
+      case RollupUpdated(var rollup) -> chains.put(rollup.chain(), rollup);
+      case RollupDeactivated(var chain) ->
+          chains.put(chain, rollup(chain).orElseThrow().deactivated());
       case VerificationWaived(var chain, var isWaived) when isWaived -> waivers.add(chain);
       case VerificationWaived(var chain, _) -> waivers.remove(chain);
       case PublisherKeyAdded(var key) -> keys.put(key.role(), keysAfter(key, Set::add));
       case PublisherKeyRemoved(var key) -> keys.put(key.role(), keysAfter(key, Set::remove));
     }
-    return new RegistryView(block, chains, keys, waivers, code);
+    return new RegistryView(at, chains, keys, waivers, code);
   }
 
   private SortedSet<Address> keysAfter(PublisherKey key, BiConsumer<Set<Address>, Address> change) {
     var keys = new TreeSet<>(keysOf(key.role()));
     change.accept(keys, key.key());
     return Collections.unmodifiableSortedSet(keys);
-  }
-
-  private RegisteredRollup known(ChainId chain) {
-    var rollup = rollups.get(chain);
-    if (rollup == null) {
-      throw new IllegalStateException(
-          "the registry's events begin before the L1 block that is configured: chain " + chain);
-    }
-    return rollup;
   }
 }

@@ -21,8 +21,11 @@ public final class L1Chain {
     this.rpc = new NodeClient(node.rpc());
     rpc.call("anvil_setBalance", OWNER.toString(), "0xde0b6b3a7640000");
     rpc.call("anvil_impersonateAccount", OWNER.toString());
-    this.registry =
-        send(Optional.empty(), RegistryContract.creation(OWNER)).created().orElseThrow();
+    this.registry = deploy(RegistryContract.creation(OWNER));
+  }
+
+  Address deploy(Bytes creation) {
+    return send(Optional.empty(), creation).created().orElseThrow();
   }
 
   public Address registry() {

@@ -68,7 +68,7 @@ class RegistryReaderTest {
 
   @Test
   void seesOnlyWhatIsFinal() {
-    var reader = reader(10_000);
+    var reader = reader();
     assertThatThrownBy(reader::finalized).isInstanceOf(UnavailableException.class);
     chain.own(RegistryContract.register(rollup(1, address(1), true)));
     reader.probe();
@@ -82,8 +82,20 @@ class RegistryReaderTest {
   }
 
   @Test
+  void takesTheMailboxsCodeFromTheRegistryAndNotFromThisBuild() {
+    var ofAnotherCompiler = Hash32.fromHex("c0".repeat(32));
+    var reader =
+        reader(1, chain.deploy(RegistryContract.creation(L1Chain.OWNER, ofAnotherCompiler)));
+    chain.mine(2);
+
+    reader.probe();
+
+    assertThat(reader.finalized().mailboxCode()).contains(ofAnotherCompiler);
+  }
+
+  @Test
   void neverKnowsWhatAReorgTakesAwayBeforeItIsFinal() {
-    var reader = reader(10_000);
+    var reader = reader();
     chain.own(RegistryContract.register(rollup(1, address(1), true)));
     chain.mine(1);
     reader.probe();
@@ -95,15 +107,15 @@ class RegistryReaderTest {
   }
 
   @Test
-  void missesNoEventWhenALaggingNodeIsAskedForLogs() throws Exception {
+  void missesNoChangeWhenALaggingNodeIsAsked() throws Exception {
     chain.mine(3);
     try (var balancer = new LaggingBalancer(node.rpc(), 1)) {
       l1 = new L1Client(TestNodes.client(balancer.url()));
-      var reader = reader(10_000);
+      var reader = reader();
       chain.own(RegistryContract.register(rollup(1, address(1), true)));
       chain.mine(2);
 
-      balancer.lagFor(request -> request.contains("eth_getLogs"));
+      balancer.lagFor(request -> request.contains("eth_call"));
       assertThatThrownBy(reader::probe).hasMessageContaining("is behind");
       balancer.lagFor(_ -> false);
       reader.probe();
@@ -121,7 +133,7 @@ class RegistryReaderTest {
     chain.own(RegistryContract.deactivate(A));
     var deactivated = l1.latestBlock();
     chain.mine(2);
-    var reader = reader(1);
+    var reader = reader();
     reader.probe();
     assertThat(reader.at(new L1BlockRef(1, Hash32.ZERO)).rollups()).isEmpty();
     assertThat(reader.at(registered).activeIn(new Slot(4))).isEmpty();
@@ -139,7 +151,7 @@ class RegistryReaderTest {
     chain.own(RegistryContract.deactivate(A));
     var deactivated = l1.latestBlock();
     chain.mine(2);
-    var reader = reader(1);
+    var reader = reader();
     reader.probe();
 
     var sequencer = new Sender.Sequencer(A);
@@ -168,7 +180,7 @@ class RegistryReaderTest {
     chain.own(RegistryContract.removePublisherKey(key(3)));
     var after = l1.latestBlock();
     chain.mine(2);
-    var reader = reader(10_000);
+    var reader = reader();
     reader.probe();
     assertThat(reader.since(before.number()).keysOf(SEQUENCER))
         .containsExactlyInAnyOrder(address(1), address(2));
@@ -183,7 +195,7 @@ class RegistryReaderTest {
   @Test
   void looksAgainForAKeyThatIsNotKnownButNotAtEveryOne() {
     chain.mine(3);
-    var reader = reader(10_000);
+    var reader = reader();
     reader.probe();
     var keys = reader.since(Long.MAX_VALUE);
     reader.refresh();
@@ -200,7 +212,7 @@ class RegistryReaderTest {
   void isReadAgainAfterTheNodeWasKilled() {
     chain.own(RegistryContract.register(rollup(1, address(1), true)));
     chain.mine(3);
-    var reader = reader(10_000);
+    var reader = reader();
     reader.probe();
     var before = reader.finalized();
     node.stop();
@@ -212,7 +224,7 @@ class RegistryReaderTest {
     }
     assertThat(reader.finalized()).isEqualTo(before);
     node.start();
-    var again = reader(10_000);
+    var again = reader();
     // The circuit breaker leaves the node alone for a while.
     await().forever().ignoreException(UnavailableException.class).untilAsserted(again::open);
     assertThat(again.finalized()).isEqualTo(before);
@@ -221,10 +233,10 @@ class RegistryReaderTest {
   @Test
   void opensOnlyAFilledRegistryOnTheRightChain() {
     chain.mine(2);
-    assertThatThrownBy(reader(5, chain.registry(), 100)::open)
+    assertThatThrownBy(reader(5, chain.registry())::open)
         .hasMessageContaining("runs chain 1, not 5");
-    assertThatThrownBy(reader(1, address(7), 100)::open).hasMessageContaining("has no contract at");
-    var reader = reader(100);
+    assertThatThrownBy(reader(1, address(7))::open).hasMessageContaining("has no contract at");
+    var reader = reader();
     assertThatThrownBy(reader::open).hasMessageContaining("the registry is empty");
 
     chain.own(RegistryContract.addPublisherKey(key(3)));
@@ -233,11 +245,11 @@ class RegistryReaderTest {
     assertThat(reader.finalized().keysOf(PublisherRole.SLOT_SERVICE)).containsExactly(address(3));
   }
 
-  private RegistryReader reader(long logRange) {
-    return reader(1, chain.registry(), logRange);
+  private RegistryReader reader() {
+    return reader(1, chain.registry());
   }
 
-  private RegistryReader reader(long chainId, Address registry, long logRange) {
+  private RegistryReader reader(long chainId, Address registry) {
     return new RegistryReader(
         l1,
         new L1Properties(
@@ -248,7 +260,7 @@ class RegistryReaderTest {
             0,
             Duration.ofSeconds(1),
             Duration.ofSeconds(5),
-            logRange),
+            10_000),
         clock);
   }
 

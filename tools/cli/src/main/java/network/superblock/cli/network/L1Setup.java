@@ -18,6 +18,7 @@ import network.superblock.cli.command.Output;
 import network.superblock.cli.command.RefusedException;
 import network.superblock.cli.network.NetworkSettings.Setting;
 import network.superblock.contracts.L1Deployment;
+import network.superblock.contracts.MailboxContract;
 import network.superblock.contracts.PublisherKey;
 import network.superblock.contracts.PublisherRole;
 import network.superblock.contracts.RegistryContract;
@@ -44,8 +45,8 @@ public final class L1Setup {
   static final Duration SLOT_DURATION = Duration.ofSeconds(12);
 
   // These are upper bounds, since a node cannot estimate a call of a contract that is missing.
-  private static final long KEY_GAS = 120_000;
-  private static final long ADMISSION_GAS = 480_000;
+  private static final long KEY_GAS = 240_000;
+  private static final long ADMISSION_GAS = 1_000_000;
   private static final long TRANSFER_GAS = 21_000;
 
   /** A transaction of the owner's key; it creates a contract if {@code to} is empty. */
@@ -79,7 +80,11 @@ public final class L1Setup {
     var firstOwner = settings.find(Setting.OWNER).map(Address::fromHex).orElse(key.address());
     var publisher = KeyFiles.read(folder.secret("publisher.key")).address();
     var genesisHash = Hash32.fromHex(settings.get(Setting.GENESIS_HASH));
-    registry = contract(Setting.REGISTRY, "the registry", RegistryContract.creation(firstOwner));
+    registry =
+        contract(
+            Setting.REGISTRY,
+            "the registry",
+            RegistryContract.creation(firstOwner, MailboxContract.codeHash(key.address())));
     var hasRegistry = steps.isEmpty();
     var network = new NetworkId(settings.get(Setting.NAME));
     var creation =

@@ -52,13 +52,18 @@ record Admission(
       Optional<Long> anchor,
       boolean unverified) {
     var mailbox = MailboxContract.address(owner);
+    var named = registry.l1().read(registry.address(), RegistryContract.mailboxOwner());
+    var code = registry.l1().read(registry.address(), RegistryContract.mailboxCodeHash());
+    if (named.equals(owner) && !code.equals(MailboxContract.codeHash(owner))) {
+      throw new RefusedException(
+          "this release has another mailbox than the network: admit and join with the release that has made the network");
+    }
     var rollups = registry.rollups();
     if (!rollups.isEmpty() && rollups.stream().noneMatch(it -> it.mailbox().equals(mailbox))) {
       throw new RefusedException(
           "this key gives the mailbox %s, but the network uses %s"
               .formatted(mailbox, rollups.getFirst().mailbox()));
     }
-    var named = registry.l1().read(registry.address(), RegistryContract.mailboxOwner());
     if (!named.equals(owner)) {
       throw new RefusedException(
           "the network's mailbox names the key of " + named + ", not this one");

@@ -30,6 +30,9 @@ final class RollupSetup {
   private static final long DEPLOYMENT_GAS = 3_500_000;
   private static final long CALL_GAS = 150_000;
 
+  /** The registry stores a copy of the whole entry. */
+  private static final long SET_KEYS_GAS = 550_000;
+
   /** The largest {@code begin} uses less. See docs/protocol.md, "The mailbox". */
   private static final long COORDINATOR_GAS = 7_000_000;
 
@@ -146,7 +149,7 @@ final class RollupSetup {
               registry.l1(),
               registry.address(),
               RegistryContract.setKeys(chain, admin, sequencer, coordinator),
-              CALL_GAS));
+              SET_KEYS_GAS));
     }
   }
 

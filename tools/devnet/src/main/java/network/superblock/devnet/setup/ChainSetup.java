@@ -26,7 +26,7 @@ public final class ChainSetup {
   public static final RollupDeployment ON_ROLLUPS = RollupDeployment.by(Accounts.owner().address());
 
   private static final long CREATION_GAS = 6_000_000;
-  private static final long CALL_GAS = 500_000;
+  private static final long CALL_GAS = 1_000_000;
 
   /** The contract of EIP-2935. The BLOCKHASH opcode does not need it. */
   private static final String BLOCK_HASH_HISTORY = "0x0000f90827f1c53a10cb7a02335b175320002935";

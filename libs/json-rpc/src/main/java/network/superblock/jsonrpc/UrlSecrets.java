@@ -1,0 +1,53 @@
+package network.superblock.jsonrpc;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import java.io.IOException;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.List;
+import java.util.Objects;
+import java.util.stream.Stream;
+import okhttp3.Credentials;
+import okhttp3.HttpUrl;
+import okhttp3.Interceptor;
+import okhttp3.Response;
+
+/** Deals with the password or the API key that a provider's URL holds. */
+final class UrlSecrets {
+
+  private static final int SHORTEST_KEY = 8;
+
+  private UrlSecrets() {}
+
+  /** Sends {@code user:password@} as basic authentication (RFC 7617), which OkHttp does not. */
+  static Response logIn(Interceptor.Chain chain) throws IOException {
+    var request = chain.request();
+    var url = request.url();
+    if ((url.username() + url.password()).isEmpty() || request.header("Authorization") != null) {
+      return chain.proceed(request);
+    }
+    return chain.proceed(
+        request
+            .newBuilder()
+            .header("Authorization", Credentials.basic(url.username(), url.password(), UTF_8))
+            .build());
+  }
+
+  /** Health is public, and a provider's error may repeat any part of its URL, encoded or not. */
+  static String removedFrom(String words, HttpUrl url) {
+    var keys = new ArrayList<>(url.pathSegments());
+    keys.addAll(url.encodedPathSegments());
+    Stream.of(url.query(), url.encodedQuery())
+        .filter(Objects::nonNull)
+        .forEach(query -> keys.addAll(List.of(query.split("[&=]"))));
+    Collections.addAll(keys, url.username(), url.encodedUsername());
+    keys.removeIf(key -> key.length() < SHORTEST_KEY);
+    Collections.addAll(keys, url.password(), url.encodedPassword());
+    var text = words;
+    for (var key : keys) {
+      text = key.isEmpty() ? text : text.replace(key, "...");
+    }
+    return text;
+  }
+}
