@@ -34,10 +34,8 @@ class ClientCheckTest {
   @Test
   void anOpClientWithTheHandbooksOptionsPassesAndKeepsItsHead() {
     try (var node = TestOpNode.start(CHAIN.value())) {
-      assertThat(failures(node.chain().client()))
-          .singleElement()
-          .asString()
-          .contains("no block of op-node yet");
+      // On its genesis block op-geth cannot simulate either.
+      assertThat(failures(node.chain().client()).getLast()).contains("no block of op-node yet");
       node.seal(((BuildResult.Built) node.client().build(node.plan(), List.of())).payload());
       var head = node.client().head();
 
