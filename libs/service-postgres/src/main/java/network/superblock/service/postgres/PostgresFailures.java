@@ -5,6 +5,7 @@ import io.r2dbc.spi.R2dbcTransientException;
 import network.superblock.service.lifecycle.FailureClassifier;
 import org.springframework.dao.DataAccessResourceFailureException;
 import org.springframework.dao.TransientDataAccessException;
+import org.springframework.transaction.CannotCreateTransactionException;
 
 /** Knows which exceptions mean that Postgres is away. */
 final class PostgresFailures implements FailureClassifier {
@@ -12,6 +13,8 @@ final class PostgresFailures implements FailureClassifier {
   @Override
   public boolean isOutage(Throwable failure) {
     return failure instanceof DataAccessResourceFailureException
+        // The driver calls a connection that ends during the offer of TLS a denied permission.
+        || failure instanceof CannotCreateTransactionException
         || failure instanceof TransientDataAccessException
         || failure instanceof R2dbcTransientException
         || failure instanceof R2dbcNonTransientResourceException;
