@@ -1,7 +1,6 @@
 package network.superblock.cli.rollup;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.awaitility.Awaitility.await;
 
 import com.sun.net.httpserver.HttpExchange;
 import com.sun.net.httpserver.HttpServer;
@@ -75,12 +74,10 @@ class RollupCommandsTest {
     fund(l2, ADMIN.address());
     fund(l2, COORDINATOR);
     var _ = l1.call("anvil_impersonateAccount", OWNER.address().toString());
-    var creation = RegistryContract.creation(OWNER.address()).toString();
-    var _ =
-        l1.call(
-            "eth_sendTransaction", Map.of("from", OWNER.address().toString(), "data", creation));
+    // An estimate on block 0 is too low, because the registry stores the block's number.
+    var creation = RegistryContract.creation(OWNER.address());
+    l1.awaitSuccess(l1.sendAs(OWNER.address(), Optional.empty(), creation, 10_000_000));
     registry = L1Deployment.by(OWNER.address()).registry();
-    await().until(() -> !l1.codeAt(registry).isEmpty());
     server = HttpServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 0);
     server.createContext("/", this::answer);
     server.start();
