@@ -411,7 +411,7 @@ public final class OpClient implements ExecutionClient {
 
   @Override
   public JsonNode read(String method, Object... parameters) {
-    return new PublicReads(rpc).read(method, parameters);
+    return new PublicReads(rpc, geth::mempoolNonces).read(method, parameters);
   }
 
   @Override

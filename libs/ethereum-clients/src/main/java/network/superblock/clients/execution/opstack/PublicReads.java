@@ -2,8 +2,12 @@ package network.superblock.clients.execution.opstack;
 
 import static network.superblock.clients.execution.engine.EngineJson.MAPPER;
 
+import java.util.List;
+import java.util.Set;
+import java.util.function.Function;
 import network.superblock.clients.execution.rpc.EthereumRpc;
 import network.superblock.clients.execution.rpc.Hex;
+import network.superblock.ethereum.Address;
 import network.superblock.ethereum.jsonrpc.JsonRpcException;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.StringNode;
@@ -13,12 +17,13 @@ import tools.jackson.databind.node.StringNode;
  * that was built last. That is often a trial, whose xTs may still abort, so users get {@code
  * latest} in its place. op-geth does the same by default.
  */
-record PublicReads(EthereumRpc rpc) {
+record PublicReads(EthereumRpc rpc, Function<Address, List<Long>> mempoolNonces) {
 
   /** op-reth undoes each later block in its memory for a proof. */
   private static final int OLDEST_PROOF = 128;
 
   private static final String NONCE = "eth_getTransactionCount";
+  private static final String BALANCE = "eth_getBalance";
   private static final JsonNode LATEST = StringNode.valueOf("latest");
 
   JsonNode read(String method, Object... parameters) {
@@ -27,10 +32,9 @@ record PublicReads(EthereumRpc rpc) {
     if (method.equals("eth_getProof") && adopted.size() > 2) {
       requireRecent(adopted.get(2));
     }
-    var answer = rpc.forward(method, adopted.toArray());
     return method.equals(NONCE) && isPending(given.path(1))
-        ? pendingNonce(given.path(0), answer)
-        : answer;
+        ? pendingNonce(given.path(0))
+        : rpc.forward(method, adopted.toArray());
   }
 
   /** op-reth reads a tag in any case, also inside an object (EIP-1898). */
@@ -39,15 +43,18 @@ record PublicReads(EthereumRpc rpc) {
     return tag.isString() && tag.stringValue().equalsIgnoreCase("pending");
   }
 
-  /** Believes a higher pending nonce only as far as the mempool bears it out. */
-  private JsonNode pendingNonce(JsonNode account, JsonNode latest) {
-    if (rpc.forward(NONCE, account, "pending").equals(latest)) {
-      return latest;
+  /**
+   * If a trial has changed the account, only the mempool may raise its nonce. Listing that is
+   * costly.
+   */
+  private JsonNode pendingNonce(JsonNode account) {
+    var pending = rpc.forward(NONCE, account, "pending");
+    if (rpc.forward(BALANCE, account, "pending").equals(rpc.forward(BALANCE, account, LATEST))) {
+      return pending;
     }
-    var waiting = rpc.forward("txpool_contentFrom", account).path("pending");
-    // A block may have taken some out of the mempool meanwhile.
+    var waiting = Set.copyOf(mempoolNonces.apply(Hex.address(account)));
     var next = Hex.quantity(rpc.forward(NONCE, account, LATEST));
-    while (waiting.has(Long.toString(next))) {
+    while (waiting.contains(next)) {
       next++;
     }
     return StringNode.valueOf(Hex.of(next));
