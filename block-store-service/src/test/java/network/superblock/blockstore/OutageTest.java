@@ -6,9 +6,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import java.util.concurrent.CompletableFuture;
 import network.superblock.api.block.BlockReport;
+import network.superblock.embedded.TcpProxy;
 import network.superblock.protocol.message.BlockVerdict.Accepted;
 import network.superblock.protocol.message.L2Block;
-import network.superblock.testkit.CutLine;
 import network.superblock.testkit.RunningService;
 import network.superblock.testkit.TestNetwork;
 import org.junit.jupiter.api.AfterEach;
@@ -70,7 +70,7 @@ class OutageTest {
     service.awaitThere("kafka");
   }
 
-  private void withoutPostgres(RunningService service, CutLine toPostgres) {
+  private void withoutPostgres(RunningService service, TcpProxy toPostgres) {
     store.publisher.open();
     var block = rollup.moveOn("without Postgres");
     toPostgres.cut();
@@ -83,7 +83,7 @@ class OutageTest {
   }
 
   /** The registry is known from before. */
-  private void withoutL1(RunningService service, CutLine toL1) {
+  private void withoutL1(RunningService service, TcpProxy toL1) {
     store.publisher.open();
     toL1.cut();
     service.awaitAway("l1");

@@ -8,11 +8,11 @@ import java.util.List;
 import java.util.Map;
 import network.superblock.api.network.HealthReport;
 import network.superblock.clients.execution.rpc.Hex;
+import network.superblock.embedded.TcpProxy;
 import network.superblock.ethereum.BlockNumber;
 import network.superblock.ethereum.abi.AbiWord;
 import network.superblock.ethereum.block.BlockRef;
 import network.superblock.sequencer.l1.TestSettlement;
-import network.superblock.testkit.CutLine;
 import network.superblock.testkit.RunningService;
 import network.superblock.testkit.TestNetwork;
 import org.junit.jupiter.api.AutoClose;
@@ -28,7 +28,7 @@ class SettledTagsTest {
   @AutoClose private final TestNetwork network = TestNetwork.start();
   private final TestRollup rollup = network.closing(TestRollup.onAnvil(71_151, network.clock()));
   private final TestSettlement l1 = network.closing(new TestSettlement(rollup.chain()));
-  private final CutLine line = network.lineTo(l1.chain().url().getPort());
+  private final TcpProxy line = network.lineTo(l1.chain().url().getPort());
   private RunningSequencer sequencer;
 
   @BeforeEach

@@ -6,8 +6,8 @@ import static org.awaitility.Awaitility.await;
 
 import java.time.Duration;
 import java.util.List;
+import network.superblock.embedded.TcpProxy;
 import network.superblock.messages.Topic;
-import network.superblock.testkit.CutLine;
 import network.superblock.testkit.RecordedMetrics;
 import network.superblock.testkit.TestL1;
 import network.superblock.testkit.TestNetwork;
@@ -55,8 +55,8 @@ class OutageTest {
   }
 
   /** A replica that expects another chain says so, and leaves the healthy log alone. */
-  private static void onTheWrongL1(TestNetwork network, TestL1 l1, CutLine toL1, CapturedOutput log)
-      throws Exception {
+  private static void onTheWrongL1(
+      TestNetwork network, TestL1 l1, TcpProxy toL1, CapturedOutput log) throws Exception {
     var sentence = "the L1 node runs chain 1, not 5: check superblock.l1.url";
     var records = network.raw().read(Topic.SLOT.topicName()).size();
     var before = log.getOut().length();
@@ -75,7 +75,7 @@ class OutageTest {
   }
 
   /** Slots open for those who took part when L1 was last seen. */
-  private static void withoutL1(Replica replica, Participants participants, CutLine toL1) {
+  private static void withoutL1(Replica replica, Participants participants, TcpProxy toL1) {
     toL1.cut();
     replica.http.awaitAway("l1");
     replica.http.awaitReady();
@@ -112,7 +112,7 @@ class OutageTest {
             .toList());
   }
 
-  private static Replica start(TestNetwork network, TestL1 l1, CutLine line, long chainId) {
+  private static Replica start(TestNetwork network, TestL1 l1, TcpProxy line, long chainId) {
     return new Replica(
         network,
         Replica.prepareForL1(network, "one")

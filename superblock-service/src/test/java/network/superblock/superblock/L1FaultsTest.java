@@ -14,10 +14,10 @@ import java.util.Map;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.Stream;
 import network.superblock.api.superblock.SettlementReport.PublishingState;
+import network.superblock.embedded.TcpProxy;
 import network.superblock.embedded.ethereum.EthereumNode;
 import network.superblock.embedded.ethereum.NodeOptions;
 import network.superblock.superblock.l1.TestL1;
-import network.superblock.testkit.CutLine;
 import network.superblock.testkit.LaggingBalancer;
 import network.superblock.testkit.TestSigner;
 import org.junit.jupiter.api.AfterEach;
@@ -98,7 +98,7 @@ class L1FaultsTest {
   void leavesOutEndpointsThatLagOrFailOrRunAnotherChain() throws Exception {
     try (var lagging = new LaggingBalancer(l1.node().rpc(), TestL1.CHAIN.value());
         var otherChain = EthereumNode.start(NodeOptions.l2(5));
-        var line = new CutLine(l1.node().port().number())) {
+        var line = TcpProxy.cutOffFrom(l1.node().port().number())) {
       lagging.lagFor(_ -> true);
       line.mend();
       l1.mine(3);
@@ -188,7 +188,7 @@ class L1FaultsTest {
   @Test
   @Tag("acceptance")
   void logsOneWarningAndOneAllClearForAnOutage(CapturedOutput log) throws InterruptedException {
-    try (var line = new CutLine(l1.node().port().number())) {
+    try (var line = TcpProxy.cutOffFrom(l1.node().port().number())) {
       line.mend();
       restart(
           Map.of(
@@ -229,7 +229,7 @@ class L1FaultsTest {
 
   @Test
   void saysThatL1IsAwayAndKeepsStoringSlots() {
-    try (var line = new CutLine(l1.node().port().number())) {
+    try (var line = TcpProxy.cutOffFrom(l1.node().port().number())) {
       line.mend();
       restart(Map.of("superblock.l1.url", "http://127.0.0.1:" + line.port()));
 

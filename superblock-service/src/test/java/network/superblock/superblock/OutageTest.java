@@ -7,12 +7,12 @@ import static network.superblock.testkit.ProblemAssertions.assertUnavailable;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.util.List;
+import network.superblock.embedded.TcpProxy;
 import network.superblock.protocol.message.ProtocolMessage;
 import network.superblock.protocol.message.SuperblockStatus;
 import network.superblock.protocol.message.SuperblockStatus.Finalized;
 import network.superblock.protocol.message.SuperblockStatus.Included;
 import network.superblock.protocol.message.SuperblockStatus.Sent;
-import network.superblock.testkit.CutLine;
 import network.superblock.testkit.PostgresAdmin;
 import network.superblock.testkit.ServiceBuilder;
 import network.superblock.testkit.SharedPostgres;
@@ -104,7 +104,7 @@ class OutageTest {
     service.awaitThere("kafka");
   }
 
-  private static void withoutPostgres(PublishingFixture fixture, CutLine toPostgres) {
+  private static void withoutPostgres(PublishingFixture fixture, TcpProxy toPostgres) {
     var service = fixture.service();
     toPostgres.cut();
     service.awaitAway("postgres");
@@ -117,7 +117,7 @@ class OutageTest {
     mineUntilFinal(fixture, 2);
   }
 
-  private static void withoutL1(PublishingFixture fixture, CutLine toL1) {
+  private static void withoutL1(PublishingFixture fixture, TcpProxy toL1) {
     var service = fixture.service();
     toL1.cut();
     service.awaitAway("l1");

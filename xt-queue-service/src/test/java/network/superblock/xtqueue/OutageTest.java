@@ -16,6 +16,7 @@ import java.util.List;
 import java.util.stream.Stream;
 import network.superblock.api.xt.XtSubmission;
 import network.superblock.contracts.RegisteredRollup;
+import network.superblock.embedded.TcpProxy;
 import network.superblock.ethereum.ChainId;
 import network.superblock.messages.Role;
 import network.superblock.messages.Sender;
@@ -23,7 +24,6 @@ import network.superblock.protocol.RollupKind;
 import network.superblock.protocol.Slot;
 import network.superblock.protocol.XtId;
 import network.superblock.protocol.queue.XtTraffic;
-import network.superblock.testkit.CutLine;
 import network.superblock.testkit.ManualPublisher;
 import network.superblock.testkit.ProblemAssertions;
 import network.superblock.testkit.RunningService;
@@ -125,7 +125,7 @@ class OutageTest {
   }
 
   /** Nothing is taken that is not durable. */
-  private static XtId withoutPostgres(RunningService service, CutLine toPostgres) {
+  private static XtId withoutPostgres(RunningService service, TcpProxy toPostgres) {
     var before = taken(service, 63);
     toPostgres.cut();
     service.awaitAway("postgres");
@@ -140,7 +140,7 @@ class OutageTest {
   }
 
   /** Who takes part is known from before. */
-  private static void withoutL1(RunningService service, CutLine toL1) {
+  private static void withoutL1(RunningService service, TcpProxy toL1) {
     toL1.cut();
     service.awaitAway("l1");
     service.awaitReady();

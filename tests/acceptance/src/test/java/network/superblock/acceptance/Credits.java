@@ -44,7 +44,7 @@ public final class Credits {
   }
 
   private static Connection connect(TestDevnet network) throws SQLException {
-    var database = network.devnet().infrastructure().database();
+    var database = network.devnet().infrastructure().stores().database();
     return DriverManager.getConnection(database.jdbcUrl(), database.user(), database.password());
   }
 }

@@ -5,6 +5,7 @@ import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.function.Consumer;
+import network.superblock.embedded.TcpProxy;
 import network.superblock.embedded.postgres.PostgresDatabase;
 import network.superblock.messages.envelope.KeyRing;
 import network.superblock.service.lifecycle.ServiceApplication;
@@ -67,7 +68,7 @@ public final class ServiceBuilder {
   }
 
   /** Connects the service to the network's database through a line to that database's port. */
-  public ServiceBuilder withDatabase(CutLine line) {
+  public ServiceBuilder withDatabase(TcpProxy line) {
     var url = "postgresql://127.0.0.1:" + line.port() + "/" + network.database().name();
     return withDatabase().set("superblock.postgres.url", url);
   }
@@ -80,7 +81,7 @@ public final class ServiceBuilder {
   }
 
   /** Has the service reach the registry through a line to L1's port. */
-  public ServiceBuilder withL1(TestL1 l1, CutLine line) {
+  public ServiceBuilder withL1(TestL1 l1, TcpProxy line) {
     return withL1(l1).set(L1_URL, "http://127.0.0.1:" + line.port());
   }
 

@@ -17,6 +17,7 @@ import java.util.concurrent.ConcurrentHashMap;
 import network.superblock.contracts.PublisherKey;
 import network.superblock.contracts.PublisherRole;
 import network.superblock.contracts.RegisteredRollup;
+import network.superblock.embedded.TcpProxy;
 import network.superblock.embedded.postgres.PostgresDatabase;
 import network.superblock.ethereum.Address;
 import network.superblock.ethereum.ChainId;
@@ -314,8 +315,8 @@ public final class TestNetwork implements AutoCloseable {
   // Faults
 
   /** Opens a line to a server on loopback, such as Postgres or L1. It is cut at first. */
-  public CutLine lineTo(int port) {
-    return closing(new CutLine(port));
+  public TcpProxy lineTo(int port) {
+    return closing(TcpProxy.cutOffFrom(port));
   }
 
   /** Stops the broker of {@link #startWithOwnBroker}. A line cannot do that, as clients skip it. */

@@ -10,10 +10,10 @@ import java.util.Optional;
 import java.util.stream.Stream;
 import network.superblock.devnet.infrastructure.Chains;
 import network.superblock.devnet.infrastructure.ShutdownSequence;
-import network.superblock.devnet.infrastructure.TcpProxy;
 import network.superblock.devnet.service.ServiceSpec;
 import network.superblock.embedded.Port;
 import network.superblock.embedded.StartFailedException;
+import network.superblock.embedded.TcpProxy;
 import network.superblock.embedded.opstack.OpChain;
 import network.superblock.embedded.opstack.OpCluster;
 

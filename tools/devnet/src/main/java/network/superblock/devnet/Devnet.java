@@ -48,7 +48,6 @@ public final class Devnet implements AutoCloseable {
     }
     this.facts = loadOrCreate(options);
     var ports = new Ports(options.listening.port(), options.listening.freePorts());
-    this.endpoints = Endpoints.of(ports, facts.rollups());
     ServiceProcess.killOrphans(options.data);
     ports.requireFreeForServices(facts.rollups());
 
@@ -61,10 +60,15 @@ public final class Devnet implements AutoCloseable {
             l1(options, facts),
             options.l1Confs,
             options.distance,
+            options.stores,
             shutdown);
+    this.endpoints = Endpoints.of(infrastructure.stores().kafka(), ports, facts.rollups());
     this.plan = new ServicePlan(options, facts, ports, infrastructure);
-    this.services = new ServiceRunner(host(options, progress), shutdown, progress);
-    infrastructure.kafkaFailed().thenAccept(services::fail);
+    this.services =
+        new ServiceRunner(options.hostChange.apply(host(options, progress)), shutdown, progress);
+    if (options.stores.isEmpty()) {
+      infrastructure.ownStores().kafkaFailed().thenAccept(services::fail);
+    }
     shutdown.add("demo signer", new DemoSigner(ports.of(Use.DEMO_SIGNER), endpoints.sequencers()));
     this.conducted =
         options.underConductor

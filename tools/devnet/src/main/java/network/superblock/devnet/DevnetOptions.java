@@ -5,7 +5,10 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.UnaryOperator;
+import network.superblock.devnet.infrastructure.StoreAddresses;
 import network.superblock.devnet.network.RollupClient;
+import network.superblock.devnet.service.ServiceHost;
 import network.superblock.embedded.Port;
 
 /**
@@ -45,6 +48,8 @@ public final class DevnetOptions {
   Duration distance = Duration.ZERO;
   ListenAddress listening = ListenAddress.FIXED;
   Hosting hosting = Hosting.ONE_JVM;
+  Optional<StoreAddresses> stores = Optional.empty();
+  UnaryOperator<ServiceHost> hostChange = UnaryOperator.identity();
   boolean underConductor;
   Optional<URI> traces = Optional.empty();
 
@@ -119,6 +124,18 @@ public final class DevnetOptions {
 
   public DevnetOptions in(Hosting value) {
     hosting = value;
+    return this;
+  }
+
+  /** Runs the network on stores that the caller has started. */
+  public DevnetOptions stores(StoreAddresses value) {
+    stores = Optional.of(value);
+    return this;
+  }
+
+  /** Wraps or replaces what starts the services, for example to change their settings. */
+  public DevnetOptions changeHost(UnaryOperator<ServiceHost> value) {
+    hostChange = value;
     return this;
   }
 

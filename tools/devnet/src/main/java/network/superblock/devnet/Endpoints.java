@@ -31,9 +31,9 @@ public record Endpoints(
     SortedMap<ChainId, URI> sequencers,
     SortedMap<ChainId, URI> gateways) {
 
-  static Endpoints of(Ports ports, List<Rollup> rollups) {
+  static Endpoints of(String kafka, Ports ports, List<Rollup> rollups) {
     return new Endpoints(
-        ports.of(Use.KAFKA).address(),
+        kafka,
         ports.of(Use.L1).http(),
         byChain(ports, Use.NODE, rollups),
         ports.of(Use.SLOT_SERVICE).http(),

@@ -190,7 +190,7 @@ public final class ServicePlan {
             ? behindOpNode(service, rollup)
             : service.with("superblock.sequencer.block-time", options.blockTime);
     return withEngine(service, "superblock.sequencer", node.builder())
-        .with("spring.kafka.bootstrap-servers", infrastructure.kafkaOfRollups())
+        .with("spring.kafka.bootstrap-servers", infrastructure.stores().kafkaOfRollups())
         .with("superblock.sequencer.node", node.node().rpc())
         .with("superblock.sequencer.publisher", ports.of(Use.CONSOLE).http())
         .with("superblock.sequencer.mailbox", ChainSetup.ON_ROLLUPS.mailbox())
@@ -220,7 +220,7 @@ public final class ServicePlan {
   }
 
   private ServiceSpec withPostgres(ServiceSpec service) {
-    var database = infrastructure.database();
+    var database = infrastructure.stores().database();
     return service
         .with("superblock.postgres.url", database.url())
         .with("superblock.postgres.username", database.user())
@@ -244,7 +244,7 @@ public final class ServicePlan {
         .orElse(open)
         .with("superblock.identity.sender", sender)
         .with("superblock.identity.key", key.privateKey())
-        .with("spring.kafka.bootstrap-servers", ports.of(Use.KAFKA).address())
+        .with("spring.kafka.bootstrap-servers", infrastructure.stores().kafka())
         .with("superblock.network.id", facts.id())
         .with("superblock.network.genesis", facts.genesis())
         .with("superblock.network.genesis-hash", facts.genesisHash())

@@ -28,6 +28,7 @@ import network.superblock.clients.jsonrpc.TestNodes;
 import network.superblock.contracts.PublisherKey;
 import network.superblock.contracts.PublisherRole;
 import network.superblock.contracts.RegistryContract;
+import network.superblock.embedded.TcpProxy;
 import network.superblock.embedded.ethereum.EthereumNode;
 import network.superblock.embedded.ethereum.NodeOptions;
 import network.superblock.ethereum.Address;
@@ -35,7 +36,6 @@ import network.superblock.ethereum.Hash32;
 import network.superblock.protocol.message.settlement.L1BlockRef;
 import network.superblock.service.clock.WallClock;
 import network.superblock.service.lifecycle.Failures;
-import network.superblock.testkit.CutLine;
 import network.superblock.testkit.RawHttp;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.AutoClose;
@@ -174,7 +174,7 @@ class HostedNodeTest {
 
   @Test
   void oneTimeoutEndsAllSilentConnections() {
-    try (var line = new CutLine(provider.getAddress().getPort())) {
+    try (var line = TcpProxy.cutOffFrom(provider.getAddress().getPort())) {
       line.mend();
       var l1 = client(URI.create("http://127.0.0.1:" + line.port()));
       var together = new Phaser(4);

@@ -10,12 +10,12 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Map;
 import network.superblock.embedded.Port;
+import network.superblock.embedded.TcpProxy;
 import network.superblock.embedded.postgres.EmbeddedPostgres;
 import network.superblock.embedded.postgres.PostgresOptions;
 import network.superblock.service.lifecycle.DependencyMonitor;
 import network.superblock.service.lifecycle.Outage;
 import network.superblock.service.lifecycle.ServiceApplication;
-import network.superblock.testkit.CutLine;
 import network.superblock.testkit.PostgresAdmin;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Tag;
@@ -40,7 +40,7 @@ class FailoverTest {
   private static final EmbeddedPostgres PRIMARY =
       EmbeddedPostgres.start(PostgresOptions.temporary());
 
-  @AutoClose private final CutLine line = new CutLine(PRIMARY.port().number());
+  @AutoClose private final TcpProxy line = TcpProxy.cutOffFrom(PRIMARY.port().number());
 
   FailoverTest() {
     line.mend();

@@ -201,8 +201,8 @@ class FirstAlertsTest {
               .awaitAway("l1", "kafka", "postgres");
           metrics.scrape(14);
         };
-    var infrastructure = devnet.infrastructure();
-    infrastructure.withoutPostgres(() -> infrastructure.withoutKafka(record));
+    var stores = devnet.infrastructure().ownStores();
+    stores.withoutPostgres(() -> stores.withoutKafka(record));
   }
 
   /** L1 stops making blocks by itself, so that the superblock cannot become final first. */

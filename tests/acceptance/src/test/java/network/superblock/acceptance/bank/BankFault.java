@@ -4,6 +4,7 @@ import static java.util.stream.Collectors.joining;
 
 import java.time.Duration;
 import java.util.List;
+import java.util.Optional;
 import java.util.stream.Stream;
 import network.superblock.ethereum.ChainId;
 
@@ -27,13 +28,25 @@ record BankFault(Moment moment, List<Strike> strikes) {
   enum Signal {
     TERM,
     KILL,
-    STOP
+    STOP,
+    /**
+     * The open connections of a link lose all data. This and the next ones are no signals of the
+     * system.
+     */
+    SILENCE,
+    /** Postgres's primary is fenced, and a standby is promoted. */
+    PROMOTE,
+    /** Kafka's brokers restart in turn. */
+    ROLL,
+    /** A service stops, and this checkout's version starts in its place. */
+    UPGRADE
   }
 
   /**
    * One signal for one process.
    *
-   * @param process one of {@link BankNetwork#processes}
+   * @param process one of {@link BankNetwork#processes}, or the target of one of {@link
+   *     BankNetwork#operations}
    * @param pause how long {@code STOP} lasts; zero for the other signals
    */
   record Strike(Signal signal, String process, Duration pause) {
@@ -54,7 +67,7 @@ record BankFault(Moment moment, List<Strike> strikes) {
     }
 
     boolean silencesPublisher() {
-      return process.equals("kafka") || process.equals("slot-service");
+      return process.contains("kafka") || process.equals("slot-service");
     }
 
     @Override
@@ -67,6 +80,15 @@ record BankFault(Moment moment, List<Strike> strikes) {
     var parts = text.strip().split(" ", 2);
     return new BankFault(
         Moment.valueOf(parts[0]), Stream.of(parts[1].split("\\+")).map(Strike::parse).toList());
+  }
+
+  /** Returns the promised end of the pause in xTs, if the fault is nothing but silence. */
+  Optional<Duration> longestPause() {
+    var seconds = strikes.stream().anyMatch(Strike::silencesPublisher) ? 60 : 30;
+    return Optional.of(Duration.ofSeconds(seconds))
+        .filter(_ ->
+            strikes.stream()
+                .allMatch(it -> it.signal() == Signal.SILENCE || it.signal() == Signal.PROMOTE));
   }
 
   boolean stops(ChainId rollup) {

@@ -12,8 +12,13 @@ import java.nio.file.StandardCopyOption;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
@@ -24,7 +29,6 @@ import java.util.function.IntFunction;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 import network.superblock.acceptance.Await;
-import network.superblock.acceptance.KafkaProcess;
 import network.superblock.acceptance.TestDevnet;
 import network.superblock.acceptance.bank.BankFault.Signal;
 import network.superblock.acceptance.bank.BankFault.Strike;
@@ -37,12 +41,15 @@ import network.superblock.devnet.setup.Accounts;
 import network.superblock.devnet.setup.ChainSetup;
 import network.superblock.embedded.ServerProcess;
 import network.superblock.embedded.SupervisedProcess;
+import network.superblock.embedded.TcpProxy;
 import network.superblock.embedded.ethereum.Geth;
 import network.superblock.embedded.opstack.OpCluster;
 import network.superblock.embedded.opstack.OpPrograms;
 import network.superblock.embedded.postgres.EmbeddedPostgres;
+import network.superblock.embedded.postgres.PostgresCluster;
 import network.superblock.ethereum.ChainId;
 import network.superblock.market.MarketNetwork;
+import network.superblock.messages.Topic;
 
 /**
  * Runs each part of a network as a process, and sends signals to them. A supervisor starts again
@@ -55,13 +62,23 @@ final class BankNetwork extends TestDevnet {
     GETH,
     OP_STACK,
     /** Both rollups run on the OP Stack, and A has three members under op-conductor. */
-    CONDUCTOR
+    CONDUCTOR,
+    /** Both rollups run on the OP Stack, and the network on {@link ReplicatedStores}. */
+    REPLICATED
   }
 
   private final Path data;
   private final SortedMap<String, Supplier<ProcessHandle>> processes = new TreeMap<>();
   private final List<SupervisedProcess> programs = new ArrayList<>();
   private final SortedMap<ChainId, List<URI>> clients = new TreeMap<>();
+
+  private final SortedMap<String, String> labels = new TreeMap<>();
+  private final Map<Strike, Runnable> operations = new LinkedHashMap<>();
+
+  /** These processes have no supervisor. */
+  private final Map<String, Runnable> restarts = new HashMap<>();
+
+  private Optional<ReplicatedStores> replicated = Optional.empty();
 
   /** The member that led when the network was last seen whole. */
   private int leader;
@@ -76,12 +93,10 @@ final class BankNetwork extends TestDevnet {
             "superblock-service",
             "relayer-service",
             "console")
-        .forEach(label -> processes.put(label, () -> service(label)));
-    processes.put(
-        POSTGRES, () -> EmbeddedPostgres.processIn(data.resolve(POSTGRES)).orElseThrow().handle());
+        .forEach(label -> addService(label, label));
     for (var node : devnet().chains().rollups()) {
       var chain = node.rollup().chain();
-      processes.put("gateway-" + letterOf(chain), () -> service("p2p-gateway-" + chain));
+      addService("gateway-" + letterOf(chain), "p2p-gateway-" + chain);
       add("verifier-" + letterOf(chain), node.verifier().orElseThrow().node());
       devnet()
           .conducted()
@@ -95,28 +110,92 @@ final class BankNetwork extends TestDevnet {
     assumeTrue(
         setup == Setup.GETH ? Geth.isInstalled() : OpPrograms.ofThisProcess().areInstalled(),
         "see CONTRIBUTING.md for geth and the OP Stack");
-    var options =
-        switch (setup) {
-          case GETH -> options(data).client(RollupClient.GETH);
-          case OP_STACK -> options(data).client(RollupClient.OP_STACK);
-          case CONDUCTOR -> options(data).client(RollupClient.OP_STACK).underConductor();
-        };
-    try (var network = new BankNetwork(options.in(Hosting.PROCESSES_WITH_FAILPOINTS), data)) {
-      KafkaProcess.during(
-          network.devnet(),
-          data,
-          kafka -> {
-            network.add("kafka", kafka);
-            test.accept(network);
-          });
+    var options = options(data).in(Hosting.PROCESSES_WITH_FAILPOINTS).client(RollupClient.OP_STACK);
+    switch (setup) {
+      case GETH -> onOwnStores(options.client(RollupClient.GETH), data, test);
+      case OP_STACK -> onOwnStores(options, data, test);
+      case CONDUCTOR -> onOwnStores(options.underConductor(), data, test);
+      case REPLICATED -> {
+        try (var stores = new ReplicatedStores(data);
+            var network = new BankNetwork(stores.carry(options), data)) {
+          network.addReplicated(stores);
+          test.accept(network);
+        }
+      }
     }
+  }
+
+  /**
+   * Runs a test on services that another checkout has built. The network's operations upgrade them.
+   */
+  static void runFrom(Path checkout, Path data, Consumer<BankNetwork> test) {
+    var started = new HashSet<String>();
+    var options =
+        options(data)
+            .in(Hosting.PROCESSES_WITH_FAILPOINTS)
+            .client(RollupClient.OP_STACK, RollupClient.GETH)
+            .changeHost(host ->
+                (service, ended) ->
+                    host.start(
+                        started.add(service.label()) ? service.builtIn(checkout) : service, ended));
+    onOwnStores(
+        options,
+        data,
+        network -> {
+          network.labels.forEach((name, label) ->
+              network.operations.put(
+                  Strike.parse("UPGRADE " + name),
+                  () -> {
+                    network.devnet().stop(label);
+                    network.devnet().restart(label);
+                  }));
+          test.accept(network);
+        });
+  }
+
+  private static void onOwnStores(DevnetOptions options, Path data, Consumer<BankNetwork> test) {
+    try (var network = new BankNetwork(options, data)) {
+      var stores = network.devnet().infrastructure().ownStores();
+      network.processes.put(
+          POSTGRES,
+          () -> EmbeddedPostgres.processIn(data.resolve(POSTGRES)).orElseThrow().handle());
+      network.restarts.put(POSTGRES, () -> stores.withoutPostgres(() -> {}));
+      stores.withKafkaProcess(kafka -> {
+        network.add("kafka", kafka);
+        test.accept(network);
+      });
+    }
+  }
+
+  /** {@code kafka} is the broker that leads the slot topic, and {@code postgres} is the primary. */
+  private void addReplicated(ReplicatedStores stores) {
+    replicated = Optional.of(stores);
+    var topic = Topic.SLOT.topicName();
+    processes.put("kafka", () -> stores.kafka().leaderFirst(topic).getFirst().handle());
+    processes.put("follower-kafka", () -> stores.kafka().leaderFirst(topic).getLast().handle());
+    Map.of(POSTGRES, PostgresCluster.PRIMARY, "standby", PostgresCluster.PRIMARY + 1)
+        .forEach((name, server) -> {
+          processes.put(name, () -> stores.postgres().process(server));
+          restarts.put(name, () -> stores.postgres().restart(server));
+        });
+    operations.put(Strike.parse("ROLL kafka"), stores.kafka()::roll);
+    operations.put(Strike.parse("PROMOTE postgres"), stores.postgres()::failOver);
+    stores
+        .links()
+        .forEach((name, link) ->
+            operations.put(Strike.parse("SILENCE " + name), () -> link.forEach(TcpProxy::silence)));
+  }
+
+  private void addService(String name, String label) {
+    labels.put(name, label);
+    processes.put(name, () -> service(label));
   }
 
   private void addSingle(Chains.RollupNode node) {
     var chain = node.rollup().chain();
     var letter = letterOf(chain);
     clients.put(chain, List.of(node.node().rpc()));
-    processes.put("sequencer-" + letter, () -> service("sequencer-" + chain));
+    addService("sequencer-" + letter, "sequencer-" + chain);
     add("client-" + letter, node.node());
     devnet()
         .chains()
@@ -169,6 +248,11 @@ final class BankNetwork extends TestDevnet {
     return List.copyOf(processes.keySet());
   }
 
+  /** Lists the strikes that this network offers beside signals. */
+  List<Strike> operations() {
+    return List.copyOf(operations.keySet());
+  }
+
   /** Returns the own JSON-RPC of each of a rollup's execution clients. */
   List<URI> clientsOf(ChainId rollup) {
     return Objects.requireNonNull(clients.get(rollup));
@@ -186,6 +270,10 @@ final class BankNetwork extends TestDevnet {
 
   /** Checks the processes that {@code doctor} does not see. */
   void assertProgramsAnswer() {
+    replicated.ifPresent(stores -> {
+      assertThat(stores.kafka().isInSync()).as("all brokers are in sync").isTrue();
+      assertThat(stores.postgres().isInSync()).as("both standbys follow").isTrue();
+    });
     assertThat(programs)
         .filteredOn(it -> !it.answers())
         .map(SupervisedProcess::rpc)
@@ -229,12 +317,24 @@ final class BankNetwork extends TestDevnet {
 
   /** Sends the signals now. Returns when each process has ended, or runs on after its pause. */
   Incident strike(BankFault fault) {
+    // After the first signal Kafka may no longer say which broker leads.
+    var targets = new HashMap<Strike, ProcessHandle>();
+    fault.strikes().stream()
+        .filter(it -> !operations.containsKey(it))
+        .forEach(it ->
+            targets.put(
+                it, Objects.requireNonNull(processes.get(it.process()), it.process()).get()));
     var began = Instant.now();
     var silences = new ArrayList<CompletableFuture<Instant>>();
     var ends = new ArrayList<CompletableFuture<Instant>>();
     try (var threads = Executors.newCachedThreadPool()) {
       for (var strike : fault.strikes()) {
-        var main = Objects.requireNonNull(processes.get(strike.process()), strike.process()).get();
+        var main = targets.get(strike);
+        if (main == null) {
+          var operation = Objects.requireNonNull(operations.get(strike), strike.toString());
+          ends.add(CompletableFuture.runAsync(operation, threads).thenApply(_ -> Instant.now()));
+          continue;
+        }
         // Postgres has a child for each connection.
         var family =
             Stream.concat(Stream.of(main), main.children()).map(ServerProcess::new).toList();
@@ -264,10 +364,7 @@ final class BankNetwork extends TestDevnet {
       family.forEach(it -> it.signal("CONT"));
     } else {
       family.forEach(ServerProcess::awaitEnd);
-      // The devnet supervises all the others.
-      if (strike.process().equals(POSTGRES)) {
-        devnet().infrastructure().withoutPostgres(() -> {});
-      }
+      restarts.getOrDefault(strike.process(), () -> {}).run();
     }
     return Instant.now();
   }

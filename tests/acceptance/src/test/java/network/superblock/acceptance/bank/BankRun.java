@@ -143,6 +143,10 @@ final class BankRun implements AutoCloseable {
         seconds(commits.longestGapSince(began)),
         seconds(Duration.between(began, Instant.now())),
         excused.size() - brokenBefore);
+    fault
+        .longestPause()
+        .ifPresent(limit ->
+            assertThat(commits.longestGapSince(began)).as("the pause in xTs").isLessThan(limit));
     Map.of(A, gapOnA, B, gapOnB)
         .forEach((rollup, gap) -> {
           if (!fault.stops(rollup)) {

@@ -13,8 +13,8 @@ import network.superblock.acceptance.bank.BankFault.Signal;
 import network.superblock.acceptance.bank.BankFault.Strike;
 
 /**
- * Draws faults from a seed. Each process has its turn before any has a second one. Half of the
- * faults also strike a second process, one that votes and blocks depend on.
+ * Draws faults from a seed. Each process and each operation has its turn before any has a second
+ * one. Half of the faults also strike a second process, one that votes and blocks depend on.
  */
 final class BankSchedule {
   /** It outlasts two slots, op-node's patience with a call, and op-conductor's with a leader. */
@@ -22,19 +22,22 @@ final class BankSchedule {
 
   private final Random random;
   private final List<String> processes;
-  private final List<String> waiting = new ArrayList<>();
+  private final List<Strike> operations;
+  private final List<Strike> waiting = new ArrayList<>();
 
-  BankSchedule(long seed, List<String> processes) {
+  BankSchedule(long seed, List<String> processes, List<Strike> operations) {
+    this.operations = operations;
     this.random = new Random(seed);
     this.processes = processes;
   }
 
   BankFault next() {
     if (waiting.isEmpty()) {
-      waiting.addAll(processes);
+      processes.forEach(it -> waiting.add(strike(it)));
+      waiting.addAll(operations);
       Collections.shuffle(waiting, random);
     }
-    var first = strike(waiting.removeLast());
+    var first = waiting.removeLast();
     var second =
         oneOf(
             processes.stream()
@@ -48,7 +51,7 @@ final class BankSchedule {
   }
 
   private Strike strike(String process) {
-    var signal = oneOf(List.of(Signal.values()));
+    var signal = oneOf(List.of(Signal.TERM, Signal.KILL, Signal.STOP));
     var seconds = signal == Signal.STOP ? 1 + random.nextInt(LONGEST_PAUSE_SECONDS) : 0;
     return new Strike(signal, process, Duration.ofSeconds(seconds));
   }

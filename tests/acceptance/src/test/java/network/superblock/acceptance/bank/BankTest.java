@@ -58,7 +58,7 @@ class BankTest {
         data,
         network -> {
           var end = Instant.now().plus(length);
-          var schedule = new BankSchedule(seed, network.processes());
+          var schedule = new BankSchedule(seed, network.processes(), network.operations());
           return Stream.concat(
               parse(System.getProperty("faults", "")),
               Stream.generate(schedule::next).takeWhile(_ -> Instant.now().isBefore(end)));
@@ -72,15 +72,15 @@ class BankTest {
   private static void run(
       Setup setup, long seed, Path data, Function<BankNetwork, Stream<BankFault>> faults) {
     System.out.printf("The bank test runs with -Dsetup=%s -Dseed=%d in %s%n", setup, seed, data);
-    BankNetwork.run(
-        setup,
-        data,
-        network -> {
-          try (var run = new BankRun(network, seed)) {
-            run.open();
-            faults.apply(network).forEachOrdered(run::survive);
-            run.closeBooks();
-          }
-        });
+    BankNetwork.run(setup, data, network -> trade(network, seed, faults));
+  }
+
+  private static void trade(
+      BankNetwork network, long seed, Function<BankNetwork, Stream<BankFault>> faults) {
+    try (var run = new BankRun(network, seed)) {
+      run.open();
+      faults.apply(network).forEachOrdered(run::survive);
+      run.closeBooks();
+    }
   }
 }

@@ -35,6 +35,7 @@ record Incident(BankFault fault, Instant began, Instant silentAt) {
         && committedAt.isAfter(began.minus(IN_FLIGHT))
         && fault.strikes().stream()
             .filter(Strike::silencesPublisher)
+            .filter(it -> it.signal() != Signal.ROLL && it.signal() != Signal.UPGRADE)
             .anyMatch(it -> it.signal() != Signal.STOP || it.pause().compareTo(enough) >= 0);
   }
 }

@@ -88,7 +88,11 @@ class LostRecordsTest {
 
   /** Loses the records of a committed xT, and returns the rollups' heads before the loss. */
   private Map<NodeClient, BlockRef> loseRecords(Path old, Duration outage) {
-    network.devnet().infrastructure().withoutKafka(() -> copy(network.slotTopic(), old));
+    network
+        .devnet()
+        .infrastructure()
+        .ownStores()
+        .withoutKafka(() -> copy(network.slotTopic(), old));
     network.commitAnXt();
     var heads = heads();
     // Nothing restores a record that Kafka loses before it is copied, so the publisher writes none.
@@ -102,6 +106,7 @@ class LostRecordsTest {
       network
           .devnet()
           .infrastructure()
+          .ownStores()
           .withoutKafka(() -> {
             network.signal("CONT", publisher);
             DataDirectory.delete(network.slotTopic());

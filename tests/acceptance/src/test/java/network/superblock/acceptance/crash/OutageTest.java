@@ -14,7 +14,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
 import network.superblock.acceptance.BlockCount;
-import network.superblock.acceptance.KafkaProcess;
 import network.superblock.acceptance.TestDevnet;
 import network.superblock.acceptance.WholeNetwork;
 import network.superblock.protocol.message.XtRequest;
@@ -138,10 +137,11 @@ class OutageTest {
   }
 
   private void pauseKafka(Duration length) {
-    KafkaProcess.during(
-        network.devnet(),
-        network.data(),
-        kafka -> {
+    network
+        .devnet()
+        .infrastructure()
+        .ownStores()
+        .withKafkaProcess(kafka -> {
           commitsWithin(TestDevnet.LIMIT);
           xts.add(network.submitPingPong());
           pause(length, List.of(kafka.handle()));
@@ -149,10 +149,11 @@ class OutageTest {
   }
 
   private void killKafka(Duration length) {
-    KafkaProcess.during(
-        network.devnet(),
-        network.data(),
-        kafka -> {
+    network
+        .devnet()
+        .infrastructure()
+        .ownStores()
+        .withKafkaProcess(kafka -> {
           commitsWithin(TestDevnet.LIMIT);
           xts.add(network.submitPingPong());
           kafka.kill();
@@ -170,7 +171,7 @@ class OutageTest {
   private void killPostgres(Duration length) {
     xts.add(network.submitPingPong());
     stopPostgres().forEach(ProcessHandle::destroyForcibly);
-    network.devnet().infrastructure().withoutPostgres(() -> waitOut(length));
+    network.devnet().infrastructure().ownStores().withoutPostgres(() -> waitOut(length));
     commitsWithin(TO_GO_ON);
   }
 

@@ -71,6 +71,7 @@ class OpFaultsTest extends OnOpDevnet {
     network
         .devnet()
         .infrastructure()
+        .ownStores()
         .withoutDecisions(() -> {
           network.submit(xt);
           network.waitFor(xt.id(), COMMITTED);
@@ -134,6 +135,7 @@ class OpFaultsTest extends OnOpDevnet {
     network
         .devnet()
         .infrastructure()
+        .ownStores()
         .withoutDecisions(() -> {
           network.waitFor(network.submit(xt), ABORTED);
           network.candidateOfA(xt);
@@ -238,6 +240,7 @@ class OpFaultsTest extends OnOpDevnet {
     network
         .devnet()
         .infrastructure()
+        .ownStores()
         .withoutKafka(() -> {
           sleep(Duration.ofSeconds(140));
           HostileInput.TRANSFERS.fillMempool(entrancesOfA(keys));

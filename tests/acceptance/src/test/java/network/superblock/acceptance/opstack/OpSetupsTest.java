@@ -175,6 +175,7 @@ class OpSetupsTest {
     // The first leader never learns the decision on its vote.
     devnet
         .infrastructure()
+        .ownStores()
         .withoutDecisions(() -> {
           network.waitFor(submit().id(), COMMITTED);
           cluster.transferLead(all.get(0), all.get(1));

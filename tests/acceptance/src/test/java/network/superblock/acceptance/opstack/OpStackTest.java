@@ -189,6 +189,7 @@ class OpStackTest extends OnOpDevnet {
           network
               .devnet()
               .infrastructure()
+              .ownStores()
               .withoutDecisions(() -> {
                 network.waitFor(submitGreedily(xt).id(), COMMITTED);
                 sequencerOfA.pauseAt(point);
@@ -265,6 +266,7 @@ class OpStackTest extends OnOpDevnet {
     network
         .devnet()
         .infrastructure()
+        .ownStores()
         .withoutDecisions(() -> {
           if (commits) {
             submit(xt);

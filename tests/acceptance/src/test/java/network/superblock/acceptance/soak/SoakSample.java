@@ -38,7 +38,7 @@ record SoakSample(double resident, double besides, double heap, double database,
   }
 
   private static double database(Devnet devnet) throws SQLException {
-    var database = devnet.infrastructure().database();
+    var database = devnet.infrastructure().stores().database();
     try (var connection =
             DriverManager.getConnection(database.jdbcUrl(), database.user(), database.password());
         var statement = connection.createStatement();

@@ -81,7 +81,8 @@ public final class ServiceProcess implements ServiceHost.StartedService {
         command.add("-D" + Failpoints.TEST_ONLY + "=true");
         command.add("-D" + Failpoints.DIRECTORY + "=" + directory);
       }
-      command.addAll(List.of("-jar", UnpackedJar.of(service.program()).toString()));
+      command.addAll(
+          List.of("-jar", UnpackedJar.of(service.program(), service.checkout()).toString()));
       builder.environment().putAll(environment);
       // The settings hold keys, and every user of the machine can read a command line.
       var settings = JsonMapper.shared().writeValueAsString(service.settings());

@@ -18,8 +18,8 @@ final class UnpackedJar {
   private UnpackedJar() {}
 
   /** Returns the jar to start. Each build is unpacked once. */
-  static Path of(Program program) throws IOException {
-    var jar = find(program);
+  static Path of(Program program, Path checkout) throws IOException {
+    var jar = find(program, checkout);
     var directory =
         jar.resolveSibling("unpacked-%08x-%x".formatted(checksum(jar), Files.size(jar)));
     if (!Files.isDirectory(directory)) {
@@ -55,9 +55,9 @@ final class UnpackedJar {
     }
   }
 
-  /** Searches upwards from the working directory. */
-  private static Path find(Program program) throws IOException {
-    for (var above = Path.of("").toAbsolutePath(); above != null; above = above.getParent()) {
+  /** Searches upwards from a folder of the checkout. */
+  private static Path find(Program program, Path checkout) throws IOException {
+    for (var above = checkout.toAbsolutePath(); above != null; above = above.getParent()) {
       var target = above.resolve(program.programName(), "target");
       var notes = target.resolve("maven-archiver", "pom.properties");
       if (!Files.exists(notes)) {

@@ -6,6 +6,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
+import java.util.Optional;
 import java.util.Random;
 import network.superblock.contracts.L1Deployment;
 import network.superblock.contracts.MailboxContract;
@@ -40,14 +41,28 @@ class InfrastructureTest {
     try (var closing = new ShutdownSequence()) {
       var parts =
           new Infrastructure(
-              data, facts, new Ports(Port.FREE, true), L1, 0, Duration.ZERO, closing);
+              data,
+              facts,
+              new Ports(Port.FREE, true),
+              L1,
+              0,
+              Duration.ZERO,
+              Optional.empty(),
+              closing);
       genesis = genesisOf(parts);
       assertIsSetUp(parts, facts);
     }
     try (var closing = new ShutdownSequence()) {
       var parts =
           new Infrastructure(
-              data, facts, new Ports(Port.FREE, true), L1, 0, Duration.ZERO, closing);
+              data,
+              facts,
+              new Ports(Port.FREE, true),
+              L1,
+              0,
+              Duration.ZERO,
+              Optional.empty(),
+              closing);
       assertThat(genesisOf(parts)).isEqualTo(genesis);
       assertIsSetUp(parts, facts);
     }

@@ -30,6 +30,9 @@ import org.apache.kafka.common.utils.Time;
  */
 public final class EmbeddedKafka implements AutoCloseable {
 
+  /** Brokers that form a cluster get the same value for this setting. */
+  static final String CLUSTER_ID = "cluster.id";
+
   private final Port port;
   private final KafkaRaftServer server;
   private final ProcessExit exit;
@@ -91,7 +94,8 @@ public final class EmbeddedKafka implements AutoCloseable {
       return;
     }
     var arguments = new ArrayList<>(more);
-    arguments.addAll(0, List.of("format", "--config=" + file, "--cluster-id=" + Uuid.randomUuid()));
+    var cluster = settings.getProperty(CLUSTER_ID, Uuid.randomUuid().toString());
+    arguments.addAll(0, List.of("format", "--config=" + file, "--cluster-id=" + cluster));
     var output = new ByteArrayOutputStream();
     var printer = new PrintStream(output, true, UTF_8);
     if (StorageTool.execute(arguments.toArray(String[]::new), printer) != 0) {

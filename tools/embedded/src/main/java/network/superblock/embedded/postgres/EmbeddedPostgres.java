@@ -5,10 +5,13 @@ import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.lang.ProcessBuilder.Redirect;
 import java.nio.file.Files;
+import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
+import java.sql.SQLException;
 import java.time.Duration;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import network.superblock.embedded.DataDirectory;
 import network.superblock.embedded.Port;
 import network.superblock.embedded.ProcessWatchdog;
@@ -21,6 +24,9 @@ import network.superblock.embedded.StartFailedException;
  */
 public final class EmbeddedPostgres implements AutoCloseable {
   private static final String LOG = "postgres.log";
+
+  /** A backup takes the write-ahead log last, and no lock of the running server. */
+  private static final Set<String> NOT_COPIED = Set.of("pg_wal", "postmaster.pid", "epg-lock");
 
   // The library's defaults give up durability.
   private static final Map<String, String> SETTINGS =
@@ -116,6 +122,42 @@ public final class EmbeddedPostgres implements AutoCloseable {
   /** Creates the database unless it exists. */
   public PostgresDatabase createDatabase(String name) {
     return database(name).create();
+  }
+
+  /** Takes a base backup while the server runs. A server can then start in that directory. */
+  public void backUpTo(Path other) {
+    var source = directory.resolve("data");
+    var target = other.resolve("data");
+    try (var session = database("postgres").connect();
+        var statement = session.createStatement()) {
+      statement.execute("SELECT pg_backup_start('embedded', true)");
+      Files.createDirectories(other);
+      copy(source, target);
+      try (var row = statement.executeQuery("SELECT labelfile FROM pg_backup_stop(false)")) {
+        row.next();
+        Files.writeString(target.resolve("backup_label"), row.getString(1));
+      }
+      copy(source.resolve("pg_wal"), target.resolve("pg_wal"));
+    } catch (IOException | SQLException e) {
+      throw new IllegalStateException("cannot back up Postgres to " + other, e);
+    }
+  }
+
+  private static void copy(Path source, Path target) throws IOException {
+    try {
+      Files.copy(source, target);
+      if (Files.isDirectory(source)) {
+        try (var entries =
+            Files.newDirectoryStream(
+                source, it -> !NOT_COPIED.contains(it.getFileName().toString()))) {
+          for (var entry : entries) {
+            copy(entry, target.resolve(entry.getFileName()));
+          }
+        }
+      }
+    } catch (NoSuchFileException _) {
+      // The server has deleted it meanwhile, and its log says so.
+    }
   }
 
   @Override

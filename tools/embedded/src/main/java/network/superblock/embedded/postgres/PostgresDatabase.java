@@ -1,5 +1,6 @@
 package network.superblock.embedded.postgres;
 
+import java.sql.Connection;
 import java.sql.DriverManager;
 import java.sql.SQLException;
 import java.util.Set;
@@ -22,9 +23,7 @@ public record PostgresDatabase(Port port, String name) {
 
   /** Creates it unless it exists. */
   public PostgresDatabase create() {
-    var admin = new PostgresDatabase(port, "postgres");
-    try (var connection =
-            DriverManager.getConnection(admin.jdbcUrl(), admin.user(), admin.password());
+    try (var connection = new PostgresDatabase(port, "postgres").connect();
         var statement = connection.createStatement()) {
       statement.execute("CREATE DATABASE " + name);
     } catch (SQLException e) {
@@ -33,6 +32,10 @@ public record PostgresDatabase(Port port, String name) {
       }
     }
     return this;
+  }
+
+  Connection connect() throws SQLException {
+    return DriverManager.getConnection(jdbcUrl(), user(), password());
   }
 
   public String host() {

@@ -1,0 +1,189 @@
+package network.superblock.embedded;
+
+import static java.nio.charset.StandardCharsets.ISO_8859_1;
+
+import java.io.Closeable;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.net.InetAddress;
+import java.net.ServerSocket;
+import java.net.Socket;
+import java.net.SocketException;
+import java.nio.ByteBuffer;
+import java.nio.channels.Channels;
+import java.time.Duration;
+import java.util.Arrays;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.Executors;
+import java.util.concurrent.TimeUnit;
+import java.util.function.Predicate;
+
+/** Forwards TCP connections on loopback. It can delay, cut and silence them, as a network does. */
+public final class TcpProxy implements AutoCloseable {
+
+  private record Hold(Predicate<byte[]> stalls, CompletableFuture<Void> released) {}
+
+  private final ServerSocket entrance;
+  private final Duration delay;
+  private final Set<Socket> sockets = ConcurrentHashMap.newKeySet();
+  private final Set<Socket> silent = ConcurrentHashMap.newKeySet();
+  private volatile List<Port> targets;
+  private volatile boolean isCut;
+  private volatile Optional<Hold> hold = Optional.empty();
+  private volatile Optional<String> lost = Optional.empty();
+
+  /**
+   * Gives each new connection to the next target that takes it. No target need listen yet.
+   *
+   * @param delay how long data takes in each direction
+   */
+  public TcpProxy(Port listen, List<Port> targets, Duration delay) {
+    this.targets = targets;
+    this.delay = delay;
+    try {
+      this.entrance = new ServerSocket(listen.number(), 1024, InetAddress.getLoopbackAddress());
+    } catch (IOException e) {
+      throw new StartFailedException("the proxy cannot listen on " + listen.address(), e);
+    }
+    Thread.ofVirtual().start(this::accept);
+  }
+
+  /** Opens a proxy without delay, on a free port. */
+  public static TcpProxy to(Port server) {
+    return new TcpProxy(Port.FREE, List.of(server), Duration.ZERO);
+  }
+
+  /** Opens a proxy that is cut until {@link #mend}. */
+  public static TcpProxy cutOffFrom(int server) {
+    var proxy = to(Port.fixed(server));
+    proxy.cut();
+    return proxy;
+  }
+
+  /** Returns the port for clients. */
+  public int port() {
+    return entrance.getLocalPort();
+  }
+
+  /** Ends all connections and takes no other. */
+  public synchronized void cut() {
+    isCut = true;
+    sockets.forEach(this::drop);
+  }
+
+  public void mend() {
+    isCut = false;
+  }
+
+  /** The open connections lose all further data, and neither end learns of it. New ones work. */
+  public synchronized void silence() {
+    silent.addAll(sockets);
+  }
+
+  /** New connections go to the server on this port. */
+  public void leadTo(int other) {
+    targets = List.of(Port.fixed(other));
+  }
+
+  /**
+   * The server's next answer with these words gets lost, and with it the connection: what was asked
+   * for is done, and whoever asked cannot know.
+   */
+  public void loseAnswer(String words) {
+    lost = Optional.of(words);
+  }
+
+  /** While {@code meanwhile} runs, a connection stalls at the first answer that passes the test. */
+  public void holding(Predicate<byte[]> stalls, Runnable meanwhile) {
+    var released = new CompletableFuture<Void>();
+    hold = Optional.of(new Hold(stalls, released));
+    try {
+      meanwhile.run();
+    } finally {
+      hold = Optional.empty();
+      released.complete(null);
+    }
+  }
+
+  private void accept() {
+    for (var turn = 0; !entrance.isClosed(); turn++) {
+      try {
+        connect(entrance.accept(), turn);
+      } catch (IOException _) {
+        // The client tries again, or the proxy has closed.
+      }
+    }
+  }
+
+  private synchronized void connect(Socket client, int turn) throws IOException {
+    var servers = isCut ? List.<Port>of() : targets;
+    for (var i = 0; i < servers.size(); i++) {
+      try {
+        var server = servers.get((turn + i) % servers.size());
+        var upstream = new Socket(InetAddress.getLoopbackAddress(), server.number());
+        sockets.addAll(List.of(client, upstream));
+        Thread.ofVirtual().start(() -> forward(client, upstream, false));
+        Thread.ofVirtual().start(() -> forward(upstream, client, true));
+        return;
+      } catch (SocketException _) {
+        // This target is down, and may come back.
+      }
+    }
+    client.close();
+  }
+
+  private void forward(Socket from, Socket to, boolean isAnswer) {
+    try (var writer = Executors.newSingleThreadScheduledExecutor(Thread.ofVirtual().factory())) {
+      to.setTcpNoDelay(true);
+      var in = from.getInputStream();
+      var out = Channels.newChannel(to.getOutputStream());
+      var buffer = new byte[64 * 1024];
+      for (var length = in.read(buffer); length >= 0; length = in.read(buffer)) {
+        var chunk = Arrays.copyOf(buffer, length);
+        if (isAnswer && !letsPass(chunk)) {
+          break;
+        }
+        if (!silent.contains(from)) {
+          var _ =
+              writer.schedule(
+                  () -> out.write(ByteBuffer.wrap(chunk)), delay.toNanos(), TimeUnit.NANOSECONDS);
+        }
+      }
+    } catch (IOException _) {
+      // The proxy is cut, or one side has closed the connection.
+    }
+    drop(silent.remove(from) ? from : to);
+  }
+
+  private boolean letsPass(byte[] answer) {
+    hold.filter(it -> it.stalls().test(answer)).ifPresent(it -> it.released().join());
+    if (lost.filter(words -> new String(answer, ISO_8859_1).contains(words)).isEmpty()) {
+      return true;
+    }
+    lost = Optional.empty();
+    return false;
+  }
+
+  private void drop(Socket socket) {
+    sockets.remove(socket);
+    close(socket);
+  }
+
+  @Override
+  public void close() {
+    cut();
+    close(entrance);
+  }
+
+  private static void close(Closeable socket) {
+    try {
+      socket.close();
+    } catch (IOException e) {
+      throw new UncheckedIOException(e);
+    }
+  }
+}

@@ -1,0 +1,72 @@
+package network.superblock.embedded.kafka;
+
+import java.io.IOException;
+import java.net.InetAddress;
+import java.net.Socket;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import network.superblock.embedded.DataDirectory;
+import network.superblock.embedded.ForkedJvm;
+import network.superblock.embedded.Port;
+import network.superblock.embedded.ServerCommand;
+import network.superblock.embedded.SupervisedProcess;
+
+/** Runs a broker in a process of its own, so that a test can kill or pause it. */
+public final class KafkaProcess {
+
+  private KafkaProcess() {}
+
+  /**
+   * Describes the process, and does not start it. The options must keep the data, and fix the port.
+   */
+  public static SupervisedProcess of(KafkaOptions options) {
+    var data = options.data().kept().orElseThrow();
+    var folder = SupervisedProcess.lock(DataDirectory.kept(data.resolve("process")), "kafka");
+    ServerCommand command = () -> command(folder.resolve("class-path"), data, options);
+    return new SupervisedProcess(
+        "kafka", command, folder, options.port(), () -> listens(options.port()));
+  }
+
+  private static List<String> command(Path classPath, Path data, KafkaOptions options)
+      throws IOException {
+    // Java cannot read a very long command line, so the process would look like a zombie.
+    Files.writeString(classPath, "-cp '%s'".formatted(System.getProperty("java.class.path")));
+    var command =
+        new ArrayList<>(
+            List.of(
+                Path.of(System.getProperty("java.home"), "bin", "java").toString(),
+                "-XX:+UseSerialGC",
+                "-XX:TieredStopAtLevel=1",
+                "-XX:MetaspaceSize=256m",
+                "@" + classPath,
+                KafkaProcess.class.getName(),
+                data.toString(),
+                Integer.toString(options.port().number())));
+    options.settings().forEach((name, value) -> command.addAll(List.of(name, value)));
+    return command;
+  }
+
+  private static boolean listens(Port port) {
+    try (var _ = new Socket(InetAddress.getLoopbackAddress(), port.number())) {
+      return true;
+    } catch (IOException _) {
+      return false;
+    }
+  }
+
+  /** Takes the folder, the port, and then each setting's name and value. */
+  public static void main(String[] arguments) {
+    var port = Port.fixed(Integer.parseInt(arguments[1]));
+    var settings = new HashMap<String, String>();
+    for (var i = 2; i < arguments.length; i += 2) {
+      settings.put(arguments[i], arguments[i + 1]);
+    }
+    var kafka =
+        EmbeddedKafka.start(KafkaOptions.keptIn(Path.of(arguments[0])).on(port).with(settings));
+    Runtime.getRuntime().addShutdownHook(new Thread(kafka::close));
+    ForkedJvm.awaitKill();
+  }
+}
