@@ -41,12 +41,13 @@ contract Mailbox is IMailbox {
     /// @notice Only the rollup's admin changes keys and resets roots.
     error NotAdmin(address caller);
 
-    /// @notice The admin cannot be the zero address.
-    error NoAdmin();
+    /// @notice The admin has not named the caller as its successor.
+    error NotPendingAdmin(address caller);
 
     /// @notice Roots cannot be reset between begin() and end().
     error XtRunning();
 
+    event AdminTransferStarted(address indexed next);
     event AdminChanged(address indexed previous, address indexed current);
 
     /// @notice Both roots for this partner are zero again.
@@ -99,6 +100,9 @@ contract Mailbox is IMailbox {
     /// @notice How often the roots for a partner were reset. A proof of it shows a reset without any receipt.
     /// Storage slot 37.
     mapping(uint256 partner => uint256) public resets;
+
+    /// @notice The account that may call acceptAdmin(), or zero. Storage slot 38.
+    address public pendingAdmin;
 
     /// @notice The network's owner. It is all that the init code names, so CREATE2 gives one address on every rollup.
     address public immutable owner;
@@ -209,9 +213,17 @@ contract Mailbox is IMailbox {
         _setCoordinator(next);
     }
 
-    /// @notice Hands the admin's role to another account.
-    function setAdmin(address next) external onlyAdmin {
-        _setAdmin(next);
+    /// @notice Names the next admin, who must accept. Zero takes the offer back.
+    function transferAdmin(address next) external onlyAdmin {
+        pendingAdmin = next;
+        emit AdminTransferStarted(next);
+    }
+
+    /// @notice Makes the caller the admin, if transferAdmin() has named it.
+    function acceptAdmin() external {
+        require(msg.sender == pendingAdmin, NotPendingAdmin(msg.sender));
+        delete pendingAdmin;
+        _setAdmin(msg.sender);
     }
 
     /// @notice Sets both roots for a partner to zero. A suspended pair resumes when both admins have done that.
@@ -349,7 +361,6 @@ contract Mailbox is IMailbox {
     }
 
     function _setAdmin(address next) private {
-        require(next != address(0), NoAdmin());
         emit AdminChanged(admin, next);
         admin = next;
     }

@@ -66,6 +66,7 @@ contract RollupRegistry is Ownable2Step {
     error AlreadyRegistered(uint256 chainId);
     error NotActive(uint256 chainId);
     error NotAdmin(uint256 chainId, address caller);
+    error NotPendingAdmin(uint256 chainId, address caller);
     error PublisherKeyExists(PublisherRole role, address key);
     error UnknownPublisherKey(PublisherRole role, address key);
 
@@ -73,6 +74,7 @@ contract RollupRegistry is Ownable2Step {
 
     /// @notice The rollup's keys or its endpoint have changed. The event holds the whole new entry.
     event RollupUpdated(Rollup rollup);
+    event AdminTransferStarted(uint256 indexed chainId, address indexed next);
     event RollupDeactivated(uint256 indexed chainId);
     event VerificationWaived(uint256 indexed chainId, bool waived);
     event XtsHalted(bool halted);
@@ -104,6 +106,9 @@ contract RollupRegistry is Ownable2Step {
 
     Change[] private _changes;
 
+    /// @notice The account that may call `acceptAdmin` for a rollup, or zero.
+    mapping(uint256 chainId => address) public pendingAdmin;
+
     constructor(address initialOwner, bytes32 codeHash) Ownable(initialOwner) {
         require(codeHash != bytes32(0), MissingField("mailboxCodeHash"));
         mailboxOwner = msg.sender;
@@ -122,7 +127,8 @@ contract RollupRegistry is Ownable2Step {
         require(entry.anchorHash != bytes32(0), MissingField("anchorHash"));
         require(entry.mailbox != address(0), MissingField("mailbox"));
         require(bytes(entry.endpoint).length != 0, MissingField("endpoint"));
-        _requireKeys(entry.admin, entry.sequencer, entry.coordinator);
+        require(entry.admin != address(0), MissingField("admin"));
+        _requireKeys(entry.sequencer, entry.coordinator);
         require(!_rollups[chainId].active, AlreadyRegistered(chainId));
         if (_rollups[chainId].chainId == 0) _chainIds.push(chainId);
         _rollups[chainId] = entry;
@@ -133,15 +139,31 @@ contract RollupRegistry is Ownable2Step {
     }
 
     /// @notice Changes an active rollup's keys. Only its admin may.
-    function setKeys(uint256 chainId, address admin, address sequencer, address coordinator) external {
+    function setKeys(uint256 chainId, address sequencer, address coordinator) external {
         Rollup storage rollup_ = _active(chainId);
         require(msg.sender == rollup_.admin, NotAdmin(chainId, msg.sender));
-        _requireKeys(admin, sequencer, coordinator);
+        _requireKeys(sequencer, coordinator);
         sequencerUntil[chainId][rollup_.sequencer] = block.timestamp;
         sequencerUntil[chainId][sequencer] = type(uint256).max;
-        rollup_.admin = admin;
         rollup_.sequencer = sequencer;
         rollup_.coordinator = coordinator;
+        emit RollupUpdated(rollup_);
+        _record(RollupUpdated.selector, abi.encode(rollup_));
+    }
+
+    /// @notice Names an active rollup's next admin, who must accept. Only its admin may. Zero takes the offer back.
+    function transferAdmin(uint256 chainId, address next) external {
+        require(msg.sender == _active(chainId).admin, NotAdmin(chainId, msg.sender));
+        pendingAdmin[chainId] = next;
+        emit AdminTransferStarted(chainId, next);
+    }
+
+    /// @notice Makes the caller the rollup's admin, if `transferAdmin` has named it.
+    function acceptAdmin(uint256 chainId) external {
+        Rollup storage rollup_ = _active(chainId);
+        require(msg.sender == pendingAdmin[chainId], NotPendingAdmin(chainId, msg.sender));
+        delete pendingAdmin[chainId];
+        rollup_.admin = msg.sender;
         emit RollupUpdated(rollup_);
         _record(RollupUpdated.selector, abi.encode(rollup_));
     }
@@ -161,6 +183,7 @@ contract RollupRegistry is Ownable2Step {
         Rollup storage rollup_ = _active(chainId);
         require(msg.sender == rollup_.admin || msg.sender == owner(), NotAdmin(chainId, msg.sender));
         rollup_.active = false;
+        delete pendingAdmin[chainId];
         sequencerUntil[chainId][rollup_.sequencer] = block.timestamp;
         emit RollupDeactivated(chainId);
         _record(RollupDeactivated.selector, abi.encode(chainId));
@@ -248,8 +271,7 @@ contract RollupRegistry is Ownable2Step {
         require(rollup_.active, NotActive(chainId));
     }
 
-    function _requireKeys(address admin, address sequencer, address coordinator) private pure {
-        require(admin != address(0), MissingField("admin"));
+    function _requireKeys(address sequencer, address coordinator) private pure {
         require(sequencer != address(0), MissingField("sequencer"));
         require(coordinator != address(0), MissingField("coordinator"));
     }

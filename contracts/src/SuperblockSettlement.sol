@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 pragma solidity ^0.8.37;
 
+import {Ownable, Ownable2Step} from "@openzeppelin/contracts/access/Ownable2Step.sol";
 import {ECDSA} from "@openzeppelin/contracts/utils/cryptography/ECDSA.sol";
 import {Hashes} from "@openzeppelin/contracts/utils/cryptography/Hashes.sol";
 import {MerkleProof} from "@openzeppelin/contracts/utils/cryptography/MerkleProof.sol";
@@ -11,7 +12,8 @@ import {RollupRegistry} from "./RollupRegistry.sol";
 /// @notice One publisher appends, the settlement authority rolls back, anyone verifies that an L2 block
 /// belongs to a superblock. Each block must be signed by its rollup's sequencer; nothing here proves its
 /// execution. See docs/protocol.md, "Superblocks", "Signed heads" and "L1".
-contract SuperblockSettlement {
+/// The owner is the settlement authority. It names its successor, who must then accept.
+contract SuperblockSettlement is Ownable2Step {
     /// @notice What a superblock's hash covers, in this order.
     struct Header {
         uint64 number;
@@ -51,7 +53,6 @@ contract SuperblockSettlement {
     }
 
     error NotPublisher(address caller);
-    error NotSettlementAuthority(address caller);
     error NumberNotNext(uint64 expected, uint64 offered);
     error ParentNotHead(bytes32 expected, bytes32 offered);
     error SlotNotIncreasing(uint64 last, uint64 offered);
@@ -116,9 +117,6 @@ contract SuperblockSettlement {
     /// network's id. A sequencer so needs to know nothing of L1 to sign.
     bytes32 public immutable domainSeparator;
 
-    /// @notice May roll back and replace the publisher.
-    address public immutable settlementAuthority;
-
     /// @notice May publish.
     address public publisher;
 
@@ -141,12 +139,10 @@ contract SuperblockSettlement {
         bytes32 genesisHash,
         RollupRegistry rollupRegistry,
         string memory networkId
-    ) {
-        require(authority != address(0), MissingField("settlementAuthority"));
+    ) Ownable(authority) {
         require(genesisHash != bytes32(0), MissingField("genesisHash"));
         require(address(rollupRegistry) != address(0), MissingField("registry"));
         require(bytes(networkId).length != 0, MissingField("networkId"));
-        settlementAuthority = authority;
         registry = rollupRegistry;
         domainSeparator = keccak256(
             abi.encode(
@@ -193,8 +189,7 @@ contract SuperblockSettlement {
     /// @notice Makes lastValidNumber the head again and voids what was published after it, all of which must
     /// be within ROLLBACK_WINDOW. If the head is older than that, lastValidNumber may be the head itself. That voids
     /// nothing here, but it makes a halted publisher drop the superblocks that it could not publish.
-    function rollBack(uint64 lastValidNumber) external {
-        require(msg.sender == settlementAuthority, NotSettlementAuthority(msg.sender));
+    function rollBack(uint64 lastValidNumber) external onlyOwner {
         uint64 previous = _headNumber;
         if (lastValidNumber < previous) {
             uint256 deadline = rollBackDeadline(lastValidNumber + 1);
@@ -210,8 +205,7 @@ contract SuperblockSettlement {
         );
     }
 
-    function setPublisher(address next) external {
-        require(msg.sender == settlementAuthority, NotSettlementAuthority(msg.sender));
+    function setPublisher(address next) external onlyOwner {
         _setPublisher(next);
     }
 

@@ -58,11 +58,13 @@ contract MailboxAdminTest {
     function test_OnlyTheAdminChangesKeysAndResetsRoots() external {
         _activate();
         vm.prank(ADMIN);
-        mailbox.setAdmin(address(0xae));
+        mailbox.transferAdmin(address(0xae));
+        vm.prank(address(0xae));
+        mailbox.acceptAdmin();
         address[3] memory others = [ADMIN, COORDINATOR, mailbox.owner()];
         bytes[3] memory calls = [
             abi.encodeCall(Mailbox.setCoordinator, (ADMIN)),
-            abi.encodeCall(Mailbox.setAdmin, (ADMIN)),
+            abi.encodeCall(Mailbox.transferAdmin, (ADMIN)),
             abi.encodeCall(Mailbox.resetRoots, (CHAIN_B))
         ];
 
@@ -73,13 +75,14 @@ contract MailboxAdminTest {
         }
     }
 
-    /// @dev Without an admin, the first permit would work again.
-    function test_TheAdminCannotBecomeZero() external {
+    function test_TheAdminStaysUntilItsNamedSuccessorAccepts() external {
         _activate();
-
-        vm.expectPartialRevert(Mailbox.NoAdmin.selector);
         vm.prank(ADMIN);
-        mailbox.setAdmin(address(0));
+        mailbox.transferAdmin(address(0xae));
+
+        vm.expectPartialRevert(Mailbox.NotPendingAdmin.selector);
+        mailbox.acceptAdmin();
+        vm.assertEq(mailbox.admin(), ADMIN);
     }
 
     function test_ResetsBothRootsOfOnePartnerButNotDuringAnXt() external {

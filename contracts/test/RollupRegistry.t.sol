@@ -43,7 +43,7 @@ contract RegistryOwner {
 
     function setKeys(uint256 chainId, address sequencer, bool asAdmin) external {
         chainId %= CHAINS + 1;
-        bytes memory call = abi.encodeCall(RollupRegistry.setKeys, (chainId, ADMIN, sequencer, address(1)));
+        bytes memory call = abi.encodeCall(RollupRegistry.setKeys, (chainId, sequencer, address(1)));
         if (asAdmin) vm.prank(ADMIN);
         if (_expect(asAdmin && isActive[chainId] && sequencer != address(0), call)) sequencerOf[chainId] = sequencer;
     }
@@ -111,8 +111,9 @@ contract RollupRegistryTest is InvariantTest {
     function testFuzz_AStrangerNeitherChangesKeysNorTakesARollupOut(address stranger) external {
         vm.assume(stranger != ADMIN && stranger != address(owner));
         owner.register(1, address(3));
-        bytes[2] memory calls = [
-            abi.encodeCall(RollupRegistry.setKeys, (1, stranger, stranger, stranger)),
+        bytes[3] memory calls = [
+            abi.encodeCall(RollupRegistry.transferAdmin, (1, stranger)),
+            abi.encodeCall(RollupRegistry.setKeys, (1, stranger, stranger)),
             abi.encodeCall(RollupRegistry.deactivate, (1))
         ];
 
@@ -121,6 +122,23 @@ contract RollupRegistryTest is InvariantTest {
             (, bytes memory answer) = address(registry).call(calls[i]);
             vm.assertEq(answer, abi.encodeWithSelector(RollupRegistry.NotAdmin.selector, 1, stranger));
         }
+    }
+
+    function test_AnAdminsSuccessorMustAcceptBeforeTheRollupLeaves() external {
+        owner.register(1, address(3));
+        vm.prank(ADMIN);
+        registry.transferAdmin(1, address(this));
+        vm.assertEq(registry.rollup(1).admin, ADMIN);
+        registry.acceptAdmin(1);
+        vm.assertEq(registry.rollup(1).admin, address(this));
+
+        registry.transferAdmin(1, address(this));
+        registry.deactivate(1);
+        vm.prank(address(owner));
+        (bool isBack,) = address(registry).call(registration(1, address(3)));
+        vm.assertEq(isBack, true);
+        vm.expectPartialRevert(RollupRegistry.NotPendingAdmin.selector);
+        registry.acceptAdmin(1);
     }
 
     function testFuzz_OnlyTheOwnerChangesIt(address stranger) external {

@@ -70,7 +70,7 @@ contract SignedHeadsTest is SignedHeads {
             uint256 key = 1 + moves[i] % 4;
             if (!registry.rollup(1).active) register(1, key);
             else if (moves[i] > 200) registry.deactivate(1);
-            else registry.setKeys(1, address(this), vm.addr(key), address(this));
+            else registry.setKeys(1, vm.addr(key), address(this));
             vm.warp(vm.getBlockTimestamp() + pauses[i]);
         }
 
@@ -80,7 +80,7 @@ contract SignedHeadsTest is SignedHeads {
     }
 
     function test_AnOldKeySettlesForSevenDays() external {
-        registry.setKeys(1, address(this), vm.addr(100), address(this));
+        registry.setKeys(1, vm.addr(100), address(this));
         expiresAfterSevenDays();
     }
 
@@ -90,7 +90,7 @@ contract SignedHeadsTest is SignedHeads {
     }
 
     function test_AKeyThatStaysWhileTheOthersChangeDoesNotExpire() external {
-        registry.setKeys(1, address(this), vm.addr(1), address(1));
+        registry.setKeys(1, vm.addr(1), address(1));
         vm.warp(vm.getBlockTimestamp() + 1000 days);
         SuperblockSettlement.Publication memory next = publication(2, 5);
 

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 pragma solidity ^0.8.37;
 
+import {Ownable} from "@openzeppelin/contracts/access/Ownable.sol";
 import {SuperblockSettlement} from "../src/SuperblockSettlement.sol";
 import {GENESIS, SignedHeads} from "./SignedHeads.sol";
 import {InvariantTest, vm} from "./Vm.sol";
@@ -93,6 +94,21 @@ contract SuperblockSettlementTest is InvariantTest {
         vm.assertEq(settlement.verifyL2Block(1, chainId, 1, blockHash, proof), false);
     }
 
+    function test_TheAuthorityPassesOnOnlyWhenItsSuccessorAccepts() external {
+        publisher.publish(0);
+        vm.prank(address(publisher));
+        settlement.transferOwnership(address(this));
+        vm.expectPartialRevert(Ownable.OwnableUnauthorizedAccount.selector);
+        settlement.rollBack(0);
+
+        settlement.acceptOwnership();
+
+        settlement.rollBack(0);
+        vm.expectPartialRevert(Ownable.OwnableUnauthorizedAccount.selector);
+        vm.prank(address(publisher));
+        settlement.setPublisher(address(1));
+    }
+
     function testFuzz_AStrangerChangesNothing(address stranger) external {
         vm.assume(stranger != address(publisher));
         publisher.publish(0);
@@ -102,11 +118,11 @@ contract SuperblockSettlementTest is InvariantTest {
         vm.prank(stranger);
         settlement.publish(next.header, next.heads);
 
-        vm.expectPartialRevert(SuperblockSettlement.NotSettlementAuthority.selector);
+        vm.expectPartialRevert(Ownable.OwnableUnauthorizedAccount.selector);
         vm.prank(stranger);
         settlement.rollBack(0);
 
-        vm.expectPartialRevert(SuperblockSettlement.NotSettlementAuthority.selector);
+        vm.expectPartialRevert(Ownable.OwnableUnauthorizedAccount.selector);
         vm.prank(stranger);
         settlement.setPublisher(stranger);
     }

@@ -63,7 +63,7 @@ export const WORDS = {
   NoCoordinator: 'The coordinator cannot be the zero address.',
   PartnersOutOfOrder: 'The coordinator must name each of an xT’s partners once, in ascending order.',
   NotAdmin: 'Only the rollup’s admin may do this, and {caller} is not it.',
-  NoAdmin: 'The admin cannot be the zero address.',
+  NotPendingAdmin: 'The admin has not named this account as its successor.',
   AlreadyActive: 'The mailbox already has the admin {admin}.',
   NotPermitted: 'The network’s owner has not permitted {caller} to activate the mailbox.',
   XtRunning: 'The mailbox’s roots cannot be reset while an xT runs.',

@@ -70,9 +70,8 @@ public final class RegistryContract {
   }
 
   /** Changes an active rollup's keys. Only its admin may. */
-  public static Bytes setKeys(
-      ChainId chain, Address admin, Address sequencer, Address coordinator) {
-    return REGISTRY.call("setKeys", chain, admin, sequencer, coordinator);
+  public static Bytes setKeys(ChainId chain, Address sequencer, Address coordinator) {
+    return REGISTRY.call("setKeys", chain, sequencer, coordinator);
   }
 
   /** Changes where an active rollup's sequencer answers. */

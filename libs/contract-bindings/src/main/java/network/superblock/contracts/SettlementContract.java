@@ -111,7 +111,7 @@ public final class SettlementContract {
   }
 
   public static ContractCall<Address> settlementAuthority() {
-    return SETTLEMENT.query(AbiValues::address, "settlementAuthority");
+    return SETTLEMENT.query(AbiValues::address, "owner");
   }
 
   /**

@@ -69,7 +69,7 @@ class RegistryTest {
         new RegisteredRollup(
             A,
             RollupKind.OP_STACK,
-            account(0x50),
+            ADMIN,
             rollup(A).anchor(),
             account(0x51),
             account(0x52),
@@ -77,7 +77,7 @@ class RegistryTest {
             "http://elsewhere:8085",
             rollup(A).startingSlot(),
             true);
-    var setKeys = RegistryContract.setKeys(A, account(0x50), account(0x51), account(0x52));
+    var setKeys = RegistryContract.setKeys(A, account(0x51), account(0x52));
     assertThat(refusal(setKeys)).startsWith("NotAdmin");
 
     l1.send(l1.funded(ADMIN), registry, setKeys);

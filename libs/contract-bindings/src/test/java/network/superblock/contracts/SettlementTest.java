@@ -223,7 +223,7 @@ class SettlementTest {
     assertThat(l1.refusal(authority, settlement, input).text())
         .isEqualTo("CannotRollBack(head: 1, lastValidNumber: 1)");
     assertThat(l1.refusal(publisher, settlement, input).text())
-        .isEqualTo("NotSettlementAuthority(caller: " + publisher + ")");
+        .isEqualTo("OwnableUnauthorizedAccount(account: " + publisher + ")");
   }
 
   @Test
@@ -236,7 +236,7 @@ class SettlementTest {
         .contains(new SettlementLog.PublisherChanged(publisher, next));
     assertThat(refusal(superblock(1, 5, GENESIS))).startsWith("NotPublisher");
     assertThat(l1.refusal(next, settlement, TestCalls.setPublisher(next)).text())
-        .startsWith("NotSettlementAuthority");
+        .startsWith("OwnableUnauthorizedAccount");
   }
 
   private List<ContractLog> publish(Superblock superblock) {

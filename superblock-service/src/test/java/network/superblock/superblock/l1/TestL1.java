@@ -49,7 +49,7 @@ public final class TestL1 implements AutoCloseable {
       Address.fromHex("0xf39fd6e51aad88f6f4ce6ab8827279cfffb92266");
 
   // Where the contract's storage has its mapping of superblocks.
-  private static final long SUPERBLOCKS_SLOT = 2;
+  private static final long SUPERBLOCKS_SLOT = 4;
 
   private static final long GAS = 10_000_000;
 

@@ -83,7 +83,7 @@ class RegistryChangeTest {
     // The slash makes it another endpoint for the registry.
     var update = entry(changed, endpointOf(back) + "/");
     send(RegistryContract.setEndpoint(C, update.endpoint()));
-    send(RegistryContract.setKeys(C, update.admin(), update.sequencer(), update.coordinator()));
+    send(RegistryContract.setKeys(C, update.sequencer(), update.coordinator()));
     awaitRegistry(rollup -> isAs(rollup, update));
     theOthersGoOn();
     var joined = join(back);

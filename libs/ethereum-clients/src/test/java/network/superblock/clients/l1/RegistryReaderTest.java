@@ -128,7 +128,7 @@ class RegistryReaderTest {
   void knowsTheRegistryAtEveryFinalBlock() {
     chain.own(RegistryContract.register(rollup(5, address(1), true)));
     var registered = l1.latestBlock();
-    chain.own(RegistryContract.setKeys(A, L1Chain.OWNER, address(2), address(8)));
+    chain.own(RegistryContract.setKeys(A, address(2), address(8)));
     var updated = l1.latestBlock();
     chain.own(RegistryContract.deactivate(A));
     var deactivated = l1.latestBlock();
@@ -175,7 +175,7 @@ class RegistryReaderTest {
     chain.own(RegistryContract.register(rollup(1, address(1), true)));
     chain.own(RegistryContract.addPublisherKey(key(3)));
     var before = l1.latestBlock();
-    chain.own(RegistryContract.setKeys(A, L1Chain.OWNER, address(2), address(8)));
+    chain.own(RegistryContract.setKeys(A, address(2), address(8)));
     chain.own(RegistryContract.addPublisherKey(key(4)));
     chain.own(RegistryContract.removePublisherKey(key(3)));
     var after = l1.latestBlock();

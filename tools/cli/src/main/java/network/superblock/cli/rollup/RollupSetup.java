@@ -148,7 +148,7 @@ final class RollupSetup {
                   .formatted(sequencer, coordinator),
               registry.l1(),
               registry.address(),
-              RegistryContract.setKeys(chain, admin, sequencer, coordinator),
+              RegistryContract.setKeys(chain, sequencer, coordinator),
               SET_KEYS_GAS));
     }
   }
@@ -162,7 +162,7 @@ final class RollupSetup {
               itsAdmin.equals(admin),
               "mailbox",
               "has the admin " + itsAdmin,
-              "That admin must call its setAdmin(address)."));
+              "Use that admin's key, or take the role over as docs/operators/keys.md says."));
       if (!client.read(mailbox, MailboxContract.coordinator()).equals(coordinator)) {
         steps.add(
             new Step(
