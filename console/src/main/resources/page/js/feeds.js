@@ -8,14 +8,13 @@ const XT_EVENTS = ['QUEUED', 'REQUEUED', 'PUT_OFF', 'REORGED', 'ROLLED_BACK', 'S
 const SLOT_EVENTS = ['StartSlot', 'RollBackAndStartSlot', 'StartSc', 'Decided', 'RequestSeal', 'SlotClosed', 'XtsOverdue'];
 const SEQUENCER_EVENTS = ['vote', 'withdrawal', 'block', 'alarm'];
 const GATEWAY_EVENTS = ['SyncChanged', 'PeerBanned'];
-const ITEMS = 12;
 
 /**
  * @param dispatch takes the actions
  * @returns the feed; `every` says after how many milliseconds to ask again where events do not tell all
  */
 export function feedsOf(service, dispatch) {
-  const get = (path) => ask(`/services/${service.id}${path}`);
+  const get = (path) => ask(`/shared/${service.id}${path}`);
   switch (service.kind) {
     case 'slots':
       return slots(get, dispatch);
@@ -57,33 +56,37 @@ function slots(get, dispatch) {
       else if (kind === 'StartSlot' || kind === 'RollBackAndStartSlot') void current().catch(() => {});
     },
     refresh: async () => {
-      dispatch({ type: 'slots/page', items: (await get(`/api/v1/slots?limit=${ITEMS}`)).items });
+      dispatch({ type: 'slots/page', items: (await get('/api/v1/slots')).items });
       await current();
     },
   };
 }
 
 function xts(get, dispatch) {
-  const asked = new Set();
+  // Events do not name an xT's chains. One list a second does, however many xTs come.
+  let isAsking = false;
+  const askForChains = async () => {
+    for (const { xtId, chains, queuedAt } of (await get('/api/v1/xts')).items)
+      dispatch({ type: 'xt/chains', xtId, chains, queuedAt });
+  };
   return {
     types: XT_EVENTS,
-    onEvent: (_, news) => {
+    onEvent: (kind, news) => {
       dispatch({ type: 'xt/event', news });
-      // Its chains are in the report alone, and do not change.
-      if (asked.has(news.xtId)) return;
-      asked.add(news.xtId);
-      void get(`/api/v1/xts/${news.xtId}`)
-        .then((report) => dispatch({ type: 'xt/chains', xtId: news.xtId, chains: report.chains, queuedAt: report.queuedAt }))
-        .catch(() => asked.delete(news.xtId));
-      if (asked.size > 1000) asked.clear();
+      if (kind !== 'QUEUED' || isAsking) return;
+      isAsking = true;
+      setTimeout(() => {
+        isAsking = false;
+        askForChains().catch(() => {});
+      }, 1000);
     },
-    refresh: async () => dispatch({ type: 'xts/page', items: (await get(`/api/v1/xts?limit=${ITEMS}`)).items }),
+    refresh: async () => dispatch({ type: 'xts/page', items: (await get('/api/v1/xts')).items }),
   };
 }
 
 function superblocks(get, dispatch) {
   const refresh = async () =>
-    dispatch({ type: 'superblocks/page', items: (await get(`/api/v1/superblocks?limit=${ITEMS}`)).items });
+    dispatch({ type: 'superblocks/page', items: (await get('/api/v1/superblocks')).items });
   return {
     types: [...Object.keys(STATUS_OF), 'rollback-seen', 'rollback-finalized', 'rollback-reorged-out'],
     onEvent: (kind, news) => {

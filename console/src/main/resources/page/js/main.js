@@ -106,7 +106,7 @@ function listen(service, store) {
 async function watchProgress(id, store) {
   if (!document.hidden) {
     // A failing check answers 503, with the same JSON.
-    const health = await ask(`/services/${id}/actuator/health/progress`).catch((failure) => failure.json);
+    const health = await ask(`/shared/${id}/actuator/health/progress`).catch((failure) => failure.json);
     store.dispatch({ type: 'progress', id, health });
   }
   setTimeout(() => watchProgress(id, store), 3000);

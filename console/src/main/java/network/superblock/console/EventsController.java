@@ -10,15 +10,14 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
+import java.util.concurrent.ConcurrentSkipListMap;
 import java.util.concurrent.Semaphore;
-import java.util.concurrent.atomic.AtomicReference;
 import network.superblock.service.http.HttpProperties;
 import network.superblock.service.http.ProblemType;
 import network.superblock.service.openapi.DeclaresProblems;
 import org.jspecify.annotations.Nullable;
 import org.springframework.context.event.ContextClosedEvent;
 import org.springframework.context.event.EventListener;
-import org.springframework.core.ParameterizedTypeReference;
 import org.springframework.http.HttpMethod;
 import org.springframework.http.MediaType;
 import org.springframework.http.codec.ServerSentEvent;
@@ -26,9 +25,7 @@ import org.springframework.web.bind.annotation.GetMapping;
 import org.springframework.web.bind.annotation.RequestHeader;
 import org.springframework.web.bind.annotation.RestController;
 import org.springframework.web.reactive.function.client.WebClient;
-import org.springframework.web.reactive.function.client.WebClientResponseException;
 import reactor.core.publisher.Flux;
-import reactor.core.publisher.Mono;
 import reactor.core.publisher.Sinks;
 import tools.jackson.databind.JsonNode;
 
@@ -36,25 +33,23 @@ import tools.jackson.databind.JsonNode;
 @RestController
 class EventsController implements DeclaresProblems {
 
-  private static final String LAST_ID = "Last-Event-ID";
-  private static final Duration RETRY = Duration.ofSeconds(1);
-  private static final ParameterizedTypeReference<ServerSentEvent<JsonNode>> FRAME =
-      new ParameterizedTypeReference<>() {};
+  static final String LAST_ID = "Last-Event-ID";
+  static final Duration RETRY = Duration.ofSeconds(1);
 
   /** The type is the service's own event name, or {@code connected} or {@code unreachable}. */
   @JsonInclude(JsonInclude.Include.NON_NULL)
   record Event(String service, String type, @Nullable String id, @Nullable JsonNode data) {}
 
-  private final List<Upstream> services;
-  private final WebClient client;
+  private final Map<String, ServiceFeed> feeds = new TreeMap<>();
   private final Duration keepAlive;
   private final Semaphore streams;
   private final Sinks.Empty<Void> closed = Sinks.empty();
 
   EventsController(
       ConsoleProperties properties, HttpProperties http, WebClient client, MeterRegistry meters) {
-    this.services = properties.services();
-    this.client = client;
+    properties
+        .services()
+        .forEach(it -> feeds.put(it.name(), new ServiceFeed(it, client, http.keepAlive())));
     this.keepAlive = http.keepAlive();
     this.streams = new Semaphore(properties.maxStreams());
     Gauge.builder(
@@ -73,10 +68,11 @@ class EventsController implements DeclaresProblems {
   Flux<ServerSentEvent<Event>> events(
       @RequestHeader(name = LAST_ID, defaultValue = "") String after) {
     var ids = parse(after);
-    var sources = services.stream().map(each -> follow(each, ids.get(each.name()))).toList();
+    var sources =
+        Flux.fromIterable(feeds.entrySet()).map(it -> it.getValue().after(ids.get(it.getKey())));
     var comment = ServerSentEvent.<Event>builder().comment("keep-alive").retry(RETRY).build();
     var merged =
-        Flux.merge(sources)
+        Flux.merge(sources, feeds.size(), /* prefetch= */ 1)
             .map(event -> frame(event, ids))
             .mergeWith(
                 Flux.interval(Duration.ZERO, keepAlive).onBackpressureDrop().map(_ -> comment))
@@ -85,43 +81,6 @@ class EventsController implements DeclaresProblems {
         streams.tryAcquire()
             ? merged.doFinally(_ -> streams.release())
             : Flux.error(ProblemType.RATE_LIMITED.exception("Too many event streams are open")));
-  }
-
-  /** Follows one service for ever, and reports each time that it comes or goes. */
-  private Flux<Event> follow(Upstream service, @Nullable String after) {
-    var last = new AtomicReference<>(after == null ? "" : after);
-    var connected = new Event(service.name(), "connected", null, null);
-    return Flux.defer(() ->
-            client
-                .get()
-                .uri(service.events())
-                .headers(headers -> {
-                  if (!"".equals(last.get())) {
-                    headers.set(LAST_ID, last.get());
-                  }
-                })
-                .retrieve()
-                .bodyToFlux(FRAME))
-        .timeout(keepAlive.multipliedBy(3))
-        .index()
-        .<Event>handle((indexed, sink) -> {
-          var frame = indexed.getT2();
-          if (frame.id() != null) {
-            last.set(frame.id());
-          }
-          // Every service begins its stream with a comment.
-          if (indexed.getT1() == 0) {
-            sink.next(connected);
-          } else if (frame.event() != null) {
-            sink.next(new Event(service.name(), frame.event(), frame.id(), frame.data()));
-          }
-        })
-        .doOnError(WebClientResponseException.Gone.class, _ -> last.set(""))
-        .onErrorComplete()
-        .concatWithValues(new Event(service.name(), "unreachable", null, null))
-        .concatWith(Mono.delay(RETRY).then(Mono.empty()))
-        .repeat()
-        .distinctUntilChanged();
   }
 
   /** The id of a frame lists the last event of each service: {@code name=12,other=7}. */
@@ -134,7 +93,7 @@ class EventsController implements DeclaresProblems {
   }
 
   private Map<String, String> parse(String header) {
-    var ids = new TreeMap<String, String>();
+    var ids = new ConcurrentSkipListMap<String, String>();
     if (header.isEmpty()) {
       return ids;
     }
@@ -145,7 +104,7 @@ class EventsController implements DeclaresProblems {
       var pair = part.split("=", 2);
       ids.put(pair[0], pair[1]);
     }
-    ids.keySet().retainAll(services.stream().map(Upstream::name).toList());
+    ids.keySet().retainAll(feeds.keySet());
     return ids;
   }
 

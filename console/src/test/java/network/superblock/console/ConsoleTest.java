@@ -13,6 +13,8 @@ import java.net.URI;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.MessageDigest;
+import java.time.Duration;
+import java.util.Collections;
 import java.util.HexFormat;
 import java.util.List;
 import java.util.Map;
@@ -74,7 +76,7 @@ class ConsoleTest {
           Map.entry("console.sequencers[0].explorer", "https://scan.example/a"),
           Map.entry("console.gateways[0].name", "west"),
           Map.entry("console.gateways[0].url", AWAY),
-          Map.entry("console.max-streams", "1"));
+          Map.entry("console.max-streams", "2"));
 
   /** This has no component annotation, so that the console's scan does not find it. */
   @EnableAutoConfiguration
@@ -93,6 +95,7 @@ class ConsoleTest {
         for (var name : List.of("Authorization", "Cookie")) {
           credentials.addAll(exchange.getRequest().getHeaders().getOrEmpty(name));
         }
+        paths.add(exchange.getRequest().getPath().value());
         return chain.filter(exchange);
       };
     }
@@ -147,6 +150,7 @@ class ConsoleTest {
 
   private static ConfigurableApplicationContext context;
   private static URI base;
+  private static final List<String> paths = new CopyOnWriteArrayList<>();
   private static final List<String> credentials = new CopyOnWriteArrayList<>();
 
   @BeforeAll
@@ -319,6 +323,24 @@ class ConsoleTest {
     assertThat(credentials).contains("Bearer " + KEY);
   }
 
+  @Test
+  void pagesThatAskTogetherShareAnAnswer() {
+    paths.clear();
+    var began = System.nanoTime();
+    var shared = context.getBean(SharedReadsController.class);
+    var answers =
+        Flux.range(0, 200)
+            .flatMap(_ -> shared.read("xt-queue-service", "/api/v1/xts"))
+            .count()
+            .block();
+
+    assertThat(answers).isEqualTo(200);
+    assertThat(Collections.frequency(paths, "/api/v1/xts"))
+        .isBetween(1, (int) (Duration.ofNanos(System.nanoTime() - began).toMillis() / 250));
+    assertThat(get("/shared/slot-service/api/v1/slots/7").status()).isEqualTo(503);
+    assertThat(get("/shared/xt-queue-service/actuator/prometheus").status()).isEqualTo(404);
+  }
+
   private static String echoed(String path) {
     return HttpClient.newConnection()
         .headers(headers -> headers.set("Origin", DAPP).set("Authorization", "Bearer " + KEY))
@@ -334,12 +356,17 @@ class ConsoleTest {
   }
 
   @Test
-  void theEventStreamSkipsForgottenEventsAndIsBounded() {
+  void theEventStreamSkipsForgottenEventsAndIsSharedAndBounded() {
     assertThat(send("GET", "/api/v1/events", "Last-Event-ID", "7").status()).isEqualTo(400);
     var resuming = new RawHttp(base).with("Last-Event-ID", "xt-queue-service=7");
-    try (var events = resuming.events("/api/v1/events")) {
-      assertThat(events.until(event -> event.data().contains("\"connected")).getLast().data())
-          .contains("xt-queue-service");
+    paths.clear();
+    try (var first = resuming.events("/api/v1/events");
+        var second = resuming.events("/api/v1/events")) {
+      for (var events : List.of(first, second)) {
+        assertThat(events.until(event -> event.data().contains("\"connected")).getLast().data())
+            .contains("xt-queue-service");
+      }
+      assertThat(paths).containsOnlyOnce("/api/v1/xts/events");
       assertThat(get("/api/v1/events").status()).isEqualTo(429);
     }
   }

@@ -1,0 +1,147 @@
+package network.superblock.console;
+
+import static network.superblock.console.EventsController.LAST_ID;
+import static network.superblock.console.EventsController.RETRY;
+
+import java.time.Duration;
+import java.util.Map;
+import java.util.NavigableMap;
+import java.util.Optional;
+import java.util.TreeMap;
+import java.util.concurrent.atomic.AtomicLong;
+import java.util.concurrent.atomic.AtomicReference;
+import network.superblock.console.EventsController.Event;
+import org.jspecify.annotations.Nullable;
+import org.springframework.core.ParameterizedTypeReference;
+import org.springframework.http.codec.ServerSentEvent;
+import org.springframework.web.reactive.function.client.WebClient;
+import org.springframework.web.reactive.function.client.WebClientResponseException;
+import reactor.core.publisher.Flux;
+import reactor.core.publisher.Mono;
+import tools.jackson.databind.JsonNode;
+
+/**
+ * Follows one service's events with one stream, for all readers. Each reader takes them from a
+ * short history at its own pace, so a slow one holds up nobody. Safe for many threads.
+ */
+final class ServiceFeed {
+
+  /** The stream outlasts its last reader by this time, so one who reconnects misses nothing. */
+  private static final Duration LINGER = Duration.ofMinutes(1);
+
+  /** The history holds events of this many characters. */
+  private static final int HISTORY = 1 << 20;
+
+  private static final ParameterizedTypeReference<ServerSentEvent<JsonNode>> FRAME =
+      new ParameterizedTypeReference<>() {};
+
+  private record Entry(Event event, int size) {}
+
+  private final NavigableMap<Long, Entry> history = new TreeMap<>();
+  private final Flux<Boolean> news;
+  private Optional<Event> connection = Optional.empty();
+  private long newest;
+  private long size;
+
+  ServiceFeed(Upstream service, WebClient client, Duration keepAlive) {
+    this.news =
+        Flux.defer(() -> follow(service, client, keepAlive))
+            .doOnNext(this::add)
+            .doOnCancel(this::forget)
+            .map(_ -> true)
+            .publish()
+            .refCount(1, LINGER);
+  }
+
+  /**
+   * Says whether the service is connected. Then come the events after this one if it is still
+   * known, or else new ones.
+   */
+  Flux<Event> after(@Nullable String id) {
+    return Flux.defer(() -> {
+      var read = new AtomicLong();
+      var greeting = begin(id, read);
+      var unread =
+          Flux.<Event>generate(sink -> next(read).ifPresentOrElse(sink::next, sink::complete));
+      // The reader subscribes to the news before it first reads, so it misses nothing in between.
+      return Flux.merge(news, Mono.just(true))
+          .onBackpressureLatest()
+          .concatMap(_ -> unread)
+          .startWith(Mono.justOrEmpty(greeting));
+    });
+  }
+
+  private synchronized Optional<Event> begin(@Nullable String id, AtomicLong read) {
+    read.set(
+        history.entrySet().stream()
+            .filter(it -> id != null && id.equals(it.getValue().event().id()))
+            .map(Map.Entry::getKey)
+            .findFirst()
+            .orElse(newest));
+    return connection;
+  }
+
+  /** A reader who has fallen out of the history is told to read the service's state anew. */
+  private synchronized Optional<Event> next(AtomicLong read) {
+    if (read.get() == newest) {
+      return Optional.empty();
+    }
+    var entry = history.get(read.incrementAndGet());
+    return entry == null ? begin(null, read) : Optional.of(entry.event());
+  }
+
+  private synchronized void add(Event event) {
+    if (event.data() == null) {
+      connection = Optional.of(event);
+    }
+    var entry = new Entry(event, event.toString().length());
+    history.put(++newest, entry);
+    size += entry.size();
+    while (size > HISTORY) {
+      size -= history.pollFirstEntry().getValue().size();
+    }
+  }
+
+  private synchronized void forget() {
+    history.clear();
+    size = 0;
+    connection = Optional.empty();
+  }
+
+  /** Follows one service for ever, and reports each time that it comes or goes. */
+  private static Flux<Event> follow(Upstream service, WebClient client, Duration keepAlive) {
+    var last = new AtomicReference<>("");
+    var connected = new Event(service.name(), "connected", null, null);
+    return Flux.defer(() ->
+            client
+                .get()
+                .uri(service.events())
+                .headers(headers -> {
+                  if (!"".equals(last.get())) {
+                    headers.set(LAST_ID, last.get());
+                  }
+                })
+                .retrieve()
+                .bodyToFlux(FRAME))
+        .timeout(keepAlive.multipliedBy(5).dividedBy(2))
+        .index()
+        .<Event>handle((indexed, sink) -> {
+          var frame = indexed.getT2();
+          if (frame.id() != null) {
+            last.set(frame.id());
+          }
+          // Every service begins its stream with a comment.
+          if (indexed.getT1() == 0) {
+            sink.next(connected);
+          } else if (frame.event() != null) {
+            sink.next(new Event(service.name(), frame.event(), frame.id(), frame.data()));
+          }
+        })
+        .doOnError(WebClientResponseException.Gone.class, _ -> last.set(""))
+        .onErrorComplete()
+        .concatWithValues(new Event(service.name(), "unreachable", null, null))
+        .concatWith(Mono.delay(RETRY).then(Mono.empty()))
+        .repeat()
+        .distinctUntilChanged();
+  }
+}
