@@ -157,7 +157,7 @@ final class SettlementDriver {
   /** Reads L1 up to three times, because the next node may have the events that one lacks. */
   private L1View view(StoredSettlement settlement) {
     var known = seen < 0 ? await(store.seen()) : seen;
-    return Stream.generate(() -> l1.look(settlement.followed(), known))
+    return Stream.generate(() -> l1.look(settlement, known))
         .limit(3)
         .filter(view -> !view.lacksEventsAfter(settlement))
         .findFirst()

@@ -26,6 +26,12 @@ final class SettledHeadReader {
   /** A search begins with this many blocks, which hold a head unless the rollup was away. */
   private static final long FIRST_RANGE = 64;
 
+  /**
+   * A search covers a day of Ethereum. A rollup without a head there gets one with its next
+   * superblock.
+   */
+  private static final long LONGEST_SEARCH = 7_200;
+
   private static final long NO_ROLLBACK = Long.MAX_VALUE;
 
   /**
@@ -135,11 +141,12 @@ final class SettledHeadReader {
     var lastValid = lastValidSince;
     var range = FIRST_RANGE;
     var to = finalized;
-    while (to >= settings.deployedAt() && lastValid > 0) {
+    var oldest = Math.max(settings.deployedAt(), finalized - LONGEST_SEARCH);
+    while (to >= oldest && lastValid > 0) {
       if (to == last.l1Block() && last.holdsFor(lastValid)) {
         return last.found();
       }
-      var lowest = to > last.l1Block() ? last.l1Block() + 1 : settings.deployedAt();
+      var lowest = to > last.l1Block() ? Math.max(oldest, last.l1Block() + 1) : oldest;
       var from = Math.max(lowest, to - range + 1);
       var events = events(from, to);
       var found = newest(events, lastValid);

@@ -22,6 +22,7 @@ import network.superblock.service.lifecycle.UnavailableException;
 import okhttp3.Interceptor;
 import okio.Buffer;
 import org.junit.jupiter.api.AutoClose;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import tools.jackson.databind.JsonNode;
@@ -141,6 +142,19 @@ class SettledHeadReaderTest {
     reader.read();
     assertThat(requests).hasSize(6);
     assertThat(searches()).allMatch(range -> range.get("fromBlock").equals(range.get("toBlock")));
+  }
+
+  @Test
+  @Tag("acceptance")
+  void aNewRollupOfAnOldNetworkSearchesOneDay() {
+    for (var i = 0; i < 15; i++) {
+      l1.mine(500);
+    }
+
+    assertThat(reader.read().heads()).isEqualTo(Heads.NONE);
+    assertThat(searches())
+        .isNotEmpty()
+        .allMatch(range -> Long.decode(range.required("fromBlock").asString()) > 200);
   }
 
   @Test

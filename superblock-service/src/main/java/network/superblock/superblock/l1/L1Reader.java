@@ -8,6 +8,7 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.stream.Stream;
 import network.superblock.clients.l1.L1Client;
 import network.superblock.clients.l1.L1Properties;
 import network.superblock.contracts.AbiMismatchException;
@@ -23,6 +24,7 @@ import network.superblock.protocol.publishing.L1Event;
 import network.superblock.protocol.publishing.L1Inclusion;
 import network.superblock.protocol.publishing.L1View;
 import network.superblock.protocol.publishing.Nonce;
+import network.superblock.protocol.publishing.StoredSettlement;
 import network.superblock.protocol.publishing.StoredSettlement.SuperblockRef;
 import network.superblock.service.lifecycle.UnavailableException;
 import org.springframework.stereotype.Component;
@@ -35,10 +37,20 @@ import org.web3j.utils.Numeric;
 @Component
 public final class L1Reader {
 
+  /** Each final event costs a call, so a failure repeats at most this many. */
+  private static final long LONGEST_STEP = 500;
+
   private final L1Client client;
   private final long logRange;
   private final Address settlement;
   private final Address publisher;
+
+  /** The events after one block up to a later one, which is final. They outlast a failed look. */
+  private record Progress(long followed, long upTo, List<L1Event> events) {
+    static final Progress NONE = new Progress(-1, -1, List.of());
+  }
+
+  private volatile Progress progress = Progress.NONE;
 
   L1Reader(L1Client client, L1Properties l1, L1Writer writer) {
     this.client = client;
@@ -48,28 +60,58 @@ public final class L1Reader {
   }
 
   /**
-   * Reads L1's newest block, and the contract's events after the block {@code followed}.
+   * Reads L1's newest block, and the contract's events since the stored state.
    *
    * @param seen the highest block that was seen before; a node with an older head is behind
    * @throws UnavailableException if the node does not answer or is behind, or its chain changed
    *     meanwhile
    */
-  public L1View look(long followed, long seen) {
+  public L1View look(StoredSettlement stored, long seen) {
     // Ask for the final block first, so that it is not newer than the latest one.
     var finalized = ref(client.block(FINALIZED));
     var latest = client.latestSince(seen);
     var at = ref(latest);
     var head = call(SettlementContract.head(), at);
-    var said = events(followed + 1, at.number());
-    requireCanonical(at, finalized, said);
-    return new L1View(
-        at,
-        finalized,
-        market(latest),
-        new SuperblockRef(head.number(), head.hash()),
-        call(SettlementContract.rollBackCount(), at),
-        nonce(at),
-        said);
+    var rollBacks = call(SettlementContract.rollBackCount(), at);
+    // If nothing has happened, no log is needed, however long the service was away.
+    var isUnchanged = head.hash().equals(stored.base().hash()) && rollBacks == stored.rollBacks();
+    var old = catchUp(isUnchanged ? at.number() : stored.followed(), finalized);
+    var recent = events(old.upTo() + 1, at.number());
+    requireCanonical(at, finalized, recent);
+    var view =
+        new L1View(
+            at,
+            finalized,
+            market(latest),
+            new SuperblockRef(head.number(), head.hash()),
+            rollBacks,
+            nonce(at),
+            Stream.concat(old.events().stream(), recent.stream()).toList());
+    if (view.lacksEventsAfter(stored)) {
+      progress = Progress.NONE;
+    }
+    return view;
+  }
+
+  /**
+   * Reads a long stretch of final blocks in steps, and goes on where the last attempt has failed.
+   */
+  private Progress catchUp(long followed, L1BlockRef finalized) {
+    var done =
+        progress.followed() == followed ? progress : new Progress(followed, followed, List.of());
+    var step = Math.min(logRange, LONGEST_STEP);
+    progress = done;
+    while (done.upTo() + step <= finalized.number()) {
+      var more = events(done.upTo() + 1, done.upTo() + step);
+      requireCanonical(finalized, finalized, more);
+      done =
+          new Progress(
+              followed,
+              done.upTo() + step,
+              Stream.concat(done.events().stream(), more.stream()).toList());
+      progress = done;
+    }
+    return done;
   }
 
   /** Whether the node knows the transaction, mined or not. */

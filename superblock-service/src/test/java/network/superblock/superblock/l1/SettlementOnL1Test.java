@@ -8,12 +8,14 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
+import java.util.concurrent.atomic.AtomicInteger;
 import network.superblock.clients.l1.L1Client;
 import network.superblock.clients.l1.L1Properties;
 import network.superblock.ethereum.Address;
 import network.superblock.ethereum.BlockNumber;
 import network.superblock.ethereum.Hash32;
 import network.superblock.ethereum.abi.AbiWord;
+import network.superblock.jsonrpc.JsonRpcClient;
 import network.superblock.protocol.Slot;
 import network.superblock.protocol.SuperblockNumber;
 import network.superblock.protocol.mailbox.MailboxRoots;
@@ -21,7 +23,9 @@ import network.superblock.protocol.message.block.ChainHead;
 import network.superblock.protocol.publishing.GasFee;
 import network.superblock.protocol.publishing.L1View;
 import network.superblock.protocol.publishing.Nonce;
+import network.superblock.protocol.publishing.RollBackHold;
 import network.superblock.protocol.publishing.SettlementLog;
+import network.superblock.protocol.publishing.StoredSettlement;
 import network.superblock.protocol.publishing.StoredSettlement.SuperblockRef;
 import network.superblock.protocol.superblock.BlocksTree;
 import network.superblock.protocol.superblock.HeadDomain;
@@ -68,7 +72,7 @@ class SettlementOnL1Test {
 
   @Test
   void seesAnEmptyContract() {
-    var view = reader.look(0, 0);
+    var view = reader.look(after(0), 0);
 
     assertThat(view.head()).isEqualTo(new SuperblockRef(number(0), TestL1.GENESIS));
     assertThat(view.rollBacks()).isZero();
@@ -84,7 +88,7 @@ class SettlementOnL1Test {
     assertThat(writer.receipt(sent.hash())).isEmpty();
     l1.mine(1);
 
-    var view = reader.look(0, 0);
+    var view = reader.look(after(0), 0);
     assertThat(view.head()).isEqualTo(new SuperblockRef(number(1), hash(1)));
     assertThat(view.nonce()).isEqualTo(new Nonce(1));
     assertThat(logs(view)).containsExactly(new SettlementLog.Published(header(1), hash(1)));
@@ -103,13 +107,13 @@ class SettlementOnL1Test {
   void readsOnlyWhatCameAfterTheFollowedBlock() {
     send(header(1), 0);
     l1.mine(1);
-    var seen = reader.look(0, 0).latest().number();
+    var seen = reader.look(after(0), 0).latest().number();
     send(header(2), 1);
     l1.mine(3);
 
-    assertThat(logs(reader.look(seen, 0)))
+    assertThat(logs(reader.look(after(seen), 0)))
         .containsExactly(new SettlementLog.Published(header(2), hash(2)));
-    assertThat(reader.look(seen + 100, 0).events()).isEmpty();
+    assertThat(reader.look(after(seen + 100), 0).events()).isEmpty();
   }
 
   @Test
@@ -119,7 +123,7 @@ class SettlementOnL1Test {
     l1.rollBack(number(0));
     l1.mine(1);
 
-    var view = reader.look(0, 0);
+    var view = reader.look(after(0), 0);
     assertThat(view.rollBacks()).isEqualTo(1);
     assertThat(logs(view).getLast())
         .isEqualTo(new SettlementLog.RolledBack(1, number(0), TestL1.GENESIS, number(1)));
@@ -131,7 +135,7 @@ class SettlementOnL1Test {
     l1.mine(2);
     l1.reorg(2);
 
-    var view = reader.look(0, 0);
+    var view = reader.look(after(0), 0);
     assertThat(view.head().number()).isEqualTo(number(0));
     assertThat(view.nonce()).isEqualTo(new Nonce(0));
     assertThat(logs(view)).isEmpty();
@@ -152,10 +156,10 @@ class SettlementOnL1Test {
     }
     var moving = reader(l1.movingClient(depth), l1.settlement());
 
-    assertThatThrownBy(() -> moving.look(0, 0))
+    assertThatThrownBy(() -> moving.look(after(0), 0))
         .isInstanceOf(UnavailableException.class)
         .hasMessageContaining("L1 left block");
-    var view = moving.look(0, 0);
+    var view = moving.look(after(0), 0);
     assertThat(view.head().number()).isEqualTo(number(0));
     assertThat(logs(view)).isEmpty();
   }
@@ -181,14 +185,14 @@ class SettlementOnL1Test {
 
   @Test
   void estimatesWhatWouldSucceed() {
-    assertThat(writer.estimate(List.of(signed(header(1))), reader.look(0, 0).latest()))
+    assertThat(writer.estimate(List.of(signed(header(1))), reader.look(after(0), 0).latest()))
         .isInstanceOfSatisfying(
             GasAnswer.Estimated.class, takes -> assertThat(takes.gas()).isBetween(50_000L, GAS));
   }
 
   @Test
   void saysWhyTheContractRefuses() {
-    assertThat(writer.estimate(List.of(signed(header(2))), reader.look(0, 0).latest()))
+    assertThat(writer.estimate(List.of(signed(header(2))), reader.look(after(0), 0).latest()))
         .isInstanceOfSatisfying(
             GasAnswer.Reverts.class,
             reverts ->
@@ -204,7 +208,7 @@ class SettlementOnL1Test {
     var forged =
         List.of(
             Publication.of(header(1), new TreeMap<>(Map.of(SlotScript.A, HEAD.with(signature)))));
-    assertThat(writer.estimate(forged, reader.look(0, 0).latest()))
+    assertThat(writer.estimate(forged, reader.look(after(0), 0).latest()))
         .isInstanceOfSatisfying(
             GasAnswer.Reverts.class,
             reverts ->
@@ -226,7 +230,7 @@ class SettlementOnL1Test {
       l1.mine(3);
       balancer.lagFor(_ -> true);
       var lagging = writer(TestL1.client(balancer.url().toString()));
-      var latest = reader.look(0, 0).latest();
+      var latest = reader.look(after(0), 0).latest();
 
       assertThatThrownBy(() -> lagging.estimate(List.of(signed(header(2))), latest))
           .isInstanceOf(UnavailableException.class);
@@ -236,7 +240,7 @@ class SettlementOnL1Test {
   @Test
   void saysThatThereIsNoContract() {
     var elsewhere = reader(l1.client(), l1.authority());
-    assertThatThrownBy(() -> elsewhere.look(0, 0))
+    assertThatThrownBy(() -> elsewhere.look(after(0), 0))
         .isInstanceOf(UnavailableException.class)
         .hasMessageContaining("no settlement contract at");
   }
@@ -244,9 +248,37 @@ class SettlementOnL1Test {
   @Test
   void saysThatL1IsAway() {
     var nowhere = reader(TestL1.client("http://127.0.0.1:1"), l1.settlement());
-    assertThatThrownBy(() -> nowhere.look(0, 0))
+    assertThatThrownBy(() -> nowhere.look(after(0), 0))
         .isInstanceOf(UnavailableException.class)
         .hasMessageContaining("node does not answer");
+  }
+
+  @Test
+  void needsNoLogsWhileNothingHasHappenedAndKeepsItsProgressInAnOutage() throws IOException {
+    try (var provider = new LaggingBalancer(l1.node().rpc(), TestL1.CHAIN.value())) {
+      var hosted = reader(new L1Client(JsonRpcClient.of(provider.url())), l1.settlement());
+      var quota = new AtomicInteger();
+      provider.refuse(request -> request.contains("eth_getLogs") && quota.decrementAndGet() < 0);
+      l1.mine(30);
+      assertThat(hosted.look(after(0), 0).events()).isEmpty();
+
+      send(header(1), 0);
+      l1.mine(3);
+      quota.set(10);
+      assertThatThrownBy(() -> hosted.look(after(0), 0)).isInstanceOf(UnavailableException.class);
+      quota.set(10);
+      assertThat(logs(hosted.look(after(0), 0)))
+          .containsExactly(new SettlementLog.Published(header(1), hash(1)));
+    }
+  }
+
+  private static StoredSettlement after(long followed) {
+    return new StoredSettlement(
+        new StoredSettlement.SuperblockRef(number(0), TestL1.GENESIS),
+        new TreeMap<>(),
+        0,
+        new RollBackHold.Open(),
+        followed);
   }
 
   private L1Reader reader(L1Client client, Address settlement) {
