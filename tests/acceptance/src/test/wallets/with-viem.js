@@ -21,6 +21,10 @@ assert.equal(await a.estimateGas(payment), 21000n);
 await assert.rejects(a.estimateGas({ ...payment, value: 10n ** 30n }), /insufficient funds/i);
 await a.getBlobBaseFee();
 
+const batching = connect(http(urls[0], { batch: true, retryCount: 0 }));
+const chainIds = await Promise.all(Array.from({ length: 1000 }, () => batching.request({ method: 'eth_chainId' })));
+assert.deepEqual([...new Set(chainIds.map(Number))], [77777]);
+
 // This code returns 2,700,000 bytes, which are more than 5 MiB in hex. The socket stays open.
 const large = { address: '0x00000000000000000000000000000000000000bb', code: '0x622932e05ff3' };
 assert.equal((await socket.call({ to: large.address, stateOverride: [large] })).data.length, 5_400_002);

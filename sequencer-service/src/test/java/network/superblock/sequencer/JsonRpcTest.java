@@ -282,7 +282,7 @@ class JsonRpcTest {
   @Test
   void boundsBatchesAndBodies() {
     String many =
-        IntStream.range(0, 101)
+        IntStream.range(0, 1001)
             .mapToObj(i -> "{\"id\":" + i + ",\"method\":\"eth_chainId\"}")
             .collect(Collectors.joining(",", "[", "]"));
     fails(-32600, sequencer.post(many));

@@ -46,7 +46,7 @@ class RpcController {
   }
 
   @PostMapping(path = "/", produces = MediaType.APPLICATION_JSON_VALUE)
-  @Operation(summary = "Ethereum JSON-RPC 2.0: one call, or a batch of at most 100")
+  @Operation(summary = "Ethereum JSON-RPC 2.0: one call, or a batch of at most 1,000")
   @RequestBody(content = @Content(schema = @Schema(implementation = JsonNode.class)))
   @ApiResponse(
       responseCode = "200",

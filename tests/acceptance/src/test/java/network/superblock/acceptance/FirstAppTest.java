@@ -5,11 +5,13 @@ import static network.superblock.acceptance.Handbook.blocks;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.nio.file.Files;
+import java.nio.file.Path;
 import java.util.Map;
 import network.superblock.acceptance.browser.Browser;
 import network.superblock.acceptance.browser.FirstApp;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.io.TempDir;
 
 /** Follows the handbook's pages for app developers on the running network. */
 @Timeout(900)
@@ -33,11 +35,20 @@ class FirstAppTest {
   }
 
   @Test
-  void theAppHasTheRightTypesAndTheSdksScriptSwapsWithAKey() throws Exception {
+  void theAppHasTheRightTypesAndTheSdksScriptSwapsWithAKeyAlsoThroughNginx(@TempDir Path folder)
+      throws Exception {
     try (var app = FirstApp.start(network, "script")) {
       app.run(FirstApp.command("npm run check"));
       assertThat(app.runScript(blocks(SDK_PAGE, "js").getFirst()))
           .containsSubsequence(blocks(SDK_PAGE, "text").getFirst().lines().toList());
+      try (var nginx = new Nginx(folder, network.console().url())) {
+        var again =
+            "sed -i.old 's|%s|%s|' web/deployment.json; NODE_EXTRA_CA_CERTS=%s node script.mjs";
+        assertThat(
+                app.run(again.formatted(network.console().url(), nginx.url(), nginx.certificate())))
+            .contains("It ran on");
+        assertThat(app.run("cat web/deployment.json")).contains(nginx.url());
+      }
     }
   }
 

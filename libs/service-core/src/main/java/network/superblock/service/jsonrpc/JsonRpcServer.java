@@ -33,7 +33,10 @@ public final class JsonRpcServer {
 
   private static final Logger log = LoggerFactory.getLogger(JsonRpcServer.class);
   private static final JsonMapper JSON = JsonMapper.shared();
-  private static final int LARGEST_BATCH = 100;
+
+  /** This is geth's limit, and the size of viem's batches. */
+  private static final int LARGEST_BATCH = 1000;
+
   private static final int PARSE_ERROR = -32700;
   private static final int INVALID_REQUEST = -32600;
 

@@ -45,9 +45,9 @@ public record SecurityProperties(
    * @param trustedProxies how many proxies in front of the service add to X-Forwarded-For
    */
   public record Limit(
-      @DefaultValue("100") @Positive int perAddress,
-      @DefaultValue("1000") @Positive int perKey,
-      @DefaultValue("1s") @DurationMin(nanos = 1) Duration period,
+      @DefaultValue("1000") @Positive int perAddress,
+      @DefaultValue("10000") @Positive int perKey,
+      @DefaultValue("10s") @DurationMin(nanos = 1) Duration period,
       @DefaultValue("10000") @Positive int callers,
       @DefaultValue("0") @PositiveOrZero int trustedProxies) {}
 
