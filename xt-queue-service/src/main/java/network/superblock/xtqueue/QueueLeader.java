@@ -21,6 +21,7 @@ import network.superblock.service.kafka.ReadFrom;
 import network.superblock.service.kafka.Receiver;
 import network.superblock.service.kafka.SlotReceiver;
 import network.superblock.service.kafka.TopicClients;
+import network.superblock.service.kafka.TopicReader;
 import network.superblock.service.kafka.TopicWriter;
 import network.superblock.service.postgres.LeaderLoop;
 import network.superblock.service.postgres.TopicPositions.Lease;
@@ -54,6 +55,12 @@ final class QueueLeader extends LeaderLoop<QueueLeader.Input> {
 
   private record TopicRead(ReceivedRecord record) implements Input {}
 
+  /** The store has every xT of the backlog, so that no verdict comes before its xT. */
+  private record Rebuilt(TopicReader reader) implements Input {}
+
+  /** The inputs before this one hold the slot topic as it was at the takeover. */
+  private record BacklogRead() implements Input {}
+
   private record StoreChanged() implements Input {}
 
   private record TaskEnded(PlanningTaskRunner.Result result) implements Input {}
@@ -78,6 +85,8 @@ final class QueueLeader extends LeaderLoop<QueueLeader.Input> {
   private final AtomicBoolean isNoticePending = new AtomicBoolean();
   private final Disposable.Swap checking = Disposables.swap();
 
+  private final XtRebuilder rebuilder;
+  private boolean isBacklogRead;
   private boolean isChecking;
   private int tasksOfTurns;
   private LogPosition position;
@@ -95,6 +104,7 @@ final class QueueLeader extends LeaderLoop<QueueLeader.Input> {
 
   QueueLeader(
       QueueStore store,
+      XtRebuilder rebuilder,
       TopicClients topics,
       OfferRepository offerRows,
       TopicWriter offerTopic,
@@ -108,6 +118,7 @@ final class QueueLeader extends LeaderLoop<QueueLeader.Input> {
       QueueMeters meters) {
     super(new InboxOptions("queue", /* capacity= */ 4096, /* maxBatch= */ 512));
     this.store = store;
+    this.rebuilder = rebuilder;
     this.topics = topics;
     this.tasks = tasks;
     this.plansFirst = plansFirst;
@@ -131,6 +142,13 @@ final class QueueLeader extends LeaderLoop<QueueLeader.Input> {
 
   @Override
   protected void open() {
+    // Postgres may have been restored under a running service.
+    var reader = rebuilder.open();
+    onClose(reader::close);
+    reader.caughtUp().thenRun(() -> inbox().at(Instant.EPOCH, new Rebuilt(reader)));
+  }
+
+  private void readTopics() {
     var candidates = new CandidateWait(() -> topics.ends(Set.of(Topic.BLOCK_VERDICT)));
     Receiver outcomes =
         records -> {
@@ -150,10 +168,11 @@ final class QueueLeader extends LeaderLoop<QueueLeader.Input> {
             inbox().put(new SlotRead(entry));
           }
         };
-    onClose(topics.readSlots("slots", lease.position().slot(), slots)::close);
+    var slotReader = topics.readSlots("slots", lease.position().slot(), slots);
+    onClose(slotReader::close);
+    slotReader.caughtUp().thenRun(() -> inbox().at(clock.instant(), new BacklogRead()));
     onClose(checking::dispose);
     onClose(() -> plansFirst.need(Set.of()));
-    inbox().at(Instant.EPOCH, new Ticked(Instant.EPOCH));
   }
 
   @Override
@@ -183,6 +202,14 @@ final class QueueLeader extends LeaderLoop<QueueLeader.Input> {
           position = position.after(record);
           batch.add(record.message(), record.timestamp());
         }
+        case Rebuilt(var reader) -> {
+          reader.close();
+          readTopics();
+        }
+        case BacklogRead _ -> {
+          isBacklogRead = true;
+          inbox().at(Instant.EPOCH, new Ticked(Instant.EPOCH));
+        }
         case StoreChanged _ -> {
           isNoticePending.set(false);
           mayHaveWaiting = true;
@@ -203,6 +230,10 @@ final class QueueLeader extends LeaderLoop<QueueLeader.Input> {
     if ((!batch.isEmpty() && !slotRecords.isEmpty())
         || batch.withResults.size() >= MAX_UNSTORED_VERDICTS) {
       fold();
+    }
+    // An xT that still looks queued may have run long ago. It must neither expire nor be planned.
+    if (!isBacklogRead) {
+      return;
     }
     var now = clock.instant();
     // After the clock was set back, the next tick and the next pruning may lie far ahead.

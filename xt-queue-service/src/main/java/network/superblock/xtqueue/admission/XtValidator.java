@@ -73,6 +73,11 @@ public final class XtValidator {
       return shape.get();
     }
     var xt = new XtRequest(submission.transactions().stream().map(XtValidator::toRequest).toList());
+    return checkBinding(xt, now);
+  }
+
+  /** Checks the signatures of an xT whose sizes are within the limits, on the caller's thread. */
+  public XtValidation checkBinding(XtRequest xt, Instant now) {
     return switch (BindingCheck.of(network, xt)) {
       case BindingCheck.Bound bound -> checkBound(xt, bound, now);
       case BindingCheck.Refused refused -> refusal(refused);

@@ -5,6 +5,7 @@ import static java.util.stream.Collectors.groupingBy;
 
 import com.fasterxml.jackson.annotation.JsonInclude;
 import com.fasterxml.jackson.annotation.JsonUnwrapped;
+import java.math.BigInteger;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.HashSet;
@@ -19,9 +20,11 @@ import network.superblock.protocol.XtId;
 import network.superblock.protocol.message.settlement.ChainPair;
 import network.superblock.protocol.message.vote.Decision;
 import network.superblock.protocol.queue.AccountStates;
+import network.superblock.protocol.queue.Clearance;
 import network.superblock.protocol.queue.Credit;
 import network.superblock.protocol.queue.Inclusion;
 import network.superblock.protocol.queue.OpenSlot;
+import network.superblock.protocol.queue.QueueRank;
 import network.superblock.protocol.queue.RecordBatch;
 import network.superblock.protocol.queue.RollupFinality;
 import network.superblock.protocol.queue.StatusName;
@@ -37,6 +40,7 @@ import network.superblock.service.postgres.TopicPositions.Lease;
 import network.superblock.xtqueue.XtQueueProperties;
 import network.superblock.xtqueue.admission.AdmissionResult;
 import network.superblock.xtqueue.admission.BatchAdmission;
+import network.superblock.xtqueue.admission.XtValidation;
 import network.superblock.xtqueue.xt.RollupContracts;
 import network.superblock.xtqueue.xt.XtReasons;
 import network.superblock.xtqueue.xt.XtStatusColumns;
@@ -55,6 +59,7 @@ public final class QueueStore {
   /** One transaction expires or deletes at most this many xTs. */
   public static final int PORTION = 500;
 
+  private static final String READER = "queue";
   private static final Duration TIMEOUT = Duration.ofSeconds(10);
   // One fold may settle the xTs of several full slots.
   private static final Duration FOLD_TIMEOUT = Duration.ofMinutes(1);
@@ -165,8 +170,38 @@ public final class QueueStore {
     return locked(work).timeout(TIMEOUT).map(fold -> StatusName.of(fold.entry(id).status()));
   }
 
+  /** Returns those of the xTs that have a row. */
+  public Set<XtId> stored(List<XtId> xts) {
+    return result(rows.withIds(new JsonRows(xts)).map(XtRow::id).collect(Collectors.toSet()));
+  }
+
+  /**
+   * Queues an xT that was admitted before Postgres lost it, unless it has a row again. No rule of
+   * admission applies. It is held back, so its nonces are checked before it could run once more.
+   */
+  public void readmit(XtValidation.Passed xt) {
+    var at = xt.receivedAt();
+    var rank = QueueRank.of(at, BigInteger.ZERO, false, queue.queueRules());
+    var row =
+        NewXtRow.of(
+            new BatchAdmission.NewXt(xt.id(), xt, rank, new Clearance.HeldBack(at), 0), contracts);
+    locked(
+            rows.known(new JsonRows(List.of(row.binding())))
+                .hasElements()
+                .flatMap(isKnown ->
+                    isKnown
+                        ? Mono.<Void>empty()
+                        : rows.enter(new JsonRows(List.of(row)), new JsonRows(List.of()))))
+        .block(TIMEOUT);
+  }
+
+  /** Returns how far the leader has folded the log. */
+  public LogPosition position() {
+    return result(positions.peek(READER));
+  }
+
   public Lease takeOver() {
-    return result(positions.takeOver("queue"));
+    return result(positions.takeOver(READER));
   }
 
   public OpenSlot openSlot() {

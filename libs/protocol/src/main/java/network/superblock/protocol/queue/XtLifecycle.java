@@ -59,6 +59,8 @@ public final class XtLifecycle {
     return switch (new When(status, event)) {
       case When(Queued s, StartedAs e) -> new Started(s.attempts() + 1, e.instance());
       case When(Withdrawing s, StartedAs e) -> new Started(s.attempts() + 1, e.instance());
+      // It was submitted again, and a restore of Postgres has lost that.
+      case When(Aborted _, StartedAs e) -> new Started(1, e.instance());
       case When(Queued s, WithdrawalRequested e) ->
           e.offered() ? new Withdrawing(s.attempts()) : new Withdrawn();
       case When(Queued _, XtEvent.FailedSimulation e) -> new Aborted(e.reason());

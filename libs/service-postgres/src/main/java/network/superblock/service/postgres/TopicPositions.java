@@ -52,6 +52,17 @@ public final class TopicPositions {
         .map(row -> new Lease(reader, row.epoch(), read(row.position())));
   }
 
+  /** Reads a reader's position, and leaves its lease alone. */
+  public Mono<LogPosition> peek(String reader) {
+    return database
+        .sql("SELECT position::text FROM topic_position WHERE reader = $1")
+        .bind(0, reader)
+        .mapValue(String.class)
+        .one()
+        .map(TopicPositions::read)
+        .defaultIfEmpty(LogPosition.START);
+  }
+
   /** Stores the position. Fails with a {@link DeposedException} if the lease has ended. */
   public Mono<Void> save(Lease lease, LogPosition position) {
     var update =
