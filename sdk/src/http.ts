@@ -6,6 +6,8 @@ import type { Schemas, paths } from './openapi.js';
 /** No honest answer or event comes near this many characters. */
 const MAX_ANSWER = 4 << 20;
 const REQUEST_MILLIS = 60_000;
+/** A quiet stream has a comment every 10 s. */
+const SILENCE_MILLIS = 25_000;
 const PAUSE_MILLIS = 500;
 
 export type Server = { url: string; apiKey?: string };
@@ -60,15 +62,25 @@ export async function request<path extends keyof Operations>(
     busy ?? new RequestFailedError(`${server.url} did not answer in time.`, {}));
 }
 
-/** Yields each event of an xT until the server ends the stream. */
+/** Yields each event of an xT until the server ends the stream. It fails if the stream goes silent. */
 export async function* events(server: Server, xtId: Hash, signal: AbortSignal): AsyncGenerator<Schemas['EventReport']> {
+  const silence = new AbortController();
+  const watch = () => setTimeout(() => silence.abort(), SILENCE_MILLIS);
+  let timer = watch();
   let rest = '';
-  for await (const chunk of chunks(await open(server, `xts/${xtId}/events`, undefined, signal))) {
-    const lines = bounded(rest + chunk).split('\n');
-    rest = lines.pop() ?? '';
-    for (const line of lines) {
-      if (line.startsWith('data:')) yield parse(line.slice('data:'.length));
+  try {
+    const response = await open(server, `xts/${xtId}/events`, undefined, AbortSignal.any([signal, silence.signal]));
+    for await (const chunk of chunks(response)) {
+      clearTimeout(timer);
+      timer = watch();
+      const lines = bounded(rest + chunk).split('\n');
+      rest = lines.pop() ?? '';
+      for (const line of lines) {
+        if (line.startsWith('data:')) yield parse(line.slice('data:'.length));
+      }
     }
+  } finally {
+    clearTimeout(timer);
   }
 }
 

@@ -53,14 +53,15 @@ final class HttpExchanges extends ReactorHttpExchangeAdapterDecorator {
       HttpClient.create(
               ConnectionProvider.builder("superblock-client")
                   .maxConnections(10_000)
-                  .maxIdleTime(Duration.ofSeconds(20))
+                  // After a failover each idle connection may be silent, and would cost one call.
+                  .maxIdleTime(Duration.ofSeconds(5))
                   .build())
           .runOn(
               LoopResources.create("superblock-client", 2, /* daemon= */ true),
               /* preferNative= */ false);
 
   /** A quiet stream has a keep-alive every 10 s, and a late one must not end it. */
-  private static final Duration LEAST_SILENCE = Duration.ofSeconds(30);
+  private static final Duration LEAST_SILENCE = Duration.ofSeconds(25);
 
   private final String server;
   private final Duration timeout;

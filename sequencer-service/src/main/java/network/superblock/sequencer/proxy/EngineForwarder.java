@@ -7,14 +7,17 @@ import java.io.IOException;
 import java.net.URI;
 import java.time.Duration;
 import java.util.List;
+import java.util.concurrent.TimeUnit;
 import network.superblock.clients.execution.geth.EngineToken;
 import network.superblock.jsonrpc.JsonRpcClient;
 import network.superblock.service.lifecycle.Failures;
 import network.superblock.service.lifecycle.OutageLog;
+import okhttp3.ConnectionPool;
 import okhttp3.ConnectionSpec;
 import okhttp3.HttpUrl;
 import okhttp3.MediaType;
 import okhttp3.OkHttpClient;
+import okhttp3.Protocol;
 import okhttp3.Request;
 import okhttp3.RequestBody;
 import org.slf4j.Logger;
@@ -30,8 +33,11 @@ final class EngineForwarder implements AutoCloseable {
   private static final MediaType JSON = MediaType.get(EngineAnswer.JSON);
   static final int BAD_GATEWAY = 502;
 
-  /** This is longer than op-node waits, so it only frees the thread. */
-  private static final Duration TIMEOUT = Duration.ofMinutes(1);
+  /**
+   * This is twice as long as op-node waits. A fork choice on a silent connection holds up all
+   * others until then.
+   */
+  private static final Duration TIMEOUT = Duration.ofSeconds(20);
 
   private final HttpUrl engine;
   private final OkHttpClient http;
@@ -44,6 +50,9 @@ final class EngineForwarder implements AutoCloseable {
     this.http =
         new OkHttpClient.Builder()
             .connectionSpecs(List.of(security))
+            // By op-node's next attempt, no connection is left that went silent with its last one.
+            .connectionPool(new ConnectionPool(5, 5, TimeUnit.SECONDS))
+            .protocols(List.of(Protocol.HTTP_1_1))
             .addInterceptor(token)
             .addNetworkInterceptor(JsonRpcClient::withoutDelay)
             .followRedirects(false)

@@ -13,6 +13,7 @@ import org.springframework.context.ConfigurableApplicationContext;
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Import;
 import org.springframework.http.client.ReactorResourceFactory;
+import reactor.netty.resources.ConnectionProvider;
 
 /** Starts a service's work when its dependencies are there, and stops it in order. */
 @AutoConfiguration(
@@ -30,6 +31,12 @@ public class LifecycleAutoConfiguration {
   ReactorResourceFactory reactorResourceFactory() {
     var resources = new ReactorResourceFactory();
     resources.setUseGlobalResources(false);
+    // After a failover each idle connection may be silent, and would cost one call.
+    resources.setConnectionProviderSupplier(() ->
+        ConnectionProvider.builder("webflux")
+            .maxConnections(500)
+            .maxIdleTime(Duration.ofSeconds(5))
+            .build());
     // The HTTP server has already shut down gracefully, so there is nothing to wait for.
     resources.setShutdownQuietPeriod(Duration.ZERO);
     return resources;

@@ -1,6 +1,5 @@
 package network.superblock.service.settings;
 
-import java.io.IOException;
 import java.net.URI;
 import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
@@ -8,6 +7,9 @@ import java.net.http.HttpRequest.BodyPublishers;
 import java.net.http.HttpResponse.BodyHandlers;
 import java.util.Arrays;
 import java.util.HexFormat;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.TimeoutException;
 import network.superblock.ethereum.Address;
 import network.superblock.ethereum.Bytes;
 import network.superblock.ethereum.Hash32;
@@ -34,7 +36,8 @@ final class RemoteSigner implements Signer {
     this.endpoint = URI.create(base + "/api/v1/eth1/sign/0x" + properties.publicKey());
     var hash = Keccak256.hash(HexFormat.of().parseHex(properties.publicKey()));
     this.address = Address.of(Arrays.copyOfRange(hash, 12, 32));
-    this.http = HttpClient.newBuilder().connectTimeout(properties.timeout()).build();
+    // A timeout closes a connection of HTTP/1.1. One of HTTP/2 would serve the next call too.
+    this.http = HttpClient.newBuilder().version(HttpClient.Version.HTTP_1_1).build();
   }
 
   @Override
@@ -68,12 +71,13 @@ final class RemoteSigner implements Signer {
   private byte[] ask(Bytes content) {
     var request =
         HttpRequest.newBuilder(endpoint)
-            .timeout(properties.timeout())
             .header("Content-Type", "application/json")
             .POST(BodyPublishers.ofString("{\"data\":\"" + content + "\"}"))
             .build();
+    // The request's own timeout would end with the answer's headers.
+    var call = http.sendAsync(request, BodyHandlers.ofString());
     try {
-      var answer = http.send(request, BodyHandlers.ofString());
+      var answer = call.get(properties.timeout().toNanos(), TimeUnit.NANOSECONDS);
       if (answer.statusCode() == 404) {
         throw unavailable("has no key of " + address);
       }
@@ -88,11 +92,13 @@ final class RemoteSigner implements Signer {
       throw unavailable("answers with " + bytes.length + " bytes instead of a signature");
     } catch (IllegalArgumentException e) {
       throw unavailable("answers with something else than a signature");
-    } catch (IOException e) {
+    } catch (ExecutionException | TimeoutException e) {
       throw unavailable("does not answer: " + Failures.describe(e));
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
       throw unavailable("was not waited for");
+    } finally {
+      call.cancel(true);
     }
   }
 

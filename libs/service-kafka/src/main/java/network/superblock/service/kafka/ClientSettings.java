@@ -20,6 +20,7 @@ import org.springframework.boot.kafka.autoconfigure.KafkaProperties;
 final class ClientSettings {
 
   private static final int LARGEST_RECORD = Topic.BLOCK.maxMessageBytes();
+  private static final int SILENCE_MILLIS = 15_000;
   private static final Duration REQUEST_TIMEOUT = Duration.ofSeconds(10);
 
   private final KafkaProperties properties;
@@ -76,6 +77,10 @@ final class ClientSettings {
     settings.put(ConsumerConfig.ENABLE_AUTO_COMMIT_CONFIG, false);
     settings.put(ConsumerConfig.ALLOW_AUTO_CREATE_TOPICS_CONFIG, false);
     settings.putIfAbsent(ConsumerConfig.FETCH_MAX_WAIT_MS_CONFIG, partitions == 1 ? 6000 : 1100);
+    // A silent connection costs one timeout. An idle one would cost another when its broker comes
+    // to lead.
+    settings.putIfAbsent(ConsumerConfig.REQUEST_TIMEOUT_MS_CONFIG, SILENCE_MILLIS);
+    settings.putIfAbsent(ConsumerConfig.CONNECTIONS_MAX_IDLE_MS_CONFIG, SILENCE_MILLIS);
     settings.put(ConsumerConfig.FETCH_MAX_BYTES_CONFIG, 2 * LARGEST_RECORD);
     settings.put(ConsumerConfig.MAX_PARTITION_FETCH_BYTES_CONFIG, LARGEST_RECORD);
     return settings;

@@ -66,7 +66,10 @@ public final class PostgresSettings implements EnvironmentPostProcessor, Ordered
     derived.put("spring.r2dbc.pool.initial-size", "1");
     derived.put("spring.r2dbc.pool.max-size", "${superblock.postgres.pool:8}");
     derived.put("spring.r2dbc.pool.max-acquire-time", "5s");
-    derived.put("spring.flyway.url", "jdbc:" + url);
+    // Without these limits a silent connection would stop the start, and keep Flyway's lock.
+    derived.put(
+        "spring.flyway.url", "jdbc:" + url + (url.contains("?") ? "&" : "?") + "socketTimeout=20");
+    derived.put("spring.flyway.init-sqls", "SET idle_in_transaction_session_timeout = '20s'");
     derived.put("spring.flyway.user", user);
     derived.put("spring.flyway.password", password);
     derived.put("spring.flyway.default-schema", schema);

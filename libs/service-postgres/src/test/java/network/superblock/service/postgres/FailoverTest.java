@@ -1,5 +1,6 @@
 package network.superblock.service.postgres;
 
+import static java.nio.charset.StandardCharsets.ISO_8859_1;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
@@ -9,6 +10,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Map;
+import java.util.concurrent.atomic.AtomicBoolean;
 import network.superblock.embedded.Port;
 import network.superblock.embedded.TcpProxy;
 import network.superblock.embedded.postgres.EmbeddedPostgres;
@@ -73,6 +75,21 @@ class FailoverTest {
       assertThat(inTransaction.exceptionNow()).matches(Outage::is);
       assertThat(slow).succeedsWithin(PROMISED);
     }
+  }
+
+  @Test
+  void migratesAlthoughItsFirstConnectionGoesSilent() {
+    var isFirst = new AtomicBoolean(true);
+    line.holding(
+        answer ->
+            new String(answer, ISO_8859_1).contains("pg_is_in_recovery")
+                && isFirst.getAndSet(false),
+        () -> {
+          try (var service = start(line.port(), "")) {
+            await().atMost(PROMISED).untilFalse(isFirst);
+            await().atMost(PROMISED).until(() -> troubleOf(service).isEmpty());
+          }
+        });
   }
 
   @Test

@@ -4,6 +4,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import com.sun.net.httpserver.HttpServer;
+import java.io.IOException;
+import java.net.InetAddress;
+import java.net.InetSocketAddress;
 import java.net.URI;
 import java.security.SecureRandom;
 import java.time.Duration;
@@ -90,6 +94,26 @@ class RemoteSignerTest {
     assertThatThrownBy(() -> nobody.sign(DIGEST))
         .isInstanceOf(UnavailableException.class)
         .hasMessageContaining("does not answer");
+  }
+
+  @Test
+  void givesUpOnAnAnswerThatStopsAfterItsHeaders() throws IOException {
+    var silent = HttpServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 0);
+    silent.createContext(
+        "/",
+        exchange -> {
+          exchange.sendResponseHeaders(200, 132);
+          exchange.getResponseBody().flush();
+        });
+    silent.start();
+    try {
+      var url = Port.fixed(silent.getAddress().getPort()).http();
+      var signer =
+          new RemoteSigner(new SignerProperties(url, outside.publicKey(), Duration.ofSeconds(1)));
+      assertThatThrownBy(() -> signer.sign(DIGEST)).hasMessageContaining("does not answer");
+    } finally {
+      silent.stop(0);
+    }
   }
 
   @Test
