@@ -40,6 +40,7 @@ public final class ModeSwitch implements SmartLifecycle {
   private static final Duration SYNCED_AGE = Duration.ofMinutes(1);
 
   private final EngineProxy proxy;
+  private final Optional<Conductor> conductor;
   private final ModeFile file;
   private final String maxBlockDelay;
   private final Duration minL1Depth;
@@ -82,6 +83,7 @@ public final class ModeSwitch implements SmartLifecycle {
       MeterRegistry meters,
       InstantSource clock) {
     this.proxy = proxy;
+    this.conductor = Optional.ofNullable(settings.conductor()).map(Conductor::new);
     this.file = new ModeFile(data);
     this.maxBlockDelay = settings.maxBlockDelay();
     this.minL1Depth = minL1Depth;
@@ -319,6 +321,7 @@ public final class ModeSwitch implements SmartLifecycle {
     if (state instanceof State.TakingPart(_, var run, _)) {
       run.drain();
     }
+    conductor.ifPresent(Conductor::giveUpLead);
     CompletableFuture.runAsync(() -> end(modeOf(state)), thread).join();
     thread.shutdownNow();
   }

@@ -1,8 +1,10 @@
 package network.superblock.sequencer.proxy;
 
+import java.net.URI;
 import java.time.Duration;
 import java.util.Optional;
 import network.superblock.protocol.sequencer.api.OpRules;
+import org.jspecify.annotations.Nullable;
 import org.springframework.boot.context.properties.bind.DefaultValue;
 import org.springframework.boot.convert.DurationStyle;
 
@@ -16,13 +18,16 @@ import org.springframework.boot.convert.DurationStyle;
  * @param maxSafeLag the sequencer does not vote while the safe head is older than this
  * @param maxDoubt how long local transactions may wait for a vote that has no answer
  * @param maxRestore how long the sequencer tries to put a lost xT back
+ * @param conductor the JSON-RPC of this member's op-conductor, which gives up the lead before the
+ *     service stops
  */
 public record OpStackProperties(
     int port,
     @DefaultValue("3s") String maxBlockDelay,
     @DefaultValue("30m") Duration maxSafeLag,
     @DefaultValue("2m") Duration maxDoubt,
-    @DefaultValue("10m") Duration maxRestore) {
+    @DefaultValue("10m") Duration maxRestore,
+    @Nullable URI conductor) {
 
   /** This setting turns the proxy on. */
   public static final String PORT = "superblock.sequencer.op-stack.port";

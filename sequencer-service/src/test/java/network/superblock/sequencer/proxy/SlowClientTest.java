@@ -161,7 +161,7 @@ class SlowClientTest {
   @SuppressWarnings("NullAway") // The mode observe starts no sequencer and reads no registry.
   private ModeSwitch modeSwitch() {
     var any = Duration.ofSeconds(2);
-    var settings = new OpStackProperties(1, "3s", any, any, any);
+    var settings = new OpStackProperties(1, "3s", any, any, any, null);
     var monitor = new SequencerMonitor(CHAIN, new BlockClock(any, ANYBODY), null, meters, clock);
     var data = new DataDirectory(folder);
     return new ModeSwitch(proxy, settings, any, data, null, blocks, monitor, meters, clock);

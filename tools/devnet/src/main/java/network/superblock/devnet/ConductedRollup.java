@@ -63,14 +63,16 @@ public final class ConductedRollup {
     }
     var http = Port.findFree();
     var proxy = Port.findFree();
+    var engine = new OpCluster.Sequencer(client, proxy.http());
     sequencers.add(
         new ServiceSpec(single.label() + "-" + member, single.program(), http, single.settings())
             .with("server.port", http.number())
             .with("superblock.sequencer.node", client.node().rpc())
             .with("superblock.sequencer.engine", client.engine())
             .with("superblock.sequencer.data-dir", folder)
+            .with("superblock.sequencer.op-stack.conductor", engine.conductor().http())
             .with("superblock.sequencer.op-stack.port", proxy.number()));
-    engines.add(new OpCluster.Sequencer(client, proxy.http()));
+    engines.add(engine);
   }
 
   /** Puts the members' sequencers in the place of the rollup's single one. */

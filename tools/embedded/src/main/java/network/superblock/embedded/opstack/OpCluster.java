@@ -37,8 +37,14 @@ public final class OpCluster {
    *
    * @param client the chain's own op-geth, or one from {@link OpChain#startClient}
    * @param engine the Engine API that its op-node drives; it must answer already
+   * @param conductor where its op-conductor will serve JSON-RPC
    */
-  public record Sequencer(Geth client, URI engine) {}
+  public record Sequencer(Geth client, URI engine, Port conductor) {
+
+    public Sequencer(Geth client, URI engine) {
+      this(client, engine, Port.findFree());
+    }
+  }
 
   /** Holds the running programs of one sequencer. */
   public record Member(
@@ -106,7 +112,7 @@ public final class OpCluster {
     var config = chain.config();
     var name = "member-" + members.size();
     var raft = Port.findFree();
-    var conductorPort = Port.findFree();
+    var conductorPort = sequencer.conductor();
     var gossip = Port.findFree();
     var node =
         chain.node(
