@@ -20,6 +20,13 @@ test('waitForXt returns at the commit, or at the status that it is given', async
   assert.deepEqual([late.status, late.results, late.corrected], ['INCLUDED', results(2), true]);
 });
 
+test('a stream that goes silent is opened again', async (t) => {
+  const real = setTimeout;
+  t.mock.method(globalThis, 'setTimeout', (then, millis, ...rest) => real(then, millis === 25_000 ? 50 : millis, ...rest));
+  const { client } = await following(t, [report(queued), report(queued, committed)], [stream([queued])]);
+  assert.equal((await client.waitForXt({ xtId, timeout: 20_000 })).status, 'COMMITTED');
+});
+
 test('the logs of a result are pending logs for viem', async (t) => {
   const log = { address: `0x${'11'.repeat(20)}`, topics: [], data: '0x' };
   const withLog = event(2, 'COMMITTED', { results: [{ chainId: A, transactions: [{ logs: [log] }] }] });

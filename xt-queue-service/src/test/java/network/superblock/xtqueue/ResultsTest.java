@@ -34,6 +34,7 @@ import network.superblock.protocol.message.BlockVerdict;
 import network.superblock.protocol.message.BlockVerdict.CheckedBy;
 import network.superblock.protocol.message.block.LegResult;
 import network.superblock.protocol.message.vote.VoteRefusal;
+import network.superblock.testkit.PostgresAdmin;
 import network.superblock.testkit.RawHttp;
 import network.superblock.testkit.RunningService;
 import network.superblock.testkit.TestNetwork;
@@ -101,6 +102,31 @@ class ResultsTest {
     assertThat(client.xts().get(xt).blocks()).isNull();
     include(xt);
     assertThat(timeline(client, xt)).isEqualTo("QUEUED STARTED COMMITTED INCLUDED");
+  }
+
+  @Test
+  void aRestoreOfPostgresBringsBackTheXtsThatRanSinceTheBackup() {
+    var postgres = new PostgresAdmin(network.database());
+    var name = network.database().name();
+    queue.close();
+    postgres.onServer("CREATE DATABASE %1$s_backup TEMPLATE %1$s".formatted(name));
+    startQueue();
+    var xt = started(40);
+    candidate(A, publisher.instanceOf(xt), 1, xt, 11);
+    candidate(B, publisher.instanceOf(xt), 1, xt, 21);
+    publisher.votesFor(xt);
+    include(xt);
+    queue.close();
+    network.clock().advance(Wallet.LIFETIME);
+
+    postgres.onServer(
+        "DROP DATABASE " + name, "ALTER DATABASE %1$s_backup RENAME TO %1$s".formatted(name));
+    startQueue();
+
+    assertThat(rawReport(xt).status()).isEqualTo(200);
+    awaitStatus(client, xt, INCLUDED);
+    assertThat(timeline(client, xt)).isEqualTo("QUEUED STARTED COMMITTED INCLUDED");
+    assertThat(streamed(xt, "COMMITTED").results()).isEqualTo(results(11, 21));
   }
 
   @Test

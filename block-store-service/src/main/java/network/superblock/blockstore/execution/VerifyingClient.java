@@ -9,7 +9,7 @@ import java.util.concurrent.Executors;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Consumer;
 import java.util.function.Function;
-import network.superblock.blockstore.postgres.BlockArchive;
+import network.superblock.blockstore.postgres.StoredBlocks;
 import network.superblock.clients.execution.ExecutionClient;
 import network.superblock.clients.execution.Payload;
 import network.superblock.clients.execution.PayloadStatus;
@@ -40,7 +40,7 @@ final class VerifyingClient implements AutoCloseable {
 
   private final ChainId chain;
   private final ExecutionClient client;
-  private final BlockArchive archive;
+  private final StoredBlocks archive;
   private final ExecutorService tasks;
   private volatile Optional<String> trouble = Optional.empty();
   private volatile boolean hasAnswered;
@@ -48,7 +48,7 @@ final class VerifyingClient implements AutoCloseable {
   /** The judge waits for one answer only, and each rewind makes it ask anew. */
   private final AtomicReference<Question> newest = new AtomicReference<>();
 
-  VerifyingClient(ChainId chain, ExecutionClient client, BlockArchive archive) {
+  VerifyingClient(ChainId chain, ExecutionClient client, StoredBlocks archive) {
     this.chain = chain;
     this.client = client;
     this.archive = archive;

@@ -23,7 +23,7 @@ import reactor.core.publisher.Mono;
 
 /** Finds the blocks that {@link ChainStore} has stored, and deletes old ones. All calls block. */
 @Component
-public final class BlockArchive {
+public final class BlockArchive implements StoredBlocks {
 
   private static final Duration TIMEOUT = Duration.ofSeconds(30);
   private static final Duration SLOT_LOG_RETENTION = Duration.ofDays(1);
@@ -61,11 +61,13 @@ public final class BlockArchive {
   }
 
   /** Finds the accepted block of a height. */
+  @Override
   public Optional<L2Block> accepted(ChainId chain, BlockNumber number) {
     return queries.bodyAt(chain, number).map(BlockBody::message).blockOptional(TIMEOUT);
   }
 
   /** Returns the lowest height whose block is still stored. */
+  @Override
   public Optional<BlockNumber> oldest(ChainId chain) {
     return queries.oldest(chain).map(BlockNumber::new).blockOptional(TIMEOUT);
   }
@@ -106,6 +108,7 @@ public final class BlockArchive {
   }
 
   /** Finds an accepted or dropped block, or an accepted candidate block whose xT is still owed. */
+  @Override
   public Optional<L2Block> find(ChainId chain, Hash32 hash) {
     var candidates =
         chains

@@ -145,7 +145,7 @@ class SettledHeadReaderTest {
   }
 
   @Test
-  @Tag("acceptance")
+  @Tag("nightly")
   void aNewRollupOfAnOldNetworkSearchesOneDay() {
     for (var i = 0; i < 15; i++) {
       l1.mine(500);

@@ -42,10 +42,10 @@ class FirstAppTest {
       assertThat(app.runScript(blocks(SDK_PAGE, "js").getFirst()))
           .containsSubsequence(blocks(SDK_PAGE, "text").getFirst().lines().toList());
       try (var nginx = new Nginx(folder, network.console().url())) {
-        var again =
-            "sed -i.old 's|%s|%s|' web/deployment.json; NODE_EXTRA_CA_CERTS=%s node script.mjs";
         assertThat(
-                app.run(again.formatted(network.console().url(), nginx.url(), nginx.certificate())))
+                app.run(
+                    "sed -i.old 's|%s|%s|' web/deployment.json; NODE_EXTRA_CA_CERTS=%s node script.mjs"
+                        .formatted(network.console().url(), nginx.url(), nginx.certificate())))
             .contains("It ran on");
         assertThat(app.run("cat web/deployment.json")).contains(nginx.url());
       }

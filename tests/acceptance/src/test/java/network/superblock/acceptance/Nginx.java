@@ -16,20 +16,6 @@ import network.superblock.embedded.Port;
 final class Nginx implements AutoCloseable {
 
   private static final String PROGRAM = "/usr/sbin/nginx";
-  private static final String SETTINGS =
-      """
-      daemon off; master_process off; pid nginx.pid;
-      events {}
-      http {
-        access_log off;
-        client_body_temp_path tmp; proxy_temp_path tmp; fastcgi_temp_path tmp; uwsgi_temp_path tmp; scgi_temp_path tmp;
-        server {
-          listen %s ssl;
-          ssl_certificate tls.crt; ssl_certificate_key tls.key;
-          location / { proxy_pass %s; }
-        }
-      }
-      """;
   private static final String START =
       """
       openssl req -x509 -newkey rsa:2048 -nodes -subj /CN=test -addext subjectAltName=IP:127.0.0.1 -keyout tls.key -out tls.crt
@@ -43,7 +29,7 @@ final class Nginx implements AutoCloseable {
   Nginx(Path folder, URI upstream) throws IOException {
     assumeTrue(Files.isExecutable(Path.of(PROGRAM)), "nginx is missing: see CONTRIBUTING.md");
     this.folder = folder;
-    Files.writeString(folder.resolve("nginx.conf"), SETTINGS.formatted(port.address(), upstream));
+    Files.writeString(folder.resolve("nginx.conf"), settings(upstream));
     var log = folder.resolve("log");
     this.process =
         new ProcessBuilder("sh", "-ec", START, PROGRAM)
@@ -53,6 +39,23 @@ final class Nginx implements AutoCloseable {
     Await.within(TestDevnet.LIMIT)
         .until(() -> !process.isAlive() || Files.exists(folder.resolve("nginx.pid")));
     assertThat(process.isAlive()).as("%s", Files.readString(log)).isTrue();
+  }
+
+  private String settings(URI upstream) {
+    return """
+    daemon off; master_process off; pid nginx.pid;
+    events {}
+    http {
+      access_log off;
+      client_body_temp_path tmp; proxy_temp_path tmp; fastcgi_temp_path tmp; uwsgi_temp_path tmp; scgi_temp_path tmp;
+      server {
+        listen %s ssl;
+        ssl_certificate tls.crt; ssl_certificate_key tls.key;
+        location / { proxy_pass %s; }
+      }
+    }
+    """
+        .formatted(port.address(), upstream);
   }
 
   String url() {

@@ -39,7 +39,9 @@ record BankFault(Moment moment, List<Strike> strikes) {
     /** Kafka's brokers restart in turn. */
     ROLL,
     /** A service stops, and this checkout's version starts in its place. */
-    UPGRADE
+    UPGRADE,
+    /** Postgres goes back to its backup, as the handbook says. */
+    RESTORE
   }
 
   /**

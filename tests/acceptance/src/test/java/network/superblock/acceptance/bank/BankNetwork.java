@@ -1,6 +1,7 @@
 package network.superblock.acceptance.bank;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.contentOf;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import java.io.IOException;
@@ -29,6 +30,7 @@ import java.util.function.IntFunction;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 import network.superblock.acceptance.Await;
+import network.superblock.acceptance.Handbook;
 import network.superblock.acceptance.TestDevnet;
 import network.superblock.acceptance.bank.BankFault.Signal;
 import network.superblock.acceptance.bank.BankFault.Strike;
@@ -39,6 +41,7 @@ import network.superblock.devnet.infrastructure.Chains;
 import network.superblock.devnet.network.RollupClient;
 import network.superblock.devnet.setup.Accounts;
 import network.superblock.devnet.setup.ChainSetup;
+import network.superblock.embedded.DataDirectory;
 import network.superblock.embedded.ServerProcess;
 import network.superblock.embedded.SupervisedProcess;
 import network.superblock.embedded.TcpProxy;
@@ -50,6 +53,7 @@ import network.superblock.embedded.postgres.PostgresCluster;
 import network.superblock.ethereum.ChainId;
 import network.superblock.market.MarketNetwork;
 import network.superblock.messages.Topic;
+import network.superblock.testkit.PostgresAdmin;
 
 /**
  * Runs each part of a network as a process, and sends signals to them. A supervisor starts again
@@ -186,6 +190,51 @@ final class BankNetwork extends TestDevnet {
             operations.put(Strike.parse("SILENCE " + name), () -> link.forEach(TcpProxy::silence)));
   }
 
+  /** Takes a backup, and offers the operation that restores it. */
+  void backUpPostgres() {
+    devnet().infrastructure().ownStores().backUpPostgres(data.resolve("backup"));
+    operations.put(
+        Strike.parse("RESTORE postgres"),
+        () -> {
+          try {
+            restorePostgres();
+          } catch (IOException e) {
+            throw new UncheckedIOException(e);
+          }
+        });
+  }
+
+  private void restorePostgres() throws IOException {
+    var page = "docs/operators/backup.md";
+    var selector = Handbook.blocks(page, "sh").getLast();
+    var services =
+        labels.values().stream()
+            .map(devnet().plan()::service)
+            .filter(it -> selector.contains(it.program().programName()))
+            .toList();
+    services.forEach(devnet().services()::stop);
+    var tables = data.resolve(POSTGRES, "data");
+    devnet()
+        .infrastructure()
+        .ownStores()
+        .withoutPostgres(() -> {
+          DataDirectory.delete(tables);
+          assertThat(data.resolve("backup", "data").toFile().renameTo(tables.toFile())).isTrue();
+        });
+    new PostgresAdmin(devnet().infrastructure().stores().database())
+        .inside(Handbook.blocks(page, "sql").getFirst());
+    sleep(devnet().facts().slot());
+    devnet().services().start(services);
+  }
+
+  /** Returns the lines in which a service has raised an alarm, or has rejected a block. */
+  List<String> alarms() {
+    return labels.values().stream()
+        .flatMap(it -> contentOf(data.resolve("logs", it + ".log").toFile()).lines())
+        .filter(it -> it.contains(" ERROR ") || it.contains(" rejected, "))
+        .toList();
+  }
+
   private void addService(String name, String label) {
     labels.put(name, label);
     processes.put(name, () -> service(label));
@@ -246,6 +295,12 @@ final class BankNetwork extends TestDevnet {
    */
   List<String> processes() {
     return List.copyOf(processes.keySet());
+  }
+
+  /** Says whether the fault is only a planned restart under op-conductor, which stops no rollup. */
+  boolean movesLeadFirst(BankFault fault) {
+    return devnet().conducted().isPresent()
+        && fault.strikes().equals(List.of(Strike.parse("TERM sequencer-A")));
   }
 
   /** Lists the strikes that this network offers beside signals. */

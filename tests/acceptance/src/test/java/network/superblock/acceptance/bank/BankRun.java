@@ -149,7 +149,7 @@ final class BankRun implements AutoCloseable {
             assertThat(commits.longestGapSince(began)).as("the pause in xTs").isLessThan(limit));
     Map.of(A, gapOnA, B, gapOnB)
         .forEach((rollup, gap) -> {
-          if (!fault.stops(rollup)) {
+          if (!fault.stops(rollup) || network.movesLeadFirst(fault)) {
             assertThat(gap)
                 .as("the gap of blocks on %s, which was not struck", rollup)
                 .isLessThan(UNTOUCHED_GAP);

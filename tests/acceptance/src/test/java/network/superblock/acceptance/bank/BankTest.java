@@ -1,13 +1,20 @@
 package network.superblock.acceptance.bank;
 
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.List;
 import java.util.Optional;
 import java.util.Random;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Function;
 import java.util.stream.Stream;
+import network.superblock.acceptance.Handbook;
 import network.superblock.acceptance.WholeNetwork;
 import network.superblock.acceptance.bank.BankNetwork.Setup;
 import org.junit.jupiter.api.Tag;
@@ -31,6 +38,19 @@ class BankTest {
       COMMIT KILL sequencer-A + KILL kafka;
       VOTE KILL sequencer-B + STOP block-store-service 10 + STOP postgres 10;
       ANY KILL slot-service + KILL block-store-service + KILL postgres + KILL gateway-A\
+      """;
+
+  /**
+   * The services derive the addresses of the rollups' contracts from their code, so that must not
+   * change.
+   */
+  private static final String BUILD =
+      """
+      from=${1:-$(git describe --tags --abbrev=0 || echo HEAD)}
+      git diff --stat --exit-code --diff-filter=MD "$from" -- 'libs/contract-bindings/src/main/*.json' ||
+        { echo 'The contracts have changed: see docs/operators/upgrade.md, "New contracts"'; exit 1; }
+      git archive "$from" | tar -x -C "$2"
+      cd "$2" && ./mvnw package -Dquick --quiet
       """;
 
   @Test
@@ -62,6 +82,64 @@ class BankTest {
           return Stream.concat(
               parse(System.getProperty("faults", "")),
               Stream.generate(schedule::next).takeWhile(_ -> Instant.now().isBefore(end)));
+        });
+  }
+
+  /**
+   * The books hold the rollups' blocks against the queue, so they fail for an xT that it has
+   * forgotten.
+   */
+  @Test
+  @Tag("nightly")
+  @Timeout(900)
+  void aRestoreOfPostgresLosesNoXtAndRaisesNoAlarm(
+      @TempDir(cleanup = CleanupMode.ON_SUCCESS) Path data) {
+    BankNetwork.runFrom(
+        Handbook.ROOT,
+        data,
+        network -> {
+          try (var run = new BankRun(network, 1)) {
+            run.open();
+            network.backUpPostgres();
+            run.survive(BankFault.parse("COMMIT STOP gateway-A 30"));
+            var alarms = network.alarms();
+            run.survive(BankFault.parse("COMMIT RESTORE postgres"));
+            run.closeBooks();
+            assertThat(network.alarms()).isEqualTo(alarms);
+          }
+        });
+  }
+
+  /**
+   * Replaces the services of the commit {@code -Dfrom} one by one, in an order that the seed draws.
+   */
+  @Test
+  @Tag("nightly")
+  @Timeout(3600)
+  void aRollingUpgradeStopsNoOtherRollup(
+      @TempDir Path old, @TempDir(cleanup = CleanupMode.ON_SUCCESS) Path data) throws Exception {
+    var log = data.resolve("build.log");
+    var build =
+        new ProcessBuilder(
+                "bash", "-ec", BUILD, "build", System.getProperty("from", ""), old.toString())
+            .directory(Handbook.ROOT.toFile())
+            .redirectErrorStream(true)
+            .redirectOutput(log.toFile())
+            .start();
+    assertThat(build.waitFor()).as("%s", Files.readString(log)).isZero();
+    var seed = Long.getLong("seed", new Random().nextInt(1_000_000));
+    System.out.printf("The upgrade runs with -Dseed=%d in %s%n", seed, data);
+    BankNetwork.runFrom(
+        old,
+        data,
+        network -> {
+          var upgrades = new ArrayList<>(network.operations());
+          Collections.shuffle(upgrades, new Random(seed));
+          trade(
+              network,
+              seed,
+              _ ->
+                  upgrades.stream().map(it -> new BankFault(BankFault.Moment.COMMIT, List.of(it))));
         });
   }
 
