@@ -104,7 +104,7 @@ services:
   block-store-service: {} # -- Checks and stores blocks
   superblock-service: {} # -- Publishes superblocks on L1
   console: {} # -- The web page and the one address of all APIs
-  sequencer: {} # -- All sequencers; `sequencer-<chainId>` sets one
+  sequencer: { hold: false } # -- All sequencers; `sequencer-<chainId>` sets one. `hold` keeps their pods in an upgrade
   p2p-gateway: { enabled: false, replicas: 1 } # -- A node of the preconfirmation network
   relayer-service: { enabled: false } # -- Pays for users' orders; see docs/operators/relayer.md
 

@@ -210,7 +210,12 @@ upgrade() {
   keep_sending &
   await 180 test -s "$work/sent"
   : >"$work/sent"
-  release --set "defaults.image.tag=$version-next"
+  local next=(--set "defaults.image.tag=$version-next")
+  release "${next[@]}" --set services.sequencer.hold=true
+  kubectl get pod superblock-sequencer-90{1,2}-0 -o json |
+    jq -e 'all(.items[].spec.containers[].image; endswith("-next") | not)'
+  release "${next[@]}" --set services.sequencer-902.hold=true
+  release "${next[@]}"
   touch "$work/stop-sending"
   wait
   await 120 request "$SUPERBLOCK_URL/api/v1/slots/current"

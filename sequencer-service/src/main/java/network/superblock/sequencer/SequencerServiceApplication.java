@@ -1,5 +1,6 @@
 package network.superblock.sequencer;
 
+import java.util.Optional;
 import network.superblock.service.lifecycle.ServiceApplication;
 import org.springframework.boot.autoconfigure.SpringBootApplication;
 import org.springframework.boot.context.properties.EnableConfigurationProperties;
@@ -10,6 +11,14 @@ import org.springframework.boot.context.properties.EnableConfigurationProperties
 public class SequencerServiceApplication {
 
   public static final String NAME = "sequencer-service";
+
+  /**
+   * Spring creates this bean first. So a rollup on our own clock has blocks while HTTP and the rest
+   * still load.
+   */
+  SequencerServiceApplication(Optional<ClockedSequencer> sequencer) {
+    sequencer.ifPresent(ClockedSequencer::start);
+  }
 
   public static void main(String[] args) {
     ServiceApplication.run(SequencerServiceApplication.class, NAME, args);

@@ -85,8 +85,11 @@ class SequencerServiceConfiguration {
     return new OpClient(inTurn, rpc, chain);
   }
 
-  /** Behind op-node there is no such bean, because the mode decides when the sequencer runs. */
-  @Bean
+  /**
+   * Behind op-node there is no such bean, because the mode decides when the sequencer runs. A start
+   * that fails later must stop it too.
+   */
+  @Bean(destroyMethod = "stop")
   @ConditionalOnMissingBean(EngineProxy.class)
   ClockedSequencer clockedSequencer(
       SequencerStarter starter,
