@@ -7,9 +7,11 @@ import static org.awaitility.Awaitility.await;
 import java.util.Arrays;
 import java.util.Collections;
 import java.util.List;
+import java.util.Set;
 import java.util.concurrent.CopyOnWriteArrayList;
 import network.superblock.ethereum.Hash32;
 import network.superblock.messages.Topic;
+import network.superblock.messages.log.SlotLogPosition;
 import network.superblock.protocol.Slot;
 import network.superblock.protocol.Term;
 import network.superblock.protocol.message.SlotRecord;
@@ -63,6 +65,10 @@ class RestartTest {
       var read = readAtStart(second);
       assertThat(records(read)).containsExactly(opening(2), seal(2));
       assertThat(read).last().isEqualTo(new OtherInput(new LogCaughtUp(TWO)));
+
+      assertThat(first.beforeLastSlotRecords(100)).isEqualTo(SlotLogPosition.BEGINNING);
+      assertThat(first.ends(Set.of(Topic.SLOT)).next().values())
+          .containsExactly(first.beforeLastSlotRecords(2).next() + 2);
 
       network.raw().truncate(Topic.SLOT.topicName());
       write(second, TWO, new LeaderClaim(TWO, "two"), opening(3), seal(3));

@@ -58,6 +58,12 @@ public final class SequencerInputReader implements AutoCloseable {
   /** The clocks of brokers and writers may differ by this much. */
   private static final Duration MARGIN = Duration.ofMinutes(1);
 
+  /**
+   * Without a stored place it reads this far back. That covers several of the busiest slots, and
+   * not the network's past.
+   */
+  private static final long RECENT_RECORDS = 100_000;
+
   private final TopicClients clients;
   private final ChainId chain;
   private final BindingSource bindings;
@@ -121,13 +127,13 @@ public final class SequencerInputReader implements AutoCloseable {
   }
 
   private TopicReader slots(SharedSlotLogPosition place) {
-    var from = place.read().orElse(SlotLogPosition.BEGINNING);
+    var from = place.read().orElseGet(() -> clients.beforeLastSlotRecords(RECENT_RECORDS));
     try {
       return clients.readSlots("slots", from, new Slots(place, from));
     } catch (IllegalArgumentException e) {
-      log.warn("reading the slot topic from its beginning: {}", e.getMessage());
-      return clients.readSlots(
-          "slots", SlotLogPosition.BEGINNING, new Slots(place, SlotLogPosition.BEGINNING));
+      log.warn("reading the slot topic's last records: {}", e.getMessage());
+      var recent = clients.beforeLastSlotRecords(RECENT_RECORDS);
+      return clients.readSlots("slots", recent, new Slots(place, recent));
     }
   }
 

@@ -32,7 +32,9 @@ final class ChainRewinder {
     // An honest report can be too deep: op-node may have returned to the old blocks and finalized
     // them before the store read the report. So the blocks above the floor still go.
     var isTooDeep = !base.equals(common.number());
-    if (isTooDeep) {
+    // After a restore the store begins at the ledger's head, and then reads the old reports again.
+    var isHistory = chain.rewinds() > 0 && chain.head().number().equals(chain.since());
+    if (isTooDeep && !isHistory) {
       effects.add(refusal(report, BlockFault.BELOW_FINALIZED, "block " + base + " is finalized"));
     }
     if (base.compareTo(chain.head().number()) >= 0) {

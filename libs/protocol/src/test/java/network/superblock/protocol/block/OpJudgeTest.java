@@ -214,6 +214,26 @@ class OpJudgeTest {
   }
 
   @Test
+  void aRestoredStoreDoesNotRefuseARewindThatTheLedgerHasCounted() {
+    var head = story.next().asParent();
+    story.state =
+        new ChainState.Known(
+            CHAIN,
+            story.term,
+            head.number(),
+            head,
+            instance(0),
+            new TreeMap<>(),
+            List.of(),
+            head.number(),
+            1);
+
+    rewind(ANCHOR);
+
+    story.thenNothing();
+  }
+
+  @Test
   void refusesARewindOfARollupOnOurOwnClock() {
     story = opened(CheckedBy.EVIDENCE, RollupKind.OWN_CLOCK);
     send(story.next());

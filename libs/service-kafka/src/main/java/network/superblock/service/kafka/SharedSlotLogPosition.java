@@ -10,12 +10,13 @@ import network.superblock.service.lifecycle.Failures;
 import network.superblock.service.lifecycle.OutageLog;
 import network.superblock.service.lifecycle.UnavailableException;
 import org.apache.kafka.clients.consumer.OffsetAndMetadata;
+import org.apache.kafka.common.errors.RetriableException;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
  * Stores a place in the slot topic for services without a database, as the offset of a consumer
- * group without members. A replica that does not find it reads from the oldest record.
+ * group without members.
  */
 public final class SharedSlotLogPosition {
 
@@ -31,9 +32,10 @@ public final class SharedSlotLogPosition {
   }
 
   /**
-   * Reads the stored place; empty if there is none or Kafka does not answer. Blocks.
+   * Reads the stored place; empty if there is none or this user may not read it. Blocks.
    *
-   * @throws UnavailableException if the topic has lost records that were read when it was kept
+   * @throws UnavailableException if Kafka does not answer, or the topic has lost records that were
+   *     read when it was kept
    */
   public Optional<SlotLogPosition> read() {
     try {
@@ -55,6 +57,10 @@ public final class SharedSlotLogPosition {
       Thread.currentThread().interrupt();
       throw new UnavailableException("interrupted while Kafka was asked", e);
     } catch (ExecutionException e) {
+      // A broker's failover must not make a start read the whole topic.
+      if (e.getCause() instanceof RetriableException) {
+        throw new UnavailableException("Kafka does not tell the offsets of the group " + group, e);
+      }
       log.warn("the place of the group {} is not known: {}", group, Failures.describe(e));
       return Optional.empty();
     }

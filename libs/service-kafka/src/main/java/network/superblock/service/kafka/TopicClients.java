@@ -155,6 +155,18 @@ public final class TopicClients {
     return start(purpose, broker.slotRange(from), NO_RESET, filter::decode, filter);
   }
 
+  /**
+   * Returns the place before the slot topic's last records. A reader takes up at the next claim of
+   * a leader.
+   */
+  public SlotLogPosition beforeLastSlotRecords(long count) {
+    var all = broker.slotRange(SlotLogPosition.BEGINNING);
+    var next = all.to().firstEntry().getValue() - count;
+    return next > all.from().firstEntry().getValue()
+        ? new SlotLogPosition(next, Optional.empty(), 0)
+        : SlotLogPosition.BEGINNING;
+  }
+
   /** Opens a plain consumer of the slot topic, which neither verifies nor drops records. */
   public Consumer<byte[], byte[]> openSlotTopic(String purpose) {
     var raw = settings.consumer(purpose, 1);
