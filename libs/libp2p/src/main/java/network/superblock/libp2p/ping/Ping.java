@@ -21,7 +21,7 @@ import network.superblock.libp2p.yamux.StreamListener;
 import network.superblock.libp2p.yamux.YamuxStream;
 
 /**
- * Answers pings, and pings every connection each 15 seconds: one that does not answer within 20
+ * Answers pings, and pings every connection each 5 seconds: one that does not answer within 20
  * seconds is closed. See libp2p "ping".
  */
 public final class Ping implements SwarmListener {
@@ -29,7 +29,7 @@ public final class Ping implements SwarmListener {
   static final String PROTOCOL = "/ipfs/ping/1.0.0";
   static final int SIZE = 32;
 
-  private static final Duration INTERVAL = Duration.ofSeconds(15);
+  private static final Duration INTERVAL = Duration.ofSeconds(5);
   private static final Duration TIMEOUT = Duration.ofSeconds(20);
   private static final int MAX_INBOUND = 2;
 
