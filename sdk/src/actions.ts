@@ -3,7 +3,8 @@ import { type CommittedXt, type WaitOptions, type WatchXtParameters, waitForXt, 
 import type { Patience } from './http.js';
 import type { Network } from './network.js';
 import {
-  type CommittedOrder, type OrderParameters, type SentOrder, type SignedOrder, sendOrder, signOrder, waitForOrder,
+  type CommittedOrder, type OrderParameters, type OrderQuote, type SentOrder, type SignedOrder, quoteOrder, sendOrder,
+  signOrder, waitForOrder,
 } from './order.js';
 import {
   type PrepareXtParameters, type PreparedXt, type SignedXt, type Signers, prepareXt, sendXt, signXt, simulateXt,
@@ -35,6 +36,11 @@ export type SuperblockActions = {
   /** Reports each change of an xT, corrections among them. Call the result to stop. */
   watchXt(parameters: WatchXtParameters): () => void;
 
+  /** Tries an order before the user signs it. It throws `XtFailedError` if the app's call would fail. */
+  quoteOrder<const abi extends Abi, name extends FunctionName<abi>>(
+    parameters: OrderParameters<abi, name>,
+  ): Promise<OrderQuote<abi, name>>;
+
   /** Checks the relayer's fee, lets Permit2 move the token if it may not yet, and has the user sign the order. */
   signOrder<const abi extends Abi, name extends FunctionName<abi>>(
     parameters: OrderParameters<abi, name>,
@@ -58,6 +64,7 @@ export function superblockActions(network: Network) {
     sendXt: (parameters) => sendXt(client, network, parameters),
     waitForXt: (parameters) => waitForXt(network, parameters),
     watchXt: (parameters) => watchXt(network, parameters),
+    quoteOrder: (parameters) => quoteOrder(client, network, parameters as OrderParameters) as Promise<never>,
     signOrder: (parameters) => signOrder(client, network, parameters as OrderParameters),
     sendOrder: (parameters) => sendOrder(client, network, parameters as OrderParameters),
     waitForOrder: (parameters) => waitForOrder(network, parameters),

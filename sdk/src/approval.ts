@@ -40,6 +40,9 @@ export async function allowPermit2(wallet: Client, rollup: PublicClient, need: N
 
   const hash = await writeContract(wallet, {
     account, chain: wallet.chain, address, abi: erc20Abi, functionName: 'approve', args: [permit2, maxUint256],
+  }).catch((cause) => {
+    const why = `This token has no permits, so it needs one approval, which costs ether on rollup ${need.chainId}.`;
+    throw new BaseError(`${why} The wallet has not confirmed that transaction.`, { cause });
   });
   const { status } = await rollup.waitForTransactionReceipt({ hash });
   if (status !== 'success') throw new BaseError(`On rollup ${need.chainId} the token refused to approve Permit2.`);

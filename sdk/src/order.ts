@@ -1,7 +1,7 @@
 import {
-  type Abi, type Address, BaseError, type Client, type ContractFunctionArgs, type ContractFunctionName, type Hash,
-  type Hex, type Log, type PublicClient, bytesToBigInt, createPublicClient, encodeFunctionData, http, isAddress,
-  isAddressEqual, parseEventLogs, zeroAddress,
+  type Abi, type Address, BaseError, type Client, type ContractFunctionArgs, type ContractFunctionName,
+  type ContractFunctionReturnType, type Hash, type Hex, type Log, type PublicClient, bytesToBigInt, createPublicClient,
+  decodeFunctionResult, encodeFunctionData, erc20Abi, http, isAddress, isAddressEqual, parseEventLogs, zeroAddress,
 } from 'viem';
 import { signTypedData } from 'viem/actions';
 import { type Approval, allowPermit2 } from './approval.js';
@@ -25,14 +25,25 @@ export type OrderParameters<
   abi: abi;
   functionName: name | ContractFunctionName<abi, Writing>;
   args: ContractFunctionArgs<abi, Writing, name>;
-  /** The app may take this much. The relayer's fee comes on top. */
-  spend: { token: Address; amount: bigint };
+  /** The app may take this much. The relayer's fee comes on top. Without an amount, only the fee is spent. */
+  spend: { token: Address; amount?: bigint };
   /** The user's balance must grow by this much, or nothing happens. The zero address stands for ether. */
   receive?: { chainId: number; token: Address; atLeast: bigint };
   /** The most that the relayer may take, in the token that is spent; zero unless you set it. */
   maxFee?: bigint;
   /** In seconds since 1970; 15 minutes from now unless you set it. */
   deadline?: number;
+};
+
+/** What an order would do on the rollups' newest blocks. It is the network's word, and no promise. */
+export type OrderQuote<
+  abi extends Abi = Abi,
+  name extends ContractFunctionName<abi, Writing> = ContractFunctionName<abi, Writing>,
+> = {
+  /** The app's decoded return value. */
+  result: ContractFunctionReturnType<abi, Writing, name>;
+  /** The relayer's fee, in the token that is spent. Give it to `sendOrder` as `maxFee`. */
+  fee: bigint;
 };
 
 /** The body of `POST /api/v1/orders`. */
@@ -85,14 +96,40 @@ const types = {
   ],
 } as const;
 
+/** Without a signature `Orders` would refuse, so the simulation takes its steps in the name of each account. */
+export async function quoteOrder(client: Client, network: Network, parameters: OrderParameters): Promise<OrderQuote> {
+  const { account: { address: user }, chainId, token, forApp } = payerOf(client, parameters);
+  const { address: app, abi, functionName } = parameters;
+  const [{ fee }, { result: executor }] = await Promise.all([
+    termsFor(network, chainId, token),
+    rollupClient(network, chainId).simulateContract({
+      address: getAddresses(network).orders, abi: ordersAbi, functionName: 'executorOf', args: [user],
+    }),
+  ]);
+  const ofToken = (from: Address, name: 'transfer' | 'approve', ...args: [Address, bigint]) =>
+    ({ from, to: token, data: encodeFunctionData({ abi: erc20Abi, functionName: name, args }) });
+  const calls = [
+    ofToken(user, 'transfer', executor, forApp + fee),
+    ofToken(executor, 'approve', app, forApp),
+    { from: executor, to: app, data: encodeFunctionData(parameters) },
+  ];
+  const xt = { legs: [{ chainId, calls }], serveFrom: user };
+  const answer = await request(network, 'xts/prepare?checkFunds=false', xt);
+  if (answer?.wouldCommit !== true) throw new XtFailedError({ reason: answer?.reason }, abi);
+  try {
+    return { fee, result: decodeFunctionResult({ abi, functionName, data: answer.legs![0].results[2].returnData }) };
+  } catch {
+    throw new BadAnswerError("The quote's result is missing, or does not fit the ABI.");
+  }
+}
+
 export async function signOrder(client: Client, network: Network, parameters: OrderParameters): Promise<SignedOrder> {
-  const { account, chain } = client;
-  if (!account || !chain) throw new BaseError('An order needs a client with an account and a chain.');
-  const chainId = chain.id;
-  const { spend: { token, amount: forApp }, receive, maxFee = 0n } = parameters;
+  const { account, chainId, token, forApp } = payerOf(client, parameters);
+  const { receive, maxFee = 0n } = parameters;
   const { orders, permit2 } = getAddresses(network);
   const data = encodeFunctionData(parameters);
-  const { relayer, fee } = await quote(network, chainId, token, maxFee);
+  const { relayer, fee } = await termsFor(network, chainId, token);
+  if (fee > maxFee) throw refused(`its fee is ${fee}, and maxFee allows ${maxFee}`);
 
   const amount = forApp + fee;
   const deadline = BigInt(parameters.deadline ?? Math.floor(Date.now() / 1000) + DEFAULT_SECONDS);
@@ -147,7 +184,13 @@ export function waitForOrder(network: Network, parameters: SentOrder & WaitOptio
   });
 }
 
-async function quote(network: Network, chainId: number, token: Address, maxFee: bigint) {
+function payerOf({ account, chain }: Client, { spend }: OrderParameters) {
+  if (!account || !chain) throw new BaseError('An order needs a client with an account and a chain.');
+  if (!spend?.token) throw new BaseError('An order pays its fee in a token. Name it as `spend: { token }`.');
+  return { account, chainId: chain.id, token: spend.token, forApp: spend.amount ?? 0n };
+}
+
+async function termsFor(network: Network, chainId: number, token: Address) {
   const offer = await request(relayerOf(network), 'relayer');
   if (!isAddress(offer?.address) || !Array.isArray(offer.fees)) throw refused('its terms cannot be read');
   const { orders } = getAddresses(network);
@@ -158,7 +201,6 @@ async function quote(network: Network, chainId: number, token: Address, maxFee: 
   if (!listed && offer.otherTokensFree !== true) throw refused(`it does not take ${token} on rollup ${chainId}`);
   if (listed && !/^\d{1,78}$/.test(listed.fee)) throw refused('its terms cannot be read');
   const fee = BigInt(listed?.fee ?? 0);
-  if (fee > maxFee) throw refused(`its fee is ${fee}, and maxFee allows ${maxFee}`);
   return { relayer: offer.address, fee };
 }
 

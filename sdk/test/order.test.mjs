@@ -91,6 +91,22 @@ test('an order needs one signature, names Orders as the spender, and pays the fe
   });
 });
 
+test('an order may spend nothing but the fee', async (t) => {
+  const { client } = await relaying(t, allowed);
+  const { permit } = await client.signOrder({ ...parameters, spend: { token } });
+  assert.equal(permit.permitted.amount, 5n);
+  await assert.rejects(client.signOrder({ ...parameters, spend: undefined }), /pays its fee in a token/);
+});
+
+test('a user who cannot pay for an approval learns why it is needed', async (t) => {
+  const usual = rollup({ allowance: 0n });
+  const poor = (body) => (
+    body.method === 'eth_sendRawTransaction' ? { error: { code: -32000, message: 'insufficient funds' } } : usual(body)
+  );
+  const { client } = await relaying(t, {}, { [`/rpc/${A}`]: poor });
+  await assert.rejects(client.signOrder(parameters), /has no permits, so it needs one approval/);
+});
+
 test('a token with ERC-2612 allows Permit2 by a second signature', async (t) => {
   const { client, signed } = await relaying(t, erc2612);
   const { approval, permit: { deadline } } = await client.signOrder(parameters);

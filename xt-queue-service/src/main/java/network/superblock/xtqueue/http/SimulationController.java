@@ -79,11 +79,13 @@ class SimulationController implements DeclaresProblems {
           "It runs the calls together, and fills in nonce, gas, fees and binding, or says why they"
               + " would not commit. viem and web3.py sign the transactions as they are;"
               + " ethers needs format=ethers. With serveFrom, it adds the legs of the rollups that"
-              + " the calls reach through the router.")
+              + " the calls reach through the router. With checkFunds=false the senders need no ether"
+              + " for gas, which gives a quote.")
   Mono<PreparedXt> prepare(
       @RequestBody UnsignedXt body,
       @Schema(allowableValues = {"standard", "ethers"}) @RequestParam(defaultValue = "standard")
           String format,
+      @RequestParam(defaultValue = "true") boolean checkFunds,
       ServerWebExchange exchange) {
     var wanted =
         switch (format) {
@@ -92,7 +94,7 @@ class SimulationController implements DeclaresProblems {
           default -> throw ProblemType.INVALID_PARAMETER.exception("format is standard or ethers");
         };
     return preparer
-        .prepare(Caller.of(exchange).name(), body, wanted)
+        .prepare(Caller.of(exchange).name(), body, wanted, checkFunds)
         .onErrorMap(XtPreparer.RefusedException.class, e -> refused(e.refusal()))
         .doOnNext(xt -> meters.simulated(xt.wouldCommit() ? "commits" : "aborts"))
         .transform(this::explained);

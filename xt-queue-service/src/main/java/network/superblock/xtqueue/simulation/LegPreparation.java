@@ -65,12 +65,14 @@ final class LegPreparation {
   private final Round round;
   private final SimulatedLeg first;
   private final Map<Address, Nonces> known;
+  private final boolean checksFunds;
 
   /**
    * Starts from the leg's last run in the simulation.
    *
    * @param round repeats that run
    * @param known the nonces of each of the leg's senders
+   * @param checksFunds whether the senders must be able to pay for the gas
    */
   LegPreparation(
       Simulation simulation,
@@ -78,7 +80,9 @@ final class LegPreparation {
       UnsignedLeg leg,
       Round round,
       SimulatedLeg first,
-      Map<Address, Nonces> known) {
+      Map<Address, Nonces> known,
+      boolean checksFunds) {
+    this.checksFunds = checksFunds;
     this.simulation = simulation;
     this.sequencers = sequencers;
     this.leg = leg;
@@ -192,7 +196,7 @@ final class LegPreparation {
               List.of());
       transactions.add(new XtBinding.Unsigned(leg.chainId(), call.from(), body));
     }
-    return unaffordable(sequencer, transactions)
+    return (checksFunds ? unaffordable(sequencer, transactions) : Optional.<VoteRefusal>empty())
         .<Outcome>map(Refused::new)
         .orElseGet(() -> new Ready(transactions, answer.transactions()));
   }

@@ -100,10 +100,11 @@ public final class XtPreparer {
    *
    * @param caller names the user
    */
-  public Mono<PreparedXt> prepare(String caller, UnsignedXt xt, Format format) {
+  public Mono<PreparedXt> prepare(
+      String caller, UnsignedXt xt, Format format, boolean checksFunds) {
     return Mono.defer(() -> {
       requireAdmissible(xt.legs(), deadlineOf(xt), /* mayGrow= */ xt.serveFrom() != null);
-      return simulator.forUser(caller, simulation -> simulate(simulation, xt, format));
+      return simulator.forUser(caller, simulation -> simulate(simulation, xt, format, checksFunds));
     });
   }
 
@@ -114,7 +115,8 @@ public final class XtPreparer {
     }
   }
 
-  private Mono<PreparedXt> simulate(Simulation simulation, UnsignedXt xt, Format format) {
+  private Mono<PreparedXt> simulate(
+      Simulation simulation, UnsignedXt xt, Format format, boolean checksFunds) {
     var chains = xt.legs().stream().map(UnsignedLeg::chainId).toList();
     var mailbox = mailboxes.mailboxOf(chains.getFirst()).orElseThrow();
     var legs =
@@ -124,8 +126,9 @@ public final class XtPreparer {
         .flatMap(planner ->
             legs.objection(planner)
                 .map(reason -> Mono.just(PreparedXt.refused(XtReasons.of(reason))))
-                .orElseGet(
-                    () -> complete(simulation, planner, legs.all(), deadlineOf(xt), format)));
+                .orElseGet(() ->
+                    complete(
+                        simulation, planner, legs.all(), deadlineOf(xt), format, checksFunds)));
   }
 
   private Mono<PreparedXt> complete(
@@ -133,11 +136,12 @@ public final class XtPreparer {
       Planner planner,
       List<UnsignedLeg> legs,
       Instant deadline,
-      Format format) {
+      Format format,
+      boolean checksFunds) {
     requireAdmissible(legs, deadline, /* mayGrow= */ false);
     var chains = legs.stream().map(UnsignedLeg::chainId).toList();
     return Flux.fromIterable(legs)
-        .flatMapSequential(leg -> prepareLeg(simulation, planner, leg))
+        .flatMapSequential(leg -> prepareLeg(simulation, planner, leg, checksFunds))
         .collectList()
         .map(outcomes -> {
           var ready = new ArrayList<LegPreparation.Ready>();
@@ -164,7 +168,7 @@ public final class XtPreparer {
   }
 
   private Mono<LegPreparation.Outcome> prepareLeg(
-      Simulation simulation, Planner planner, UnsignedLeg leg) {
+      Simulation simulation, Planner planner, UnsignedLeg leg, boolean checksFunds) {
     var chain = leg.chainId();
     var round = planner.repetitionOf(chain);
     var first = planner.lastAnswerOf(chain);
@@ -174,8 +178,9 @@ public final class XtPreparer {
         .concatMap(sender ->
             noncesOf(chain, sender, simulation.requester()).map(it -> Map.entry(sender, it)))
         .collectMap(Map.Entry::getKey, Map.Entry::getValue)
-        .flatMap(
-            nonces -> new LegPreparation(simulation, sequencers, leg, round, first, nonces).run());
+        .flatMap(nonces ->
+            new LegPreparation(simulation, sequencers, leg, round, first, nonces, checksFunds)
+                .run());
   }
 
   /** The sequencer counts its mempool. It leaves waiting xTs out if the queue answers slowly. */
