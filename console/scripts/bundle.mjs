@@ -47,7 +47,7 @@ const foreignErrors = [
 const abi = [
   ...foreignErrors,
   ...abisIn(UNISWAP, 'IMulticall3.sol/IMulticall3.default'),
-  ...abisIn(OURS, 'PingPong', 'Relay', 'CrosschainToken', 'Orders', 'Erc7786Adapter', 'CallRouter', 'Mailbox'),
+  ...abisIn(OURS, 'PingPong', 'Relay', 'CrosschainToken', 'TokenBridge', 'Orders', 'Erc7786Adapter', 'CallRouter', 'Mailbox'),
 ];
 const kept = ['type', 'name', 'inputs', 'indexed', 'components'];
 writeFileSync(`${LIB}/contracts.js`, `export const abi = ${JSON.stringify(abi, kept)};\n`);

@@ -16,7 +16,7 @@ contract CallProxy {
 
     /// @dev The router's input is a target (20 bytes) and its call data. All other input goes to the account.
     fallback(bytes calldata input) external payable returns (bytes memory) {
-        if (msg.sender == address(_router)) return Address.functionCall(address(bytes20(input)), input[20:]);
+        if (msg.sender == address(_router)) return _act(address(bytes20(input)), input[20:]);
 
         require(msg.value == 0, ICallRouter.ValueNotSupported());
         try _router.probeWrite{gas: PROBE_GAS}() {} catch {
@@ -28,5 +28,11 @@ contract CallProxy {
 
     receive() external payable {
         revert ICallRouter.ValueNotSupported();
+    }
+
+    /// @dev Ether can arrive before the proxy exists. The account gets it by calling its own proxy with a receiver.
+    function _act(address target, bytes calldata data) private returns (bytes memory result) {
+        if (target != address(this)) return Address.functionCall(target, data);
+        Address.sendValue(abi.decode(data, (address)), address(this).balance);
     }
 }

@@ -12,17 +12,19 @@ import {IMailbox} from "./IMailbox.sol";
 
 /// @title Turns the calls of proxies into messages, and messages into calls.
 /// @notice It has the same address on every rollup, no owner and no storage.
-/// @dev Two routers number the messages between them from 0, in both directions together. The number is the message's
-/// session, and the label is empty. The data is one of:
+/// @dev Two routers number the messages between them from 0, in both directions together. The number is the last byte
+/// of the message's session. The other bytes are a hash of the Posts so far, or zero. The label is empty. The data is:
 ///
 ///     Call:    0x00, the caller (20 bytes), the target (20 bytes), the call data
 ///     Return:  0x01, the number of the call (1 byte), the result
+///     Post:    0x02, and the rest as in a Call. It gets no Return
 contract CallRouter is ICallRouter {
     using Bytes for bytes;
     using TransientSlot for *;
 
     bytes1 private constant CALL = 0x00;
     bytes1 private constant RETURN = 0x01;
+    bytes1 private constant POST = 0x02;
     uint256 private constant CALL_HEAD = 41;
     uint256 private constant RETURN_HEAD = 2;
 
@@ -39,6 +41,11 @@ contract CallRouter is ICallRouter {
             (uint8 number, bytes memory message) = _receive(callers[i]);
             _execute(callers[i], number, message);
         }
+    }
+
+    /// @inheritdoc ICallRouter
+    function post(uint256 chainId, address target, bytes calldata data) external {
+        _send(chainId, abi.encodePacked(POST, msg.sender, target, data));
     }
 
     /// @notice Sends a proxy's call, and serves that rollup's callbacks until the result arrives.
@@ -59,7 +66,7 @@ contract CallRouter is ICallRouter {
 
     /// @notice Fails inside a static call and does nothing otherwise. The EVM has no other way to tell.
     function probeWrite() external {
-        _counter(0).tstore(0);
+        _session(0).tstore(0);
     }
 
     /// @inheritdoc ICallRouter
@@ -79,34 +86,40 @@ contract CallRouter is ICallRouter {
     /// @dev The caller's proxy makes the call. A proxy could pass any caller to `forward`, so it must never be made to
     /// call the router.
     function _execute(uint256 chainId, uint8 number, bytes memory message) private {
-        require(message.length >= CALL_HEAD && message[0] == CALL, UnexpectedMessage(chainId, number));
+        bool isCall = message.length >= CALL_HEAD && (message[0] == CALL || message[0] == POST);
+        require(isCall, UnexpectedMessage(chainId, number));
         address caller = address(bytes20(message.slice(1, 21)));
         bytes memory targetAndData = message.slice(21);
         require(address(bytes20(targetAndData)) != address(this), RouterIsNoTarget());
         bytes memory result = Address.functionCall(createProxy(chainId, caller), targetAndData);
-        _send(chainId, abi.encodePacked(RETURN, number, result));
+        if (message[0] == CALL) _send(chainId, abi.encodePacked(RETURN, number, result));
     }
 
     /// @dev Each transaction counts from 0, so the mailbox refuses the numbers of a second one.
     function _send(uint256 chainId, bytes memory message) private returns (uint8 number) {
-        number = _nextNumber(chainId);
-        try mailbox.write(chainId, address(this), number, "", message) {} catch (bytes memory reason) {
+        try mailbox.write(chainId, address(this), _session(chainId).tload(), "", message) {}
+        catch (bytes memory reason) {
             require(bytes4(reason) != IMailbox.MessageExists.selector, OneTransactionPerRollup(chainId));
             Address.verifyCallResult(false, reason);
         }
+        return _advance(chainId, block.chainid, message);
     }
 
     function _receive(uint256 chainId) private returns (uint8 number, bytes memory message) {
-        number = _nextNumber(chainId);
-        message = mailbox.read(chainId, address(this), number, "");
+        message = mailbox.read(chainId, address(this), _session(chainId).tload(), "");
+        number = _advance(chainId, chainId, message);
     }
 
-    function _nextNumber(uint256 chainId) private returns (uint8 number) {
-        number = SafeCast.toUint8(_counter(chainId).tload());
-        _counter(chainId).tstore(uint256(number) + 1);
+    /// @dev Nothing waits for a Post. Without its trace in the later sessions, a transaction could use up its number
+    /// with a Post of its own, and then serve the next call first.
+    function _advance(uint256 chainId, uint256 writer, bytes memory message) private returns (uint8 number) {
+        uint256 session = _session(chainId).tload();
+        number = uint8(session);
+        uint256 posts = bytes1(message) == POST ? uint256(keccak256(abi.encode(session, writer))) : session >> 8;
+        _session(chainId).tstore(posts << 8 | SafeCast.toUint8(uint256(number) + 1));
     }
 
-    function _counter(uint256 chainId) private pure returns (TransientSlot.Uint256Slot) {
+    function _session(uint256 chainId) private pure returns (TransientSlot.Uint256Slot) {
         return bytes32(chainId).asUint256();
     }
 }

@@ -5,8 +5,8 @@ import {Math} from "@openzeppelin/contracts/utils/math/Math.sol";
 import {RateLimiter} from "@openzeppelin/contracts/utils/RateLimiter.sol";
 
 /// @title Limits how fast a token's net amount comes in from one peer.
-/// @notice The allowance starts full, and refills evenly in an hour. What goes out refills it too, so that nobody can
-/// use it up by sending the same tokens to and fro. It never exceeds the limit.
+/// @notice The allowance starts full, and refills evenly in an hour. What goes out refills it too, but never beyond
+/// the limit. So whoever has as many tokens as the limit can use it up, by sending them out and back.
 /// @dev Time only adds to the allowance, so a leg that passes in one block also passes on the same state in a later
 /// one. That matters because a rollup may have to put a committed leg back.
 library HourlyLimit {

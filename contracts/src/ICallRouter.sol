@@ -9,7 +9,7 @@ interface ICallRouter {
     /// @notice A call to another rollup writes a message, so the caller must not declare the function `view`.
     error ViewCallNotSupported();
 
-    /// @notice Ether cannot travel with a call. Move a cross-chain token instead.
+    /// @notice Ether cannot travel with a call. Use the token bridge instead.
     error ValueNotSupported();
 
     /// @notice An earlier transaction of this leg has already talked to that rollup. Make all calls in one transaction.
@@ -34,6 +34,10 @@ interface ICallRouter {
 
     /// @notice Creates the proxy unless it exists. It must exist before you call it.
     function createProxy(uint256 chainId, address account) external returns (address proxy);
+
+    /// @notice Calls a contract on another rollup without waiting for it, which saves a message. The xT commits only if
+    /// the call succeeds. Posts and calls run in their order. The router serves no callback meanwhile.
+    function post(uint256 chainId, address target, bytes calldata data) external;
 
     /// @notice Runs one call from each listed rollup, in order. This is the whole leg of a rollup that is called.
     /// Anybody may send it, because the message authenticates the call.

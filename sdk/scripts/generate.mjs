@@ -14,10 +14,12 @@ function artifact(name) {
 
 for (const folder of ['contracts', 'dist']) rmSync(folder, { recursive: true, force: true });
 mkdirSync('contracts');
-for (const file of ['ICallRouter.sol', 'IMailbox.sol']) copyFileSync(`../contracts/src/${file}`, `contracts/${file}`);
+for (const file of ['ICallRouter.sol', 'IMailbox.sol', 'ITokenBridge.sol']) {
+  copyFileSync(`../contracts/src/${file}`, `contracts/${file}`);
+}
 
-const [mailbox, router, adapter, orders, token] = ['Mailbox', 'CallRouter', 'Erc7786Adapter', 'Orders', 'CrosschainToken']
-  .map(artifact);
+const [mailbox, router, adapter, orders, bridge, token] =
+  ['Mailbox', 'CallRouter', 'Erc7786Adapter', 'Orders', 'TokenBridge', 'CrosschainToken'].map(artifact);
 const devnetOwner = privateKeyToAddress(keccak256(toHex('superblock devnet owner')));
 const bytecode = encodeDeployData({ ...mailbox, args: [devnetOwner] });
 
@@ -28,13 +30,17 @@ const constants = {
   routerAbi: router.abi,
   adapterAbi: adapter.abi,
   ordersAbi: orders.abi,
+  bridgeAbi: bridge.abi,
   crosschainTokenAbi: token.abi,
 };
-const initCode = { router: router.bytecode, adapter: adapter.bytecode, orders: orders.bytecode };
+const initCode = {
+  router: router.bytecode, adapter: adapter.bytecode, orders: orders.bytecode, bridge: bridge.bytecode,
+};
 writeFileSync('src/generated.ts', [
   '// scripts/generate.mjs writes this file.',
   ...Object.entries(constants).map(([name, value]) => `export const ${name} = ${JSON.stringify(value)} as const;`),
-  `export const initCode: Record<'router' | 'adapter' | 'orders', \`0x\${string}\`> = ${JSON.stringify(initCode)};`,
+  `export const initCode: Record<'router' | 'adapter' | 'orders' | 'bridge', \`0x\${string}\`> =`,
+  `  ${JSON.stringify(initCode)};`,
   '',
 ].join('\n'));
 

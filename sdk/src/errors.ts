@@ -1,6 +1,6 @@
 import { type Abi, BaseError, type Hash, type Hex, decodeErrorResult, parseAbi, stringify } from 'viem';
 import type { XtStatus } from './follow.js';
-import { adapterAbi, crosschainTokenAbi, mailboxAbi, ordersAbi, routerAbi } from './generated.js';
+import { adapterAbi, bridgeAbi, crosschainTokenAbi, mailboxAbi, ordersAbi, routerAbi } from './generated.js';
 import type { Schemas } from './openapi.js';
 
 /** The network's own account of a failure. See docs/rollups/submit.md, "Reasons". */
@@ -95,6 +95,7 @@ const ENDINGS = new Map<XtStatus | undefined, string>([
 
 const OWN_ABI: Abi = [
   ...ordersAbi,
+  ...bridgeAbi,
   ...routerAbi,
   ...adapterAbi,
   ...mailboxAbi,
@@ -109,6 +110,7 @@ const OWN_ABI: Abi = [
 
 const OWN_WORDS = new Map<string, (args: readonly unknown[]) => string>([
   ['ReceivedTooLittle', ([received, atLeast]) => `you would receive ${received}, and the minimum is ${atLeast}`],
+  ['ReturnedTooLittle', ([returned, minimum]) => `you would receive ${returned}, and the minimum is ${minimum}`],
   ['InvalidNonce', () => 'the order has run already, or was cancelled'],
   ['InvalidSigner', () => 'the signature is not from the user, or the order was changed'],
   ['SignatureExpired', () => 'the deadline of the order has passed'],

@@ -6,8 +6,8 @@ export {
 export type {
   CommittedXt, LegResult, WaitOptions, WatchXtParameters, XtLog, XtProgress, XtState, XtStatus,
 } from './follow.js';
-export { adapterAbi, crosschainTokenAbi, mailboxAbi, ordersAbi, routerAbi } from './generated.js';
+export { adapterAbi, bridgeAbi, crosschainTokenAbi, mailboxAbi, ordersAbi, routerAbi } from './generated.js';
 export { type Addresses, type Network, defineRollup, devnet, explorerUrl, getAddresses } from './network.js';
 export type { Schemas, paths as Paths } from './openapi.js';
-export type { CommittedOrder, OrderParameters, SentOrder, SignedOrder } from './order.js';
+export type { CommittedOrder, OrderParameters, OrderQuote, SentOrder, SignedOrder } from './order.js';
 export type { PrepareXtParameters, PreparedXt, SignedXt } from './xt.js';

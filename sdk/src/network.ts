@@ -16,7 +16,7 @@ export type Network = {
 /** The network that `./superblock devnet` starts. */
 export const devnet: Network = { url: 'http://127.0.0.1:8080', mailbox: devnetMailbox };
 
-export type Addresses = Record<'mailbox' | 'router' | 'adapter' | 'orders' | 'permit2', Address>;
+export type Addresses = Record<'mailbox' | 'router' | 'adapter' | 'orders' | 'bridge' | 'permit2', Address>;
 
 /** Computes the addresses that are the same on every rollup of a network. It asks nobody. */
 export function getAddresses({ mailbox }: Pick<Network, 'mailbox'>): Addresses {
@@ -26,6 +26,7 @@ export function getAddresses({ mailbox }: Pick<Network, 'mailbox'>): Addresses {
     router,
     adapter: created(initCode.adapter, router),
     orders: created(initCode.orders, router),
+    bridge: created(initCode.bridge, router),
     permit2: '0x000000000022D473030F116dDEE9F6B43aC78BA3',
   };
 }

@@ -50,7 +50,7 @@ test("its types follow the app's ABI and the API's document", () => {
 test('its interfaces compile with solc 0.8.4', () => {
   assert.match(solc.version(), /^0\.8\.4\+/);
   const files = readdirSync(join(folder, 'node_modules/@superblock/sdk/contracts'));
-  assert.deepEqual(files, ['ICallRouter.sol', 'IMailbox.sol']);
+  assert.deepEqual(files, ['ICallRouter.sol', 'IMailbox.sol', 'ITokenBridge.sol']);
   const find = createRequire(join(folder, 'app.js')).resolve;
   const source = (file) => ({ content: readFileSync(find(`@superblock/sdk/contracts/${file}`), 'utf8') });
   const input = {

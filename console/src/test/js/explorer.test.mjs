@@ -49,7 +49,8 @@ test('a revert is put into plain words', () => {
 });
 
 test('every error of the contracts that apps use has words', () => {
-  const errors = ['Mailbox', 'CallRouter', 'Erc7786Adapter', 'Orders', 'CrosschainToken'].flatMap(abiOf).filter((entry) => entry.type === 'error');
+  const errors = ['Mailbox', 'CallRouter', 'Erc7786Adapter', 'Orders', 'TokenBridge', 'CrosschainToken']
+    .flatMap(abiOf).filter((entry) => entry.type === 'error');
   assert.ok(errors.length > 50);
   for (const error of errors) {
     // Bytes and texts point to a length of zero at the end.

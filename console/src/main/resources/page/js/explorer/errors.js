@@ -36,7 +36,7 @@ export const WORDS = {
 
   // The router and the adapter.
   ViewCallNotSupported: 'A call to another rollup cannot be a view call. Declare the function without “view”.',
-  ValueNotSupported: 'Ether cannot travel with a call to another rollup. Move a cross-chain token instead.',
+  ValueNotSupported: 'Ether cannot travel with a call to another rollup. Use the token bridge instead.',
   OneTransactionPerRollup: 'Two transactions of one leg call rollup {chainId}. Make all calls in one transaction.',
   NotAnotherRollup: 'A proxy must stand for an account of another rollup, and {chainId} is none.',
   RouterIsNoTarget: 'The router of another rollup cannot be called.',
@@ -45,6 +45,17 @@ export const WORDS = {
   NotTheAdapterOf: 'The caller {caller} is not the adapter of rollup {chainId}.',
   NotAccepted: 'The recipient {recipient} did not accept the message.',
   UnsupportedAttribute: 'The adapter does not support the attribute {selector}.',
+
+  // The token bridge.
+  ReturnedTooLittle: 'The call would bring back {returned}, but its minimum is {minimum}.',
+  WrapperGoesOnlyHome: 'The token {token} has its home on rollup {home}. Send it there first.',
+  MoreThanLocked: 'Rollup {chainId} asks for {amount}, but only {locked} was sent to it.',
+  WrongValue: 'The call carries {value} wei, and must carry {expected}.',
+  ReceiverCannotSpend: 'Tokens for {receiver} would be lost.',
+  NotAToken: 'The address {token} is no token with its home on this rollup.',
+  TokenTookMore: 'The token {token} takes a fee on top of the amount, so the bridge cannot carry it.',
+  NoWrapper: 'The token {token} has no wrapper here. Call the bridge’s “introduce” on rollup {home}.',
+  NotTheBridgeOf: 'The caller {caller} is not the bridge of rollup {chainId}.',
 
   // The cross-chain token.
   NoPeer: 'The token has no peer on rollup {chainId}.',

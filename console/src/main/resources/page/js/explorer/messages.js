@@ -59,7 +59,8 @@ function interpret(message, contracts, all) {
   if (isBetween(message, contracts?.router) && data.startsWith('0x01') && data.length >= RETURN_HEAD) {
     const number = BigInt(`0x${data.slice(4, RETURN_HEAD)}`);
     const asked = all.find((each) =>
-      each.source === message.destination && each.destination === message.source && each.sessionId === number && callOf(each));
+      each.source === message.destination && each.destination === message.source &&
+      each.sessionId % 256n === number && callOf(each));
     const call = asked && callOf(asked);
     if (call) {
       const result = `0x${data.slice(RETURN_HEAD)}`;
@@ -73,7 +74,8 @@ function interpret(message, contracts, all) {
 
 function asCall(message) {
   const { data } = message;
-  if (!data.startsWith('0x00') || data.length < CALL_HEAD) return null;
+  // A Post is a call without a return.
+  if (!/^0x0[02]/.test(data) || data.length < CALL_HEAD) return null;
   const input = `0x${data.slice(CALL_HEAD)}`;
   const [sender, receiver] = [`0x${data.slice(4, 44)}`, `0x${data.slice(44, CALL_HEAD)}`];
   return { ...message, kind: 'call', sender, receiver, selector: input.length >= 10 ? input.slice(0, 10) : null, data: input };

@@ -18,11 +18,6 @@ public final class CallRouterContract {
     return Create2Deployer.addressOf(creation(mailbox));
   }
 
-  /** Returns the address of the code behind every proxy, which the router has created. */
-  public static Address proxyCode(Address mailbox) {
-    return Abi.created(address(mailbox), 1);
-  }
-
   /** Returns the address of the ERC-7786 adapter that uses this router. */
   public static Address adapter(Address mailbox) {
     return Create2Deployer.addressOf(ERC7786_ADAPTER.creation(address(mailbox)));

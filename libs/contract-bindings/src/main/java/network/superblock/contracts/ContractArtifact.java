@@ -23,6 +23,7 @@ enum ContractArtifact {
   CALL_ROUTER("CallRouter"),
   ERC7786_ADAPTER("Erc7786Adapter"),
   ORDERS("Orders"),
+  TOKEN_BRIDGE("TokenBridge"),
   PING_PONG("PingPong"),
   TOKEN("CrosschainToken"),
   RELAY("Relay"),

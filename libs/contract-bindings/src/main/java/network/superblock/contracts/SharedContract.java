@@ -3,6 +3,8 @@ package network.superblock.contracts;
 import static network.superblock.contracts.ContractArtifact.ERC7786_ADAPTER;
 
 import java.util.List;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import network.superblock.ethereum.Address;
 import network.superblock.ethereum.Bytes;
 import network.superblock.ethereum.Hash32;
@@ -13,8 +15,9 @@ import network.superblock.ethereum.Hash32;
  *
  * @param name stands for the contract in messages
  * @param gas an upper bound for its deployment
+ * @param children how many contracts its constructor creates
  */
-public record SharedContract(String name, Hash32 salt, Bytes initCode, long gas) {
+public record SharedContract(String name, Hash32 salt, Bytes initCode, long gas, int children) {
 
   /** All deployments together use less gas than this. */
   public static final long TOTAL_GAS =
@@ -24,20 +27,35 @@ public record SharedContract(String name, Hash32 salt, Bytes initCode, long gas)
   public static List<SharedContract> of(Address mailbox) {
     return List.of(
         new SharedContract(
-            "call router", Hash32.ZERO, CallRouterContract.creation(mailbox), 2_000_000),
+            "call router", Hash32.ZERO, CallRouterContract.creation(mailbox), 2_000_000, 1),
         adapter(mailbox),
         new SharedContract(
-            "orders contract", Hash32.ZERO, OrdersContract.creation(mailbox), 1_800_000),
-        new SharedContract("Permit2 contract", Permit2.SALT, Permit2.creation(), 2_300_000));
+            "orders contract", Hash32.ZERO, OrdersContract.creation(mailbox), 1_800_000, 0),
+        new SharedContract(
+            "token bridge",
+            Hash32.ZERO,
+            ContractArtifact.TOKEN_BRIDGE.creation(CallRouterContract.address(mailbox)),
+            4_800_000,
+            2),
+        new SharedContract("Permit2 contract", Permit2.SALT, Permit2.creation(), 2_300_000, 0));
   }
 
   static SharedContract adapter(Address mailbox) {
     var creation = ERC7786_ADAPTER.creation(CallRouterContract.address(mailbox));
-    return new SharedContract("ERC-7786 adapter", Hash32.ZERO, creation, 1_200_000);
+    return new SharedContract("ERC-7786 adapter", Hash32.ZERO, creation, 1_200_000, 0);
   }
 
   public Address address() {
     return Create2Deployer.addressOf(salt, initCode);
+  }
+
+  /** Lists all accounts that its deployment creates. */
+  public List<Address> accounts() {
+    var own = address();
+    return Stream.concat(
+            Stream.of(own),
+            IntStream.rangeClosed(1, children).mapToObj(nonce -> Abi.created(own, nonce)))
+        .toList();
   }
 
   /** Returns the input of the transaction to the {@link Create2Deployer}. */

@@ -42,6 +42,9 @@ class FirstAppTest {
       assertThat(app.runScript(blocks(SDK_PAGE, "js").getFirst()))
           .containsSubsequence(blocks(SDK_PAGE, "text").getFirst().lines().toList());
       try (var nginx = new Nginx(folder, network.console().url())) {
+        // After 25 s the SDK would give up a buffered stream, and read the report instead.
+        app.run(
+            "sed -i.old 's|until:|timeout: 24_000, until:|' script.mjs; grep 24_000 script.mjs");
         assertThat(
                 app.run(
                     "sed -i.old 's|%s|%s|' web/deployment.json; NODE_EXTRA_CA_CERTS=%s node script.mjs"
@@ -49,6 +52,16 @@ class FirstAppTest {
             .contains("It ran on");
         assertThat(app.run("cat web/deployment.json")).contains(nginx.url());
       }
+    }
+  }
+
+  @Test
+  void theBridgeCarriesOrdinaryTokensToUniswapAndBack() throws Exception {
+    var script =
+        Files.readString(Path.of("src/test/wallets/bridge.mjs"))
+            .replace("// THE HANDBOOK'S SWAP", blocks("docs/apps/bridge.md", "js").getFirst());
+    try (var app = FirstApp.start(network, "bridge")) {
+      System.out.println(app.runScript(script));
     }
   }
 

@@ -10,6 +10,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.TreeSet;
@@ -47,8 +48,8 @@ final class ServeLegs implements Simulation.Legs {
 
   static final int MAX_ADDED = 8;
 
-  /** A Call begins with this byte. */
-  private static final byte CALL = 0;
+  /** A Call and a Post begin with these bytes. */
+  private static final Set<Byte> CALLS = Set.of((byte) 0, (byte) 2);
 
   private static final Bytes SECOND_TRANSACTION =
       Keccak256.hash(Bytes.of("OneTransactionPerRollup(uint256)".getBytes(US_ASCII)))
@@ -244,7 +245,9 @@ final class ServeLegs implements Simulation.Legs {
   }
 
   private boolean isCall(MailboxMessage message) {
-    return isBetween(router, message) && !message.data().isEmpty() && message.data().get(0) == CALL;
+    return isBetween(router, message)
+        && !message.data().isEmpty()
+        && CALLS.contains(message.data().get(0));
   }
 
   private boolean isMinimum(MailboxMessage message) {

@@ -18,7 +18,6 @@ import java.util.Optional;
 import java.util.TreeMap;
 import java.util.regex.Pattern;
 import network.superblock.acceptance.Await;
-import network.superblock.contracts.CallRouterContract;
 import network.superblock.contracts.SharedContract;
 import network.superblock.contracts.node.NodeClient;
 import network.superblock.devnet.chain.DevKey;
@@ -53,8 +52,8 @@ final class LiveChain {
     this.network = network;
     var accounts = GenesisState.of(ROLLUP);
     accounts.remove(ChainSetup.ON_ROLLUPS.mailbox());
-    SharedContract.of(ChainSetup.ON_ROLLUPS.mailbox()).forEach(it -> accounts.remove(it.address()));
-    accounts.remove(CallRouterContract.proxyCode(ChainSetup.ON_ROLLUPS.mailbox()));
+    SharedContract.of(ChainSetup.ON_ROLLUPS.mailbox())
+        .forEach(it -> accounts.keySet().removeAll(it.accounts()));
     accounts.put(ADMIN.address(), new Account(FUNDS, 0, Bytes.EMPTY, new TreeMap<>()));
     network.l1().call("anvil_setBalance", ADMIN.address().toString(), "0x" + FUNDS.toString(16));
     var chains = network.devnet().chains();

@@ -34,7 +34,8 @@ public final class Fixtures {
               AbiWord.of(TOKENS),
               AbiWord.of(1),
               AbiWord.of(Accounts.user(0).address())),
-          2_000_000);
+          2_000_000,
+          0);
 
   /** The bridge creates its token, and the first user holds all of it. */
   static final Address BRIDGED_TOKEN =

@@ -12,7 +12,6 @@ import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.zip.GZIPInputStream;
-import network.superblock.contracts.CallRouterContract;
 import network.superblock.contracts.Create2Deployer;
 import network.superblock.contracts.Multicall3;
 import network.superblock.contracts.SharedContract;
@@ -74,9 +73,8 @@ public final class GenesisState {
       for (var shared : SharedContract.of(contracts.mailbox())) {
         owner.transact(
             chain, Optional.of(Create2Deployer.ADDRESS), shared.deployment(), shared.gas());
-        wanted.add(shared.address());
+        wanted.addAll(shared.accounts());
       }
-      wanted.add(CallRouterContract.proxyCode(contracts.mailbox()));
       setUpToken(chain, rollup);
       var accounts = dump(chain);
       accounts.keySet().retainAll(wanted);

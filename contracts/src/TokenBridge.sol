@@ -1,0 +1,316 @@
+// SPDX-License-Identifier: Apache-2.0
+pragma solidity ^0.8.37;
+
+import {Clones} from "@openzeppelin/contracts/proxy/Clones.sol";
+import {IERC20Metadata} from "@openzeppelin/contracts/token/ERC20/extensions/IERC20Metadata.sol";
+import {IERC20, SafeERC20} from "@openzeppelin/contracts/token/ERC20/utils/SafeERC20.sol";
+import {Address} from "@openzeppelin/contracts/utils/Address.sol";
+import {Bytes} from "@openzeppelin/contracts/utils/Bytes.sol";
+import {Math} from "@openzeppelin/contracts/utils/math/Math.sol";
+import {SafeCast} from "@openzeppelin/contracts/utils/math/SafeCast.sol";
+import {ReentrancyGuardTransient} from "@openzeppelin/contracts/utils/ReentrancyGuardTransient.sol";
+import {TransientSlot} from "@openzeppelin/contracts/utils/TransientSlot.sol";
+import {BridgeExecutor} from "./BridgeExecutor.sol";
+import {CallRouter} from "./CallRouter.sol";
+import {HourlyLimit} from "./HourlyLimit.sol";
+import {ITokenBridge} from "./ITokenBridge.sol";
+import {Mailbox} from "./Mailbox.sol";
+import {WrappedToken} from "./WrappedToken.sol";
+
+/// @title Locks tokens at their home, and mints their wrappers on other rollups.
+/// @notice It has the same address on every rollup, and no owner. It keeps its books for each peer, so a hostile
+/// rollup can take no more than was sent to it, and can mint only the wrappers of its own tokens.
+/// @dev A message costs about 300 gas a byte, so the two common ones are packed behind their selector. An *asset* has
+/// 21 bytes: 1 if the rollup that is called is the token's home and else 0, and the token's address at its home.
+///
+///     receiveTokens:  source (8 bytes), asset, amount (32), receiver (20)
+///     receiveCall:    source (8 bytes), asset, amount (32), sender (20), asset to bring back, target (20), call data
+///     its answer:     amount brought back (32), amount unspent (32), the target's result
+contract TokenBridge is ITokenBridge, ReentrancyGuardTransient {
+    using Bytes for bytes;
+    using HourlyLimit for HourlyLimit.Allowance;
+    using TransientSlot for *;
+
+    struct Origin {
+        uint64 home;
+        address token;
+    }
+
+    /// @dev What this rollup knows of one of its tokens or wrappers, towards one peer.
+    struct Book {
+        uint248 locked;
+        bool isLimited;
+        HourlyLimit.Allowance hourly;
+    }
+
+    address private constant ETHER = address(0);
+
+    /// @dev A token gets this much gas to tell its name. A caller who leaves it less has too little for the rest.
+    uint256 private constant METADATA_GAS = 100_000;
+
+    CallRouter public immutable router;
+    address private immutable _wrapperCode = address(new WrappedToken());
+    address private immutable _executorCode = address(new BridgeExecutor());
+
+    /// @inheritdoc ITokenBridge
+    mapping(address wrapper => Origin) public originOf;
+
+    mapping(uint256 peer => mapping(address token => Book)) private _books;
+
+    constructor(CallRouter router_) {
+        router = router_;
+    }
+
+    /// @dev Only an executor that is being emptied has a reason to send plain ether.
+    receive() external payable {
+        require(_reentrancyGuardEntered(), WrongValue(msg.value, 0));
+    }
+
+    /// @inheritdoc ITokenBridge
+    function send(uint256 chainId, address token, uint256 amount, address to) external payable returns (uint256 sent) {
+        Origin memory origin = _originOf(token);
+        sent = _takeFromCaller(chainId, origin, amount);
+        router.post(chainId, address(this), _message(this.receiveTokens.selector, _asset(chainId, origin), sent, to));
+    }
+
+    /// @inheritdoc ITokenBridge
+    function sendAndCall(Call calldata call) external payable returns (uint256 returned, bytes memory result) {
+        require(call.receiver != address(0), ReceiverCannotSpend(call.receiver));
+        Origin memory input = _originOf(call.token);
+        Origin memory output = Origin(SafeCast.toUint64(call.returnHome), call.returnToken);
+        bytes memory answer = _callPeer(call, input, output);
+        (uint256 brought, uint256 unspent) = abi.decode(answer, (uint256, uint256));
+        returned = _give(call.chainId, output, call.receiver, brought);
+        require(returned >= call.minimum, ReturnedTooLittle(returned, call.minimum));
+        _give(call.chainId, input, msg.sender, unspent);
+        result = answer.slice(64);
+    }
+
+    /// @inheritdoc ITokenBridge
+    function introduce(uint256 chainId, address token) public {
+        (bytes32 name, bytes32 symbol, uint8 decimals) = ("Ether", "ETH", 18);
+        if (token != ETHER) {
+            require(token.code.length > 0 && originOf[token].home == 0, NotAToken(token));
+            name = _metadata(token, IERC20Metadata.name.selector, "");
+            symbol = _metadata(token, IERC20Metadata.symbol.selector, "");
+            decimals = uint8(uint256(_metadata(token, IERC20Metadata.decimals.selector, bytes32(uint256(18)))));
+        }
+        bytes memory message = abi.encodeCall(this.createWrapper, (_here(), token, name, symbol, decimals));
+        router.post(chainId, address(this), message);
+    }
+
+    /// @notice Limits the net amount that a peer mints or releases here in an hour. It can move no funds.
+    /// @param token its address on this rollup
+    /// @param limit the highest value lifts the limit, and zero lets nothing come in
+    function setHourlyLimit(uint256 chainId, address token, uint256 limit) external {
+        require(msg.sender == Mailbox(address(router.mailbox())).admin(), NotAdmin(msg.sender));
+        Book storage book = _books[chainId][token];
+        book.isLimited = limit != type(uint256).max;
+        book.hourly.setLimit(limit);
+        emit HourlyLimitSet(chainId, token, limit);
+    }
+
+    /// @notice The bridge at a token's home calls this. A wrapper keeps its name while anybody holds it.
+    function createWrapper(uint64 home, address token, bytes32 name, bytes32 symbol, uint8 decimals) external {
+        _requireBridgeOf(home);
+        address wrapper = wrapperOf(home, token);
+        if (wrapper.code.length == 0) {
+            Clones.cloneDeterministic(_wrapperCode, _salt(home, token));
+            originOf[wrapper] = Origin(home, token);
+            emit WrapperCreated(home, token, wrapper);
+        }
+        if (IERC20(wrapper).totalSupply() == 0) WrappedToken(wrapper).describe(name, symbol, decimals);
+    }
+
+    /// @notice Another rollup's `send` calls this.
+    function receiveTokens() external {
+        (uint64 source, Origin memory origin, uint256 amount, address to) = _readMessage();
+        _give(source, origin, to, amount);
+    }
+
+    /// @notice Another rollup's `sendAndCall` calls this.
+    function receiveCall() external {
+        (uint64 source, Origin memory input, uint256 amount, address sender) = _readMessage();
+        address executor = executorOf(source, sender);
+        if (executor.code.length == 0) Clones.cloneDeterministic(_executorCode, _salt(source, sender));
+        // A sender may be an app with many users, and a nested call would take the outer one's tokens home.
+        TransientSlot.BooleanSlot isBusy = bytes32(bytes20(executor)).asBoolean();
+        require(!isBusy.tload(), ReentrancyGuardReentrantCall());
+        isBusy.tstore(true);
+        // A stranger's gift must not come back as unspent, because the sender may be unable to take it.
+        uint256 gift = _held(input, executor);
+        bytes memory result = _run(executor, _local(input), _give(source, input, executor, amount));
+        uint256 brought = _takeAbove(0, source, _readAsset(source, msg.data[85:106]), executor);
+        bytes memory answer = abi.encodePacked(brought, _takeAbove(gift, source, input, executor), result);
+        isBusy.tstore(false);
+        assembly ("memory-safe") {
+            return(add(answer, 32), mload(answer))
+        }
+    }
+
+    /// @inheritdoc ITokenBridge
+    function wrapperOf(uint256 home, address token) public view returns (address) {
+        return Clones.predictDeterministicAddress(_wrapperCode, _salt(home, token));
+    }
+
+    /// @inheritdoc ITokenBridge
+    function executorOf(uint256 chainId, address sender) public view returns (address) {
+        return Clones.predictDeterministicAddress(_executorCode, _salt(chainId, sender));
+    }
+
+    /// @notice Returns how much of this rollup's token backs the wrapper on that rollup.
+    function locked(uint256 chainId, address token) external view returns (uint256) {
+        return _books[chainId][token].locked;
+    }
+
+    /// @notice Returns the most that the hourly limit lets come from that rollup now.
+    function available(uint256 chainId, address token) external view returns (uint256) {
+        Book storage book = _books[chainId][token];
+        return book.isLimited ? book.hourly.available() : type(uint256).max;
+    }
+
+    function _callPeer(Call calldata call, Origin memory input, Origin memory output) private returns (bytes memory) {
+        uint256 sent = _takeFromCaller(call.chainId, input, call.amount);
+        bytes memory message = _message(this.receiveCall.selector, _asset(call.chainId, input), sent, msg.sender);
+        message = abi.encodePacked(message, _asset(call.chainId, output), call.target, call.data);
+        return Address.functionCall(router.createProxy(call.chainId, address(this)), message);
+    }
+
+    function _run(address executor, address token, uint256 amount) private returns (bytes memory) {
+        address target = address(bytes20(msg.data[106:126]));
+        return BridgeExecutor(payable(executor)).run(IERC20(token), amount, target, msg.data[126:]);
+    }
+
+    function _takeFromCaller(uint256 peer, Origin memory origin, uint256 amount) private returns (uint256) {
+        uint256 value = _local(origin) == ETHER ? amount : 0;
+        require(msg.value == value, WrongValue(msg.value, value));
+        return _take(peer, origin, msg.sender, amount);
+    }
+
+    function _takeAbove(uint256 kept, uint256 peer, Origin memory origin, address executor) private returns (uint256) {
+        return _take(peer, origin, executor, Math.saturatingSub(_held(origin, executor), kept));
+    }
+
+    /// @dev The peer names the asset, so it may be a wrapper that does not exist.
+    function _held(Origin memory origin, address executor) private view returns (uint256) {
+        address token = _local(origin);
+        return origin.home != _here() && token.code.length == 0 ? 0 : _balance(token, executor);
+    }
+
+    /// @dev Burns or locks tokens that leave for the peer, and returns how many the peer may hand out.
+    function _take(uint256 peer, Origin memory origin, address from, uint256 amount) private returns (uint256) {
+        if (amount == 0) return 0;
+        address token = _local(origin);
+        Book storage book = _books[peer][token];
+        if (origin.home == _here()) {
+            // This also keeps a wrapper from being locked as if it had its home here.
+            if (book.locked == 0) introduce(peer, token);
+            amount = _pull(token, from, amount);
+            book.locked += SafeCast.toUint248(amount);
+        } else {
+            WrappedToken(token).burn(from, amount);
+        }
+        if (book.isLimited) book.hourly.giveBack(amount);
+        emit TokensSent(peer, token, from, amount);
+        return amount;
+    }
+
+    /// @dev Mints or releases tokens that come from the peer, and returns how many the receiver has got.
+    function _give(uint256 peer, Origin memory origin, address to, uint256 amount) private returns (uint256) {
+        if (amount == 0) return 0;
+        require(to != address(0) && to != address(this), ReceiverCannotSpend(to));
+        address token = _local(origin);
+        Book storage book = _books[peer][token];
+        if (book.isLimited && !book.hourly.tryTake(amount)) {
+            revert HourlyLimitExceeded(peer, amount, book.hourly.available());
+        }
+        emit TokensReceived(peer, token, to, amount);
+        if (origin.home == _here()) {
+            require(amount <= book.locked, MoreThanLocked(peer, amount, book.locked));
+            book.locked -= uint248(amount);
+            if (token != ETHER) return _release(token, to, amount);
+            Address.sendValue(payable(to), amount);
+        } else {
+            require(token.code.length > 0, NoWrapper(origin.home, origin.token));
+            WrappedToken(token).mint(to, amount);
+        }
+        return amount;
+    }
+
+    /// @dev Counts what really arrives, from the caller or else from an executor. A nested transfer would count twice.
+    function _pull(address token, address from, uint256 amount) private nonReentrant returns (uint256) {
+        uint256 before = _balance(token, address(this)) - msg.value;
+        uint256 theirs = _balance(token, from);
+        if (from != msg.sender) BridgeExecutor(payable(from)).payBridge(IERC20(token), amount);
+        else if (token != ETHER) SafeERC20.safeTransferFrom(IERC20(token), from, address(this), amount);
+        // Such a token could never leave again.
+        require(_balance(token, from) + amount >= theirs, TokenTookMore(token));
+        return Math.min(amount, _balance(token, address(this)) - before);
+    }
+
+    function _release(address token, address to, uint256 amount) private nonReentrant returns (uint256) {
+        (uint256 ours, uint256 theirs) = (_balance(token, address(this)), _balance(token, to));
+        SafeERC20.safeTransfer(IERC20(token), to, amount);
+        require(_balance(token, address(this)) + amount >= ours, TokenTookMore(token));
+        return _balance(token, to) - theirs;
+    }
+
+    function _message(bytes4 selector, bytes21 asset, uint256 amount, address account)
+        private
+        view
+        returns (bytes memory)
+    {
+        return abi.encodePacked(selector, _here(), asset, amount, account);
+    }
+
+    function _readMessage() private view returns (uint64 source, Origin memory, uint256 amount, address account) {
+        source = uint64(bytes8(msg.data[4:12]));
+        _requireBridgeOf(source);
+        amount = uint256(bytes32(msg.data[33:65]));
+        return (source, _readAsset(source, msg.data[12:33]), amount, address(bytes20(msg.data[65:85])));
+    }
+
+    function _asset(uint256 peer, Origin memory origin) private view returns (bytes21) {
+        require(origin.home == peer || origin.home == _here(), WrapperGoesOnlyHome(origin.token, origin.home));
+        return bytes21(abi.encodePacked(origin.home == peer, origin.token));
+    }
+
+    /// @dev A message has no room for a third rollup, so nobody can forge a home.
+    function _readAsset(uint64 source, bytes calldata asset) private view returns (Origin memory) {
+        return Origin(asset[0] == 0 ? source : _here(), address(bytes20(asset[1:])));
+    }
+
+    function _requireBridgeOf(uint256 chainId) private view {
+        require(msg.sender == router.proxyOf(chainId, address(this)), NotTheBridgeOf(chainId, msg.sender));
+    }
+
+    function _originOf(address token) private view returns (Origin memory origin) {
+        origin = originOf[token];
+        if (origin.home == 0) return Origin(_here(), token);
+    }
+
+    function _local(Origin memory origin) private view returns (address) {
+        return origin.home == _here() ? origin.token : wrapperOf(origin.home, origin.token);
+    }
+
+    /// @dev Returns the one word that the token answers, or the first 32 bytes of its string. ERC-20 makes all three
+    /// functions optional, and some old tokens give their name as a word.
+    function _metadata(address token, bytes4 selector, bytes32 otherwise) private view returns (bytes32) {
+        (bool succeeded, bytes memory answer) = token.staticcall{gas: METADATA_GAS}(abi.encodePacked(selector));
+        if (!succeeded || answer.length < 32) return otherwise;
+        bool isString = answer.length >= 64 && uint256(bytes32(answer)) == 32;
+        return bytes32(isString ? answer.slice(64, 96) : answer);
+    }
+
+    function _balance(address token, address account) private view returns (uint256) {
+        return token == ETHER ? account.balance : IERC20(token).balanceOf(account);
+    }
+
+    function _here() private view returns (uint64) {
+        return uint64(block.chainid);
+    }
+
+    function _salt(uint256 chainId, address account) private pure returns (bytes32) {
+        return keccak256(abi.encode(chainId, account));
+    }
+}

@@ -1,0 +1,306 @@
+// SPDX-License-Identifier: Apache-2.0
+pragma solidity ^0.8.37;
+
+import {ERC20, IERC20} from "@openzeppelin/contracts/token/ERC20/ERC20.sol";
+import {Address} from "@openzeppelin/contracts/utils/Address.sol";
+import {ICallRouter} from "../src/ICallRouter.sol";
+import {IMailbox} from "../src/IMailbox.sol";
+import {ITokenBridge} from "../src/ITokenBridge.sol";
+import {TokenBridge} from "../src/TokenBridge.sol";
+import {CHAIN_A, CHAIN_B, Coordinator, Mailbox} from "./Coordinator.sol";
+import {TwoRollups} from "./TwoRollups.sol";
+import {vm} from "./Vm.sol";
+
+/// @notice An ordinary token, until a test gives it a quirk.
+contract QuirkyToken is ERC20("Gold", "GOLD") {
+    enum Quirk {
+        None,
+        Fee,
+        FeeOnTop,
+        ReturnsNothing,
+        Reenters,
+        Frozen,
+        EndlessName
+    }
+
+    Quirk private _quirk;
+
+    constructor(address holder) {
+        _mint(holder, 1000);
+    }
+
+    function set(Quirk quirk) external {
+        _quirk = quirk;
+    }
+
+    function name() public view override returns (string memory) {
+        while (_quirk == Quirk.EndlessName) {}
+        return super.name();
+    }
+
+    function decimals() public pure override returns (uint8) {
+        return 6;
+    }
+
+    function _update(address from, address to, uint256 amount) internal override {
+        require(_quirk != Quirk.Frozen, "frozen");
+        super._update(from, to, amount);
+        if (_quirk == Quirk.Fee) super._update(to, address(0), amount / 10);
+        if (_quirk == Quirk.FeeOnTop) super._update(from, address(0), 1);
+        if (_quirk == Quirk.Reenters) ITokenBridge(msg.sender).send(CHAIN_B, address(this), 1, from);
+        if (_quirk == Quirk.ReturnsNothing) {
+            assembly {
+                return(0, 0)
+            }
+        }
+    }
+}
+
+contract Shop {
+    address public lastCaller;
+
+    function trade(IERC20 sold, uint256 takes, IERC20 bought, uint256 pays) external payable returns (uint256) {
+        lastCaller = msg.sender;
+        if (takes > 0) sold.transferFrom(msg.sender, address(this), takes);
+        if (address(bought) == address(0)) Address.sendValue(payable(msg.sender), pays);
+        else bought.transfer(msg.sender, pays);
+        return pays;
+    }
+}
+
+/// @notice Lets a leg carry ether.
+contract EtherWallet {
+    receive() external payable {}
+
+    function run(address target, uint256 value, bytes calldata data) external {
+        Address.functionCallWithValue(target, data, value);
+    }
+}
+
+/// forge-config: default.isolate = true
+contract TokenBridgeTest is TwoRollups {
+    using Coordinator for Mailbox;
+
+    uint256 private constant CHAIN_C = 99999;
+    address private constant ALICE = address(0xa11ce);
+    address private constant BOB = address(0xb0b);
+
+    TokenBridge private bridge;
+    Shop private shop = new Shop();
+    QuirkyToken private gold = new QuirkyToken(ALICE);
+    QuirkyToken private silver = new QuirkyToken(address(shop));
+    ERC20 private goldOnB;
+    ERC20 private silverOnA;
+
+    function setUp() external {
+        _deployRouter();
+        bridge = new TokenBridge(router);
+        goldOnB = ERC20(bridge.wrapperOf(CHAIN_A, address(gold)));
+        silverOnA = ERC20(bridge.wrapperOf(CHAIN_B, address(silver)));
+        vm.prank(ALICE);
+        gold.approve(address(bridge), type(uint256).max);
+    }
+
+    function test_TheFirstMoveMakesTheWrapperAndALaterOneTakesOneMessage() external {
+        _commit(_out(100), _serveOnB());
+        (bool commits, Run memory a, Run memory b) = _xt(_out(50), _serveOnB());
+
+        vm.assertEq(commits, true);
+        vm.assertEq(a.written.length + b.written.length, 1);
+        vm.assertEq(abi.encode(goldOnB.name(), goldOnB.symbol(), goldOnB.decimals()), abi.encode("Gold", "GOLD", 6));
+        _commit(_serve(CHAIN_B, 1), _home(30));
+        vm.assertEq(goldOnB.balanceOf(BOB), 120);
+        vm.assertEq(gold.balanceOf(BOB), 30);
+    }
+
+    function test_ACallBringsBackWhatItPaysAndWhatItDoesNotSpendInTwoMessages() external {
+        _commit(_leg(_trade(100, 60, 7)), _serveOnB());
+        (, Run memory a, Run memory b) = _xt(_leg(_trade(100, 60, 7)), _serveOnB());
+
+        vm.assertEq(a.output, abi.encode(7, abi.encode(7)));
+        vm.assertEq(a.written.length + b.written.length, 2);
+        vm.assertEq(silverOnA.balanceOf(BOB), 14);
+        vm.assertEq(gold.balanceOf(ALICE), 880);
+        vm.assertEq(shop.lastCaller(), bridge.executorOf(CHAIN_A, ALICE));
+        vm.assertEq(goldOnB.allowance(shop.lastCaller(), address(shop)), 0);
+    }
+
+    function test_ATargetCanNeitherPayTooLittleNorTakeTooMuch() external {
+        ITokenBridge.Call memory call = _trade(100, 100, 7);
+        call.minimum = 8;
+        _abortOnA(_leg(call), _serveOnB(), abi.encodeWithSelector(ITokenBridge.ReturnedTooLittle.selector, 7, 8));
+
+        bytes memory reason =
+            abi.encodeWithSignature("ERC20InsufficientAllowance(address,uint256,uint256)", shop, 100, 101);
+        _abortOnB(_leg(_trade(100, 101, 7)), _serveOnB(), reason);
+    }
+
+    function test_AGiftToTheExecutorDoesNotComeBackAsUnspent() external {
+        _commit(_out(100), _serveOnB());
+        address executor = bridge.executorOf(CHAIN_A, ALICE);
+        vm.prank(BOB);
+        goldOnB.transfer(executor, 1);
+
+        _commit(_leg(_trade(10, 10, 1)), _serveOnB());
+
+        vm.assertEq(gold.balanceOf(ALICE), 890);
+    }
+
+    function test_APostOfItsOwnDoesNotLetATransactionSkipOne() external {
+        (, Run memory a,) = _xt(_out(100), _serveOnB());
+        vm.chainId(CHAIN_B);
+        mailbox.open(a.written);
+
+        vm.expectPartialRevert(IMailbox.MessageNotFound.selector);
+        this.postAndServe();
+    }
+
+    function postAndServe() external {
+        router.post(CHAIN_A, BOB, "");
+        router.serve(_times(CHAIN_A, 1));
+    }
+
+    function test_ACallCannotActAsTheBridge() external {
+        ITokenBridge.Call memory call = _trade(1, 0, 0);
+        (call.target, call.data) = (address(goldOnB), abi.encodeWithSignature("mint(address,uint256)", BOB, 1));
+
+        address executor = bridge.executorOf(CHAIN_A, ALICE);
+        _abortOnB(_leg(call), _serveOnB(), abi.encodeWithSignature("NotTheBridge(address)", executor));
+    }
+
+    function test_EtherTravelsAsAWrapperAndIsPaidWithACallAtItsHome() external {
+        EtherWallet wallet = new EtherWallet();
+        Address.sendValue(payable(wallet), 100);
+        bytes memory send = abi.encodeCall(bridge.send, (CHAIN_B, address(0), 100, BOB));
+        Leg memory leg = Leg(ALICE, address(wallet), abi.encodeCall(wallet.run, (address(bridge), 99, send)));
+        _abortOnA(leg, _serve(CHAIN_A, 2), abi.encodeWithSelector(ITokenBridge.WrongValue.selector, 99, 100));
+        leg.data = abi.encodeCall(wallet.run, (address(bridge), 100, send));
+        _commit(leg, _serve(CHAIN_A, 2));
+
+        address wrapper = bridge.wrapperOf(CHAIN_A, address(0));
+        bytes memory data = abi.encodeCall(shop.trade, (gold, 0, IERC20(address(0)), 15));
+        leg = _leg(ITokenBridge.Call(CHAIN_A, wrapper, 40, address(shop), data, CHAIN_A, address(0), 15, BOB));
+        leg.from = BOB;
+        _commit(_serve(CHAIN_B, 1), leg);
+
+        vm.assertEq(address(shop).balance, 25);
+        vm.assertEq(IERC20(wrapper).balanceOf(BOB), 75);
+        vm.assertEq(bridge.locked(CHAIN_B, address(0)), 75);
+    }
+
+    function test_AWrapperGoesToNoThirdRollupEvenAsTheAnswerToACall() external {
+        _commit(_out(100), _serveOnB());
+        Leg memory onward = Leg(BOB, address(bridge), abi.encodeCall(bridge.send, (CHAIN_C, address(goldOnB), 1, BOB)));
+        bytes memory reason = abi.encodeWithSelector(ITokenBridge.WrapperGoesOnlyHome.selector, gold, CHAIN_A);
+        _abortOnB(_serve(CHAIN_B, 1), onward, reason);
+
+        ITokenBridge.Call memory call = _trade(10, 0, 0);
+        call.returnToken = address(goldOnB);
+        _abortOnB(_leg(call), _serveOnB(), abi.encodeWithSelector(ITokenBridge.NotAToken.selector, goldOnB));
+    }
+
+    function test_AHostileRollupTakesOnlyWhatWasSentToIt() external {
+        _commit(_out(100), _serveOnB());
+        bytes4 tooMuch = ITokenBridge.MoreThanLocked.selector;
+
+        vm.assertEq(_forge(CHAIN_B, CHAIN_B, 101), abi.encodeWithSelector(tooMuch, CHAIN_B, 101, 100));
+        vm.assertEq(_forge(CHAIN_C, CHAIN_C, 1), abi.encodeWithSelector(tooMuch, CHAIN_C, 1, 0));
+        vm.assertEq(bytes4(_forge(CHAIN_C, CHAIN_B, 1)), ITokenBridge.NotTheBridgeOf.selector);
+        vm.expectPartialRevert(ITokenBridge.NotTheBridgeOf.selector);
+        bridge.createWrapper(uint64(CHAIN_B), address(silver), "", "", 0);
+    }
+
+    function test_OnlyTheAdminLimitsTheNetAmountOfAnHour() external {
+        _commit(_out(100), _serveOnB());
+        vm.expectPartialRevert(ITokenBridge.NotAdmin.selector);
+        vm.prank(BOB);
+        bridge.setHourlyLimit(CHAIN_B, address(gold), 30);
+        bridge.setHourlyLimit(CHAIN_B, address(gold), 30);
+        _commit(_serve(CHAIN_B, 1), _home(30));
+        _commit(_out(5), _serveOnB());
+
+        bytes memory reason = abi.encodeWithSelector(ITokenBridge.HourlyLimitExceeded.selector, CHAIN_B, 6, 5);
+        _abortOnA(_serve(CHAIN_B, 1), _home(6), reason);
+        bridge.setHourlyLimit(CHAIN_B, address(gold), type(uint256).max);
+        _commit(_serve(CHAIN_B, 1), _home(75));
+    }
+
+    function test_OddTokensWorkOrAreRefusedWithTheirReason() external {
+        gold.set(QuirkyToken.Quirk.EndlessName);
+        _commit(_out(10), _serveOnB());
+        vm.assertEq(bytes(goldOnB.name()).length, 0);
+        gold.set(QuirkyToken.Quirk.Fee);
+        _commit(_out(100), _serveOnB());
+        gold.set(QuirkyToken.Quirk.ReturnsNothing);
+        _commit(_out(10), _serveOnB());
+        _commit(_serve(CHAIN_B, 1), _home(10));
+        vm.assertEq(goldOnB.totalSupply(), 100);
+
+        gold.set(QuirkyToken.Quirk.Reenters);
+        _abortOnA(_out(1), _serveOnB(), abi.encodeWithSignature("ReentrancyGuardReentrantCall()"));
+        gold.set(QuirkyToken.Quirk.FeeOnTop);
+        _abortOnA(_out(1), _serveOnB(), abi.encodeWithSelector(ITokenBridge.TokenTookMore.selector, gold));
+        _abortOnA(_serve(CHAIN_B, 1), _home(1), abi.encodeWithSelector(ITokenBridge.TokenTookMore.selector, gold));
+        gold.set(QuirkyToken.Quirk.Frozen);
+        _abortOnA(_serve(CHAIN_B, 1), _home(1), abi.encodeWithSignature("Error(string)", "frozen"));
+        _assertCovered(gold, CHAIN_B, goldOnB);
+    }
+
+    /// forge-config: default.fuzz.runs = 32
+    function testFuzz_LockedCoversWrappedAfterEveryStep(uint8[4][8] calldata steps) external {
+        _commit(_leg(_trade(1, 1, 1)), _serveOnB());
+        for (uint256 i = 0; i < steps.length; i++) {
+            uint8[4] calldata step = steps[i];
+            if (step[0] % 3 == 0) _xt(_out(step[1]), _serveOnB());
+            if (step[0] % 3 == 1) _xt(_serve(CHAIN_B, 1), _home(step[1]));
+            if (step[0] % 3 == 2) _xt(_leg(_trade(step[1], step[2], step[3])), _serveOnB());
+            _assertCovered(gold, CHAIN_B, goldOnB);
+            _assertCovered(silver, CHAIN_A, silverOnA);
+        }
+    }
+
+    function test_OnlyItsOwnerGetsTheEtherThatWasSentToAProxyTooEarly() external {
+        address proxy = router.proxyOf(CHAIN_A, ALICE);
+        Address.sendValue(payable(proxy), 9);
+        bytes memory post = abi.encodeCall(router.post, (CHAIN_B, proxy, abi.encode(BOB)));
+
+        _xt(Leg(BOB, address(router), post), _serve(CHAIN_A, 1));
+        vm.assertEq(BOB.balance, 0);
+        _commit(Leg(ALICE, address(router), post), _serve(CHAIN_A, 1));
+        vm.assertEq(BOB.balance, 9);
+    }
+
+    function _assertCovered(IERC20 token, uint256 peer, IERC20 wrapper) private view {
+        vm.assertEq(bridge.locked(peer, address(token)), wrapper.totalSupply());
+        vm.assertEq(token.balanceOf(address(bridge)), wrapper.totalSupply());
+    }
+
+    /// @dev A rollup's operator can send any message in the name of its bridge.
+    function _forge(uint256 source, uint256 claimed, uint256 amount) private returns (bytes memory refusal) {
+        bytes memory call = abi.encodePacked(bridge.receiveTokens.selector, uint64(claimed), true, gold, amount, BOB);
+        bytes memory post = abi.encodePacked(hex"02", bridge, bridge, call);
+        mailbox.open(Mailbox.Message(source, address(router), address(router), 0, "", post));
+        (, refusal) = address(router).call(abi.encodeCall(ICallRouter.serve, (_times(source, 1))));
+    }
+
+    function _serveOnB() private view returns (Leg memory) {
+        return _serve(CHAIN_A, bridge.locked(CHAIN_B, address(gold)) == 0 ? 2 : 1);
+    }
+
+    function _out(uint256 amount) private view returns (Leg memory) {
+        return Leg(ALICE, address(bridge), abi.encodeCall(bridge.send, (CHAIN_B, address(gold), amount, BOB)));
+    }
+
+    function _home(uint256 amount) private view returns (Leg memory) {
+        return Leg(BOB, address(bridge), abi.encodeCall(bridge.send, (CHAIN_A, address(goldOnB), amount, BOB)));
+    }
+
+    function _trade(uint256 amount, uint256 takes, uint256 pays) private view returns (ITokenBridge.Call memory) {
+        bytes memory data = abi.encodeCall(shop.trade, (goldOnB, takes, silver, pays));
+        return ITokenBridge.Call(CHAIN_B, address(gold), amount, address(shop), data, CHAIN_B, address(silver), 0, BOB);
+    }
+
+    function _leg(ITokenBridge.Call memory call) private view returns (Leg memory) {
+        return Leg(ALICE, address(bridge), abi.encodeCall(bridge.sendAndCall, (call)));
+    }
+}
