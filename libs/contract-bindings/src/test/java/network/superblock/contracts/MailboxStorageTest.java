@@ -94,7 +94,8 @@ class MailboxStorageTest {
             tuple("_folded", 3, 0),
             tuple("_inbox", 4, 0),
             tuple("admin", 36, 0),
-            tuple("resets", 37, 0));
+            tuple("resets", 37, 0),
+            tuple("pendingAdmin", 38, 0));
   }
 
   private static List<Tuple> layoutOf(ContractArtifact mailbox) {
