@@ -34,7 +34,9 @@ spec:
   {{- if or $alone $gateway }}
   serviceName: {{ $fullname }}
   podManagementPolicy: Parallel
-  updateStrategy: { type: RollingUpdate, rollingUpdate: { partition: {{ if .hold }}{{ .replicas }}{{ else }}0{{ end }} } }
+  updateStrategy:
+    type: RollingUpdate
+    rollingUpdate: { partition: {{ if .hold }}{{ .replicas }}{{ else }}0{{ end }} }
   {{- else }}
   strategy: { type: RollingUpdate, rollingUpdate: { maxUnavailable: 0, maxSurge: 1 } }
   {{- end }}
