@@ -19,6 +19,7 @@ import network.superblock.acceptance.Await;
 import network.superblock.api.xt.XtReport;
 import network.superblock.cli.command.Exit;
 import network.superblock.client.ApiException;
+import network.superblock.embedded.opstack.OpChainOptions;
 import network.superblock.ethereum.jsonrpc.JsonRpcException;
 import network.superblock.market.BookedXt;
 import network.superblock.market.Books;
@@ -147,9 +148,14 @@ final class BankRun implements AutoCloseable {
         .longestPause()
         .ifPresent(limit ->
             assertThat(commits.longestGapSince(began)).as("the pause in xTs").isLessThan(limit));
+    if (network.movesLeadFirst(fault)) {
+      assertThat(gapOnA)
+          .as("the gap of blocks while the lead moves")
+          .isLessThan(OpChainOptions.BLOCK_TIME.multipliedBy(2));
+    }
     Map.of(A, gapOnA, B, gapOnB)
         .forEach((rollup, gap) -> {
-          if (!fault.stops(rollup) || network.movesLeadFirst(fault)) {
+          if (!fault.stops(rollup)) {
             assertThat(gap)
                 .as("the gap of blocks on %s, which was not struck", rollup)
                 .isLessThan(UNTOUCHED_GAP);
