@@ -6,7 +6,6 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
-import java.util.regex.Pattern;
 import network.superblock.service.http.ProblemType;
 import org.springframework.http.MediaType;
 import org.springframework.http.ResponseEntity;
@@ -27,9 +26,9 @@ class SharedReadsController {
 
   private static final Duration GATHERING = Duration.ofMillis(250);
   private static final Duration TIMEOUT = Duration.ofSeconds(5);
-  private static final Pattern QUESTIONS =
-      Pattern.compile(
-          "/actuator/health/progress|/api/v1/(peers|sequencer|xts|superblocks|slots(/current|/\\d{1,18})?)");
+
+  /** Another team may run a sequencer, and the console holds each answer in memory. */
+  private static final int LARGEST_ANSWER = 1 << 20;
 
   /** The page's lists are this long. */
   private static final String QUERY = "?limit=12";
@@ -40,14 +39,15 @@ class SharedReadsController {
 
   SharedReadsController(ConsoleProperties properties, WebClient client) {
     this.services = properties.services();
-    this.client = client;
+    this.client =
+        client.mutate().codecs(it -> it.defaultCodecs().maxInMemorySize(LARGEST_ANSWER)).build();
   }
 
   @GetMapping("/shared/{name}/{*path}")
   Mono<ResponseEntity<byte[]>> read(@PathVariable String name, @PathVariable String path) {
     var service =
         services.stream()
-            .filter(it -> it.name().equals(name) && QUESTIONS.matcher(path).matches())
+            .filter(it -> it.name().equals(name) && isAskedOf(it, path))
             .findFirst()
             .orElseThrow(
                 () -> ProblemType.NOT_FOUND.exception("The live page asks no such question"));
@@ -58,6 +58,18 @@ class SharedReadsController {
                 .doOnNext(_ -> gathering.remove(url))
                 .then(ask(name, url))
                 .cache());
+  }
+
+  private static boolean isAskedOf(Upstream service, String path) {
+    return path.equals("/actuator/health/progress")
+        || switch (service.kind()) {
+          case SLOTS -> path.matches("/api/v1/slots(/current|/\\d{1,18})?");
+          case XTS -> path.equals("/api/v1/xts");
+          case SUPERBLOCKS -> path.equals("/api/v1/superblocks");
+          case SEQUENCER -> path.equals("/api/v1/sequencer");
+          case GATEWAY -> path.equals("/api/v1/peers");
+          case BLOCKS, RELAYER -> false;
+        };
   }
 
   private Mono<ResponseEntity<byte[]>> ask(String name, URI url) {

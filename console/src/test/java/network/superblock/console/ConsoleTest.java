@@ -337,6 +337,7 @@ class ConsoleTest {
     assertThat(answers).isEqualTo(200);
     assertThat(Collections.frequency(paths, "/api/v1/xts"))
         .isBetween(1, (int) (Duration.ofNanos(System.nanoTime() - began).toMillis() / 250));
+    assertThat(get("/shared/sequencer-5/api/v1/slots/7").status()).isEqualTo(404);
     assertThat(get("/shared/slot-service/api/v1/slots/7").status()).isEqualTo(503);
     assertThat(get("/shared/xt-queue-service/actuator/prometheus").status()).isEqualTo(404);
   }
