@@ -28,7 +28,7 @@ contract BridgeExecutor {
         if (address(token) == address(0) || amount == 0) return Address.functionCallWithValue(target, data, amount);
         SafeERC20.forceApprove(token, target, amount);
         result = Address.functionCall(target, data);
-        SafeERC20.forceApprove(token, target, 0);
+        if (token.allowance(address(this), target) > 0) SafeERC20.forceApprove(token, target, 0);
     }
 
     function payBridge(IERC20 token, uint256 amount) external onlyBridge {

@@ -48,20 +48,21 @@ contract CallRouter is ICallRouter {
         _send(chainId, abi.encodePacked(POST, msg.sender, target, data));
     }
 
-    /// @notice Sends a proxy's call, and serves that rollup's callbacks until the result arrives.
+    /// @notice Sends a call, and serves that rollup's callbacks until the result arrives.
+    /// @param caller only the target's proxy may name another caller than itself
     function forward(uint256 chainId, address target, address caller, bytes calldata data)
         external
         returns (bytes memory result)
     {
-        require(msg.sender == proxyOf(chainId, target), NotAProxy(msg.sender));
+        require(msg.sender == caller || msg.sender == proxyOf(chainId, target), NotAProxy(msg.sender));
         uint8 call = _send(chainId, abi.encodePacked(CALL, caller, target, data));
-        bytes2 answer = bytes2(abi.encodePacked(RETURN, call));
+        bytes2 answer = bytes2(RETURN) | bytes2(uint16(call));
         (uint8 number, bytes memory message) = _receive(chainId);
         while (message.length < RETURN_HEAD || bytes2(message) != answer) {
             _execute(chainId, number, message);
             (number, message) = _receive(chainId);
         }
-        return message.slice(RETURN_HEAD);
+        return message.splice(RETURN_HEAD);
     }
 
     /// @notice Fails inside a static call and does nothing otherwise. The EVM has no other way to tell.
@@ -88,11 +89,12 @@ contract CallRouter is ICallRouter {
     function _execute(uint256 chainId, uint8 number, bytes memory message) private {
         bool isCall = message.length >= CALL_HEAD && (message[0] == CALL || message[0] == POST);
         require(isCall, UnexpectedMessage(chainId, number));
-        address caller = address(bytes20(message.slice(1, 21)));
-        bytes memory targetAndData = message.slice(21);
+        bool wantsResult = message[0] == CALL;
+        address caller = address(bytes20(bytes32(message) << 8));
+        bytes memory targetAndData = message.splice(21);
         require(address(bytes20(targetAndData)) != address(this), RouterIsNoTarget());
         bytes memory result = Address.functionCall(createProxy(chainId, caller), targetAndData);
-        if (message[0] == CALL) _send(chainId, abi.encodePacked(RETURN, number, result));
+        if (wantsResult) _send(chainId, abi.encodePacked(RETURN, number, result));
     }
 
     /// @dev Each transaction counts from 0, so the mailbox refuses the numbers of a second one.

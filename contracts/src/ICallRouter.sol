@@ -21,7 +21,7 @@ interface ICallRouter {
     /// @notice Nobody may call the router of another rollup, because that would let them forge a caller.
     error RouterIsNoTarget();
 
-    /// @notice Only a proxy may forward a call.
+    /// @notice Only a proxy may forward another account's call.
     error NotAProxy(address caller);
 
     /// @notice The next message from that rollup is neither a call nor the answer for which this rollup waits.

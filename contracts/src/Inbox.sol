@@ -5,7 +5,7 @@ pragma solidity ^0.8.37;
 /// @notice Storing costs the same whatever was stored before, so no xT can raise the price of another one.
 /// Solidity's own `bytes` would clear the longer value of an earlier xT, and a slot that an earlier xT had filled
 /// with zeros would cost four times as much to fill again.
-/// @dev The messages are packed as `key (32 bytes), length (2 bytes), data`, one after the other. Up to
+/// @dev The messages are packed as `key (its first 24 bytes), length (2 bytes), data`, one after the other. Up to
 /// `SLOT_BYTES` of them go into slots that every xT reuses. More become the code of a new contract, which costs
 /// about as much for each byte. `CoordinatorCost` in libs/protocol predicts the gas, so change both together.
 library Inbox {
@@ -17,7 +17,7 @@ library Inbox {
     /// @dev EIP-170's limit for code, less the STOP that makes the code harmless to call.
     uint256 internal constant MAX_BYTES = 24_576 - 1;
 
-    uint256 internal constant ENTRY_HEAD = 34;
+    uint256 internal constant ENTRY_HEAD = 26;
 
     /// @notice The client refused to create the contract that holds large messages.
     error NotStored();
@@ -29,7 +29,7 @@ library Inbox {
 
     /// @dev Returns what to store in place of `old`: the first 31 bytes of `word`, and a last byte that alternates
     /// between 1 and 2. The result is never zero and never `old`, so the SSTORE has one price (EIP-2200).
-    function overwrite(bytes32 old, bytes32 word) internal pure returns (bytes32) {
+    function overwrite(bytes32 old, bytes32 word) private pure returns (bytes32) {
         return ((word >> 8) << 8) | bytes32(1 << (uint256(old) & 1));
     }
 
@@ -50,7 +50,7 @@ library Inbox {
         assembly ("memory-safe") {
             let entry := add(add(packed, 32), offset)
             mstore(entry, key)
-            mstore(add(entry, 32), shl(240, data.length))
+            mstore(add(entry, 24), shl(240, data.length))
             calldatacopy(add(entry, ENTRY_HEAD), data.offset, data.length)
         }
         return offset + ENTRY_HEAD + data.length;
@@ -60,8 +60,9 @@ library Inbox {
     function find(bytes memory packed, bytes32 key) internal pure returns (bool found, bytes memory data) {
         uint256 offset = 0;
         while (offset < packed.length) {
-            uint256 length = uint256(_wordAt(packed, offset + 32)) >> 240;
-            if (_wordAt(packed, offset) == key) {
+            bytes32 head = _wordAt(packed, offset);
+            uint256 length = uint16(uint256(head) >> 48);
+            if (bytes24(head) == bytes24(key)) {
                 data = new bytes(length);
                 assembly ("memory-safe") {
                     mcopy(add(data, 32), add(add(packed, 32), add(offset, ENTRY_HEAD)), length)

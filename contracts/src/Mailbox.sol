@@ -78,18 +78,16 @@ contract Mailbox is IMailbox {
     /// @dev How many bytes of _inbox belong to the running xT. Storage slot 0, the next 2 bytes.
     uint16 private _delivered;
 
-    /// @dev How many entries of _folded belong to the running xT. Storage slot 0, the top 2 bytes.
-    uint16 private _foldedCount;
-
     /// @notice The fold of all xTs with a chain and all messages consumed from it, by its chain id. Storage slot 1.
     mapping(uint256 chainMessageSender => bytes32) public inboxRoot;
 
     /// @notice The fold of all xTs with a chain and all messages written to it, by its chain id. Storage slot 2.
     mapping(uint256 chainMessageRecipient => bytes32) public outboxRoot;
 
-    /// @dev The keys of the messages that the running xT has written or read. The next xT overwrites them, so the
+    /// @dev The messages that the running xT has written or read. Each word names its xT by _lastBlock and _begins
+    /// (8 bytes), and holds up to four fingerprints of keys (6 bytes each). The next xT overwrites the words, so the
     /// storage does not grow. Storage slot 3.
-    mapping(uint256 index => bytes32 key) private _folded;
+    mapping(uint256 index => uint256 word) private _folded;
 
     /// @dev The messages delivered to the running xT. Storage slots 4 to 35.
     bytes32[32] private _inbox;
@@ -131,7 +129,7 @@ contract Mailbox is IMailbox {
         owner = networkOwner;
         Inbox.initialize(_inbox);
         // A leg that was priced on new slots would use less gas, and so pay fewer tips, once another xT filled them.
-        for (uint256 i = 0; i < 16; i++) _folded[i] = Inbox.overwrite(0, 0);
+        for (uint256 i = 0; i < 16; i++) _folded[i] = 1;
     }
 
     /// @notice Makes the caller the admin and names the first coordinator. Anybody may deploy the mailbox, but
@@ -162,7 +160,6 @@ contract Mailbox is IMailbox {
         _lastBlock = uint40(blockNumber);
         _isOpen = true;
         _delivered = uint16(packed.length);
-        _foldedCount = 0;
         _foldXt(xtId, partners);
         emit XtBegun(xtId, partners);
     }
@@ -308,16 +305,19 @@ contract Mailbox is IMailbox {
         revert MessageNotFound(chainMessageSender, block.chainid, sender, msg.sender, sessionId, label, _writesSoFar());
     }
 
-    /// @dev Whether the running xT has neither written nor read this message before. An xT has few of them,
-    /// and walking over slots that are in use costs less than a new slot for each.
-    function _isFirstUse(bytes32 key) private returns (bool) {
-        uint256 count = _foldedCount;
-        for (uint256 i = 0; i < count; i++) {
-            if (_folded[i] >> 8 == key >> 8) return false;
+    /// @dev Notes this message, and says whether the running xT has neither written nor read it before. Two keys with
+    /// one fingerprint, about one pair in 10^14, can only make their own xT fail.
+    function _isFirstUse(bytes32 key) private returns (bool isFirst) {
+        uint256 xt = uint256(_lastBlock) << 16 | _begins;
+        uint256 fingerprint = uint48(uint256(key)) | 1;
+        for (uint256 i = 0; !isFirst; i++) {
+            uint256 word = _folded[i / 4];
+            if (word >> 192 != xt) word = xt << 192;
+            uint256 shift = i % 4 * 48;
+            if (uint48(word >> shift) == fingerprint) return false;
+            isFirst = uint48(word >> shift) == 0;
+            if (isFirst) _folded[i / 4] = word | fingerprint << shift;
         }
-        _folded[count] = Inbox.overwrite(_folded[count], key);
-        _foldedCount = uint16(count + 1);
-        return true;
     }
 
     function _fold(bytes32 root, bytes32 key, bytes memory data) private pure returns (bytes32) {

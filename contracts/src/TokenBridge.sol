@@ -173,7 +173,7 @@ contract TokenBridge is ITokenBridge, ReentrancyGuardTransient {
         uint256 sent = _takeFromCaller(call.chainId, input, call.amount);
         bytes memory message = _message(this.receiveCall.selector, _asset(call.chainId, input), sent, msg.sender);
         message = abi.encodePacked(message, _asset(call.chainId, output), call.target, call.data);
-        return Address.functionCall(router.createProxy(call.chainId, address(this)), message);
+        return router.forward(call.chainId, address(this), address(this), message);
     }
 
     function _run(address executor, address token, uint256 amount) private returns (bytes memory) {

@@ -82,14 +82,14 @@ contract MailboxTest {
     }
 
     function test_HoldsMessagesUpToItsLimit() external {
-        uint256[4] memory sizes = [uint256(958), 959, 22_000, 24_541];
+        uint256[4] memory sizes = [uint256(966), 967, 22_000, 24_549];
         for (uint256 i = 0; i < sizes.length; i++) {
             onB.open(_message(0, noise(sizes[i], 1)));
             vm.assertEq(_read(0), noise(sizes[i], 1));
         }
 
         Mailbox.Message[] memory tooLarge = new Mailbox.Message[](1);
-        tooLarge[0] = _message(0, new bytes(24_542));
+        tooLarge[0] = _message(0, new bytes(24_550));
         vm.expectRevert(abi.encodeWithSelector(Mailbox.DeliveryTooLarge.selector, 24_576));
         vm.prank(COORDINATOR, COORDINATOR);
         onB.begin(block.number, "xT", new uint256[](0), tooLarge);

@@ -5,11 +5,6 @@ import {Mailbox} from "../src/Mailbox.sol";
 import {CHAIN_A, CHAIN_B, Coordinator, noise, activeMailbox} from "./Coordinator.sol";
 import {vm} from "./Vm.sol";
 
-interface GasMeter {
-    /// @dev forge's `Gas` struct, as far as we need it.
-    function lastCallGas() external view returns (uint64 limit, uint64 used, uint64 memoryUsed, int64 refunded);
-}
-
 /// @dev Each call is a transaction of its own here, because an SSTORE's price depends on the transaction's start.
 /// forge-config: default.isolate = true
 /// forge-config: default.fuzz.runs = 64
@@ -48,7 +43,7 @@ contract MailboxGasTest {
     }
 
     function _lastGas() private view returns (bytes memory) {
-        (, uint64 used,, int64 refunded) = GasMeter(address(vm)).lastCallGas();
+        (, uint64 used,, int64 refunded) = vm.lastCallGas();
         require(used > 21_000, "the call was not a transaction of its own");
         return abi.encodePacked(used, refunded);
     }

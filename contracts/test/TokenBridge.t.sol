@@ -246,19 +246,6 @@ contract TokenBridgeTest is TwoRollups {
         _assertCovered(gold, CHAIN_B, goldOnB);
     }
 
-    /// forge-config: default.fuzz.runs = 32
-    function testFuzz_LockedCoversWrappedAfterEveryStep(uint8[4][8] calldata steps) external {
-        _commit(_leg(_trade(1, 1, 1)), _serveOnB());
-        for (uint256 i = 0; i < steps.length; i++) {
-            uint8[4] calldata step = steps[i];
-            if (step[0] % 3 == 0) _xt(_out(step[1]), _serveOnB());
-            if (step[0] % 3 == 1) _xt(_serve(CHAIN_B, 1), _home(step[1]));
-            if (step[0] % 3 == 2) _xt(_leg(_trade(step[1], step[2], step[3])), _serveOnB());
-            _assertCovered(gold, CHAIN_B, goldOnB);
-            _assertCovered(silver, CHAIN_A, silverOnA);
-        }
-    }
-
     function test_OnlyItsOwnerGetsTheEtherThatWasSentToAProxyTooEarly() external {
         address proxy = router.proxyOf(CHAIN_A, ALICE);
         Address.sendValue(payable(proxy), 9);

@@ -5,7 +5,7 @@ import {CallRouter} from "../src/CallRouter.sol";
 import {IMailbox} from "../src/IMailbox.sol";
 import {Mailbox} from "../src/Mailbox.sol";
 import {activeMailbox, CHAIN_A, CHAIN_B, Coordinator} from "./Coordinator.sol";
-import {Vm, vm} from "./Vm.sol";
+import {lastGas, Vm, vm} from "./Vm.sol";
 
 /// @notice Runs xTs as two sequencers do: each leg runs again whenever the other one has written more.
 /// @dev Both rollups share one state and differ in their chain id, so apps need different addresses on each.
@@ -25,6 +25,8 @@ abstract contract TwoRollups {
         bytes output;
         Mailbox.Message[] written;
         uint256 reads;
+        uint256 beginGas;
+        uint256 gas;
     }
 
     Mailbox internal mailbox;
@@ -79,10 +81,12 @@ abstract contract TwoRollups {
 
     function _run(uint256 chain, Leg memory leg, Mailbox.Message[] memory inbox) private returns (Run memory run) {
         vm.chainId(chain);
-        mailbox.open(inbox);
+        mailbox.open(keccak256("xT"), chain == CHAIN_A ? CHAIN_B : CHAIN_A, inbox);
+        run.beginGas = lastGas();
         vm.recordLogs();
         vm.prank(leg.from);
         (run.success, run.output) = leg.to.call(leg.data);
+        run.gas = lastGas();
         // Forge also records the logs of a call that reverted.
         Vm.Log[] memory logs = vm.getRecordedLogs();
         Mailbox.Message[] memory written = new Mailbox.Message[](logs.length);

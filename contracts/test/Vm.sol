@@ -26,6 +26,7 @@ interface Vm {
     function getBlockNumber() external view returns (uint256);
     function getBlockTimestamp() external view returns (uint256);
     function getRecordedLogs() external returns (Log[] memory);
+    function lastCallGas() external view returns (uint64 limit, uint64 used, uint64 memoryUsed, int64 refunded);
     function parseBytes(string calldata text) external pure returns (bytes memory);
     function prank(address sender) external;
     function prank(address sender, address origin) external;
@@ -35,10 +36,16 @@ interface Vm {
     function roll(uint256 number) external;
     function signCompact(uint256 key, bytes32 digest) external pure returns (bytes32 r, bytes32 vs);
     function snapshotState() external returns (uint256);
+    function snapshotValue(string calldata group, string calldata name, uint256 value) external;
     function warp(uint256 timestamp) external;
 }
 
 Vm constant vm = Vm(address(uint160(uint256(keccak256("hevm cheat code")))));
+
+/// @notice Returns the gas of the last call, as its receipt would have it if the test sets `isolate`.
+function lastGas() view returns (uint64 used) {
+    (, used,,) = vm.lastCallGas();
+}
 
 /// @notice forge calls only the contracts that `targetContracts` names, and checks the invariants after each call.
 abstract contract InvariantTest {

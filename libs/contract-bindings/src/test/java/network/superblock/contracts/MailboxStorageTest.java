@@ -88,7 +88,6 @@ class MailboxStorageTest {
             tuple("_begins", 0, 25),
             tuple("_isOpen", 0, 27),
             tuple("_delivered", 0, 28),
-            tuple("_foldedCount", 0, 30),
             tuple("inboxRoot", 1, 0),
             tuple("outboxRoot", 2, 0),
             tuple("_folded", 3, 0),

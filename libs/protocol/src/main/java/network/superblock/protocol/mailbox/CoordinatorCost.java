@@ -37,7 +37,7 @@ public final class CoordinatorCost {
   private static final long DATA_BYTE_GAS = 18;
 
   // These mirror Inbox.sol, which stores few bytes in slots and more as a contract's code.
-  private static final int ENTRY_HEAD = 34;
+  private static final int ENTRY_HEAD = 26;
   private static final int SLOT_SIZE = 31;
   private static final int SLOTS = 32;
   private static final long SLOT_GAS = 5_400;
