@@ -21,11 +21,22 @@ for (const file of ['ICallRouter.sol', 'IMailbox.sol', 'ITokenBridge.sol']) {
 const [mailbox, router, adapter, orders, bridge, token] =
   ['Mailbox', 'CallRouter', 'Erc7786Adapter', 'Orders', 'TokenBridge', 'CrosschainToken'].map(artifact);
 const devnetOwner = privateKeyToAddress(keccak256(toHex('superblock devnet owner')));
-const bytecode = encodeDeployData({ ...mailbox, args: [devnetOwner] });
+const created = (contract, ...args) =>
+  getCreate2Address({ from: DEPLOYER, salt: zeroHash, bytecode: encodeDeployData({ ...contract, args }) });
+const devnetMailbox = created(mailbox, devnetOwner);
+const devnetRouter = created(router, devnetMailbox);
+
+writeFileSync('forge/Devnet.sol', `// SPDX-License-Identifier: Apache-2.0
+pragma solidity ^0.8.13;
+
+// scripts/generate.mjs writes this file.
+address constant DEVNET_ROUTER = ${devnetRouter};
+address constant DEVNET_BRIDGE = ${created(bridge, devnetRouter)};
+`);
 
 const constants = {
   deployer: DEPLOYER,
-  devnetMailbox: getCreate2Address({ from: DEPLOYER, salt: zeroHash, bytecode }),
+  devnetMailbox,
   mailboxAbi: mailbox.abi,
   routerAbi: router.abi,
   adapterAbi: adapter.abi,

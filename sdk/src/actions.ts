@@ -3,11 +3,12 @@ import { type CommittedXt, type WaitOptions, type WatchXtParameters, waitForXt, 
 import type { Patience } from './http.js';
 import type { Network } from './network.js';
 import {
-  type CommittedOrder, type OrderParameters, type OrderQuote, type SentOrder, type SignedOrder, quoteOrder, sendOrder,
-  signOrder, waitForOrder,
+  type CommittedOrder, type Executors, type OrderParameters, type OrderQuote, type SentOrder, type SignedOrder,
+  getExecutors, quoteOrder, sendOrder, signOrder, waitForOrder,
 } from './order.js';
 import {
-  type PrepareXtParameters, type PreparedXt, type SignedXt, type Signers, prepareXt, sendXt, signXt, simulateXt,
+  type PrepareXtParameters, type PreparedXt, type SignedXt, type Signers, type XtQuote, prepareXt, quoteXt, sendXt,
+  signXt, simulateXt,
 } from './xt.js';
 
 type FunctionName<abi extends Abi> = ContractFunctionName<abi, 'nonpayable' | 'payable'>;
@@ -15,6 +16,9 @@ type FunctionName<abi extends Abi> = ContractFunctionName<abi, 'nonpayable' | 'p
 export type SuperblockActions = {
   /** Has the network try the calls together, and checks the transactions that it proposes for them. */
   prepareXt<const calls extends readonly unknown[]>(parameters: PrepareXtParameters<calls>): Promise<PreparedXt>;
+
+  /** Prepares the calls, and returns their decoded results and their fee. Nothing is signed. */
+  quoteXt<const calls extends readonly unknown[]>(parameters: PrepareXtParameters<calls>): Promise<XtQuote<calls>>;
 
   /**
    * Checks the binding, and signs every transaction with a local account, for the mailbox of your `Network`. It throws
@@ -35,6 +39,9 @@ export type SuperblockActions = {
 
   /** Reports each change of an xT, corrections among them. Call the result to stop. */
   watchXt(parameters: WatchXtParameters): () => void;
+
+  /** Returns the addresses that contracts see as `msg.sender` when the client's account sends an order. */
+  getExecutors(): Promise<Executors>;
 
   /** Tries an order before the user signs it. It throws `XtFailedError` if the app's call would fail. */
   quoteOrder<const abi extends Abi, name extends FunctionName<abi>>(
@@ -59,11 +66,13 @@ export type SuperblockActions = {
 export function superblockActions(network: Network) {
   return (client: Client): SuperblockActions => ({
     prepareXt: (parameters) => prepareXt(client, network, parameters),
+    quoteXt: (parameters) => quoteXt(client, network, parameters),
     signXt: (parameters) => signXt(client, network, parameters),
     simulateXt: (parameters) => simulateXt(network, parameters),
     sendXt: (parameters) => sendXt(client, network, parameters),
     waitForXt: (parameters) => waitForXt(network, parameters),
     watchXt: (parameters) => watchXt(network, parameters),
+    getExecutors: () => getExecutors(client, network),
     quoteOrder: (parameters) => quoteOrder(client, network, parameters as OrderParameters) as Promise<never>,
     signOrder: (parameters) => signOrder(client, network, parameters as OrderParameters),
     sendOrder: (parameters) => sendOrder(client, network, parameters as OrderParameters),

@@ -9,5 +9,5 @@ export type {
 export { adapterAbi, bridgeAbi, crosschainTokenAbi, mailboxAbi, ordersAbi, routerAbi } from './generated.js';
 export { type Addresses, type Network, defineRollup, devnet, explorerUrl, getAddresses } from './network.js';
 export type { Schemas, paths as Paths } from './openapi.js';
-export type { CommittedOrder, OrderParameters, OrderQuote, SentOrder, SignedOrder } from './order.js';
-export type { PrepareXtParameters, PreparedXt, SignedXt } from './xt.js';
+export type { CommittedOrder, Executors, OrderParameters, OrderQuote, SentOrder, SignedOrder } from './order.js';
+export type { PrepareXtParameters, PreparedXt, SignedXt, XtQuote } from './xt.js';

@@ -1,4 +1,7 @@
-import { type Address, type Hex, concat, defineChain, getAddress, getCreate2Address, pad, zeroHash } from 'viem';
+import {
+  type Address, type Hex, type PublicClient, concat, createPublicClient, defineChain, getAddress, getCreate2Address,
+  http, pad, zeroHash,
+} from 'viem';
 import { deployer, devnetMailbox, initCode } from './generated.js';
 
 /** A Superblock network, as its operator publishes it. */
@@ -44,6 +47,11 @@ export function defineRollup<const id extends number>(network: Network, id: id) 
     rpcUrls: { default: { http: [at(network.url, `/rpc/${id}`)] } },
     blockTime: 1000,
   });
+}
+
+/** Reads go past the wallet, which then only has to sign. */
+export function rollupClient(network: Network, chainId: number): PublicClient {
+  return createPublicClient({ chain: defineRollup(network, chainId), transport: http(), ccipRead: false });
 }
 
 /** Returns the explorer's page of an xT or of an account. */

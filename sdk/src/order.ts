@@ -1,18 +1,20 @@
 import {
   type Abi, type Address, BaseError, type Client, type ContractFunctionArgs, type ContractFunctionName,
-  type ContractFunctionReturnType, type Hash, type Hex, type Log, type PublicClient, bytesToBigInt, createPublicClient,
-  decodeFunctionResult, encodeFunctionData, erc20Abi, http, isAddress, isAddressEqual, parseEventLogs, zeroAddress,
+  type ContractFunctionReturnType, type Hash, type Hex, type Log, bytesToBigInt, decodeFunctionResult,
+  encodeFunctionData, erc20Abi, isAddress, isAddressEqual, parseEventLogs, zeroAddress,
 } from 'viem';
 import { signTypedData } from 'viem/actions';
 import { type Approval, allowPermit2 } from './approval.js';
 import { BadAnswerError, RequestFailedError, XtFailedError } from './errors.js';
 import { type CommittedXt, type WaitOptions, waitForXt } from './follow.js';
-import { ordersAbi } from './generated.js';
+import { bridgeAbi, ordersAbi } from './generated.js';
 import { type Patience, isTemporary, limited, pause, relayerOf, request, xtIdOf } from './http.js';
-import { type Network, defineRollup, getAddresses } from './network.js';
+import { type Network, getAddresses, rollupClient } from './network.js';
 
 /** An OP rollup needs this long to put an order back after an outage. */
 const DEFAULT_SECONDS = 15 * 60;
+
+const NEEDS_ACCOUNT = 'An order needs a client with an account and a chain.';
 
 type Writing = 'nonpayable' | 'payable';
 
@@ -96,16 +98,36 @@ const types = {
   ],
 } as const;
 
+/** The accounts through which a user's orders act. They never change, and only that user controls them. */
+export type Executors = {
+  /** It calls the order's app, on the client's rollup. */
+  local: Address;
+  /** It calls the target on the other rollup if that app is the bridge. The target must pay this account. */
+  remote: Address;
+};
+
+export async function getExecutors({ account, chain }: Client, network: Network): Promise<Executors> {
+  if (!account || !chain) throw new BaseError(NEEDS_ACCOUNT);
+  const local = await localExecutor(network, chain.id, account.address);
+  const remote = await rollupClient(network, chain.id).readContract({
+    address: getAddresses(network).bridge, abi: bridgeAbi, functionName: 'executorOf', args: [BigInt(chain.id), local],
+  });
+  return { local, remote };
+}
+
+async function localExecutor(network: Network, chainId: number, user: Address): Promise<Address> {
+  const { result } = await rollupClient(network, chainId).simulateContract({
+    address: getAddresses(network).orders, abi: ordersAbi, functionName: 'executorOf', args: [user],
+  });
+  return result;
+}
+
 /** Without a signature `Orders` would refuse, so the simulation takes its steps in the name of each account. */
 export async function quoteOrder(client: Client, network: Network, parameters: OrderParameters): Promise<OrderQuote> {
   const { account: { address: user }, chainId, token, forApp } = payerOf(client, parameters);
   const { address: app, abi, functionName } = parameters;
-  const [{ fee }, { result: executor }] = await Promise.all([
-    termsFor(network, chainId, token),
-    rollupClient(network, chainId).simulateContract({
-      address: getAddresses(network).orders, abi: ordersAbi, functionName: 'executorOf', args: [user],
-    }),
-  ]);
+  const [{ fee }, executor] =
+    await Promise.all([termsFor(network, chainId, token), localExecutor(network, chainId, user)]);
   const ofToken = (from: Address, name: 'transfer' | 'approve', ...args: [Address, bigint]) =>
     ({ from, to: token, data: encodeFunctionData({ abi: erc20Abi, functionName: name, args }) });
   const calls = [
@@ -185,7 +207,7 @@ export function waitForOrder(network: Network, parameters: SentOrder & WaitOptio
 }
 
 function payerOf({ account, chain }: Client, { spend }: OrderParameters) {
-  if (!account || !chain) throw new BaseError('An order needs a client with an account and a chain.');
+  if (!account || !chain) throw new BaseError(NEEDS_ACCOUNT);
   if (!spend?.token) throw new BaseError('An order pays its fee in a token. Name it as `spend: { token }`.');
   return { account, chainId: chain.id, token: spend.token, forApp: spend.amount ?? 0n };
 }
@@ -236,11 +258,6 @@ async function returnedBy(network: Network, signed: SignedOrder, xt: CommittedXt
     if (event) return event.args.result;
   }
   throw new BadAnswerError(`The relayer named the xT ${xt.xtId}, which does not hold your order.`);
-}
-
-/** Reads go past the wallet, which then only has to sign. */
-function rollupClient(network: Network, chainId: number): PublicClient {
-  return createPublicClient({ chain: defineRollup(network, chainId), transport: http(), ccipRead: false });
 }
 
 function isSame(answer: unknown, address: Address): boolean {

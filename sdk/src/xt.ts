@@ -1,16 +1,18 @@
 import {
   type Abi, type Address, BaseError, type Calls, type Client, type Hash, type Hex, type LocalAccount, type Narrow,
-  decodeFunctionData, encodeFunctionData, formatEther, getAddress, isAddressEqual, parseEther,
+  type AbiStateMutability, type MulticallResults, decodeFunctionData, decodeFunctionResult, encodeFunctionData,
+  formatEther, getAddress, isAddressEqual, parseEther,
 } from 'viem';
 import { type Binding, type XtTransaction, bindingHash, bound } from './binding.js';
 import { BadAnswerError, UnsafeAloneError, XtFailedError } from './errors.js';
 import { ordersAbi, routerAbi } from './generated.js';
 import { request, xtIdOf } from './http.js';
-import { type Network, getAddresses } from './network.js';
+import { type Network, getAddresses, rollupClient } from './network.js';
 import type { Schemas } from './openapi.js';
 
 const MAX_ADDED_LEGS = 8;
 const MAX_DEADLINE_SECONDS = 3600;
+const BINDING_GAS = 6200;
 
 type CallOptions = {
   /** The client's chain unless you set it. */
@@ -42,6 +44,16 @@ export type PreparedXt = {
   unsafeAlone: Schemas['TransactionPlace'][];
   /** What each transaction did on its rollup's newest block, in the same order. It is the network's word. */
   results: Schemas['PreparedXt.PredictedResult'][];
+};
+
+/** What the calls would do on the rollups' newest blocks. It is the network's word, and no promise. */
+export type XtQuote<calls extends readonly unknown[] = readonly unknown[]> = {
+  /** Each call's return value, in the order of your calls. It is decoded if the call has an ABI. */
+  results: MulticallResults<calls, false, { error: Error; mutability: AbiStateMutability }>;
+  /** What the gas of all legs would cost now, in wei. An OP rollup adds its L1 data fee. */
+  fee: bigint;
+  /** Give it to `signXt` to send exactly these calls. */
+  prepared: PreparedXt;
 };
 
 /** The body of `POST /api/v1/xts`. */
@@ -101,6 +113,29 @@ export async function prepareXt<calls extends readonly unknown[]>(
     throw differs(`its gas may cost ${formatEther(fee)} ether, and maxFee allows ${formatEther(maxFee)}`);
   }
   return prepared;
+}
+
+export async function quoteXt<calls extends readonly unknown[]>(
+  client: Client,
+  network: Network,
+  parameters: PrepareXtParameters<calls>,
+): Promise<XtQuote<calls>> {
+  const prepared = await prepareXt(client, network, parameters);
+  const baseFees = new Map(await Promise.all(byChain(prepared.transactions).map(async ([{ chainId }]) =>
+    [chainId, (await rollupClient(network, chainId).getBlock()).baseFeePerGas ?? 0n] as const)));
+  const calls = (parameters.calls as readonly any[]).map((call) => ({ ...call, ...ownCall(client, call) }));
+  const legAfterLeg = byChain(calls).flat();
+  try {
+    const results = calls.map((call) => {
+      const data = prepared.results[legAfterLeg.indexOf(call)].returnData;
+      return call.abi ? decodeFunctionResult({ ...call, data }) : data;
+    });
+    const fee = prepared.transactions.reduce((sum, { chainId, maxPriorityFeePerGas: tip }, i) =>
+      sum + BigInt(whole(prepared.results[i].gasUsed) + BINDING_GAS) * (baseFees.get(chainId)! + tip), 0n);
+    return { results, fee, prepared } as XtQuote<calls>;
+  } catch {
+    throw new BadAnswerError("The quote's result is missing, or does not fit the ABI.");
+  }
 }
 
 export async function signXt(

@@ -29,13 +29,15 @@ test("its types follow the app's ABI and the API's document", () => {
     import { type Schemas, type XtStatus, defineRollup, devnet, superblockActions } from '@superblock/sdk';
     import { createClient, http, parseAbi } from 'viem';
     const client = createClient({ chain: defineRollup(devnet, 1), transport: http() }).extend(superblockActions(devnet));
-    const abi = parseAbi(['function buy(uint256 seat)']);
+    const abi = parseAbi(['function buy(uint256 seat) returns (uint256 price)']);
     const status: XtStatus = 'WITHDRAWING';
     // @ts-expect-error
     const unknown: XtStatus = 'LOST';
     const follow = ({ xtId }: Schemas['XtReport']) => client.waitForXt({ xtId });
     const spend = { token: '0x', amount: 1n } as const;
     client.sendXt({ calls: [{ chainId: 2, to: '0x', abi, functionName: 'buy', args: [1n] }, { to: '0x', value: 1n }] });
+    const price: Promise<bigint> = client.quoteXt({ calls: [{ to: '0x', abi, functionName: 'buy', args: [1n] }] })
+      .then(({ results: [first] }) => first);
     client.sendOrder({ address: '0x', abi, functionName: 'buy', args: [1n], spend }).then(client.waitForOrder);
     // @ts-expect-error
     client.sendXt({ calls: [{ to: '0x', abi, functionName: 'buy', args: ['seven'] }] });

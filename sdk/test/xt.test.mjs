@@ -49,6 +49,23 @@ test('sendXt signs the call and the added leg, bound to its own mailbox', async 
   for (const { accessList } of sent) assert.deepEqual(accessList, [entry]);
 });
 
+test('quoteXt decodes each result in the order of the calls, and prices every leg', async (t) => {
+  let count = 0;
+  const withResults = ({ legs }) => legs.forEach((leg) => {
+    leg.results = leg.transactions.map(() => ({ gasUsed: 3800, returnData: id(++count) }));
+  });
+  const baseFee = (wei) => () => ({ result: { baseFeePerGas: toHex(wei) } });
+  const { client, signed } = await start(t, {
+    'xts/prepare': preparing(withResults), [`/rpc/${A}`]: baseFee(1), '/rpc/5': baseFee(9), [`/rpc/${B}`]: baseFee(99),
+  });
+
+  const { results, fee } = await client.quoteXt({ calls: [calls[0], { chainId: 5, to: app, data: '0x01' }, calls[0]] });
+
+  assert.deepEqual(results, [1n, id(3), 2n]);
+  assert.equal(fee, 10_000n * (2n + 2n + 10n + 100n));
+  assert.deepEqual(signed, []);
+});
+
 test('prepareXt waits for its turn while the network runs too many simulations', async (t) => {
   const next = inTurn(() => problem(503, 'simulation-busy'), preparing());
   const { client, sentTo } = await start(t, { 'xts/prepare': (request) => next()(request) });

@@ -1,0 +1,161 @@
+// SPDX-License-Identifier: Apache-2.0
+pragma solidity ^0.8.13;
+
+import {ICallRouter} from "../contracts/ICallRouter.sol";
+import {IMailbox} from "../contracts/IMailbox.sol";
+import {cheats} from "./Cheatcodes.sol";
+
+/// @dev What the running xT has done on one rollup.
+/// @param waitsFor the rollup whose calls it serves now; zero for any, and its own id for none
+struct Leg {
+    uint256 chainId;
+    uint256 fork;
+    address sender;
+    uint256 waitsFor;
+    uint256 messages;
+    uint256 size;
+}
+
+/// @dev It has no legs between xTs.
+struct RunningXt {
+    Leg[] legs;
+    uint256 calls;
+    bool hasFailed;
+    bytes failure;
+}
+
+/// @dev The router's own code moves here.
+address constant REAL_ROUTER = address(uint160(uint256(keccak256("superblock router"))));
+
+/// @dev A revert undoes storage, but not the answer of a mocked call.
+function save(RunningXt memory xt) {
+    cheats.mockCall(REAL_ROUTER, "running xT", abi.encode(xt));
+}
+
+function load() view returns (RunningXt memory xt) {
+    (bool isSaved, bytes memory saved) = REAL_ROUTER.staticcall("running xT");
+    if (isSaved) xt = abi.decode(saved, (RunningXt));
+}
+
+function revertWith(bytes memory reason) pure {
+    assembly ("memory-safe") {
+        revert(add(reason, 32), mload(reason))
+    }
+}
+
+/// @title Stands at the router's address, and switches forks where the router would send a message.
+/// @dev The proxies and the bridge keep their real code, and so their checks.
+contract ForkRouter {
+    /// @notice The test has not added this rollup.
+    error UnknownRollup(uint256 chainId);
+
+    /// @notice That rollup is busy, and does not wait for this one: the calls form a ring, or a post calls back.
+    error CallNotServed(uint256 from, uint256 to);
+
+    /// @notice A leg receives at most 32 messages, with 22,000 bytes in all.
+    error InboxFull(uint256 chainId);
+
+    /// @notice A contract has caught a revert that came after a call to another rollup, which cannot be undone alone.
+    error CallUndone();
+
+    uint256 private constant CALL_HEAD = 41;
+    uint256 private constant RETURN_HEAD = 2;
+
+    /// @dev Unlike `RunningXt.calls`, this forgets a call that a later revert has undone.
+    uint256 public calls;
+
+    fallback(bytes calldata input) external returns (bytes memory) {
+        (bool succeeded, bytes memory output) = REAL_ROUTER.delegatecall(input);
+        if (!succeeded) revertWith(output);
+        return output;
+    }
+
+    function forward(uint256 chainId, address target, address caller, bytes calldata data)
+        external
+        returns (bytes memory)
+    {
+        if (msg.sender != caller && msg.sender != ICallRouter(address(this)).proxyOf(chainId, target)) {
+            revert ICallRouter.NotAProxy(msg.sender);
+        }
+        return _carry(chainId, caller, abi.encodePacked(target, data), true);
+    }
+
+    function post(uint256 chainId, address target, bytes calldata data) external {
+        _carry(chainId, msg.sender, abi.encodePacked(target, data), false);
+    }
+
+    function select(uint256 fork) external {
+        cheats.selectFork(fork);
+    }
+
+    function _carry(uint256 chainId, address caller, bytes memory targetAndData, bool waits)
+        private
+        returns (bytes memory output)
+    {
+        RunningXt memory xt = load();
+        if (xt.legs.length == 0) revert IMailbox.Closed();
+        (Leg memory here, Leg memory there) = (_leg(xt, cheats.getChainId()), _leg(xt, chainId));
+        uint256 waited = there.waitsFor;
+        if (chainId == here.chainId) revert IMailbox.InvalidRecipientChain(chainId);
+        if (address(bytes20(targetAndData)) == address(this)) {
+            _abort(xt, abi.encodeWithSelector(ICallRouter.RouterIsNoTarget.selector));
+        }
+        if (waited != 0 && waited != here.chainId) {
+            _abort(xt, abi.encodeWithSelector(CallNotServed.selector, here.chainId, chainId));
+        }
+        _deliver(xt, there, CALL_HEAD + targetAndData.length - 20);
+        calls++;
+        xt.calls++;
+        here.waitsFor = waits ? chainId : here.chainId;
+        there.waitsFor = chainId;
+        save(xt);
+
+        output = _callThere(here, there, caller, targetAndData);
+
+        xt = load();
+        here = _leg(xt, here.chainId);
+        if (waits) _deliver(xt, here, RETURN_HEAD + output.length);
+        here.waitsFor = here.chainId;
+        _leg(xt, chainId).waitsFor = waited;
+        save(xt);
+    }
+
+    function _callThere(Leg memory here, Leg memory there, address caller, bytes memory targetAndData)
+        private
+        returns (bytes memory)
+    {
+        _switchTo(there.fork);
+        address proxy = ICallRouter(address(this)).createProxy(here.chainId, caller);
+        cheats.prank(address(this), there.sender);
+        (bool succeeded, bytes memory output) = proxy.call(targetAndData);
+        _switchTo(here.fork);
+        if (!succeeded) _abort(load(), output);
+        return output;
+    }
+
+    /// @dev Forge takes the account of `tx.origin` along to the next fork, so that must not be the user.
+    function _switchTo(uint256 fork) private {
+        cheats.prank(address(this), address(this));
+        this.select(fork);
+    }
+
+    function _deliver(RunningXt memory xt, Leg memory to, uint256 size) private {
+        to.messages++;
+        to.size += size;
+        if (to.messages > 32 || to.size > 22_000) _abort(xt, abi.encodeWithSelector(InboxFull.selector, to.chainId));
+    }
+
+    function _leg(RunningXt memory xt, uint256 chainId) private returns (Leg memory leg) {
+        for (uint256 i = 0; i < xt.legs.length; i++) {
+            if (xt.legs[i].chainId == chainId) return xt.legs[i];
+        }
+        _abort(xt, abi.encodeWithSelector(UnknownRollup.selector, chainId));
+    }
+
+    /// @dev The first failure ends the xT, even if a contract catches this revert.
+    function _abort(RunningXt memory xt, bytes memory reason) private {
+        if (!xt.hasFailed) (xt.hasFailed, xt.failure) = (true, reason);
+        save(xt);
+        revertWith(reason);
+    }
+}
