@@ -1,45 +1,48 @@
-import { XtFailedError, explorerUrl, superblockActions } from '@superblock/sdk';
-import { QueryClient, QueryClientProvider, useMutation } from '@tanstack/react-query';
-import { useState } from 'react';
+import { XtFailedError, bridgeAbi, explorerUrl, superblockActions } from '@superblock/sdk';
+import { QueryClient, QueryClientProvider, useMutation, useQuery } from '@tanstack/react-query';
+import { type ComponentProps, useState } from 'react';
 import { createRoot } from 'react-dom/client';
-import { type Address, BaseError, decodeFunctionResult, erc20Abi, formatEther, parseEther } from 'viem';
+import {
+  type Address, BaseError, createClient, decodeFunctionResult, erc20Abi, formatEther, http, parseEther,
+} from 'viem';
 import { WagmiProvider, useConnect, useConnection, useReadContract } from 'wagmi';
 import { getWalletClient, switchChain } from 'wagmi/actions';
-import { a, b, config, gold, network, silver, swap } from './config';
+import { a, config, gold, network, silverOnA } from './config';
+import { swap } from './swap';
 
 type Outcome = { kind: 'waiting' | 'done' | 'failed'; text: string; link?: string };
+type Quote = Awaited<ReturnType<typeof getQuote>>;
 
-const queries = new QueryClient();
+const queries = new QueryClient({ defaultOptions: { queries: { retry: false } } });
 
-async function swapGold(user: Address, amountIn: bigint, minOut: bigint, show: (outcome: Outcome) => void) {
+/** A quote needs only the user's address, so the wallet is not asked. */
+async function getQuote(user: Address, amount: bigint) {
+  const client = createClient({ account: user, chain: a, transport: http() }).extend(superblockActions(network));
+  const { remote: executor } = await client.getExecutors();
+  const { result: [bought], fee } = await client.quoteOrder(swap(user, executor, amount, 0n));
+  return { user, executor, amount, bought, fee };
+}
+
+async function swapGold({ user, executor, amount, fee }: Quote, minimum: bigint, show: (outcome: Outcome) => void) {
   show({ kind: 'waiting', text: 'Please sign in your wallet.' });
   await switchChain(config, { chainId: a.id });
   const client = (await getWalletClient(config, { chainId: a.id })).extend(superblockActions(network));
-
-  const order = await client.sendOrder({
-    ...swap,
-    functionName: 'swap',
-    args: [amountIn, minOut, user],
-    spend: { token: gold.address, amount: amountIn },
-    receive: { chainId: b.id, token: silver.address, atLeast: minOut },
-    maxFee: amountIn / 100n,
-  });
+  const order = await client.sendOrder({ ...swap(user, executor, amount, minimum), maxFee: fee });
   const { xtId, returned } = await client.waitForOrder(order);
 
-  const amountOut = decodeFunctionResult({ abi: swap.abi, functionName: 'swap', data: returned });
-  const text = `You swapped ${shown(amountIn)} GOLD for ${shown(amountOut)} SILVER.`;
+  const [bought] = decodeFunctionResult({ abi: bridgeAbi, functionName: 'sendAndCall', data: returned });
+  const text = `You swapped ${shown(amount)} GOLD for ${shown(bought)} SILVER.`;
   show({ kind: 'done', text, link: explorerUrl(network, { xtId }) });
 
-  // The balances change with the next blocks.
+  // The balances and the price change with the next blocks.
   await client.waitForXt({ xtId, until: 'INCLUDED' });
   await queries.invalidateQueries();
 }
 
 function explain(error: Error): string {
-  if (error instanceof XtFailedError && error.revert?.errorName === 'BelowMinimum') {
+  if (error instanceof XtFailedError && error.revert?.errorName === 'ReturnedTooLittle') {
     const [offered, wanted] = (error.revert.args as bigint[]).map(shown);
-    return `The pool on rollup ${error.chainIds[0]} pays only ${offered} SILVER, and you asked for at least ${wanted}. `
-      + 'Nothing was swapped.';
+    return `Uniswap pays only ${offered} SILVER, and you asked for at least ${wanted}. Nothing was swapped.`;
   }
   return error instanceof BaseError ? error.shortMessage : error.message;
 }
@@ -48,34 +51,40 @@ function shown(amount: bigint): string {
   return Number(formatEther(amount)).toLocaleString('en-US', { maximumFractionDigits: 2 });
 }
 
-type AmountProps = { token: typeof gold | typeof silver; label: string; initial: string; user: Address };
+type AmountProps = { token: Address; label: string; user: Address } & ComponentProps<'input'>;
 
-function Amount({ token, label, initial, user }: AmountProps) {
-  const { data } = useReadContract({ ...token, abi: erc20Abi, functionName: 'balanceOf', args: [user] });
+function Amount({ token, label, user, ...input }: AmountProps) {
+  const { data } =
+    useReadContract({ chainId: a.id, address: token, abi: erc20Abi, functionName: 'balanceOf', args: [user] });
   return (
     <label>
       <span>{label}</span>
-      <span>Rollup {token.chainId}</span>
-      <input name={token.symbol} defaultValue={initial} inputMode="decimal" pattern="\d+(\.\d+)?" required />
-      <strong>{token.symbol}</strong>
-      <span>You have <span id={token.symbol}>{data === undefined ? '…' : shown(data)}</span></span>
+      <span>Rollup {a.id}</span>
+      <input {...input} inputMode="decimal" pattern="\d+(\.\d+)?" />
+      <strong>{input.name}</strong>
+      <span>You have <span id={input.name}>{data === undefined ? '…' : shown(data)}</span></span>
     </label>
   );
 }
 
 function SwapForm({ user }: { user: Address }) {
+  const [paid, setPaid] = useState('10');
   const [outcome, show] = useState<Outcome>();
+  const { data: quote, error } = useQuery({ queryKey: [user, paid], queryFn: () => getQuote(user, parseEther(paid)) });
+  const suggested = (quote?.bought ?? 0n) * 99n / 100n;
   const { mutate, isPending } = useMutation({
-    mutationFn: (form: FormData) =>
-      swapGold(user, parseEther(`${form.get('GOLD')}`), parseEther(`${form.get('SILVER')}`), show),
+    mutationFn: (minimum: string) => swapGold(quote!, minimum ? parseEther(minimum) : suggested, show),
     // An order that the relayer refuses has no xT, so the link leads to the account.
-    onError: (error) => show({ kind: 'failed', text: explain(error), link: explorerUrl(network, { address: user }) }),
+    onError: (cause) => show({ kind: 'failed', text: explain(cause), link: explorerUrl(network, { address: user }) }),
   });
+  const offer = quote && `Uniswap pays ${shown(quote.bought)} SILVER now. The fee is ${shown(quote.fee)} GOLD.`;
   return (
-    <form onSubmit={(event) => { event.preventDefault(); mutate(new FormData(event.currentTarget)); }}>
-      <Amount token={gold} label="You pay" initial="10" user={user} />
-      <Amount token={silver} label="You get at least" initial="19" user={user} />
-      <button disabled={isPending}>Swap</button>
+    <form onSubmit={(event) => { event.preventDefault(); mutate(event.currentTarget.SILVER.value); }}>
+      <Amount name="GOLD" token={gold} label="You pay" user={user} value={paid}
+        onChange={(event) => setPaid(event.target.value)} />
+      <Amount name="SILVER" token={silverOnA} label="You get at least" user={user} placeholder={shown(suggested)} />
+      <p id="quote">{error ? explain(error) : offer ?? 'Asking for a quote…'}</p>
+      <button disabled={isPending || !quote}>Swap</button>
       <div role="status" className={outcome?.kind}>
         {outcome && <p>{outcome.text}</p>}
         {outcome?.link && <a href={outcome.link} target="_blank">Open the explorer</a>}

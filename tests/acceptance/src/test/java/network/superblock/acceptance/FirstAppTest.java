@@ -6,7 +6,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.Map;
+import java.util.List;
 import network.superblock.acceptance.browser.Browser;
 import network.superblock.acceptance.browser.FirstApp;
 import org.junit.jupiter.api.Test;
@@ -19,6 +19,7 @@ import org.junit.jupiter.api.io.TempDir;
 class FirstAppTest {
 
   private static final String SDK_PAGE = "docs/apps/sdk.md";
+  private static final String RECIPES = "docs/apps/recipes.md";
 
   private final TestDevnet network;
 
@@ -35,12 +36,19 @@ class FirstAppTest {
   }
 
   @Test
-  void theAppHasTheRightTypesAndTheSdksScriptSwapsWithAKeyAlsoThroughNginx(@TempDir Path folder)
+  void theRecipesAndTheForgeTestsRunAndSoDoesTheSdksScriptThroughNginx(@TempDir Path folder)
       throws Exception {
     try (var app = FirstApp.start(network, "script")) {
       app.run(FirstApp.command("npm run check"));
-      assertThat(app.runScript(blocks(SDK_PAGE, "js").getFirst()))
-          .containsSubsequence(blocks(SDK_PAGE, "text").getFirst().lines().toList());
+      assertThat(app.run("cp \"$SUPERBLOCK\"/sdk/test/*.t.sol test; npm test"))
+          .contains("RollupsTest", "ArbitrageTest", "AppraiserTest");
+      var outputs = blocks(RECIPES, "text").iterator();
+      for (var recipe : blocks(RECIPES, "sh")) {
+        assertPrints(app.run(recipe), outputs.next());
+      }
+      System.out.println(app.runScript(Files.readString(Path.of("src/test/wallets/bridge.mjs"))));
+      assertPrints(
+          app.runScript(blocks(SDK_PAGE, "js").getFirst()), blocks(SDK_PAGE, "text").getFirst());
       try (var nginx = new Nginx(folder, network.console().url())) {
         // After 25 s the SDK would give up a buffered stream, and read the report instead.
         app.run(
@@ -56,26 +64,22 @@ class FirstAppTest {
   }
 
   @Test
-  void theBridgeCarriesOrdinaryTokensToUniswapAndBack() throws Exception {
-    var script =
-        Files.readString(Path.of("src/test/wallets/bridge.mjs"))
-            .replace("// THE HANDBOOK'S SWAP", blocks("docs/apps/bridge.md", "js").getFirst());
-    try (var app = FirstApp.start(network, "bridge")) {
-      System.out.println(app.runScript(script));
+  void thePagesQuoteTheAppsFiles() throws Exception {
+    var sources = new StringBuilder();
+    try (var files = Files.find(ROOT.resolve("examples/swap"), 2, (_, it) -> it.isRegularFile())) {
+      for (var file : files.toList()) {
+        sources.append(Files.readString(file));
+      }
+    }
+    for (var page : List.of(FirstApp.PAGE, RECIPES, "docs/apps/testing.md")) {
+      assertThat(blocks(page, "(?:solidity|js|ts)"))
+          .isNotEmpty()
+          .allSatisfy(quote -> assertThat(sources).containsIgnoringWhitespaces(quote));
     }
   }
 
-  @Test
-  void thePageQuotesTheAppsFiles() throws Exception {
-    var files =
-        Map.of(
-            "contracts/Swap.sol", blocks(FirstApp.PAGE, "solidity").getFirst(),
-            "contracts/Pool.sol", blocks(FirstApp.PAGE, "solidity").getLast(),
-            "deploy.mjs", blocks(FirstApp.PAGE, "js").getFirst(),
-            "web/main.tsx", blocks(FirstApp.PAGE, "ts").getFirst());
-    for (var quote : files.entrySet()) {
-      assertThat(Files.readString(ROOT.resolve("examples/swap").resolve(quote.getKey())))
-          .containsIgnoringWhitespaces(quote.getValue());
-    }
+  /** A page writes three dots for what differs from run to run. */
+  private static void assertPrints(String printed, String shown) {
+    assertThat(printed).containsSubsequence(shown.split("…", -1));
   }
 }

@@ -73,7 +73,6 @@ public final class FirstApp implements AutoCloseable {
       DataDirectory.delete(Files.createDirectories(app.folder));
       Files.createDirectories(app.folder);
       app.run(command("cp -R"));
-      assertThat(app.run(command("npm test"))).contains(printed.getFirst().strip());
       installed = true;
     }
     assertThat(app.run(command("npm run deploy"))).contains(printed.getLast());
@@ -110,14 +109,16 @@ public final class FirstApp implements AutoCloseable {
     browser.driver().findElement(By.id("connect")).click();
     awaitBalances(browser, "100", "0");
 
-    swap(browser, "19");
-    browser.awaitText(".done p", "You swapped 10 GOLD for 19.98 SILVER.");
-    awaitBalances(browser, "90", "19.98");
+    browser.awaitText("#quote", "Uniswap pays 19.92 SILVER now. The fee is 0 GOLD.");
+    assertThat(signed()).isEmpty();
+    swap(browser, "");
+    browser.awaitText(".done p", "You swapped 10 GOLD for 19.92 SILVER.");
+    awaitBalances(browser, "90", "19.92");
     assertThat(signed()).as("the first swap also allows Permit2").containsExactly("Permit", ORDER);
 
     swap(browser, "19");
-    browser.awaitText(".done p", "You swapped 10 GOLD for 19.94 SILVER.");
-    awaitBalances(browser, "80", "39.92");
+    browser.awaitText(".done p", "You swapped 10 GOLD for 19.88 SILVER.");
+    awaitBalances(browser, "80", "39.8");
     assertThat(signed()).containsExactly("Permit", ORDER, ORDER);
     pictures(browser, "swapped");
     var swapped = link(browser);
@@ -131,8 +132,7 @@ public final class FirstApp implements AutoCloseable {
     swap(browser, "50");
     browser.awaitText(
         ".failed p",
-        "The pool on rollup 88888 pays only 19.9 SILVER, and you asked for at least 50."
-            + " Nothing was swapped.");
+        "Uniswap pays only 19.84 SILVER, and you asked for at least 50. Nothing was swapped.");
     pictures(browser, "refused");
     var refused = link(browser);
     assertThat(refused.toString())
@@ -148,7 +148,7 @@ public final class FirstApp implements AutoCloseable {
     browser.visit(refused);
     browser.awaitParts(".rows", "User of an order");
     browser.visit(swapped);
-    browser.awaitParts("#legs", "calls execute on Orders", "calls serve on Orders");
+    browser.awaitParts("#legs", "calls execute on Orders", "calls serve on CallRouter");
     assertThat(browser.complaints()).isEmpty();
   }
 
@@ -208,7 +208,7 @@ public final class FirstApp implements AutoCloseable {
 
   private List<BigInteger> balances() {
     var deployment = JsonMapper.shared().readTree(folder.resolve("web/deployment.json"));
-    return List.of(balance(A, deployment.get("gold")), balance(B, deployment.get("silver")));
+    return List.of(balance(A, deployment.get("gold")), balance(A, deployment.get("silverOnA")));
   }
 
   private BigInteger balance(ChainId chain, JsonNode token) {

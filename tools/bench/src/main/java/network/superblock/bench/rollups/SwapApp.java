@@ -16,7 +16,7 @@ import network.superblock.ethereum.ChainId;
 import network.superblock.ethereum.Hash32;
 
 /**
- * The app of examples/swap. The swap takes gold on the rollup {@code from}, and the pool pays
+ * A toy app. The swap takes gold on the rollup {@code from}, and the pool pays
  * silver on the rollup {@code to}.
  */
 record SwapApp(ChainId from, Address gold, Address swap, ChainId to, Address silver, Address pool) {
