@@ -97,6 +97,18 @@ final class Abi {
                   o.receiveAtLeast(),
                   o.relayer(),
                   o.fee()));
+      case BridgeContract.Call c ->
+          new DynamicStruct(
+              typed(
+                  c.chain(),
+                  c.token(),
+                  c.amount(),
+                  c.target(),
+                  c.data(),
+                  c.returnHome(),
+                  c.returnToken(),
+                  c.minimum(),
+                  c.receiver()));
       case Long number -> new Uint256(number);
       case BigInteger number -> new Uint256(number);
       case Boolean flag -> new Bool(flag);

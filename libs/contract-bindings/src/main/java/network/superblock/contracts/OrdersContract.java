@@ -35,6 +35,11 @@ public final class OrdersContract {
     return ORDERS.call("execute", user, permit, order, signature);
   }
 
+  /** Asks for the account that calls apps for this user's orders. */
+  public static ContractCall<Address> executorOf(Address user) {
+    return ORDERS.query(AbiValues::address, "executorOf", user);
+  }
+
   public static boolean isServe(Bytes input) {
     return ORDERS.isCallOf("serve", input);
   }
