@@ -1,19 +1,21 @@
 // SPDX-License-Identifier: Apache-2.0
 pragma solidity ^0.8.37;
 
-import {InteroperableAddress} from "@openzeppelin/contracts/utils/draft-InteroperableAddress.sol";
-import {CrosschainToken} from "../src/CrosschainToken.sol";
+import {IERC20} from "@openzeppelin/contracts/token/ERC20/IERC20.sol";
 import {ICallRouter} from "../src/ICallRouter.sol";
+import {ITokenBridge} from "../src/ITokenBridge.sol";
 
 /// @title Moves tokens with legs that work only in the blocks for which their rollups have voted.
 /// @notice The votes fix an xT's messages, and these depend on both blocks' numbers. In another block a leg would send
 /// something else, so a rollup cannot make up for a missed block later.
 contract OneBlockTransfer {
-    CrosschainToken private immutable _token;
+    ITokenBridge private immutable _bridge;
+    IERC20 private immutable _token;
     uint256 private immutable _peerChain;
     OneBlockTransfer private immutable _peer;
 
-    constructor(ICallRouter router, CrosschainToken token, uint256 peerChain, address peer) {
+    constructor(ICallRouter router, ITokenBridge bridge, IERC20 token, uint256 peerChain, address peer) {
+        _bridge = bridge;
         _token = token;
         _peerChain = peerChain;
         _peer = OneBlockTransfer(router.createProxy(peerChain, peer));
@@ -22,8 +24,10 @@ contract OneBlockTransfer {
     /// @notice Takes the caller's tokens by its allowance, and gives them to the same account on the other rollup.
     /// @param amount the block's number comes on top
     function move(uint256 amount) external {
-        bytes memory receiver = InteroperableAddress.formatEvmV1(_peerChain, msg.sender);
-        _token.crosschainTransferFrom(msg.sender, receiver, amount + block.number);
+        amount += block.number;
+        _token.transferFrom(msg.sender, address(this), amount);
+        _token.approve(address(_bridge), amount);
+        _bridge.send(_peerChain, address(_token), amount, msg.sender);
         _peer.blockNumber();
     }
 

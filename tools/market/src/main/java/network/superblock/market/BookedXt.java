@@ -6,7 +6,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import network.superblock.api.xt.XtReason;
-import network.superblock.ethereum.Address;
 import network.superblock.ethereum.ChainId;
 import network.superblock.ethereum.Hash32;
 import network.superblock.protocol.XtId;
@@ -27,27 +26,30 @@ public record BookedXt(
     List<Leg> legs) {
 
   /**
-   * A leg, which in the market is one transaction that mints or burns.
+   * A leg, which in the market is one transaction in which the bridge takes or pays out tokens.
    *
-   * @param promised what it mints by the results of the commit, in the form of {@link Run#minted};
-   *     empty if the queue has given no whole results
+   * @param promised what it pays out by the results of the commit, in the form of {@link
+   *     Run#paidOut}; empty if the queue has given no whole results
    * @param runs each time that it has succeeded in the rollup's present chain
    */
   public record Leg(
-      ChainId chain, Hash32 transaction, Map<Address, BigInteger> promised, List<Run> runs) {}
+      ChainId chain, Hash32 transaction, Map<ChainId, BigInteger> promised, List<Run> runs) {}
 
   /**
    * A transaction's success in the block of this height.
    *
-   * @param minted negative for a burn; a token goes by its address on rollup A
+   * @param paidOut what the bridge has minted or released, less what it has burnt or locked. A
+   *     token goes by its home, because gold and silver may have the same address.
    */
-  public record Run(long height, Map<Address, BigInteger> minted) {}
+  public record Run(long height, Map<ChainId, BigInteger> paidOut) {}
 
-  /** Returns by how much its legs have changed a token's supply. A whole xT changes nothing. */
-  public BigInteger minted(Address token) {
+  /**
+   * Returns what its legs have paid out of a rollup's token. A whole xT takes as much as it pays.
+   */
+  public BigInteger paidOut(ChainId home) {
     return legs.stream()
         .flatMap(leg -> leg.runs().stream())
-        .map(run -> run.minted().getOrDefault(token, BigInteger.ZERO))
+        .map(run -> run.paidOut().getOrDefault(home, BigInteger.ZERO))
         .reduce(BigInteger.ZERO, BigInteger::add);
   }
 }

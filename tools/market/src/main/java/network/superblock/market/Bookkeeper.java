@@ -2,7 +2,6 @@ package network.superblock.market;
 
 import static java.util.Objects.requireNonNull;
 
-import java.math.BigInteger;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.LinkedHashMap;
@@ -75,19 +74,22 @@ final class Bookkeeper {
             .sorted(Comparator.comparing(XtReport::queuedAt))
             .toList();
     var unclaimed = new LinkedHashMap<Hash32, Leg>();
-    var surplus = new TreeMap<Address, BigInteger>();
+    var snapshots = new TreeMap<ChainId, TokenHistory.Snapshot>();
     histories.forEach((chain, history) -> {
       var now = history.read();
       now.runs().forEach((hash, runs) -> unclaimed.put(hash, new Leg(chain, hash, Map.of(), runs)));
-      now.supply()
-          .forEach((token, supply) ->
-              surplus.merge(token, supply.subtract(Exchange.ISSUE), BigInteger::add));
+      snapshots.put(chain, now);
     });
+    var a = snapshots.firstEntry().getValue();
+    var b = snapshots.lastEntry().getValue();
+    var backing = new TreeMap<ChainId, Books.Backing>();
+    backing.put(snapshots.firstKey(), new Books.Backing(a.held(), a.locked(), b.wrapped()));
+    backing.put(snapshots.lastKey(), new Books.Backing(b.held(), b.locked(), a.wrapped()));
     var xts = new ArrayList<BookedXt>();
     for (var report : reports) {
       xts.add(book(report, unclaimed));
     }
-    return new Books(xts, trades, List.copyOf(unclaimed.values()), surplus);
+    return new Books(xts, trades, List.copyOf(unclaimed.values()), backing);
   }
 
   private SortedSet<XtId> allIds() {
@@ -131,7 +133,7 @@ final class Bookkeeper {
     for (var leg : legsOf(report)) {
       var hash = Keccak256.hash(leg.rawTransactions().getFirst());
       var runs = Optional.ofNullable(unclaimed.remove(hash)).map(Leg::runs).orElse(List.of());
-      var promised = requireNonNull(histories.get(leg.chainId())).minted(logsOf(hash, results));
+      var promised = requireNonNull(histories.get(leg.chainId())).paidOut(logsOf(hash, results));
       legs.add(new Leg(leg.chainId(), hash, promised, runs));
     }
     return new BookedXt(

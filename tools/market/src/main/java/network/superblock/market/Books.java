@@ -5,7 +5,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Collectors;
-import network.superblock.ethereum.Address;
+import network.superblock.ethereum.ChainId;
 import network.superblock.protocol.queue.StatusName;
 
 /**
@@ -13,14 +13,24 @@ import network.superblock.protocol.queue.StatusName;
  *
  * @param xts all that the queue knows, of those that the users or the relayer have signed
  * @param trades what the users have been told
- * @param strays the transactions that have minted or burnt, and are no leg of {@code xts}
- * @param surplus for each token, its supply on both rollups less what was issued at the opening
+ * @param strays the transactions that have locked, released, minted or burnt, and are no leg of
+ *     {@code xts}
+ * @param backing of each token, by its home
  */
 public record Books(
     List<BookedXt> xts,
     List<Trade> trades,
     List<BookedXt.Leg> strays,
-    Map<Address, BigInteger> surplus) {
+    Map<ChainId, Backing> backing) {
+
+  /**
+   * Three amounts of one token that must be equal.
+   *
+   * @param held the bridge's balance at the token's home
+   * @param locked what the bridge there says that it holds
+   * @param wrapped the wrapper's supply on the other rollup
+   */
+  public record Backing(BigInteger held, BigInteger locked, BigInteger wrapped) {}
 
   /** Lists the xTs that were decided 1, with the broken ones. */
   public List<BookedXt> committed() {
@@ -35,24 +45,30 @@ public record Books(
    * Describes each breach of "all or none". An xT that is still on its way to its blocks counts
    * too.
    *
-   * <p>A {@link #broken} xT may lack legs, and the supply may be off by what its other legs have
-   * done. The caller must judge whether it was allowed to break.
+   * <p>A {@link #broken} xT may lack legs, and a wrapper's supply may be off by what its other legs
+   * have done. The caller must judge whether it was allowed to break.
    */
   public List<String> faults() {
     var faults = new ArrayList<String>();
-    checkSupply(faults);
+    checkBacking(faults);
     xts.forEach(xt -> check(xt, faults));
     strays.forEach(leg -> faults.add("no known xT holds " + leg));
     checkTrades(faults);
     return faults;
   }
 
-  private void checkSupply(List<String> faults) {
-    surplus.forEach((token, amount) -> {
+  private void checkBacking(List<String> faults) {
+    backing.forEach((home, token) -> {
+      if (!token.held().equals(token.locked())) {
+        faults.add(
+            "the bridge of rollup %s holds %d, and has locked %d"
+                .formatted(home, token.held(), token.locked()));
+      }
+      var surplus = token.wrapped().subtract(token.held());
       var unexplained =
-          broken().stream().map(xt -> xt.minted(token)).reduce(amount, BigInteger::subtract);
+          broken().stream().map(xt -> xt.paidOut(home)).reduce(surplus, BigInteger::subtract);
       if (unexplained.signum() != 0) {
-        faults.add("the supply of %s is off by %d".formatted(token, unexplained));
+        faults.add("the wrapper of rollup %s's token is off by %d".formatted(home, unexplained));
       }
     });
   }
@@ -70,7 +86,7 @@ public record Books(
         faults.add("%s, and ran %d times on rollup %s".formatted(name, runs, leg.chain()));
       }
       if (!leg.promised().isEmpty()
-          && leg.runs().stream().anyMatch(run -> !run.minted().equals(leg.promised()))) {
+          && leg.runs().stream().anyMatch(run -> !run.paidOut().equals(leg.promised()))) {
         faults.add("%s, and moved other amounts than its results said: %s".formatted(name, leg));
       }
     }

@@ -1,7 +1,9 @@
 package network.superblock.market;
 
 import java.math.BigInteger;
+import network.superblock.contracts.BridgeContract;
 import network.superblock.contracts.CallRouterContract;
+import network.superblock.contracts.OrdersContract;
 import network.superblock.contracts.Permit2;
 import network.superblock.contracts.TokenContract;
 import network.superblock.ethereum.Address;
@@ -11,16 +13,20 @@ import network.superblock.ethereum.signature.SigningKey;
 import network.superblock.ethereum.transaction.Wei;
 
 /**
- * The market's contracts: two tokens on both rollups, Uniswap's pool on B, and the apps around
- * them.
+ * The market's contracts. Gold has its home on A and silver on B, where Uniswap's pool trades it
+ * for gold's wrapper.
  *
- * @param remoteSwap on A
  * @param swapRouter Uniswap's, on B
  */
-record Exchange(Side a, Side b, Address remoteSwap, Address swapRouter) {
+record Exchange(Side a, Side b, Address bridge, Address swapRouter, Address poolOpener) {
 
-  /** Each rollup begins with so much of each token, and may mint as much. */
-  static final BigInteger ISSUE = BigInteger.TEN.pow(24);
+  private static final BigInteger ISSUE = BigInteger.TEN.pow(24);
+
+  /**
+   * The opening sends so much of each token over the bridge. Most stays with the funder, so no
+   * trade finds the bridge empty and pays for a first use.
+   */
+  static final BigInteger STOCK = BigInteger.TEN.pow(23);
 
   /** A trade has up to this many of a token's smallest unit. */
   static final long LARGEST_TRADE = 1_000_000_000_000L;
@@ -35,50 +41,69 @@ record Exchange(Side a, Side b, Address remoteSwap, Address swapRouter) {
   private static final long CALL_GAS = 250_000;
   private static final String GOLD = "GOLD";
   private static final String SILVER = "SILVER";
+  private static final String WRAPPERS_DOMAIN = "Superblock wrapper";
 
-  /** The contracts that both rollups have. */
-  record Side(RollupNodes nodes, Address gold, Address silver, Address oneBlockTransfer) {
+  /**
+   * The contracts that both rollups have.
+   *
+   * @param own the token that has its home here
+   * @param wrapper stands for the other rollup's token
+   */
+  record Side(RollupNodes nodes, Address own, Address wrapper, Address oneBlockTransfer) {
 
     ChainId chain() {
       return nodes.chain();
     }
   }
 
-  /** Adds the whole deployment to the funder's batches. All addresses follow from its nonces. */
-  static Exchange deploy(MarketNetwork network, LocalBatch onA, LocalBatch onB) {
-    var router = CallRouterContract.address(network.mailbox());
-    var a = createTokens(network, onA);
-    var b = createTokens(network, onB);
-    link(router, a, onA, b);
-    link(router, b, onB, a);
+  /** Adds the deployment to the funder's batches. The wrappers do not exist until a first xT. */
+  static Exchange deploy(Address mailbox, LocalBatch onA, LocalBatch onB) {
+    var bridge = BridgeContract.address(mailbox);
+    var gold = onA.create(MarketCode.token(ISSUE, GOLD));
+    var silver = onB.create(MarketCode.token(ISSUE, SILVER));
+    var approval = Words.call("approve(address,uint256)", bridge, ISSUE);
+    onA.call(gold, approval, CALL_GAS);
+    onB.call(silver, approval, CALL_GAS);
+    var goldOnB = wrapperOf(bridge, onA.rollup(), gold);
+    var silverOnA = wrapperOf(bridge, onB.rollup(), silver);
+
+    var a = new Side(onA.rollup(), gold, silverOnA, onA.nextContract());
+    var b = new Side(onB.rollup(), silver, goldOnB, onB.nextContract());
+    var router = CallRouterContract.address(mailbox);
+    onA.create(
+        MarketCode.own("OneBlockTransfer", router, bridge, gold, b.chain(), b.oneBlockTransfer()));
+    onB.create(
+        MarketCode.own(
+            "OneBlockTransfer", router, bridge, goldOnB, a.chain(), a.oneBlockTransfer()));
+
     var factory = onB.create(MarketCode.uniswap("v3-core", "UniswapV3Factory"));
     var swapRouter =
         onB.create(MarketCode.uniswap("v3-periphery", "SwapRouter", factory, Address.ZERO));
-    var agent = onB.create(MarketCode.own("PoolAgent", factory, swapRouter, b.gold(), b.silver()));
-    onB.call(b.gold(), TokenContract.transfer(agent, LIQUIDITY), CALL_GAS);
-    onB.call(b.silver(), TokenContract.transfer(agent, LIQUIDITY), CALL_GAS);
-    onB.call(agent, Words.call("fillPool()"), 4 * CALL_GAS);
-    var remoteSwap = onA.create(MarketCode.own("RemoteSwap", router, a.gold(), b.chain(), agent));
-    return new Exchange(a, b, remoteSwap, swapRouter);
+    var poolOpener = onB.create(MarketCode.own("PoolOpener", factory, goldOnB, silver));
+    return new Exchange(a, b, bridge, swapRouter, poolOpener);
   }
 
-  /** The batch must go on with {@link #link}, which creates the side's third contract. */
-  private static Side createTokens(MarketNetwork network, LocalBatch batch) {
-    var owner = network.funder().address();
-    var gold = batch.create(TokenContract.creation(GOLD, GOLD, network.mailbox(), owner, ISSUE));
-    var silver =
-        batch.create(TokenContract.creation(SILVER, SILVER, network.mailbox(), owner, ISSUE));
-    return new Side(batch.rollup(), gold, silver, batch.nextContract());
+  private static Address wrapperOf(Address bridge, RollupNodes home, Address token) {
+    return home.best().read(bridge, BridgeContract.wrapperOf(home.chain(), token));
   }
 
-  private static void link(Address router, Side side, LocalBatch batch, Side peer) {
-    batch.create(
-        MarketCode.own(
-            "OneBlockTransfer", router, side.gold(), peer.chain(), peer.oneBlockTransfer()));
-    batch.call(
-        side.gold(), TokenContract.setPeer(peer.chain(), peer.gold(), ISSUE, ISSUE), CALL_GAS);
-    batch.call(
-        side.silver(), TokenContract.setPeer(peer.chain(), peer.silver(), ISSUE, ISSUE), CALL_GAS);
+  Address goldOn(Side side) {
+    return side.equals(a) ? a.own() : b.wrapper();
+  }
+
+  Address silverOn(Side side) {
+    return side.equals(b) ? b.own() : a.wrapper();
+  }
+
+  Side peerOf(Side side) {
+    return side.equals(a) ? b : a;
+  }
+
+  /** Adds the pool's liquidity. The funder must have its {@link #STOCK} of gold on B. */
+  void fillPool(LocalBatch onB) {
+    onB.call(goldOn(b), TokenContract.transfer(poolOpener, LIQUIDITY), CALL_GAS);
+    onB.call(silverOn(b), TokenContract.transfer(poolOpener, LIQUIDITY), CALL_GAS);
+    onB.call(poolOpener, Words.call("fillPool()"), 4 * CALL_GAS);
   }
 
   /** Adds the ether, tokens and allowances that a role needs for some hours. */
@@ -88,23 +113,23 @@ record Exchange(Side a, Side b, Address remoteSwap, Address swapRouter) {
       onA.pay(user.address(), ether);
       onB.pay(user.address(), ether);
     }
-    give(onA, a.gold(), user, FUNDS);
+    give(onA, goldOn(a), user, FUNDS);
     if (!role.swaps()) {
-      give(onB, b.gold(), user, FUNDS);
+      give(onB, goldOn(b), user, FUNDS);
     }
     switch (role) {
-      case SWAPPER -> allow(onA, a, a.gold(), user, remoteSwap);
-      case RELAYED_SWAPPER -> allow(onA, a, a.gold(), user, Permit2.ADDRESS);
+      case SWAPPER, MOVER, NONCE_THIEF -> allow(onA, a, goldOn(a), user, bridge);
+      case RELAYED_SWAPPER -> allow(onA, a, goldOn(a), user, Permit2.ADDRESS);
       case ONE_BLOCK -> {
-        allow(onA, a, a.gold(), user, a.oneBlockTransfer());
-        allow(onB, b, b.gold(), user, b.oneBlockTransfer());
+        allow(onA, a, goldOn(a), user, a.oneBlockTransfer());
+        allow(onB, b, goldOn(b), user, b.oneBlockTransfer());
       }
       case LOCAL_TRADER -> {
-        give(onB, b.silver(), user, FUNDS);
-        allow(onB, b, b.gold(), user, swapRouter);
-        allow(onB, b, b.silver(), user, swapRouter);
+        give(onB, silverOn(b), user, FUNDS);
+        allow(onB, b, goldOn(b), user, swapRouter);
+        allow(onB, b, silverOn(b), user, swapRouter);
       }
-      case MOVER, NEWCOMER, NONCE_THIEF -> {}
+      case NEWCOMER -> {}
     }
   }
 
@@ -112,38 +137,60 @@ record Exchange(Side a, Side b, Address remoteSwap, Address swapRouter) {
   void fundOneSwap(SigningKey wallet, LocalBatch onA, LocalBatch onB) {
     onA.pay(wallet.address(), CENTIETHER.times(5));
     onB.pay(wallet.address(), CENTIETHER.times(5));
-    give(onA, a.gold(), wallet, LARGEST_TRADE);
-    allow(onA, a, a.gold(), wallet, remoteSwap);
+    give(onA, goldOn(a), wallet, LARGEST_TRADE);
+    allow(onA, a, goldOn(a), wallet, bridge);
   }
 
   /** Adds a swap on B alone, at any price. */
   void swapLocally(LocalBatch onB, Address trader, boolean sellsGold, long amount) {
-    var input =
-        Words.call(
-            "exactInputSingle((address,address,uint24,address,uint256,uint256,uint256,uint160))",
-            sellsGold ? b.gold() : b.silver(),
-            sellsGold ? b.silver() : b.gold(),
-            POOL_FEE,
-            trader,
-            Long.MAX_VALUE,
-            amount,
-            0L,
-            0L);
-    onB.call(swapRouter, input, CALL_GAS);
+    onB.call(swapRouter, sale(sellsGold, amount, trader), CALL_GAS);
   }
 
-  /** Returns the input of {@link #remoteSwap}. */
-  static Bytes swap(long amount, long minimum, Address receiver) {
-    return Words.call("swap(uint256,uint256,address)", amount, minimum, receiver);
+  /** Asks rollup A whom the pool must pay when this account calls the bridge. */
+  Address executorOf(Address sender) {
+    return a.nodes().best().read(bridge, BridgeContract.executorOf(a.chain(), sender));
+  }
+
+  /** Asks the same for a user's orders, which reach the bridge through an executor on A. */
+  Address executorOfOrders(Address orders, Address user) {
+    return executorOf(a.nodes().best().read(orders, OrdersContract.executorOf(user)));
+  }
+
+  /** Returns the bridge's input for a swap from A. */
+  Bytes swap(long amount, long minimum, Address executor, Address receiver) {
+    return BridgeContract.sendAndCall(
+        new BridgeContract.Call(
+            b.chain(),
+            goldOn(a),
+            BigInteger.valueOf(amount),
+            swapRouter,
+            sale(true, amount, executor),
+            b.chain(),
+            silverOn(b),
+            BigInteger.valueOf(minimum),
+            receiver));
+  }
+
+  private Bytes sale(boolean sellsGold, long amount, Address receiver) {
+    return Words.call(
+        "exactInputSingle((address,address,uint24,address,uint256,uint256,uint256,uint160))",
+        sellsGold ? goldOn(b) : silverOn(b),
+        sellsGold ? silverOn(b) : goldOn(b),
+        POOL_FEE,
+        receiver,
+        Long.MAX_VALUE,
+        amount,
+        0L,
+        0L);
   }
 
   private static void give(LocalBatch batch, Address token, SigningKey user, long amount) {
     batch.call(token, TokenContract.transfer(user.address(), BigInteger.valueOf(amount)), CALL_GAS);
   }
 
-  private static void allow(
-      LocalBatch batch, Side side, Address token, SigningKey user, Address spender) {
-    var name = token.equals(side.gold()) ? GOLD : SILVER;
+  private void allow(LocalBatch batch, Side side, Address token, SigningKey user, Address spender) {
+    var ownName = side.equals(a) ? GOLD : SILVER;
+    var name = token.equals(side.own()) ? ownName : WRAPPERS_DOMAIN;
     batch.call(token, Permits.approval(user, side.chain(), token, name, spender, FUNDS), CALL_GAS);
   }
 }

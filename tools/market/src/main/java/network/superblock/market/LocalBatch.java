@@ -39,6 +39,13 @@ final class LocalBatch {
     this.firstNonce = firstNonce;
   }
 
+  /**
+   * Begins after the key's transactions in blocks. A mempool learns of an xT's leg a little later.
+   */
+  static LocalBatch afterBlocks(RollupNodes rollup, SigningKey key) {
+    return new LocalBatch(rollup, key, rollup.best().minedNonce(key.address()));
+  }
+
   RollupNodes rollup() {
     return rollup;
   }

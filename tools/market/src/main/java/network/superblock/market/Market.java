@@ -2,6 +2,7 @@ package network.superblock.market;
 
 import java.time.Duration;
 import java.time.Instant;
+import java.time.InstantSource;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -19,10 +20,18 @@ import java.util.function.Consumer;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import network.superblock.api.order.RelayerTerms;
+import network.superblock.api.xt.UnsignedXt.UnsignedCall;
 import network.superblock.client.ApiException;
 import network.superblock.client.SuperblockClient;
+import network.superblock.client.XtException;
+import network.superblock.client.XtSigner;
+import network.superblock.contracts.BridgeContract;
 import network.superblock.contracts.node.NodeException;
 import network.superblock.ethereum.Address;
+import network.superblock.ethereum.hash.Keccak256;
+import network.superblock.ethereum.signature.SigningKey;
+import network.superblock.protocol.message.XtRequest;
+import network.superblock.protocol.queue.StatusName;
 
 /**
  * Lets a {@link Crowd} trade across two rollups, and keeps its books. The users outlast an outage
@@ -62,14 +71,59 @@ public final class Market implements AutoCloseable {
             .toList();
     var onA = new LocalBatch(rollups.get(0), network.funder());
     var onB = new LocalBatch(rollups.get(1), network.funder());
-    var exchange = Exchange.deploy(network, onA, onB);
-    var historyOfA = new TokenHistory(exchange.a(), exchange.a(), network.funder().address());
-    this.historyOfB = new TokenHistory(exchange.b(), exchange.a(), network.funder().address());
+    var exchange = Exchange.deploy(network.mailbox(), onA, onB);
+    var historyOfA = new TokenHistory(exchange, exchange.a());
+    this.historyOfB = new TokenHistory(exchange, exchange.b());
     this.bookkeeper =
         new Bookkeeper(
             client.xts(),
             Map.of(exchange.a().chain(), historyOfA, exchange.b().chain(), historyOfB));
     this.pause = crowd.pause();
+    mine(network.funder(), onA, onB);
+    sendStock(network, client, exchange, exchange.a());
+    sendStock(network, client, exchange, exchange.b());
+    fund(network, client, exchange, crowd, seed);
+  }
+
+  /**
+   * Makes the wrapper of a rollup's token. A new network or a late planning node may need several
+   * tries.
+   */
+  private void sendStock(
+      MarketNetwork network, SuperblockClient client, Exchange exchange, Exchange.Side home) {
+    var funder = network.funder().address();
+    var signer = new XtSigner(network.mailbox(), List.of(network.funder()), InstantSource.system());
+    var input =
+        BridgeContract.send(exchange.peerOf(home).chain(), home.own(), Exchange.STOCK, funder);
+    var call = UnsignedCall.of(funder, exchange.bridge(), input);
+    await(
+        TO_OPEN,
+        BETWEEN_READINGS,
+        "the market's opening xT has not committed",
+        () -> {
+          try {
+            var calls = Trader.xtOf(home.chain(), call);
+            var xt = bookkeeper.signed(signer.sign(calls, client.xts().prepare(calls)));
+            client.waitFor(client.submit(xt), StatusName.INCLUDED, TO_OPEN);
+            awaitLeg(xt, exchange.a());
+            awaitLeg(xt, exchange.b());
+            return List.of();
+          } catch (ApiException | XtException e) {
+            return List.of(e.toString());
+          }
+        });
+  }
+
+  private static void awaitLeg(XtRequest xt, Exchange.Side side) {
+    side.nodes().best().awaitSuccess(Keccak256.hash(xt.transactionsOn(side.chain()).getFirst()));
+  }
+
+  /** Fills the pool, and makes the users. */
+  private void fund(
+      MarketNetwork network, SuperblockClient client, Exchange exchange, Crowd crowd, long seed) {
+    var onA = LocalBatch.afterBlocks(exchange.a().nodes(), network.funder());
+    var onB = LocalBatch.afterBlocks(exchange.b().nodes(), network.funder());
+    exchange.fillPool(onB);
     var seeds = new Random(seed);
     crowd
         .users()
@@ -95,22 +149,26 @@ public final class Market implements AutoCloseable {
             }
           }
         });
+    mine(network.funder(), onA, onB);
+  }
+
+  private static void mine(SigningKey funder, LocalBatch onA, LocalBatch onB) {
     if (!onA.offer() || !onB.offer()) {
       throw new IllegalStateException(
-          "a rollup refuses the transactions of " + network.funder().address() + ". Has it ether?");
+          "a rollup refuses the transactions of " + funder.address() + ". Has it ether?");
     }
     onA.awaitAll(TO_OPEN);
     onB.awaitAll(TO_OPEN);
   }
 
   /**
-   * Deploys new tokens and a new pool on a healthy network, and funds the users. It sends all
-   * transactions at once, so that takes a block or two. Nobody trades yet.
+   * Deploys new tokens and a new pool on a healthy network, and funds the users. Two xTs make the
+   * wrappers, and the books hold them too. Nobody trades yet.
    *
    * @param seed fixes each user's amounts, directions and pauses, but not how their trades
    *     interleave
-   * @throws IllegalStateException if Uniswap's packages are missing, or a mempool refuses the
-   *     funder
+   * @throws IllegalStateException if Uniswap's packages are missing, a mempool refuses the funder,
+   *     or no xT commits
    * @throws NodeException if a transaction fails or gets no block
    */
   public static Market open(MarketNetwork network, Crowd crowd, long seed) {

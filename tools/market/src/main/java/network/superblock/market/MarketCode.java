@@ -1,8 +1,13 @@
 package network.superblock.market;
 
+import java.math.BigInteger;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.Arrays;
 import network.superblock.ethereum.Bytes;
+import network.superblock.ethereum.Hash32;
+import network.superblock.ethereum.abi.AbiWord;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
 
@@ -17,6 +22,13 @@ final class MarketCode {
   static Bytes own(String contract, Object... arguments) {
     var artifact = MarketCode.class.getResourceAsStream("/market/" + contract + ".json");
     return creation(JsonMapper.shared().readTree(artifact), arguments);
+  }
+
+  /** Creates a plain token, whose name must fit one word. */
+  static Bytes token(BigInteger supply, String name) {
+    var offset = 2L * AbiWord.SIZE;
+    var text = Arrays.copyOf(name.getBytes(StandardCharsets.US_ASCII), AbiWord.SIZE);
+    return own("PlainToken", supply, offset, (long) name.length(), Hash32.of(text));
   }
 
   /** Creates a contract of Uniswap. Its licences are not ours, so no jar holds its code. */

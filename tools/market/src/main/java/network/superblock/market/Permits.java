@@ -32,7 +32,7 @@ public final class Permits {
    * Returns the call of a token that gives an allowance (ERC-2612). Anybody may send it, but it
    * must be the owner's first permit for that token.
    *
-   * @param name what the token's {@code name()} returns
+   * @param name the name of the token's EIP-712 domain
    */
   public static Bytes approval(
       SigningKey owner, ChainId chain, Address token, String name, Address spender, long amount) {

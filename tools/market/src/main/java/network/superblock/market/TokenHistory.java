@@ -8,10 +8,12 @@ import java.util.Map;
 import java.util.SortedSet;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import network.superblock.contracts.BridgeContract;
 import network.superblock.contracts.TokenContract;
 import network.superblock.contracts.node.NodeClient;
 import network.superblock.ethereum.Address;
 import network.superblock.ethereum.Bytes;
+import network.superblock.ethereum.ChainId;
 import network.superblock.ethereum.Hash32;
 import network.superblock.ethereum.abi.AbiWord;
 import network.superblock.ethereum.block.ContractLog;
@@ -25,26 +27,30 @@ final class TokenHistory {
   private static final int BLOCKS_PER_CALL = 100;
 
   /**
-   * The tokens at one block. Each goes by its address on rollup A.
+   * The rollup's tokens at one block.
    *
-   * @param runs the transactions that have minted or burnt, by their hash
+   * @param runs the transactions in which the bridge has taken or paid out tokens, by their hash
+   * @param held the bridge's balance of the rollup's own token
+   * @param locked what the bridge says that it holds
+   * @param wrapped the supply of the wrapper of the other rollup's token
    */
-  record Snapshot(Map<Hash32, List<Run>> runs, Map<Address, BigInteger> supply) {}
+  record Snapshot(
+      Map<Hash32, List<Run>> runs, BigInteger held, BigInteger locked, BigInteger wrapped) {}
 
   private record Place(long height, long index, Hash32 transaction) {}
 
   private final RollupNodes nodes;
-  private final Map<Address, Address> onA;
-  private final Hash32 issuer;
+  private final Address bridge;
+  private final Exchange.Side side;
+  private final Exchange.Side peer;
   private final long firstBlock;
 
-  /**
-   * Begins at the rollup's present block. What the tokens mint for {@code issuer} is their issue.
-   */
-  TokenHistory(Exchange.Side side, Exchange.Side a, Address issuer) {
+  /** Begins at the rollup's present block. */
+  TokenHistory(Exchange exchange, Exchange.Side side) {
     this.nodes = side.nodes();
-    this.onA = Map.of(side.gold(), a.gold(), side.silver(), a.silver());
-    this.issuer = AbiWord.of(issuer);
+    this.bridge = exchange.bridge();
+    this.side = side;
+    this.peer = exchange.peerOf(side);
     this.firstBlock = nodes.best().height();
   }
 
@@ -52,19 +58,21 @@ final class TokenHistory {
   Snapshot read() {
     var node = nodes.best();
     var head = node.height();
-    var supply = new TreeMap<Address, BigInteger>();
-    onA.forEach((token, name) ->
-        supply.put(name, node.read(token, TokenContract.totalSupply(), NodeClient.at(head))));
     var runs = new LinkedHashMap<Hash32, List<Run>>();
     transfers(node, head)
         .forEach((place, logs) -> {
-          var minted = minted(logs);
-          if (!minted.isEmpty()) {
+          var paidOut = paidOut(logs);
+          if (!paidOut.isEmpty()) {
             runs.computeIfAbsent(place.transaction(), _ -> new ArrayList<>())
-                .add(new Run(place.height(), minted));
+                .add(new Run(place.height(), paidOut));
           }
         });
-    return new Snapshot(runs, supply);
+    var block = NodeClient.at(head);
+    return new Snapshot(
+        runs,
+        node.read(side.own(), TokenContract.balanceOf(bridge), block),
+        node.read(bridge, BridgeContract.locked(peer.chain(), side.own()), block),
+        node.read(side.wrapper(), TokenContract.totalSupply(), block));
   }
 
   /** Lists the blocks in which one of these accounts has paid with a token. */
@@ -81,23 +89,26 @@ final class TokenHistory {
     return heights;
   }
 
-  /** Sums up the mints and burns among a transaction's logs. */
-  Map<Address, BigInteger> minted(List<ContractLog> logs) {
-    var minted = new TreeMap<Address, BigInteger>();
+  /** Sums up a transaction's logs, in the form of {@link Run#paidOut}. */
+  Map<ChainId, BigInteger> paidOut(List<ContractLog> logs) {
+    var paidOut = new TreeMap<ChainId, BigInteger>();
     for (var log : logs) {
-      var token = onA.get(log.contract());
-      if (token == null || !log.topics().getFirst().equals(TRANSFER)) {
+      var isOwn = log.contract().equals(side.own());
+      if (!(isOwn || log.contract().equals(side.wrapper()))
+          || !log.topics().getFirst().equals(TRANSFER)) {
         continue;
       }
+      var home = isOwn ? side.chain() : peer.chain();
+      var source = isOwn ? AbiWord.of(bridge) : Hash32.ZERO;
       var amount = new BigInteger(1, log.data().toArray());
-      var receiver = log.topics().get(2);
-      if (receiver.equals(Hash32.ZERO)) {
-        minted.merge(token, amount.negate(), BigInteger::add);
-      } else if (log.topics().get(1).equals(Hash32.ZERO) && !receiver.equals(issuer)) {
-        minted.merge(token, amount, BigInteger::add);
+      if (log.topics().get(1).equals(source)) {
+        paidOut.merge(home, amount, BigInteger::add);
+      }
+      if (log.topics().get(2).equals(source)) {
+        paidOut.merge(home, amount.negate(), BigInteger::add);
       }
     }
-    return minted;
+    return paidOut;
   }
 
   private Map<Place, List<ContractLog>> transfers(NodeClient node, long head) {
@@ -107,7 +118,7 @@ final class TokenHistory {
           Map.of(
               "fromBlock", NodeClient.at(from).getValue(),
               "toBlock", NodeClient.at(Math.min(head, from + BLOCKS_PER_CALL - 1)).getValue(),
-              "address", onA.keySet().stream().map(Address::toString).toList(),
+              "address", List.of(side.own().toString(), side.wrapper().toString()),
               "topics", List.of(TRANSFER.toString()));
       for (var log : node.call("eth_getLogs", filter)) {
         found.computeIfAbsent(placeOf(log), _ -> new ArrayList<>()).add(contentOf(log));

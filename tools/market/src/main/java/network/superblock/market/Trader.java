@@ -20,9 +20,9 @@ import network.superblock.api.xt.UnsignedXt.UnsignedCall;
 import network.superblock.api.xt.UnsignedXt.UnsignedLeg;
 import network.superblock.client.SuperblockClient;
 import network.superblock.client.XtSigner;
+import network.superblock.contracts.BridgeContract;
 import network.superblock.contracts.OrdersContract;
 import network.superblock.contracts.Permit2;
-import network.superblock.contracts.TokenContract;
 import network.superblock.contracts.node.NodeException;
 import network.superblock.ethereum.Address;
 import network.superblock.ethereum.Bytes;
@@ -63,10 +63,11 @@ final class Trader {
   private final Exchange exchange;
   private final Bookkeeper books;
   private final XtSigner signer;
+  private final Address executor;
   private long swaps;
   private volatile Optional<OpenTrade> lastTrade = Optional.empty();
 
-  /** Makes a user without funds. Only a relayed swapper needs the relayer's terms. */
+  /** Makes a user without funds. Only a relayed swapper has the relayer's terms. */
   Trader(
       TraderRole role,
       long seed,
@@ -84,6 +85,10 @@ final class Trader {
     this.books = books;
     this.key = newKey();
     this.signer = signerOf(key);
+    this.executor =
+        relayer
+            .map(terms -> exchange.executorOfOrders(terms.orders(), key.address()))
+            .orElseGet(() -> exchange.executorOf(key.address()));
     this.swaps = random.nextInt(SWAPS_PER_MISS);
   }
 
@@ -111,13 +116,14 @@ final class Trader {
   private Optional<Trade> trade(BooleanSupplier isWanted) throws InterruptedException {
     var amount = random.nextLong(Exchange.LARGEST_TRADE / 10, Exchange.LARGEST_TRADE);
     return switch (role) {
-      case SWAPPER -> Optional.of(swap(key, signer, amount, isWanted));
+      case SWAPPER -> Optional.of(swap(key, signer, executor, amount, isWanted));
       case RELAYED_SWAPPER -> Optional.of(order(amount));
       case MOVER, NONCE_THIEF, ONE_BLOCK -> Optional.of(move(amount, isWanted));
       case NEWCOMER -> {
         var wallet = newKey();
-        yield fund(wallet)
-            ? Optional.of(swap(wallet, signerOf(wallet), amount, isWanted))
+        var itsExecutor = fund(wallet);
+        yield itsExecutor.isPresent()
+            ? Optional.of(swap(wallet, signerOf(wallet), itsExecutor.get(), amount, isWanted))
             : Optional.empty();
       }
       case LOCAL_TRADER -> {
@@ -130,13 +136,20 @@ final class Trader {
   /**
    * A swap that misses its minimum is prepared with a lower one, as if the price fell afterwards.
    */
-  private Trade swap(SigningKey wallet, XtSigner itsSigner, long amount, BooleanSupplier isWanted)
+  private Trade swap(
+      SigningKey wallet,
+      XtSigner itsSigner,
+      Address itsExecutor,
+      long amount,
+      BooleanSupplier isWanted)
       throws InterruptedException {
     var misses = ++swaps % SWAPS_PER_MISS == 0;
     var user = wallet.address();
     var quoted =
         UnsignedCall.of(
-            user, exchange.remoteSwap(), Exchange.swap(amount, minimum(amount, false), user));
+            user,
+            exchange.bridge(),
+            exchange.swap(amount, minimum(amount, false), itsExecutor, user));
     return begin(misses)
         .send(
             () -> {
@@ -145,7 +158,9 @@ final class Trader {
               return books.signed(
                   misses && prepared.wouldCommit()
                       ? signWithInput(
-                          prepared, wallet, Exchange.swap(amount, minimum(amount, true), user))
+                          prepared,
+                          wallet,
+                          exchange.swap(amount, minimum(amount, true), itsExecutor, user))
                       : itsSigner.sign(calls, prepared));
             },
             isWanted);
@@ -158,15 +173,15 @@ final class Trader {
     var home = exchange.a();
     var permit =
         new Permit2.Permit(
-            new Permit2.TokenPermissions(home.gold(), BigInteger.valueOf(amount)),
+            new Permit2.TokenPermissions(exchange.goldOn(home), BigInteger.valueOf(amount)),
             BigInteger.valueOf(swaps),
             BigInteger.valueOf(Instant.now().plus(ORDER_LIFETIME).getEpochSecond()));
     var order =
         new OrdersContract.Order(
-            exchange.remoteSwap(),
-            Exchange.swap(amount, minimum, key.address()),
+            exchange.bridge(),
+            exchange.swap(amount, minimum, executor, key.address()),
             home.chain(),
-            home.silver(),
+            exchange.silverOn(home),
             BigInteger.valueOf(minimum),
             terms.address(),
             BigInteger.ZERO);
@@ -185,9 +200,12 @@ final class Trader {
             ? UnsignedCall.of(user, from.oneBlockTransfer(), Words.call("move(uint256)", amount))
             : UnsignedCall.of(
                 user,
-                from.gold(),
-                TokenContract.crosschainTransfer(
-                    way.getLast().chain(), user, BigInteger.valueOf(amount)));
+                exchange.bridge(),
+                BridgeContract.send(
+                    way.getLast().chain(),
+                    exchange.goldOn(from),
+                    BigInteger.valueOf(amount),
+                    user));
     var trade =
         begin(false)
             .send(
@@ -203,20 +221,23 @@ final class Trader {
     return trade;
   }
 
-  /** Says whether blocks have funded the wallet. If not, the user tries another one later. */
-  private boolean fund(SigningKey wallet) {
+  /**
+   * Returns the wallet's executor if blocks have funded it. If not, the user tries another one
+   * later.
+   */
+  private Optional<Address> fund(SigningKey wallet) {
     try {
       var onA = new LocalBatch(exchange.a().nodes(), key);
       var onB = new LocalBatch(exchange.b().nodes(), key);
       exchange.fundOneSwap(wallet, onA, onB);
       if (!onA.offer() || !onB.offer()) {
-        return false;
+        return Optional.empty();
       }
       onA.awaitLast(TO_FUND);
       onB.awaitLast(TO_FUND);
-      return true;
+      return Optional.of(exchange.executorOf(wallet.address()));
     } catch (NodeException _) {
-      return false;
+      return Optional.empty();
     }
   }
 
@@ -264,8 +285,7 @@ final class Trader {
 
   /** Two markets on one network get other keys, even with the same seed. */
   private SigningKey newKey() {
-    return SigningKey.fromHex(
-        Words.hash(exchange.remoteSwap() + " " + random.nextLong()).toString());
+    return SigningKey.fromHex(Words.hash(exchange.a().own() + " " + random.nextLong()).toString());
   }
 
   private XtSigner signerOf(SigningKey wallet) {
@@ -277,7 +297,7 @@ final class Trader {
     return amount * (misses ? 102 : 98) / 100;
   }
 
-  private static UnsignedXt xtOf(ChainId chain, UnsignedCall call) {
+  static UnsignedXt xtOf(ChainId chain, UnsignedCall call) {
     var deadline = Instant.now().plus(XT_LIFETIME).getEpochSecond();
     return new UnsignedXt(List.of(new UnsignedLeg(chain, List.of(call))), deadline, call.from());
   }

@@ -12,7 +12,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.stream.LongStream;
-import network.superblock.ethereum.Address;
 import network.superblock.ethereum.ChainId;
 import network.superblock.ethereum.Hash32;
 import network.superblock.market.BookedXt.Leg;
@@ -21,45 +20,53 @@ import network.superblock.protocol.XtId;
 import network.superblock.protocol.queue.StatusName;
 import org.junit.jupiter.api.Test;
 
-/** Each xT here should burn five tokens on rollup 1, and mint them on rollup 2. */
+/** Each xT here should lock five tokens on rollup 1, and mint their wrapper on rollup 2. */
 class BooksTest {
 
   private static final XtId XT = new XtId(Hash32.ZERO);
+  private static final ChainId HOME = new ChainId(1);
 
   @Test
   void allLegsOrNoneAreNoFault() {
-    assertThat(faults(0, INCLUDED, burn(-5), mint(5))).isEmpty();
-    assertThat(faults(0, ABORTED, burn(), mint())).isEmpty();
+    assertThat(faults(0, INCLUDED, lock(-5), mint(5))).isEmpty();
+    assertThat(faults(0, ABORTED, lock(), mint())).isEmpty();
   }
 
   @Test
-  void aMintWithoutABurnShowsInTheSupplyAndInItsXt() {
-    assertFaults(faults(5, INCLUDED, burn(), mint(5)), "off by 5", "0 times on rollup 1");
+  void aMintWithoutALockShowsInTheSupplyAndInItsXt() {
+    assertFaults(faults(5, INCLUDED, lock(), mint(5)), "off by 5", "0 times on rollup 1");
   }
 
   @Test
   void aWholeXtMustRunExactlyIfItHasCommitted() {
-    assertFaults(faults(0, INCLUDED, burn(), mint()), "0 times", "0 times");
-    assertFaults(faults(0, INCLUDED, burn(-5, -5), mint(5, 5)), "2 times", "2 times");
-    assertFaults(faults(0, ABORTED, burn(-5), mint(5)), "1 times", "1 times");
+    assertFaults(faults(0, INCLUDED, lock(), mint()), "0 times", "0 times");
+    assertFaults(faults(0, INCLUDED, lock(-5, -5), mint(5, 5)), "2 times", "2 times");
+    assertFaults(faults(0, ABORTED, lock(-5), mint(5)), "1 times", "1 times");
   }
 
   @Test
   void aLegMustMoveWhatItsResultsSaid() {
-    assertFaults(faults(0, INCLUDED, burn(-4), mint(4)), "other amounts", "other amounts");
+    assertFaults(faults(0, INCLUDED, lock(-4), mint(4)), "other amounts", "other amounts");
   }
 
   @Test
   void aBrokenXtExcusesOnlyItsOwnMissingLeg() {
-    assertThat(faults(5, BROKEN, burn(), mint(5))).isEmpty();
-    assertThat(faults(-5, BROKEN, burn(-5), mint())).isEmpty();
-    assertFaults(faults(6, BROKEN, burn(), mint(5)), "off by 1");
-    assertFaults(faults(10, BROKEN, burn(), mint(5, 5)), "2 times");
+    assertThat(faults(5, BROKEN, lock(), mint(5))).isEmpty();
+    assertThat(faults(-5, BROKEN, lock(-5), mint())).isEmpty();
+    assertFaults(faults(6, BROKEN, lock(), mint(5)), "off by 1");
+    assertFaults(faults(10, BROKEN, lock(), mint(5, 5)), "2 times");
+  }
+
+  @Test
+  void theBridgeMustReallyHoldWhatItHasLocked() {
+    assertFaults(faults(99, 100, 100), "holds 99, and has locked 100", "off by 1");
+    assertFaults(faults(100, 99, 100), "holds 100, and has locked 99");
+    assertFaults(faults(105, 100, 100, xt(BROKEN, lock(-5), mint())), "holds 105");
   }
 
   @Test
   void anXtMustEnd() {
-    assertFaults(faults(0, STARTED, burn(), mint()), "has no end");
+    assertFaults(faults(0, STARTED, lock(), mint()), "has no end");
   }
 
   @Test
@@ -94,7 +101,14 @@ class BooksTest {
   }
 
   private static List<String> faults(long surplus, StatusName status, Leg... legs) {
-    return new Books(List.of(xt(status, legs)), List.of(), List.of(), tokens(surplus)).faults();
+    return faults(100, 100, 100 + surplus, xt(status, legs));
+  }
+
+  private static List<String> faults(long held, long locked, long wrapped, BookedXt... xts) {
+    var backing =
+        new Books.Backing(
+            BigInteger.valueOf(held), BigInteger.valueOf(locked), BigInteger.valueOf(wrapped));
+    return new Books(List.of(xts), List.of(), List.of(), Map.of(HOME, backing)).faults();
   }
 
   private static void assertFaults(List<String> faults, String... parts) {
@@ -106,7 +120,7 @@ class BooksTest {
     return new BookedXt(XT, status, Optional.empty(), Optional.empty(), List.of(legs));
   }
 
-  private static Leg burn(long... runs) {
+  private static Leg lock(long... runs) {
     return leg(1, -5, runs);
   }
 
@@ -115,11 +129,11 @@ class BooksTest {
   }
 
   private static Leg leg(long chain, long promised, long[] runs) {
-    var ran = LongStream.of(runs).mapToObj(minted -> new Run(1, tokens(minted))).toList();
+    var ran = LongStream.of(runs).mapToObj(paidOut -> new Run(1, tokens(paidOut))).toList();
     return new Leg(new ChainId(chain), Hash32.ZERO, tokens(promised), ran);
   }
 
-  private static Map<Address, BigInteger> tokens(long amount) {
-    return Map.of(Address.ZERO, BigInteger.valueOf(amount));
+  private static Map<ChainId, BigInteger> tokens(long amount) {
+    return Map.of(HOME, BigInteger.valueOf(amount));
   }
 }
