@@ -138,8 +138,8 @@ CREATE INDEX xt_nonce_of_xt ON xt_nonce (xt);
 CREATE TABLE xt_chain (
   chain bigint NOT NULL,
   xt bigint NOT NULL,
-  -- The address of Orders on that chain. Only its logs name the users of orders.
-  orders bytea NOT NULL,
+  -- The addresses of the network's other contracts follow from it.
+  mailbox bytea NOT NULL,
   PRIMARY KEY (chain, xt)
 );
 
@@ -149,15 +149,17 @@ CREATE TABLE xt_signer (
   PRIMARY KEY (signer, xt)
 );
 
--- The users of the orders in the runs of leg_result. They are secret until the xT commits.
-CREATE TABLE order_user (
+-- The accounts in the runs of leg_result. They are secret until the xT commits.
+CREATE TABLE xt_account (
   xt bigint NOT NULL,
   chain bigint NOT NULL,
   account bytea NOT NULL,
-  PRIMARY KEY (xt, chain, account)
+  -- USER for the user of an order, or CALLED.
+  role text NOT NULL,
+  PRIMARY KEY (xt, chain, account, role)
 );
 
-CREATE INDEX order_user_by_account ON order_user (account, xt);
+CREATE INDEX xt_account_by_account ON xt_account (account, xt);
 
 -- The transactions of an xT, without their arguments and signatures.
 CREATE TABLE xt_transaction (

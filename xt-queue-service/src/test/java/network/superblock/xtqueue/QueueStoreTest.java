@@ -113,7 +113,7 @@ class QueueStoreTest {
       assertThat(store.hasWaiting()).isFalse();
 
       query("UPDATE queue SET slot = slot + 1 RETURNING 1");
-      query("INSERT INTO order_user SELECT xt, chain, orders FROM xt_chain RETURNING 1");
+      query("INSERT INTO xt_account SELECT xt, chain, mailbox, 'USER' FROM xt_chain RETURNING 1");
       var later = now.plus(Duration.ofDays(8));
       assertThat(store.prune(lease, lease.position(), later)).isEqualTo(QueueStore.PORTION);
       assertThat(store.prune(lease, lease.position(), later))

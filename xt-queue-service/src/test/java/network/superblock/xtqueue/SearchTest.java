@@ -15,9 +15,12 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.math.BigInteger;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.IntStream;
 import network.superblock.api.Page;
 import network.superblock.api.xt.XtReport;
 import network.superblock.client.XtApi;
+import network.superblock.contracts.BridgeContract;
+import network.superblock.contracts.CallRouterContract;
 import network.superblock.contracts.OrdersContract;
 import network.superblock.contracts.SharedContract;
 import network.superblock.ethereum.Address;
@@ -33,6 +36,9 @@ import network.superblock.messages.Topic;
 import network.superblock.protocol.VoteNumber;
 import network.superblock.protocol.XtId;
 import network.superblock.protocol.mailbox.Digests;
+import network.superblock.protocol.mailbox.MailboxEvent;
+import network.superblock.protocol.mailbox.MailboxHeader;
+import network.superblock.protocol.mailbox.MailboxKey;
 import network.superblock.protocol.message.BlockVerdict;
 import network.superblock.protocol.message.XtRequest;
 import network.superblock.protocol.message.block.LegResult;
@@ -109,6 +115,44 @@ class SearchTest {
     assertThat(ids(xts.signedBy(address, null, null))).containsExactly(waiting.id(), own);
     assertThat(ids(xts.ofAccount(outdated, null, null))).isEmpty();
     assertThat(ids(xts.ofAccount(forged, null, null))).isEmpty();
+    assertThat(xts.ofAccount(address, null, next).items().getFirst().users())
+        .containsExactly(address);
+    assertThat(xts.get(aborted).users()).isNull();
+  }
+
+  @Test
+  void aContractHasTheCommittedXtsThatCalledIt() {
+    var mailbox = TestNetwork.MAILBOX;
+    var bridge = BridgeContract.address(mailbox);
+    var aborted = started(threeCalls(new Wallet(909)));
+    candidate(A, aborted, 1, served(mailbox, A, contract(1), Bytes.EMPTY));
+    publisher.votesAgainst(aborted, B);
+    var xt = started(threeCalls(new Wallet(910)));
+    var ofOrder = List.of(ORDER_EXECUTED, AbiWord.of(1), AbiWord.of(0), AbiWord.of(contract(3)));
+    candidate(
+        A,
+        xt,
+        1,
+        served(mailbox, A, contract(1), Bytes.EMPTY),
+        served(mailbox, A, bridge, bridgeCall(contract(2))),
+        new ContractLog(ORDERS, ofOrder, Bytes.EMPTY),
+        served(APP, A, contract(4), Bytes.EMPTY),
+        served(mailbox, A, contract(1), bridgeCall(contract(5))),
+        served(mailbox, A, bridge, bridgeCall(contract(5)).slice(0, 125)),
+        new ContractLog(mailbox, List.of(MailboxEvent.CONSUMED), Bytes.EMPTY));
+    var many =
+        IntStream.rangeClosed(101, 133).mapToObj(n -> served(mailbox, B, contract(n), Bytes.EMPTY));
+    candidate(B, xt, 1, many.toArray(ContractLog[]::new));
+    commit(xt);
+
+    for (var called : List.of(APP, bridge, contract(1), contract(2), contract(3), contract(132))) {
+      assertThat(ids(xts.ofAccount(called, null, null)))
+          .containsOnlyOnce(xt)
+          .doesNotContain(aborted);
+    }
+    for (var other : List.of(contract(4), contract(5), contract(133))) {
+      assertThat(ids(xts.ofAccount(other, null, null))).isEmpty();
+    }
   }
 
   @Test
@@ -133,7 +177,9 @@ class SearchTest {
     var contracts = requireNonNull(xts.calls(xt.id()).get(1).contracts());
     assertThat(contracts.mailbox()).isEqualTo(TestNetwork.MAILBOX);
     assertThat(contracts.orders()).isEqualTo(ORDERS);
-    assertThat(List.of(contracts.router(), contracts.adapter(), contracts.orders()))
+    assertThat(
+            List.of(
+                contracts.router(), contracts.adapter(), contracts.orders(), contracts.bridge()))
         .doesNotContain(TestNetwork.MAILBOX)
         .isSubsetOf(
             SharedContract.of(TestNetwork.MAILBOX).stream().map(SharedContract::address).toList());
@@ -232,6 +278,30 @@ class SearchTest {
   private static ContractLog order(Address contract, Address user) {
     var topics = List.of(ORDER_EXECUTED, AbiWord.of(user), AbiWord.of(0), AbiWord.of(APP));
     return new ContractLog(contract, topics, Bytes.EMPTY);
+  }
+
+  private static Address contract(int number) {
+    return Address.fromHex("cc%038x".formatted(number));
+  }
+
+  private static Bytes bridgeCall(Address target) {
+    var selector = Bytes.fromHex(org.web3j.crypto.Hash.sha3String("receiveCall()")).slice(0, 4);
+    return selector.concat(Bytes.of(new byte[102])).concat(target.bytes());
+  }
+
+  /** Returns the log which says that the router has read a call from the other rollup. */
+  private static ContractLog served(Address emitter, ChainId chain, Address target, Bytes input) {
+    var router = CallRouterContract.address(TestNetwork.MAILBOX);
+    var source = chain.equals(A) ? B : A;
+    var key =
+        MailboxKey.of(new MailboxHeader(source, chain, router, router, Hash32.ZERO, Bytes.EMPTY));
+    var call = Bytes.of(new byte[21]).concat(target.bytes()).concat(input);
+    var head = Bytes.fromHex("%064x%064x%064x%064x%064x".formatted(0, 128, 160, 0, call.size()));
+    var padding = Bytes.of(new byte[Math.floorMod(-call.size(), AbiWord.SIZE)]);
+    return new ContractLog(
+        emitter,
+        List.of(MailboxEvent.CONSUMED, key.hash(), AbiWord.of(source), AbiWord.of(router)),
+        AbiWord.of(router).bytes().concat(head).concat(call).concat(padding));
   }
 
   private void candidate(ChainId chain, XtId xt, int vote, ContractLog... logs) {

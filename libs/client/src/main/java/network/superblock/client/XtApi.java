@@ -66,7 +66,7 @@ public interface XtApi {
       @RequestParam(required = false) @Nullable Integer limit,
       @RequestParam(required = false) @Nullable String cursor);
 
-  /** Lists the xTs that an account has signed, or that have run its order, newest first. */
+  /** Lists the xTs that an account has signed, or that ran its order or called it. */
   @GetExchange("/xts")
   Page<XtReport> ofAccount(
       @RequestParam Address address,

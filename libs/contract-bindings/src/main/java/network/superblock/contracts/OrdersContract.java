@@ -59,8 +59,17 @@ public final class OrdersContract {
    * can emit that event, so check the log's address.
    */
   public static Optional<Address> userOf(ContractLog log) {
+    return addressInTopic(1, log);
+  }
+
+  /** Returns the order's app, as {@link #userOf} returns its user. */
+  public static Optional<Address> appOf(ContractLog log) {
+    return addressInTopic(3, log);
+  }
+
+  private static Optional<Address> addressInTopic(int index, ContractLog log) {
     return ORDERS.eventName(log).equals("OrderExecuted") && log.topics().size() == 4
-        ? Optional.of(new Address(log.topics().get(1).bytes().slice(12, 32)))
+        ? Optional.of(new Address(log.topics().get(index).bytes().slice(12, 32)))
         : Optional.empty();
   }
 

@@ -117,7 +117,8 @@ class XtController implements DeclaresProblems {
       @RequestParam(required = false) @Nullable StatusName status,
       @RequestParam(required = false) @Nullable Long chain,
       @RequestParam(required = false) @Nullable String signer,
-      @Parameter(description = "a signer, or the user of an order in a committed xT")
+      @Parameter(
+              description = "a signer, or an order's user or a called contract in a committed xT")
           @RequestParam(required = false)
           @Nullable String address,
       @Parameter(

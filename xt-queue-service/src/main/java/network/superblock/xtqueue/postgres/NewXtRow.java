@@ -14,7 +14,6 @@ import network.superblock.protocol.XtId;
 import network.superblock.protocol.queue.NonceUse;
 import network.superblock.protocol.scp.LegBudget;
 import network.superblock.xtqueue.admission.BatchAdmission;
-import network.superblock.xtqueue.xt.RollupContracts;
 
 /** The columns of an xT that enters the queue, with its rows of the other tables. */
 record NewXtRow(
@@ -52,9 +51,9 @@ record NewXtRow(
     }
   }
 
-  record ChainRow(ChainId chain, Address orders) {}
+  record ChainRow(ChainId chain, Address mailbox) {}
 
-  static NewXtRow of(BatchAdmission.NewXt entering, RollupContracts contracts) {
+  static NewXtRow of(BatchAdmission.NewXt entering) {
     var request = entering.request();
     return new NewXtRow(
         entering.id(),
@@ -63,9 +62,7 @@ record NewXtRow(
         request.xt().chains(),
         request.signers(),
         request.nonces().stream().map(NonceRow::of).toList(),
-        request.legs().stream()
-            .map(leg -> new ChainRow(leg.chain(), contracts.beside(leg.mailbox()).orders()))
-            .toList(),
+        request.legs().stream().map(leg -> new ChainRow(leg.chain(), leg.mailbox())).toList(),
         request.legs().stream().flatMap(TransactionRow::of).toList(),
         entering.rank(),
         request.receivedAt(),

@@ -98,7 +98,7 @@ interface QueueRepository extends Repository<XtRow, Long> {
         INSERT INTO event (xt, at, name, status, attempts)
         SELECT seq, queued_at, 'QUEUED', 'QUEUED', 0 FROM entered ORDER BY seq
       ), by_chain AS (
-        INSERT INTO xt_chain SELECT l.chain, seq, l.orders
+        INSERT INTO xt_chain SELECT l.chain, seq, l.mailbox
         FROM entered JOIN input USING (id), jsonb_populate_recordset(NULL::xt_chain, legs) l
         ON CONFLICT DO NOTHING
       ), by_transaction AS (
@@ -251,7 +251,7 @@ interface QueueRepository extends Repository<XtRow, Long> {
         DELETE FROM xt_signer WHERE (signer, xt) IN (SELECT unnest(signers), seq FROM old)),
       by_nonce AS (DELETE FROM xt_nonce USING old WHERE xt = old.seq),
       by_transaction AS (DELETE FROM xt_transaction USING old WHERE xt = old.seq),
-      by_user AS (DELETE FROM order_user USING old WHERE xt = old.seq),
+      by_account AS (DELETE FROM xt_account USING old WHERE xt = old.seq),
       results AS (DELETE FROM leg_result USING old WHERE xt = old.seq),
       events AS (DELETE FROM event USING old WHERE xt = old.seq RETURNING id)
       UPDATE queue SET pruned_event = greatest(pruned_event, (SELECT max(id) FROM events))

@@ -8,11 +8,14 @@ import com.fasterxml.jackson.annotation.JsonUnwrapped;
 import java.math.BigInteger;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
+import network.superblock.api.xt.LegCalls.ContractAddresses;
+import network.superblock.ethereum.ChainId;
 import network.superblock.messages.log.LogPosition;
 import network.superblock.protocol.Slot;
 import network.superblock.protocol.SuperblockNumber;
@@ -109,7 +112,7 @@ public final class QueueStore {
             .flatMap(stored -> {
               var batch = new BatchAdmission(queue.queueRules(), stored);
               var answers = requests.stream().map(batch::admit).toList();
-              var entered = JsonRows.of(batch.entered(), xt -> NewXtRow.of(xt, contracts));
+              var entered = JsonRows.of(batch.entered(), NewXtRow::of);
               var credits = SignerBooks.changedRows(stored.credits(), now);
               return replace(batch.replacements(), now)
                   .thenMany(entered.ifAny(xts -> rows.enter(xts, credits)))
@@ -183,8 +186,7 @@ public final class QueueStore {
     var at = xt.receivedAt();
     var rank = QueueRank.of(at, BigInteger.ZERO, false, queue.queueRules());
     var row =
-        NewXtRow.of(
-            new BatchAdmission.NewXt(xt.id(), xt, rank, new Clearance.HeldBack(at), 0), contracts);
+        NewXtRow.of(new BatchAdmission.NewXt(xt.id(), xt, rank, new Clearance.HeldBack(at), 0));
     locked(
             rows.known(new JsonRows(List.of(row.binding())))
                 .hasElements()
@@ -230,12 +232,25 @@ public final class QueueStore {
 
   /** Runs before the changes of status, because the event COMMITTED copies the stored results. */
   private Flux<Void> saveResults(RecordBatch batch, Instant now) {
-    return Flux.fromStream(() -> batch.withResults.stream().flatMap(ResultRepository.ResultRow::of))
+    var byChain = new HashMap<ChainId, Mono<ContractAddresses>>();
+    return Flux.fromIterable(batch.withResults)
+        .concatMap(
+            verdict ->
+                byChain
+                    .computeIfAbsent(verdict.chain(), this::contractsOn)
+                    .flatMapMany(
+                        own -> Flux.fromStream(ResultRepository.ResultRow.of(verdict, own))),
+            0)
         .buffer(RESULTS_PER_STATEMENT)
         .concatMap(legs -> results.save(new JsonRows(legs)), 0)
         .distinct()
         .collectList()
         .flatMapMany(xts -> new JsonRows(xts).ifAny(committed -> results.correct(committed, now)));
+  }
+
+  /** The registry may not have been read yet, so the rollup's last xT names its mailbox. */
+  private Mono<ContractAddresses> contractsOn(ChainId chain) {
+    return results.lastLegOn(chain).map(leg -> contracts.beside(leg.mailbox())).cache();
   }
 
   /** Ends a portion of the xTs that have waited too long and are not offered. */

@@ -24,7 +24,10 @@ import reactor.core.publisher.Mono;
 /** The queries behind the REST API and the metrics. */
 public interface ReportRepository extends Repository<ReportRepository.ReportRow, Long> {
 
-  String COLUMNS = "SELECT binding, signers, queued_at, covered," + XtRow.COLUMNS;
+  String COLUMNS =
+      "SELECT binding, signers, queued_at, covered, ARRAY(SELECT DISTINCT account"
+          + " FROM xt_account a WHERE a.xt = seq AND role = 'USER' ORDER BY 1) AS users,"
+          + XtRow.COLUMNS;
   String PAGE = " AND (:status IS NULL OR status = :status) ORDER BY seq DESC LIMIT :limit";
   String PAGE_ON_CHAIN = " AND (:chain IS NULL OR :chain = ANY (chains))" + PAGE;
   String OF_SIGNER =
@@ -41,6 +44,7 @@ public interface ReportRepository extends Repository<ReportRepository.ReportRow,
       @Embedded(onEmpty = Embedded.OnEmpty.USE_EMPTY) XtStatusColumns columns,
       SortedSet<ChainId> chains,
       List<Address> signers,
+      List<Address> users,
       Instant queuedAt,
       Instant expiresAt,
       @Nullable Boolean covered,
@@ -115,12 +119,15 @@ public interface ReportRepository extends Repository<ReportRepository.ReportRow,
   Flux<ReportRow> pageOfSigner(
       Address account, @Nullable ChainId chain, @Nullable String status, long before, int limit);
 
-  /** Lists the xTs that an account has signed, and the committed ones that hold its orders. */
+  /**
+   * Lists the xTs that an account has signed, and the committed ones that call it or hold its
+   * orders.
+   */
   @Query(
       COLUMNS
           + "FROM xt WHERE seq = ANY (ARRAY((SELECT seq "
           + OF_SIGNER
-          + ") UNION (SELECT DISTINCT seq FROM xt JOIN order_user u ON u.xt = seq"
+          + ") UNION (SELECT DISTINCT seq FROM xt JOIN xt_account u ON u.xt = seq"
           + " WHERE account = :account AND u.xt < :before AND status IN "
           + XtRow.COMMITTED
           + PAGE_ON_CHAIN

@@ -3,8 +3,7 @@ package network.superblock.xtqueue.postgres;
 import java.time.Instant;
 import java.util.List;
 import java.util.stream.Stream;
-import network.superblock.contracts.OrdersContract;
-import network.superblock.ethereum.Address;
+import network.superblock.api.xt.LegCalls.ContractAddresses;
 import network.superblock.ethereum.ChainId;
 import network.superblock.protocol.SequenceNumber;
 import network.superblock.protocol.Slot;
@@ -22,7 +21,7 @@ import reactor.core.publisher.Mono;
 /** The statements on the results of xTs. */
 interface ResultRepository extends Repository<ResultRepository.ResultRow, Long> {
 
-  /** A row of the table {@code leg_result}, with its xT's id and the orders in its logs. */
+  /** A row of the table {@code leg_result}, with its xT's id and the accounts in its logs. */
   record ResultRow(
       XtId id,
       ChainId chain,
@@ -31,29 +30,17 @@ interface ResultRepository extends Repository<ResultRepository.ResultRow, Long> 
       long run,
       long gasUsed,
       String result,
-      List<OrderLog> orders) {
-
-    /** A contract says that it has executed an order of this account. */
-    record OrderLog(Address contract, Address account) {
-
-      static List<OrderLog> of(LegResult leg) {
-        return leg.transactions().stream()
-            .flatMap(transaction -> transaction.logs().stream())
-            .flatMap(log ->
-                OrdersContract.userOf(log).map(user -> new OrderLog(log.contract(), user)).stream())
-            .toList();
-      }
-    }
+      List<AccountRow> accounts) {
 
     /** A vote's number has 31 bits, so a run in a block counts as later than all votes. */
     private static final long FIRST_RUN_IN_A_BLOCK = 1L << 31;
 
-    static Stream<ResultRow> of(BlockVerdict verdict) {
+    static Stream<ResultRow> of(BlockVerdict verdict, ContractAddresses contracts) {
       return switch (verdict) {
         case BlockVerdict.CandidateAccepted candidate ->
-            of(verdict.chain(), candidate.vote().value(), candidate.results());
+            of(verdict.chain(), candidate.vote().value(), candidate.results(), contracts);
         case BlockVerdict.Accepted block ->
-            of(verdict.chain(), FIRST_RUN_IN_A_BLOCK + block.rewinds(), block.results());
+            of(verdict.chain(), FIRST_RUN_IN_A_BLOCK + block.rewinds(), block.results(), contracts);
         default -> Stream.empty();
       };
     }
@@ -65,7 +52,8 @@ interface ResultRepository extends Repository<ResultRepository.ResultRow, Long> 
           .sum();
     }
 
-    private static Stream<ResultRow> of(ChainId chain, long run, List<LegResult> legs) {
+    private static Stream<ResultRow> of(
+        ChainId chain, long run, List<LegResult> legs, ContractAddresses contracts) {
       return legs.stream()
           .map(leg ->
               new ResultRow(
@@ -76,20 +64,23 @@ interface ResultRepository extends Repository<ResultRepository.ResultRow, Long> 
                   run,
                   gasUsedBy(leg),
                   LegReports.toJson(chain, leg),
-                  OrderLog.of(leg)));
+                  AccountRow.of(chain, leg, contracts)));
     }
   }
 
+  @Query("SELECT chain, mailbox FROM xt_chain WHERE chain = :chain ORDER BY xt DESC LIMIT 1")
+  Mono<NewXtRow.ChainRow> lastLegOn(ChainId chain);
+
   /**
-   * Keeps the latest run of each leg and the users of its orders, so a repeated verdict changes
-   * nothing. Returns the xTs that have a new run although they were committed before.
+   * Keeps the latest run of each leg and its accounts, so a repeated verdict changes nothing.
+   * Returns the xTs that have a new run although they were committed before.
    */
   @Query(
       """
       WITH input AS (
         SELECT DISTINCT ON (x.seq, i.chain) x.seq AS xt, i.*
         FROM jsonb_to_recordset(:rows) AS i(id bytea, chain bigint, slot bigint, sequence bigint,
-          run bigint, gas_used bigint, result text, orders jsonb)
+          run bigint, gas_used bigint, result text, accounts jsonb)
         JOIN xt x USING (id) ORDER BY x.seq, i.chain, i.slot DESC, i.sequence DESC, i.run DESC
       ), saved AS (
         INSERT INTO leg_result AS old
@@ -99,20 +90,27 @@ interface ResultRepository extends Repository<ResultRepository.ResultRow, Long> 
           gas_used = excluded.gas_used, result = excluded.result
         WHERE (excluded.slot, excluded.sequence, excluded.run) > (old.slot, old.sequence, old.run)
         RETURNING xt, chain
-      ), users AS (
-        SELECT i.xt, i.chain, o.account
-        FROM input i, jsonb_to_recordset(i.orders) AS o(contract bytea, account bytea)
+      ), accounts AS (
+        SELECT i.xt, i.chain, a.account, a.role
+        FROM input i, jsonb_to_recordset(i.accounts) AS a(account bytea, role text)
         WHERE (i.xt, i.chain) IN (SELECT * FROM saved)
-          AND o.contract = (SELECT c.orders FROM xt_chain c WHERE c.chain = i.chain AND c.xt = i.xt)
-      ), earlier_users AS (
-        DELETE FROM order_user
-        WHERE xt = ANY (ARRAY(SELECT xt FROM saved)) AND (xt, chain) IN (SELECT * FROM saved)
-          AND (xt, chain, account) NOT IN (SELECT * FROM users)
-      ), new_users AS (
-        INSERT INTO order_user SELECT * FROM users ON CONFLICT DO NOTHING
-      )
-      SELECT seq FROM xt WHERE seq = ANY (ARRAY(SELECT xt FROM saved)) AND status IN
+        UNION ALL
+        SELECT s.xt, s.chain, unnest(ARRAY(
+          SELECT recipient FROM xt_transaction t
+          WHERE t.xt = s.xt AND t.chain = s.chain AND recipient IS NOT NULL AND index <
       """
+          + AccountRow.MAX_PER_LEG
+          + """
+            )), 'CALLED' FROM saved s
+          ), earlier_accounts AS (
+            DELETE FROM xt_account
+            WHERE xt = ANY (ARRAY(SELECT xt FROM saved)) AND (xt, chain) IN (SELECT * FROM saved)
+              AND (xt, chain, account, role) NOT IN (SELECT * FROM accounts)
+          ), new_accounts AS (
+            INSERT INTO xt_account SELECT * FROM accounts ON CONFLICT DO NOTHING
+          )
+          SELECT seq FROM xt WHERE seq = ANY (ARRAY(SELECT xt FROM saved)) AND status IN
+          """
           + XtRow.COMMITTED)
   Flux<Long> save(JsonRows rows);
 

@@ -141,6 +141,7 @@ public final class XtReports {
         row.columns().hasEnded(),
         row.chains(),
         row.signers(),
+        row.columns().status().wasCommitted() && !row.users().isEmpty() ? row.users() : null,
         row.queuedAt(),
         row.expiresAt(),
         isQueued ? row.covered() : null,

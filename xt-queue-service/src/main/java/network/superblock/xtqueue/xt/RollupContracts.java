@@ -3,6 +3,7 @@ package network.superblock.xtqueue.xt;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 import network.superblock.api.xt.LegCalls.ContractAddresses;
+import network.superblock.contracts.BridgeContract;
 import network.superblock.contracts.CallRouterContract;
 import network.superblock.contracts.OrdersContract;
 import network.superblock.ethereum.Address;
@@ -23,6 +24,7 @@ public final class RollupContracts {
                 mailbox,
                 CallRouterContract.address(mailbox),
                 CallRouterContract.adapter(mailbox),
-                OrdersContract.address(mailbox)));
+                OrdersContract.address(mailbox),
+                BridgeContract.address(mailbox)));
   }
 }

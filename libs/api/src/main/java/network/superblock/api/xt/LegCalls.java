@@ -37,5 +37,5 @@ public record LegCalls(
 
   /** The network's contracts on one rollup. */
   public record ContractAddresses(
-      Address mailbox, Address router, Address adapter, Address orders) {}
+      Address mailbox, Address router, Address adapter, Address orders, Address bridge) {}
 }

@@ -26,6 +26,7 @@ import org.jspecify.annotations.Nullable;
  * @param superblock the superblock that settles it; absent before {@code SETTLED}
  * @param l1Transaction publishes that superblock; absent before {@code PUBLISHED}
  * @param hasEnded whether only a settlement rollback can still change the status
+ * @param users the users of its orders; absent if it has none, and until it has committed
  * @param deadline the latest timestamp of a block that may hold it
  * @param reason why it was aborted or queued again last
  * @param covered whether its signers' credit covers it, while it is queued and may be offered
@@ -51,6 +52,7 @@ public record XtReport(
     @JsonProperty("final") boolean hasEnded,
     SortedSet<ChainId> chains,
     List<Address> signers,
+    @Nullable List<Address> users,
     Instant queuedAt,
     Instant deadline,
     @Nullable Boolean covered,

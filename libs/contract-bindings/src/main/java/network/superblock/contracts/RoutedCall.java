@@ -1,0 +1,67 @@
+package network.superblock.contracts;
+
+import static network.superblock.contracts.ContractArtifact.ERC7786_ADAPTER;
+import static network.superblock.contracts.ContractArtifact.TOKEN_BRIDGE;
+
+import java.util.Optional;
+import network.superblock.ethereum.Address;
+import network.superblock.ethereum.Bytes;
+import network.superblock.protocol.mailbox.MailboxMessage;
+
+/**
+ * A call that the router carries to another rollup. CallRouter.sol and TokenBridge.sol describe the
+ * layouts.
+ *
+ * @param target the contract that the router calls
+ * @param app the contract to which the bridge or the adapter passes the call, or else the target
+ * @param selector the first bytes of the app's input, four at most
+ */
+public record RoutedCall(Address target, Address app, Bytes selector) {
+
+  private static final byte CALL = 0;
+  private static final byte POST = 2;
+  private static final int CALL_HEAD = 41;
+  private static final int BRIDGE_HEAD = 126;
+  private static final int RECIPIENT_END = 100;
+  private static final Bytes RECEIVE_MESSAGE = ContractArtifact.TOKEN.selector("receiveMessage");
+
+  /** Reads a Call or a Post; empty for any other message. */
+  public static Optional<RoutedCall> of(
+      MailboxMessage message, Address router, Address bridge, Address adapter) {
+    var data = message.data();
+    if (!message.header().sender().equals(router)
+        || !message.header().receiver().equals(router)
+        || data.size() < CALL_HEAD
+        || (data.get(0) != CALL && data.get(0) != POST)) {
+      return Optional.empty();
+    }
+    var target = addressBefore(CALL_HEAD, data);
+    var input = data.slice(CALL_HEAD, data.size());
+    if (target.equals(bridge)
+        && TOKEN_BRIDGE.isCallOf("receiveCall", input)
+        && input.size() >= BRIDGE_HEAD) {
+      var app = addressBefore(BRIDGE_HEAD, input);
+      return Optional.of(new RoutedCall(target, app, selectorAt(BRIDGE_HEAD, input)));
+    }
+    if (target.equals(adapter)
+        && ERC7786_ADAPTER.isCallOf("deliver", input)
+        && input.size() >= RECIPIENT_END) {
+      var app = addressBefore(RECIPIENT_END, input);
+      return Optional.of(new RoutedCall(target, app, RECEIVE_MESSAGE));
+    }
+    return Optional.of(new RoutedCall(target, target, selectorAt(0, input)));
+  }
+
+  /** The bridge sends this ahead of a token's first transfer. */
+  public boolean createsWrapper() {
+    return selector.equals(TOKEN_BRIDGE.selector("createWrapper"));
+  }
+
+  private static Address addressBefore(int end, Bytes data) {
+    return new Address(data.slice(end - 20, end));
+  }
+
+  private static Bytes selectorAt(int start, Bytes data) {
+    return data.slice(start, Math.min(data.size(), start + Abi.SELECTOR_SIZE));
+  }
+}

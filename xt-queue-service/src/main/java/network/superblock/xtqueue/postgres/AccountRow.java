@@ -1,0 +1,58 @@
+package network.superblock.xtqueue.postgres;
+
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
+import network.superblock.api.xt.LegCalls.ContractAddresses;
+import network.superblock.contracts.OrdersContract;
+import network.superblock.contracts.RoutedCall;
+import network.superblock.ethereum.Address;
+import network.superblock.ethereum.ChainId;
+import network.superblock.ethereum.abi.MalformedAbiException;
+import network.superblock.ethereum.block.ContractLog;
+import network.superblock.protocol.mailbox.MailboxAccess;
+import network.superblock.protocol.mailbox.MailboxEvent;
+import network.superblock.protocol.message.block.LegResult;
+
+/** A row of the table {@code xt_account} that comes from a leg's logs. */
+record AccountRow(Address account, Role role) {
+
+  enum Role {
+    USER,
+    CALLED
+  }
+
+  /** A leg adds at most this many rows for its logs, and as many for its transactions. */
+  static final int MAX_PER_LEG = 32;
+
+  /** Any contract can emit any event, so only the logs of the network's own contracts count. */
+  static List<AccountRow> of(ChainId chain, LegResult leg, ContractAddresses contracts) {
+    var logs = leg.transactions().stream().flatMap(each -> each.logs().stream()).toList();
+    var orders = logs.stream().filter(log -> log.contract().equals(contracts.orders())).toList();
+    var users = orders.stream().flatMap(log -> OrdersContract.userOf(log).stream());
+    var apps = orders.stream().flatMap(log -> OrdersContract.appOf(log).stream());
+    var targets =
+        logs.stream()
+            .filter(log -> log.contract().equals(contracts.mailbox()))
+            .flatMap(log -> servedCall(chain, log, contracts).stream())
+            .flatMap(call -> Stream.of(call.app(), call.target()));
+    return Stream.concat(
+            users.map(user -> new AccountRow(user, Role.USER)),
+            Stream.concat(apps, targets).map(called -> new AccountRow(called, Role.CALLED)))
+        .distinct()
+        .limit(MAX_PER_LEG)
+        .toList();
+  }
+
+  private static Optional<RoutedCall> servedCall(
+      ChainId chain, ContractLog log, ContractAddresses contracts) {
+    try {
+      var event = MailboxEvent.read(chain, log.topics(), log.data());
+      return event.orElse(null) instanceof MailboxAccess.Consumed(var message)
+          ? RoutedCall.of(message, contracts.router(), contracts.bridge(), contracts.adapter())
+          : Optional.empty();
+    } catch (MalformedAbiException _) {
+      return Optional.empty();
+    }
+  }
+}
