@@ -78,6 +78,7 @@ final class PlanningNodes {
   private final Map<Mailbox, BundleSimulator> simulators = new ConcurrentHashMap<>();
   private final SequencerClients sequencers;
   private final RollupMailboxes mailboxes;
+  private final BareReverts bareReverts;
   private final PlansFirst plansFirst;
   private final QueueMeters meters;
   private final XtSimulator.Timeouts timeouts;
@@ -86,12 +87,14 @@ final class PlanningNodes {
       XtQueueProperties settings,
       SequencerClients sequencers,
       RollupMailboxes mailboxes,
+      BareReverts bareReverts,
       PlansFirst plansFirst,
       CallGuardFactory guards,
       QueueMeters meters,
       Optional<XtSimulator.Timeouts> timeouts) {
     this.sequencers = sequencers;
     this.mailboxes = mailboxes;
+    this.bareReverts = bareReverts;
     this.plansFirst = plansFirst;
     this.meters = meters;
     this.timeouts = timeouts.orElse(XtSimulator.Timeouts.DEFAULT);
@@ -168,6 +171,10 @@ final class PlanningNodes {
 
   /** Runs one round in a block that {@link #nextBlock} has returned. */
   Mono<SimulatedLeg> run(SimulateLegRequest question, Requester requester) {
+    return ask(question, requester).map(answer -> bareReverts.explain(question.round(), answer));
+  }
+
+  private Mono<SimulatedLeg> ask(SimulateLegRequest question, Requester requester) {
     var chain = question.round().chain();
     var node = nodes.get(chain);
     if (node == null) {

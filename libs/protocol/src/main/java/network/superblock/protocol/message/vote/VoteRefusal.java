@@ -105,6 +105,10 @@ public record VoteRefusal(
         cause, detail, Optional.of(named), revertData, missingMessage, missingTip);
   }
 
+  public VoteRefusal withDetail(String words) {
+    return new VoteRefusal(cause, words, transaction, revertData, missingMessage, missingTip);
+  }
+
   public VoteRefusal withRevertData(Bytes data) {
     return new VoteRefusal(cause, detail, transaction, data, missingMessage, missingTip);
   }

@@ -1,0 +1,67 @@
+package network.superblock.xtqueue.simulation;
+
+import java.util.List;
+import network.superblock.contracts.RoutedCall;
+import network.superblock.ethereum.Bytes;
+import network.superblock.ethereum.ChainId;
+import network.superblock.protocol.mailbox.MailboxMessage;
+import network.superblock.protocol.message.vote.VoteRefusal;
+import network.superblock.protocol.planning.Round;
+import network.superblock.protocol.planning.SimulatedLeg;
+import network.superblock.protocol.scp.SimulationResult;
+import network.superblock.xtqueue.RollupMailboxes;
+import network.superblock.xtqueue.xt.RollupContracts;
+import org.springframework.stereotype.Component;
+
+/**
+ * Names the calls that a leg was to serve, if it reverts without a reason. Its transaction is only
+ * {@code serve}, which tells nobody where to look. The calls' arguments stay secret.
+ */
+@Component
+final class BareReverts {
+
+  /** OpenZeppelin reverts with {@code FailedCall()} when a call has reverted without data. */
+  private static final Bytes FAILED_CALL = Bytes.fromHex("0xd6bda275");
+
+  /** A refusal's words have no room for more. */
+  private static final int MAX_NAMED = 3;
+
+  private final RollupMailboxes mailboxes;
+  private final RollupContracts contracts;
+
+  BareReverts(RollupMailboxes mailboxes, RollupContracts contracts) {
+    this.mailboxes = mailboxes;
+    this.contracts = contracts;
+  }
+
+  /** Returns any other answer as it is. The explorer reads the added words. */
+  SimulatedLeg explain(Round round, SimulatedLeg answer) {
+    if (!(answer.result() instanceof SimulationResult.Failed(var refusal)) || !isBare(refusal)) {
+      return answer;
+    }
+    var calls = callsIn(round.chain(), round.inbox());
+    if (calls.isEmpty() || calls.size() > MAX_NAMED) {
+      return answer;
+    }
+    var detail = refusal.detail() + "; the leg serves " + String.join(", ", calls);
+    var failed = new SimulationResult.Failed(refusal.withDetail(detail));
+    return new SimulatedLeg(failed, answer.transactions(), answer.traced());
+  }
+
+  private static boolean isBare(VoteRefusal refusal) {
+    return refusal.cause() == VoteRefusal.Cause.EXECUTION_FAILED
+        && (refusal.revertData().isEmpty() || refusal.revertData().equals(FAILED_CALL));
+  }
+
+  private List<String> callsIn(ChainId chain, List<MailboxMessage> inbox) {
+    return mailboxes.mailboxOf(chain).map(contracts::beside).stream()
+        .flatMap(own ->
+            inbox.stream()
+                .flatMap(
+                    it -> RoutedCall.of(it, own.router(), own.bridge(), own.adapter()).stream()))
+        .filter(call -> !call.createsWrapper())
+        .map(call -> call.selector() + " on " + call.app())
+        .distinct()
+        .toList();
+  }
+}
