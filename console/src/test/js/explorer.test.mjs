@@ -3,17 +3,23 @@
 import assert from 'node:assert/strict';
 import { readFileSync } from 'node:fs';
 import { test } from 'node:test';
+import { encode, from as parameters } from 'ox/AbiParameters';
 import { keccak256 } from 'ox/Hash';
+import { fromHex as rlp } from 'ox/Rlp';
 import { wordOf } from '../../main/resources/page/js/explorer/abi.js';
-import { ERRORS, explainReason, explainRevert, WORDS } from '../../main/resources/page/js/explorer/errors.js';
+import { ERRORS, explainReason, explainRevert, isBareRevert, servedCalls, WORDS } from '../../main/resources/page/js/explorer/errors.js';
 import { find, MOST_ROLLUPS } from '../../main/resources/page/js/explorer/find.js';
 import { messagesOf } from '../../main/resources/page/js/explorer/messages.js';
 import { ownExplorerUrl, pathOf, routeOf, sliceOf, termOf } from '../../main/resources/page/js/explorer/paths.js';
 import { argumentsOf, decodeLog, functionName } from '../../main/resources/page/js/explorer/signatures.js';
+import { MOST, summarize } from '../../main/resources/page/js/explorer/summary.js';
+import { describe, roughly } from '../../main/resources/page/js/explorer/tokens.js';
+import { withoutResults } from '../../main/resources/page/js/explorer/view/summary.js';
 import { pauseOf } from '../../main/resources/page/js/explorer/view/xt.js';
 
 const address = (byte) => `0x${byte.repeat(20)}`;
 const [MAILBOX, ROUTER, ORDERS, APP, POOL, USER] = ['01', '02', '03', 'aa', 'bb', 'cc'].map(address);
+const [BRIDGE, GOLD, SILVER, EXECUTOR, RELAYER] = ['04', '60', '51', 'ee', 'ff'].map(address);
 const HASH = `0x${'ab'.repeat(32)}`;
 
 const word = (value) => BigInt.asUintN(256, BigInt(value)).toString(16).padStart(64, '0');
@@ -98,7 +104,7 @@ test('calls and logs have names only if they fit their declarations', () => {
   assert.deepEqual([wordOf('0x50494e47'), wordOf('0x500a')], ['PING', null]);
 });
 
-const LEGS = [1, 2, 3].map((chainId) => ({ chainId, contracts: { mailbox: MAILBOX, router: ROUTER, orders: ORDERS } }));
+const LEGS = [1, 2, 3].map((chainId) => ({ chainId, contracts: { mailbox: MAILBOX, router: ROUTER, orders: ORDERS, bridge: BRIDGE } }));
 let keys = 0;
 
 /** Returns the two logs of a message. */
@@ -142,6 +148,89 @@ test('cut logs and logs that wait for each other still give each message once', 
   assert.deepEqual(outline(arrows([there.read, back.write], [])), ['2>1 call', '1>2 return']);
   assert.deepEqual(outline(arrows([there.read, back.write], [back.read, there.write])), ['2>1 call', '1>2 return']);
   assert.deepEqual(outline(arrows([back.write], [])), ['1>2 message']);
+});
+
+const event = (emitter, signature, topics, data) => (
+  { address: emitter, topics: [keccak(signature), ...topics.map((topic) => `0x${word(topic)}`)], data: `0x${data}` });
+const packed = (...parts) => parts.join('').replaceAll('0x', '');
+const string = (text) => `0x${word(32)}${tail(utf8(text))}`;
+const ANSWERS = {
+  [`1 ${GOLD} 0x95d89b41`]: string('GOLD'), [`1 ${GOLD} 0x313ce567`]: `0x${word(2)}`,
+  [`2 ${SILVER} 0x95d89b41`]: string('SILVER'), [`2 ${SILVER} 0x313ce567`]: `0x${word(3)}`,
+  [`1 ${ORDERS} ${revert('executorOf(address)', USER)}`]: `0x${word(EXECUTOR)}`,
+};
+
+/** Sums up an order that swaps through the bridge. An address appears as its first byte. */
+async function swap({ bridge = BRIDGE, orders = ORDERS, answers = ANSWERS, more = [] } = {}) {
+  const there = message(1, 2, ROUTER, 0, packed(
+    '00', bridge, bridge, revert('receiveCall()'), word(1).slice(48), '00', GOLD, word(1000), EXECUTOR, '01', SILVER, POOL, '414bf389'));
+  const back = message(2, 1, ROUTER, 1, packed('0100', word(19_920), word(50)));
+  const received = (emitter, to) => event(emitter, 'TokensReceived(uint256,address,address,uint256)', [2, APP, to], word(19_920));
+  const executed = event(orders, 'OrderExecuted(address,uint256,address,bytes)', [USER, 0, BRIDGE], word(32) + word(0));
+  const logs = [[there.write, back.read, received(APP, APP), received(BRIDGE, USER), ...more, executed], [there.read, back.write]];
+  const execute = abiOf('Orders').find(({ name }) => name === 'execute');
+  const selector = revert(signatureOf(execute));
+  const terms = encode(parameters(execute.inputs), [USER, [[GOLD, 1025n], 0n, 0n], [BRIDGE, '0x', 1n, GOLD, 0n, RELAYER, 25n], '0x']);
+  const report = {
+    results: logs.map((each, index) => ({ chainId: index + 1, transactions: [{ logs: each }] })),
+    transactions: [{ chainId: 1, rawTransactions: [`0x02${packed(rlp([...Array(7).fill('0x'), selector + packed(terms)]))}`] }],
+  };
+  const legs = [{ to: ORDERS, selector }, { to: ROUTER, selector: revert('serve(uint256[])') }]
+    .map((each, index) => ({ ...LEGS[index], calls: [{ ...each, index: 0, hash: `0x0${index}`, from: RELAYER }] }));
+  const { sentences, notes } = await summarize(report, legs, async (chain, _, asked) => answers[`${chain} ${asked.to ?? asked} ${asked.data ?? ''}`] ?? null);
+  const textOf = ({ account, token, amount, selector: called }) => account?.slice(2, 4) ?? (token
+    ? `${amount ? `${roughly(amount, token.decimals ?? 0)} ` : ''}${token.symbol ?? token.address.slice(2, 4)}` : functionName(called));
+  return [...sentences, ...notes].map((parts) => parts.map((part) => (typeof part === 'string' ? part : textOf(part))).join(''));
+}
+
+test('a swap says who sent what, what came back, and the fee', async () => {
+  assert.deepEqual(await swap(), [
+    'cc sent 10 GOLD from rollup 1 to bb on rollup 2, and called exactInputSingle on it.',
+    '19.92 SILVER came back to cc on rollup 1.',
+    '0.5 GOLD was not spent, and came back to cc.',
+    'The fee was 0.25 GOLD.',
+    'On rollup 2, GOLD is a wrapper. Its home is rollup 1.',
+    'On rollup 1, SILVER is a wrapper. Its home is rollup 2.',
+  ]);
+  assert.match((await swap({ answers: {} }))[0], /^ee sent 1,000 60 from/);
+});
+
+test('an app can forge neither a transfer of the bridge nor an order, and cannot make the summary long', async () => {
+  assert.doesNotMatch((await swap({ bridge: APP })).join(), /sent|came back/);
+  assert.doesNotMatch((await swap({ orders: APP })).join(), /cc sent|fee/);
+  const long = await swap({ more: Array.from({ length: MOST }, (_, index) => call(1, 2, 2 + index, '').write) });
+  assert.deepEqual([long[MOST], long.at(-1)], ['The fee was 0.25 GOLD.', 'This leaves out 3 later steps.']);
+});
+
+test('without an order, the fee is the gas of all legs', async () => {
+  const receipt = { gasUsed: '0x10', effectiveGasPrice: '0x2' };
+  const answers = { '1 0x00 ': receipt, '2 0x01 ': { ...receipt, l1Fee: '0x1' } };
+  assert.ok((await swap({ orders: APP, answers })).includes('The fee was 0.000000000000000065 ETH for gas.'));
+});
+
+test('a symbol is one short word, and an amount has few digits', async () => {
+  const symbol = async (answer, decimals = 18) =>
+    (await describe(async (...asked) => (asked[2] === '0x95d89b41' ? answer : `0x${word(decimals)}`), { address: GOLD })).symbol;
+  assert.deepEqual([await symbol(string('USDC.e')), await symbol(`0x${utf8('MKR').padEnd(64, '0')}`)], ['USDC.e', 'MKR']);
+  for (const answer of [...['', 'ETH', 'A to you', '000', 'A\u202e', 'A'.repeat(13)].map(string), '0x', null, {}])
+    assert.equal(await symbol(answer), undefined);
+  assert.equal(await symbol(string('GOLD'), -1), undefined);
+  assert.deepEqual([0n, 10n ** 11n, 1_992_019_999n, 1_000_000_001n, 12_345n].map((amount) => roughly(amount, 8)),
+    ['0', '1,000', '19.9201', '10', '0.0001234']);
+});
+
+test('only an xT that took effect everywhere is told as done', () => {
+  for (const status of ['QUEUED', 'STARTED', 'ABORTED', 'EXPIRED']) assert.match(withoutResults({ status, results: [] }), /moved no tokens/);
+  assert.match(withoutResults({ status: 'BROKEN', results: [] }), /lost its leg/);
+  assert.equal(withoutResults({ status: 'INCLUDED', results: [] }), null);
+});
+
+test('a bare revert has no reason of its own, and may name the calls that its leg serves', () => {
+  const reason = { cause: 'EXECUTION_FAILED', transaction: { index: 0 }, detail: 'execution reverted' };
+  const changes = [{}, { revertData: revert('FailedCall()') }, { revertData: errorString('no') }, { detail: 'out of gas' }];
+  assert.deepEqual(changes.map((change) => isBareRevert({ ...reason, ...change })), [true, true, false, false]);
+  assert.deepEqual(servedCalls({ detail: `FailedCall(); the leg serves 0x414bf389 on ${POOL}, 0x on ${APP}` }),
+    [{ selector: '0x414bf389', to: POOL }, { selector: null, to: APP }]);
 });
 
 test('paths name views, and no name leads off the site', () => {

@@ -41,6 +41,8 @@ function valueOf(type, value) {
 /** Says whether the number with this name identifies something, so that its digits are not grouped. */
 export const isIdentifier = (name) => /Id$|^chain|Chain$|^partner$|^nonce$/.test(name);
 
+export const selectorIn = (input) => (input.length >= 10 ? input.slice(0, 10) : null);
+
 export const valuesOf = (fields) => Object.fromEntries(fields.map(({ name, value }) => [name, value]));
 
 /** Reads bytes as UTF-8. A question mark replaces each character that could hide or reverse the text around it. */

@@ -3,7 +3,7 @@
 import { abi } from '../../lib/contracts.js';
 import { getSelector, parseItem } from '../../lib/ox.js';
 import { count, reasonText, short } from '../text.js';
-import { decode, isHex, isIdentifier, valuesOf } from './abi.js';
+import { decode, isHex, isIdentifier, selectorIn, valuesOf } from './abi.js';
 
 const PANICS = new Map([
   [0x01n, 'An assertion in the contract failed.'],
@@ -148,6 +148,18 @@ export function explainRevert(data) {
   const panic = error.name === 'Panic' ? PANICS.get(valuesOf(fields).code) : undefined;
   const fill = (_, name) => inSentence(fields.find((field) => field.name === name));
   return { name: error.name, fields, words: panic ?? error.words.replace(/\{(\w+)\}/g, fill) };
+}
+
+/** Says whether a transaction has reverted without a reason. */
+export function isBareRevert({ cause, transaction, revertData, detail = '' } = {}) {
+  if (cause !== 'EXECUTION_FAILED' || !transaction) return false;
+  return revertData ? explainRevert(revertData).name === 'FailedCall' : /^(execution reverted)?(;|$)/.test(detail);
+}
+
+/** Returns the calls from other rollups that the queue has named in the words of a bare revert. */
+export function servedCalls({ detail = '' }) {
+  const named = detail.split('; the leg serves ')[1] ?? '';
+  return [...named.matchAll(/(0x[0-9a-f]{0,8}) on (0x[0-9a-f]{40})/g)].map(([, input, to]) => ({ selector: selectorIn(input), to }));
 }
 
 /** Says why an xT was aborted or queued again. A revert reads better decoded than in the rollup's own words. */

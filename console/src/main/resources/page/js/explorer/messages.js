@@ -1,7 +1,8 @@
 // Turns the mailbox's logs into the arrows between an xT's rollups.
 
 import { parseParameters } from '../../lib/ox.js';
-import { decode, valuesOf } from './abi.js';
+import { decode, selectorIn, valuesOf } from './abi.js';
+import { openCall, openReturn } from './carried.js';
 import { decodeLog } from './signatures.js';
 
 // Orders encodes this message itself, so its ABI does not declare it.
@@ -11,7 +12,8 @@ const RETURN_HEAD = 2 + 2 * 2;
 
 /**
  * Returns the messages, each after those that its sender had read before.
- * Each has the `kind` call, return, minimum or message.
+ * Each has the `kind` call, return, minimum or message. It also has the `logsBefore` its write and the `logsAfter` its
+ * read, within those transactions.
  *
  * @param results those of the xT's report
  * @param legs the answer of /calls, which names each rollup's contracts
@@ -26,17 +28,17 @@ export function messagesOf(results, legs) {
 /** Lists a leg's reads and writes. Any contract can emit these events, so only the mailbox's count. */
 function stepsOf(leg, contracts) {
   const own = String(leg.chainId);
-  const logs = leg.transactions.flatMap((transaction) => transaction.logs);
-  return logs.filter((log) => log.address === contracts.get(own)?.mailbox).flatMap((log) => {
-    const event = decodeLog(log);
+  return leg.transactions.flatMap(({ logs }) => logs.flatMap((log, place) => {
+    const event = log.address === contracts.get(own)?.mailbox ? decodeLog(log) : null;
     const writes = event?.name === 'MessageWritten';
     if (!writes && event?.name !== 'MessageConsumed') return [];
     const { key, chainMessageSender, chainMessageRecipient, ...message } = valuesOf(event.fields);
     const other = String(writes ? chainMessageRecipient : chainMessageSender);
     if (other === own || !contracts.has(other)) return [];
     const [source, destination] = writes ? [own, other] : [other, own];
-    return [{ writes, message: { ...message, source, destination, key: `${source}>${destination}:${key}` } }];
-  });
+    const around = writes ? { logsBefore: logs.slice(0, place) } : { logsAfter: logs.slice(place + 1) };
+    return [{ writes, message: { ...message, ...around, source, destination, key: `${source}>${destination}:${key}` } }];
+  }));
 }
 
 function inOrder(legs) {
@@ -47,14 +49,14 @@ function inOrder(legs) {
   for (let left = legs; (left = left.filter((steps) => steps.length > 0)).length > 0; ) {
     // Only forged logs can make every leg wait.
     const { message } = (left.find((steps) => canRun(steps[0])) ?? left[0]).shift();
-    if (!sent.has(message.key)) sent.set(message.key, message);
+    sent.set(message.key, { ...message, ...sent.get(message.key) });
   }
   return [...sent.values()];
 }
 
 function interpret(message, contracts, all) {
   const isBetween = (each, contract) => each.sender === contract && each.receiver === contract && each.label === '0x';
-  const callOf = (each) => (isBetween(each, contracts?.router) ? asCall(each) : null);
+  const callOf = (each) => (isBetween(each, contracts?.router) ? asCall(each, contracts) : null);
   const { data } = message;
   if (isBetween(message, contracts?.router) && data.startsWith('0x01') && data.length >= RETURN_HEAD) {
     const number = BigInt(`0x${data.slice(4, RETURN_HEAD)}`);
@@ -64,7 +66,8 @@ function interpret(message, contracts, all) {
     const call = asked && callOf(asked);
     if (call) {
       const result = `0x${data.slice(RETURN_HEAD)}`;
-      return { ...message, kind: 'return', sender: call.receiver, receiver: call.sender, selector: call.selector, data: result };
+      const ends = { sender: call.receiver, receiver: call.sender };
+      return openReturn({ ...message, ...ends, kind: 'return', selector: call.selector, data: result }, call);
     }
   }
   const minimum = isBetween(message, contracts?.orders) && decode(MINIMUM, data.slice(2));
@@ -72,11 +75,11 @@ function interpret(message, contracts, all) {
   return callOf(message) ?? { ...message, kind: 'message' };
 }
 
-function asCall(message) {
+function asCall(message, contracts) {
   const { data } = message;
   // A Post is a call without a return.
   if (!/^0x0[02]/.test(data) || data.length < CALL_HEAD) return null;
   const input = `0x${data.slice(CALL_HEAD)}`;
   const [sender, receiver] = [`0x${data.slice(4, 44)}`, `0x${data.slice(44, CALL_HEAD)}`];
-  return { ...message, kind: 'call', sender, receiver, selector: input.length >= 10 ? input.slice(0, 10) : null, data: input };
+  return openCall({ ...message, kind: 'call', sender, receiver, selector: selectorIn(input), data: input }, contracts);
 }

@@ -1,11 +1,27 @@
-// Names the events and functions of our contracts and of tokens. Any contract may use the same names.
+// Names the events and functions of our contracts, of tokens and of some common apps. Any contract may use these names.
 
 import { abi } from '../../lib/contracts.js';
-import { getSelector, getSignatureHash } from '../../lib/ox.js';
+import { getSelector, getSignatureHash, parseItem } from '../../lib/ox.js';
 import { decode, isHex } from './abi.js';
 
 const EVENTS = new Map(abi.filter(({ type }) => type === 'event').map((each) => [getSignatureHash(each), each]));
 const FUNCTIONS = new Map(abi.filter(({ type }) => type === 'function').map((each) => [getSelector(each), each]));
+
+export const selectorOf = (signature) => getSelector(parseItem(`function ${signature}`));
+
+// These belong to Uniswap's routers, WETH and Safe.
+const COMMON = new Map([
+  ...['exactInput', 'exactOutput'].flatMap((name) => ['', 'uint256,'].flatMap((deadline) => [
+    `${name}Single((address,address,uint24,address,${deadline}uint256,uint256,uint160))`,
+    `${name}((bytes,address,${deadline}uint256,uint256))`,
+  ])),
+  'swapExactTokensForTokens(uint256,uint256,address[],address,uint256)',
+  'swapTokensForExactTokens(uint256,uint256,address[],address,uint256)',
+  'multicall(bytes[])',
+  'deposit()',
+  'withdraw(uint256)',
+  'execTransaction(address,uint256,bytes,uint8,uint256,uint256,uint256,address,address,bytes)',
+].map((signature) => [selectorOf(signature), signature.split('(')[0]]));
 
 /** Returns a log's `name` and `fields`, or null if it is unknown. */
 export function decodeLog({ topics, data }) {
@@ -15,7 +31,7 @@ export function decodeLog({ topics, data }) {
 }
 
 /** Returns the name of the function with this selector, or else the selector. */
-export const functionName = (selector) => FUNCTIONS.get(selector)?.name ?? selector;
+export const functionName = (selector) => FUNCTIONS.get(selector)?.name ?? COMMON.get(selector) ?? selector;
 
 /** Returns the arguments of a call; none if its function is unknown. */
 export function argumentsOf(data) {

@@ -3,10 +3,9 @@
 import { el, hidden } from '../../dom.js';
 import { count, short } from '../../text.js';
 import { wordOf } from '../abi.js';
-import { argumentsOf, functionName } from '../signatures.js';
-import { addressLink, bytes, details, facts, mono, pairsOf } from './parts.js';
-
-const ETHER = `0x${'0'.repeat(40)}`;
+import { argumentsOf } from '../signatures.js';
+import { ETHER } from '../tokens.js';
+import { addressLink, bytes, details, facts, functionWords, mono, pairsOf } from './parts.js';
 
 /** @param legs the answer of /calls; each leg gets a line */
 export function arrows(legs, messages) {
@@ -34,13 +33,15 @@ export function arrows(legs, messages) {
 }
 
 function titleOf(message) {
-  const name = message.selector ? mono(functionName(message.selector)) : 'the fallback function';
+  const name = functionWords(message.selector);
   const label = message.label === '0x' ? null : mono(wordOf(message.label) ?? short(message.label));
   switch (message.kind) {
     case 'call':
-      return ['Call of ', name];
+      if (message.createsWrapper) return 'Introduction of a token';
+      return message.isTransfer ? 'Transfer of tokens' : ['Call of ', name, message.sent ? ', with tokens' : null];
     case 'return':
-      return ['Return from ', name];
+      if (message.isTransfer) return 'Transfer accepted';
+      return ['Return from ', name, message.returned || message.unspent ? ', with tokens' : null];
     case 'minimum':
       return [addressLink(message.user), ` must receive at least ${count(message.atLeast)} `,
         ...(message.token === ETHER ? ['wei'] : ['of ', addressLink(message.token)])];
@@ -53,7 +54,7 @@ function titleOf(message) {
 
 function content(message, index, contracts) {
   if (message.kind === 'minimum' || message.kind === 'missing' || message.data === '0x') return null;
-  const pairs = message.kind === 'call' ? pairsOf(argumentsOf(message.data), contracts) : [];
+  const pairs = message.kind === 'call' && !message.isPayload ? pairsOf(argumentsOf(message.data), contracts) : [];
   if (message.kind === 'message') pairs.push(['session', String(message.sessionId)]);
   return details(`message-${index}`, 'Data', facts([...pairs, ['data', bytes(message.data)]]));
 }

@@ -4,7 +4,7 @@ import { byId, el, set } from '../../dom.js';
 import { count, short } from '../../text.js';
 import { isIdentifier, wordOf } from '../abi.js';
 import { ownExplorerUrl, pathOf, queryOf, sliceOf } from '../paths.js';
-import { decodeLog } from '../signatures.js';
+import { decodeLog, functionName } from '../signatures.js';
 
 export const PAGE_SIZE = 25;
 const MOST_DIGITS = 8192;
@@ -50,7 +50,9 @@ export const blockLink = (chain, number) => link(pathOf('block', chain, number),
 export const rollupLink = (chain) => link(pathOf('blocks', chain), chain);
 export const superblockLink = (number) => link(pathOf('superblock', number), `#${count(number)}`);
 
-const CONTRACT_NAMES = { mailbox: 'Mailbox', router: 'CallRouter', adapter: 'Erc7786Adapter', orders: 'Orders' };
+export const functionWords = (selector) => (selector ? mono(functionName(selector)) : 'the fallback function');
+
+const CONTRACT_NAMES = { mailbox: 'Mailbox', router: 'CallRouter', adapter: 'Erc7786Adapter', orders: 'Orders', bridge: 'TokenBridge' };
 
 /** Links to an address. The network's own contracts show their names. */
 export function addressLink(address, contracts = {}) {

@@ -5,15 +5,16 @@ import { el, hidden } from '../../dom.js';
 import { progressOf } from '../../state/xts.js';
 import { clockTime, count, plural, reasonText, short } from '../../text.js';
 import { PLACES, STEP_NAMES } from '../../view/xts.js';
-import { explainReason, explainRevert } from '../errors.js';
+import { explainReason, explainRevert, isBareRevert, servedCalls } from '../errors.js';
 import { messagesOf } from '../messages.js';
 import { pathOf } from '../paths.js';
-import { functionName } from '../signatures.js';
+import { isServe } from '../summary.js';
 import { arrows } from './arrows.js';
 import {
-  addressLink, badge, blockLink, bytes, details, facts, hashLink, hint, logList, mono, notice, ownExplorer, pairsOf, panel,
-  show, spaced, superblockLink, time, title, xtLink,
+  addressLink, badge, blockLink, bytes, details, facts, functionWords, hashLink, hint, logList, mono, notice, ownExplorer,
+  pairsOf, panel, show, spaced, superblockLink, time, title, xtLink,
 } from './parts.js';
+import { fullSummary, shortSummary, withoutResults } from './summary.js';
 import { statusBadge, wasCommitted } from './xts.js';
 
 const MOST_EVENTS = 100;
@@ -38,10 +39,16 @@ const EVENT_WORDS = {
 export async function xt({ network }, id) {
   let sections = [];
   let report = null;
+  let summary = null;
   const load = async () => {
     const next = await ask(`/api/v1/xts/${id}`);
     if (JSON.stringify(next) !== JSON.stringify(report)) {
-      sections = draw(network, next, await ask(`/api/v1/xts/${id}/calls`));
+      const legs = await ask(`/api/v1/xts/${id}/calls`);
+      const words = withoutResults(next);
+      // The summary asks the rollups, and a slow one must not hold up the rest of the page.
+      if (!words) show(draw(network, next, legs, summary ?? shortSummary('This xT has committed.')));
+      summary = words ? null : await fullSummary(next, legs);
+      sections = draw(network, next, legs, summary ?? shortSummary(words));
       report = next;
     }
     show(sections);
@@ -62,10 +69,11 @@ export function pauseOf(report, now = Date.now()) {
 
 const canBeSentAgain = (report, now) => report.status === 'ABORTED' && now < Date.parse(report.deadline);
 
-function draw(network, report, legs) {
+function draw(network, report, legs, summary) {
   const progress = progressOf({ ...report, events: report.timeline });
   return [
     title('Cross-chain transaction', report.xtId, statusBadge(report.status)),
+    summary,
     progress.failed ? failure(report, legs) : null,
     overview(report, progress),
     wasCommitted(report.status) ? [traffic(report, legs), results(network, report, legs)] : secret(report),
@@ -82,7 +90,8 @@ function overview(report, progress) {
     facts([
       ['Status', report.heldBack ? 'queued, and held back by a nonce or a balance' : progress.label],
       ['Rollups', report.chains.join(', ')],
-      ['Signed by', spaced(report.signers.map((signer) => addressLink(signer)))],
+      ['Order of', report.users && spaced(report.users.map((user) => addressLink(user)))],
+      [report.users ? 'Relayed by' : 'Signed by', spaced(report.signers.map((signer) => addressLink(signer)))],
       ['Submitted', time(report.queuedAt)],
       ['Deadline', !wasCommitted(report.status) && time(report.deadline)],
       ['Superblock', report.superblock !== undefined && superblockLink(report.superblock)],
@@ -102,9 +111,9 @@ function failure(report, legs) {
     WITHDRAWN: 'A signer or an operator took it back.',
     REPLACED: 'An xT with a higher tip took one of its nonces.',
   }[report.status];
+  const bare = call?.to && isBareRevert(reason) ? bareWords(reason, call, leg) : null;
   return panel('failure', null,
-    el('p', { class: 'failure-words' }, revert?.words ?? words ?? reasonText(reason)),
-    report.status === 'BROKEN' ? null : hint('The xT took effect on no rollup, so it has changed no balance.'),
+    el('p', { class: 'failure-words' }, bare ?? revert?.words ?? words ?? reasonText(reason)),
     facts([
       ['Replaced by', report.replacedBy && xtLink(report.replacedBy)],
       [reason?.chains?.length > 1 ? 'Rollups' : 'Rollup', reason?.chains?.join(', ')],
@@ -120,6 +129,14 @@ function failure(report, legs) {
       : null);
 }
 
+/** Without a reason, the call is all that a reader can go by. */
+function bareWords(reason, call, { chainId, contracts }) {
+  const served = isServe(call, contracts) ? servedCalls(reason) : [];
+  const calls = (served.length > 0 ? served : [call])
+    .flatMap(({ selector, to }) => [' or of ', functionWords(selector), ' on ', addressLink(to, contracts)]);
+  return ['The call of ', ...calls.slice(1), ` failed on rollup ${chainId}, and gave no reason.`];
+}
+
 function missingMessage(header, legs) {
   const [source, destination] = [header?.source, header?.destination].map(String);
   const takesPart = (chain) => legs.some((leg) => String(leg.chainId) === chain);
@@ -131,7 +148,7 @@ function callWords(call, contracts) {
   const from = addressLink(call.from, contracts);
   if (!call.to) return [from, ' creates a contract'];
   const to = addressLink(call.to, contracts);
-  return call.selector ? [from, ' calls ', mono(functionName(call.selector)), ' on ', to] : [from, ' sends to ', to];
+  return call.selector ? [from, ' calls ', functionWords(call.selector), ' on ', to] : [from, ' sends to ', to];
 }
 
 const secret = (report) => panel('legs', 'Legs', el('p', { class: 'empty' }, report.final

@@ -24,24 +24,31 @@ export async function xts({ query }) {
   const chain = query.get('chain');
   const page = await pageOf(query, { chain });
   const heading = /^\d+$/.test(chain) ? `Cross-chain transactions of rollup ${chain}` : 'Cross-chain transactions';
-  show(title(heading), panel('list', null, list(query, page, (xt) => signers(xt), 'Signed by')));
+  show(title(heading), panel('list', null, list(query, page, senders, 'From')));
 }
 
 export async function address({ network, query }, account) {
   const page = await pageOf(query, { address: account });
   const elsewhere = Object.keys(network.explorers).map((chain) => ownExplorer(network, chain, 'address', account));
-  const role = (xt) => (xt.signers.includes(account) ? 'Signer' : 'User of an order');
+  const role = (xt) => {
+    if (xt.users?.includes(account)) return 'User of an order';
+    return xt.signers.includes(account) ? 'Signer' : ['Called in an xT of ', senders(xt)];
+  };
   show(
     title('Address', account, spaced(elsewhere)),
     panel('list', 'Cross-chain transactions', list(query, page, role, 'Role'),
-      hint('This list has the xTs that the address has signed, and its orders that have committed. ',
+      hint('This list has the xTs that the address has signed, and the committed ones that call it or hold its orders. ',
         'An order that was refused or has failed moved no tokens, and is not listed.')));
 }
 
 const pageOf = (query, filter) =>
   ask(`/api/v1/xts${queryOf({ ...filter, limit: PAGE_SIZE, status: query.get('status'), cursor: query.get('cursor') })}`);
 
-const signers = (xt) => spaced(addressLink(xt.signers[0]), xt.signers.length > 1 ? `and ${xt.signers.length - 1} more` : null);
+/** The signer of an order's xT is only the relayer. */
+function senders(xt) {
+  const [first, ...others] = xt.users ?? xt.signers;
+  return spaced(addressLink(first), others.length > 0 ? `and ${others.length} more` : null);
+}
 
 function list(query, page, who, whoName) {
   const filters = FILTERS.map((status) => linkWith(query, { status, cursor: null }, status ? nameOf(status) : 'All',

@@ -7,15 +7,32 @@ import static network.superblock.acceptance.TestDevnet.superblockOf;
 import static network.superblock.testkit.ProblemAssertions.assertRefused;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.math.BigInteger;
 import java.net.URI;
 import java.nio.file.Path;
+import java.time.Instant;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Optional;
 import network.superblock.acceptance.browser.Browser;
+import network.superblock.api.xt.UnsignedXt;
 import network.superblock.api.xt.XtReport;
+import network.superblock.contracts.BridgeContract;
+import network.superblock.contracts.CallRouterContract;
+import network.superblock.contracts.TokenContract;
+import network.superblock.devnet.chain.DevKey;
 import network.superblock.devnet.setup.Accounts;
+import network.superblock.devnet.setup.ChainSetup;
+import network.superblock.ethereum.Address;
+import network.superblock.ethereum.Bytes;
+import network.superblock.ethereum.ChainId;
+import network.superblock.ethereum.transaction.Transaction;
+import network.superblock.ethereum.transaction.Wei;
+import network.superblock.protocol.NetworkId;
 import network.superblock.protocol.XtId;
+import network.superblock.protocol.binding.XtBuilder;
+import network.superblock.protocol.message.XtRequest;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
@@ -30,6 +47,11 @@ class ConsoleTest {
 
   private static final Path PICTURES = Path.of("target", "console");
   private static final int MOST_TABS = 40;
+  private static final Address MAILBOX = ChainSetup.ON_ROLLUPS.mailbox();
+  private static final Address BRIDGE = BridgeContract.address(MAILBOX);
+  private static final Address ROUTER = CallRouterContract.address(MAILBOX);
+  private static final Address ETHER = Address.fromHex("00".repeat(20));
+  private static final BigInteger AMOUNT = BigInteger.valueOf(250_000_000_000_000_000L);
 
   private final TestDevnet network;
 
@@ -101,6 +123,8 @@ class ConsoleTest {
         "Transfers from rollup 77777 would mint 160 in all, but the token’s limit is 100.");
     assertThat(browser.text("#failed-call")).endsWith("calls serve on CallRouter");
     assertThat(browser.text("#legs")).contains("stay secret");
+    assertThat(browser.text("#summary"))
+        .isEqualTo("This xT did not commit, so it moved no tokens and cost no fee.");
     look("aborted");
 
     search(user.address().toString());
@@ -111,11 +135,104 @@ class ConsoleTest {
     assertThat(texts(".hop[data-way=right] .hop-title"))
         .satisfiesExactly(
             minimum -> assertThat(minimum).contains("must receive at least 80"),
-            call -> assertThat(call).isEqualTo("Call of deliver"));
-    assertThat(texts(".hop[data-way=left] .hop-title")).containsExactly("Return from deliver");
+            call -> assertThat(call).isEqualTo("Transfer of tokens"));
+    assertThat(texts(".hop[data-way=left] .hop-title")).containsExactly("Transfer accepted");
+    var name = shortly(user.address());
+    browser.awaitParts(
+        "#summary",
+        "%s sent 0.00000000000000008 T from rollup 77777 to %s on rollup 88888."
+            .formatted(name, name),
+        "The fee was 0.000000000000000005 T.");
     look("order");
+    follow(".sections a[href='/xts']");
+    browser.awaitParts(".rows tr:has(a[href='/xt/" + order + "'])", name);
     searchesLeadTo(report);
+    explainsTheBridge(owner, token.on(B), user.address());
     assertThat(browser.complaints()).isEmpty();
+  }
+
+  /**
+   * Sends ether alone, with a call that spends none, and with one that the target does not have.
+   */
+  private void explainsTheBridge(DevKey owner, Address target, Address receiver) {
+    var from = shortly(owner.address());
+    visit(prepared(owner, BridgeContract.send(B, ETHER, AMOUNT, receiver)));
+    browser.awaitParts(
+        "#summary",
+        from + " sent 0.25 ETH from rollup 77777 to " + shortly(receiver) + " on rollup 88888.",
+        "On rollup 88888, ETH is a wrapper. Its home is rollup 77777.",
+        " ETH for gas.");
+
+    var transfer = TokenContract.transfer(receiver, BigInteger.ZERO);
+    var called = visit(prepared(owner, bridgeCall(target, transfer, receiver)));
+    browser.awaitParts(
+        "#summary",
+        shortly(target) + " on rollup 88888, and called transfer on it.",
+        "0.25 ETH came back to " + shortly(receiver) + " on rollup 77777.",
+        " ETH for gas.");
+    assertThat(texts(".hop-title"))
+        .containsExactly("Call of transfer, with tokens", "Return from transfer, with tokens");
+    look("bridge");
+    search(target.toString());
+    browser.awaitParts(".rows tr:has(a[href='/xt/" + called + "'])", "Called in an xT of", from);
+    look("contract");
+
+    // The network prepares no xT that fails, so this one is built by hand.
+    var deposit = bridgeCall(target, Bytes.fromHex("0xd0e30db0"), receiver);
+    var serve = CallRouterContract.serve(List.of(A));
+    visit(
+        new XtBuilder(
+                new NetworkId(network.devnet().facts().id()),
+                MAILBOX,
+                Instant.now().plusSeconds(600))
+            .add(A, owner.signingKey(), transaction(owner, A, BRIDGE, AMOUNT, deposit))
+            .add(B, owner.signingKey(), transaction(owner, B, ROUTER, BigInteger.ZERO, serve))
+            .sign());
+    browser.awaitText(
+        ".failure-words",
+        "The call of deposit on "
+            + shortly(target)
+            + " failed on rollup 88888, and gave no reason.");
+    look("bare");
+  }
+
+  private static Bytes bridgeCall(Address target, Bytes data, Address receiver) {
+    return BridgeContract.sendAndCall(
+        new BridgeContract.Call(B, ETHER, AMOUNT, target, data, A, ETHER, AMOUNT, receiver));
+  }
+
+  private XtRequest prepared(DevKey owner, Bytes data) {
+    var call =
+        new UnsignedXt.UnsignedCall(
+            owner.address(), BRIDGE, AMOUNT.toString(), data, null, null, null);
+    var xt = UnsignedXt.of(A, call);
+    return TestDevnet.signerOf(owner).sign(xt, network.console().xts().prepare(xt));
+  }
+
+  private Transaction transaction(
+      DevKey from, ChainId chain, Address to, BigInteger value, Bytes data) {
+    var nonce = network.rollup(chain).nextNonce(from);
+    var fee = Wei.of(20_000_000_000L);
+    return new Transaction(
+        Transaction.Type.DYNAMIC_FEE,
+        nonce,
+        800_000,
+        fee,
+        fee,
+        Optional.of(to),
+        new Wei(value),
+        data,
+        List.of());
+  }
+
+  private XtId visit(XtRequest request) {
+    var xt = network.console().submit(request);
+    browser.visit(console().resolve("/xt/" + xt));
+    return xt;
+  }
+
+  private static String shortly(Address address) {
+    return address.toString().substring(0, 8) + "…" + address.toString().substring(38);
   }
 
   /** Walks from a transaction's hash and a block's hash to their pages, and through the lists. */

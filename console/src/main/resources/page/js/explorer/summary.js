@@ -1,0 +1,146 @@
+// Says in sentences what a committed xT did. A sentence is a list of texts and of these parts:
+// { account, chain }, { selector }, { token }, and { amount, token }.
+// A token has its `home`, its `address` there, and the `chain` of its wrapper, or else its home again.
+
+import { decodeParameters, decodeRlp, parseParameters } from '../../lib/ox.js';
+import { plural } from '../text.js';
+import { selectorIn, valuesOf } from './abi.js';
+import { messagesOf } from './messages.js';
+import { decodeLog, functionName, selectorOf } from './signatures.js';
+import { answerOf, describe, ETHER } from './tokens.js';
+
+/** The summary covers this many steps, orders and receipts, because each costs requests to a rollup. */
+export const MOST = 12;
+
+const EXECUTE = parseParameters('address, (address, uint256, uint256, uint256),'
+  + ' (address, bytes, uint256, address, uint256, address, uint256)');
+const EXECUTOR_OF = selectorOf('executorOf(address)');
+const ORIGIN_OF = selectorOf('originOf(address)');
+
+const say = (texts, ...parts) => texts.flatMap((text, index) => [text, parts[index] ?? ''].flat()).filter((part) => part !== '');
+const ether = (amount) => ({ amount, token: { address: ETHER } });
+const withArgument = (selector, address) => selector + address.slice(2).padStart(64, '0');
+
+/**
+ * Returns the `sentences`, and the `notes` that belong below them.
+ *
+ * @param legs the answer of /calls
+ * @param rpc asks a rollup, and gives null for a failure
+ */
+export async function summarize(report, legs, rpc) {
+  const call = (chain, to, data) => rpc(chain, 'eth_call', { to, data }, 'latest');
+  const transactions = transactionsOf(report, legs);
+  const orders = await Promise.all(transactions.flatMap(ordersIn).slice(0, MOST).map((order) => lookUp(order, call)));
+  const who = (account, chain) => (
+    { account: orders.find((order) => order.chain === chain && order.executor === account)?.user ?? account, chain });
+  const messages = messagesOf(report.results, legs);
+  const steps = [
+    ...transactions.flatMap((transaction) => ofTransaction(transaction, orders, messages)),
+    ...messages.flatMap((message) => ofMessage(message, who)),
+  ];
+  const sentences = [...steps.slice(0, MOST), ...await fees(report, transactions, orders, rpc)];
+  const tokens = sentences.flat().flatMap((part) => part.token ?? []);
+  await Promise.all(tokens.map(async (token) => Object.assign(token, await describe(call, token))));
+  const notes = [...new Map(tokens.flatMap(noteOn).map((note) => [JSON.stringify(note), note])).values()];
+  if (steps.length > MOST) notes.push(say`This leaves out ${plural(steps.length - MOST, 'later step')}.`);
+  if (transactions.some((each) => each.logsCut)) notes.push(say`Some logs were too large to keep, so steps may be missing.`);
+  return { sentences, notes };
+}
+
+/** Joins what the API says of each transaction. */
+function transactionsOf(report, legs) {
+  return legs.flatMap(({ chainId, contracts = {}, calls }) => {
+    const [result, signed] = [report.results, report.transactions].map((all) => all?.find((leg) => leg.chainId === chainId));
+    return calls.map((call) => (
+      { logs: [], ...result?.transactions[call.index], ...call, raw: signed?.rawTransactions[call.index], chain: String(chainId), contracts }));
+  });
+}
+
+function ordersIn({ logs, contracts, chain, hash, to, selector, raw }) {
+  const events = logs.filter((log) => log.address === contracts.orders).map(decodeLog);
+  const isDirect = to === contracts.orders && functionName(selector) === 'execute';
+  return events.filter((event) => event?.name === 'OrderExecuted')
+    .map((event) => ({ ...valuesOf(event.fields), chain, hash, contracts, terms: isDirect ? termsIn(raw) : null }));
+}
+
+/** No event has an order's fee, so it comes from the transaction's input. */
+function termsIn(raw) {
+  try {
+    const input = decodeRlp(`0x${raw.slice(4)}`)[raw.startsWith('0x01') ? 6 : 7];
+    const [, [token], order] = decodeParameters(EXECUTE, `0x${input.slice(10)}`);
+    return { token: token.toLowerCase(), selector: selectorIn(order[1]), fee: order.at(-1) };
+  } catch {
+    return null;
+  }
+}
+
+/** Adds the account that acts for the user, and the token of the fee. */
+async function lookUp(order, call) {
+  const { chain, contracts, user, terms } = order;
+  const [executor, origin] = await Promise.all([
+    call(chain, contracts.orders, withArgument(EXECUTOR_OF, user)),
+    terms && call(chain, contracts.bridge, withArgument(ORIGIN_OF, terms.token)),
+  ]);
+  const [home, address] = answerOf(origin, 'uint64', 'address');
+  const token = home ? { home: String(home), address, chain } : { home: chain, address: terms?.token, chain };
+  return { ...order, executor: answerOf(executor, 'address')[0], token };
+}
+
+/** Says whether a transaction only runs the calls of other rollups. */
+export const isServe = ({ to, selector }, contracts = {}) =>
+  functionName(selector) === 'serve' && [contracts.router, contracts.orders].includes(to);
+
+/** Leaves out the relayer's own calls, and those that the sentence about their tokens covers. */
+function ofTransaction(transaction, orders, messages) {
+  const { chain, contracts, from, to, selector, hash } = transaction;
+  const at = (account) => ({ account, chain });
+  const carries = (contract) => messages.some((each) => each.kind === 'call' && each.source === chain && each.carrier === contract);
+  const own = orders.filter((order) => order.hash === hash);
+  if (own.length > 0) {
+    return own.filter(({ app }) => !carries(app)).map(({ user, app, terms }) =>
+      say`${at(user)} called ${terms ? say`${{ selector: terms.selector }} on ` : ''}${at(app)} on rollup ${chain}.`);
+  }
+  if (!to) return [say`${at(from)} created a contract on rollup ${chain}.`];
+  const isPermit = functionName(selector) === 'permit' && orders.some((order) => order.terms?.token === to);
+  if (isPermit || isServe(transaction, contracts) || carries(to)) return [];
+  const value = BigInt(transaction.value ?? 0);
+  return [selector
+    ? say`${at(from)} called ${{ selector }} on ${at(to)} on rollup ${chain}${value ? say` with ${ether(value)}` : ''}.`
+    : say`${at(from)} sent ${ether(value)} to ${at(to)} on rollup ${chain}.`];
+}
+
+function ofMessage(message, who) {
+  const { kind, source, destination, selector, sent, returned, unspent } = message;
+  const [from, to] = [who(message.sender, source), who(message.receiver, destination)];
+  if (kind === 'return') {
+    const receiver = message.paid ? say` to ${who(message.paid, destination)}` : '';
+    return [
+      returned && say`${returned} came back${receiver} on rollup ${destination}.`,
+      unspent && say`${unspent} was not spent, and came back to ${to}.`,
+    ].filter(Boolean);
+  }
+  if (kind !== 'call' || message.createsWrapper) return [];
+  if (!sent) return [say`${from} on rollup ${source} called ${{ selector }} on ${to} on rollup ${destination}.`];
+  const called = message.isTransfer ? '' : say`, and called ${{ selector }} on it`;
+  // Tokens that arrive at an executor are not the user's yet.
+  const receiver = { account: message.receiver, chain: destination };
+  return [say`${from} sent ${sent} from rollup ${source} to ${receiver} on rollup ${destination}${called}.`];
+}
+
+async function fees(report, transactions, orders, rpc) {
+  if (orders.length > 0) {
+    return orders.filter(({ terms }) => terms).map(({ user, chain, terms, token }) =>
+      say`The fee${orders.length > 1 ? say` of ${{ account: user, chain }}` : ''} was ${{ amount: terms.fee, token }}.`);
+  }
+  if (report.status === 'COMMITTED' || transactions.length > MOST) return [];
+  const receipts = await Promise.all(transactions.map(({ chain, hash }) => rpc(chain, 'eth_getTransactionReceipt', hash)));
+  const costs = receipts.map((receipt) => [receipt?.gasUsed, receipt?.effectiveGasPrice, receipt?.l1Fee ?? '0x0']);
+  if (!costs.flat().every((number) => typeof number === 'string' && /^0x[0-9a-f]{1,32}$/.test(number))) return [];
+  const total = costs.reduce((sum, [gas, price, onL1]) => sum + BigInt(gas) * BigInt(price) + BigInt(onL1), 0n);
+  return [say`The fee was ${ether(total)} for gas.`];
+}
+
+function noteOn({ chain, movesItself, ...token }) {
+  if (movesItself) return [say`${{ token }} moves without the bridge, so only its own contracts vouch for this transfer.`];
+  return chain === token.home ? [] : [say`On rollup ${chain}, ${{ token }} is a wrapper. Its home is rollup ${token.home}.`];
+}

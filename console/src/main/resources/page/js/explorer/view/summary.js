@@ -1,0 +1,53 @@
+// Shows what an xT did, in plain words.
+
+import { askRollup } from '../../ask.js';
+import { el } from '../../dom.js';
+import { count } from '../../text.js';
+import { pathOf } from '../paths.js';
+import { summarize } from '../summary.js';
+import { ETHER, exactly, roughly } from '../tokens.js';
+import { addressLink, functionWords, hint, panel } from './parts.js';
+import { wasCommitted } from './xts.js';
+
+const answers = new Map();
+
+/** Asks each question once, unless it got no answer. */
+async function rpc(...question) {
+  const key = JSON.stringify(question);
+  if (!answers.has(key)) answers.set(key, askRollup(...question).catch(() => null));
+  const answer = await answers.get(key);
+  if (answer === null) answers.delete(key);
+  return answer;
+}
+
+/** Returns the whole summary of an xT that has no results to tell of, and null for any other. */
+export function withoutResults({ status, final, results }) {
+  if (status === 'BROKEN') return 'This xT committed, but a rollup has lost its leg. Only the other legs took effect.';
+  if (wasCommitted(status)) return results ? null : 'This xT has committed. Its results have not arrived yet.';
+  return final ? 'This xT did not commit, so it moved no tokens and cost no fee.' : 'This xT has not committed, so it has moved no tokens yet.';
+}
+
+export const shortSummary = (words) => panel('summary', null, el('p', { class: 'sentence' }, words));
+
+export async function fullSummary(report, legs) {
+  const { sentences, notes } = await summarize(report, legs, rpc);
+  const draw = (parts) => parts.flatMap((part) => drawPart(part, legs));
+  return panel('summary', null,
+    sentences.map((parts) => el('p', { class: 'sentence' }, draw(parts))), notes.map((parts) => hint(...draw(parts))));
+}
+
+function drawPart(part, legs) {
+  if (typeof part === 'string') return part;
+  const { account, chain, amount, token } = part;
+  if (account) return addressLink(account, legs.find((leg) => String(leg.chainId) === chain)?.contracts);
+  if (!token) return functionWords(part.selector);
+  if (amount === undefined) return tokenLink(token);
+  return token.symbol
+    ? el('strong', { title: exactly(amount, token.decimals) }, `${roughly(amount, token.decimals)} `, tokenLink(token))
+    : [el('strong', {}, count(amount)), amount === 1n ? ' unit of ' : ' units of ', tokenLink(token)];
+}
+
+function tokenLink({ address, home, symbol }) {
+  if (address === ETHER) return symbol;
+  return symbol ? el('a', { href: pathOf('address', address), title: `${address} on rollup ${home}` }, symbol) : addressLink(address);
+}
