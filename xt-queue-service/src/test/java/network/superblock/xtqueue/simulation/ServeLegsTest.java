@@ -62,6 +62,17 @@ class ServeLegsTest {
   }
 
   @Test
+  void aLegThatOnlyPostsRunsAgainWithItsNewPartner() {
+    var post = message(ROUTER, A, B, 0, 2);
+    runs(A, APP, post);
+    runs(B, serve(A), post);
+
+    assertThat(prepare(USER, A)).isEmpty();
+
+    assertThat(trials).containsExactly(A, B, A);
+  }
+
+  @Test
   void listsEachCallButNoCallback() {
     var first =
         new MailboxMessage[] {call(A, B, 0), call(B, A, 1), result(A, B, 2), result(B, A, 3)};
