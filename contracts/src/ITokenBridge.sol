@@ -7,7 +7,8 @@ pragma solidity ^0.8.4;
 interface ITokenBridge {
     /// @notice Take these tokens there, call this contract, and bring back what it pays.
     /// @param token its address on this rollup. The target gets an allowance for what arrives, or ether with the call
-    /// @param target is called with `data` by the sender's executor, and must pay that executor
+    /// @param target is called with `data` by the sender's executor, and must pay that executor. The zero address
+    /// calls nothing, and brings back what the executor holds from earlier
     /// @param returnHome the home of the token to bring back: this rollup or the other
     /// @param returnToken its address at its home, because its wrapper may not exist yet
     /// @param minimum `receiver` must get at least this much of it, on this rollup
@@ -41,7 +42,7 @@ interface ITokenBridge {
     /// @notice Tokens at this address would be lost.
     error ReceiverCannotSpend(address receiver);
 
-    /// @notice The address has no code, or it is a wrapper where a token at its home is needed.
+    /// @notice The address is no ERC-20 token, or it is a wrapper where a token at its home is needed.
     error NotAToken(address token);
 
     /// @notice The token takes a fee on top of the amount, which its other holders would pay.

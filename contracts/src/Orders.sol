@@ -147,8 +147,10 @@ contract Orders is ReentrancyGuardTransient {
         require(received >= atLeast, ReceivedTooLittle(received, atLeast));
     }
 
+    /// @dev The token to receive may be a wrapper that this very order creates.
     function _balance(address token, address account) private view returns (uint256) {
-        return token == address(0) ? account.balance : IERC20(token).balanceOf(account);
+        if (token == address(0)) return account.balance;
+        return token.code.length == 0 ? 0 : IERC20(token).balanceOf(account);
     }
 
     /// @dev Permit2's message does not name the user, so it alone would also hold for the signer's smart wallets.

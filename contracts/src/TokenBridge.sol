@@ -90,7 +90,9 @@ contract TokenBridge is ITokenBridge, ReentrancyGuardTransient {
     function introduce(uint256 chainId, address token) public {
         (bytes32 name, bytes32 symbol, uint8 decimals) = ("Ether", "ETH", 18);
         if (token != ETHER) {
-            require(token.code.length > 0 && originOf[token].home == 0, NotAToken(token));
+            // An ERC-721 has `transferFrom` and `balanceOf` too, but could never leave again.
+            (bool isErc20, bytes memory answer) = token.staticcall(abi.encodeCall(IERC20.allowance, (token, token)));
+            require(isErc20 && answer.length >= 32 && originOf[token].home == 0, NotAToken(token));
             name = _metadata(token, IERC20Metadata.name.selector, "");
             symbol = _metadata(token, IERC20Metadata.symbol.selector, "");
             decimals = uint8(uint256(_metadata(token, IERC20Metadata.decimals.selector, bytes32(uint256(18)))));
@@ -137,11 +139,7 @@ contract TokenBridge is ITokenBridge, ReentrancyGuardTransient {
         TransientSlot.BooleanSlot isBusy = bytes32(bytes20(executor)).asBoolean();
         require(!isBusy.tload(), ReentrancyGuardReentrantCall());
         isBusy.tstore(true);
-        // A stranger's gift must not come back as unspent, because the sender may be unable to take it.
-        uint256 gift = _held(input, executor);
-        bytes memory result = _run(executor, _local(input), _give(source, input, executor, amount));
-        uint256 brought = _takeAbove(0, source, _readAsset(source, msg.data[85:106]), executor);
-        bytes memory answer = abi.encodePacked(brought, _takeAbove(gift, source, input, executor), result);
+        bytes memory answer = _callTarget(source, input, amount, executor);
         isBusy.tstore(false);
         assembly ("memory-safe") {
             return(add(answer, 32), mload(answer))
@@ -176,9 +174,27 @@ contract TokenBridge is ITokenBridge, ReentrancyGuardTransient {
         return router.forward(call.chainId, address(this), address(this), message);
     }
 
+    /// @dev Only what the call adds goes home. An older balance would meet the minimum in the target's place, and a
+    /// stranger's gift could block a sender that cannot take it.
+    function _callTarget(uint64 source, Origin memory input, uint256 amount, address executor)
+        private
+        returns (bytes memory)
+    {
+        Origin memory output = _readAsset(source, msg.data[85:106]);
+        uint256 oldInput = _held(input, executor);
+        uint256 oldOutput = _target() == address(0) ? 0 : _held(output, executor);
+        bytes memory result = _run(executor, _local(input), _give(source, input, executor, amount));
+        uint256 brought = _takeAbove(oldOutput, source, output, executor);
+        return abi.encodePacked(brought, _takeAbove(oldInput, source, input, executor), result);
+    }
+
+    function _target() private pure returns (address) {
+        return address(bytes20(msg.data[106:126]));
+    }
+
     function _run(address executor, address token, uint256 amount) private returns (bytes memory) {
-        address target = address(bytes20(msg.data[106:126]));
-        return BridgeExecutor(payable(executor)).run(IERC20(token), amount, target, msg.data[126:]);
+        if (_target() == address(0)) return "";
+        return BridgeExecutor(payable(executor)).run(IERC20(token), amount, _target(), msg.data[126:]);
     }
 
     function _takeFromCaller(uint256 peer, Origin memory origin, uint256 amount) private returns (uint256) {

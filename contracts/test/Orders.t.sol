@@ -131,6 +131,12 @@ contract OrdersTest is SignedOrders {
         _abortOnA(_execute(_sign(it)), _serve(CHAIN_A, 0), reason);
     }
 
+    function test_nobodyHoldsATokenThatDoesNotExistYet() external {
+        Signed memory it = _swap(alice);
+        (it.order.receiveToken, it.order.receiveAtLeast) = (address(0xdead), 1);
+        _abortOnB(_execute(_sign(it)), _check(1), abi.encodeWithSelector(Orders.ReceivedTooLittle.selector, 0, 1));
+    }
+
     function test_aRelayerCannotSkipTheCheck() external {
         Signed memory it = _swap(alice);
         it.order.receiveAtLeast = 161;

@@ -2,6 +2,7 @@
 pragma solidity ^0.8.37;
 
 import {ERC20, IERC20} from "@openzeppelin/contracts/token/ERC20/ERC20.sol";
+import {ERC721} from "@openzeppelin/contracts/token/ERC721/ERC721.sol";
 import {Address} from "@openzeppelin/contracts/utils/Address.sol";
 import {ICallRouter} from "../src/ICallRouter.sol";
 import {IMailbox} from "../src/IMailbox.sol";
@@ -53,6 +54,13 @@ contract QuirkyToken is ERC20("Gold", "GOLD") {
                 return(0, 0)
             }
         }
+    }
+}
+
+contract Nft is ERC721("Art", "ART") {
+    constructor(address holder, address spender) {
+        _mint(holder, 7);
+        _setApprovalForAll(holder, spender, true);
     }
 }
 
@@ -144,6 +152,28 @@ contract TokenBridgeTest is TwoRollups {
         _commit(_leg(_trade(10, 10, 1)), _serveOnB());
 
         vm.assertEq(gold.balanceOf(ALICE), 890);
+    }
+
+    function test_WhatTheExecutorHeldBeforeMeetsNoMinimumAndComesBackOnlyOnRequest() external {
+        address executor = bridge.executorOf(CHAIN_A, ALICE);
+        vm.prank(address(shop));
+        silver.transfer(executor, 50);
+        ITokenBridge.Call memory call = _trade(10, 10, 1);
+        call.minimum = 50;
+        _abortOnA(_leg(call), _serveOnB(), abi.encodeWithSelector(ITokenBridge.ReturnedTooLittle.selector, 1, 50));
+
+        call.target = address(0);
+        _commit(_leg(call), _serveOnB());
+
+        vm.assertEq(silverOnA.balanceOf(BOB), 50);
+        vm.assertEq(gold.balanceOf(ALICE), 1000);
+    }
+
+    function test_AnNftIsRefused() external {
+        Nft nft = new Nft(ALICE, address(bridge));
+        Leg memory leg = Leg(ALICE, address(bridge), abi.encodeCall(bridge.send, (CHAIN_B, address(nft), 7, BOB)));
+
+        _abortOnA(leg, _serve(CHAIN_A, 2), abi.encodeWithSelector(ITokenBridge.NotAToken.selector, nft));
     }
 
     function test_APostOfItsOwnDoesNotLetATransactionSkipOne() external {

@@ -58,6 +58,12 @@ contract ForkRouter {
     /// @notice A contract has caught a revert that came after a call to another rollup, which cannot be undone alone.
     error CallUndone();
 
+    /// @notice The call has reached no other rollup, so it is no xT. Is the right rollup selected?
+    error NoOtherRollupCalled();
+
+    /// @notice The target does not exist on the rollup that is called.
+    error AddressEmptyCode(address target);
+
     uint256 private constant CALL_HEAD = 41;
     uint256 private constant RETURN_HEAD = 2;
 
@@ -126,8 +132,13 @@ contract ForkRouter {
     {
         _switchTo(there.fork);
         address proxy = ICallRouter(address(this)).createProxy(here.chainId, caller);
-        cheats.prank(address(this), there.sender);
-        (bool succeeded, bytes memory output) = proxy.call(targetAndData);
+        address target = address(bytes20(targetAndData));
+        // Forge would replace the proxy's own error with advice that does not fit here.
+        (bool succeeded, bytes memory output) = (false, abi.encodeWithSelector(AddressEmptyCode.selector, target));
+        if (target.code.length > 0) {
+            cheats.prank(address(this), there.sender);
+            (succeeded, output) = proxy.call(targetAndData);
+        }
         _switchTo(here.fork);
         if (!succeeded) _abort(load(), output);
         return output;

@@ -71,10 +71,7 @@ abstract contract Rollups {
         (commits, output) = to.call{value: value}(data);
 
         RunningXt memory ended = load();
-        if (ended.hasFailed) (commits, output) = (false, ended.failure);
-        if (commits && ForkRouter(address(router)).calls() != ended.calls) {
-            (commits, output) = (false, abi.encodeWithSelector(ForkRouter.CallUndone.selector));
-        }
+        (commits, output) = _verdict(ended, commits, output);
         for (uint256 i = snapshots.length; !commits && i > 0; i--) {
             cheats.selectFork(ended.legs[i - 1].fork);
             cheats.revertToState(snapshots[i - 1]);
@@ -82,6 +79,22 @@ abstract contract Rollups {
         cheats.selectFork(home);
         delete ended;
         save(ended);
+    }
+
+    function _verdict(RunningXt memory ended, bool succeeded, bytes memory output)
+        private
+        view
+        returns (bool, bytes memory)
+    {
+        if (ended.hasFailed) return (false, ended.failure);
+        if (!succeeded) return (false, output);
+        if (ForkRouter(address(router)).calls() != ended.calls) {
+            return (false, abi.encodeWithSelector(ForkRouter.CallUndone.selector));
+        }
+        for (uint256 i = 0; i < ended.legs.length; i++) {
+            if (ended.legs[i].messages > 0) return (true, output);
+        }
+        return (false, abi.encodeWithSelector(ForkRouter.NoOtherRollupCalled.selector));
     }
 
     /// @dev A snapshot covers only the selected fork.

@@ -111,6 +111,9 @@ const OWN_ABI: Abi = [
 const OWN_WORDS = new Map<string, (args: readonly unknown[]) => string>([
   ['ReceivedTooLittle', ([received, atLeast]) => `you would receive ${received}, and the minimum is ${atLeast}`],
   ['ReturnedTooLittle', ([returned, minimum]) => `you would receive ${returned}, and the minimum is ${minimum}`],
+  ['NotAToken', ([token]) => `${token} is no ERC-20 token with its home on this rollup`],
+  ['WrapperGoesOnlyHome', ([token, home]) => `the token ${token} is at home on ${home}, and this call goes elsewhere`],
+  ['FailedCall', () => 'a call there failed without a reason; check its function, and the addresses on that rollup'],
   ['InvalidNonce', () => 'the order has run already, or was cancelled'],
   ['InvalidSigner', () => 'the signature is not from the user, or the order was changed'],
   ['SignatureExpired', () => 'the deadline of the order has passed'],

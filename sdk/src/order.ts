@@ -126,8 +126,11 @@ async function localExecutor(network: Network, chainId: number, user: Address): 
 export async function quoteOrder(client: Client, network: Network, parameters: OrderParameters): Promise<OrderQuote> {
   const { account: { address: user }, chainId, token, forApp } = payerOf(client, parameters);
   const { address: app, abi, functionName } = parameters;
-  const [{ fee }, executor] =
-    await Promise.all([termsFor(network, chainId, token), localExecutor(network, chainId, user)]);
+  const [{ fee }, executor] = await Promise.all([
+    termsFor(network, chainId, token),
+    localExecutor(network, chainId, user),
+    ...[token, app].map((address) => requireContract(network, chainId, address)),
+  ]);
   const ofToken = (from: Address, name: 'transfer' | 'approve', ...args: [Address, bigint]) =>
     ({ from, to: token, data: encodeFunctionData({ abi: erc20Abi, functionName: name, args }) });
   const calls = [
@@ -204,6 +207,13 @@ export function waitForOrder(network: Network, parameters: SentOrder & WaitOptio
       await pause(signal);
     }
   });
+}
+
+/** It is easy to take another rollup's address, and the revert would not say so. */
+async function requireContract(network: Network, chainId: number, address: Address) {
+  if (!await rollupClient(network, chainId).getCode({ address })) {
+    throw new BaseError(`Rollup ${chainId} has no contract at ${address}. An order begins on the user's rollup.`);
+  }
 }
 
 function payerOf({ account, chain }: Client, { spend }: OrderParameters) {

@@ -110,6 +110,12 @@ contract RollupsTest is Rollups {
         _aborts(_run(nowhere, NOTE), abi.encodeWithSelector(ForkRouter.UnknownRollup.selector, 5));
     }
 
+    function test_RefusesACallThatStaysHereOrFindsNoContractThere() external {
+        _aborts(NOTE, abi.encodeWithSelector(ForkRouter.NoOtherRollupCalled.selector));
+        address nobody = router.createProxy(B, address(a));
+        _aborts(_run(nobody, NOTE), abi.encodeWithSelector(ForkRouter.AddressEmptyCode.selector, a));
+    }
+
     function test_HoldsALegToItsInbox() external {
         bytes memory full = abi.encodeWithSelector(ForkRouter.InboxFull.selector, B);
         xt(USER, address(a), abi.encodeCall(a.repeat, (32, toB, NOTE)));

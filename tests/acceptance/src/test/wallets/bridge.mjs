@@ -12,6 +12,7 @@ const amount = parseEther('1');
 
 const { remote } = await a.getExecutors();
 const order = { ...bridge, functionName: 'sendAndCall', args: [swap(remote)], spend: { token: gold, amount } };
+await assert.rejects(a.quoteOrder({ ...order, address: stranger }), /Rollup 77777 has no contract at/);
 for (const turn of ['first', 'later']) {
   await report(`${turn} order`, await a.waitForOrder({ ...await a.sendOrder(order), until: 'INCLUDED' }));
   await report(`${turn} move`, await writeXt(a, bridge, 'send', B, gold, amount, stranger));

@@ -9,7 +9,7 @@ const FUNCTIONS = new Map(abi.filter(({ type }) => type === 'function').map((eac
 
 export const selectorOf = (signature) => getSelector(parseItem(`function ${signature}`));
 
-// These belong to Uniswap's routers, WETH and Safe.
+// These belong to Uniswap's routers, WETH, ERC-4626 and Safe.
 const COMMON = new Map([
   ...['exactInput', 'exactOutput'].flatMap((name) => ['', 'uint256,'].flatMap((deadline) => [
     `${name}Single((address,address,uint24,address,${deadline}uint256,uint256,uint160))`,
@@ -20,6 +20,8 @@ const COMMON = new Map([
   'multicall(bytes[])',
   'deposit()',
   'withdraw(uint256)',
+  'deposit(uint256,address)',
+  'redeem(uint256,address,address)',
   'execTransaction(address,uint256,bytes,uint8,uint256,uint256,uint256,address,address,bytes)',
 ].map((signature) => [selectorOf(signature), signature.split('(')[0]]));
 

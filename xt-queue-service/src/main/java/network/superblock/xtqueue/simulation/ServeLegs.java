@@ -117,7 +117,8 @@ final class ServeLegs implements Simulation.Legs {
     }
     planner.answered(new Round(round.chain(), partners, round.inbox(), round.traced()), answer);
     if (!partners.equals(round.partners()) && planner.hasSucceeded(round.chain())) {
-      // Its gas is not right yet: begin pays for a pair's first roots, but only if it names the pair.
+      // Its gas is not right yet: begin pays for a pair's first roots, but only if it names the
+      // pair.
       planner.runAgain(round.chain());
     }
     callers.forEach((chain, served) -> serveNextCall(planner, chain, served));

@@ -148,7 +148,19 @@ public final class FirstApp implements AutoCloseable {
     browser.visit(refused);
     browser.awaitParts(".rows", "User of an order");
     browser.visit(swapped);
+    var who = user.address().toString().substring(0, 8);
+    browser.awaitParts(
+        "#summary",
+        who,
+        "sent 10 GOLD from rollup 77777 to",
+        "and called exactInputSingle on it.",
+        "19.88",
+        "SILVER came back to " + who,
+        "The fee was 0 GOLD.");
+    pictures(browser, "explorer");
     browser.awaitParts("#legs", "calls execute on Orders", "calls serve on CallRouter");
+    browser.visit(console().resolve("/address/" + deployment().get("uniswap").asString()));
+    browser.awaitParts(".rows tr:has(a[href='/xt/%s'])".formatted(xt), "Called in an xT of", who);
     assertThat(browser.complaints()).isEmpty();
   }
 
@@ -206,8 +218,12 @@ public final class FirstApp implements AutoCloseable {
     return List.of(answer.as(String[].class));
   }
 
+  private JsonNode deployment() {
+    return JsonMapper.shared().readTree(folder.resolve("web/deployment.json"));
+  }
+
   private List<BigInteger> balances() {
-    var deployment = JsonMapper.shared().readTree(folder.resolve("web/deployment.json"));
+    var deployment = deployment();
     return List.of(balance(A, deployment.get("gold")), balance(A, deployment.get("silverOnA")));
   }
 

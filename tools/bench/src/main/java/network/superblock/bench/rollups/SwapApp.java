@@ -16,8 +16,8 @@ import network.superblock.ethereum.ChainId;
 import network.superblock.ethereum.Hash32;
 
 /**
- * A toy app. The swap takes gold on the rollup {@code from}, and the pool pays
- * silver on the rollup {@code to}.
+ * A toy app. The swap takes gold on the rollup {@code from}, and the pool pays silver on the rollup
+ * {@code to}.
  */
 record SwapApp(ChainId from, Address gold, Address swap, ChainId to, Address silver, Address pool) {
 
