@@ -4,7 +4,7 @@ pragma solidity ^0.8.37;
 import {IMailbox} from "../src/IMailbox.sol";
 
 /// @title A ping that needs the answer to the ping before it.
-/// @notice No two of them can share a round of messages. See docs/rollups/bundles.md.
+/// @notice No two of them can share a round of messages. See docs/apps/bundles.md.
 contract ChainedPing {
   IMailbox public immutable mailbox;
   bytes32 public lastAnswer;

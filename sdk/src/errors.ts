@@ -3,7 +3,7 @@ import type { XtStatus } from './follow.js';
 import { adapterAbi, bridgeAbi, crosschainTokenAbi, mailboxAbi, ordersAbi, routerAbi } from './generated.js';
 import type { Schemas } from './openapi.js';
 
-/** The network's own account of a failure. See docs/rollups/submit.md, "Reasons". */
+/** The network's own account of a failure. See docs/apps/submit.md, "Reasons". */
 export type Reason = Schemas['XtReason'];
 
 /** A contract's error, decoded. */

@@ -30,7 +30,7 @@ const OUTCOMES: Record<XtStatus, 'open' | 'final' | 'failed'> = {
 /** It is viem's pending log, because no block holds it yet. `parseEventLogs` decodes it. */
 export type XtLog = Log<bigint, number, true>;
 
-/** See docs/rollups/submit.md, "Results". */
+/** See docs/apps/submit.md, "Results". */
 export type LegResult = Omit<Schemas['LegReport'], 'transactions'> & {
   transactions: (Omit<Schemas['LegReport.TransactionReport'], 'logs'> & { logs: XtLog[] })[];
 };

@@ -9,7 +9,7 @@ public sealed interface RelayResult {
   /** The order's xT is in the queue, or has committed. */
   record Relayed(XtId xt, boolean isNew) implements RelayResult {}
 
-  /** The order would revert. The reason is the network's: docs/rollups/submit.md, "Reasons". */
+  /** The order would revert. The reason is the network's: docs/apps/submit.md, "Reasons". */
   record WouldFail(XtReason reason) implements RelayResult {}
 
   /** The relayer sends no further xT for the order, unless it is posted again. */

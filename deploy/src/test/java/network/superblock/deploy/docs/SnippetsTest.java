@@ -18,7 +18,7 @@ import org.junit.jupiter.api.io.TempDir;
 /** What rollup teams copy out of the handbook compiles as it stands. */
 class SnippetsTest {
 
-  private static final Path SUBMIT = Path.of("../docs/rollups/submit.md");
+  private static final Path SUBMIT = Path.of("../docs/apps/submit.md");
 
   @TempDir private Path directory = Path.of("");
 

@@ -26,7 +26,7 @@ import org.springframework.web.service.annotation.GetExchange;
 import org.springframework.web.service.annotation.HttpExchange;
 import org.springframework.web.service.annotation.PostExchange;
 
-/** Calls the queue. See docs/rollups/submit.md. */
+/** Calls the queue. See docs/apps/submit.md. */
 @HttpExchange("/api/v1")
 public interface XtApi {
 

@@ -38,7 +38,7 @@ import org.jspecify.annotations.Nullable;
  *
  * <p>It has to take one thing on the network's word: which transactions use the mailbox. Only their
  * execution shows that. A plain payment counts as unsafe alone whatever the network says. See
- * docs/rollups/submit.md, "Prepare".
+ * docs/apps/submit.md, "Prepare".
  */
 public final class XtSigner {
 

@@ -33,7 +33,7 @@ import reactor.core.publisher.Mono;
 
 /**
  * Finds the gas limits, fees and nonces of a leg whose calls have succeeded in a simulation. See
- * docs/rollups/submit.md, "Prepare".
+ * docs/apps/submit.md, "Prepare".
  */
 final class LegPreparation {
 

@@ -41,7 +41,7 @@ import network.superblock.service.simulation.SimulateLegRequest;
 /**
  * Adds a {@code serve} leg for each rollup that a user's calls reach through the router. The legs
  * grow during one simulation: a longer list of callers repeats the messages of the shorter one, so
- * nothing starts over. It does no I/O, and is confined to one thread. See docs/rollups/submit.md,
+ * nothing starts over. It does no I/O, and is confined to one thread. See docs/apps/submit.md,
  * "Calls between rollups".
  */
 final class ServeLegs implements Simulation.Legs {

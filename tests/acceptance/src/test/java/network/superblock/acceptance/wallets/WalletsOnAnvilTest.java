@@ -94,7 +94,7 @@ class WalletsOnAnvilTest extends WalletsTest {
   }
 
   private String snippet(String language) throws IOException {
-    var page = Files.readString(Path.of("../../docs/rollups/submit.md"));
+    var page = Files.readString(Path.of("../../docs/apps/submit.md"));
     var found = Pattern.compile("(?s)```" + language + "\n(.*?)```").matcher(page).results();
     return found
         .findFirst()

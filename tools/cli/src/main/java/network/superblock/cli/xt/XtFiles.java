@@ -100,6 +100,6 @@ final class XtFiles {
 
   private static RefusedException malformed(String file, String why) {
     return new RefusedException(
-        "%s is malformed: %s. See docs/rollups/submit.md".formatted(file, why));
+        "%s is malformed: %s. See docs/apps/submit.md".formatted(file, why));
   }
 }
