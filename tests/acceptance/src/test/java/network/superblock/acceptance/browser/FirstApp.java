@@ -207,7 +207,7 @@ public final class FirstApp implements AutoCloseable {
       browser.screenshot(OUTPUT.resolve("%s-%s-%d.png".formatted(name, moment, width)));
       assertThat(browser.driver().executeScript("return document.documentElement.scrollWidth"))
           .as("the page's width")
-          .isEqualTo((long) width);
+          .isEqualTo(browser.driver().executeScript("return document.documentElement.clientWidth"));
     }
   }
 
