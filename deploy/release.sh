@@ -1,5 +1,5 @@
 #!/usr/bin/env bash
-# Builds a release of the last commit into target/release: jars, chart, npm package, list of libraries and checksums.
+# Builds the last commit into target/release: jars, devnet, chart, npm package, list of libraries and checksums.
 # It builds in a new folder, so it finds no old jar. Arguments go to Maven.
 set -euo pipefail
 cd "$(dirname "$0")/.."
@@ -22,7 +22,7 @@ needs_line CHANGELOG.md "## $version"
 
 rm -rf "$out" && mkdir -p "$out"
 cp ./*/target/*-"$version"-exec.jar tools/cli/target/superblock.jar target/bom.json LICENSE CHANGELOG.md "$out"
-tar -czf "$out/superblock-devnet-$version.tar.gz" -C tools/devnet/target devnet.jar lib
+deploy/devnet-archive.sh "$out"
 tar -czf "$out/superblock-$version.tgz" --dereference -C helm superblock
 (cd sdk && npm ci && npm run build && npm pack --pack-destination "$out")
 cd "$out"

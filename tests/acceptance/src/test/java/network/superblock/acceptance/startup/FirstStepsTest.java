@@ -73,6 +73,26 @@ class FirstStepsTest {
   }
 
   @Test
+  void theReleasesArchiveGetsAFinalXtInAnEmptyHomeWithAJdkAlone() throws Exception {
+    var home = Files.createDirectory(directory.resolve("home"));
+    run(ROOT, "deploy/devnet-archive.sh '" + home + "'");
+    var commands =
+        """
+        mkdir ../bin
+        for tool in bash sh chown dirname grep id kill readlink setpriv sleep uname; do
+          if type -P $tool; then ln -s "$(type -P $tool)" ../bin; fi
+        done
+        tar -xzf superblock-devnet-*.tar.gz
+        timeout 480 env -i HOME="$PWD" PATH="$PWD/../bin" JAVA_HOME='%s' \\
+          JAVA_TOOL_OPTIONS="-Duser.home=$PWD" superblock-devnet-*/superblock \\
+          devnet --submit pingpong --exit-after-submit --free-ports --listen 127.0.0.1:%d
+        """
+            .formatted(System.getProperty("java.home"), port.number());
+
+    assertThat(run(home, commands)).contains("the xT ended FINALIZED");
+  }
+
+  @Test
   void helpAndCompletionKnowAllCommandsAndLeaveNoFile() throws Exception {
     var empty = Files.createDirectory(directory.resolve("empty"));
     for (var words : List.of("", "--help", "generate-completion")) {
