@@ -46,7 +46,7 @@ class StartSlotSizeTest {
   private static final HeadSignature SIGNED =
       new HeadSignature(1, Hash32.ZERO, Bytes.of(new byte[64]));
 
-  /** The sizes that ARCHITECTURE.md names. */
+  /** The sizes that docs/spec/messages.md names. */
   @ParameterizedTest
   @CsvSource({"0, 0, 410000", "13, 0, 1410000", "60, 0, 5260000", "13, 20000, 4310000"})
   void fitsItsTopicWithAThousandChains(int pairsOfAChain, int unsettled, int atMost) {
