@@ -2,7 +2,6 @@ package network.superblock.libp2p;
 
 import java.time.Duration;
 import network.superblock.libp2p.gossip.GossipConfig;
-import network.superblock.libp2p.gossip.MessageIdScheme;
 import network.superblock.libp2p.gossip.SignaturePolicy;
 import network.superblock.libp2p.reqresp.RequestProtocol;
 
@@ -16,8 +15,7 @@ public final class TestHosts {
   }
 
   public static GossipConfig budgets(long reassembly, long outbound) {
-    return new GossipConfig(
-        SignaturePolicy.STRICT_SIGN, MessageIdScheme.KONA, 0, reassembly, outbound);
+    return new GossipConfig(SignaturePolicy.STRICT_SIGN, 0, reassembly, outbound);
   }
 
   /** A protocol whose timeout and whose window for {@code rate} do not end during a test. */

@@ -5,7 +5,6 @@ import static org.assertj.core.api.Assertions.within;
 
 import java.time.Instant;
 import network.superblock.libp2p.gossip.GossipConfig;
-import network.superblock.libp2p.gossip.MessageIdScheme;
 import network.superblock.libp2p.gossip.SignaturePolicy;
 import network.superblock.libp2p.peer.Identity;
 import network.superblock.libp2p.peer.PeerId;
@@ -22,7 +21,6 @@ class Section4ConductTest {
   void speaksTheNetworksProfile() {
     var profile = GossipConfig.DEFAULT;
     assertThat(profile.signatures()).isEqualTo(SignaturePolicy.STRICT_SIGN);
-    assertThat(profile.messageIds()).isEqualTo(MessageIdScheme.KONA);
   }
 
   @Test

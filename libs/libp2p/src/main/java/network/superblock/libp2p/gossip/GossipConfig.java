@@ -1,19 +1,15 @@
 package network.superblock.libp2p.gossip;
 
 /**
- * The choices of a gossip host. All peers of a network must agree on signatures and message ids.
- * The network's other parameters are constants of the classes that use them.
+ * The choices of a gossip host. All peers of a network must agree on signatures. The network's
+ * other parameters are constants of the classes that use them.
  *
  * @param behaviourWeight weighs the square of a peer's broken promises and early grafts (P7)
  * @param reassemblyBytes limits the incomplete frames of all peers together
  * @param outboundBytes limits the queue for one peer
  */
 public record GossipConfig(
-    SignaturePolicy signatures,
-    MessageIdScheme messageIds,
-    double behaviourWeight,
-    long reassemblyBytes,
-    long outboundBytes) {
+    SignaturePolicy signatures, double behaviourWeight, long reassemblyBytes, long outboundBytes) {
 
   static final int MAX_RPC_BYTES = 10 << 20;
 
@@ -25,9 +21,5 @@ public record GossipConfig(
   /** The profile of the preconfirmation network. */
   public static final GossipConfig DEFAULT =
       new GossipConfig(
-          SignaturePolicy.STRICT_SIGN,
-          MessageIdScheme.KONA,
-          /* behaviourWeight= */ 0,
-          REASSEMBLY_BYTES,
-          OUTBOUND_BYTES);
+          SignaturePolicy.STRICT_SIGN, /* behaviourWeight= */ 0, REASSEMBLY_BYTES, OUTBOUND_BYTES);
 }

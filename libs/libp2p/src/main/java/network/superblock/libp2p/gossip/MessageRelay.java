@@ -26,7 +26,7 @@ final class MessageRelay {
 
   void author(String topic, ByteString data) {
     var message = signer.author(topic, data);
-    var id = state.config.messageIds().of(message);
+    var id = MessageIdScheme.of(message);
     state.seenAt.put(new LocalId(topic, id), state.now);
     state.cache.put(id, message);
     var recipients = recipients(topic);
@@ -38,7 +38,7 @@ final class MessageRelay {
     if (!state.isJoined(message.getTopic())) {
       return;
     }
-    var id = new LocalId(message.getTopic(), state.config.messageIds().of(message));
+    var id = new LocalId(message.getTopic(), MessageIdScheme.of(message));
     if (state.seenAt.containsKey(id)) {
       pending.carriedBy(id, sender);
       return;

@@ -258,8 +258,7 @@ class GossipRouterTest {
   @Test
   void countsBrokenPromises() {
     var config = GossipConfig.DEFAULT;
-    var s =
-        new RouterScenario(new GossipConfig(config.signatures(), config.messageIds(), -1, 0, 0));
+    var s = new RouterScenario(new GossipConfig(config.signatures(), -1, 0, 0));
     s.when(new GossipEvent.TopicJoined(TOPIC)).connect(1, false).iHave(1, idOf(MESSAGE));
     s.heartbeats(Duration.ofSeconds(2));
     assertThat(s.score(1)).isZero();

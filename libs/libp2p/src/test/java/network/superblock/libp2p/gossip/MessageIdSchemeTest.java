@@ -18,18 +18,8 @@ class MessageIdSchemeTest {
 
   @Test
   void derivesKonasIds() {
-    assertThat(id(MessageIdScheme.KONA, PLAIN))
-        .isEqualTo("ff3a6e999086783f249b4a4fab9f215046152b6d");
-    assertThat(id(MessageIdScheme.KONA, COMPRESSED))
-        .isEqualTo("316cb6b9c695764bf1bfe4e1b60cc0e88563cbf5");
-  }
-
-  @Test
-  void derivesKonasIdsWithTheTopic() {
-    assertThat(id(MessageIdScheme.KONA_TOPIC, PLAIN))
-        .isEqualTo("b6897dcba59347fedcd694cc0f5117093c9dc727");
-    assertThat(id(MessageIdScheme.KONA_TOPIC, COMPRESSED))
-        .isEqualTo("adbe547b27f41294a08a09210a5e8531e83cdc16");
+    assertThat(id(PLAIN)).isEqualTo("ff3a6e999086783f249b4a4fab9f215046152b6d");
+    assertThat(id(COMPRESSED)).isEqualTo("316cb6b9c695764bf1bfe4e1b60cc0e88563cbf5");
   }
 
   @Test
@@ -70,8 +60,8 @@ class MessageIdSchemeTest {
         ByteString.fromHex("0a0c61620d02").toByteArray());
   }
 
-  private static String id(MessageIdScheme scheme, ByteString data) {
-    return TestBytes.hex(scheme.of(RouterScenario.unsigned("test", data)));
+  private static String id(ByteString data) {
+    return TestBytes.hex(MessageIdScheme.of(RouterScenario.unsigned("test", data)));
   }
 
   private static Optional<ByteString> decompress(ByteString data) {

@@ -60,7 +60,7 @@ final class RouterScenario {
   }
 
   static ByteString idOf(GossipMessage message) {
-    return MessageIdScheme.KONA.of(message);
+    return MessageIdScheme.of(message);
   }
 
   /** Connects subscribed peers 1 to {@code count}, which dialled us. */

@@ -16,7 +16,6 @@ import network.superblock.libp2p.HostConfig;
 import network.superblock.libp2p.Libp2pHost;
 import network.superblock.libp2p.TestHosts;
 import network.superblock.libp2p.gossip.GossipConfig;
-import network.superblock.libp2p.gossip.MessageIdScheme;
 import network.superblock.libp2p.gossip.SignaturePolicy;
 import network.superblock.libp2p.gossip.Verdict;
 import network.superblock.libp2p.peer.Identity;
@@ -252,8 +251,7 @@ class JsInteropTest {
     var config = HostConfig.listeningOn("/ip4/127.0.0.1/tcp/0");
     var host =
         Libp2pHost.start(
-            TestHosts.with(
-                config, new GossipConfig(policy, MessageIdScheme.KONA, 0, 32 << 20, 16 << 20)),
+            TestHosts.with(config, new GossipConfig(policy, 0, 32 << 20, 16 << 20)),
             Identity.generate(),
             InstantSource.system());
     hosts.add(host);

@@ -24,26 +24,23 @@ public final class MailboxLayout {
 
   private static final Hash32 INBOX_ROOTS = AbiWord.of(1);
   private static final Hash32 OUTBOX_ROOTS = AbiWord.of(2);
-  private static final Hash32 RESETS = AbiWord.of(37);
 
   private MailboxLayout() {}
 
-  /** The storage slot of {@code inboxRoot[peer]}. */
+  /** Returns the storage slot of {@code inboxRoot[peer]}. */
   public static Hash32 inboxRoot(ChainId peer) {
     return entry(INBOX_ROOTS, peer);
   }
 
-  /** The storage slot of {@code outboxRoot[peer]}. */
+  /** Returns the storage slot of {@code outboxRoot[peer]}. */
   public static Hash32 outboxRoot(ChainId peer) {
     return entry(OUTBOX_ROOTS, peer);
   }
 
-  /** The storage slot of {@code resets[peer]}, which counts the resets of the roots for a peer. */
-  public static Hash32 resets(ChainId peer) {
-    return entry(RESETS, peer);
-  }
-
-  /** The storage slots that a block's evidence proves when its xTs involve these other chains. */
+  /**
+   * Returns the storage slots that a block's evidence proves when its xTs involve these other
+   * chains.
+   */
   public static SortedSet<Hash32> provenSlots(Collection<ChainId> peers) {
     var slots = new TreeSet<Hash32>();
     for (var peer : peers) {

@@ -55,10 +55,6 @@ public final class OfferWindow {
     }
   }
 
-  public int size() {
-    return openOffers.size();
-  }
-
   /** Returns the chains that have room for one more offer; none when the window is full. */
   public SortedSet<ChainId> withRoom(Collection<ChainId> chains) {
     var open = new TreeSet<ChainId>();
@@ -100,7 +96,10 @@ public final class OfferWindow {
         .allMatch(chain -> !reserved.contains(chain) && loadOf(chain) < rules.maxPerChain());
   }
 
-  /** An old xT reserves its chains, so that an xT with many chains does not starve. */
+  /**
+   * Whether an xT has waited long enough to reserve its chains. Otherwise an xT with many chains
+   * could starve.
+   */
   private boolean isReserving(WaitingXt candidate, Instant now) {
     return !now.isBefore(candidate.queuedAt().plus(rules.reserveAfter()));
   }
