@@ -58,7 +58,10 @@ final class Abi {
     return Stream.of(values).map(Abi::typeOf).toList();
   }
 
-  /** All static values fill one word, so the width that the function declares does not matter. */
+  /**
+   * Converts one of our values to web3j's ABI type. All static values fill one word, so the width
+   * that the function declares does not matter.
+   */
   private static Type typeOf(Object value) {
     return switch (value) {
       case Hash32 word -> new Bytes32(word.toArray());

@@ -49,7 +49,10 @@ public record HeadSettled(
             capped(v.integer())));
   }
 
-  /** A sequencer's key can sign any 64 bits, and such a head must not stop the reader. */
+  /**
+   * Cuts a number down to the largest {@code long}. A sequencer's key can sign any 64 bits, and
+   * such a head must not stop the reader.
+   */
   private static long capped(BigInteger number) {
     return number.min(BigInteger.valueOf(Long.MAX_VALUE)).longValueExact();
   }

@@ -24,7 +24,7 @@ public record L1Deployment(Address registry, Address settlement) {
   }
 
   /**
-   * The data of the creation transactions, for the deployer's nonces 0 and 1.
+   * Returns the data of the creation transactions, for the deployer's nonces 0 and 1.
    *
    * @param owner the deployer, who becomes the owner of the registry and the settlement authority
    */

@@ -24,13 +24,14 @@ public final class MailboxContract {
 
   private MailboxContract() {}
 
-  /** The init code. It names only the network's owner, and the mailbox starts closed. */
+  /** Returns the init code. It names only the network's owner, and the mailbox starts closed. */
   public static Bytes creation(Address owner) {
     return MAILBOX.creation(owner);
   }
 
   /**
-   * The input for {@link Create2Deployer#ADDRESS} that creates the mailbox. Anybody may send it.
+   * Returns the input for {@link Create2Deployer#ADDRESS} that creates the mailbox. Anybody may
+   * send it.
    */
   public static Bytes deployment(Address owner) {
     return Create2Deployer.input(Hash32.ZERO, creation(owner));
@@ -83,7 +84,7 @@ public final class MailboxContract {
     return MAILBOX.query(AbiValues::number, "resets", partner);
   }
 
-  /** The rollup's admin; the zero address until the mailbox is activated. */
+  /** Reads the rollup's admin; the zero address until the mailbox is activated. */
   public static ContractCall<Address> admin() {
     return MAILBOX.query(AbiValues::address, "admin");
   }

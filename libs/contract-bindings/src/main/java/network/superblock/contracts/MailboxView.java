@@ -67,7 +67,7 @@ public record MailboxView(ChainId chain, Address mailbox) {
     }
   }
 
-  /** IMailbox.sol describes the format. */
+  /** Parses a packed list of writes, whose format IMailbox.sol describes. */
   private Optional<List<MailboxMessage>> writesIn(Bytes list) {
     var writes = new ArrayList<MailboxMessage>();
     for (var at = 0; at < list.size(); ) {

@@ -37,7 +37,7 @@ public final class RegistryContract {
     return REGISTRY.creation(owner, mailboxCode);
   }
 
-  /** Up to {@code most} changes after the first {@code skipped} ones, final or not. */
+  /** Reads up to {@code most} changes after the first {@code skipped} ones, final or not. */
   public static ContractCall<ChangePage> changes(long skipped, long most) {
     return REGISTRY.query(
         v -> new ChangePage(v.number(), v.list(each -> change(each.nested()))),
@@ -55,7 +55,7 @@ public final class RegistryContract {
             .orElseThrow(() -> new AbiMismatchException("an unknown change of the registry")));
   }
 
-  /** The hash of the code that every rollup's mailbox must have. */
+  /** Reads the hash of the code that every rollup's mailbox must have. */
   public static ContractCall<Hash32> mailboxCodeHash() {
     return REGISTRY.query(AbiValues::word, "mailboxCodeHash");
   }
@@ -79,7 +79,7 @@ public final class RegistryContract {
     return REGISTRY.call("setEndpoint", chain, endpoint);
   }
 
-  /** The account that admits and suspends rollups. */
+  /** Reads the account that admits and suspends rollups. */
   public static ContractCall<Address> owner() {
     return REGISTRY.query(AbiValues::address, "owner");
   }
@@ -101,7 +101,9 @@ public final class RegistryContract {
     return REGISTRY.query(AbiValues::flag, "verificationWaived", chain);
   }
 
-  /** The account that every mailbox names as its owner: the one that deployed the registry. */
+  /**
+   * Reads the account that every mailbox names as its owner: the one that deployed the registry.
+   */
   public static ContractCall<Address> mailboxOwner() {
     return REGISTRY.query(AbiValues::address, "mailboxOwner");
   }
@@ -126,12 +128,12 @@ public final class RegistryContract {
     return REGISTRY.call("removePublisherKey", key.role(), key.key());
   }
 
-  /** Every rollup ever registered, in order of registration, the inactive ones too. */
+  /** Reads every rollup ever registered, in order of registration, the inactive ones too. */
   public static ContractCall<List<RegisteredRollup>> rollups() {
     return REGISTRY.query(v -> v.list(each -> RegisteredRollup.of(each.nested())), "rollups");
   }
 
-  /** Every key that may sign now, by role. */
+  /** Reads every key that may sign now, by role. */
   public static ContractCall<List<PublisherKey>> publisherKeys() {
     return REGISTRY.query(v -> v.list(PublisherKey::of), "publisherKeys");
   }

@@ -19,12 +19,15 @@ public final class RelayContract {
     return RELAY.creation(mailbox);
   }
 
-  /** The side that writes the odd hops, the first among them, and reads the even ones. */
+  /**
+   * Encodes the call of the side that writes the odd hops, the first among them, and reads the even
+   * ones.
+   */
   public static Bytes lead(ChainId chain, Address peer, Hash32 session, int hops, Bytes data) {
     return RELAY.call("relay", chain, peer, session, (long) hops, true, data);
   }
 
-  /** The side that reads the odd hops and writes the even ones. */
+  /** Encodes the call of the side that reads the odd hops and writes the even ones. */
   public static Bytes follow(ChainId chain, Address peer, Hash32 session, int hops) {
     return RELAY.call("relay", chain, peer, session, (long) hops, false, Bytes.EMPTY);
   }

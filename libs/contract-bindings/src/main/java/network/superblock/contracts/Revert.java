@@ -100,7 +100,10 @@ public sealed interface Revert {
     }
   }
 
-  /** With an impossible chain id it stays an ordinary error, because no message could help. */
+  /**
+   * Decodes the header of a missing message. With an impossible chain id the revert stays an
+   * ordinary error, because no message could help.
+   */
   private static Revert notFound(Bytes arguments, Custom otherwise) {
     var v = new AbiValues(arguments);
     try {

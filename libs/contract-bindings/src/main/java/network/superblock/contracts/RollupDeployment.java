@@ -35,8 +35,8 @@ public record RollupDeployment(
   }
 
   /**
-   * The owner's transactions, for its nonces 0 to 4. They make the owner the mailbox's admin. The
-   * rollup must have the {@link Create2Deployer}.
+   * Returns the owner's transactions, for its nonces 0 to 4. They make the owner the mailbox's
+   * admin. The rollup must have the {@link Create2Deployer}.
    *
    * @param supply the owner gets this much of the demo token, which has no peers yet
    */

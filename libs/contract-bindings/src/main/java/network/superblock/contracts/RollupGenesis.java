@@ -40,7 +40,10 @@ public final class RollupGenesis {
     return genesis;
   }
 
-  /** The file has the forks, and the contracts that they call: EIP-4788, 2935, 7002 and 7251. */
+  /**
+   * Loads the template of a genesis. The file has the forks, and the contracts that they call:
+   * EIP-4788, 2935, 7002 and 7251.
+   */
   private static ObjectNode osaka() {
     try (var file = RollupGenesis.class.getResourceAsStream("/genesis/osaka.json")) {
       return (ObjectNode) JsonMapper.shared().readTree(requireNonNull(file));

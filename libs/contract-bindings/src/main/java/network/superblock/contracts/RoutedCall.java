@@ -52,7 +52,10 @@ public record RoutedCall(Address target, Address app, Bytes selector) {
     return Optional.of(new RoutedCall(target, target, selectorAt(0, input)));
   }
 
-  /** The bridge sends this ahead of a token's first transfer. */
+  /**
+   * Whether this is the bridge's {@code createWrapper}, which it sends ahead of a token's first
+   * transfer.
+   */
   public boolean createsWrapper() {
     return selector.equals(TOKEN_BRIDGE.selector("createWrapper"));
   }

@@ -80,12 +80,12 @@ public final class SettlementContract {
     return SETTLEMENT.call("rollBack", lastValid.value());
   }
 
-  /** The highest superblock that is not rolled back. */
+  /** Reads the highest superblock that is not rolled back. */
   public static ContractCall<Head> head() {
     return SETTLEMENT.query(v -> new Head(v.superblockNumber(), v.word(), v.slot()), "head");
   }
 
-  /** A superblock that is not rolled back; the call reverts for any other. */
+  /** Reads a superblock that is not rolled back; the call reverts for any other. */
   public static ContractCall<StoredFields> superblock(SuperblockNumber number) {
     return SETTLEMENT.query(
         v -> new StoredFields(v.word(), v.word(), v.slot()), "superblock", number.value());
@@ -95,7 +95,7 @@ public final class SettlementContract {
     return SETTLEMENT.query(AbiValues::number, "rollBackCount");
   }
 
-  /** Until when, by L1's clock, a published superblock can be rolled back. */
+  /** Reads until when, by L1's clock, a published superblock can be rolled back. */
   public static ContractCall<Instant> rollBackDeadline(SuperblockNumber number) {
     return SETTLEMENT.query(
         v -> Instant.ofEpochSecond(v.number()), "rollBackDeadline", number.value());
@@ -105,7 +105,7 @@ public final class SettlementContract {
     return SETTLEMENT.query(AbiValues::address, "publisher");
   }
 
-  /** The registry whose keys must have signed the heads. */
+  /** Reads the registry whose keys must have signed the heads. */
   public static ContractCall<Address> registry() {
     return SETTLEMENT.query(AbiValues::address, "registry");
   }

@@ -54,7 +54,7 @@ public final class Bytes implements Comparable<Bytes> {
     return value.clone();
   }
 
-  /** Lower-case hex without a prefix. */
+  /** Returns lower-case hex without a prefix. */
   public String toHex() {
     return HexFormat.of().formatHex(value);
   }

@@ -31,7 +31,7 @@ public record HostConfig(
     }
   }
 
-  /** The preconfirmation network's profile, listening on the given addresses. */
+  /** Returns the preconfirmation network's profile, listening on the given addresses. */
   public static HostConfig listeningOn(String... addresses) {
     return new HostConfig(
         Stream.of(addresses).map(Multiaddr::parse).toList(),

@@ -105,7 +105,7 @@ public final class Libp2pHost implements AutoCloseable {
     swarm.ban(peer, time);
   }
 
-  /** Every connected peer, ordered by its id. */
+  /** Returns every connected peer, ordered by its id. */
   public List<ConnectedPeer> peers() {
     return swarm.connections().stream()
         .map(Connection::peer)

@@ -99,7 +99,7 @@ final class BlockCodec {
         in.getRewinds(), hash(in.getMailboxRoots(), "mailbox_roots"), bytes(in.getSignature()));
   }
 
-  /** A block, or a candidate block if it is marked so. */
+  /** Reads a block, or a candidate block if it is marked so. */
   static ProtocolMessage fromWire(RollupV1.L2Block in) {
     return in.hasCandidateOf()
         ? new CandidateBlock(

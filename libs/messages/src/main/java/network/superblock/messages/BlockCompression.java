@@ -36,7 +36,10 @@ final class BlockCompression {
     return Zstd.compress(message, LEVEL);
   }
 
-  /** A frame must declare its size and stay within it, which bounds the memory. */
+  /**
+   * Unpacks a zstd frame. A frame must declare its size and stay within it, which bounds the
+   * memory.
+   */
   static byte[] decompress(byte[] frame) {
     try {
       return unpack(frame, Zstd.getFrameContentSize(frame));

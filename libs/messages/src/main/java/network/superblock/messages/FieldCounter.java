@@ -20,6 +20,8 @@ final class FieldCounter {
   private FieldCounter() {}
 
   /**
+   * Counts the fields of an encoded message without building it.
+   *
    * @throws IllegalArgumentException if there are too many fields, too deep
    * @throws IOException if the bytes are not protobuf
    */

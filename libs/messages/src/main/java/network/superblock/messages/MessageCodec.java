@@ -45,7 +45,7 @@ public final class MessageCodec {
   private MessageCodec() {}
 
   /**
-   * The value of a record.
+   * Returns the value of a record.
    *
    * @throws IllegalArgumentException if the message has no wire form: a mailbox label that is not
    *     UTF-8, a block message over 16 MiB
@@ -56,7 +56,10 @@ public final class MessageCodec {
         MessageType.of(message) == MessageType.L2_BLOCK ? BlockCompression.compress(plain) : plain);
   }
 
-  /** Never throws, whatever the bytes. */
+  /**
+   * Reads a record's value as a message, or says why it is malformed. It never throws, whatever the
+   * bytes.
+   */
   public static Decoding decode(Bytes value) {
     try {
       var bytes = value.toArray();

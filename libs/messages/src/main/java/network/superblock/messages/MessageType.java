@@ -67,7 +67,7 @@ public enum MessageType {
     this.wireName = wireName;
   }
 
-  /** The arm's name in the .proto file, which the record header carries. */
+  /** Returns the arm's name in the .proto file, which the record header carries. */
   public String wireName() {
     return wireName;
   }

@@ -81,7 +81,10 @@ final class Scalars {
     return xts;
   }
 
-  /** The first xT of a bundle has a field of its own, as in the Compose specification. */
+  /**
+   * Joins a bundle's xT ids into one list. The first xT of a bundle has a field of its own, as in
+   * the Compose specification.
+   */
   static List<XtId> bundleIds(ByteString first, List<ByteString> more) {
     requireAtMost(Bundle.MAX_SIZE - 1, more, "more_xt_ids");
     return xtIds(Stream.concat(Stream.of(first), more.stream()).toList(), "more_xt_ids");

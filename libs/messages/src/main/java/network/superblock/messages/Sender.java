@@ -8,7 +8,7 @@ public sealed interface Sender {
 
   Role role();
 
-  /** A replica's name, or a sequencer's chain ID in decimal. */
+  /** Returns a replica's name, or a sequencer's chain ID in decimal. */
   String name();
 
   default String id() {

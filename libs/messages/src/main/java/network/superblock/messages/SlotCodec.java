@@ -77,7 +77,10 @@ final class SlotCodec {
         .build();
   }
 
-  /** The superblock's number and hash are repeated for other readers. We use the ledger's. */
+  /**
+   * Reads a slot's opening. The superblock's number and hash are repeated for other readers. We use
+   * the ledger's.
+   */
   static StartSlot fromWire(RollupV1.StartSlot in) {
     return new StartSlot(
         new SlotOpening(

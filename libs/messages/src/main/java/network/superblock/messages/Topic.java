@@ -50,7 +50,10 @@ public enum Topic {
     return topicName + ".dlt";
   }
 
-  /** Is 1 for a totally ordered topic, and then no setting may change it. */
+  /**
+   * Returns how many partitions the topic has by default. A totally ordered topic has 1, and no
+   * setting may change that.
+   */
   public int defaultPartitions() {
     return defaultPartitions;
   }
@@ -59,7 +62,9 @@ public enum Topic {
     return defaultPartitions == Size.SINGLE;
   }
 
-  /** For {@code max.message.bytes}, producers and fetches. */
+  /**
+   * Returns the size of the largest record, for {@code max.message.bytes}, producers and fetches.
+   */
   public int maxMessageBytes() {
     return maxMessageBytes;
   }

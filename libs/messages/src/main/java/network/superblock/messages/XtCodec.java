@@ -32,7 +32,7 @@ final class XtCodec {
     return out.build();
   }
 
-  /** An unknown field is refused here: the identity would not cover it. */
+  /** Reads an xT, and refuses an unknown field, because the xT's id would not cover it. */
   static XtRequest fromWire(RollupV1.XTRequest in) {
     require(in.getUnknownFields().asMap().isEmpty(), "xt_request", "has an unknown field");
     requireAtMost(MAX_LEGS, in.getTransactionsList(), "transactions");

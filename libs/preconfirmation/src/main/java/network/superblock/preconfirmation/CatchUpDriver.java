@@ -73,7 +73,10 @@ final class CatchUpDriver {
     post(() -> new CatchUpEvent.Reorganised(local));
   }
 
-  /** Is rate-limited, because a peer can invent missing parents. */
+  /**
+   * Tells the catch-up that a commitment's parent is missing. The rate is limited, because a peer
+   * can invent missing parents.
+   */
   synchronized void parentMissing() {
     var now = System.nanoTime();
     if (now - nextLook < 0) {

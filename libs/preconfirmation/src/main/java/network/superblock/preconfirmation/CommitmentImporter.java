@@ -85,7 +85,10 @@ final class CommitmentImporter {
         : outcome;
   }
 
-  /** Forwards a duplicate, because the stored copy may have come with a malleated signature. */
+  /**
+   * Judges a commitment that is stored already. A valid duplicate is forwarded, because the stored
+   * copy may have come with a malleated signature.
+   */
   private ValidationOutcome known(SignerRecovery.Signed recovered, KnownCommitment known) {
     var maySend = !recovered.malleated() && judge(known).equals(ValidationOutcome.valid());
     return maySend ? carriedOn(ValidationReason.DUPLICATE) : ignored(ValidationReason.DUPLICATE);
@@ -193,7 +196,10 @@ final class CommitmentImporter {
     seenPruned = now;
   }
 
-  /** Pages through them, so that those without a schedule cannot hide the others. */
+  /**
+   * Retries the next page of the commitments that wait for a schedule. It pages, so that those
+   * still without one cannot hide the others.
+   */
   private void retrySchedule() {
     var some = storage.pendingSchedule(skipped, REPLAYED_AT_ONCE);
     var staying = 0;
@@ -276,7 +282,10 @@ final class CommitmentImporter {
     }
   }
 
-  /** A storage failure leaves the commitment pending. */
+  /**
+   * Judges a pending commitment again, and returns whether it is now stored as valid. A storage
+   * failure leaves the commitment pending.
+   */
   private boolean isKeptNow(PendingCommitment pending) {
     var known = pending.commitment();
     var outcome = judge(known);

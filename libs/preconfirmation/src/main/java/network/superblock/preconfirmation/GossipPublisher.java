@@ -100,7 +100,9 @@ final class GossipPublisher {
         n -> new PublishReceipt(first.map(TopicPayload::id), second.map(TopicPayload::id), n));
   }
 
-  /** Repeats until a peer has the message, and returns how many have it. */
+  /**
+   * Publishes a message until a peer has it or the attempts run out, and returns how many have it.
+   */
   private CompletionStage<Integer> sendToPeers(
       TopicPayload message, Optional<SignedCommitment> signed) {
     var topic = message.topic();

@@ -73,7 +73,7 @@ public final class P2pNode implements AutoCloseable {
     return host;
   }
 
-  /** Every connected peer, ordered by its id. */
+  /** Returns every connected peer, ordered by its id. */
   public List<PeerInfo> peers() {
     var now = clock.instant();
     var scores = host.gossip().stats().toCompletableFuture().join().scores();

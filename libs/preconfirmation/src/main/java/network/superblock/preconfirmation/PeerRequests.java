@@ -47,7 +47,7 @@ final class PeerRequests {
     return ask(peer, protocols.commitments(), body, page -> checked(request, page));
   }
 
-  /** Fails with MissingData when the peer does not have the list. */
+  /** Asks a peer for a transaction list. Fails with MissingData when the peer does not have it. */
   CompletableFuture<RawTxList> txList(PeerId peer, Hash32 hash) {
     var body = new TxListRequest(hash).encode();
     return ask(peer, protocols.txList(), body, list -> checked(hash, list));

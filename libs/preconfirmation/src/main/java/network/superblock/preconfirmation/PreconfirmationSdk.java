@@ -237,7 +237,10 @@ public final class PreconfirmationSdk implements AutoCloseable {
     return execute(new SdkCommand.UpdateHead(tip));
   }
 
-  /** Call it once the execution node is in sync with its chain. */
+  /**
+   * Starts to fetch the commitments that this node lacks from its peers. Call it once the execution
+   * node is in sync with its chain.
+   */
   public CompletableFuture<HeadSyncStatus> startCatchUp() {
     return execute(new SdkCommand.StartCatchUp());
   }
@@ -258,7 +261,7 @@ public final class PreconfirmationSdk implements AutoCloseable {
     return config;
   }
 
-  /** Events from now on, read with {@link EventSubscription#nextEvent}. */
+  /** Returns the events from now on, read with {@link EventSubscription#nextEvent}. */
   public EventSubscription subscribe() {
     return events.subscribe();
   }
@@ -316,7 +319,10 @@ public final class PreconfirmationSdk implements AutoCloseable {
         });
   }
 
-  /** A node without pending commitments or missing lists skips the storage at most ticks. */
+  /**
+   * Does the importer's housekeeping, and fetches missing transaction lists. A node without pending
+   * commitments or missing lists skips the storage at most ticks.
+   */
   private void tick() {
     var isQuiet = catchUp.status() instanceof HeadSyncStatus.Live && txLists.isIdle();
     if (quietTicks.incrementAndGet() % QUIET_TICKS > 0 && isQuiet) {
@@ -362,7 +368,7 @@ public final class PreconfirmationSdk implements AutoCloseable {
     };
   }
 
-  /** Avoids badly behaved peers unless there are no others. */
+  /** Returns the peers to ask, without the badly behaved ones unless there are no others. */
   private List<PeerId> sources() {
     var all = catchUp.peers();
     var good = all.stream().filter(peer -> !node.isAvoided(peer)).toList();

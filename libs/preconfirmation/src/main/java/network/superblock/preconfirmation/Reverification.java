@@ -34,7 +34,9 @@ final class Reverification {
     this.tip = storage.confirmedTip();
   }
 
-  /** Skips the blocks that L1 has confirmed. */
+  /**
+   * Judges the commitments from block {@code first} on again, except those that L1 has confirmed.
+   */
   ReorgChanges from(UInt256 first, Instant now) {
     var lowest =
         tip.map(decided -> decided.blockNumber().next())

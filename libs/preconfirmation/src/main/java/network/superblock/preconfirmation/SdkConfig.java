@@ -189,7 +189,7 @@ public record SdkConfig(
     return new Builder().build(chain, slasher);
   }
 
-  /** The topics and protocols of the chain. See preconfirmation section 3. */
+  /** Returns the topics and protocols of the chain. See preconfirmation section 3. */
   public ChainProtocols protocols() {
     var topics = "/taiko/" + chain + "/0/";
     return new ChainProtocols(

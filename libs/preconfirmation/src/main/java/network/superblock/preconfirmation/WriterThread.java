@@ -92,7 +92,10 @@ final class WriterThread implements AutoCloseable {
     }
   }
 
-  /** An error may leave work half done, so the node must be replaced. */
+  /**
+   * Stops taking work, and reports the error. An error may leave work half done, so the node must
+   * be replaced.
+   */
   private void breakWith(Error error) {
     log.error("the worker ended abnormally", error);
     broken.complete(new SdkException.Join("the worker ended abnormally", error));

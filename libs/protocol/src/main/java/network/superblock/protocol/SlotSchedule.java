@@ -26,7 +26,7 @@ public record SlotSchedule(
     }
   }
 
-  /** The slot in progress at {@code now}; slot 0 before genesis. */
+  /** Returns the slot in progress at {@code now}; slot 0 before genesis. */
   public Slot slotAt(Instant now) {
     return now.isBefore(genesis)
         ? new Slot(0)
@@ -34,8 +34,8 @@ public record SlotSchedule(
   }
 
   /**
-   * The slot that takes xTs at {@code now}: the first one whose cutover lies ahead. In the log a
-   * slot starts at the cutover of the one before.
+   * Returns the slot that takes xTs at {@code now}: the first one whose cutover lies ahead. In the
+   * log a slot starts at the cutover of the one before.
    */
   public Slot openAt(Instant now) {
     var slot = slotAt(now);

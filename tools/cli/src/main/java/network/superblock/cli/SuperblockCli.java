@@ -104,7 +104,10 @@ public final class SuperblockCli {
         });
   }
 
-  /** A file system error's message holds only the file's name, so add the reason. */
+  /**
+   * Describes an exception for the user. A file system error's message holds only the file's name,
+   * so this adds the reason.
+   */
   private static String words(Exception e) {
     return switch (e) {
       case NoSuchFileException file -> "cannot find the file or folder " + file.getFile();

@@ -36,7 +36,7 @@ public final class AbiReader {
   }
 
   /**
-   * The {@code bytes} at {@code index}.
+   * Reads the {@code bytes} at {@code index}.
    *
    * @throws MalformedAbiException if its place or its length points beyond the encoding
    */
@@ -62,7 +62,7 @@ public final class AbiReader {
   }
 
   /**
-   * The address in a word.
+   * Reads the address in a word.
    *
    * @throws MalformedAbiException if the padding is not zero
    */
@@ -75,7 +75,7 @@ public final class AbiReader {
   }
 
   /**
-   * The chain id in a word.
+   * Reads the chain id in a word.
    *
    * @throws MalformedAbiException if no chain can have it
    */
@@ -88,7 +88,7 @@ public final class AbiReader {
   }
 
   /**
-   * The number in a word.
+   * Reads the number in a word.
    *
    * @throws MalformedAbiException if it is above 2^63 - 1
    */

@@ -12,7 +12,7 @@ public final class AbiWord {
 
   private AbiWord() {}
 
-  /** A {@code uintN} of at least 0. */
+  /** Encodes a number of at least 0 as a {@code uintN}. */
   public static Hash32 of(long number) {
     if (number < 0) {
       throw new IllegalArgumentException("negative: " + number);

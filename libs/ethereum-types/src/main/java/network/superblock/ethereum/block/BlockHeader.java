@@ -106,7 +106,7 @@ public record BlockHeader(
         RlpString.of(requestsHash));
   }
 
-  /** The block's hash: Keccak-256 of the header's RLP, computed by each call. */
+  /** Returns the block's hash: Keccak-256 of the header's RLP, computed by each call. */
   public Hash32 hash() {
     return rlp().hash();
   }
@@ -115,7 +115,7 @@ public record BlockHeader(
     return new BlockRef(number, hash());
   }
 
-  /** The base fee of the next block by EIP-1559. An OP Stack rollup has other rules. */
+  /** Returns the base fee of the next block by EIP-1559. An OP Stack rollup has other rules. */
   public BigInteger nextBaseFee() {
     var target = gasLimit / GAS_ELASTICITY;
     var distance = gasUsed - target;

@@ -40,7 +40,7 @@ public record EthereumBlock(BlockHeader header, List<Bytes> transactions) {
   }
 
   /**
-   * The block's RLP.
+   * Returns the block's RLP.
    *
    * @throws IllegalArgumentException if a transaction is malformed
    */
@@ -62,7 +62,7 @@ public record EthereumBlock(BlockHeader header, List<Bytes> transactions) {
     return !transactions.isEmpty() && Deposit.is(transactions.getFirst());
   }
 
-  /** The root that the header must name. */
+  /** Returns the root that the header must name. */
   public Hash32 transactionsRoot() {
     return OrderedRoot.of(transactions);
   }

@@ -68,7 +68,7 @@ public record Receipt(
         deposit);
   }
 
-  /** The value in the receipts trie, whose root a header names. */
+  /** Returns the value in the receipts trie, whose root a header names. */
   public Bytes encoded() {
     var fields = new ArrayList<RlpItem>();
     fields.add(succeeded ? SUCCESS : RlpString.EMPTY);

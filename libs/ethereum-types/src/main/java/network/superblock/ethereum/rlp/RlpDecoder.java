@@ -26,7 +26,7 @@ public final class RlpDecoder {
   }
 
   /**
-   * The item that {@code input} encodes.
+   * Returns the item that {@code input} encodes.
    *
    * @throws MalformedRlpException if the input is not canonical, has bytes left over, ends early or
    *     exceeds {@code limits}

@@ -21,7 +21,7 @@ public abstract sealed class RlpItem permits RlpString, RlpList {
     this.end = end;
   }
 
-  /** The encoding, header included. */
+  /** Returns the encoding, header included. */
   public Bytes encoded() {
     return Bytes.of(Arrays.copyOfRange(source, start, end));
   }

@@ -28,7 +28,7 @@ public final class RlpString extends RlpItem {
     return of(value.bytes());
   }
 
-  /** A number of at least 0, without leading zeros. */
+  /** Encodes a number of at least 0, without leading zeros. */
   public static RlpString of(BigInteger value) {
     if (value.signum() < 0) {
       throw new IllegalArgumentException("negative: " + value);
@@ -40,7 +40,7 @@ public final class RlpString extends RlpItem {
     return of(bytes[0] == 0 ? Arrays.copyOfRange(bytes, 1, bytes.length) : bytes);
   }
 
-  /** A number of at least 0, without leading zeros. */
+  /** Encodes a number of at least 0, without leading zeros. */
   public static RlpString of(long value) {
     return of(BigInteger.valueOf(value));
   }

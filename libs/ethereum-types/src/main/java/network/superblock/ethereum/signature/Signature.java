@@ -28,7 +28,7 @@ public record Signature(Bytes bytes) {
   }
 
   /**
-   * A signature that somebody else made.
+   * Wraps a signature that somebody else made.
    *
    * @param rs r and s, 32 bytes each
    * @throws IllegalArgumentException if they are not 64 bytes

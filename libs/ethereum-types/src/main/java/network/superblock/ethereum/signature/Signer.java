@@ -10,10 +10,10 @@ import network.superblock.ethereum.Hash32;
  */
 public interface Signer {
 
-  /** The Ethereum address that the registry knows the key by. */
+  /** Returns the Ethereum address that the registry knows the key by. */
   Address address();
 
-  /** A signature of the digest, or of its keccak256. */
+  /** Signs the digest, or its keccak256. */
   Signature sign(Hash32 digest);
 
   /** Signs the content's keccak256, for readers that accept only this form. */

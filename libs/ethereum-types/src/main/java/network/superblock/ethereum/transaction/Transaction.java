@@ -61,7 +61,7 @@ public record Transaction(
     this(type, nonce, gasLimit, feeCap, tipCap, recipient, value, data, accessList, List.of());
   }
 
-  /** A plain EIP-1559 call. */
+  /** Returns a plain EIP-1559 call. */
   public static Transaction call(
       long nonce, long gasLimit, Wei feeCap, Wei tipCap, Address recipient, Bytes data) {
     return new Transaction(
@@ -91,7 +91,7 @@ public record Transaction(
     return TransactionFields.signingHash(this, BigInteger.valueOf(chain.value()));
   }
 
-  /** The most that the transaction can cost its sender. */
+  /** Returns the most that the transaction can cost its sender. */
   public Wei maxCost() {
     return feeCap.times(gasLimit).plus(value);
   }

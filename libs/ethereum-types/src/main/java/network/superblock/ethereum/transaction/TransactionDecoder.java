@@ -35,7 +35,7 @@ public final class TransactionDecoder {
     this.chainNumber = BigInteger.valueOf(chain.value());
   }
 
-  /** Never throws, whatever the bytes. */
+  /** Reads a signed transaction, or says why it is refused. It never throws, whatever the bytes. */
   public TransactionDecoding decode(Bytes raw) {
     if (raw.isEmpty()) {
       return malformed("typed transaction too short");

@@ -29,7 +29,7 @@ final class TransactionFields {
 
   private TransactionFields() {}
 
-  /** How many fields stand before the signature. */
+  /** Returns how many fields stand before the signature. */
   static int countOf(Transaction.Type type) {
     return switch (type) {
       case LEGACY -> 6;
@@ -82,12 +82,12 @@ final class TransactionFields {
     return new Authorization(chain, delegate, nonce, parity, r, s.clearBit(PARITY_BIT));
   }
 
-  /** What the sender signs. */
+  /** Returns what the sender signs. */
   static Hash32 signingHash(Transaction body, BigInteger chain) {
     return Keccak256.hash(unsigned(body, chain));
   }
 
-  /** The encoding whose hash is signed. */
+  /** Returns the encoding whose hash is signed. */
   static Bytes unsigned(Transaction body, BigInteger chain) {
     var fields = write(body, chain);
     if (body.type() == Transaction.Type.LEGACY) {
@@ -96,7 +96,7 @@ final class TransactionFields {
     return enveloped(body.type(), RlpList.of(fields));
   }
 
-  /** The EIP-2718 encoding of a signed transaction. */
+  /** Returns the EIP-2718 encoding of a signed transaction. */
   static Bytes signed(Transaction body, BigInteger chain, Signature signature) {
     var fields = write(body, chain);
     var packed = signature.bytes();

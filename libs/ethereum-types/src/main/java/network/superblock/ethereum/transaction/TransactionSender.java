@@ -28,7 +28,7 @@ public final class TransactionSender {
 
   private TransactionSender() {}
 
-  /** The sender; empty if the bytes are no signed transaction. */
+  /** Returns the sender; empty if the bytes are no signed transaction. */
   public static Optional<Address> of(Bytes raw) {
     try {
       var typed = !raw.isEmpty() && raw.get(0) >= 0;

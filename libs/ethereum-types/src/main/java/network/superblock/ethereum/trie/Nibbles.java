@@ -44,13 +44,16 @@ final class Nibbles {
     return end <= size() && Arrays.equals(values, index, end, part.values, 0, part.size());
   }
 
-  /** The index of the first nibble in which the two differ, not looking before {@code index}. */
+  /**
+   * Returns the index of the first nibble in which the two differ, not looking before {@code
+   * index}.
+   */
   int sharedWith(Nibbles other, int index) {
     var shared = Arrays.mismatch(values, index, size(), other.values, index, other.size());
     return shared < 0 ? size() : index + shared;
   }
 
-  /** The hex-prefix form of the nibbles from {@code from} up to {@code to}. */
+  /** Returns the hex-prefix form of the nibbles from {@code from} up to {@code to}. */
   Bytes encode(int from, int to, boolean leaf) {
     var odd = (to - from) % 2;
     var encoded = new byte[1 + (to - from) / 2];

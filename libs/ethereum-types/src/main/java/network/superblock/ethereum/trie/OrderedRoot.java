@@ -21,7 +21,7 @@ public final class OrderedRoot {
 
   private OrderedRoot() {}
 
-  /** The root of the trie that maps {@code rlp(index)} to each value. */
+  /** Returns the root of the trie that maps {@code rlp(index)} to each value. */
   public static Hash32 of(List<Bytes> values) {
     return PatriciaTrie.root(entries(values));
   }

@@ -125,7 +125,7 @@ public final class Gossip implements AutoCloseable {
     post(new GossipEvent.ApplicationScored(peer, score));
   }
 
-  /** Scores, meshes and counters at this moment. */
+  /** Returns the scores, meshes and counters at this moment. */
   public CompletionStage<GossipStats> stats() {
     return ask(router::stats);
   }

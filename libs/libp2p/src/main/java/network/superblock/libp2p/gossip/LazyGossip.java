@@ -79,7 +79,10 @@ final class LazyGossip {
     }
   }
 
-  /** A peer can choose ids whose hash codes collide, so a hash set would take quadratic time. */
+  /**
+   * Removes repeated ids, and keeps the order. A peer can choose ids whose hash codes collide, so a
+   * hash set would take quadratic time.
+   */
   private static List<ByteString> distinct(List<ByteString> ids) {
     var seen = new TreeSet<>(ByteString.unsignedLexicographicalComparator());
     return new ArrayList<>(ids.stream().filter(seen::add).toList());

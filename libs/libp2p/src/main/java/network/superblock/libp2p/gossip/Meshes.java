@@ -114,7 +114,10 @@ final class Meshes {
     }
   }
 
-  /** Never answers with a GRAFT, because two peers would then loop for ever. */
+  /**
+   * Adds a peer that asks for it to the topic's mesh, or answers with a PRUNE. It never answers
+   * with a GRAFT, because two peers would then loop for ever.
+   */
   void onGraft(PeerId peer, String topic) {
     var inMesh = state.mesh.get(topic);
     if (inMesh == null || inMesh.contains(peer)) {

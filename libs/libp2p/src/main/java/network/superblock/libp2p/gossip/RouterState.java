@@ -74,7 +74,7 @@ final class RouterState {
     return state != null && state.dialled;
   }
 
-  /** Peers subscribed to the topic that pass the test. */
+  /** Returns the topic's subscribers that pass the test. */
   List<PeerId> subscribers(String topic, Predicate<PeerId> test) {
     return peers.entrySet().stream()
         .filter(entry -> entry.getValue().topics.contains(topic) && test.test(entry.getKey()))
@@ -96,7 +96,10 @@ final class RouterState {
     chosen.addAll(pick(others, Meshes.DEGREE - chosen.size()));
   }
 
-  /** All control messages of one step to one peer leave in one RPC. */
+  /**
+   * Returns the RPC that collects this step's control messages to a peer, so that they leave
+   * together.
+   */
   Rpc.Builder rpcTo(PeerId peer) {
     return controls.computeIfAbsent(peer, _ -> Rpc.newBuilder());
   }

@@ -19,7 +19,7 @@ final class SerialExecutor {
     this.threads = threads;
   }
 
-  /** The caller must limit how many tasks wait. */
+  /** Runs a task after all earlier ones. The caller must limit how many tasks wait. */
   void execute(Runnable task) {
     tasks.add(task);
     if (waiting.getAndIncrement() == 0) {

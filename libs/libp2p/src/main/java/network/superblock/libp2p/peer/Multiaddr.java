@@ -96,7 +96,9 @@ public record Multiaddr(List<AddressPart> parts) {
     return ByteString.copyFrom(out.nioBuffer());
   }
 
-  /** The peer that the address names with {@code /p2p/}, the last one if there are several. */
+  /**
+   * Returns the peer that the address names with {@code /p2p/}, the last one if there are several.
+   */
   public Optional<PeerId> peerId() {
     return parts.stream()
         .filter(part -> part.protocol() == AddressProtocol.P2P)
@@ -108,7 +110,10 @@ public record Multiaddr(List<AddressPart> parts) {
     return parse(this + "/p2p/" + peer);
   }
 
-  /** The host and port to dial over plain TCP, not yet resolved; empty for any other transport. */
+  /**
+   * Returns the host and port to dial over plain TCP, not yet resolved; empty for any other
+   * transport.
+   */
   public Optional<InetSocketAddress> tcpEndpoint() {
     var peerless = parts.stream().filter(part -> part.protocol() != AddressProtocol.P2P).toList();
     if (peerless.size() != 2

@@ -23,7 +23,10 @@ public record PeerId(ByteString multihash) implements Comparable<PeerId> {
     requireMultihash(multihash);
   }
 
-  /** Both supported kinds of keys are short enough for the id to contain them. */
+  /**
+   * Returns the id that contains this key. Both supported kinds of keys are short enough for the id
+   * to contain them.
+   */
   static PeerId of(PublicKey key) {
     var encoded = key.toProtobuf();
     var head = new byte[] {IDENTITY, (byte) encoded.size()};
@@ -46,7 +49,7 @@ public record PeerId(ByteString multihash) implements Comparable<PeerId> {
     }
   }
 
-  /** The public key, when the id contains it. */
+  /** Returns the public key, when the id contains it. */
   public Optional<PublicKey> publicKey() {
     return multihash.byteAt(0) == IDENTITY
         ? Optional.of(PublicKey.fromProtobuf(multihash.substring(2, multihash.size())))

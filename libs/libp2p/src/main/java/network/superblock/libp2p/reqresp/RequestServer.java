@@ -43,7 +43,10 @@ public final class RequestServer implements StreamHandler {
     return new InboundExchange(connection.peer());
   }
 
-  /** Only whole requests within the rate take a permit, so one peer cannot shut out the others. */
+  /**
+   * Counts a request against the peer's rate, and returns whether it got a permit. Only whole
+   * requests within the rate take a permit, so one peer cannot shut out the others.
+   */
   private synchronized boolean admit(PeerId peer) {
     var now = System.nanoTime();
     var times = requestTimes.computeIfAbsent(peer, _ -> new ArrayDeque<>());

@@ -71,7 +71,7 @@ public final class Connection {
     return direction;
   }
 
-  /** The address of an inbound connection cannot be dialled. */
+  /** Returns the address of the other end. That of an inbound connection cannot be dialled. */
   public Multiaddr remoteAddress() {
     return remoteAddress;
   }

@@ -6,12 +6,12 @@ import network.superblock.libp2p.yamux.YamuxStream;
 /** Opens a stream. The event loop calls exactly one of {@code opened} and {@code failed}. */
 public interface StreamOpener {
 
-  /** The only proposal is sent. Bytes written now go with it and save a round trip. */
+  /** Called when the only proposal is sent. Bytes written now go with it and save a round trip. */
   default void proposed(YamuxStream stream) {}
 
-  /** The peer agreed. */
+  /** Called when the peer has agreed to a protocol. Returns the listener for the stream. */
   StreamListener opened(YamuxStream stream, String protocol);
 
-  /** The peer refused, did not answer in time, or the connection ended. */
+  /** Called when the peer has refused or not answered in time, or the connection has ended. */
   default void failed(Throwable cause) {}
 }

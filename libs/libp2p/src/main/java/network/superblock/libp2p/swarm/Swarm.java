@@ -261,7 +261,10 @@ public final class Swarm implements AutoCloseable {
     return CompletableFuture.completedFuture(connection);
   }
 
-  /** Blocks for a DNS lookup, so it must not run on an event loop. */
+  /**
+   * Looks up the socket address of a TCP multiaddr. It blocks for DNS, so it must not run on an
+   * event loop.
+   */
   private static InetSocketAddress resolve(Multiaddr address) {
     var endpoint = address.tcpEndpoint().orElseThrow(() -> new IllegalArgumentException("not TCP"));
     return new InetSocketAddress(endpoint.getHostString(), endpoint.getPort());

@@ -6,20 +6,20 @@ import io.netty.buffer.ByteBuf;
 public interface StreamListener {
 
   /**
-   * Bytes arrived. They are valid during the call only, and count against the window until {@link
-   * YamuxStream#consumed} returns them.
+   * Called when bytes arrive. They are valid during the call only, and count against the window
+   * until {@link YamuxStream#consumed} returns them.
    */
   void received(YamuxStream stream, ByteBuf bytes);
 
-  /** The peer will send no more; it still reads. */
+  /** Called when the peer will send no more. It still reads. */
   default void remoteClosed(YamuxStream stream) {}
 
-  /** The stream is gone before both sides closed it: reset, or the connection is lost. */
+  /** Called when the stream is reset or its connection is lost, before both sides closed it. */
   default void aborted(YamuxStream stream) {}
 
-  /** Everything that was queued has been handed to the connection. */
+  /** Called when everything that was queued has been handed to the connection. */
   default void drained(YamuxStream stream) {}
 
-  /** Everything that was queued, and the half-close behind it, is on its way. */
+  /** Called when everything that was queued, and the half-close behind it, is on its way. */
   default void finished(YamuxStream stream) {}
 }

@@ -105,7 +105,7 @@ public final class YamuxStream {
     session.sendWindow(id, 0, bytes);
   }
 
-  /** Bytes written that the connection has not taken yet. */
+  /** Returns the bytes written that the connection has not taken yet. */
   public long queuedBytes() {
     return queued;
   }
@@ -118,7 +118,10 @@ public final class YamuxStream {
     return id;
   }
 
-  /** The next piece to send, at most {@code limit} bytes; nothing when window or queue is empty. */
+  /**
+   * Returns the next piece to send, at most {@code limit} bytes; nothing when window or queue is
+   * empty.
+   */
   ByteBuf take(int limit) {
     var head = queue.element();
     var length = (int) Math.min(Math.min(limit, sendWindow), head.readableBytes());

@@ -48,7 +48,8 @@ public final class EnvelopeSigner {
   }
 
   /**
-   * The record to write. A vote 1 without a signature gets one, by the same key.
+   * Encodes and signs a message as a record. A vote 1 without a signature gets one, by the same
+   * key.
    *
    * @param term the writer's own where one is claimed, 0 elsewhere
    * @throws IllegalArgumentException if no reader would take it: this sender may not write such a

@@ -32,7 +32,10 @@ public final class EnvelopeVerifier {
     this.keys = keys;
   }
 
-  /** Never throws, whatever the record. */
+  /**
+   * Checks a record's size, envelope and content, and returns its message or a refusal. It never
+   * throws, whatever the record.
+   */
   public Verification verify(SignedRecord received) {
     if (received.size() > received.topic().maxMessageBytes()) {
       return new Refused(Fault.TOO_LARGE, received.size() + " bytes");
@@ -124,7 +127,8 @@ public final class EnvelopeVerifier {
   }
 
   /**
-   * L1 would refuse a whole superblock for one bad head. The blocks that the block store returns
+   * Whether a block from a sequencer has a head that one of its keys has signed. L1 would refuse a
+   * whole superblock for one bad head. The blocks that the block store returns always pass: they
    * may be candidate blocks, or have a key that was replaced since.
    */
   private boolean hasSignedHead(Sender sender, L2Block block) {

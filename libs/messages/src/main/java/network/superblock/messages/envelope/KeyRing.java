@@ -11,14 +11,16 @@ public interface KeyRing {
    */
   SenderKeys since(long l1Block);
 
-  /** The keys that count in a slot. By default these are the keys since the slot's L1 block. */
+  /**
+   * Returns the keys that count in a slot. By default these are the keys since the slot's L1 block.
+   */
   default SenderKeys in(SlotOpening slot) {
     return since(slot.l1Block().number());
   }
 
   /**
-   * The keys under which a vote or a head still counts as evidence after its slot, and so after a
-   * rotation. By default these are all keys that were ever registered.
+   * Returns the keys under which a vote or a head still counts as evidence after its slot, and so
+   * after a rotation. By default these are all keys that were ever registered.
    */
   default SenderKeys recent() {
     return since(0);

@@ -40,7 +40,9 @@ public record SignedRecord(Topic topic, Bytes key, List<Header> headers, Bytes v
         : Optional.empty();
   }
 
-  /** Bytes in Kafka's record batch, rounded up: what {@code max.message.bytes} bounds. */
+  /**
+   * Returns the bytes in Kafka's record batch, rounded up: what {@code max.message.bytes} bounds.
+   */
   int size() {
     var headerBytes =
         headers.stream()

@@ -230,7 +230,10 @@ public final class CatchUp {
     }
   }
 
-  /** A peer that did not answer may still have the missing blocks, so the node stays behind. */
+  /**
+   * Gives up on a peer, and then backs off for another try or goes live. A peer that did not answer
+   * may still have the missing blocks, so the node stays behind.
+   */
   private void fail(PeerId peer, UInt256 reached, boolean hasAnswered) {
     local = local.max(reached);
     claims.remove(peer);

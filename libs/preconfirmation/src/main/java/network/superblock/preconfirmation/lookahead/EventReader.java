@@ -80,7 +80,7 @@ final class EventReader implements BodySubscriber<Boolean> {
     end.complete(true);
   }
 
-  /** Lines end with a return, a line feed, or both. */
+  /** Adds a byte to the current line. Lines end with a return, a line feed, or both. */
   private void take(byte next) throws IOException {
     var isSecond = isAfterReturn && next == '\n';
     isAfterReturn = next == '\r';

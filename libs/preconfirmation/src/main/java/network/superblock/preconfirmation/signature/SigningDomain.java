@@ -21,12 +21,12 @@ public record SigningDomain(ByteString bytes) {
     return new SigningDomain(ByteString.copyFrom(text.getBytes(StandardCharsets.UTF_8)));
   }
 
-  /** The domain and the commitment's encoding. */
+  /** Returns the domain and the commitment's encoding. */
   ByteString contentOf(PreconfCommitment commitment) {
     return bytes.concat(commitment.encode());
   }
 
-  /** keccak256 of the domain and the commitment's encoding: what is signed. */
+  /** Returns what is signed: the keccak256 of the domain and the commitment's encoding. */
   public Hash32 digestOf(PreconfCommitment commitment) {
     return Hash32.of(Keccak256.hash(contentOf(commitment).toByteArray()));
   }

@@ -46,7 +46,7 @@ public record Preconfirmation(
         in.uint256());
   }
 
-  /** The next preconfirmation names this hash as its parent. */
+  /** Returns the keccak256 of the encoding, which the next preconfirmation names as its parent. */
   public Hash32 hash() {
     return Hash32.of(Keccak256.hash(encode().toByteArray()));
   }

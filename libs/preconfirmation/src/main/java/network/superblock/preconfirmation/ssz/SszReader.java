@@ -45,7 +45,10 @@ final class SszReader {
     return Integer.toUnsignedLong(Pack.littleEndianToInt(take(Integer.BYTES), 0));
   }
 
-  /** The offset of the only variable part, which must follow the fixed part at once. */
+  /**
+   * Reads and checks the offset of the only variable part, which must follow the fixed part at
+   * once.
+   */
   void offset(int fixedSize) {
     if (uint32() != fixedSize) {
       throw new MalformedSszException("the offset is not " + fixedSize);

@@ -26,7 +26,10 @@ public record KnownCommitment(Hash32 hash, Address signer, SignedCommitment sign
     return preconfirmation().blockNumber();
   }
 
-  /** A signer may sign only one commitment with this key. */
+  /**
+   * Returns the signer, window and block number as a key. A signer may sign only one commitment
+   * with this key.
+   */
   public PromiseKey promise() {
     return new PromiseKey(signer, preconfirmation().submissionWindowEnd(), blockNumber());
   }

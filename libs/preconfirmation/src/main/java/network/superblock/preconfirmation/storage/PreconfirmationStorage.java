@@ -33,13 +33,15 @@ public interface PreconfirmationStorage {
   /** Returns the head's ancestors from a block on, in order. */
   List<KnownCommitment> commitments(UInt256 from, int most);
 
-  /** Every commitment from a block on, by number and slot: parents before their children. */
+  /**
+   * Returns every commitment from a block on, by number and slot: parents before their children.
+   */
   List<KnownCommitment> allFrom(UInt256 from);
 
   /** Removes commitments or makes them pending. Their lists stay. */
   void rewind(ReorgChanges rewind);
 
-  /** The commitment of the highest block below this one. */
+  /** Returns the commitment of the highest block below this one. */
   Optional<KnownCommitment> latestBelow(UInt256 blockNumber);
 
   /** Stores a transaction list. To make room, it evicts lists that no commitment names. */
@@ -65,7 +67,7 @@ public interface PreconfirmationStorage {
   /** Sets the tip. A head below it is raised to it. */
   void setConfirmedTip(ConfirmedTip tip);
 
-  /** Never fails, because it answers from memory. */
+  /** Whether this message was seen recently. It never fails, because it answers from memory. */
   boolean hasSeen(MessageId id, Instant now);
 
   void markSeen(MessageId id, Instant until);
@@ -76,7 +78,10 @@ public interface PreconfirmationStorage {
    */
   void addPending(PendingCommitment pending);
 
-  /** This query and the next two sort by block number. */
+  /**
+   * Returns the pending commitments with this parent. This query and the next two sort by block
+   * number.
+   */
   List<PendingCommitment> pendingChildren(Hash32 parent);
 
   /** Returns the commitments whose parent is now stored or is the confirmed tip. */

@@ -122,7 +122,10 @@ public record CommitmentRules(
     return links.allows(parent, child) ? valid() : invalid(ValidationReason.BLOCK_PARAMS);
   }
 
-  /** A peer with a higher tip may forward a jump in good faith, so only a step back is invalid. */
+  /**
+   * Judges a child whose block number does not follow its parent's. A peer with a higher tip may
+   * forward a jump in good faith, so only a step back is invalid.
+   */
   private static ValidationOutcome judgeNumber(Preconfirmation parent, Preconfirmation child) {
     return child.blockNumber().isAfter(parent.blockNumber())
         ? ignored(ValidationReason.BLOCK_NUMBER)

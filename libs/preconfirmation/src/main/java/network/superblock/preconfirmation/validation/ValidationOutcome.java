@@ -26,7 +26,7 @@ public record ValidationOutcome(
     return new ValidationOutcome(Status.VALID, false, ValidationReason.NONE, Verdict.ACCEPT);
   }
 
-  /** This node accepts the message but does not forward it, because others may refuse it. */
+  /** Accepts a message without forwarding it, because other nodes may refuse it. */
   public static ValidationOutcome validHere(ValidationReason reason) {
     return new ValidationOutcome(Status.VALID, false, reason, Verdict.IGNORE);
   }
@@ -39,7 +39,7 @@ public record ValidationOutcome(
     return new ValidationOutcome(Status.IGNORED, false, reason, Verdict.IGNORE);
   }
 
-  /** This node has the message already, but forwards it. */
+  /** Forwards a message that this node has already. */
   public static ValidationOutcome carriedOn(ValidationReason reason) {
     return new ValidationOutcome(Status.IGNORED, false, reason, Verdict.ACCEPT);
   }

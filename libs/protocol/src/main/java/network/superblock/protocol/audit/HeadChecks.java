@@ -114,7 +114,8 @@ final class HeadChecks {
   }
 
   /**
-   * The order on L1 counts too, because a publisher can settle a head that was dropped long ago.
+   * Whether a later superblock holds a good head that counts more rewinds. The order on L1 counts
+   * too, because a publisher can settle a head that was dropped long ago.
    */
   private boolean isReplaced(SettledHead head) {
     return good.stream()

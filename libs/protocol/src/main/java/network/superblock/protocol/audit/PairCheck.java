@@ -57,7 +57,8 @@ record PairCheck(Side one, Side other, Auditor.BlockTimes times, Duration patien
   }
 
   /**
-   * The network runs no xT between the two resets of a pair, so an older xT shows a missing one.
+   * Reports a pair whose roots only one of the two rollups has reset. The network runs no xT
+   * between the two resets of a pair, so an older xT shows a missing one.
    */
   private Optional<Observation> halfReset(Side reset, Side kept) {
     var block = reset.history.resetBlock();
@@ -105,7 +106,10 @@ record PairCheck(Side one, Side other, Auditor.BlockTimes times, Duration patien
         : found;
   }
 
-  /** If each rollup lacks the other's xT, the later xT may still be on its way. */
+  /**
+   * Whether {@code lacks} has passed over the xT {@code own} and run another one in its place. If
+   * each rollup lacks the other's xT, the later xT may still be on its way.
+   */
   private boolean isPassed(Side has, Mark own, Side lacks, Mark instead) {
     var at = times.of(has.chain, own.block());
     return has.history.holdsAfter(own.place(), instead.xt())
@@ -113,7 +117,10 @@ record PairCheck(Side one, Side other, Auditor.BlockTimes times, Duration patien
         || lacks.tip.isAfter(at.plus(patience));
   }
 
-  /** A rollup makes blocks without the publisher, so its own clock shows that it went on. */
+  /**
+   * Reports the first xT that one rollup lacks: as missing once its time is up, and as behind until
+   * then. A rollup makes blocks without the publisher, so its own clock shows that it went on.
+   */
   private Observation lacks(Side has, Side lacks) {
     var mark = has.history.after(lacks.history.last().place()).findFirst().orElseThrow();
     if (lacks.tip.isAfter(times.of(has.chain, mark.block()).plus(patience))) {

@@ -40,7 +40,10 @@ final class PairHistory {
     append(block, xt, last().roots().begun(xt));
   }
 
-  /** Only a rollup that lies has a message for a chain which its {@code begin} did not name. */
+  /**
+   * Folds a message into the roots of its xT, and adds the xT if it is not the last one. Only a
+   * rollup that lies has a message for a chain which its {@code begin} did not name.
+   */
   void access(long block, XtId xt, MailboxAccess access) {
     var last = last();
     var roots = last.roots().after(access);
@@ -105,12 +108,12 @@ final class PairHistory {
     return 0;
   }
 
-  /** The block of the last reset; 0 if there was none. */
+  /** Returns the block of the last reset; 0 if there was none. */
   long resetBlock() {
     return resetBlock;
   }
 
-  /** The block of the first xT after the last reset, if there is an xT. */
+  /** Returns the block of the first xT after the last reset, if there is an xT. */
   Optional<Long> firstBlock() {
     return last().place() == 0 ? Optional.empty() : Optional.of(firstBlock);
   }

@@ -100,7 +100,7 @@ public enum BlockFault {
     };
   }
 
-  /** The stable name in messages and metrics. */
+  /** Returns the stable name in messages and metrics. */
   public String label() {
     return name().toLowerCase(Locale.ROOT);
   }

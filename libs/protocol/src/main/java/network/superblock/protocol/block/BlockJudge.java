@@ -103,7 +103,10 @@ public final class BlockJudge {
     return rules.kind() == RollupKind.OP_STACK;
   }
 
-  /** The first finalized block tells the readers that the rollup's later blocks may be dropped. */
+  /**
+   * Announces an OP rollup's head as its first finalized block. The first finalized block tells the
+   * readers that the rollup's later blocks may be dropped.
+   */
   private Step<ChainState, ChainEffect> start(ChainState state) {
     return isOp() && state instanceof Known chain
         ? Step.to(state, finality(chain, chain.head().ref()))
@@ -264,7 +267,10 @@ public final class BlockJudge {
     };
   }
 
-  /** The broken xTs come first, so that their pairs are suspended before the block can settle. */
+  /**
+   * Accepts a valid block, and announces the xTs that it breaks. The broken xTs come first, so that
+   * their pairs are suspended before the block can settle.
+   */
   private Step<ChainState, ChainEffect> acceptBlock(
       Known chain, L2Block block, Valid valid, Delivery delivery) {
     var effects = new ArrayList<ChainEffect>();

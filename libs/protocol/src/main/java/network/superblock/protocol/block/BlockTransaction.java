@@ -23,7 +23,7 @@ record BlockTransaction(
     resets = List.copyOf(resets);
   }
 
-  /** A transaction outside the top, for which only its bytes matter. */
+  /** Returns a transaction outside the top, for which only its bytes matter. */
   static BlockTransaction withoutReceipt(Bytes signed) {
     return new BlockTransaction(signed, false, List.of(), List.of());
   }

@@ -99,7 +99,10 @@ public final class BlockValidation implements BlockCheck {
     }
   }
 
-  /** The head's signature was checked with the record's envelope. */
+  /**
+   * Returns the chain's head after this block. Its signature was checked with the record's
+   * envelope.
+   */
   private static ChainHead headOf(L2Block block, EthereumBlock ethereum, MailboxRoots roots) {
     var timestamp = ethereum.header().timestamp();
     return new ChainHead(block.number(), block.hash(), timestamp, roots, block.head());

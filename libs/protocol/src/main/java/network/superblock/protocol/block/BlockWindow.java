@@ -34,7 +34,10 @@ final class BlockWindow {
     return new Step<>(rest, effects);
   }
 
-  /** A sequencer counts no proofs, so they have a limit of their own. */
+  /**
+   * Whether the waiting blocks exceed the window in number or in bytes. A sequencer does not count
+   * the bytes of proofs, so they have a limit of their own.
+   */
   private static boolean isOverfull(List<Sent> waiting) {
     var blocks = waiting.stream().filter(BlockSent.class::isInstance).map(Sent::block).toList();
     return blocks.size() > BlockLimits.WINDOW
@@ -42,7 +45,11 @@ final class BlockWindow {
         || isTooMuch(blocks.stream().mapToLong(BlockWindow::extraBytesOf));
   }
 
-  /** A sequencer's last block may cross the limit, and Q10 can change the order of the blocks. */
+  /**
+   * Whether the sizes reach the window's limit even without the largest one. That one is left out
+   * because a sequencer's last block may cross the limit, and Q10 can change the order of the
+   * blocks.
+   */
   private static boolean isTooMuch(LongStream sizes) {
     var all = sizes.summaryStatistics();
     return all.getCount() > 0 && all.getSum() - all.getMax() >= BlockLimits.WINDOW_BYTES;
@@ -60,7 +67,10 @@ final class BlockWindow {
         + block.broken().stream().mapToLong(xt -> xt.detail().length()).sum();
   }
 
-  /** A block whose height is taken was sent again needlessly. Otherwise the oldest one goes. */
+  /**
+   * Chooses the waiting block to drop: one whose height is taken, which was sent again needlessly,
+   * or else the oldest one.
+   */
   private static Sent leastNeeded(ChainState state) {
     var queued = state instanceof Executing s ? s.known().waiting() : state.waiting();
     var blocks = queued.stream().filter(BlockSent.class::isInstance).toList();

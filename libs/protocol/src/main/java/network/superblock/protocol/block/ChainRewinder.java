@@ -83,7 +83,10 @@ final class ChainRewinder {
             new BlockVerdict.Rewound(chain.chain(), head, after.rewinds(), lost, disturbed)));
   }
 
-  /** Waiting candidate blocks stay, because their rejection ends their instance at once. */
+  /**
+   * Returns what still waits after a rewind: the blocks up to {@code common}, and all candidate
+   * blocks. Those stay because their rejection ends their instance at once.
+   */
   static List<ChainInput.Sent> waitingUpTo(ChainState chain, BlockNumber common) {
     return chain.waiting().stream()
         .filter(sent ->

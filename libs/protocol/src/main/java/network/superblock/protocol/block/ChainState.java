@@ -25,7 +25,7 @@ public sealed interface ChainState {
   /** Returns the term of the rollup's latest sequencer. */
   Term term();
 
-  /** Blocks and candidate blocks without a verdict yet, in the order in which they came. */
+  /** Returns the blocks and candidate blocks without a verdict, in the order in which they came. */
   List<Sent> waiting();
 
   /** Returns the chain without a running execution; empty until a slot has named the rollup. */
@@ -76,7 +76,7 @@ public sealed interface ChainState {
       waiting = List.copyOf(waiting);
     }
 
-    /** The xTs that the next block must hold. */
+    /** Returns the xTs that the next block must hold. */
     public SortedMap<InstanceId, Owed> owed() {
       var owed = new TreeMap<InstanceId, Owed>();
       xts.forEach((instance, progress) -> {

@@ -27,7 +27,10 @@ import network.superblock.protocol.message.block.BrokenXt;
 record Delivery(SortedMap<InstanceId, BundleProgress.Lost> held, List<BlockVerdict.Broken> broken) {
   private static final String SKIPPED = "the rollup went on without it";
 
-  /** A rollup on our own clock must deliver everything in its next block. */
+  /**
+   * Counts every owed xT as held by the block. A rollup on our own clock must deliver everything in
+   * its next block.
+   */
   static Delivery ofAll(ChainState.Known chain, L2Block block) {
     var held = new TreeMap<InstanceId, BundleProgress.Lost>();
     chain
@@ -38,8 +41,9 @@ record Delivery(SortedMap<InstanceId, BundleProgress.Lost> held, List<BlockVerdi
   }
 
   /**
-   * An OP block reaches up to the last owed bundle that it names. It gives up every xT up to there
-   * that it does not hold, and the later bundles stay owed.
+   * Sorts the owed xTs into those that an OP block holds and those that it breaks. An OP block
+   * reaches up to the last owed bundle that it names. It gives up every xT up to there that it does
+   * not hold, and the later bundles stay owed.
    *
    * @param holds those of the block's xTs that count as held
    * @param otherwise the detail for an xT that the block gives up without one

@@ -48,7 +48,10 @@ final class LegResults {
     return read(block, delivery.bundles(), rerun);
   }
 
-  /** The candidate's last receipt belongs to no leg, and a later bundle takes its place. */
+  /**
+   * Whether the block begins with the candidate's receipts, except the last one. That one belongs
+   * to no leg, and a later bundle takes its place.
+   */
   private static boolean repeats(L2Block block, L2Block candidate) {
     var first = candidate.evidence().receipts();
     var now = block.evidence().receipts();
@@ -93,7 +96,10 @@ final class LegResults {
     }
   }
 
-  /** The first of the receipts is that of the leg's {@code begin}. */
+  /**
+   * Reads the gas and logs of a leg's transactions from their receipts, and cuts the logs to fit
+   * {@code room}. The first of the receipts is that of the leg's {@code begin}.
+   */
   private static List<TransactionResult> results(List<Bytes> leg, List<Bytes> receipts, int room)
       throws MalformedRlpException {
     var results = new ArrayList<TransactionResult>();

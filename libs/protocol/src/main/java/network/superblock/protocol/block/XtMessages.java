@@ -33,7 +33,7 @@ final class XtMessages {
     }
   }
 
-  /** The mailbox's roots towards every other participant, after the block. */
+  /** Returns the mailbox's roots towards every other participant, after the block. */
   MailboxRoots roots() {
     return new MailboxRoots(roots);
   }
@@ -54,7 +54,7 @@ final class XtMessages {
     }
   }
 
-  /** What each xT sent to each of its other participants, and consumed from it. */
+  /** Returns what each xT sent to each of its other participants, and consumed from it. */
   SortedMap<InstanceId, Digests> digests() {
     return digests;
   }

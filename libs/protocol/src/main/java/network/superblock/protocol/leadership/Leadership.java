@@ -33,7 +33,7 @@ public final class Leadership {
 
   private record When(LeadershipState state, LeadershipEvent event) {}
 
-  /** A replica that has read the log to its end. */
+  /** Returns the state of a replica that has just read the log to its end: it follows. */
   public static LeadershipState caughtUp(Term term, Instant now) {
     return new FollowerState(term, now);
   }

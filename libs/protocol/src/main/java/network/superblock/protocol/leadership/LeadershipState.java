@@ -6,7 +6,7 @@ import network.superblock.protocol.Term;
 /** A replica's role in the publisher. */
 public sealed interface LeadershipState {
 
-  /** The highest term whose claim was accepted; 0 before the first. */
+  /** Returns the highest term whose claim was accepted; 0 before the first. */
   Term term();
 
   /** Another replica leads, or none. */

@@ -14,17 +14,17 @@ public final class MailboxFold {
 
   private MailboxFold() {}
 
-  /** The root after the {@code begin} of an xT. */
+  /** Returns the root after the {@code begin} of an xT. */
   public static Hash32 fold(Hash32 root, XtId xt) {
     return Keccak256.hash(root.bytes().concat(xt.hash().bytes()));
   }
 
-  /** The root after {@code message}. */
+  /** Returns the root after {@code message}. */
   public static Hash32 fold(Hash32 root, MailboxMessage message) {
     return fold(root, MailboxKey.of(message.header()), message.data());
   }
 
-  /** The root after the message of this key. */
+  /** Returns the root after the message of this key. */
   public static Hash32 fold(Hash32 root, MailboxKey key, Bytes data) {
     var padding = Math.floorMod(-data.size(), AbiWord.SIZE);
     return Hash32.of(

@@ -7,7 +7,7 @@ import network.superblock.ethereum.hash.Keccak256;
 /** The key under which a mailbox contract keeps a message. See docs/protocol.md, "The mailbox". */
 public record MailboxKey(Hash32 hash) implements Comparable<MailboxKey> {
 
-  /** Keccak-256 of the packed encoding of the header's six fields. */
+  /** Returns the Keccak-256 of the packed encoding of the header's six fields. */
   public static MailboxKey of(MailboxHeader header) {
     return new MailboxKey(
         Hash32.of(

@@ -22,7 +22,7 @@ public record MailboxRoots(SortedMap<ChainId, PairRoots> pairs) {
     pairs = Collections.unmodifiableSortedMap(new TreeMap<>(pairs));
   }
 
-  /** The roots towards {@code peer}; zero roots where no message was ever exchanged. */
+  /** Returns the roots towards {@code peer}; zero roots where no message was ever exchanged. */
   public PairRoots towards(ChainId peer) {
     return pairs.getOrDefault(peer, PairRoots.NONE);
   }

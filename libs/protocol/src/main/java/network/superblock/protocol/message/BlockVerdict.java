@@ -23,7 +23,7 @@ public sealed interface BlockVerdict extends ProtocolMessage {
 
   ChainId chain();
 
-  /** The hash of the block that the verdict is about. */
+  /** Returns the hash of the block that the verdict is about. */
   Hash32 hash();
 
   /**

@@ -26,7 +26,7 @@ public record XtRequest(List<TransactionRequest> transactions) implements Protoc
     }
   }
 
-  /** SHA-256 of the canonical serialization. See docs/protocol.md, "Messages". */
+  /** Returns the SHA-256 of the canonical serialization. See docs/protocol.md, "Messages". */
   public XtId id() {
     return XtIdentity.of(this);
   }
@@ -40,7 +40,7 @@ public record XtRequest(List<TransactionRequest> transactions) implements Protoc
   }
 
   /**
-   * The transactions for {@code chain}, in order.
+   * Returns the transactions for {@code chain}, in order.
    *
    * @throws IllegalArgumentException if the xT does not concern the chain
    */

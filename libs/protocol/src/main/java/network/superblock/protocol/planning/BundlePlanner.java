@@ -186,7 +186,10 @@ public final class BundlePlanner {
     return ran.keySet().stream().mapToInt(this::countCurrent).min().orElseThrow();
   }
 
-  /** All failed xTs leave together, so the rest runs again only once for them. */
+  /**
+   * Removes the failed xTs from the batch, and those that must follow them. They all leave
+   * together, so the rest runs again only once.
+   */
   private void removeFailed() {
     var settled = countSettled();
     var gone = new HashSet<XtId>();
@@ -224,7 +227,10 @@ public final class BundlePlanner {
         && !batch.getFirst().candidate().isTail();
   }
 
-  /** The first xT always stays, so even the slowest machine finishes a plan. */
+  /**
+   * Cuts the batch down to its first {@code settled} xTs. The first xT always stays, so even the
+   * slowest machine finishes a plan.
+   */
   private void cutAt(int settled) {
     if (waitsOnlyForTheTail(settled)) {
       unsettled = Optional.of(batch.get(settled).candidate().id());

@@ -70,7 +70,10 @@ final class PlannedLeg {
     };
   }
 
-  /** A leg that has asked for a message, and leaves it unread, has read it in a reverted call. */
+  /**
+   * Refuses a leg that has asked for a message and now leaves it unread. Such a leg has read the
+   * message in a call that reverted.
+   */
   private Optional<VoteRefusal> toLostRead(
       List<MailboxMessage> inbox, List<MailboxMessage> consumed) {
     return inbox.stream()
@@ -108,7 +111,10 @@ final class PlannedLeg {
     return ended(Succeeded.class).map(Succeeded::consumed).orElse(List.of());
   }
 
-  /** Such a transaction may have caught a miss, as an ERC-4337 EntryPoint does. */
+  /**
+   * Whether a transaction of the last run did not use the mailbox. Such a transaction may have
+   * caught a miss, as an ERC-4337 EntryPoint does.
+   */
   boolean hasTransactionWithoutMessage() {
     return last.stream()
         .flatMap(run -> run.answer().transactions().stream())

@@ -154,7 +154,10 @@ public final class Planner {
     return refusals;
   }
 
-  /** A leg that waits is to blame only if the leg that it waits for has ended well. */
+  /**
+   * Ranks how much a leg's refusal is to blame for the xT's failure. A leg that waits is to blame
+   * only if the leg that it waits for has ended well.
+   */
   private Blame blameOf(ChainId chain, VoteRefusal refusal) {
     return switch (refusal.cause()) {
       case MESSAGE_MISSING ->
@@ -166,7 +169,10 @@ public final class Planner {
     };
   }
 
-  /** The roots are folds, so a leg must read all of a partner's messages, in their order. */
+  /**
+   * Finds the first pair of legs that have not read exactly what they wrote to each other. The
+   * roots are folds, so a leg must read all of a partner's messages, in their order.
+   */
   private Optional<AbortReason> mismatch() {
     for (var one : legs.keySet()) {
       for (var other : legs.tailMap(one).keySet()) {

@@ -44,7 +44,7 @@ public final class PrePublishCheck {
     };
   }
 
-  /** The superblock that a slot's end describes. */
+  /** Returns the superblock that a slot's end describes. */
   public static Superblock superblock(Slot slot, Outcome.Built built) {
     var blocks = new TreeMap<ChainId, BlockRef>();
     built.heads().forEach((chain, head) -> blocks.put(chain, head.ref()));

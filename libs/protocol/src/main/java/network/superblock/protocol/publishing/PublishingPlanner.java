@@ -59,8 +59,9 @@ public final class PublishingPlanner {
   }
 
   /**
-   * A transaction that no node has taken, for lack of funds say, has not lost against others. Its
-   * age says nothing about its tip, unless the market asks for more.
+   * Whether a transaction has waited for so many blocks that it should be replaced. A transaction
+   * that no node has taken, for lack of funds say, has not lost against others. Its age says
+   * nothing about its tip, unless the market asks for more.
    */
   private boolean isOverdue(PublishAttempt attempt, L1View view) {
     var mayBeTooCheap =
@@ -69,7 +70,9 @@ public final class PublishingPlanner {
     return mayBeTooCheap && view.latest().number() - attempt.preparedAt() >= rules.replaceAfter();
   }
 
-  /** A node may refuse a transaction whose fee is below the current base fee. */
+  /**
+   * Whether the base fee has risen above the transaction's fee cap, so that a node may refuse it.
+   */
   private static boolean isOvertaken(PublishAttempt attempt, L1View view) {
     return attempt.fee().max() < view.market().baseFee();
   }

@@ -22,10 +22,10 @@ public sealed interface SlotCheckResult {
     /** Returns the state of settlement after the superblock. */
     SettledState settled();
 
-    /** How many settlement rollbacks the publisher had applied before it. */
+    /** Returns how many settlement rollbacks the publisher had applied before it. */
     long rollBacks();
 
-    /** The superblock's hash, as the record says. */
+    /** Returns the superblock's hash, as the record says. */
     default Hash32 hash() {
       return settled().hash();
     }

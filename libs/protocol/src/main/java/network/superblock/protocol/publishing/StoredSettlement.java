@@ -37,14 +37,14 @@ public record StoredSettlement(
     }
   }
 
-  /** The hash of a superblock that is not below the base; empty when there is none. */
+  /** Returns the hash of a superblock that is not below the base; empty when there is none. */
   public Optional<Hash32> hashOf(SuperblockNumber number) {
     return number.equals(base.number())
         ? Optional.of(base.hash())
         : Optional.ofNullable(candidates.get(number)).map(UnfinalizedSuperblock::hash);
   }
 
-  /** The highest superblock that is known and not rolled back. */
+  /** Returns the highest superblock that is known and not rolled back. */
   public SuperblockNumber highest() {
     return candidates.isEmpty() ? base.number() : candidates.lastKey();
   }

@@ -46,7 +46,10 @@ public final class CreditBook {
       return signers.stream().map(signer -> new Key(signer, chains)).toList();
     }
 
-    /** The signers share all gas equally, or one payment would give credit to many keys. */
+    /**
+     * Returns one signer's share of the gas. The signers share all gas equally, or one payment
+     * would give credit to many keys.
+     */
     private long shareOf(long gas) {
       return gas / signers.size();
     }

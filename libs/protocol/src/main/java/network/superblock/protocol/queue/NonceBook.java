@@ -108,8 +108,9 @@ public final class NonceBook {
   }
 
   /**
-   * Anybody can read a failed xT from the log and submit it again. So such an xT never replaces
-   * another one, and gives way to any new one.
+   * Returns why a new xT may not take a nonce from its holder, or empty if it may. Anybody can read
+   * a failed xT from the log and submit it again. So such an xT never replaces another one, and
+   * gives way to any new one.
    */
   private Optional<Objection> objectionToReplacing(
       HeldNonce holder, NonceUse use, boolean isResent) {
@@ -262,7 +263,10 @@ public final class NonceBook {
     return accounts.stateOf(use.account()).filter(it -> use.nonce() < it.nonce()).isPresent();
   }
 
-  /** The longer an xT has waited, the less often the queue asks its sequencers. */
+  /**
+   * Returns the pause before the queue asks an xT's sequencers again: a quarter of the xT's age,
+   * within bounds.
+   */
   private static Duration waitAt(Duration age) {
     return Duration.ofMillis(
         Math.clamp(age.toMillis() / 4, SHORTEST_WAIT.toMillis(), LONGEST_WAIT.toMillis()));

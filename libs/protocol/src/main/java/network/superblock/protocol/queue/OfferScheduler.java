@@ -143,7 +143,10 @@ public final class OfferScheduler {
             : stage);
   }
 
-  /** A start voids all other offers for its rollups. It may be that of an earlier leader. */
+  /**
+   * Marks a bundle as running, and voids all other offers for its rollups. An earlier leader may
+   * have offered that bundle.
+   */
   private void started(SlotRecord.StartSc instance, Instant now) {
     var chains = instance.bundle().chains();
     slot = new OpenSlot(slot.slot(), slot.chains(), instance.instance().sequence().next());

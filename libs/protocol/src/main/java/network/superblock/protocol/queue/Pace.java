@@ -61,7 +61,10 @@ final class Pace {
     gasASecond = Math.max(lower, raisedUpTo(FIRST_GAS_A_SECOND / 4));
   }
 
-  /** On a slow machine even one xT leaves no time, so a full bundle keeps trying a little more. */
+  /**
+   * Returns the rate of gas raised by a sixteenth, up to {@code most}. On a slow machine even one
+   * xT leaves no time, so a full bundle keeps trying a little more.
+   */
   private long raisedUpTo(long most) {
     return Math.min(most, gasASecond * 17 / 16);
   }

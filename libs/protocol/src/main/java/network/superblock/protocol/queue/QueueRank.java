@@ -19,7 +19,7 @@ public final class QueueRank {
   private QueueRank() {}
 
   /**
-   * The rank in milliseconds; the lowest goes first.
+   * Returns the rank in milliseconds; the lowest goes first.
    *
    * @param lowestTip the lowest effective tip (wei per gas) signed in any leg: nothing unsigned can
    *     buy priority

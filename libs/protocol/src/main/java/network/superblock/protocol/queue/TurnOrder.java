@@ -157,7 +157,10 @@ final class TurnOrder {
     return xts;
   }
 
-  /** A group that has waited keeps others off its rollups, but one rollup can't do so for long. */
+  /**
+   * Decides whether a group that has waited keeps others off its rollups. A group that holds free
+   * rollups for too long loses the reservation, so that one rollup can't stall the others.
+   */
   private boolean reserves(RollupGroup group, boolean isFree, Instant now) {
     var from = group.waitsSince.plus(RESERVE_AFTER);
     if (now.isBefore(from) || group.chains.stream().anyMatch(it -> rollups.get(it).hasFailed())) {

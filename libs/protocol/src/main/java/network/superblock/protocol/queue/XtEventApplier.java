@@ -171,7 +171,10 @@ public final class XtEventApplier {
     return changedFinality.values();
   }
 
-  /** The stored inclusions above these blocks must go before the new ones are stored. */
+  /**
+   * Returns the block to which each rewound rollup went back. The stored inclusions above these
+   * blocks must go before the new ones are stored.
+   */
   public SortedMap<ChainId, BlockNumber> rewoundTo() {
     return rewoundTo;
   }
@@ -180,7 +183,10 @@ public final class XtEventApplier {
     return superblocks.values();
   }
 
-  /** An offer names its slot, so a new slot ends the earlier offers. */
+  /**
+   * Ends the offers of earlier slots when a slot opens, because an offer counts only in the slot
+   * that it names.
+   */
   private void open(Slot slot, Instant at) {
     for (var id : loaded.keySet()) {
       if (!entry(id).offeredIn().orElse(slot).equals(slot)) {
@@ -202,7 +208,10 @@ public final class XtEventApplier {
     }
   }
 
-  /** The publisher runs an xT that was put off again by itself, so its offer stays open. */
+  /**
+   * Applies a decision to its xTs, and ends their offer. The offer of an xT that was put off stays
+   * open, because the publisher runs it again by itself.
+   */
   private void decide(SlotRecord.Decided decided, Instant at) {
     for (var id : decided.xts()) {
       if (!decided.putsOff()) {
@@ -271,7 +280,10 @@ public final class XtEventApplier {
     }
   }
 
-  /** An xT of a final superblock stays published until no rewind can take a leg of it. */
+  /**
+   * Marks the xTs of a final superblock as finalized. An xT stays published while a rewind can
+   * still take a leg of it.
+   */
   private void finalizeXts(SuperblockStatus.Finalized superblock, Instant at) {
     var finalized = new FinalizedOnL1(superblock.number(), superblock.l1Transaction());
     var published = new PublishedOnL1(superblock.number(), superblock.l1Transaction());

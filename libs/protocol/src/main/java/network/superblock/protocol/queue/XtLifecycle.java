@@ -53,7 +53,7 @@ public final class XtLifecycle {
 
   private record When(XtStatus status, XtEvent event) {}
 
-  /** The status after {@code event}; the same one when the event changes nothing. */
+  /** Returns the status after {@code event}; the same one when the event changes nothing. */
   public XtStatus on(XtStatus status, XtEvent event, XtConstraints constraints, Instant now) {
     var isExpired = !now.isBefore(constraints.expiresAt());
     return switch (new When(status, event)) {
@@ -148,7 +148,10 @@ public final class XtLifecycle {
         : new Committed(blocks);
   }
 
-  /** A rollback voids only the superblock. The xT stays in its blocks. */
+  /**
+   * Returns an xT's status after a rollback, which voids only the superblock. The xT stays in its
+   * blocks.
+   */
   private static Included unsettled(Final status) {
     return new Included(status.blocks());
   }

@@ -32,7 +32,7 @@ public record Leg(
   }
 
   /**
-   * The part of {@code chain} in {@code xt}.
+   * Returns the part of {@code chain} in {@code xt}.
    *
    * @throws IllegalArgumentException if the xT does not concern the chain
    */

@@ -41,7 +41,10 @@ public final class MessageChecks {
                 .findFirst());
   }
 
-  /** A peer must read all that the leg writes to it, so more than a peer may get is never sent. */
+  /**
+   * Refuses a leg that writes more to a peer than an inbox may hold, because the peer would have to
+   * read all of it.
+   */
   private static Optional<VoteRefusal> toSize(List<MailboxMessage> written) {
     var byPeer = written.stream().collect(groupingBy(message -> message.header().destination()));
     return byPeer.values().stream().allMatch(InboxLimits::allow)
@@ -49,7 +52,10 @@ public final class MessageChecks {
         : refusal(OVER_BUDGET, "it writes too much, for " + InboxLimits.TEXT);
   }
 
-  /** The mailbox refuses a second write, but a contract can forge a miss that lists one. */
+  /**
+   * Refuses a leg that writes the same header twice. The mailbox refuses a second write, but a
+   * contract can forge a miss that lists one.
+   */
   private static Optional<VoteRefusal> toRepeats(List<MailboxMessage> written) {
     var headers = new HashSet<MailboxHeader>();
     for (var message : written) {

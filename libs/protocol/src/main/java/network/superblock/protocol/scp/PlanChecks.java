@@ -65,7 +65,10 @@ public final class PlanChecks {
     };
   }
 
-  /** The roots fold the messages of each pair and direction in order, so that order must match. */
+  /**
+   * Refuses a leg whose writes or reads differ from its plan. The roots fold the messages of each
+   * pair and direction in order, so that order must match.
+   */
   private static Optional<VoteRefusal> toEvents(Leg leg, List<MailboxMessage> plan, Succeeded run) {
     var outbox = from(leg.chain(), plan);
     var inbox = to(leg.chain(), plan);
@@ -95,8 +98,9 @@ public final class PlanChecks {
   }
 
   /**
-   * Each write must stand later in the plan than all that the leg has read before it, or two
-   * invented messages could justify each other. A stricter order would refuse true plans.
+   * Refuses a leg that reads and writes against the order of its plan. Each write must stand later
+   * in the plan than all that the leg has read before it, or two invented messages could justify
+   * each other. A stricter order would refuse true plans.
    */
   private static Optional<VoteRefusal> toOrder(
       List<MailboxMessage> plan, List<MailboxAccess> accesses) {

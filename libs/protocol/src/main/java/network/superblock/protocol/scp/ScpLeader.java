@@ -97,7 +97,10 @@ public record ScpLeader(
         .or(() -> Optional.of(unlessRootsDiffer(new Decision.Commit(commits))));
   }
 
-  /** The bundle's own messages agree, so roots that differ are no fault of its xTs. */
+  /**
+   * Turns a commit into an abort if the votes' mailbox roots disagree. The bundle's own messages
+   * agree, so this is no fault of its xTs.
+   */
   private static Decision unlessRootsDiffer(Decision.Commit commit) {
     return CommitProof.of(commit).disagreement().map(Decision::abort).orElse(commit);
   }
@@ -115,7 +118,10 @@ public record ScpLeader(
         .collect(toCollection(TreeSet::new));
   }
 
-  /** A lying sequencer may blame any id, and an xT that ran alone needs no blame. */
+  /**
+   * Limits an abort's blame to the xTs of this bundle. A lying sequencer may blame any id, and an
+   * xT that ran alone needs no blame.
+   */
   private Decision withinBundle(Decision.Abort abort) {
     var blamed = xts.size() > 1 ? Set.copyOf(abort.blamed()) : Set.<XtId>of();
     return new Decision.Abort(abort.reason(), xts.stream().filter(blamed::contains).toList());

@@ -68,7 +68,9 @@ final class ClientScheduler {
                 : blockAnswered(command, answer, now));
   }
 
-  /** The times at which {@link #advance} may have something new to do. Some may have passed. */
+  /**
+   * Returns the times at which {@link #advance} may have something new to do. Some may have passed.
+   */
   Stream<Instant> alarms() {
     return Stream.concat(blocks.alarms(), Stream.of(current.pausedUntil()));
   }
@@ -108,7 +110,10 @@ final class ClientScheduler {
     };
   }
 
-  /** No user can make {@code begin} fail, so the vote blames no xT and an operator must look. */
+  /**
+   * Refuses a trial in which the mailbox itself has failed, and alerts unless the last trial failed
+   * too. No user can make {@code begin} fail, so the vote blames no xT and an operator must look.
+   */
   private SequencerEvent mailboxFailed(Build trial, VoteRefusal why) {
     if (!hasTrialFailed) {
       effects.accept(new Report(new SequencerAlert.MailboxFailed(why.detail())));

@@ -213,7 +213,10 @@ public final class Sequencer {
         .min(Instant::compareTo);
   }
 
-  /** op-node's calls lead to the events that the clock and the client give to other rollups. */
+  /**
+   * Gives the table the events that follow from op-node's calls: a new head and a due block. Other
+   * rollups get them from the client and the clock.
+   */
   private void raiseEvents(OpBlocks op, Instant now) {
     if (op.next().takeMove()) {
       table.on(new NewHead(), now);
@@ -232,7 +235,8 @@ public final class Sequencer {
   }
 
   /**
-   * The table sees a follower of op-conductor as reading, but operators must tell the two apart.
+   * Returns the state that operators see. The table sees a follower of op-conductor as reading, but
+   * operators must tell the two apart.
    */
   private SequencerState shownState() {
     return hasReadHistory

@@ -39,7 +39,7 @@ final class SequencerElection {
     this.rules = rules;
   }
 
-  /** The highest term that was claimed: this process's own once it has claimed one. */
+  /** Returns the highest term that was claimed: this process's own once it has claimed one. */
   Term term() {
     return term;
   }

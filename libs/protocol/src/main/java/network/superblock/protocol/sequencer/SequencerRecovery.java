@@ -85,7 +85,7 @@ final class SequencerRecovery {
         || opening.flatMap(slot -> votes.running(slot.slot())).isPresent();
   }
 
-  /** The term under which this process writes. */
+  /** Returns the term under which this process writes. */
   Term term() {
     return election.term();
   }

@@ -114,7 +114,7 @@ final class SequencerTable {
     return state;
   }
 
-  /** The times at which the state needs a {@link Ticked}. Some may have passed. */
+  /** Returns the times at which the state needs a {@link Ticked}. Some may have passed. */
   Stream<Instant> alarms() {
     return switch (state) {
       case BuildingLocked(Withdrawn p) -> Stream.of(p.until());
@@ -229,7 +229,10 @@ final class SequencerTable {
     return participation.instance().equals(instance);
   }
 
-  /** The log is read beside the votes, and may lag behind them. */
+  /**
+   * Whether an opening is new, but no later than the slot of the inherited vote. The log is read
+   * beside the votes, and may lag behind them.
+   */
   private boolean precedes(Opens opens, Inherited inherited) {
     return readiness.isLater(opens.slot()) && !opens.slot().isAfter(inherited.instance().slot());
   }
@@ -240,8 +243,9 @@ final class SequencerTable {
   }
 
   /**
-   * Only an open vote can commit: after any other the rollup may have sent its next block. The
-   * number alone does not name that vote, because the publisher can start an instance twice.
+   * Whether a commit counts a vote of this rollup other than its open one. Only an open vote can
+   * commit: after any other the rollup may have sent its next block. The number alone does not name
+   * that vote, because the publisher can start an instance twice.
    */
   private boolean restsOnAnotherVote(BundleParticipation participation, Decided decided) {
     if (!(decided.decision() instanceof Decision.Commit(var votes))) {
@@ -259,19 +263,28 @@ final class SequencerTable {
     };
   }
 
-  /** The publisher must not save this process's votes up, and commit them when it likes. */
+  /**
+   * Whether this process has already voted for the commit's instance or for a later one. The
+   * publisher must not save this process's votes up, and commit them when it likes.
+   */
   private boolean isPassed(Decided commit) {
     return highestVoted.filter(it -> commit.instance().compareTo(it) <= 0).isPresent();
   }
 
-  /** The bundle does not fit behind the draft, and the next block comes in time for another try. */
+  /**
+   * Whether the bundle only lacks room behind the draft, and the next block comes in time for
+   * another try.
+   */
   private boolean mayFitNextBlock(Unvoted unvoted, TrialRefused refused) {
     return refused.answer().refusal().cause() == BLOCK_FULL
         && refused.trial().top().size() > unvoted.legs().top().size()
         && !blocks.next().isDueAfter(unvoted.legs().deadline());
   }
 
-  /** A tick precedes each trial, so this also stops a new vote on a head that is too late. */
+  /**
+   * Returns the xTs that the next block must not hold, each with its reason. A tick precedes each
+   * trial, so this also stops a new vote on a head that is too late.
+   */
   private SequencedMap<XtId, VoteRefusal> barred(Unvoted unvoted, Instant now) {
     return unvoted.legs().barredFrom(blocks.next().earliestTimestamp(), now);
   }
@@ -335,7 +348,10 @@ final class SequencerTable {
         : new BuildingLocked(next);
   }
 
-  /** All legs have succeeded. Votes 1, unless the rollup cannot vote now or a block is near. */
+  /**
+   * Votes 1 for a bundle whose legs have all succeeded, unless the rollup cannot vote now or a
+   * block is near.
+   */
   private SequencerState voteIfDone(Unvoted unvoted, Instant now) {
     // A new head takes the legs' success back, so the last trial still holds.
     var executed = lastTrial.orElseThrow();
@@ -400,7 +416,10 @@ final class SequencerTable {
     return readiness.idle(now);
   }
 
-  /** If the xTs have committed and are not in the draft, their candidate block is adopted. */
+  /**
+   * Records a decision, and frees the rollup for the next bundle. If the xTs have committed and are
+   * not in the draft, their candidate block is adopted.
+   */
   private SequencerState end(Decided decided, Instant now) {
     outstanding.read(decided);
     return readiness.idle(now);

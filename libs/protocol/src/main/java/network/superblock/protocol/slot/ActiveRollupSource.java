@@ -6,6 +6,6 @@ import network.superblock.protocol.Slot;
 /** The rollup registry as of the last finalized L1 block. It answers at once. */
 public interface ActiveRollupSource {
 
-  /** The rollups that take part in {@code slot}; empty as long as L1 has not been read. */
+  /** Returns the rollups that take part in {@code slot}; empty as long as L1 has not been read. */
   Optional<ActiveRollups> activeIn(Slot slot);
 }

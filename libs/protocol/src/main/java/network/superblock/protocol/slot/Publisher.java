@@ -147,7 +147,10 @@ public final class Publisher {
     wake(now);
   }
 
-  /** A reader that starts after retention has deleted the first claim needs it again. */
+  /**
+   * Queues a record for the log, and repeats the leader's claim before each opening. A reader needs
+   * that claim once retention has deleted the first one.
+   */
   private void write(SlotRecord record) {
     if (record instanceof SlotRecord.Opens) {
       unwritten.add(new SlotRecord.LeaderClaim(leadershipState.term(), replicas.replica()));

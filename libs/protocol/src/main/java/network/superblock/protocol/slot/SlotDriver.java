@@ -68,7 +68,7 @@ final class SlotDriver {
     return state;
   }
 
-  /** The records of the steps since the last call, in their order. */
+  /** Returns the records of the steps since the last call, in their order. */
   List<SlotRecord> takeRecords() {
     var taken = List.copyOf(records);
     records.clear();

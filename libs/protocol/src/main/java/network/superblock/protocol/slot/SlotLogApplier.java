@@ -40,7 +40,7 @@ public final class SlotLogApplier {
   }
 
   /**
-   * The state after {@code record}.
+   * Returns the state after {@code record}.
    *
    * @throws IllegalStateException if no leader could have written the record in this state: the log
    *     is not what this network wrote, and going on would be a guess

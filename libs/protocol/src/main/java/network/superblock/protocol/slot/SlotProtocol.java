@@ -244,7 +244,10 @@ final class SlotProtocol {
     return ledger.isSealedSlotOwed() ? sealed : close(sealed);
   }
 
-  /** See docs/protocol.md, "A rollup that stays away with outstanding xTs". */
+  /**
+   * Returns a notice for each rollup that has outstanding xTs and has missed too many seals. See
+   * docs/protocol.md, "A rollup that stays away with outstanding xTs".
+   */
   private List<XtsOverdue> overdue(LedgerState ledger) {
     var overdue = new ArrayList<XtsOverdue>();
     ledger

@@ -62,7 +62,7 @@ public sealed interface SlotState {
       return with(openSlot(), next);
     }
 
-    /** The instance that the chain takes part in; it is one at most. */
+    /** Returns the instance that the chain takes part in; it is one at most. */
     default Optional<InstanceId> runningOn(ChainId chain) {
       return running().entrySet().stream()
           .filter(each -> each.getValue().start().bundle().concerns(chain))

@@ -33,7 +33,7 @@ public final class BlocksTree {
   }
 
   /**
-   * The tree of these blocks.
+   * Returns the tree of these blocks.
    *
    * @throws IllegalArgumentException if there is none
    */
@@ -71,7 +71,7 @@ public final class BlocksTree {
   }
 
   /**
-   * The siblings from the chain's leaf up to the root.
+   * Returns the siblings from the chain's leaf up to the root.
    *
    * @throws IllegalArgumentException if the chain has no block here
    */

@@ -34,7 +34,7 @@ public record Superblock(
     return BlocksTree.of(blocks).root();
   }
 
-  /** The Keccak-256 of the included xT ids, concatenated. */
+  /** Returns the Keccak-256 of the included xT ids, concatenated. */
   public Hash32 xtsHash() {
     var hasher = new Keccak256();
     for (var xt : includedXts) {

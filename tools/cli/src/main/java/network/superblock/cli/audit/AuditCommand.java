@@ -102,7 +102,10 @@ public final class AuditCommand implements Callable<Integer> {
     return report.observations().stream().anyMatch(each -> each.kind() == Kind.UNREAD);
   }
 
-  /** A node can make the reading endless, so a finding does not wait for the end. */
+  /**
+   * Runs the audit until it has read everything. It prints each finding at once, because a node can
+   * make the reading endless.
+   */
   private Audit.Report readToTheEnd(Audit audit) {
     var told = new HashSet<Observation>();
     var report = audit.round();

@@ -238,7 +238,10 @@ final class UntrustedNode {
     return response;
   }
 
-  /** Twelve digits are enough for heights and times, and leave room for sums. */
+  /**
+   * Parses a hex number of at most twelve digits. These are enough for heights and times, and leave
+   * room for sums.
+   */
   private static long quantity(JsonNode hex) {
     return quantity(hex, 12);
   }

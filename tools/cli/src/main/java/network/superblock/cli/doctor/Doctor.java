@@ -39,7 +39,9 @@ final class Doctor {
 
   private Doctor() {}
 
-  /** The brokers, and that each topic is there with partitions as it needs them. */
+  /**
+   * Checks that the brokers answer, and that each topic exists with the partitions that it needs.
+   */
   static List<Finding> kafka(Broker broker) {
     var place = "kafka " + broker.bootstrapServers();
     try {
@@ -91,7 +93,10 @@ final class Doctor {
     return findings.isEmpty() ? List.of(Finding.good("clocks", "agree")) : findings;
   }
 
-  /** Any time between the question and the answer counts as right. */
+  /**
+   * Measures how far a service's clock is ahead of ours. Any time between the question and the
+   * answer counts as right.
+   */
   private static long millisAhead(NamedService service, InstantSource clock) {
     var before = clock.millis();
     var gauge = service.askActuator(it -> it.metric("superblock.clock"));
@@ -100,7 +105,7 @@ final class Doctor {
   }
 
   /**
-   * An Ethereum node, and how old its newest block is against this machine's clock.
+   * Checks that an Ethereum node answers, and how old its newest block is by this machine's clock.
    *
    * @param oldest the age from which the chain counts as standing still, if it must make blocks
    */
@@ -140,7 +145,7 @@ final class Doctor {
     }
   }
 
-  /** A database, as a JDBC URL with its user and password. */
+  /** Checks that a database answers. The JDBC URL holds the user and the password. */
   static Finding postgres(String url) {
     var place = "postgres";
     try (var connection = DriverManager.getConnection(url)) {
@@ -152,7 +157,7 @@ final class Doctor {
     }
   }
 
-  /** A signing key's file. */
+  /** Checks that a file holds a signing key, and that only its owner has access. */
   static Finding key(Path file) {
     try {
       var address = KeyFile.read(file).address();

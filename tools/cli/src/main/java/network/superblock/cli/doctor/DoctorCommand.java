@@ -215,7 +215,10 @@ public final class DoctorCommand implements Callable<Integer> {
     }
   }
 
-  /** The defaults of these options name the devnet, which says nothing about another network. */
+  /**
+   * Whether the user has set an option, on the command line or in the environment. The defaults of
+   * these options name the devnet, which says nothing about another network.
+   */
   private boolean isGiven(String option, String variable) {
     return spec.commandLine().getParseResult().hasMatchedOption(option)
         || System.getenv(variable) != null;

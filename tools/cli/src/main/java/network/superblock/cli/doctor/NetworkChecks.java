@@ -241,7 +241,10 @@ final class NetworkChecks {
         "wait until %s has reached its node".formatted(service.name()));
   }
 
-  /** The publisher also knows the rollups whose sequencers are not behind this address. */
+  /**
+   * Asks the publisher whether each rollup's blocks are accepted. The publisher also knows the
+   * rollups whose sequencers are not behind this address.
+   */
   private void acceptedBlocks(NamedService slots) {
     progress(slots, "rollups:", "blocks come and are accepted", NO_PROGRESS)
         .map(health -> health.components().get("rollups"))

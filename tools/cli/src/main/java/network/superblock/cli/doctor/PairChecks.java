@@ -74,7 +74,10 @@ final class PairChecks {
         remedy + "; " + HANDBOOK + "PairSuspended");
   }
 
-  /** The pair of an xT that has broken in this slot is listed only from the next slot on. */
+  /**
+   * Reports a broken xT, as a problem if it is new or still stops a pair. The pair of an xT that
+   * has broken in this slot is listed only from the next slot on.
+   */
   private static Finding broken(XtReport xt, List<SuspendedPair> pairs, Instant slotStart) {
     var place = "xT " + xt.xtId();
     var isNew =

@@ -104,7 +104,10 @@ final class TestXt {
     }
   }
 
-  /** Random data makes each xT a new one, whatever its nonces and its deadline. */
+  /**
+   * Builds an xT in which the key calls itself on each chain. Random data makes each xT a new one,
+   * whatever its nonces and its deadline.
+   */
   private UnsignedXt calls(List<ChainId> chains) {
     var data = Bytes.fromHex(HexFormat.of().toHexDigits(RANDOM.nextLong()));
     var calls = List.of(UnsignedXt.UnsignedCall.of(key.address(), key.address(), data));

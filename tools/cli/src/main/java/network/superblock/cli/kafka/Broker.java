@@ -33,7 +33,7 @@ public record Broker(String bootstrapServers, Map<String, String> login) {
   private static final int TIMEOUT_MILLIS = 8_000;
 
   /**
-   * Its topics by name.
+   * Returns the cluster's topics by name.
    *
    * @throws UnreachableException if no broker answers
    */
@@ -75,7 +75,7 @@ public record Broker(String bootstrapServers, Map<String, String> login) {
     }
   }
 
-  /** A client's settings: where the cluster is, how to log in, and more. */
+  /** Returns a client's settings: where the cluster is, how to log in, and more. */
   public Map<String, Object> settings(Map<String, Object> more) {
     var settings = new HashMap<String, Object>(login);
     settings.putAll(more);

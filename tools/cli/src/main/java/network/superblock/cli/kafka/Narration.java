@@ -20,7 +20,7 @@ public final class Narration {
 
   private final Set<Term> terms = new HashSet<>();
 
-  /** The line for a message; empty for those that would tell nothing new. */
+  /** Returns the line for a message; empty for those that would tell nothing new. */
   public Optional<String> tell(ProtocolMessage message) {
     return isNews(message) ? Optional.of(MessageText.of(message)) : Optional.empty();
   }

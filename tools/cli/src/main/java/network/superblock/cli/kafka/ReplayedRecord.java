@@ -19,7 +19,10 @@ public record ReplayedRecord(
     return new ReplayedRecord(line.offset(), words, Optional.empty(), Optional.empty());
   }
 
-  /** Retention may have deleted the claim of the leader that wrote the oldest records. */
+  /**
+   * Marks a record as skipped because no claim precedes it. Retention may have deleted the claim of
+   * the leader that wrote the oldest records.
+   */
   static ReplayedRecord beforeAnyClaim(LogLine line) {
     return new ReplayedRecord(
         line.offset(),

@@ -38,7 +38,7 @@ final class ShownRecord {
             : JsonMapper.shared().nullNode();
   }
 
-  /** One line, with the local time of day, place and sender. */
+  /** Formats the record as one line, with the local time of day, place and sender. */
   String line() {
     var refusal = header(EnvelopeHeader.REFUSAL).map(text -> "  refused: " + text).orElse("");
     return "%s  %d:%d  %s  %s%s"

@@ -55,7 +55,7 @@ public final class SlotTopic {
     }
   }
 
-  /** The value of the record at an offset, which must be there. */
+  /** Returns the value of the record at an offset, which must be there. */
   static byte @Nullable [] valueAt(Broker broker, long offset) {
     try (var consumer = open(broker)) {
       consumer.seek(PARTITION, offset);

@@ -148,8 +148,9 @@ public final class TopicsCommand implements Callable<Integer> {
   }
 
   /**
-   * Any rollup can write to the partitions that a sequencer reads. So a sequencer may read all that
-   * the rollups and the publisher can write, or a flood would make Kafka throttle its victims.
+   * Sets a sequencer's quotas for writing and reading. Any rollup can write to the partitions that
+   * a sequencer reads. So a sequencer may read all that the rollups and the publisher can write, or
+   * a flood would make Kafka throttle its victims.
    */
   private void limit(KafkaSetup setup, String user) throws IOException {
     var writes = (long) rollupQuotaMib << 20;
@@ -163,7 +164,10 @@ public final class TopicsCommand implements Callable<Integer> {
     }
   }
 
-  /** All networks use the same user names, so a second one would lock the first one out. */
+  /**
+   * Refuses a Kafka that has another network's ACLs. All networks use the same user names, so a
+   * second one would lock the first one out.
+   */
   private static void requireNoOtherNetwork(KafkaSetup setup, NetworkId network)
       throws IOException {
     var user = Role.SLOT_SERVICE.wireName();
@@ -223,7 +227,10 @@ public final class TopicsCommand implements Callable<Integer> {
     return passwords;
   }
 
-  /** The ACLs name the user, so a file that logs in as somebody else is a mistake. */
+  /**
+   * Reads a user's password from a JAAS file. The ACLs name the user, so a file that logs in as
+   * somebody else is a mistake.
+   */
   private static String password(String user, Path file) throws IOException {
     var login = Map.of(SaslConfigs.SASL_JAAS_CONFIG, new Password(Files.readString(file)));
     try {

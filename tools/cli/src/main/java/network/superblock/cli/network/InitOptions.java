@@ -146,7 +146,10 @@ final class InitOptions {
     }
   }
 
-  /** A plus means a space only in forms. */
+  /**
+   * Decodes the percent escapes in a part of a URL. A plus stays, because it means a space only in
+   * forms.
+   */
   private static String decoded(String part) {
     return URLDecoder.decode(part.replace("+", "%2B"), UTF_8);
   }

@@ -57,7 +57,10 @@ record KafkaAccess(NetworkFolder folder, NetworkSettings settings) {
         config.containsKey("ssl.keystore.location") || config.containsKey("ssl.keystore.key"));
   }
 
-  /** Kafka takes a PEM on one line and beside a private key. The pods get only certificates. */
+  /**
+   * Extracts the trusted certificates from a Kafka client's settings, as PEM. Kafka takes a PEM on
+   * one line and beside a private key. The pods get only certificates.
+   */
   private static Optional<String> authority(Map<String, String> config) throws IOException {
     var pem = config.getOrDefault("ssl.truststore.certificates", "");
     var location = config.get("ssl.truststore.location");

@@ -169,7 +169,10 @@ public final class L1Setup {
         && l1.read(registry, RegistryContract.publisherKeys(), FINALIZED).containsAll(keys);
   }
 
-  /** Each L1 block bears the start of its slot. A test chain's clock may be ahead of ours. */
+  /**
+   * Returns the start of an L1 slot that has begun by this machine's clock. Each L1 block bears the
+   * start of its slot. A test chain's clock may be ahead of ours.
+   */
   private Instant slotStart() {
     return L1Slots.of(l1).orElse(new L1Slots(headTime, SLOT_DURATION)).startBy(ThisMachine.now());
   }
@@ -207,7 +210,10 @@ public final class L1Setup {
     }
   }
 
-  /** A publisher that has sent a transaction has had its first funds. */
+  /**
+   * Plans the transfer of the L1 publisher's first funds, if it lacks them. A publisher that has
+   * sent a transaction has had its first funds.
+   */
   private void planFunds(Address publisher) {
     var funds = new BigDecimal(settings.get(Setting.PUBLISHER_FUNDS)).movePointRight(18);
     var lacks = funds.toBigInteger().subtract(l1.balance(publisher, block).amount());

@@ -55,7 +55,10 @@ public record L1Slots(Instant start, Duration length) {
         .orElseGet(() -> Finding.good(PLACE, "need no alignment, because L1 has no fixed slots"));
   }
 
-  /** Slots are aligned if each of the longer ones starts together with one of the shorter ones. */
+  /**
+   * Checks that the network's slots are aligned with L1's: each of the longer ones must start
+   * together with one of the shorter ones.
+   */
   public Finding check(Instant genesis, Duration duration) {
     var shorter = Math.min(duration.toMillis(), length.toMillis());
     if (Math.max(duration.toMillis(), length.toMillis()) % shorter != 0) {

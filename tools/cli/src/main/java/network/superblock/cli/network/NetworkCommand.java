@@ -145,7 +145,10 @@ public final class NetworkCommand {
         .collect(joining(" "));
   }
 
-  /** This needs only L1, so it works while the publisher is down. */
+  /**
+   * Halts all xTs, or lets them run again. This needs only L1, so it works while the publisher is
+   * down.
+   */
   @Command(
       name = "halt",
       description = "Halts all xTs by a switch on L1. Rollups and settlement go on.")

@@ -124,7 +124,8 @@ public record NetworkFolder(Path root) {
   }
 
   /**
-   * The manifest may hold a key's last copy, and a new one would remove it from the cluster too.
+   * Refuses to go on if the manifest names a key whose file is missing. The manifest may hold a
+   * key's last copy, and a new one would remove it from the cluster too.
    */
   private void requireNoLostKey() throws IOException {
     var manifest = file("secret.yaml");

@@ -17,7 +17,10 @@ public record NewRollup(NetworkFolder folder, ChainId chain) {
 
   private static final Wei ETHER = new Wei(BigInteger.TEN.pow(18));
 
-  /** The admin gets a billion ether, and each other account a thousand. */
+  /**
+   * Returns a new rollup's genesis as JSON. The admin gets a billion ether, and each other account
+   * a thousand.
+   */
   public static String genesis(ChainId chain, Address admin, List<Address> others) {
     var balances = new TreeMap<Address, Wei>();
     others.forEach(account -> balances.put(account, ETHER.times(1_000)));
@@ -41,7 +44,10 @@ public record NewRollup(NetworkFolder folder, ChainId chain) {
     return folder.secret(sequencer() + ".coordinator.key");
   }
 
-  /** The genesis comes last. Once it exists, a missing key is lost and a new one would not help. */
+  /**
+   * Writes the rollup's keys, JWT secrets and genesis, unless the genesis exists. The genesis comes
+   * last. Once it exists, a missing key is lost and a new one would not help.
+   */
   public void create() throws IOException {
     var genesis = folder.secret("rollup-" + chain + ".genesis.json");
     if (Files.exists(genesis)) {

@@ -120,7 +120,10 @@ record Admission(
         true);
   }
 
-  /** The network cannot follow a rewind below the anchor, so op-node must have finalized it. */
+  /**
+   * Chooses the anchor: the wanted block, or else the newest one allowed. The network cannot follow
+   * a rewind below the anchor, so op-node must have finalized it.
+   */
   private BlockRef anchorAt(NodeClient node, Optional<Long> wanted) {
     var tag = kind == RollupKind.OP_STACK ? "finalized" : "latest";
     var last =

@@ -133,7 +133,10 @@ final class FolderJoin {
     return List.of(chain);
   }
 
-  /** Somebody has taken an inactive rollup out on purpose, so only --chain brings it back. */
+  /**
+   * Returns the folder's rollups without those that the registry lists as inactive. Somebody has
+   * taken an inactive rollup out on purpose, so only --chain brings it back.
+   */
   private List<ChainId> notTakenOut() {
     var chains = new ArrayList<>(settings.rollups());
     for (var entry : registry.rollups()) {
@@ -191,7 +194,10 @@ final class FolderJoin {
         "the rollup " + chain, "--url", slots.ask(client -> client.rpcUrl(chain)));
   }
 
-  /** The first real call reports the failure, if the node stays away. */
+  /**
+   * Waits until the node answers or the time is up. The first real call reports the failure, if the
+   * node stays away.
+   */
   private static void awaitAnswer(NodeClient node, Duration limit) {
     var _ =
         Waiting.until(
@@ -218,7 +224,10 @@ final class FolderJoin {
         });
   }
 
-  /** A rollup can run xTs once a slot names it and the block store has caught up with it. */
+  /**
+   * Says what the rollups still wait for, or nothing if they are ready. A rollup can run xTs once a
+   * slot names it and the block store has caught up with it.
+   */
   private Optional<String> obstacle(SortedMap<ChainId, BlockNumber> heads) {
     try {
       var listed =

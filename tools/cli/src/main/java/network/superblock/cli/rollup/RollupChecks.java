@@ -26,7 +26,10 @@ final class RollupChecks {
     return client.codeAt(Deposit.L1_BLOCK).isEmpty() ? RollupKind.OWN_CLOCK : RollupKind.OP_STACK;
   }
 
-  /** This check works through a sequencer's public JSON-RPC too. */
+  /**
+   * Checks that the rollup's gas limit is within the network's. This check works through a
+   * sequencer's public JSON-RPC too.
+   */
   static Finding gasLimit(NodeClient client) {
     var head = client.call("eth_getBlockByNumber", "latest", false);
     var gasLimit = Long.decode(head.required("gasLimit").asString());
@@ -93,7 +96,10 @@ final class RollupChecks {
     return findings;
   }
 
-  /** The origin is youngest when op-node has just seen a new L1 block, so that block counts. */
+  /**
+   * Checks that op-node keeps its L1 origin deep enough. The origin is youngest when op-node has
+   * just seen a new L1 block, so that block counts.
+   */
   private static Finding l1Depth(JsonNode status, NodeClient l1, long minSeconds) {
     var origin = status.at("/unsafe_l2/l1origin/number").asLong(0);
     if (origin > l1.height()) {
@@ -111,7 +117,10 @@ final class RollupChecks {
         "Raise its --sequencer.l1-confs. With this depth the rollup takes no xT.");
   }
 
-  /** While a block is held, the newest block gets as old as the block time and the delay. */
+  /**
+   * Checks that op-conductor tolerates the longest hold of a block. While a block is held, the
+   * newest block gets as old as the block time and the delay.
+   */
   private static Finding conductor(long blockTime, String delay, Optional<Integer> unsafeInterval) {
     if (unsafeInterval.isEmpty()) {
       return Finding.bad(
@@ -137,7 +146,10 @@ final class RollupChecks {
         : Optional.empty();
   }
 
-  /** op-conductor needs op-node's admin API, so a node without that API has none. */
+  /**
+   * Whether op-node runs under op-conductor. op-conductor needs op-node's admin API, so a node
+   * without that API has none.
+   */
   private static boolean hasConductor(NodeClient opNode) {
     try {
       return opNode.call("admin_conductorEnabled").asBoolean(false);

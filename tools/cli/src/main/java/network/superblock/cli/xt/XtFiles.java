@@ -69,7 +69,10 @@ final class XtFiles {
     }
   }
 
-  /** A misspelt field must not be dropped: a call without {@code to} would create a contract. */
+  /**
+   * Converts a file's JSON to {@code type}, and names the place of any mistake. A misspelt field
+   * must not be dropped: a call without {@code to} would create a contract.
+   */
   private static <T> T bind(String file, JsonNode json, Class<T> type) {
     if (!json.isObject()) {
       throw malformed(file, "it holds no JSON object");

@@ -75,7 +75,7 @@ public record Ledger(
         Collections.emptySortedMap());
   }
 
-  /** Before the first slot. */
+  /** Returns the ledger as it is before the first slot. */
   public static Ledger genesis(Hash32 genesisHash) {
     var none = new Slot(0);
     return new Ledger(

@@ -35,7 +35,7 @@ public record SlotOpening(
     heads = Collections.unmodifiableSortedMap(new TreeMap<>(heads));
   }
 
-  /** The last accepted block of {@code chain}; empty when it takes no part in the slot. */
+  /** Returns the last accepted block of {@code chain}; empty when it takes no part in the slot. */
   public Optional<BlockRef> headOf(ChainId chain) {
     return Optional.ofNullable(heads.get(chain));
   }

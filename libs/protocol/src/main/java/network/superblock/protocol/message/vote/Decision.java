@@ -49,7 +49,10 @@ public sealed interface Decision {
           && refusal.cause() == VoteRefusal.Cause.STALE_PLAN;
     }
 
-    /** The queue offers no xT with a nonce gap, so its signer has made the gap afterwards. */
+    /**
+     * Whether a rollup voted against the xT because a nonce was too high. The queue offers no xT
+     * with a nonce gap, so its signer has made the gap afterwards.
+     */
     private boolean isForNonceGap() {
       return reason instanceof AbortReason.VotedDown(_, var refusal)
           && refusal.cause() == VoteRefusal.Cause.NONCE_TOO_HIGH;

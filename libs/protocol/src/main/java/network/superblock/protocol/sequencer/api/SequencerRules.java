@@ -28,7 +28,7 @@ public record SequencerRules(
     SequencerSignatures signatures,
     Optional<OpRules> op) {
 
-  /** The message for a block with these xTs in its top. */
+  /** Returns the message for a block with these xTs in its top. */
   public L2Block block(BuiltBlock built, List<TopXt> top) {
     return blockWith(built, top.stream().map(xt -> xt.leg().xt()).toList());
   }

@@ -114,7 +114,7 @@ public final class BlockOutbox {
         .findFirst();
   }
 
-  /** How many blocks up to the head are not sent. */
+  /** Returns how many blocks up to the head are not sent. */
   public long countUnsent(BlockRef head) {
     return Math.max(0, head.number().value() - sent.number().value());
   }
@@ -229,7 +229,7 @@ public final class BlockOutbox {
     return block != null && block.includedXts().contains(xt);
   }
 
-  /** The block of this number; empty if it must be read from the client. */
+  /** Returns the block of this number; empty if it must be read from the client. */
   public Optional<L2Block> find(BlockNumber number) {
     return Optional.ofNullable(unsent.get(number));
   }
@@ -244,8 +244,9 @@ public final class BlockOutbox {
   }
 
   /**
-   * A slot begins. Returns the first block without a verdict if it has waited for a whole slot: it
-   * may be lost. Only this one is sent again, because the block store may just be away.
+   * Returns the first block without a verdict if it has waited for a whole slot: it may be lost.
+   * Call it when a slot begins. Only this block is sent again, because the block store may just be
+   * away.
    */
   public Optional<L2Block> probe() {
     if (flow instanceof Flow.KeptBack(var verdict)) {
@@ -257,7 +258,7 @@ public final class BlockOutbox {
     return overdue;
   }
 
-  /** The block store lacks the parent of a sent block. */
+  /** Notes that the block store lacks the parent of a sent block. */
   void noteGap() {
     gap = Gap.OPEN;
   }

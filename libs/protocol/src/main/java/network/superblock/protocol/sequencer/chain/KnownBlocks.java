@@ -19,7 +19,10 @@ public final class KnownBlocks {
 
   private final LinkedHashMap<Hash32, L2Block> blocks = new LinkedHashMap<>();
 
-  /** Block 0 is left out: nobody sends it, and a walk back could not go on from it. */
+  /**
+   * Remembers a block, and forgets the oldest ones beyond the capacity. Block 0 is left out: nobody
+   * sends it, and a walk back could not go on from it.
+   */
   public void add(L2Block block) {
     if (block.number().value() == 0) {
       return;
@@ -31,7 +34,10 @@ public final class KnownBlocks {
     }
   }
 
-  /** The number must match too, because an opening or a child can claim any height for a hash. */
+  /**
+   * Looks a block up by its hash. The number must match too, because an opening or a child can
+   * claim any height for a hash.
+   */
   public Optional<L2Block> find(BlockRef ref) {
     return Optional.ofNullable(blocks.get(ref.hash())).filter(block -> block.ref().equals(ref));
   }

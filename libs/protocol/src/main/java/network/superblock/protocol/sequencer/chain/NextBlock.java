@@ -118,7 +118,7 @@ public final class NextBlock {
     isClosed = true;
   }
 
-  /** Building starts this long before a block is due, so trials must end earlier. */
+  /** Notes how long before its due time a block's building starts. Trials must end before that. */
   public void noteHeadStart(Duration time) {
     headStart = time;
   }
@@ -149,14 +149,17 @@ public final class NextBlock {
     trialTimePerLeg = took.dividedBy(trial.top().size());
   }
 
-  /** The client works on one command at a time, so a trial should end before the block begins. */
+  /**
+   * Whether there is time for a trial before the next block. The client works on one command at a
+   * time, so a trial should end before the block begins.
+   */
   public boolean hasTimeFor(Build trial, Instant now) {
     var end = now.plus(trialTimePerLeg.multipliedBy(trial.top().size()));
     return isDueAfter(end.plus(headStart))
         || (draft.isEmpty() && isDueAfter(now.plus(LONGEST_GUESS)));
   }
 
-  /** The draft leaves no room for the running bundle, which waits for the next block. */
+  /** Notes that the draft leaves no room for the running bundle, which waits for the next block. */
   public void noteFull() {
     isFull = true;
   }

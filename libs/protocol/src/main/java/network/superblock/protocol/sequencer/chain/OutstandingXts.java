@@ -148,13 +148,16 @@ public final class OutstandingXts {
     accepted.forEach(instance -> judge(instance, Optional.empty()));
   }
 
-  /** A rewind has made these bundles outstanding again. */
+  /** Makes the bundles that a rewind has lost outstanding again. */
   void lose(SortedMap<InstanceId, LostBundle> bundles) {
     believable(bundles)
         .forEach((instance, lost) -> judge(instance, Optional.of(new Outstanding(lost))));
   }
 
-  /** Nothing proves a lost bundle. But only an OP rollup has any, and none is empty. */
+  /**
+   * Keeps the bundles that may really be lost. Nothing proves a loss, but only an OP rollup loses
+   * bundles, and none is empty.
+   */
   private SortedMap<InstanceId, LostBundle> believable(SortedMap<InstanceId, LostBundle> bundles) {
     var believable = new TreeMap<>(bundles);
     believable.values().removeIf(lost -> !canRewind || lost.xts().isEmpty());

@@ -41,7 +41,10 @@ public interface RollupBlocks {
   /** Says why the chain can take no xT for longer than a block or two, if that is so. */
   Optional<WaitReason> objection(Instant now);
 
-  /** A vote needs a head that was sent, and a draft with all committed xTs. */
+  /**
+   * Whether the rollup can vote now: that needs a head that was sent, and a draft with all
+   * committed xTs.
+   */
   boolean canVote();
 
   /** Says whether the next process could go on with the chain without reading the log. */
@@ -76,10 +79,10 @@ public interface RollupBlocks {
   /** Takes the rejection of a block or candidate block (Q9). */
   void reject(Rejected verdict);
 
-  /** The block store has dropped the blocks above this one. Only OP rollups rewind. */
+  /** Notes that the block store has dropped the blocks above this one. Only OP rollups rewind. */
   default void rewound(BlockRef accepted, long rewinds) {}
 
-  /** The block store has given these xTs up. Only OP rollups lose xTs. */
+  /** Notes that the block store has given these xTs up. Only OP rollups lose xTs. */
   default void broken(List<XtId> xts) {}
 
   /** Marks the next block as due. Its pool part holds none of {@code withheld}. */
@@ -101,10 +104,15 @@ public interface RollupBlocks {
    */
   Optional<String> answered(ClientCommand command, ClientAnswer answer, Instant now);
 
-  /** The times at which {@link #advance} may have something new to do. Some may have passed. */
+  /**
+   * Returns the times at which {@link #advance} may have something new to do. Some may have passed.
+   */
   Stream<Instant> alarms();
 
-  /** Q8: during an unanswered withdrawal, the next accepted block may yet have to hold the xT. */
+  /**
+   * Whether blocks may be sent now. Q8 keeps them back during an unanswered withdrawal, because the
+   * next accepted block may yet have to hold the xT.
+   */
   default boolean maySend(SequencerState state) {
     return isJoined() && !(state instanceof BuildingLocked(Unanswered _));
   }

@@ -24,7 +24,7 @@ public record BlockClock(Duration blockTime, Address feeRecipient) {
     }
   }
 
-  /** The attributes of the block after {@code head}, which is due at their timestamp. */
+  /** Returns the attributes of the block after {@code head}, which is due at their timestamp. */
   public BlockAttributes after(BlockRef head, Instant timestamp, Instant now) {
     var next = timestamp.plus(blockTime);
     if (next.isBefore(now.minus(MADE_UP))) {

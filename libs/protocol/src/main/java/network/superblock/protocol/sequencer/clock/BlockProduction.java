@@ -120,7 +120,9 @@ final class BlockProduction {
     return stage instanceof Building building && building.build().equals(command);
   }
 
-  /** The client has built and executed the next block. */
+  /**
+   * Takes the next block as the client has built it, or drops the pool part if a leg has failed.
+   */
   void build(Built built, Instant now) {
     if (!(stage instanceof Building(var build, var since))) {
       return;

@@ -112,7 +112,7 @@ final class BlockRestorer {
     askAt = Instant.MIN;
   }
 
-  /** The block to fetch now; empty if none is missing, or if the last request is young. */
+  /** Returns the block to fetch now; empty if none is missing, or if the last request is young. */
   Optional<BlockRef> request(Instant now) {
     if (now.isBefore(askAt)) {
       return Optional.empty();

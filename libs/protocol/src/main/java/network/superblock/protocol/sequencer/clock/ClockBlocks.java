@@ -143,7 +143,10 @@ public final class ClockBlocks implements RollupBlocks {
     return restoration.isIdle() && outbox.sent().equals(head()) && missing().isEmpty();
   }
 
-  /** The block is due and must not wait, so the candidate block takes its place. */
+  /**
+   * Takes no late commit into the draft. The block is due and must not wait, so the candidate block
+   * takes its place.
+   */
   @Override
   public boolean takesLate(Decided commit) {
     return false;
@@ -196,7 +199,8 @@ public final class ClockBlocks implements RollupBlocks {
   }
 
   /**
-   * The rollup keeps its chain, whatever the reason is. Only an operator can give a block up (Q9).
+   * Keeps blocks back after the block store has rejected one. The rollup keeps its chain, whatever
+   * the reason is. Only an operator can give a block up (Q9).
    */
   @Override
   public void reject(Rejected verdict) {
@@ -244,7 +248,10 @@ public final class ClockBlocks implements RollupBlocks {
         .ifPresent(block -> topics.accept(new BlockRequest(rules.chain(), block)));
   }
 
-  /** The thief of a key that still counts can sign a longer chain, and an opening can name it. */
+  /**
+   * Stops restoring a chain that would replace a sent block. The thief of a key that still counts
+   * can sign a longer chain, and an opening can name it.
+   */
   private void refuseFork() {
     var history = outbox.history();
     var parent = restoration.next().map(L2Block::parent);
@@ -390,7 +397,7 @@ public final class ClockBlocks implements RollupBlocks {
     return Optional.empty();
   }
 
-  /** The client has lost blocks, so those that were sent must be restored. */
+  /** Moves to the head of a client that has lost blocks, and has the sent ones restored. */
   private void moveTo(BlockRef head, Instant timestamp) {
     production.moveTo(head, timestamp);
     floor = head.number();
@@ -417,7 +424,10 @@ public final class ClockBlocks implements RollupBlocks {
     }
   }
 
-  /** A client that has another block in place of a sent one has no later sent block either. */
+  /**
+   * Lowers the floor below {@code own} if the rollup has sent another block at that height. A
+   * client that has another block in place of a sent one has no later sent block either.
+   */
   private void lowerFloorIfLost(BlockRef own) {
     var above = floor.value() - own.number().value();
     if (outbox.history().contradicts(own) && above >= 0 && above < MOST_INHERITED_REPLACED) {
@@ -425,7 +435,10 @@ public final class ClockBlocks implements RollupBlocks {
     }
   }
 
-  /** The client's chain lacks the block. It gets the block only if the rollup has signed it. */
+  /**
+   * Restores a block that the client's chain lacks, if the rollup has sent it. Any other block is
+   * examined first, because the client gets only what the rollup has signed.
+   */
   private void bringBack(BlockRef block) {
     if (outbox.history().holds(block)) {
       restore(block);

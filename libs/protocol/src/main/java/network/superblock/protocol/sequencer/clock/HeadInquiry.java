@@ -48,13 +48,19 @@ final class HeadInquiry {
     return named.isPresent();
   }
 
-  /** Each opening that names such a block raises the alarm again, so the alert lasts. */
+  /**
+   * Starts to examine a block that the rollup does not remember sending. Each opening that names
+   * such a block raises the alarm again, so the alert lasts.
+   */
   void name(BlockRef block) {
     named = Optional.of(block);
     isReported = false;
   }
 
-  /** The block had passed as proven, but its ancestors would replace a sent block. */
+  /**
+   * Refuses and reports a block that had passed as proven, because its ancestors would replace a
+   * sent block.
+   */
   void refuse(BlockRef block) {
     name(block);
     forked = named;

@@ -54,7 +54,10 @@ final class BlockFetcher {
     state = new FetchingOwed(block, request(block, now));
   }
 
-  /** An opening may have named a block that the rollup never had. The alarm repeats each slot. */
+  /**
+   * Asks the block store for the tip, and alerts once a slot while it does not come. An opening may
+   * have named a block that the rollup never had.
+   */
   void fetchTip(BlockRef tip, Instant now) {
     var againAt = request(tip, now);
     var since = state instanceof FetchingTip waiting ? waiting.since() : now;

@@ -50,7 +50,7 @@ final class DependencyGraph {
     return dependents;
   }
 
-  /** The sets have no order, and the answer must not depend on chance. */
+  /** Picks the lowest address. The sets have no order, and the answer must not depend on chance. */
   private static Optional<Address> least(Stream<Address> accounts) {
     return accounts.min(Comparator.comparing(Address::toString));
   }

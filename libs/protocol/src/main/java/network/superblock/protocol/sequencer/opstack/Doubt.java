@@ -137,7 +137,10 @@ final class Doubt {
     };
   }
 
-  /** The waiting transactions pay nothing, so they must not take the room of others. */
+  /**
+   * Withholds the waiting transactions from the pool part. They pay nothing, so they must not take
+   * the room of others.
+   */
   private Pool withoutWaiting(Pool pool) {
     if (!(pool instanceof Pool.Mempool(var legs, var isLight))) {
       return pool;

@@ -137,7 +137,10 @@ public final class OpBlocks implements RollupBlocks {
     }
   }
 
-  /** A block that op-node has derived from L1 may be another member's. */
+  /**
+   * Says whether op-node's new head is this process's own block, one that it has followed, or a
+   * foreign one. A block that op-node has derived from L1 may be another member's.
+   */
   private Knowledge.Move moveOf(HeadChosen choice) {
     var isDerived = job.isPresent() && !isSequencing();
     if (isOwn(choice) && !isDerived) {
@@ -160,7 +163,10 @@ public final class OpBlocks implements RollupBlocks {
     answer(new PayloadAnswer.UnknownPayload());
   }
 
-  /** Once a vote rests on the attributes, they stay for this parent. op-node accepts that. */
+  /**
+   * Plans the next block with the attributes of op-node's job. Once a vote rests on the attributes,
+   * they stay for this parent. op-node accepts that.
+   */
   public void plan(BlockAttributes attributes, Instant now) {
     if (!attributes.parent().equals(head())) {
       return;
@@ -180,7 +186,10 @@ public final class OpBlocks implements RollupBlocks {
     shallowUntil = shallowUntil(attributes);
   }
 
-  /** While op-node catches up, its blocks are close to their origins, but those are old by now. */
+  /**
+   * Returns until when the block's L1 origin is too young for xTs. While op-node catches up, its
+   * blocks are close to their origins, but those are old by now.
+   */
   private Instant shallowUntil(BlockAttributes block) {
     var depth = L1Depth.of(block.op().orElseThrow().deposits(), block.timestamp());
     var missing = limits.minL1Depth().minus(depth);
@@ -201,7 +210,10 @@ public final class OpBlocks implements RollupBlocks {
     }
   }
 
-  /** With noTxPool, op-node derives a block from L1 or activates a fork. */
+  /**
+   * Whether we may add transactions to the block. We may not with noTxPool, by which op-node
+   * derives a block from L1 or activates a fork.
+   */
   private static boolean isOpenToUs(BlockAttributes attributes) {
     return attributes.op().filter(OpAttributes::noTxPool).isEmpty();
   }
@@ -231,7 +243,10 @@ public final class OpBlocks implements RollupBlocks {
     return choice.note().own().contains(choice.head().hash());
   }
 
-  /** The next process would wait for the answer to an open vote, so this one does too. */
+  /**
+   * Prepares for a shutdown by lifting the time limit of a hold. The next process would wait for
+   * the answer to an open vote, so this one does too.
+   */
   public void stop() {
     hold.liftLimit();
   }
@@ -321,7 +336,10 @@ public final class OpBlocks implements RollupBlocks {
     answer(answer);
   }
 
-  /** While op-node catches up, each block gets a whole block time from its first job on. */
+  /**
+   * Returns when the block of op-node's job counts as late: one block time after it is due. While
+   * op-node catches up, each block gets a whole block time from its first job on.
+   */
   private Optional<Instant> lateAt() {
     return job.filter(OpBlocks::isOpenToUs)
         .map(BlockAttributes::timestamp)

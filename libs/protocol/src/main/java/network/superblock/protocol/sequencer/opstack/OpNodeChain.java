@@ -221,7 +221,10 @@ final class OpNodeChain {
         });
   }
 
-  /** The store ignores our report if that of an earlier process has led it to another branch. */
+  /**
+   * Reports a rewind if the block store has accepted a block that op-node's chain has dropped. The
+   * store ignores our report if that of an earlier process has led it to another branch.
+   */
   private void reportIfDropped(BlockRef accepted) {
     if (followed.isTipInChain()
         && followed.contradicts(accepted)
@@ -272,7 +275,7 @@ final class OpNodeChain {
     }
   }
 
-  /** The block store's last accepted block is now this earlier one. */
+  /** Notes that the block store has gone back to this earlier block, and sends from there on. */
   void rewound(BlockRef block, long rewinds) {
     storeRewinds = rewinds;
     reports.rewound(block);
@@ -296,7 +299,10 @@ final class OpNodeChain {
     return block.number().compareTo(other.number()) > 0;
   }
 
-  /** Q9: op-node has gossiped the block, so the rollup keeps it whatever the reason is. */
+  /**
+   * Q9: keeps blocks back after the block store has rejected one. op-node has gossiped that block,
+   * so it stays in the chain whatever the reason is.
+   */
   void reject(Rejected verdict) {
     if (!isJoined()) {
       outbox.disown(verdict.block());
@@ -361,7 +367,10 @@ final class OpNodeChain {
     return link.isPresent();
   }
 
-  /** The tip is the last common block, if a rewind was under way. */
+  /**
+   * Ends a rewind, if one was under way, with the tip as the last common block. Tells the block
+   * store if sent blocks were dropped.
+   */
   private void endRewind() {
     if (abandoned.isEmpty()) {
       return;

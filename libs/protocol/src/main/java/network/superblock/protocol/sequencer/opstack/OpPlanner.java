@@ -73,7 +73,10 @@ final class OpPlanner {
     return start.filter(since -> !now.isBefore(since.plus(limit))).isPresent();
   }
 
-  /** The candidate block ends with the bundle in doubt. Its earlier xTs have committed. */
+  /**
+   * Creates the doubt about a withdrawn vote from its candidate block, if this process has that
+   * block. The candidate block ends with the bundle in doubt. Its earlier xTs have committed.
+   */
   private Optional<Doubt> doubtAbout(Withdrawn vote) {
     return lastVote
         .filter(last -> last.instance().equals(vote.instance()))

@@ -97,7 +97,10 @@ final class OwedXts {
     return sources;
   }
 
-  /** From now on only what this process has seen itself keeps the mempool out of a block. */
+  /**
+   * Stops taking the publisher's word for what is owed. From now on only what this process has seen
+   * itself keeps the mempool out of a block.
+   */
   void stopBelieving() {
     believesPublisher = false;
   }
@@ -107,7 +110,10 @@ final class OwedXts {
         || (!bundle.wasDropped() && blocks.apply(bundle.candidate()).isPresent());
   }
 
-  /** A candidate block also holds the bundles that committed before it on the same parent. */
+  /**
+   * Appends a source, or merges it with the last one if its block holds that one's xTs too. A
+   * candidate block also holds the bundles that committed before it on the same parent.
+   */
   private void add(List<Source> sources, Source source) {
     var held = blocks.apply(source.block()).map(L2Block::includedXts).orElse(List.of());
     if (sources.isEmpty() || !new HashSet<>(held).containsAll(sources.getLast().xts())) {
@@ -118,7 +124,10 @@ final class OwedXts {
     sources.add(new Source(source.block(), xts.toList()));
   }
 
-  /** A dropped block never comes back from us as it was: its L1 origin may be gone. */
+  /**
+   * Whether a rewind has dropped the source's block. A dropped block never comes back from us as it
+   * was: its L1 origin may be gone.
+   */
   boolean isDropped(Source source) {
     return dropped.contains(source) || outstanding.wasDropped(source.block());
   }
@@ -153,7 +162,11 @@ final class OwedXts {
         .map(block -> new Repeat(attributes, block, xts, new Around.OldPools(later)));
   }
 
-  /** Blocks whose heights are gone share new blocks, so that the mempool is not kept out long. */
+  /**
+   * Returns the leading blocks without xTs, up to the height {@code upTo}, that fit into one new
+   * block. Blocks whose heights are gone share new blocks, so that the mempool is not kept out
+   * long.
+   */
   private List<L2Block> withoutXts(List<Source> sources, BlockNumber upTo) {
     var merged = new ArrayList<L2Block>();
     var bytes = 0L;
@@ -229,7 +242,10 @@ final class OwedXts {
     return block.givingUp(broken);
   }
 
-  /** op-node may bring a dropped block back by itself, or derive another one with its xTs. */
+  /**
+   * Stops owing the dropped blocks and xTs that a block which we have not built holds or has
+   * passed. op-node may bring a dropped block back by itself, or derive another one with its xTs.
+   */
   private void passForeign(L2Block block, Set<XtId> held) {
     while (dropped.stream()
         .anyMatch(

@@ -38,14 +38,14 @@ final class PayloadHold {
     this.limit = rules.maxBlockDelay();
   }
 
-  /** From now on only the answer ends a hold. */
+  /** Removes the time limit, so that only the log's answer ends a hold. */
   void liftLimit() {
     limit = Optional.empty();
   }
 
   /**
-   * The vote still has no answer. A process that was paused may only have yet to read it, so its
-   * hold begins anew.
+   * Begins or continues the hold while the vote has no answer. A process that was paused may only
+   * have yet to read the answer, so its hold begins anew.
    *
    * @param isAsked whether op-node waits for a block
    */
@@ -57,7 +57,10 @@ final class PayloadHold {
     lastSeen = now;
   }
 
-  /** The log has answered. */
+  /**
+   * Ends the hold when the log has answered. After a long hold votes pause, and the pause doubles
+   * if that soon happens again.
+   */
   void end(Instant now) {
     if (since.isPresent() && now.isAfter(since.get().plus(LONG_HOLD))) {
       pause =
@@ -73,7 +76,10 @@ final class PayloadHold {
     return since.isPresent() && endsAt().map(now::isBefore).orElse(true);
   }
 
-  /** The doubt begins before the hold ends, so that its first block is ready in time. */
+  /**
+   * Whether the unanswered vote counts as in doubt now. The doubt begins before the hold ends, so
+   * that its first block is ready in time.
+   */
   boolean isInDoubt(Instant now) {
     return endsAt()
         .filter(end -> !now.isBefore(end.minus(OpProduction.POOL_PATIENCE)))

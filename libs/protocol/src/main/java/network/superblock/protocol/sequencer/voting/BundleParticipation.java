@@ -16,7 +16,7 @@ public sealed interface BundleParticipation {
   sealed interface Taken extends BundleParticipation {
     BundleLegs legs();
 
-    /** The number of the last vote, 0 before the first. */
+    /** Returns the number of the last vote, 0 before the first. */
     VoteNumber number();
 
     @Override
@@ -33,7 +33,7 @@ public sealed interface BundleParticipation {
   /** The publisher has not answered a withdrawal, so the votes may still commit the xT. */
   sealed interface Unanswered extends BundleParticipation {
 
-    /** The withdrawal's number. */
+    /** Returns the withdrawal's number. */
     VoteNumber number();
   }
 

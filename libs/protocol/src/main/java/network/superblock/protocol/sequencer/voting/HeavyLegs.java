@@ -52,8 +52,9 @@ public final class HeavyLegs {
   }
 
   /**
-   * A first trial runs the users' deposits twice before it can give up. Only a block with a new L1
-   * origin has any, so the next one is free again.
+   * Returns the longest time that a trial can spend on the block's deposits. A first trial runs the
+   * users' deposits twice before it can give up. Only a block with a new L1 origin has any, so the
+   * next one is free again.
    */
   private static Duration longestExecutionOfDeposits(BlockAttributes attributes) {
     var ofUsers = attributes.op().stream().flatMap(op -> op.deposits().stream().skip(1));

@@ -31,7 +31,10 @@ final class StalePlans {
         Wei.ZERO);
   }
 
-  /** A leg over its gas limits is refused before any leg runs, so it is the one that is blamed. */
+  /**
+   * Whether a refusal would be the same on any state, so that a stale plan cannot excuse it. A leg
+   * over its gas limits is refused before any leg runs, so it is the one that is blamed.
+   */
   private static boolean holdsOnAnyState(VoteRefusal why, BundleLegs legs) {
     return why.cause() == Cause.BAD_BINDING
         || why.cause() == Cause.DEADLINE_PASSED

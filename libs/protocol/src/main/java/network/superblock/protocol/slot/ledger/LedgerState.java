@@ -110,7 +110,7 @@ public record LedgerState(
         .anyMatch(xt -> xt.slot().equals(sealed));
   }
 
-  /** The xTs decided 1 in a slot that is not closed, in sequence order. */
+  /** Returns the xTs decided 1 in a slot that is not closed, in sequence order. */
   public List<XtId> committedIn(Slot slot) {
     var committed = new TreeMap<InstanceId, CommittedBundle>();
     unsettled.forEach((instance, xt) -> {
@@ -125,7 +125,10 @@ public record LedgerState(
     return unsettled.values().stream().mapToInt(bundle -> bundle.ids().size()).sum();
   }
 
-  /** The rollups that closed slots have left out: those with an unsettled xT from one of them. */
+  /**
+   * Returns the rollups that closed slots have left out: those with an unsettled xT from one of
+   * them.
+   */
   public SortedSet<ChainId> leftOut() {
     var leftOut = new TreeSet<ChainId>();
     unsettled.forEach((instance, xt) -> {
@@ -136,7 +139,7 @@ public record LedgerState(
     return Collections.unmodifiableSortedSet(leftOut);
   }
 
-  /** The last accepted block of each rollup that takes part in the next slot. */
+  /** Returns the last accepted block of each rollup that takes part in the next slot. */
   public SortedMap<ChainId, BlockRef> heads() {
     var heads = new TreeMap<ChainId, BlockRef>();
     rollups.forEach((chain, rollup) -> {
@@ -240,7 +243,8 @@ public record LedgerState(
   }
 
   /**
-   * A pair needs no reset if its roots differ because one of the two has yet to settle their xTs.
+   * Returns the suspended pairs that need a reset. A pair needs no reset if its roots differ
+   * because one of the two has yet to settle their xTs.
    */
   private List<ChainPair> lasting(SortedSet<ChainPair> suspended, SortedSet<ChainId> leftOut) {
     if (suspended.isEmpty()) {

@@ -151,7 +151,10 @@ public final class LedgerVerdicts {
     return lost.values().stream().mapToInt(each -> each.xts().size()).sum();
   }
 
-  /** A mailbox may name any number as a peer, so only the ledger's rollups count. */
+  /**
+   * Keeps the named chains that are other rollups of the ledger, because a mailbox may name any
+   * number as a peer.
+   */
   private static List<ChainId> peersOf(
       LedgerState ledger, ChainId chain, Collection<ChainId> named) {
     return named.stream()

@@ -51,7 +51,10 @@ public final class RollupLedgers {
         rewinds);
   }
 
-  /** The anchor's timestamp is unknown, so the head gets the epoch. */
+  /**
+   * Returns a rollup's head at its anchor. The anchor's timestamp is unknown, so the head gets the
+   * epoch.
+   */
   static ChainHead headAt(BlockRef anchor, MailboxRoots mailbox) {
     return new ChainHead(anchor.number(), anchor.hash(), Instant.EPOCH, mailbox);
   }

@@ -85,7 +85,10 @@ public record Suspensions(TreePMap<ChainPair, SortedSet<ChainId>> pairs) {
         .map(Map.Entry::getKey);
   }
 
-  /** A lost xT may have settled, and still changes the roots when it is put back. */
+  /**
+   * Whether the pair's settled roots match, and neither rollup has lost xTs. A lost xT may have
+   * settled, and still changes the roots when it is put back.
+   */
   private static boolean mayResume(ChainPair pair, RollupLedger first, RollupLedger second) {
     return first.rewinds().lost().isEmpty()
         && second.rewinds().lost().isEmpty()

@@ -32,7 +32,7 @@ public record SlotRules(
     }
   }
 
-  /** {@link #settleAfter}, counted in slots. */
+  /** Returns {@link #settleAfter}, counted in slots. */
   public long settleAfterSlots() {
     return settleAfter.dividedBy(schedule.duration());
   }

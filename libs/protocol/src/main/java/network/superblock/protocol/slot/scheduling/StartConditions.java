@@ -54,7 +54,10 @@ public final class StartConditions {
     return unsettled + running.stream().mapToInt(Bundle::size).sum() < LEDGER_CAPACITY;
   }
 
-  /** The bundle's own fields and its rollups' ids take room in the record too. */
+  /**
+   * Estimates the room that a bundle takes in the ledger, counted in xTs. The bundle's own fields
+   * and its rollups' ids take room in the record too.
+   */
   private static int weightOf(CommittedBundle bundle) {
     return bundle.ids().size() + 1 + bundle.participants().size() / 4;
   }
