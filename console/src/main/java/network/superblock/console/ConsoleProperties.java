@@ -18,6 +18,7 @@ import org.springframework.validation.annotation.Validated;
  *
  * @param network the name that the page shows
  * @param relayerService absent if the network has no relayer
+ * @param gateways the preconfirmation gateways; the first one answers below {@code /api/v1}
  * @param demos the signer of demo xTs, which only the devnet has
  * @param maxStreams how many clients may read the merged event stream at once
  */

@@ -33,7 +33,8 @@ import org.springframework.validation.annotation.Validated;
  * @param coordinatorSigner an outside signer that holds it
  * @param blockTime how often the rollup makes a block, in whole seconds
  * @param feeRecipient who gets the tips; the coordinator if nobody is named
- * @param requireTips whether a leg's tips must cover what the coordinator pays for it
+ * @param requireTips whether a leg's tips must cover what the coordinator pays for it; if not,
+ *     anybody can drain the coordinator
  * @param nodeTimeout how long the client may take for an answer
  * @param publisher the network's HTTP address, which the sequencer asks on behalf of wallets
  * @param secondClient executes users' calls and simulations in place of {@code node}

@@ -22,7 +22,7 @@ import tools.jackson.databind.node.ObjectNode;
 /**
  * Passes users' calls to the execution clients, within limits that leave the processor to block
  * building. Cheap reads never wait for executions, and no caller gets all places of a queue. See
- * docs/rollups/sequencer.md, "Limits".
+ * docs/rollups/json-rpc.md, "Limits".
  */
 public final class PublicCalls {
 

@@ -5,7 +5,7 @@ import network.superblock.clients.execution.ExecutionClient;
 
 /**
  * The execution clients that serve users' calls and simulations. With geth these calls share no
- * connection and no circuit breaker with block building. See docs/rollups/sequencer.md, "Limits".
+ * connection and no circuit breaker with block building. See docs/rollups/json-rpc.md, "Limits".
  */
 public final class PublicClient {
 

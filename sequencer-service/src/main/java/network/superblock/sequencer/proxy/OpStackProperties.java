@@ -17,7 +17,8 @@ import org.springframework.boot.convert.DurationStyle;
  *     unlimited}
  * @param maxSafeLag the sequencer does not vote while the safe head is older than this
  * @param maxDoubt how long local transactions may wait for a vote that has no answer
- * @param maxRestore how long the sequencer tries to put a lost xT back
+ * @param maxRestore how long the sequencer tries to put a lost xT back; blocks go without the
+ *     mempool meanwhile
  * @param conductor the JSON-RPC of this member's op-conductor, which gives up the lead before the
  *     service stops
  */

@@ -16,7 +16,7 @@ import network.superblock.client.SuperblockClient;
 import network.superblock.protocol.XtId;
 
 /**
- * Posts orders and follows them as docs/apps/http.md says, and counts their failures. A call waits
+ * Posts orders and follows them as docs/apps/orders.md says, and counts failures. A call waits
  * until its thread is interrupted, because an order that its user gives up may still commit. Safe
  * for many threads.
  */
