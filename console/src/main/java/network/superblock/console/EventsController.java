@@ -83,7 +83,10 @@ class EventsController implements DeclaresProblems {
             : Flux.error(ProblemType.RATE_LIMITED.exception("Too many event streams are open")));
   }
 
-  /** The id of a frame lists the last event of each service: {@code name=12,other=7}. */
+  /**
+   * Wraps an event in a frame, whose id lists the last event of each service: {@code
+   * name=12,other=7}.
+   */
   private static ServerSentEvent<Event> frame(Event event, Map<String, String> ids) {
     if (event.id() != null) {
       ids.put(event.service(), event.id());

@@ -53,7 +53,10 @@ class NetworkController {
     return new ClassPathResource("page/index.html");
   }
 
-  /** The page reads its own address to choose the view. */
+  /**
+   * Serves the same page for all of the explorer's paths. The page reads its own address to choose
+   * the view.
+   */
   @Hidden
   @GetMapping(
       path = {

@@ -110,7 +110,10 @@ class OpenApiController {
         .putArray("enum");
   }
 
-  /** A schema or a response has the same name in every service that uses it. */
+  /**
+   * Adds the paths, schemas and responses that the whole still lacks. A schema or a response has
+   * the same name in every service that uses it.
+   */
   private static void add(JsonNode whole, JsonNode part) {
     for (var section : List.of("/paths", "/components/schemas", "/components/responses")) {
       part.at(section).forEachEntry(whole.withObject(section)::putIfAbsent);

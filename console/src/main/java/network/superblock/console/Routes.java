@@ -30,7 +30,10 @@ class Routes {
   static final String FORWARDED_FOR = "X-Forwarded-For";
   private static final List<String> CREDENTIALS = List.of("Authorization", "Cookie");
 
-  /** The first route that matches wins, so the first p2p-gateway answers the shared paths. */
+  /**
+   * Routes each path to its service. The first route that matches wins, so the first p2p-gateway
+   * answers the shared paths.
+   */
   @Bean
   RouteLocator serviceRoutes(
       RouteLocatorBuilder builder, ConsoleProperties properties, HttpClient client) {
@@ -72,7 +75,10 @@ class Routes {
     return routes.build();
   }
 
-  /** Another team may run a sequencer, and could use a caller's key at the other services. */
+  /**
+   * Removes the caller's credentials from requests to a sequencer. Another team may run a
+   * sequencer, and could use a caller's key at the other services.
+   */
   private static GatewayFilter hideCredentials(Upstream service) {
     return (exchange, chain) -> {
       if (service.kind() != Kind.SEQUENCER) {
@@ -83,7 +89,10 @@ class Routes {
     };
   }
 
-  /** The gateway would relay a WebSocket to any service itself, without our limits. */
+  /**
+   * Refuses a WebSocket outside {@code /rpc}. The gateway would relay a WebSocket to any service
+   * itself, without our limits.
+   */
   @Bean
   WebFilter socketsOnlyForJsonRpc() {
     return (exchange, chain) ->
@@ -106,7 +115,10 @@ class Routes {
                 _ -> ProblemType.SERVICE_UNREACHABLE.exception(advice));
   }
 
-  /** It probes the service first, because after the upgrade it is too late for a 503. */
+  /**
+   * Relays WebSockets to a service, and lets other requests pass. It probes the service first,
+   * because after the upgrade it is too late for a 503.
+   */
   private static GatewayFilter relaySockets(HttpClient client, URI service) {
     var relay = new WebSocketRelay(client, service);
     var probe =

@@ -81,7 +81,10 @@ final class ServiceFeed {
     return connection;
   }
 
-  /** A reader who has fallen out of the history is told to read the service's state anew. */
+  /**
+   * Returns the reader's next event, if there is one. A reader who has fallen out of the history is
+   * told to read the service's state anew.
+   */
   private synchronized Optional<Event> next(AtomicLong read) {
     if (read.get() == newest) {
       return Optional.empty();

@@ -87,7 +87,10 @@ final class WebSocketRelay {
     return Mono.firstWithSignal(frames, JsonRpcSockets.pings(caller));
   }
 
-  /** Spring sends a message's native frame as it is, whatever its type and payload say. */
+  /**
+   * Wraps a frame without copying it. Spring sends a message's native frame as it is, whatever its
+   * type and payload say.
+   */
   private static WebSocketMessage message(WebSocketSession caller, WebSocketFrame frame) {
     return new WebSocketMessage(
         WebSocketMessage.Type.TEXT, caller.bufferFactory().wrap(new byte[0]), frame);
@@ -97,7 +100,10 @@ final class WebSocketRelay {
     return ByteBufUtil.getBytes(frame.content());
   }
 
-  /** The codes for a broken connection may not be sent (RFC 6455, section 7.4.1). */
+  /**
+   * Converts a close status, with "server error" in place of a code that may not be sent (RFC 6455,
+   * section 7.4.1).
+   */
   private static CloseStatus closeStatus(WebSocketCloseStatus status) {
     return WebSocketCloseStatus.isValidStatusCode(status.code())
         ? CloseStatus.create(status.code(), status.reasonText())

@@ -11,7 +11,10 @@ final class NetworkFailures implements FailureClassifier {
   /** These statuses are about the relayer's API key. */
   private static final Set<Integer> NOT_LET_IN = Set.of(401, 403);
 
-  /** The relayer deals with the refusals that it expects, and an order waits after any other. */
+  /**
+   * Counts every failed API call as an outage. The relayer deals with the refusals that it expects,
+   * and an order waits after any other.
+   */
   @Override
   public boolean isOutage(Throwable failure) {
     return failure instanceof ApiException;

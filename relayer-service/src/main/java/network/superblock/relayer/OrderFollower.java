@@ -123,7 +123,10 @@ final class OrderFollower implements ServiceTask {
     affordable.put(chain, lowest.divide(settings.maxCost()).doubleValue());
   }
 
-  /** After a failure the work runs again within seconds, however long its usual pause is. */
+  /**
+   * Runs the work again and again, with a pause in between. After a failure it runs again within
+   * seconds, however long its usual pause is.
+   */
   private void repeat(String what, Duration pause, Supplier<Mono<?>> work) {
     var outage = new OutageLog(log, what + " works again");
     var afterFailure = pause.compareTo(OrderRelay.PAUSE) < 0 ? pause : OrderRelay.PAUSE;

@@ -227,7 +227,10 @@ public final class OrderRelay {
     return WILL_TRY_AGAIN;
   }
 
-  /** A new simulation decides whether the fault was the order's. */
+  /**
+   * Tries a waiting order again once its pause is over, or gives it up. A new simulation decides
+   * whether the fault was the order's.
+   */
   private RelayResult afterWaiting(OrderRow row) {
     var now = clock.instant();
     if (now.isBefore(row.changedAt().plus(PAUSE))) {

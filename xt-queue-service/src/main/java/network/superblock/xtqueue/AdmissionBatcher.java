@@ -84,7 +84,10 @@ public final class AdmissionBatcher implements AutoCloseable {
     inbox.close();
   }
 
-  /** An xT with an objection may name any chain, so no sequencer is asked about it. */
+  /**
+   * Adds the nonces and balances of the xT's signers. An xT with an objection may name any chain,
+   * so no sequencer is asked about it.
+   */
   private Mono<BatchAdmission.Request> withAccounts(Passed xt) {
     var states =
         xt.objection().isPresent() ? Mono.just(AccountStates.UNKNOWN) : accounts.read(xt.nonces());

@@ -30,7 +30,7 @@ final class CandidateWait {
   private final Supplier<InputOffsets> verdictsEnd;
   private final SequencedSet<CountedVote> delivered = new LinkedHashSet<>();
 
-  /** {@code verdictsEnd} asks Kafka for the end of the verdict topic. */
+  /** Creates a wait that asks {@code verdictsEnd} for the end of the verdict topic in Kafka. */
   CandidateWait(Supplier<InputOffsets> verdictsEnd) {
     this.verdictsEnd = verdictsEnd;
   }

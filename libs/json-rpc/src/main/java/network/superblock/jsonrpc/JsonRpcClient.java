@@ -210,7 +210,10 @@ public final class JsonRpcClient {
     return guard.call(Kind.FORWARDED, method, () -> exchange(http, method, params));
   }
 
-  /** A parsed answer takes several times its bytes, so large ones wait for each other. */
+  /**
+   * Reads the answer to a user's call, up to a limit. A parsed answer takes several times its
+   * bytes, so large ones wait for each other.
+   */
   private JsonNode forwardedBody(String method, okhttp3.Response response) throws IOException {
     var source = requireNonNull(response.body()).source();
     if (!source.request(SMALL_FORWARDED)) {
@@ -302,7 +305,10 @@ public final class JsonRpcClient {
     return body;
   }
 
-  /** OkHttp writes a large request in pieces, and TCP would hold the last one back for 40 ms. */
+  /**
+   * Turns Nagle's algorithm off for the call's socket. OkHttp writes a large request in pieces, and
+   * TCP would hold the last one back for 40 ms.
+   */
   public static okhttp3.Response withoutDelay(Interceptor.Chain chain) throws IOException {
     requireNonNull(chain.connection()).socket().setTcpNoDelay(true);
     return chain.proceed(chain.request());

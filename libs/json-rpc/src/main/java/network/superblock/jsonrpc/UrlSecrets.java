@@ -34,7 +34,10 @@ final class UrlSecrets {
             .build());
   }
 
-  /** Health is public, and a provider's error may repeat any part of its URL, encoded or not. */
+  /**
+   * Hides the parts of the URL that may be secret in a text. Health is public, and a provider's
+   * error may repeat any part of its URL, encoded or not.
+   */
   static String removedFrom(String words, HttpUrl url) {
     var keys = new ArrayList<>(url.pathSegments());
     keys.addAll(url.encodedPathSegments());

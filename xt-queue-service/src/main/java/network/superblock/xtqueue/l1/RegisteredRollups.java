@@ -51,7 +51,7 @@ final class RegisteredRollups implements RollupDirectory, RollupMailboxes, Seque
     return registry.finalized().rollup(chain).flatMap(rollup -> httpAddress(rollup.endpoint()));
   }
 
-  /** The registry accepts any text as an endpoint. */
+  /** Parses an endpoint; empty unless it is an HTTP address. The registry accepts any text. */
   static Optional<URI> httpAddress(String endpoint) {
     try {
       var address = new URI(endpoint);

@@ -59,7 +59,10 @@ final class XtHaltSwitchWatcher implements XtHaltSwitch, AutoCloseable {
     }
   }
 
-  /** After the first answer, the monitor of L1 reports outages. */
+  /**
+   * Warns once if the switch has never been read. After the first answer, the monitor of L1 reports
+   * outages.
+   */
   private void report(Throwable failure) {
     if (traffic == XtTraffic.NOT_READ_YET && !hasWarned) {
       log.warn(

@@ -25,7 +25,10 @@ record AccountRow(Address account, Role role) {
   /** A leg adds at most this many rows for its logs, and as many for its transactions. */
   static final int MAX_PER_LEG = 32;
 
-  /** Any contract can emit any event, so only the logs of the network's own contracts count. */
+  /**
+   * Lists the accounts that a leg's logs name. Any contract can emit any event, so only the logs of
+   * the network's own contracts count.
+   */
   static List<AccountRow> of(ChainId chain, LegResult leg, ContractAddresses contracts) {
     var logs = leg.transactions().stream().flatMap(each -> each.logs().stream()).toList();
     var orders = logs.stream().filter(log -> log.contract().equals(contracts.orders())).toList();

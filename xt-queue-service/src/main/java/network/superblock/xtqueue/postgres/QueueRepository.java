@@ -38,7 +38,8 @@ interface QueueRepository extends Repository<XtRow, Long> {
   Mono<Void> pause(boolean paused, Instant now);
 
   /**
-   * The events know every instance, whereas the row of an xT that is sent again forgets its own.
+   * Reads the open slot and its next sequence number. That number comes from the events, because
+   * the row of an xT that is sent again forgets its instance.
    */
   @Query(
       """
@@ -128,7 +129,10 @@ interface QueueRepository extends Repository<XtRow, Long> {
           + CreditRepository.SAVE)
   Mono<Void> enter(JsonRows xts, JsonRows credits);
 
-  /** Also locks the row, because the leader marks offers without the queue's lock. */
+  /**
+   * Marks an xT as withdrawn. That also locks its row, which matters because the leader marks
+   * offers without the queue's lock.
+   */
   @Query("UPDATE xt SET withdrawn = true WHERE id = :id RETURNING" + XtRow.COLUMNS)
   Mono<XtRow> markWithdrawn(XtId id);
 

@@ -230,7 +230,7 @@ public final class QueueStore {
     return requireNonNull(locked(work).block(FOLD_TIMEOUT));
   }
 
-  /** Runs before the changes of status, because the event COMMITTED copies the stored results. */
+  /** Stores the legs' results. It runs before the changes of status, because the event COMMITTED copies the stored results. */
   private Flux<Void> saveResults(RecordBatch batch, Instant now) {
     var byChain = new HashMap<ChainId, Mono<ContractAddresses>>();
     return Flux.fromIterable(batch.withResults)
@@ -248,7 +248,10 @@ public final class QueueStore {
         .flatMapMany(xts -> new JsonRows(xts).ifAny(committed -> results.correct(committed, now)));
   }
 
-  /** The registry may not have been read yet, so the rollup's last xT names its mailbox. */
+  /**
+   * Finds a rollup's contracts from the mailbox that its last xT names, because the registry may
+   * not have been read yet.
+   */
   private Mono<ContractAddresses> contractsOn(ChainId chain) {
     return results.lastLegOn(chain).map(leg -> contracts.beside(leg.mailbox())).cache();
   }

@@ -184,7 +184,10 @@ public interface ReportRepository extends Repository<ReportRepository.ReportRow,
       """)
   Mono<Long> lastAdmission(XtId xt);
 
-  /** An xT that is held back waits for its own signer, so its age says nothing about the queue. */
+  /**
+   * Counts the waiting xTs, and finds the oldest that is not held back. An xT that is held back
+   * waits for its own signer, so its age says nothing about the queue.
+   */
   @Query(
       """
       SELECT waiting,

@@ -45,7 +45,10 @@ interface ResultRepository extends Repository<ResultRepository.ResultRow, Long> 
       };
     }
 
-    /** A rollup without a verifying client could claim any number, so each one is bounded. */
+    /**
+     * Sums the gas that a leg's transactions have used. A rollup without a verifying client could
+     * claim any number, so each one is bounded.
+     */
     private static long gasUsedBy(LegResult leg) {
       return leg.transactions().stream()
           .mapToLong(each -> Math.min(each.gasUsed(), LegBudget.GAS_USED))

@@ -103,7 +103,10 @@ final class SignerBooks {
         .then(counting.isEmpty() ? Mono.empty() : count(counting, now));
   }
 
-  /** A commit brings credit for the signers' later xTs, and a block lets them be screened. */
+  /**
+   * Says whether the xT has committed or entered a block. A commit brings credit for the signers'
+   * later xTs, and a block lets them be screened.
+   */
   private static boolean makesWay(XtChange change) {
     return change.transitions().stream()
         .map(each -> each.xt().status())

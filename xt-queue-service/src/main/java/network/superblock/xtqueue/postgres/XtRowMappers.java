@@ -157,7 +157,10 @@ class XtRowMappers {
     return new Wei(get(row, column, BigDecimal.class).toBigIntegerExact());
   }
 
-  /** An xT may be held back while its offer is open. */
+  /**
+   * Says whether credit covers the xT. The column may be null, because an xT may be held back while
+   * its offer is open.
+   */
   private static boolean isCovered(Row row) {
     return Boolean.TRUE.equals(row.get("covered", Boolean.class));
   }

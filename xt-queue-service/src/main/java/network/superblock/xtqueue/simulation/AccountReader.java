@@ -167,7 +167,10 @@ public final class AccountReader {
       return new AccountStates(all.baseFees(), states);
     }
 
-    /** Only the time beyond the fastest answer shows load; the rest is the way to the rollup. */
+    /**
+     * Ends a call, and fits the rest between calls to the load. Only the time beyond the fastest
+     * answer shows load; the rest is the way to the rollup.
+     */
     private synchronized void called(long nanos, boolean isAnswered) {
       if (isAnswered) {
         fastestNanos = Math.min(fastestNanos, nanos);

@@ -128,7 +128,10 @@ final class LegPreparation {
             "the calls have another result on each run; try again, or name their gas"));
   }
 
-  /** A contract may catch a call that ran out of gas, so success alone does not prove a limit. */
+  /**
+   * Lists the calls that may have had too little gas, by comparing this run with the first. A
+   * contract may catch a call that ran out of gas, so success alone does not prove a limit.
+   */
   private List<Integer> shortOfGas(SimulatedLeg answer) {
     if (answer.result() instanceof SimulationResult.Succeeded now
         && first.result() instanceof SimulationResult.Succeeded before
@@ -161,7 +164,10 @@ final class LegPreparation {
     return true;
   }
 
-  /** It blocks on the sequencer, and throws an IllegalArgumentException for absurd prices. */
+  /**
+   * Turns the calls into transactions with nonces, gas limits and fees, or refuses the leg. It
+   * blocks on the sequencer, and throws an IllegalArgumentException for absurd prices.
+   */
   private Outcome fill(JsonRpcClient sequencer, long[] limits, SimulatedLeg answer) {
     var allGas = indexes().mapToLong(i -> limits[i] + XtBinding.ENTRY_GAS).sum();
     if (allGas > LEG_GAS) {
@@ -222,7 +228,10 @@ final class LegPreparation {
         Hex.integer(sequencer.forward("eth_getTransactionCount", sender.toString(), "pending")));
   }
 
-  /** An earlier call may bring the value of a later one, but gas must be there from the start. */
+  /**
+   * Returns a refusal if a sender cannot pay. An earlier call may bring the value of a later one,
+   * but gas must be there from the start.
+   */
   private static Optional<VoteRefusal> unaffordable(
       JsonRpcClient sequencer, List<XtBinding.Unsigned> transactions) {
     var balances = new HashMap<Address, BigInteger>();
@@ -271,7 +280,10 @@ final class LegPreparation {
     return IntStream.range(0, leg.calls().size());
   }
 
-  /** A simulation runs a call without the binding, so {@code gasLimit} leaves that out. */
+  /**
+   * Converts a call for a simulation. That runs without the binding, so {@code gasLimit} leaves the
+   * binding's gas out.
+   */
   static SimulateLegRequest.Call toSimulate(UnsignedCall call, long gasLimit) {
     return new SimulateLegRequest.Call(
         call.from(), Optional.ofNullable(call.to()), call.wei(), call.input(), gasLimit);

@@ -163,7 +163,10 @@ final class PlanningNodes {
         .transform(call -> explained(chain, call));
   }
 
-  /** A client shows a header before it has stored the block's state, but adopts it only later. */
+  /**
+   * Says whether the block is on the node's canonical chain. A client shows a header before it has
+   * stored the block's state, but adopts it only later.
+   */
   private static boolean hasAdopted(Node node, BlockRef block) {
     var header = node.rpc().callUntrusted("eth_getHeaderByNumber", Hex.of(block.number().value()));
     return header.path("hash").asString("").equals(block.hash().toString());
@@ -217,7 +220,10 @@ final class PlanningNodes {
         .transform(call -> explained(chain, call));
   }
 
-  /** Users can use up their share of a sequencer, so their failures do not count against it. */
+  /**
+   * Runs a round on the rollup's sequencer, and counts a failure. Users can use up their share of a
+   * sequencer, so their failures do not count against it.
+   */
   private <T> Mono<T> runOnSequencer(
       ChainId chain, Requester requester, Function<JsonRpcClient, T> round) {
     return sequencers
@@ -232,7 +238,10 @@ final class PlanningNodes {
             });
   }
 
-  /** No xT whose {@code begin} fails reaches a vote, so only this count shows that fault. */
+  /**
+   * Counts a node's answer, and whether the mailbox has failed in it. No xT whose {@code begin}
+   * fails reaches a vote, so only this count shows that fault.
+   */
   private void answered(ChainId chain, List<SimulatedLeg> legs) {
     var hasMailboxFailed =
         legs.stream()
@@ -256,7 +265,10 @@ final class PlanningNodes {
     return answer;
   }
 
-  /** The sequencer would not read a larger request, so the planner must try fewer legs. */
+  /**
+   * Runs a bundle's round on the sequencer; empty if it is too large, so that the planner tries
+   * fewer legs.
+   */
   private static Optional<List<SimulatedLeg>> askSequencer(JsonRpcClient rpc, BundleRound round) {
     var question = SimulationJson.write(round);
     return SimulationJson.fits(question)
@@ -264,7 +276,10 @@ final class PlanningNodes {
         : Optional.empty();
   }
 
-  /** The client's words may name its address, so only the log gets them. */
+  /**
+   * Turns any failure of a call into a {@link SimulationException}. The client's words may name its
+   * address, so only the log gets them.
+   */
   private <T> Mono<T> explained(ChainId chain, Mono<T> call) {
     return call.onErrorResume(
         failure -> !(failure instanceof SimulationException),

@@ -112,7 +112,10 @@ public final class PlanningTaskRunner {
     }
   }
 
-  /** The sequencer and the planning node each have the time of one call. */
+  /**
+   * Asks for a rollup's next block, and waits until the planning node has its parent. The sequencer
+   * and the planning node each have the time of one call.
+   */
   private Result announce(PlanningTask.Announce task) {
     var chain = task.chain();
     var announced =
@@ -123,7 +126,10 @@ public final class PlanningTaskRunner {
     return await(chain, announced, timeouts.simulation());
   }
 
-  /** A plan holds its rollups, so it gets only half the time of a simulation. */
+  /**
+   * Runs the planner's rounds until it needs no more. A plan holds its rollups, so it gets only
+   * half the time of a simulation.
+   */
   private void plan(BundlePlanner planner, long start) {
     var limit = timeouts.simulation().dividedBy(2);
     for (var next = planner.next(clock.instant());

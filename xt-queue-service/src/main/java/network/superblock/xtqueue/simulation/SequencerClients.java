@@ -93,7 +93,10 @@ final class SequencerClients {
             });
   }
 
-  /** All these clients share their connections. */
+  /**
+   * Creates a client that sends the queue's token, and names the user if there is one. All these
+   * clients share their connections.
+   */
   private JsonRpcClient client(ChainId chain, Requester requester, URI endpoint) {
     var use = new Use(chain, requester.purpose());
     Interceptor withNames =

@@ -132,7 +132,10 @@ final class ServeLegs implements Simulation.Legs {
     return callers.size() < MAX_ADDED && given.size() + callers.size() < RequestLimits.MAX_CHAINS;
   }
 
-  /** A leg that waits serves callbacks by itself, so only a finished leg gets another caller. */
+  /**
+   * Lets a leg serve the sender of its next unread call, and has it run again. A leg that waits
+   * serves callbacks by itself, so only a finished leg gets another caller.
+   */
   private void serveNextCall(Planner planner, ChainId chain, List<ChainId> served) {
     var call = planner.unreadBy(chain).stream().filter(this::isCall).findFirst();
     if (call.isPresent() && (served.isEmpty() || planner.hasSucceeded(chain))) {

@@ -71,7 +71,10 @@ final class Simulation {
     return requester;
   }
 
-  /** A rollup's own failure says nothing about the xT. A missing earlier nonce does. */
+  /**
+   * Throws if a rollup has refused its leg only for now, which says nothing about the xT. A missing
+   * earlier nonce does, and so passes.
+   */
   private static Planner requirePrediction(Planner planner) {
     if (planner.objection().orElse(null) instanceof AbortReason.VotedDown(var chain, var refusal)
         && refusal.isForNow()

@@ -183,7 +183,10 @@ public final class XtPreparer {
                 .run());
   }
 
-  /** The sequencer counts its mempool. It leaves waiting xTs out if the queue answers slowly. */
+  /**
+   * Finds a sender's next nonce, and the later ones that waiting xTs hold. The sequencer counts its
+   * mempool. It leaves waiting xTs out if the queue answers slowly.
+   */
   private Mono<LegPreparation.Nonces> noncesOf(ChainId chain, Address sender, Requester requester) {
     return sequencers
         .ask(chain, requester, rpc -> LegPreparation.pendingNonce(rpc, sender))

@@ -42,7 +42,10 @@ public final class XtSimulator {
 
     static final Timeouts DEFAULT = new Timeouts(Duration.ofSeconds(10), Duration.ofSeconds(3));
 
-    /** Users' rounds take turns with those of all other users. */
+    /**
+     * Returns the timeouts for a purpose. A user's are longer, because all users' rounds take
+     * turns.
+     */
     Timeouts of(SimulationPurpose purpose) {
       return switch (purpose) {
         case PLAN, OFFER -> this;

@@ -15,7 +15,10 @@ public final class RollupContracts {
 
   private final Map<Address, ContractAddresses> byMailbox = new ConcurrentHashMap<>();
 
-  /** The mailbox must be that of a registered rollup, so that strangers cannot fill the memory. */
+  /**
+   * Derives the addresses of our contracts from a mailbox's, and remembers them. The mailbox must
+   * be that of a registered rollup, so that strangers cannot fill the memory.
+   */
   public ContractAddresses beside(Address mailbox) {
     return byMailbox.computeIfAbsent(
         mailbox,

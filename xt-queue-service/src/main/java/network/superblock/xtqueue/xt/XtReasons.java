@@ -76,7 +76,10 @@ public final class XtReasons {
     return Optional.empty();
   }
 
-  /** A vote on a bundle may describe another user's xT, so only the cause is kept. */
+  /**
+   * Rewrites a bundle's reason for one of its xTs. A vote on a bundle may describe another user's
+   * xT, so only the cause is kept.
+   */
   private static XtReason inBundle(XtReason reason, boolean isBlamed) {
     var words =
         isBlamed
@@ -117,7 +120,7 @@ public final class XtReasons {
     };
   }
 
-  /** Tables hold a reason as text, because no query looks inside it. */
+  /** Writes a reason for a table. It is text there, because no query looks inside it. */
   public static String toJson(XtReason reason) {
     return JSON.writeValueAsString(reason);
   }

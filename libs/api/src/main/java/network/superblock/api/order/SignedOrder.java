@@ -87,7 +87,10 @@ public record SignedOrder(
     return new SignedOrder(chainId, user, permit, order, signature, null);
   }
 
-  // JSON may leave out anything, and its numbers have any size.
+  /**
+   * Throws if a value is missing or a number does not fit a uint256. JSON may leave out anything,
+   * and its numbers have any size.
+   */
   private static void requireFields(String names, @Nullable Object... values) {
     if (Stream.of(values).anyMatch(value -> value == null)) {
       throw new IllegalArgumentException("it needs " + names);

@@ -110,7 +110,7 @@ public record UnsignedXt(
     }
   }
 
-  // JSON may leave out anything, or say null.
+  /** Throws if the JSON has left the field out or set it to null. */
   private static void require(@Nullable Object value, String field) {
     if (value == null) {
       throw new IllegalArgumentException(field + " is missing or null");

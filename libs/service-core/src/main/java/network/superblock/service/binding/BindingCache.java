@@ -58,7 +58,7 @@ public final class BindingCache {
     }
   }
 
-  /** The transactions of one xT may take 128 KiB, and no caller needs them. */
+  /** Drops the transactions from a check. They may take 128 KiB, and no caller needs them. */
   private static BindingCheck withoutTransactions(BindingCheck check) {
     if (!(check instanceof BindingCheck.Bound(var binding, var legs))) {
       return check;

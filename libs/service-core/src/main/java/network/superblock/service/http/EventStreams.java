@@ -56,7 +56,7 @@ public final class EventStreams {
   }
 
   /**
-   * The events after {@code id}, then those to come.
+   * Streams the events after {@code id}, then those to come.
    *
    * @return fails, before anything is sent, when the first read of the history does
    */
@@ -129,7 +129,7 @@ public final class EventStreams {
     return Flux.empty();
   }
 
-  /** A graceful shutdown would otherwise wait for clients that never leave. */
+  /** Ends all streams. A graceful shutdown would otherwise wait for clients that never leave. */
   @EventListener(ContextClosedEvent.class)
   void stop() {
     end.tryEmitEmpty();

@@ -45,7 +45,10 @@ public class HttpAutoConfiguration {
           "/api/v1/xts/*/withdrawal",
           "/api/v1/orders");
 
-  /** The limit fits two of the largest JSON-RPC answers. */
+  /**
+   * Bounds the bytes that wait for slow readers. The limit fits two of the largest JSON-RPC
+   * answers.
+   */
   @Bean
   @ConditionalOnMissingBean
   SlowReaders slowReaders() {
@@ -66,7 +69,10 @@ public class HttpAutoConfiguration {
     };
   }
 
-  /** nginx would keep a stream's events until they fill its buffer. */
+  /**
+   * Tells proxies not to buffer event streams. nginx would keep a stream's events until they fill
+   * its buffer.
+   */
   @Bean
   WebFilter unbufferedStreams() {
     return (exchange, chain) -> {
@@ -82,7 +88,10 @@ public class HttpAutoConfiguration {
     };
   }
 
-  /** Spring would take the first value of a repeated parameter, and ignore the others. */
+  /**
+   * Refuses an API request that repeats a parameter. Spring would take the first value, and ignore
+   * the others.
+   */
   @Bean
   WebFilter singleParameters() {
     return (exchange, chain) -> {
@@ -94,7 +103,10 @@ public class HttpAutoConfiguration {
     };
   }
 
-  // This filter runs first, because a page can read a refusal only if it carries these headers too.
+  /**
+   * Tells browsers which origins may call which paths. This filter runs first, because a page can
+   * read a refusal only if it carries these headers too.
+   */
   @Bean
   @Order(Ordered.HIGHEST_PRECEDENCE)
   CorsWebFilter corsFilter(CorsProperties properties) {

@@ -27,7 +27,10 @@ final class KeepAliveReads extends ChannelDuplexHandler implements NettyServerCu
     });
   }
 
-  /** The returned future is the promise itself, so it can be ignored. */
+  /**
+   * Resumes reading once an answer's last part is written. The future of a write is the promise
+   * itself, so it can be ignored.
+   */
   @Override
   @SuppressWarnings("FutureReturnValueIgnored")
   public void write(ChannelHandlerContext context, Object message, ChannelPromise promise) {

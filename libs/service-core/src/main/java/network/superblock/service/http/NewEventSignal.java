@@ -8,7 +8,10 @@ public final class NewEventSignal {
 
   private final Sinks.Many<Boolean> sink = Sinks.many().multicast().directBestEffort();
 
-  /** Call it after the event is where {@link EventHistory#after} finds it. Never blocks. */
+  /**
+   * Wakes the streams, and never blocks. Call it once {@link EventHistory#after} can find the
+   * event.
+   */
   public void tell() {
     // A concurrent tick may be handled before this event is visible, so ours must not be lost.
     while (sink.tryEmitNext(true) == Sinks.EmitResult.FAIL_NON_SERIALIZED) {

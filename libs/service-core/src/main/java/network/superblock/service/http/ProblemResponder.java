@@ -65,7 +65,10 @@ final class ProblemResponder implements WebExceptionHandler {
     return response.writeWith(Mono.just(body));
   }
 
-  /** Health checks miss some outages, such as a full disk. Some requests succeed during one. */
+  /**
+   * Logs a failed request as an outage, which ends after a minute without another. Health checks
+   * miss some outages, such as a full disk, and some requests succeed during one.
+   */
   private void logOutage(Throwable failure) {
     allClear.update(Mono.delay(Duration.ofMinutes(1)).subscribe(_ -> outage.worked()));
     outage.failed("a request cannot be served: " + Failures.describe(failure));

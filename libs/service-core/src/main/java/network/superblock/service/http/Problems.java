@@ -103,7 +103,7 @@ final class Problems {
     return subject + whyInvalid(failure).orElse(" is missing or of a wrong kind" + place);
   }
 
-  /** The constructors of our value types say what is wrong. */
+  /** Returns what a value's constructor has found wrong, unless its words name a Java class. */
   private static Optional<String> whyInvalid(Throwable failure) {
     return Failures.find(failure, IllegalArgumentException.class)
         .map(Throwable::getMessage)

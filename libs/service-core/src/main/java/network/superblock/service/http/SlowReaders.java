@@ -67,7 +67,9 @@ public final class SlowReaders implements NettyServerCustomizer {
     slowest.forEach(SlowReaders::reset);
   }
 
-  /** A plain close would leave the unread bytes in the kernel. */
+  /**
+   * Closes a connection with a TCP reset. A plain close would leave the unread bytes in the kernel.
+   */
   private static void reset(Channel channel) {
     channel
         .eventLoop()
@@ -95,7 +97,10 @@ public final class SlowReaders implements NettyServerCustomizer {
       var _ = context.write(message, written);
     }
 
-    /** The kernel takes most answers at once, and those never touch the shared lock. */
+    /**
+     * Flushes, then counts the unsent bytes and gives them a deadline. The kernel takes most
+     * answers at once, and those never touch the shared lock.
+     */
     @Override
     public void flush(ChannelHandlerContext context) {
       context.flush();

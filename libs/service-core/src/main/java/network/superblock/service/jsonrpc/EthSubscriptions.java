@@ -101,7 +101,10 @@ final class EthSubscriptions {
     var _ = ask("eth_uninstallFilter", id).onErrorComplete().subscribe();
   }
 
-  /** A failure closes the connection: the wallet must know that it may have missed something. */
+  /**
+   * Polls a subscription's filter, and emits each change. A failure closes the connection: the
+   * wallet must know that it may have missed something.
+   */
   private Flux<JsonNode> notifications(JsonNode id, String kind) {
     return Flux.interval(POLL)
         .takeWhile(_ -> ids.contains(id))

@@ -149,7 +149,10 @@ public final class FairCalls {
     threads.newThread(() -> serve(caller, task)).start();
   }
 
-  /** The rest lets another caller make several calls in a row between two slow ones of a hog. */
+  /**
+   * Runs a call, and lets its place rest if it was slow. The rest lets another caller make several
+   * calls in a row between two slow ones of a hog.
+   */
   private void serve(String caller, Runnable task) {
     var start = System.nanoTime();
     try {
@@ -164,7 +167,10 @@ public final class FairCalls {
     }
   }
 
-  /** A thread that has just waited for a socket may wake early, so it parks again. */
+  /**
+   * Sleeps for the whole time. A thread that has just waited for a socket may wake early, so it
+   * parks again.
+   */
   private static void sleep(long nanos) {
     var end = System.nanoTime() + nanos;
     for (var left = nanos; left > 0; left = end - System.nanoTime()) {

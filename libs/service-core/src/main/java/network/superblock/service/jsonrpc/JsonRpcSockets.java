@@ -79,7 +79,10 @@ public final class JsonRpcSockets {
         .subscribeOn(eventLoopOf(exchange));
   }
 
-  /** An upgrade on any other thread races with the caller's first frame, and may lose it. */
+  /**
+   * Returns the connection's own event loop. An upgrade on any other thread races with the caller's
+   * first frame, and may lose it.
+   */
   public static Scheduler eventLoopOf(ServerWebExchange exchange) {
     return Schedulers.fromExecutor(channelOf(exchange).eventLoop());
   }

@@ -26,7 +26,10 @@ public class LifecycleAutoConfiguration {
 
   private static final Logger log = LoggerFactory.getLogger(ServiceStop.class);
 
-  /** Closing one service must not close the connections of others in the same JVM. */
+  /**
+   * Gives the service its own event loops and connections. Closing one service must not close the
+   * connections of others in the same JVM.
+   */
   @Bean
   ReactorResourceFactory reactorResourceFactory() {
     var resources = new ReactorResourceFactory();

@@ -17,7 +17,10 @@ public final class OutageLog {
     this.allClear = allClear;
   }
 
-  /** Later reasons of the same outage are logged once each, unless only their numbers differ. */
+  /**
+   * Logs a failure, as a warning if it begins an outage. Later reasons of the same outage are
+   * logged once each, unless only their numbers differ.
+   */
   public synchronized void failed(String message) {
     if (reasons.size() == MAX_REASONS
         || !reasons.add(message.replaceAll("0x\\p{XDigit}+|[\\d.]+", ""))) {

@@ -33,7 +33,7 @@ public final class AccountMeters {
     balance = wei;
   }
 
-  /** An unknown balance must not look like an empty account. */
+  /** Returns the balance in ether, or NaN if it is unknown: 0 would look like an empty account. */
   private synchronized double ether() {
     return balance == null ? Double.NaN : balance.doubleValue() / WEI_PER_ETHER;
   }

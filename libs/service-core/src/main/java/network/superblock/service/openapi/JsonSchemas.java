@@ -164,7 +164,10 @@ final class JsonSchemas implements ModelConverter {
     return properties;
   }
 
-  /** Swagger would let one of two types with the same name stand for both. */
+  /**
+   * Registers a type's schema, and returns a reference to it. It throws if another type has the
+   * same name, because Swagger would let one stand for both.
+   */
   private Schema<?> define(JavaType type, Schema<?> schema, ModelConverterContext context) {
     var name = nameOf(type);
     var first = named.putIfAbsent(name, type);
@@ -185,7 +188,7 @@ final class JsonSchemas implements ModelConverter {
         + type.getRawClass().getSimpleName();
   }
 
-  /** An event's data is JSON inside a string. */
+  /** Describes a server-sent event, whose data is JSON inside a string. */
   private static Schema<?> event(Schema<?> data) {
     return typed("object")
         .addProperty("id", typed("string"))

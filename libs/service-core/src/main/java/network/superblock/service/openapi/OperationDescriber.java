@@ -72,7 +72,10 @@ final class OperationDescriber implements GlobalOperationComponentsCustomizer {
     return operation;
   }
 
-  /** springdoc takes every Flux for an array, but tools expect the schema of a single event. */
+  /**
+   * Gives an event stream the schema of a single event, as tools expect. springdoc takes every Flux
+   * for an array.
+   */
   private static void describeOneEvent(ApiResponse response) {
     var stream = requireNonNullElse(response.getContent(), new Content()).get("text/event-stream");
     if (stream != null) {
@@ -84,7 +87,7 @@ final class OperationDescriber implements GlobalOperationComponentsCustomizer {
     return requireNonNullElse(operation.getParameters(), List.of());
   }
 
-  /** A parameter's name has the same meaning in every service. */
+  /** Chooses a parameter's schema by its name, which has the same meaning in every service. */
   private static Schema<?> schemaOf(Parameter parameter) {
     return switch (parameter.getName()) {
       case "limit" -> JsonSchemas.atLeast(1).maximum(BigDecimal.valueOf(PageRequest.MAX_LIMIT));

@@ -69,7 +69,10 @@ final class RateLimits implements WebFilter {
     return Mono.error(ProblemType.RATE_LIMITED.exception(detail));
   }
 
-  /** Without the lock, a caller's first parallel requests would each get a limiter. */
+  /**
+   * Finds or creates a caller's limiter. Without the lock, a caller's first parallel requests would
+   * each get a limiter.
+   */
   private synchronized RateLimiter limiterOf(String name, int requests) {
     return limiters.get(new Allowance(name, requests));
   }
@@ -118,7 +121,7 @@ final class RateLimits implements WebFilter {
     }
   }
 
-  /** An IPv6 host usually owns a whole /64. */
+  /** Names a host by its IPv4 address, or by its IPv6 /64, all of which it usually owns. */
   private static String network(InetAddress address) {
     return address instanceof Inet6Address
         ? HexFormat.of().formatHex(address.getAddress(), 0, 8) + "/64"

@@ -44,7 +44,10 @@ public class SecurityAutoConfiguration {
   private static final String CONTENT =
       "frame-ancestors 'none'; object-src 'none'; base-uri 'self'; form-action 'self'";
 
-  /** Timing every filter of every request would cost more than it tells. */
+  /**
+   * Turns Spring Security's measurements off. Timing every filter of every request would cost more
+   * than it tells.
+   */
   @Bean
   SecurityObservationSettings securityObservationSettings() {
     return SecurityObservationSettings.noObservations();
@@ -91,7 +94,10 @@ public class SecurityAutoConfiguration {
         .build();
   }
 
-  /** The API has no sessions, forms or cookies, so it needs no CSRF protection. */
+  /**
+   * Sets the security headers, and turns off sessions, logins and CSRF protection. The API has no
+   * forms or cookies.
+   */
   private static ServerHttpSecurity plain(ServerHttpSecurity http) {
     return http.csrf(ServerHttpSecurity.CsrfSpec::disable)
         .httpBasic(ServerHttpSecurity.HttpBasicSpec::disable)

@@ -102,7 +102,10 @@ final class RemoteSigner implements Signer {
     }
   }
 
-  /** The exception has no cause, because logs show only the innermost one. */
+  /**
+   * Creates the exception for a signer's outage. It has no cause, because logs show only the
+   * innermost one.
+   */
   private UnavailableException unavailable(String what) {
     // The rest of the URL may hold a token.
     var origin =

@@ -97,7 +97,10 @@ public final class UnknownSettings
         && maps.stream().noneMatch(map -> map.isAncestorOf(name));
   }
 
-  /** Never shows the value, which may be a secret. */
+  /**
+   * Warns of an unknown setting, and lists the known ones beside it. It never shows the value,
+   * which may be a secret.
+   */
   private void warn(ConfigurationPropertyName name, @Nullable ConfigurationProperty property) {
     var parent = name.getParent();
     var others =

@@ -85,7 +85,10 @@ public record QueueToken(
     return signature.signerOf(Hash32.of(Keccak256.hash(content.toArray())));
   }
 
-  /** Only the last field can hold a space, so no two tokens have the same text. */
+  /**
+   * Returns the text to sign. Only the last field can hold a space, so no two tokens have the same
+   * text.
+   */
   private static Bytes content(
       NetworkId network, ChainId chain, SimulationPurpose purpose, String replica, long issuedAt) {
     var text =

@@ -16,7 +16,10 @@ import org.springframework.context.annotation.Bean;
 @AutoConfiguration(before = OpenTelemetryTracingAutoConfiguration.class)
 public class TracingAutoConfiguration {
 
-  /** Spring Boot makes an exporter only if a collector's endpoint is set. */
+  /**
+   * Creates the tracer, which is off without an exporter. Spring Boot makes an exporter only if a
+   * collector's endpoint is set.
+   */
   @Bean
   XtTracer xtTracer(
       ObjectProvider<OpenTelemetry> telemetry, SpanExporters exporters, InstantSource clock) {

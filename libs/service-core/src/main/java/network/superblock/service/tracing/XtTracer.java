@@ -149,7 +149,7 @@ public final class XtTracer {
     return span;
   }
 
-  /** A header counts only if it names a span of the xT's own trace. */
+  /** Reads the parent span from a header; empty unless it belongs to the xT's own trace. */
   private static Optional<SpanContext> parentIn(String header, XtId xt) {
     var span = Span.fromContext(W3C.extract(Context.root(), header, ONLY_TRACE_PARENT));
     return Optional.of(span.getSpanContext())

@@ -34,13 +34,13 @@ final class ClientSettings {
     this.sender = sender;
   }
 
-  /** The id is unique in the JVM, because senders are. */
+  /** Makes up an id for a new client. The id is unique in the JVM, because senders are. */
   String clientId(String purpose) {
     return sender.id().replace('/', '-') + "-" + purpose + "-" + clients.incrementAndGet();
   }
 
   /**
-   * A producer's settings.
+   * Returns a producer's settings.
    *
    * @param deliveryTimeout how long a record may take from the append to its acknowledgement
    * @param inFlight how many requests may be on their way at a time
@@ -67,8 +67,9 @@ final class ClientSettings {
   }
 
   /**
-   * A fetch returns at once when a record comes, so a long wait only saves empty fetches. With
-   * several partitions it could hold up one whose leader has just changed.
+   * Returns a consumer's settings. A fetch returns at once when a record comes, so a long wait only
+   * saves empty fetches. With several partitions it could hold up one whose leader has just
+   * changed.
    */
   Map<String, Object> consumer(String purpose, int partitions) {
     var settings = common(properties.buildConsumerProperties(), purpose);

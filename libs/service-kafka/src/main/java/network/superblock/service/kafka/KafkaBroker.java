@@ -80,7 +80,7 @@ final class KafkaBroker implements Dependency, AutoCloseable {
     admin().describeCluster().clusterId().get(PROBE_SECONDS, TimeUnit.SECONDS);
   }
 
-  /** A record that was just read shows that Kafka answers, which saves the next probe. */
+  /** Notes that Kafka has just delivered a record, which saves the next probe. */
   void noteRecordRead() {
     recordReadAt = System.nanoTime();
   }
@@ -130,7 +130,10 @@ final class KafkaBroker implements Dependency, AutoCloseable {
     return all;
   }
 
-  /** Lost records count as an outage, because an operator can put them back. */
+  /**
+   * Throws if the slot topic ends before {@code next}. Lost records count as an outage, because an
+   * operator can put them back.
+   */
   void requireSlotsUpTo(long next) {
     var end = offsets(List.of(SLOTS), OffsetSpec.latest()).lastEntry().getValue();
     if (next > end) {

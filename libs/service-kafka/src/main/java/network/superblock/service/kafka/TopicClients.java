@@ -220,7 +220,10 @@ public final class TopicClients {
     return new TopicReader(name, range, consumers, noting, receiver, serviceStop).start();
   }
 
-  /** Kafka's ACLs follow the same table. This check finds a mistake in tests, which have none. */
+  /**
+   * Throws unless this service may read the topics directly. Kafka's ACLs follow the same table.
+   * This check finds a mistake in tests, which have none.
+   */
   private void requireReadable(Set<Topic> topics) {
     if (topics.contains(Topic.SLOT)) {
       throw new IllegalArgumentException("the slot topic is read through its leader filter");

@@ -193,7 +193,10 @@ public final class TopicReader implements AutoCloseable {
     }
   }
 
-  /** Spring Kafka would repeat the whole poll, and so write its dead letters at each attempt. */
+  /**
+   * Repeats a call until an outage ends or the reader closes. Spring Kafka would repeat the whole
+   * poll, and so write its dead letters at each attempt.
+   */
   private <T> T retry(Callable<T> call) throws InterruptedException {
     return BackOff.DEFAULT.retry(name, failure -> Outage.is(failure) && !closed, call);
   }

@@ -41,7 +41,7 @@ public abstract class LeaderLoop<E> {
     return CompletableFuture.completedStage(null);
   }
 
-  /** Is called when any replica has stored an event. It must not block. */
+  /** Tells the loop that some replica has stored an event. It must not block. */
   protected void storeChanged() {}
 
   protected final Inbox<E> inbox() {

@@ -80,8 +80,8 @@ final class PooledSessions {
   }
 
   /**
-   * The pool gives up a connection whose validation fails without this call. {@link #closeSilent}
-   * forgets that one.
+   * Ends a connection's loan. The pool skips this call for a connection that fails its validation,
+   * so {@link #closeSilent} forgets that one.
    */
   Mono<Void> takeBack(Connection connection) {
     loans.remove(connection);
@@ -139,7 +139,10 @@ final class PooledSessions {
     return server.sql(TERMINATE).bind(0, loan.session()).then();
   }
 
-  /** The driver fails the open statements at once. Its farewell to the server may never end. */
+  /**
+   * Closes a connection without waiting. The driver fails the open statements at once. Its farewell
+   * to the server may never end.
+   */
   private static void close(Connection connection) {
     Mono.from(connection.close()).onErrorComplete().subscribe();
   }

@@ -45,7 +45,10 @@ final class Postgres implements Dependency {
     flyway.migrate();
   }
 
-  /** A pooler greets its clients with an invented process id. */
+  /**
+   * Throws if the address leads to a standby or a pooler. A pooler greets its clients with an
+   * invented process id.
+   */
   private void requirePrimary() throws SQLException {
     try (var connection = flyway.getConfiguration().getDataSource().getConnection();
         var statement = connection.createStatement();
@@ -60,7 +63,10 @@ final class Postgres implements Dependency {
     }
   }
 
-  /** A read-only database counts as away, because every service writes. */
+  /**
+   * Closes silent connections, and checks that Postgres answers. A read-only database counts as
+   * away, because every service writes.
+   */
   @Override
   public void probe() {
     sessions.closeSilent(pastThePool).block(PROBE_TIMEOUT);

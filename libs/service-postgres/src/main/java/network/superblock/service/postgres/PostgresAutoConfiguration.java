@@ -32,7 +32,10 @@ import org.springframework.r2dbc.connection.R2dbcTransactionManager;
 @Import({TopicPositions.class, PooledSessions.class})
 public class PostgresAutoConfiguration {
 
-  /** Spring Boot's own pool has no hooks for lending a connection and taking it back. */
+  /**
+   * Creates the pool, which reports each loan to {@link PooledSessions}. Spring Boot's own pool has
+   * no hooks for that.
+   */
   @Bean(destroyMethod = "dispose")
   ConnectionPool connectionFactory(R2dbcProperties settings, PooledSessions sessions) {
     var options = ConnectionFactoryOptions.builder();
@@ -54,7 +57,10 @@ public class PostgresAutoConfiguration {
             .build());
   }
 
-  /** A service starts without Postgres; the monitor migrates when it comes. */
+  /**
+   * Skips the migration at the start. A service starts without Postgres; the monitor migrates when
+   * it comes.
+   */
   @Bean
   FlywayMigrationStrategy migrateWhenReachable() {
     return _ -> {};

@@ -42,7 +42,7 @@ public final class PostgresSettings implements EnvironmentPostProcessor, Ordered
     environment.getPropertySources().addLast(new MapPropertySource("postgres", derived));
   }
 
-  /** After the configuration files have been read. */
+  /** Makes this run last, after the configuration files have been read. */
   @Override
   public int getOrder() {
     return Ordered.LOWEST_PRECEDENCE;

@@ -55,7 +55,7 @@ public final class ProtocolConverters {
         PostgresDialect.INSTANCE, Stream.concat(shared, Stream.of(own)).toList());
   }
 
-  /** Messages are stored in their wire format, which every later version still reads. */
+  /** Encodes a message for storage in its wire format, which every later version still reads. */
   static Bytes encode(ProtocolMessage message) {
     return MessageCodec.encode(STORE, message);
   }
