@@ -3,5 +3,15 @@
  * API. See docs/operators/relayer.md.
  *
  * <p>The service stores each signed xT, with its order and its key, before it submits it.
+ *
+ * <p>An app has a wallet sign an order, and posts it to {@code OrderController}. {@code OrderTerms}
+ * checks the fee and the limits, and {@code KeyPool} lends a key. The queue prepares the call of
+ * {@code Orders.execute}. {@code XtSigner} takes only nonces, gas, fees and calls of {@code serve}
+ * from that answer, and signs. {@code OrderRelay} stores the xT and then submits it. {@code
+ * OrderFollower} takes the same steps for stored orders, so a restart needs no recovery of its own.
+ *
+ * <p>The relayer has no inbox and no leader: one thread at a time works on an order, and unique
+ * indexes in the schema {@code relayer_service} give each key one xT. It runs as one process,
+ * because two would pick the same key.
  */
 package network.superblock.relayer;
