@@ -13,6 +13,7 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Function;
 import java.util.stream.Collectors;
 import network.superblock.api.xt.LegCalls.ContractAddresses;
 import network.superblock.ethereum.ChainId;
@@ -106,9 +107,9 @@ public final class QueueStore {
     var work =
         rows.lock()
             .flatMap(row ->
-                known
-                    .zipWith(suspended(row))
-                    .flatMap(found -> signers.load(requests, row, found.getT1(), found.getT2())))
+                known.zipWith(
+                    suspended(row), (xts, pairs) -> new SignerBooks.QueueState(row, xts, pairs)))
+            .flatMap(state -> signers.load(requests, state))
             .flatMap(stored -> {
               var batch = new BatchAdmission(queue.queueRules(), stored);
               var answers = requests.stream().map(batch::admit).toList();
@@ -230,7 +231,10 @@ public final class QueueStore {
     return requireNonNull(locked(work).block(FOLD_TIMEOUT));
   }
 
-  /** Stores the legs' results. It runs before the changes of status, because the event COMMITTED copies the stored results. */
+  /**
+   * Stores the legs' results. It runs before the changes of status, because the event COMMITTED
+   * copies the stored results.
+   */
   private Flux<Void> saveResults(RecordBatch batch, Instant now) {
     var byChain = new HashMap<ChainId, Mono<ContractAddresses>>();
     return Flux.fromIterable(batch.withResults)
@@ -293,20 +297,19 @@ public final class QueueStore {
       xts = xts.concatWith(rows.afterSuperblock(batch.lastValid()));
       superblocks = superblocks.concatWith(rows.builtAfter(batch.lastValid()));
     }
-    return Mono.zip(xts.collectList(), superblocks.collectList(), rollups.finality().collectList())
-        .flatMap(found -> load(batch, found.getT1(), found.getT2(), found.getT3()));
+    return Mono.zip(xts.collectList(), superblocks.collectList(), AffectedRows::new)
+        .zipWith(
+            rollups.finality().collectList(), (found, finality) -> load(batch, found, finality))
+        .flatMap(Function.identity());
   }
 
   /** Adds what the fold needs to tell whether the OP rollups have finalized the loaded xTs. */
   private Mono<XtEventApplier> load(
-      RecordBatch batch,
-      List<XtRow> xts,
-      List<SuperblockRow> superblocks,
-      List<RollupFinality> finality) {
+      RecordBatch batch, AffectedRows affected, List<RollupFinality> finality) {
     var instances = new HashSet<>(batch.instances);
     var numbers = new HashSet<SuperblockNumber>();
     if (!batch.finalized.isEmpty() || (!finality.isEmpty() && !batch.superblocks.isEmpty())) {
-      for (var xt : xts) {
+      for (var xt : affected.xts()) {
         xt.columns().instance().ifPresent(instances::add);
         Optional.ofNullable(xt.columns().superblock()).ifPresent(numbers::add);
       }
@@ -314,11 +317,13 @@ public final class QueueStore {
     var entries =
         new JsonRows(numbers)
             .ifAny(rollups::built)
-            .concatWith(Flux.fromIterable(superblocks))
+            .concatWith(Flux.fromIterable(affected.superblocks()))
             .map(SuperblockRow::entry);
     return Mono.zip(
-            entries.collectList(), new JsonRows(instances).ifAny(rows::inclusions).collectList())
-        .map(found -> foldOf(xts, found.getT1(), found.getT2()).with(finality));
+        entries.collectList(),
+        new JsonRows(instances).ifAny(rows::inclusions).collectList(),
+        (superblocks, inclusions) ->
+            foldOf(affected.xts(), superblocks, inclusions).with(finality));
   }
 
   private XtEventApplier foldOf(
@@ -355,6 +360,9 @@ public final class QueueStore {
   private static <T> T result(Mono<T> work) {
     return requireNonNull(work.block(TIMEOUT));
   }
+
+  /** The rows that a batch of records may change. */
+  private record AffectedRows(List<XtRow> xts, List<SuperblockRow> superblocks) {}
 
   private record NewEvent(
       long xt,

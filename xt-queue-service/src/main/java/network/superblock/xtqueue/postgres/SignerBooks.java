@@ -37,6 +37,12 @@ import reactor.core.publisher.Mono;
 @Component
 final class SignerBooks {
 
+  /** What the admission of a batch must know apart from its signers. */
+  record QueueState(
+      QueueRepository.QueueRow row, List<BatchAdmission.KnownXt> known, Set<ChainPair> suspended) {}
+
+  private record Books(CreditBook credits, NonceBook nonces) {}
+
   private record NonceKey(ChainId chain, Address signer, long nonce) {
 
     NonceKey(Account account, long nonce) {
@@ -60,11 +66,7 @@ final class SignerBooks {
   }
 
   /** Loads what the admission of a batch must know about its signers. */
-  Mono<BatchAdmission.Stored> load(
-      List<BatchAdmission.Request> requests,
-      QueueRepository.QueueRow queue,
-      List<BatchAdmission.KnownXt> known,
-      Set<ChainPair> suspended) {
+  Mono<BatchAdmission.Stored> load(List<BatchAdmission.Request> requests, QueueState queue) {
     var uses = requests.stream().flatMap(each -> each.xt().nonces().stream()).toList();
     var firstNonces = new LinkedHashMap<Account, Long>();
     for (var request : requests) {
@@ -77,17 +79,19 @@ final class SignerBooks {
         JsonRows.of(firstNonces.entrySet(), each -> new NonceKey(each.getKey(), each.getValue()))
             .ifAny(nonces::reserved);
     var signed = requests.stream().map(each -> each.xt().signed(/* isResent= */ false)).toList();
-    return Mono.zip(signers(signed), held(uses), reserved.collectList())
-        .map(found ->
+    return Mono.zip(
+        signers(signed),
+        Mono.zip(held(uses), reserved.collectList(), NonceBook::new),
+        (rows, nonceBook) ->
             new BatchAdmission.Stored(
-                queue.paused(),
-                queue.waiting(),
-                known,
-                found.getT1().stream()
+                queue.row().paused(),
+                queue.row().waiting(),
+                queue.known(),
+                rows.stream()
                     .collect(toMap(row -> row.key().signer(), SignerRow::waiting, Math::max)),
-                bookOf(found.getT1()),
-                new NonceBook(found.getT2(), found.getT3()),
-                suspended));
+                bookOf(rows),
+                nonceBook,
+                queue.suspended()));
   }
 
   /** Stores what the changes mean for the signers. It must come before the xTs are stored. */
@@ -140,13 +144,15 @@ final class SignerBooks {
 
   /** Lets each xT be offered, or sets the time of its next check. */
   Mono<Void> check(List<HeldBackXt> xts, AccountStates accounts, Instant now) {
-    var held = held(xts.stream().flatMap(xt -> xt.nonces().stream()).toList());
+    var held =
+        held(xts.stream().flatMap(xt -> xt.nonces().stream()).toList())
+            .map(found -> new NonceBook(found, List.of()));
     return signed(xts.stream().map(HeldBackXt::id).toList())
         .flatMap(signed ->
-            Mono.zip(signers(signed.values()), held)
-                .flatMap(found -> {
-                  var credit = bookOf(found.getT1());
-                  var book = new NonceBook(found.getT2(), List.of());
+            Mono.zip(signers(signed.values()).map(SignerBooks::bookOf), held, Books::new)
+                .flatMap(books -> {
+                  var credit = books.credits();
+                  var book = books.nonces();
                   var checks = new ArrayList<Check>();
                   for (var xt : xts) {
                     var own = requireNonNull(signed.get(xt.id()));

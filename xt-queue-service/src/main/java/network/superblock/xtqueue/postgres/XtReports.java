@@ -32,6 +32,8 @@ import reactor.core.publisher.Mono;
 @Component
 public final class XtReports {
 
+  private record History(List<XtReport.SharedInstance> bundles, List<EventReport> timeline) {}
+
   private final ReportRepository reports;
   private final QueueRepository queue;
 
@@ -47,10 +49,9 @@ public final class XtReports {
         .find(id)
         .flatMap(row ->
             Mono.zip(
-                    inclusions(List.of(row)),
-                    reports.sharedInstances(row.seq()).collectList(),
-                    timeline)
-                .map(found -> report(row, found.getT1(), found.getT2(), found.getT3())));
+                inclusions(List.of(row)),
+                reports.sharedInstances(row.seq()).collectList().zipWith(timeline, History::new),
+                (blocks, history) -> report(row, blocks, history.bundles(), history.timeline())));
   }
 
   /**
