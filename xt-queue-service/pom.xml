@@ -36,10 +36,6 @@
       <artifactId>ethereum-clients</artifactId>
     </dependency>
     <dependency>
-      <groupId>com.github.ben-manes.caffeine</groupId>
-      <artifactId>caffeine</artifactId>
-    </dependency>
-    <dependency>
       <groupId>network.superblock</groupId>
       <artifactId>messages</artifactId>
     </dependency>

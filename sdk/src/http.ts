@@ -6,7 +6,7 @@ import type { Schemas, paths } from './openapi.js';
 /** No honest answer or event comes near this many characters. */
 const MAX_ANSWER = 4 << 20;
 const REQUEST_MILLIS = 60_000;
-/** A quiet stream has a comment every 10 s. */
+/** A live stream is never silent for this long. It copies `ApiLimits.STREAM_SILENCE`. */
 const SILENCE_MILLIS = 25_000;
 const PAUSE_MILLIS = 500;
 

@@ -17,7 +17,6 @@ spring:
     enabled: true
     httpclient:
       connect-timeout: 2000
-      response-timeout: 30s
       # After a failover each idle connection may be silent, and would cost one call.
       pool.max-idle-time: 5s
 # These meters would show each service's address, and get new series for each HTTP method that a stranger invents.

@@ -3,6 +3,8 @@ package network.superblock.console;
 import static java.util.stream.Collectors.joining;
 
 import com.fasterxml.jackson.annotation.JsonInclude;
+import io.github.resilience4j.bulkhead.Bulkhead;
+import io.github.resilience4j.bulkhead.BulkheadConfig;
 import io.micrometer.core.instrument.Gauge;
 import io.micrometer.core.instrument.MeterRegistry;
 import io.swagger.v3.oas.annotations.Operation;
@@ -11,7 +13,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.concurrent.ConcurrentSkipListMap;
-import java.util.concurrent.Semaphore;
 import network.superblock.service.http.HttpProperties;
 import network.superblock.service.http.ProblemType;
 import network.superblock.service.openapi.DeclaresProblems;
@@ -42,7 +43,7 @@ class EventsController implements DeclaresProblems {
 
   private final Map<String, ServiceFeed> feeds = new TreeMap<>();
   private final Duration keepAlive;
-  private final Semaphore streams;
+  private final Bulkhead streams;
   private final Sinks.Empty<Void> closed = Sinks.empty();
 
   EventsController(
@@ -51,10 +52,12 @@ class EventsController implements DeclaresProblems {
         .services()
         .forEach(it -> feeds.put(it.name(), new ServiceFeed(it, client, http.keepAlive())));
     this.keepAlive = http.keepAlive();
-    this.streams = new Semaphore(properties.maxStreams());
+    this.streams =
+        Bulkhead.of(
+            "streams", BulkheadConfig.custom().maxConcurrentCalls(properties.maxStreams()).build());
     Gauge.builder(
             "superblock.console.streams",
-            () -> properties.maxStreams() - streams.availablePermits())
+            () -> properties.maxStreams() - streams.getMetrics().getAvailableConcurrentCalls())
         .register(meters);
   }
 
@@ -78,8 +81,8 @@ class EventsController implements DeclaresProblems {
                 Flux.interval(Duration.ZERO, keepAlive).onBackpressureDrop().map(_ -> comment))
             .takeUntilOther(closed.asMono());
     return Flux.defer(() ->
-        streams.tryAcquire()
-            ? merged.doFinally(_ -> streams.release())
+        streams.tryAcquirePermission()
+            ? merged.doFinally(_ -> streams.onComplete())
             : Flux.error(ProblemType.RATE_LIMITED.exception("Too many event streams are open")));
   }
 

@@ -2,9 +2,9 @@ package network.superblock.console;
 
 import java.io.IOException;
 import java.net.URI;
-import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import network.superblock.api.ApiLimits;
 import network.superblock.api.network.NetworkReport.Kind;
 import network.superblock.service.http.ProblemType;
 import org.springframework.cloud.gateway.filter.GatewayFilter;
@@ -123,7 +123,7 @@ class Routes {
     var relay = new WebSocketRelay(client, service);
     var probe =
         client
-            .responseTimeout(Duration.ofSeconds(30))
+            .responseTimeout(ApiLimits.CALL_TIMEOUT)
             .head()
             .uri(service.resolve("/actuator/health/liveness"))
             .response()

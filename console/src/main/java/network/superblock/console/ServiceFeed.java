@@ -10,6 +10,7 @@ import java.util.Optional;
 import java.util.TreeMap;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.atomic.AtomicReference;
+import network.superblock.api.ApiLimits;
 import network.superblock.console.EventsController.Event;
 import org.jspecify.annotations.Nullable;
 import org.springframework.core.ParameterizedTypeReference;
@@ -36,6 +37,8 @@ final class ServiceFeed {
       new ParameterizedTypeReference<>() {};
 
   private record Entry(Event event, int size) {}
+
+  private record IndexedFrame(long index, ServerSentEvent<JsonNode> frame) {}
 
   private final NavigableMap<Long, Entry> history = new TreeMap<>();
   private final Flux<Boolean> news;
@@ -126,15 +129,15 @@ final class ServiceFeed {
                 })
                 .retrieve()
                 .bodyToFlux(FRAME))
-        .timeout(keepAlive.multipliedBy(5).dividedBy(2))
-        .index()
+        .timeout(ApiLimits.streamSilence(keepAlive))
+        .index(IndexedFrame::new)
         .<Event>handle((indexed, sink) -> {
-          var frame = indexed.getT2();
+          var frame = indexed.frame();
           if (frame.id() != null) {
             last.set(frame.id());
           }
           // Every service begins its stream with a comment.
-          if (indexed.getT1() == 0) {
+          if (indexed.index() == 0) {
             sink.next(connected);
           } else if (frame.event() != null) {
             sink.next(new Event(service.name(), frame.event(), frame.id(), frame.data()));

@@ -20,6 +20,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.concurrent.CopyOnWriteArrayList;
+import network.superblock.api.ApiLimits;
 import network.superblock.service.lifecycle.ServiceApplication;
 import network.superblock.service.security.AccessRule;
 import network.superblock.service.security.AccessRules;
@@ -36,6 +37,7 @@ import org.springframework.boot.context.properties.bind.Bindable;
 import org.springframework.boot.context.properties.bind.Binder;
 import org.springframework.boot.context.properties.bind.validation.ValidationBindHandler;
 import org.springframework.boot.context.properties.source.MapConfigurationPropertySource;
+import org.springframework.cloud.gateway.config.HttpClientProperties;
 import org.springframework.context.ConfigurableApplicationContext;
 import org.springframework.context.annotation.Bean;
 import org.springframework.http.HttpMethod;
@@ -234,6 +236,12 @@ class ConsoleTest {
       assertThat(headers.firstValue("referrer-policy")).contains("no-referrer");
       assertThat(headers.firstValue("cache-control").orElse("")).contains("no-cache");
     }
+  }
+
+  @Test
+  void waitsLongerThanTheRelayer() {
+    assertThat(context.getBean(HttpClientProperties.class).getResponseTimeout())
+        .isGreaterThan(ApiLimits.RELAYER_TIMEOUT);
   }
 
   @Test

@@ -1,9 +1,10 @@
 package network.superblock.relayer;
 
+import com.github.benmanes.caffeine.cache.Caffeine;
 import java.time.Duration;
-import java.time.Instant;
-import java.util.LinkedHashMap;
-import java.util.SequencedMap;
+import java.time.InstantSource;
+import java.util.Map;
+import java.util.concurrent.TimeUnit;
 
 /**
  * Knows the callers whose orders keep failing their simulation. Such an order costs its caller
@@ -15,27 +16,27 @@ final class FailingCallers {
   private static final Duration MEMORY = Duration.ofSeconds(30);
   private static final int MAX_CALLERS = 10_000;
 
-  private record Failures(int count, Instant last) {}
+  private final Map<String, Integer> failures;
 
-  private final SequencedMap<String, Failures> callers = new LinkedHashMap<>();
-
-  synchronized void failed(String caller, Instant now) {
-    callers.putLast(caller, new Failures(Math.min(countOf(caller, now) + 1, IN_A_ROW), now));
-    if (callers.size() > MAX_CALLERS) {
-      callers.pollFirstEntry();
-    }
+  FailingCallers(InstantSource clock) {
+    this.failures =
+        Caffeine.newBuilder()
+            .maximumSize(MAX_CALLERS)
+            .expireAfterWrite(MEMORY)
+            .ticker(() -> TimeUnit.MILLISECONDS.toNanos(clock.millis()))
+            .<String, Integer>build()
+            .asMap();
   }
 
-  synchronized void passed(String caller) {
-    callers.remove(caller);
+  void failed(String caller) {
+    failures.merge(caller, 1, (count, _) -> Math.min(count + 1, IN_A_ROW));
   }
 
-  synchronized boolean contains(String caller, Instant now) {
-    return countOf(caller, now) == IN_A_ROW;
+  void passed(String caller) {
+    failures.remove(caller);
   }
 
-  private int countOf(String caller, Instant now) {
-    var known = callers.get(caller);
-    return known == null || now.isAfter(known.last().plus(MEMORY)) ? 0 : known.count();
+  boolean contains(String caller) {
+    return failures.getOrDefault(caller, 0) == IN_A_ROW;
   }
 }

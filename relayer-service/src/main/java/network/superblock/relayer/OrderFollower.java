@@ -97,7 +97,7 @@ final class OrderFollower implements ServiceTask {
 
   private Mono<Void> followXts() {
     return orders
-        .inStatus(Status.RELAYING, ago(POLL))
+        .findTop1000ByStatusAndChangedAtBeforeOrderByChangedAt(Status.RELAYING, ago(POLL))
         .collectList()
         .flatMapMany(Flux::fromIterable)
         .flatMapDelayError(row -> blocking(() -> relay.follow(row)), AT_A_TIME, 1)
@@ -106,7 +106,8 @@ final class OrderFollower implements ServiceTask {
 
   private Mono<Void> retryOrders() {
     return orders
-        .inStatus(Status.WAITING, ago(OrderRelay.PAUSE))
+        .findTop1000ByStatusAndChangedAtBeforeOrderByChangedAt(
+            Status.WAITING, ago(OrderRelay.PAUSE))
         .collectList()
         .flatMapMany(Flux::fromIterable)
         .flatMapDelayError(relay::retry, AT_A_TIME, 1)

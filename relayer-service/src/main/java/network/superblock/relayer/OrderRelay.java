@@ -16,6 +16,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
+import network.superblock.api.ApiLimits;
 import network.superblock.api.order.SignedOrder;
 import network.superblock.api.xt.XtReason;
 import network.superblock.api.xt.XtReport;
@@ -63,9 +64,6 @@ public final class OrderRelay {
   /** A stuck xT holds its key for this long. The order then gets a new xT. */
   private static final Duration XT_LIFETIME = Duration.ofMinutes(1);
 
-  /** The console gives up after 30 s, and could then only say that the relayer is away. */
-  private static final Duration PATIENCE = Duration.ofSeconds(25);
-
   private static final Duration LONGEST_RELAY = Duration.ofHours(1);
   private static final Busy WILL_TRY_AGAIN =
       new Busy("The order's xT did not commit, and the relayer will try again. Ask again");
@@ -74,13 +72,13 @@ public final class OrderRelay {
 
   private record Attempt(String caller, SigningKey key, boolean isCovered, boolean followsAborts) {}
 
-  /** The queue runs eight simulations for the relayer, while the other places sign and submit. */
-  private final FairCalls turns = new FairCalls("relay", 16, 6, Duration.ofSeconds(1));
+  private final FairCalls turns =
+      new FairCalls("relay", ApiLimits.ORDERS_AT_A_TIME, 6, Duration.ofSeconds(1));
 
   /** All callers whose orders keep failing share one slow place. */
   private final FairCalls slowTurns = FairCalls.paced("relay-slowly", 1, Duration.ZERO);
 
-  private final FailingCallers failing = new FailingCallers();
+  private final FailingCallers failing;
   private final Map<Object, CompletableFuture<Void>> running = new ConcurrentHashMap<>();
   private final OrderTerms terms;
   private final OrderXts xts;
@@ -106,6 +104,7 @@ public final class OrderRelay {
     this.network = network;
     this.json = json;
     this.clock = clock;
+    this.failing = new FailingCallers(clock);
     this.meters = meters;
   }
 
@@ -118,10 +117,9 @@ public final class OrderRelay {
     var answer =
         creditOf(caller, signed)
             .map(credit -> nameInLine(caller, signed, credit))
-            .flatMap(name ->
-                (failing.contains(name, clock.instant()) ? slowTurns : turns).run(name, step));
+            .flatMap(name -> (failing.contains(name) ? slowTurns : turns).run(name, step));
     return answer.timeout(
-        PATIENCE, Mono.just(new Busy("The relayer has no answer yet. Ask again")));
+        ApiLimits.RELAYER_TIMEOUT, Mono.just(new Busy("The relayer has no answer yet. Ask again")));
   }
 
   private static String nameInLine(String caller, SignedOrder signed, UserCredit credit) {
@@ -272,7 +270,7 @@ public final class OrderRelay {
       var followsAborts = history.aborts() > 0 || history.callerAborts() > 0;
       var result = prepare(new Attempt(caller, key.get(), isCovered, followsAborts), signed);
       if (result instanceof WouldFail || result instanceof Refused) {
-        failing.failed(nameInLine(caller, signed, credit), clock.instant());
+        failing.failed(nameInLine(caller, signed, credit));
       } else if (result instanceof Relayed) {
         failing.passed(nameInLine(caller, signed, credit));
       }
@@ -434,7 +432,7 @@ public final class OrderRelay {
   }
 
   private Optional<OrderRow> stored(Hash32 id) {
-    return orders.find(id).blockOptional();
+    return orders.findById(id).blockOptional();
   }
 
   private void countXt(String outcome) {

@@ -3,6 +3,7 @@ package network.superblock.relayer;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Optional;
+import network.superblock.api.ApiLimits;
 import network.superblock.api.order.SignedOrder;
 import network.superblock.ethereum.Address;
 import network.superblock.ethereum.ChainId;
@@ -11,9 +12,6 @@ import network.superblock.relayer.RelayResult.Refused;
 
 /** Decides whether the relayer takes an order, before it spends a simulation on it. */
 record OrderTerms(RelayerProperties settings) {
-
-  /** An order that expires while it runs would cost the relayer's key its stake. */
-  static final Duration LEAST_LIFETIME = Duration.ofSeconds(15);
 
   /** A user's aborted xTs count for this long. */
   static final Duration MEMORY = Duration.ofMinutes(10);
@@ -45,11 +43,11 @@ record OrderTerms(RelayerProperties settings) {
           "The order's fee is %s, and the relayer asks for %s"
               .formatted(signed.order().fee(), fee.get()));
     }
-    if (signed.deadline().isBefore(now.plus(LEAST_LIFETIME))) {
+    if (signed.deadline().isBefore(now.plus(ApiLimits.LEAST_ORDER_LIFETIME))) {
       return refused(
           Refusal.DEADLINE_TOO_NEAR,
           "The order has expired, or will in less than %d seconds. Sign a new one"
-              .formatted(LEAST_LIFETIME.toSeconds()));
+              .formatted(ApiLimits.LEAST_ORDER_LIFETIME.toSeconds()));
     }
     return Optional.empty();
   }

@@ -85,7 +85,7 @@ class OrderRelayTest {
       return Mono.just(new OrderRepository.UserCredit(1, 1))
           .filter(_ -> usersWithCredit.contains(arguments[1]));
     }
-    assertThat(query).isEqualTo("find");
+    assertThat(query).isEqualTo("findById");
     ordersInTheirTurn.add(arguments[0]);
     return Mono.fromFuture(lookup);
   }

@@ -8,7 +8,8 @@ import network.superblock.ethereum.ChainId;
 public interface SequencerEndpoints {
 
   /**
-   * Returns the endpoint of a chain's sequencer; empty when none is registered that is an HTTP address.
+   * Returns the endpoint of a chain's sequencer; empty when none is registered that is an HTTP
+   * address.
    *
    * @throws network.superblock.service.lifecycle.UnavailableException as long as L1 has not been
    *     read

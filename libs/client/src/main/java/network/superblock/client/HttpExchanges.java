@@ -10,6 +10,7 @@ import java.net.URI;
 import java.time.Duration;
 import java.util.concurrent.TimeoutException;
 import network.superblock.api.ApiJson;
+import network.superblock.api.ApiLimits;
 import network.superblock.api.Problem;
 import org.jspecify.annotations.Nullable;
 import org.springframework.core.NestedExceptionUtils;
@@ -59,9 +60,6 @@ final class HttpExchanges extends ReactorHttpExchangeAdapterDecorator {
           .runOn(
               LoopResources.create("superblock-client", 2, /* daemon= */ true),
               /* preferNative= */ false);
-
-  /** A quiet stream has a keep-alive every 10 s, and a late one must not end it. */
-  private static final Duration LEAST_SILENCE = Duration.ofSeconds(25);
 
   private final String server;
   private final Duration timeout;
@@ -128,7 +126,8 @@ final class HttpExchanges extends ReactorHttpExchangeAdapterDecorator {
   @Override
   public <T> Flux<T> exchangeForBodyFlux(
       HttpRequestValues request, ParameterizedTypeReference<T> type) {
-    var silence = timeout.compareTo(LEAST_SILENCE) > 0 ? timeout : LEAST_SILENCE;
+    var silence =
+        timeout.compareTo(ApiLimits.STREAM_SILENCE) > 0 ? timeout : ApiLimits.STREAM_SILENCE;
     return super.exchangeForBodyFlux(request, type).timeout(silence).onErrorMap(this::explained);
   }
 

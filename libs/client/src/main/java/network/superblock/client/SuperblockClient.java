@@ -6,6 +6,7 @@ import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
+import network.superblock.api.ApiLimits;
 import network.superblock.api.network.NetworkReport;
 import network.superblock.api.xt.EventReport;
 import network.superblock.api.xt.UnsignedXt;
@@ -36,9 +37,6 @@ import reactor.core.publisher.Flux;
  */
 public final class SuperblockClient {
 
-  /** The queue may take 20 s to prepare an xT, and the relayer 25 s to answer. */
-  private static final Duration TIMEOUT = Duration.ofSeconds(30);
-
   private static final int MAX_ANSWER = 32 << 20;
 
   interface ConsoleApi {
@@ -60,7 +58,7 @@ public final class SuperblockClient {
    * @throws IllegalArgumentException if that is no http or https address
    */
   public SuperblockClient(URI url) {
-    this(url, null, TIMEOUT, MAX_ANSWER);
+    this(url, null, ApiLimits.CALL_TIMEOUT, MAX_ANSWER);
   }
 
   private SuperblockClient(URI url, @Nullable String apiKey, Duration timeout, int maxAnswer) {

@@ -7,8 +7,10 @@ import network.superblock.ethereum.ChainId;
 import network.superblock.ethereum.Hash32;
 import network.superblock.protocol.XtId;
 import network.superblock.protocol.queue.Credit;
+import org.springframework.data.annotation.Id;
 import org.springframework.data.r2dbc.repository.Modifying;
 import org.springframework.data.r2dbc.repository.Query;
+import org.springframework.data.relational.core.mapping.Table;
 import org.springframework.data.repository.Repository;
 import reactor.core.publisher.Flux;
 import reactor.core.publisher.Mono;
@@ -29,8 +31,9 @@ public interface OrderRepository extends Repository<OrderRepository.OrderRow, Ha
     REFUSED
   }
 
+  @Table("relayed_order")
   record OrderRow(
-      Hash32 id,
+      @Id Hash32 id,
       String caller,
       String request,
       Status status,
@@ -68,15 +71,10 @@ public interface OrderRepository extends Repository<OrderRepository.OrderRow, Ha
     }
   }
 
-  @Query("SELECT * FROM relayed_order WHERE id = :id")
-  Mono<OrderRow> find(Hash32 id);
+  Mono<OrderRow> findById(Hash32 id);
 
-  @Query(
-      """
-      SELECT * FROM relayed_order WHERE status = :status AND changed_at < :before
-      ORDER BY changed_at LIMIT 1000
-      """)
-  Flux<OrderRow> inStatus(Status status, Instant before);
+  Flux<OrderRow> findTop1000ByStatusAndChangedAtBeforeOrderByChangedAt(
+      Status status, Instant before);
 
   @Query("SELECT sender FROM relayed_order WHERE status = 'RELAYING'")
   Flux<Sender> busySenders();

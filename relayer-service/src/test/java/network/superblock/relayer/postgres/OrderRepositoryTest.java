@@ -58,6 +58,20 @@ class OrderRepositoryTest {
   }
 
   @Test
+  void findsAnOrderByItsIdOrByItsStatusAndAge() {
+    start(1, 1, 1);
+    start(2, 2, 2);
+    end(2, 2, Status.WAITING);
+    var waiting =
+        new OrderRepository.OrderRow(
+            AbiWord.of(2), CALLER, "{}", Status.WAITING, address(2), xt(2), "{}", NOW, NOW);
+
+    assertThat(orders.findById(waiting.id()).block()).isEqualTo(waiting);
+    assertThat(waitingBefore(NOW.plusSeconds(1))).containsExactly(waiting);
+    assertThat(waitingBefore(NOW)).isEmpty();
+  }
+
+  @Test
   void aKeyCarriesOneXtAtATime() {
     start(1, 1, 1);
     assertThatThrownBy(() -> start(2, 1, 2)).isInstanceOf(DuplicateKeyException.class);
@@ -102,6 +116,12 @@ class OrderRepositoryTest {
 
     assertThat(creditOf(CALLER).gas()).isEqualTo(USED);
     assertThat(creditOf("192.0.2.2")).isEqualTo(UserCredit.NONE);
+  }
+
+  private Iterable<OrderRepository.OrderRow> waitingBefore(Instant time) {
+    return orders
+        .findTop1000ByStatusAndChangedAtBeforeOrderByChangedAt(Status.WAITING, time)
+        .toIterable();
   }
 
   private UserCredit creditOf(String caller) {

@@ -13,6 +13,7 @@ import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
+import network.superblock.api.ApiLimits;
 import network.superblock.api.order.RelayerTerms;
 import network.superblock.api.xt.PreparedXt;
 import network.superblock.api.xt.UnsignedXt;
@@ -42,8 +43,8 @@ final class Trader {
 
   private static final Duration XT_LIFETIME = Duration.ofSeconds(30);
 
-  /** The relayer refuses an order in its last 15 s. */
-  private static final Duration ORDER_LIFETIME = XT_LIFETIME.plusSeconds(15);
+  /** The relayer refuses an order in its last seconds. */
+  private static final Duration ORDER_LIFETIME = XT_LIFETIME.plus(ApiLimits.LEAST_ORDER_LIFETIME);
 
   private static final Duration BETWEEN_LOCAL_TRADES = Duration.ofMillis(500);
   private static final Duration AFTER_A_FAILURE = Duration.ofSeconds(1);

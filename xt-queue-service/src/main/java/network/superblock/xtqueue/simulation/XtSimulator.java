@@ -5,6 +5,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Function;
+import network.superblock.api.ApiLimits;
 import network.superblock.api.xt.SimulationReport;
 import network.superblock.api.xt.SimulationReport.VoteReport;
 import network.superblock.ethereum.ChainId;
@@ -31,8 +32,10 @@ import reactor.core.publisher.Sinks;
 @Component
 public final class XtSimulator {
 
-  private static final int AT_A_TIME = 16;
-  private static final int PER_CALLER = 8;
+  private static final int PER_CALLER = ApiLimits.SIMULATIONS_PER_CALLER;
+
+  /** One caller may take half of the places. */
+  private static final int AT_A_TIME = 2 * PER_CALLER;
 
   /** A waiting simulation holds its request. One caller may fill half of the line. */
   private static final int WAITING = 512;
@@ -40,7 +43,7 @@ public final class XtSimulator {
   /** How long a whole simulation may take, and one call to a rollup. */
   public record Timeouts(Duration simulation, Duration call) {
 
-    static final Timeouts DEFAULT = new Timeouts(Duration.ofSeconds(10), Duration.ofSeconds(3));
+    static final Timeouts DEFAULT = new Timeouts(ApiLimits.SIMULATION, Duration.ofSeconds(3));
 
     /**
      * Returns the timeouts for a purpose. A user's are longer, because all users' rounds take
@@ -49,7 +52,10 @@ public final class XtSimulator {
     Timeouts of(SimulationPurpose purpose) {
       return switch (purpose) {
         case PLAN, OFFER -> this;
-        case USER -> new Timeouts(simulation.multipliedBy(2), call.multipliedBy(2));
+        case USER ->
+            new Timeouts(
+                simulation.multipliedBy(ApiLimits.USER_TIME_FACTOR),
+                call.multipliedBy(ApiLimits.USER_TIME_FACTOR));
       };
     }
   }

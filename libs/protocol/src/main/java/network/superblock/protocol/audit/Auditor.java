@@ -30,6 +30,9 @@ import network.superblock.protocol.message.settlement.ChainPair;
  */
 public final class Auditor {
 
+  /** A reader gives at most this many blocks at once, as many as most nodes search for logs. */
+  public static final int MAX_RANGE = 10_000;
+
   /** A chain whose newest block is older than this may hide what has happened since. */
   private static final Duration STILL_ROLLUP = Duration.ofMinutes(15);
 

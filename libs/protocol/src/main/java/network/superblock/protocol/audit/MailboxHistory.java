@@ -21,7 +21,7 @@ final class MailboxHistory {
   private static final int MAX_PEERS = 4096;
 
   /** These are twice the blocks that a reader gives at once. */
-  private static final int KEPT_BLOCKS = 20_000;
+  private static final int KEPT_BLOCKS = 2 * Auditor.MAX_RANGE;
 
   private final ChainId chain;
   private final SortedMap<ChainId, PairHistory> pairs = new TreeMap<>();

@@ -22,6 +22,7 @@ public final class BindingCache {
   private static final int CAPACITY = 16_384;
 
   private final NetworkId network;
+  // A full Caffeine cache would turn new xTs away in favour of old ones that it has met more often.
   private final SequencedMap<XtId, CachedCheck> checks = new LinkedHashMap<>();
 
   public BindingCache(NetworkId network) {

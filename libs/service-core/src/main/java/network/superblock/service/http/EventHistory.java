@@ -10,7 +10,8 @@ import reactor.core.publisher.Flux;
 public interface EventHistory<T> {
 
   /**
-   * Returns the events after {@code id}, ascending, at most {@code limit}; 0 asks for the first ones.
+   * Returns the events after {@code id}, ascending, at most {@code limit}; 0 asks for the first
+   * ones.
    *
    * @return may fail with a {@link ProblemException} when they are not kept any more
    */

@@ -1,6 +1,7 @@
 package network.superblock.service.http;
 
 import java.time.Duration;
+import network.superblock.api.ApiLimits;
 import org.hibernate.validator.constraints.time.DurationMin;
 import org.springframework.boot.context.properties.ConfigurationProperties;
 import org.springframework.boot.context.properties.bind.DefaultValue;
@@ -18,4 +19,4 @@ import org.springframework.validation.annotation.Validated;
 @ConfigurationProperties("superblock.http")
 public record HttpProperties(
     @DefaultValue("1MB") DataSize maxBody,
-    @DefaultValue("10s") @DurationMin(nanos = 1) Duration keepAlive) {}
+    @DefaultValue(ApiLimits.KEEP_ALIVE_SECONDS + "s") @DurationMin(nanos = 1) Duration keepAlive) {}

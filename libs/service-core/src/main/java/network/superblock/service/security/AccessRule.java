@@ -20,7 +20,9 @@ public record AccessRule(
     return new AccessRule(method, path, role, _ -> false);
   }
 
-  /** Creates a rule that asks for a key that may submit, unless the operator lets everybody submit. */
+  /**
+   * Creates a rule that asks for a key that may submit, unless the operator lets everybody submit.
+   */
   public static AccessRule submission(HttpMethod method, String path) {
     return new AccessRule(method, path, ApiRole.SUBMIT, SecurityProperties::publicSubmission);
   }

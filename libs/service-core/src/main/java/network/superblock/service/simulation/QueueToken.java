@@ -36,8 +36,8 @@ public record QueueToken(
   /** The queue signs a new token after this time. */
   public static final Duration RENEWAL = Duration.ofMinutes(1);
 
-  /** This leaves room for the renewal and for clocks that differ. */
-  private static final Duration VALIDITY = Duration.ofMinutes(3);
+  private static final Duration CLOCK_TOLERANCE = Duration.ofMinutes(2);
+  private static final Duration VALIDITY = RENEWAL.plus(CLOCK_TOLERANCE);
 
   private static final Pattern FORM =
       Pattern.compile("(PLAN|OFFER|USER) ([A-Za-z0-9._-]{1,64}) (\\d{1,12}) (0x\\p{XDigit}{128})");

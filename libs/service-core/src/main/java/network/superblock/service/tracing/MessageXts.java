@@ -42,6 +42,7 @@ final class MessageXts {
   // This covers a slot's blocks of a hundred rollups, and many pending superblocks.
   private static final int REMEMBERED = 1024;
 
+  // A full Caffeine cache would turn new blocks away before their verdicts come.
   private final Map<Hash32, List<XtId>> behind =
       new LinkedHashMap<>() {
         @Override

@@ -54,7 +54,10 @@ final class DeadLetters implements AutoCloseable {
     }
   }
 
-  /** Copies a refused record to its dead-letter topic. It does not wait for Kafka, because the next reader of the record writes the letter again. */
+  /**
+   * Copies a refused record to its dead-letter topic. It does not wait for Kafka, because the next
+   * reader of the record writes the letter again.
+   */
   void put(Topic topic, ConsumerRecord<byte[], byte[]> record, Verification.Refused why) {
     var origin = record.topic() + "-" + record.partition() + "-" + record.offset();
     counter(topic, why.reason()).increment();

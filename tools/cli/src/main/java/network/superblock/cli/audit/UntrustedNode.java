@@ -27,6 +27,7 @@ import network.superblock.ethereum.jsonrpc.ResponseTooLargeException;
 import network.superblock.jsonrpc.CallGuard;
 import network.superblock.jsonrpc.JsonRpcClient;
 import network.superblock.protocol.UntrustedText;
+import network.superblock.protocol.audit.Auditor;
 import network.superblock.protocol.audit.Auditor.UnreadException;
 import okhttp3.Interceptor;
 import okhttp3.Response;
@@ -38,9 +39,6 @@ import tools.jackson.databind.JsonNode;
  * key.
  */
 final class UntrustedNode {
-
-  /** Our sequencers, and many providers, search at most this many blocks at once. */
-  private static final int MAX_RANGE = 10_000;
 
   private static final int SUCCESSES_TO_GROW = 8;
   private static final int MAX_BYTES = 16 << 20;
@@ -71,7 +69,7 @@ final class UntrustedNode {
 
   private final String name;
   private final JsonRpcClient rpc;
-  private int range = MAX_RANGE;
+  private int range = Auditor.MAX_RANGE;
   private int successes;
 
   /** Takes the name that stands for the node at the start of a sentence. */
@@ -165,7 +163,7 @@ final class UntrustedNode {
                 return byBlock(answer, contract, from, last.number());
               });
       if (++successes % SUCCESSES_TO_GROW == 0) {
-        range = Math.min(MAX_RANGE, 2 * range);
+        range = Math.min(Auditor.MAX_RANGE, 2 * range);
       }
       return Optional.of(new Range(last, logs));
     } catch (UnreadException e) {

@@ -5,6 +5,7 @@ import java.time.Duration;
 import java.util.Optional;
 import java.util.function.Function;
 import java.util.function.Supplier;
+import network.superblock.api.ApiLimits;
 import network.superblock.client.ActuatorApi;
 import network.superblock.client.ApiException;
 import network.superblock.client.SuperblockClient;
@@ -13,9 +14,6 @@ import network.superblock.client.SuperblockClient;
 public final class NamedService {
 
   private static final Duration TIMEOUT = Duration.ofSeconds(10);
-
-  /** The queue may take 20 s to prepare an xT. */
-  private static final Duration LONG_TIMEOUT = Duration.ofSeconds(30);
 
   /** Another team may run a sequencer, whose health and metrics must not fill our memory. */
   private static final int LARGEST_ACTUATOR_ANSWER = 1 << 20;
@@ -46,7 +44,7 @@ public final class NamedService {
     this.option = option;
     this.hasKey = key.isPresent();
     this.client = key.map(open::withApiKey).orElse(open);
-    this.patient = client.withTimeout(LONG_TIMEOUT);
+    this.patient = client.withTimeout(ApiLimits.CALL_TIMEOUT);
     this.actuator = client.service(name).withMaxAnswer(LARGEST_ACTUATOR_ANSWER);
   }
 

@@ -4,6 +4,7 @@ import java.util.LinkedHashMap;
 import java.util.Optional;
 import network.superblock.ethereum.Hash32;
 import network.superblock.ethereum.block.BlockRef;
+import network.superblock.protocol.block.BlockLimits;
 import network.superblock.protocol.message.L2Block;
 
 /**
@@ -15,7 +16,7 @@ public final class KnownBlocks {
   private static final int CAPACITY = 128;
 
   /** Twice the outbox's window, so that every block without a verdict stays known. */
-  private static final long CAPACITY_BYTES = 64 << 20;
+  private static final long CAPACITY_BYTES = 2 * BlockLimits.WINDOW_BYTES;
 
   private final LinkedHashMap<Hash32, L2Block> blocks = new LinkedHashMap<>();
 
