@@ -3,17 +3,20 @@ package network.superblock.console;
 import static java.util.Objects.requireNonNull;
 
 import io.swagger.v3.oas.annotations.Hidden;
+import java.io.IOException;
 import java.net.URI;
 import java.time.Duration;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Locale;
 import network.superblock.api.network.NetworkReport.Kind;
+import org.springframework.core.io.ClassPathResource;
 import org.springframework.http.server.reactive.ServerHttpRequest;
 import org.springframework.util.AntPathMatcher;
 import org.springframework.web.bind.annotation.GetMapping;
 import org.springframework.web.bind.annotation.RestController;
 import org.springframework.web.reactive.function.client.WebClient;
+import org.yaml.snakeyaml.Yaml;
 import reactor.core.publisher.Flux;
 import reactor.core.publisher.Mono;
 import tools.jackson.databind.JsonNode;
@@ -27,19 +30,17 @@ import tools.jackson.databind.node.ObjectNode;
 class OpenApiController {
 
   private static final Duration TIMEOUT = Duration.ofSeconds(30);
-  private static final String EMPTY =
-      """
-      {"openapi": "3.1.0", "info": {"title": "Superblock", "version": "v1"},
-       "security": [{}, {"apiKey": []}],
-       "components": {"securitySchemes": {"apiKey": {"type": "http", "scheme": "bearer"}}}}
-      """;
 
   private final List<Upstream> services;
   private final WebClient client;
+  private final JsonNode guide;
 
-  OpenApiController(ConsoleProperties properties, WebClient client) {
+  OpenApiController(ConsoleProperties properties, WebClient client) throws IOException {
     this.services = properties.routed();
     this.client = client;
+    try (var yaml = new ClassPathResource("api-guide.yml").getInputStream()) {
+      this.guide = JsonMapper.shared().valueToTree(new Yaml().load(yaml));
+    }
   }
 
   @GetMapping("/api/v1/openapi.json")
@@ -56,7 +57,38 @@ class OpenApiController {
                     .map(part -> routed(each, part))
                     .onErrorComplete());
     return Flux.mergeSequential(read(ConsoleApplication.NAME, self).onErrorComplete(), others)
-        .collect(() -> JsonMapper.shared().readTree(EMPTY), OpenApiController::add);
+        .collect(() -> guide.path("document").deepCopy(), OpenApiController::add)
+        .map(this::appsFirst);
+  }
+
+  /** Moves the operations that an app needs to the front, and gives them tags and examples. */
+  private JsonNode appsFirst(JsonNode whole) {
+    var paths = whole.withObjectProperty("paths");
+    var sorted = paths.objectNode();
+    for (var wanted : guide.path("apps").properties()) {
+      for (var path : paths.properties()) {
+        for (var operation : path.getValue()) {
+          if (operation.path("operationId").asString("").equals(wanted.getKey())) {
+            describe(operation.asObject(), wanted.getValue());
+            sorted.set(path.getKey(), path.getValue());
+          }
+        }
+      }
+    }
+    return whole.asObject().set("paths", sorted.setAll(paths));
+  }
+
+  private static void describe(ObjectNode operation, JsonNode entry) {
+    operation.putArray("tags").add(entry.path("tag"));
+    addExample(operation.path("requestBody"), entry.path("request"));
+    operation.path("responses").forEach(response -> addExample(response, entry.path("answer")));
+  }
+
+  private static void addExample(JsonNode body, JsonNode example) {
+    if (example.isObject()
+        && body.path("content").path("application/json") instanceof ObjectNode json) {
+      json.set("example", example);
+    }
   }
 
   /** Puts the tag in front of the operations' ids too, because services reuse them. */
@@ -71,7 +103,7 @@ class OpenApiController {
           for (var found : part.path("paths").findParents("operationId")) {
             var operation = found.asObject();
             operation.put("operationId", tag + "." + operation.path("operationId").asString());
-            operation.putArray("tags").add(tag);
+            operation.putArray("tags").add("Operators: " + tag);
           }
         });
   }

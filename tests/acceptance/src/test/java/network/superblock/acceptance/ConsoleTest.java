@@ -327,7 +327,8 @@ class ConsoleTest {
   void onePageDescribesTheApisOfAllServices() {
 
     browser.visit(console().resolve("/swagger-ui.html"));
-    browser.await().until(() -> browser.count(".opblock-tag") == 8);
+    browser.await().until(() -> browser.count(".opblock-tag") == 10);
+    assertThat(browser.text(".opblock-tag")).startsWith("Apps: xTs");
     assertThat(browser.count("[data-path='/api/v1/xts']")).isPositive();
     assertThat(browser.complaints()).isEmpty();
   }
