@@ -14,55 +14,163 @@ import {
 type FunctionName<abi extends Abi> = ContractFunctionName<abi, 'nonpayable' | 'payable'>;
 
 export type SuperblockActions = {
-  /** Has the network try the calls together, and checks the transactions that it proposes for them. */
+  /**
+   * Has the network try the calls together, and checks the transactions that it proposes for them.
+   *
+   * @returns the unsigned transactions, for `signXt`.
+   * @example
+   * const prepared = await client.prepareXt({
+   *   calls: [{ to: bridge, abi: bridgeAbi, functionName: 'send', args: [88888n, token, amount, recipient] }],
+   * });
+   */
   prepareXt<const calls extends readonly unknown[]>(parameters: PrepareXtParameters<calls>): Promise<PreparedXt>;
 
-  /** Prepares the calls, and returns their decoded results and their fee. Nothing is signed. */
+  /**
+   * Prepares the calls, and returns their decoded results and their fee. Nothing is signed.
+   *
+   * @returns what the calls would return and cost now.
+   * @example
+   * const { results, fee } = await client.quoteXt({
+   *   calls: [{ to: bridge, abi: bridgeAbi, functionName: 'send', args: [88888n, token, amount, recipient] }],
+   * });
+   */
   quoteXt<const calls extends readonly unknown[]>(parameters: PrepareXtParameters<calls>): Promise<XtQuote<calls>>;
 
   /**
    * Checks the binding, and signs every transaction with a local account, for the mailbox of your `Network`. It throws
    * `UnsafeAloneError` if a transaction could also run without the xT, unless you set `allowUnsafeAlone`.
+   *
+   * @returns the signed xT, for `simulateXt` or `sendXt`.
+   * @example
+   * const xt = await client.signXt({ prepared });
    */
   signXt(parameters: { prepared: PreparedXt } & Signers): Promise<SignedXt>;
 
-  /** Tries a signed xT on the rollups' newest blocks, and throws `XtFailedError` if it would not commit. */
+  /**
+   * Tries a signed xT on the rollups' newest blocks, and throws `XtFailedError` if it would not commit.
+   *
+   * @returns the xT's id, and the transactions that could also run without it.
+   * @example
+   * const { xtId, unsafeAlone } = await client.simulateXt({ xt });
+   */
   simulateXt(parameters: { xt: SignedXt; abi?: Abi }): Promise<Pick<PreparedXt, 'unsafeAlone'> & { xtId: Hash }>;
 
-  /** Submits an xT and returns its id. Given calls, it prepares and signs them first, as `signXt` does. */
+  /**
+   * Submits an xT and returns its id. Given calls, it prepares and signs them first, as `signXt` does.
+   *
+   * @returns the xT's id as soon as the queue has it. The xT may still fail, so call `waitForXt`.
+   * @example
+   * const xtId = await client.sendXt({
+   *   calls: [{ to: bridge, abi: bridgeAbi, functionName: 'send', args: [88888n, token, amount, recipient] }],
+   * });
+   */
   sendXt<const calls extends readonly unknown[]>(
     parameters: (PrepareXtParameters<calls> & Signers) | { xt: SignedXt },
   ): Promise<Hash>;
 
-  /** Returns the xT with its newest results, or throws `XtFailedError`. */
+  /**
+   * Waits until an xT has come as far as `until`. It throws `XtFailedError` if the xT fails, and `WaitTimeoutError` if
+   * the time is over first.
+   *
+   * @returns the xT with its newest results.
+   * @example
+   * const { results } = await client.waitForXt({ xtId, until: 'INCLUDED' });
+   */
   waitForXt(parameters: { xtId: Hash } & WaitOptions): Promise<CommittedXt>;
 
-  /** Reports each change of an xT, corrections among them. Call the result to stop. */
+  /**
+   * Reports each change of an xT, corrections among them.
+   *
+   * @returns a function that stops the reports.
+   * @example
+   * const stop = client.watchXt({ xtId, onChange: (xt) => console.log(xt.status), onError: console.error });
+   */
   watchXt(parameters: WatchXtParameters): () => void;
 
-  /** Returns the addresses that contracts see as `msg.sender` when the client's account sends an order. */
+  /**
+   * Returns the addresses that contracts see as `msg.sender` when the client's account sends an order.
+   *
+   * @returns one address on the client's rollup, and one for the other rollups.
+   * @example
+   * const { local, remote } = await client.getExecutors();
+   */
   getExecutors(): Promise<Executors>;
 
-  /** Tries an order before the user signs it. It throws `XtFailedError` if the app's call would fail. */
+  /**
+   * Tries an order before the user signs it. It throws `XtFailedError` if the app's call would fail.
+   *
+   * @returns the app's return value and the relayer's fee.
+   * @example
+   * const { result, fee } = await client.quoteOrder({
+   *   address: bridge,
+   *   abi: bridgeAbi,
+   *   functionName: 'send',
+   *   args: [88888n, token, amount, recipient],
+   *   spend: { token, amount },
+   * });
+   */
   quoteOrder<const abi extends Abi, name extends FunctionName<abi>>(
     parameters: OrderParameters<abi, name>,
   ): Promise<OrderQuote<abi, name>>;
 
-  /** Checks the relayer's fee, lets Permit2 move the token if it may not yet, and has the user sign the order. */
+  /**
+   * Checks the relayer's fee, lets Permit2 move the token if it may not yet, and has the user sign the order.
+   *
+   * @returns the signed order, for `sendOrder`.
+   * @example
+   * const signed = await client.signOrder({
+   *   address: bridge,
+   *   abi: bridgeAbi,
+   *   functionName: 'send',
+   *   args: [88888n, token, amount, recipient],
+   *   spend: { token, amount },
+   *   maxFee: fee,
+   * });
+   */
   signOrder<const abi extends Abi, name extends FunctionName<abi>>(
     parameters: OrderParameters<abi, name>,
   ): Promise<SignedOrder>;
 
-  /** Gives an order to the relayer. Unless it is signed already, the user signs it first. */
+  /**
+   * Gives an order to the relayer. Unless it is signed already, the user signs it first.
+   *
+   * @returns the order and its first xT, for `waitForOrder`.
+   * @example
+   * const sent = await client.sendOrder({
+   *   address: bridge,
+   *   abi: bridgeAbi,
+   *   functionName: 'send',
+   *   args: [88888n, token, amount, recipient],
+   *   spend: { token, amount },
+   *   maxFee: fee,
+   * });
+   */
   sendOrder<const abi extends Abi, name extends FunctionName<abi>>(
     parameters: (OrderParameters<abi, name> | { signed: SignedOrder; abi?: Abi }) & Patience,
   ): Promise<SentOrder>;
 
-  /** Follows the order from xT to xT until one commits, or until the relayer refuses it. */
+  /**
+   * Follows the order from xT to xT until one commits, or until the relayer refuses it.
+   *
+   * @returns the xT that has committed, and the app's return data.
+   * @example
+   * const { xtId, returned } = await client.waitForOrder({ ...sent, until: 'INCLUDED' });
+   */
   waitForOrder(parameters: SentOrder & WaitOptions): Promise<CommittedOrder>;
 };
 
-/** Adds the actions to a viem client: `client.extend(superblockActions(network))`. */
+/**
+ * Adds the actions to a viem client.
+ *
+ * @param network The network, such as `devnet`.
+ * @returns the argument for `client.extend`.
+ * @example
+ * import { defineRollup, devnet, superblockActions } from '@superblock/sdk';
+ * import { createWalletClient, http } from 'viem';
+ *
+ * const client = createWalletClient({ account, chain: defineRollup(devnet, 77777), transport: http() })
+ *   .extend(superblockActions(devnet));
+ */
 export function superblockActions(network: Network) {
   return (client: Client): SuperblockActions => ({
     prepareXt: (parameters) => prepareXt(client, network, parameters),

@@ -19,7 +19,17 @@ export type XtTransaction = {
 /** The deadline is in seconds since 1970. */
 export type Binding = Schemas['PreparedXt.Binding'];
 
-/** Computes the hash that ties the transactions together. See docs/protocol.md, "The binding". */
+/**
+ * Computes the hash that ties the transactions together. See docs/protocol.md, "The binding".
+ *
+ * @param networkId The network's id.
+ * @param deadline In seconds since 1970.
+ * @param transactions All transactions, leg after leg.
+ * @returns the hash that each transaction of the xT carries.
+ * @example
+ * const { binding, transactions } = prepared;
+ * const hash = bindingHash(binding.networkId, binding.deadline, transactions);
+ */
 export function bindingHash(networkId: string, deadline: number, transactions: readonly XtTransaction[]): Hash {
   return keccak256(concat([
     keccak256(stringToHex('Superblock xT binding v1')),

@@ -6,6 +6,7 @@ import type { Schemas } from './openapi.js';
 
 const PROGRESS = ['COMMITTED', 'INCLUDED', 'SETTLED', 'PUBLISHED', 'FINALIZED'] as const satisfies XtStatus[];
 
+/** `COMMITTED`, `INCLUDED`, `SETTLED`, `PUBLISHED` or `FINALIZED`: the steps of a successful xT, in this order. */
 export type XtProgress = (typeof PROGRESS)[number];
 export type XtStatus = Schemas['StatusName'];
 
@@ -43,9 +44,11 @@ export type XtState = {
   results?: LegResult[];
   /** True once a correction has come. */
   corrected: boolean;
+  /** Why the xT, or its last attempt, has failed. */
   reason?: Reason;
 };
 
+/** An xT that has committed, so it has results. */
 export type CommittedXt = XtState & { status: XtProgress; results: LegResult[] };
 
 export type WaitOptions = Patience & {
@@ -59,6 +62,7 @@ export type WatchXtParameters = {
   xtId: Hash;
   /** It gets the present state, and then each change until the xT is final. */
   onChange: (xt: XtState) => void;
+  /** It gets the error that ends the reports. A broken connection is none: the SDK connects again. */
   onError: (error: Error) => void;
 };
 

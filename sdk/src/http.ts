@@ -12,9 +12,11 @@ const PAUSE_MILLIS = 500;
 
 export type Server = { url: string; apiKey?: string };
 
+/** How long an action waits. */
 export type Patience = {
   /** In milliseconds; three minutes unless you set it. */
   timeout?: number;
+  /** It ends the wait. What you have sent may still commit. */
   signal?: AbortSignal;
 };
 

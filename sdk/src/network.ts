@@ -19,9 +19,16 @@ export type Network = {
 /** The network that `./superblock devnet` starts. */
 export const devnet: Network = { url: 'http://127.0.0.1:8080', mailbox: devnetMailbox };
 
+/** The contracts that every rollup of a network has. */
 export type Addresses = Record<'mailbox' | 'router' | 'adapter' | 'orders' | 'bridge' | 'permit2', Address>;
 
-/** Computes the addresses that are the same on every rollup of a network. It asks nobody. */
+/**
+ * Computes the addresses that are the same on every rollup of a network. It asks nobody.
+ *
+ * @returns the addresses of the network's contracts.
+ * @example
+ * const { router, bridge } = getAddresses(devnet);
+ */
 export function getAddresses({ mailbox }: Pick<Network, 'mailbox'>): Addresses {
   const router = created(initCode.router, mailbox);
   return {
@@ -38,7 +45,15 @@ function created(code: Hex, argument: Address): Address {
   return getCreate2Address({ from: deployer, salt: zeroHash, bytecode: concat([code, pad(argument)]) });
 }
 
-/** Describes one of the network's rollups to viem, wagmi and wallets. */
+/**
+ * Describes one of the network's rollups to viem, wagmi and wallets.
+ *
+ * @param network The network, such as `devnet`.
+ * @param id The rollup's chain ID.
+ * @returns a viem chain whose JSON-RPC is at the network's address.
+ * @example
+ * const chain = defineRollup(devnet, 77777);
+ */
 export function defineRollup<const id extends number>(network: Network, id: id) {
   return defineChain({
     id,
@@ -54,7 +69,15 @@ export function rollupClient(network: Network, chainId: number): PublicClient {
   return createPublicClient({ chain: defineRollup(network, chainId), transport: http(), ccipRead: false });
 }
 
-/** Returns the explorer's page of an xT or of an account. */
+/**
+ * Returns the explorer's page of an xT or of an account.
+ *
+ * @param network The network, such as `devnet`.
+ * @param subject What the page shows.
+ * @returns the page's URL.
+ * @example
+ * const url = explorerUrl(devnet, { xtId });
+ */
 export function explorerUrl(network: Network, subject: { xtId: Hex } | { address: Address }): string {
   return at(network.url, 'xtId' in subject ? `/xt/${subject.xtId}` : `/address/${subject.address}`);
 }

@@ -24,8 +24,11 @@ export type OrderParameters<
 > = {
   /** The app on the client's chain. Put the errors of all your contracts into its ABI. */
   address: Address;
+  /** It encodes the call, and decodes its result and errors. */
   abi: abi;
+  /** The app's function that the order calls. */
   functionName: name | ContractFunctionName<abi, Writing>;
+  /** That function's arguments. */
   args: ContractFunctionArgs<abi, Writing, name>;
   /** The app may take this much. The relayer's fee comes on top. Without an amount, only the fee is spent. */
   spend: { token: Address; amount?: bigint };
@@ -69,6 +72,7 @@ export type SignedOrder = {
 /** An order that the relayer has taken. It gets another xT if this one ends without a commit. */
 export type SentOrder = { xtId: Hash; signed: SignedOrder; abi?: Abi };
 
+/** The xT in which an order has run. */
 export type CommittedOrder = CommittedXt & {
   /** The app's return data, for `decodeFunctionResult`. */
   returned: Hex;

@@ -14,12 +14,15 @@ const MAX_ADDED_LEGS = 8;
 const MAX_DEADLINE_SECONDS = 3600;
 const BINDING_GAS = 6200;
 
-type CallOptions = {
+/** A call has viem's fields (`to`, `value`, and `data` or `abi`, `functionName` and `args`), and may have these. */
+export type CallOptions = {
   /** The client's chain unless you set it. */
   chainId?: number;
   /** The client's account unless you set it. */
   from?: Address;
+  /** The gas limit. The network estimates it unless you set it. */
   gas?: bigint;
+  /** The network takes the sender's next nonce unless you set it. */
   nonce?: number;
   /** The network raises a tip that is too low. */
   maxPriorityFeePerGas?: bigint;
@@ -36,9 +39,11 @@ export type PrepareXtParameters<calls extends readonly unknown[] = readonly unkn
   abi?: Abi;
 };
 
+/** An xT that is ready to sign. */
 export type PreparedXt = {
   /** They come leg after leg. */
   transactions: XtTransaction[];
+  /** It ties the transactions to each other, to the network and to a deadline. */
   binding: Binding;
   /** These transactions do not use the mailbox, so they could also run without the xT. Do not pay with one. */
   unsafeAlone: Schemas['TransactionPlace'][];

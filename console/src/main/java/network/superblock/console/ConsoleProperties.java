@@ -17,6 +17,12 @@ import org.springframework.validation.annotation.Validated;
  * Tells the console where it reaches each service.
  *
  * @param network the name that the page shows
+ * @param slotService the slot service's HTTP address
+ * @param xtQueueService the queue's HTTP address
+ * @param blockStoreService the block store's HTTP address
+ * @param superblockService the superblock service's HTTP address
+ * @param sequencers the sequencers whose JSON-RPC and status the console serves
+ * @param gateways the p2p-gateways, if the network has any
  * @param relayerService absent if the network has no relayer
  * @param gateways the preconfirmation gateways; the first one answers below {@code /api/v1}
  * @param demos the signer of demo xTs, which only the devnet has
@@ -39,6 +45,8 @@ public record ConsoleProperties(
   /**
    * A rollup's sequencer.
    *
+   * @param chain the rollup's chain ID
+   * @param url the sequencer's HTTP address
    * @param explorer the rollup's own block explorer, with the paths of EIP-3091
    */
   public record Sequencer(@Positive long chain, URI url, @Nullable URI explorer) {
@@ -53,7 +61,12 @@ public record ConsoleProperties(
     }
   }
 
-  /** A p2p-gateway. Its name becomes part of a path. */
+  /**
+   * A p2p-gateway.
+   *
+   * @param name becomes part of a path; lower-case letters, digits and hyphens
+   * @param url the gateway's HTTP address
+   */
   public record Gateway(@NotNull @Pattern(regexp = "[a-z0-9-]+") String name, URI url) {
 
     public Gateway {

@@ -50,6 +50,7 @@ public record GatewayProperties(
   /**
    * The settings of one chain. It needs either {@code signers} or a {@code schedule}.
    *
+   * @param id its chain ID
    * @param slasher the slashing contract that its commitments name
    * @param domain what signatures cover before the commitment, 32 characters
    * @param storage where its commitments and lists are stored
@@ -66,7 +67,7 @@ public record GatewayProperties(
       @NotNull Address slasher,
       @DefaultValue("TAIKO_PRECONF_DOMAIN_PLACEHOLDER") String domain,
       @DefaultValue("POSTGRES") SdkConfig.StorageKind storage,
-      long genesis,
+      @DefaultValue("0") long genesis,
       @DefaultValue("12") long slotSeconds,
       @DefaultValue List<Address> signers,
       @Nullable URI schedule,

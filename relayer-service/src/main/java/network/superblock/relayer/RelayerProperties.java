@@ -46,7 +46,13 @@ public record RelayerProperties(
 
   private static final String ADDRESS = "0x\\p{XDigit}{40}";
 
-  /** The price of an order that pays with this token, in the token's smallest unit. */
+  /**
+   * The price of an order that pays with this token.
+   *
+   * @param chain the chain ID of the rollup on which the order begins
+   * @param token the token's address there
+   * @param amount the fee, in the token's smallest unit
+   */
   public record Fee(
       @Positive long chain,
       @NotNull @Pattern(regexp = ADDRESS) String token,

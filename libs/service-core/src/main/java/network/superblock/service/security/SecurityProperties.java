@@ -41,6 +41,7 @@ public record SecurityProperties(
    *
    * @param perAddress requests in a period from one address (IPv6: one /64) without a valid key
    * @param perKey requests in a period with one key
+   * @param period the time over which requests are counted
    * @param callers how many callers are counted; a new one replaces the least recent one
    * @param trustedProxies how many proxies in front of the service add to X-Forwarded-For
    */
