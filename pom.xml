@@ -58,6 +58,7 @@
     <module>tests/acceptance</module>
     <module>deploy</module>
     <module>sdk</module>
+    <module>docs</module>
   </modules>
 
   <properties>

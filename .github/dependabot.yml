@@ -9,6 +9,7 @@ updates:
     directories:
       - /console
       - /contracts
+      - /docs
       - /examples/swap
       - /libs/ethereum-types/src/test/vectors
       - /libs/libp2p/interop

@@ -1,2 +1,2 @@
-/** Checks the links, names and code samples in the handbook. */
+/** Checks the code samples in the handbook. */
 package network.superblock.deploy.docs;

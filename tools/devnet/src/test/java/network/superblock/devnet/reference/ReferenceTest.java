@@ -1,0 +1,51 @@
+package network.superblock.devnet.reference;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import network.superblock.devnet.cli.SuperblockCommand;
+import org.junit.jupiter.api.Test;
+import picocli.CommandLine;
+
+/** Only this module sees all commands and all services, so it keeps their pages up to date. */
+class ReferenceTest {
+
+  @Test
+  void thePageOfSettingsIsUpToDate() throws Exception {
+    check("settings.md", SettingsPage.text());
+  }
+
+  @Test
+  void thePageOfCommandsIsUpToDate() throws IOException {
+    var page = new StringBuilder("# Command line reference\n\n");
+    page.append("This page is generated from each command's `--help`.\n");
+    page.append("A command has the exit codes of `superblock` unless it lists its own.\n");
+    describe(SuperblockCommand.commandLine(), 0, page);
+    check("cli.md", page.toString());
+  }
+
+  private static void describe(CommandLine command, int depth, StringBuilder page) {
+    var spec = command.getCommandSpec();
+    var exitCodes = spec.usageMessage().exitCodeList();
+    if (depth > 0 && exitCodes.equals(spec.root().usageMessage().exitCodeList())) {
+      command.getHelpSectionMap().keySet().removeIf(section -> section.startsWith("exitCodeList"));
+    }
+    var help = command.getUsageMessage(CommandLine.Help.Ansi.OFF);
+    page.append(depth < 2 ? "\n## " : "\n### ").append(spec.qualifiedName());
+    page.append("\n\n```text\n").append(help.strip()).append("\n```\n");
+    // The help leaves out hidden commands and aliases.
+    for (var sub : command.getHelp().subcommands().values()) {
+      describe(sub.commandSpec().commandLine(), depth + 1, page);
+    }
+  }
+
+  private static void check(String name, String text) throws IOException {
+    var page = Path.of("../../docs/reference", name);
+    if ("write".equals(System.getProperty("reference"))) {
+      Files.writeString(page, text);
+    }
+    assertThat(page).as("run this test with -Dreference=write").hasContent(text);
+  }
+}
