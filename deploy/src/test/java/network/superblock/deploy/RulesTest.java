@@ -19,10 +19,6 @@ class RulesTest {
   private static final Path PROMETHEUS = Path.of("prometheus");
   private static final Pattern MODULE = Pattern.compile("<module>(.+)</module>");
 
-  /** These are the three ways to tell RecordedMetrics that an alert must fire. */
-  private static final Pattern FIRING =
-      Pattern.compile("(?:assertRaises\\(\\s*\"|expectFired\\(\\s*\"|\"\\{alertname=')(\\w+)");
-
   @Test
   @Tag("acceptance")
   void everyAlertFiresWhenItShouldAndNotOtherwise() throws IOException {
@@ -66,16 +62,35 @@ class RulesTest {
         .containsExactlyInAnyOrderElementsOf(alerts());
   }
 
+  @Test
+  void onlyACallExpectsAnAlert() {
+    var source =
+        """
+        class Example {
+          /** RecordedMetrics.assertRaises("InJavadoc", service); */
+          void test() {
+            // metrics.expectFired("InComment");
+            var unused = "{alertname='InString'}";
+            metrics.expect("Silent");
+            RecordedMetrics.assertRaises("Raised", service);
+            metrics.expectFired("Fired");
+            metrics.expectAmong(all, "{alertname='Firing',chain='" + chain + "'}");
+          }
+        }
+        """;
+    assertThat(ExpectedAlerts.in(source)).containsExactly("Raised", "Fired", "Firing");
+  }
+
   private static List<String> provenIn(Path tests) throws IOException {
     if (!Files.isDirectory(tests)) {
       return List.of();
     }
     try (var files = Files.walk(tests)) {
       return files
-          .filter(Files::isRegularFile)
+          .filter(file -> file.toString().endsWith(".java"))
           .map(YamlFile::text)
-          .flatMap(source -> FIRING.matcher(source).results())
-          .map(match -> match.group(1))
+          .filter(source -> source.contains("RecordedMetrics"))
+          .flatMap(source -> ExpectedAlerts.in(source).stream())
           .toList();
     }
   }

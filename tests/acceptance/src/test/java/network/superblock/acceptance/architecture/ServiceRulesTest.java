@@ -2,12 +2,14 @@ package network.superblock.acceptance.architecture;
 
 import static com.tngtech.archunit.core.domain.JavaClass.Predicates.resideInAnyPackage;
 import static com.tngtech.archunit.core.domain.JavaModifier.PUBLIC;
+import static com.tngtech.archunit.core.domain.properties.HasName.Predicates.name;
 import static com.tngtech.archunit.lang.conditions.ArchPredicates.are;
 import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.classes;
 import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.noClasses;
 import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.noFields;
 import static com.tngtech.archunit.library.Architectures.layeredArchitecture;
 import static com.tngtech.archunit.library.dependencies.SlicesRuleDefinition.slices;
+import static org.assertj.core.api.Assertions.assertThat;
 
 import com.tngtech.archunit.base.DescribedPredicate;
 import com.tngtech.archunit.core.domain.JavaAccess;
@@ -117,11 +119,8 @@ class ServiceRulesTest {
   @Test
   void protobufStaysInMessages() {
     noClasses()
-        .that()
-        .resideOutsideOfPackages(
-            ROOT + "messages..", "..libp2p..", "..preconfirmation..", "..gateway..")
-        .and()
-        .doNotHaveFullyQualifiedName(ROOT + "xtqueue.http.ProtobufSubmissionReader")
+        .that(areOutside(ROOT + "messages..", "..libp2p..", "..preconfirmation..", "..gateway.."))
+        .and(areNot(name(ROOT + "xtqueue.http.ProtobufSubmissionReader")))
         .should()
         .dependOnClassesThat()
         .resideInAnyPackage(ROOT + "messages.v1..", "com.google.protobuf..")
@@ -132,9 +131,7 @@ class ServiceRulesTest {
   @Test
   void onlyClockPackagesSayNow() {
     noClasses()
-        .that()
-        .resideOutsideOfPackages(
-            "..clock..", ROOT + "market..", ROOT + "bench..", ROOT + "testkit..")
+        .that(areOutside("..clock..", ROOT + "market..", ROOT + "bench..", ROOT + "testkit.."))
         .or()
         .resideInAPackage(ROOT + "protocol..")
         .should()
@@ -171,8 +168,6 @@ class ServiceRulesTest {
         .areNotAnnotatedWith("org.springframework.boot.autoconfigure.SpringBootApplication")
         .and()
         .haveSimpleNameNotEndingWith("Configuration")
-        .and()
-        .doNotHaveFullyQualifiedName(ROOT + "superblock.SuperblockWork")
         .should()
         .dependOnClassesThat()
         .resideInAnyPackage(
@@ -199,6 +194,22 @@ class ServiceRulesTest {
         .areTopLevelClasses()
         .should(beUsedFromAnotherPackage())
         .check(CODE);
+  }
+
+  /** Exempts classes from a rule. It fails if there are none, so no exemption outlives its code. */
+  private static DescribedPredicate<JavaClass> areNot(
+      DescribedPredicate<? super JavaClass> exempt) {
+    assertThat(CODE.stream().anyMatch(exempt))
+        .as("some class fits the exemption: %s", exempt.getDescription())
+        .isTrue();
+    return DescribedPredicate.not(exempt);
+  }
+
+  private static DescribedPredicate<JavaClass> areOutside(String... packages) {
+    return Stream.of(packages)
+        .map(each -> areNot(resideInAnyPackage(each)))
+        .reduce((first, second) -> first.and(second))
+        .orElseThrow();
   }
 
   private static String[] trees(String... packages) {
