@@ -37,6 +37,10 @@
       <artifactId>okhttp</artifactId>
     </dependency>
     <dependency>
+      <groupId>com.github.ben-manes.caffeine</groupId>
+      <artifactId>caffeine</artifactId>
+    </dependency>
+    <dependency>
       <groupId>network.superblock</groupId>
       <artifactId>testkit</artifactId>
       <scope>test</scope>

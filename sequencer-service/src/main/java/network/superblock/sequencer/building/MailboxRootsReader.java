@@ -3,11 +3,9 @@ package network.superblock.sequencer.building;
 import static java.util.concurrent.TimeUnit.MILLISECONDS;
 
 import java.time.Duration;
-import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.SequencedMap;
 import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
@@ -22,6 +20,7 @@ import network.superblock.ethereum.ChainId;
 import network.superblock.ethereum.Hash32;
 import network.superblock.ethereum.abi.AbiWord;
 import network.superblock.ethereum.block.BlockHeader;
+import network.superblock.libp2p.wire.LruMap;
 import network.superblock.protocol.mailbox.MailboxEvent;
 import network.superblock.protocol.mailbox.MailboxLayout;
 import network.superblock.protocol.mailbox.MailboxRoots;
@@ -52,14 +51,16 @@ public final class MailboxRootsReader {
   private final ExecutionClient client;
   private final Address mailbox;
   private final Supplier<List<ChainId>> peers;
-  private final SequencedMap<Hash32, Hash32> known = new LinkedHashMap<>();
+  private final Map<Hash32, Hash32> known = new LruMap<>(REMEMBERED_BLOCKS);
   private final OutageLog outage =
       new OutageLog(
           LoggerFactory.getLogger(MailboxRootsReader.class),
           "heads name the mailbox's roots again");
   private Future<Hash32> lastRead = CompletableFuture.completedFuture(Hash32.ZERO);
 
-  /** {@code peers} lists every rollup that L1's registry has ever had. It may throw. */
+  /**
+   * Makes a reader. {@code peers} lists every rollup that L1's registry has ever had. It may throw.
+   */
   public MailboxRootsReader(
       ExecutionClient client, Address mailbox, Supplier<List<ChainId>> peers) {
     this.client = client;
@@ -78,14 +79,14 @@ public final class MailboxRootsReader {
             .or(() ->
                 Optional.ofNullable(mayChangeRoots(block) ? null : known.get(block.parentHash())))
             .or(() -> readInTime(hash));
-    roots.ifPresent(found -> known.putLast(hash, found));
-    if (known.size() > REMEMBERED_BLOCKS) {
-      known.pollFirstEntry();
-    }
+    roots.ifPresent(found -> known.put(hash, found));
     return roots;
   }
 
-  /** The mailbox is closed without a call of {@code begin}. */
+  /**
+   * Says whether the block's bloom filter shows a {@code begin} or a reset. Without one of them the
+   * roots cannot change.
+   */
   private boolean mayChangeRoots(BlockHeader block) {
     return block.mayHaveLog(mailbox, MailboxEvent.BEGUN)
         || block.mayHaveLog(mailbox, MailboxLayout.ROOTS_RESET);

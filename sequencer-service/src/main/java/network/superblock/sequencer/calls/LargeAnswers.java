@@ -1,10 +1,11 @@
 package network.superblock.sequencer.calls;
 
-import java.util.LinkedHashSet;
+import java.util.Collections;
 import java.util.Locale;
-import java.util.SequencedSet;
+import java.util.Set;
 import java.util.function.Supplier;
 import network.superblock.ethereum.jsonrpc.JsonRpcException;
+import network.superblock.libp2p.wire.LruMap;
 import tools.jackson.databind.JsonNode;
 
 /**
@@ -21,7 +22,8 @@ final class LargeAnswers {
   private static final int LONGEST_KEY = 200;
   private static final int LIMIT_EXCEEDED = -32_005;
 
-  private final SequencedSet<String> large = new LinkedHashSet<>();
+  /** A new note must always get in, which a cache that goes by frequency does not promise. */
+  private final Set<String> large = Collections.newSetFromMap(new LruMap<>(REMEMBERED));
 
   /** Names a read. A client takes hex digits in any case. */
   static String key(String method, JsonNode parameters) {
@@ -50,10 +52,7 @@ final class LargeAnswers {
     if (!isLarge) {
       large.remove(key);
     } else if (key.length() <= LONGEST_KEY) {
-      large.addLast(key);
-      if (large.size() > REMEMBERED) {
-        large.removeFirst();
-      }
+      large.add(key);
     }
   }
 }

@@ -1,7 +1,8 @@
 package network.superblock.clients.simulation;
 
-import java.util.LinkedHashMap;
-import java.util.SequencedMap;
+import com.github.benmanes.caffeine.cache.Caffeine;
+import com.github.benmanes.caffeine.cache.LoadingCache;
+import java.time.Duration;
 import network.superblock.ethereum.Bytes;
 import network.superblock.ethereum.ChainId;
 import network.superblock.ethereum.transaction.TransactionDecoder;
@@ -18,24 +19,22 @@ final class DecodedTransactions {
 
   private static final int BYTES_OF_AN_ENTRY = 512;
 
-  private final TransactionDecoder decoder;
-  private final SequencedMap<Bytes, TransactionDecoding> recent = new LinkedHashMap<>();
-  private long bytes;
+  /** A full cache favours what was often used, so finished xTs must leave it to the new ones. */
+  private static final Duration KEPT_UNUSED = Duration.ofSeconds(5);
+
+  private final LoadingCache<Bytes, TransactionDecoding> recent;
 
   DecodedTransactions(ChainId chain) {
-    this.decoder = new TransactionDecoder(chain);
+    this.recent =
+        Caffeine.newBuilder()
+            .maximumWeight(MAX_BYTES)
+            .<Bytes, TransactionDecoding>weigher((raw, _) -> BYTES_OF_AN_ENTRY + raw.size())
+            .expireAfterAccess(KEPT_UNUSED)
+            .executor(Runnable::run)
+            .build(new TransactionDecoder(chain)::decode);
   }
 
-  synchronized TransactionDecoding decode(Bytes raw) {
-    var decoding = recent.get(raw);
-    if (decoding == null) {
-      decoding = decoder.decode(raw);
-      bytes += BYTES_OF_AN_ENTRY + raw.size();
-    }
-    recent.putLast(raw, decoding);
-    while (bytes > MAX_BYTES) {
-      bytes -= BYTES_OF_AN_ENTRY + recent.pollFirstEntry().getKey().size();
-    }
-    return decoding;
+  TransactionDecoding decode(Bytes raw) {
+    return recent.get(raw);
   }
 }
