@@ -103,7 +103,10 @@ public final class BlockArchive implements StoredBlocks {
     var isComplete =
         placements.isEmpty()
             || !requireNonNull(
-                rewinds.hasAbove(chain, placements.getLast().block().number()).block(TIMEOUT));
+                rewinds
+                    .existsByChainIdAndNumberGreaterThan(
+                        chain, placements.getLast().block().number())
+                    .block(TIMEOUT));
     return new RewindHistory(false, base, placements, isComplete);
   }
 

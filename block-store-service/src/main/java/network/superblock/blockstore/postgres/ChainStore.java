@@ -137,7 +137,9 @@ public final class ChainStore {
             chunks(placements).concatMap(rewinds::add),
             verdicts
                 .ofType(BlockVerdict.Finalized.class)
-                .concatMap(each -> rewinds.forget(each.chain(), each.block().number())),
+                .concatMap(each ->
+                    rewinds.deleteByChainIdAndNumberLessThanEqual(
+                        each.chain(), each.block().number())),
             Flux.fromIterable(settlements).concatMap(change -> apply(change, now)));
     transactions.transactional(work).blockLast(TIMEOUT);
   }

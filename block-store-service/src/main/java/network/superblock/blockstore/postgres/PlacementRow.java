@@ -19,11 +19,13 @@ import network.superblock.protocol.message.SlotRecord.StartSc;
 import network.superblock.protocol.message.block.ChainHead;
 import network.superblock.protocol.message.block.PairChanges;
 import org.jspecify.annotations.Nullable;
+import org.springframework.data.relational.core.mapping.Table;
 
 /**
  * A row of the table {@code placement}. The wire format has no message for a placement, so its
  * parts take the form of verdicts.
  */
+@Table("placement")
 record PlacementRow(
     ChainId chainId,
     BlockNumber number,

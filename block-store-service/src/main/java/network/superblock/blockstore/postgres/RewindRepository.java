@@ -24,8 +24,7 @@ interface RewindRepository extends Repository<PlacementRow, Long> {
   @Query("INSERT INTO placement SELECT * FROM jsonb_populate_recordset(NULL::placement, :rows)")
   Mono<Void> add(JsonRows rows);
 
-  @Query("DELETE FROM placement WHERE chain_id = :chain AND number <= :finalized")
-  Mono<Void> forget(ChainId chain, BlockNumber finalized);
+  Mono<Void> deleteByChainIdAndNumberLessThanEqual(ChainId chain, BlockNumber finalized);
 
   /** Moves the blocks above the base aside. No superblock settles the blocks that replace them. */
   @Query(
@@ -64,8 +63,7 @@ interface RewindRepository extends Repository<PlacementRow, Long> {
       """)
   Flux<PlacementRow> above(ChainId chain, BlockNumber base, int maxXts, long maxBytes);
 
-  @Query("SELECT EXISTS (SELECT FROM placement WHERE chain_id = :chain AND number > :block)")
-  Mono<Boolean> hasAbove(ChainId chain, BlockNumber block);
+  Mono<Boolean> existsByChainIdAndNumberGreaterThan(ChainId chain, BlockNumber block);
 
   @Query(
       """

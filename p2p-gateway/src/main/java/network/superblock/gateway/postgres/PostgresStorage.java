@@ -74,7 +74,10 @@ public final class PostgresStorage implements PreconfirmationStorage {
     Hash32 storedList = Hash32.ZERO;
   }
 
-  /** {@code repositories} finds the gateway's repositories. The schema must be migrated. */
+  /**
+   * Opens one chain's storage. {@code repositories} finds the gateway's repositories. The schema
+   * must be migrated.
+   */
   public PostgresStorage(BeanFactory repositories, ChainId chain, SdkConfig.Caches limits) {
     this.commitments = repositories.getBean(CommitmentRepository.class);
     this.lists = repositories.getBean(TxListRepository.class);
@@ -191,7 +194,10 @@ public final class PostgresStorage implements PreconfirmationStorage {
     return TxListWrite.KEPT;
   }
 
-  /** All empty blocks name the same list. */
+  /**
+   * Says whether the list is stored. It remembers the last one found, because all empty blocks name
+   * the same list.
+   */
   private boolean hasList(Hash32 hash) {
     var isStored = cache().storedList.equals(hash) || one(lists.hasBody(chain, hash));
     if (isStored) {
@@ -227,7 +233,7 @@ public final class PostgresStorage implements PreconfirmationStorage {
 
   @Override
   public Optional<ByteString> txList(Hash32 hash) {
-    return run(lists.find(chain, hash))
+    return run(lists.findByChainIdAndHash(chain, hash))
         .map(TxListRow::body)
         .map(it -> ByteString.copyFrom(it.toArray()));
   }

@@ -7,6 +7,7 @@ import network.superblock.ethereum.Hash32;
 import network.superblock.preconfirmation.SdkConfig;
 import org.jspecify.annotations.Nullable;
 import org.springframework.data.r2dbc.repository.Query;
+import org.springframework.data.relational.core.mapping.Table;
 import org.springframework.data.repository.Repository;
 import reactor.core.publisher.Flux;
 import reactor.core.publisher.Mono;
@@ -14,7 +15,8 @@ import reactor.core.publisher.Mono;
 /** Holds transaction lists. A row without a body stands for a missing list. */
 interface TxListRepository extends Repository<TxListRepository.TxListRow, Hash32> {
 
-  record TxListRow(Hash32 hash, @Nullable Bytes body) {}
+  @Table("txlist")
+  record TxListRow(ChainId chainId, Hash32 hash, @Nullable Bytes body) {}
 
   record ListTotals(long lists, long bytes) {
     long charge() {
@@ -32,8 +34,7 @@ interface TxListRepository extends Repository<TxListRepository.TxListRow, Hash32
       """)
   Mono<Void> insert(ChainId chain, Hash32 hash, Bytes body, Instant now);
 
-  @Query("SELECT * FROM txlist WHERE chain_id = :chain AND hash = :hash")
-  Mono<TxListRow> find(ChainId chain, Hash32 hash);
+  Mono<TxListRow> findByChainIdAndHash(ChainId chain, Hash32 hash);
 
   @Query("SELECT count(body) > 0 FROM txlist WHERE chain_id = :chain AND hash = :hash")
   Mono<Boolean> hasBody(ChainId chain, Hash32 hash);

@@ -100,7 +100,10 @@ final class RpcMethods {
         caller, () -> simulations.answer(parsed(() -> SimulationJson.question(question))));
   }
 
-  /** A bundle's round may take as long as a whole block, so no user may ask for one. */
+  /**
+   * Runs a bundle's round for the queue. A bundle's round may take as long as a whole block, so no
+   * user may ask for one.
+   */
   private Mono<JsonNode> plan(Caller caller, JsonNode round) {
     if (!caller.name().equals(SimulationPurpose.PLAN.callerName())) {
       throw JsonRpcException.refused("only the queue plans bundles; use POST /api/v1/xts/simulate");
@@ -140,11 +143,16 @@ final class RpcMethods {
     var account = parsed(() -> new Address(bytes(given)));
     return forward(caller, "eth_getTransactionCount", given)
         .map(Hex::quantity)
-        .zipWhen(first -> publisher.nonces(account, first))
-        .flatMap(known -> firstFree(caller, account, known.getT1(), known.getT2()));
+        .flatMap(first ->
+            publisher
+                .nonces(account, first)
+                .flatMap(legs -> firstFree(caller, account, first, legs)));
   }
 
-  /** viem takes its nonce from this method, and the client would not count the legs of xTs. */
+  /**
+   * Adds the pending nonce to a call of {@code eth_fillTransaction} that has none. viem takes its
+   * nonce from this method, and the client would not count the legs of xTs.
+   */
   private Mono<?> fillNonce(Caller caller, JsonNode given) {
     if (!(given instanceof ObjectNode call)
         || call.hasNonNull("nonce")
