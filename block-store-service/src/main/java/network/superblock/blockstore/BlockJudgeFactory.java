@@ -62,7 +62,8 @@ final class BlockJudgeFactory {
   }
 
   /**
-   * The check of a block fails as long as the registry lacks its rollup, whatever kind this says.
+   * Returns the rollup's kind. The default for an unregistered rollup does no harm, because the
+   * check of its blocks fails anyway.
    */
   private RollupKind kindOf(ChainId chain) {
     return registered(chain).map(RegisteredRollup::kind).orElse(RollupKind.OWN_CLOCK);

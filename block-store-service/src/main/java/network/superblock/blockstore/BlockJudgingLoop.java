@@ -123,7 +123,10 @@ final class BlockJudgingLoop extends LeaderLoop<BlockJudgingLoop.Input> {
     this.waste = new WasteLimit(chains, metrics, clock);
   }
 
-  /** The slot topic says what blocks must hold, so it is read to its end before any block. */
+  /**
+   * Starts the readers and the timer. The slot topic says what blocks must hold, so it is read to
+   * its end before any block.
+   */
   @Override
   protected void open() {
     var slots =
@@ -222,7 +225,10 @@ final class BlockJudgingLoop extends LeaderLoop<BlockJudgingLoop.Input> {
         new Answered(report.chain(), new ChainInput.RewindRead(record.term(), report, history)));
   }
 
-  /** Finality goes by hash: a block of the same number may be one that the rollup has abandoned. */
+  /**
+   * Turns a report of finality into the judge's input, if it is new and names an accepted block.
+   * Finality goes by hash: a block of the same number may be one that the rollup has abandoned.
+   */
   private Optional<Answered> finality(InputRouter batch, FinalityReport report)
       throws InterruptedException {
     var block = report.block();

@@ -48,7 +48,7 @@ final class VerdictOutbox {
   private final List<SettlementChange> settlements = new ArrayList<>();
   private boolean isStoringDue;
 
-  /** {@code stored} is what the store held when the lease began. */
+  /** Makes an empty outbox. {@code stored} is what the store held when the lease began. */
   VerdictOutbox(
       ChainStore store,
       TopicPositions.Lease lease,
@@ -141,7 +141,9 @@ final class VerdictOutbox {
     isStoringDue = false;
   }
 
-  /** A repeated block gets its earlier acceptance again, instead of a rejection. */
+  /**
+   * Finds the earlier acceptance of a repeated block, which is sent again in place of a rejection.
+   */
   private Optional<BlockVerdict> acceptedBefore(BlockVerdict verdict) {
     if (!(verdict instanceof Rejected rejected)
         || !rejected.reason().equals(BlockFault.HEIGHT_TAKEN.label())) {

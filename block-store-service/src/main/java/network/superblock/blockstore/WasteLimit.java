@@ -30,7 +30,10 @@ final class WasteLimit {
     this.clock = clock;
   }
 
-  /** The backlog of an outage is free: it holds all that an honest rollup has sent again. */
+  /**
+   * Turns the limit on. The backlog of an outage is free: it holds all that an honest rollup has
+   * sent again.
+   */
   void backlogRead() {
     isOn = true;
   }

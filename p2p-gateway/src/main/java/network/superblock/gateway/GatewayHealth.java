@@ -46,7 +46,7 @@ final class GatewayHealth implements HealthIndicator {
         .build();
   }
 
-  /** Counts a peer that has not yet listed its protocols. */
+  /** Says whether the peer speaks the chain's protocol, or has not listed its protocols yet. */
   private static boolean mayCarry(ConnectedPeer peer, PreconfirmationSdk chain) {
     var name = chain.config().protocols().head().name();
     return peer.description().map(said -> said.protocols().contains(name)).orElse(true);

@@ -66,7 +66,7 @@ public final class GatewayNode implements ServiceTask {
     return node;
   }
 
-  /** The chains that are carried; none before the start. */
+  /** Returns the chains that are carried; none before the start. */
   public SortedMap<ChainId, PreconfirmationSdk> chains() {
     return chains;
   }

@@ -86,7 +86,10 @@ public record GatewayProperties(
       return schedule == null ? fixed() : FollowedLookahead.follow(ScheduleSource.at(schedule));
     }
 
-    /** A wrong value stops the service at its start, not when the chain is joined. */
+    /**
+     * Checks the chain's settings, so that a wrong value stops the service at its start, not when
+     * the chain is joined.
+     */
     private void check() {
       config();
       if (schedule == null) {

@@ -13,7 +13,10 @@ import org.springframework.context.annotation.Configuration;
 @Configuration(proxyBeanMethods = false)
 class GatewayTracing {
 
-  /** The node gets its own registry, because Spring's would trace every HTTP request too. */
+  /**
+   * Makes the node's metrics and traces. The node gets its own registry, because Spring's would
+   * trace every HTTP request too.
+   */
   @Bean
   SdkMetrics sdkMetrics(MeterRegistry meters, Tracer tracer, SpanExporters exporters) {
     var observations = ObservationRegistry.create();

@@ -14,9 +14,9 @@ public interface BlockPreconfirmer {
    */
   void read(ProtocolMessage message);
 
-  /** Is called before the topics are read, which a change of the mode makes happen again. */
+  /** Hears that the topics are about to be read, which a change of the mode makes happen again. */
   default void catchingUp() {}
 
-  /** Is called when the topics are read to their ends, so all old preconfirmations are known. */
+  /** Hears that the topics are read to their ends, so all old preconfirmations are known. */
   default void caughtUp() {}
 }

@@ -76,7 +76,10 @@ final class ClockedSequencer implements BlockSource, SmartLifecycle {
     throw new IllegalStateException("nobody has asked the sequencer to leave");
   }
 
-  /** A restarted process takes over again, so the rollup goes on if the other one has ended. */
+  /**
+   * Raises the alarm and stops the process. A restarted process takes over again, so the rollup
+   * goes on if the other one has ended.
+   */
   @Override
   public void replaced(SequencerAlert.Replaced alarm) {
     log.error("alarm: {}", alarm.text());

@@ -45,7 +45,10 @@ class PublicClientConfiguration {
     this.clock = clock;
   }
 
-  /** An anvil holds trial blocks on its chain, so only the builder's own object may call it. */
+  /**
+   * Chooses the clients that answer users. An anvil holds trial blocks on its chain, so only the
+   * builder's own object may call it.
+   */
   @Bean
   PublicClient publicClient(ExecutionClient builders, Optional<SecondClient> second) {
     return new PublicClient(settings.engine() == null ? builders : first(), second);

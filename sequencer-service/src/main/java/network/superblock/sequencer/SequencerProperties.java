@@ -92,7 +92,7 @@ public record SequencerProperties(
   }
 
   /**
-   * The key that signs the coordinator's transactions.
+   * Returns the key that signs the coordinator's transactions.
    *
    * @throws IllegalArgumentException if it is not a private key or cannot be read
    */

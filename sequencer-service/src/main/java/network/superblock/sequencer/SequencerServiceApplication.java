@@ -13,8 +13,8 @@ public class SequencerServiceApplication {
   public static final String NAME = "sequencer-service";
 
   /**
-   * Spring creates this bean first. So a rollup on our own clock has blocks while HTTP and the rest
-   * still load.
+   * Starts the sequencer of a rollup on our own clock. Spring creates this bean first, so the
+   * rollup has blocks while HTTP and the rest still load.
    */
   SequencerServiceApplication(Optional<ClockedSequencer> sequencer) {
     sequencer.ifPresent(ClockedSequencer::start);

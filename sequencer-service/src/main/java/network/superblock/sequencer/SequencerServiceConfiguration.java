@@ -86,8 +86,8 @@ class SequencerServiceConfiguration {
   }
 
   /**
-   * Behind op-node there is no such bean, because the mode decides when the sequencer runs. A start
-   * that fails later must stop it too.
+   * Makes the sequencer of a rollup on our own clock. Spring stops it even if the rest of the start
+   * fails. Behind op-node there is no such bean, because the mode decides when the sequencer runs.
    */
   @Bean(destroyMethod = "stop")
   @ConditionalOnMissingBean(EngineProxy.class)
@@ -138,7 +138,10 @@ class SequencerServiceConfiguration {
         chain, UUID.randomUUID().toString(), schedule, buildsAhead, bindings, signatures, op);
   }
 
-  /** Wallets have no API keys. They sign what they send, and each address has a rate limit. */
+  /**
+   * Opens JSON-RPC to everybody, and lets only operators change the mode. Wallets have no API keys.
+   * They sign what they send, and each address has a rate limit.
+   */
   @Bean
   AccessRules sequencerAccessRules() {
     return AccessRules.of(

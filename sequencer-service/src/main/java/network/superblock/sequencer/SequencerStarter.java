@@ -171,7 +171,10 @@ public final class SequencerStarter {
     }
   }
 
-  /** On our own clock we would build blocks beside op-node, and so fork a live rollup. */
+  /**
+   * Throws if the client runs an OP Stack rollup. On our own clock we would build blocks beside
+   * op-node, and so fork a live rollup.
+   */
   private void requireNoOpNode() {
     var code = client.read("eth_getCode", Deposit.L1_BLOCK.toString(), "latest");
     if (!code.asString().equals("0x")) {

@@ -11,15 +11,15 @@ import network.superblock.protocol.slot.SlotState;
 /** Watches a replica at work, from the replica's own thread. */
 public interface SlotObserver {
 
-  /** A record of the log was read, on every replica. */
+  /** Hears that a record of the log was read. Every replica calls it. */
   default void read(SlotEntry entry, SlotState state) {}
 
-  /** The leader's records were acknowledged after {@code took}. */
+  /** Hears that Kafka has acknowledged the leader's records, after {@code took}. */
   default void written(List<SlotRecord> records, Duration took) {}
 
-  /** The leader has read a message from a rollup, the queue or L1. */
+  /** Hears that the leader has read a message from a rollup, the queue or L1. */
   default void received(ProtocolMessage message) {}
 
-  /** This replica's role has changed. */
+  /** Hears that this replica's role has changed. */
   default void leadershipChanged(LeadershipState leadershipState) {}
 }

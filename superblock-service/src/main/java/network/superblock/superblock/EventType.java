@@ -22,7 +22,7 @@ public enum EventType {
     this.typeName = typeName;
   }
 
-  /** The SSE event's name, and the one in the database. */
+  /** Returns the type's name in the event stream and in the database. */
   public String typeName() {
     return typeName;
   }

@@ -66,7 +66,7 @@ public record PublishingProperties(
   }
 
   /**
-   * The account that publishes.
+   * Returns the account that publishes.
    *
    * @throws IllegalArgumentException if the key is malformed or cannot be read
    */

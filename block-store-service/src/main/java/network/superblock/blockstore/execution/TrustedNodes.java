@@ -97,7 +97,10 @@ public final class TrustedNodes implements HealthIndicator {
     }
   }
 
-  /** Is always up, because blocks are accepted without these nodes. Only finality waits. */
+  /**
+   * Reports each node's state. It is always up, because blocks are accepted without these nodes.
+   * Only finality waits.
+   */
   @Override
   public Health health() {
     var health = Health.up();

@@ -66,7 +66,10 @@ final class VerifyingClient implements AutoCloseable {
     return hasAnswered;
   }
 
-  /** Replaces a question that still waits, so a rollup cannot fill the queue with blocks. */
+  /**
+   * Has the block executed on the client's thread. It replaces a question that still waits, so a
+   * rollup cannot fill the queue with blocks.
+   */
   void execute(L2Block block, Consumer<ChainInput> answer) {
     if (newest.getAndSet(new Question(block, answer)) == null) {
       tasks.execute(() -> execute(requireNonNull(newest.getAndSet(null))));
@@ -124,8 +127,8 @@ final class VerifyingClient implements AutoCloseable {
   }
 
   /**
-   * A client that lost its last blocks, or is new, gets them from the store, oldest first and one
-   * at a time.
+   * Gives the client the block's missing ancestors from the store, oldest first and one at a time.
+   * The client may be new, or have lost its last blocks.
    */
   private void giveParentsOf(L2Block block) {
     giveAcceptedBelow(block.number());
@@ -143,7 +146,10 @@ final class VerifyingClient implements AutoCloseable {
     }
   }
 
-  /** Each block moves the client's head, so no work is lost if this is cut short. */
+  /**
+   * Gives the client the accepted blocks between its head and {@code end}. Each block moves the
+   * client's head, so no work is lost if this is cut short.
+   */
   private void giveAcceptedBelow(BlockNumber end) {
     var next = client.head().number().next();
     var oldest = archive.oldest(chain).orElse(end);

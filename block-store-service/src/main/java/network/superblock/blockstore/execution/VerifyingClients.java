@@ -101,7 +101,10 @@ public final class VerifyingClients implements HealthIndicator, AutoCloseable {
     Objects.requireNonNull(clients.get(block.chain())).adopt(block);
   }
 
-  /** Is always up, because the store goes on with the other rollups. */
+  /**
+   * Reports each rollup's verifying client. It is always up, because the store goes on with the
+   * other rollups.
+   */
   @Override
   public Health health() {
     var registered = registered();

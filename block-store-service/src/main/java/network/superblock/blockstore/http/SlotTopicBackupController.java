@@ -33,7 +33,10 @@ class SlotTopicBackupController {
     return copy.extent();
   }
 
-  /** This is a POST so that it needs an API key: the records hold the legs of undecided xTs. */
+  /**
+   * Lists the copied records from an offset on. This is a POST so that it needs an API key: the
+   * records hold the legs of undecided xTs.
+   */
   @PostMapping("/records")
   @Operation(summary = "Copied records of the slot topic, in order")
   Flux<CopiedRecord> records(

@@ -31,7 +31,10 @@ interface BlockRepository extends Repository<BlockRow, Hash32> {
       """)
   Mono<Void> add(JsonRows rows);
 
-  /** A superblock whose head was dropped settles only the blocks that have stayed. */
+  /**
+   * Records the heads that superblocks settle, and adds their events. A superblock whose head was
+   * dropped settles only the blocks that have stayed.
+   */
   @Query(
       """
       WITH changed AS (
@@ -65,8 +68,8 @@ interface BlockRepository extends Repository<BlockRow, Hash32> {
   Mono<Void> markFinal(SuperblockNumber superblock, Instant at);
 
   /**
-   * Returns how many blocks it deleted. A sequencer may ask for the last settled one, so that
-   * stays.
+   * Deletes the blocks that were final by {@code before}, and returns how many. A sequencer may ask
+   * for the last settled one, so that stays.
    */
   @Query(
       """

@@ -69,7 +69,10 @@ public final class ChainChanges {
     }
   }
 
-  /** A running execution is not stored, so the verifying client is asked again after a restart. */
+  /**
+   * Returns the state as it is stored. A running execution is not stored, so the verifying client
+   * is asked again after a restart.
+   */
   private static ChainState durable(ChainState state) {
     return state instanceof Executing executing ? executing.interrupted() : state;
   }

@@ -36,7 +36,10 @@ public interface SlotLogRepository extends Repository<CopiedRecord, Long> {
       """)
   Mono<Void> add(JsonRows records);
 
-  /** Counts from the newest record, so the copy survives an outage of any length. */
+  /**
+   * Deletes the records that are older than {@code seconds}. It counts from the newest record, so
+   * the copy survives an outage of any length.
+   */
   @Query(
       """
       DELETE FROM slot_record WHERE log_offset < (

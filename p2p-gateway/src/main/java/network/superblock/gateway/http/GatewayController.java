@@ -185,7 +185,10 @@ class GatewayController implements DeclaresProblems {
     return sdk;
   }
 
-  /** The storage blocks, so the call must leave the event loop. */
+  /**
+   * Asks the node off the event loop, because its storage blocks, and turns failures into HTTP
+   * problems.
+   */
   private static <T> Mono<T> asking(Callable<T> question) {
     return Mono.fromCallable(question)
         .subscribeOn(Schedulers.boundedElastic())

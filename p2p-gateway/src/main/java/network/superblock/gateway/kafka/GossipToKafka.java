@@ -51,7 +51,10 @@ final class GossipToKafka {
   /** Anyone can gossip a list, so only those that a commitment names are written. */
   private final Set<Hash32> awaitedLists = Collections.newSetFromMap(new LruMap<>(MAX_AWAITED));
 
-  /** {@code readToEnd} returns when {@code known} covers all that is in the topics now. */
+  /**
+   * Makes the writer for one chain. {@code readToEnd} returns when {@code known} covers all that is
+   * in the topics now.
+   */
   GossipToKafka(
       PreconfirmationSdk sdk,
       KnownRecords known,

@@ -115,7 +115,10 @@ final class KafkaToGossip {
     count(outcome, list == null ? 1 : 2);
   }
 
-  /** L1 may settle the missing parent, or the schedule may come back, before the slot ends. */
+  /**
+   * Says whether a refused commitment is worth another try. L1 may settle the missing parent, or
+   * the schedule may come back, before the slot ends.
+   */
   private boolean mayBecomeValid(SignedCommitment signed, Throwable failure) {
     var left =
         signed.preconfirmation().submissionWindowEnd().saturated()

@@ -29,7 +29,9 @@ final class KnownRecords {
   private final Set<Hash32> unsaved = new HashSet<>();
   private Instant nextPruning = Instant.MIN;
 
-  /** Without a table it has only its cache, which is then larger. */
+  /**
+   * Makes the memory for one chain. Without a table it has only its cache, which is then larger.
+   */
   KnownRecords(
       ChainId chain,
       Optional<KafkaRecordRepository> table,
@@ -42,7 +44,10 @@ final class KnownRecords {
     this.recent = new LruMap<>(table.isPresent() ? 1024 : 100_000);
   }
 
-  /** Covers the signature, so that a forged copy cannot hide the real commitment. */
+  /**
+   * Returns a commitment's id. It covers the signature, so that a forged copy cannot hide the real
+   * commitment.
+   */
   static Hash32 idOf(SignedCommitment signed) {
     return Hash32.of(Keccak256.hash(signed.encode().toByteArray()));
   }

@@ -56,7 +56,10 @@ interface CommitmentRepository extends Repository<KnownCommitment, Hash32> {
       """)
   Mono<Void> setTip(ChainId chain, UInt256 number, @Nullable Hash32 hash);
 
-  /** Changes nothing if the signer is bound to another promise. An empty body stands for none. */
+  /**
+   * Stores a commitment with its list, unless the signer is bound to another promise. An empty body
+   * stands for none.
+   */
   @Query(
       """
       WITH bound AS (

@@ -23,7 +23,7 @@ final class FinalBlocks {
   /** The final blocks have changed. */
   sealed interface FinalityChange {
 
-    /** The last final block of each chain that is concerned. */
+    /** Returns the last final block of each chain that is concerned. */
     SortedMap<ChainId, BlockNumber> heads();
 
     /**
@@ -70,7 +70,7 @@ final class FinalBlocks {
     };
   }
 
-  /** A superblock is final on L1, as the record at {@code offset} tells. */
+  /** Notes that a superblock is final on L1, as the record at {@code offset} tells. */
   Optional<FinalityChange> read(SuperblockStatus.Finalized superblock, long offset) {
     newest =
         Optional.of(new FinalSuperblock(superblock.number().value(), superblock.hash(), offset));

@@ -110,7 +110,10 @@ final class FinalityFollower implements ServiceTask {
     }
   }
 
-  /** A call that fails may have done a part, so the reader repeats it. */
+  /**
+   * Moves the node's confirmed block forward, or back after a rollback. A call that fails may have
+   * done a part, so the reader repeats it.
+   */
   static void tell(PreconfirmationSdk node, FinalityChange decided) {
     var head = decided.heads().get(node.config().chain());
     if (head == null) {

@@ -127,7 +127,7 @@ public final class BlockBuilder {
     }
   }
 
-  /** The client's head, from which the sequencer begins. */
+  /** Returns the client's head, from which the sequencer begins. */
   public HeadIs head() {
     return headIs(client.head());
   }
@@ -192,8 +192,9 @@ public final class BlockBuilder {
   }
 
   /**
-   * A leg may reach the mempool past our JSON-RPC, or return there from a replaced block. An OP
-   * rollup mines it like any other transaction, or anybody could empty its blocks for free.
+   * Says whether a transaction is bound to an xT. A leg may reach the mempool past our JSON-RPC, or
+   * return there from a replaced block. An OP rollup mines it like any other transaction, or
+   * anybody could empty its blocks for free.
    */
   private boolean isBound(Bytes transaction) {
     return TransactionDecoder.accessListOf(transaction)
@@ -321,7 +322,10 @@ public final class BlockBuilder {
     return new TopRefused(suspects.getLast().instance(), refusal, blamed);
   }
 
-  /** The client names only the sender, which tells the transaction if the sender has just one. */
+  /**
+   * Adds the refused transaction to a refusal, if its sender has only one in the leg. The client
+   * names only the sender.
+   */
   private static VoteRefusal naming(VoteRefusal refusal, Leg leg, Address sender) {
     var all = leg.transactions();
     var own =
@@ -373,7 +377,10 @@ public final class BlockBuilder {
     }
   }
 
-  /** A block without transactions leaves the nonce as it was, so the client need not be asked. */
+  /**
+   * Remembers an adopted block as the next parent. A block without transactions leaves the nonce as
+   * it was, so the client need not be asked.
+   */
   private void noteParent(Payload adopted) {
     var header = adopted.header();
     var known = lastParent;
@@ -385,7 +392,10 @@ public final class BlockBuilder {
     var _ = parent(header.ref());
   }
 
-  /** Asks the client only once for each head. */
+  /**
+   * Returns a block's header and the coordinator's nonce after it. It asks the client only once for
+   * each head.
+   */
   private Parent parent(BlockRef block) {
     var known = lastParent;
     if (known != null && known.block().equals(block)) {

@@ -176,7 +176,10 @@ public final class CoordinatorAccount {
     return transactions;
   }
 
-  /** An operator may fund this account from L1 with the same key, and that uses up a nonce. */
+  /**
+   * Counts the block's deposits that this account has sent. An operator may fund this account from
+   * L1 with the same key, and that uses up a nonce.
+   */
   private long ownDeposits(BlockAttributes block) {
     return block.op().stream().flatMap(op -> op.deposits().stream()).filter(this::sent).count();
   }

@@ -23,7 +23,10 @@ public final class HeadSigner {
   private final Signer signer;
   private final Optional<MailboxRootsReader> roots;
 
-  /** Only L1's registry knows the mailbox's peers, so without it no head names the roots. */
+  /**
+   * Makes a signer. Only L1's registry knows the mailbox's peers, so without it no head names the
+   * roots.
+   */
   HeadSigner(
       NetworkId network,
       Signer signer,

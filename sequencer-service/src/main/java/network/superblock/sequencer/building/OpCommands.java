@@ -179,7 +179,10 @@ final class OpCommands {
     return next.apply(payload, receipts);
   }
 
-  /** If the coordinator cannot pay, an operator can still save the xTs, so none is blamed. */
+  /**
+   * Names the xT for which the client has refused the block, or else reports a failure. If the
+   * coordinator cannot pay, an operator can still save the xTs, so none is blamed.
+   */
   private ClientAnswer blame(List<ExecutedTop.Run> first, BuildResult.Refused refused) {
     return first.stream()
         .filter(run -> run.leg().stream().anyMatch(raw -> isNamed(raw, refused)))

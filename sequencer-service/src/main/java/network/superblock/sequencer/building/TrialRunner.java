@@ -132,8 +132,9 @@ public final class TrialRunner {
   }
 
   /**
-   * Behind op-node a build holds the lock that the next block needs, and nothing can stop it. A
-   * contract can tell any simulation from a block, so the dry run gets the very same transactions.
+   * Says whether the trial's build will end in time, and makes a dry run if in doubt. Behind
+   * op-node a build holds the lock that the next block needs, and nothing can stop it. A contract
+   * can tell any simulation from a block, so the dry run gets the very same transactions.
    */
   private boolean isSafeToBuild(Build trial, List<Bytes> top) {
     var attributes = trial.attributes();
@@ -145,7 +146,7 @@ public final class TrialRunner {
         || client.runsWithin(attributes, top, left.dividedBy(RUNS_WITH_DRY_RUN));
   }
 
-  /** The header alone may show that the block has used too much gas. */
+  /** Refuses a trial whose header alone shows that it has used too much gas. */
   private Optional<ClientAnswer> refuseForGas(Build trial, List<Placed> bundle, Payload block) {
     var header = block.header();
     var gasUsed = gasOfTop(trial, block);
@@ -161,14 +162,17 @@ public final class TrialRunner {
     return refuse(bundle, _ -> toGasUsed(gasUsed - coordinators));
   }
 
-  /** Anybody can send deposits, so their gas must not count against a leg. */
+  /**
+   * Returns the block's gas without that of its deposits. Anybody can send deposits, so their gas
+   * must not count against a leg.
+   */
   private long gasOfTop(Build trial, Payload block) {
     return block.header().gasUsed() - builder.start(trial.attributes()).gasUsed();
   }
 
   /**
-   * A leg over its budget would be late each time, so a late trial still looks for one. It uses a
-   * trace, because an import would hold up the block.
+   * Refuses a leg of a late trial that is over its budget, because that leg would be late each
+   * time. It uses a trace, because an import would hold up the block.
    */
   private Optional<ClientAnswer> refuseLate(Build trial, List<Placed> bundle, Payload block) {
     if (gasOfTop(trial, block) <= LegBudget.GAS_USED) {
@@ -263,7 +267,10 @@ public final class TrialRunner {
     return Optional.empty();
   }
 
-  /** The running bundle is the last instance of the top. The draft comes before it. */
+  /**
+   * Finds the running bundle's xTs and their places in the block. That bundle is the last instance
+   * of the top, behind the draft.
+   */
   private static List<Placed> bundleOf(List<TopXt> top, int deposits) {
     var bundle = new ArrayList<Placed>();
     var begin = deposits;

@@ -83,7 +83,10 @@ public final class PublicCalls {
     return run(plans, caller, work);
   }
 
-  /** A late call fails for its caller, but keeps its place while the client works on it. */
+  /**
+   * Runs work in the caller's turn, with a timeout. A late call fails for its caller, but keeps its
+   * place while the client works on it.
+   */
   private <T> Mono<T> run(FairCalls queue, Caller caller, Callable<T> work) {
     var started = Sinks.<Boolean>one();
     return queue
@@ -186,7 +189,10 @@ public final class PublicCalls {
     };
   }
 
-  /** Asks for the size in the read's own turn, since an earlier read may just have learned it. */
+  /**
+   * Runs a read, and moves it to the queue for large reads if its last answer was large. It looks
+   * that up in the read's own turn, since an earlier read may just have learned it.
+   */
   private Mono<JsonNode> bySize(
       FairCalls queue,
       Supplier<ExecutionClient> usual,
@@ -203,7 +209,10 @@ public final class PublicCalls {
     return run(queue, caller, turn).flatMap(answer -> answer);
   }
 
-  /** Geth executes its mempool to make the pending block. It knows a pending nonce without that. */
+  /**
+   * Says whether a call names the tag {@code pending}. Geth executes its mempool to make the
+   * pending block. It knows a pending nonce without that.
+   */
   private static boolean namesPending(ArrayNode parameters) {
     return parameters.toString().contains("\"pending\"");
   }
@@ -212,7 +221,10 @@ public final class PublicCalls {
     return execute(caller, () -> call.apply(clients.forReads()));
   }
 
-  /** Estimates the gas first, because the client's own estimate would not keep our limit. */
+  /**
+   * Answers {@code eth_fillTransaction}. It estimates the gas first, because the client's own
+   * estimate would not keep our limit.
+   */
   private static JsonNode fill(ExecutionClient client, JsonNode given) {
     if (!(given instanceof ObjectNode call)) {
       throw JsonRpcException.invalidParams("invalid argument 0: a call is an object");
@@ -233,7 +245,10 @@ public final class PublicCalls {
     return execute(caller, () -> logs.search(clients.forExecution(), criteria));
   }
 
-  /** The filter is counted inside the call, so it also counts if its caller hangs up. */
+  /**
+   * Opens a filter, if the caller may have one more. The filter is counted inside the call, so it
+   * also counts if its caller hangs up.
+   */
   private Mono<JsonNode> open(
       Caller caller, JsonNode criteria, Function<ExecutionClient, JsonNode> call) {
     return read(

@@ -37,7 +37,10 @@ public final class SecondClient {
     }
   }
 
-  /** A wallet that has seen a receipt must find its effects in the next {@code eth_call}. */
+  /**
+   * Brings the second client up to the first one's head and returns it, or throws if it is far
+   * behind. A wallet that has seen a receipt must find its effects in the next {@code eth_call}.
+   */
   ExecutionClient atHead() {
     var head = first.head();
     for (var left = copyNext(head); left > 0; left = copyNext(head)) {
@@ -72,7 +75,10 @@ public final class SecondClient {
     }
   }
 
-  /** The rollup may have replaced its newest blocks. */
+  /**
+   * Finds the highest block up to {@code from} that both clients have. The rollup may have replaced
+   * its newest blocks.
+   */
   private long lastShared(long from) {
     if (isShared(from)) {
       return from;

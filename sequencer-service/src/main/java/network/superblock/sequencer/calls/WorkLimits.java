@@ -64,12 +64,15 @@ final class WorkLimits {
         isAbsent(field(parameters.path(3), "number")), "a call cannot override a block's number");
   }
 
-  /** No gas pays for a blob's proofs. */
+  /** Refuses a call with blobs, because no gas pays for their proofs. */
   private static void requireNoBlobs(JsonNode call) {
     require(isAbsent(field(call, "blobs")), "this rollup takes no blobs");
   }
 
-  /** The method's specification lets a node answer with fewer blocks. */
+  /**
+   * Lowers the number of blocks that {@code eth_feeHistory} asks for. The method's specification
+   * lets a node answer with fewer blocks.
+   */
   private static void limitHistory(ArrayNode parameters) {
     var text = parameters.path(0).asString("");
     require(
@@ -107,7 +110,10 @@ final class WorkLimits {
     return value < 0 ? Long.MAX_VALUE : value;
   }
 
-  /** Anvil reads {@code gasLimit} as another name for {@code gas}. */
+  /**
+   * Sets a call's {@code gas}, and removes {@code gasLimit}, which anvil reads as another name for
+   * it.
+   */
   private static void setGas(ObjectNode call, long gas) {
     call.put("gas", Hex.of(gas)).remove("gasLimit");
   }
@@ -116,7 +122,10 @@ final class WorkLimits {
     return value.isMissingNode() || value.isNull();
   }
 
-  /** Geth matches names in any case, so another spelling would get past the limits. */
+  /**
+   * Reads a field, and refuses its name in any other case. Geth matches names in any case, so
+   * another spelling would get past the limits.
+   */
   static JsonNode field(JsonNode object, String name) {
     for (var other : object.propertyNames()) {
       if (other.equalsIgnoreCase(name) && !other.equals(name)) {

@@ -37,7 +37,10 @@ final class QueueCallers implements ServiceCallers {
         .map(token -> nameOf(token.purpose(), headers.getFirst(QueueToken.USER_HEADER)));
   }
 
-  /** Under one name, all users of the queue would wait behind the slowest of them. */
+  /**
+   * Names the caller of a simulation: its user if it has one, or else its purpose. Under one name,
+   * all users of the queue would wait behind the slowest of them.
+   */
   private static String nameOf(SimulationPurpose purpose, @Nullable String user) {
     return purpose == SimulationPurpose.USER && user != null ? user : purpose.callerName();
   }

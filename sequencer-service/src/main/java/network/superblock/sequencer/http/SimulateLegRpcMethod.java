@@ -87,8 +87,8 @@ final class SimulateLegRpcMethod {
   }
 
   /**
-   * Without an announcement the queue starts no xT, so no partner waits for a vote that never
-   * comes.
+   * Returns the block that was planned last, or refuses during an unknown fork. Without an
+   * announcement the queue starts no xT, so no partner waits for a vote that never comes.
    */
   private static Optional<BlockAttributes> lastPlanned(SequencerMonitor monitor) {
     var unknown = monitor.unknownFork();
@@ -179,7 +179,10 @@ final class SimulateLegRpcMethod {
     }
   }
 
-  /** With a false number, BLOCKHASH would walk the whole chain back for 20 gas. */
+  /**
+   * Refuses a block whose parent is not on this chain. With a false number, BLOCKHASH would walk
+   * the whole chain back for 20 gas.
+   */
   private void requireOwnParent(
       ExecutionClient client, BlockHeader head, ChainId chain, AnnouncedBlock block) {
     var parent = block.parent();

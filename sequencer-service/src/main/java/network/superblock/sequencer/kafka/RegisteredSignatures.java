@@ -68,7 +68,10 @@ public final class RegisteredSignatures implements SequencerSignatures {
     }
   }
 
-  /** A service opens the registry before it reads any record. */
+  /**
+   * Says whether the signer is a recent key of the rollup's sequencer. A service opens the registry
+   * before it reads any record.
+   */
   private boolean isKeyOf(ChainId chain, Optional<Address> signer) {
     return signer
         .filter(registry.recent().keysOf(new Sender.Sequencer(chain))::contains)

@@ -199,7 +199,8 @@ public final class SequencerInputReader implements AutoCloseable {
   }
 
   /**
-   * The client would adopt whatever the bytes are, so they must be the block that was asked for.
+   * Says whether a block's bytes fit what its message claims. The client would adopt whatever the
+   * bytes are.
    */
   static boolean isIntact(L2Block claimed) {
     try {

@@ -122,7 +122,10 @@ final class SettledHeadReader {
     return new Reading(heads, blocksOf(added));
   }
 
-  /** With a wrong address no event would ever come, and nobody would learn why. */
+  /**
+   * Throws unless the configured address holds this network's settlement contract. With a wrong
+   * address no event would ever come, and nobody would learn why.
+   */
   private void requireContract() {
     var hasCode = !l1.get("eth_getCode", contract.toString(), "latest").equals("0x");
     if (!hasCode || !l1.read(contract, SettlementContract.registry()).equals(settings.registry())) {

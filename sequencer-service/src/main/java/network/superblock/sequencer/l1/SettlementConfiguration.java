@@ -15,7 +15,10 @@ import org.springframework.context.annotation.Configuration;
 @Configuration(proxyBeanMethods = false)
 class SettlementConfiguration {
 
-  /** Behind op-node there is no such bean, because op-node follows L1 for the rollup. */
+  /**
+   * Makes the follower of the rollup's settled heads. Behind op-node there is no such bean, because
+   * op-node follows L1 for the rollup.
+   */
   @Bean
   @ConditionalOnProperty("superblock.l1.url")
   @ConditionalOnMissingBean(EngineProxy.class)

@@ -96,7 +96,10 @@ final class SettlementFollower implements HealthIndicator, AutoCloseable {
     }
   }
 
-  /** The tags' heads are compared each time, so the alarm repeats for as long as one is foreign. */
+  /**
+   * Compares settled heads with the client's chain, and raises an alarm for one that stays foreign.
+   * The tags' heads are compared each time, so the alarm repeats for as long as one is foreign.
+   */
   private void compare(List<BlockRef> added) {
     var now = clock.instant();
     for (var head : Stream.concat(heads.both().stream(), added.stream()).toList()) {

@@ -138,7 +138,10 @@ final class BlockTranslator {
     throw new UnavailableException("the client builds no block: " + result);
   }
 
-  /** A zero hash stands for the first block: op-node has no safe or final block yet. */
+  /**
+   * Reads a header from the cache or the client. A zero hash stands for the first block: op-node
+   * has no safe or final block yet.
+   */
   private Header header(Hash32 hash) {
     var known = headers.get(hash);
     if (known != null) {

@@ -67,7 +67,7 @@ final class EngineAnswer {
     return body;
   }
 
-  /** How long the client took for this answer; zero for one of ours. */
+  /** Returns how long the client took for this answer; zero for one of ours. */
   Duration clientTime() {
     return clientTime;
   }

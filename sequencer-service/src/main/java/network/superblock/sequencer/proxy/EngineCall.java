@@ -63,7 +63,7 @@ final class EngineCall {
     return body;
   }
 
-  /** The method with its version; empty for a batch and for a malformed request. */
+  /** Returns the method with its version; empty for a batch and for a malformed request. */
   String method() {
     return method;
   }
@@ -72,7 +72,7 @@ final class EngineCall {
     return kind;
   }
 
-  /** The time since the whole request has arrived. */
+  /** Returns the time since the whole request has arrived. */
   Duration age() {
     return Duration.ofNanos(System.nanoTime() - receivedAtNanos);
   }

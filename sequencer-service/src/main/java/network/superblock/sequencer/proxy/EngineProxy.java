@@ -60,7 +60,7 @@ public final class EngineProxy implements AutoCloseable {
     return turns;
   }
 
-  /** The mode that the file held at the start; empty if there was no file. */
+  /** Returns the mode that the file held at the start; empty if there was no file. */
   Optional<Mode> firstMode() {
     return firstMode;
   }
@@ -114,7 +114,10 @@ public final class EngineProxy implements AutoCloseable {
     };
   }
 
-  /** The disk works while the client executes the block. */
+  /**
+   * Forwards newPayload. In the mode {@code on} it also writes the block to the journal, while the
+   * client executes it.
+   */
   private EngineAnswer newPayload(EngineCall call) {
     Failpoints.reach("sequencer.engine.payload-sent");
     if (!follower.guardsXts()) {
@@ -129,7 +132,10 @@ public final class EngineProxy implements AutoCloseable {
     return answer;
   }
 
-  /** op-node must not learn that the client lacks a block, because it would give that block up. */
+  /**
+   * Forwards a call. If the client may have lost blocks, it restores them and repeats the call.
+   * op-node must not learn that the client lacks a block, because it would give that block up.
+   */
   private EngineAnswer forwardRestoring(EngineCall call) {
     var answer = client.forward(call);
     if (!follower.guardsXts() || !mayShowLoss(call, answer)) {
@@ -143,7 +149,10 @@ public final class EngineProxy implements AutoCloseable {
     }
   }
 
-  /** op-node asks for the latest block at its start and at a reset, and goes on from there. */
+  /**
+   * Says whether this answer could show op-node that the client has lost blocks. op-node asks for
+   * the latest block at its start and at a reset, and goes on from there.
+   */
   private static boolean mayShowLoss(EngineCall call, EngineAnswer answer) {
     if (call.kind() != EngineCall.Kind.OTHER) {
       return Set.of("SYNCING", "ACCEPTED").contains(answer.payloadStatus());

@@ -110,7 +110,10 @@ final class ForkChoiceTurns implements Interceptor {
     return isHeadCertain && latest.filter(it -> it.head().toString().equals(hash)).isPresent();
   }
 
-  /** An answer, unlike an exception, is neither retried nor counted against the client. */
+  /**
+   * Makes the error answer to a fork choice of ours that is not sent. An answer, unlike an
+   * exception, is neither retried nor counted against the client.
+   */
   private static Response dropped(Chain chain, EngineCall call) {
     var answer = EngineAnswer.error(call, EngineAnswer.SERVER_ERROR, "op-node has another head");
     return new Response.Builder()

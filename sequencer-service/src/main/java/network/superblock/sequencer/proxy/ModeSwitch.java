@@ -173,7 +173,10 @@ public final class ModeSwitch implements SmartLifecycle {
     }
   }
 
-  /** In the mode {@code on}, the previous follower stays until the new sequencer has begun. */
+  /**
+   * Ends the current mode and starts this one. In the mode {@code on}, the previous follower stays
+   * until the new sequencer has begun.
+   */
   private void enter(Mode mode) {
     if (mode != Mode.ON) {
       proxy.leadWith(OpNodeFollower.FORWARDING);

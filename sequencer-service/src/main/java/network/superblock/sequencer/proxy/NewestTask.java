@@ -21,7 +21,7 @@ final class NewestTask implements AutoCloseable {
             new ThreadPoolExecutor.DiscardOldestPolicy());
   }
 
-  /** Returns at once. After {@link #close} it does nothing. */
+  /** Hands the task to the thread, and returns at once. After {@link #close} it does nothing. */
   void run(Runnable task) {
     thread.execute(task);
   }

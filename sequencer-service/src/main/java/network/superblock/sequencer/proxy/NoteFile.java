@@ -105,7 +105,10 @@ final class NoteFile {
     stored = text;
   }
 
-  /** A full disk can still delete the file, and a missing note counts as open. */
+  /**
+   * Stores an open note, or deletes the file if that fails. A full disk can still delete the file,
+   * and a missing note counts as open.
+   */
   private void storeOpen() throws IOException {
     try {
       directory.write(NAME, OPEN);

@@ -83,7 +83,10 @@ final class OpNodeSequencer implements BlockSource, OpNodeFollower, AutoCloseabl
     return true;
   }
 
-  /** Reading the headers takes a call to the client, which op-node need not wait for. */
+  /**
+   * Feeds the fork choice to the sequencer on another thread. Reading the headers takes a call to
+   * the client, which op-node need not wait for.
+   */
   @Override
   public void forkChosen() {
     feeder.run(() -> {
@@ -165,7 +168,10 @@ final class OpNodeSequencer implements BlockSource, OpNodeFollower, AutoCloseabl
     events.accept(this, Event.BEGUN);
   }
 
-  /** The proxy measures the delay of blocks itself, because it must do so in every mode. */
+  /**
+   * Does nothing. The proxy measures the delay of blocks itself, because it must do so in every
+   * mode.
+   */
   @Override
   public void headMoved(BlockRef head, Instant timestamp, Instant now) {}
 
@@ -193,7 +199,10 @@ final class OpNodeSequencer implements BlockSource, OpNodeFollower, AutoCloseabl
     events.accept(this, Event.MAY_LEAVE);
   }
 
-  /** Under op-conductor this is an ordinary change of the leader, so it raises no alarm. */
+  /**
+   * Reports that another process has claimed the rollup. Under op-conductor this is an ordinary
+   * change of the leader, so it raises no alarm.
+   */
   @Override
   public void replaced(SequencerAlert.Replaced alarm) {
     log.info("{}", alarm.text());

@@ -14,7 +14,10 @@ record PayloadHeader(long number, Hash32 hash, Hash32 parentHash) {
 
   private static final List<String> FIELDS = List.of("blockNumber", "blockHash", "parentHash");
 
-  /** Reads no further than it must, because op-node waits. Empty if the JSON holds no block. */
+  /**
+   * Finds a block's header in JSON; empty if it holds no block. It reads no further than it must,
+   * because op-node waits.
+   */
   static Optional<PayloadHeader> in(byte[] json) {
     var found = JsonMapper.shared().createObjectNode();
     try (var parser = JsonMapper.shared().createParser(json)) {

@@ -89,7 +89,10 @@ final class PayloadJournal {
     return ask(call).payloadStatus().equals("VALID");
   }
 
-  /** Without attributes, this version is valid in every fork. */
+  /**
+   * Makes a fork choice that only moves the head. Without attributes, this version is valid in
+   * every fork.
+   */
   private static EngineCall forkChoice(Hash32 head) {
     return EngineCall.of(
         "engine_forkchoiceUpdatedV3", ForkchoiceStateV1.of(head), EngineJson.MAPPER.nullNode());

@@ -48,7 +48,10 @@ final class UnknownForkDetector {
                 .findFirst());
   }
 
-  /** Decodes only the first byte of each transaction, because op-node waits. */
+  /**
+   * Looks for a transaction of an unknown type in the block. It decodes only the first byte of each
+   * transaction, because op-node waits.
+   */
   private static Optional<String> unknownTypeIn(JsonNode block) {
     return KnownForks.unknownType(
         block

@@ -59,7 +59,10 @@ final class BlocksHealth implements HealthIndicator {
     return health.build();
   }
 
-  /** A follower of op-conductor sends no block and takes no xT, and that is no fault. */
+  /**
+   * Keeps the trouble only if this process is no follower. A follower of op-conductor sends no
+   * block and takes no xT, and that is no fault.
+   */
   private Optional<String> ofLeader(Optional<String> trouble) {
     return trouble.filter(_ -> !monitor.isFollowing());
   }

@@ -208,7 +208,10 @@ public final class SequencerMonitor {
                 last));
   }
 
-  /** Without its registration the sequencer cannot even read its own claim, and only waits. */
+  /**
+   * Says why the sequencer is out of step, and names a fault of its registration before the
+   * symptom. Without its registration the sequencer cannot even read its own claim, and only waits.
+   */
   private Optional<String> outOfStep(SequencerStatus now) {
     return unknownFork.or(() -> now.outOfStep().map(reason -> registration.fault().orElse(reason)));
   }

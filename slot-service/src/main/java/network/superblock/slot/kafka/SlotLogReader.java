@@ -34,14 +34,14 @@ public final class SlotLogReader implements ServiceTask {
   private Optional<TopicReader> reader = Optional.empty();
   private volatile long read;
 
-  /** A starting replica reads the last {@code slots} slots again. */
+  /** Makes a reader that begins with the last {@code slots} slots. */
   public SlotLogReader(TopicClients clients, Inbox<SlotInput> inbox, int slots) {
     this.clients = clients;
     this.inbox = inbox;
     this.slots = slots;
   }
 
-  /** The offset after the last record that was read. */
+  /** Returns the offset after the last record that was read. */
   public long read() {
     return read;
   }

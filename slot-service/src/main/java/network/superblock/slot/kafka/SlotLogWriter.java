@@ -30,7 +30,7 @@ public final class SlotLogWriter implements AutoCloseable {
   private boolean closed;
 
   /**
-   * Opens no connection yet.
+   * Makes a writer, and opens no connection yet.
    *
    * @param deliveryTimeout how long an acknowledgement may take before the leadership ends
    * @param read the offset after the last record that this replica has read
@@ -81,7 +81,10 @@ public final class SlotLogWriter implements AutoCloseable {
         .exceptionallyCompose(_ -> appendAfterCheck(claim).thenApply(_ -> claim));
   }
 
-  /** Kafka may have restarted and lost records, so the log's end is checked again. */
+  /**
+   * Checks the log's end again and appends the claim, because Kafka may have restarted and lost
+   * records.
+   */
   private CompletableFuture<?> appendAfterCheck(SlotRecord.LeaderClaim claim) {
     synchronized (this) {
       writing = Optional.empty();

@@ -137,7 +137,10 @@ final class RollupMetrics implements SlotObserver {
         true);
   }
 
-  /** A lost bundle may have settled already. */
+  /**
+   * Counts the xTs of an instance. It looks among the lost bundles first, because such a bundle may
+   * have settled already.
+   */
   private static int countXts(Ledger ledger, RollupLedger rollup, InstanceId instance) {
     var lost = rollup.rewinds().lost().get(instance);
     if (lost != null) {

@@ -108,7 +108,10 @@ final class VotesHealth implements SlotObserver, HealthIndicator {
     };
   }
 
-  /** Users can bring these three causes about, and must not make a rollup look broken. */
+  /**
+   * Says whether a refusal points to a fault of the rollup. Causes that users can bring about do
+   * not count, or users could make a rollup look broken.
+   */
   private static boolean isOwnFault(VoteRefusal refusal) {
     return refusal.isForNow()
         && !Set.of(BLOCK_FULL, STALE_PLAN, NONCE_TOO_HIGH).contains(refusal.cause());

@@ -45,7 +45,7 @@ public final class RecentSlotReports implements SlotObserver {
   private static final int EVENTS_KEPT = 4_096;
 
   private final SlotSchedule schedule;
-  private final NavigableMap<Slot, SlotReportBuilder> sheets = new TreeMap<>();
+  private final NavigableMap<Slot, SlotReportBuilder> builders = new TreeMap<>();
   private final RecentEvents<SlotStreamEvent> events = new RecentEvents<>(EVENTS_KEPT);
   private final NewEventSignal news = new NewEventSignal();
   private LeaderClaim leader = new LeaderClaim(new Term(0), "none");
@@ -70,16 +70,16 @@ public final class RecentSlotReports implements SlotObserver {
   }
 
   public synchronized Optional<SlotReport> latest() {
-    return sheets.isEmpty() ? Optional.empty() : report(sheets.lastKey());
+    return builders.isEmpty() ? Optional.empty() : report(builders.lastKey());
   }
 
   public synchronized Optional<SlotReport> report(Slot slot) {
-    return Optional.ofNullable(sheets.get(slot)).map(this::report);
+    return Optional.ofNullable(builders.get(slot)).map(this::report);
   }
 
-  /** Slots before {@code before}, newest first. */
+  /** Lists the slots before {@code before}, newest first. */
   public synchronized List<SlotReport> before(Slot before, int limit) {
-    return sheets.headMap(before, false).descendingMap().values().stream()
+    return builders.headMap(before, false).descendingMap().values().stream()
         .limit(limit)
         .map(this::report)
         .toList();
@@ -87,9 +87,9 @@ public final class RecentSlotReports implements SlotObserver {
 
   /** Lists the suspended pairs as of the last slot's start, each with those who have reset. */
   public synchronized SortedMap<ChainPair, SortedSet<ChainId>> suspended() {
-    return sheets.isEmpty()
+    return builders.isEmpty()
         ? new TreeMap<>()
-        : sheets.lastEntry().getValue().opening.ledger().suspended();
+        : builders.lastEntry().getValue().opening.ledger().suspended();
   }
 
   public synchronized LeaderClaim leader() {
@@ -136,22 +136,22 @@ public final class RecentSlotReports implements SlotObserver {
         return isNewLeader;
       }
       case SlotRecord.Opens opens -> {
-        sheets.put(opens.slot(), new SlotReportBuilder(opens.opening(), at));
-        while (sheets.size() > SLOTS_KEPT) {
-          sheets.pollFirstEntry();
+        builders.put(opens.slot(), new SlotReportBuilder(opens.opening(), at));
+        while (builders.size() > SLOTS_KEPT) {
+          builders.pollFirstEntry();
         }
       }
       case StartSc start ->
-          sheet(start.slot())
+          builder(start.slot())
               .ifPresent(s -> s.instances.put(start.instance(), InstanceReport.started(start, at)));
       case Decided decided ->
-          sheet(decided.slot())
+          builder(decided.slot())
               .ifPresent(s ->
                   s.instances.computeIfPresent(
                       decided.instance(), (_, instance) -> instance.decided(decided, at)));
-      case RequestSeal seal -> sheet(seal.slot()).ifPresent(s -> s.state = "SEALED");
+      case RequestSeal seal -> builder(seal.slot()).ifPresent(s -> s.state = "SEALED");
       case SlotClosed closed ->
-          sheet(closed.slot())
+          builder(closed.slot())
               .ifPresent(s -> {
                 s.state = "CLOSED";
                 s.closing = Optional.of(closing(closed, at));
@@ -160,9 +160,9 @@ public final class RecentSlotReports implements SlotObserver {
     }
     var slot = ((SlotRecord.InSlot) entry.record()).slot();
     if (state instanceof SlotState.InSlot open) {
-      sheet(open.openSlot().slot()).ifPresent(s -> s.state = nameOf(open));
+      builder(open.openSlot().slot()).ifPresent(s -> s.state = nameOf(open));
     }
-    var shown = sheet(slot).map(s -> s.state).orElse("CLOSED");
+    var shown = builder(slot).map(s -> s.state).orElse("CLOSED");
     // Ids of a stream start at 1, offsets at 0.
     events.add(
         new StreamEvent<>(
@@ -172,20 +172,20 @@ public final class RecentSlotReports implements SlotObserver {
     return true;
   }
 
-  private Optional<SlotReportBuilder> sheet(Slot slot) {
-    return Optional.ofNullable(sheets.get(slot));
+  private Optional<SlotReportBuilder> builder(Slot slot) {
+    return Optional.ofNullable(builders.get(slot));
   }
 
-  private SlotReport report(SlotReportBuilder sheet) {
-    var slot = sheet.opening.slot();
+  private SlotReport report(SlotReportBuilder builder) {
+    var slot = builder.opening.slot();
     return new SlotReport(
         slot,
-        sheet.state,
-        List.copyOf(sheet.opening.heads().keySet()),
-        sheet.startedAt,
+        builder.state,
+        List.copyOf(builder.opening.heads().keySet()),
+        builder.startedAt,
         schedule.cutoverOf(slot),
-        List.copyOf(sheet.instances.values()),
-        sheet.closing);
+        List.copyOf(builder.instances.values()),
+        builder.closing);
   }
 
   private static SlotReport.Closing closing(SlotClosed closed, Instant at) {

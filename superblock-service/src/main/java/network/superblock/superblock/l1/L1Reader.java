@@ -114,7 +114,7 @@ public final class L1Reader {
     return done;
   }
 
-  /** Whether the node knows the transaction, mined or not. */
+  /** Says whether the node knows the transaction, mined or not. */
   public boolean knows(Hash32 transaction) {
     return client.find(web3 -> web3.ethGetTransactionByHash(transaction.toString())).isPresent();
   }
@@ -128,7 +128,10 @@ public final class L1Reader {
     return call(SettlementContract.superblock(number), at);
   }
 
-  /** Whether L1 has taken more superblocks since this view, so that it is too late to send them. */
+  /**
+   * Says whether L1 has taken more superblocks since this view, so that it is too late to send
+   * them.
+   */
   public boolean hasPublishedSince(L1View view) {
     return head().number().compareTo(view.head().number()) > 0;
   }

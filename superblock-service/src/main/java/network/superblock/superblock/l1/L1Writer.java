@@ -36,7 +36,10 @@ public final class L1Writer {
   private final Address settlement;
   private final Signer publisher;
 
-  /** A wrong key or a missing address stops the service here, at its start. */
+  /**
+   * Reads the key and the contract's address. A wrong key or a missing address stops the service
+   * here, at its start.
+   */
   L1Writer(L1Client client, L1Properties l1, PublishingProperties publishing) {
     this.client = client;
     this.settlement = l1.settlementAddress();
@@ -71,7 +74,10 @@ public final class L1Writer {
     });
   }
 
-  /** The same arguments give the same transaction. */
+  /**
+   * Signs the transaction that publishes these superblocks. The same arguments give the same
+   * transaction.
+   */
   public L1Transaction sign(List<Publication> superblocks, Nonce nonce, GasFee fee, long gasLimit) {
     var body =
         network.superblock.ethereum.transaction.Transaction.call(

@@ -49,7 +49,10 @@ interface SettlementRepository extends Repository<SettlementRepository.Settlemen
   @Query("UPDATE settlement SET announced = :event WHERE announced < :event")
   Mono<Void> setAnnounced(long event);
 
-  /** Skips the events that the slot topic or a final rollback reports, and those for operators. */
+  /**
+   * Lists the oldest events that are not announced yet. It skips the events that the slot topic or
+   * a final rollback reports, and those for operators.
+   */
   @Query(
       """
       SELECT * FROM superblock_event WHERE id > (SELECT announced FROM settlement) AND type NOT IN
@@ -109,7 +112,10 @@ interface SettlementRepository extends Repository<SettlementRepository.Settlemen
       """)
   Mono<Void> addAttempts(JsonRows rows);
 
-  /** Returns the attempt only the first time. Its wait for a block counts from then on. */
+  /**
+   * Marks an attempt as sent, and returns it only the first time. Its wait for a block counts from
+   * then on.
+   */
   @Query(
       """
       UPDATE publish_attempt SET sent_at = :now, prepared_at_block = :block

@@ -52,7 +52,10 @@ interface SuperblockRepository extends Repository<SuperblockRow, Slot> {
       """)
   Mono<SuperblockRow> rollBackTarget(SuperblockNumber number, Hash32 hash);
 
-  /** If an earlier rollback has freed a number, the newest superblock with that number counts. */
+  /**
+   * Lists one superblock for each number above {@code after}, up to {@code last}. If an earlier
+   * rollback has freed a number, the newest superblock with that number counts.
+   */
   @Query(
       """
       SELECT DISTINCT ON (number) * FROM superblock
@@ -157,7 +160,10 @@ interface SuperblockRepository extends Repository<SuperblockRow, Slot> {
       """)
   Mono<Void> markRolledBack(long ordinal, long lastValid, Instant now);
 
-  /** The insert sees the row as it was before the update, so only a new fault gets an event. */
+  /**
+   * Stores the result of a superblock's check. The insert sees the row as it was before the update,
+   * so only a new fault gets an event.
+   */
   @Query(
       """
       WITH verified AS (UPDATE superblock SET fault = :fault, unverified = false WHERE slot = :slot)

@@ -260,7 +260,10 @@ public final class ClientCheck {
         .isPresent();
   }
 
-  /** The second call gets the first one's changes as overrides. */
+  /**
+   * Checks that the client traces two calls in a row. The second call gets the first one's changes
+   * as overrides.
+   */
   private static boolean tracesCall(ExecutionClient client, BlockHeader head) {
     var block = simulation(client, head);
     var _ = traced(block);
@@ -279,7 +282,10 @@ public final class ClientCheck {
     };
   }
 
-  /** Its sender has no funds and offers no fee, as in a user's unsigned call. */
+  /**
+   * Makes a call that reverts with the block's time. Its sender has no funds and offers no fee, as
+   * in a user's unsigned call.
+   */
   private static BlockSimulation.Call probe() {
     return new BlockSimulation.Call(
         SENDER,
@@ -323,7 +329,10 @@ public final class ClientCheck {
     }
   }
 
-  /** A client of any version may answer anything, so each exception counts as its failure. */
+  /**
+   * Runs one check. A client of any version may answer anything, so each exception counts as its
+   * failure.
+   */
   private static Result check(String ability, String remedy, BooleanSupplier isRight) {
     try {
       return new Result(

@@ -35,10 +35,13 @@ public interface ExecutionClient {
   /** Returns the newest adopted block, and checks the client's chain and our credentials. */
   BlockHeader head();
 
-  /** The adopted block of this height; empty above the head. */
+  /** Returns the adopted block of this height; empty above the head. */
   Optional<BlockHeader> block(BlockNumber number);
 
-  /** The adopted block of this height with its transactions and requests; empty above the head. */
+  /**
+   * Returns the adopted block of this height with its transactions and requests; empty above the
+   * head.
+   */
   Optional<Payload> payload(BlockNumber number);
 
   /** Returns the prices of the block after {@code parent}, and the gas of its deposits. */
@@ -61,8 +64,8 @@ public interface ExecutionClient {
   PayloadStatus execute(Payload payload);
 
   /**
-   * The receipts of a block that this client has found valid, adopted or not, as the header's root
-   * has them (EIP-2718).
+   * Returns the receipts of a block that this client has found valid, adopted or not, as the
+   * header's root has them (EIP-2718).
    */
   List<Bytes> receipts(Payload executed);
 

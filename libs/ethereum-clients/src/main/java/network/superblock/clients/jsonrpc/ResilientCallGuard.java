@@ -107,7 +107,10 @@ final class ResilientCallGuard implements CallGuard {
     }
   }
 
-  /** A user who hangs up interrupts the call, and that must not cut the service off its node. */
+  /**
+   * Says whether a failure counts against the node. A user who hangs up interrupts the call, and
+   * that must not cut the service off its node.
+   */
   private static boolean isNodesFault(Throwable failure) {
     return !isAnswer(failure) && !Thread.currentThread().isInterrupted();
   }

@@ -105,7 +105,7 @@ public final class L1Client {
     }
   }
 
-  /** The last final block; empty while there is none. */
+  /** Reads the last final block; empty while there is none. */
   public Optional<L1BlockRef> finalizedBlock() {
     return find(web3 -> web3.ethGetBlockByNumber(FINALIZED, false)).map(L1Client::ref);
   }
@@ -192,8 +192,8 @@ public final class L1Client {
   }
 
   /**
-   * The events of a contract with these first topics, from one block to another, both included, in
-   * order.
+   * Reads the events of a contract with these first topics, from one block to another, both
+   * included, in order.
    */
   public List<PlacedLog> logs(Address contract, List<Hash32> events, long from, long to) {
     var topics = events.stream().map(Hash32::toString).toArray(String[]::new);
@@ -201,8 +201,8 @@ public final class L1Client {
   }
 
   /**
-   * Providers limit a query's blocks or its results, each in its own words. So any refusal halves
-   * the range.
+   * Reads the logs of a range of blocks, in as many queries as it takes. Providers limit a query's
+   * blocks or its results, each in its own words. So any refusal halves the range.
    */
   private List<PlacedLog> scan(
       Address contract, List<Consumer<EthFilter>> filters, long first, long last) {

@@ -91,7 +91,10 @@ final class L1Endpoints implements Interceptor {
     };
   }
 
-  /** A failed call leaves its endpoint out until the next comparison. The caller tries again. */
+  /**
+   * Sends a call to the usable endpoint whose last error is the oldest. A failed call leaves its
+   * endpoint out until the next comparison. The caller tries again.
+   */
   @Override
   public Response intercept(Chain chain) throws IOException {
     // L1 is far away, so OkHttp may ask for a compressed answer.

@@ -47,7 +47,7 @@ public record L1Properties(
   }
 
   /**
-   * The settlement contract's address.
+   * Returns the settlement contract's address.
    *
    * @throws IllegalStateException if it is not configured
    */

@@ -22,7 +22,7 @@ record RegistryHistory(RegistryView head, NavigableMap<Long, RegistryView> chang
     return new RegistryHistory(RegistryView.empty(first), new TreeMap<>());
   }
 
-  /** The registry at a block; at the last final one for a block that is not final yet. */
+  /** Returns the registry at a block; at the last final one for a block that is not final yet. */
   RegistryView at(long block) {
     if (block >= head.at().number()) {
       return head;
@@ -31,7 +31,7 @@ record RegistryHistory(RegistryView head, NavigableMap<Long, RegistryView> chang
     return change == null ? RegistryView.empty(head.at()) : change.getValue();
   }
 
-  /** The history up to a later final block. */
+  /** Returns the history up to a later final block. */
   RegistryHistory extended(List<RegistryContract.Change> later, L1BlockRef until) {
     var extended = later.isEmpty() ? changes : new TreeMap<>(changes);
     var view = head;
@@ -42,7 +42,7 @@ record RegistryHistory(RegistryView head, NavigableMap<Long, RegistryView> chang
     return new RegistryHistory(view.at(until), extended);
   }
 
-  /** The keys that were registered at some block from {@code block} on. */
+  /** Returns the keys that were registered at some block from {@code block} on. */
   Set<Address> keysSince(long block, Sender sender) {
     var keys = new HashSet<>(keys(at(block), sender));
     for (var view : changes.tailMap(block, true).values()) {

@@ -96,7 +96,7 @@ public final class RegistryReader implements Dependency, KeyRing {
   }
 
   /**
-   * The registry at the last final block that was seen.
+   * Returns the registry at the last final block that was seen.
    *
    * @throws UnavailableException if none was seen since the service started
    */
@@ -105,7 +105,7 @@ public final class RegistryReader implements Dependency, KeyRing {
   }
 
   /**
-   * The registry at a final block; at the last one that was seen for a later block.
+   * Returns the registry at a final block; at the last one that was seen for a later block.
    *
    * @throws UnavailableException if none was seen since the service started
    */
@@ -131,7 +131,10 @@ public final class RegistryReader implements Dependency, KeyRing {
     return finalized().at().number() >= l1Block;
   }
 
-  /** A deactivated rollup keeps its key as long as slots name it, because it still owes blocks. */
+  /**
+   * Returns the keys that may sign in this slot. A deactivated rollup keeps its key as long as
+   * slots name it, because it still owes blocks.
+   */
   @Override
   public SenderKeys in(SlotOpening slot) {
     var active = since(slot.l1Block().number());
@@ -144,7 +147,10 @@ public final class RegistryReader implements Dependency, KeyRing {
     };
   }
 
-  /** Asks L1 at most a few times a second. Calls in between repeat the last result. */
+  /**
+   * Reads the registry's new changes from L1, at most a few times a second. Calls in between repeat
+   * the last result.
+   */
   @Override
   public synchronized void refresh() {
     if (!clock.instant().isBefore(refreshed.plus(BETWEEN_REFRESHES))) {

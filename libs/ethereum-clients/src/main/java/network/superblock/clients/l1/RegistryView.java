@@ -51,14 +51,14 @@ public record RegistryView(
         at, new TreeMap<>(), new TreeMap<>(), new TreeSet<>(), Optional.empty());
   }
 
-  /** The rollups that take part in {@code slot}. */
+  /** Returns the rollups that take part in {@code slot}. */
   public SortedMap<ChainId, RegisteredRollup> activeIn(Slot slot) {
     var active = new TreeMap<>(rollups);
     active.values().removeIf(rollup -> !rollup.active() || rollup.startingSlot().isAfter(slot));
     return Collections.unmodifiableSortedMap(active);
   }
 
-  /** The rollup, active or not; empty if it was never registered. */
+  /** Finds the rollup, active or not; empty if it was never registered. */
   public Optional<RegisteredRollup> rollup(ChainId chain) {
     return Optional.ofNullable(rollups.get(chain));
   }
@@ -76,7 +76,7 @@ public record RegistryView(
     return new RegistryView(block, rollups, publisherKeys, waived, mailboxCode);
   }
 
-  /** The registry after an event. */
+  /** Returns the registry after an event. */
   RegistryView after(RegistryLog change) {
     var chains = new TreeMap<>(rollups);
     var keys = new TreeMap<>(publisherKeys);

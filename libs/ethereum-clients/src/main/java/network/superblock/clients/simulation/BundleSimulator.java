@@ -147,7 +147,10 @@ public final class BundleSimulator {
         .orElseGet(() -> new SimulatedLeg(result, ran.stream().map(this::brief).toList(), false));
   }
 
-  /** The client also runs the transactions behind a failed one, which say nothing about the leg. */
+  /**
+   * Cuts a leg off behind its first failed transaction. The client also runs the transactions
+   * behind a failed one, which say nothing about the leg.
+   */
   private static List<ExecutedTransaction> upToFirstFailure(List<ExecutedTransaction> leg) {
     var succeeded = (int) leg.stream().takeWhile(each -> !each.summary().failed()).count();
     return leg.subList(0, Math.min(succeeded + 1, leg.size()));

@@ -188,7 +188,10 @@ public final class LegSimulator {
     };
   }
 
-  /** A block would check the nonce and the fee, but a call does not. The words are geth's. */
+  /**
+   * Checks a transaction's nonce, fee and funds. A block would check the nonce and the fee, but a
+   * call does not. The words are geth's.
+   */
   private Validity placed(Address sender, Transaction body) {
     var next = block.nonce(sender);
     var nonces = "address %s, tx: %s state: %s".formatted(sender, body.nonce(), next);
@@ -262,7 +265,10 @@ public final class LegSimulator {
         partners.size(), inbox, signed, gasUsed, prices.baseFee(), prices.l1Fees());
   }
 
-  /** An unsigned call has no hash yet, so it gets the hash zero. */
+  /**
+   * Adds the transaction with this index to a refusal. An unsigned call has no hash yet, so it gets
+   * the hash zero.
+   */
   private VoteRefusal naming(VoteRefusal refusal, int index) {
     return leg.calls().isEmpty()
         ? refusal.withTransaction(index, leg.transactions().get(index))
@@ -273,7 +279,9 @@ public final class LegSimulator {
     return new Refused(new VoteRefusal(INVALID_TRANSACTION, reason));
   }
 
-  /** No trace could change such an answer, so it counts as traced. */
+  /**
+   * Answers that the leg is refused. No trace could change such an answer, so it counts as traced.
+   */
   static SimulatedLeg refused(VoteRefusal refusal) {
     return new SimulatedLeg(new SimulationResult.Failed(refusal), List.of(), true);
   }

@@ -122,7 +122,10 @@ public final class AnvilClient implements ExecutionClient {
     return isOnTrial ? parent : newest;
   }
 
-  /** A sequencer that was killed must not find an undecided xT on the chain. */
+  /**
+   * Takes the trial block back, if there is one. A sequencer that was killed must not find an
+   * undecided xT on the chain.
+   */
   @Override
   public synchronized void endTrial() {
     if (trial.isPresent()) {
@@ -202,7 +205,7 @@ public final class AnvilClient implements ExecutionClient {
     return new Built(payload);
   }
 
-  /** Anvil silently leaves out an invalid transaction, so this works out the reason. */
+  /** Works out why anvil has left a transaction out, which it does silently. */
   private Refused refusal(Bytes transaction, BlockHeader without, Map<Bytes, String> refusals) {
     if (!(decoder.decode(transaction) instanceof Decoded(var signed))) {
       return new Refused(Cause.INVALID, Optional.empty(), "no transaction of this chain");

@@ -72,7 +72,10 @@ final class AnvilFilters {
     }
   }
 
-  /** The blocks above {@code head} are gone, so filters report those that replace them. */
+  /**
+   * Moves the filters back to {@code head}, so that they report the blocks that replace those above
+   * it.
+   */
   void wentBackTo(BlockNumber head) {
     filters.replaceAll((_, filter) ->
         switch (filter) {

@@ -26,7 +26,10 @@ final class AnvilReads {
     return rpc.forward(method, parameters.values().toArray());
   }
 
-  /** Anvil estimates a plain payment without looking at the balance. */
+  /**
+   * Refuses a call whose sender cannot pay its value. Anvil estimates a plain payment without
+   * looking at the balance.
+   */
   private void requireFunds(ArrayNode parameters) {
     var call = parameters.path(0);
     var overridesState = parameters.hasNonNull(2);
@@ -40,7 +43,7 @@ final class AnvilReads {
     }
   }
 
-  /** Anvil takes storage keys of 32 bytes only. */
+  /** Pads storage keys to 32 bytes, because anvil takes no shorter ones. */
   private static void padKeys(JsonNode given) {
     if (!(given instanceof ArrayNode keys)) {
       return;

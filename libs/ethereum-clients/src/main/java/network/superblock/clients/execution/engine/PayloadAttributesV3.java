@@ -21,7 +21,10 @@ public record PayloadAttributesV3(
     withdrawals = List.copyOf(withdrawals);
   }
 
-  /** A rollup has no beacon chain, so there are no withdrawals and the beacon root is zero. */
+  /**
+   * Converts our attributes to those of the Engine API. A rollup has no beacon chain, so there are
+   * no withdrawals and the beacon root is zero.
+   */
   public static PayloadAttributesV3 of(BlockAttributes attributes) {
     return new PayloadAttributesV3(
         attributes.timestamp().getEpochSecond(),

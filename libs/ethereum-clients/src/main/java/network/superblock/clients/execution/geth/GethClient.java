@@ -111,7 +111,7 @@ public final class GethClient implements ExecutionClient {
     return rpc.header(number).map(header -> new Payload(body(header), requests(header)));
   }
 
-  /** One call reads the whole block: geth limits a batch to 1,000 calls. */
+  /** Reads a whole block in one call, because geth limits a batch to 1,000 calls. */
   private EthereumBlock body(BlockHeader header) {
     try {
       return EthereumBlock.decode(
@@ -122,8 +122,8 @@ public final class GethClient implements ExecutionClient {
   }
 
   /**
-   * Only another client needs a stored block's requests. If they are lost, the rollup goes on, and
-   * a verifying client's rejection calls an operator.
+   * Reads a stored block's requests, or returns none if they are lost. Only another client needs
+   * them, so the rollup goes on, and a verifying client's rejection calls an operator.
    */
   private List<Bytes> requests(BlockHeader header) {
     var why = "they are of an unknown kind";
@@ -148,7 +148,10 @@ public final class GethClient implements ExecutionClient {
     return result;
   }
 
-  /** Geth builds from a list or from its mempool, so a first build finds the pool part. */
+  /**
+   * Builds the top, followed by admitted transactions of the mempool. Geth builds from a list or
+   * from its mempool, so a first build finds the pool part.
+   */
   @Override
   public BuildResult build(
       BlockAttributes attributes, List<Bytes> top, Predicate<PoolTransaction> admitted) {

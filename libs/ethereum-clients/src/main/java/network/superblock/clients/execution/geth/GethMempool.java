@@ -92,7 +92,10 @@ final class GethMempool {
     return System.nanoTime() - start < budget.toNanos();
   }
 
-  /** A sender whose transactions could be too large to read is left to geth's own choice. */
+  /**
+   * Lists the senders whose transactions may follow the block. A sender whose transactions could be
+   * too large to read is left to geth's own choice.
+   */
   private List<Candidate> candidates(Payload block, long room, Set<Address> leftOut) {
     if (room < MempoolSender.SMALLEST_GAS) {
       return List.of();
@@ -184,7 +187,10 @@ final class GethMempool {
     return all;
   }
 
-  /** For a transaction in the mempool, geth shows the fee cap as {@code gasPrice}. */
+  /**
+   * Returns the tip per gas that a transaction pays at this base fee. For a transaction in the
+   * mempool, geth shows the fee cap as {@code gasPrice}.
+   */
   private static BigInteger tip(JsonNode transaction, BigInteger baseFee) {
     var left = Hex.integer(transaction.path("gasPrice")).subtract(baseFee);
     return Hex.field(transaction, "maxPriorityFeePerGas")

@@ -91,9 +91,9 @@ final class BlockTracer {
   }
 
   /**
-   * A deposit that fails before its call has a trace without an error. op-reth shows it as a call
-   * of the zero address that uses all its gas. If a real call looks so, the header's root shows our
-   * mistake.
+   * Says whether a trace shows that no call has run. A deposit that fails before its call has a
+   * trace without an error. op-reth shows it as a call of the zero address that uses all its gas.
+   * If a real call looks so, the header's root shows our mistake.
    */
   private static boolean isEmpty(JsonNode call) {
     return call.path("type").asString("").equals("STOP")
@@ -101,7 +101,10 @@ final class BlockTracer {
             && call.path("gas").equals(call.path("gasUsed")));
   }
 
-  /** A deposit does not name its nonce, but its receipt does. */
+  /**
+   * Works out the nonce that a deposit uses. A deposit does not name its nonce, but its receipt
+   * does.
+   */
   private long nextNonce(Map<String, Long> used, Bytes deposit) {
     var parent = block.header().parentHash().toString();
     return used.compute(

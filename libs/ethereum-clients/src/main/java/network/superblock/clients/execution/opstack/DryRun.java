@@ -110,8 +110,9 @@ final class DryRun {
   }
 
   /**
-   * A trace ends at the first invalid transaction, and so does the build. op-geth's timeout cannot
-   * stop a precompile, so we stop waiting at the deadline, and are free for the next block.
+   * Says whether a trace of the block succeeds before the deadline. A trace ends at the first
+   * invalid transaction, and so does the build. op-geth's timeout cannot stop a precompile, so we
+   * stop waiting at the deadline, and are free for the next block.
    */
   private static boolean runs(EthereumRpc rpc, Bytes block, long deadline) {
     return trace(rpc, block, LIMIT)
@@ -130,7 +131,9 @@ final class DryRun {
         .join();
   }
 
-  /** op-geth applies the timeout to each transaction. */
+  /**
+   * Starts a trace that only executes the block. op-geth applies the timeout to each transaction.
+   */
   private static CompletableFuture<?> trace(EthereumRpc rpc, Bytes block, Duration timeout) {
     var options = Map.of("tracer", "noopTracer", "timeout", timeout.toMillis() + "ms");
     return CompletableFuture.supplyAsync(

@@ -61,7 +61,10 @@ public final class KnownForks {
         .map("the transaction type 0x%02X"::formatted);
   }
 
-  /** A legacy transaction has the type 0, and begins with a byte of 0xc0 or more. */
+  /**
+   * Reads a transaction's type from its first byte. A legacy transaction has the type 0, and begins
+   * with a byte of 0xc0 or more.
+   */
   static int typeOf(Bytes transaction) {
     return transaction.isEmpty() ? 0 : Math.max(0, transaction.get(0));
   }

@@ -97,7 +97,10 @@ public final class OpClient implements ExecutionClient {
     this.geth = new GethClient(engine, rpc, chain, START);
   }
 
-  /** The rollup's own rules set the base fee, so only its client can tell it. */
+  /**
+   * Reads the block's prices from a build of its deposits, or estimates them without op-node's
+   * attributes. The rollup's own rules set the base fee, so only its client can tell it.
+   */
   @Override
   public BlockStart blockStart(BlockHeader parent, BlockAttributes attributes) {
     var known = lastStart;
@@ -122,7 +125,10 @@ public final class OpClient implements ExecutionClient {
     return start;
   }
 
-  /** A simulation has no attributes of op-node and must not build, so it takes the old L1 fees. */
+  /**
+   * Estimates the prices of the next block. A simulation has no attributes of op-node and must not
+   * build, so it takes the old L1 fees.
+   */
   private BlockStart estimatedStart(BlockHeader parent) {
     var history = rpc.call("eth_feeHistory", "0x1", Hex.of(parent.number().value()), List.of());
     var first =
@@ -181,7 +187,10 @@ public final class OpClient implements ExecutionClient {
         "the execution client has ended a job without a block; see its log");
   }
 
-  /** op-reth skips an invalid transaction without a word. A trace ends there, and says why. */
+  /**
+   * Refuses the first wanted transaction that the built block lacks. op-reth skips an invalid
+   * transaction without a word. A trace ends there, and says why.
+   */
   private Optional<BuildResult> firstLeftOut(Payload built, List<Bytes> wanted) {
     var held = built.block().transactions();
     for (var i = 0; i < wanted.size(); i++) {
@@ -200,8 +209,8 @@ public final class OpClient implements ExecutionClient {
   }
 
   /**
-   * Takes the pool part from the block of op-node's own job. A job with both a top and the mempool
-   * would give an invalid block from the fork Jovian on.
+   * Builds the top, followed by a pool part from the block of op-node's own job. A job with both a
+   * top and the mempool would give an invalid block from the fork Jovian on.
    */
   @Override
   public BuildResult build(
@@ -340,8 +349,9 @@ public final class OpClient implements ExecutionClient {
   }
 
   /**
-   * After a rewind the client's head is still the old one, so op-reth shows a new block only to a
-   * trace.
+   * Reads the receipts by hash, from the pending block or from a trace, whichever first fits the
+   * header. After a rewind the client's head is still the old one, so op-reth shows a new block
+   * only to a trace.
    */
   @Override
   public List<Bytes> receipts(Payload executed) {
@@ -367,8 +377,8 @@ public final class OpClient implements ExecutionClient {
   }
 
   /**
-   * Keeps the last proof, because op-reth 2 does not make a block pending again that is built a
-   * second time.
+   * Proves an account by the block's hash, or else in the pending block. It keeps the last proof,
+   * because op-reth 2 does not make a block pending again that is built a second time.
    */
   @Override
   public AccountProof prove(Payload executed, Address account, List<Hash32> slots) {
@@ -391,7 +401,10 @@ public final class OpClient implements ExecutionClient {
     }
   }
 
-  /** Without op-node's attributes, the parent's are the best guess. */
+  /**
+   * Takes the fee recipient and the randomness from the parent. Without op-node's attributes, the
+   * parent's are the best guess.
+   */
   @Override
   public BlockAttributes expectedAttributes(BlockHeader parent, BlockAttributes planned) {
     return new BlockAttributes(
@@ -403,7 +416,10 @@ public final class OpClient implements ExecutionClient {
     return geth.simulation(block);
   }
 
-  /** Only op-node may move the head of a sequencer's client. This is for its other clients. */
+  /**
+   * Executes a block and makes it the head. Never call it on a sequencer's own client, whose head
+   * only op-node may move.
+   */
   @Override
   public PayloadStatus adopt(Payload payload) {
     return geth.adopt(payload);

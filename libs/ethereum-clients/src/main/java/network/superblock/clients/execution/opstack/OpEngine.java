@@ -83,7 +83,10 @@ final class OpEngine {
     return jobs;
   }
 
-  /** The zero hashes leave op-node's safe and finalized blocks as they are. */
+  /**
+   * Starts a build on this parent, and returns its payload id. The zero hashes leave op-node's safe
+   * and finalized blocks as they are.
+   */
   private String start(Hash32 parent, JsonNode attributes) {
     JsonNode state = MAPPER.valueToTree(ForkchoiceStateV1.of(parent));
     var answer = engine.call(KnownForks.FORK_CHOICE, state, attributes);
@@ -106,7 +109,10 @@ final class OpEngine {
     }
   }
 
-  /** We do not know the rollup's schedule of forks, so the client's error tells us the version. */
+  /**
+   * Fetches a built block, and tries the method's other version if need be. We do not know the
+   * rollup's schedule of forks, so the client's error tells us the version.
+   */
   private JsonNode getPayload(String id) {
     var guess = isKarst;
     try {

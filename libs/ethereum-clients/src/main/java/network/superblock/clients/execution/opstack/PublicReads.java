@@ -37,15 +37,18 @@ record PublicReads(EthereumRpc rpc, Function<Address, List<Long>> mempoolNonces)
         : rpc.forward(method, adopted.toArray());
   }
 
-  /** op-reth reads a tag in any case, also inside an object (EIP-1898). */
+  /**
+   * Says whether a parameter names the pending block. op-reth reads a tag in any case, also inside
+   * an object (EIP-1898).
+   */
   private static boolean isPending(JsonNode block) {
     var tag = block.isObject() ? block.path("blockNumber") : block;
     return tag.isString() && tag.stringValue().equalsIgnoreCase("pending");
   }
 
   /**
-   * If a trial has changed the account, only the mempool may raise its nonce. Listing that is
-   * costly.
+   * Returns an account's pending nonce, without the effects of our trials. If a trial has changed
+   * the account, only the mempool may raise its nonce. Listing that is costly.
    */
   private JsonNode pendingNonce(JsonNode account) {
     var pending = rpc.forward(NONCE, account, "pending");

@@ -159,7 +159,10 @@ public final class BlockSimulation {
     return Hex.required(blocks.path(0), "calls");
   }
 
-  /** Geth puts revert data into the error. Anvil and reth put it into {@code returnData}. */
+  /**
+   * Reads one call's result of {@code eth_simulateV1}. Geth puts revert data into the error. Anvil
+   * and reth put it into {@code returnData}.
+   */
   private static ExecutedTransaction untraced(JsonNode result) {
     var error = result.path("error");
     var output = Hex.field(error, "data").orElseGet(() -> Hex.required(result, "returnData"));

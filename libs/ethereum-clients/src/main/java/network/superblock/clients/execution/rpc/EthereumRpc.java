@@ -66,7 +66,7 @@ public final class EthereumRpc {
     return client.forward(method, params);
   }
 
-  /** Several calls in one exchange, which the client may run at the same time. */
+  /** Makes several calls in one exchange, which the client may run at the same time. */
   public List<JsonNode> callAll(List<Call> calls) {
     return answer(() -> client.callAll(calls));
   }

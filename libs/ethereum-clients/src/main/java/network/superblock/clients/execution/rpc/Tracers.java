@@ -81,7 +81,10 @@ public final class Tracers {
         inputBytes(selectors));
   }
 
-  /** A key is the selector, a dash, and the size of the rest of the input. */
+  /**
+   * Counts the calls of each selector. A key is the selector, a dash, and the size of the rest of
+   * the input.
+   */
   private static Map<Bytes, Long> callsBySelector(JsonNode selectors) {
     var calls = new HashMap<Bytes, Long>();
     selectors.forEachEntry((key, count) ->
