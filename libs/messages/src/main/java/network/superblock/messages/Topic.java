@@ -1,5 +1,6 @@
 package network.superblock.messages;
 
+import network.superblock.protocol.block.BlockLimits;
 import static java.util.stream.Collectors.toUnmodifiableMap;
 
 import java.util.Arrays;
@@ -10,15 +11,15 @@ import java.util.Set;
 /** The Kafka topics of the network: what they carry, in how many partitions, how large. */
 public enum Topic {
   /** The protocol's total order and the publisher's log, written by the leader alone. */
-  SLOT("sbcp.slot", Size.SINGLE, Size.NINE_MIB),
+  SLOT("sbcp.slot", Size.SINGLE, BlockLimits.RECORD_BYTES),
   /** Carries the idle leader's heartbeats, so that they do not wake the readers of the log. */
   HEARTBEAT("sbcp.heartbeat", Size.SINGLE, Size.MIB),
   /** Keyed by the voting chain. */
   VOTE("sbcp.vote", Size.BY_KEY, Size.MIB),
   /** Keyed by the block's chain. */
-  BLOCK("sbcp.block", Size.BY_KEY, Size.NINE_MIB),
+  BLOCK("sbcp.block", Size.BY_KEY, BlockLimits.RECORD_BYTES),
   /** Verdicts and recovered blocks, which may be as large as any, keyed by the block's chain. */
-  BLOCK_VERDICT("sbcp.block-verdict", Size.BY_KEY, Size.NINE_MIB),
+  BLOCK_VERDICT("sbcp.block-verdict", Size.BY_KEY, BlockLimits.RECORD_BYTES),
   /** Carries offers and withdrawals in one order. One xT with its messages may fill 1 MiB. */
   XT("sbcp.xt", Size.SINGLE, 2 * Size.MIB),
   /** Carries the superblocks' statuses and the rollbacks, in one order. */
@@ -26,7 +27,7 @@ public enum Topic {
   /** Keyed by the preconfirmed chain. */
   PRECONF_COMMITMENT("preconf.commitment", Size.BY_KEY, Size.MIB),
   /** Keyed by the preconfirmed chain. */
-  PRECONF_TXLIST("preconf.txlist", Size.BY_KEY, Size.NINE_MIB);
+  PRECONF_TXLIST("preconf.txlist", Size.BY_KEY, BlockLimits.RECORD_BYTES);
 
   private static final Map<String, Topic> BY_NAME =
       Arrays.stream(values()).collect(toUnmodifiableMap(Topic::topicName, topic -> topic));
@@ -99,6 +100,5 @@ public enum Topic {
     static final int SINGLE = 1;
     static final int BY_KEY = 8;
     static final int MIB = 1 << 20;
-    static final int NINE_MIB = 9 << 20;
   }
 }

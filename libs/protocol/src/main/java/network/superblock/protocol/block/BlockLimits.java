@@ -14,11 +14,14 @@ public final class BlockLimits {
   /** The highest gas limit of a chain that gets xTs. */
   public static final long MAX_GAS_LIMIT = 80_000_000;
 
-  /**
-   * The most bytes of a block with its requests and receipts. A record has 9 MiB, which leaves room
-   * for the proofs, even if nothing can be compressed.
-   */
+  /** The most bytes of a block with its requests and receipts. */
   public static final long MAX_BYTES = MAX_GAS_LIMIT / GAS_OF_A_BYTE + (1 << 19);
+
+  /**
+   * The most bytes of a record, in whole MiB. It holds the largest block and half a MiB of proofs,
+   * even if nothing can be compressed.
+   */
+  public static final int RECORD_BYTES = (int) Math.ceilDiv(MAX_BYTES + (1 << 19), 1 << 20) << 20;
 
   /** At most this many blocks of a rollup wait for a verdict. See docs/protocol.md, Q10. */
   public static final int WINDOW = 64;

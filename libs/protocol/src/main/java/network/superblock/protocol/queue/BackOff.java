@@ -1,5 +1,6 @@
 package network.superblock.protocol.queue;
 
+import network.superblock.protocol.SlotSchedule;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Collections;
@@ -18,7 +19,7 @@ final class BackOff {
   private static final int SHARE = 5;
 
   /** A reservation, or an offer that does not start, holds the rollups as long as an SCP timer. */
-  static final Duration PATIENCE = Duration.ofSeconds(3);
+  static final Duration PATIENCE = Duration.ofSeconds(SlotSchedule.DEFAULT_SCP_SECONDS);
 
   /** A party may waste that much before it pauses, because a crash does that too. */
   private static final Duration BURST = PATIENCE.multipliedBy(SHARE);

@@ -43,7 +43,7 @@ public record NetworkProperties(
         String genesisHash,
     @DefaultValue("12s") Duration slotDuration,
     @DefaultValue("8s") Duration sealCutover,
-    @DefaultValue("3s") Duration scpTimer,
+    @DefaultValue(SlotSchedule.DEFAULT_SCP_SECONDS + "s") Duration scpTimer,
     @DefaultValue("48s") @DurationUnit(ChronoUnit.SECONDS) @DurationMin(nanos = 0)
         Duration minL1Depth) {
 
