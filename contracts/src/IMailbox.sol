@@ -3,7 +3,7 @@ pragma solidity ^0.8.4;
 
 /// @title The mailbox as an application sees it.
 /// @notice A message is named by six header fields: source chain, destination chain, sender, receiver,
-/// session and label. See docs/protocol.md, "The mailbox".
+/// session and label. See docs/spec/mailbox.md, "The mailbox".
 interface IMailbox {
     /// @notice The message that was read has not been delivered to this chain.
     /// @param writtenBefore the transaction's writes so far, which the sequencer sends although the revert

@@ -7,7 +7,7 @@ import {EnumerableSet} from "@openzeppelin/contracts/utils/structs/EnumerableSet
 
 /// @title Lists the rollups, and the keys that the publisher's services sign with.
 /// @notice Services follow it through `changes`. A change takes effect at the first slot after its finality.
-/// See docs/protocol.md, "L1" and "Envelopes".
+/// See docs/spec/settlement.md, "On L1", and docs/spec/messages.md, "Envelopes".
 contract RollupRegistry is Ownable2Step {
     using EnumerableSet for EnumerableSet.AddressSet;
 

@@ -11,7 +11,7 @@ import {RollupRegistry} from "./RollupRegistry.sol";
 /// @title The chain of superblocks on L1.
 /// @notice One publisher appends, the settlement authority rolls back, anyone verifies that an L2 block
 /// belongs to a superblock. Each block must be signed by its rollup's sequencer; nothing here proves its
-/// execution. See docs/protocol.md, "Superblocks", "Signed heads" and "L1".
+/// execution. See docs/spec/settlement.md, "Superblocks", "Signed heads" and "On L1".
 /// The owner is the settlement authority. It names its successor, who must then accept.
 contract SuperblockSettlement is Ownable2Step {
     /// @notice What a superblock's hash covers, in this order.

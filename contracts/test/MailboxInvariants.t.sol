@@ -6,7 +6,7 @@ import {Mailbox} from "../src/Mailbox.sol";
 import {CHAIN_A, CHAIN_B, COORDINATOR, Coordinator, noise, activeMailbox} from "./Coordinator.sol";
 import {InvariantTest, vm} from "./Vm.sol";
 
-/// @notice Uses a mailbox in any order, and holds each answer to a plain model of docs/protocol.md, "The mailbox".
+/// @notice Uses a mailbox in any order, and holds each answer to a plain model of docs/spec/mailbox.md, "The mailbox".
 contract MailboxModel {
     using Coordinator for Mailbox;
 

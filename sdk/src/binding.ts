@@ -20,7 +20,7 @@ export type XtTransaction = {
 export type Binding = Schemas['PreparedXt.Binding'];
 
 /**
- * Computes the hash that ties the transactions together. See docs/protocol.md, "The binding".
+ * Computes the hash that ties the transactions together. See docs/spec/xt.md, "The binding".
  *
  * @param networkId The network's id.
  * @param deadline In seconds since 1970.

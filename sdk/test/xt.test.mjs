@@ -23,7 +23,7 @@ const preparing = (change = () => {}) => (request) => {
   return answer;
 };
 
-test('the binding is that of the vector in docs/protocol.md', () => {
+test('the binding is that of the vector in docs/spec/xt.md', () => {
   const common = { to: app, nonce: 0, gas: 100_000n, maxFeePerGas: 2n, maxPriorityFeePerGas: 1n };
   const hash = bindingHash('devnet', 1_800_000_000, [
     { ...common, chainId: A, from: '0x9d8a62f656a8d1615c1294fd71e9cfb3e4855a4f' },

@@ -1,7 +1,7 @@
 -------------------------- MODULE ContinuousBlocks --------------------------
 (* Votes, decisions, blocks, verdicts, crashes, the seal and the settlement  *)
-(* cut, as docs/protocol.md has them. An action bears the number of its row  *)
-(* there: P rows are the publisher's, Q rows the sequencer's.                *)
+(* cut, as docs/spec has them. An action bears the number of its row there:  *)
+(* P rows are the publisher's, Q rows the sequencer's.                       *)
 (*                                                                           *)
 (* Time is left out: a timer, a cutover, a due block or the end of a         *)
 (* rollup's patience may come at any moment. So are the EVM, the pool part   *)

@@ -1,6 +1,6 @@
 ------------------------------- MODULE Credit -------------------------------
 (* The publisher plans an xT's messages beforehand, and credit limits who   *)
-(* may spoil a plan. See docs/protocol.md, "Credit".                        *)
+(* may spoil a plan. See docs/policy/credit.md, "Credit".                   *)
 (*                                                                          *)
 (* An xT that fails pays nothing, and its whole bundle has run in vain.     *)
 (* This model shows how much an attacker can waste in the ways that         *)

@@ -1,6 +1,7 @@
 ------------------------- MODULE DishonestPublisher -------------------------
 (* Two honest sequencers against a thief of all the publisher's keys: see    *)
-(* docs/protocol.md, "A commit proves itself" and "Sent blocks stay".        *)
+(* docs/spec/sequencer.md, "A commit proves itself", and                     *)
+(* docs/spec/recovery.md, "Sent blocks stay".                                *)
 (*                                                                           *)
 (* The thief needs no state. At any moment it may show a sequencer any       *)
 (* commit, name any chain as accepted, and reject any block. It cannot sign  *)

@@ -1,6 +1,6 @@
 ----------------------------- MODULE OpRestarts -----------------------------
 (* The restart note, two members of op-conductor and the fallbacks of        *)
-(* getPayload: docs/protocol.md, "Restarts" and "op-node always gets a       *)
+(* getPayload: docs/spec/op-stack.md, "Restarts" and "op-node always gets a  *)
 (* block". Every user is greedy, so an xT breaks unless it gets the block of *)
 (* its vote. None of the events that may break an xT happens here; OpRollup  *)
 (* has those.                                                                *)

@@ -1,9 +1,9 @@
 ------------------------------ MODULE OpRollup ------------------------------
 (* One OP Stack rollup: holding, doubt, rewinds, putting back, broken xTs and *)
-(* finality, as docs/protocol.md has them. Its partners always vote 1 and    *)
-(* include their legs, and every instance runs another xT. ContinuousBlocks  *)
-(* covers vote numbers and liars, and SuspendedPairs covers settlement.      *)
-(* Here a new process always waits for the log; OpRestarts covers the note.  *)
+(* finality, as docs/spec has them. Its partners always vote 1 and include   *)
+(* their legs, and every instance runs another xT. ContinuousBlocks covers   *)
+(* vote numbers and liars, and SuspendedPairs covers settlement. Here a new  *)
+(* process always waits for the log; OpRestarts covers the note.             *)
 (*                                                                           *)
 (* Time is left out: a hold, a doubt or the time to restore may end at       *)
 (* any moment. A block's hash is the chain that ends with it.                *)

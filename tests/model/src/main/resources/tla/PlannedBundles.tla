@@ -1,6 +1,6 @@
 --------------------------- MODULE PlannedBundles ---------------------------
 (* The publisher plans an xT's messages beforehand, and the rollups only    *)
-(* confirm them. See docs/protocol.md, "Plans".                             *)
+(* confirm them. See docs/spec/queue.md, "Plans".                           *)
 (*                                                                          *)
 (* An honest publisher's plan can be stale or wrong. This model shows what  *)
 (* then becomes of each xT of a bundle, and who is at fault. In each xT,    *)

@@ -1,6 +1,6 @@
 -------------------------- MODULE PlannedMessages --------------------------
 (* The publisher plans an xT's messages beforehand, and the rollups only    *)
-(* confirm them. See docs/protocol.md, "Plans".                             *)
+(* confirm them. See docs/spec/queue.md, "Plans".                           *)
 (*                                                                          *)
 (* A dishonest publisher can invent messages, reorder them, and show each   *)
 (* rollup another plan. This model shows what honest sequencers must check  *)

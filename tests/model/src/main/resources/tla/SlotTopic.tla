@@ -1,7 +1,7 @@
 ------------------------------ MODULE SlotTopic ------------------------------
 (* The slot topic is the publisher's log. Kafka may lose its last records,    *)
 (* although it had acknowledged them: a disk fails, a backup is restored. See *)
-(* docs/protocol.md, "When the log has lost records".                         *)
+(* docs/spec/log.md, "When the log has lost records".                         *)
 (*                                                                            *)
 (* The block store keeps a copy of what it has read. A new leader waits until *)
 (* the block store has compared its copy with the log, and writes again what  *)

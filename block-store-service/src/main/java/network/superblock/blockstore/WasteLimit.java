@@ -14,7 +14,7 @@ import network.superblock.protocol.message.RewindReport;
 
 /**
  * Ignores a rollup's blocks and reports for as long as too many of them have led to nothing.
- * Confined to the loop's thread. See docs/protocol.md, "Limits for each rollup".
+ * Confined to the loop's thread. See docs/policy/budgets.md, "Limits for each rollup".
  */
 final class WasteLimit {
 

@@ -24,7 +24,7 @@ import org.junit.jupiter.api.Timeout;
 @Timeout(300)
 class OutageTest {
 
-  /** How long a due block waits for the answer to a withdrawal. See docs/protocol.md, Q7. */
+  /** How long a due block waits for the answer to a withdrawal. See docs/spec/sequencer.md, Q7. */
   private static final Duration ANSWER_PATIENCE = Duration.ofMillis(200);
 
   @AutoClose private static TestNetwork network;

@@ -16,7 +16,7 @@ import reactor.core.publisher.Mono;
 
 /**
  * Checks the xTs that are held back, with fresh nonces from their sequencers. It runs beside the
- * leader's steps, so a slow sequencer delays no offer. See docs/protocol.md, "Nonces".
+ * leader's steps, so a slow sequencer delays no offer. See docs/policy/order.md, "Nonces".
  */
 @Component
 final class HeldBackChecks {

@@ -9,7 +9,7 @@ import reactor.core.publisher.Flux;
 import reactor.core.publisher.Mono;
 
 /**
- * Holds a copy of the slot topic's last records, in case Kafka loses them. See docs/protocol.md,
+ * Holds a copy of the slot topic's last records, in case Kafka loses them. See docs/spec/log.md,
  * "When the log has lost records".
  */
 public interface SlotLogRepository extends Repository<CopiedRecord, Long> {

@@ -16,7 +16,7 @@ import network.superblock.protocol.XtId;
 import network.superblock.protocol.mailbox.MailboxMessage;
 
 /**
- * Calls of a rollup's mailbox. See docs/protocol.md, "The mailbox".
+ * Calls of a rollup's mailbox. See docs/spec/mailbox.md, "The mailbox".
  *
  * <p>A method that returns {@link Bytes} gives the input of a transaction that has no result.
  */

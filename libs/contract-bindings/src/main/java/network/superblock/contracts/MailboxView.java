@@ -17,8 +17,8 @@ import network.superblock.protocol.mailbox.MailboxHeader;
 import network.superblock.protocol.mailbox.MailboxMessage;
 
 /**
- * Reads a transaction's use of a mailbox from its logs and revert data. See docs/protocol.md, "The
- * mailbox".
+ * Reads a transaction's use of a mailbox from its logs and revert data. See docs/spec/mailbox.md,
+ * "The mailbox".
  */
 public record MailboxView(ChainId chain, Address mailbox) {
 

@@ -8,7 +8,7 @@ import network.superblock.protocol.RollupKind;
 import network.superblock.protocol.Slot;
 
 /**
- * A rollup as L1 knows it. See docs/protocol.md, "Joining and leaving".
+ * A rollup as L1 knows it. See docs/spec/publisher.md, "Joining and leaving".
  *
  * @param admin the only account that changes the keys; it may also take the rollup out
  * @param anchor the block after which the network follows the rollup; its mailbox is empty there

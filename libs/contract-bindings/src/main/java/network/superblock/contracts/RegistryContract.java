@@ -10,7 +10,8 @@ import network.superblock.ethereum.Hash32;
 import network.superblock.ethereum.block.ContractLog;
 
 /**
- * Calls of the rollup registry on L1. See docs/protocol.md, "L1". Only final changes count.
+ * Calls of the rollup registry on L1. See docs/spec/settlement.md, "On L1". Only final changes
+ * count.
  *
  * <p>A method that returns {@link Bytes} gives the input of a transaction. The owner sends it,
  * unless the method says otherwise.

@@ -19,7 +19,7 @@ import network.superblock.protocol.superblock.Publication;
 import network.superblock.protocol.superblock.SuperblockHeader;
 
 /**
- * Calls of the settlement contract on L1. See docs/protocol.md, "Superblocks" and "L1".
+ * Calls of the settlement contract on L1. See docs/spec/settlement.md, "Superblocks" and "On L1".
  *
  * <p>A method that returns {@link Bytes} gives the input of a transaction that has no result.
  */

@@ -27,7 +27,7 @@ import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
-/** Publishing and rolling back on a real node. See docs/protocol.md, "L1". */
+/** Publishing and rolling back on a real node. See docs/spec/settlement.md, "On L1". */
 class SettlementTest {
 
   private static final Hash32 GENESIS = AbiWord.of(0x9e);

@@ -34,7 +34,7 @@ import network.superblock.protocol.message.XtWithdrawal;
 
 /**
  * Turns messages into a record's value and back. Decoding is strict and bounded, and yields only
- * valid protocol values. See docs/protocol.md, "Messages".
+ * valid protocol values. See docs/spec/messages.md, "Messages".
  *
  * <p>An {@link L2Block} is written as a zstd frame of its Message and read either way. Texts for
  * people are cut at 256 bytes when they are written. A field that a later version added is skipped,

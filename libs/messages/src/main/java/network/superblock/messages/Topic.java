@@ -1,12 +1,12 @@
 package network.superblock.messages;
 
-import network.superblock.protocol.block.BlockLimits;
 import static java.util.stream.Collectors.toUnmodifiableMap;
 
 import java.util.Arrays;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import network.superblock.protocol.block.BlockLimits;
 
 /** The Kafka topics of the network: what they carry, in how many partitions, how large. */
 public enum Topic {

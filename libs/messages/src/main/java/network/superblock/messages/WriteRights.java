@@ -11,7 +11,9 @@ import static network.superblock.messages.Role.XT_QUEUE_SERVICE;
 import java.util.Set;
 import java.util.stream.Stream;
 
-/** Says which role may write which message to each topic. See docs/protocol.md, "Envelopes". */
+/**
+ * Says which role may write which message to each topic. See docs/spec/messages.md, "Envelopes".
+ */
 final class WriteRights {
 
   private WriteRights() {}

@@ -1,2 +1,2 @@
-/** Converts between bytes and protocol types. See docs/protocol.md, "Messages". */
+/** Converts between bytes and protocol types. See docs/spec/messages.md, "Messages". */
 package network.superblock.messages;

@@ -1,6 +1,6 @@
 package network.superblock.protocol;
 
-/** An xT instance's place in its slot, 0 first. See docs/protocol.md, "The publisher". */
+/** An xT instance's place in its slot, 0 first. See docs/spec/publisher.md, "The publisher". */
 public record SequenceNumber(long value) implements Comparable<SequenceNumber> {
 
   public SequenceNumber {

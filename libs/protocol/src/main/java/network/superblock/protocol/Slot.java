@@ -1,6 +1,6 @@
 package network.superblock.protocol;
 
-/** A slot's number: 1 starts at genesis, 0 is the time before it. See docs/protocol.md, "Time". */
+/** A slot's number: 1 starts at genesis, 0 is the time before it. See docs/spec/time.md, "Time". */
 public record Slot(long value) implements Comparable<Slot> {
 
   public Slot {

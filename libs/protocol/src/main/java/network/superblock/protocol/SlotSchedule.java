@@ -4,7 +4,7 @@ import java.time.Duration;
 import java.time.Instant;
 
 /**
- * When each slot starts, seals and ends. See docs/protocol.md, "Time".
+ * When each slot starts, seals and ends. See docs/spec/time.md, "Time".
  *
  * @param genesis when slot 1 starts; every service of one network must agree on it
  * @param duration a slot's length

@@ -1,7 +1,7 @@
 package network.superblock.protocol;
 
 /**
- * A publisher leadership's number; it only grows. See docs/protocol.md, "Leadership and the log".
+ * A publisher leadership's number; it only grows. See docs/spec/log.md, "Leadership and the log".
  */
 public record Term(long value) implements Comparable<Term> {
 

@@ -3,8 +3,8 @@ package network.superblock.protocol;
 import network.superblock.ethereum.Hash32;
 
 /**
- * A cross-chain transaction's identity: SHA-256 of its canonical request. See docs/protocol.md,
- * "Messages".
+ * A cross-chain transaction's identity: SHA-256 of its canonical request. See
+ * docs/spec/messages.md, "Messages".
  */
 public record XtId(Hash32 hash) implements Comparable<XtId> {
 

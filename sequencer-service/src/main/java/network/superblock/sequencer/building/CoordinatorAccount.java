@@ -37,7 +37,7 @@ import org.springframework.stereotype.Component;
 
 /**
  * The account that opens and closes the rollup's mailbox. It pays the base fee and no tip. See
- * docs/protocol.md, "The mailbox".
+ * docs/spec/mailbox.md, "The mailbox".
  */
 @Component
 public final class CoordinatorAccount {

@@ -19,7 +19,7 @@ import network.superblock.protocol.message.block.BlockEvidence;
 
 /**
  * Reads an executed block's evidence from the client. It leaves the pool part's receipts out, since
- * users choose their size. See docs/protocol.md, "Evidence".
+ * users choose their size. See docs/spec/block-store.md, "Evidence".
  */
 record EvidenceReader(ExecutionClient client, Address mailbox) {
 

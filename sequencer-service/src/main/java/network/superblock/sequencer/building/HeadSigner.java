@@ -14,7 +14,7 @@ import org.springframework.stereotype.Component;
 
 /**
  * Signs the heads of the blocks that the sequencer sends. A block that is sent again is signed
- * again, so it has the key that is in force then. See docs/protocol.md, "Signed heads".
+ * again, so it has the key that is in force then. See docs/spec/settlement.md, "Signed heads".
  */
 @Component
 public final class HeadSigner {

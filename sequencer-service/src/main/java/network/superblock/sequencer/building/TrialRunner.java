@@ -31,7 +31,7 @@ import org.springframework.stereotype.Component;
 /**
  * Runs trials, and keeps each leg within its {@link LegBudget}. The client builds the block and
  * imports it once, and the receipts give the legs' results. Confined to one thread. See
- * docs/protocol.md, "Budgets".
+ * docs/policy/budgets.md, "Time for voting".
  */
 @Component
 public final class TrialRunner {

@@ -19,7 +19,7 @@ import org.jspecify.annotations.Nullable;
 /**
  * Reads one rollup's settled heads from the settlement contract's events. It keeps only the events
  * that are not final. It searches the final ones backwards, so a start costs the same however old
- * the network is. Only one thread may use it. See docs/protocol.md, "Sequencers follow L1".
+ * the network is. Only one thread may use it. See docs/spec/sequencer.md, "Sequencers follow L1".
  */
 final class SettledHeadReader {
 

@@ -13,7 +13,7 @@ import org.slf4j.LoggerFactory;
 /**
  * Answers getPayload in the mode {@code on} while no sequencer runs: at the start, and after a
  * failure. op-node gets the client's block if the note allows it, and else waits for the sequencer,
- * however long that takes. See docs/protocol.md, "Restarts".
+ * however long that takes. See docs/spec/op-stack.md, "Restarts".
  */
 final class StartingSequencer implements OpNodeFollower {
 

@@ -11,7 +11,7 @@ import tools.jackson.databind.JsonNode;
 
 /**
  * Finds the signs of an unknown fork in op-node's calls. Safe for many threads. See
- * docs/protocol.md, "Unknown forks".
+ * docs/spec/op-stack.md, "Unknown forks".
  */
 final class UnknownForkDetector {
 

@@ -10,7 +10,7 @@ import network.superblock.protocol.superblock.Superblock;
 
 /**
  * Recomputes a published superblock from its stored data, and compares the result with what L1
- * holds. See docs/protocol.md, "Superblocks".
+ * holds. See docs/spec/settlement.md, "Superblocks".
  */
 public final class PublishedCheck {
 

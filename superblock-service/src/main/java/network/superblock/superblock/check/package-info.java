@@ -1,2 +1,2 @@
-/** Checks a published superblock again. See docs/protocol.md, "Superblocks". */
+/** Checks a published superblock again. See docs/spec/settlement.md, "Superblocks". */
 package network.superblock.superblock.check;

@@ -12,8 +12,8 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /**
- * Every history that the bounds allow keeps the invariants of docs/protocol.md. If one of its rules
- * is left out TLC finds a history that breaks them, so its silence means something.
+ * Every history that the bounds allow keeps the invariants of docs/spec/invariants.md. If one of
+ * its rules is left out TLC finds a history that breaks them, so its silence means something.
  */
 @Tag("nightly")
 @Timeout(value = 15, unit = TimeUnit.MINUTES)

@@ -108,7 +108,7 @@ class OpStackTest {
     greedyUsersWinWithoutTheRule(fault, property);
   }
 
-  /** docs/protocol.md lists this event under "What can still break an xT". */
+  /** docs/concepts/guarantees.md lists this event under "What can still break an xT". */
   @Test
   void greedyUsersWinIfAMemberLosesTheLeadWithTwoBlocksInARow() {
     var result = new Tlc(directory, "OpRestarts").check("op-restarts", "none", "MaxDropped = 2");

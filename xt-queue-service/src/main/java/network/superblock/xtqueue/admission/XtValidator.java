@@ -34,7 +34,7 @@ import reactor.core.scheduler.Schedulers;
 
 /**
  * Checks that a submission is an xT. It checks the sizes before the signatures, so an oversized
- * request costs little. See docs/protocol.md, "The life of an xT".
+ * request costs little. See docs/spec/xt.md, "The life of an xT".
  */
 @Component
 public final class XtValidator {

@@ -13,7 +13,8 @@ import network.superblock.service.http.ProblemType;
 import network.superblock.xtqueue.admission.XtValidator;
 
 /**
- * A request in protobuf: the XTRequest whose hash is the xT's id. See docs/protocol.md, "Messages".
+ * A request in protobuf: the XTRequest whose hash is the xT's id. See docs/spec/messages.md,
+ * "Messages".
  */
 final class ProtobufSubmissionReader {
 

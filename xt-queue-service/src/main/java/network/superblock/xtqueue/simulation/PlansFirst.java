@@ -9,7 +9,7 @@ import org.springframework.stereotype.Component;
 /**
  * Makes users' rounds wait while the queue's leader needs a planning node for the first bundle of a
  * block. That bundle is lost if it is late, but a simulation is only slower. Safe for many threads.
- * See docs/protocol.md, "Screening".
+ * See docs/spec/queue.md, "Screening".
  */
 @Component
 public final class PlansFirst {

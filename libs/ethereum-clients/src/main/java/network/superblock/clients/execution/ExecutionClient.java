@@ -20,7 +20,7 @@ import tools.jackson.databind.JsonNode;
 /**
  * A rollup's execution client: it builds and executes blocks, and it alone judges what is valid. A
  * sequencer builds with one; a verifying client executes what others have built. See
- * docs/protocol.md, "Execution clients".
+ * docs/spec/execution-clients.md, "Execution clients".
  *
  * <p>Nothing but {@link #adopt} moves the head. No block is taken back: going back is adopting
  * another one.

@@ -1,5 +1,6 @@
 /**
- * Defines the interface to an execution client. See docs/protocol.md, "Execution clients".
+ * Defines the interface to an execution client. See docs/spec/execution-clients.md, "Execution
+ * clients".
  *
  * <p>Sequencers and the block store use {@code ExecutionClient}. {@code GethClient} implements it
  * with the Engine API, and {@code AnvilClient} with anvil's own methods. The same tests run against

@@ -25,7 +25,7 @@ import network.superblock.protocol.Slot;
 import network.superblock.protocol.message.settlement.L1BlockRef;
 
 /**
- * The registry as it stood at a final L1 block. See docs/protocol.md, "L1".
+ * The registry as it stood at a final L1 block. See docs/spec/settlement.md, "On L1".
  *
  * @param rollups every rollup ever registered, the inactive ones too
  * @param publisherKeys who may sign for each of the publisher's services

@@ -27,7 +27,7 @@ import network.superblock.service.simulation.SimulateLegRequest;
 /**
  * Runs the rounds of one rollup's bundles, each as a single {@code eth_simulateV1}. It asks for no
  * account, so it checks no nonce, and the client refuses the whole round for a sender without
- * funds. Safe for many threads. See docs/protocol.md, "Plans".
+ * funds. Safe for many threads. See docs/spec/queue.md, "Plans".
  */
 public final class BundleSimulator {
 

@@ -27,7 +27,7 @@ import network.superblock.protocol.scp.SimulationResult.Succeeded;
 /**
  * Reads the result of one execution of one leg, for a trial or a simulation. The leg's first failed
  * {@code read} decides, caught or not. Counting the calls of {@code read} mostly shows that none
- * was caught, so only unusual legs need a trace. See docs/protocol.md, "Executing a leg".
+ * was caught, so only unusual legs need a trace. See docs/spec/sequencer.md, "Executing a leg".
  */
 public final class LegResultReader {
 

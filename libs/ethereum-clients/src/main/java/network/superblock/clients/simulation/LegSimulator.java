@@ -39,7 +39,7 @@ import network.superblock.service.simulation.SimulateLegRequest;
  * Runs one round of a leg on an execution client. Nobody signs {@code begin}, and the client stores
  * nothing. A leg of one transaction needs a single {@code eth_simulateV1}. Any other leg is traced,
  * one transaction after the other, so that it stops at the end of its budget. So is a leg that the
- * client refuses to simulate, because only a trace says why. See docs/protocol.md, "Screening".
+ * client refuses to simulate, because only a trace says why. See docs/spec/queue.md, "Screening".
  */
 public final class LegSimulator {
 

@@ -2,7 +2,7 @@ package network.superblock.messages.envelope;
 
 import network.superblock.protocol.message.slot.SlotOpening;
 
-/** Knows the signing keys that L1 has registered. See docs/protocol.md, "Envelopes". */
+/** Knows the signing keys that L1 has registered. See docs/spec/messages.md, "Envelopes". */
 public interface KeyRing {
 
   /**

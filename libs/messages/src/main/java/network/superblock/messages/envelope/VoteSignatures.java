@@ -16,7 +16,7 @@ import network.superblock.protocol.message.vote.SignedVote;
 
 /**
  * Signs a network's votes 1 and recovers their signers. The signature outlives the vote's envelope,
- * because the decision repeats it. See docs/protocol.md, "A commit proves itself".
+ * because the decision repeats it. See docs/spec/sequencer.md, "A commit proves itself".
  */
 public final class VoteSignatures {
 

@@ -1,5 +1,6 @@
 /**
- * Signs records and checks that their senders may write them. See docs/protocol.md, "Envelopes".
+ * Signs records and checks that their senders may write them. See docs/spec/messages.md,
+ * "Envelopes".
  *
  * <p>The signature covers the SHA-256 of these fields, each prefixed with its length in four
  * big-endian bytes: {@code superblock.envelope.v1}, network id, topic, record key, message type,

@@ -12,7 +12,7 @@ import network.superblock.protocol.message.vote.VoteRefusal;
 
 /**
  * An xT's binding as one rollup sees it. The sequencer and the block store both decide by {@link
- * #refusal}, so an honest vote is never rejected. See docs/protocol.md, "The binding".
+ * #refusal}, so an honest vote is never rejected. See docs/spec/xt.md, "The binding".
  */
 public sealed interface LegBinding {
 

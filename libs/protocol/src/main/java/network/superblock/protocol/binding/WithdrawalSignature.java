@@ -12,7 +12,7 @@ import network.superblock.ethereum.signature.Signer;
 
 /**
  * A signer's request to withdraw an xT: a wallet's {@code personal_sign} (EIP-191) of a sentence
- * that names the binding hash. See docs/protocol.md, "The binding".
+ * that names the binding hash. See docs/spec/queue.md, "Withdrawal".
  *
  * @param bytes r, s and v, 65 bytes as wallets return them; other bytes have no signer
  */

@@ -19,7 +19,7 @@ import network.superblock.protocol.NetworkId;
 /**
  * Ties each transaction of an xT to all the others. Each one carries these two values as the last
  * entry of its access list, so whoever signs one transaction signs the whole xT. {@link
- * BindingCheck} checks a signed xT. See docs/protocol.md, "The binding".
+ * BindingCheck} checks a signed xT. See docs/spec/xt.md, "The binding".
  *
  * @param hash covers the network, the deadline and all transactions, but no signature
  * @param deadline the latest timestamp of a block that may hold the xT, in whole seconds

@@ -36,7 +36,7 @@ import network.superblock.protocol.message.SlotRecord.XtsOverdue;
 
 /**
  * Judges the blocks and candidate blocks of one rollup by the same rules, each as soon as the log
- * says what it must hold. See docs/protocol.md, "Verdicts".
+ * says what it must hold. See docs/spec/block-store.md, "Verdicts".
  */
 public final class BlockJudge {
 

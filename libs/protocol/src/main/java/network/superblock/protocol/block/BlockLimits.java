@@ -4,7 +4,7 @@ import java.util.Optional;
 
 /**
  * The sizes up to which the network can read, send and accept every valid block. See
- * docs/protocol.md, "The size of a block".
+ * docs/spec/block-store.md, "The size of a block".
  */
 public final class BlockLimits {
 
@@ -23,7 +23,7 @@ public final class BlockLimits {
    */
   public static final int RECORD_BYTES = (int) Math.ceilDiv(MAX_BYTES + (1 << 19), 1 << 20) << 20;
 
-  /** At most this many blocks of a rollup wait for a verdict. See docs/protocol.md, Q10. */
+  /** At most this many blocks of a rollup wait for a verdict. See docs/spec/sequencer.md, Q10. */
   public static final int WINDOW = 64;
 
   /** A sequencer also sends no further block while the waiting ones have this many bytes. */

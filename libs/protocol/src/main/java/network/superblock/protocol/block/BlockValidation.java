@@ -31,7 +31,7 @@ import network.superblock.protocol.message.block.PairChanges;
 /**
  * Checks a real block by the evidence that its sequencer sends with it: header, top, receipts and
  * the mailbox's storage. Only an execution client can check that the transactions lead to its
- * state. See docs/protocol.md, "Verdicts".
+ * state. See docs/spec/block-store.md, "Verdicts".
  */
 public final class BlockValidation implements BlockCheck {
 

@@ -15,7 +15,7 @@ import network.superblock.protocol.message.L2Block;
 
 /**
  * Bounds the blocks of a rollup that wait for a verdict. An honest sequencer keeps the same window,
- * so it loses only blocks that it no longer waits for. See docs/protocol.md, "Limits for each
+ * so it loses only blocks that it no longer waits for. See docs/policy/budgets.md, "Limits for each
  * rollup".
  */
 final class BlockWindow {

@@ -7,7 +7,7 @@ import network.superblock.protocol.message.vote.VoteRefusal;
 /**
  * Adds to another check that each xT of the block is bound, and that the block does not come after
  * its deadline. This check runs last, because recovering signatures costs the most. See
- * docs/protocol.md, "The binding".
+ * docs/spec/xt.md, "The binding".
  */
 public record BoundXtsCheck(BlockCheck first, BindingSource bindings) implements BlockCheck {
 

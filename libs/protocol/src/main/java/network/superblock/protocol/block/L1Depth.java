@@ -9,8 +9,8 @@ import network.superblock.ethereum.rlp.MalformedRlpException;
 import network.superblock.ethereum.transaction.Deposit;
 
 /**
- * Measures how deep the L1 origin of an OP rollup's block lies, as a time. See docs/protocol.md,
- * "The depth of the L1 origin".
+ * Measures how deep the L1 origin of an OP rollup's block lies, as a time. See
+ * docs/spec/op-stack.md, "The depth of the L1 origin".
  */
 public final class L1Depth {
 

@@ -19,7 +19,7 @@ import network.superblock.protocol.message.block.LegResult.TransactionResult;
 
 /**
  * Reads the results of xTs from the receipts of a valid block, for its verdict. See
- * docs/protocol.md, "Results".
+ * docs/spec/queue.md, "Results".
  */
 final class LegResults {
 

@@ -11,7 +11,7 @@ import network.superblock.protocol.message.L2Block;
 
 /**
  * Adds to another check that a block with xTs proves the mailbox's known code. Other code could
- * show any events and roots. See docs/protocol.md, "The mailbox's code".
+ * show any events and roots. See docs/spec/block-store.md, "The code of the mailbox".
  *
  * @param first must demand proofs of the mailbox's storage from a block whose xTs have messages
  */

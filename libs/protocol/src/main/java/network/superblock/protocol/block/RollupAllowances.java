@@ -11,7 +11,7 @@ import network.superblock.protocol.message.L2Block;
 
 /**
  * Limits one kind of work that the block store does for each rollup. Confined to one thread. See
- * docs/protocol.md, "Limits for each rollup".
+ * docs/policy/budgets.md, "Limits for each rollup".
  */
 public final class RollupAllowances {
 

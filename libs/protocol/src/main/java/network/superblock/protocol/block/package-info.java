@@ -1,5 +1,5 @@
 /**
- * Checks a rollup's blocks against the log. See docs/protocol.md, "Verdicts".
+ * Checks a rollup's blocks against the log. See docs/spec/block-store.md, "Verdicts".
  *
  * <p>{@link BlockJudge} decides whether to accept a block, and the block store's {@code
  * BlockJudgingLoop} runs it. {@link LegResults} puts each leg's gas and logs into the verdicts.

@@ -6,7 +6,7 @@ import network.superblock.protocol.message.SlotRecord.LeaderClaim;
 /**
  * Decides which records of the slot topic count. The first claim of a term wins, and records of any
  * other writer are dropped. Every reader filters every record in offset order, so all agree on
- * which records of a deposed leader count. See docs/protocol.md, "Leadership and the log".
+ * which records of a deposed leader count. See docs/spec/log.md, "Leadership and the log".
  */
 public sealed interface LeaderFilter {
 

@@ -1,2 +1,2 @@
-/** Elects the publisher's leader. See docs/protocol.md, "Leadership and the log". */
+/** Elects the publisher's leader. See docs/spec/log.md, "Leadership and the log". */
 package network.superblock.protocol.leadership;

@@ -12,7 +12,7 @@ import network.superblock.protocol.message.vote.VoteRefusal;
 /**
  * Prices what the coordinator spends on one leg: its {@code begin} and one whole {@code end}. The
  * xTs of a block share one {@code end}, but a share would make an xT's result depend on the others.
- * See docs/protocol.md, "Tips".
+ * See docs/policy/budgets.md, "Tips".
  *
  * <p>The numbers are upper bounds for the contract {@code Mailbox} from Cancun to Osaka. They
  * depend only on the number of the leg's partners and the sizes of its messages, so a user who

@@ -5,7 +5,7 @@ import java.util.List;
 /**
  * Limits the messages that one leg may receive. Within these limits {@code begin} always fits the
  * mailbox contract, the 128 KiB of a transaction and its 2^24 gas (EIP-7825). So a user cannot make
- * it fail. See docs/protocol.md, "The mailbox".
+ * it fail. See docs/spec/mailbox.md, "The mailbox".
  */
 public final class InboxLimits {
 

@@ -20,7 +20,7 @@ import network.superblock.ethereum.hash.Keccak256;
 import network.superblock.protocol.XtId;
 import network.superblock.protocol.message.XtRequest;
 
-/** An event that the Mailbox contract logs. See docs/protocol.md, "The mailbox". */
+/** An event that the Mailbox contract logs. See docs/spec/mailbox.md, "The mailbox". */
 public sealed interface MailboxEvent permits MailboxAccess, MailboxEvent.Begun, MailboxEvent.Ended {
 
   Hash32 WRITTEN = messageTopic("MessageWritten");

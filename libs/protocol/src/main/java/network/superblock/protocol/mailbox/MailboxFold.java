@@ -6,7 +6,7 @@ import network.superblock.ethereum.abi.AbiWord;
 import network.superblock.ethereum.hash.Keccak256;
 import network.superblock.protocol.XtId;
 
-/** Folds a message or an xT into a mailbox root. See docs/protocol.md, "The mailbox". */
+/** Folds a message or an xT into a mailbox root. See docs/spec/mailbox.md, "The mailbox". */
 public final class MailboxFold {
 
   /** In {@code abi.encode(root, key, data)} the data follows three words. */

@@ -4,7 +4,9 @@ import network.superblock.ethereum.Hash32;
 import network.superblock.ethereum.abi.AbiWord;
 import network.superblock.ethereum.hash.Keccak256;
 
-/** The key under which a mailbox contract keeps a message. See docs/protocol.md, "The mailbox". */
+/**
+ * The key under which a mailbox contract keeps a message. See docs/spec/mailbox.md, "The mailbox".
+ */
 public record MailboxKey(Hash32 hash) implements Comparable<MailboxKey> {
 
   /** Returns the Keccak-256 of the packed encoding of the header's six fields. */

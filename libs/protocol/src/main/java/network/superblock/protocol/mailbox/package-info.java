@@ -1,2 +1,2 @@
-/** Identifies, hashes and matches cross-chain messages. See docs/protocol.md, "The mailbox". */
+/** Identifies, hashes and matches cross-chain messages. See docs/spec/mailbox.md, "The mailbox". */
 package network.superblock.protocol.mailbox;

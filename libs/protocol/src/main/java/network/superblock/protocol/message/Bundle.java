@@ -16,8 +16,8 @@ import network.superblock.protocol.mailbox.MailboxMessage;
 
 /**
  * The xTs that one instance runs, in the order of their execution, and their plan. They all name
- * the same rollups. A plan is a prediction, and sequencers trust none of it. See docs/protocol.md,
- * "Plans".
+ * the same rollups. A plan is a prediction, and sequencers trust none of it. See
+ * docs/spec/queue.md, "Plans".
  *
  * @param messages for each xT all its messages, each one written before it is read
  * @param bases for each rollup the {@link #baseOf state} on which the planner ran its legs. On any

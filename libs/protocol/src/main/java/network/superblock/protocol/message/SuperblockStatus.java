@@ -7,7 +7,7 @@ import network.superblock.protocol.message.settlement.L1BlockRef;
 
 /**
  * How far a superblock has come on L1. A fee bump replaces the transaction, so each status names
- * the one it speaks of. See docs/protocol.md, "L1".
+ * the one it speaks of. See docs/spec/settlement.md, "On L1".
  */
 public sealed interface SuperblockStatus extends ProtocolMessage {
 

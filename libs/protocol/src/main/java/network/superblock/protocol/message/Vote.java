@@ -15,7 +15,7 @@ import network.superblock.protocol.message.vote.SignedVote;
  *
  * @param xt the first xT of the bundle
  * @param lifetime how long after the instance's start the vote counts, in whole milliseconds; empty
- *     if it counts until it is withdrawn. See docs/protocol.md, "Overdue votes"
+ *     if it counts until it is withdrawn. See docs/spec/publisher.md, "Overdue votes"
  */
 public record Vote(
     InstanceId instance,

@@ -4,7 +4,8 @@ import network.superblock.protocol.InstanceId;
 import network.superblock.protocol.Slot;
 
 /**
- * The queue offers a planned bundle, and the publisher starts it or not. See docs/protocol.md, P2.
+ * The queue offers a planned bundle, and the publisher starts it or not. See
+ * docs/spec/publisher.md, P2.
  *
  * @param earliest the first instance whose start the queue had not read. The offer is void in any
  *     other slot, and once this instance or a later one has started on one of its rollups. So a

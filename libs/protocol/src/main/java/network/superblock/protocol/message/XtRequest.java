@@ -26,7 +26,7 @@ public record XtRequest(List<TransactionRequest> transactions) implements Protoc
     }
   }
 
-  /** Returns the SHA-256 of the canonical serialization. See docs/protocol.md, "Messages". */
+  /** Returns the SHA-256 of the canonical serialization. See docs/spec/messages.md, "Messages". */
   public XtId id() {
     return XtIdentity.of(this);
   }

@@ -29,7 +29,7 @@ import network.superblock.protocol.scp.LegBudget;
 /**
  * Finds the messages of a whole batch of xTs for the same rollups. The caller runs each {@link
  * #next} round on that rollup's planning node, and passes the answer in. One thread at a time may
- * use it. See docs/protocol.md, "Plans".
+ * use it. See docs/spec/queue.md, "Plans".
  *
  * <p>An xT has <i>settled</i> when it and all xTs before it have run on each rollup with what their
  * partners last wrote. No later round can change its result, so the settled xTs are always a valid

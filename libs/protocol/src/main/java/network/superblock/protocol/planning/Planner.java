@@ -25,7 +25,7 @@ import network.superblock.protocol.scp.SimulationResult.Succeeded;
 /**
  * Finds the messages of one xT, or the reason why it cannot commit. The caller runs each {@link
  * #next} round on that rollup's planning node, always in the same block, and passes the answer in.
- * Confined to one thread. See docs/protocol.md, "Screening".
+ * Confined to one thread. See docs/spec/queue.md, "Screening".
  *
  * <p>A leg runs again whenever its partners have written something else than it last got. Rounds
  * are cheap because they show only logs and revert data. But a contract can hide a missed {@code

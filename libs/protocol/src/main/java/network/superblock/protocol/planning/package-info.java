@@ -1,5 +1,5 @@
 /**
- * Finds an xT's messages before any rollup votes on it. See docs/protocol.md, "Plans".
+ * Finds an xT's messages before any rollup votes on it. See docs/spec/queue.md, "Plans".
  *
  * <p>{@link Planner} finds the messages of one xT, or why it would not commit. It says which leg to
  * run next and with which messages, and the service runs that round on an execution client. {@link

@@ -15,8 +15,8 @@ import network.superblock.protocol.superblock.Superblock;
 
 /**
  * Checks a superblock before it is published, from the log alone: that it follows the one before,
- * that its hash is that of its content, and that it is a consistent cut. See docs/protocol.md, "The
- * settlement cut".
+ * that its hash is that of its content, and that it is a consistent cut. See
+ * docs/spec/publisher.md, "The settlement cut".
  */
 public final class PrePublishCheck {
 

@@ -1,5 +1,5 @@
 /**
- * Checks superblocks, and decides what to send to L1. See docs/protocol.md, "L1".
+ * Checks superblocks, and decides what to send to L1. See docs/spec/settlement.md, "On L1".
  *
  * <p>{@link SettlementReview} compares the stored superblocks with L1, and {@link
  * PublishingPlanner} chooses the next transaction. The service's {@code SettlementDriver} runs

@@ -1,6 +1,5 @@
 package network.superblock.protocol.queue;
 
-import network.superblock.protocol.SlotSchedule;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Collections;
@@ -9,10 +8,11 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import network.superblock.ethereum.ChainId;
+import network.superblock.protocol.SlotSchedule;
 
 /**
  * Gives each party that wastes the rollups' time a fifth of that time, as a token bucket does. Its
- * pause counts only while somebody else wants the rollups. See docs/protocol.md, "Waste".
+ * pause counts only while somebody else wants the rollups. See docs/policy/credit.md, "Waste".
  */
 final class BackOff {
 

@@ -10,7 +10,7 @@ import network.superblock.protocol.message.Bundle;
 import network.superblock.protocol.planning.BundlePlanner;
 
 /**
- * The xTs that one plan tries, in order. See docs/protocol.md, "Bundles".
+ * The xTs that one plan tries, in order. See docs/policy/order.md, "Bundles".
  *
  * @param isFull whether the allowance has kept an xT out
  */

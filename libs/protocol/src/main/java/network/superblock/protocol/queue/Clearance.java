@@ -2,7 +2,7 @@ package network.superblock.protocol.queue;
 
 import java.time.Instant;
 
-/** Says whether a waiting xT may be offered. See docs/protocol.md, "Nonces". */
+/** Says whether a waiting xT may be offered. See docs/policy/order.md, "Nonces". */
 public sealed interface Clearance {
 
   /** Says whether it may be offered on its signers' credit. */

@@ -4,7 +4,7 @@ import java.time.Duration;
 
 /**
  * The gas that somebody has paid for and not lost since. It is negative after a loss that it did
- * not cover. See docs/protocol.md, "Credit".
+ * not cover. See docs/policy/credit.md, "Credit".
  */
 public record Credit(long gas) {
 

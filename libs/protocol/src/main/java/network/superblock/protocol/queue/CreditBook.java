@@ -16,7 +16,7 @@ import network.superblock.protocol.queue.XtEventApplier.XtChange;
 
 /**
  * Holds the credits that one transaction has loaded, moves gas between them and the stakes of xTs,
- * and remembers what to store. See docs/protocol.md, "Credit".
+ * and remembers what to store. See docs/policy/credit.md, "Credit".
  */
 public final class CreditBook {
 

@@ -18,7 +18,7 @@ import network.superblock.protocol.XtId;
 
 /**
  * Knows which xT holds which nonce, as far as one transaction has loaded that. It decides whether
- * an xT gets its nonces, and whether it may be offered yet. See docs/protocol.md, "Nonces".
+ * an xT gets its nonces, and whether it may be offered yet. See docs/policy/order.md, "Nonces".
  */
 public final class NonceBook {
 

@@ -34,7 +34,8 @@ import network.superblock.protocol.queue.RollupGroup.Turn;
 /**
  * Decides which xTs the queue's leader screens, plans and offers, and when. A group of rollups has
  * its <i>turn</i> from the start of a plan to the decision, and no other group uses these rollups
- * meanwhile. Only one thread may use it. See docs/protocol.md, "Plans", "Screening" and "Waste".
+ * meanwhile. Only one thread may use it. See docs/spec/queue.md, "Plans", "Screening", and
+ * docs/policy/credit.md, "Waste".
  */
 public final class OfferScheduler {
 

@@ -15,7 +15,7 @@ import network.superblock.protocol.XtId;
 
 /**
  * Tracks open offers and spreads them over the chains, so that xTs for busy chains do not crowd out
- * the others. See docs/protocol.md, "The queue".
+ * the others. See docs/policy/credit.md, "Newcomers".
  */
 public final class OfferWindow {
 

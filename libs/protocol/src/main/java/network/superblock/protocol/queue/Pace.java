@@ -6,7 +6,8 @@ import network.superblock.protocol.queue.RollupGroup.Turn;
 
 /**
  * Learns how much gas a group of rollups gets from the start of a plan to its decision in a second.
- * Gas means the gas limits of all legs, the draft's too. See docs/protocol.md, "Bundles".
+ * Gas means the gas limits of all legs, the draft's too. See docs/policy/budgets.md, "The size of a
+ * bundle".
  */
 final class Pace {
 

@@ -6,7 +6,7 @@ import java.util.Optional;
 import network.superblock.ethereum.Address;
 
 /**
- * The limits of the queue. See docs/protocol.md, "Admission".
+ * The limits of the queue. See docs/policy/order.md, "Room in the queue".
  *
  * @param maxQueued how many xTs wait at most
  * @param maxPerSigner how many of them one signer may have waiting

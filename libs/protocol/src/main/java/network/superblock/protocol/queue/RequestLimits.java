@@ -4,8 +4,8 @@ import network.superblock.protocol.message.TransactionRequest;
 import network.superblock.protocol.message.XtRequest;
 
 /**
- * The size limits of a request. They are fixed for the whole network. See docs/protocol.md, "The
- * life of an xT".
+ * The size limits of a request. They are fixed for the whole network. See docs/spec/queue.md,
+ * "Admission".
  */
 public final class RequestLimits {
 

@@ -30,7 +30,7 @@ import network.superblock.protocol.scp.LegBudget;
 
 /**
  * The rollups that some xTs name together. It chooses the xTs of their next plan, and learns from
- * how each plan has ended. See docs/protocol.md, "Bundles" and "Waste".
+ * how each plan has ended. See docs/policy/order.md, "Bundles", and docs/policy/credit.md, "Waste".
  */
 final class RollupGroup {
 

@@ -18,7 +18,7 @@ import network.superblock.protocol.planning.Planner;
 import network.superblock.protocol.queue.PendingXt.Screening;
 import network.superblock.protocol.queue.PlannedRollup.NextBlock;
 
-/** Screens the xTs that need it, a few at a time. See docs/protocol.md, "Screening". */
+/** Screens the xTs that need it, a few at a time. See docs/spec/queue.md, "Screening". */
 final class Screenings {
 
   // A slow rollup holds the screenings of its own groups, and leaves the other rollups some.

@@ -19,7 +19,8 @@ import network.superblock.protocol.Slot;
 
 /**
  * Decides which groups of rollups get their turn, where they overlap. The one that has waited
- * longest goes first, unless it has wasted time. See docs/protocol.md, "Bundles" and "Waste".
+ * longest goes first, unless it has wasted time. See docs/policy/order.md, "Turns", and
+ * docs/policy/credit.md, "Waste".
  */
 final class TurnOrder {
 

@@ -32,8 +32,8 @@ import network.superblock.protocol.queue.XtStatus.XtBlocks;
 
 /**
  * Moves an xT from status to status. The events come from several topics in no common order, and
- * may come twice, so an old or repeated event changes nothing. See docs/protocol.md, "The life of
- * an xT".
+ * may come twice, so an old or repeated event changes nothing. See docs/spec/xt.md, "The life of an
+ * xT".
  */
 public final class XtLifecycle {
 

@@ -10,7 +10,7 @@ import network.superblock.protocol.InstanceId;
 import network.superblock.protocol.SuperblockNumber;
 import network.superblock.protocol.message.vote.Decision.AbortReason;
 
-/** The status of an xT, as its user sees it. See docs/protocol.md, "The life of an xT". */
+/** The status of an xT, as its user sees it. See docs/spec/xt.md, "The life of an xT". */
 public sealed interface XtStatus {
 
   /**

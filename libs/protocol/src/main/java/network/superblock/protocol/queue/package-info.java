@@ -1,5 +1,5 @@
 /**
- * Decides the admission, rank, offers and status of xTs. See docs/protocol.md, "The life of an xT".
+ * Decides the admission, rank, offers and status of xTs. See docs/spec/xt.md, "The life of an xT".
  *
  * <p>The queue admits as a mempool does. {@link NonceBook} gives each nonce to one xT, and {@link
  * CreditBook} says whether the gas that its signers have paid covers an xT. {@link QueueRank} sorts

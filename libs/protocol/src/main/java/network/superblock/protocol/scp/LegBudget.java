@@ -10,7 +10,8 @@ import network.superblock.protocol.message.vote.VoteRefusal;
 
 /**
  * Limits the work that one leg may cause. No limit depends on a clock, so a leg gets the same
- * answer on every machine, and a leg over a limit aborts for good. See docs/protocol.md, "Budgets".
+ * answer on every machine, and a leg over a limit aborts for good. See docs/policy/budgets.md,
+ * "Budgets".
  */
 public final class LegBudget {
 

@@ -20,7 +20,8 @@ import network.superblock.protocol.scp.SimulationResult.Succeeded;
 
 /**
  * Checks the planned messages of one xT, because a dishonest publisher can invent and reorder them.
- * PlannedMessages.tla shows that each check is needed. See docs/protocol.md, "Plans".
+ * PlannedMessages.tla shows that each check is needed. See docs/spec/sequencer.md, "Executing a
+ * leg".
  */
 public final class PlanChecks {
 

@@ -31,7 +31,7 @@ import network.superblock.protocol.message.vote.Decision.CountedVote;
 
 /**
  * The leader's view of one undecided instance. Votes, withdrawals and verdicts come from different
- * topics, so they may arrive in any order. See docs/protocol.md, P3 to P5.
+ * topics, so they may arrive in any order. See docs/spec/publisher.md, P3 to P5.
  */
 public record ScpLeader(
     List<XtId> xts, Hash32 bundle, Hash32 plan, SortedMap<ChainId, Participant> participants) {

@@ -13,7 +13,7 @@ import network.superblock.protocol.sequencer.api.SequencerState.Waiting;
 import network.superblock.protocol.sequencer.chain.OutstandingXts;
 import network.superblock.protocol.sequencer.chain.RollupBlocks;
 
-/** Says whether the rollup can take an xT. See docs/protocol.md, Q1, Q1b and Q9. */
+/** Says whether the rollup can take an xT. See docs/spec/sequencer.md, Q1, Q1b and Q9. */
 final class Readiness {
 
   private final ChainId chain;

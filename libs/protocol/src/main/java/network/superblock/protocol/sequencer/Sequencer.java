@@ -44,7 +44,7 @@ import network.superblock.protocol.sequencer.voting.BundleParticipation.Unanswer
 
 /**
  * One rollup's sequencer. It takes one input after the other and says what must be done; it has no
- * clock and does no I/O. Confined to one thread. See docs/protocol.md, "The sequencer".
+ * clock and does no I/O. Confined to one thread. See docs/spec/sequencer.md, "The sequencer".
  *
  * <p>It passes each input to one of three parts. {@link SequencerRecovery} reads the topics after a
  * start and claims the rollup. {@link SequencerTable} holds the state and the rows Q1 to Q10.

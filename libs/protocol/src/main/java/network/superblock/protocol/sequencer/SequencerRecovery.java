@@ -33,7 +33,7 @@ import network.superblock.protocol.sequencer.voting.EarlierVotes;
 /**
  * Rebuilds from the topics what earlier processes knew, claims the rollup, and starts restoring the
  * blocks that the client has lost. Afterwards it only watches for a higher claim. See
- * docs/protocol.md, "After a restart" and "One process a rollup".
+ * docs/spec/recovery.md, "After a restart" and "One process a rollup".
  */
 final class SequencerRecovery {
 

@@ -66,7 +66,7 @@ import network.superblock.protocol.sequencer.voting.XtVoting;
 
 /**
  * The sequencer's state machine: for each state and event, what it does and which state follows.
- * The first row that matches applies. See docs/protocol.md, Q1 to Q10.
+ * The first row that matches applies. See docs/spec/sequencer.md, Q1 to Q10.
  */
 final class SequencerTable {
 

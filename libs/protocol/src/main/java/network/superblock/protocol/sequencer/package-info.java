@@ -1,5 +1,5 @@
 /**
- * Decides a rollup's blocks and its votes on xTs. See docs/protocol.md, "The sequencer".
+ * Decides a rollup's blocks and its votes on xTs. See docs/spec/sequencer.md, "The sequencer".
  *
  * <p>This package holds {@link Sequencer}, its table, its recovery and the scheduler of its client.
  * No subpackage depends on it.

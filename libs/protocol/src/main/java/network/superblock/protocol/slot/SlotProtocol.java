@@ -56,8 +56,8 @@ import network.superblock.protocol.slot.scheduling.SlotRules;
 import network.superblock.protocol.slot.scheduling.StartConditions;
 
 /**
- * The leader's table. Each row bears its number from docs/protocol.md, "The publisher". The records
- * of a step go to the slot topic in their order; any prefix of them folds correctly.
+ * The leader's table. Each row bears its number from docs/spec/publisher.md, "The publisher". The
+ * records of a step go to the slot topic in their order; any prefix of them folds correctly.
  */
 final class SlotProtocol {
 
@@ -246,7 +246,7 @@ final class SlotProtocol {
 
   /**
    * Returns a notice for each rollup that has outstanding xTs and has missed too many seals. See
-   * docs/protocol.md, "A rollup that stays away with outstanding xTs".
+   * docs/spec/publisher.md, "A rollup that stays away with outstanding xTs".
    */
   private List<XtsOverdue> overdue(LedgerState ledger) {
     var overdue = new ArrayList<XtsOverdue>();

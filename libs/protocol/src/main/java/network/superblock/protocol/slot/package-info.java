@@ -1,5 +1,5 @@
 /**
- * Runs slots and decides xTs. See docs/protocol.md, "The publisher".
+ * Runs slots and decides xTs. See docs/spec/publisher.md, "The publisher".
  *
  * <p>This package holds {@link Publisher} and its table. No subpackage depends on it.
  *

@@ -15,7 +15,7 @@ import network.superblock.ethereum.hash.Keccak256;
 
 /**
  * The Merkle tree over a superblock's blocks, one leaf a chain: OpenZeppelin's standard tree, so
- * that L1 contracts and users verify with stock tools. See docs/protocol.md, "Superblocks".
+ * that L1 contracts and users verify with stock tools. See docs/spec/settlement.md, "Superblocks".
  */
 public final class BlocksTree {
 

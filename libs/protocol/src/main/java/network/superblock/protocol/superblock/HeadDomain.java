@@ -18,7 +18,7 @@ import network.superblock.protocol.message.block.HeadSignature;
 
 /**
  * A network's EIP-712 domain for the heads of its rollups, as {@code SuperblockSettlement} has it.
- * It is safe for many threads. See docs/protocol.md, "Signed heads".
+ * It is safe for many threads. See docs/spec/settlement.md, "Signed heads".
  */
 public final class HeadDomain {
 

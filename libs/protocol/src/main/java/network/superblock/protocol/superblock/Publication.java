@@ -9,7 +9,7 @@ import network.superblock.protocol.message.block.ChainHead;
 import network.superblock.protocol.message.block.HeadSignature;
 
 /**
- * A superblock as the settlement contract takes it. See docs/protocol.md, "Signed heads".
+ * A superblock as the settlement contract takes it. See docs/spec/settlement.md, "Signed heads".
  *
  * @param heads in the order of the leaves of the header's blocks root
  */

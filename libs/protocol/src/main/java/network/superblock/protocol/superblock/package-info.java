@@ -1,2 +1,2 @@
-/** Computes a superblock's Merkle tree and hash. See docs/protocol.md, "Superblocks". */
+/** Computes a superblock's Merkle tree and hash. See docs/spec/settlement.md, "Superblocks". */
 package network.superblock.protocol.superblock;

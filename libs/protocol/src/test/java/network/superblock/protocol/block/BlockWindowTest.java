@@ -12,7 +12,7 @@ import network.superblock.protocol.message.block.BlockEvidence;
 import network.superblock.protocol.message.block.ChainHead;
 import org.junit.jupiter.api.Test;
 
-/** See docs/protocol.md, "Limits for each rollup". */
+/** See docs/policy/budgets.md, "Limits for each rollup". */
 class BlockWindowTest {
 
   private final ChainStory store = new ChainStory(CheckedBy.VERIFYING_CLIENT);

@@ -11,7 +11,7 @@ import network.superblock.ethereum.Vectors;
 import network.superblock.ethereum.hash.Keccak256;
 import org.junit.jupiter.api.Test;
 
-/** See docs/protocol.md, "The mailbox's code". */
+/** See docs/spec/block-store.md, "The code of the mailbox". */
 class MailboxCodeCheckTest {
 
   private static final Hash32 KNOWN = Vectors.hash("the mailbox's code");

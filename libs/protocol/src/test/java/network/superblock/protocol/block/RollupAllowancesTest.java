@@ -11,7 +11,7 @@ import network.superblock.protocol.message.BlockVerdict;
 import network.superblock.protocol.message.L2Block;
 import org.junit.jupiter.api.Test;
 
-/** See docs/protocol.md, "Limits for each rollup". */
+/** See docs/policy/budgets.md, "Limits for each rollup". */
 class RollupAllowancesTest {
 
   private static final Instant START = SyntheticBlock.SCHEDULE.genesis();

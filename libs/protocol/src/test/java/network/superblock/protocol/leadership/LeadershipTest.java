@@ -23,7 +23,7 @@ import network.superblock.protocol.leadership.LeadershipState.LeaderState;
 import network.superblock.protocol.message.SlotRecord.LeaderClaim;
 import org.junit.jupiter.api.Test;
 
-/** docs/protocol.md, "Leadership and the log". */
+/** docs/spec/log.md, "Leadership and the log". */
 class LeadershipTest {
 
   private static final Instant T0 = Instant.parse("2026-01-01T00:00:00Z");

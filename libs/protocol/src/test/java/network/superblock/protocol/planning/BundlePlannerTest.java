@@ -16,7 +16,7 @@ import network.superblock.protocol.planning.BundlePlanner.Candidate;
 import network.superblock.protocol.planning.ToyRollups.Kind;
 import org.junit.jupiter.api.Test;
 
-/** The rules of docs/protocol.md, "Plans". */
+/** The rules of docs/spec/queue.md, "Plans". */
 class BundlePlannerTest {
 
   private static final Instant NOW = Instant.EPOCH;

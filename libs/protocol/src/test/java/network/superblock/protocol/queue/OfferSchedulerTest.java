@@ -35,7 +35,7 @@ import network.superblock.protocol.planning.BundlePlanner;
 import network.superblock.protocol.planning.ToyRollups;
 import org.junit.jupiter.api.Test;
 
-/** The rules of docs/protocol.md, "Plans" and "Bundles". */
+/** The rules of docs/spec/queue.md, "Plans", and docs/policy/order.md, "Bundles". */
 class OfferSchedulerTest {
 
   private final SchedulerScene scene = new SchedulerScene();

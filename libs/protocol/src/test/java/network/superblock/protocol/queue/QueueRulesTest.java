@@ -7,7 +7,7 @@ import network.superblock.ethereum.Address;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** The room in the queue; see docs/protocol.md, "Admission". */
+/** The rules of docs/policy/order.md, "Room in the queue". */
 class QueueRulesTest {
 
   @ParameterizedTest

@@ -18,7 +18,7 @@ import java.util.stream.Stream;
 import network.superblock.protocol.Slot;
 import org.junit.jupiter.api.Test;
 
-/** The rules of docs/protocol.md, "Screening". */
+/** The rules of docs/spec/queue.md, "Screening". */
 class ScreeningsTest {
 
   private final SchedulerScene scene = new SchedulerScene();

@@ -30,7 +30,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** The rules of docs/protocol.md for turns and "Waste". */
+/** The rules of docs/policy/order.md, "Turns", and docs/policy/credit.md, "Waste". */
 class WasteTest {
 
   private final SchedulerScene scene = new SchedulerScene();

@@ -62,7 +62,7 @@ import network.superblock.protocol.slot.SlotState.Sealing;
 import network.superblock.protocol.slot.SlotState.StartingSlot;
 import org.junit.jupiter.api.Test;
 
-/** Each row of docs/protocol.md, "The publisher". */
+/** Each row of docs/spec/publisher.md, "The publisher". */
 class SlotProtocolTest {
 
   private static final XtRequest AB = xt("ab", A, B);

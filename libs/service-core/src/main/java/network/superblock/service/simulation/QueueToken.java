@@ -20,7 +20,7 @@ import network.superblock.protocol.NetworkId;
 /**
  * Proves to a sequencer that a call comes from the queue. The queue signs it with its registered
  * key, so they need no shared secret. The signature covers the network and the chain, so a
- * sequencer cannot use the token at another one. See docs/protocol.md, "Plans".
+ * sequencer cannot use the token at another one. See docs/spec/queue.md, "Planning on a sequencer".
  *
  * @param replica the name of the queue's replica
  * @param issuedAt in seconds since 1970

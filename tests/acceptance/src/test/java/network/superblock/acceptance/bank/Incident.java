@@ -20,9 +20,9 @@ record Incident(BankFault fault, Instant began, Instant silentAt) {
   private static final Duration IN_FLIGHT = Duration.ofSeconds(1);
 
   /**
-   * Says whether this may break an xT on an OP rollup. Of the events that docs/protocol.md lists, a
-   * schedule can cause only one: a running sequencer with an open vote gets no answer for {@code
-   * max-block-delay}.
+   * Says whether this may break an xT on an OP rollup. Of the events that
+   * docs/concepts/guarantees.md lists, a schedule can cause only one: a running sequencer with an
+   * open vote gets no answer for {@code max-block-delay}.
    */
   boolean excuses(ChainId brokenOn, Instant startedAt, Instant committedAt) {
     var sequencer = "sequencer-" + BankNetwork.letterOf(brokenOn);

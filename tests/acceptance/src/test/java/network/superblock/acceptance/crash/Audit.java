@@ -38,8 +38,8 @@ import network.superblock.protocol.message.vote.Decision;
 import network.superblock.protocol.message.vote.Decision.AbortReason;
 
 /**
- * The invariants of docs/protocol.md, "Faults that must be survived", checked from outside: over
- * Kafka, both chains and L1.
+ * The invariants of docs/spec/invariants.md, "Faults that must be survived", checked from outside:
+ * over Kafka, both chains and L1.
  */
 final class Audit {
 

@@ -34,7 +34,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /**
  * The publisher's leader is killed, or stopped and continued, in each state of a slot; its other
- * replica goes on with the slot. See docs/protocol.md, "Leadership and the log".
+ * replica goes on with the slot. See docs/spec/log.md, "Leadership and the log".
  */
 @WholeNetwork
 @Timeout(value = 300, unit = TimeUnit.SECONDS)

@@ -7,7 +7,9 @@ import network.superblock.protocol.message.vote.Decision;
 import network.superblock.protocol.message.vote.Decision.AbortReason;
 import network.superblock.protocol.slot.PublisherEffect;
 
-/** The rows of docs/protocol.md, "The publisher", told apart by the records that they write. */
+/**
+ * The rows of docs/spec/publisher.md, "The publisher", told apart by the records that they write.
+ */
 public enum PublisherRow {
   P0_LEADER_CHANGED,
   P1_START_SLOT,

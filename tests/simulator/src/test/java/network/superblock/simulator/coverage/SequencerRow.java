@@ -23,7 +23,7 @@ import network.superblock.protocol.sequencer.api.SequencerState.WaitReason;
 import network.superblock.protocol.sequencer.api.SequencerState.Waiting;
 import network.superblock.protocol.sequencer.voting.BundleParticipation;
 
-/** The rows of docs/protocol.md, "The sequencer", told apart by how they end. */
+/** The rows of docs/spec/sequencer.md, "The sequencer", told apart by how they end. */
 public enum SequencerRow {
   Q1_IN_STEP,
   Q1_FETCH_BLOCK,

@@ -16,7 +16,7 @@ import network.superblock.simulator.opstack.OpNode;
 
 /**
  * On an OP rollup each committed xT gets the block of its vote and does not break, unless an event
- * of docs/protocol.md, "What can still break an xT", has hit that very block.
+ * of docs/concepts/guarantees.md, "What can still break an xT", has hit that very block.
  */
 final class BlockOfVote extends Invariant {
 

@@ -1,2 +1,2 @@
-/** Checks the invariants after every event. See docs/protocol.md, "Invariants". */
+/** Checks the invariants after every event. See docs/spec/invariants.md, "Invariants". */
 package network.superblock.simulator.invariant;

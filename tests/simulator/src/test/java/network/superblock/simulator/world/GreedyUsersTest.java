@@ -31,8 +31,8 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
 /**
- * Greedy users meet the rules of docs/protocol.md, "Restarts" and "op-node always gets a block".
- * Most scenes run a second time with a planted fault, which an invariant must notice.
+ * Greedy users meet the rules of docs/spec/op-stack.md, "Restarts" and "op-node always gets a
+ * block". Most scenes run a second time with a planted fault, which an invariant must notice.
  */
 class GreedyUsersTest {
 

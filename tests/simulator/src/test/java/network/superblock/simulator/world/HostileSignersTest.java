@@ -26,7 +26,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** Honest wallets keep their share of the rollups. See docs/protocol.md, "Credit". */
+/** Honest wallets keep their share of the rollups. See docs/policy/credit.md, "Credit". */
 class HostileSignersTest {
 
   private static final double SHARE = 0.7;

@@ -18,7 +18,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
-/** Many xTs send one shared counter. See docs/protocol.md, "Plans". */
+/** Many xTs send one shared counter. See docs/spec/queue.md, "Plans". */
 class HotContractTest {
 
   private static final int XTS = 12;

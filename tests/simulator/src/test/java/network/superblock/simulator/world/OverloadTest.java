@@ -13,7 +13,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.EnumSource;
 
-/** See docs/protocol.md, "Bundles". Every run also checks all invariants. */
+/** See docs/policy/order.md, "Bundles". Every run also checks all invariants. */
 class OverloadTest {
 
   /**

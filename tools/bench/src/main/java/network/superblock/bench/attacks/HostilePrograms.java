@@ -15,7 +15,7 @@ import network.superblock.protocol.mailbox.InboxLimits;
 
 /**
  * Assembles the legs of the attacks. They succeed in a plan and fail in a block, so they pay
- * nothing. See docs/protocol.md, "What a round does not see".
+ * nothing. See docs/spec/queue.md, "What a round does not see".
  */
 final class HostilePrograms {
 

@@ -10,7 +10,7 @@ import network.superblock.ethereum.Hash32;
 import tools.jackson.databind.JsonNode;
 
 /**
- * L1's slots, as the timestamps of its newest blocks show them. See docs/protocol.md, "Time".
+ * L1's slots, as the timestamps of its newest blocks show them. See docs/spec/time.md, "Time".
  *
  * @param start when one of the slots started
  * @param length a slot's length, in whole seconds

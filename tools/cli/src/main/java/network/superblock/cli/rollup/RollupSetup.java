@@ -33,7 +33,7 @@ final class RollupSetup {
   /** The registry stores a copy of the whole entry. */
   private static final long SET_KEYS_GAS = 550_000;
 
-  /** The largest {@code begin} uses less. See docs/protocol.md, "The mailbox". */
+  /** The largest {@code begin} uses less. See docs/spec/mailbox.md, "The mailbox". */
   private static final long COORDINATOR_GAS = 7_000_000;
 
   private final NodeClient client;

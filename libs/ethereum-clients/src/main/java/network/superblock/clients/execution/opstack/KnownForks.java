@@ -10,7 +10,7 @@ import tools.jackson.databind.JsonNode;
 /**
  * Lists what op-node and its client exchange in the forks from Isthmus to Karst. Anything else
  * belongs to a fork whose blocks we might build wrongly. Each method names the first unknown thing
- * for an operator. See docs/protocol.md, "Unknown forks".
+ * for an operator. See docs/spec/op-stack.md, "Unknown forks".
  */
 public final class KnownForks {
 

@@ -5,7 +5,7 @@ import network.superblock.ethereum.Hash32;
 
 /**
  * A sequencer signs each block's head. This record holds the signature and the two signed values
- * that the block itself lacks. See docs/protocol.md, "Signed heads".
+ * that the block itself lacks. See docs/spec/settlement.md, "Signed heads".
  *
  * @param rewinds how often the sequencer had abandoned blocks that it had sent, before this one
  * @param mailboxRoots the {@link network.superblock.protocol.mailbox.MailboxRoots#hash() hash} of

@@ -38,7 +38,7 @@ public record RollupLedger(
     ACTIVE,
     /** The rollup is no longer active. It stays in the slots while it has outstanding xTs. */
     LEFT,
-    /** A settlement rollback has excluded it for good; see docs/protocol.md, P10. */
+    /** A settlement rollback has excluded it for good; see docs/spec/publisher.md, P10. */
     RETIRED
   }
 

@@ -14,7 +14,7 @@ import network.superblock.protocol.VoteNumber;
 import network.superblock.protocol.mailbox.MailboxRoots;
 
 /**
- * A vote 1 in the short form that its sequencer signs. See docs/protocol.md, "A commit proves
+ * A vote 1 in the short form that its sequencer signs. See docs/spec/sequencer.md, "A commit proves
  * itself".
  *
  * @param exchanges towards each other participant, the {@link MailboxRoots#exchanges hash of the

@@ -10,7 +10,7 @@ import network.superblock.protocol.mailbox.MailboxHeader;
 
 /**
  * Why a sequencer votes against an xT. Users and other rollups choose most of its content, so the
- * constructor cuts every field to a fixed size. See docs/protocol.md, "Reasons".
+ * constructor cuts every field to a fixed size. See docs/spec/messages.md, "Reasons".
  *
  * @param detail for people, in words; may be empty. See {@link UntrustedText} for its limits
  * @param transaction the transaction that caused the refusal, if one did

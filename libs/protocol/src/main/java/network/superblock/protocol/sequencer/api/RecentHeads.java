@@ -10,7 +10,7 @@ import network.superblock.protocol.message.L2Block;
 
 /**
  * The blocks that a sequencer has sent last. It stores them before it sends another, so that the
- * brokers cannot hide them from the next process. See docs/protocol.md, "Sent blocks stay".
+ * brokers cannot hide them from the next process. See docs/spec/recovery.md, "Sent blocks stay".
  *
  * @param rewinds the highest count of rewinds that the sequencer has signed
  * @param hashes a window of blocks (Q10), because that many can get lost on their way to Kafka

@@ -5,7 +5,7 @@ import network.superblock.ethereum.Hash32;
 
 /**
  * Tells the next process of an OP rollup's sequencer whether it may give op-node a block before it
- * has read the log. See docs/protocol.md, "Restarts".
+ * has read the log. See docs/spec/op-stack.md, "Restarts".
  *
  * <p>A closed note speaks only for this disk's own votes. But each sequencer votes only on the
  * second block in a row that it has handed to op-node itself, so no other member of op-conductor

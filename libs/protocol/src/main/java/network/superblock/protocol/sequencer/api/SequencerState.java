@@ -6,7 +6,7 @@ import network.superblock.ethereum.Bytes;
 import network.superblock.protocol.sequencer.voting.BundleParticipation;
 
 /**
- * The sequencer's state. It builds blocks on time in every state. See docs/protocol.md, "The
+ * The sequencer's state. It builds blocks on time in every state. See docs/spec/sequencer.md, "The
  * sequencer".
  */
 public sealed interface SequencerState {

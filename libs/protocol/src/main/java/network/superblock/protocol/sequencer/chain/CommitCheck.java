@@ -11,7 +11,8 @@ import network.superblock.protocol.message.vote.ReasonText;
 import network.superblock.protocol.sequencer.api.SequencerSignatures;
 
 /**
- * Decides whether a sequencer may act on a commit. See docs/protocol.md, "A commit proves itself".
+ * Decides whether a sequencer may act on a commit. See docs/spec/sequencer.md, "A commit proves
+ * itself".
  */
 record CommitCheck(ChainId chain, SequencerSignatures signatures) {
 

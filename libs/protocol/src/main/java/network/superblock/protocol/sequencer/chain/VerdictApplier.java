@@ -13,7 +13,10 @@ import network.superblock.protocol.message.BlockVerdict.Rewound;
 import network.superblock.protocol.message.block.BrokenXt;
 import network.superblock.protocol.sequencer.api.SequencerAlert;
 
-/** Applies the block store's verdicts to the rollup's blocks. See docs/protocol.md, Q9 and Q10. */
+/**
+ * Applies the block store's verdicts to the rollup's blocks. See docs/spec/sequencer.md, Q9 and
+ * Q10.
+ */
 public final class VerdictApplier {
 
   private final RollupBlocks blocks;

@@ -23,7 +23,7 @@ import network.superblock.protocol.sequencer.voting.VoteMargin;
 
 /**
  * Makes the next block of a rollup on our own clock, from its attributes to its adoption. See
- * docs/protocol.md, Q6.
+ * docs/spec/sequencer.md, Q6.
  */
 final class BlockProduction {
 

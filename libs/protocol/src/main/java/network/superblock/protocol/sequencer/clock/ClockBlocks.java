@@ -49,7 +49,7 @@ import network.superblock.protocol.sequencer.voting.BundleParticipation.Withdraw
 
 /**
  * The chain of a rollup on our own clock. We choose its head, so we also restore lost blocks. The
- * publisher can replace no sent block: see docs/protocol.md, "Sent blocks stay".
+ * publisher can replace no sent block: see docs/spec/recovery.md, "Sent blocks stay".
  *
  * <p>Invariant: a block goes out only if it is the child of the outbox's last sent block, and only
  * while no restoration is under way. The rollup makes its blocks in every {@link Phase}.

@@ -15,7 +15,7 @@ import network.superblock.protocol.sequencer.chain.KnownBlocks;
 
 /**
  * A block that the publisher calls the rollup's last accepted one, although the client lacks it and
- * the sequencer does not remember sending it. It must prove itself. See docs/protocol.md, Q1.
+ * the sequencer does not remember sending it. It must prove itself. See docs/spec/sequencer.md, Q1.
  */
 final class HeadInquiry {
 

@@ -3,7 +3,7 @@ package network.superblock.protocol.sequencer.opstack;
 import network.superblock.protocol.sequencer.api.SequencerInput.HeadChosen;
 
 /**
- * Says whether this process knows what the next block owes. See docs/protocol.md, "Restarts".
+ * Says whether this process knows what the next block owes. See docs/spec/op-stack.md, "Restarts".
  *
  * <p>{@code ownBlocks} counts the blocks at the end of the chain that this sequencer has chosen
  * since it read another's claim. A closed note vouches for the first ones.

@@ -52,7 +52,7 @@ import network.superblock.protocol.sequencer.voting.BundleParticipation.Withdraw
 
 /**
  * The blocks of an OP rollup. op-node chooses each head and each block's attributes, and we choose
- * only the answer to its getPayload. See docs/protocol.md, "OP Stack rollups".
+ * only the answer to its getPayload. See docs/spec/op-stack.md, "OP Stack rollups".
  */
 public final class OpBlocks implements RollupBlocks {
 

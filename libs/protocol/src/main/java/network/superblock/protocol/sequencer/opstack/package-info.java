@@ -1,6 +1,6 @@
 /**
- * Follows the chain that op-node chooses, and answers its getPayload. See docs/protocol.md, "OP
- * Stack rollups".
+ * Follows the chain that op-node chooses, and answers its getPayload. See docs/spec/op-stack.md,
+ * "OP Stack rollups".
  *
  * <p>{@link OpBlocks} is the entry, and leaves each question to one or two classes:
  *

@@ -21,7 +21,7 @@ import network.superblock.protocol.sequencer.client.TopXt;
 
 /**
  * A rollup's legs of the running bundle. One trial block executes them all, in order. See
- * docs/protocol.md, "Bundles".
+ * docs/policy/order.md, "Bundles".
  *
  * @param top the legs, each with the planned messages that its {@code begin} delivers
  * @param bindings one for each leg, in the same order

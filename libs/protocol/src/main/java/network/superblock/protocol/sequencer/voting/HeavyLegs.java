@@ -14,7 +14,7 @@ import network.superblock.protocol.sequencer.client.ClientCommand.Build;
 
 /**
  * Holds a trial back if the gas limits of one of its legs allow an execution that would end after
- * the block is due. The client cannot cancel it. See docs/protocol.md, "Budgets".
+ * the block is due. The client cannot cancel it. See docs/policy/budgets.md, "Time for voting".
  */
 public final class HeavyLegs {
 

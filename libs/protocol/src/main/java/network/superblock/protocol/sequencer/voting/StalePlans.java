@@ -9,8 +9,8 @@ import network.superblock.protocol.scp.LegBudget;
 import network.superblock.protocol.sequencer.client.ClientCommand.Build;
 
 /**
- * Excuses an xT that has failed on a state for which it was not planned. See docs/protocol.md,
- * "Plans".
+ * Excuses an xT that has failed on a state for which it was not planned. See
+ * docs/spec/sequencer.md, "Stale plans".
  */
 final class StalePlans {
 

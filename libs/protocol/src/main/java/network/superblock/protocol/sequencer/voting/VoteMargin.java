@@ -6,7 +6,7 @@ import java.time.Instant;
 /**
  * Learns how long a vote takes to commit, so that the sequencer casts none that it would have to
  * withdraw. Such a vote only keeps the block store busy while the next one waits. See
- * docs/protocol.md, Q3.
+ * docs/policy/budgets.md, "Time for voting".
  */
 public final class VoteMargin {
 

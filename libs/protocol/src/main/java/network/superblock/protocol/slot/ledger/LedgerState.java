@@ -320,7 +320,7 @@ public record LedgerState(
   /**
    * Makes everything after the last valid superblock unsettled again. An affected rollup that has
    * left is retired, because its blocks may have caused the rollback. Its unsettled xTs are
-   * forgotten, so that its partners can settle. See docs/protocol.md, P10.
+   * forgotten, so that its partners can settle. See docs/spec/publisher.md, P10.
    */
   public LedgerState afterRollBack(RollBackFinalized by) {
     var last = by.lastValid();

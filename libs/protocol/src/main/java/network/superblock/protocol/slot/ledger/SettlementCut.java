@@ -20,7 +20,7 @@ import network.superblock.protocol.superblock.Superblock;
 
 /**
  * Chooses what settles when a slot closes: the accepted blocks with all xTs decided before its
- * seal, and with none decided later. See docs/protocol.md, "The settlement cut".
+ * seal, and with none decided later. See docs/spec/publisher.md, "The settlement cut".
  */
 public final class SettlementCut {
 
@@ -49,7 +49,7 @@ public final class SettlementCut {
 
   /**
    * Lists the pairs that count as suspended in this cut, because one of the two has stayed away
-   * with their xTs. See docs/protocol.md, "A rollup that stays away with outstanding xTs".
+   * with their xTs. See docs/spec/publisher.md, "A rollup that stays away with outstanding xTs".
    */
   private static SortedSet<ChainPair> pairsOfAbsent(
       LedgerState ledger, SortedMap<InstanceId, CommittedBundle> due, int patience) {

@@ -11,7 +11,7 @@ import network.superblock.protocol.message.settlement.RollupLedger.Membership;
 import network.superblock.protocol.slot.ledger.LedgerState;
 import network.superblock.protocol.slot.ledger.RollupLedgers;
 
-/** Says which waiting offer may start. See docs/protocol.md, P2. */
+/** Says which waiting offer may start. See docs/spec/publisher.md, P2. */
 public final class StartConditions {
 
   /** Every StartSlot lists the unsettled xTs, and must fit into one record. */

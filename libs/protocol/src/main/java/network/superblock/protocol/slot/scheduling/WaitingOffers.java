@@ -13,8 +13,8 @@ import network.superblock.protocol.message.SlotRecord.StartSc;
 import network.superblock.protocol.message.XtOffer;
 
 /**
- * The offers of a slot that have not started. No two of them share a rollup. See docs/protocol.md,
- * P2.
+ * The offers of a slot that have not started. No two of them share a rollup. See
+ * docs/spec/publisher.md, P2.
  *
  * @param waiting the offers, oldest first
  * @param lastStarts the last instance of this slot on each rollup. It follows from the log, so a

@@ -37,7 +37,7 @@ import network.superblock.protocol.sequencer.client.ClientCommand;
 import network.superblock.protocol.sequencer.client.TopXt;
 import org.junit.jupiter.api.Test;
 
-/** The sequencer's rules of docs/protocol.md, "Bundles" and "Plans". */
+/** The sequencer's rules of docs/policy/order.md, "Bundles", and docs/spec/queue.md, "Plans". */
 class SequencerBundlesTest {
 
   private static final Address CONTRACT = Address.fromHex("11".repeat(20));

@@ -26,7 +26,7 @@ import network.superblock.protocol.slot.Fixtures;
 import network.superblock.protocol.slot.SlotScenario;
 import org.junit.jupiter.api.Test;
 
-/** Checks which offers the leader starts. See docs/protocol.md, P2. */
+/** Checks which offers the leader starts. See docs/spec/publisher.md, P2. */
 class OffersTest {
 
   private static final ChainId D = new ChainId(7);
