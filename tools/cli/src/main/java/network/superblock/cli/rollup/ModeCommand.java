@@ -40,7 +40,7 @@ final class ModeCommand implements Callable<Integer> {
   @Option(
       names = "--force",
       description =
-          "leave on at once, also while op-node waits for a block; this may break committed xTs")
+          "switch right now, also while op-node waits for a block; this may break committed xTs")
   private boolean isForced;
 
   @Option(
