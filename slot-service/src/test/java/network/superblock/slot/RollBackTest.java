@@ -21,7 +21,7 @@ import network.superblock.testkit.TestNetwork;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
-/** What the publisher does about settlement rollbacks. See docs/spec/publisher.md, P10. */
+/** Covers how the publisher handles rollbacks. See docs/spec/publisher.md, P10. */
 @Timeout(300)
 class RollBackTest {
 

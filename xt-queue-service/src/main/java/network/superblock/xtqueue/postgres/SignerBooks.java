@@ -37,7 +37,7 @@ import reactor.core.publisher.Mono;
 @Component
 final class SignerBooks {
 
-  /** What the admission of a batch must know apart from its signers. */
+  /** Holds what the admission of a batch must know apart from its signers. */
   record QueueState(
       QueueRepository.QueueRow row, List<BatchAdmission.KnownXt> known, Set<ChainPair> suspended) {}
 

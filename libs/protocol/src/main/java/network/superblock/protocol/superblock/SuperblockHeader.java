@@ -7,7 +7,7 @@ import network.superblock.protocol.Slot;
 import network.superblock.protocol.SuperblockNumber;
 
 /**
- * What L1 stores of a superblock. See docs/spec/settlement.md, "Superblocks".
+ * L1 stores this part of a superblock. See docs/spec/settlement.md, "Superblocks".
  *
  * @param blocksRoot the root of its {@link BlocksTree}
  * @param xtsHash the Keccak-256 of its xT ids, concatenated in sequence order
