@@ -37,7 +37,17 @@ class EventsController implements DeclaresProblems {
   static final String LAST_ID = "Last-Event-ID";
   static final Duration RETRY = Duration.ofSeconds(1);
 
-  /** The type is the service's own event name, or {@code connected} or {@code unreachable}. */
+  /**
+   * An event of one of the network's services.
+   *
+   * @param service the service's name, as {@code /api/v1/network} lists it
+   * @param type the service's own name for the event, or {@code connected} or {@code unreachable}.
+   *     Events may have been missed before {@code connected}
+   * @param id the event's id in the service's own stream; absent for {@code connected} and {@code
+   *     unreachable}
+   * @param data the event as the service's own stream has it; absent for {@code connected} and
+   *     {@code unreachable}
+   */
   @JsonInclude(JsonInclude.Include.NON_NULL)
   record Event(String service, String type, @Nullable String id, @Nullable JsonNode data) {}
 

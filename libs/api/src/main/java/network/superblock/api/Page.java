@@ -7,7 +7,7 @@ import org.jspecify.annotations.Nullable;
 /**
  * A part of a list.
  *
- * @param next the {@code cursor} of the next page; absent on the last one
+ * @param next send it as {@code cursor} to get the next page; absent on the last one
  */
 @JsonInclude(JsonInclude.Include.NON_NULL)
 public record Page<T>(List<T> items, @Nullable String next) {

@@ -7,8 +7,8 @@ import org.jspecify.annotations.Nullable;
 /**
  * The body of an answer with a status of 400 or more (RFC 9457).
  *
- * @param type {@link #TYPE_PREFIX} and the problem's name, which never changes
- * @param title the same for every occurrence, for people
+ * @param type {@code urn:superblock:problem:} followed by the problem's name, which never changes
+ * @param title the kind of problem in a few words, for people
  * @param status the HTTP status
  * @param detail what is wrong and what would be right, for people
  * @param instance the request's path at the service; absent if the request could not be read

@@ -14,10 +14,17 @@ import network.superblock.ethereum.block.ContractLog;
 public final class OrdersContract {
 
   /**
-   * The witness that the user signs with the permit. Amounts are in a token's smallest unit.
+   * What a user wants done with the permitted tokens. The user signs it as the permit's witness.
    *
-   * @param receiveAtLeast zero turns the check off
-   * @param relayer gets the fee, which is a part of the permitted amount
+   * @param app the contract to call; it may spend the permitted amount less the fee
+   * @param data the calldata for {@code app}
+   * @param receiveChainId the rollup on which the user's balance must grow; it may be the order's
+   *     own
+   * @param receiveToken the token of that balance; the zero address stands for ether
+   * @param receiveAtLeast by how much that balance must grow, in the token's smallest unit; zero
+   *     turns the check off
+   * @param relayer the account that gets the fee, whoever sends the order
+   * @param fee the relayer's part of the permitted amount, in the permitted token's smallest unit
    */
   public record Order(
       Address app,

@@ -15,10 +15,22 @@ public final class Permit2 {
   static final Hash32 SALT =
       Hash32.fromHex("0x0000000000000000000000000000000000000000d3af2663da51c10215000000");
 
-  /** Permit2's {@code PermitTransferFrom}. The deadline is in seconds since 1970. */
+  /**
+   * Permit2's {@code PermitTransferFrom}, which allows one transfer of a user's tokens.
+   *
+   * @param permitted the token, and how much of it may be taken
+   * @param nonce any number that the user has not used with Permit2 on this rollup
+   * @param deadline until when the permit is valid, in Unix seconds
+   */
   public record Permit(TokenPermissions permitted, BigInteger nonce, BigInteger deadline) {}
 
-  /** The spender may take at most this amount of the token. */
+  /**
+   * What the spender of a permit may take.
+   *
+   * @param token the address of an ERC-20 token
+   * @param amount the most that may be taken, in the token's smallest unit; it includes an order's
+   *     fee
+   */
   public record TokenPermissions(Address token, BigInteger amount) {}
 
   private Permit2() {}

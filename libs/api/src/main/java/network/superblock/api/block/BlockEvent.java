@@ -11,11 +11,14 @@ import network.superblock.protocol.SuperblockNumber;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Something happened to a block.
+ * Something that happened to a rollup's block.
  *
- * @param superblock the superblock concerned; absent for verdicts
- * @param reason why it was rejected, a stable name; absent otherwise
- * @param detail for people; absent where there is no reason
+ * @param at when the block store recorded it
+ * @param slot the slot of the block's timestamp
+ * @param superblock the superblock that settles or settled the block; only with {@code INCLUDED},
+ *     {@code ROLLED_BACK} and {@code FINALIZED}
+ * @param reason why the block was rejected, as a stable name; only with {@code REJECTED}
+ * @param detail the reason in words, for people; only with {@code REJECTED}
  */
 @JsonInclude(JsonInclude.Include.NON_NULL)
 public record BlockEvent(

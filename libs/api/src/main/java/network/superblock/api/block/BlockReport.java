@@ -13,14 +13,18 @@ import network.superblock.protocol.message.BlockVerdict.CheckedBy;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A stored block, without its body.
+ * A rollup's block that the block store has accepted, without its body.
  *
  * @param slot the slot of its timestamp
- * @param transactions how many
- * @param size of its RLP, in bytes
- * @param checkedBy {@code EVIDENCE} where no second client has executed it: then its state is what
- *     its sequencer says
- * @param superblock the one that settles it; absent until there is one
+ * @param transactions how many transactions it holds
+ * @param size the size of its RLP encoding, in bytes
+ * @param includedXts the xTs of which it holds a leg
+ * @param checkedBy {@code VERIFYING_CLIENT} if a second execution client has executed it; with
+ *     {@code EVIDENCE} its state is what its sequencer says
+ * @param finality {@code ACCEPTED} until a superblock settles it, then {@code INCLUDED}, and {@code
+ *     FINALIZED} once that superblock is final on L1
+ * @param superblock the superblock that settles it; absent until there is one
+ * @param storedAt when the block store accepted it
  */
 @JsonInclude(JsonInclude.Include.NON_NULL)
 public record BlockReport(

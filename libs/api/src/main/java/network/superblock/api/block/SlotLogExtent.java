@@ -1,4 +1,9 @@
 package network.superblock.api.block;
 
-/** The offset of the first copied record, and the offset after the last; both 0 without any. */
+/**
+ * The part of the slot topic of which the block store has a copy.
+ *
+ * @param oldest the offset of the first copied record; 0 if there is none
+ * @param next the offset after the last copied record; 0 if there is none
+ */
 public record SlotLogExtent(long oldest, long next) {}

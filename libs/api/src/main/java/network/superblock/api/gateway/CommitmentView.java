@@ -5,10 +5,18 @@ import network.superblock.ethereum.Address;
 import network.superblock.ethereum.Hash32;
 
 /**
- * A commitment as callers see it.
+ * A signed preconfirmation, which is a sequencer's promise of one L2 block.
  *
- * @param hash of its preconfirmation
- * @param signed the 382 bytes of the SSZ SignedCommitment in hex
+ * @param hash the Keccak-256 of the SSZ-encoded preconfirmation
+ * @param blockNumber the number of the promised block
+ * @param timestamp that block's timestamp, in Unix seconds
+ * @param submissionWindowEnd when the sequencer's slot ends, in Unix seconds
+ * @param eop whether the sequencer's turn ends with this block
+ * @param rawTxListHash the Keccak-256 of the compressed transaction list; all zeros if there is
+ *     none
+ * @param parentPreconfirmationHash the {@code hash} of the preconfirmation before this one
+ * @param signer the address of the key that signed it
+ * @param signed the SSZ-encoded {@code SignedCommitment}, 382 bytes in 0x-hex
  */
 public record CommitmentView(
     Hash32 hash,

@@ -5,9 +5,9 @@ import network.superblock.ethereum.ChainId;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Something happened on a chain's network.
+ * Something that happened on a chain's peer-to-peer network.
  *
- * @param commitment of which it tells; absent for other events
+ * @param commitment only in the events {@code CommitmentAccepted} and {@code CommitmentPending}
  * @param detail the event in words, for people
  */
 @JsonInclude(JsonInclude.Include.NON_NULL)

@@ -1,4 +1,9 @@
 package network.superblock.api.gateway;
 
-/** Says to how many peers a publication went. */
+/**
+ * The result of a publication.
+ *
+ * @param peers to how many peers it was sent; for a commitment with its list, the lower of the two
+ *     counts
+ */
 public record PublishResponse(int peers) {}

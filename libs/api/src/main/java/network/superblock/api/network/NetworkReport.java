@@ -11,9 +11,11 @@ import org.jspecify.annotations.Nullable;
 /**
  * The parts of a network behind its one address.
  *
+ * @param name the network's name, for people
  * @param relayer whether it has a relayer, which {@code services} does not list
  * @param demos whether it signs demo xTs, as a devnet does
- * @param explorers the rollups' own block explorers, by chain ID
+ * @param explorers the URLs of the rollups' own block explorers, by chain ID, for those that have
+ *     one
  */
 public record NetworkReport(
     String name,
@@ -25,7 +27,9 @@ public record NetworkReport(
   /**
    * One service. The network offers its whole API below {@code /services/<name>}.
    *
-   * @param chainId the rollup, if the service is a sequencer
+   * @param kind which API it serves
+   * @param name names it in paths and in the network's events
+   * @param chainId the rollup of a sequencer; absent for other services
    */
   @JsonInclude(JsonInclude.Include.NON_NULL)
   public record ServiceReport(Kind kind, String name, @Nullable ChainId chainId) {}

@@ -2,5 +2,9 @@ package network.superblock.api.order;
 
 import network.superblock.protocol.XtId;
 
-/** Names the xT that carries an order now. */
+/**
+ * The relayer's answer to an order that it has taken.
+ *
+ * @param xtId the xT that carries the order now; if it ends without a commit, post the order again
+ */
 public record RelayedOrder(XtId xtId) {}

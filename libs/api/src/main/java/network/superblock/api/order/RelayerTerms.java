@@ -4,11 +4,15 @@ import java.util.List;
 import network.superblock.ethereum.Address;
 
 /**
- * What a client needs before it signs.
+ * What an app must know of the relayer before its user signs an order.
  *
- * @param address gets the fees, and so is the {@code relayer} of an order
- * @param orders the spender of the permit
- * @param senders sign the xTs and pay their gas
+ * @param address gets the fees, and so must be the {@code relayer} of an order
+ * @param orders the contract {@code Orders}, which must be the {@code spender} of the signed permit
+ * @param chains the chain IDs of the rollups on which the relayer pays for gas
+ * @param fees the tokens in which it takes its fee
+ * @param otherTokensFree whether it relays orders in other tokens without a fee; if not, it refuses
+ *     them
+ * @param senders the accounts that sign its xTs and pay their gas
  */
 public record RelayerTerms(
     Address address,
@@ -18,6 +22,11 @@ public record RelayerTerms(
     boolean otherTokensFree,
     List<Address> senders) {
 
-  /** The fee is a decimal string, in the token's smallest unit. */
+  /**
+   * The relayer's fee for an order that spends one token.
+   *
+   * @param chainId the rollup that holds the token
+   * @param fee the lowest fee that it takes, in the token's smallest unit, in decimal
+   */
   public record TokenFee(long chainId, Address token, String fee) {}
 }

@@ -14,12 +14,17 @@ import network.superblock.ethereum.abi.AbiWord;
 import network.superblock.ethereum.hash.Keccak256;
 import org.jspecify.annotations.Nullable;
 
+// See docs/apps/orders.md.
 /**
- * An order as its user posts it. See docs/apps/orders.md.
+ * An order as its user posts it.
  *
  * @param chainId the rollup that holds the tokens
- * @param signature of Permit2's {@code PermitWitnessTransferFrom}, by ECDSA or ERC-1271
- * @param approval needed while the user has not allowed Permit2 to spend the token
+ * @param user the account that owns the tokens and has signed
+ * @param permit what the order may take from the user, and until when
+ * @param order which app to call, and what the user must get
+ * @param signature the user's signature of Permit2's {@code PermitWitnessTransferFrom}, by ECDSA or
+ *     ERC-1271; at most 8 KiB together with the order's {@code data}
+ * @param approval needed only while the user has not allowed Permit2 to spend the token
  */
 public record SignedOrder(
     ChainId chainId,
@@ -34,7 +39,13 @@ public record SignedOrder(
 
   private static final BigInteger LAST_SECOND = BigInteger.valueOf(Instant.MAX.getEpochSecond());
 
-  /** An ERC-2612 permit for Permit2. The signature has 65 bytes: r, s and v. */
+  /**
+   * An ERC-2612 permit that allows Permit2 to spend the user's token.
+   *
+   * @param value the allowance, in the token's smallest unit
+   * @param deadline until when this signature is valid, in Unix seconds
+   * @param signature 65 bytes: r, s and v
+   */
   public record Approval(BigInteger value, BigInteger deadline, Bytes signature) {
     public Approval {
       requireFields("value, deadline and signature", value, deadline, signature);

@@ -3,9 +3,10 @@ package network.superblock.api.sequencer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Asks for a mode.
+ * A request to switch the sequencer's mode.
  *
- * @param mode {@code off}, {@code observe} or {@code on}
- * @param force leaves {@code on} without waiting for committed xTs, which may break them
+ * @param mode {@code off}, {@code observe} or {@code on}; a request without it is refused
+ * @param force whether to leave {@code on} without waiting for committed xTs, which may break them;
+ *     absent for {@code false}
  */
 public record ModeRequest(@Nullable String mode, @Nullable Boolean force) {}

@@ -12,18 +12,20 @@ import network.superblock.protocol.sequencer.api.SequencerStatus;
 /**
  * Where the sequencer stands.
  *
- * @param state WAITING, BUILDING_FREE, BUILDING_LOCKED or SUBMISSION
+ * @param state {@code WAITING} while it takes no xT, {@code BUILDING_LOCKED} while one runs, {@code
+ *     SUBMISSION} while an xT of a sealed slot is in no accepted block yet, and otherwise {@code
+ *     BUILDING_FREE}
  * @param head the execution client's head; absent before the client has answered
- * @param headAt the head's timestamp
- * @param blockTime in seconds
+ * @param headAt the head's timestamp; present with {@code head}
+ * @param blockTime the time between the rollup's blocks, in seconds
  * @param outOfStep why no xT can run now; absent when one can
  * @param outstandingXts committed xTs that no accepted block of the rollup holds yet
- * @param blocksKeptBack blocks that are adopted and not sent, for whatever reason
- * @param blocksWithoutVerdict blocks that are sent and wait for the block store's verdict
+ * @param blocksKeptBack how many blocks of its chain it has not sent to the block store yet
+ * @param blocksWithoutVerdict how many blocks are sent and wait for the block store's verdict
  * @param rejection the block that the block store rejects, and why; absent if there is none. The
  *     rollup keeps its chain and gets no xTs until somebody mends the cause
- * @param waitingTransactions local transactions that stay in the mempool while a vote is in doubt,
- *     each with the contract or sender that it shares with the xT
+ * @param waitingTransactions the first local transactions that stay in the mempool while a vote is
+ *     in doubt
  * @param alarms the last things that an operator must look at, newest first
  */
 @JsonInclude(JsonInclude.Include.NON_ABSENT)
@@ -41,5 +43,12 @@ public record SequencerReport(
     List<SequencerStatus.WaitingTransaction> waitingTransactions,
     List<AlarmReport> alarms) {
 
+  /**
+   * Something that an operator must look at.
+   *
+   * @param at when the sequencer raised the alarm
+   * @param kind the alarm's name, such as {@code BlockLate}
+   * @param detail what happened, for people
+   */
   public record AlarmReport(Instant at, String kind, String detail) {}
 }

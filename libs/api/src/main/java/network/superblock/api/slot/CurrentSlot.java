@@ -7,11 +7,18 @@ import network.superblock.protocol.Slot;
 import network.superblock.protocol.Term;
 
 /**
- * The slot in progress.
+ * The slot in progress, and who leads.
  *
+ * @param now the time on the answering replica's clock
  * @param genesis when slot 1 started
- * @param slotNow the slot that the clock shows; in its last third the log is one ahead
- * @param slot the last slot of the log; absent before the first
+ * @param slotDuration the length of a slot in ISO 8601, such as {@code PT12S}
+ * @param slotNow the slot that the clock shows, or 0 before genesis; once it is sealed, {@code
+ *     slot} is one ahead
+ * @param term the number of the present leadership, which grows with each new one
+ * @param leader the name of the replica that leads; {@code none} until one is known
+ * @param replica the answering replica's role: {@code CATCHING_UP}, {@code FOLLOWING}, {@code
+ *     CLAIMING} or {@code LEADING}
+ * @param slot the slot that was opened last; {@code null} before the first
  */
 public record CurrentSlot(
     Instant now,

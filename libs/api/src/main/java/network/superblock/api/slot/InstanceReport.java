@@ -13,13 +13,16 @@ import network.superblock.protocol.message.vote.Decision;
 import network.superblock.protocol.message.vote.ReasonText;
 
 /**
- * One attempt at a bundle.
+ * One attempt to commit a bundle of xTs.
  *
- * @param xtId its first xT
- * @param xtCount how many xTs it has
- * @param sequence its place in the slot
- * @param decision VOTING, COMMITTED, ABORTED, or PUT_OFF if its xTs run again in other bundles
- * @param reason of an abort, for people
+ * @param xtId the bundle's first xT
+ * @param xtCount how many xTs the bundle has
+ * @param sequence its place in the slot, from 0
+ * @param chains the rollups that vote on it
+ * @param decision {@code VOTING}, {@code COMMITTED}, {@code ABORTED}, or {@code PUT_OFF} if its xTs
+ *     run again in other bundles
+ * @param reason why it did not commit, for people; only with {@code ABORTED} and {@code PUT_OFF}
+ * @param decidedAt absent while it is {@code VOTING}
  */
 @JsonInclude(JsonInclude.Include.NON_ABSENT)
 public record InstanceReport(

@@ -4,8 +4,9 @@ import java.util.List;
 import network.superblock.protocol.message.settlement.L1BlockRef;
 
 /**
- * The registry as of a finalized L1 block.
+ * The registry of rollups on L1.
  *
- * @param at that block
+ * @param at the finalized L1 block at which it was read
+ * @param rollups all registered rollups, also those that are no longer active
  */
 public record RegistryReport(L1BlockRef at, List<RollupReport> rollups) {}

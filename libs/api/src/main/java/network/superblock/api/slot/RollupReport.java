@@ -7,10 +7,20 @@ import network.superblock.protocol.RollupKind;
 import network.superblock.protocol.Slot;
 
 /**
- * One rollup.
+ * A rollup's entry in the registry.
  *
- * @param active whether it is registered as active from its starting slot on
+ * @param kind who decides when its blocks are due: the sequencer's clock, or op-node, which may
+ *     also replace blocks
+ * @param admin the only account that may change its keys
+ * @param active whether it is registered to take part from {@code startingSlot} on; {@code false}
+ *     once it was deactivated
  * @param inCurrentSlot whether it takes part in the slot in progress
+ * @param startingSlot the first slot that it takes part in
+ * @param anchor the block after which the network follows it
+ * @param sequencer the address of its sequencer's signing key
+ * @param coordinator the account that may deliver messages to its mailbox
+ * @param mailbox the address of its mailbox contract
+ * @param endpoint the URL of its sequencer, as it was registered
  */
 public record RollupReport(
     ChainId chainId,

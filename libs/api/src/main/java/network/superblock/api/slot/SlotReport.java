@@ -16,14 +16,16 @@ import network.superblock.protocol.message.SlotRecord.Outcome;
 import network.superblock.protocol.message.settlement.CommittedBundle;
 
 /**
- * One slot, as far as the log tells.
+ * One slot, and what has happened in it so far.
  *
- * @param state FREE, LOCKED or SEALING while xTs may run in it, SEALED until all that was decided
- *     in it can settle, CLOSED afterwards
- * @param rollups the chains that take part
- * @param startedAt when its StartSlot was written, at the seal of the slot before
- * @param sealsAt when its last xT is decided
- * @param closing what it came to; absent before it is closed
+ * @param state {@code FREE} while no instance runs, {@code LOCKED} while some do, {@code SEALING}
+ *     while the last ones finish, {@code SEALED} until all that was decided in it can settle, and
+ *     then {@code CLOSED}
+ * @param rollups the rollups that take part
+ * @param startedAt when the leader opened it, normally at the seal of the slot before
+ * @param sealsAt the scheduled time of its seal, by which its xTs must be decided
+ * @param instances its attempts to commit xTs, in the order in which they started
+ * @param closing its outcome; absent until it is {@code CLOSED}
  */
 @JsonInclude(JsonInclude.Include.NON_ABSENT)
 public record SlotReport(
@@ -38,18 +40,19 @@ public record SlotReport(
   /**
    * The outcome of a closed slot.
    *
-   * @param superblock absent if nothing had to settle
-   * @param leftOut rollups whose blocks settle later, because a block with a committed xT is
-   *     missing
+   * @param at when the leader closed the slot
+   * @param superblock the superblock that was built; absent if nothing had to settle
+   * @param leftOut the rollups whose blocks settle later, because they owe a block with a committed
+   *     xT, or share an unsettled xT with a rollup that does
    */
   @JsonInclude(JsonInclude.Include.NON_ABSENT)
   public record Closing(Instant at, Optional<BuiltSuperblock> superblock, List<ChainId> leftOut) {}
 
   /**
-   * A superblock.
+   * The superblock that a slot has ended with.
    *
-   * @param blocks the last settled block of each rollup that it moves on
-   * @param xts that it settles, in sequence order
+   * @param blocks the last settled block of each rollup that has new ones, by chain ID
+   * @param xts the xTs that it settles, in the order in which they started
    */
   public record BuiltSuperblock(
       SuperblockNumber number, Hash32 hash, SortedMap<ChainId, BlockRef> blocks, List<XtId> xts) {

@@ -10,13 +10,19 @@ import network.superblock.protocol.SuperblockNumber;
 import network.superblock.protocol.XtId;
 
 /**
- * One record of the log as an event. It omits the bodies of xTs, which are not public before the
- * decision.
+ * One record of the slot topic as an event. It omits the bodies of xTs, which are not public before
+ * the decision.
  *
- * @param state the publisher's state after the record
- * @param xts the xTs that the record is about
- * @param chains that the started xT spans; empty for other records
- * @param decision COMMITTED, ABORTED or PUT_OFF; absent where none was made
+ * @param slot the slot that the record belongs to
+ * @param state that slot's state after the record: {@code FREE}, {@code LOCKED}, {@code SEALING},
+ *     {@code SEALED} or {@code CLOSED}
+ * @param at when the record was written
+ * @param xts the xTs that the record starts, decides, seals or settles; empty for other records
+ * @param chains the rollups of the bundle that the record starts; empty for other records
+ * @param decision {@code COMMITTED}, {@code ABORTED} or {@code PUT_OFF}; only in the event {@code
+ *     Decided}
+ * @param superblock the superblock that was built; only in the event {@code SlotClosed}, if there
+ *     is one
  * @param detail what happened, in words
  */
 @JsonInclude(JsonInclude.Include.NON_ABSENT)

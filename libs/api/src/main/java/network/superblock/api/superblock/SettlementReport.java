@@ -6,9 +6,12 @@ import network.superblock.protocol.SuperblockNumber;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Says how publishing to L1 goes.
+ * How the publishing of superblocks to L1 goes.
  *
  * @param contract the settlement contract on L1
+ * @param status the state as the answering replica sees it; one that does not lead says {@code
+ *     STARTING}
+ * @param publishing the details of that state
  */
 public record SettlementReport(
     Address contract, PublishingState status, PublishingFacts publishing) {
@@ -32,16 +35,16 @@ public record SettlementReport(
   }
 
   /**
-   * The facts of a state. Each is present only in the states that are named here.
+   * The details of a state of publishing. Each field is present only in the states that it names.
    *
-   * @param published WORKING: the highest superblock on L1
-   * @param missing WORKING: how many superblocks L1 lacks
-   * @param rollBack HELD: the ordinal of the rollback
-   * @param unknown BEHIND: a superblock that only L1 has
-   * @param next STUCK: the superblock that L1 does not take
-   * @param at HALTED: the superblock that has failed a check
-   * @param lastValid HALTED: the superblock to roll back to
-   * @param reason STUCK, HALTED and AWAY: the cause, for people
+   * @param published in {@code WORKING}: the highest superblock on L1
+   * @param missing in {@code WORKING}: how many superblocks L1 lacks
+   * @param rollBack in {@code HELD}: the number of the rollback that is not final yet, from 1
+   * @param unknown in {@code BEHIND}: a superblock that L1 has and the service has not read yet
+   * @param next in {@code STUCK}: the superblock that L1 does not take
+   * @param at in {@code HALTED}: the superblock that has failed a check
+   * @param lastValid in {@code HALTED}: the superblock to roll back to
+   * @param reason in {@code STUCK}, {@code HALTED} and {@code AWAY}: the cause, for people
    */
   @JsonInclude(JsonInclude.Include.NON_NULL)
   public record PublishingFacts(

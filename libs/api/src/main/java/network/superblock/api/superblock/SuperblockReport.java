@@ -15,12 +15,27 @@ import network.superblock.protocol.XtId;
 import org.jspecify.annotations.Nullable;
 
 /**
- * One superblock.
+ * A superblock, which settles the rollups' blocks and their xTs together on L1.
  *
- * @param refusal why it failed the check before publishing
- * @param fault why it failed a check after publishing
- * @param blocks one for each rollup that it holds a block of, by chain
- * @param includedXts in sequence order
+ * @param number its height; a settlement rollback frees the numbers of the superblocks that it
+ *     voids
+ * @param hash the Keccak-256 of the ABI-encoded {@code number}, {@code slot}, {@code parentHash},
+ *     {@code blocksRoot} and {@code xtsHash}
+ * @param parentHash the hash of the superblock before it
+ * @param slot the slot that it was built for
+ * @param blocksRoot the root of the Merkle tree of {@code blocks}
+ * @param xtsHash the Keccak-256 of the ids in {@code includedXts}, concatenated
+ * @param status how far it has come on its way to L1
+ * @param refusal why it failed the check before publishing; absent if it did not
+ * @param fault why it failed a check after publishing; absent if it did not
+ * @param l1 the L1 transaction that publishes it; absent until one is sent
+ * @param closedAt when its slot was closed
+ * @param includedAt when the service saw it in an L1 block; absent before that, and while a reorg
+ *     has taken it out
+ * @param finalizedAt when the service saw that L1 block become final; absent before that
+ * @param blocks the last settled block of each rollup that has new ones, in the order of their
+ *     chain IDs
+ * @param includedXts the xTs that it settles, in the order in which they started
  */
 @JsonInclude(JsonInclude.Include.NON_NULL)
 public record SuperblockReport(
@@ -40,10 +55,17 @@ public record SuperblockReport(
     List<RollupBlock> blocks,
     List<XtId> includedXts) {
 
-  /** Its L1 transaction, and that transaction's block if it is mined. */
+  /**
+   * The L1 transaction that publishes a superblock.
+   *
+   * @param transaction its hash; another transaction may replace it until it is mined
+   * @param blockNumber the L1 block that holds it; absent while none does
+   * @param blockHash that block's hash; present with {@code blockNumber}
+   */
   @JsonInclude(JsonInclude.Include.NON_NULL)
   public record OnL1(Hash32 transaction, @Nullable Long blockNumber, @Nullable Hash32 blockHash) {}
 
+  /** The block up to which a superblock settles a rollup. */
   public record RollupBlock(ChainId chainId, BlockNumber number, Hash32 hash) {
 
     public static SortedMap<ChainId, BlockRef> byChain(List<RollupBlock> blocks) {

@@ -5,9 +5,11 @@ import network.superblock.protocol.queue.XtTraffic;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Whether xTs enter.
+ * Whether the queue admits new xTs.
  *
- * @param pausedSince absent while the admission is open
- * @param traffic whether the registry on L1 halts all xTs, also those that wait
+ * @param paused whether an operator has paused the admission; xTs that are queued already go on
+ * @param pausedSince when the pause began; {@code null} while there is none
+ * @param traffic the registry's halt switch on L1; unless it is {@code OPEN}, no xT starts, not
+ *     even a queued one
  */
 public record AdmissionReport(boolean paused, @Nullable Instant pausedSince, XtTraffic traffic) {}

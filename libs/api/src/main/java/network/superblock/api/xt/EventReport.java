@@ -13,11 +13,26 @@ import network.superblock.protocol.queue.StatusName;
 import org.jspecify.annotations.Nullable;
 
 /**
- * One step in an xT's life. The fields from {@code status} on are those of {@link XtReport}, just
- * after that step.
+ * One step in an xT's life, with the xT's state just after it.
  *
- * @param id grows with each event of the queue; a stream resumes after it
- * @param event the name of the new status, or another name such as {@code CORRECTED}
+ * @param id grows with each event of the queue; send it as {@code Last-Event-ID} to resume a stream
+ *     after this event
+ * @param at when the step happened
+ * @param event the name of the new status; or {@code PUT_OFF}, {@code REQUEUED}, {@code REORGED},
+ *     {@code ROLLED_BACK} or {@code REWOUND} for a step back; or {@code CORRECTED} for new results
+ * @param status the xT's status after the step
+ * @param attempts how often the xT has started; absent once it has committed or ended
+ * @param slot the slot of the instance in which the xT runs or has committed; absent otherwise
+ * @param sequence that instance's place in its slot, from 0; present with {@code slot}
+ * @param superblock the superblock that settles the xT; only in the statuses {@code SETTLED},
+ *     {@code PUBLISHED} and {@code FINALIZED}
+ * @param l1Transaction the L1 transaction that published that superblock; only in the statuses
+ *     {@code PUBLISHED} and {@code FINALIZED}
+ * @param hasEnded whether the xT has ended, as {@code FINALIZED}, {@code BROKEN}, {@code ABORTED},
+ *     {@code EXPIRED}, {@code WITHDRAWN} or {@code REPLACED}
+ * @param reason why the step aborted the xT, set it back or broke it; absent for an ordinary step
+ * @param results the receipts of each leg; only in the event {@code COMMITTED}, if they are known
+ *     by then, and in the xT's last event {@code CORRECTED}
  */
 @JsonInclude(JsonInclude.Include.NON_NULL)
 public record EventReport(

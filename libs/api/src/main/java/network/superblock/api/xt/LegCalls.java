@@ -12,7 +12,10 @@ import org.jspecify.annotations.Nullable;
 /**
  * The public calls of an xT on one rollup.
  *
- * @param contracts absent if the registry does not know the rollup
+ * @param contracts the network's contracts on this rollup; absent if the registry does not know the
+ *     rollup
+ * @param calls all of the leg's transactions once the xT has committed, only the failed one if it
+ *     was aborted, and none otherwise
  */
 @JsonInclude(JsonInclude.Include.NON_NULL)
 public record LegCalls(
@@ -22,9 +25,10 @@ public record LegCalls(
    * One transaction, without its arguments.
    *
    * @param index its place in the leg, from 0
-   * @param to absent if it creates a contract
-   * @param selector the first four bytes of its data, if it is a call and has as many
-   * @param value absent unless the xT has committed
+   * @param from the account that signed it
+   * @param to the account that it calls; absent if it creates a contract
+   * @param selector the first four bytes of its data; absent if it has fewer, or creates a contract
+   * @param value the ether that it sends, in wei; absent unless the xT has committed
    */
   @JsonInclude(JsonInclude.Include.NON_NULL)
   public record LegCall(
@@ -35,7 +39,15 @@ public record LegCalls(
       @Nullable Bytes selector,
       @Nullable Wei value) {}
 
-  /** The network's contracts on one rollup. */
+  /**
+   * The network's contracts on one rollup.
+   *
+   * @param mailbox carries the messages between the legs of an xT
+   * @param router makes and serves calls between rollups
+   * @param adapter the ERC-7786 gateway on top of the router
+   * @param orders executes users' signed orders
+   * @param bridge moves tokens between rollups
+   */
   public record ContractAddresses(
       Address mailbox, Address router, Address adapter, Address orders, Address bridge) {}
 }

@@ -14,8 +14,13 @@ import org.web3j.crypto.Keys;
 /**
  * An xT that is ready to sign, or the reason why its calls would not commit.
  *
- * @param reason present only if it would not commit; all later fields only if it would
- * @param unsafeAlone the transactions that do not use the mailbox, and so could also run alone
+ * @param wouldCommit whether the xT would commit on the rollups' newest blocks; it is no promise
+ * @param reason why it would not commit; absent if it would
+ * @param binding ties the transactions to each other; absent if the xT would not commit
+ * @param legs the transactions to sign, with any legs that {@code serveFrom} has added; absent if
+ *     the xT would not commit
+ * @param unsafeAlone the transactions that do not use the mailbox, and so could also run alone;
+ *     absent if the xT would not commit
  */
 @JsonInclude(JsonInclude.Include.NON_NULL)
 public record PreparedXt(
@@ -34,15 +39,20 @@ public record PreparedXt(
   }
 
   /**
-   * Holds what a signer needs to check the binding.
+   * What a signer needs to check the binding. Each transaction carries {@code hash} and {@code
+   * deadline} in its access list, so whoever signs one signs the whole xT.
    *
-   * @param deadline in seconds since 1970
+   * @param networkId the ID of the network for which the xT is valid
+   * @param hash the binding hash, which covers the network, the deadline and all transactions, but
+   *     no signature
+   * @param deadline the latest timestamp of a block that may hold the xT, in Unix seconds
    */
   public record Binding(String networkId, Hash32 hash, long deadline) {}
 
   /**
    * One rollup's transactions. The signed xT must keep the order of legs and transactions.
    *
+   * @param transactions the transactions to sign; a change to any of them breaks the binding
    * @param results what each transaction did in the simulation, in the same order
    */
   public record PreparedLeg(
@@ -52,18 +62,40 @@ public record PreparedXt(
    * A call's result on the rollup's newest block. It is a quote and no promise, because the state
    * may change before the xT runs.
    *
-   * @param gasUsed without the binding's 6,200
+   * @param gasUsed the gas that the call used, without the 6,200 that the binding adds
+   * @param returnData what the call returned
+   * @param logs the logs that it emitted, in order
    * @param cut whether the return data or the last logs are left out; a leg's calls share 32 KiB
    */
   public record PredictedResult(
       long gasUsed, Bytes returnData, List<LegReport.LogReport> logs, boolean cut) {}
 
+  /**
+   * The entry of an access list (EIP-2930) that carries the binding.
+   *
+   * @param address the rollup's mailbox, with a checksum (EIP-55)
+   * @param storageKeys the binding hash, and then the deadline in Unix seconds
+   */
   public record AccessListItem(String address, List<Hash32> storageKeys) {}
 
+  // web3.py needs addresses with a checksum. viem would encode the text "0x0" wrongly and compare
+  // fees as text, so the fees are numbers and a value of zero is left out.
   /**
-   * An EIP-1559 transaction as wallet libraries sign it. web3.py needs addresses with a checksum
-   * (EIP-55). viem would encode the text "0x0" wrongly and compare fees as text, so the fees are
-   * numbers and a value of zero is left out. All three find the type from the fields.
+   * An EIP-1559 transaction in the form that viem, ethers and web3.py sign. They find its type from
+   * its fields.
+   *
+   * @param from the account that must sign it, with a checksum (EIP-55)
+   * @param to the account that it calls, with a checksum; absent if it creates a contract
+   * @param value the ether that it sends, in wei as 0x-hex; absent if it sends none
+   * @param data the calldata, or the creation code of a contract
+   * @param nonce the one that the request named, or else the sender's next free one; it is not
+   *     reserved
+   * @param gas the gas limit, with the binding's 6,200; absent with {@code format=ethers}
+   * @param gasLimit replaces {@code gas} with {@code format=ethers}; absent otherwise
+   * @param maxFeePerGas twice the base fee plus the tip, in wei per gas
+   * @param maxPriorityFeePerGas the tip, in wei per gas; it covers what the rollup pays to deliver
+   *     the xT's messages
+   * @param accessList one entry, which binds the transaction to the xT
    */
   @JsonInclude(JsonInclude.Include.NON_NULL)
   public record PreparedTransaction(

@@ -1,9 +1,14 @@
 package network.superblock.api.xt;
 
 import network.superblock.ethereum.Bytes;
-import network.superblock.protocol.binding.WithdrawalSignature;
 
-/** The body of a signer's withdrawal. See {@link WithdrawalSignature}. */
+/**
+ * A signer's request to withdraw an xT.
+ *
+ * @param signature a {@code personal_sign} (EIP-191) by one of the xT's signers, 65 bytes. The text
+ *     is "Withdraw the Superblock xT with the binding hash", a space, and the xT's {@code
+ *     bindingHash} in lower-case 0x-hex
+ */
 public record SignedWithdrawal(Bytes signature) {
 
   public SignedWithdrawal {

@@ -8,9 +8,12 @@ import network.superblock.protocol.message.vote.VoteRefusal;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Predicts the decision on an xT, on the rollups' current heads.
+ * The predicted decision on an xT, on the rollups' newest blocks.
  *
+ * @param xtId the id that the xT has if it is submitted
+ * @param wouldCommit whether it would commit now; the state may change before it runs
  * @param reason why it would be aborted; absent if it would commit
+ * @param votes one for each of its rollups
  * @param unsafeAlone the transactions that do not use the mailbox, and so could also run alone;
  *     absent if it would not commit
  */
@@ -23,8 +26,12 @@ public record SimulationReport(
     @Nullable List<TransactionPlace> unsafeAlone) {
 
   /**
-   * How far a leg came. One that failed or waits has a cause and the participant's own words. One
-   * that was cut short by another's failure has neither.
+   * How far one leg came in the simulation.
+   *
+   * @param commits whether the leg ran to its end and succeeded
+   * @param cause why the leg failed or still waits; absent if it succeeded, or if another leg's
+   *     failure cut it short
+   * @param detail the cause in words, for people; present with {@code cause}
    */
   @JsonInclude(JsonInclude.Include.NON_NULL)
   public record VoteReport(

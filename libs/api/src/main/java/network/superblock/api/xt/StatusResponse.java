@@ -3,5 +3,9 @@ package network.superblock.api.xt;
 import network.superblock.protocol.XtId;
 import network.superblock.protocol.queue.StatusName;
 
-/** An xT's status just after a submission or a withdrawal. */
+/**
+ * An xT's status just after a submission or a withdrawal.
+ *
+ * @param xtId names the xT in {@code /api/v1/xts}
+ */
 public record StatusResponse(XtId xtId, StatusName status) {}

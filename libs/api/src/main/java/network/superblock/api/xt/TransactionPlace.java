@@ -3,7 +3,7 @@ package network.superblock.api.xt;
 import network.superblock.ethereum.ChainId;
 
 /**
- * Names a transaction of an xT.
+ * The place of a transaction in an xT.
  *
  * @param index its place in the rollup's leg, from 0
  */

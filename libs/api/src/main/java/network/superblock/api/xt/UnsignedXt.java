@@ -14,8 +14,11 @@ import org.jspecify.annotations.Nullable;
 /**
  * The calls of an xT that a user wants prepared for signing.
  *
- * @param deadline in seconds since 1970; absent for ten minutes from now
- * @param serveFrom signs the legs that are added for called rollups; absent to have none added
+ * @param legs one for each rollup, with at most 64 calls in all
+ * @param deadline the latest timestamp of a block that may hold the xT, in Unix seconds and at most
+ *     an hour away; absent for ten minutes from now
+ * @param serveFrom the sender of the legs that are added for rollups which the calls reach through
+ *     the router; absent to have none added
  */
 public record UnsignedXt(
     List<UnsignedLeg> legs, @Nullable Long deadline, @Nullable Address serveFrom) {
@@ -26,7 +29,11 @@ public record UnsignedXt(
   /** JavaScript's numbers are exact up to this one. */
   public static final long MAX_NUMBER = (1L << 53) - 1;
 
-  /** The calls for one rollup, in order. */
+  /**
+   * The calls for one rollup.
+   *
+   * @param calls in the order in which they run; each becomes one transaction
+   */
   public record UnsignedLeg(ChainId chainId, List<UnsignedCall> calls) {
     public UnsignedLeg {
       require(chainId, "chainId");
@@ -38,11 +45,15 @@ public record UnsignedXt(
   /**
    * One call. Only {@code from} is required.
    *
-   * @param to absent to create a contract
-   * @param value in wei, in decimal or 0x-hex
-   * @param gas the gas limit, with the binding's 6,200; absent to have it found
+   * @param from the account that will sign the transaction
+   * @param to the account to call; absent to create a contract
+   * @param value the ether to send, in wei, in decimal or 0x-hex; absent for none
+   * @param data the calldata, or the creation code of a contract; absent for none
+   * @param gas the gas limit with the binding's 6,200, from 27,200 to 16,777,216; absent to have it
+   *     estimated
    * @param nonce absent for the sender's next free one
-   * @param maxPriorityFeePerGas the lowest tip in wei; the answer has a higher one if it must
+   * @param maxPriorityFeePerGas the lowest tip, in wei per gas; the answer has a higher one if the
+   *     rollup's costs demand it
    */
   public record UnsignedCall(
       Address from,

@@ -16,17 +16,25 @@ import network.superblock.protocol.message.vote.VoteRefusal.Cause;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Why an xT was aborted or queued again.
+ * Why an xT was aborted, set back or broken, or why it would not commit.
  *
+ * @param kind what happened, as a stable name for programs
  * @param summary the whole reason in one sentence, for people
- * @param chains the rollups that it is about: those that voted against it, disagreed or were silent
- * @param cause of a vote against it; a client reads one that it does not know as null
- * @param detail the voter's own words, or the rule that a candidate block breaks
- * @param transaction the transaction of that rollup's leg that caused the vote
- * @param revertData the start of what that transaction reverted with
- * @param missingMessage the message that the leg asked for and did not get
- * @param missingTip how many more wei the leg must pay in tips, in total
- * @param blamed only if its bundle was put off: whether this xT caused that
+ * @param chains the rollups that it is about, such as those that voted against the xT, disagreed or
+ *     were silent; absent if there are none
+ * @param cause why the rollup voted against the xT; only with {@code VOTED_DOWN}. Later versions
+ *     may add values
+ * @param detail the rollup's own words, or the rule that its candidate block breaks; absent if
+ *     there are none
+ * @param transaction the transaction of that rollup's leg that caused the vote; absent if none is
+ *     named
+ * @param revertData up to the first 1,024 bytes that the transaction reverted with; absent if there
+ *     are none
+ * @param missingMessage the message that the leg asked for and did not get, with at most 256 bytes
+ *     of its label; absent if none is named
+ * @param missingTip how many more wei the leg must pay in tips, in total; only with the cause
+ *     {@code TIPS_TOO_LOW}
+ * @param blamed whether this xT kept its bundle from committing; only if the bundle was put off
  */
 @JsonInclude(JsonInclude.Include.NON_EMPTY)
 public record XtReason(
@@ -60,8 +68,9 @@ public record XtReason(
   }
 
   /**
-   * Names a transaction by its place in the leg, from 0.
+   * The transaction that caused a vote against an xT.
    *
+   * @param index its place in the leg, from 0
    * @param hash absent if the transaction is not signed yet
    */
   @JsonInclude(JsonInclude.Include.NON_NULL)

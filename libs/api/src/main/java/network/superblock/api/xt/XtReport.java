@@ -19,25 +19,39 @@ import org.jspecify.annotations.Nullable;
 /**
  * An xT as its user sees it.
  *
- * @param bindingHash what a signer signs to withdraw it
- * @param attempts how often it has started; absent once it is committed or has ended
- * @param slot the slot of the instance in which it runs or has committed
- * @param sequence that instance's place in its slot
- * @param superblock the superblock that settles it; absent before {@code SETTLED}
- * @param l1Transaction publishes that superblock; absent before {@code PUBLISHED}
- * @param hasEnded whether only a settlement rollback can still change the status
- * @param users the users of its orders; absent if it has none, and until it has committed
+ * @param xtId the hash of the signed xT; it is not the hash of any of its transactions
+ * @param bindingHash the hash that ties its transactions together; a withdrawal signs a text that
+ *     names it
+ * @param status how far it has come; from {@code COMMITTED} on it cannot be aborted
+ * @param attempts how often it has started since it was last submitted
+ * @param slot the slot of the instance in which it runs or ran last; absent until it starts
+ * @param sequence that instance's place in its slot, from 0; present with {@code slot}
+ * @param superblock the superblock that settles it; only in the statuses {@code SETTLED}, {@code
+ *     PUBLISHED} and {@code FINALIZED}
+ * @param l1Transaction the L1 transaction that published that superblock; only in the statuses
+ *     {@code PUBLISHED} and {@code FINALIZED}
+ * @param hasEnded whether it has ended, so that only a settlement rollback or a new submission can
+ *     still change the status
+ * @param chains the rollups on which it has a leg
+ * @param signers the senders of its transactions; each may withdraw it
+ * @param users the users whose orders it executes; absent if it has none, and until it has
+ *     committed
+ * @param queuedAt when the queue last admitted it
  * @param deadline the latest timestamp of a block that may hold it
- * @param reason why it was aborted or queued again last
- * @param covered whether its signers' credit covers it, while it is queued and may be offered
- * @param heldBack true while it is queued but waits for an earlier nonce, for credit, or for a new
- *     check
- * @param replacedBy the xT that has taken one of its nonces
- * @param blocks the accepted blocks that hold it, as far as they are known
- * @param transactions absent until the xT is decided 1: before, anyone could submit a leg alone
- * @param results the latest results of its legs, once it is decided 1; absent in lists
+ * @param covered whether its signers' credit covers its gas limits; only while it is {@code QUEUED}
+ *     and not held back
+ * @param heldBack {@code true} while it is {@code QUEUED} but waits for an earlier nonce, for
+ *     credit, or for a new check; absent otherwise
+ * @param replacedBy the xT that has taken one of its nonces with a higher tip; absent if none has
+ * @param reason why its last step aborted it, set it back or broke it; absent after an ordinary
+ *     step
+ * @param blocks the accepted blocks that hold it, as far as they are known; absent while none is
+ * @param transactions its signed transactions, by leg; absent in lists, and until it has committed,
+ *     so that nobody can send a leg alone
+ * @param results the latest receipts of its legs, without a leg that broke; absent in lists, and
+ *     until it has committed and they are known
  * @param bundles the instances that it shared with other xTs; absent in lists
- * @param timeline all that happened to it; absent in lists
+ * @param timeline its events, oldest first; absent in lists
  */
 @JsonInclude(JsonInclude.Include.NON_NULL)
 public record XtReport(
@@ -65,8 +79,14 @@ public record XtReport(
     @Nullable List<SharedInstance> bundles,
     @Nullable List<EventReport> timeline) {
 
-  /** An instance and the other xTs of its bundle. */
+  /**
+   * An instance in which an xT ran in one bundle with others.
+   *
+   * @param sequence the instance's place in its slot, from 0
+   * @param ranWith the other xTs of the bundle
+   */
   public record SharedInstance(Slot slot, SequenceNumber sequence, List<XtId> ranWith) {}
 
+  /** A rollup's block that holds a leg of the xT. */
   public record XtBlock(ChainId chainId, BlockNumber number, Hash32 hash) {}
 }

@@ -6,10 +6,19 @@ import network.superblock.ethereum.ChainId;
 import network.superblock.protocol.message.XtRequest;
 import org.jspecify.annotations.Nullable;
 
-/** A signed xT, as its user posts it. The legs keep the order in which they were bound. */
+/**
+ * A signed xT, as its user posts it.
+ *
+ * @param transactions the legs, in the order in which they were prepared or bound
+ */
 public record XtSubmission(List<SubmittedLeg> transactions) {
 
-  /** Signed transactions for one chain, in order. */
+  /**
+   * The signed transactions for one rollup.
+   *
+   * @param rawTransactions in the order in which they run, each encoded as for {@code
+   *     eth_sendRawTransaction}
+   */
   public record SubmittedLeg(ChainId chainId, List<Bytes> rawTransactions) {
 
     public SubmittedLeg {

@@ -11,10 +11,13 @@ import network.superblock.protocol.UntrustedText;
  * The six fields that name a mailbox message. Messages are matched by all of them, never by the
  * order of their arrival.
  *
+ * @param source the rollup on which the message is written
+ * @param destination the rollup on which it is read
  * @param sender the contract that writes on the source chain
  * @param receiver the contract that reads on the destination chain
- * @param session 256 bits, big-endian
- * @param label the contract's raw bytes; a label that is not UTF-8 cannot cross the wire
+ * @param session a 256-bit number that the contracts choose, big-endian
+ * @param label the contracts' name for the message, as bytes; only one in UTF-8 can reach another
+ *     rollup
  */
 public record MailboxHeader(
     ChainId source,
