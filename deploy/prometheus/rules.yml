@@ -69,7 +69,7 @@ groups:
         labels: { severity: page }
         annotations:
           summary: A rollup has made no block for a minute.
-          action: Look at its execution client, then at its sequencer; nothing else can stop its blocks.
+          action: Look at its execution client, at its sequencer, and at op-node if it has one.
           runbook: docs/operators/alerts.md#rollupstandsstill
       - alert: RollupSilent
         # slot-service measures this, so it also covers a sequencer that this Prometheus does not scrape.
@@ -86,7 +86,7 @@ groups:
         labels: { severity: warn }
         annotations:
           summary: A rollup's blocks are late again and again.
-          action: Look at the load of its execution client; the publisher and Kafka delay no block.
+          action: Look at the load of its execution client. An OP rollup's block may also wait for a late decision.
           runbook: docs/operators/alerts.md#blockslate
       - alert: BlocksKeptBack
         expr: max by (replica) (superblock_sequencer_kept_back) > 0
@@ -306,6 +306,16 @@ groups:
           summary: A p2p-gateway had peers and has none any more.
           action: Nobody hears its promises. Look at the way from it to port 9000 of its static peers.
           runbook: docs/operators/alerts.md#gatewaylostitspeers
+      - alert: PreconfirmationsRefused
+        expr: >-
+          sum by (replica) (
+            (p2p_kafka_read_total{outcome="refused"} unless last_over_time(p2p_kafka_read_total[1h] offset 10m))
+            or increase(p2p_kafka_read_total{outcome="refused"}[10m])) > 0
+        labels: { severity: warn }
+        annotations:
+          summary: A p2p-gateway refuses to publish a sequencer's preconfirmations.
+          action: Its log names the chain and the reason. Compare its settings with the sequencer's.
+          runbook: docs/operators/alerts.md#preconfirmationsrefused
       - alert: ScheduleEnds
         expr: min by (chain) (p2p_schedule_end_seconds) < time()
         for: 1m

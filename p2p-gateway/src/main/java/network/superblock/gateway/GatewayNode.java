@@ -25,6 +25,8 @@ import network.superblock.preconfirmation.storage.PreconfirmationStorage;
 import network.superblock.preconfirmation.validation.LinkRule;
 import network.superblock.service.lifecycle.ServiceStop;
 import network.superblock.service.lifecycle.ServiceTask;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 import org.springframework.beans.factory.BeanFactory;
 import org.springframework.core.annotation.Order;
 import org.springframework.stereotype.Component;
@@ -33,6 +35,8 @@ import org.springframework.stereotype.Component;
 @Component
 @Order(0)
 public final class GatewayNode implements ServiceTask {
+
+  private static final Logger log = LoggerFactory.getLogger(GatewayNode.class);
 
   private final GatewayProperties properties;
   private final BeanFactory repositories;
@@ -84,6 +88,7 @@ public final class GatewayNode implements ServiceTask {
     var identity = IdentityFile.loadOrCreate(properties.identityFile());
     var started = P2pNode.start(properties.host(), identity, clock, metrics, properties.ban());
     node = Optional.of(started);
+    log.info("the peer id is {}", identity.peerId());
     var all = new TreeMap<ChainId, PreconfirmationSdk>();
     try {
       for (var chain : properties.chains()) {

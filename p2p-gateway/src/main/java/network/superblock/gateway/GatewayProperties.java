@@ -54,7 +54,7 @@ public record GatewayProperties(
    * @param slasher the slashing contract that its commitments name
    * @param domain what signatures cover before the commitment, 32 characters
    * @param storage where its commitments and lists are stored
-   * @param genesis when its first slot begins, seconds since 1970
+   * @param genesis when its first slot begins, seconds since 1970; needed with {@code signers}
    * @param slotSeconds a slot's length
    * @param signers the signers, who take turns slot by slot
    * @param schedule where a schedule is published instead; libs/preconfirmation/README.md has its
@@ -67,7 +67,7 @@ public record GatewayProperties(
       @NotNull Address slasher,
       @DefaultValue("TAIKO_PRECONF_DOMAIN_PLACEHOLDER") String domain,
       @DefaultValue("POSTGRES") SdkConfig.StorageKind storage,
-      @DefaultValue("0") long genesis,
+      @Nullable Long genesis,
       @DefaultValue("12") long slotSeconds,
       @DefaultValue List<Address> signers,
       @Nullable URI schedule,
@@ -100,6 +100,12 @@ public record GatewayProperties(
     }
 
     private Lookahead fixed() {
+      if (genesis == null) {
+        throw new IllegalArgumentException(
+            "chain "
+                + id
+                + " of gateway.chains needs a genesis: its network's, in seconds since 1970");
+      }
       return new FixedLookahead(genesis, slotSeconds, signers);
     }
 

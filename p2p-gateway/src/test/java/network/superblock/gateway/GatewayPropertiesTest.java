@@ -28,6 +28,7 @@ class GatewayPropertiesTest {
       delimiter = '|',
       value = {
         "slot-seconds | 12 | chain 5 of gateway.chains needs either signers or a schedule",
+        "signers | " + SIGNER + " | chain 5 of gateway.chains needs a genesis",
         "signers | 0x12 | an address has 20 bytes",
         "schedule | https://me:secret@host/schedule | must not hold a password",
         "schedule | host/schedule | an http(s) address such as https://host/schedule",
@@ -46,7 +47,7 @@ class GatewayPropertiesTest {
   @ParameterizedTest
   @CsvSource({"ban,1m,0", "peers,/ip4/127.0.0.1/tcp/1,1", "ready-peers,2,2"})
   void whoeverNamesPeersNeedsOne(String name, String value, int needed) {
-    var properties = bind(Map.of("signers", SIGNER), Map.of(name, value));
+    var properties = bind(Map.of("signers", SIGNER, "genesis", "0"), Map.of(name, value));
     assertThat(properties.leastPeers()).isEqualTo(needed);
   }
 

@@ -34,6 +34,7 @@ import network.superblock.protocol.message.SlotRecord.LeaderClaim;
 import network.superblock.protocol.message.SuperblockStatus;
 import network.superblock.service.failpoint.HeldPoint;
 import network.superblock.service.postgres.JsonRows;
+import network.superblock.testkit.RecordedMetrics;
 import network.superblock.testkit.RunningService;
 import network.superblock.testkit.SpoiledTopics;
 import network.superblock.testkit.TestNetwork;
@@ -131,6 +132,12 @@ class KafkaBridgeTest {
   /** The gateway stands still before it stores its position. */
   @Test
   @Order(2)
+  void thoseRefusalsRaiseAnAlert() {
+    RecordedMetrics.assertRaises("PreconfirmationsRefused", RunningService.of(first).base());
+  }
+
+  @Test
+  @Order(3)
   void whatIsReadIsDurableBeforeItIsPassed() throws InterruptedException {
     // The failpoint would hold either gateway, so a plain peer listens in place of the second.
     gateways.peer(OURS, BridgedGateways.address(first));
@@ -156,7 +163,7 @@ class KafkaBridgeTest {
 
   /** Preconfirmation section 7: everybody is told, and what stood is judged and found again. */
   @Test
-  @Order(3)
+  @Order(4)
   void aReorgOfL1IsNoticed() throws InterruptedException {
     var node = sdk(first, OURS);
     try (var events = node.subscribe()) {

@@ -140,15 +140,25 @@ public record SdkConfig(
 
   /** Holds the network's defaults. Set the fields that should differ. */
   public static final class Builder {
+
+    /**
+     * The commitments behind a lost one must wait until L1 has confirmed its block. Ethereum needs
+     * up to 20 minutes for that.
+     */
+    private static final Duration PENDING_TTL = Duration.ofMinutes(30);
+
+    /** A chain makes at most one block a second meanwhile. */
+    private static final int PENDING_PER_PEER = (int) PENDING_TTL.toSeconds();
+
     public SigningDomain domain = SigningDomain.DEFAULT;
     public Channels channels = new Channels(/* commands= */ 1024, /* events= */ 4096);
     public Caches caches =
         new Caches(
             /* commitments= */ 100_000,
             /* txListBytes= */ 512L << 20,
-            /* pending= */ 4096,
-            /* pendingPerPeer= */ 512,
-            /* pendingTtl= */ Duration.ofMinutes(10),
+            /* pending= */ 8 * PENDING_PER_PEER,
+            PENDING_PER_PEER,
+            PENDING_TTL,
             /* seenTtl= */ Duration.ofMinutes(2));
     public Timeouts timeouts =
         new Timeouts(

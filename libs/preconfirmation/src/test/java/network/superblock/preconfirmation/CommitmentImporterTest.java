@@ -47,6 +47,24 @@ class CommitmentImporterTest {
   private final EventBus bus = new EventBus(4096);
   private final EventSubscription told = bus.subscribe();
   private Lookahead lookahead = ANYTIME;
+  private Instant now = NOW;
+
+  @Test
+  void aChainGoesOnWhenEthereumHasFinalizedTheBlockOfALostCommitment() {
+    var secondsToFinality = 20 * 60;
+    var blocks = chain(1 + secondsToFinality);
+    var importer = importer(real);
+    confirmZero(importer);
+    for (var block : blocks.subList(1, blocks.size())) {
+      gossip(importer, block);
+      now = now.plusSeconds(1);
+    }
+    assertThat(kept()).isEmpty();
+
+    importer.confirm(ConfirmedTip.at(1));
+
+    assertThat(real.head().blockNumber()).isEqualTo(UInt256.of(blocks.size()));
+  }
 
   @Test
   void aChildWhoseStoringFailsIsKeptLater() {
@@ -248,9 +266,9 @@ class CommitmentImporterTest {
   }
 
   private CommitmentImporter importer(PreconfirmationStorage storage) {
-    Lookahead now = (time, end) -> lookahead.turnOf(time, end);
-    var rules = new CommitmentRules(CONFIG, now, LinkRule.DEFAULT, () -> NOW);
-    return new CommitmentImporter(rules, storage, bus, () -> NOW, Duration.ofMinutes(10));
+    Lookahead current = (time, end) -> lookahead.turnOf(time, end);
+    var rules = new CommitmentRules(CONFIG, current, LinkRule.DEFAULT, () -> now);
+    return new CommitmentImporter(rules, storage, bus, () -> now, CONFIG.caches().pendingTtl());
   }
 
   private static void confirmZero(CommitmentImporter importer) {
