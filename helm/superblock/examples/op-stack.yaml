@@ -16,7 +16,7 @@ rollups:
     engine: http://op-reth-${POD_INDEX}.op-reth:8551
     # op-node number 0 gets --l2=http://<fullname>-sequencer-902-0:8551. Without op-conductor there is one member.
     opStack: { members: 3 }
-defaults: { enabled: false }
+defaults: { enabled: false, image: { registry: registry.example.org } }
 services:
   sequencer:
     enabled: true

@@ -30,7 +30,7 @@ kafka:
   protocol: SASL_SSL
   clientCertificate: true
   topics: { acls: true, users: true, retentionDays: 14, partitions: { sbcp.vote: 16, sbcp.block: 16 } }
-postgres: { url: "postgresql://postgres.example.org:6432/superblock", migrator: true }
+postgres: { url: "postgresql://postgres.example.org:5432/superblock", migrator: true }
 imagePullSecrets: [{ name: registry }]
 defaults:
   replicas: 3

@@ -11,7 +11,7 @@ l1:
 kafka: { bootstrapServers: "kafka.example.org:9093", protocol: SASL_SSL }
 rollups:
   "902": { mailbox: "0x2000000000000000000000000000000000000001", engine: "http://geth:8551" }
-defaults: { enabled: false }
+defaults: { enabled: false, image: { registry: registry.example.org } }
 services:
   sequencer:
     enabled: true

@@ -316,7 +316,7 @@ class ChartTest {
         ports.add(port.path("port").asInt());
       }
     }
-    assertThat(ports).containsExactly(53, 443, 4318, 6432, 8080, 8545, 8551, 9093);
+    assertThat(ports).containsExactly(53, 443, 4318, 5432, 8080, 8545, 8551, 9093);
   }
 
   private static Map<String, Integer> replicas(Chart.Rendered rendered) {

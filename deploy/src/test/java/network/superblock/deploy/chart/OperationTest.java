@@ -71,11 +71,11 @@ class OperationTest {
     "rollups.902.trustedNode=http://[::1]:7545, 7545",
     "rollups.902.sequencerUrl=https://other:8080, 8080",
     "services.slot-service.config.signer=http://signer:9000, 9000",
-    "'postgres.url=postgresql://a:6432,b:6433/superblock', 6433",
+    "'postgres.url=postgresql://a:5432,b:5433/superblock', 5433",
     "keys.values.l1-url=https://l1:18545/token, 18545"
   })
   void thePolicyOpensThePortOfEachUrl(String value, String port) {
-    var usual = List.of("53", "53", "443", "4318", "6432", "8545", "8551", "9093");
+    var usual = List.of("53", "53", "443", "4318", "5432", "8545", "8551", "9093");
     var rendered = Chart.render(Chart.PRODUCTION, value, "checks.secrets=false");
     var open = rendered.named("NetworkPolicy", "one-superblock").at("/spec/egress/1");
     assertThat(open.findValuesAsString("port"))
