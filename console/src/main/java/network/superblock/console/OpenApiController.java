@@ -5,10 +5,10 @@ import static java.util.Objects.requireNonNull;
 import io.swagger.v3.oas.annotations.Hidden;
 import java.io.IOException;
 import java.net.URI;
-import java.time.Duration;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Locale;
+import network.superblock.api.ApiLimits;
 import network.superblock.api.network.NetworkReport.Kind;
 import org.springframework.core.io.ClassPathResource;
 import org.springframework.http.server.reactive.ServerHttpRequest;
@@ -28,8 +28,6 @@ import tools.jackson.databind.node.ObjectNode;
 @Hidden
 @RestController
 class OpenApiController {
-
-  private static final Duration TIMEOUT = Duration.ofSeconds(30);
 
   private final List<Upstream> services;
   private final WebClient client;
@@ -98,7 +96,7 @@ class OpenApiController {
         .uri(url.resolve("/v3/api-docs"))
         .retrieve()
         .bodyToMono(ObjectNode.class)
-        .timeout(TIMEOUT)
+        .timeout(ApiLimits.CALL_TIMEOUT)
         .doOnNext(part -> {
           for (var found : part.path("paths").findParents("operationId")) {
             var operation = found.asObject();

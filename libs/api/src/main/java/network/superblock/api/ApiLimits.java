@@ -18,7 +18,7 @@ public final class ApiLimits {
   /** A user's simulation gets this many times as long, because all users' rounds take turns. */
   public static final int USER_TIME_FACTOR = 2;
 
-  /** The queue may take this long to prepare or simulate an xT, once it is the user's turn. */
+  /** The queue may take this long to prepare or simulate an xT, with the user's wait in line. */
   private static final Duration PREPARATION = SIMULATION.multipliedBy(USER_TIME_FACTOR);
 
   /** A service gets this long for its own work, on top of the call that it waits for. */

@@ -81,16 +81,15 @@ public final class XtSimulator {
   }
 
   /**
-   * Runs a user's work in that user's turn, and within the time of one simulation. It refuses the
-   * work only if the line is full or too slow. A user who hangs up frees the place.
+   * Runs a user's work in that user's turn, and answers within the time of one simulation, which
+   * includes the wait. It refuses the work only if the line is full or too slow. A user who hangs
+   * up frees the place.
    */
   <T> Mono<T> forUser(String caller, Function<Simulation, Mono<T>> work) {
-    var limited =
-        Mono.defer(() -> work.apply(new Simulation(nodes, Requester.user(caller))))
-            .timeout(timeouts.of(SimulationPurpose.USER).simulation(), failure(Kind.TOO_SLOW));
+    var simulation = Mono.defer(() -> work.apply(new Simulation(nodes, Requester.user(caller))));
     return Mono.deferContextual(context -> {
       var hungUp = Sinks.<Boolean>one();
-      var running = limited.takeUntilOther(hungUp.asMono()).contextWrite(context);
+      var running = simulation.takeUntilOther(hungUp.asMono()).contextWrite(context);
       var hasBegun = new AtomicBoolean();
       // A user who has waited this long needs a new deadline and a new quote.
       var waitedTooLong =
@@ -109,7 +108,8 @@ public final class XtSimulator {
           .flatMap(Mono::justOrEmpty)
           .doOnCancel(() -> {
             var _ = hungUp.tryEmitValue(true);
-          });
+          })
+          .timeout(timeouts.of(SimulationPurpose.USER).simulation(), failure(Kind.TOO_SLOW));
     });
   }
 

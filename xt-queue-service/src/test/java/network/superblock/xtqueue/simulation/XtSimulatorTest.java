@@ -12,7 +12,7 @@ import reactor.core.publisher.Mono;
 
 class XtSimulatorTest {
 
-  private static final Duration LIMIT = Duration.ofMillis(200);
+  private static final Duration LIMIT = Duration.ofSeconds(2);
 
   @SuppressWarnings("NullAway") // No simulation of this test reaches a planning node.
   private final XtSimulator simulator =
@@ -32,5 +32,16 @@ class XtSimulatorTest {
     } finally {
       end.complete(Mono.empty());
     }
+  }
+
+  @Test
+  void aSimulationWithoutAnEndIsStopped() {
+    var stopped = new CompletableFuture<Boolean>();
+    var endless = Mono.never().doOnCancel(() -> stopped.complete(true));
+
+    assertThatExceptionOfType(SimulationException.class)
+        .isThrownBy(() -> simulator.forUser("user", _ -> endless).block(PATIENCE))
+        .satisfies(e -> assertThat(e.kind()).isEqualTo(SimulationException.Kind.TOO_SLOW));
+    assertThat(stopped).succeedsWithin(PATIENCE);
   }
 }
