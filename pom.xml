@@ -98,6 +98,7 @@
     <resilience4j.version>2.4.0</resilience4j.version>
     <spring-cloud-gateway.version>5.0.3</spring-cloud-gateway.version>
     <springdoc.version>3.1.0</springdoc.version>
+    <therapi.version>0.15.0</therapi.version>
     <secp256k1.version>0.22.0</secp256k1.version>
     <zstd.version>1.5.6-10</zstd.version>
     <pcollections.version>5.0.0</pcollections.version>
@@ -403,6 +404,11 @@
         <groupId>org.springdoc</groupId>
         <artifactId>springdoc-openapi-starter-webflux-ui</artifactId>
         <version>${springdoc.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>com.github.therapi</groupId>
+        <artifactId>therapi-runtime-javadoc</artifactId>
+        <version>${therapi.version}</version>
       </dependency>
     </dependencies>
   </dependencyManagement>

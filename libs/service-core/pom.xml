@@ -91,6 +91,10 @@
       <artifactId>springdoc-openapi-starter-webflux-ui</artifactId>
     </dependency>
     <dependency>
+      <groupId>com.github.therapi</groupId>
+      <artifactId>therapi-runtime-javadoc</artifactId>
+    </dependency>
+    <dependency>
       <groupId>network.superblock</groupId>
       <artifactId>embedded</artifactId>
       <scope>test</scope>

@@ -9,8 +9,8 @@ import java.util.Optional;
  * The mode of a sequencer behind op-node, and what it has seen since that mode or the process
  * began.
  *
- * @param mode {@code off} only forwards op-node's calls, {@code observe} also makes a trial of each
- *     block, and {@code on} takes part in xTs
+ * @param mode {@code "off"} only forwards op-node's calls, {@code "observe"} also makes a trial of
+ *     each block, and {@code "on"} takes part in xTs
  * @param since when the mode or the process began, whichever is later
  * @param switchingTo the mode that the operator has asked for; only while the switch waits
  * @param maxBlockDelay how long a block may wait for the publisher: a duration such as {@code 3s},
@@ -20,7 +20,7 @@ import java.util.Optional;
  *     in seconds
  * @param addedTime how much longer op-node's calls took than the execution client needed for them,
  *     by method
- * @param observed the results of the trials; only in the mode {@code observe}
+ * @param observed the results of the trials; only in the mode {@code "observe"}
  */
 @JsonInclude(JsonInclude.Include.NON_ABSENT)
 public record ModeReport(
@@ -48,7 +48,7 @@ public record ModeReport(
   /**
    * The results of the trials.
    *
-   * @param same how many blocks the mode {@code on} would have left as they are
+   * @param same how many blocks the mode {@code "on"} would have left as they are
    * @param different how many blocks it would have changed, or had a trial that failed
    * @param skipped how many blocks had no trial, because op-node derived them or was catching up
    * @param trialTime how long the client took to build and execute a trial
@@ -58,7 +58,7 @@ public record ModeReport(
       long same, long different, long skipped, Times trialTime, List<Difference> differences) {}
 
   /**
-   * A block that the mode {@code on} would have changed, or whose trial has failed.
+   * A block that the mode {@code "on"} would have changed, or whose trial has failed.
    *
    * @param timestamp the block's timestamp
    * @param blockHash the hash of the execution client's own block, which op-node got

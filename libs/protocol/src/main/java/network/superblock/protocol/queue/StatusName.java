@@ -36,7 +36,7 @@ public enum StatusName {
     };
   }
 
-  /** Says whether only a settlement rollback can still change the status. */
+  /** Says whether only a settlement rollback or a new submission can still change the status. */
   public boolean hasEnded() {
     return switch (this) {
       case FINALIZED, BROKEN, ABORTED, EXPIRED, WITHDRAWN, REPLACED -> true;

@@ -7,6 +7,7 @@ import com.fasterxml.jackson.annotation.JsonInclude.Include;
 import io.swagger.v3.core.converter.AnnotatedType;
 import io.swagger.v3.core.converter.ModelConverter;
 import io.swagger.v3.core.converter.ModelConverterContext;
+import io.swagger.v3.core.util.AnnotationsUtils;
 import io.swagger.v3.core.util.Json31;
 import io.swagger.v3.oas.models.Components;
 import io.swagger.v3.oas.models.media.JsonSchema;
@@ -85,7 +86,8 @@ final class JsonSchemas implements ModelConverter {
       return define(type, either.description("A request may give it as a string"), context);
     }
     if (raw == Duration.class) {
-      return typed("string").description("A duration in ISO 8601, such as PT12S");
+      return define(
+          type, typed("string").description("A duration in ISO 8601, such as PT12S"), context);
     }
     if (raw == JsonNode.class) {
       return define(type, new JsonSchema().description("Any JSON"), context);
@@ -109,7 +111,8 @@ final class JsonSchemas implements ModelConverter {
     if (type.isMapLikeType()) {
       return typed("object").additionalProperties(of(type.getContentType(), context));
     }
-    return context.resolve(new AnnotatedType(raw));
+    // Swagger shares one schema among all fields of a type, but each has its own description.
+    return AnnotationsUtils.clone(context.resolve(new AnnotatedType(raw)), true);
   }
 
   private Schema<?> ofRecord(JavaType type, ModelConverterContext context) {
@@ -126,8 +129,9 @@ final class JsonSchemas implements ModelConverter {
           include == Include.NON_ABSENT
               || include == Include.NON_EMPTY
               || (include == Include.NON_NULL && !property.getType().isReferenceType());
-      schema.addProperty(
-          property.getName(), mayLack && !isLeftOut ? anyOf(value, typed("null")) : value);
+      var field = mayLack && !isLeftOut ? anyOf(value, typed("null")) : value;
+      Descriptions.of(type.getRawClass(), member.getName()).ifPresent(field::setDescription);
+      schema.addProperty(property.getName(), field);
       if (!mayLack && !(include == Include.NON_EMPTY && property.getType().isContainerType())) {
         schema.addRequiredItem(property.getName());
       }
@@ -176,6 +180,7 @@ final class JsonSchemas implements ModelConverter {
           "%s and %s have the same name in OpenAPI"
               .formatted(first.toCanonical(), type.toCanonical()));
     }
+    Descriptions.of(type.getRawClass()).ifPresent(schema::setDescription);
     context.defineModel(name, schema.name(name));
     return new JsonSchema().$ref(Components.COMPONENTS_SCHEMAS_REF + name);
   }

@@ -1,0 +1,51 @@
+package network.superblock.service.openapi;
+
+import com.github.therapi.runtimejavadoc.Comment;
+import com.github.therapi.runtimejavadoc.Link;
+import com.github.therapi.runtimejavadoc.RuntimeJavadoc;
+import com.github.therapi.runtimejavadoc.ToHtmlStringCommentVisitor;
+import java.util.Optional;
+
+/**
+ * Turns the Javadoc of the API's types into Markdown. Only {@code api} and {@code
+ * contract-bindings} keep their comments in their jars, so other types have no description.
+ */
+final class Descriptions {
+
+  private Descriptions() {}
+
+  /** Returns a type's comment. An enum's ends with a list of the constants that have one. */
+  static Optional<String> of(Class<?> type) {
+    var javadoc = RuntimeJavadoc.getJavadoc(type);
+    var text = new StringBuilder(markdownOf(javadoc.getComment())).append('\n');
+    for (var constant : javadoc.getEnumConstants()) {
+      text.append("\n- `" + constant.getName() + "`: " + markdownOf(constant.getComment()));
+    }
+    return Optional.of(text.toString().strip()).filter(it -> !it.isEmpty());
+  }
+
+  /** Returns what a record's comment says about one of its components. */
+  static Optional<String> of(Class<?> record, String component) {
+    return RuntimeJavadoc.getJavadoc(record).getRecordComponents().stream()
+        .filter(it -> it.getName().equals(component))
+        .map(it -> markdownOf(it.getComment()))
+        .findFirst();
+  }
+
+  private static String markdownOf(Comment comment) {
+    var markdown =
+        new ToHtmlStringCommentVisitor() {
+          @Override
+          public void inlineTag(String name, String value) {
+            commentText("`" + value + "`");
+          }
+
+          @Override
+          public void inlineLink(Link link) {
+            inlineTag("code", link.getLabel());
+          }
+        };
+    comment.visit(markdown);
+    return markdown.build().replaceAll("(\\s|<p>)+", " ").strip();
+  }
+}
