@@ -20,9 +20,9 @@ public final class OrdersContract {
    * @param data the calldata for {@code app}
    * @param receiveChainId the rollup on which the user's balance must grow; it may be the order's
    *     own
-   * @param receiveToken the token of that balance; the zero address stands for ether
-   * @param receiveAtLeast by how much that balance must grow, in the token's smallest unit; zero
-   *     turns the check off
+   * @param receiveToken the token that the user must receive; the zero address stands for ether
+   * @param receiveAtLeast by how much the user's balance must grow, in the token's smallest unit;
+   *     zero turns the check off
    * @param relayer the account that gets the fee, whoever sends the order
    * @param fee the relayer's part of the permitted amount, in the permitted token's smallest unit
    */

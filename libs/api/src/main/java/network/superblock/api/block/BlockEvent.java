@@ -33,7 +33,7 @@ public record BlockEvent(
     @Nullable String reason,
     @Nullable String detail) {
 
-  /** The names are part of the API. */
+  /** Says what has happened to a block. */
   public enum Kind {
     /** The block is valid and stored. */
     ACCEPTED,

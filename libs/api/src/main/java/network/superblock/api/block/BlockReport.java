@@ -45,7 +45,7 @@ public record BlockReport(
     @Nullable SuperblockNumber superblock,
     Instant storedAt) {
 
-  /** Says how far a block has settled. The names are part of the API. */
+  /** Says how far a block has settled. */
   public enum Finality {
     /** No superblock settles it yet. */
     ACCEPTED,

@@ -9,7 +9,7 @@ import network.superblock.ethereum.Hash32;
  *
  * @param hash the Keccak-256 of the SSZ-encoded preconfirmation
  * @param blockNumber the number of the promised block
- * @param timestamp that block's timestamp, in Unix seconds
+ * @param timestamp the promised block's timestamp, in Unix seconds
  * @param submissionWindowEnd when the sequencer's slot ends, in Unix seconds
  * @param eop whether the sequencer's turn ends with this block
  * @param rawTxListHash the Keccak-256 of the compressed transaction list; all zeros if there is

@@ -8,7 +8,7 @@ import network.superblock.ethereum.ChainId;
  *
  * @param blockNumber the highest preconfirmed block of the latest slot, or the confirmed tip if
  *     that is higher; 0 if none is known
- * @param submissionWindowEnd when that slot ends, in Unix seconds; 0 if none is known
+ * @param submissionWindowEnd when the latest slot ends, in Unix seconds; 0 if none is known
  * @param status how far the gateway has caught up, for people, such as {@code live at block 7}
  */
 public record HeadView(

@@ -11,7 +11,7 @@ import org.jspecify.annotations.Nullable;
  * @param contract the settlement contract on L1
  * @param status the state as the answering replica sees it; one that does not lead says {@code
  *     STARTING}
- * @param publishing the details of that state
+ * @param publishing the details of {@code status}
  */
 public record SettlementReport(
     Address contract, PublishingState status, PublishingFacts publishing) {

@@ -16,13 +16,13 @@ import org.jspecify.annotations.Nullable;
  *     {@code rollback-} followed by {@code seen}, {@code reorged-out} or {@code finalized}
  * @param number the superblock; in {@code rollback-finalized} the last valid one, and absent in the
  *     other {@code rollback-} events
- * @param hash that superblock's hash; present with {@code number}
+ * @param hash the superblock's hash; present with {@code number}
  * @param slot the superblock's slot; absent in the {@code rollback-} events
  * @param l1Transaction the L1 transaction that publishes it; only in {@code superblock-sent},
  *     {@code superblock-included} and {@code superblock-finalized}
  * @param l1BlockNumber the L1 block that holds that transaction; only in {@code
  *     superblock-included} and {@code superblock-finalized}
- * @param l1BlockHash that block's hash; present with {@code l1BlockNumber}
+ * @param l1BlockHash the L1 block's hash; present with {@code l1BlockNumber}
  * @param rollBack the number of the settlement rollback, from 1; only in the {@code rollback-}
  *     events, and in {@code superblock-rolled-back} unless the superblock was void when it arrived
  * @param reason why the superblock has failed a check, for people; absent if it has failed none

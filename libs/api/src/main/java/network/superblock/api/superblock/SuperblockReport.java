@@ -60,7 +60,7 @@ public record SuperblockReport(
    *
    * @param transaction its hash; another transaction may replace it until it is mined
    * @param blockNumber the L1 block that holds it; absent while none does
-   * @param blockHash that block's hash; present with {@code blockNumber}
+   * @param blockHash the L1 block's hash; present with {@code blockNumber}
    */
   @JsonInclude(JsonInclude.Include.NON_NULL)
   public record OnL1(Hash32 transaction, @Nullable Long blockNumber, @Nullable Hash32 blockHash) {}

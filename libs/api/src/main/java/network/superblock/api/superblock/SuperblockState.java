@@ -1,6 +1,6 @@
 package network.superblock.api.superblock;
 
-/** The state of a superblock. The names are part of the API. */
+/** The state of a superblock. */
 public enum SuperblockState {
   /** It passed the check, and no L1 transaction was sent for it yet. */
   QUEUED,

@@ -53,7 +53,8 @@ public record PreparedXt(
    * One rollup's transactions. The signed xT must keep the order of legs and transactions.
    *
    * @param transactions the transactions to sign; a change to any of them breaks the binding
-   * @param results what each transaction did in the simulation, in the same order
+   * @param results what each transaction did in the simulation, in the order of {@code
+   *     transactions}
    */
   public record PreparedLeg(
       ChainId chainId, List<PreparedTransaction> transactions, List<PredictedResult> results) {}

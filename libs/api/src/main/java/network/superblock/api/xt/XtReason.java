@@ -49,15 +49,21 @@ public record XtReason(
     @Nullable Wei missingTip,
     @Nullable Boolean blamed) {
 
-  /** The names are part of the API. */
+  /** Says what has stopped an xT. */
   public enum Kind {
+    /** A rollup has refused it; {@code cause} says why. */
     VOTED_DOWN,
+    /** The messages that one rollup wrote are not those that the other read. */
     MAILBOX_MISMATCH,
     /** Two of its rollups disagree about their earlier xTs. It runs again. */
     ROOTS_DIFFER,
+    /** The votes or their checks did not come in time. */
     TIMEOUT,
+    /** The block that a rollup voted with has failed the publisher's check. */
     CANDIDATE_REJECTED,
+    /** The slot was sealed before the decision. */
     CUTOVER,
+    /** The publisher got a new leader before the decision. */
     LEADER_CHANGED,
     /** The superblock that held it was rolled back on L1. */
     ROLLED_BACK,

@@ -25,10 +25,10 @@ import org.jspecify.annotations.Nullable;
  * @param status how far it has come; from {@code COMMITTED} on it cannot be aborted
  * @param attempts how often it has started since it was last submitted
  * @param slot the slot of the instance in which it runs or ran last; absent until it starts
- * @param sequence that instance's place in its slot, from 0; present with {@code slot}
+ * @param sequence its instance's place in the slot, from 0; present with {@code slot}
  * @param superblock the superblock that settles it; only in the statuses {@code SETTLED}, {@code
  *     PUBLISHED} and {@code FINALIZED}
- * @param l1Transaction the L1 transaction that published that superblock; only in the statuses
+ * @param l1Transaction the L1 transaction that published its superblock; only in the statuses
  *     {@code PUBLISHED} and {@code FINALIZED}
  * @param hasEnded whether it has ended, so that only a settlement rollback or a new submission can
  *     still change the status

@@ -5,6 +5,7 @@ import com.github.therapi.runtimejavadoc.Link;
 import com.github.therapi.runtimejavadoc.RuntimeJavadoc;
 import com.github.therapi.runtimejavadoc.ToHtmlStringCommentVisitor;
 import java.util.Optional;
+import tools.jackson.databind.json.JsonMapper;
 
 /**
  * Turns the Javadoc of the API's types into Markdown. Only {@code api} and {@code
@@ -15,17 +16,21 @@ final class Descriptions {
   private Descriptions() {}
 
   /** Returns a type's comment. An enum's ends with a list of the constants that have one. */
-  static Optional<String> of(Class<?> type) {
-    var javadoc = RuntimeJavadoc.getJavadoc(type);
-    var text = new StringBuilder(markdownOf(javadoc.getComment())).append('\n');
-    for (var constant : javadoc.getEnumConstants()) {
-      text.append("\n- `" + constant.getName() + "`: " + markdownOf(constant.getComment()));
+  static Optional<String> of(Class<?> type, JsonMapper json) {
+    var text = new StringBuilder(markdownOf(RuntimeJavadoc.getJavadoc(type).getComment()) + "\n");
+    if (type.isEnum()) {
+      for (var constant : type.getEnumConstants()) {
+        var meaning = markdownOf(RuntimeJavadoc.getJavadoc((Enum<?>) constant).getComment());
+        if (!meaning.isEmpty()) {
+          text.append("\n- `" + json.convertValue(constant, String.class) + "`: " + meaning);
+        }
+      }
     }
     return Optional.of(text.toString().strip()).filter(it -> !it.isEmpty());
   }
 
   /** Returns what a record's comment says about one of its components. */
-  static Optional<String> of(Class<?> record, String component) {
+  static Optional<String> ofComponent(Class<?> record, String component) {
     return RuntimeJavadoc.getJavadoc(record).getRecordComponents().stream()
         .filter(it -> it.getName().equals(component))
         .map(it -> markdownOf(it.getComment()))

@@ -130,7 +130,8 @@ final class JsonSchemas implements ModelConverter {
               || include == Include.NON_EMPTY
               || (include == Include.NON_NULL && !property.getType().isReferenceType());
       var field = mayLack && !isLeftOut ? anyOf(value, typed("null")) : value;
-      Descriptions.of(type.getRawClass(), member.getName()).ifPresent(field::setDescription);
+      Descriptions.ofComponent(type.getRawClass(), member.getName())
+          .ifPresent(field::setDescription);
       schema.addProperty(property.getName(), field);
       if (!mayLack && !(include == Include.NON_EMPTY && property.getType().isContainerType())) {
         schema.addRequiredItem(property.getName());
@@ -180,7 +181,7 @@ final class JsonSchemas implements ModelConverter {
           "%s and %s have the same name in OpenAPI"
               .formatted(first.toCanonical(), type.toCanonical()));
     }
-    Descriptions.of(type.getRawClass()).ifPresent(schema::setDescription);
+    Descriptions.of(type.getRawClass(), json).ifPresent(schema::setDescription);
     context.defineModel(name, schema.name(name));
     return new JsonSchema().$ref(Components.COMPONENTS_SCHEMAS_REF + name);
   }
