@@ -1,5 +1,7 @@
 package network.superblock.protocol.queue;
 
+import java.util.List;
+import java.util.Collections;
 import java.time.Duration;
 import java.time.Instant;
 import network.superblock.protocol.queue.RollupGroup.Turn;
@@ -45,12 +47,15 @@ final class Pace {
    * trips, so it can only raise the pace, and half of the time that it has left counts as room.
    */
   void committed(long gas, Turn turn, Instant offeredAt, Instant now) {
-    lastTurn = Duration.between(turn.beganAt(), now);
-    lastCommit = Duration.between(offeredAt, now);
+    // A leader that was paused reads the decision late. If that counted, no block would seem to
+    // leave enough time again, and so no later commit would correct it.
+    var end = Collections.min(List.of(now, turn.dueAt()));
+    lastTurn = Duration.between(turn.beganAt(), end);
+    lastCommit = end.isAfter(offeredAt) ? Duration.between(offeredAt, end) : Duration.ZERO;
     var room = FIRST_GAS_A_SECOND / 2000 * Duration.between(now, turn.dueAt()).toMillis();
     var withRoom = Math.min(FIRST_GAS_A_SECOND, perSecond(gas + room, turn.time()));
     var least = Math.max(withRoom, turn.isFull() ? raisedUpTo(FIRST_GAS_A_SECOND) : gasASecond);
-    gasASecond = Math.max(least, perSecond(gas, lastTurn));
+    gasASecond = Math.max(least, perSecond(gas, Duration.between(turn.beganAt(), now)));
   }
 
   /**

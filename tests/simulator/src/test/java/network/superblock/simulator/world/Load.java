@@ -30,7 +30,11 @@ final class Load {
 
   /** Each record takes up to {@code kafkaMillis} to the brokers, and again to its reader. */
   Load(long seed, Pace clients, Pace verifyingClients, int kafkaMillis) {
-    world = new World(Plan.quiet(seed, 2), Parts.SOUND, Settings.SHIPPED);
+    this(seed, Settings.SHIPPED, clients, verifyingClients, kafkaMillis);
+  }
+
+  Load(long seed, Settings settings, Pace clients, Pace verifyingClients, int kafkaMillis) {
+    world = new World(Plan.quiet(seed, 2), Parts.SOUND, settings);
     world.rollups().forEach(rollup -> rollup.connection().workAt(clients));
     // A round neither builds nor imports a block.
     var rounds = new Pace(clients.perBlock() / 4, clients.perLeg() / 4);

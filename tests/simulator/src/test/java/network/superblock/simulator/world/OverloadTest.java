@@ -1,5 +1,8 @@
 package network.superblock.simulator.world;
 
+import org.junit.jupiter.params.provider.ValueSource;
+import network.superblock.protocol.message.SlotRecord;
+import java.util.concurrent.atomic.AtomicBoolean;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.util.stream.DoubleStream;
@@ -61,6 +64,21 @@ class OverloadTest {
     assertThat(countTimeouts(load)).isLessThanOrEqualTo(load.decisions().size() / 10);
     assertThat(load.world().xts().statuses().values())
         .allMatch(status -> FinalChecks.isSettled(status) || status instanceof XtStatus.Expired);
+  }
+
+  /** The seeds choose the block times. The danger is greatest if they differ. */
+  @ParameterizedTest
+  @ValueSource(longs = {1, 2, 3, 4, 5, 6, 7, 8})
+  void onePauseOfTheQueueDoesNotMakeAllLaterPlansLate(long seed) {
+    var load = new Load(seed, Settings.SHIPPED.withSlowBlocks(0.5), Pace.USUAL, Pace.USUAL, 4).offering(XtKind.TELLING_HEIGHT, 1);
+    var hasPaused = new AtomicBoolean();
+    load.world().stage().topics().slot().watch(entry -> {
+      if (entry.record() instanceof SlotRecord.StartSc && !hasPaused.getAndSet(true)) {
+        load.world().queue().pauseFor(2_500);
+      }
+    });
+
+    assertThat(load.run()).isGreaterThan(0.9);
   }
 
   @ParameterizedTest

@@ -33,6 +33,10 @@ record Settings(
           /* slowBlocks= */ 0,
           /* unverified= */ 0);
 
+  Settings withSlowBlocks(double chance) {
+    return new Settings(slot, scpTimer, offers, chance, unverified);
+  }
+
   SlotRules rules(Instant genesis) {
     return new SlotRules(
         new SlotSchedule(genesis, slot, slot.multipliedBy(2).dividedBy(3), scpTimer),
