@@ -55,15 +55,20 @@ class SimulationTest {
   }
 
   private static List<String> brokenOnOpStack(int seeds) {
-    var broken = new ArrayList<String>();
-    for (var seed = 1; seed <= seeds; seed++) {
-      try {
-        Simulation.runOnOpStack(seed, Parts.SOUND, Optional.empty());
-      } catch (SimulationFailedException e) {
-        broken.add(String.valueOf(e.getMessage()));
-      }
+    return LongStream.rangeClosed(1, seeds)
+        .parallel()
+        .mapToObj(SimulationTest::failureOnOpStack)
+        .flatMap(Optional::stream)
+        .toList();
+  }
+
+  private static Optional<String> failureOnOpStack(long seed) {
+    try {
+      Simulation.runOnOpStack(seed, Parts.SOUND, Optional.empty());
+      return Optional.empty();
+    } catch (SimulationFailedException e) {
+      return Optional.of(String.valueOf(e.getMessage()));
     }
-    return broken;
   }
 
   @Test

@@ -98,6 +98,11 @@ public final class ExecutionClient {
                 new Transaction(COORDINATOR, nonce, BlockExecution.BEGIN_GAS, new Call.End())));
   }
 
+  /** The operator removes that call from the mempool. */
+  public void dropLeakedCall() {
+    leaked = Optional.empty();
+  }
+
   /** Says what the sequencer's port reads from the client's own block. */
   public ClientsBlock describe(ExecutedBlock own) {
     return new ClientsBlock(

@@ -1,5 +1,8 @@
 package network.superblock.simulator.queue;
 
+import network.superblock.protocol.message.settlement.ChainPair;
+import java.util.Collections;
+import java.util.Set;
 import static java.util.Objects.requireNonNull;
 
 import java.math.BigInteger;
@@ -110,6 +113,7 @@ final class MemoryQueueStore implements OfferScheduler.Store {
   private final CreditBook credits = new CreditBook(Map.of());
   private boolean trustsAll;
   private final Map<ChainId, RollupFinality> finality = new TreeMap<>();
+  private Set<ChainPair> suspended = Set.of();
   private OpenSlot openSlot = new OpenSlot(new Slot(0), new TreeSet<>());
 
   /** Makes every xT enter as if its signers had credit without end. */
@@ -205,6 +209,7 @@ final class MemoryQueueStore implements OfferScheduler.Store {
                     .toList())
             .with(finality.values());
     openSlot = batch.openedSlot().orElse(openSlot);
+    suspended = batch.openedSlot().map(_ -> batch.suspended()).orElse(suspended);
     for (var record : records) {
       if (record instanceof SlotRecord.StartSc(var instance, _)) {
         openSlot = new OpenSlot(openSlot.slot(), openSlot.chains(), instance.sequence().next());
@@ -233,6 +238,7 @@ final class MemoryQueueStore implements OfferScheduler.Store {
         xts.values().stream()
             .filter(row -> row.isCandidate() && !row.isExpiredAt(now))
             .filter(row -> openSlot.chains().containsAll(row.chains()))
+            .filter(row -> Collections.disjoint(suspended, ChainPair.among(row.chains())))
             .filter(row -> row.hasWaitedIn(openSlot.slot()))
             .sorted(BY_RANK)
             .toList();

@@ -85,9 +85,13 @@ final class GreedyUsers {
         });
   }
 
-  /** The mempool always holds a call of the coordinator, so the client's own block is never fit. */
+  /**
+   * While faults last, the mempool holds a call of the coordinator, so the client's own block is
+   * never fit. No block removes that call: see docs/policy/pool.md, "What users can still delay".
+   */
   void leakCoordinatorCalls(Rollup rollup) {
     afterEachBlock(rollup, _ -> rollup.client().leakCoordinatorCall());
+    world.stage().clock().at(world.endOfFaults(), rollup.client()::dropLeakedCall);
   }
 
   private void afterEachBlock(Rollup rollup, Consumer<ExecutedBlock> action) {

@@ -88,6 +88,12 @@ final class Liar implements Speech {
 
   /** Returns what the liar's protocol is told in place of an input. */
   SequencerInput instead(SequencerInput honest) {
+    // A process that built on its predecessor's second block would fork the rollup for good.
+    if (lie == Lie.SECOND_BLOCK
+        && honest instanceof SequencerInput.OwnRecordRead(_, L2Block block)
+        && forgery.hasMade(block.hash())) {
+      return new SequencerInput.Ticked();
+    }
     return lie == Lie.INVENTED_MESSAGE
         ? FalseReceipts.in(honest, PlanningNode::withOtherData)
         : honest;
