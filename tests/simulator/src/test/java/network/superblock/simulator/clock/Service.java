@@ -2,6 +2,7 @@ package network.superblock.simulator.clock;
 
 import java.util.Optional;
 import java.util.function.Consumer;
+import java.util.function.LongSupplier;
 
 /** A program that an operator keeps running: it is started again after a crash. */
 public final class Service {
@@ -63,9 +64,9 @@ public final class Service {
     clock.after(millis, this::start);
   }
 
-  /** Sends SIGTERM, and starts another process so many milliseconds after this one has ended. */
-  public void stopFor(long millis) {
-    process.ifPresent(running -> running.shutDown(() -> crashFor(millis)));
+  /** Sends SIGTERM. When the process ends, asks how many milliseconds later the next one starts. */
+  public void stopFor(LongSupplier downtime) {
+    process.ifPresent(running -> running.shutDown(() -> crashFor(downtime.getAsLong())));
   }
 
   /** Starts another process while the old one goes on for so many milliseconds. */

@@ -135,7 +135,7 @@ class GreedyUsersTest {
                 s,
                 () -> {
                   s.world().excuse(s.rollup(A), 7_000);
-                  s.rollup(A).sequencer().stopFor(s.downtime());
+                  s.rollup(A).sequencer().stopFor(s::downtime);
                   s.after(
                       3_000,
                       () ->

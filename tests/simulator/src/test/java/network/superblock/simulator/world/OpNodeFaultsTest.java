@@ -27,6 +27,7 @@ import network.superblock.simulator.Parts;
 import network.superblock.simulator.invariant.Violation;
 import network.superblock.simulator.opstack.OpNode;
 import network.superblock.simulator.sequencer.SequencerBrain;
+import network.superblock.simulator.world.OpRestarts.Fault;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -72,6 +73,23 @@ class OpNodeFaultsTest {
                 () -> {
                   s.excuse(A);
                   s.rollup(A).sequencer().crashFor(downtime);
+                }),
+        s -> {
+          assertWhole(s);
+          assertThat(isInBlockOfVote(s)).isTrue();
+        });
+  }
+
+  @Test
+  void aSequencerThatIsPausedWhileItStopsComesBack() {
+    Scene.playOnOpStack(
+        10_000,
+        s ->
+            s.upon(
+                Decided.class::isInstance,
+                () -> {
+                  OpRestarts.strike(s.world(), s.rollup(A), Fault.STOP, s.downtime());
+                  OpRestarts.strike(s.world(), s.rollup(A), Fault.PAUSE, s.downtime());
                 }),
         s -> {
           assertWhole(s);

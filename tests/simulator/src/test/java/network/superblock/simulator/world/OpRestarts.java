@@ -86,8 +86,19 @@ final class OpRestarts {
   }
 
   private int duration() {
+    return untilCalmAtMost(world, dice.pick(DURATIONS));
+  }
+
+  private static int untilCalmAtMost(World world, int millis) {
     var left = Duration.between(world.stage().clock().now(), world.endOfFaults());
-    return (int) Math.min(dice.pick(DURATIONS), left.toMillis());
+    return Math.clamp(left.toMillis(), 0, millis);
+  }
+
+  /** A pause puts off the end of a stopped process, so its downtime is fixed and excused then. */
+  private static int beginDowntime(World world, Rollup rollup, int millis) {
+    var downtime = untilCalmAtMost(world, millis);
+    world.excuse(rollup, downtime);
+    return downtime;
   }
 
   /**
@@ -95,10 +106,10 @@ final class OpRestarts {
    */
   static void strike(World world, Rollup rollup, Fault fault, int millis) {
     world.tell("chain " + rollup.chain() + ": " + fault + " for " + millis + " ms");
-    world.excuse(rollup, millis + (fault == Fault.STOP ? DRAIN : 0));
+    world.excuse(rollup, fault == Fault.STOP ? DRAIN : millis);
     var node = rollup.node().orElseThrow();
     switch (fault) {
-      case STOP -> rollup.sequencer().stopFor(millis);
+      case STOP -> rollup.sequencer().stopFor(() -> beginDowntime(world, rollup, millis));
       case KILL -> rollup.sequencer().crashFor(millis);
       case PAUSE -> rollup.sequencer().pauseFor(millis);
       case LOST_NOTE -> {
