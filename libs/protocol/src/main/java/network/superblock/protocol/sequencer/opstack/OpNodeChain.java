@@ -192,7 +192,7 @@ final class OpNodeChain {
   }
 
   /**
-   * Takes a slot's accepted block. Only a new anchor can lie above all that we have sent.
+   * Takes a slot's accepted block. One above all that we have sent may be a new anchor.
    *
    * @param rewinds how many of the block store's rewinds the opening knows of
    */
@@ -205,13 +205,13 @@ final class OpNodeChain {
             ? new Phase.CheckingAnchor(accepted)
             : new Phase.Following();
     refuseAnchorAbove(head);
-    if (phase instanceof Phase.CheckingAnchor) {
-      return;
-    }
     // Without the report, the store rejects each new block because its height is taken.
     if (outbox.rejection().isPresent()) {
       reports.forEach(topics);
       reportIfDropped(accepted);
+    }
+    if (phase instanceof Phase.CheckingAnchor) {
+      return;
     }
     outbox
         .probe()
@@ -223,12 +223,13 @@ final class OpNodeChain {
 
   /**
    * Reports a rewind if the block store has accepted a block that op-node's chain has dropped. The
-   * store ignores our report if that of an earlier process has led it to another branch.
+   * store ignores our report if it has dropped the named block before. It may then be on another
+   * branch, or hold only the lower ones of the reported blocks.
    */
   private void reportIfDropped(BlockRef accepted) {
     if (followed.isTipInChain()
         && followed.contradicts(accepted)
-        && !reports.cover(accepted)
+        && !reports.endWith(accepted)
         && isAbove(accepted, outbox.accepted())) {
       topics.accept(new RewindReport(rules.chain(), outbox.accepted(), accepted.hash()));
     }

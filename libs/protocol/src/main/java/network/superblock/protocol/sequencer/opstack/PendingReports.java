@@ -40,9 +40,9 @@ final class PendingReports {
     }
   }
 
-  /** Says whether a report has told the block store that this block is dropped. */
-  boolean cover(BlockRef block) {
-    return reports.stream().anyMatch(it -> it.earlier().contains(block));
+  /** Says whether a report ends with this block. A store that holds it follows that report. */
+  boolean endWith(BlockRef block) {
+    return reports.stream().anyMatch(it -> it.report().dropped().equals(block.hash()));
   }
 
   void clear() {

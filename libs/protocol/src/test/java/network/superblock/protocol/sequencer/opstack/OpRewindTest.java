@@ -193,6 +193,39 @@ class OpRewindTest {
   }
 
   @Test
+  void reportsAnAcceptedBlockOfAnotherBranchAboveAllThatItHasSent() {
+    node.rewindTo(4);
+    var common = node.client.head().ref();
+    node.makeBlock();
+    rollup.reject(node.lastBlockSent(), "height_taken");
+    node.makeBlock();
+    var other = new BlockRef(oldHead.ref().number().next(), AbiWord.of(1));
+
+    rollup.nameAsAccepted(other);
+    rollup.startSlot();
+
+    assertThat(rollup.lastSent(RewindReport.class))
+        .isEqualTo(new RewindReport(TestRollup.US, common, other.hash()));
+  }
+
+  /** The store had dropped the old head before, so it took the report for a repetition. */
+  @Test
+  void reportsAnAcceptedBlockThatAnIgnoredReportHasLeftInTheStore() {
+    var left = node.lastBlockSent().parent();
+    node.rewindTo(2);
+    var common = node.client.head().ref();
+    node.makeBlock();
+    rollup.reject(node.lastBlockSent(), "height_taken");
+    node.makeBlock();
+
+    rollup.nameAsAccepted(left);
+    rollup.startSlot();
+
+    assertThat(rollup.lastSent(RewindReport.class))
+        .isEqualTo(new RewindReport(TestRollup.US, common, left.hash()));
+  }
+
+  @Test
   void repeatsALostReportAlthoughAnOlderVerdictAcceptsABlockThatCameBack() {
     node.makeBlock();
     var comesBack = node.client.head();
