@@ -120,17 +120,25 @@ final class OpChains extends Invariant {
   @Override
   void ended() {
     nodes.forEach((chain, node) -> {
-      var held = blocks.xtsUpTo(requireNonNull(heads.get(chain)));
-      for (var xt : committedOn(chain)) {
-        require(
-            held.contains(xt) || brokenOn(chain).contains(xt),
-            () -> on(chain, "has neither put back nor broken " + xt));
-      }
+      var owed = owedBy(chain);
+      require(owed.isEmpty(), () -> on(chain, "has neither put back nor broken " + owed));
       require(
           accepted.contains(node.finalized().hash()),
           () -> on(chain, "has finalized " + node.finalized().ref() + ", which is not accepted"));
     });
     require(suspended.containsAll(brokenPairs), () -> "not all are suspended: " + brokenPairs);
+  }
+
+  boolean isAnyRestoring() {
+    return nodes.keySet().stream().anyMatch(chain -> !owedBy(chain).isEmpty())
+        || !suspended.containsAll(brokenPairs);
+  }
+
+  private List<XtId> owedBy(ChainId chain) {
+    var held = blocks.xtsUpTo(requireNonNull(heads.get(chain)));
+    return committedOn(chain).stream()
+        .filter(xt -> !held.contains(xt) && !brokenOn(chain).contains(xt))
+        .toList();
   }
 
   boolean isAnyPairBroken(Collection<ChainId> chains) {

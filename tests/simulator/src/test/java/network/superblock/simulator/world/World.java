@@ -174,7 +174,7 @@ public final class World {
     mineL1();
     awaitBlocks();
     long events = 0;
-    // xTs that time out may need more slots.
+    // xTs that time out may need more slots. So may lost ones, which return block by block.
     for (var extra = 0; extra == 0 || (extra <= MOST_EXTRA_SLOTS && hasOpenXts()); extra++) {
       while (stage.clock().runNext(schedule.endOf(last))) {
         if (++events > MOST_EVENTS) {
@@ -204,8 +204,11 @@ public final class World {
   }
 
   private boolean hasOpenXts() {
-    return dishonest.isEmpty()
-        && xts.statuses().entrySet().stream()
+    if (dishonest.isPresent()) {
+      return false;
+    }
+    return invariants.isAnyRestoring()
+        || xts.statuses().entrySet().stream()
             .anyMatch(xt -> !FinalChecks.hasEnded(xt.getValue()) && !users.isShutOut(xt.getKey()));
   }
 
