@@ -37,7 +37,8 @@ public final class BlockLimits {
         ? Optional.empty()
         : Optional.of(
             ("the rollup gets no xTs, because a block with its gas limit of %d may be too large for"
-                    + " the network: lower the limit to %d or less (geth: --miner.gaslimit)")
+                    + " the network: lower the limit to %d or less (geth: --miner.gaslimit;"
+                    + " OP Stack: setGasLimit of SystemConfig)")
                 .formatted(gasLimit, MAX_GAS_LIMIT));
   }
 }

@@ -108,7 +108,9 @@ class OpSetupsTest {
   void forksActivateWhileXtsRun() {
     var jovianAfter = Duration.ofSeconds(60);
     var karstAfter = jovianAfter.plusSeconds(20);
-    addRollup(options -> options.jovianAfter(jovianAfter).karstAfter(karstAfter));
+    // op-node 1.19.0 adds Karst's 55 million gas to all later blocks, and xTs allow 80 million.
+    addRollup(
+        options -> options.gasLimit(24_000_000).jovianAfter(jovianAfter).karstAfter(karstAfter));
     sequenceAlone();
     var fork = client.timestampOf(0).plus(jovianAfter);
 

@@ -7,6 +7,7 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 import network.superblock.embedded.DataDirectory;
 import network.superblock.embedded.Port;
+import network.superblock.embedded.ethereum.Genesis;
 import network.superblock.embedded.ethereum.GethOptions.Account;
 import network.superblock.ethereum.Address;
 
@@ -22,6 +23,7 @@ public final class OpChainOptions {
   Duration blockTime = BLOCK_TIME;
   int sequencingWindow = 3600;
   int l1Confs;
+  long gasLimit = Genesis.GAS_LIMIT;
   OpClientProgram client = OpPrograms.ofThisProcess().client();
   Optional<Duration> karstAfter = Optional.empty();
   Duration jovianAfter = Duration.ZERO;
@@ -56,6 +58,11 @@ public final class OpChainOptions {
   public OpChainOptions on(Port rpc, Port engine) {
     port = rpc;
     enginePort = engine;
+    return this;
+  }
+
+  public OpChainOptions gasLimit(long value) {
+    gasLimit = value;
     return this;
   }
 

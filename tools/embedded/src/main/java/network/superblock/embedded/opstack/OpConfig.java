@@ -130,7 +130,7 @@ record OpConfig(Path root, OpChainOptions options, EthereumNode l1) {
         JSON.createObjectNode()
             .put("timestamp", "0x" + Long.toHexString(time))
             .put("difficulty", "0x0")
-            .put("gasLimit", "0x" + Long.toHexString(Genesis.GAS_LIMIT))
+            .put("gasLimit", "0x" + Long.toHexString(options.gasLimit))
             .put("baseFeePerGas", "0x" + Long.toHexString(Genesis.BASE_FEE))
             .put("extraData", extraData.formatted(FEE_PARAMETERS))
             .set("config", config);
@@ -171,7 +171,7 @@ record OpConfig(Path root, OpChainOptions options, EthereumNode l1) {
     genesis
         .putObject("system_config")
         .put("batcherAddr", key("batcher").address().toString())
-        .put("gasLimit", Genesis.GAS_LIMIT)
+        .put("gasLimit", options.gasLimit)
         .put("overhead", Hash32.ZERO.toString())
         .put("scalar", "0x01%054x%08x".formatted(BLOB_BASE_FEE_SCALAR, BASE_FEE_SCALAR))
         .put("eip1559Params", "0x" + FEE_PARAMETERS)
