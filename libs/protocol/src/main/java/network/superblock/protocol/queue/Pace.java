@@ -1,9 +1,9 @@
 package network.superblock.protocol.queue;
 
-import java.util.List;
-import java.util.Collections;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.Collections;
+import java.util.List;
 import network.superblock.protocol.queue.RollupGroup.Turn;
 
 /**

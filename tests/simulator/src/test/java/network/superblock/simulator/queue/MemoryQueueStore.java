@@ -1,20 +1,19 @@
 package network.superblock.simulator.queue;
 
-import network.superblock.protocol.message.settlement.ChainPair;
-import java.util.Collections;
-import java.util.Set;
 import static java.util.Objects.requireNonNull;
 
 import java.math.BigInteger;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Collection;
+import java.util.Collections;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.SortedSet;
 import java.util.TreeMap;
 import java.util.TreeSet;
@@ -28,6 +27,7 @@ import network.superblock.protocol.SuperblockNumber;
 import network.superblock.protocol.XtId;
 import network.superblock.protocol.message.SlotRecord;
 import network.superblock.protocol.message.XtRequest;
+import network.superblock.protocol.message.settlement.ChainPair;
 import network.superblock.protocol.message.vote.Decision;
 import network.superblock.protocol.queue.Credit;
 import network.superblock.protocol.queue.CreditBook;

@@ -1,11 +1,10 @@
 package network.superblock.simulator.world;
 
-import org.junit.jupiter.params.provider.ValueSource;
-import network.superblock.protocol.message.SlotRecord;
-import java.util.concurrent.atomic.AtomicBoolean;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.stream.DoubleStream;
+import network.superblock.protocol.message.SlotRecord;
 import network.superblock.protocol.message.vote.Decision;
 import network.superblock.protocol.message.vote.Decision.AbortReason;
 import network.superblock.protocol.queue.XtStatus;
@@ -15,6 +14,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.EnumSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** See docs/policy/order.md, "Bundles". Every run also checks all invariants. */
 class OverloadTest {
@@ -70,13 +70,19 @@ class OverloadTest {
   @ParameterizedTest
   @ValueSource(longs = {1, 2, 3, 4, 5, 6, 7, 8})
   void onePauseOfTheQueueDoesNotMakeAllLaterPlansLate(long seed) {
-    var load = new Load(seed, Settings.SHIPPED.withSlowBlocks(0.5), Pace.USUAL, Pace.USUAL, 4).offering(XtKind.TELLING_HEIGHT, 1);
+    var load =
+        new Load(seed, Settings.SHIPPED.withSlowBlocks(0.5), Pace.USUAL, Pace.USUAL, 4)
+            .offering(XtKind.TELLING_HEIGHT, 1);
     var hasPaused = new AtomicBoolean();
-    load.world().stage().topics().slot().watch(entry -> {
-      if (entry.record() instanceof SlotRecord.StartSc && !hasPaused.getAndSet(true)) {
-        load.world().queue().pauseFor(2_500);
-      }
-    });
+    load.world()
+        .stage()
+        .topics()
+        .slot()
+        .watch(entry -> {
+          if (entry.record() instanceof SlotRecord.StartSc && !hasPaused.getAndSet(true)) {
+            load.world().queue().pauseFor(2_500);
+          }
+        });
 
     assertThat(load.run()).isGreaterThan(0.9);
   }
