@@ -199,7 +199,7 @@ tests:
           - exp_labels: { severity: page, replica: sequencer/2 }
             exp_annotations:
               summary: A rollup has made no block for a minute.
-              action: Look at its execution client, then at its sequencer; nothing else can stop its blocks.
+              action: Look at its execution client, at its sequencer, and at op-node if it has one.
               runbook: docs/operators/alerts.md#rollupstandsstill
   - name: one rollup misses two slots, another one all
     interval: 5s
@@ -229,7 +229,7 @@ tests:
           - exp_labels: { severity: warn, replica: sequencer/2 }
             exp_annotations:
               summary: A rollup's blocks are late again and again.
-              action: Look at the load of its execution client; the publisher and Kafka delay no block.
+              action: Look at the load of its execution client. An OP rollup's block may also wait for a late decision.
               runbook: docs/operators/alerts.md#blockslate
   - name: a sequencer keeps blocks back for a moment, then for longer
     interval: 5s
@@ -489,6 +489,22 @@ tests:
               summary: A p2p-gateway had peers and has none any more.
               action: Nobody hears its promises. Look at the way from it to port 9000 of its static peers.
               runbook: docs/operators/alerts.md#gatewaylostitspeers
+  - name: a gateway refuses one preconfirmation, and publishes many
+    interval: 30s
+    input_series:
+      - { series: 'p2p_kafka_read_total{outcome="published",replica="a"}', values: '0+30x40' }
+      - { series: 'p2p_kafka_read_total{outcome="refused",replica="a"}', values: '_x4 1x36' }
+    alert_rule_test:
+      - { eval_time: 1m, alertname: PreconfirmationsRefused, exp_alerts: [] }
+      - eval_time: 3m
+        alertname: PreconfirmationsRefused
+        exp_alerts:
+          - exp_labels: { severity: warn, replica: a }
+            exp_annotations:
+              summary: A p2p-gateway refuses to publish a sequencer's preconfirmations.
+              action: Its log names the chain and the reason. Compare its settings with the sequencer's.
+              runbook: docs/operators/alerts.md#preconfirmationsrefused
+      - { eval_time: 15m, alertname: PreconfirmationsRefused, exp_alerts: [] }
   - name: a schedule reaches five minutes far and goes no further
     interval: 30s
     input_series:
