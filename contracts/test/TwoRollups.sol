@@ -24,7 +24,6 @@ abstract contract TwoRollups {
         bool success;
         bytes output;
         Mailbox.Message[] written;
-        uint256 reads;
         uint256 beginGas;
         uint256 gas;
     }
@@ -45,7 +44,7 @@ abstract contract TwoRollups {
             uint256 known = a.written.length + b.written.length;
             a = _run(CHAIN_A, onA, b.written);
             b = _run(CHAIN_B, onB, a.written);
-            commits = a.success && b.success && a.reads == b.written.length && b.reads == a.written.length;
+            commits = a.success && b.success && _hasReadAll(CHAIN_A, CHAIN_B) && _hasReadAll(CHAIN_B, CHAIN_A);
             if (!commits) vm.revertToState(state);
             vm.chainId(CHAIN_A);
             if (commits || a.written.length + b.written.length == known) return (commits, a, b);
@@ -79,6 +78,11 @@ abstract contract TwoRollups {
         for (uint256 i = 0; i < calls; i++) callers[i] = caller;
     }
 
+    /// @dev It compares the roots, because forge's logs also show a read that was reverted and caught.
+    function _hasReadAll(uint256 reader, uint256 writer) private view returns (bool) {
+        return mailbox.inboxRoot(writer) == mailbox.outboxRoot(reader);
+    }
+
     function _run(uint256 chain, Leg memory leg, Mailbox.Message[] memory inbox) private returns (Run memory run) {
         vm.chainId(chain);
         mailbox.open(keccak256("xT"), chain == CHAIN_A ? CHAIN_B : CHAIN_A, inbox);
@@ -92,7 +96,6 @@ abstract contract TwoRollups {
         Mailbox.Message[] memory written = new Mailbox.Message[](logs.length);
         uint256 count = 0;
         for (uint256 i = 0; i < logs.length; i++) {
-            if (logs[i].topics[0] == IMailbox.MessageConsumed.selector) run.reads++;
             if (logs[i].topics[0] == IMailbox.MessageWritten.selector) written[count++] = _message(chain, logs[i]);
         }
         assembly ("memory-safe") {
