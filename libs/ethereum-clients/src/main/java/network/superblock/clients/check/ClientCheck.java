@@ -127,7 +127,8 @@ public final class ClientCheck {
         check("tell prices and accounts", VERSION, () -> tellsPrices(client, head)),
         check(
             "simulate the next block",
-            "Use a version with eth_simulateV1.",
+            // Since Jovian op-geth needs the parent's first deposit, and a genesis block has none.
+            "Use a version with eth_simulateV1. A new OP chain must first have made a block.",
             () -> simulates(client, head)),
         check("trace a call", DEBUG, () -> tracesCall(client, head)),
         check(
