@@ -327,7 +327,8 @@ class SuperblockClientTest {
         JSON,
         """
         {'xtId': '%s', 'bindingHash': '%s', 'status': '%s', 'final': %b, 'chains': [], 'signers': [],
-         'queuedAt': 0, 'deadline': 0, 'reason': {'kind': 'CUTOVER', 'summary': 'It was late.'}}
+         'attempts': 1, 'queuedAt': 0, 'deadline': 0,
+         'reason': {'kind': 'CUTOVER', 'summary': 'It was late.'}}
         """
             .formatted(XT, XT, status, status.hasEnded()));
   }

@@ -54,6 +54,7 @@ class ModeController implements DeclaresProblems {
 
   private static Mode modeOf(ModeRequest request) {
     try {
+      // A request may lack the field.
       return Mode.of(String.valueOf(request.mode()));
     } catch (IllegalArgumentException e) {
       throw ProblemType.INVALID_PARAMETER.exception(String.valueOf(e.getMessage()));

@@ -97,6 +97,7 @@ public final class Answers {
       events.add(event);
     }
     var report = fields(id, statuses[statuses.length - 1]);
+    report.put("attempts", 1);
     report.putAll(Map.of("bindingHash", HASH, "chains", List.of(1, 2), "signers", List.of()));
     report.putAll(Map.of("queuedAt", Instant.EPOCH, "deadline", Instant.EPOCH, "timeline", events));
     return ApiJson.MAPPER.readValue(json(report), XtReport.class);

@@ -1,5 +1,6 @@
 package network.superblock.xtqueue.postgres;
 
+import static java.util.Objects.requireNonNull;
 import static java.util.stream.Collectors.groupingBy;
 
 import java.util.List;
@@ -134,7 +135,7 @@ public final class XtReports {
         row.id(),
         row.binding(),
         row.columns().status(),
-        row.columns().attempts(),
+        requireNonNull(row.columns().attempts()),
         row.columns().slot(),
         row.columns().sequence(),
         row.columns().superblock(),

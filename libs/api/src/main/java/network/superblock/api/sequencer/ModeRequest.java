@@ -5,8 +5,8 @@ import org.jspecify.annotations.Nullable;
 /**
  * A request to switch the sequencer's mode.
  *
- * @param mode {@code off}, {@code observe} or {@code on}; a request without it is refused
+ * @param mode {@code off}, {@code observe} or {@code on}
  * @param force whether to leave {@code on} without waiting for committed xTs, which may break them;
  *     absent for {@code false}
  */
-public record ModeRequest(@Nullable String mode, @Nullable Boolean force) {}
+public record ModeRequest(String mode, @Nullable Boolean force) {}

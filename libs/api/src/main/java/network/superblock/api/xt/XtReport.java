@@ -58,7 +58,7 @@ public record XtReport(
     XtId xtId,
     Hash32 bindingHash,
     StatusName status,
-    @Nullable Integer attempts,
+    int attempts,
     @Nullable Slot slot,
     @Nullable SequenceNumber sequence,
     @Nullable SuperblockNumber superblock,
