@@ -175,6 +175,11 @@ final class BlockExecution {
       }
       case Op.InBlock(var real) ->
           mode == Mode.PLAN ? Optional.empty() : run(real, session, sender);
+      case Op.As(var contract, var real) -> run(real, session, contract);
+      case Op.LimitInflow(var tokens) ->
+          state.minted() > tokens
+              ? Optional.of(new Result.Reverted("HourlyLimitExceeded"))
+              : Optional.empty();
       case Op.Count _ -> {
         count();
         yield Optional.empty();

@@ -1,5 +1,6 @@
 package network.superblock.simulator.ethereum;
 
+import network.superblock.ethereum.Address;
 import network.superblock.ethereum.Bytes;
 import network.superblock.ethereum.ChainId;
 
@@ -36,4 +37,13 @@ public sealed interface Op {
 
   /** Reads how many tokens were burned on the other chain, and gives them to the sender. */
   record Mint(ChainId from, Bytes label) implements Op {}
+
+  /** Does {@code op} with the tokens of a contract, in place of the sender's. */
+  record As(Address contract, Op op) implements Op {}
+
+  /**
+   * Reverts if the chain has minted over so many tokens more than it has burned. It stands for an
+   * hourly limit, which hardly refills within a history.
+   */
+  record LimitInflow(long tokens) implements Op {}
 }

@@ -130,11 +130,15 @@ final class Users {
 
   /** Tries until the queue takes it. */
   void submit(XtRequest xt, Duration expiresIn) {
-    submitted.put(xt.id(), xt);
-    var tip = dice.between(1, 100);
-    if (!world.queue().run(() -> bindAndSubmit(xt, tip, expiresIn))) {
+    if (!submitOnce(xt, dice.between(1, 100), expiresIn)) {
       after(300, () -> submit(xt, expiresIn));
     }
+  }
+
+  /** Submits the xT with the tip that ranks it. Returns false if the queue is down. */
+  boolean submitOnce(XtRequest xt, int tip, Duration expiresIn) {
+    submitted.put(xt.id(), xt);
+    return world.queue().run(() -> bindAndSubmit(xt, tip, expiresIn));
   }
 
   /** The simulated queue checks no binding, so the sequencers and the block store must. */
