@@ -64,7 +64,15 @@ interface ITokenBridge {
     event TokensReceived(uint256 indexed chainId, address indexed token, address indexed to, uint256 amount);
 
     event WrapperCreated(uint256 indexed home, address indexed token, address wrapper);
+
+    /// @notice This limit holds from now on, and no raise waits any more.
     event HourlyLimitSet(uint256 indexed chainId, address indexed token, uint256 limit);
+
+    /// @notice This higher limit holds from the Unix time `effectiveAt`, unless the admin sets another before.
+    event HourlyLimitScheduled(uint256 indexed chainId, address indexed token, uint256 limit, uint256 effectiveAt);
+
+    /// @notice Tokens were locked here for that rollup, which mints nothing for them.
+    event HoleFilled(uint256 indexed chainId, address indexed token, address indexed from, uint256 amount);
 
     /// @notice Moves the caller's tokens to an account of another rollup. A token at its home needs an allowance.
     /// @return sent what the bridge has really received, which is less for a token that takes a fee
@@ -77,6 +85,12 @@ interface ITokenBridge {
 
     /// @notice Makes a token's wrapper on another rollup, unless it exists. The first transfer does that by itself.
     function introduce(uint256 chainId, address token) external;
+
+    /// @notice Gives the caller's tokens to back wrappers that a broken xT has left on that rollup. Call it at the
+    /// token's home, in an ordinary transaction, with an allowance or with ether as the value. The bridge cannot see
+    /// the hole's size, and what exceeds it is frozen for good. See docs/rollups/repair.md.
+    /// @return filled what the bridge has really received, which is less for a token that takes a fee
+    function fill(uint256 chainId, address token, uint256 amount) external payable returns (uint256 filled);
 
     /// @notice Returns the address of a token's wrapper on every rollup but its home, whether or not it exists yet.
     function wrapperOf(uint256 home, address token) external view returns (address);

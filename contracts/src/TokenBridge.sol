@@ -37,11 +37,32 @@ contract TokenBridge is ITokenBridge, ReentrancyGuardTransient {
     }
 
     /// @dev What this rollup knows of one of its tokens or wrappers, towards one peer.
+    /// `isIntroduced` holds from a transfer to the peer until all has come home. `locked` cannot tell that, because
+    /// `fill` raises it without making a wrapper.
     struct Book {
-        uint248 locked;
-        bool isLimited;
+        uint232 locked;
+        bool isListed;
+        bool isIntroduced;
+        bool hasAllowance;
         HourlyLimit.Allowance hourly;
     }
+
+    /// @notice A token's book towards one peer. A limit of 2^208 - 1 stands for none.
+    /// @param token its address on this rollup
+    /// @param homeToken its address at its home, which differs for a wrapper
+    /// @param amount what is locked for the peer, or a wrapper's supply
+    /// @param raisedAt the Unix time from which `raisedLimit` will hold; both are zero if no raise waits
+    struct BookReport {
+        address token;
+        address homeToken;
+        uint256 amount;
+        uint256 limit;
+        uint256 raisedLimit;
+        uint256 raisedAt;
+    }
+
+    /// @notice A higher hourly limit waits this many seconds, so that a thief of the admin's key cannot just lift it.
+    uint48 public constant RAISE_DELAY = 2 days;
 
     address private constant ETHER = address(0);
 
@@ -56,6 +77,7 @@ contract TokenBridge is ITokenBridge, ReentrancyGuardTransient {
     mapping(address wrapper => Origin) public originOf;
 
     mapping(uint256 peer => mapping(address token => Book)) private _books;
+    mapping(uint256 peer => address[]) private _listed;
 
     constructor(CallRouter router_) {
         router = router_;
@@ -90,9 +112,7 @@ contract TokenBridge is ITokenBridge, ReentrancyGuardTransient {
     function introduce(uint256 chainId, address token) public {
         (bytes32 name, bytes32 symbol, uint8 decimals) = ("Ether", "ETH", 18);
         if (token != ETHER) {
-            // An ERC-721 has `transferFrom` and `balanceOf` too, but could never leave again.
-            (bool isErc20, bytes memory answer) = token.staticcall(abi.encodeCall(IERC20.allowance, (token, token)));
-            require(isErc20 && answer.length >= 32 && originOf[token].home == 0, NotAToken(token));
+            _requireHomeToken(token);
             name = _metadata(token, IERC20Metadata.name.selector, "");
             symbol = _metadata(token, IERC20Metadata.symbol.selector, "");
             decimals = uint8(uint256(_metadata(token, IERC20Metadata.decimals.selector, bytes32(uint256(18)))));
@@ -101,15 +121,30 @@ contract TokenBridge is ITokenBridge, ReentrancyGuardTransient {
         router.post(chainId, address(this), message);
     }
 
-    /// @notice Limits the net amount that a peer mints or releases here in an hour. It can move no funds.
+    /// @inheritdoc ITokenBridge
+    function fill(uint256 chainId, address token, uint256 amount) external payable returns (uint256 filled) {
+        if (token != ETHER) _requireHomeToken(token);
+        _requireValue(token, amount);
+        filled = _lock(chainId, token, msg.sender, amount);
+        emit HoleFilled(chainId, token, msg.sender, filled);
+    }
+
+    /// @notice Limits the net amount that a peer mints or releases here in an hour. A higher limit than today's holds
+    /// after `RAISE_DELAY`, and any other at once. Each call cancels a raise that still waits.
     /// @param token its address on this rollup
-    /// @param limit the highest value lifts the limit, and zero lets nothing come in
+    /// @param limit 2^208 - 1 or more removes the limit, and zero lets nothing come in
     function setHourlyLimit(uint256 chainId, address token, uint256 limit) external {
         require(msg.sender == Mailbox(address(router.mailbox())).admin(), NotAdmin(msg.sender));
         Book storage book = _books[chainId][token];
-        book.isLimited = limit != type(uint256).max;
-        book.hourly.setLimit(limit);
-        emit HourlyLimitSet(chainId, token, limit);
+        if (_isLimited(book) && limit > book.hourly.limit()) {
+            uint48 effectiveAt = uint48(block.timestamp) + RAISE_DELAY;
+            book.hourly.raiseLimit(limit, effectiveAt);
+            emit HourlyLimitScheduled(chainId, token, limit, effectiveAt);
+        } else {
+            book.hasAllowance = true;
+            book.hourly.setLimit(limit);
+            emit HourlyLimitSet(chainId, token, limit);
+        }
     }
 
     /// @notice The bridge at a token's home calls this. A wrapper keeps its name while anybody holds it.
@@ -119,6 +154,7 @@ contract TokenBridge is ITokenBridge, ReentrancyGuardTransient {
         if (wrapper.code.length == 0) {
             Clones.cloneDeterministic(_wrapperCode, _salt(home, token));
             originOf[wrapper] = Origin(home, token);
+            _listed[home].push(wrapper);
             emit WrapperCreated(home, token, wrapper);
         }
         if (IERC20(wrapper).totalSupply() == 0) WrappedToken(wrapper).describe(name, symbol, decimals);
@@ -164,7 +200,42 @@ contract TokenBridge is ITokenBridge, ReentrancyGuardTransient {
     /// @notice Returns the most that the hourly limit lets come from that rollup now.
     function available(uint256 chainId, address token) external view returns (uint256) {
         Book storage book = _books[chainId][token];
-        return book.isLimited ? book.hourly.available() : type(uint256).max;
+        return _isLimited(book) ? book.hourly.available() : type(uint256).max;
+    }
+
+    /// @notice Returns the book of a token or wrapper of this rollup. It runs no code of a foreign token.
+    function bookOf(uint256 chainId, address token) public view returns (BookReport memory report) {
+        Book storage book = _books[chainId][token];
+        Origin memory origin = _originOf(token);
+        (report.token, report.homeToken) = (token, origin.token);
+        report.amount = origin.token != token && origin.home == chainId ? IERC20(token).totalSupply() : book.locked;
+        report.limit = book.hasAllowance ? book.hourly.limit() : HourlyLimit.HIGHEST;
+        if (book.hasAllowance && book.hourly.raisedAt > block.timestamp) {
+            (report.raisedLimit, report.raisedAt) = (book.hourly.raised, book.hourly.raisedAt);
+        }
+    }
+
+    /// @notice Lists the books of all tokens that were ever locked for that rollup, and of its wrappers here. The
+    /// oldest is number 0. A page with fewer than `count` books is the last.
+    function books(uint256 chainId, uint256 first, uint256 count) external view returns (BookReport[] memory page) {
+        address[] storage tokens = _listed[chainId];
+        page = new BookReport[](Math.min(count, Math.saturatingSub(tokens.length, first)));
+        for (uint256 i = 0; i < page.length; i++) page[i] = bookOf(chainId, tokens[first + i]);
+    }
+
+    function _isLimited(Book storage book) private view returns (bool) {
+        return book.hasAllowance && book.hourly.limit() != HourlyLimit.HIGHEST;
+    }
+
+    function _requireHomeToken(address token) private view {
+        // An ERC-721 has `transferFrom` and `balanceOf` too, but could never leave again.
+        (bool isErc20, bytes memory answer) = token.staticcall(abi.encodeCall(IERC20.allowance, (token, token)));
+        require(isErc20 && answer.length >= 32 && originOf[token].home == 0, NotAToken(token));
+    }
+
+    function _requireValue(address token, uint256 amount) private view {
+        uint256 value = token == ETHER ? amount : 0;
+        require(msg.value == value, WrongValue(msg.value, value));
     }
 
     function _callPeer(Call calldata call, Origin memory input, Origin memory output) private returns (bytes memory) {
@@ -198,8 +269,7 @@ contract TokenBridge is ITokenBridge, ReentrancyGuardTransient {
     }
 
     function _takeFromCaller(uint256 peer, Origin memory origin, uint256 amount) private returns (uint256) {
-        uint256 value = _local(origin) == ETHER ? amount : 0;
-        require(msg.value == value, WrongValue(msg.value, value));
+        _requireValue(_local(origin), amount);
         return _take(peer, origin, msg.sender, amount);
     }
 
@@ -220,13 +290,15 @@ contract TokenBridge is ITokenBridge, ReentrancyGuardTransient {
         Book storage book = _books[peer][token];
         if (origin.home == _here()) {
             // This also keeps a wrapper from being locked as if it had its home here.
-            if (book.locked == 0) introduce(peer, token);
-            amount = _pull(token, from, amount);
-            book.locked += SafeCast.toUint248(amount);
+            if (!book.isIntroduced) {
+                introduce(peer, token);
+                book.isIntroduced = true;
+            }
+            amount = _lock(peer, token, from, amount);
         } else {
             WrappedToken(token).burn(from, amount);
         }
-        if (book.isLimited) book.hourly.giveBack(amount);
+        if (_isLimited(book)) book.hourly.giveBack(amount);
         emit TokensSent(peer, token, from, amount);
         return amount;
     }
@@ -237,13 +309,14 @@ contract TokenBridge is ITokenBridge, ReentrancyGuardTransient {
         require(to != address(0) && to != address(this), ReceiverCannotSpend(to));
         address token = _local(origin);
         Book storage book = _books[peer][token];
-        if (book.isLimited && !book.hourly.tryTake(amount)) {
+        if (_isLimited(book) && !book.hourly.tryTake(amount)) {
             revert HourlyLimitExceeded(peer, amount, book.hourly.available());
         }
         emit TokensReceived(peer, token, to, amount);
         if (origin.home == _here()) {
             require(amount <= book.locked, MoreThanLocked(peer, amount, book.locked));
-            book.locked -= uint248(amount);
+            book.locked -= uint232(amount);
+            if (book.locked == 0) book.isIntroduced = false;
             if (token != ETHER) return _release(token, to, amount);
             Address.sendValue(payable(to), amount);
         } else {
@@ -251,6 +324,16 @@ contract TokenBridge is ITokenBridge, ReentrancyGuardTransient {
             WrappedToken(token).mint(to, amount);
         }
         return amount;
+    }
+
+    function _lock(uint256 peer, address token, address from, uint256 amount) private returns (uint256 arrived) {
+        arrived = _pull(token, from, amount);
+        Book storage book = _books[peer][token];
+        book.locked += SafeCast.toUint232(arrived);
+        if (!book.isListed) {
+            book.isListed = true;
+            _listed[peer].push(token);
+        }
     }
 
     /// @dev Counts what really arrives, from the caller or else from an executor. A nested transfer would count twice.

@@ -10,7 +10,7 @@ import {ITokenBridge} from "../src/ITokenBridge.sol";
 import {TokenBridge} from "../src/TokenBridge.sol";
 import {CHAIN_A, CHAIN_B, Coordinator, Mailbox} from "./Coordinator.sol";
 import {TwoRollups} from "./TwoRollups.sol";
-import {vm} from "./Vm.sol";
+import {lastGas, Vm, vm} from "./Vm.sol";
 
 /// @notice An ordinary token, until a test gives it a quirk.
 contract QuirkyToken is ERC20("Gold", "GOLD") {
@@ -252,7 +252,131 @@ contract TokenBridgeTest is TwoRollups {
         bytes memory reason = abi.encodeWithSelector(ITokenBridge.HourlyLimitExceeded.selector, CHAIN_B, 6, 5);
         _abortOnA(_serve(CHAIN_B, 1), _home(6), reason);
         bridge.setHourlyLimit(CHAIN_B, address(gold), type(uint256).max);
+        _abortOnA(_serve(CHAIN_B, 1), _home(6), reason);
+        _wait(2 days);
         _commit(_serve(CHAIN_B, 1), _home(75));
+        _assertAvailable(type(uint256).max);
+        _limit(1);
+        _assertAvailable(1);
+    }
+
+    function test_ARaiseIsAnnouncedAndNeitherHoldsNorRefillsForTwoDays() external {
+        _commit(_out(100), _serveOnB());
+        _limit(30);
+        vm.recordLogs();
+        _limit(36_000);
+        Vm.Log memory log = vm.getRecordedLogs()[0];
+        vm.assertEq(log.topics[0], ITokenBridge.HourlyLimitScheduled.selector);
+        vm.assertEq(log.data, abi.encode(36_000, vm.getBlockTimestamp() + 2 days));
+
+        _wait(2 days - 1);
+        _commit(_serve(CHAIN_B, 1), _home(30));
+        _assertAvailable(0);
+        _wait(1);
+        _assertAvailable(36_000 - 30);
+        _wait(1);
+        _assertAvailable(36_000 - 20);
+    }
+
+    function testFuzz_ALimitRisesOnlyToWhatWasLastAskedTwoDaysAgo(uint8[12] calldata steps) external {
+        uint256[4] memory limits = [0, 10, 20, type(uint256).max];
+        uint256 holds = type(uint256).max;
+        for (uint256 i = 0; i < steps.length; i++) {
+            (uint256 asked, uint256 pause) = (limits[steps[i] % 4], uint256(steps[i] / 4 % 3) * 1 days);
+            _limit(asked);
+            _wait(pause);
+            if (asked < holds || pause == 2 days) holds = asked;
+            _assertAvailable(holds);
+        }
+    }
+
+    function test_NeitherANewLimitNorAFillGivesBackWhatWasUsed() external {
+        _commit(_out(100), _serveOnB());
+        _limit(30);
+        _forge(CHAIN_B, CHAIN_B, 30);
+
+        _limit(30);
+        _limit(type(uint256).max);
+        _limit(29);
+        _fill(30);
+
+        _assertAvailable(0);
+    }
+
+    function test_ALegNeedsNoMoreGasOnceARaiseHolds() external {
+        _commit(_out(100), _serveOnB());
+        _limit(30);
+        _limit(60);
+        uint256 state = vm.snapshotState();
+        _forge(CHAIN_B, CHAIN_B, 30);
+        uint256 gas = lastGas();
+
+        vm.revertToState(state);
+        _wait(2 days);
+        _forge(CHAIN_B, CHAIN_B, 30);
+        vm.assertEq(lastGas(), gas);
+    }
+
+    function test_AnybodyFillsAHoleSoThatAllWrappersComeHome() external {
+        _commit(_out(100), _serveOnB());
+        _forge(CHAIN_B, CHAIN_B, 90);
+        vm.roll(vm.getBlockNumber() + 1);
+        vm.chainId(CHAIN_B);
+        mailbox.resetRoots(CHAIN_A);
+        vm.chainId(CHAIN_A);
+        mailbox.resetRoots(CHAIN_B);
+        bytes memory reason = abi.encodeWithSelector(ITokenBridge.MoreThanLocked.selector, CHAIN_B, 100, 10);
+        _abortOnA(_serve(CHAIN_B, 1), _home(100), reason);
+
+        gold.set(QuirkyToken.Quirk.Fee);
+        vm.assertEq(_fill(100), 90);
+
+        _assertCovered(gold, CHAIN_B, goldOnB);
+        _commit(_serve(CHAIN_B, 1), _home(100));
+    }
+
+    function test_AFillCannotKeepTheFirstMoveFromMakingTheWrapper() external {
+        _fill(1);
+
+        _commit(_out(100), _serve(CHAIN_A, 2));
+
+        vm.assertEq(goldOnB.totalSupply(), 100);
+    }
+
+    function test_AFillTakesOnlyWhatCanLeaveAgainAndCountsItOnce() external {
+        _commit(_out(100), _serveOnB());
+        address[3] memory refused = [address(goldOnB), address(silverOnA), address(new Nft(ALICE, address(bridge)))];
+        for (uint256 i = 0; i < refused.length; i++) {
+            vm.expectPartialRevert(ITokenBridge.NotAToken.selector);
+            bridge.fill(CHAIN_B, refused[i], 7);
+        }
+        vm.expectPartialRevert(ITokenBridge.WrongValue.selector);
+        bridge.fill{value: 1}(CHAIN_B, address(gold), 1);
+        vm.expectPartialRevert(ITokenBridge.WrongValue.selector);
+        bridge.fill{value: 1}(CHAIN_B, address(0), 2);
+        bridge.fill{value: 2}(CHAIN_B, address(0), 2);
+        vm.assertEq(bridge.locked(CHAIN_B, address(0)), 2);
+
+        gold.set(QuirkyToken.Quirk.Reenters);
+        vm.expectRevert(abi.encodeWithSignature("ReentrancyGuardReentrantCall()"));
+        _fill(1);
+    }
+
+    function test_TheBooksListEachTokenOnceAndDoNotCallIt() external {
+        _commit(_out(100), _serveOnB());
+        _commit(_serve(CHAIN_B, 1), _home(100));
+        _commit(_leg(_trade(60, 60, 7)), _serveOnB());
+        _limit(30);
+        _limit(40);
+        vm.etch(address(gold), hex"fe");
+
+        TokenBridge.BookReport[] memory page = bridge.books(CHAIN_B, 0, type(uint256).max);
+
+        vm.assertEq(page.length, 2);
+        vm.assertEq(abi.encode(page[0]), abi.encode(gold, gold, 60, 30, 40, vm.getBlockTimestamp() + 2 days));
+        vm.assertEq(abi.encode(page[1]), abi.encode(silverOnA, silver, 7, type(uint208).max, 0, 0));
+        vm.assertEq(bridge.books(CHAIN_B, 1, 1)[0].token, address(silverOnA));
+        vm.assertEq(bridge.books(CHAIN_B, 3, 1).length, 0);
     }
 
     function test_OddTokensWorkOrAreRefusedWithTheirReason() external {
@@ -285,6 +409,23 @@ contract TokenBridgeTest is TwoRollups {
         vm.assertEq(BOB.balance, 0);
         _commit(Leg(ALICE, address(router), post), _serve(CHAIN_A, 1));
         vm.assertEq(BOB.balance, 9);
+    }
+
+    function _limit(uint256 limit) private {
+        bridge.setHourlyLimit(CHAIN_B, address(gold), limit);
+    }
+
+    function _fill(uint256 amount) private returns (uint256) {
+        vm.prank(ALICE);
+        return bridge.fill(CHAIN_B, address(gold), amount);
+    }
+
+    function _wait(uint256 time) private {
+        vm.warp(vm.getBlockTimestamp() + time);
+    }
+
+    function _assertAvailable(uint256 amount) private view {
+        vm.assertEq(bridge.available(CHAIN_B, address(gold)), amount);
     }
 
     function _assertCovered(IERC20 token, uint256 peer, IERC20 wrapper) private view {

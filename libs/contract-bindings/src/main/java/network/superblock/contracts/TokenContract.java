@@ -51,6 +51,15 @@ public final class TokenContract {
     return TOKEN.call("transfer", to, amount);
   }
 
+  /** Sets how many of the caller's tokens the spender may take. */
+  public static Bytes approve(Address spender, BigInteger amount) {
+    return TOKEN.call("approve", spender, amount);
+  }
+
+  public static ContractCall<BigInteger> allowance(Address owner, Address spender) {
+    return TOKEN.query(AbiValues::integer, "allowance", owner, spender);
+  }
+
   /** Writes version 1 and the EVM's chain type, then the chain id and address with their sizes. */
   private static Bytes erc7930(ChainId chain, Address account) {
     var size = Long.BYTES - Long.numberOfLeadingZeros(chain.value()) / Byte.SIZE;
