@@ -138,6 +138,7 @@ checks:
 # With any rollup here, a pod runs `superblock audit --follow`; see docs/rollups/audit.md.
 audit:
   rollups: [] # -- The JSON-RPC URL of each rollup that a watchdog audits; needs the entry `audit-l1-url`
+  tokens: [] # -- The watchdog compares the bridge's books only for these tokens; empty for all
   patience: 15m # -- How long a rollup may go on without an xT that its partner has run
   fromL1Block: 0 # -- The watchdog skips the heads before this L1 block, and before `l1.deployedAt`
 # The topics Job, the watchdog and `helm test` run the image superblock-cli.

@@ -35,6 +35,9 @@ spec:
             - --settlement={{ .Values.l1.settlement }}
             - --from-l1-block={{ max (int64 .Values.l1.deployedAt) (int64 .Values.audit.fromL1Block) }}
             - --patience={{ .Values.audit.patience }}
+            {{- range .Values.audit.tokens }}
+            - {{ print "--token=" . | quote }}
+            {{- end }}
             {{- range .Values.audit.rollups }}
             - {{ print "--rollup=" . | quote }}
             {{- end }}

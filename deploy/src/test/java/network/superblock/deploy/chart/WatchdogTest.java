@@ -16,6 +16,7 @@ class WatchdogTest {
           Chart.PRODUCTION,
           ROLLUP,
           "audit.rollups[1]=https://b.example",
+          "audit.tokens[0]=0x1000000000000000000000000000000000000009",
           "keys.values.audit-l1-url=https://l1.example:7002",
           "checks.secrets=false");
 
@@ -35,6 +36,7 @@ class WatchdogTest {
     assertThat(container.path("args").valueStream().map(JsonNode::asString))
         .startsWith("audit", "--follow", "--port=8080")
         .contains("--settlement=0x1000000000000000000000000000000000000002")
+        .contains("--token=0x1000000000000000000000000000000000000009")
         .endsWith("--rollup=https://a.example:7001/rpc", "--rollup=https://b.example");
     assertThat(container.at("/env/1/valueFrom/secretKeyRef/key").asString())
         .isEqualTo("audit-l1-url");

@@ -38,6 +38,9 @@ public final class Auditor {
 
   private static final Duration STILL_L1 = Duration.ofHours(1);
 
+  /** Books are read at most this far behind a chain's newest block, whose state any node has. */
+  private static final Duration OLDEST_BOOKS = Duration.ofSeconds(10);
+
   /** All pairs together remember about this many xTs. */
   private static final int KEPT_XTS = 100_000;
 
@@ -228,6 +231,41 @@ public final class Auditor {
     lastRollBack.ifPresent(found::add);
     found.sort(Comparator.comparing(Observation::kind));
     return found;
+  }
+
+  /**
+   * Finds blocks at which the bridges' books of a pair can be compared. An xT that only one rollup
+   * has run yet would look like a hole or a surplus. Call it after {@link #report}.
+   *
+   * @param tips the number of each chain's newest block that was read
+   * @return a block number for both chains; empty if xTs were under way in all recent blocks
+   * @throws UnreadException if a node does not tell a timestamp
+   */
+  public Optional<SortedMap<ChainId, Long>> comparableBlocks(
+      ChainPair pair, SortedMap<ChainId, Long> tips, BlockTimes times) {
+    if (ofPairs.getOrDefault(pair, List.of()).stream()
+        .anyMatch(each -> each.kind().level() == Observation.Level.FINDING)) {
+      // What one rollup lacks is no longer under way.
+      return Optional.of(tips);
+    }
+    var one = rollup(pair.first()).mailbox.with(pair.second());
+    var other = rollup(pair.second()).mailbox.with(pair.first());
+    var place = one.lastBlockEndWith(other);
+    if (place.isEmpty()) {
+      return Optional.empty();
+    }
+    var blocks = new TreeMap<>(tips);
+    for (var chain : List.of(pair.first(), pair.second())) {
+      var next = (chain.equals(pair.first()) ? one : other).at(place.get() + 1);
+      if (next.isPresent()) {
+        var oldest = times.of(chain, requireNonNull(tips.get(chain))).minus(OLDEST_BOOKS);
+        if (times.of(chain, next.get().block()).isBefore(oldest)) {
+          return Optional.empty();
+        }
+        blocks.put(chain, next.get().block() - 1);
+      }
+    }
+    return Optional.of(blocks);
   }
 
   private SortedSet<ChainPair> pairsOf(SortedMap<ChainId, Instant> tips) {

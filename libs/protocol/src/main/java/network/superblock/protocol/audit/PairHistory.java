@@ -108,6 +108,20 @@ final class PairHistory {
     return 0;
   }
 
+  /** Returns the last place at which both histories agree, and have the end of a block. */
+  Optional<Long> lastBlockEndWith(PairHistory other) {
+    return marks.headMap(agreedWith(other), true).descendingKeySet().stream()
+        .filter(place -> endsBlock(place) && other.endsBlock(place))
+        .findFirst();
+  }
+
+  private boolean endsBlock(long place) {
+    return place == last().place()
+        || at(place)
+            .flatMap(mark -> at(place + 1).filter(next -> next.block() > mark.block()))
+            .isPresent();
+  }
+
   /** Returns the block of the last reset; 0 if there was none. */
   long resetBlock() {
     return resetBlock;

@@ -44,6 +44,7 @@ import network.superblock.protocol.mailbox.MailboxAccess;
 import network.superblock.protocol.mailbox.MailboxEvent;
 import network.superblock.protocol.mailbox.MailboxHeader;
 import network.superblock.protocol.mailbox.MailboxMessage;
+import network.superblock.protocol.message.settlement.ChainPair;
 import org.junit.jupiter.api.Test;
 
 /** Block n of every chain has the timestamp n. A rollup has 100 s to run an xT. */
@@ -281,6 +282,36 @@ class AuditorTest {
     log(B, 5, many.stream().limit(100).map(n -> begun(A, n)).toArray(ContractLog[]::new));
 
     then(BEHIND);
+  }
+
+  @Test
+  void booksAreComparedWhereBothRollupsEndABlockWithTheSameXt() {
+    both(A, B, 5, 1);
+    then();
+    assertThat(comparableBlocks()).containsExactly(20L, 20L);
+
+    log(A, 15, begun(B, 2), begun(B, 3));
+    runs(B, A, 17, 2);
+    then(BEHIND);
+    assertThat(comparableBlocks()).containsExactly(14L, 16L);
+
+    passTo(30);
+    then(BEHIND);
+    assertThat(comparableBlocks()).isEmpty();
+
+    passTo(200);
+    then(SPLIT_XT);
+    assertThat(comparableBlocks()).containsExactly(200L, 200L);
+  }
+
+  private List<Long> comparableBlocks() {
+    return auditor
+        .comparableBlocks(
+            ChainPair.of(A, B),
+            new TreeMap<>(Map.of(A, now, B, now)),
+            (_, block) -> Instant.ofEpochSecond(block))
+        .map(blocks -> List.copyOf(blocks.values()))
+        .orElse(List.of());
   }
 
   private void passTo(long second) {

@@ -55,6 +55,7 @@ final class Audit {
   private final Address settlement;
   private final long fromL1Block;
   private final Duration patience;
+  private final List<Address> tokens;
   private final List<UntrustedNode> unnamed = new ArrayList<>();
   private final SortedMap<ChainId, UntrustedNode> nodes = new TreeMap<>();
   private final SortedMap<ChainId, RollupReader> readers = new TreeMap<>();
@@ -64,18 +65,27 @@ final class Audit {
 
   private Auditor auditor;
   private SettlementReader l1;
+  private BookChecks books;
 
   /**
    * Prepares an audit, and asks no node yet.
    *
    * @param fromL1Block the first L1 block whose heads count
    * @param patience how long a rollup may go on without an xT that its partner has run
+   * @param tokens those whose books are compared; empty for all
    */
-  Audit(URI l1, Address settlement, long fromL1Block, List<URI> rollups, Duration patience) {
+  Audit(
+      URI l1,
+      Address settlement,
+      long fromL1Block,
+      List<URI> rollups,
+      Duration patience,
+      List<Address> tokens) {
     this.l1Node = new UntrustedNode("L1's node", l1);
     this.settlement = settlement;
     this.fromL1Block = fromL1Block;
     this.patience = patience;
+    this.tokens = tokens;
     start();
     for (var url : rollups) {
       var name = "The node of --rollup number %d (%s)".formatted(unnamed.size() + 1, url.getHost());
@@ -87,10 +97,11 @@ final class Audit {
     auditor = new Auditor(patience);
     nodes.keySet().forEach(auditor::hasNode);
     l1 = new SettlementReader(l1Node, settlement, fromL1Block, auditor);
+    books = new BookChecks(auditor, tokens);
     readers.clear();
   }
 
-  /** Reads on for about ten seconds at most, or longer if a node is slow. It never fails. */
+  /** Reads on for about twenty seconds at most, or longer if a node is slow. It never fails. */
   Report round() {
     unread.clear();
     // The auditor has kept no heads for a node that answers only now.
@@ -119,11 +130,15 @@ final class Audit {
         Stream.concat(
                 Stream.of(l1.progress()), readers.values().stream().map(RollupReader::progress))
             .collect(joining(", "));
+    var judged = auditor.report(ThisMachine.now(), l1.finalizedTime(), tips, times());
+    working.keySet().retainAll(tips.keySet());
+    isReading |= books.round(working, times(), ThisMachine.now().plus(ROUND));
     if (isReading) {
       unread.add(new Observation(Kind.UNREAD, "The audit is still reading."));
     }
     var found = new ArrayList<>(unread);
-    found.addAll(auditor.report(ThisMachine.now(), l1.finalizedTime(), tips, times()));
+    found.addAll(judged);
+    found.addAll(books.observations());
     found.sort(Comparator.comparing(Observation::kind));
     return new Report(found, auditor.checkedHeads(), isReading, progress);
   }

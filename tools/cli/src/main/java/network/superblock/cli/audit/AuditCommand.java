@@ -11,6 +11,7 @@ import java.util.concurrent.Callable;
 import network.superblock.cli.command.Exit;
 import network.superblock.cli.command.L1Option;
 import network.superblock.cli.command.Output;
+import network.superblock.cli.command.TokensOption;
 import network.superblock.cli.command.Waiting;
 import network.superblock.ethereum.Address;
 import network.superblock.protocol.audit.Observation;
@@ -24,7 +25,7 @@ import tools.jackson.databind.json.JsonMapper;
 /** Checks a network from outside. See docs/rollups/audit.md. */
 @Command(
     name = "audit",
-    description = "Checks the heads on L1 and the rollups' xTs, without asking the publisher.",
+    description = "Checks the heads on L1, the xTs and the bridge, without asking the publisher.",
     exitCodeListHeading = "%nExit codes:%n",
     exitCodeList = {
       "0:the audit is clean",
@@ -68,6 +69,8 @@ public final class AuditCommand implements Callable<Integer> {
       description = "how long a rollup may go on without an xT that its partner has run (15m)")
   private Duration patience = Duration.ofMinutes(15);
 
+  @Mixin private TokensOption tokens = new TokensOption();
+
   @Option(names = "--follow", description = "never stop, and serve metrics for Prometheus")
   private boolean follow;
 
@@ -78,7 +81,8 @@ public final class AuditCommand implements Callable<Integer> {
 
   @Override
   public Integer call() throws IOException, InterruptedException {
-    var audit = new Audit(l1.url(), settlement, Math.max(0, fromL1Block), rollups, patience);
+    var audit =
+        new Audit(l1.url(), settlement, Math.max(0, fromL1Block), rollups, patience, tokens.only());
     return follow ? follow(audit) : once(audit);
   }
 

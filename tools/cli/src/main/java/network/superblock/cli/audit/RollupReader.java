@@ -3,12 +3,16 @@ package network.superblock.cli.audit;
 import java.time.Instant;
 import java.util.ArrayDeque;
 import java.util.Deque;
+import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import network.superblock.cli.audit.UntrustedNode.Block;
 import network.superblock.cli.clock.ThisMachine;
+import network.superblock.cli.command.BridgeBooks;
+import network.superblock.contracts.BridgeContract;
+import network.superblock.contracts.ContractCall;
 import network.superblock.contracts.RegisteredRollup;
 import network.superblock.ethereum.Address;
 import network.superblock.ethereum.ChainId;
@@ -162,6 +166,24 @@ final class RollupReader {
         "shows logs that do not lead to the mailbox's roots. Use a node that has all logs since the rollup joined.");
   }
 
+  /** Reads the bridge's books at a recent block of the chain that was verified. */
+  BridgeBooks books(ChainId peer, long number, List<Address> only) {
+    var address = BridgeContract.address(mailbox);
+    var block = node.block(number);
+    var bridge =
+        new BridgeBooks.Bridge() {
+          @Override
+          public <R> R read(ContractCall<R> function) {
+            return node.read(address, function, block);
+          }
+        };
+    var books = BridgeBooks.read(bridge, peer, only);
+    if (!node.holds(target.orElseThrow())) {
+      throw replacing();
+    }
+    return books;
+  }
+
   private RuntimeException replacing() {
     return node.unread("has replaced blocks while the audit read them.");
   }
@@ -172,7 +194,8 @@ final class RollupReader {
     auditor.forget(chain);
   }
 
-  private long read() {
+  /** Returns the number of the last block that was read. */
+  long read() {
     return ends.isEmpty() ? start - 1 : ends.getLast().number();
   }
 

@@ -3,6 +3,7 @@ package network.superblock.cli.command;
 /**
  * The result of one of the doctor's checks.
  *
+ * @param good false makes the command fail
  * @param remedy what to do about it, empty if nothing is wrong
  */
 public record Finding(String place, boolean good, String what, String remedy) {
@@ -27,6 +28,11 @@ public record Finding(String place, boolean good, String what, String remedy) {
 
   public static Finding good(String place, String what) {
     return new Finding(place, true, what, "");
+  }
+
+  /** Reports a risk of a network that works: a good finding that has a remedy. */
+  public static Finding warning(String place, String what, String remedy) {
+    return new Finding(place, true, what, remedy);
   }
 
   public static Finding bad(String place, String what, String remedy) {

@@ -45,13 +45,14 @@ public final class Output {
   }
 
   public void finding(Finding finding) {
-    var verdict = finding.good() ? "ok   " : "BAD  ";
+    var isOk = finding.good() && finding.remedy().isEmpty();
+    var verdict = isOk ? "ok   " : finding.good() ? "WARN " : "BAD  ";
     if (json) {
       println(ApiJson.MAPPER.writeValueAsString(finding));
     } else {
       println(verdict + finding.place() + " " + finding.what());
     }
-    if (!json && !finding.good()) {
+    if (!json && !isOk) {
       println("     " + finding.remedy());
     }
   }

@@ -17,6 +17,7 @@ import network.superblock.cli.command.L1Option;
 import network.superblock.cli.command.NetworkOption;
 import network.superblock.cli.command.Output;
 import network.superblock.cli.command.RefusedException;
+import network.superblock.cli.command.TokensOption;
 import network.superblock.cli.command.UnreachableException;
 import network.superblock.cli.command.Waiting;
 import network.superblock.cli.kafka.KafkaOption;
@@ -80,6 +81,7 @@ public final class DoctorCommand implements Callable<Integer> {
   private Duration xtPatience = Duration.ofMinutes(30);
 
   @Mixin private MaxFeeOption maxFee = new MaxFeeOption();
+  @Mixin private TokensOption tokens = new TokensOption();
   @Mixin private KafkaOption kafka = new KafkaOption();
   @Mixin private L1Option l1 = new L1Option();
   @Mixin private Output output = new Output();
@@ -121,6 +123,8 @@ public final class DoctorCommand implements Callable<Integer> {
     var test = testXt();
     var round = awaitGoodRound(test);
     round.findings().forEach(output::finding);
+    // Nobody waits for a warning to end, so these checks run only once.
+    LimitChecks.of(network.service("the network").url(), tokens.only()).forEach(output::finding);
     if (round.xt().isEmpty()) {
       return round.bad().isEmpty() ? Exit.OK : Exit.NO;
     }

@@ -30,7 +30,9 @@ import tools.jackson.databind.json.JsonMapper;
       CheckClientCommand.class,
       JoinCommand.class,
       AdmitCommand.class,
-      ModeCommand.class
+      ModeCommand.class,
+      LimitCommand.class,
+      FillCommand.class
     })
 public final class RollupCommand {
 
@@ -142,7 +144,7 @@ public final class RollupCommand {
     output.print(facts.put("next", next));
   }
 
-  private static Optional<RollupReport> asTheNetworkSees(ChainId chain, NetworkOption network) {
+  static Optional<RollupReport> asTheNetworkSees(ChainId chain, NetworkOption network) {
     return network
         .service("slot-service")
         .ask(client -> client.slots().registry())

@@ -7,7 +7,11 @@ import static org.web3j.protocol.core.DefaultBlockParameterName.LATEST;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.io.StringWriter;
+import java.math.BigInteger;
 import java.net.URI;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -18,15 +22,21 @@ import java.util.TreeMap;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.locks.LockSupport;
 import java.util.regex.Pattern;
+import network.superblock.cli.Answers;
 import network.superblock.cli.NodeProxy;
 import network.superblock.cli.SuperblockCli;
 import network.superblock.cli.Terminal;
 import network.superblock.cli.command.Exit;
+import network.superblock.contracts.BridgeContract;
+import network.superblock.contracts.CallRouterContract;
+import network.superblock.contracts.Create2Deployer;
 import network.superblock.contracts.L1Deployment;
 import network.superblock.contracts.MailboxContract;
 import network.superblock.contracts.RegisteredRollup;
 import network.superblock.contracts.RegistryContract;
 import network.superblock.contracts.SettlementContract;
+import network.superblock.contracts.SharedContract;
+import network.superblock.contracts.TokenContract;
 import network.superblock.contracts.node.NodeClient;
 import network.superblock.embedded.ethereum.EthereumNode;
 import network.superblock.embedded.ethereum.NodeOptions;
@@ -36,6 +46,7 @@ import network.superblock.ethereum.ChainId;
 import network.superblock.ethereum.Hash32;
 import network.superblock.ethereum.abi.AbiWord;
 import network.superblock.ethereum.block.BlockRef;
+import network.superblock.ethereum.hash.Keccak256;
 import network.superblock.ethereum.jsonrpc.JsonRpcException;
 import network.superblock.ethereum.signature.SigningKey;
 import network.superblock.protocol.NetworkId;
@@ -54,6 +65,7 @@ import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.JsonNodeFactory;
 import tools.jackson.databind.node.NullNode;
@@ -69,6 +81,8 @@ class AuditCommandTest {
   private static final Address OWNER = KEY.address();
   private static final L1Deployment ON_L1 = L1Deployment.by(OWNER);
   private static final Address MAILBOX = L1Deployment.createdBy(OWNER, 0);
+  private static final Address BRIDGE = BridgeContract.address(MAILBOX);
+  private static final Address ETHER = Address.ZERO;
   private static final XtId X = new XtId(AbiWord.of(0xaaaa));
   private static final XtId Y = new XtId(AbiWord.of(0xbbbb));
   private static final Duration LIMIT = Duration.ofMinutes(2);
@@ -76,6 +90,7 @@ class AuditCommandTest {
   @AutoClose private final Chain l1 = new Chain(new ChainId(1));
   @AutoClose private final Chain a = new Chain(A);
   @AutoClose private final Chain op = new Chain(OP);
+  @TempDir Path directory;
   private long slot;
 
   private static final class Chain implements AutoCloseable {
@@ -114,6 +129,70 @@ class AuditCommandTest {
     void run(XtId xt) {
       send(
           MAILBOX, MailboxContract.begin(head().number().next(), xt, Set.of(partner()), List.of()));
+    }
+
+    /** From here on, each transaction gets a block at once. */
+    void deployBridge() {
+      var _ =
+          rpc.call(
+              "anvil_setCode", Create2Deployer.ADDRESS.toString(), Create2Deployer.CODE.toString());
+      var _ = rpc.call("evm_setAutomine", true);
+      for (var each : SharedContract.of(MAILBOX)) {
+        rpc.awaitSuccess(
+            rpc.sendAs(OWNER, Optional.of(Create2Deployer.ADDRESS), each.deployment(), each.gas()));
+      }
+    }
+
+    /** Mints wrappers for which the partner has locked nothing, as half of an xT does. */
+    void mint(Address token, long amount) {
+      var home = AbiWord.of(partner().value());
+      var query = call("proxyOf(uint256,address)", home, AbiWord.of(BRIDGE));
+      var proxy =
+          new Address(
+              rpc.simulate(OWNER, CallRouterContract.address(MAILBOX), query, LATEST)
+                  .slice(12, 32));
+      var _ = rpc.call("anvil_setBalance", proxy.toString(), "0xde0b6b3a76400000");
+      var _ = rpc.call("anvil_impersonateAccount", proxy.toString());
+      var create =
+          call(
+              "createWrapper(uint64,address,bytes32,bytes32,uint8)",
+              home,
+              AbiWord.of(token),
+              Hash32.ZERO,
+              Hash32.ZERO,
+              Hash32.ZERO);
+      rpc.sendAs(proxy, Optional.of(BRIDGE), create, 500_000);
+      if (amount > 0) {
+        var receive =
+            call("receiveTokens()")
+                .concat(Bytes.fromHex("%016x00".formatted(partner().value())))
+                .concat(token.bytes())
+                .concat(AbiWord.of(amount).bytes())
+                .concat(OWNER.bytes());
+        rpc.awaitSuccess(rpc.sendAs(proxy, Optional.of(BRIDGE), receive, 500_000));
+      }
+    }
+
+    /** Deploys a token, and locks some of it for a partner that mints nothing. */
+    Address lockNewToken(long amount) {
+      var creation =
+          TokenContract.creation("Gold", "GOLD", MAILBOX, OWNER, BigInteger.valueOf(100));
+      var token =
+          rpc.awaitSuccess(rpc.sendAs(OWNER, Optional.empty(), creation, 10_000_000))
+              .created()
+              .orElseThrow();
+      send(token, TokenContract.approve(BRIDGE, BigInteger.valueOf(amount)));
+      send(BRIDGE, BridgeContract.fill(partner(), token, BigInteger.valueOf(amount)));
+      return token;
+    }
+
+    private static Bytes call(String signature, Hash32... words) {
+      var input =
+          Bytes.of(Keccak256.hash(signature.getBytes(StandardCharsets.US_ASCII))).slice(0, 4);
+      for (var word : words) {
+        input = input.concat(word.bytes());
+      }
+      return input;
     }
 
     void outlastThePatience() {
@@ -327,6 +406,111 @@ class AuditCommandTest {
     } finally {
       watchdog.interrupt();
       watchdog.join(LIMIT);
+    }
+  }
+
+  @Test
+  void showsHolesUntilTheyAreFilledAndTakesNoXtUnderWayForOne() throws IOException {
+    a.deployBridge();
+    op.deployBridge();
+    var gold = a.lockNewToken(3);
+    var silver = op.lockNewToken(5);
+    op.mint(gold, 10);
+    op.mint(ETHER, 4);
+    assertThat(audit(Exit.NO))
+        .contains(
+            "finding   hole: Token %s of rollup 7 has a hole of 7 towards rollup 8".formatted(gold),
+            "finding   hole: Token %s of rollup 7 has a hole of 4".formatted(ETHER),
+            "note      surplus: Token %s of rollup 8 has a surplus of 5".formatted(silver));
+    var wrapper = op.rpc.read(BRIDGE, BridgeContract.wrapperOf(A, gold));
+    assertThat(audit(Exit.UNREACHABLE, "--token=" + wrapper)).contains("Give --token " + gold);
+
+    var fill = "fill --partner-node " + op.node.rpc() + " --amount ";
+    assertThat(onA(Exit.NO, fill + 8, gold)).contains("has a hole of 7");
+    assertThat(onA(Exit.OK, fill + 7, gold)).contains("hole 0");
+    onA(Exit.OK, fill + 4, ETHER);
+    onA(Exit.NO, fill + 4, ETHER);
+    assertThat(audit(Exit.OK)).contains("surplus of 5").doesNotContain("hole");
+
+    var _ = op.rpc.call("anvil_setBlockTimestampInterval", 1);
+    op.run(Y);
+    op.mint(gold, 2);
+    assertThat(audit(Exit.OK)).doesNotContain("hole");
+    op.mine(20);
+    assertThat(audit(Exit.OK)).contains("hole of 2 towards rollup 8. An xT that is under way");
+  }
+
+  @Test
+  void aFloodOfTokensGivesFewLinesAndHidesNoNamedToken() throws IOException {
+    a.deployBridge();
+    op.deployBridge();
+    var last = ETHER;
+    for (var i = 1; i <= 260; i++) {
+      last = Address.fromHex("%040x".formatted(i));
+      a.mint(last, i > 235 ? i : 0);
+    }
+
+    assertThat(audit(Exit.NO)).contains("5 more tokens of rollup 8 have a hole").hasLineCount(22);
+    assertThat(audit(Exit.NO, "--token=" + last)).contains("hole of 260").hasLineCount(2);
+
+    // A's list never ends, so it may hold the wrapper of this token.
+    op.lockNewToken(5);
+    var page =
+        JsonNodeFactory.instance.stringNode(
+            "0x%064x%064x".formatted(32, 250) + "00".repeat(250 * 6 * 32));
+    assertThat(
+            through(
+                (call, result) -> call.path("method").asString().equals("eth_call") ? page : result,
+                Exit.UNREACHABLE))
+        .contains("unchecked-tokens")
+        .doesNotContain("surplus");
+  }
+
+  @Test
+  void theDoctorWarnsOfLockedTokensUntilTheyHaveALimitAndOfARaise() throws IOException {
+    a.deployBridge();
+    var gold = ETHER;
+    for (var i = 1; i <= 11; i++) {
+      gold = a.lockNewToken(i);
+    }
+    assertThat(doctor("")).hasLineCount(11).contains("more tokens than the doctor shows");
+    var only = " --token " + gold;
+    var warning = "WARN the bridge of rollup 7 locks 11 of token " + gold;
+    assertThat(doctor(only)).startsWith(warning);
+
+    var limit = "limit --partner 8 --per-hour ";
+    onA(Exit.USAGE, limit + "1.5", gold);
+    assertThat(onA(Exit.OK, limit + 5, gold)).doesNotContain("raised");
+    assertThat(doctor(only)).startsWith("ok ");
+
+    assertThat(onA(Exit.OK, limit + "none", gold)).containsPattern("limit +5\\s+raisedTo +none");
+    assertThat(onA(Exit.OK, limit + "none", gold)).doesNotContain("transaction");
+    assertThat(doctor(only)).contains("raises the hourly limit", "to none at");
+    var _ = a.rpc.call("evm_increaseTime", Duration.ofDays(2).toSeconds());
+    a.mine(1);
+    assertThat(doctor(only)).startsWith(warning);
+  }
+
+  /** Runs a command for a token of A's bridge, and returns all that it has printed. */
+  private String onA(int exit, String command, Address token) throws IOException {
+    var key = Files.writeString(directory.resolve("owner.key"), "11".repeat(32));
+    var line =
+        "rollup %s --token %s --node %s --mailbox %s --key-file %s"
+            .formatted(command, token, a.node.rpc(), MAILBOX, key);
+    var said = Terminal.run(line.split(" "));
+    return checked(exit, said) + said.err();
+  }
+
+  /** Returns the doctor's lines about A's bridge. Its partner has left the network. */
+  private String doctor(String options) throws IOException {
+    try (var proxy = new NodeProxy()) {
+      proxy.nodes.put("/rpc/7", a.node.rpc());
+      proxy.canned.put(
+          "/api/v1/rollups",
+          Answers.registry(
+              Answers.rollup(7, true, true, MAILBOX), Answers.rollup(8, false, false, MAILBOX)));
+      var lines = Terminal.run(("doctor --url " + proxy.url() + options).split(" ")).lines();
+      return String.join("\n", lines.stream().filter(it -> it.contains("the bridge")).toList());
     }
   }
 

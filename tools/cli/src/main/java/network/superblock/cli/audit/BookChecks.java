@@ -1,0 +1,186 @@
+package network.superblock.cli.audit;
+
+import static java.util.Objects.requireNonNull;
+
+import java.math.BigInteger;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.SequencedMap;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import network.superblock.cli.clock.ThisMachine;
+import network.superblock.cli.command.BridgeBooks;
+import network.superblock.ethereum.Address;
+import network.superblock.ethereum.ChainId;
+import network.superblock.protocol.audit.Auditor;
+import network.superblock.protocol.audit.Auditor.UnreadException;
+import network.superblock.protocol.audit.Observation;
+import network.superblock.protocol.audit.Observation.Kind;
+import network.superblock.protocol.message.settlement.ChainPair;
+
+/**
+ * Compares what each bridge has locked with the wrappers on its partner. Confined to one thread.
+ */
+final class BookChecks {
+
+  /** Reading many books is work for a node, so a watchdog does not do it in every round. */
+  private static final Duration PAUSE = Duration.ofSeconds(30);
+
+  /** One rollup's tokens get this many lines of a kind for each partner. */
+  private static final int MOST_LINES = 20;
+
+  private static final String NARROW = "Name the tokens that matter with --token.";
+  private static final Result NEVER = new Result(Instant.MIN, List.of());
+
+  private record Result(Instant due, List<Observation> observations) {}
+
+  private record Side(ChainId chain, BridgeBooks read) {
+
+    /**
+     * Returns the wrappers' supplies or else the locked amounts, by the token's address at home.
+     */
+    SequencedMap<Address, BigInteger> amounts(boolean ofWrappers) {
+      var amounts = new LinkedHashMap<Address, BigInteger>();
+      read.books().stream()
+          .filter(book -> book.isWrapper() == ofWrappers)
+          .forEach(book -> amounts.put(book.homeToken(), book.amount()));
+      return amounts;
+    }
+  }
+
+  private final Auditor auditor;
+  private final List<Address> only;
+  private final SortedMap<ChainPair, Result> results = new TreeMap<>();
+
+  /** Takes the tokens to compare, by their addresses at home; empty for all. */
+  BookChecks(Auditor auditor, List<Address> only) {
+    this.auditor = auditor;
+    this.only = only;
+  }
+
+  /**
+   * Compares the pairs that are due, the longest waiting first, and starts none after {@code end}.
+   *
+   * @param readers those that were verified in this round
+   * @return whether some pair has never had its turn
+   */
+  boolean round(SortedMap<ChainId, RollupReader> readers, Auditor.BlockTimes times, Instant end) {
+    var pairs =
+        readers.keySet().stream()
+            .flatMap(one -> readers.headMap(one).keySet().stream().map(it -> ChainPair.of(it, one)))
+            .sorted(Comparator.comparing(pair -> last(pair).due()))
+            .toList();
+    for (var pair : pairs) {
+      var now = ThisMachine.now();
+      if (now.isBefore(end) && !now.isBefore(last(pair).due())) {
+        try {
+          results.put(pair, new Result(now.plus(PAUSE), check(pair, readers, times)));
+        } catch (UnreadException e) {
+          var found = knownHoles(pair);
+          found.add(new Observation(Kind.UNREAD, String.valueOf(e.getMessage())));
+          results.put(pair, new Result(now, found));
+        }
+      }
+    }
+    return !results.keySet().containsAll(pairs);
+  }
+
+  /** Returns each pair's last result. A hole stays while its pair cannot be compared. */
+  List<Observation> observations() {
+    return results.values().stream().flatMap(it -> it.observations().stream()).distinct().toList();
+  }
+
+  private Result last(ChainPair pair) {
+    return results.getOrDefault(pair, NEVER);
+  }
+
+  private List<Observation> knownHoles(ChainPair pair) {
+    var holes = new ArrayList<>(last(pair).observations());
+    holes.removeIf(each -> each.kind() != Kind.HOLE);
+    return holes;
+  }
+
+  private List<Observation> check(
+      ChainPair pair, SortedMap<ChainId, RollupReader> readers, Auditor.BlockTimes times) {
+    var tips = new TreeMap<ChainId, Long>();
+    readers.forEach((chain, reader) -> tips.put(chain, reader.read()));
+    var comparable = auditor.comparableBlocks(pair, tips, times);
+    var one = side(pair.first(), pair.second(), readers, comparable.orElse(tips));
+    var other = side(pair.second(), pair.first(), readers, comparable.orElse(tips));
+    var found = new ArrayList<>(compare(one, other));
+    found.addAll(compare(other, one));
+    if (comparable.isEmpty()) {
+      found.replaceAll(it ->
+          new Observation(Kind.BEHIND, it.text() + " An xT that is under way may change that."));
+      found.addAll(knownHoles(pair));
+    }
+    if (!one.read().isComplete() || !other.read().isComplete()) {
+      found.add(
+          new Observation(
+              Kind.UNCHECKED_TOKENS,
+              "Rollups %s and %s share more tokens than the audit reads. %s"
+                  .formatted(pair.first(), pair.second(), NARROW)));
+    }
+    return found;
+  }
+
+  private Side side(
+      ChainId chain,
+      ChainId peer,
+      SortedMap<ChainId, RollupReader> readers,
+      SortedMap<ChainId, Long> blocks) {
+    var read =
+        requireNonNull(readers.get(chain)).books(peer, requireNonNull(blocks.get(chain)), only);
+    for (var book : read.books()) {
+      if (book.isWrapper() && only.contains(book.token())) {
+        throw new UnreadException(
+            "%s is a wrapper. Give --token %s instead.".formatted(book.token(), book.homeToken()));
+      }
+    }
+    return new Side(chain, read);
+  }
+
+  /** Lists the holes and surpluses of one rollup's tokens, in words that no transfer changes. */
+  private static List<Observation> compare(Side home, Side away) {
+    var locked = home.amounts(false);
+    var wrapped = away.amounts(true);
+    // A broken first move leaves a token in only one list. But a list that was cut off proves
+    // nothing about what it lacks.
+    var tokens = new LinkedHashSet<>(locked.keySet());
+    tokens.addAll(wrapped.keySet());
+    tokens.removeIf(token -> !home.read().isComplete() && !locked.containsKey(token));
+    tokens.removeIf(token -> !away.read().isComplete() && !wrapped.containsKey(token));
+    var found = new ArrayList<Observation>();
+    for (var kind : List.of(Kind.HOLE, Kind.SURPLUS)) {
+      var count = 0;
+      for (var token : tokens) {
+        var hole =
+            wrapped
+                .getOrDefault(token, BigInteger.ZERO)
+                .subtract(locked.getOrDefault(token, BigInteger.ZERO));
+        var size = kind == Kind.HOLE ? hole : hole.negate();
+        if (size.signum() > 0 && ++count <= MOST_LINES) {
+          found.add(
+              new Observation(
+                  kind,
+                  "Token %s of rollup %s has a %s of %d towards rollup %s."
+                      .formatted(token, home.chain(), kind.label(), size, away.chain())));
+        }
+      }
+      if (count > MOST_LINES) {
+        found.add(
+            new Observation(
+                kind,
+                "%d more tokens of rollup %s have a %s towards rollup %s. %s"
+                    .formatted(
+                        count - MOST_LINES, home.chain(), kind.label(), away.chain(), NARROW)));
+      }
+    }
+    return found;
+  }
+}

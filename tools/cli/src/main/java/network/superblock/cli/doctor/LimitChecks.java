@@ -1,0 +1,153 @@
+package network.superblock.cli.doctor;
+
+import java.net.URI;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.concurrent.Callable;
+import java.util.concurrent.Executors;
+import java.util.concurrent.TimeUnit;
+import network.superblock.api.slot.RollupReport;
+import network.superblock.cli.command.BridgeBooks;
+import network.superblock.cli.command.Finding;
+import network.superblock.cli.command.NamedService;
+import network.superblock.cli.command.RefusedException;
+import network.superblock.cli.command.UnreachableException;
+import network.superblock.contracts.BridgeContract;
+import network.superblock.contracts.BridgeContract.Book;
+import network.superblock.contracts.ContractCall;
+import network.superblock.contracts.node.NodeClient;
+import network.superblock.contracts.node.NodeException;
+import network.superblock.ethereum.Address;
+import network.superblock.ethereum.ChainId;
+
+/**
+ * Finds the tokens that a bridge holds without an hourly limit, and the limits that are about to
+ * rise. It only warns, because anybody can lock a worthless token.
+ */
+final class LimitChecks implements BridgeBooks.Bridge {
+
+  private static final int MOST_LINES = 10;
+  private static final Duration LONGEST = Duration.ofSeconds(15);
+  private static final String NARROW = "name the tokens that matter with --token";
+
+  private final RollupReport rollup;
+  private final Address bridge;
+  private final NodeClient node;
+  private final List<Finding> raises = new ArrayList<>();
+  private final List<Finding> unlimited = new ArrayList<>();
+  private boolean hasMore;
+
+  private LimitChecks(RollupReport rollup, NodeClient node) {
+    this.rollup = rollup;
+    this.bridge = BridgeContract.address(rollup.mailbox());
+    this.node = node;
+  }
+
+  /**
+   * Checks the bridge of each active rollup of the network at this address.
+   *
+   * @param only the tokens to check; empty for all
+   */
+  static List<Finding> of(URI url, List<Address> only) throws InterruptedException {
+    var network = new NamedService("slot-service", url);
+    List<RollupReport> rollups;
+    try {
+      rollups = network.ask(client -> client.slots().registry()).rollups();
+    } catch (RefusedException | UnreachableException e) {
+      return List.of(
+          Finding.warning(
+              "the hourly limits", "cannot be checked", String.valueOf(e.getMessage())));
+    }
+    // An invented message can also take what is locked for a rollup that has left.
+    var peers = rollups.stream().map(RollupReport::chainId).toList();
+    var checks =
+        rollups.stream()
+            .filter(RollupReport::active)
+            .map(it -> new LimitChecks(it, network.ask(client -> client.rollup(it.chainId()))))
+            .toList();
+    var tasks = checks.stream().<Callable<List<Finding>>>map(it -> () -> it.check(peers, only));
+    try (var threads = Executors.newVirtualThreadPerTaskExecutor()) {
+      var results =
+          threads.invokeAll(tasks.toList(), LONGEST.toSeconds(), TimeUnit.SECONDS).iterator();
+      var findings = new ArrayList<Finding>();
+      for (var check : checks) {
+        var result = results.next();
+        findings.addAll(
+            result.isCancelled()
+                ? List.of(check.warning("takes too long to read", NARROW))
+                : result.resultNow());
+      }
+      return findings;
+    }
+  }
+
+  @Override
+  public <R> R read(ContractCall<R> function) {
+    return node.read(bridge, function);
+  }
+
+  private List<Finding> check(List<ChainId> peers, List<Address> only) {
+    var findings = new ArrayList<Finding>();
+    try {
+      for (var peer : peers) {
+        if (!peer.equals(rollup.chainId())) {
+          var read = BridgeBooks.read(this, peer, only);
+          hasMore |= !read.isComplete();
+          read.books().forEach(book -> checkBook(peer, book));
+        }
+      }
+    } catch (NodeException e) {
+      findings.add(
+          warning("cannot be read at /rpc/" + rollup.chainId(), String.valueOf(e.getMessage())));
+    }
+    findings.addAll(raises);
+    findings.addAll(unlimited);
+    if (hasMore) {
+      findings.add(warning("has more tokens than the doctor shows", NARROW));
+    }
+    if (findings.isEmpty()) {
+      var tokens = only.isEmpty() ? "no token" : "none of these tokens";
+      findings.add(Finding.good(place(), "locks %s without an hourly limit".formatted(tokens)));
+    }
+    return findings;
+  }
+
+  private void checkBook(ChainId peer, Book book) {
+    var command =
+        "superblock rollup limit --partner %s --token %s --per-hour".formatted(peer, book.token());
+    book.raise()
+        .ifPresent(raise ->
+            add(
+                raises,
+                "raises the hourly limit of token %s from rollup %s to %s at %s"
+                    .formatted(book.token(), peer, BridgeBooks.textOf(raise.limit()), raise.at()),
+                "if its admin has not asked for that, the key is stolen; %s %d cancels it"
+                    .formatted(command, book.limit())));
+    if (!book.isWrapper()
+        && book.amount().signum() > 0
+        && book.limit().equals(BridgeContract.NO_LIMIT)) {
+      add(
+          unlimited,
+          "locks %d of token %s for rollup %s without an hourly limit"
+              .formatted(book.amount(), book.token(), peer),
+          "if the token has value, its rollup's admin runs %s <amount>".formatted(command));
+    }
+  }
+
+  private void add(List<Finding> lines, String what, String remedy) {
+    if (lines.size() < MOST_LINES) {
+      lines.add(warning(what, remedy));
+    } else {
+      hasMore = true;
+    }
+  }
+
+  private Finding warning(String what, String remedy) {
+    return Finding.warning(place(), what, remedy);
+  }
+
+  private String place() {
+    return "the bridge of rollup " + rollup.chainId();
+  }
+}

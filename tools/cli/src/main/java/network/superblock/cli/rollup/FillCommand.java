@@ -1,0 +1,103 @@
+package network.superblock.cli.rollup;
+
+import java.io.IOException;
+import java.math.BigInteger;
+import java.net.URI;
+import java.nio.file.Path;
+import java.util.Optional;
+import java.util.concurrent.Callable;
+import network.superblock.cli.command.Exit;
+import network.superblock.cli.command.KeyFiles;
+import network.superblock.cli.command.Output;
+import network.superblock.cli.command.RefusedException;
+import network.superblock.contracts.BridgeContract;
+import network.superblock.contracts.TokenContract;
+import network.superblock.contracts.node.NodeClient;
+import network.superblock.ethereum.Address;
+import network.superblock.ethereum.signature.SigningKey;
+import network.superblock.ethereum.transaction.Wei;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
+
+/** Fills a hole in the bridge's books. See docs/rollups/repair.md. */
+@Command(
+    name = "fill",
+    description = {
+      "Gives your tokens to the bridge at their home, to fill a hole that 'audit' shows.",
+      "Nobody pays them back. It refuses more than the hole, because a surplus stays frozen."
+    })
+final class FillCommand implements Callable<Integer> {
+
+  @Option(
+      names = "--partner-node",
+      required = true,
+      paramLabel = "<url>",
+      description = "the JSON-RPC of the rollup that has the wrappers")
+  private URI partnerUrl = URI.create("");
+
+  @Option(
+      names = "--amount",
+      required = true,
+      converter = BridgeOptions.Amount.class,
+      description = "in the token's smallest unit")
+  private BigInteger amount = BigInteger.ZERO;
+
+  @Option(names = "--key-file", required = true, description = "any key that has the tokens")
+  private Path keyFile = Path.of("");
+
+  @Mixin private BridgeOptions options = new BridgeOptions();
+  @Mixin private Output output = new Output();
+
+  @Override
+  public Integer call() throws IOException {
+    var key = KeyFiles.read(keyFile);
+    var home = options.node();
+    var partner = new NodeClient("the partner", "--partner-node", partnerUrl);
+    var bridge = BridgeContract.address(options.mailboxAt(home));
+    var isEther = options.token().equals(Address.ZERO);
+    if (!isEther) {
+      requireHole(home, partner, bridge);
+      approve(home, key, bridge);
+    }
+    // An earlier run may still have a fill under way. It then shows in the hole, or has this nonce.
+    var nonce = home.minedNonce(key.address());
+    requireHole(home, partner, bridge);
+    var fill = BridgeContract.fill(partner.chain(), options.token(), amount);
+    var sent =
+        home.transact(key, nonce, Optional.of(bridge), isEther ? new Wei(amount) : Wei.ZERO, fill);
+    output.say("transaction", sent.toString());
+    output.say("hole", hole(home, partner, bridge).toString());
+    return Exit.OK;
+  }
+
+  private void requireHole(NodeClient home, NodeClient partner, Address bridge) {
+    var hole = hole(home, partner, bridge);
+    if (amount.compareTo(hole) > 0) {
+      throw new RefusedException(
+          "token %s of rollup %s has a hole of %d towards rollup %s, and more would be frozen. Check --amount, and that --node is the token's home"
+              .formatted(options.token(), home.chain(), hole, partner.chain()));
+    }
+  }
+
+  private BigInteger hole(NodeClient home, NodeClient partner, Address bridge) {
+    var wrapper = home.read(bridge, BridgeContract.wrapperOf(home.chain(), options.token()));
+    var wrapped = partner.read(bridge, BridgeContract.bookOf(home.chain(), wrapper)).amount();
+    var locked = home.read(bridge, BridgeContract.locked(partner.chain(), options.token()));
+    return wrapped.subtract(locked).max(BigInteger.ZERO);
+  }
+
+  private void approve(NodeClient home, SigningKey key, Address bridge) {
+    var token = options.token();
+    var allowance = home.read(token, TokenContract.allowance(key.address(), bridge));
+    if (allowance.compareTo(amount) >= 0) {
+      return;
+    }
+    if (allowance.signum() > 0) {
+      // Some tokens, such as USDT, change an allowance only from zero.
+      home.transact(key, token, TokenContract.approve(bridge, BigInteger.ZERO));
+    }
+    output.say(
+        "approval", home.transact(key, token, TokenContract.approve(bridge, amount)).toString());
+  }
+}
