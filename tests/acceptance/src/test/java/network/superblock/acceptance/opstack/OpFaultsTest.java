@@ -14,6 +14,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import java.io.IOException;
+import java.math.BigInteger;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
@@ -22,14 +23,24 @@ import java.util.stream.Collectors;
 import java.util.stream.LongStream;
 import network.superblock.acceptance.Await;
 import network.superblock.acceptance.BlockCount;
+import network.superblock.acceptance.TestDevnet;
+import network.superblock.api.xt.UnsignedXt;
 import network.superblock.bench.attacks.Bytecode;
 import network.superblock.bench.attacks.FreshKeys;
 import network.superblock.bench.attacks.HostileInput;
+import network.superblock.client.XtSigner;
+import network.superblock.contracts.BridgeContract;
+import network.superblock.contracts.CallRouterContract;
+import network.superblock.contracts.TokenContract;
+import network.superblock.devnet.chain.DevKey;
 import network.superblock.devnet.demo.Demo;
 import network.superblock.devnet.setup.Accounts;
+import network.superblock.devnet.setup.ChainSetup;
 import network.superblock.embedded.opstack.OpClientProgram;
+import network.superblock.ethereum.Address;
 import network.superblock.ethereum.Bytes;
 import network.superblock.ethereum.ChainId;
+import network.superblock.ethereum.abi.AbiWord;
 import network.superblock.ethereum.block.EthereumBlock;
 import network.superblock.ethereum.rlp.MalformedRlpException;
 import network.superblock.ethereum.transaction.Deposit;
@@ -46,6 +57,10 @@ import org.junit.jupiter.params.provider.EnumSource;
 /** Runs the rarer faults and the attacks on a network with OP rollups. */
 @Tag("nightly")
 class OpFaultsTest extends OnOpDevnet {
+  private static final Address MAILBOX = ChainSetup.ON_ROLLUPS.mailbox();
+  private static final Address BRIDGE = BridgeContract.address(MAILBOX);
+  private static final Address TOKEN = ChainSetup.ON_ROLLUPS.token();
+
   /** This contract reverts if the block's number is above its argument. */
   private static final Bytes DEADLINE = Bytes.fromHex("0x5f354311600857005b5f5ffd");
 
@@ -63,11 +78,21 @@ class OpFaultsTest extends OnOpDevnet {
     return submitGreedily(network.demos().sign(demo, network.nextUser(), from, to));
   }
 
+  /** Follows docs/rollups/repair.md. */
   @Test
   void anXtThatCannotBePutBackSuspendsOnlyItsPairUntilTheAdminsResumeIt() {
+    // A new chain first catches up with the clock, and would pass the deadline too soon.
+    commitsAnXt();
+    Await.within(LIMIT)
+        .until(() ->
+            network.client(A).timestampOf(network.height(A)).plusSeconds(2).isAfter(Instant.now()));
     var deadline = deployOnA(DEADLINE);
+    var user = network.nextUser();
+    user.transact(
+        network.client(A), Optional.of(TOKEN), TokenContract.approve(BRIDGE, BigInteger.TEN), GAS);
     var lastBlock = network.height(A) + 8;
-    var xt = guardedBy(deadline, lastBlock, network.nextUser(), true);
+    var xt = firstMove(user, deadline, lastBlock);
+    var mode = "mode --sequencer %s ".formatted(network.sequencer(A));
     network
         .devnet()
         .infrastructure()
@@ -75,8 +100,10 @@ class OpFaultsTest extends OnOpDevnet {
         .withoutDecisions(() -> {
           network.submit(xt);
           network.waitFor(xt.id(), COMMITTED);
+          rollupCommand(0, mode + "off --force");
           Await.within(LIMIT).until(() -> network.height(A) > lastBlock);
         });
+    rollupCommand(0, mode + "on");
 
     network.waitFor(xt.id(), BROKEN);
     var doctor = "doctor --url " + network.devnet().endpoints().console();
@@ -87,6 +114,25 @@ class OpFaultsTest extends OnOpDevnet {
     RecordedMetrics.assertRaises("XtBroken", network.devnet().endpoints().blockStoreService());
     RecordedMetrics.assertRaises("PairSuspended", network.devnet().endpoints().slotService());
     network.finalized(submit(Demo.PINGPONG, A, C).id());
+
+    var at = network.devnet().endpoints();
+    var audit =
+        "audit --l1 %s --settlement %s --patience 10s --rollup %s %s %s"
+            .formatted(
+                at.l1(),
+                TestDevnet.ON_L1.settlement(),
+                network.sequencer(A),
+                network.sequencer(B),
+                network.sequencer(C));
+    assertThat(OpDevnet.command(1, audit))
+        .contains(xt.id().toString())
+        .contains("hole: Token %s of rollup %s has a hole of 10 ".formatted(TOKEN, A));
+    var onA =
+        " --token %s --node %s --url %s --key-file "
+            .formatted(TOKEN, network.sequencer(A), at.console());
+    var payer = network.keyFile(network.nextUser());
+    rollupCommand(0, "fill --amount 10 --partner-node " + network.sequencer(B) + onA + payer);
+    assertThat(OpDevnet.command(1, audit)).doesNotContain("hole", "surplus");
 
     for (var pair : List.of(List.of(A, B), List.of(B, A))) {
       rollupCommand(
@@ -100,7 +146,43 @@ class OpFaultsTest extends OnOpDevnet {
     }
     Await.within(LIMIT).until(() -> network.slots().suspendedPairs().isEmpty());
     commitsAnXt();
-    assertThat(OpDevnet.command(0, doctor + " --wait 1m")).contains("stops no pair any more");
+    assertThat(OpDevnet.command(0, doctor + " --wait 1m"))
+        .contains(
+            "stops no pair any more", "WARN the bridge of rollup %s locks 10 of".formatted(A));
+    var limit = "limit --per-hour 10 --partner " + B + onA;
+    assertThat(rollupCommand(1, limit + payer)).contains("only the admin");
+    rollupCommand(0, limit + network.keyFile(Accounts.owner()));
+    assertThat(OpDevnet.command(0, doctor + " --wait 1m")).doesNotContain("WARN the bridge");
+    assertThat(bringHome(user)).isEqualTo(10);
+    assertThat(OpDevnet.command(0, audit)).doesNotContain("hole", "surplus");
+  }
+
+  /** Signs an xT that takes ten tokens from A to B, and fails on A after {@code lastBlock}. */
+  private XtRequest firstMove(DevKey user, Address deadline, long lastBlock) {
+    var onA = network.client(A).nextNonce(user.address());
+    var onB = network.client(B).nextNonce(user.address());
+    var send = BridgeContract.send(B, TOKEN, BigInteger.TEN, user.address());
+    var router = Optional.of(CallRouterContract.address(MAILBOX));
+    var key = user.signingKey();
+    return network
+        .demos()
+        .newXt()
+        .add(
+            A, key, DevKey.unsigned(onA, Optional.of(deadline), AbiWord.of(lastBlock).bytes(), GAS))
+        .add(A, key, DevKey.unsigned(onA + 1, Optional.of(BRIDGE), send, GAS))
+        .add(B, key, DevKey.unsigned(onB, router, CallRouterContract.serve(List.of(A, A)), GAS))
+        .sign();
+  }
+
+  /** Sends the ten wrappers to a new account on A, and returns what it has got. */
+  private BigInteger bringHome(DevKey user) {
+    var receiver = DevKey.named("the last holder").address();
+    var wrapper = network.client(B).read(BRIDGE, BridgeContract.wrapperOf(A, TOKEN));
+    var send = BridgeContract.send(A, wrapper, BigInteger.TEN, receiver);
+    var calls = UnsignedXt.of(B, UnsignedXt.UnsignedCall.of(user.address(), BRIDGE, send));
+    var signer = new XtSigner(MAILBOX, List.of(user.signingKey()), Instant::now);
+    awaitMined(submit(signer.sign(calls, network.queue().xts().prepare(calls))));
+    return network.client(A).read(TOKEN, TokenContract.balanceOf(receiver));
   }
 
   @Test
