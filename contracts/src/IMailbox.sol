@@ -34,9 +34,6 @@ interface IMailbox {
     /// @notice Only the chain's coordinator delivers messages and opens and closes the mailbox.
     error NotCoordinator(address caller);
 
-    /// @notice The coordinator cannot be the zero address.
-    error NoCoordinator();
-
     /// @notice An application wrote a message; it is folded into the outbox root of its recipient chain.
     event MessageWritten(
         bytes32 indexed key,
@@ -59,7 +56,7 @@ interface IMailbox {
         bytes data
     );
 
-    /// @notice The admin named a new coordinator.
+    /// @notice The admin named a new coordinator, or zero to switch it off.
     event CoordinatorChanged(address indexed previous, address indexed current);
 
     /// @notice Reads a message addressed to the caller, or reverts with MessageNotFound.

@@ -29,6 +29,9 @@ contract Mailbox is IMailbox {
     /// @notice begin() was called in another block than the one that it was built for.
     error WrongBlock(uint256 named, uint256 current);
 
+    /// @notice begin() was called without a gas price, as a deposit from L1 is. A simulation must name one too.
+    error NoGasPrice();
+
     /// @notice begin() names each partner once, in ascending order.
     error PartnersOutOfOrder();
 
@@ -60,7 +63,7 @@ contract Mailbox is IMailbox {
     /// @notice The block's last leg has run.
     event XtsEnded();
 
-    /// @notice The key that opens and closes the mailbox. Storage slot 0, low 20 bytes.
+    /// @notice The key that opens and closes the mailbox, or zero if nobody may. Storage slot 0, low 20 bytes.
     address public coordinator;
 
     /// @dev The block of the last begin(). The mailbox closes with that block even if end() is missing.
@@ -108,6 +111,9 @@ contract Mailbox is IMailbox {
     /// @dev The transient slot that counts the words of the transaction's writes. The words follow it.
     uint256 private constant WRITES = 0x100000000;
 
+    /// @dev The fee recipient of every OP Stack block: the predeploy SequencerFeeVault.
+    address private constant OP_FEE_VAULT = 0x4200000000000000000000000000000000000011;
+
     /// @dev If the coordinator ever delegated its account (EIP-7702), a leg could call through that code. So only
     /// the coordinator's own transactions count.
     modifier onlyCoordinator() {
@@ -153,6 +159,7 @@ contract Mailbox is IMailbox {
         onlyCoordinator
     {
         require(block.number == blockNumber, WrongBlock(blockNumber, block.number));
+        require(!_mayBeDeposit(), NoGasPrice());
         bytes memory packed = _pack(messages);
         Inbox.store(_inbox, packed);
         // A branch would make a block's first begin() cost other gas than the later ones.
@@ -206,6 +213,7 @@ contract Mailbox is IMailbox {
 
     /// @notice Hands the role to another key. The contract's address is shared by all rollups, so a key
     /// that leaked must be replaceable without a new deployment.
+    /// @param next zero switches the coordinator off. No xT runs then, not even one that has committed.
     function setCoordinator(address next) external onlyAdmin {
         _setCoordinator(next);
     }
@@ -253,6 +261,12 @@ contract Mailbox is IMailbox {
                 chainMessageSender, chainMessageRecipient, sender, receiver, sessionId, label
             )
         );
+    }
+
+    /// @dev No sequencer can leave out an OP Stack deposit, so a leaked key could send one. Its gas price is zero.
+    /// Without a base fee that may hold for any transaction, as in forge's tests. Then only an OP chain refuses it.
+    function _mayBeDeposit() private view returns (bool) {
+        return tx.gasprice == 0 && (block.basefee != 0 || block.coinbase == OP_FEE_VAULT);
     }
 
     function _foldXt(bytes32 xtId, uint256[] calldata partners) private {
@@ -366,7 +380,6 @@ contract Mailbox is IMailbox {
     }
 
     function _setCoordinator(address next) private {
-        require(next != address(0), NoCoordinator());
         emit CoordinatorChanged(coordinator, next);
         coordinator = next;
     }

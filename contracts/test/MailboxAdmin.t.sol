@@ -20,14 +20,37 @@ contract MailboxAdminTest {
     }
 
     function test_StaysClosedUntilItIsActivated() external {
-        vm.expectPartialRevert(IMailbox.NotCoordinator.selector);
-        vm.prank(COORDINATOR, COORDINATOR);
-        mailbox.begin(block.number, "xT", new uint256[](0), new Mailbox.Message[](0));
+        _refusesBegin(IMailbox.NotCoordinator.selector);
 
         _activate();
 
         mailbox.open();
         vm.assertEq(mailbox.admin(), ADMIN);
+    }
+
+    function test_StaysClosedWhileTheAdminHasSwitchedTheCoordinatorOff() external {
+        _activate();
+        vm.prank(ADMIN);
+        mailbox.setCoordinator(address(0));
+
+        _refusesBegin(IMailbox.NotCoordinator.selector);
+
+        vm.prank(ADMIN);
+        mailbox.setCoordinator(COORDINATOR);
+        mailbox.open();
+    }
+
+    function test_StaysClosedForADepositEvenWithoutABaseFee() external {
+        _activate();
+        vm.fee(1);
+        _refusesBegin(Mailbox.NoGasPrice.selector);
+
+        vm.fee(0);
+        vm.coinbase(0x4200000000000000000000000000000000000011);
+        _refusesBegin(Mailbox.NoGasPrice.selector);
+
+        vm.txGasPrice(1);
+        mailbox.open();
     }
 
     function testFuzz_AStrangerCannotUseTheAdminsPermit(address stranger) external {
@@ -109,6 +132,12 @@ contract MailboxAdminTest {
         bytes memory permit = _permit(OWNER_KEY);
         vm.prank(ADMIN);
         mailbox.activate(COORDINATOR, permit);
+    }
+
+    function _refusesBegin(bytes4 why) private {
+        vm.expectPartialRevert(why);
+        vm.prank(COORDINATOR, COORDINATOR);
+        mailbox.begin(block.number, "xT", new uint256[](0), new Mailbox.Message[](0));
     }
 
     function _refuses(address caller, bytes memory permit) private {

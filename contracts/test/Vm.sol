@@ -18,11 +18,13 @@ interface Vm {
     function assertEq(bool left, bool right) external pure;
     function assertNotEq(bytes32 left, bytes32 right) external pure;
     function chainId(uint256 id) external;
+    function coinbase(address recipient) external;
     function cool(address target) external;
     function eip712HashStruct(string calldata definition, bytes calldata encoded) external pure returns (bytes32);
     function etch(address target, bytes calldata code) external;
     function expectPartialRevert(bytes4 selector) external;
     function expectRevert(bytes calldata revertData) external;
+    function fee(uint256 baseFee) external;
     function getBlockNumber() external view returns (uint256);
     function getBlockTimestamp() external view returns (uint256);
     function getRecordedLogs() external returns (Log[] memory);
@@ -37,6 +39,7 @@ interface Vm {
     function signCompact(uint256 key, bytes32 digest) external pure returns (bytes32 r, bytes32 vs);
     function snapshotState() external returns (uint256);
     function snapshotValue(string calldata group, string calldata name, uint256 value) external;
+    function txGasPrice(uint256 price) external;
     function warp(uint256 timestamp) external;
 }
 

@@ -71,7 +71,7 @@ export const WORDS = {
   Closed: 'Only a transaction of an xT can reach another rollup.',
   InvalidRecipientChain: 'A message must go to another rollup, and {chainId} is none.',
   NotCoordinator: 'Only the rollup’s coordinator may do this, and {caller} is not it.',
-  NoCoordinator: 'The coordinator cannot be the zero address.',
+  NoGasPrice: 'A call without a gas price, such as a deposit from L1, cannot open the mailbox.',
   PartnersOutOfOrder: 'The coordinator must name each of an xT’s partners once, in ascending order.',
   NotAdmin: 'Only the rollup’s admin may do this, and {caller} is not it.',
   NotPendingAdmin: 'The admin has not named this account as its successor.',

@@ -69,7 +69,7 @@ public final class MailboxContract {
     return MAILBOX.call("activate", coordinator, permit);
   }
 
-  /** Names another coordinator. Only the admin may. */
+  /** Names another coordinator, or switches it off with the zero address. Only the admin may. */
   public static Bytes setCoordinator(Address next) {
     return MAILBOX.call("setCoordinator", next);
   }
@@ -91,7 +91,7 @@ public final class MailboxContract {
 
   /**
    * Delivers an xT's messages and opens the mailbox for its legs, which follow in the same block.
-   * Only the coordinator may.
+   * Only the coordinator may, and only with a gas price above zero.
    *
    * @param block the only one in which the call succeeds
    * @param partners the xT's other rollups; the roots for each take the xT's id

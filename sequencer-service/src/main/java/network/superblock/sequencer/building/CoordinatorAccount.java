@@ -193,7 +193,9 @@ public final class CoordinatorAccount {
   }
 
   private Bytes sign(long nonce, long gas, Wei baseFee, Bytes input) {
-    var call = Transaction.call(nonce, gas, baseFee, Wei.ZERO, mailbox, input);
+    var price = CoordinatorCost.gasPrice(baseFee);
+    var tip = new Wei(price.amount().subtract(baseFee.amount()));
+    var call = Transaction.call(nonce, gas, price, tip, mailbox, input);
     Function<Transaction, Bytes> sign = it -> SignedTransaction.sign(it, key, chain).raw();
     return input.size() > LARGEST_KEPT ? sign.apply(call) : signed.computeIfAbsent(call, sign);
   }

@@ -151,8 +151,9 @@ public final class LegSimulator {
       List<MailboxMessage> inbox) {
     var input = MailboxContract.begin(block.number(), xt, partners, inbox);
     var gas = CoordinatorCost.beginGasLimit(partners.size(), inbox);
-    return new Call(
-        block.coordinator(), Transaction.call(0, gas, Wei.ZERO, Wei.ZERO, mailbox, input));
+    // A client may simulate with a base fee of zero, so the tip alone must give the price.
+    var price = CoordinatorCost.gasPrice(block.baseFee());
+    return new Call(block.coordinator(), Transaction.call(0, gas, price, price, mailbox, input));
   }
 
   /** Adds a transaction to {@code executed}, or says why no block would allow it. */

@@ -78,6 +78,14 @@ public final class CoordinatorCost {
     return withRoom(END_GAS);
   }
 
+  /**
+   * Returns what the coordinator pays for one gas: the base fee, but at least 1 wei. The mailbox
+   * takes a {@code begin} without a gas price for a deposit, and refuses it.
+   */
+  public static Wei gasPrice(Wei baseFee) {
+    return new Wei(baseFee.amount().max(BigInteger.ONE));
+  }
+
   private static long withRoom(long gas) {
     return gas + gas / 2 + 50_000;
   }

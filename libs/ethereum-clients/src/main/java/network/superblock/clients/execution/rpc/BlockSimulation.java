@@ -31,6 +31,7 @@ import tools.jackson.databind.node.ObjectNode;
 public final class BlockSimulation {
 
   private static final int NO_SUCH_METHOD = -32601;
+  private static final BigInteger AMPLE_FUNDS = BigInteger.TWO.pow(120);
   private static final String CHANGES = "prestateTracer";
   private static final Map<String, Object> AS_DIFFERENCE = Map.of("diffMode", true);
 
@@ -104,6 +105,8 @@ public final class BlockSimulation {
             "feeRecipient", next.feeRecipient().toString(),
             "prevRandao", next.randomness().toString(),
             "baseFeePerGas", Hex.of(next.baseFee().amount()));
+    // A coordinator without funds is the rollup's fault, and must not look like an invalid leg.
+    state.withObjectProperty(next.coordinator().toString()).put("balance", Hex.of(AMPLE_FUNDS));
   }
 
   /** Returns an account's nonce after the transactions so far. */
