@@ -165,6 +165,16 @@ public final class NodeClient {
     return ask(NodeClient::bytes, "eth_getCode", address.toString(), block.getValue());
   }
 
+  /** Returns the word in a contract's storage slot; zero if nothing has written it. */
+  public Hash32 storageAt(Address contract, Hash32 slot) {
+    return ask(
+        NodeClient::hash,
+        "eth_getStorageAt",
+        contract.toString(),
+        slot.toString(),
+        LATEST.getValue());
+  }
+
   /**
    * Calls a contract without a transaction. It is refused if the contract reverts or is missing.
    */

@@ -52,10 +52,17 @@ public final class MailboxLayout {
 
   /** Reads how often a block has called {@code begin}, from its word at {@link #BEGINS}. */
   public static int beginsIn(BlockNumber block, Hash32 word) {
-    // Solidity packs from the right: the coordinator has 20 bytes, the block 5, and the count 2.
-    var lastBlock = new BigInteger(1, word.bytes().slice(7, 12).toArray()).longValue();
     var count = new BigInteger(1, word.bytes().slice(5, 7).toArray()).intValue();
-    return lastBlock == block.value() ? count : 0;
+    return lastBegin(word).equals(block) ? count : 0;
+  }
+
+  /**
+   * Reads the last block that has called {@code begin} from the word at {@link #BEGINS}; 0 if none
+   * has.
+   */
+  public static BlockNumber lastBegin(Hash32 word) {
+    // Solidity packs from the right: the coordinator has 20 bytes, the block 5, and the count 2.
+    return new BlockNumber(new BigInteger(1, word.bytes().slice(7, 12).toArray()).longValue());
   }
 
   private static Hash32 entry(Hash32 mapping, ChainId key) {

@@ -18,6 +18,7 @@ import java.util.Optional;
 import java.util.TreeMap;
 import java.util.regex.Pattern;
 import network.superblock.acceptance.Await;
+import network.superblock.contracts.MailboxContract;
 import network.superblock.contracts.SharedContract;
 import network.superblock.contracts.node.NodeClient;
 import network.superblock.devnet.chain.DevKey;
@@ -31,6 +32,7 @@ import network.superblock.devnet.setup.Rollup;
 import network.superblock.embedded.ethereum.GethOptions.Account;
 import network.superblock.embedded.opstack.OpChain;
 import network.superblock.embedded.opstack.OpChainOptions;
+import network.superblock.ethereum.Address;
 import network.superblock.ethereum.Bytes;
 import network.superblock.ethereum.block.BlockRef;
 import network.superblock.protocol.message.XtRequest;
@@ -134,6 +136,8 @@ final class LiveChain {
                 network.devnet().endpoints().console());
     rollupCommand(1, leave);
     Await.within(LIMIT).untilAsserted(() -> rollupCommand(0, leave));
+    assertThat(client.read(ChainSetup.ON_ROLLUPS.mailbox(), MailboxContract.coordinator()))
+        .isEqualTo(Address.ZERO);
     mode("off");
     chain.node().pointAt(chain.client().engine());
     network.devnet().services().stop(sequencer);

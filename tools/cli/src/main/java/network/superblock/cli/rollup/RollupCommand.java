@@ -1,5 +1,7 @@
 package network.superblock.cli.rollup;
 
+import static org.web3j.protocol.core.DefaultBlockParameterName.FINALIZED;
+
 import java.io.IOException;
 import java.net.URI;
 import java.nio.file.Path;
@@ -13,10 +15,15 @@ import network.superblock.cli.command.Output;
 import network.superblock.cli.command.RefusedException;
 import network.superblock.cli.network.NewRollup;
 import network.superblock.contracts.MailboxContract;
+import network.superblock.contracts.RegisteredRollup;
 import network.superblock.contracts.RegistryContract;
 import network.superblock.contracts.node.NodeClient;
 import network.superblock.ethereum.Address;
 import network.superblock.ethereum.ChainId;
+import network.superblock.ethereum.signature.SigningKey;
+import network.superblock.protocol.RollupKind;
+import network.superblock.protocol.mailbox.MailboxLayout;
+import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
@@ -54,13 +61,18 @@ public final class RollupCommand {
       name = "leave",
       description = {
         "Takes a rollup out of the registry, as its admin or as the network's owner.",
-        "Run it again until it ends with 0: only then has the network let the rollup go."
+        "Run it again until it ends with 0: only then has the network let the rollup go.",
+        "The admin's last run also switches the mailbox's coordinator off."
       })
   int leave(
       @Option(names = "--chain", required = true, description = "the rollup's chain id")
           ChainId chain,
       @Option(names = "--key-file", required = true, description = "the admin's or the owner's key")
           Path keyFile,
+      @Option(
+              names = "--node",
+              description = "the rollup's JSON-RPC, if not its registered endpoint")
+          @Nullable URI node,
       @Mixin RegistryOption option,
       @Mixin NetworkOption network,
       @Mixin Output output)
@@ -83,14 +95,56 @@ public final class RollupCommand {
       var sent = l1.transact(key, registry.address(), RegistryContract.deactivate(chain));
       output.note("Deactivated the rollup in the L1 transaction " + sent);
     }
-    var left =
-        asTheNetworkSees(chain, network).filter(it -> it.active() || it.inCurrentSlot()).isEmpty();
-    var next =
-        left
-            ? "once its xTs are FINALIZED, you may take the sequencer out"
-            : "keep the sequencer running, and run this again when L1 has finalized the change";
-    output.print(JsonMapper.shared().createObjectNode().put("left", left).put("next", next));
-    return left ? Exit.OK : Exit.NO;
+    // The network keeps a rollup in its slots for as long as that owes an xT.
+    if (asTheNetworkSees(chain, network)
+        .filter(it -> it.active() || it.inCurrentSlot())
+        .isPresent()) {
+      return stays("L1 has finalized the change", output);
+    }
+    if (node == null && !entry.admin().equals(key.address())) {
+      return hasLeft("its admin runs this command too, to switch the coordinator off", output);
+    }
+    var url = node == null ? URI.create(entry.endpoint()) : node;
+    return switchCoordinatorOff(entry, new NodeClient("the rollup", "--node", url), key, output);
+  }
+
+  /** Takes the last step of leaving. No xT can be put back after it. */
+  private static int switchCoordinatorOff(
+      RegisteredRollup entry, NodeClient node, SigningKey key, Output output) {
+    if (!node.chain().equals(entry.chain())) {
+      throw new RefusedException(
+          "the node has the chain %d. Name the rollup's own with --node"
+              .formatted(node.chain().value()));
+    }
+    var mailbox = entry.mailbox();
+    if (!node.codeAt(mailbox).isEmpty()
+        && !node.read(mailbox, MailboxContract.coordinator()).equals(Address.ZERO)) {
+      var admin = node.read(mailbox, MailboxContract.admin());
+      if (!admin.equals(key.address())) {
+        throw new RefusedException(
+            "only the mailbox's admin %s switches the coordinator off. Use its key, with --node"
+                .formatted(admin));
+      }
+      var last = MailboxLayout.lastBegin(node.storageAt(mailbox, MailboxLayout.BEGINS));
+      if (entry.kind() == RollupKind.OP_STACK
+          && node.block(FINALIZED).filter(it -> it.number().compareTo(last) >= 0).isEmpty()) {
+        return stays("the rollup has finalized its last xT, in block " + last.value(), output);
+      }
+      var sent = node.transact(key, mailbox, MailboxContract.setCoordinator(Address.ZERO));
+      output.note("Switched the coordinator off in the transaction " + sent);
+    }
+    return hasLeft("once its xTs are FINALIZED, you may take the sequencer out", output);
+  }
+
+  private static int stays(String until, Output output) {
+    var next = "keep the sequencer running, and run this again when " + until;
+    output.print(JsonMapper.shared().createObjectNode().put("left", false).put("next", next));
+    return Exit.NO;
+  }
+
+  private static int hasLeft(String next, Output output) {
+    output.print(JsonMapper.shared().createObjectNode().put("left", true).put("next", next));
+    return Exit.OK;
   }
 
   @Command(

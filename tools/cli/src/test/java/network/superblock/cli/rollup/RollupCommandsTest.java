@@ -13,6 +13,7 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import network.superblock.api.sequencer.Mode;
 import network.superblock.api.sequencer.ModeReport;
@@ -31,9 +32,12 @@ import network.superblock.embedded.ethereum.EthereumNode;
 import network.superblock.embedded.ethereum.Mining;
 import network.superblock.embedded.ethereum.NodeOptions;
 import network.superblock.ethereum.Address;
+import network.superblock.ethereum.BlockNumber;
 import network.superblock.ethereum.ChainId;
+import network.superblock.ethereum.Hash32;
 import network.superblock.ethereum.abi.AbiWord;
 import network.superblock.ethereum.signature.SigningKey;
+import network.superblock.protocol.XtId;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeEach;
@@ -125,6 +129,29 @@ class RollupCommandsTest {
 
     resumes();
     leaves();
+    assertThat(join(ADMIN, permit("own_clock")).code()).isZero();
+    assertThat(l2.read(MAILBOX, MailboxContract.coordinator())).isEqualTo(COORDINATOR);
+  }
+
+  @Test
+  void anOpRollupKeepsItsCoordinatorUntilItsLastXtIsFinal() throws IOException {
+    assertThat(join(ADMIN, permit("own_clock")).code()).isZero();
+    l1.transact(OWNER, registry, RegistryContract.deactivate(CHAIN));
+    l2.call("anvil_mine", 100);
+    permit("op_stack");
+    var next = new BlockNumber(l2.height()).next();
+    var begin = MailboxContract.begin(next, new XtId(Hash32.ZERO), Set.of(), List.of());
+    l2.call("anvil_impersonateAccount", COORDINATOR.toString());
+    l2.awaitSuccess(l2.sendAs(COORDINATOR, Optional.of(MAILBOX), begin, 100_000));
+    theNetworkSees(false);
+    var leave = "leave --chain 7 --node " + l2Node.rpc() + " --url " + url() + onL1();
+
+    assertThat(run(leave, ADMIN).out()).contains("its last xT, in block " + next.value());
+    assertThat(l2.read(MAILBOX, MailboxContract.coordinator())).isEqualTo(COORDINATOR);
+
+    l2.call("anvil_mine", 100);
+    assertThat(run(leave, ADMIN).code()).isZero();
+    assertThat(l2.read(MAILBOX, MailboxContract.coordinator())).isEqualTo(Address.ZERO);
   }
 
   /** A run that failed after the deployment leaves the same state as this stranger does. */
@@ -229,8 +256,20 @@ class RollupCommandsTest {
     assertThat(run(leave, STRANGER).err()).contains("only the admin");
     assertThat(run(leave, ADMIN).code()).isEqualTo(Exit.NO);
     assertThat(l1.read(registry, RegistryContract.rollups()).getFirst().active()).isFalse();
+    var onRollup = leave + " --node " + l2Node.rpc();
+    assertThat(run(onRollup, ADMIN).code()).isEqualTo(Exit.NO);
     theNetworkSees(false);
-    assertThat(run(leave, ADMIN).code()).isZero();
+    assertThat(run(leave, OWNER).out()).contains("its admin runs this command too");
+    assertThat(run(onRollup, OWNER).err()).contains("only the mailbox's admin");
+    assertThat(run(leave + " --node " + l1Node.rpc(), ADMIN).err()).contains("has the chain 1");
+    assertThat(l2.read(MAILBOX, MailboxContract.coordinator())).isEqualTo(COORDINATOR);
+
+    assertThat(run(onRollup, ADMIN).code()).isZero();
+
+    assertThat(l2.read(MAILBOX, MailboxContract.coordinator())).isEqualTo(Address.ZERO);
+    var height = l2.height();
+    assertThat(run(onRollup, ADMIN).code()).isZero();
+    assertThat(l2.height()).isEqualTo(height);
   }
 
   private static String mode(long blockTime, String delay, long calls) {
