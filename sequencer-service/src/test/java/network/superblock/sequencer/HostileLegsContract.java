@@ -7,17 +7,26 @@ import static network.superblock.protocol.message.vote.VoteRefusal.Cause.OVER_BU
 import static network.superblock.protocol.message.vote.VoteRefusal.Cause.TIPS_TOO_LOW;
 import static network.superblock.sequencer.TestRollup.ALICE;
 import static network.superblock.sequencer.TestRollup.BOB;
+import static network.superblock.testkit.TestNetwork.PATIENCE;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
 
 import java.math.BigInteger;
 import java.util.List;
 import java.util.Optional;
+import java.util.TreeSet;
+import java.util.concurrent.atomic.AtomicReference;
 import java.util.stream.Stream;
+import network.superblock.clients.execution.BuildResult;
+import network.superblock.clients.execution.CallSummary;
+import network.superblock.clients.execution.Payload;
 import network.superblock.contracts.PingPongContract;
 import network.superblock.ethereum.Address;
 import network.superblock.ethereum.Bytes;
 import network.superblock.ethereum.Hash32;
+import network.superblock.ethereum.block.EthereumBlock;
 import network.superblock.ethereum.jsonrpc.JsonRpcException;
+import network.superblock.ethereum.rlp.MalformedRlpException;
 import network.superblock.ethereum.transaction.Authorization;
 import network.superblock.ethereum.transaction.SignedTransaction;
 import network.superblock.ethereum.transaction.Transaction;
@@ -32,6 +41,7 @@ import network.superblock.protocol.scp.SimulationResult;
 import network.superblock.protocol.scp.SimulationResult.Failed;
 import network.superblock.protocol.scp.SimulationResult.MissingMessage;
 import network.superblock.protocol.scp.SimulationResult.Succeeded;
+import network.superblock.protocol.sequencer.client.BlockAttributes;
 import network.superblock.protocol.sequencer.client.ClientAnswer;
 import network.superblock.protocol.sequencer.client.ClientAnswer.TopRefused;
 import network.superblock.protocol.sequencer.client.ClientCommand;
@@ -227,6 +237,56 @@ abstract class HostileLegsContract {
 
     assertThat(waiting.header().receiver()).isEqualTo(own);
     assertThat(legs.run(answerTo(waiting), leg)).isInstanceOf(Succeeded.class);
+  }
+
+  @Test
+  void aLegThatUsesTheCoordinatorsKeyIsBlamedAndNotRun() {
+    var thief = new KeyThief(rollup);
+
+    for (var leg : List.of(thief.theft(), List.of(thief.delegationBy(BOB)))) {
+      assertThat(assertRefused(legs.trial(leg, NOTHING), INVALID_TRANSACTION).detail())
+          .contains("coordinator");
+      assertThat(legs.calls).isEmpty();
+    }
+  }
+
+  @Test
+  void theCoordinatorsKeyGetsNothingFromTheMempoolIntoABlock() throws MalformedRlpException {
+    var thief = new KeyThief(rollup);
+    var theft = thief.theft();
+    var honest = legs.sign(BOB, 0, 100_000, TestLegs.FEE, legs.program());
+    var client = rollup.client();
+    theft.forEach(client::submit);
+    client.submit(honest);
+    var next = awaitJobWith(honest, theft.getLast());
+    assertThat(client.trace(unchecked(next)).stream().skip(next.depositCount()))
+        .as("the theft would work")
+        .noneMatch(CallSummary::failed);
+
+    for (var isLight : List.of(false, true)) {
+      var pool = new ClientCommand.Pool.Mempool(new TreeSet<>(), isLight);
+      var built =
+          (ClientAnswer.Built)
+              legs.builder.carryOut(new ClientCommand.Build(next, List.of(), pool));
+
+      assertThat(EthereumBlock.decode(built.block().rlp()).transactions())
+          .contains(honest)
+          .doesNotContainAnyElementsOf(theft);
+    }
+  }
+
+  /** Finds attributes whose block gets these transactions. Reading an OP client's job ends it. */
+  private BlockAttributes awaitJobWith(Bytes... pool) {
+    var started = new AtomicReference<>(legs.next());
+    return await()
+        .atMost(PATIENCE)
+        .until(
+            () -> started.getAndSet(legs.next()),
+            job -> unchecked(job).block().transactions().containsAll(List.of(pool)));
+  }
+
+  private Payload unchecked(BlockAttributes job) {
+    return ((BuildResult.Built) rollup.client().build(job, List.of(), _ -> true)).payload();
   }
 
   @Test

@@ -6,6 +6,8 @@ import static network.superblock.sequencer.TestRollup.COORDINATOR;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.util.List;
+import network.superblock.clients.execution.BuildResult;
+import network.superblock.contracts.Revert;
 import network.superblock.ethereum.Address;
 import network.superblock.ethereum.Bytes;
 import network.superblock.ethereum.block.EthereumBlock;
@@ -107,6 +109,18 @@ class HostileLegsOnOpStackTest extends HostileLegsContract {
             new ClientCommand.Build(attributes, top, new ClientCommand.Pool.Empty()), () -> true);
 
     assertThat(answer).containsInstanceOf(ClientAnswer.Built.class);
+  }
+
+  @Test
+  void aDepositOfTheCoordinatorCannotOpenTheMailbox() {
+    var node = rollup.opNode();
+    var begin =
+        node.call(COORDINATOR.address(), rollup.mailbox(), new KeyThief(rollup).inventedBegin());
+
+    var built = (BuildResult.Built) rollup.client().build(node.plan(begin), List.of());
+
+    assertThat(Revert.of(rollup.client().trace(built.payload()).getLast().output()).text())
+        .isEqualTo("NoGasPrice()");
   }
 
   @Test

@@ -320,6 +320,23 @@ class OpModesTest {
 
   @Test
   @Order(11)
+  void keepsALeakedCoordinatorsKeyOutOfTheClientsOwnBlockAlsoWhileItStarts() {
+    var stolen = new KeyThief(rollup).callToItself();
+    rollup.client().submit(stolen);
+    pay();
+
+    sequencer.close();
+    sequencer = start(WITHOUT_KAFKA);
+    pay();
+
+    var hash = Keccak256.hash(stolen).toString();
+    assertThat(rollup.client().read("eth_getTransactionByHash", hash).path("blockHash").isNull())
+        .as("it still waits in the mempool")
+        .isTrue();
+  }
+
+  @Test
+  @Order(12)
   void aProcessThatHasLostItsDiskGivesNoBlockWithoutKafkaUntilItIsForced() throws IOException {
     sequencer.close();
     Files.delete(modeFile);
@@ -338,7 +355,7 @@ class OpModesTest {
   }
 
   @Test
-  @Order(12)
+  @Order(13)
   void aSequencerWithoutTheSettingsForOpNodeBuildsNothing() {
     try (var mistaken = RunningSequencer.start(network, rollup)) {
       await()
@@ -350,7 +367,7 @@ class OpModesTest {
   }
 
   @Test
-  @Order(13)
+  @Order(14)
   void saysThatBlocksStandStillAlsoInTheModeOffAndStaysReady() {
     ask("off");
     chain.node().process().stop();

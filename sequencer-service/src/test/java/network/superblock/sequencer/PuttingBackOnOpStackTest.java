@@ -7,6 +7,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
 import network.superblock.clients.execution.Payload;
 import network.superblock.clients.execution.rpc.Hex;
 import network.superblock.ethereum.Bytes;
@@ -107,6 +108,23 @@ class PuttingBackOnOpStackTest {
     assertThat(read.block().ref()).isEqualTo(again.block().ref()).isNotEqualTo(lost.ref());
     assertThat(read.xts()).isEqualTo(lost.includedXts());
     assertThat(rootsOf(read.block().evidence())).isEqualTo(rootsOf(lost.evidence()));
+  }
+
+  @Test
+  void leavesTheCoordinatorsKeyOutOfAnOldPoolPart() throws MalformedRlpException {
+    var thief = new KeyThief(rollup);
+    var honest = legs.sign(ALICE, legs.program());
+    var stolen = new ArrayList<>(thief.theft());
+    stolen.add(thief.delegationBy(BOB));
+    var unchecked =
+        build(List.of(), List.of(), Stream.concat(stolen.stream(), honest.stream()).toList());
+    assertThat(EthereumBlock.decode(unchecked.block()).transactions()).containsAll(stolen);
+
+    var again = ((Built) putBack(unchecked, List.of())).block();
+
+    assertThat(EthereumBlock.decode(again.rlp()).transactions())
+        .containsAll(honest)
+        .doesNotContainAnyElementsOf(stolen);
   }
 
   @Test

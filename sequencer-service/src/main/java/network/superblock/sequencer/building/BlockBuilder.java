@@ -170,7 +170,7 @@ public final class BlockBuilder {
         each ->
             !pool.withheld().contains(each.raw())
                 && (attributes.op().isPresent() || !isBound(each.raw()))
-                && !coordinator.hasSigned(each);
+                && !coordinator.hasSigned(each.raw());
     return pool.isLight() ? OpClient.lightly(admitted) : admitted;
   }
 

@@ -9,7 +9,6 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.function.Function;
 import network.superblock.clients.execution.BlockStart;
-import network.superblock.clients.execution.PoolTransaction;
 import network.superblock.contracts.MailboxContract;
 import network.superblock.ethereum.Address;
 import network.superblock.ethereum.Bytes;
@@ -21,6 +20,7 @@ import network.superblock.ethereum.transaction.SignedTransaction;
 import network.superblock.ethereum.transaction.Transaction;
 import network.superblock.ethereum.transaction.TransactionDecoder;
 import network.superblock.ethereum.transaction.TransactionDecoding;
+import network.superblock.ethereum.transaction.TransactionSender;
 import network.superblock.ethereum.transaction.Wei;
 import network.superblock.libp2p.wire.LruMap;
 import network.superblock.protocol.mailbox.CoordinatorCost;
@@ -103,10 +103,24 @@ public final class CoordinatorAccount {
     return until.isAfter(now) ? Duration.between(now, until) : Duration.ZERO;
   }
 
-  /** Recognises a coordinator transaction that a replaced block has left in the mempool. */
-  public boolean hasSigned(PoolTransaction transaction) {
-    // Recovering a sender is slow. Our calls pay no tip, so geth takes no others that look alike.
-    return transaction.paysNoTip() && transaction.sender().equals(address());
+  /**
+   * Says whether this account's key has signed a user's transaction, or an authorization in it. No
+   * block may hold such a transaction. See docs/spec/mailbox.md, "A leaked coordinator's key".
+   */
+  boolean hasSigned(Bytes transaction) {
+    return TransactionSender.usesKeyOf(address(), transaction);
+  }
+
+  /** Refuses a leg for which {@link #hasSigned} holds. */
+  Optional<VoteRefusal> checkSigners(List<Bytes> leg) {
+    return leg.stream()
+        .filter(this::hasSigned)
+        .findFirst()
+        .map(raw ->
+            new VoteRefusal(
+                    VoteRefusal.Cause.INVALID_TRANSACTION,
+                    "the key of the rollup's coordinator may sign no part of a leg; use another account")
+                .withTransaction(leg.indexOf(raw), raw));
   }
 
   /**

@@ -79,13 +79,7 @@ final class OpCommands {
     }
     return switch (command.around()) {
       case Around.Behind(var block) -> speculate(command, first, block);
-      case Around.OldPools(var later) ->
-          putBack(
-              command,
-              first,
-              Stream.concat(Stream.of(command.first()), later.stream())
-                  .flatMap(block -> poolOf(block).stream())
-                  .toList());
+      case Around.OldPools(var later) -> putBack(command, first, oldPools(command.first(), later));
     };
   }
 
@@ -212,6 +206,15 @@ final class OpCommands {
         runs,
         builder.nonceAfter(attributes.parent()) + earlierCalls,
         builder.start(attributes).baseFee());
+  }
+
+  /** Joins the pool parts of lost blocks, which may have passed unchecked. */
+  private List<Bytes> oldPools(L2Block first, List<L2Block> later) {
+    var all =
+        Stream.concat(Stream.of(first), later.stream())
+            .flatMap(block -> poolOf(block).stream())
+            .toList();
+    return PoolPart.of(all, List.of(), it -> !coordinator.hasSigned(it.raw())).raw();
   }
 
   private List<Bytes> poolOf(L2Block block) {

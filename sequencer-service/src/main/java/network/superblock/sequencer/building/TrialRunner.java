@@ -90,10 +90,7 @@ public final class TrialRunner {
     if (known != null && known.instance().equals(bundle.getFirst().xt().leg().instance())) {
       return Optional.of(known);
     }
-    var refused =
-        refuse(
-            bundle,
-            it -> LegBudget.toGasLimits(LegBudget.gasLimitOf(it.xt().leg().transactions())));
+    var refused = refuse(bundle, it -> refusalBeforeRunning(it.xt().leg().transactions()));
     if (refused.isPresent() || !isWanted.getAsBoolean()) {
       return refused;
     }
@@ -106,6 +103,10 @@ public final class TrialRunner {
     } catch (RuntimeException e) {
       return Optional.of(BlockBuilder.failed(trial, e));
     }
+  }
+
+  private Optional<VoteRefusal> refusalBeforeRunning(List<Bytes> leg) {
+    return LegBudget.toGasLimits(LegBudget.gasLimitOf(leg)).or(() -> coordinator.checkSigners(leg));
   }
 
   private ClientAnswer build(Build trial, List<Placed> bundle, BooleanSupplier isWanted) {
@@ -252,7 +253,7 @@ public final class TrialRunner {
     return gas.stream().mapToLong(Long::longValue).sum();
   }
 
-  /** Blames the bundle's first leg that is over its budget, and remembers that. */
+  /** Blames the bundle's first leg that fails the check, and remembers that. */
   private Optional<ClientAnswer> refuse(
       List<Placed> bundle, Function<Placed, Optional<VoteRefusal>> check) {
     for (var placed : bundle) {

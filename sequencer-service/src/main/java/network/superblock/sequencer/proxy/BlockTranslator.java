@@ -1,27 +1,25 @@
 package network.superblock.sequencer.proxy;
 
-import static java.nio.charset.StandardCharsets.ISO_8859_1;
-
 import java.time.Instant;
 import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.stream.Collectors;
-import java.util.stream.Stream;
+import java.util.Set;
 import network.superblock.clients.execution.BuildResult;
 import network.superblock.clients.execution.ExecutionClient;
 import network.superblock.clients.execution.Payload;
-import network.superblock.clients.execution.PoolTransaction;
 import network.superblock.clients.execution.opstack.OpClient;
 import network.superblock.clients.execution.opstack.OpJson;
 import network.superblock.clients.execution.rpc.Hex;
+import network.superblock.ethereum.Address;
 import network.superblock.ethereum.BlockNumber;
 import network.superblock.ethereum.Bytes;
 import network.superblock.ethereum.Hash32;
 import network.superblock.ethereum.block.BlockRef;
 import network.superblock.ethereum.block.EthereumBlock;
 import network.superblock.ethereum.rlp.MalformedRlpException;
+import network.superblock.ethereum.transaction.TransactionSender;
 import network.superblock.libp2p.wire.LruMap;
 import network.superblock.protocol.message.L2Block;
 import network.superblock.protocol.sequencer.api.ClientsBlock;
@@ -77,19 +75,24 @@ final class BlockTranslator {
 
   /** Reads the client's answer to getPayload; empty if that is an error. */
   Optional<ClientsBlock> clientsBlock(EngineAnswer answer) {
-    if (PayloadHeader.in(answer.body()).isEmpty()) {
-      return Optional.empty();
-    }
-    // Our calls and all legs name the mailbox, and searching for it is much faster than parsing.
-    if (!new String(answer.body(), ISO_8859_1)
-        .contains(coordinator.mailbox().toString().substring(2))) {
-      return Optional.of(ClientsBlock.PLAIN);
-    }
-    var all = transactionsIn(answer.parseResult()).toList();
-    return Optional.of(
-        new ClientsBlock(
-            all.stream().anyMatch(this::isOurs),
-            all.stream().map(PoolTransaction::raw).collect(Collectors.toSet())));
+    return PayloadHeader.in(answer.body())
+        .map(_ -> clientsBlock(answer.parseResult(), coordinator.address()));
+  }
+
+  /**
+   * Reads the result of getPayload. It recovers every signer, because a coordinator that has
+   * delegated its account (EIP-7702) can open the mailbox without naming it.
+   */
+  static ClientsBlock clientsBlock(JsonNode envelope, Address coordinator) {
+    var all =
+        envelope
+            .at("/executionPayload/transactions")
+            .valueStream()
+            .map(raw -> Bytes.fromHex(raw.asString()))
+            .toList();
+    return new ClientsBlock(
+        all.parallelStream().anyMatch(raw -> TransactionSender.usesKeyOf(coordinator, raw)),
+        Set.copyOf(all));
   }
 
   Instant headTimestamp() {
@@ -104,7 +107,7 @@ final class BlockTranslator {
 
   /** Says whether the client's own block holds a call of the coordinator. */
   boolean holdsOurCall(JsonNode envelope) {
-    return transactionsIn(envelope).anyMatch(this::isOurs);
+    return clientsBlock(envelope, coordinator.address()).holdsCoordinatorCall();
   }
 
   /**
@@ -118,17 +121,6 @@ final class BlockTranslator {
     var _ = client.receipts(block);
     var _ = client.prove(block, coordinator.mailbox(), List.of());
     return block;
-  }
-
-  private boolean isOurs(PoolTransaction transaction) {
-    return coordinator.hasSigned(transaction);
-  }
-
-  private static Stream<PoolTransaction> transactionsIn(JsonNode envelope) {
-    return envelope
-        .at("/executionPayload/transactions")
-        .valueStream()
-        .map(raw -> new PoolTransaction(Bytes.fromHex(raw.asString())));
   }
 
   private static Payload payloadOf(BuildResult result) {

@@ -9,6 +9,7 @@ import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import network.superblock.api.sequencer.Mode;
 import network.superblock.clients.execution.geth.EngineToken;
+import network.superblock.ethereum.Address;
 import network.superblock.ethereum.Hash32;
 import network.superblock.sequencer.disk.DataDirectory;
 import network.superblock.sequencer.proxy.ForkChoice.Job;
@@ -32,6 +33,7 @@ public final class EngineProxy implements AutoCloseable {
   private final EngineForwarder client;
   private final Optional<Mode> firstMode;
   private final NoteFile note;
+  private final Address coordinator;
   private final PayloadJournal journal;
   private final EnginePort port;
   private volatile OpNodeFollower follower;
@@ -43,12 +45,18 @@ public final class EngineProxy implements AutoCloseable {
    * @param token checks op-node's calls and signs those to {@code engine}
    * @throws IllegalArgumentException if the mode's file is malformed
    */
-  EngineProxy(InetSocketAddress address, URI engine, EngineToken token, DataDirectory data) {
+  EngineProxy(
+      InetSocketAddress address,
+      URI engine,
+      EngineToken token,
+      DataDirectory data,
+      Address coordinator) {
+    this.coordinator = coordinator;
     this.firstMode = new ModeFile(data).read();
     this.note = new NoteFile(data);
     this.follower =
         firstMode.orElse(Mode.ON) == Mode.ON
-            ? new StartingSequencer(note)
+            ? new StartingSequencer(note, this::mayPass)
             : OpNodeFollower.FORWARDING;
     this.client = new EngineForwarder(engine, token);
     this.journal = new PayloadJournal(data, client);
@@ -67,6 +75,14 @@ public final class EngineProxy implements AutoCloseable {
 
   NoteFile note() {
     return note;
+  }
+
+  /** Says whether this answer of the client may reach op-node without the sequencer's consent. */
+  boolean mayPass(EngineAnswer clients) {
+    return PayloadHeader.in(clients.body())
+            .filter(it -> note.note().allows(it.parentHash()))
+            .isPresent()
+        && !BlockTranslator.clientsBlock(clients.parseResult(), coordinator).holdsCoordinatorCall();
   }
 
   /** Gives op-node's further calls to this follower, and those that wait for the start. */
@@ -95,7 +111,7 @@ public final class EngineProxy implements AutoCloseable {
   /** Forgets op-node's jobs, and holds getPayload for a new sequencer as it does at the start. */
   void awaitNewSequencer() {
     turns.forgetJobs();
-    leadWith(new StartingSequencer(note));
+    leadWith(new StartingSequencer(note, this::mayPass));
   }
 
   private EngineAnswer measured(EngineCall call) {

@@ -4,9 +4,12 @@ import java.net.InetSocketAddress;
 import java.net.URI;
 import java.nio.file.Path;
 import network.superblock.clients.execution.geth.EngineToken;
+import network.superblock.ethereum.Address;
 import network.superblock.sequencer.SequencerServiceApplication;
 import network.superblock.sequencer.disk.DataDirectory;
 import network.superblock.service.clock.WallClock;
+import network.superblock.service.settings.AccountKey;
+import network.superblock.service.settings.SignerProperties;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import org.springframework.boot.context.event.ApplicationFailedEvent;
@@ -49,13 +52,23 @@ final class EngineProxyInitializer
             .orElseGet(() -> new InetSocketAddress(settings.port()));
     var data = new DataDirectory(required(binder, "data-dir", Path.class));
     try {
-      var proxy = new EngineProxy(address, engine, token, data);
+      var proxy = new EngineProxy(address, engine, token, data, coordinator(binder));
       log.info("forwards op-node's calls on port {}", settings.port());
       return proxy;
     } catch (ChannelBindException e) {
       throw new IllegalArgumentException(
           PREFIX + "op-stack.port: cannot listen on " + address + ". Is the port in use?", e);
     }
+  }
+
+  private static Address coordinator(Binder binder) {
+    var prefix = PREFIX + "coordinator-";
+    return AccountKey.of(
+            prefix,
+            binder.bind(prefix + "key", String.class).orElse(null),
+            binder.bind(prefix + "key-file", Path.class).orElse(null),
+            binder.bind(prefix + "signer", SignerProperties.class).orElse(null))
+        .address();
   }
 
   private static void register(GenericApplicationContext context, EngineProxy proxy) {

@@ -53,13 +53,6 @@ final class NoteFile {
     return note;
   }
 
-  /** Says whether this answer of the client may reach op-node without the sequencer's consent. */
-  boolean allows(EngineAnswer clients) {
-    return PayloadHeader.in(clients.body())
-        .filter(it -> note().allows(it.parentHash()))
-        .isPresent();
-  }
-
   /**
    * Opens the note, and returns once that is on the disk.
    *

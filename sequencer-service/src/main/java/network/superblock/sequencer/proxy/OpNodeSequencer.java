@@ -104,7 +104,7 @@ final class OpNodeSequencer implements BlockSource, OpNodeFollower, AutoCloseabl
       throws InterruptedException {
     if (job.isEmpty()) {
       var clients = forward.get();
-      return proxy.note().allows(clients) ? clients : EngineAnswer.unknownPayload(call);
+      return proxy.mayPass(clients) ? clients : EngineAnswer.unknownPayload(call);
     }
     try {
       feedForkChoice();

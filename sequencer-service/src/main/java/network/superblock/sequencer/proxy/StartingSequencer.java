@@ -5,6 +5,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
+import java.util.function.Predicate;
 import java.util.function.Supplier;
 import network.superblock.sequencer.proxy.ForkChoice.Job;
 import org.slf4j.Logger;
@@ -12,18 +13,20 @@ import org.slf4j.LoggerFactory;
 
 /**
  * Answers getPayload in the mode {@code on} while no sequencer runs: at the start, and after a
- * failure. op-node gets the client's block if the note allows it, and else waits for the sequencer,
- * however long that takes. See docs/spec/op-stack.md, "Restarts".
+ * failure. op-node gets the client's block if {@link EngineProxy#mayPass} allows it, and else waits
+ * for the sequencer, however long that takes. See docs/spec/op-stack.md, "Restarts".
  */
 final class StartingSequencer implements OpNodeFollower {
 
   private static final Logger log = LoggerFactory.getLogger(StartingSequencer.class);
 
   private final NoteFile note;
+  private final Predicate<EngineAnswer> mayPass;
   private final CompletableFuture<OpNodeFollower> successor = new CompletableFuture<>();
 
-  StartingSequencer(NoteFile note) {
+  StartingSequencer(NoteFile note, Predicate<EngineAnswer> mayPass) {
     this.note = note;
+    this.mayPass = mayPass;
   }
 
   void handOverTo(OpNodeFollower follower) {
@@ -44,14 +47,16 @@ final class StartingSequencer implements OpNodeFollower {
       note.change(it -> it.withOpen(true));
       return clients;
     }
-    if (note.allows(clients)) {
+    if (mayPass.test(clients)) {
       return clients;
     }
     // Without its attributes, nobody knows whether the job derives a block from L1.
     if (job.isEmpty()) {
       return EngineAnswer.unknownPayload(call);
     }
-    log.info("op-node waits for a block, because the rollup may owe an xT");
+    log.info(
+        "op-node waits for a block, because the rollup may owe an xT, or the client's block"
+            + " uses the coordinator's key");
     try {
       return successor
           .get(EngineProxy.ABANDONED.toMillis(), TimeUnit.MILLISECONDS)

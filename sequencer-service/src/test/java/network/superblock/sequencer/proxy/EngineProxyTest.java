@@ -31,9 +31,17 @@ import javax.crypto.spec.SecretKeySpec;
 import network.superblock.api.sequencer.Mode;
 import network.superblock.clients.execution.geth.EngineToken;
 import network.superblock.embedded.Port;
+import network.superblock.ethereum.Address;
+import network.superblock.ethereum.Bytes;
+import network.superblock.ethereum.ChainId;
 import network.superblock.ethereum.Hash32;
+import network.superblock.ethereum.signature.SigningKey;
+import network.superblock.ethereum.transaction.SignedTransaction;
+import network.superblock.ethereum.transaction.Transaction;
+import network.superblock.ethereum.transaction.Wei;
 import network.superblock.jsonrpc.CallGuard;
 import network.superblock.jsonrpc.JsonRpcClient;
+import network.superblock.sequencer.TestRollup;
 import network.superblock.sequencer.disk.DataDirectory;
 import network.superblock.service.clock.WallClock;
 import network.superblock.testkit.RawHttp;
@@ -49,6 +57,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 class EngineProxyTest {
 
   private static final Hash32 SECRET = Hash32.fromHex("11".repeat(32));
+  private static final SigningKey COORDINATOR = SigningKey.fromHex("22".repeat(32));
   private static final String FIRST = "0x" + "aa".repeat(32);
   private static final String SECOND = "0x" + "bb".repeat(32);
   private static final String VALID =
@@ -285,6 +294,18 @@ class EngineProxyTest {
   }
 
   @Test
+  void aClosedNoteLetsNoTransactionOfTheCoordinatorPass() throws IOException {
+    Files.writeString(folder.resolve("restart-note"), "closed " + FIRST + "\n");
+    restartOn();
+    var call = Transaction.call(0, 21_000, Wei.of(9), Wei.of(9), Address.ZERO, Bytes.EMPTY);
+    var honest = SignedTransaction.sign(call, TestRollup.BOB, new ChainId(1)).raw();
+    var stolen = SignedTransaction.sign(call, COORDINATOR, new ChainId(1)).raw();
+
+    assertThat(getsTheClientsBlock(FIRST, SECOND, honest, stolen)).isFalse();
+    assertThat(getsTheClientsBlock(FIRST, SECOND, honest)).isTrue();
+  }
+
+  @Test
   void aBlockThatOpNodeDerivesDuringTheStartOpensTheNote() throws IOException {
     Files.writeString(folder.resolve("restart-note"), "closed " + FIRST + "\n");
     restartOn();
@@ -344,10 +365,11 @@ class EngineProxyTest {
   }
 
   /** Asks for a job that the proxy has not seen start. It never holds such a call. */
-  private boolean getsTheClientsBlock(String parent, String block) {
+  private boolean getsTheClientsBlock(String parent, String block, Bytes... transactions) {
+    var list = Stream.of(transactions).map("'%s'"::formatted).toList();
     var payload =
-        "{'result':{'executionPayload':{'parentHash':'%s','blockNumber':'0x1','blockHash':'%s'}}}"
-            .formatted(parent, block)
+        "{'result':{'executionPayload':{'parentHash':'%s','blockNumber':'0x1','blockHash':'%s','transactions':%s}}}"
+            .formatted(parent, block, list)
             .replace('\'', '"');
     answers = _ -> payload;
     return call(GET_PAYLOAD).text().equals(payload);
@@ -379,7 +401,8 @@ class EngineProxyTest {
   private EngineProxy open() {
 
     var address = new InetSocketAddress(InetAddress.getLoopbackAddress(), port);
-    return new EngineProxy(address, engine(), token, new DataDirectory(folder));
+    return new EngineProxy(
+        address, engine(), token, new DataDirectory(folder), COORDINATOR.address());
   }
 
   private URI engine() {

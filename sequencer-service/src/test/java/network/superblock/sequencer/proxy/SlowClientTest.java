@@ -84,7 +84,7 @@ class SlowClientTest {
     var url = URI.create("http://127.0.0.1:" + client.getAddress().getPort());
     var address = new InetSocketAddress(loopback, Port.findFree().number());
     var token = new EngineToken(Hash32.ZERO, clock);
-    proxy = new EngineProxy(address, url, token, new DataDirectory(folder));
+    proxy = new EngineProxy(address, url, token, new DataDirectory(folder), ANYBODY);
     var rpc = JsonRpcClient.of(url);
     var settings = Map.of("coordinator-key", "22".repeat(32), "mailbox", ANYBODY);
     var sequencer =

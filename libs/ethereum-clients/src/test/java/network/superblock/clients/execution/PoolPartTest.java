@@ -10,9 +10,6 @@ import java.util.Optional;
 import java.util.Set;
 import network.superblock.ethereum.Bytes;
 import network.superblock.ethereum.signature.SigningKey;
-import network.superblock.ethereum.transaction.SignedTransaction;
-import network.superblock.ethereum.transaction.Transaction;
-import network.superblock.ethereum.transaction.Wei;
 import org.junit.jupiter.api.Test;
 
 class PoolPartTest {
@@ -43,16 +40,6 @@ class PoolPartTest {
     assertThat(all.before(CAROL.address()).raw()).containsExactly(BOB_0, ALICE_0);
     assertThat(all.withoutLast(3).raw()).containsExactly(BOB_0);
     assertThat(all.withoutLast(9).raw()).isEmpty();
-  }
-
-  /** The sequencer recovers only these senders when it looks for the coordinator's calls. */
-  @Test
-  void tellsATransactionWithoutATip() {
-    var call = Transaction.call(0, 100_000, Wei.of(7), Wei.ZERO, BOB.address(), Bytes.EMPTY);
-    var withoutTip = SignedTransaction.sign(call, ALICE, TestClient.CHAIN).raw();
-
-    assertThat(PoolPart.of(List.of(BOB_0, withoutTip), List.of(), it -> !it.paysNoTip()).raw())
-        .containsExactly(BOB_0);
   }
 
   private static Bytes transaction(SigningKey sender, long nonce) {

@@ -23,7 +23,7 @@ final class TransactionFields {
   static final int BLOB = 3;
   static final int SET_CODE = 4;
 
-  private static final Bytes AUTHORIZATION_PREFIX = Bytes.of((byte) 5);
+  static final Bytes AUTHORIZATION_PREFIX = Bytes.of((byte) 5);
   private static final int WORD = 32;
   private static final int PARITY_BIT = 255;
 

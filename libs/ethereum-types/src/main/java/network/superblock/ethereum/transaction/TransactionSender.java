@@ -23,6 +23,7 @@ import network.superblock.ethereum.signature.Signature;
 public final class TransactionSender {
 
   private static final int SIGNATURE_FIELDS = 3;
+  private static final int AUTHORIZATIONS_FIELD = 9;
 
   private static final BigInteger FIRST_PROTECTED = BigInteger.valueOf(35);
 
@@ -31,29 +32,70 @@ public final class TransactionSender {
   /** Returns the sender; empty if the bytes are no signed transaction. */
   public static Optional<Address> of(Bytes raw) {
     try {
-      var typed = !raw.isEmpty() && raw.get(0) >= 0;
-      var rlp = typed ? raw.slice(1, raw.size()) : raw;
-      var fields = RlpDecoder.decode(rlp, RlpLimits.TRANSACTION).asList();
-      var unsigned = fields.size() - SIGNATURE_FIELDS;
-      if (unsigned < 0) {
-        return Optional.empty();
-      }
-      var signed = new ArrayList<RlpItem>(fields.items().subList(0, unsigned));
-      var v = fields.string(unsigned).toUint256();
-      if (typed) {
-        var digest = Keccak256.hash(raw.slice(0, 1).concat(RlpList.of(signed).encoded()));
-        return signer(fields, v.testBit(0), digest);
-      }
-      // EIP-155: v = 35 + 2 * chain + parity, and the chain is signed too.
-      var isProtected = v.compareTo(FIRST_PROTECTED) >= 0;
-      if (isProtected) {
-        var chain = v.subtract(FIRST_PROTECTED).shiftRight(1);
-        signed.addAll(List.of(RlpString.of(chain), RlpString.EMPTY, RlpString.EMPTY));
-      }
-      return signer(fields, !v.testBit(0), RlpList.of(signed).hash());
+      return sender(raw, fieldsOf(raw, RlpLimits.TRANSACTION));
     } catch (MalformedRlpException _) {
       return Optional.empty();
     }
+  }
+
+  /**
+   * Says whether the account's key has signed this transaction, or one of its authorizations
+   * (EIP-7702), whatever their chain and nonce. It recovers each signature, and is false for a
+   * deposit and for bytes that are no transaction.
+   */
+  public static boolean usesKeyOf(Address account, Bytes raw) {
+    var wanted = Optional.of(account);
+    try {
+      // Our own limits on sizes and numbers must not hide a signature that a client would take.
+      var fields = fieldsOf(raw, RlpLimits.BLOCK);
+      if (raw.get(0) == TransactionFields.SET_CODE) {
+        for (var entry : fields.list(AUTHORIZATIONS_FIELD).items()) {
+          if (typedSigner(TransactionFields.AUTHORIZATION_PREFIX, entry.asList()).equals(wanted)) {
+            return true;
+          }
+        }
+      }
+      return !Deposit.is(raw) && sender(raw, fields).equals(wanted);
+    } catch (MalformedRlpException _) {
+      return false;
+    }
+  }
+
+  private static boolean isTyped(Bytes raw) {
+    return !raw.isEmpty() && raw.get(0) >= 0;
+  }
+
+  private static RlpList fieldsOf(Bytes raw, RlpLimits limits) throws MalformedRlpException {
+    return RlpDecoder.decode(isTyped(raw) ? raw.slice(1, raw.size()) : raw, limits).asList();
+  }
+
+  private static Optional<Address> sender(Bytes raw, RlpList fields) throws MalformedRlpException {
+    if (isTyped(raw)) {
+      return typedSigner(raw.slice(0, 1), fields);
+    }
+    var signed = new ArrayList<>(unsigned(fields));
+    var v = fields.string(signed.size()).toUint256();
+    // EIP-155: v = 35 + 2 * chain + parity, and the chain is signed too.
+    var isProtected = v.compareTo(FIRST_PROTECTED) >= 0;
+    if (isProtected) {
+      var chain = v.subtract(FIRST_PROTECTED).shiftRight(1);
+      signed.addAll(List.of(RlpString.of(chain), RlpString.EMPTY, RlpString.EMPTY));
+    }
+    return signer(fields, !v.testBit(0), RlpList.of(signed).hash());
+  }
+
+  private static Optional<Address> typedSigner(Bytes type, RlpList fields)
+      throws MalformedRlpException {
+    var signed = unsigned(fields);
+    var oddY = fields.string(signed.size()).toUint256().testBit(0);
+    return signer(fields, oddY, Keccak256.hash(type.concat(RlpList.of(signed).encoded())));
+  }
+
+  private static List<RlpItem> unsigned(RlpList fields) throws MalformedRlpException {
+    if (fields.size() < SIGNATURE_FIELDS) {
+      throw new MalformedRlpException("the signature is missing");
+    }
+    return fields.items().subList(0, fields.size() - SIGNATURE_FIELDS);
   }
 
   private static Optional<Address> signer(RlpList fields, boolean oddY, Hash32 digest)

@@ -2,11 +2,18 @@ package network.superblock.ethereum.transaction;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.math.BigInteger;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import network.superblock.ethereum.Address;
 import network.superblock.ethereum.Bytes;
 import network.superblock.ethereum.ChainId;
+import network.superblock.ethereum.rlp.MalformedRlpException;
+import network.superblock.ethereum.rlp.RlpDecoder;
+import network.superblock.ethereum.rlp.RlpLimits;
+import network.superblock.ethereum.rlp.RlpList;
+import network.superblock.ethereum.rlp.RlpString;
 import network.superblock.ethereum.signature.SigningKey;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -36,6 +43,8 @@ class TransactionSenderTest {
       var raw = SignedTransaction.sign(body, KEY, new ChainId(77_777)).raw();
 
       assertThat(TransactionSender.of(raw)).contains(KEY.address());
+      assertThat(TransactionSender.usesKeyOf(KEY.address(), raw)).isTrue();
+      assertThat(TransactionSender.usesKeyOf(Address.ZERO, raw)).isFalse();
       assertThat(TransactionDecoder.gasLimitOf(raw)).isEqualTo(21_000);
     }
   }
@@ -57,12 +66,45 @@ class TransactionSenderTest {
     assertThat(TransactionSender.of(Bytes.fromHex(raw))).contains(KEY.address());
   }
 
+  /** A client skips an invalid authorization, and applies those behind it. */
+  @Test
+  void findsAnAuthorityBehindAuthorizationsThatOurDecoderRefuses() throws MalformedRlpException {
+    var forAllChains = TransactionFields.authorize(BigInteger.ZERO, Address.ZERO, 3, KEY);
+    var body =
+        new Transaction(
+            Transaction.Type.SET_CODE,
+            0,
+            99_000,
+            Wei.ZERO,
+            Wei.ZERO,
+            Optional.of(Address.ZERO),
+            Wei.ZERO,
+            Bytes.EMPTY,
+            List.of(),
+            List.of(forAllChains));
+    var raw =
+        SignedTransaction.sign(body, SigningKey.fromHex("47".repeat(32)), new ChainId(1)).raw();
+    var fields = RlpDecoder.decode(raw.slice(1, raw.size()), RlpLimits.TRANSACTION).asList();
+    var nonce = RlpString.of(Bytes.fromHex("ff".repeat(8)));
+
+    for (var word : List.of(RlpString.EMPTY, RlpString.of(Bytes.fromHex("ff".repeat(32))))) {
+      var invalid =
+          RlpList.of(word, RlpString.of(Address.ZERO), nonce, RlpString.of(255), word, word);
+      var changed = new ArrayList<>(fields.items());
+      changed.set(9, RlpList.of(invalid, fields.list(9).get(0)));
+      var hidden = raw.slice(0, 1).concat(RlpList.of(changed).encoded());
+
+      assertThat(TransactionSender.usesKeyOf(KEY.address(), hidden)).isTrue();
+    }
+  }
+
   @Test
   void findsNoneWhereThereIsNoTransaction() {
     for (var none : List.of("", "02", "c0", "02c0", "05ff")) {
       assertThat(TransactionSender.of(Bytes.fromHex(none)))
           .as(none)
           .isEqualTo(Optional.<Address>empty());
+      assertThat(TransactionSender.usesKeyOf(KEY.address(), Bytes.fromHex(none))).isFalse();
     }
   }
 }

@@ -26,7 +26,7 @@ import network.superblock.simulator.invariant.Violation;
 
 /**
  * The port of one sequencer process, as sequencer-service's package {@code proxy} has it. It keeps
- * the note, answers by the note alone until a sequencer runs, and then turns calls into inputs.
+ * the note, answers by itself until a sequencer runs, and then turns calls into inputs.
  */
 public final class EngineProxy {
 
@@ -113,8 +113,7 @@ public final class EngineProxy {
         request,
         switch (effect.answer()) {
           case PayloadAnswer.ClientsOwn _
-              when !request.noTxPool()
-                  && describe(request).filter(ClientsBlock::holdsCoordinatorCall).isPresent() ->
+              when !request.noTxPool() && holdsCoordinatorCall(request) ->
               throw new Violation(
                   "no call of the coordinator comes from the mempool", request.job().toString());
           case PayloadAnswer.ClientsOwn _ -> request.clients();
@@ -134,7 +133,10 @@ public final class EngineProxy {
     return process;
   }
 
-  /** Says whether it has started without a closed note or taken the lead, and made no block yet. */
+  /**
+   * Says whether it has started without a closed note or with a call of the coordinator in the
+   * mempool, or has taken the lead, and has made no block yet.
+   */
   boolean mayWait() {
     return mayWait;
   }
@@ -170,7 +172,10 @@ public final class EngineProxy {
   void getPayload(Request request) {
     var job = request.job();
     var isKnown = lastJob.filter(job::equals).isPresent();
-    var allowed = request.clients().filter(block -> note.allows(block.parentHash()));
+    var allowed =
+        request
+            .clients()
+            .filter(block -> note.allows(block.parentHash()) && !holdsCoordinatorCall(request));
     early = Optional.empty();
     if (isKnown && run.isPresent()) {
       open.put(++requests, request);
@@ -185,7 +190,12 @@ public final class EngineProxy {
       reply(request, allowed);
     } else {
       early = Optional.of(request);
+      mayWait |= holdsCoordinatorCall(request);
     }
+  }
+
+  private boolean holdsCoordinatorCall(Request request) {
+    return describe(request).filter(ClientsBlock::holdsCoordinatorCall).isPresent();
   }
 
   private Optional<ClientsBlock> describe(Request request) {

@@ -107,6 +107,11 @@ public final class TestOpNode implements AutoCloseable {
     return deposit(sender, RlpString.of(to), mint, value, gas, Bytes.EMPTY);
   }
 
+  /** Encodes a deposit that calls a contract. */
+  public Bytes call(Address sender, Address contract, Bytes input) {
+    return deposit(sender, RlpString.of(contract), 1_000_000, input);
+  }
+
   private Bytes deposit(Address sender, RlpString to, long gas, Bytes input) {
     return deposit(sender, to, Wei.ZERO, Wei.ZERO, gas, input);
   }

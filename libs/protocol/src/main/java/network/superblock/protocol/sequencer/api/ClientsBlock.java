@@ -6,7 +6,8 @@ import network.superblock.ethereum.Bytes;
 /**
  * Describes the block that the client has built from its mempool alone.
  *
- * @param holdsCoordinatorCall whether the coordinator has signed one of its transactions
+ * @param holdsCoordinatorCall whether the coordinator has signed one of its transactions, or an
+ *     authorization in one
  * @param suspects its signed transactions, or at least all that may belong to a leg
  */
 public record ClientsBlock(boolean holdsCoordinatorCall, Set<Bytes> suspects) {
