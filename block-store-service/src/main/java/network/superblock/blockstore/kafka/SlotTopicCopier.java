@@ -31,7 +31,7 @@ import org.springframework.stereotype.Component;
 final class SlotTopicCopier implements ServiceTask {
 
   private static final Logger log = LoggerFactory.getLogger(SlotTopicCopier.class);
-  private static final Duration POLL = Duration.ofSeconds(10);
+  private static final Duration POLL = Duration.ofSeconds(1);
   private static final Duration PATIENCE = Duration.ofSeconds(30);
 
   private final TopicClients clients;

@@ -4,6 +4,7 @@ import java.time.Duration;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.concurrent.atomic.AtomicInteger;
+import network.superblock.messages.Role;
 import network.superblock.messages.Sender;
 import network.superblock.messages.Topic;
 import network.superblock.messages.TopicLayout;
@@ -20,8 +21,21 @@ import org.springframework.boot.kafka.autoconfigure.KafkaProperties;
 final class ClientSettings {
 
   private static final int LARGEST_RECORD = Topic.BLOCK.maxMessageBytes();
-  private static final int SILENCE_MILLIS = 15_000;
-  private static final Duration REQUEST_TIMEOUT = Duration.ofSeconds(10);
+
+  /**
+   * A client gives up a connection that is silent for this long, and makes a new one. A rollup that
+   * has voted may hold its block meanwhile. See docs/operators/faults.md, "Keep the wait short".
+   */
+  private static final int SILENCE_MILLIS = 3_000;
+
+  /** A rollup may be far from Kafka, and need this long to send its largest block. */
+  private static final int FAR_REQUEST_MILLIS = 10_000;
+
+  /** A broker answers a fetch after this time even without records, and so shows that it lives. */
+  static final int FETCH_WAIT_MILLIS = 1_000;
+
+  /** While Kafka elects a partition's leader, a client asks again at least this often. */
+  private static final int LONGEST_BACK_OFF_MILLIS = 300;
 
   private final KafkaProperties properties;
   private final KafkaConnectionDetails connection;
@@ -60,27 +74,22 @@ final class ClientSettings {
     var timeout = (int) deliveryTimeout.toMillis();
     settings.put(ProducerConfig.DELIVERY_TIMEOUT_MS_CONFIG, timeout);
     settings.put(ProducerConfig.MAX_BLOCK_MS_CONFIG, (long) timeout);
+    var mayBeFar = sender.role() == Role.SEQUENCER || sender.role() == Role.P2P_GATEWAY;
     settings.put(
         ProducerConfig.REQUEST_TIMEOUT_MS_CONFIG,
-        (int) Math.min(timeout, REQUEST_TIMEOUT.toMillis()));
+        Math.min(timeout, mayBeFar ? FAR_REQUEST_MILLIS : SILENCE_MILLIS));
     return settings;
   }
 
-  /**
-   * Returns a consumer's settings. A fetch returns at once when a record comes, so a long wait only
-   * saves empty fetches. With several partitions it could hold up one whose leader has just
-   * changed.
-   */
-  Map<String, Object> consumer(String purpose, int partitions) {
+  Map<String, Object> consumer(String purpose) {
     var settings = common(properties.buildConsumerProperties(), purpose);
     settings.put(ConsumerConfig.KEY_DESERIALIZER_CLASS_CONFIG, ByteArrayDeserializer.class);
     settings.put(ConsumerConfig.VALUE_DESERIALIZER_CLASS_CONFIG, ByteArrayDeserializer.class);
     settings.put(ConsumerConfig.ENABLE_AUTO_COMMIT_CONFIG, false);
     settings.put(ConsumerConfig.ALLOW_AUTO_CREATE_TOPICS_CONFIG, false);
-    settings.putIfAbsent(ConsumerConfig.FETCH_MAX_WAIT_MS_CONFIG, partitions == 1 ? 6000 : 1100);
-    // A silent connection costs one timeout. An idle one would cost another when its broker comes
-    // to lead.
-    settings.putIfAbsent(ConsumerConfig.REQUEST_TIMEOUT_MS_CONFIG, SILENCE_MILLIS);
+    settings.putIfAbsent(ConsumerConfig.FETCH_MAX_WAIT_MS_CONFIG, FETCH_WAIT_MILLIS);
+    // Unlike a request's timeout, this spares a slow link on which a large record is still
+    // arriving.
     settings.putIfAbsent(ConsumerConfig.CONNECTIONS_MAX_IDLE_MS_CONFIG, SILENCE_MILLIS);
     settings.put(ConsumerConfig.FETCH_MAX_BYTES_CONFIG, 2 * LARGEST_RECORD);
     settings.put(ConsumerConfig.MAX_PARTITION_FETCH_BYTES_CONFIG, LARGEST_RECORD);
@@ -100,6 +109,11 @@ final class ClientSettings {
     settings.put(CommonClientConfigs.CLIENT_ID_CONFIG, clientId(purpose));
     settings.put(CommonClientConfigs.RECONNECT_BACKOFF_MS_CONFIG, 50L);
     settings.put(CommonClientConfigs.RECONNECT_BACKOFF_MAX_MS_CONFIG, 1000L);
+    settings.putIfAbsent(CommonClientConfigs.RETRY_BACKOFF_MAX_MS_CONFIG, LONGEST_BACK_OFF_MILLIS);
+    settings.putIfAbsent(
+        CommonClientConfigs.SOCKET_CONNECTION_SETUP_TIMEOUT_MS_CONFIG, SILENCE_MILLIS);
+    settings.putIfAbsent(
+        CommonClientConfigs.SOCKET_CONNECTION_SETUP_TIMEOUT_MAX_MS_CONFIG, SILENCE_MILLIS);
     return settings;
   }
 }

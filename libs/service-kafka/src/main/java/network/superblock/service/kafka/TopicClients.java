@@ -169,7 +169,7 @@ public final class TopicClients {
 
   /** Opens a plain consumer of the slot topic, which neither verifies nor drops records. */
   public Consumer<byte[], byte[]> openSlotTopic(String purpose) {
-    var raw = settings.consumer(purpose, 1);
+    var raw = settings.consumer(purpose);
     raw.putAll(NO_RESET);
     var consumer = new QuickClosingConsumers(raw).createConsumer();
     consumer.assign(List.of(KafkaBroker.SLOTS));
@@ -207,7 +207,7 @@ public final class TopicClients {
       Map<String, ?> overrides,
       Function<ConsumerRecord<byte[], byte[]>, Optional<ReceivedRecord>> decode,
       Receiver receiver) {
-    var consumer = settings.consumer(purpose, range.from().size());
+    var consumer = settings.consumer(purpose);
     consumer.putAll(overrides);
     var consumers = new QuickClosingConsumers(consumer);
     consumers.addListener(new MicrometerConsumerListener<>(meters));

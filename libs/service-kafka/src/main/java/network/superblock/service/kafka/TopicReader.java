@@ -96,6 +96,8 @@ public final class TopicReader implements AutoCloseable {
     });
     var properties = new ContainerProperties(starts.toArray(TopicPartitionOffset[]::new));
     properties.setAckMode(AckMode.MANUAL);
+    // The client looks for silent connections only when it wakes up.
+    properties.setPollTimeout(ClientSettings.FETCH_WAIT_MILLIS);
     properties.setAuthExceptionRetryInterval(Duration.ofSeconds(10));
     return properties;
   }

@@ -54,7 +54,7 @@ class ClientSettingsTest {
 
   @Test
   void noOffsetIsCommittedByTheClockOrBeforeItsEffect() {
-    var effective = new ConsumerConfig(settings.consumer("records", 2));
+    var effective = new ConsumerConfig(settings.consumer("records"));
     var container = TopicReader.containerProperties(Map.of("topic-0", 0L));
 
     assertThat(effective.getBoolean(ConsumerConfig.ENABLE_AUTO_COMMIT_CONFIG)).isFalse();

@@ -226,7 +226,7 @@ class TopicAccessTest {
   }
 
   private static KafkaConsumer<byte[], byte[]> consumer(String user, Optional<String> group) {
-    var settings = new HashMap<>(settings(user).consumer("test", 2));
+    var settings = new HashMap<>(settings(user).consumer("test"));
     settings.put(ConsumerConfig.AUTO_OFFSET_RESET_CONFIG, "earliest");
     // Closing a consumer waits for its last fetch.
     settings.put(ConsumerConfig.FETCH_MAX_WAIT_MS_CONFIG, 20);
