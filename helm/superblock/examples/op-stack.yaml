@@ -25,7 +25,7 @@ services:
         sequencer:
           publisher: https://superblock.example.org
           block-time: 2s
-          op-stack: { max-block-delay: 3s, conductor: "http://op-conductor-${POD_INDEX}.op-conductor:8547" }
+          op-stack: { conductor: "http://op-conductor-${POD_INDEX}.op-conductor:8547" }
 networkPolicy:
   opNodes: [{ podSelector: { matchLabels: { app.kubernetes.io/name: op-node } } }]
 ingress: { enabled: true, hosts: [{ host: rpc.other-team.example, service: sequencer-902 }] }

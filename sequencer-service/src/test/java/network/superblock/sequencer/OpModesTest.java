@@ -57,8 +57,6 @@ import org.junit.jupiter.api.io.TempDir;
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)
 class OpModesTest {
 
-  private static final String MAX_DELAY = "superblock.sequencer.op-stack.max-block-delay";
-
   private static final Map<String, ?> WITHOUT_KAFKA =
       Map.of("spring.kafka.bootstrap-servers", "127.0.0.1:1");
 
@@ -305,6 +303,30 @@ class OpModesTest {
 
   @Test
   @Order(10)
+  void holdsItsBlockWithoutADecisionAndSaysWhyUntilItIsForced() {
+    var xt = PingPongXts.next(rollup);
+    var vote = publisher.startAndAwaitVote(xt, rollup);
+    var height = rollup.height();
+
+    await()
+        .atMost(PATIENCE)
+        .untilAsserted(() ->
+            assertThat(sequencer.service().health("progress").reason())
+                .contains("last block is", "the decision on xT " + xt.id()));
+    assertThat(sequencer.alarms()).contains("BlockLate");
+    assertThat(rollup.height()).isEqualTo(height);
+
+    sequencer.api().switchMode(new ModeRequest("off", true));
+    pay();
+
+    publisher.abort(xt, vote.instance());
+    ask("on");
+    sequencer.awaitInStep();
+    rollup.awaitBlocks(2);
+  }
+
+  @Test
+  @Order(11)
   void deliversWhatItOwesBeforeItStopsAndThenNeedsNoKafka() {
     var xt = PingPongXts.next(rollup);
     publisher.commit(xt, publisher.startAndAwaitVote(xt, rollup));
@@ -319,7 +341,7 @@ class OpModesTest {
   }
 
   @Test
-  @Order(11)
+  @Order(12)
   void keepsALeakedCoordinatorsKeyOutOfTheClientsOwnBlockAlsoWhileItStarts() {
     var stolen = new KeyThief(rollup).callToItself();
     rollup.client().submit(stolen);
@@ -336,7 +358,7 @@ class OpModesTest {
   }
 
   @Test
-  @Order(12)
+  @Order(13)
   void aProcessThatHasLostItsDiskGivesNoBlockWithoutKafkaUntilItIsForced() throws IOException {
     sequencer.close();
     Files.delete(modeFile);
@@ -355,7 +377,7 @@ class OpModesTest {
   }
 
   @Test
-  @Order(13)
+  @Order(14)
   void aSequencerWithoutTheSettingsForOpNodeBuildsNothing() {
     try (var mistaken = RunningSequencer.start(network, rollup)) {
       await()
@@ -367,7 +389,7 @@ class OpModesTest {
   }
 
   @Test
-  @Order(14)
+  @Order(15)
   void saysThatBlocksStandStillAlsoInTheModeOffAndStaysReady() {
     ask("off");
     chain.node().process().stop();
@@ -385,8 +407,6 @@ class OpModesTest {
     settings.put("superblock.sequencer.op-stack.port", port.number());
     settings.put("superblock.sequencer.data-dir", modeFile.getParent());
     settings.put("superblock.network.min-l1-depth", "0s");
-    // A busy machine must not make the test's own decision late.
-    settings.put(MAX_DELAY, "unlimited");
     return RunningSequencer.start(network, rollup, settings);
   }
 

@@ -13,8 +13,8 @@ import org.springframework.boot.convert.DurationStyle;
  *
  * @param port where op-node finds the Engine API, on the service's {@code server.address}. It asks
  *     for the client's JWT secret
- * @param maxBlockDelay how long a block may wait for the publisher: a duration, or {@code
- *     unlimited}
+ * @param maxBlockDelay how long a block waits for the decision on a vote. With a duration such as
+ *     {@code 3s}, an outage can break an xT, and the rollup's partners bear the loss
  * @param maxSafeLag the sequencer does not vote while the safe head is older than this
  * @param maxDoubt how long local transactions may wait for a vote that has no answer
  * @param maxRestore how long the sequencer tries to put a lost xT back; blocks go without the
@@ -24,7 +24,7 @@ import org.springframework.boot.convert.DurationStyle;
  */
 public record OpStackProperties(
     int port,
-    @DefaultValue("3s") String maxBlockDelay,
+    @DefaultValue("unlimited") String maxBlockDelay,
     @DefaultValue("30m") Duration maxSafeLag,
     @DefaultValue("2m") Duration maxDoubt,
     @DefaultValue("10m") Duration maxRestore,

@@ -67,14 +67,18 @@ final class BlocksHealth implements HealthIndicator {
     return trouble.filter(_ -> !monitor.isFollowing());
   }
 
-  private static Optional<String> standstill(SequencerReport report, Optional<Duration> age) {
+  private Optional<String> standstill(SequencerReport report, Optional<Duration> age) {
     if (age.isEmpty()) {
       return Optional.of("the rollup makes no blocks yet: " + report.outOfStep().orElse(""));
     }
     if (age.get().compareTo(TOLERATED.plusSeconds(report.blockTime())) > 0) {
+      var why =
+          report
+              .outOfStep()
+              .filter(_ -> monitor.holdsBlock())
+              .orElse("look at its execution client and at the alarms");
       return Optional.of(
-          "the rollup's last block is %d s old: look at its execution client and at the alarms"
-              .formatted(age.get().toSeconds()));
+          "the rollup's last block is %d s old: %s".formatted(age.get().toSeconds(), why));
     }
     return Optional.empty();
   }

@@ -109,6 +109,11 @@ public final class SequencerMonitor {
     return isResting;
   }
 
+  /** Says whether the next block waits for the network. The report then says for what. */
+  boolean holdsBlock() {
+    return status.filter(SequencerStatus::holdsBlock).isPresent();
+  }
+
   /** Says whether another member of an op-conductor cluster may be doing the work. */
   boolean isFollowing() {
     return unknownFork.isEmpty()

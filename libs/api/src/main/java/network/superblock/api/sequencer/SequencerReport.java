@@ -18,6 +18,8 @@ import network.superblock.protocol.sequencer.api.SequencerStatus;
  * @param head the execution client's head; absent before the client has answered
  * @param headAt the head's timestamp; present with {@code head}
  * @param blockTime the time between the rollup's blocks, in seconds
+ * @param maxBlockDelayMs how long an OP Stack rollup waits for a decision, in milliseconds; absent
+ *     unless its operator has set a limit. With one, an outage can break its partners' xTs
  * @param outOfStep why no xT can run now; absent when one can
  * @param outstandingXts committed xTs that no accepted block of the rollup holds yet
  * @param blocksKeptBack how many blocks of its chain it has not sent to the block store yet
@@ -35,6 +37,7 @@ public record SequencerReport(
     Optional<BlockRef> head,
     Optional<Instant> headAt,
     long blockTime,
+    Optional<Long> maxBlockDelayMs,
     Optional<String> outOfStep,
     List<XtId> outstandingXts,
     long blocksKeptBack,

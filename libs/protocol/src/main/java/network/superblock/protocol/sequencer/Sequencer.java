@@ -9,6 +9,7 @@ import java.util.stream.Stream;
 import network.superblock.ethereum.block.BlockRef;
 import network.superblock.protocol.message.ProtocolMessage;
 import network.superblock.protocol.message.SlotRecord;
+import network.superblock.protocol.sequencer.api.OpRules;
 import network.superblock.protocol.sequencer.api.RecentHeads;
 import network.superblock.protocol.sequencer.api.SequencerAlert;
 import network.superblock.protocol.sequencer.api.SequencerEffect;
@@ -135,11 +136,15 @@ public final class Sequencer {
   public SequencerStatus status(Instant now) {
     // The leader of op-conductor sends the blocks, so a follower keeps none back.
     var isFollowing = shownState().equals(new Waiting(SequencerState.WaitReason.FOLLOWING));
+    var whyHeld =
+        blocks instanceof OpBlocks op ? op.whyHeld(table.state(), now) : Optional.<String>empty();
     return new SequencerStatus(
         shownState(),
         blocks.head(),
         blocks.next().timestamp(),
-        outOfStep(now),
+        whyHeld.or(() -> outOfStep(now)),
+        whyHeld.isPresent(),
+        rules.op().flatMap(OpRules::maxBlockDelay),
         outstanding.ids(),
         isFollowing ? 0 : blocks.outbox().countUnsent(blocks.head()),
         blocks.outbox().countUnjudged(),
@@ -250,9 +255,6 @@ public final class Sequencer {
   private Optional<String> outOfStep(Instant now) {
     if (recovery.isReplaced()) {
       return Optional.of("another process is the rollup's sequencer");
-    }
-    if (blocks instanceof OpBlocks op && op.withholdsBlocks()) {
-      return Optional.of(OpBlocks.WITHHOLDING);
     }
     if (shownState() instanceof Waiting(var reason)) {
       return Optional.of(reason.text());

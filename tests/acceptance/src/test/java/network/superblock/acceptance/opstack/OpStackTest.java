@@ -140,8 +140,13 @@ class OpStackTest extends OnOpDevnet {
   }
 
   @Test
-  void aCommitThatComesLateIsPutBackWhileOtherUsersGoOn() {
+  void withALimitALateCommitIsPutBackWhileOtherUsersGoOnAndDoctorWarns() {
     decidesLate(0, true);
+
+    var doctor = "doctor --wait 1m --url " + network.devnet().endpoints().console();
+    assertThat(OpDevnet.command(0, doctor))
+        .contains("WARN rollup %s: waits only 3000 ms".formatted(A))
+        .containsOnlyOnce("waits only");
   }
 
   static Stream<Arguments> everyFaultAtEveryCall() {
@@ -157,11 +162,7 @@ class OpStackTest extends OnOpDevnet {
   @MethodSource("everyFaultAtEveryCall")
   void survives(String call, Fault fault, Owed owed) {
     var point = "sequencer.engine." + call;
-    // A running sequencer that gets no decision may give up the block of its vote.
-    var xt =
-        owed == Owed.A_COMMITTED_XT_THAT_IT_HAS_NOT_READ
-            ? network.sign(Demo.PINGPONG, network.nextUser())
-            : GreedyUser.signForOneBlock(network, network.nextUser());
+    var xt = GreedyUser.signForOneBlock(network, network.nextUser());
     Runnable strike =
         () -> {
           sequencerOfA.awaitReached(point);
@@ -221,6 +222,7 @@ class OpStackTest extends OnOpDevnet {
   @ParameterizedTest
   @CsvSource({"0, false", "10, true", "10, false", "60, true", "60, false"})
   void decidesLate(int seconds, boolean commits) {
+    sequencerOfA.useLimit();
     var client = network.client(A);
     var counter = deployOnA(COUNTER);
     var xt = guardedBy(counter, 0, network.nextUser(), commits);

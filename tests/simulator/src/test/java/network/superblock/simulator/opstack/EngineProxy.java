@@ -11,7 +11,6 @@ import network.superblock.ethereum.Hash32;
 import network.superblock.ethereum.block.BlockRef;
 import network.superblock.protocol.sequencer.Sequencer;
 import network.superblock.protocol.sequencer.api.ClientsBlock;
-import network.superblock.protocol.sequencer.api.OpRules;
 import network.superblock.protocol.sequencer.api.PayloadAnswer;
 import network.superblock.protocol.sequencer.api.RestartNote;
 import network.superblock.protocol.sequencer.api.SequencerEffect;
@@ -29,8 +28,6 @@ import network.superblock.simulator.invariant.Violation;
  * the note, answers by itself until a sequencer runs, and then turns calls into inputs.
  */
 public final class EngineProxy {
-
-  private static final Duration MAX_BLOCK_DELAY = OpRules.DEFAULT.maxBlockDelay().orElseThrow();
 
   private record Choice(ExecutedBlock head, ExecutedBlock finalized) {}
 
@@ -55,6 +52,7 @@ public final class EngineProxy {
   private final RunningProcess process;
   private final OpMember member;
   private final Blocks blocks;
+  private final Optional<Duration> maxBlockDelay;
   private final Consumer<Hash32> holdEnded;
   private final Map<Long, Request> open = new TreeMap<>();
   private final Map<BlockRef, Instant> firstAsked = new HashMap<>();
@@ -69,10 +67,16 @@ public final class EngineProxy {
   /**
    * Tells {@code holdEnded} the parent of each block that has waited for max-block-delay in vain.
    */
-  EngineProxy(RunningProcess process, OpMember member, Blocks blocks, Consumer<Hash32> holdEnded) {
+  EngineProxy(
+      RunningProcess process,
+      OpMember member,
+      Blocks blocks,
+      Optional<Duration> maxBlockDelay,
+      Consumer<Hash32> holdEnded) {
     this.process = process;
     this.member = member;
     this.blocks = blocks;
+    this.maxBlockDelay = maxBlockDelay;
     this.holdEnded = holdEnded;
     this.note = member.note();
   }
@@ -106,7 +110,7 @@ public final class EngineProxy {
     if (request == null) {
       throw new Violation("each getPayload gets one answer", effect.toString());
     }
-    if (hasHeldInVain(request.job().parent())) {
+    if (maxBlockDelay.filter(limit -> hasHeld(request.job().parent(), limit)).isPresent()) {
       holdEnded.accept(request.job().parent().hash());
     }
     reply(
@@ -122,9 +126,9 @@ public final class EngineProxy {
         });
   }
 
-  private boolean hasHeldInVain(BlockRef parent) {
+  private boolean hasHeld(BlockRef parent, Duration time) {
     var now = process.runningTime();
-    return !now.isBefore(firstAsked.getOrDefault(parent, now).plus(MAX_BLOCK_DELAY))
+    return !now.isBefore(firstAsked.getOrDefault(parent, now).plus(time))
         && run.orElseThrow().sequencer().status(process.now()).state()
             instanceof SequencerState.BuildingLocked(BundleParticipation.Withdrawn _);
   }
@@ -135,10 +139,13 @@ public final class EngineProxy {
 
   /**
    * Says whether it has started without a closed note or with a call of the coordinator in the
-   * mempool, or has taken the lead, and has made no block yet.
+   * mempool, or has taken the lead, and has made no block yet. Without a limit it may also wait for
+   * the answer to a vote.
    */
   boolean mayWait() {
-    return mayWait;
+    return mayWait
+        || (maxBlockDelay.isEmpty()
+            && choice.filter(it -> hasHeld(it.head().ref(), Duration.ofSeconds(1))).isPresent());
   }
 
   void forkChoice(ExecutedBlock head, ExecutedBlock finalized, Optional<BlockAttributes> job) {

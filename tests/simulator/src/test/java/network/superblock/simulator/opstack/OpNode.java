@@ -41,6 +41,9 @@ public final class OpNode {
   /** The rollup finalizes a block when so many follow it. No rewind goes deeper. */
   public static final int FINAL_DEPTH = 8;
 
+  /** No block is later than this, unless its sequencer {@link #mayWait}. */
+  public static final Duration LONGEST_DELAY = Duration.ofSeconds(3);
+
   private static final Duration SEALING = Duration.ofMillis(50);
   private static final int RETRY_MILLIS = 100;
   private static final int TIMEOUT_MILLIS = 10_000;
@@ -66,6 +69,7 @@ public final class OpNode {
   private ExecutedBlock head;
   private ExecutedBlock finalized;
   private long bypassUntil;
+  private OpRules rules = OpRules.DEFAULT;
   private Duration l1Depth = OpRules.DEFAULT.minL1Depth();
 
   /** Counts L1's reorgs and op-node's crashes. Each gives the later blocks other attributes. */
@@ -89,6 +93,16 @@ public final class OpNode {
     next(0, this::startJob);
   }
 
+  /** The operator sets max-block-delay to three seconds. Call it before a sequencer starts. */
+  public void limitBlockDelay() {
+    rules = rules.withMaxBlockDelay(LONGEST_DELAY);
+  }
+
+  /** Returns the settings of this rollup's sequencers. */
+  public OpRules rules() {
+    return rules;
+  }
+
   /** Adds a machine. The first one leads, and its operator has just switched the mode on. */
   public OpMember addMember(ClientConnection connection) {
     var note = members.isEmpty() ? new RestartNote(false, List.of(head.hash())) : RestartNote.OPEN;
@@ -98,7 +112,7 @@ public final class OpNode {
 
   /** From now on this process answers at the member's port. */
   public EngineProxy connect(OpMember member, RunningProcess process) {
-    var port = new EngineProxy(process, member, blocks, exposed::add);
+    var port = new EngineProxy(process, member, blocks, rules.maxBlockDelay(), exposed::add);
     member.listen(port);
     return port;
   }
@@ -112,7 +126,7 @@ public final class OpNode {
     return leader;
   }
 
-  /** Says whether the rules on restarts let the leader wait for the network now. */
+  /** Says whether a restart or an open vote lets the leader wait for the network now. */
   public boolean mayWait() {
     return leader().port().filter(EngineProxy::mayWait).isPresent();
   }

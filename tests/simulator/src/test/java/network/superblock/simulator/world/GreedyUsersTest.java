@@ -12,6 +12,7 @@ import java.util.function.Function;
 import java.util.function.UnaryOperator;
 import network.superblock.protocol.message.L2Block;
 import network.superblock.protocol.message.SlotRecord;
+import network.superblock.protocol.message.Vote;
 import network.superblock.protocol.sequencer.api.ClientsBlock;
 import network.superblock.protocol.sequencer.api.PayloadAnswer;
 import network.superblock.protocol.sequencer.api.RestartNote;
@@ -29,6 +30,7 @@ import network.superblock.simulator.world.OpRestarts.Fault;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /**
  * Greedy users meet the rules of docs/spec/op-stack.md, "Restarts" and "op-node always gets a
@@ -53,6 +55,33 @@ class GreedyUsersTest {
             onCommit(s, () -> strike(s, fault, downtime));
           });
     }
+  }
+
+  /** A rollup that is cut off waits alone: its partner gets an answer, and goes on. */
+  @ParameterizedTest
+  @ValueSource(classes = {Vote.class, SlotRecord.Decided.class})
+  void noCutLinkBreaksAnXtOrHoldsThePartnersBlock(Class<?> last) {
+    for (var downtime : List.of(1_000, 7_000, 40_000)) {
+      Scene.playGreedily(
+          Parts.SOUND,
+          downtime,
+          s -> {
+            s.upon(last::isInstance, () -> s.rollup(A).sequencer().cutOffFor(downtime));
+            s.world()
+                .onAdoption(block -> {
+                  if (!block.chain().equals(A)) {
+                    assertThat(s.world().stage().clock().now())
+                        .isBefore(block.timestamp().plusMillis(250));
+                  }
+                });
+          });
+    }
+  }
+
+  @Test
+  void noOutageOfKafkaBreaksAnXt() {
+    Scene.playGreedily(
+        Parts.SOUND, OUTAGE, s -> onCommit(s, () -> s.world().stage().kafka().goAwayFor(OUTAGE)));
   }
 
   @Test
@@ -208,7 +237,6 @@ class GreedyUsersTest {
     OpRestarts.strike(s.world(), s.rollup(A), fault, millis);
   }
 
-  /** B must still read the commit, because a running sequencer waits only for max-block-delay. */
   private static void strikeWithoutKafka(Scene s, Fault fault) {
     s.after(
         50,

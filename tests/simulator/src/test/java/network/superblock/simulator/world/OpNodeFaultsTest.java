@@ -46,16 +46,18 @@ class OpNodeFaultsTest {
   /** The shortest silence ends within the hold, and the longest leads to a doubt. */
   @ParameterizedTest
   @ValueSource(ints = {1_200, 2_500, 7_000})
-  void aLateDecisionBreaksNothing(int silence) {
+  void withALimitALateDecisionPutsAnHonestXtOff(int silence) {
     Scene.playOnOpStack(
         silence,
-        s ->
-            s.upon(
-                Decided.class::isInstance,
-                () -> {
-                  s.rollup(A).sequencer().cutOffFor(silence);
-                  s.request().transactionsOn(A).forEach(s.rollup(A).client()::offer);
-                }),
+        s -> {
+          node(s).limitBlockDelay();
+          s.upon(
+              Decided.class::isInstance,
+              () -> {
+                s.rollup(A).sequencer().cutOffFor(silence);
+                s.request().transactionsOn(A).forEach(s.rollup(A).client()::offer);
+              });
+        },
         s -> {
           assertWhole(s);
           assertThat(isInBlockOfVote(s)).isEqualTo(silence < 3_000);

@@ -26,7 +26,6 @@ import network.superblock.protocol.message.Bundle;
 import network.superblock.protocol.message.settlement.Ledger;
 import network.superblock.protocol.planning.AnnouncedBlock;
 import network.superblock.protocol.sequencer.Sequencer;
-import network.superblock.protocol.sequencer.api.OpRules;
 import network.superblock.protocol.sequencer.api.SequencerRules;
 import network.superblock.protocol.sequencer.api.SequencerSignatures;
 import network.superblock.protocol.sequencer.clock.BlockClock;
@@ -310,8 +309,7 @@ public final class World {
         excuse(rollup, SECOND);
       }
       if (isDue(rollup, due)) {
-        var hold =
-            rollup.node().flatMap(_ -> OpRules.DEFAULT.maxBlockDelay()).orElse(Duration.ZERO);
+        var hold = rollup.node().map(_ -> OpNode.LONGEST_DELAY).orElse(Duration.ZERO);
         var millis = Invariants.TOLERANCE.plus(hold).toMillis() + 1;
         stage.clock().after(millis, () -> invariants.requireBlock(rollup.chain(), due));
       }
@@ -353,6 +351,7 @@ public final class World {
             .filter(_ -> isOpStack(chain))
             .map(_ -> new OpNode(stage.clock(), dice.split(), client, stage.blocks(), blockTime));
     node.ifPresent(it -> invariants.follow(chain, it));
+    node.filter(_ -> plan.limitsBlockDelay()).ifPresent(OpNode::limitBlockDelay);
     var planningNode =
         new PlanningNode(
             chain,
@@ -402,7 +401,7 @@ public final class World {
         true,
         parts.bindings().apply(stage.transactions()),
         signatures,
-        rollup.node().map(_ -> OpRules.DEFAULT));
+        rollup.node().map(OpNode::rules));
   }
 
   SequencerBrain brainOf(ChainId chain, Sequencer sequencer) {

@@ -90,9 +90,9 @@ final class RollupChecks {
             "sequencer",
             "expects a block each " + mode.blockTime() + " s",
             "Set its block-time to " + blockTime + "s, as op-node has it."));
-    if (unsafeInterval.isPresent() || hasConductor(opNode)) {
-      findings.add(conductor(blockTime, mode.maxBlockDelay(), unsafeInterval));
-    }
+    parse(mode.maxBlockDelay())
+        .filter(_ -> unsafeInterval.isPresent() || hasConductor(opNode))
+        .ifPresent(limit -> findings.add(conductor(blockTime, limit, unsafeInterval)));
     return findings;
   }
 
@@ -118,22 +118,23 @@ final class RollupChecks {
   }
 
   /**
-   * Checks that op-conductor tolerates the longest hold of a block. While a block is held, the
-   * newest block gets as old as the block time and the delay.
+   * Checks that an operator's limit ends a hold before op-conductor moves the lead, because a new
+   * leader waits without limit. The newest block gets as old as the block time and the hold.
    */
-  private static Finding conductor(long blockTime, String delay, Optional<Integer> unsafeInterval) {
+  private static Finding conductor(
+      long blockTime, Duration limit, Optional<Integer> unsafeInterval) {
     if (unsafeInterval.isEmpty()) {
       return Finding.bad(
           "op-conductor",
-          "is enabled",
+          "is enabled, and max-block-delay is limited",
           "Give its --healthcheck.unsafe-interval as --unsafe-interval.");
     }
     var room = unsafeInterval.get() - blockTime;
     return Finding.of(
-        parse(delay).filter(it -> it.compareTo(Duration.ofSeconds(room)) < 0).isPresent(),
+        limit.compareTo(Duration.ofSeconds(room)) < 0,
         "op-conductor",
-        "lets a block be " + room + " s late, and max-block-delay is " + delay,
-        "Raise its unsafe-interval or lower max-block-delay, or a held block costs the lead.");
+        "lets a block be %d s late, and max-block-delay is %d ms".formatted(room, limit.toMillis()),
+        "Raise its unsafe-interval or lower max-block-delay, or that limit has no effect.");
   }
 
   /** Reads the sequencer's notation, such as {@code 500ms}; empty for {@code unlimited}. */

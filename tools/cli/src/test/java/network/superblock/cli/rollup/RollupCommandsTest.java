@@ -199,12 +199,14 @@ class RollupCommandsTest {
     canned.put(
         "optimism_syncStatus", "{'unsafe_l2':{'timestamp':9000},'safe_l2':{'timestamp':10}}");
     canned.put("/api/v1/sequencer/mode", mode(1, "unlimited", 0));
-    assertThat(join(ADMIN, programs).lines()).filteredOn(line -> line.startsWith("BAD")).hasSize(7);
-    assertThat(join(ADMIN, programs + " --unsafe-interval 60").out()).contains("BAD  op-conductor");
+    assertThat(join(ADMIN, programs).lines()).filteredOn(line -> line.startsWith("BAD")).hasSize(6);
 
     canned.put("optimism_rollupConfig", "{'l2_chain_id':7,'block_time':2,'isthmus_time':0}");
     canned.put("optimism_syncStatus", syncStatus(0, 48));
+    canned.put("/api/v1/sequencer/mode", mode(2, "unlimited", 4));
+    assertThat(join(ADMIN, programs).out()).doesNotContain("BAD").contains("--kind OP_STACK");
     canned.put("/api/v1/sequencer/mode", mode(2, "3s", 4));
+    assertThat(join(ADMIN, programs).out()).contains("BAD  op-conductor", "--unsafe-interval");
     assertThat(join(ADMIN, programs + " --unsafe-interval 5").out()).contains("BAD  op-conductor");
     assertThat(join(ADMIN, programs + " --unsafe-interval 6").out())
         .doesNotContain("BAD")

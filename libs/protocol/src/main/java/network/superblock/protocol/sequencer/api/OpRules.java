@@ -21,9 +21,14 @@ public record OpRules(
 
   public static final OpRules DEFAULT =
       new OpRules(
-          Optional.of(Duration.ofSeconds(3)),
+          Optional.empty(),
           Duration.ofMinutes(30),
           Duration.ofMinutes(2),
           Duration.ofMinutes(10),
           Duration.ofSeconds(48));
+
+  /** Returns these rules with a limit, after which a block goes without an xT that may commit. */
+  public OpRules withMaxBlockDelay(Duration limit) {
+    return new OpRules(Optional.of(limit), maxSafeLag, maxDoubt, maxRestore, minL1Depth);
+  }
 }

@@ -1,5 +1,6 @@
 package network.superblock.protocol.sequencer.api;
 
+import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
@@ -15,6 +16,8 @@ import network.superblock.protocol.message.BlockVerdict.Rejected;
  * @param head the execution client's head
  * @param timestamp the head's timestamp
  * @param outOfStep why no xT can run now; empty when one can
+ * @param holdsBlock whether the next block waits for the network; {@code outOfStep} says for what
+ * @param maxBlockDelay the operator's limit on the wait for a decision, if there is one
  * @param outstanding xTs decided 1 that no accepted block of the rollup holds yet
  * @param keptBack blocks that the client has adopted and that are not sent, for whatever reason
  * @param unjudged blocks that are sent and have no verdict yet
@@ -26,6 +29,8 @@ public record SequencerStatus(
     BlockRef head,
     Instant timestamp,
     Optional<String> outOfStep,
+    boolean holdsBlock,
+    Optional<Duration> maxBlockDelay,
     List<XtId> outstanding,
     long keptBack,
     int unjudged,

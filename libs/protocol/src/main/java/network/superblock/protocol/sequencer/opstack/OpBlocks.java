@@ -62,10 +62,12 @@ public final class OpBlocks implements RollupBlocks {
    */
   public static final Duration LEAD = Duration.ofMillis(250);
 
-  /** Tells an operator why the rollup makes no blocks, and what can be done. */
-  public static final String WITHHOLDING =
-      "the sequencer gives op-node no block until it has learned which xTs it owes. Look at Kafka"
-          + " and the publisher; `rollup mode off --force` goes on, and may break those xTs";
+  private static final String REMEDY =
+      ". Look at Kafka and the publisher; `rollup mode off --force` goes on, and may break xTs";
+
+  /** Tells an operator why a new process makes no blocks, and what can be done. */
+  static final String WITHHOLDING =
+      "the sequencer gives op-node no block until it has learned which xTs it owes" + REMEDY;
 
   private record Request(PayloadRequested call, Instant at) {}
 
@@ -158,6 +160,7 @@ public final class OpBlocks implements RollupBlocks {
     production.reset();
     job = Optional.empty();
     offers.clear();
+    hold.blockMade(hasVotedOnHead);
     hasVotedOnHead = false;
     effects.accept(new HeadMoved(choice.head(), choice.timestamp()));
     answer(new PayloadAnswer.UnknownPayload());
@@ -268,8 +271,21 @@ public final class OpBlocks implements RollupBlocks {
   }
 
   /** Says whether op-node wants a block, and gets none until this process knows what it owes. */
-  public boolean withholdsBlocks() {
+  private boolean withholdsBlocks() {
     return isSequencing() && knowledge instanceof Knowledge.Missing;
+  }
+
+  /** Tells an operator what the next block waits for, if it waits for the network. */
+  public Optional<String> whyHeld(SequencerState state, Instant now) {
+    if (withholdsBlocks()) {
+      return Optional.of(WITHHOLDING);
+    }
+    if (state instanceof BuildingLocked(Withdrawn vote) && hold.holds(now) && hold.isLong(now)) {
+      return Optional.of(
+          "the sequencer gives op-node no block until it has read the decision on xT %s (instance %s)%s"
+              .formatted(vote.xt(), vote.instance(), REMEDY));
+    }
+    return Optional.empty();
   }
 
   /**
@@ -311,7 +327,7 @@ public final class OpBlocks implements RollupBlocks {
       hold.end(now);
     }
     planner.advance(state, hold.isInDoubt(now), now);
-    reportIfLate(now);
+    reportIfLate(state, now);
     var open = job.filter(OpBlocks::isOpenToUs);
     if (open.isEmpty() || withholdsBlocks()) {
       production.reset();
@@ -349,17 +365,13 @@ public final class OpBlocks implements RollupBlocks {
                     .plus(Duration.between(next.timestamp(), due))));
   }
 
-  private void reportIfLate(Instant now) {
+  private void reportIfLate(SequencerState state, Instant now) {
     if (lateAt().filter(at -> !now.isBefore(at)).isEmpty()) {
       return;
     }
     awaitedSince = Optional.empty();
-    var reason = "op-node, the execution client or this process is slow or away";
-    if (withholdsBlocks()) {
-      reason = WITHHOLDING;
-    } else if (hold.holds(now)) {
-      reason = "it waits for the publisher's answer to a vote";
-    }
+    var reason =
+        whyHeld(state, now).orElse("op-node, the execution client or this process is slow or away");
     effects.accept(new Report(new SequencerAlert.BlockLate(head().number().next(), reason)));
   }
 

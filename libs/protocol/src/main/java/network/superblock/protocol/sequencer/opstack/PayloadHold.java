@@ -9,8 +9,9 @@ import java.util.stream.Stream;
 import network.superblock.protocol.sequencer.api.OpRules;
 
 /**
- * Decides how long op-node's getPayload waits for the log, how long the doubt lasts afterwards, and
- * how long voting then pauses. One silence of the log holds only one block.
+ * Holds op-node's getPayload until the log has answered an open vote, and pauses the votes after a
+ * long hold. Only an operator's limit ends a hold sooner, and the vote is then in doubt. See
+ * docs/spec/op-stack.md, "Holding a block".
  */
 final class PayloadHold {
 
@@ -20,9 +21,6 @@ final class PayloadHold {
   private static final Duration FIRST_PAUSE = Duration.ofSeconds(2);
   private static final Duration LONGEST_PAUSE = Duration.ofMinutes(1);
 
-  /** After votes have run this long without a long hold, the next pause is the shortest again. */
-  private static final Duration QUIET_TIME = Duration.ofMinutes(1);
-
   private final OpRules rules;
   private Optional<Duration> limit;
 
@@ -30,7 +28,8 @@ final class PayloadHold {
   private Optional<Instant> since = Optional.empty();
 
   private Instant lastSeen = Instant.MIN;
-  private Duration pause = Duration.ZERO;
+  private boolean wasBlockHeldLong;
+  private Duration nextPause = FIRST_PAUSE;
   private Instant pausedUntil = Instant.MIN;
 
   PayloadHold(OpRules rules) {
@@ -57,19 +56,30 @@ final class PayloadHold {
     lastSeen = now;
   }
 
-  /**
-   * Ends the hold when the log has answered. After a long hold votes pause, and the pause doubles
-   * if that soon happens again.
-   */
+  /** Ends the hold when the log has answered. Each long hold pauses the votes for twice as long. */
   void end(Instant now) {
-    if (since.isPresent() && now.isAfter(since.get().plus(LONG_HOLD))) {
-      pause =
-          since.get().isAfter(pausedUntil.plus(QUIET_TIME))
-              ? FIRST_PAUSE
-              : Collections.min(List.of(pause.multipliedBy(2), LONGEST_PAUSE));
-      pausedUntil = now.plus(pause);
+    if (isLong(now)) {
+      wasBlockHeldLong = true;
+      pausedUntil = now.plus(nextPause);
+      nextPause = Collections.min(List.of(nextPause.multipliedBy(2), LONGEST_PAUSE));
     }
     since = Optional.empty();
+  }
+
+  /**
+   * Notes a new block. If it had a vote and no long hold, the publisher is quick again, and the
+   * next pause is the shortest.
+   */
+  void blockMade(boolean hadVote) {
+    if (hadVote && since.isEmpty() && !wasBlockHeldLong) {
+      nextPause = FIRST_PAUSE;
+    }
+    wasBlockHeldLong = false;
+  }
+
+  /** Says whether the log's silence has lasted longer than a busy machine explains. */
+  boolean isLong(Instant now) {
+    return since.filter(start -> now.isAfter(start.plus(LONG_HOLD))).isPresent();
   }
 
   boolean holds(Instant now) {

@@ -12,14 +12,15 @@ import network.superblock.protocol.message.block.BrokenXt;
 import network.superblock.protocol.sequencer.TestClient;
 import network.superblock.protocol.sequencer.TestRollup;
 import network.superblock.protocol.sequencer.api.PayloadAnswer;
+import network.superblock.protocol.sequencer.api.SequencerInput;
 import network.superblock.protocol.sequencer.api.SequencerStatus;
 import network.superblock.protocol.sequencer.client.Footprint;
 import org.junit.jupiter.api.Test;
 
-/** An OP rollup goes on while its vote on the xT "a" has no answer. */
+/** An OP rollup with a max-block-delay goes on while its vote on the xT "a" has no answer. */
 class OpDoubtTest {
 
-  private final TestOpNode node = TestOpNode.sequencing();
+  private final TestOpNode node = TestOpNode.withLimit();
   private final TestRollup rollup = node.rollup;
 
   /** Votes, and returns the content of the block that follows the hold. */
@@ -29,6 +30,77 @@ class OpDoubtTest {
     node.ask();
     rollup.advance(Duration.ofSeconds(3));
     return node.adopt();
+  }
+
+  @Test
+  void holdsOnlyOneBlockAndOnlyForMaxBlockDelay() {
+    rollup.start("a");
+    node.ask();
+
+    rollup.advance(Duration.ofMillis(2_999));
+    assertThat(node.answer()).isEmpty();
+    rollup.advance(Duration.ofMillis(1));
+    node.adopt();
+    node.makeBlock();
+
+    assertThat(rollup.blocksSent()).isEmpty();
+    rollup.abort("a");
+    rollup.assertSentUpTo(2);
+  }
+
+  @Test
+  void aVoteInDoubtLeavesOnlyTheDepositsAndThenALightPoolPart() {
+    rollup.start("a");
+    node.client.offer("local");
+    rollup.holdClient();
+    node.ask();
+    rollup.advance(Duration.ofMillis(2_500));
+    assertThat(node.runUntilThePoolPart().isLight()).isFalse();
+
+    rollup.advance(OpProduction.POOL_PATIENCE);
+    assertThat(node.adopt()).isEmpty();
+
+    node.ask();
+    assertThat(node.runUntilThePoolPart().isLight()).isTrue();
+    rollup.releaseClient();
+    assertThat(node.adopt()).isEqualTo("local");
+  }
+
+  @Test
+  void theNoteStaysOpenWhileAVoteIsInDoubt() {
+    rollup.start("a");
+    node.ask();
+    rollup.advance(Duration.ofSeconds(3));
+    node.adopt();
+    assertThat(rollup.note.isOpen()).isTrue();
+
+    rollup.abort("a");
+
+    assertThat(rollup.note.isOpen()).isFalse();
+  }
+
+  @Test
+  void aPauseOfTheProcessDoesNotUseUpMaxBlockDelay() {
+    rollup.start("a");
+    node.ask();
+
+    rollup.now = rollup.now.plus(Duration.ofHours(1));
+    rollup.on(new SequencerInput.Ticked());
+    rollup.commit("a");
+
+    assertThat(node.adopt()).isEqualTo("a");
+  }
+
+  @Test
+  void aStoppingProcessLeavesAVoteWithoutAnAnswerToTheNextOne() {
+    rollup.start("a");
+    rollup.on(new SequencerInput.Stopping());
+    node.ask();
+
+    rollup.advance(Duration.ofHours(1));
+
+    assertThat(node.answer()).isEmpty();
+    assertThat(rollup.note.isOpen()).isTrue();
   }
 
   @Test

@@ -7,7 +7,6 @@ import network.superblock.protocol.sequencer.TestRollup;
 import network.superblock.protocol.sequencer.api.PayloadAnswer;
 import network.superblock.protocol.sequencer.api.SequencerAlert;
 import network.superblock.protocol.sequencer.client.ClientAnswer;
-import network.superblock.protocol.sequencer.client.ClientCommand;
 import org.junit.jupiter.api.Test;
 
 /** op-node gets a block in time, although a user makes ours or the client's own slow. */
@@ -15,17 +14,6 @@ class OpFallbackTest {
 
   private final TestOpNode node = TestOpNode.sequencing();
   private final TestRollup rollup = node.rollup;
-
-  /** The client carries out all commands up to the one that reads the mempool. */
-  private ClientCommand.Pool.Mempool runUntilThePoolPart() {
-    while (true) {
-      var command = rollup.heldCommand();
-      if (command instanceof ClientCommand.Build(_, _, ClientCommand.Pool.Mempool pool)) {
-        return pool;
-      }
-      rollup.answerHeld(node.client.answer(command));
-    }
-  }
 
   @Test
   void theClientsBlockMayHoldARunningLegIfNoVoteIsOpen() {
@@ -46,31 +34,13 @@ class OpFallbackTest {
     node.client.offer("begin");
     rollup.holdClient();
     node.ask();
-    assertThat(runUntilThePoolPart().isLight()).isFalse();
+    assertThat(node.runUntilThePoolPart().isLight()).isFalse();
 
     rollup.advance(OpProduction.POOL_PATIENCE);
     assertThat(node.adopt()).isEmpty();
 
     node.ask();
-    assertThat(runUntilThePoolPart().isLight()).isTrue();
-  }
-
-  @Test
-  void aVoteInDoubtLeavesOnlyTheDepositsAndThenALightPoolPart() {
-    rollup.start("a");
-    node.client.offer("local");
-    rollup.holdClient();
-    node.ask();
-    rollup.advance(Duration.ofMillis(2_500));
-    assertThat(runUntilThePoolPart().isLight()).isFalse();
-
-    rollup.advance(OpProduction.POOL_PATIENCE);
-    assertThat(node.adopt()).isEmpty();
-
-    node.ask();
-    assertThat(runUntilThePoolPart().isLight()).isTrue();
-    rollup.releaseClient();
-    assertThat(node.adopt()).isEqualTo("local");
+    assertThat(node.runUntilThePoolPart().isLight()).isTrue();
   }
 
   @Test
@@ -99,7 +69,7 @@ class OpFallbackTest {
     node.client.offer("begin");
     rollup.holdClient();
     node.ask();
-    runUntilThePoolPart();
+    node.runUntilThePoolPart();
     rollup.advance(OpProduction.POOL_PATIENCE);
 
     rollup.answerHeld(new ClientAnswer.Failed("op-node has another head"));

@@ -10,7 +10,6 @@ import network.superblock.protocol.message.vote.Ballot;
 import network.superblock.protocol.sequencer.TestRollup;
 import network.superblock.protocol.sequencer.api.OpRules;
 import network.superblock.protocol.sequencer.api.SequencerAlert;
-import network.superblock.protocol.sequencer.api.SequencerInput;
 import network.superblock.protocol.sequencer.api.SequencerState;
 import org.junit.jupiter.api.Test;
 
@@ -117,19 +116,6 @@ class OpRestartTest {
   }
 
   @Test
-  void theNoteStaysOpenWhileAVoteIsInDoubt() {
-    rollup.start("a");
-    node.ask();
-    rollup.advance(Duration.ofSeconds(3));
-    node.adopt();
-    assertThat(rollup.note.isOpen()).isTrue();
-
-    rollup.abort("a");
-
-    assertThat(rollup.note.isOpen()).isFalse();
-  }
-
-  @Test
   void aLostNoteCountsAsOpenButAJobWithoutTheMempoolPasses() {
     rollup.loseFile();
     restart();
@@ -216,18 +202,6 @@ class OpRestartTest {
   }
 
   @Test
-  void aPauseOfTheProcessDoesNotUseUpMaxBlockDelay() {
-    rollup.start("a");
-    node.ask();
-
-    rollup.now = rollup.now.plus(LONG);
-    rollup.on(new SequencerInput.Ticked());
-    rollup.commit("a");
-
-    assertThat(node.adopt()).isEqualTo("a");
-  }
-
-  @Test
   void anOpNodeThatKeepsCrashingGetsTheBlockOfTheVoteEachTime() {
     node.commit("a");
     for (var crash = 0; crash < 5; crash++) {
@@ -237,17 +211,5 @@ class OpRestartTest {
     }
 
     assertThat(node.adopt()).isEqualTo("a local");
-  }
-
-  @Test
-  void aStoppingProcessLeavesAVoteWithoutAnAnswerToTheNextOne() {
-    rollup.start("a");
-    rollup.on(new SequencerInput.Stopping());
-    node.ask();
-
-    rollup.advance(LONG);
-
-    assertThat(node.answer()).isEmpty();
-    assertThat(rollup.note.isOpen()).isTrue();
   }
 }

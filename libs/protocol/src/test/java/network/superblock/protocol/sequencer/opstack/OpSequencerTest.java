@@ -3,14 +3,14 @@ package network.superblock.protocol.sequencer.opstack;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.time.Duration;
-import java.util.List;
-import java.util.Optional;
+import network.superblock.ethereum.BlockNumber;
 import network.superblock.protocol.message.CandidateBlock;
 import network.superblock.protocol.message.FinalityReport;
 import network.superblock.protocol.message.vote.Ballot;
 import network.superblock.protocol.sequencer.TestRollup;
 import network.superblock.protocol.sequencer.api.OpRules;
 import network.superblock.protocol.sequencer.api.PayloadAnswer;
+import network.superblock.protocol.sequencer.api.SequencerAlert;
 import network.superblock.protocol.sequencer.api.SequencerInput.LeavingChanged;
 import network.superblock.protocol.sequencer.api.SequencerState;
 import network.superblock.protocol.sequencer.api.SequencerState.BuildingFree;
@@ -77,59 +77,56 @@ class OpSequencerTest {
   }
 
   @Test
-  void holdsOnlyOneBlockAndOnlyForMaxBlockDelay() {
+  void holdsWithoutLimitAlsoWhenOpNodeAsksAgain() {
     rollup.start("a");
     node.ask();
+    rollup.advance(Duration.ofMinutes(5));
+    node.startJob();
 
-    rollup.advance(Duration.ofMillis(2_999));
-    assertThat(node.answer()).isEmpty();
-    rollup.advance(Duration.ofMillis(1));
-    node.adopt();
+    assertThat(node.ask()).isEmpty();
+    assertThat(rollup.payloads.values()).containsExactly(new PayloadAnswer.UnknownPayload());
+    rollup.commit("a");
+    assertThat(node.adopt()).isEqualTo("a");
+  }
+
+  @Test
+  void aHeldBlockRaisesAnAlarmAndSaysWhatItWaitsFor() {
+    rollup.start("a");
+    node.ask();
+    assertThat(rollup.status().outOfStep()).isEmpty();
+
+    rollup.advance(Duration.ofMinutes(1));
+
+    var why = rollup.status().outOfStep().orElseThrow();
+    assertThat(why).contains(TestRollup.xt("a").id().toString(), "Kafka", "mode off --force");
+    assertThat(rollup.status().holdsBlock()).isTrue();
+    assertThat(rollup.alarms)
+        .containsExactly(new SequencerAlert.BlockLate(new BlockNumber(1), why));
+  }
+
+  @Test
+  void pausesVotesLongerAfterEachLongHoldUntilAVoteHoldsNoBlock() {
+    assertAHoldPausesVotesFor(2, "a");
+    assertAHoldPausesVotesFor(4, "b");
+    assertAHoldPausesVotesFor(8, "c");
+
+    node.commit("d");
     node.makeBlock();
 
-    assertThat(rollup.blocksSent()).isEmpty();
-    rollup.abort("a");
-    rollup.assertSentUpTo(2);
+    assertAHoldPausesVotesFor(2, "e");
   }
 
-  @Test
-  void holdsWithoutLimitAlsoWhenOpNodeAsksAgain() {
-    var patient =
-        new TestOpNode(
-            new OpRules(
-                Optional.empty(),
-                Duration.ofHours(1),
-                Duration.ofHours(1),
-                Duration.ofHours(1),
-                Duration.ZERO));
-    patient.startJob();
-    patient.rollup.start("a");
-    patient.ask();
-    patient.rollup.advance(Duration.ofMinutes(5));
-    patient.startJob();
-
-    assertThat(patient.ask()).isEmpty();
-    assertThat(patient.rollup.payloads.values())
-        .containsExactly(new PayloadAnswer.UnknownPayload());
-    patient.rollup.commit("a");
-    assertThat(patient.adopt()).isEqualTo("a");
-  }
-
-  @Test
-  void pausesVotesLongerAfterEachLongHold() {
-    for (var seconds : List.of(2, 4)) {
-      var xt = "xt" + seconds;
-      rollup.start(xt);
-      node.ask();
-      rollup.advance(Duration.ofMillis(600));
-      rollup.abort(xt);
-      node.adopt();
-
-      rollup.advance(Duration.ofSeconds(seconds).minusMillis(1));
-      assertThat(rollup.status().state()).isEqualTo(new Waiting(WaitReason.PAUSED));
-      rollup.advance(Duration.ofMillis(1));
-      assertThat(rollup.status().state()).isEqualTo(new BuildingFree());
-      node.makeBlock();
+  private void assertAHoldPausesVotesFor(int seconds, String xt) {
+    rollup.start(xt);
+    node.ask();
+    rollup.advance(Duration.ofMillis(600));
+    rollup.abort(xt);
+    node.adopt();
+    rollup.advance(Duration.ofSeconds(seconds).minusMillis(1));
+    assertThat(rollup.status().state()).isEqualTo(new Waiting(WaitReason.PAUSED));
+    rollup.advance(Duration.ofMillis(1));
+    assertThat(rollup.status().state()).isEqualTo(new BuildingFree());
+    for (var block = 0; block < seconds; block++) {
       node.makeBlock();
     }
   }

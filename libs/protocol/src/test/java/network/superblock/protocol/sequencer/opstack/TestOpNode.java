@@ -27,6 +27,7 @@ import network.superblock.protocol.sequencer.client.BlockAttributes;
 import network.superblock.protocol.sequencer.client.BuiltBlock;
 import network.superblock.protocol.sequencer.client.ClientAnswer.BlockRead;
 import network.superblock.protocol.sequencer.client.ClientAnswer.Built;
+import network.superblock.protocol.sequencer.client.ClientCommand;
 import network.superblock.protocol.sequencer.client.ClientCommand.Build;
 import network.superblock.protocol.sequencer.client.ClientCommand.Pool;
 import network.superblock.protocol.sequencer.client.ClientCommand.ReadBlock;
@@ -57,7 +58,16 @@ final class TestOpNode {
 
   /** Returns a rollup whose op-node has started the job for block 1. */
   static TestOpNode sequencing() {
-    var node = new TestOpNode(OpRules.DEFAULT);
+    return sequencing(OpRules.DEFAULT);
+  }
+
+  /** Returns such a rollup whose operator has set max-block-delay to three seconds. */
+  static TestOpNode withLimit() {
+    return sequencing(OpRules.DEFAULT.withMaxBlockDelay(Duration.ofSeconds(3)));
+  }
+
+  private static TestOpNode sequencing(OpRules rules) {
+    var node = new TestOpNode(rules);
     node.startJob();
     return node;
   }
@@ -167,6 +177,17 @@ final class TestOpNode {
     origin += "'";
     client.choose(((BlockRead) client.answer(new ReadBlock(new BlockNumber(number)))).block());
     startJob();
+  }
+
+  /** The client carries out all commands up to the one that reads the mempool. */
+  ClientCommand.Pool.Mempool runUntilThePoolPart() {
+    while (true) {
+      var command = rollup.heldCommand();
+      if (command instanceof ClientCommand.Build(_, _, ClientCommand.Pool.Mempool pool)) {
+        return pool;
+      }
+      rollup.answerHeld(client.answer(command));
+    }
   }
 
   /** Runs an xT until it has committed. */
