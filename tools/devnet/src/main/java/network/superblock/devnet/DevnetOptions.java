@@ -133,9 +133,13 @@ public final class DevnetOptions {
     return this;
   }
 
-  /** Wraps or replaces what starts the services, for example to change their settings. */
+  /**
+   * Wraps or replaces what starts the services, for example to change their settings. A later
+   * change wraps the earlier ones.
+   */
   public DevnetOptions changeHost(UnaryOperator<ServiceHost> value) {
-    hostChange = value;
+    var earlier = hostChange;
+    hostChange = host -> value.apply(earlier.apply(host));
     return this;
   }
 

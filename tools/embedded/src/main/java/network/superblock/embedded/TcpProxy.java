@@ -20,10 +20,16 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Executors;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.locks.LockSupport;
 import java.util.function.Predicate;
 
 /** Forwards TCP connections on loopback. It can delay, cut and silence them, as a network does. */
 public final class TcpProxy implements AutoCloseable {
+
+  /**
+   * TCP repeats a lost packet after this time, and then doubles its wait with each further loss.
+   */
+  private static final Duration FIRST_RETRANSMISSION = Duration.ofMillis(200);
 
   private record Hold(Predicate<byte[]> stalls, CompletableFuture<Void> released) {}
 
@@ -33,6 +39,7 @@ public final class TcpProxy implements AutoCloseable {
   private final Set<Socket> silent = ConcurrentHashMap.newKeySet();
   private volatile List<Port> targets;
   private volatile boolean isCut;
+  private volatile boolean isPartitioned;
   private volatile Optional<Hold> hold = Optional.empty();
   private volatile Optional<String> lost = Optional.empty();
 
@@ -75,8 +82,18 @@ public final class TcpProxy implements AutoCloseable {
     sockets.forEach(this::drop);
   }
 
+  /**
+   * Passes no data until {@link #mend}, on old and new connections, and neither end learns of it.
+   * As with lost packets, the data then arrives when TCP would next repeat it.
+   */
+  public void partition() {
+    isPartitioned = true;
+  }
+
+  /** Ends a cut or a partition. */
   public void mend() {
     isCut = false;
+    isPartitioned = false;
   }
 
   /** The open connections lose all further data, and neither end learns of it. New ones work. */
@@ -143,6 +160,7 @@ public final class TcpProxy implements AutoCloseable {
       var out = Channels.newChannel(to.getOutputStream());
       var buffer = new byte[64 * 1024];
       for (var length = in.read(buffer); length >= 0; length = in.read(buffer)) {
+        awaitEndOfPartition();
         var chunk = Arrays.copyOf(buffer, length);
         if (isAnswer && !letsPass(chunk)) {
           break;
@@ -156,7 +174,14 @@ public final class TcpProxy implements AutoCloseable {
     } catch (IOException _) {
       // The proxy is cut, or one side has closed the connection.
     }
+    awaitEndOfPartition();
     drop(silent.remove(from) ? from : to);
+  }
+
+  private void awaitEndOfPartition() {
+    for (var wait = FIRST_RETRANSMISSION; isPartitioned && !isCut; wait = wait.multipliedBy(2)) {
+      LockSupport.parkNanos(wait.toNanos());
+    }
   }
 
   private boolean letsPass(byte[] answer) {

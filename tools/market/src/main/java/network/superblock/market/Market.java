@@ -4,6 +4,7 @@ import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -52,7 +53,7 @@ public final class Market implements AutoCloseable {
   private static final Duration BETWEEN_READINGS = Duration.ofMillis(500);
   private static final int FAULTS_SHOWN = 20;
 
-  private final Duration pause;
+  private final Crowd crowd;
   private final Bookkeeper bookkeeper;
   private final TokenHistory historyOfB;
   private final List<Trader> traders = new ArrayList<>();
@@ -78,11 +79,11 @@ public final class Market implements AutoCloseable {
         new Bookkeeper(
             client.xts(),
             Map.of(exchange.a().chain(), historyOfA, exchange.b().chain(), historyOfB));
-    this.pause = crowd.pause();
+    this.crowd = crowd;
     mine(network.funder(), onA, onB);
     sendStock(network, client, exchange, exchange.a());
     sendStock(network, client, exchange, exchange.b());
-    fund(network, client, exchange, crowd, seed);
+    fund(network, client, exchange, seed);
   }
 
   /**
@@ -119,8 +120,7 @@ public final class Market implements AutoCloseable {
   }
 
   /** Fills the pool, and makes the users. */
-  private void fund(
-      MarketNetwork network, SuperblockClient client, Exchange exchange, Crowd crowd, long seed) {
+  private void fund(MarketNetwork network, SuperblockClient client, Exchange exchange, long seed) {
     var onA = LocalBatch.afterBlocks(exchange.a().nodes(), network.funder());
     var onB = LocalBatch.afterBlocks(exchange.b().nodes(), network.funder());
     exchange.fillPool(onB);
@@ -175,16 +175,28 @@ public final class Market implements AutoCloseable {
     return new Market(network, crowd, seed);
   }
 
-  /** Lets the users trade. It may follow {@link #stop}, and the books then go on. */
+  /** Lets all users trade. It may follow {@link #stop}, and the books then go on. */
   public void start() {
-    if (threads.values().stream().anyMatch(Thread::isAlive)) {
-      throw new IllegalStateException("the market runs already");
-    }
+    start(crowd);
+  }
+
+  /**
+   * Lets only this part of the market's crowd trade from now on, with the part's pause. Open trades
+   * go on to their end, and this call does not wait for them.
+   */
+  public void start(Crowd part) {
+    stop.countDown();
     var signal = new CountDownLatch(1);
     stop = signal;
     var builder =
         Thread.ofVirtual().name("trader-", 0).uncaughtExceptionHandler((_, e) -> failures.add(e));
-    traders.forEach(trader -> threads.put(trader, builder.start(() -> run(trader, signal))));
+    var places = new HashMap<>(part.users());
+    for (var trader : traders) {
+      if (places.merge(trader.role(), -1, Integer::sum) >= 0) {
+        var earlier = Optional.ofNullable(threads.get(trader));
+        threads.put(trader, builder.start(() -> run(trader, earlier, part.pause(), signal)));
+      }
+    }
   }
 
   /**
@@ -272,10 +284,14 @@ public final class Market implements AutoCloseable {
     threads.values().forEach(Thread::interrupt);
   }
 
-  private void run(Trader trader, CountDownLatch signal) {
+  private void run(Trader trader, Optional<Thread> earlier, Duration pause, CountDownLatch signal) {
     try {
+      if (earlier.isPresent()) {
+        earlier.get().join();
+      }
       trader.run(pause, signal, this::ended);
     } catch (InterruptedException _) {
+      earlier.ifPresent(Thread::interrupt);
       Thread.currentThread().interrupt();
     }
   }

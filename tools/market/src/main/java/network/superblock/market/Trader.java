@@ -93,6 +93,10 @@ final class Trader {
     this.swaps = random.nextInt(SWAPS_PER_MISS);
   }
 
+  TraderRole role() {
+    return role;
+  }
+
   SigningKey key() {
     return key;
   }

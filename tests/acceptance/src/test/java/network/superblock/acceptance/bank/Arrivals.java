@@ -21,6 +21,11 @@ final class Arrivals {
     return times.higher(time) != null;
   }
 
+  /** Returns how long after this time the next one came. One must have come. */
+  synchronized Duration waitAfter(Instant time) {
+    return Duration.between(time, Objects.requireNonNull(times.higher(time)));
+  }
+
   /** Returns within milliseconds of the next one. */
   void awaitNext(String what) {
     var now = Instant.now();

@@ -21,6 +21,9 @@ record BankFault(Moment moment, List<Strike> strikes) {
     BLOCK,
     /** The publisher has decided a bundle and not yet written that, so the votes are open. */
     VOTE,
+    /** As {@link #VOTE}, but a larger crowd trades without a pause, and the bundle is large. */
+    RUSH,
+
     /** The network has just healed. */
     ANY
   }
@@ -34,6 +37,9 @@ record BankFault(Moment moment, List<Strike> strikes) {
      * system.
      */
     SILENCE,
+    /** A process reaches no broker for some time, and can open no new connection either. */
+    PARTITION,
+
     /** Postgres's primary is fenced, and a standby is promoted. */
     PROMOTE,
     /** Kafka's brokers restart in turn. */
@@ -47,9 +53,9 @@ record BankFault(Moment moment, List<Strike> strikes) {
   /**
    * One signal for one process.
    *
-   * @param process one of {@link BankNetwork#processes}, or the target of one of {@link
-   *     BankNetwork#operations}
-   * @param pause how long {@code STOP} lasts; zero for the other signals
+   * @param process one of {@link BankNetwork#processes} or {@link BankNetwork#links}, or the target
+   *     of one of {@link BankNetwork#operations}
+   * @param pause how long {@code STOP} or {@code PARTITION} lasts; zero for the other signals
    */
   record Strike(Signal signal, String process, Duration pause) {
 
@@ -59,13 +65,20 @@ record BankFault(Moment moment, List<Strike> strikes) {
       return new Strike(
           signal,
           words[1],
-          Duration.ofSeconds(signal == Signal.STOP ? Long.parseLong(words[2]) : 0));
+          Duration.ofSeconds(
+              signal == Signal.STOP || signal == Signal.PARTITION ? Long.parseLong(words[2]) : 0));
     }
 
     /** Says whether the rollup needs this process for its blocks. */
     boolean stops(ChainId rollup) {
-      return process.matches(
-          "(follower-)?(sequencer|client|op-node|conductor)-" + BankNetwork.letterOf(rollup));
+      return signal != Signal.PARTITION
+          && process.matches(
+              "(follower-)?(sequencer|client|op-node|conductor)-" + BankNetwork.letterOf(rollup));
+    }
+
+    /** Says whether this can keep a decision from the rollup. */
+    boolean hidesDecisionFrom(ChainId rollup) {
+      return silencesPublisher() || process.matches("sequencers?-" + BankNetwork.letterOf(rollup));
     }
 
     boolean silencesPublisher() {
@@ -86,8 +99,8 @@ record BankFault(Moment moment, List<Strike> strikes) {
 
   /** Returns the promised end of the pause in xTs, if the fault is nothing but silence. */
   Optional<Duration> longestPause() {
-    var seconds = strikes.stream().anyMatch(Strike::silencesPublisher) ? 60 : 30;
-    return Optional.of(Duration.ofSeconds(seconds))
+
+    return Optional.of(Duration.ofSeconds(30))
         .filter(_ ->
             strikes.stream()
                 .allMatch(it -> it.signal() == Signal.SILENCE || it.signal() == Signal.PROMOTE));
@@ -95,6 +108,10 @@ record BankFault(Moment moment, List<Strike> strikes) {
 
   boolean stops(ChainId rollup) {
     return strikes.stream().anyMatch(it -> it.stops(rollup));
+  }
+
+  boolean hidesDecisionFrom(ChainId rollup) {
+    return strikes.stream().anyMatch(it -> it.hidesDecisionFrom(rollup));
   }
 
   @Override

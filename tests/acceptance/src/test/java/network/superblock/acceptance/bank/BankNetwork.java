@@ -7,11 +7,8 @@ import static org.junit.jupiter.api.Assumptions.assumeTrue;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.net.URI;
-import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.StandardCopyOption;
 import java.time.Duration;
-import java.time.Instant;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -23,32 +20,34 @@ import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Executors;
 import java.util.function.BiConsumer;
 import java.util.function.Consumer;
 import java.util.function.IntFunction;
 import java.util.function.Supplier;
+import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 import network.superblock.acceptance.Await;
 import network.superblock.acceptance.Handbook;
 import network.superblock.acceptance.TestDevnet;
 import network.superblock.acceptance.bank.BankFault.Signal;
 import network.superblock.acceptance.bank.BankFault.Strike;
+import network.superblock.client.ApiException;
 import network.superblock.devnet.ConductedRollup;
 import network.superblock.devnet.DevnetOptions;
 import network.superblock.devnet.DevnetOptions.Hosting;
 import network.superblock.devnet.infrastructure.Chains;
 import network.superblock.devnet.network.RollupClient;
+import network.superblock.devnet.service.ServiceSpec;
 import network.superblock.devnet.setup.Accounts;
 import network.superblock.devnet.setup.ChainSetup;
-import network.superblock.embedded.DataDirectory;
 import network.superblock.embedded.ServerProcess;
 import network.superblock.embedded.SupervisedProcess;
 import network.superblock.embedded.TcpProxy;
 import network.superblock.embedded.ethereum.Geth;
 import network.superblock.embedded.opstack.OpCluster;
 import network.superblock.embedded.opstack.OpPrograms;
-import network.superblock.embedded.postgres.EmbeddedPostgres;
 import network.superblock.embedded.postgres.PostgresCluster;
 import network.superblock.ethereum.ChainId;
 import network.superblock.market.MarketNetwork;
@@ -72,6 +71,13 @@ final class BankNetwork extends TestDevnet {
   }
 
   private final Path data;
+  private final BankKafka kafka;
+  private final SlotReplicas slotReplicas;
+
+  /** Each service's own address, by its label. */
+  private final Map<String, URI> addresses;
+
+  private final SortedMap<String, Supplier<List<TcpProxy>>> links = new TreeMap<>();
   private final SortedMap<String, Supplier<ProcessHandle>> processes = new TreeMap<>();
   private final List<SupervisedProcess> programs = new ArrayList<>();
   private final SortedMap<ChainId, List<URI>> clients = new TreeMap<>();
@@ -83,13 +89,18 @@ final class BankNetwork extends TestDevnet {
   private final Map<String, Runnable> restarts = new HashMap<>();
 
   private Optional<ReplicatedStores> replicated = Optional.empty();
+  private Optional<SinglePostgres> postgres = Optional.empty();
 
   /** The member that led when the network was last seen whole. */
   private int leader;
 
-  private BankNetwork(DevnetOptions options, Path data) {
+  private BankNetwork(
+      DevnetOptions options, Path data, BankKafka kafka, Map<String, URI> addresses) {
     super(options);
     this.data = data;
+    this.kafka = kafka;
+    this.addresses = addresses;
+    this.slotReplicas = new SlotReplicas(data, addresses);
     Stream.of(
             "slot-service",
             "xt-queue-service",
@@ -98,6 +109,9 @@ final class BankNetwork extends TestDevnet {
             "relayer-service",
             "console")
         .forEach(label -> addService(label, label));
+    processes.put("slot-service", () -> service(slotReplicas.leader()));
+    links.put("slot-service", () -> kafka.cluster().link(slotReplicas.leader()));
+    programs.addAll(kafka.cluster().brokers());
     for (var node : devnet().chains().rollups()) {
       var chain = node.rollup().chain();
       addService("gateway-" + letterOf(chain), "p2p-gateway-" + chain);
@@ -109,24 +123,19 @@ final class BankNetwork extends TestDevnet {
     }
   }
 
-  /** Runs a test on a new network, or skips it if the setup's programs are missing. */
-  static void run(Setup setup, Path data, Consumer<BankNetwork> test) {
+  /**
+   * Runs a test on a new network, or skips it if the setup's programs are missing.
+   *
+   * @param change is applied to each service before it starts
+   */
+  static void run(
+      Setup setup, Path data, UnaryOperator<ServiceSpec> change, Consumer<BankNetwork> test) {
     assumeTrue(
         setup == Setup.GETH ? Geth.isInstalled() : OpPrograms.ofThisProcess().areInstalled(),
         "see CONTRIBUTING.md for geth and the OP Stack");
-    var options = options(data).in(Hosting.PROCESSES_WITH_FAILPOINTS).client(RollupClient.OP_STACK);
-    switch (setup) {
-      case GETH -> onOwnStores(options.client(RollupClient.GETH), data, test);
-      case OP_STACK -> onOwnStores(options, data, test);
-      case CONDUCTOR -> onOwnStores(options.underConductor(), data, test);
-      case REPLICATED -> {
-        try (var stores = new ReplicatedStores(data);
-            var network = new BankNetwork(stores.carry(options), data)) {
-          network.addReplicated(stores);
-          test.accept(network);
-        }
-      }
-    }
+    var options =
+        options(data).client(setup == Setup.GETH ? RollupClient.GETH : RollupClient.OP_STACK);
+    start(setup, setup == Setup.CONDUCTOR ? options.underConductor() : options, data, change, test);
   }
 
   /**
@@ -134,17 +143,11 @@ final class BankNetwork extends TestDevnet {
    */
   static void runFrom(Path checkout, Path data, Consumer<BankNetwork> test) {
     var started = new HashSet<String>();
-    var options =
-        options(data)
-            .in(Hosting.PROCESSES_WITH_FAILPOINTS)
-            .client(RollupClient.OP_STACK, RollupClient.GETH)
-            .changeHost(host ->
-                (service, ended) ->
-                    host.start(
-                        started.add(service.label()) ? service.builtIn(checkout) : service, ended));
-    onOwnStores(
-        options,
+    start(
+        Setup.OP_STACK,
+        options(data).client(RollupClient.OP_STACK, RollupClient.GETH),
         data,
+        service -> started.add(service.label()) ? service.builtIn(checkout) : service,
         network -> {
           network.labels.forEach((name, label) ->
               network.operations.put(
@@ -157,32 +160,58 @@ final class BankNetwork extends TestDevnet {
         });
   }
 
-  private static void onOwnStores(DevnetOptions options, Path data, Consumer<BankNetwork> test) {
-    try (var network = new BankNetwork(options, data)) {
-      var stores = network.devnet().infrastructure().ownStores();
-      network.processes.put(
-          POSTGRES,
-          () -> EmbeddedPostgres.processIn(data.resolve(POSTGRES)).orElseThrow().handle());
-      network.restarts.put(POSTGRES, () -> stores.withoutPostgres(() -> {}));
-      stores.withKafkaProcess(kafka -> {
-        network.add("kafka", kafka);
+  private static void start(
+      Setup setup,
+      DevnetOptions options,
+      Path data,
+      UnaryOperator<ServiceSpec> change,
+      Consumer<BankNetwork> test) {
+    try (var kafka = new BankKafka(setup, data)) {
+      var addresses = new ConcurrentHashMap<String, URI>();
+      options
+          .in(Hosting.PROCESSES_WITH_FAILPOINTS)
+          .changeHost(host ->
+              (service, ended) -> {
+                addresses.put(service.label(), service.http());
+                return host.start(kafka.connect(change.apply(service)), ended);
+              });
+      if (setup == Setup.REPLICATED) {
+        try (var stores = new ReplicatedStores(data, kafka);
+            var network = new BankNetwork(stores.carry(options), data, kafka, addresses)) {
+          network.addReplicated(stores);
+          test.accept(network);
+        }
+        return;
+      }
+      try (var postgres = new SinglePostgres(data);
+          var network =
+              new BankNetwork(
+                  options.stores(kafka.with(postgres.createDatabase())), data, kafka, addresses)) {
+        network.addSingleStores(postgres);
         test.accept(network);
-      });
+      }
     }
+  }
+
+  private void addSingleStores(SinglePostgres server) {
+    postgres = Optional.of(server);
+    processes.put(POSTGRES, server::process);
+    restarts.put(POSTGRES, server::restart);
+    processes.put("kafka", kafka.cluster().brokers().getFirst()::handle);
   }
 
   /** {@code kafka} is the broker that leads the slot topic, and {@code postgres} is the primary. */
   private void addReplicated(ReplicatedStores stores) {
     replicated = Optional.of(stores);
     var topic = Topic.SLOT.topicName();
-    processes.put("kafka", () -> stores.kafka().leaderFirst(topic).getFirst().handle());
-    processes.put("follower-kafka", () -> stores.kafka().leaderFirst(topic).getLast().handle());
+    processes.put("kafka", () -> kafka.cluster().leaderFirst(topic).getFirst().handle());
+    processes.put("follower-kafka", () -> kafka.cluster().leaderFirst(topic).getLast().handle());
     Map.of(POSTGRES, PostgresCluster.PRIMARY, "standby", PostgresCluster.PRIMARY + 1)
         .forEach((name, server) -> {
           processes.put(name, () -> stores.postgres().process(server));
           restarts.put(name, () -> stores.postgres().restart(server));
         });
-    operations.put(Strike.parse("ROLL kafka"), stores.kafka()::roll);
+    operations.put(Strike.parse("ROLL kafka"), kafka.cluster()::roll);
     operations.put(Strike.parse("PROMOTE postgres"), stores.postgres()::failOver);
     stores
         .links()
@@ -192,7 +221,7 @@ final class BankNetwork extends TestDevnet {
 
   /** Takes a backup, and offers the operation that restores it. */
   void backUpPostgres() {
-    devnet().infrastructure().ownStores().backUpPostgres(data.resolve("backup"));
+    postgres.orElseThrow().backUp();
     operations.put(
         Strike.parse("RESTORE postgres"),
         () -> {
@@ -213,14 +242,7 @@ final class BankNetwork extends TestDevnet {
             .filter(it -> selector.contains(it.program().programName()))
             .toList();
     services.forEach(devnet().services()::stop);
-    var tables = data.resolve(POSTGRES, "data");
-    devnet()
-        .infrastructure()
-        .ownStores()
-        .withoutPostgres(() -> {
-          DataDirectory.delete(tables);
-          assertThat(data.resolve("backup", "data").toFile().renameTo(tables.toFile())).isTrue();
-        });
+    postgres.orElseThrow().restore();
     new PostgresAdmin(devnet().infrastructure().stores().database())
         .inside(Handbook.blocks(page, "sql").getFirst());
     sleep(devnet().facts().slot());
@@ -245,6 +267,7 @@ final class BankNetwork extends TestDevnet {
     var letter = letterOf(chain);
     clients.put(chain, List.of(node.node().rpc()));
     addService("sequencer-" + letter, "sequencer-" + chain);
+    links.put("sequencer-" + letter, () -> kafka.cluster().link("sequencer-" + chain));
     add("client-" + letter, node.node());
     devnet()
         .chains()
@@ -265,6 +288,8 @@ final class BankNetwork extends TestDevnet {
           processes.put("follower-" + name, () -> ofMember.apply((leader + 1) % members.size()));
         };
     addRoles.accept("sequencer-A", i -> service(rollup.sequencers().get(i).label()));
+    links.put("sequencer-A", () -> kafka.cluster().link(rollup.sequencers().get(leader).label()));
+    links.put("sequencers-A", () -> kafka.links(name -> name.startsWith("sequencer-" + A)));
     addRoles.accept("client-A", i -> members.get(i).client().node().handle());
     addRoles.accept("op-node-A", i -> members.get(i).node().process().handle());
     addRoles.accept("conductor-A", i -> members.get(i).conductor().handle());
@@ -297,6 +322,25 @@ final class BankNetwork extends TestDevnet {
     return List.copyOf(processes.keySet());
   }
 
+  /**
+   * Names the links to Kafka that a partition can strike. {@code slot-service} and {@code
+   * sequencer-A} are those of the leaders, and {@code sequencers-A} are those of all members.
+   */
+  List<String> links() {
+    return List.copyOf(links.keySet());
+  }
+
+  SlotReplicas slotReplicas() {
+    return slotReplicas;
+  }
+
+  /** Says whether the rollup holds its block until it knows the decision on its vote. */
+  boolean waitsForDecisions(ChainId rollup) {
+    var facts = devnet().facts();
+    return facts.rollups().stream()
+        .anyMatch(it -> it.chain().equals(rollup) && facts.clientOf(it) == RollupClient.OP_STACK);
+  }
+
   /** Says whether the fault is only a planned restart under op-conductor, which stops no rollup. */
   boolean movesLeadFirst(BankFault fault) {
     return devnet().conducted().isPresent()
@@ -313,10 +357,6 @@ final class BankNetwork extends TestDevnet {
     return Objects.requireNonNull(clients.get(rollup));
   }
 
-  URI leadingClientOf(ChainId rollup) {
-    return clientsOf(rollup).get(rollup.equals(A) ? leader : 0);
-  }
-
   @Override
   public MarketNetwork forMarket() {
     return new MarketNetwork(
@@ -325,8 +365,9 @@ final class BankNetwork extends TestDevnet {
 
   /** Checks the processes that {@code doctor} does not see. */
   void assertProgramsAnswer() {
+    slotReplicas.assertOneLeads();
     replicated.ifPresent(stores -> {
-      assertThat(stores.kafka().isInSync()).as("all brokers are in sync").isTrue();
+      assertThat(kafka.cluster().isInSync()).as("all brokers are in sync").isTrue();
       assertThat(stores.postgres().isInSync()).as("both standbys follow").isTrue();
     });
     assertThat(programs)
@@ -348,79 +389,73 @@ final class BankNetwork extends TestDevnet {
   }
 
   /**
-   * Holds the publisher before it writes its next decision, until {@link #strike} has sent its
-   * signals.
+   * Sends the signals now, and then lets a held decision go. Returns when the fault has ended: each
+   * pause and partition is over, and each process that has ended is ready again.
    */
-  void holdNextDecision() {
-    try {
-      Files.move(
-          Files.writeString(failpoint(".new"), "pause"),
-          failpoint(""),
-          StandardCopyOption.ATOMIC_MOVE);
-    } catch (IOException e) {
-      throw new UncheckedIOException(e);
-    }
-    Await.within(LIMIT)
-        .alias("a decision")
-        .pollInterval(Duration.ofMillis(5))
-        .until(() -> Files.exists(failpoint(".reached")));
-  }
-
-  private Path failpoint(String suffix) {
-    return data.resolve("failpoints", "slot-service", "slot.decided.Decided" + suffix);
-  }
-
-  /** Sends the signals now. Returns when each process has ended, or runs on after its pause. */
-  Incident strike(BankFault fault) {
+  void strike(BankFault fault) {
     // After the first signal Kafka may no longer say which broker leads.
-    var targets = new HashMap<Strike, ProcessHandle>();
+    var families = new HashMap<Strike, List<ServerProcess>>();
     fault.strikes().stream()
-        .filter(it -> !operations.containsKey(it))
-        .forEach(it ->
-            targets.put(
-                it, Objects.requireNonNull(processes.get(it.process()), it.process()).get()));
-    var began = Instant.now();
-    var silences = new ArrayList<CompletableFuture<Instant>>();
-    var ends = new ArrayList<CompletableFuture<Instant>>();
+        .filter(it -> !operations.containsKey(it) && it.signal() != Signal.PARTITION)
+        .forEach(it -> families.put(it, familyOf(it.process())));
     try (var threads = Executors.newCachedThreadPool()) {
-      for (var strike : fault.strikes()) {
-        var main = targets.get(strike);
-        if (main == null) {
-          var operation = Objects.requireNonNull(operations.get(strike), strike.toString());
-          ends.add(CompletableFuture.runAsync(operation, threads).thenApply(_ -> Instant.now()));
-          continue;
-        }
-        // Postgres has a child for each connection.
-        var family =
-            Stream.concat(Stream.of(main), main.children()).map(ServerProcess::new).toList();
-        family.forEach(it -> it.signal(strike.signal().name()));
-        var end = CompletableFuture.supplyAsync(() -> finish(strike, family), threads);
-        ends.add(end);
-        // After SIGTERM a process works on for a while.
-        if (strike.silencesPublisher() && strike.signal() == Signal.TERM) {
-          silences.add(end);
-        }
-      }
-      var sent = Instant.now();
-      Files.deleteIfExists(failpoint(".reached"));
+      var ends =
+          fault.strikes().stream()
+              .map(it -> CompletableFuture.runAsync(begin(it, families), threads))
+              .toList();
+      slotReplicas.release();
       ends.forEach(CompletableFuture::join);
-      return new Incident(
-          fault,
-          began,
-          silences.stream().map(CompletableFuture::join).min(Instant::compareTo).orElse(sent));
-    } catch (IOException e) {
-      throw new UncheckedIOException(e);
+    }
+    if (families.keySet().stream().anyMatch(it -> it.signal() != Signal.STOP)) {
+      programs.forEach(SupervisedProcess::awaitAnswer);
+      addresses.forEach(BankNetwork::awaitReady);
     }
   }
 
-  private Instant finish(Strike strike, List<ServerProcess> family) {
+  /** Returns a process with its children, because Postgres has one for each connection. */
+  private List<ServerProcess> familyOf(String name) {
+    var main = Objects.requireNonNull(processes.get(name), name).get();
+    return Stream.concat(Stream.of(main), main.children()).map(ServerProcess::new).toList();
+  }
+
+  /** Begins a strike, and returns the part of it that takes time. */
+  private Runnable begin(Strike strike, Map<Strike, List<ServerProcess>> families) {
+    if (strike.signal() == Signal.PARTITION) {
+      var link = Objects.requireNonNull(links.get(strike.process()), strike.process()).get();
+      link.forEach(TcpProxy::partition);
+      return () -> {
+        sleep(strike.pause());
+        link.forEach(TcpProxy::mend);
+      };
+    }
+    var family = families.get(strike);
+    if (family == null) {
+      return Objects.requireNonNull(operations.get(strike));
+    }
+    family.forEach(it -> it.signal(strike.signal().name()));
+    return () -> finish(strike, family);
+  }
+
+  private void finish(Strike strike, List<ServerProcess> family) {
     if (strike.signal() == Signal.STOP) {
       sleep(strike.pause());
       family.forEach(it -> it.signal("CONT"));
     } else {
       family.forEach(ServerProcess::awaitEnd);
       restarts.getOrDefault(strike.process(), () -> {}).run();
+      // A process that has just been killed may still take connections.
+      Await.within(LIMIT)
+          .until(() ->
+              programs.stream().noneMatch(it -> it.handle().equals(family.getFirst().handle())));
     }
-    return Instant.now();
+  }
+
+  private static void awaitReady(String label, URI service) {
+    var actuator = clientAt(service).actuator();
+    Await.within(LIMIT)
+        .alias(label + " is ready")
+        .pollDelay(Duration.ZERO)
+        .ignoreExceptionsInstanceOf(ApiException.class)
+        .until(() -> actuator.health("readiness").isUp());
   }
 }

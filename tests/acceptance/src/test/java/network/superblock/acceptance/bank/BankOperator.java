@@ -4,16 +4,10 @@ import static network.superblock.acceptance.TestDevnet.A;
 import static network.superblock.acceptance.TestDevnet.B;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import java.io.IOException;
 import java.io.PrintWriter;
 import java.io.StringWriter;
-import java.io.UncheckedIOException;
-import java.nio.file.Files;
-import java.util.List;
 import network.superblock.acceptance.TestDevnet;
 import network.superblock.cli.SuperblockCli;
-import network.superblock.cli.command.Exit;
-import network.superblock.devnet.setup.Accounts;
 
 /**
  * Runs the command line against the network. Each command must end with the given exit code, and
@@ -35,26 +29,6 @@ record BankOperator(BankNetwork network) {
         "--rollup=" + network.clientsOf(A).getFirst(),
         "--rollup=" + network.clientsOf(B).getFirst(),
         "--patience=10s");
-  }
-
-  /** Both admins reset their roots. */
-  void resumeThePair() {
-    var key = network.data().resolve("admin.key");
-    try {
-      Files.writeString(key, Accounts.owner().privateKey());
-    } catch (IOException e) {
-      throw new UncheckedIOException(e);
-    }
-    for (var own : List.of(A, B)) {
-      run(
-          Exit.OK,
-          "rollup",
-          "resume",
-          "--partner=" + (own.equals(A) ? B : A),
-          "--node=" + network.leadingClientOf(own),
-          "--key-file=" + key,
-          "--url=" + network.console().url());
-    }
   }
 
   private static String run(int exit, String... line) {

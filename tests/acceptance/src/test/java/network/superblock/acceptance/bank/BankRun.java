@@ -8,12 +8,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.io.UncheckedIOException;
 import java.time.Duration;
 import java.time.Instant;
-import java.util.ArrayList;
-import java.util.HashSet;
-import java.util.List;
 import java.util.Locale;
 import java.util.Map;
-import java.util.Set;
 import java.util.concurrent.atomic.AtomicInteger;
 import network.superblock.acceptance.Await;
 import network.superblock.api.xt.XtReport;
@@ -22,7 +18,6 @@ import network.superblock.client.ApiException;
 import network.superblock.embedded.opstack.OpChainOptions;
 import network.superblock.ethereum.jsonrpc.JsonRpcException;
 import network.superblock.market.BookedXt;
-import network.superblock.market.Books;
 import network.superblock.market.Crowd;
 import network.superblock.market.Market;
 import network.superblock.market.TraderRole;
@@ -46,14 +41,29 @@ final class BankRun implements AutoCloseable {
           .withGreedyUsers()
           .withPause(Duration.ofSeconds(4));
 
+  /** These users trade from shortly before a fault of the moment {@code RUSH} until its end. */
+  private static final Crowd RUSH =
+      CROWD
+          .with(TraderRole.SWAPPER, 6)
+          .with(TraderRole.MOVER, 6)
+          .with(TraderRole.NONCE_THIEF, 4)
+          .with(TraderRole.ONE_BLOCK, 4)
+          .withPause(Duration.ZERO);
+
+  /** Such a fault waits for a bundle with at least this many xTs. */
+  private static final int LARGE_BUNDLE = 5;
+
   /** A sequencer may pause its votes for a minute, and the users' old xTs must expire. */
   private static final Duration TO_HEAL = Duration.ofMinutes(2);
 
-  /**
-   * A fault outside a rollup may cost it a block time and {@code max-block-delay}. We allow twice
-   * that.
-   */
+  /** A rollup that a fault does not concern makes a block this often, even on a busy machine. */
   private static final Duration UNTOUCHED_GAP = Duration.ofSeconds(10);
+
+  /**
+   * A held block may outlast its fault by this much. Kafka's clients must connect again, a leader
+   * must be elected, and op-node may have to ask again.
+   */
+  private static final Duration TO_RECOVER = Duration.ofSeconds(20);
 
   private static final Duration BETWEEN_REPORTS = Duration.ofSeconds(15);
 
@@ -64,14 +74,12 @@ final class BankRun implements AutoCloseable {
   private final HeightWatch onB;
   private final Arrivals commits = new Arrivals();
   private final Arrivals greedyCommits = new Arrivals();
-  private final List<Incident> incidents = new ArrayList<>();
-  private final Set<XtId> excused = new HashSet<>();
-  private final Set<XtId> resumed = new HashSet<>();
+  private int faults;
 
   BankRun(BankNetwork network, long seed) {
     this.network = network;
     this.operator = new BankOperator(network);
-    this.market = Market.open(network.forMarket(), CROWD, seed);
+    this.market = Market.open(network.forMarket(), RUSH, seed);
     this.onA = new HeightWatch(network.clientsOf(A));
     this.onB = new HeightWatch(network.clientsOf(B));
     market.onCommit(trade -> {
@@ -87,11 +95,11 @@ final class BankRun implements AutoCloseable {
     step(
         "the start",
         () -> {
-          market.start();
+          market.start(CROWD);
           heal();
         });
     System.out.println(
-        "| At | Fault | No block on A | No block on B | No xT | Healed after | Broken xTs |");
+        "| At | Fault | Lasted | No block on A | No block on B | No xT | From its end to an xT |");
     System.out.println("|---|---|---|---|---|---|---|");
   }
 
@@ -125,25 +133,60 @@ final class BankRun implements AutoCloseable {
         greedyCommits.awaitNext("a greedy user's commit");
         (fault.stops(A) ? onA : onB).blocks().awaitNext("a block");
       }
-      case VOTE -> network.holdNextDecision();
+      case VOTE -> network.slotReplicas().holdNextDecision();
+      case RUSH -> holdLargeBundle();
       case ANY -> {}
     }
-    var brokenBefore = excused.size();
-    incidents.add(network.strike(fault));
+    var began = Instant.now();
+    network.strike(fault);
+    var ended = Instant.now();
+    faults++;
+    if (fault.moment() == BankFault.Moment.RUSH) {
+      market.start(CROWD);
+    }
     heal();
+    judge(fault, began, ended);
+  }
 
-    var began = incidents.getLast().began();
+  private void holdLargeBundle() {
+    market.start(RUSH);
+    var size =
+        Await.within(TO_HEAL)
+            .alias("a large bundle")
+            .pollInterval(Duration.ofMillis(1))
+            .until(
+                () -> {
+                  network.slotReplicas().holdNextDecision();
+                  var running =
+                      network
+                          .queue()
+                          .xts()
+                          .withStatus(StatusName.STARTED, 500, null)
+                          .items()
+                          .size();
+                  if (running < LARGE_BUNDLE) {
+                    network.slotReplicas().release();
+                  }
+                  return running;
+                },
+                running -> running >= LARGE_BUNDLE);
+    System.out.println("The fault meets a bundle of " + size + " xTs.");
+  }
+
+  /** Prints how long a fault has stopped blocks and xTs, and fails if that was too long. */
+  private void judge(BankFault fault, Instant began, Instant ended) {
+    var length = Duration.between(began, ended);
     var gapOnA = onA.blocks().longestGapSince(began);
     var gapOnB = onB.blocks().longestGapSince(began);
     System.out.printf(
-        "| %tT | %s | %s | %s | %s | %s | %d |%n",
+        "| %tT | %s | %s | %s | %s | %s | %s |%n",
         began.toEpochMilli(),
         fault,
+        seconds(length),
         seconds(gapOnA),
         seconds(gapOnB),
         seconds(commits.longestGapSince(began)),
-        seconds(Duration.between(began, Instant.now())),
-        excused.size() - brokenBefore);
+        seconds(commits.waitAfter(ended)));
     fault
         .longestPause()
         .ifPresent(limit ->
@@ -156,9 +199,10 @@ final class BankRun implements AutoCloseable {
     Map.of(A, gapOnA, B, gapOnB)
         .forEach((rollup, gap) -> {
           if (!fault.stops(rollup)) {
+            var mayHold = network.waitsForDecisions(rollup) && fault.hidesDecisionFrom(rollup);
             assertThat(gap)
-                .as("the gap of blocks on %s, which was not struck", rollup)
-                .isLessThan(UNTOUCHED_GAP);
+                .as("the gap of blocks on %s, whose programs ran", rollup)
+                .isLessThan(mayHold ? length.plus(TO_RECOVER) : UNTOUCHED_GAP);
           }
         });
   }
@@ -167,23 +211,15 @@ final class BankRun implements AutoCloseable {
     return String.format(Locale.ROOT, "%.1f s", time.toMillis() / 1000.0);
   }
 
-  /** Waits until all is well. Nobody helps, unless an xT has broken with an excuse. */
+  /** Waits until all is well, without anybody's help. A broken xT ends the wait and the test. */
   private void heal() {
     var since = Instant.now();
-    var broken = new ArrayList<XtReport>();
     eventually(() -> {
-      broken.addAll(newlyBroken());
-      if (broken.isEmpty()) {
-        assertTradesSince(since);
-        network.assertProgramsAnswer();
-        operator.doctor(Exit.OK);
-      }
+      requireNoBrokenXt();
+      assertTradesSince(since);
+      network.assertProgramsAnswer();
+      operator.doctor(Exit.OK);
     });
-    if (!broken.isEmpty()) {
-      broken.forEach(this::requireExcuse);
-      resume();
-      heal();
-    }
   }
 
   /** A rollup includes its xTs in order, so it owes no older one when it holds a new one. */
@@ -202,89 +238,34 @@ final class BankRun implements AutoCloseable {
         .matches(it -> it.status().hasReached(StatusName.INCLUDED), "included");
   }
 
-  private List<XtReport> newlyBroken() {
-    return network.console().xts().withStatus(StatusName.BROKEN, 500, null).items().stream()
-        .map(XtReport::xtId)
-        .filter(it -> !excused.contains(it))
-        .map(this::report)
-        .toList();
+  private void requireNoBrokenXt() {
+    var broken = network.console().xts().withStatus(StatusName.BROKEN, 1, null).items();
+    if (!broken.isEmpty()) {
+      var xt = report(broken.getFirst().xtId());
+      throw new IllegalStateException(
+          "xT %s is BROKEN: %s".formatted(xt.xtId(), requireNonNull(xt.reason()).summary()));
+    }
   }
 
   private XtReport report(XtId xt) {
     return network.console().xts().get(xt);
   }
 
-  private void requireExcuse(XtReport xt) {
-    var timeline = requireNonNull(xt.timeline());
-    var committedAt =
-        timeline.stream().filter(it -> it.status().wasCommitted()).findFirst().orElseThrow().at();
-    var startedAt =
-        timeline.stream().filter(it -> it.status() == StatusName.STARTED).toList().getLast().at();
-    var reason = requireNonNull(xt.reason());
-    var story =
-        "xT %s, committed at %s, is BROKEN: %s".formatted(xt.xtId(), committedAt, reason.summary());
-    assertThat(reason.chains())
-        .as("%s", story)
-        .isNotEmpty()
-        .allMatch(
-            rollup -> incidents.stream().anyMatch(it -> it.excuses(rollup, startedAt, committedAt)),
-            "excused");
-    if (excused.add(xt.xtId())) {
-      System.out.println("Excused: " + story);
-    }
-  }
-
-  /** The tools must show the damage that the books show. Then the admins resume the pair. */
-  private void resume() {
-
-    var broken =
-        balancedBooks().broken().stream().filter(it -> !resumed.contains(it.id())).toList();
-    var split =
-        broken.stream()
-            .filter(xt -> xt.legs().stream().anyMatch(leg -> !leg.runs().isEmpty()))
-            .map(xt -> xt.id().toString())
-            .toArray(String[]::new);
-    eventually(() -> {
-      network.assertProgramsAnswer();
-      assertThat(operator.doctor(Exit.NO))
-          .contains("are a suspended pair")
-          .contains(broken.stream().map(xt -> xt.id() + " is BROKEN").toList());
-      if (split.length == 0) {
-        operator.audit(Exit.OK);
-      } else {
-        assertThat(operator.audit(Exit.NO)).containsAnyOf(split);
-      }
-    });
-    operator.resumeThePair();
-    eventually(() -> assertThat(network.console().slots().suspendedPairs()).isEmpty());
-    resumed.addAll(excused);
-    market.start();
-  }
-
-  /** Stops the market. The books correct the supply by what the legs of broken xTs have done. */
-  private Books balancedBooks() {
+  private void checkFinalBooks() {
     market.stop(TO_HEAL);
     var books = market.awaitBalancedBooks(TO_HEAL);
-    books.broken().forEach(xt -> requireExcuse(report(xt.id())));
-    return books;
-  }
-
-  private void checkFinalBooks() {
-    var books = balancedBooks();
+    requireNoBrokenXt();
     books.committed().stream()
         .map(BookedXt::id)
-        .filter(it -> !excused.contains(it))
         .forEach(xt ->
             eventually(() ->
                 assertThat(report(xt).status()).as("xT %s", xt).isEqualTo(StatusName.FINALIZED)));
     assertThat(market.books().faults()).as("faults in the final books").isEmpty();
-    eventually(() ->
-        assertThat(operator.doctor(Exit.OK))
-            .contains(excused.isEmpty() ? "no xT is BROKEN" : "stops no pair any more"));
+    eventually(() -> assertThat(operator.doctor(Exit.OK)).contains("no xT is BROKEN"));
     assertThat(operator.audit(Exit.OK)).containsPattern("result clean  heads [1-9]");
     System.out.printf(
-        "The books balance: %d faults, %d xTs committed, %d of them broken.%n",
-        incidents.size(), books.committed().size(), excused.size());
+        "The books balance: %d faults, %d xTs committed, none broken.%n",
+        faults, books.committed().size());
   }
 
   /** Repeats a check until it holds. A process that is still away fails it. */

@@ -8,42 +8,52 @@ import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 import java.util.Random;
+import java.util.stream.Stream;
 import network.superblock.acceptance.bank.BankFault.Moment;
 import network.superblock.acceptance.bank.BankFault.Signal;
 import network.superblock.acceptance.bank.BankFault.Strike;
 
 /**
- * Draws faults from a seed. Each process and each operation has its turn before any has a second
- * one. Half of the faults also strike a second process, one that votes and blocks depend on.
+ * Draws faults from a seed. In each round every process and operation has one turn, and every link
+ * to Kafka has two. Half of the faults also strike a second process or link, one that votes and
+ * blocks depend on.
  */
 final class BankSchedule {
   /** It outlasts two slots, op-node's patience with a call, and op-conductor's with a leader. */
   private static final int LONGEST_PAUSE_SECONDS = 15;
 
+  /** It also outlasts an xT, and the time for which the publisher's services repeat a write. */
+  private static final int LONGEST_PARTITION_SECONDS = 40;
+
   private final Random random;
   private final List<String> processes;
+  private final List<String> links;
   private final List<Strike> operations;
   private final List<Strike> waiting = new ArrayList<>();
 
-  BankSchedule(long seed, List<String> processes, List<Strike> operations) {
+  BankSchedule(long seed, List<String> processes, List<String> links, List<Strike> operations) {
     this.operations = operations;
     this.random = new Random(seed);
     this.processes = processes;
+    this.links = links;
   }
 
   BankFault next() {
     if (waiting.isEmpty()) {
       processes.forEach(it -> waiting.add(strike(it)));
+      links.forEach(it -> waiting.addAll(List.of(partition(it), partition(it))));
       waiting.addAll(operations);
       Collections.shuffle(waiting, random);
     }
     var first = waiting.removeLast();
     var second =
         oneOf(
-            processes.stream()
-                .filter(it -> !it.equals(first.process()))
-                .map(this::strike)
-                .filter(it -> it.stops(A) || it.stops(B) || it.silencesPublisher())
+            Stream.concat(
+                    processes.stream()
+                        .map(this::strike)
+                        .filter(it -> it.stops(A) || it.stops(B) || it.silencesPublisher()),
+                    links.stream().map(this::partition))
+                .filter(it -> !it.process().equals(first.process()))
                 .toList());
     return new BankFault(
         oneOf(List.of(Moment.values())),
@@ -54,6 +64,11 @@ final class BankSchedule {
     var signal = oneOf(List.of(Signal.TERM, Signal.KILL, Signal.STOP));
     var seconds = signal == Signal.STOP ? 1 + random.nextInt(LONGEST_PAUSE_SECONDS) : 0;
     return new Strike(signal, process, Duration.ofSeconds(seconds));
+  }
+
+  private Strike partition(String link) {
+    return new Strike(
+        Signal.PARTITION, link, Duration.ofSeconds(1 + random.nextInt(LONGEST_PARTITION_SECONDS)));
   }
 
   private <T> T oneOf(List<T> choices) {

@@ -1,6 +1,8 @@
 package network.superblock.acceptance.bank;
 
+import static network.superblock.acceptance.TestDevnet.A;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -26,8 +28,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /**
- * No stop, crash or pause of a process makes or destroys money. See CONTRIBUTING.md, "The bank
- * test".
+ * No stop, crash, pause or partition makes or destroys money. See CONTRIBUTING.md, "The bank test".
  */
 @WholeNetwork
 class BankTest {
@@ -36,6 +37,7 @@ class BankTest {
       COMMIT TERM sequencer-A;
       BLOCK KILL client-A + KILL op-node-B + KILL console;
       COMMIT KILL sequencer-A + KILL kafka;
+      RUSH PARTITION sequencer-A 12;
       VOTE KILL sequencer-B + STOP block-store-service 10 + STOP postgres 10;
       ANY KILL slot-service + KILL block-store-service + KILL postgres + KILL gateway-A\
       """;
@@ -78,10 +80,42 @@ class BankTest {
         data,
         network -> {
           var end = Instant.now().plus(length);
-          var schedule = new BankSchedule(seed, network.processes(), network.operations());
+          var schedule =
+              new BankSchedule(seed, network.processes(), network.links(), network.operations());
           return Stream.concat(
               parse(System.getProperty("faults", "")),
               Stream.generate(schedule::next).takeWhile(_ -> Instant.now().isBefore(end)));
+        });
+  }
+
+  /**
+   * An operator's limit keeps its blocks coming, and the greedy users then break their xTs. A
+   * partition may meet none of their commits, so several follow each other.
+   */
+  @Test
+  @Tag("nightly")
+  @Timeout(900)
+  void withALimitAPartitionBreaksAnXtAndStopsNoBlock(
+      @TempDir(cleanup = CleanupMode.ON_SUCCESS) Path data) {
+    BankNetwork.run(
+        Setup.OP_STACK,
+        data,
+        service ->
+            service.label().equals("sequencer-" + A)
+                ? service.with("superblock.sequencer.op-stack.max-block-delay", "3s")
+                : service,
+        network -> {
+          try (var run = new BankRun(network, 1);
+              var onA = new HeightWatch(network.clientsOf(A))) {
+            run.open();
+            var began = Instant.now();
+            var partitions =
+                Collections.nCopies(10, BankFault.parse("RUSH PARTITION sequencer-A 12"));
+
+            assertThatThrownBy(() -> partitions.forEach(run::survive))
+                .hasMessageContaining("is BROKEN");
+            assertThat(onA.blocks().longestGapSince(began)).isLessThan(Duration.ofSeconds(10));
+          }
         });
   }
 
@@ -150,7 +184,7 @@ class BankTest {
   private static void run(
       Setup setup, long seed, Path data, Function<BankNetwork, Stream<BankFault>> faults) {
     System.out.printf("The bank test runs with -Dsetup=%s -Dseed=%d in %s%n", setup, seed, data);
-    BankNetwork.run(setup, data, network -> trade(network, seed, faults));
+    BankNetwork.run(setup, data, service -> service, network -> trade(network, seed, faults));
   }
 
   private static void trade(

@@ -9,56 +9,67 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 import network.superblock.acceptance.TestDevnet;
 import network.superblock.devnet.DevnetOptions;
-import network.superblock.devnet.infrastructure.StoreAddresses;
 import network.superblock.devnet.service.Program;
+import network.superblock.devnet.service.ServiceHost;
 import network.superblock.devnet.service.ServiceSpec;
 import network.superblock.embedded.Port;
 import network.superblock.embedded.TcpProxy;
-import network.superblock.embedded.kafka.KafkaCluster;
 import network.superblock.embedded.postgres.PostgresCluster;
 
 /**
  * The stores of a production network, with a proxy on each link of a service. The rollups are far
- * away.
+ * away, and slot-service has two replicas.
  */
 final class ReplicatedStores implements AutoCloseable {
 
   /** Data takes this long each way. */
-  private static final Duration DISTANCE = Duration.ofMillis(40);
+  static final Duration DISTANCE = Duration.ofMillis(40);
 
-  private final KafkaCluster kafka;
+  private final BankKafka kafka;
   private final PostgresCluster postgres;
   private final SortedMap<String, List<TcpProxy>> links = new TreeMap<>();
 
-  ReplicatedStores(Path data) {
-    this.kafka = new KafkaCluster(data.resolve("kafka"), DISTANCE);
+  ReplicatedStores(Path data, BankKafka kafka) {
+    this.kafka = kafka;
     this.postgres = new PostgresCluster(data.resolve("postgres"));
-    links.put("kafka", kafka.near());
-    links.put("far-kafka", kafka.far());
+    links.put("kafka", kafka.links(name -> !name.startsWith("sequencer")));
+    links.put("far-kafka", kafka.links(name -> name.startsWith("sequencer")));
     links.put("postgres", List.of(postgres.link()));
   }
 
   DevnetOptions carry(DevnetOptions options) {
     return options
-        .stores(
-            new StoreAddresses(
-                KafkaCluster.bootstrapServers(kafka.near()),
-                KafkaCluster.bootstrapServers(kafka.far()),
-                postgres.createDatabase("superblock")))
-        .changeHost(host -> (service, ended) -> host.start(connected(service), ended));
+        .stores(kafka.with(postgres.createDatabase("superblock")))
+        .changeHost(host ->
+            (service, ended) -> {
+              var started = replicasOf(service).stream().map(it -> host.start(it, ended)).toList();
+              return () -> started.forEach(ServiceHost.StartedService::close);
+            });
   }
 
-  private ServiceSpec connected(ServiceSpec service) {
+  /** Puts a service's replicas behind a proxy on the service's port. */
+  private List<ServiceSpec> replicasOf(ServiceSpec service) {
     // The test's own users call the console, and its calls pass the proxies of the other services.
     if (service.program() == Program.CONSOLE) {
-      return service;
+      return List.of(service);
     }
-    var hidden = Port.findFree();
+    var replicas = new ArrayList<>(List.of(connected(service, service.label())));
+    if (service.program() == Program.SLOT_SERVICE) {
+      replicas.add(
+          connected(service, SlotReplicas.SECOND)
+              .with("superblock.identity.sender", "slot-service/second"));
+    }
+    var ports = replicas.stream().map(ServiceSpec::port).toList();
     var isFar = service.program() == Program.SEQUENCER_SERVICE;
-    add(
-        "services",
-        new TcpProxy(service.port(), List.of(hidden), isFar ? DISTANCE : Duration.ZERO));
-    var changed = service.with("server.port", hidden.number());
+    add("services", new TcpProxy(service.port(), ports, isFar ? DISTANCE : Duration.ZERO));
+    return replicas;
+  }
+
+  private ServiceSpec connected(ServiceSpec service, String label) {
+    var hidden = Port.findFree();
+    var changed =
+        new ServiceSpec(label, service.program(), hidden, service.settings())
+            .with("server.port", hidden.number());
     for (var setting : service.settings().entrySet()) {
       if (setting.getValue().startsWith("http://")) {
         var proxy = TcpProxy.to(Port.fixed(URI.create(setting.getValue()).getPort()));
@@ -87,10 +98,6 @@ final class ReplicatedStores implements AutoCloseable {
     links.computeIfAbsent(link, _ -> new ArrayList<>()).add(proxy);
   }
 
-  KafkaCluster kafka() {
-    return kafka;
-  }
-
   PostgresCluster postgres() {
     return postgres;
   }
@@ -103,7 +110,7 @@ final class ReplicatedStores implements AutoCloseable {
   @Override
   public void close() {
     links.values().forEach(link -> link.forEach(TcpProxy::close));
-    kafka.close();
+
     postgres.close();
   }
 }

@@ -93,11 +93,6 @@ public final class OwnStores {
     });
   }
 
-  /** Takes a base backup of the running Postgres into a new directory. */
-  public void backUpPostgres(Path backup) {
-    postgres.backUpTo(backup);
-  }
-
   /** Stops Kafka while {@code meanwhile} runs. Its data stays. */
   public void withoutKafka(Runnable meanwhile) {
     kafka.close();

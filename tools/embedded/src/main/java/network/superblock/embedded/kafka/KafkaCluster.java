@@ -8,8 +8,12 @@ import java.util.ArrayList;
 import java.util.Collections;
 import java.util.HashMap;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
+import java.util.SortedMap;
+import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executors;
 import java.util.stream.IntStream;
@@ -24,42 +28,38 @@ import org.apache.kafka.common.TopicPartitionInfo;
 import org.apache.kafka.common.Uuid;
 
 /**
- * Runs three brokers as processes, which are also the three controllers. They take as long to
- * notice a death as Kafka does by default. Clients reach them through proxies, from near or from
- * far.
+ * Runs brokers as processes, which are also the controllers. A client can reach them over a link of
+ * its own, which has a proxy for each broker.
  */
 public final class KafkaCluster implements AutoCloseable {
 
-  private static final int BROKERS = 3;
   private static final Duration TO_CATCH_UP = Duration.ofMinutes(2);
 
   private final List<SupervisedProcess> brokers = new ArrayList<>();
-  private final List<TcpProxy> near = new ArrayList<>();
-  private final List<TcpProxy> far = new ArrayList<>();
+  private final SortedMap<String, List<TcpProxy>> links = new TreeMap<>();
   private final Admin admin;
 
   /**
    * Starts a new cluster, and returns when all brokers listen.
    *
-   * @param distance how long data takes to and from the far clients, one way
+   * @param common the settings that all brokers get beside those of {@link EmbeddedKafka}
+   * @param delays names each link, and says how long its data takes one way
    */
-  public KafkaCluster(Path data, Duration distance) {
+  public KafkaCluster(
+      Path data, int size, Map<String, String> common, Map<String, Duration> delays) {
     var cluster = Uuid.randomUuid().toString();
-    var controllers = Stream.generate(Port::findFree).limit(BROKERS).toList();
+    var controllers = Stream.generate(Port::findFree).limit(size).toList();
     var voters =
-        IntStream.range(0, BROKERS)
+        IntStream.range(0, size)
             .mapToObj(id -> id + "@" + controllers.get(id).address())
             .collect(joining(","));
-    for (var id = 0; id < BROKERS; id++) {
+    for (var id = 0; id < size; id++) {
       var port = Port.findFree();
-      var settings = new HashMap<>(listeners(port, controllers.get(id), distance));
+      var settings = new HashMap<>(listeners(port, controllers.get(id), delays));
       settings.put(EmbeddedKafka.CLUSTER_ID, cluster);
       settings.put("node.id", Integer.toString(id));
       settings.put("controller.quorum.voters", voters);
-      settings.put("offsets.topic.replication.factor", "3");
-      settings.put("min.insync.replicas", "2");
-      settings.put("broker.session.timeout.ms", "9000");
-      settings.put("broker.heartbeat.interval.ms", "2000");
+      settings.putAll(common);
       brokers.add(
           KafkaProcess.of(
               KafkaOptions.keptIn(data.resolve("broker-" + id)).on(port).with(settings)));
@@ -71,42 +71,51 @@ public final class KafkaCluster implements AutoCloseable {
           .toList()
           .forEach(CompletableFuture::join);
     }
-    this.admin =
-        Admin.create(
-            Map.of(
-                "bootstrap.servers",
-                brokers.stream().map(it -> it.port().address()).collect(joining(","))));
+    this.admin = Admin.create(Map.of("bootstrap.servers", bootstrapServers()));
   }
 
-  private Map<String, String> listeners(Port own, Port controller, Duration distance) {
-    var nearEnd = Port.findFree();
-    var farEnd = Port.findFree();
-    near.add(TcpProxy.to(nearEnd));
-    far.add(new TcpProxy(Port.FREE, List.of(farEnd), distance));
-    var direct = "CONTROLLER://" + controller.address() + ",PLAINTEXT://" + own.address();
+  /** Gives a broker a listener for each link, because a client goes where the listener sends it. */
+  private Map<String, String> listeners(Port own, Port controller, Map<String, Duration> delays) {
+    var bound =
+        new StringBuilder("CONTROLLER://" + controller.address() + ",PLAINTEXT://" + own.address());
+    var advertised = new StringBuilder(bound);
+    var protocols = new StringBuilder("PLAINTEXT:PLAINTEXT,CONTROLLER:PLAINTEXT");
+    delays.forEach((link, delay) -> {
+      var end = Port.findFree();
+      var proxy = new TcpProxy(Port.FREE, List.of(end), delay);
+      links.computeIfAbsent(link, _ -> new ArrayList<>()).add(proxy);
+      var name = link.toUpperCase(Locale.ROOT);
+      bound.append(",%s://%s".formatted(name, end.address()));
+      advertised.append(",%s://%s".formatted(name, address(proxy)));
+      protocols.append(",%s:PLAINTEXT".formatted(name));
+    });
     return Map.of(
-        "listeners", direct + ",NEAR://" + nearEnd.address() + ",FAR://" + farEnd.address(),
-        "advertised.listeners",
-            direct + ",NEAR://" + address(near.getLast()) + ",FAR://" + address(far.getLast()),
-        "listener.security.protocol.map",
-            "PLAINTEXT:PLAINTEXT,CONTROLLER:PLAINTEXT,NEAR:PLAINTEXT,FAR:PLAINTEXT");
+        "listeners", bound.toString(),
+        "advertised.listeners", advertised.toString(),
+        "listener.security.protocol.map", protocols.toString());
   }
 
-  private static String address(TcpProxy link) {
-    return Port.fixed(link.port()).address();
+  private static String address(TcpProxy proxy) {
+    return Port.fixed(proxy.port()).address();
   }
 
-  /** Returns what a client needs to use {@link #near} or {@link #far}. */
-  public static String bootstrapServers(List<TcpProxy> links) {
-    return links.stream().map(KafkaCluster::address).collect(joining(","));
+  /** Returns the brokers' own addresses, which no fault of a link touches. */
+  public String bootstrapServers() {
+    return brokers.stream().map(it -> it.port().address()).collect(joining(","));
   }
 
-  public List<TcpProxy> near() {
-    return List.copyOf(near);
+  /** Returns the addresses with which a client uses this link. */
+  public String bootstrapServers(String link) {
+    return link(link).stream().map(KafkaCluster::address).collect(joining(","));
   }
 
-  public List<TcpProxy> far() {
-    return List.copyOf(far);
+  /** Returns a link's proxies, one for each broker. */
+  public List<TcpProxy> link(String name) {
+    return List.copyOf(Objects.requireNonNull(links.get(name), name));
+  }
+
+  public List<SupervisedProcess> brokers() {
+    return List.copyOf(brokers);
   }
 
   /** Returns the brokers, and first the one that leads this topic's first partition. */
@@ -120,7 +129,7 @@ public final class KafkaCluster implements AutoCloseable {
   public boolean isInSync() {
     return brokers.stream().allMatch(SupervisedProcess::answers)
         && partitionsOf(answer(admin.listTopics().names())).stream()
-            .allMatch(it -> it.isr().size() == BROKERS);
+            .allMatch(it -> it.isr().size() == brokers.size());
   }
 
   /** Restarts the brokers in turn, each when the one before has caught up. */
@@ -148,7 +157,7 @@ public final class KafkaCluster implements AutoCloseable {
   @Override
   public void close() {
     admin.close(Duration.ZERO);
-    Stream.concat(near.stream(), far.stream()).forEach(TcpProxy::close);
+    links.values().forEach(link -> link.forEach(TcpProxy::close));
     // The last broker would wait for controllers that have gone.
     for (var broker : brokers) {
       broker.kill();
