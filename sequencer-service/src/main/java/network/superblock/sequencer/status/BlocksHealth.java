@@ -43,6 +43,7 @@ final class BlocksHealth implements HealthIndicator {
     var age = report.headAt().map(at -> Duration.between(at, clock.instant()));
     var health = Health.up();
     age.ifPresent(it -> health.withDetail("lastBlockAgeSeconds", Math.max(0, it.toSeconds())));
+    report.maxBlockDelayMs().ifPresent(it -> health.withDetail("maxBlockDelayMs", it));
     var trouble = standstill(report, age);
     if (monitor.isResting()) {
       report.outOfStep().ifPresent(why -> health.withDetail("resting", why));

@@ -267,6 +267,14 @@ final class NetworkChecks {
     if (age != null) {
       findings.add(Finding.good(place, "its last block is %s s old".formatted(age)));
     }
+    var limit = details.get("maxBlockDelayMs");
+    if (limit != null) {
+      findings.add(
+          Finding.warning(
+              place,
+              "waits only %s ms for a decision, so an outage can break its xTs".formatted(limit),
+              "its partners bear that risk; ask its operator to remove max-block-delay"));
+    }
     var resting = details.get("resting");
     if (resting != null) {
       findings.add(
