@@ -100,7 +100,7 @@ final class ClientSettings {
     var settings = common(properties.buildAdminProperties(), "admin");
     settings.put(AdminClientConfig.REQUEST_TIMEOUT_MS_CONFIG, 2000);
     settings.put(AdminClientConfig.DEFAULT_API_TIMEOUT_MS_CONFIG, 3000);
-    // Neither timeout covers the first request of a connection, and no leader is elected meanwhile.
+    // Despite both timeouts, it can stay stuck on a connection that it opened in a partition.
     settings.putIfAbsent(AdminClientConfig.CONNECTIONS_MAX_IDLE_MS_CONFIG, SILENCE_MILLIS);
     return settings;
   }
