@@ -100,7 +100,8 @@ record BankFault(Moment moment, List<Strike> strikes) {
   /** Returns the promised end of the pause in xTs, if the fault is nothing but silence. */
   Optional<Duration> longestPause() {
 
-    return Optional.of(Duration.ofSeconds(30))
+    var seconds = strikes.stream().anyMatch(Strike::silencesPublisher) ? 60 : 30;
+    return Optional.of(Duration.ofSeconds(seconds))
         .filter(_ ->
             strikes.stream()
                 .allMatch(it -> it.signal() == Signal.SILENCE || it.signal() == Signal.PROMOTE));
