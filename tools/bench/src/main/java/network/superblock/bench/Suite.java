@@ -6,21 +6,13 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
 import java.util.Set;
-import network.superblock.bench.admission.AdmissionBenchmark;
-import network.superblock.bench.assembly.AssemblyBenchmark;
 import network.superblock.bench.attacks.BlockDelayBenchmark;
 import network.superblock.bench.attacks.StarvationBenchmark;
-import network.superblock.bench.decision.DecisionBenchmark;
-import network.superblock.bench.network.IdleBenchmark;
 import network.superblock.bench.network.WarmDevnet;
 import network.superblock.bench.preconfirmation.GossipBenchmark;
 import network.superblock.bench.rollups.BaselineBenchmark;
-import network.superblock.bench.rollups.CostBenchmark;
 import network.superblock.bench.rollups.DistanceBenchmark;
 import network.superblock.bench.rollups.MarketBenchmark;
-import network.superblock.bench.rollups.OpStackBenchmark;
-import network.superblock.bench.rollups.OrdersBenchmark;
-import network.superblock.bench.rollups.RollupsBenchmark;
 import network.superblock.bench.scale.ScaleBenchmark;
 import network.superblock.devnet.network.RollupClient;
 
@@ -33,14 +25,6 @@ enum Suite {
   MARKET_OP_STACK,
   STARVATION_OP_STACK,
   DISTANCE,
-  DECISION,
-  ASSEMBLY,
-  ADMISSION,
-  IDLE,
-  ROLLUPS,
-  COST,
-  OP_STACK,
-  ORDERS,
   DELAY,
   GOSSIP,
   SCALE;
@@ -66,14 +50,6 @@ enum Suite {
       case MARKET_OP_STACK -> new MarketBenchmark(name, RollupClient.OP_STACK, warm, swappers);
       case STARVATION_OP_STACK -> new StarvationBenchmark(name, RollupClient.OP_STACK, warm);
       case DISTANCE -> new DistanceBenchmark();
-      case DECISION -> new DecisionBenchmark();
-      case ASSEMBLY -> new AssemblyBenchmark();
-      case ADMISSION -> new AdmissionBenchmark();
-      case IDLE -> new IdleBenchmark();
-      case ROLLUPS -> new RollupsBenchmark();
-      case COST -> new CostBenchmark();
-      case OP_STACK -> new OpStackBenchmark();
-      case ORDERS -> new OrdersBenchmark();
       case DELAY -> new BlockDelayBenchmark();
       case GOSSIP -> new GossipBenchmark();
       case SCALE -> new ScaleBenchmark();

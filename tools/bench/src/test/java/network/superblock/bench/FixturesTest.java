@@ -5,7 +5,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.time.Duration;
 import network.superblock.bench.network.DevnetProcess;
 import network.superblock.bench.rollups.XtWallets;
-import network.superblock.bench.rollups.XtWallets.Workload;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
@@ -19,7 +18,7 @@ class FixturesTest {
   void transfersCommitOnTheBridgeThatTheWalletsDeploy() throws Exception {
     try (var devnet = DevnetProcess.startQuickly(_ -> {});
         var wallets = new XtWallets(devnet)) {
-      assertThat(wallets.saturate(Workload.TRANSFER, Duration.ZERO)).isEqualTo(200);
+      assertThat(wallets.saturate(Duration.ZERO)).isEqualTo(200);
     }
   }
 }

@@ -30,13 +30,11 @@ class SmokeTest {
   @Test
   void measuresAndReports() throws Exception {
     var results = new Results(_ -> {});
-    for (var part : List.of(Suite.DECISION, Suite.ASSEMBLY, Suite.GOSSIP)) {
-      part.benchmark(new WarmDevnet(), Optional.empty(), List.of()).run(TINY, results);
-    }
+    Suite.GOSSIP.benchmark(new WarmDevnet(), Optional.empty(), List.of()).run(TINY, results);
 
     assertThat(results.measurements())
         .extracting(measured -> measured.id())
-        .contains("decision.rate", "assembly.p50", "preconfirmation.hops.p50");
+        .contains("preconfirmation.hops.p50");
     assertThat(results.measurements()).allMatch(measured -> measured.value() > 0);
     assertThat(Table.of(results)).hasSize(results.measurements().size() + 1);
 

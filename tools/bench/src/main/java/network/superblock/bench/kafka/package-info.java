@@ -1,2 +1,2 @@
-/** Measures Kafka alone, as a baseline for the other benchmarks. */
+/** Reads and writes a network's topics with plain Kafka clients. */
 package network.superblock.bench.kafka;

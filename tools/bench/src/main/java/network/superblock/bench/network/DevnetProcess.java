@@ -107,11 +107,11 @@ public final class DevnetProcess implements AutoCloseable {
     return new DevnetProcess(checkout, jars.toString(), options, ChartJvm.ENVIRONMENT);
   }
 
-  public ProcessHandle handle() {
+  private ProcessHandle handle() {
     return jvm.handle();
   }
 
-  public ProcessHandle postgres() {
+  private ProcessHandle postgres() {
     return EmbeddedPostgres.processIn(data.resolve("postgres")).orElseThrow().handle();
   }
 
@@ -149,10 +149,6 @@ public final class DevnetProcess implements AutoCloseable {
     return KINDS.stream().filter(line::contains).findFirst().orElse("other");
   }
 
-  public Path data() {
-    return data.root();
-  }
-
   public String kafka() {
     return endpoints.get("kafka").asString();
   }
@@ -173,18 +169,6 @@ public final class DevnetProcess implements AutoCloseable {
   /** Returns the JSON-RPC of the client that builds each rollup's blocks. */
   public SortedMap<ChainId, URI> nodes() {
     return byChain("nodes");
-  }
-
-  /** Holds an OP rollup's two Engine APIs, and the file with their secret. */
-  public record EnginePorts(URI client, URI proxy, Path jwtSecret) {}
-
-  /** Returns the Engine APIs of the first rollup, which must run on the OP Stack. */
-  public EnginePorts firstEngine() {
-    var json = endpoints.required("firstEngine");
-    return new EnginePorts(
-        URI.create(json.required("client").asString()),
-        URI.create(json.required("proxy").asString()),
-        Path.of(json.required("jwtSecret").asString()));
   }
 
   private SortedMap<ChainId, URI> byChain(String name) {

@@ -1,2 +1,2 @@
-/** Runs a devnet in its own JVM, and measures it while it is idle. */
+/** Runs a devnet in its own JVM, submits xTs to it, and reads their decisions. */
 package network.superblock.bench.network;

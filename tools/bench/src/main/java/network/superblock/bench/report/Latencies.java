@@ -32,10 +32,6 @@ public final class Latencies {
     return sorted[Math.max(0, rank - 1)] / MILLI;
   }
 
-  public synchronized void clear() {
-    count = 0;
-  }
-
   public double median() {
     return percentile(50);
   }

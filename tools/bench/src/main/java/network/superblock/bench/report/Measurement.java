@@ -5,7 +5,7 @@ import java.util.Optional;
 /**
  * One number.
  *
- * @param id stable, for tools: {@code decision.p50}
+ * @param id stable, for tools: {@code distance.swaps}
  * @param what for people
  * @param unit of the value and of its target
  */

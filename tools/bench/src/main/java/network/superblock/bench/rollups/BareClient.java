@@ -48,7 +48,7 @@ public final class BareClient implements AutoCloseable {
     return new BareClient(rollup);
   }
 
-  static JsonRpcClient rpc(URI at, Interceptor... token) {
+  private static JsonRpcClient rpc(URI at, Interceptor... token) {
     var guard = CallGuardFactory.standalone().create("bare");
     return new JsonRpcClient(at, PATIENCE, 8 << 20, guard, token);
   }

@@ -18,7 +18,6 @@ import network.superblock.bench.network.WarmDevnet;
 import network.superblock.bench.report.Measurement;
 import network.superblock.bench.report.Results;
 import network.superblock.bench.report.Target;
-import network.superblock.bench.rollups.XtWallets.Workload;
 import network.superblock.devnet.network.RollupClient;
 import network.superblock.ethereum.ChainId;
 import network.superblock.market.Crowd;
@@ -45,7 +44,6 @@ public record BaselineBenchmark(
   private enum Compared {
     TRANSFERS("transfers a second", Target.atLeast(1)),
     DECISION("ms to a lone PingPong's decision, p50", Target.atMost(1)),
-    ORDERS("orders a second", Target.atLeast(3)),
     SWAPS("swaps a second in the market of " + SWAPPERS, Target.atLeast(5));
 
     private final String what;
@@ -86,8 +84,6 @@ public record BaselineBenchmark(
     if (client == RollupClient.GETH) {
       values.put(Compared.TRANSFERS, transfersPerSecond(devnet, fraction, results));
       values.put(Compared.DECISION, decisionMillis(devnet, fraction, results));
-    } else {
-      values.put(Compared.ORDERS, OrdersBenchmark.perSecond(devnet, fraction, results));
     }
     var swaps = MarketBenchmark.valueOf("swaps", devnet, Crowd.of(SWAPPERS), fraction);
     results.tell("  the market: %.2f swaps/s".formatted(swaps));
@@ -100,7 +96,7 @@ public record BaselineBenchmark(
     try (var wallets = new XtWallets(devnet)) {
       results.tell("  warms up");
       wallets.commitEach(fraction.of(HISTORY));
-      return wallets.measure(Workload.TRANSFER, fraction.of(LOAD), results::tell);
+      return wallets.measure(fraction.of(LOAD), results::tell);
     }
   }
 

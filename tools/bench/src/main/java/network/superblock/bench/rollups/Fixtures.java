@@ -3,7 +3,6 @@ package network.superblock.bench.rollups;
 import static java.nio.charset.StandardCharsets.US_ASCII;
 
 import java.math.BigInteger;
-import network.superblock.contracts.ContractCall;
 import network.superblock.contracts.SharedContract;
 import network.superblock.devnet.setup.Accounts;
 import network.superblock.devnet.setup.ChainSetup;
@@ -80,39 +79,6 @@ public final class Fixtures {
     return withWords(selector("receiveTokens(uint256,uint256)"), AbiWord.of(source), session);
   }
 
-  static Bytes poolCreation(Address token) {
-    return withWords(bytecode("Pool"), AbiWord.of(token));
-  }
-
-  static Bytes swapCreation(Address token, Address poolProxy) {
-    return withWords(bytecode("Swap"), AbiWord.of(token), AbiWord.of(poolProxy));
-  }
-
-  static Bytes transferOwnership(Address owner) {
-    return withWords(selector("transferOwnership(address)"), AbiWord.of(owner));
-  }
-
-  static Bytes swap(long amountIn, long minOut, Address to) {
-    return withWords(
-        selector("swap(uint256,uint256,address)"),
-        AbiWord.of(amountIn),
-        AbiWord.of(minOut),
-        AbiWord.of(to));
-  }
-
-  /** Lets the call router create the proxy for an account of another rollup. */
-  static Bytes createProxy(ChainId chain, Address account) {
-    return withWords(
-        selector("createProxy(uint256,address)"), AbiWord.of(chain), AbiWord.of(account));
-  }
-
-  /** Asks the call router for the address of that proxy. */
-  static ContractCall<Address> proxyOf(ChainId chain, Address account) {
-    return new ContractCall<>(
-        withWords(selector("proxyOf(uint256,address)"), AbiWord.of(chain), AbiWord.of(account)),
-        word -> new Address(word.slice(12, AbiWord.SIZE)));
-  }
-
   private static Bytes bytecode(String contract) {
     var artifact = Fixtures.class.getResourceAsStream("/fixtures/" + contract + ".json");
     return Bytes.fromHex(JsonMapper.shared().readTree(artifact).required("bytecode").asString());
@@ -122,7 +88,7 @@ public final class Fixtures {
     return Keccak256.hash(Bytes.of(signature.getBytes(US_ASCII))).bytes().slice(0, 4);
   }
 
-  static Bytes withWords(Bytes start, Hash32... words) {
+  private static Bytes withWords(Bytes start, Hash32... words) {
     var all = start;
     for (var word : words) {
       all = all.concat(word.bytes());

@@ -4,7 +4,6 @@ import java.net.URI;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.NavigableMap;
-import java.util.Optional;
 import java.util.concurrent.ConcurrentSkipListMap;
 import network.superblock.bench.report.Latencies;
 import network.superblock.contracts.node.NodeClient;
@@ -48,13 +47,8 @@ public final class HeadMonitor implements AutoCloseable {
     }
   }
 
-  /** When the client had the block; empty for one that was not seen. */
-  Optional<Instant> at(long block) {
-    return Optional.ofNullable(seen.get(block));
-  }
-
   /** Records how late each block seen after {@code from} was, compared with its timestamp. */
-  public void delaysSince(Instant from, Latencies delays) {
+  private void delaysSince(Instant from, Latencies delays) {
     seen.forEach((number, at) -> {
       if (at.isAfter(from)) {
         delays.add(Math.max(0, Duration.between(node.timestampOf(number), at).toNanos()));
@@ -70,23 +64,6 @@ public final class HeadMonitor implements AutoCloseable {
     var next = newest.plus(Duration.between(node.timestampOf(head - 1), newest));
     delays.add(Math.max(0, Duration.between(next, now).toNanos()));
     delaysSince(from, delays);
-  }
-
-  /** The longest time without a new block since {@code from}. */
-  Duration longestGapSince(Instant from) {
-    var longest = Duration.ZERO;
-    var last = from;
-    for (var at : seen.values()) {
-      if (!at.isAfter(from)) {
-        continue;
-      }
-      var gap = Duration.between(last, at);
-      if (gap.compareTo(longest) > 0) {
-        longest = gap;
-      }
-      last = at;
-    }
-    return longest;
   }
 
   @Override

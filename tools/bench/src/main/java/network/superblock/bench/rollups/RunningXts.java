@@ -19,7 +19,6 @@ import network.superblock.bench.network.DevnetProcess;
 import network.superblock.bench.network.Submissions;
 import network.superblock.bench.report.Latencies;
 import network.superblock.client.SuperblockClient;
-import network.superblock.contracts.node.NodeClient;
 import network.superblock.devnet.demo.Demo;
 import network.superblock.devnet.demo.Demos;
 import network.superblock.devnet.setup.Accounts;
@@ -28,14 +27,10 @@ import network.superblock.ethereum.Hash32;
 import network.superblock.ethereum.hash.Keccak256;
 import network.superblock.protocol.message.XtRequest;
 
-/** PingPong xTs between two rollups, one after the other at random moments. */
+/** Sends PingPong xTs between two rollups, each when the last one is in its blocks. */
 final class RunningXts implements AutoCloseable {
 
-  /** Two xTs are this far apart, plus up to as much again, which spans a block of 2 s. */
-  private static final Duration PAUSE = Duration.ofSeconds(2);
-
   private static final int BOUND_SECONDS = 60;
-  private static final int USERS = Accounts.USERS - Payments.PAYERS;
 
   private final Demos demos;
   private final SuperblockClient queue;
@@ -43,42 +38,22 @@ final class RunningXts implements AutoCloseable {
   private final ChainId a;
   private final ChainId b;
   private final Map<ChainId, HeadMonitor> heads;
-  private final SecureRandom random = new SecureRandom();
   private int sent;
 
-  /** These time an xT from its submission to its decision, its status, and both receipts. */
-  Latencies decided = new Latencies();
+  /** These time an xT from its submission to its decision, and to its status. */
+  final Latencies decided = new Latencies();
 
-  Latencies committed = new Latencies();
-  Latencies included = new Latencies();
+  final Latencies committed = new Latencies();
 
   final List<DecisionSteps.Timeline> timelines = new ArrayList<>();
 
   RunningXts(DevnetProcess devnet, Map<ChainId, HeadMonitor> heads) {
-    this.demos = new Demos(devnet.sequencers(), random);
+    this.demos = new Demos(devnet.sequencers(), new SecureRandom());
     this.queue = Submissions.connect(devnet.xtQueueService());
     this.decisions = new Decisions(devnet.kafka());
     this.a = devnet.sequencers().firstKey();
     this.b = devnet.sequencers().lastKey();
     this.heads = heads;
-  }
-
-  NodeClient sequencer(ChainId chain) {
-    return demos.rollup(chain);
-  }
-
-  void forget() {
-    decided = new Latencies();
-    committed = new Latencies();
-    included = new Latencies();
-  }
-
-  /** Sends {@code count} xTs one after the other, and measures those that commit. */
-  void send(int count) throws InterruptedException, ExecutionException, TimeoutException {
-    for (var i = 0; i < count; i++) {
-      Thread.sleep(PAUSE.plusMillis(random.nextLong(PAUSE.toMillis())));
-      sendOne();
-    }
   }
 
   /**
@@ -93,19 +68,8 @@ final class RunningXts implements AutoCloseable {
     }
   }
 
-  /** Sends xTs until the thread is interrupted. */
-  void keepSending() {
-    try {
-      send(Integer.MAX_VALUE);
-    } catch (InterruptedException _) {
-      Thread.currentThread().interrupt();
-    } catch (ExecutionException | TimeoutException e) {
-      throw new IllegalStateException(e);
-    }
-  }
-
   private void sendOne() throws InterruptedException, ExecutionException, TimeoutException {
-    var xt = demos.sign(Demo.PINGPONG, Accounts.user(sent++ % USERS), a, b);
+    var xt = demos.sign(Demo.PINGPONG, Accounts.user(sent++ % Accounts.USERS), a, b);
     var begin = System.nanoTime();
     var sentAt = Instant.now();
     queue.submit(xt);
@@ -122,7 +86,6 @@ final class RunningXts implements AutoCloseable {
     for (var chain : Set.of(a, b)) {
       awaitReceipt(xt, chain);
     }
-    included.add(System.nanoTime() - begin);
   }
 
   private boolean hasBeenCommitted(XtRequest xt) {

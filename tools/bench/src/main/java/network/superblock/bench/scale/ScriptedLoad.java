@@ -16,7 +16,6 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.stream.IntStream;
-import network.superblock.bench.admission.FundedAccounts;
 import network.superblock.bench.kafka.BackgroundConsumer;
 import network.superblock.bench.kafka.Clients;
 import network.superblock.bench.network.Submissions;

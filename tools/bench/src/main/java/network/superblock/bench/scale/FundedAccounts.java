@@ -1,4 +1,4 @@
-package network.superblock.bench.admission;
+package network.superblock.bench.scale;
 
 import com.sun.net.httpserver.HttpExchange;
 import com.sun.net.httpserver.HttpServer;
@@ -32,7 +32,7 @@ import tools.jackson.databind.json.JsonMapper;
  * Answers the queue as a sequencer does whose accounts all have funds and no transactions. Every
  * simulated leg succeeds, and a block is due at each whole second.
  */
-public final class FundedAccounts implements AutoCloseable {
+final class FundedAccounts implements AutoCloseable {
 
   private static final String ACCOUNT = "{\"nonce\":\"0x0\",\"balance\":\"0xffffffffffffffffff\"}";
 
@@ -40,7 +40,7 @@ public final class FundedAccounts implements AutoCloseable {
 
   private final HttpServer server;
 
-  public FundedAccounts() throws IOException {
+  FundedAccounts() throws IOException {
     // Without this the server's two writes of an answer would wait 40 ms for an acknowledgement.
     System.setProperty("sun.net.httpserver.nodelay", "true");
     server = HttpServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 0);
@@ -48,7 +48,7 @@ public final class FundedAccounts implements AutoCloseable {
     server.start();
   }
 
-  public URI endpoint() {
+  URI endpoint() {
     return URI.create("http://127.0.0.1:" + server.getAddress().getPort());
   }
 

@@ -1,2 +1,0 @@
-/** Measures how fast the queue admits xTs over HTTP and stores them in Postgres. */
-package network.superblock.bench.admission;

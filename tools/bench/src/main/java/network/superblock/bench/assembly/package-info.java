@@ -1,2 +1,0 @@
-/** Measures how fast a slot of many rollups becomes a superblock. */
-package network.superblock.bench.assembly;
