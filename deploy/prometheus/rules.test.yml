@@ -303,7 +303,7 @@ tests:
           - exp_labels: { severity: page, chain: "1", peer: "2" }
             exp_annotations:
               summary: Two rollups run no xT with each other.
-              action: Find the cause, make good any loss, and have both admins run superblock rollup resume.
+              action: Find the cause, make good any loss, and have both admins run superblock rollup reset-roots.
               runbook: docs/operators/alerts.md#pairsuspended
   - name: a sequencer has reported a rewind that the network cannot follow
     interval: 5s

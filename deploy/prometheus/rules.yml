@@ -125,7 +125,7 @@ groups:
         labels: { severity: page }
         annotations:
           summary: Two rollups run no xT with each other.
-          action: Find the cause, make good any loss, and have both admins run superblock rollup resume.
+          action: Find the cause, make good any loss, and have both admins run superblock rollup reset-roots.
           runbook: docs/operators/alerts.md#pairsuspended
       - alert: RewindRefused
         expr: sum(superblock_blocks_verdicts_total{reason=~"below_finalized|invalid_rewind"}) - (sum(superblock_blocks_verdicts_total{reason=~"below_finalized|invalid_rewind"} offset 5m) or vector(0)) > 0

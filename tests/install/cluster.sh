@@ -105,22 +105,22 @@ refused() {
 }
 
 # The calls are plain payments, which do not use the mailbox.
-xt_send() {
+xt_submit() {
   local mailbox
   mailbox=$(awk -F '"' '/mailbox:/ { print $4; exit }' "$net/values.yaml")
-  ./superblock xt send "$@" --mailbox "$mailbox" --allow-unsafe-alone \
+  ./superblock xt submit "$@" --mailbox "$mailbox" --allow-unsafe-alone \
     --key-file "$net/secret/test.key" --api-key-file "$net/operator.key"
 }
 
 send_xt() {
-  xt_send "$work/calls.json"
+  xt_submit "$work/calls.json"
 }
 
 # A pod asks through the console's Service, as an ingress would, and logs the status of each answer.
 # It also submits one xT again and again, as a wallet does that has missed the answer.
 start_traffic() {
   local xt
-  xt=$(jq '.deadline = (now + 3300 | floor)' "$work/calls.json" | xt_send --print)
+  xt=$(jq '.deadline = (now + 3300 | floor)' "$work/calls.json" | xt_submit --print)
   kubectl run reader --image curlimages/curl:8.11.1 --restart Never --command -- sh -c '
     trap exit TERM
     ask() {

@@ -54,7 +54,7 @@ is_final() { request "$url/api/v1/xts/$1" | jq -e '., .status == "FINALIZED"'; }
 # The devnet's image signs the demo, so that this machine needs no Java.
 new_xt_becomes_final() {
   local id
-  docker-compose run --rm --no-deps -T contracts submit pingpong --print --url http://console:8080 >"$notes/xt.json"
+  docker-compose run --rm --no-deps -T contracts demo pingpong --print --url http://console:8080 >"$notes/xt.json"
   id=$(request -H 'Content-Type: application/json' -d "@$notes/xt.json" "$url/api/v1/xts" | jq -er .xtId)
   await 180 is_final "$id"
   echo "$id" >>"$notes/xts"

@@ -21,7 +21,7 @@ spec: {{- include "superblock.pod" (list . $cli) | nindent 2 }}
   containers:
     - name: test {{- include "superblock.container" $container | nindent 6 }}
       {{- if $services.devnet }}
-      args: [submit, pingpong, --url, {{ include "superblock.url" (list . "devnet") | quote }}]
+      args: [demo, pingpong, --url, {{ include "superblock.url" (list . "devnet") | quote }}]
       {{- else if $services.console }}
       args:
         - doctor

@@ -129,7 +129,7 @@ class HooksTest {
     var demo = test(Chart.render(Chart.DEFAULTS));
     assertThat(demo.findValue("image").asString()).startsWith("superblock-devnet:");
     assertThat(words(demo.findValue("args")))
-        .containsExactly("submit", "pingpong", "--url", "http://one-superblock-devnet:8080");
+        .containsExactly("demo", "pingpong", "--url", "http://one-superblock-devnet:8080");
   }
 
   @ParameterizedTest

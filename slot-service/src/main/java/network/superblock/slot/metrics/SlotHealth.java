@@ -121,7 +121,7 @@ public final class SlotHealth implements SlotObserver {
     if (suspended.isEmpty()) {
       return Health.up().build();
     }
-    var reason = "these pairs are suspended until both admins run superblock rollup resume: ";
+    var reason = "these pairs are suspended until both admins run superblock rollup reset-roots: ";
     return Health.down().withDetail("reason", reason + String.join(", ", suspended)).build();
   }
 

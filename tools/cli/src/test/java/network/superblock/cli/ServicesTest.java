@@ -164,12 +164,14 @@ class ServicesTest {
   @Test
   void submitsAndWatches() throws IOException {
     answers.put("/api/v1/xts", "{\"xtId\":\"" + XT + "\",\"status\":\"QUEUED\"}");
-    Answers.put(answers, Answers.xt(ID, StatusName.QUEUED, StatusName.STARTED, StatusName.ABORTED));
-    answersOnce.put("/api/v1/xts/" + XT, Answers.json(Answers.xt(ID, StatusName.QUEUED)));
+    Answers.put(answers, Answers.xt(ID, StatusName.QUEUED, StatusName.INCLUDED));
     var request = Files.writeString(directory.resolve("xt.json"), "{\"transactions\":[]}");
     var submitted = Terminal.run("xt", "submit", request.toString(), "--url", url());
-    assertThat(submitted.out()).contains(XT);
+    assertThat(submitted.out()).contains(XT, "INCLUDED");
     assertThat(posted.get("/api/v1/xts")).isEqualTo("{\"transactions\":[]}");
+
+    Answers.put(answers, Answers.xt(ID, StatusName.QUEUED, StatusName.STARTED, StatusName.ABORTED));
+    answersOnce.put("/api/v1/xts/" + XT, Answers.json(Answers.xt(ID, StatusName.QUEUED)));
     var watched = Terminal.run("xt", "watch", XT, "--url", url());
     assertThat(watched.code()).isZero();
     assertThat(watched.lines())

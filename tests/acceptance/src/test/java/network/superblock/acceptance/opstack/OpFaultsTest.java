@@ -137,7 +137,7 @@ class OpFaultsTest extends OnOpDevnet {
     for (var pair : List.of(List.of(A, B), List.of(B, A))) {
       rollupCommand(
           0,
-          "resume --partner %s --node %s --key-file %s --url %s"
+          "reset-roots --partner %s --node %s --key-file %s --url %s"
               .formatted(
                   pair.getLast(),
                   network.chain(pair.getFirst()).client().node().rpc(),

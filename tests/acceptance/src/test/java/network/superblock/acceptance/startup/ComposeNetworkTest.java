@@ -85,7 +85,7 @@ class ComposeNetworkTest {
             }
           });
 
-      run("submit pingpong --url http://console:8080");
+      run("demo pingpong --url http://console:8080");
 
       var gateway = clientAt(port("p2p-gateway:8080").http()).gateway();
       for (var chain : List.of(77777, 88888)) {

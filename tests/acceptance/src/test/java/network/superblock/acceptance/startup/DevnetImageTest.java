@@ -81,9 +81,9 @@ class DevnetImageTest {
   private String helmTest() throws Exception {
     assertThat(Path.of("../../helm/superblock/templates/test.yaml"))
         .content()
-        .contains("args: [submit, pingpong, --url, ");
+        .contains("args: [demo, pingpong, --url, ");
     var command = entryPoint();
-    command.addAll(List.of("submit", "pingpong", "--url", url()));
+    command.addAll(List.of("demo", "pingpong", "--url", url()));
     return run(command, Map.of());
   }
 

@@ -7,6 +7,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import java.io.IOException;
+import java.net.URI;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -14,6 +15,7 @@ import java.util.List;
 import java.util.concurrent.TimeUnit;
 import java.util.regex.Pattern;
 import network.superblock.acceptance.WholeNetwork;
+import network.superblock.contracts.node.NodeClient;
 import network.superblock.embedded.Port;
 import network.superblock.testkit.RawHttp;
 import org.junit.jupiter.api.Tag;
@@ -55,16 +57,22 @@ class FirstStepsTest {
               "the xT ended FINALIZED")
           .doesNotContain(", term ", " on instance ", " votes for");
       assertLinksToTheExplorer(printed);
+      var inner = Pattern.compile("  L1 +(\\S+)\n  Kafka +(\\S+)\n").matcher(printed);
+      assertThat(inner.find()).as(printed).isTrue();
+      var l1 = inner.group(1);
+      assertThat(new NodeClient(URI.create(l1)).chain().value()).isEqualTo(1337);
+      assertThat(run(ROOT, "./superblock tail slot --limit 1 --kafka " + inner.group(2)))
+          .isNotBlank();
       assertThat(
               Pattern.compile("http://[\\d.:]+")
                   .matcher(printed)
                   .results()
                   .map(found -> found.group()))
-          .containsOnly(port.http().toString());
+          .containsOnly(port.http().toString(), l1);
 
-      assertThat(run(ROOT, "./superblock submit relay --print | ./superblock xt submit"))
+      assertThat(run(ROOT, "./superblock demo relay --print | ./superblock xt submit"))
           .contains("xtId");
-      run(ROOT, "./superblock submit bridge-no-funds || true");
+      run(ROOT, "./superblock demo bridge-no-funds || true");
       assertThat(run(ROOT, "./superblock xt list")).contains("ABORTED", "FINALIZED");
     } finally {
       devnet.destroy();
@@ -97,7 +105,7 @@ class FirstStepsTest {
     var empty = Files.createDirectory(directory.resolve("empty"));
     for (var words : List.of("", "--help", "generate-completion")) {
       assertThat(run(empty, "'" + ROOT + "/superblock' " + words))
-          .contains("devnet", "submit", "doctor", "tail");
+          .contains("devnet", "demo", "doctor", "tail");
     }
     assertThat(empty).isEmptyDirectory();
   }

@@ -160,11 +160,11 @@ abstract class WalletsTest {
     assertThat(send(Exit.OK, user, calls, "--allow-unsafe-alone")).contains("blocks");
   }
 
-  /** Runs {@code superblock xt send}, checks its exit code, and returns all that it printed. */
+  /** Runs {@code superblock xt submit}, checks its exit code, and returns all that it printed. */
   String send(int exit, DevKey user, String calls, String... options) throws IOException {
     var key = Files.writeString(data.resolve("user.key"), user.privateKey());
     var file = Files.writeString(data.resolve("calls.json"), calls);
-    var words = new ArrayList<>(List.of("xt", "send", file.toString(), "--key-file=" + key));
+    var words = new ArrayList<>(List.of("xt", "submit", file.toString(), "--key-file=" + key));
     words.add("--url=" + devnet.endpoints().console());
     words.add("--mailbox=" + MailboxContract.address(Accounts.owner().address()));
     words.addAll(List.of(options));

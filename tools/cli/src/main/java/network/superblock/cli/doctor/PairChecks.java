@@ -66,7 +66,7 @@ final class PairChecks {
     var remedy =
         missing.isEmpty()
             ? "both admins have resumed it, so wait two slots"
-            : "agree on any loss, then run superblock rollup resume as the admin of "
+            : "agree on any loss, then run superblock rollup reset-roots as the admin of "
                 + named(missing);
     return Finding.bad(
         "rollups " + named(pair.chainIds()),

@@ -148,12 +148,12 @@ public final class RollupCommand {
   }
 
   @Command(
-      name = "resume",
+      name = "reset-roots",
       description = {
         "Resets this rollup's mailbox roots for a partner with which it is suspended.",
         "The pair runs xTs again when the resets of both admins have settled."
       })
-  void resume(
+  void resetRoots(
       @Option(names = "--partner", required = true, description = "the other rollup's chain id")
           ChainId partner,
       @Option(names = "--node", required = true, description = "your rollup's JSON-RPC") URI url,
@@ -193,7 +193,7 @@ public final class RollupCommand {
     var next =
         pair.resetBy().contains(partner)
             ? "the pair resumes when both resets have settled"
-            : "the admin of %d runs 'rollup resume --partner %d'"
+            : "the admin of %d runs 'rollup reset-roots --partner %d'"
                 .formatted(partner.value(), chain.value());
     output.print(facts.put("next", next));
   }

@@ -1,6 +1,5 @@
 package network.superblock.cli.xt;
 
-import static java.util.Objects.requireNonNull;
 import static java.util.Objects.requireNonNullElse;
 
 import java.io.IOException;
@@ -23,23 +22,8 @@ import picocli.CommandLine.Parameters;
 @Command(
     name = "xt",
     description = "Signs, submits, shows and follows cross-chain transactions.",
-    subcommands = SendCommand.class)
+    subcommands = SubmitCommand.class)
 public final class XtCommand {
-
-  @Command(name = "submit", description = "Submits a signed xT from a JSON file.")
-  void submit(
-      @Parameters(
-              paramLabel = "<file>",
-              defaultValue = "-",
-              description = "the file with the request, or - for standard input (-)")
-          String file,
-      @Mixin NetworkOption network,
-      @Mixin Output output)
-      throws IOException {
-    var xt = XtFiles.signed(file);
-    var answer = network.queue().askPatiently(client -> client.xts().submit(xt));
-    output.print(requireNonNull(answer.getBody()));
-  }
 
   @Command(name = "get", description = "Shows an xT's status and history.")
   void get(

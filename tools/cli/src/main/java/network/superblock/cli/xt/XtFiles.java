@@ -25,7 +25,11 @@ final class XtFiles {
   private XtFiles() {}
 
   static XtSubmission signed(String file) throws IOException {
-    return bind(file, read(file), XtSubmission.class);
+    var json = read(file);
+    if (json.has("legs")) {
+      throw new RefusedException(file + " holds unsigned calls. Add --key-file to sign them");
+    }
+    return bind(file, json, XtSubmission.class);
   }
 
   /**
@@ -35,6 +39,9 @@ final class XtFiles {
    */
   static UnsignedXt calls(String file, List<Address> senders) throws IOException {
     var json = read(file);
+    if (json.has("transactions")) {
+      throw new RefusedException(file + " holds a signed xT. Leave out --key-file");
+    }
     for (var leg : json.path("legs")) {
       for (var call : leg.path("calls")) {
         if (call instanceof ObjectNode fields && !call.hasNonNull("from")) {

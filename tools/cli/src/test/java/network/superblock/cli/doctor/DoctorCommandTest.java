@@ -170,7 +170,7 @@ class DoctorCommandTest {
         .hasSize(2)
         .first()
         .asString()
-        .contains("rollups 1 and 2 are a suspended pair", "rollup resume as the admin of 2;");
+        .contains("rollups 1 and 2 are a suspended pair", "rollup reset-roots as the admin of 2;");
     assertThat(badPairs(23, "[]")).isEmpty();
     assertThat(badPairs(23, "[{\"chainIds\":[1,3],\"resetBy\":[]}]"))
         .as("rollup 3 has left")

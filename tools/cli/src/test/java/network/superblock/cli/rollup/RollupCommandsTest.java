@@ -241,15 +241,15 @@ class RollupCommandsTest {
   }
 
   private void resumes() throws IOException {
-    var resume = "resume --partner 8 --node " + l2Node.rpc() + " --url " + url();
+    var resetRoots = "reset-roots --partner 8 --node " + l2Node.rpc() + " --url " + url();
     theNetworkSees(true);
     canned.put("/api/v1/rollups/suspended-pairs", "[{'chainIds':[7,9],'resetBy':[]}]");
-    assertThat(run(resume, ADMIN).err()).contains("is not suspended");
+    assertThat(run(resetRoots, ADMIN).err()).contains("is not suspended");
     canned.put("/api/v1/rollups/suspended-pairs", "[{'chainIds':[7,8],'resetBy':[]}]");
-    assertThat(run(resume, OWNER).err()).contains("only the admin");
-    assertThat(run(resume, ADMIN).out()).contains("the admin of 8 runs");
+    assertThat(run(resetRoots, OWNER).err()).contains("only the admin");
+    assertThat(run(resetRoots, ADMIN).out()).contains("the admin of 8 runs");
     canned.put("/api/v1/rollups/suspended-pairs", "[{'chainIds':[7,8],'resetBy':[7]}]");
-    assertThat(run(resume, ADMIN).code()).isZero();
+    assertThat(run(resetRoots, ADMIN).code()).isZero();
     assertThat(l2.read(MAILBOX, MailboxContract.resets(new ChainId(8)))).isOne();
   }
 

@@ -11,10 +11,17 @@ final class Banner {
 
   private Banner() {}
 
-  static void print(Endpoints endpoints, Terminal out) {
+  /**
+   * With {@code freePorts} it also names L1 and Kafka, which are not where commands expect them.
+   */
+  static void print(Endpoints endpoints, boolean freePorts, Terminal out) {
     var l1 = ChainSetup.ON_L1;
     var l2 = ChainSetup.ON_ROLLUPS;
     out.line("");
+    if (freePorts) {
+      out.line("  L1            " + endpoints.l1());
+      out.line("  Kafka         " + endpoints.kafka());
+    }
     out.line("  on L1         registry " + l1.registry() + "  settlement " + l1.settlement());
     out.line("                the owner's public test key " + Accounts.owner().privateKey());
     out.line("  on rollups    mailbox  " + l2.mailbox() + "  PingPong   " + l2.pingPong());

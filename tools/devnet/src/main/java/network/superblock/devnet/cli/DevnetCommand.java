@@ -97,7 +97,7 @@ final class DevnetCommand implements Callable<Integer> {
   @Option(
       names = "--submit",
       paramLabel = "<demo>",
-      description = "send a demo xT and follow it to its end: ${COMPLETION-CANDIDATES}")
+      description = "submit a demo xT and follow it to its end: ${COMPLETION-CANDIDATES}")
   private @Nullable Demo submit;
 
   @Option(
@@ -169,7 +169,7 @@ final class DevnetCommand implements Callable<Integer> {
     if (verbose && devnet.facts().clients().contains(RollupClient.ANVIL)) {
       terminal.say("rollups on anvil have no verifying client, so the registry waives it for them");
     }
-    Banner.print(devnet.endpoints(), terminal);
+    Banner.print(devnet.endpoints(), freePorts, terminal);
   }
 
   private DevnetOptions options() {

@@ -25,7 +25,7 @@ public final class SuperblockCommand {
   /** Returns all commands, ready to execute in this JVM. */
   public static CommandLine commandLine() {
     var line =
-        SuperblockCli.commandLine(DevnetCommand.class, SubmitCommand.class, PrepareCommand.class);
+        SuperblockCli.commandLine(DevnetCommand.class, DemoCommand.class, PrepareCommand.class);
     requireNonNull(line.getSubcommands().get("devnet"))
         .registerConverter(Duration.class, Converters::seconds)
         .registerConverter(Integer.class, Converters::chainCount)

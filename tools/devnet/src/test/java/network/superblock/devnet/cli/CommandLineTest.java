@@ -49,15 +49,15 @@ class CommandLineTest {
 
   @Test
   void refusesToSubmitWhereNoNetworkWasStarted() {
-    assertThat(run("submit", "pingpong", "--url", "http://127.0.0.1:1")).isEqualTo(3);
+    assertThat(run("demo", "pingpong", "--url", "http://127.0.0.1:1")).isEqualTo(3);
     assertThat(err.toString()).contains("does not answer at http://127.0.0.1:1", "--url");
   }
 
   @Test
   void refusesToSubmitADemoThatIsNone() {
-    assertThat(run("submit", "pong")).isEqualTo(2);
-    assertThat(run("submit")).isEqualTo(2);
-    assertThat(run("submit", "pingpong", "--user", "16")).isEqualTo(2);
+    assertThat(run("demo", "pong")).isEqualTo(2);
+    assertThat(run("demo")).isEqualTo(2);
+    assertThat(run("demo", "pingpong", "--user", "16")).isEqualTo(2);
     assertThat(err.toString()).contains("no demo 'pong'", "<demo>", "users 0 to 15");
   }
 

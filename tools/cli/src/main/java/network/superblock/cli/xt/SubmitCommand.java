@@ -1,5 +1,7 @@
 package network.superblock.cli.xt;
 
+import static java.util.Objects.requireNonNull;
+
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -13,6 +15,7 @@ import network.superblock.api.xt.XtSubmission;
 import network.superblock.cli.clock.ThisMachine;
 import network.superblock.cli.command.Exit;
 import network.superblock.cli.command.KeyFiles;
+import network.superblock.cli.command.NamedService;
 import network.superblock.cli.command.NetworkOption;
 import network.superblock.cli.command.Output;
 import network.superblock.cli.command.RefusedException;
@@ -32,21 +35,23 @@ import picocli.CommandLine.ParameterException;
 import picocli.CommandLine.Parameters;
 import picocli.CommandLine.Spec;
 
-/** Takes a user's calls through the SDK's signer into the rollups' blocks. */
+/** Takes a signed xT, or calls that it signs first, into the rollups' blocks. */
 @Command(
-    name = "send",
-    description = "Prepares unsigned calls, signs them, submits the xT and waits for its blocks.")
-final class SendCommand implements Callable<Integer> {
+    name = "submit",
+    description = {
+      "Submits an xT from a JSON file, and waits for its blocks.",
+      "With --key-file, the file holds unsigned calls, which it prepares and signs first."
+    })
+final class SubmitCommand implements Callable<Integer> {
 
   @Parameters(
       paramLabel = "<file>",
       defaultValue = "-",
-      description = "the file with the calls, or - for standard input (-)")
+      description = "the signed xT or the calls, or - for standard input (-)")
   private String file = "-";
 
   @Option(
       names = "--key-file",
-      required = true,
       paramLabel = "<file>",
       description = "a sender's key; repeat it for each sender")
   private List<Path> keyFiles = new ArrayList<>();
@@ -56,7 +61,7 @@ final class SendCommand implements Callable<Integer> {
       names = "--mailbox",
       paramLabel = "<address>",
       defaultValue = "${env:SUPERBLOCK_MAILBOX}",
-      description = "the network's mailbox; required, or set SUPERBLOCK_MAILBOX")
+      description = "the network's mailbox, needed to sign; or set SUPERBLOCK_MAILBOX")
   private @Nullable Address mailbox;
 
   @Option(
@@ -74,30 +79,36 @@ final class SendCommand implements Callable<Integer> {
   @Mixin private Output output = new Output();
   @Spec private CommandSpec spec = CommandSpec.create();
 
-  private record Sent(XtId xtId, StatusName status, @Nullable List<XtReport.XtBlock> blocks) {}
+  private record Included(XtId xtId, StatusName status, @Nullable List<XtReport.XtBlock> blocks) {}
 
   @Override
   public Integer call() throws IOException {
+    var queue = network.queue();
+    var signedHere = keyFiles.isEmpty() ? null : signCalls(queue);
+    var xt = signedHere == null ? XtFiles.signed(file) : XtSubmission.of(signedHere);
+    if (print) {
+      output.println(ApiJson.MAPPER.writeValueAsString(xt));
+      return Exit.OK;
+    }
+    var answer = queue.askPatiently(client -> client.xts().submit(xt));
+    var id = signedHere == null ? requireNonNull(answer.getBody()).xtId() : signedHere.id();
+    output.note("Submitted xT " + id);
+    var progress = new XtProgress(output::note);
+    var report =
+        wait.follow(
+            queue, id, (client, limit) -> client.waitFor(id, StatusName.INCLUDED, limit, progress));
+    output.print(new Included(id, report.status(), report.blocks()));
+    return Exit.OK;
+  }
+
+  private XtRequest signCalls(NamedService queue) throws IOException {
     var keys = new ArrayList<SigningKey>();
     for (var keyFile : keyFiles) {
       keys.add(KeyFiles.read(keyFile));
     }
     var signer = signer(keys);
     var calls = XtFiles.calls(file, keys.stream().map(SigningKey::address).distinct().toList());
-    var queue = network.queue();
-    var xt = sign(signer, calls, queue.askPatiently(client -> client.xts().prepare(calls)));
-    if (print) {
-      output.println(ApiJson.MAPPER.writeValueAsString(XtSubmission.of(xt)));
-      return Exit.OK;
-    }
-    var id = queue.askPatiently(client -> client.submit(xt));
-    output.note("Submitted xT " + id);
-    var progress = new XtProgress(output::note);
-    var report =
-        wait.follow(
-            queue, id, (client, limit) -> client.waitFor(id, StatusName.INCLUDED, limit, progress));
-    output.print(new Sent(id, report.status(), report.blocks()));
-    return Exit.OK;
+    return sign(signer, calls, queue.askPatiently(client -> client.xts().prepare(calls)));
   }
 
   private XtSigner signer(List<SigningKey> keys) {

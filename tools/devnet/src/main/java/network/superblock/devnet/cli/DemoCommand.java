@@ -18,13 +18,13 @@ import picocli.CommandLine.ParameterException;
 import picocli.CommandLine.Parameters;
 import picocli.CommandLine.Spec;
 
-/** Sends a demo xT to a devnet that runs in another process, and follows it to its end. */
+/** Submits a demo xT to a devnet that runs in another process, and follows it to its end. */
 @Command(
-    name = "submit",
+    name = "demo",
     mixinStandardHelpOptions = true,
     sortOptions = false,
-    description = "Sends a demo xT to a devnet and follows it.")
-final class SubmitCommand implements Callable<Integer> {
+    description = "Submits a demo xT to a devnet and follows it.")
+final class DemoCommand implements Callable<Integer> {
 
   @Spec private @Nullable CommandSpec spec;
 
@@ -38,7 +38,7 @@ final class SubmitCommand implements Callable<Integer> {
       description = "the test account that signs, 0 to 15 (${DEFAULT-VALUE})")
   private int user;
 
-  @Option(names = "--print", description = "print the signed request instead of sending it")
+  @Option(names = "--print", description = "print the signed request instead of submitting it")
   private boolean print;
 
   @Mixin private UrlOption network = new UrlOption();

@@ -35,7 +35,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** The network that prepares an xT may be hostile. The acceptance tests use a real one. */
 @Timeout(120)
-class SendCommandTest {
+class SubmitCommandTest {
 
   private static final SigningKey KEY = SigningKey.fromHex("46".repeat(32));
   private static final Address TO = Address.fromHex("35".repeat(20));
@@ -61,24 +61,24 @@ class SendCommandTest {
   @Test
   void signsTheUsersCallsAndFollowsTheXt() throws IOException {
     var xt = prepare(MAILBOX, TO);
-    assertThat(send(CALLS, OWN_MAILBOX, "--print").out().strip())
+    assertThat(submit(CALLS, OWN_MAILBOX, "--print").out().strip())
         .isEqualTo(Answers.json(XtSubmission.of(xt)));
 
     network.canned.put("/api/v1/xts", Answers.json(new StatusResponse(xt.id(), StatusName.QUEUED)));
     Answers.put(network.canned, Answers.xt(xt.id(), StatusName.QUEUED, StatusName.INCLUDED));
-    var sent = send(CALLS, OWN_MAILBOX, "--json");
+    var sent = submit(CALLS, OWN_MAILBOX, "--json");
     assertThat(sent.err().lines()).containsExactly("Submitted xT " + xt.id(), "QUEUED", "INCLUDED");
     assertThat(sent.out()).startsWith("{\"xtId\":\"" + xt.id() + "\",\"status\":\"INCLUDED\"");
 
     Answers.put(network.canned, Answers.xt(xt.id(), StatusName.ABORTED));
-    assertRefused(send(CALLS, OWN_MAILBOX), "the xT ended ABORTED. No gas.");
+    assertRefused(submit(CALLS, OWN_MAILBOX), "the xT ended ABORTED. No gas.");
   }
 
   @Test
   void signsOnlyForTheMailboxThatTheUserNames() throws IOException {
     prepare(TO, TO);
-    assertRefused(send(CALLS, OWN_MAILBOX, "--print"), "yours is " + MAILBOX, "--mailbox");
-    var unnamed = send(CALLS, "--print");
+    assertRefused(submit(CALLS, OWN_MAILBOX, "--print"), "yours is " + MAILBOX, "--mailbox");
+    var unnamed = submit(CALLS, "--print");
     assertThat(unnamed.code()).isEqualTo(Exit.USAGE);
     assertThat(unnamed.err()).contains("SUPERBLOCK_MAILBOX");
   }
@@ -87,37 +87,44 @@ class SendCommandTest {
   void signsWhatIsUnsafeAloneOnlyIfTheUserAllowsIt() throws IOException {
     var xt = prepare(MAILBOX, TO, new TransactionPlace(CHAINS.getLast(), 0));
     assertRefused(
-        send(CALLS, OWN_MAILBOX, "--print"), "transaction 0 on rollup 2", "--allow-unsafe-alone");
-    assertThat(send(CALLS, OWN_MAILBOX, "--print", "--allow-unsafe-alone").out().strip())
+        submit(CALLS, OWN_MAILBOX, "--print"), "transaction 0 on rollup 2", "--allow-unsafe-alone");
+    assertThat(submit(CALLS, OWN_MAILBOX, "--print", "--allow-unsafe-alone").out().strip())
         .isEqualTo(Answers.json(XtSubmission.of(xt)));
   }
 
   @Test
   void signsNoOtherCallsHighFeesOrLateDeadline() throws IOException {
     prepare(MAILBOX, MAILBOX);
-    assertRefused(send(CALLS, OWN_MAILBOX), "binding belongs to other transactions");
+    assertRefused(submit(CALLS, OWN_MAILBOX), "binding belongs to other transactions");
     prepare(MAILBOX, TO);
-    assertRefused(send(CALLS, OWN_MAILBOX, "--max-fee=399999e-18"), "400000 wei", "--max-fee");
+    assertRefused(submit(CALLS, OWN_MAILBOX, "--max-fee=399999e-18"), "400000 wei", "--max-fee");
     deadline = deadline.plusSeconds(3_600);
     prepare(MAILBOX, TO);
-    assertRefused(send(CALLS, OWN_MAILBOX), "over an hour away");
+    assertRefused(submit(CALLS, OWN_MAILBOX), "over an hour away");
   }
 
   @Test
   void needsAKeyForEachCall() throws IOException {
     var second = Files.writeString(directory.resolve("second"), "47".repeat(32));
-    assertRefused(send(CALLS, OWN_MAILBOX, "--key-file=" + second), KEY.address().toString());
-    assertRefused(send(CALLS.replace("'to'", "'from'"), OWN_MAILBOX), "a call is from " + TO);
+    assertRefused(submit(CALLS, OWN_MAILBOX, "--key-file=" + second), KEY.address().toString());
+    assertRefused(submit(CALLS.replace("'to'", "'from'"), OWN_MAILBOX), "a call is from " + TO);
+  }
+
+  @Test
+  void takesKeysForCallsAndNoneForASignedXt() throws IOException {
+    var calls = Files.writeString(directory.resolve("unsigned.json"), "{\"legs\":[]}");
+    assertRefused(Terminal.run("xt", "submit", calls.toString()), "Add --key-file");
+    assertRefused(submit("{'transactions':[]}", OWN_MAILBOX), "Leave out --key-file");
   }
 
   @Test
   void namesTheMistakeInAFile() throws IOException {
     assertRefused(
-        send(CALLS.replace("'to'", "'too'"), OWN_MAILBOX),
+        submit(CALLS.replace("'to'", "'too'"), OWN_MAILBOX),
         "/legs/0/calls/0/too: there is no such field");
-    assertRefused(send(CALLS.replace("0x", ""), OWN_MAILBOX), "/to: hex must start with 0x");
-    assertRefused(send("{}", OWN_MAILBOX), "legs", "missing");
-    assertRefused(send("", OWN_MAILBOX), "no JSON object");
+    assertRefused(submit(CALLS.replace("0x", ""), OWN_MAILBOX), "/to: hex must start with 0x");
+    assertRefused(submit("{}", OWN_MAILBOX), "legs", "missing");
+    assertRefused(submit("", OWN_MAILBOX), "no JSON object");
   }
 
   private static void assertRefused(Terminal.Said said, String... words) {
@@ -146,11 +153,11 @@ class SendCommandTest {
     return xt.sign();
   }
 
-  private Terminal.Said send(String calls, String... options) throws IOException {
+  private Terminal.Said submit(String calls, String... options) throws IOException {
     var key = Files.writeString(directory.resolve("key"), KEY.exportHex());
     var file = Files.writeString(directory.resolve("calls.json"), calls.replace('\'', '"'));
     var words =
-        Stream.of("xt", "send", file.toString(), "--key-file=" + key, "--url=" + network.url());
+        Stream.of("xt", "submit", file.toString(), "--key-file=" + key, "--url=" + network.url());
     return Terminal.run(Stream.concat(words, Stream.of(options)).toArray(String[]::new));
   }
 }
