@@ -16,7 +16,6 @@ import network.superblock.protocol.sequencer.api.SequencerEffect;
 import network.superblock.protocol.sequencer.api.SequencerEffect.Report;
 import network.superblock.protocol.sequencer.api.SequencerEffect.Send;
 import network.superblock.protocol.sequencer.api.SequencerEvent;
-import network.superblock.protocol.sequencer.api.SequencerEvent.NewHead;
 import network.superblock.protocol.sequencer.api.SequencerInput;
 import network.superblock.protocol.sequencer.api.SequencerInput.BlockDue;
 import network.superblock.protocol.sequencer.api.SequencerInput.BlockFetched;
@@ -125,7 +124,7 @@ public final class Sequencer {
 
   /** Says whether the answer to op-node's next getPayload may be the client's own block. */
   public boolean needsClientsBlock() {
-    return blocks instanceof OpBlocks op && !op.mayOweXts();
+    return blocks.needsClientsBlock();
   }
 
   /** Says whether this process has won the rollup. No other one has anything to deliver. */
@@ -136,8 +135,7 @@ public final class Sequencer {
   public SequencerStatus status(Instant now) {
     // The leader of op-conductor sends the blocks, so a follower keeps none back.
     var isFollowing = shownState().equals(new Waiting(SequencerState.WaitReason.FOLLOWING));
-    var whyHeld =
-        blocks instanceof OpBlocks op ? op.whyHeld(table.state(), now) : Optional.<String>empty();
+    var whyHeld = blocks.whyHeld(table.state(), now);
     return new SequencerStatus(
         shownState(),
         blocks.head(),
@@ -149,7 +147,7 @@ public final class Sequencer {
         isFollowing ? 0 : blocks.outbox().countUnsent(blocks.head()),
         blocks.outbox().countUnjudged(),
         blocks.outbox().rejection(),
-        blocks instanceof OpBlocks op ? op.waiting() : List.of());
+        blocks.waiting());
   }
 
   private void dispatch(SequencerInput input, Instant now) {
@@ -164,8 +162,8 @@ public final class Sequencer {
       case OwnRecordRead e -> recovery.read(e);
       case HistoryRead _ -> hasReadHistory = true;
       case ClaimRead e -> {
-        if (blocks instanceof OpBlocks op && !e.claim().process().equals(rules.process())) {
-          op.noteClaimOfAnother();
+        if (!e.claim().process().equals(rules.process())) {
+          blocks.noteClaimOfAnother();
         }
         recovery.read(e, now).ifPresent(event -> table.on(event, now));
       }
@@ -174,25 +172,21 @@ public final class Sequencer {
       case VerdictRead e -> table.on(e, now);
       case BlockDue e -> table.on(e, now);
 
-      case NextBlockPlanned(var attributes) when blocks instanceof OpBlocks op ->
-          op.plan(attributes, now);
-      case NextBlockPlanned(var attributes) -> blocks.next().plan(attributes);
+      case NextBlockPlanned(var attributes) -> blocks.plan(attributes, now);
       case BlockFetched(var block) -> blocks.know(block);
       case ClientAnswered e -> client.answered(e, now).ifPresent(event -> table.on(event, now));
       case LeavingChanged e -> table.on(e, now);
       case SequencerInput.Stopping _ -> {
         table.on(new LeavingChanged(true), now);
-        if (blocks instanceof OpBlocks op) {
-          op.stop();
-        }
+        blocks.stop();
       }
       case HeadChosen e -> {
-        if (opBlocks().isMadeByAnother(e)) {
+        if (blocks.isMadeByAnother(e)) {
           recovery.doubtClaim();
         }
-        opBlocks().choose(e);
+        blocks.choose(e);
       }
-      case PayloadRequested e -> opBlocks().request(e, now);
+      case PayloadRequested e -> blocks.request(e, now);
       case Ticked _ -> {}
     }
   }
@@ -200,43 +194,21 @@ public final class Sequencer {
   /** Does what the state and the time ask for, after any input. Returns when to do so again. */
   private Optional<Instant> advance(Instant now) {
     // Under op-conductor several processes read, and only the one whose op-node leads may claim.
-    if (hasReadHistory && !(blocks instanceof OpBlocks op && !op.isSequencing())) {
+    if (hasReadHistory && blocks.isSequencing()) {
 
       recovery.claim(now);
     }
-    if (blocks instanceof OpBlocks op) {
-      raiseEvents(op, now);
+    blocks.raiseEvents(event -> table.on(event, now), now);
+    if (hasReadHistory && !recovery.awaitsClaim()) {
+      blocks.learn(table.state(), now);
     }
     table.on(new Ticked(), now);
     client.advance(table.state(), now);
-    if (blocks instanceof OpBlocks op) {
-      // The note must be open before a vote of this very step leaves.
-      op.noteToWrite(table.state()).ifPresent(effects::addFirst);
-    }
+    // The note must be open before a vote of this very step leaves.
+    blocks.noteToWrite(table.state()).ifPresent(effects::addFirst);
     return Stream.concat(table.alarms(), client.alarms())
         .filter(alarm -> alarm.isAfter(now))
         .min(Instant::compareTo);
-  }
-
-  /**
-   * Gives the table the events that follow from op-node's calls: a new head and a due block. Other
-   * rollups get them from the client and the clock.
-   */
-  private void raiseEvents(OpBlocks op, Instant now) {
-    if (op.next().takeMove()) {
-      table.on(new NewHead(), now);
-    }
-    op.due(now).ifPresent(block -> table.on(new BlockDue(block), now));
-    if (hasReadHistory && !recovery.awaitsClaim()) {
-      op.learn(table.state(), now);
-    }
-  }
-
-  private OpBlocks opBlocks() {
-    if (blocks instanceof OpBlocks op) {
-      return op;
-    }
-    throw new IllegalStateException("a rollup on our own clock has no op-node");
   }
 
   /**
@@ -244,10 +216,7 @@ public final class Sequencer {
    * operators must tell the two apart.
    */
   private SequencerState shownState() {
-    return hasReadHistory
-            && recovery.isReading()
-            && blocks instanceof OpBlocks op
-            && !op.isSequencing()
+    return hasReadHistory && recovery.isReading() && !blocks.isSequencing()
         ? new Waiting(SequencerState.WaitReason.FOLLOWING)
         : table.state();
   }

@@ -4,6 +4,7 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
 import java.util.SortedSet;
+import java.util.function.Consumer;
 import java.util.stream.Stream;
 import network.superblock.ethereum.Bytes;
 import network.superblock.ethereum.block.BlockRef;
@@ -12,9 +13,14 @@ import network.superblock.protocol.message.BlockVerdict.Rejected;
 import network.superblock.protocol.message.CandidateBlock;
 import network.superblock.protocol.message.L2Block;
 import network.superblock.protocol.message.SlotRecord.Decided;
+import network.superblock.protocol.sequencer.api.SequencerEffect.WriteNote;
+import network.superblock.protocol.sequencer.api.SequencerEvent;
+import network.superblock.protocol.sequencer.api.SequencerInput.HeadChosen;
+import network.superblock.protocol.sequencer.api.SequencerInput.PayloadRequested;
 import network.superblock.protocol.sequencer.api.SequencerState;
 import network.superblock.protocol.sequencer.api.SequencerState.BuildingLocked;
 import network.superblock.protocol.sequencer.api.SequencerState.WaitReason;
+import network.superblock.protocol.sequencer.api.SequencerStatus;
 import network.superblock.protocol.sequencer.client.BlockAttributes;
 import network.superblock.protocol.sequencer.client.ClientAnswer;
 import network.superblock.protocol.sequencer.client.ClientCommand;
@@ -115,5 +121,74 @@ public interface RollupBlocks {
    */
   default boolean maySend(SequencerState state) {
     return isJoined() && !(state instanceof BuildingLocked(Unanswered _));
+  }
+
+  // op-node's part. Each default is the answer of a rollup on our own clock.
+
+  /** Takes the attributes of the next block, unless they are for another parent. */
+  default void plan(BlockAttributes attributes, Instant now) {
+    next().plan(attributes);
+  }
+
+  /** Follows op-node's fork choice. Throws {@link IllegalStateException} without an op-node. */
+  default void choose(HeadChosen choice) {
+    throw noOpNode();
+  }
+
+  /** Takes op-node's getPayload. Throws {@link IllegalStateException} without an op-node. */
+  default void request(PayloadRequested call, Instant now) {
+    throw noOpNode();
+  }
+
+  /**
+   * Gives the table the events that follow from op-node's calls: a new head and a due block. Other
+   * rollups get them from the client and the clock.
+   */
+  default void raiseEvents(Consumer<SequencerEvent> table, Instant now) {}
+
+  /** Says whether this process makes a new block now. Under op-conductor only the leader does. */
+  default boolean isSequencing() {
+    return true;
+  }
+
+  /** Says whether the answer to op-node's next getPayload may be the client's own block. */
+  default boolean needsClientsBlock() {
+    return false;
+  }
+
+  /** Says whether the chain has grown by a block that this sequencer has not handed out. */
+  default boolean isMadeByAnother(HeadChosen choice) {
+    return false;
+  }
+
+  /** Notes that another process has claimed the rollup, and so may have voted. */
+  default void noteClaimOfAnother() {}
+
+  /**
+   * Lets blocks go on if this process now knows which xTs it owes. Call it only while all votes of
+   * other processes are read.
+   */
+  default void learn(SequencerState state, Instant now) {}
+
+  /** Returns the change that the restart note needs, if any. It returns each change once. */
+  default Optional<WriteNote> noteToWrite(SequencerState state) {
+    return Optional.empty();
+  }
+
+  /** Prepares for a shutdown. */
+  default void stop() {}
+
+  /** Tells an operator what the next block waits for, if it waits for the network. */
+  default Optional<String> whyHeld(SequencerState state, Instant now) {
+    return Optional.empty();
+  }
+
+  /** Lists the users' transactions that stay out of blocks while a vote is in doubt. */
+  default List<SequencerStatus.WaitingTransaction> waiting() {
+    return List.of();
+  }
+
+  private static IllegalStateException noOpNode() {
+    return new IllegalStateException("a rollup on our own clock has no op-node");
   }
 }

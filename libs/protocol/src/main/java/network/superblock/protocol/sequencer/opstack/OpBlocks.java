@@ -27,6 +27,9 @@ import network.superblock.protocol.sequencer.api.SequencerEffect.AnswerPayload;
 import network.superblock.protocol.sequencer.api.SequencerEffect.HeadMoved;
 import network.superblock.protocol.sequencer.api.SequencerEffect.Report;
 import network.superblock.protocol.sequencer.api.SequencerEffect.WriteNote;
+import network.superblock.protocol.sequencer.api.SequencerEvent;
+import network.superblock.protocol.sequencer.api.SequencerEvent.NewHead;
+import network.superblock.protocol.sequencer.api.SequencerInput.BlockDue;
 import network.superblock.protocol.sequencer.api.SequencerInput.HeadChosen;
 import network.superblock.protocol.sequencer.api.SequencerInput.PayloadRequested;
 import network.superblock.protocol.sequencer.api.SequencerRules;
@@ -126,6 +129,7 @@ public final class OpBlocks implements RollupBlocks {
 
   // op-node's calls
 
+  @Override
   public void choose(HeadChosen choice) {
     safeLag = Duration.between(choice.safeTimestamp(), choice.timestamp());
     chain.finalized(choice.finalized());
@@ -170,6 +174,7 @@ public final class OpBlocks implements RollupBlocks {
    * Plans the next block with the attributes of op-node's job. Once a vote rests on the attributes,
    * they stay for this parent. op-node accepts that.
    */
+  @Override
   public void plan(BlockAttributes attributes, Instant now) {
     if (!attributes.parent().equals(head())) {
       return;
@@ -199,6 +204,7 @@ public final class OpBlocks implements RollupBlocks {
     return missing.isPositive() ? block.timestamp().plus(missing) : Instant.MIN;
   }
 
+  @Override
   public void request(PayloadRequested call, Instant now) {
     // op-node makes one call at a time, so it has given up on an earlier one.
     answer(new PayloadAnswer.UnknownPayload());
@@ -221,23 +227,31 @@ public final class OpBlocks implements RollupBlocks {
     return attributes.op().filter(OpAttributes::noTxPool).isEmpty();
   }
 
-  /** Says whether op-node makes a new block now. Under op-conductor only the leader's does. */
+  @Override
   public boolean isSequencing() {
     return job.filter(OpBlocks::isOpenToUs).isPresent();
   }
 
-  /** Returns the next block once it is due. When op-node is behind, it asks before that time. */
-  public Optional<BlockAttributes> due(Instant now) {
-    return next.open().filter(_ -> request.isPresent() || !next.isDueAfter(now));
+  @Override
+  public void raiseEvents(Consumer<SequencerEvent> table, Instant now) {
+    if (next.takeMove()) {
+      table.accept(new NewHead());
+    }
+    // When op-node is behind, it asks for a block before that is due.
+    next.open()
+        .filter(_ -> request.isPresent() || !next.isDueAfter(now))
+        .map(BlockDue::new)
+        .ifPresent(table);
   }
 
   // Restarts
 
-  /** Says whether the chain has grown by a block that this sequencer has not handed out. */
+  @Override
   public boolean isMadeByAnother(HeadChosen choice) {
     return !isOwn(choice) && choice.head().number().compareTo(head().number()) > 0;
   }
 
+  @Override
   public void noteClaimOfAnother() {
     knowledge = knowledge.afterClaimOfAnother();
   }
@@ -250,16 +264,17 @@ public final class OpBlocks implements RollupBlocks {
    * Prepares for a shutdown by lifting the time limit of a hold. The next process would wait for
    * the answer to an open vote, so this one does too.
    */
+  @Override
   public void stop() {
     hold.liftLimit();
   }
 
-  /** Says whether the chain may lack an xT, so that the client's own block is no answer. */
-  public boolean mayOweXts() {
-    return planner.mayOweXts();
+  @Override
+  public boolean needsClientsBlock() {
+    return !planner.mayOweXts();
   }
 
-  /** Ends the wait if it can. Call it only while all votes of other processes are read. */
+  @Override
   public void learn(SequencerState state, Instant now) {
     if (withholdsBlocks()
         && !(state instanceof BuildingLocked(Inherited _))
@@ -275,7 +290,7 @@ public final class OpBlocks implements RollupBlocks {
     return isSequencing() && knowledge instanceof Knowledge.Missing;
   }
 
-  /** Tells an operator what the next block waits for, if it waits for the network. */
+  @Override
   public Optional<String> whyHeld(SequencerState state, Instant now) {
     if (withholdsBlocks()) {
       return Optional.of(WITHHOLDING);
@@ -292,6 +307,7 @@ public final class OpBlocks implements RollupBlocks {
    * Returns the change that the note needs, if any. Even a released vote keeps it open until the
    * next block, because the candidate's signed {@code begin} would still work in that block.
    */
+  @Override
   public Optional<WriteNote> noteToWrite(SequencerState state) {
     var wanted =
         Optional.of(
@@ -312,6 +328,7 @@ public final class OpBlocks implements RollupBlocks {
     return request.isEmpty() && !withholdsBlocks() && !hasVotedOnHead && !planner.mayOweXts();
   }
 
+  @Override
   public List<SequencerStatus.WaitingTransaction> waiting() {
     return planner.waiting();
   }
