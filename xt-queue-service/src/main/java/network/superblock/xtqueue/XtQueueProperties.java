@@ -32,9 +32,9 @@ public record XtQueueProperties(
     @DefaultValue("1000") int maxPerSigner,
     @DefaultValue("60s") Duration maxHeadStart,
     @DefaultValue("7d") @DurationMin(nanos = 1) Duration retention,
-    @DefaultValue("1024") int maxOffers,
-    @DefaultValue("256") int maxOffersPerChain,
-    @DefaultValue("30s") Duration reserveAfter,
+    @DefaultValue(OfferRules.DEFAULT_MAX_OFFERS + "") int maxOffers,
+    @DefaultValue(OfferRules.DEFAULT_MAX_PER_CHAIN + "") int maxOffersPerChain,
+    @DefaultValue(OfferRules.DEFAULT_RESERVE_SECONDS + "s") Duration reserveAfter,
     @DefaultValue Map<Long, URI> planningNodes) {
 
   public XtQueueProperties {

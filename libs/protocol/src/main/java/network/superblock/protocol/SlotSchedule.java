@@ -14,6 +14,9 @@ import java.time.Instant;
 public record SlotSchedule(
     Instant genesis, Duration duration, Duration sealCutover, Duration scpTimer) {
 
+  /** The length of a slot in a network that does not set it. */
+  public static final int DEFAULT_SLOT_SECONDS = 12;
+
   /** The SCP timer of a network that does not set it. */
   public static final int DEFAULT_SCP_SECONDS = 3;
 

@@ -41,7 +41,7 @@ public record NetworkProperties(
             regexp = "(0x)?(?!0{64})\\p{XDigit}{64}",
             message = "must be 32 bytes in hex, and not zero")
         String genesisHash,
-    @DefaultValue("12s") Duration slotDuration,
+    @DefaultValue(SlotSchedule.DEFAULT_SLOT_SECONDS + "s") Duration slotDuration,
     @DefaultValue("8s") Duration sealCutover,
     @DefaultValue(SlotSchedule.DEFAULT_SCP_SECONDS + "s") Duration scpTimer,
     @DefaultValue("48s") @DurationUnit(ChronoUnit.SECONDS) @DurationMin(nanos = 0)

@@ -24,12 +24,15 @@ record Settings(
           /* slowBlocks= */ 0.2,
           /* unverified= */ 0.3);
 
-  /** The times and the window that the services have by default. */
+  /** The slot, the SCP timer and the window that the services have by default. */
   static final Settings SHIPPED =
       new Settings(
-          Duration.ofSeconds(12),
-          Duration.ofSeconds(3),
-          new OfferRules(1_024, 512, Duration.ofSeconds(9)),
+          Duration.ofSeconds(SlotSchedule.DEFAULT_SLOT_SECONDS),
+          Duration.ofSeconds(SlotSchedule.DEFAULT_SCP_SECONDS),
+          new OfferRules(
+              OfferRules.DEFAULT_MAX_OFFERS,
+              OfferRules.DEFAULT_MAX_PER_CHAIN,
+              Duration.ofSeconds(OfferRules.DEFAULT_RESERVE_SECONDS)),
           /* slowBlocks= */ 0,
           /* unverified= */ 0);
 
@@ -37,6 +40,7 @@ record Settings(
     return new Settings(slot, scpTimer, offers, chance, unverified);
   }
 
+  /** Returns the publisher's rules. Their limits on settlement are lower than the service's. */
   SlotRules rules(Instant genesis) {
     return new SlotRules(
         new SlotSchedule(genesis, slot, slot.multipliedBy(2).dividedBy(3), scpTimer),
