@@ -21,9 +21,14 @@ final class BlocksOnTime extends Invariant {
     excused.merge(chain, until, BlocksOnTime::later);
   }
 
+  /** Says whether a fault of the rollup's own may have hit the block that was due then. */
+  boolean isExcused(ChainId chain, Instant due) {
+    return due.isBefore(excused.getOrDefault(chain, Instant.MIN));
+  }
+
   /** op-node skips no height, so a block that is late with an excuse delays the next ones. */
   void catchUp(ExecutedBlock block, Instant now) {
-    if (block.timestamp().isBefore(excused.getOrDefault(block.chain(), Instant.MIN))) {
+    if (isExcused(block.chain(), block.timestamp())) {
       excuse(block.chain(), now);
     }
   }
@@ -35,7 +40,7 @@ final class BlocksOnTime extends Invariant {
 
   /** The block that was due at {@code due} must be there now. */
   void requireBlock(ChainId chain, Instant due) {
-    if (due.isBefore(excused.getOrDefault(chain, Instant.MIN))) {
+    if (isExcused(chain, due)) {
       return;
     }
     var last = reached.getOrDefault(chain, Instant.MIN);

@@ -48,7 +48,7 @@ public final class Invariants {
     this.cut = new ConsistentCut(blocks, opNodes.keySet());
     this.opChains = new OpChains(blocks, opNodes, patience);
     this.committed = new CommittedXts(blocks, opNodes.keySet());
-    this.room = new RoomForUsers(blocks, opNodes);
+    this.room = new RoomForUsers(blocks, opNodes, blocksOnTime);
     this.all =
         new ArrayList<>(
             List.of(
@@ -119,7 +119,6 @@ public final class Invariants {
   /** A fault of the rollup's own may delay its blocks until then. */
   public void excuseDelay(ChainId chain, Instant until) {
     blocksOnTime.excuse(chain, until);
-    room.excuse(chain);
   }
 
   /** An honest user has sent this transaction to the rollup's mempool. */

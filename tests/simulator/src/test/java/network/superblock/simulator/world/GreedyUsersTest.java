@@ -194,7 +194,11 @@ class GreedyUsersTest {
             effect instanceof GiveCommand(var number, Build(var job, var top, Pool.Mempool pool))
                 ? new GiveCommand(number, new Build(job, top, new Pool.Mempool(pool.withheld())))
                 : effect),
-        GreedyUsersTest::slowDownAndLeak);
+        s -> {
+          // An earlier fault of the rollup's own excuses no later block.
+          s.world().excuse(s.rollup(A), 0);
+          slowDownAndLeak(s);
+        });
   }
 
   @Test
