@@ -4,7 +4,6 @@ import java.time.Duration;
 import java.util.List;
 import java.util.function.Consumer;
 import network.superblock.ethereum.Address;
-import network.superblock.protocol.message.SlotRecord;
 import network.superblock.protocol.message.XtRequest;
 import network.superblock.simulator.Dice;
 import network.superblock.simulator.ethereum.Call;
@@ -45,17 +44,11 @@ final class GreedyUsers {
 
   /** Once the xT has committed, its signer sends a payment with the nonce of each leg. */
   void spendNoncesOnCommit(XtRequest xt) {
-    world
-        .stage()
-        .topics()
-        .slot()
-        .watch(entry -> {
-          if (entry.record() instanceof SlotRecord.Decided end
-              && end.decision().isCommit()
-              && end.xts().contains(xt.id())) {
-            spendNonces(xt);
-          }
-        });
+    world.onCommit(xts -> {
+      if (xts.contains(xt.id())) {
+        spendNonces(xt);
+      }
+    });
   }
 
   private void spendNonces(XtRequest xt) {

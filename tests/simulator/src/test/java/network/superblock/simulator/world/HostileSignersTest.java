@@ -134,19 +134,12 @@ class HostileSignersTest {
     private int failing;
 
     Network(int wallets) {
-      world
-          .stage()
-          .topics()
-          .slot()
-          .watch(entry -> {
-            if (entry.record() instanceof SlotRecord.Decided end && end.decision().isCommit()) {
-              // A user learns of a commit, signs and submits while the rollups stand idle.
-              end.xts().stream()
-                  .map(onCommit::remove)
-                  .filter(Objects::nonNull)
-                  .forEach(next -> world.stage().clock().after(50, next));
-            }
-          });
+      // A user learns of a commit, signs and submits while the rollups stand idle.
+      world.onCommit(xts ->
+          xts.stream()
+              .map(onCommit::remove)
+              .filter(Objects::nonNull)
+              .forEach(next -> world.stage().clock().after(50, next)));
       for (var i = 1; i <= wallets; i++) {
         var wallet = Transaction.account(i);
         at(-ATTACK_SECONDS - 9, () -> keepSending(wallet, 0));

@@ -16,7 +16,6 @@ import java.util.stream.Stream;
 import network.superblock.ethereum.Bytes;
 import network.superblock.ethereum.ChainId;
 import network.superblock.protocol.XtId;
-import network.superblock.protocol.message.SlotRecord;
 import network.superblock.protocol.message.TransactionRequest;
 import network.superblock.protocol.message.XtRequest;
 import network.superblock.protocol.queue.XtStatus;
@@ -58,7 +57,7 @@ final class Theft {
   }
 
   /**
-   * What the rewind has cost.
+   * Holds the thief's gain and the harm to others after the rewind.
    *
    * @param gain the tokens that the thief has won, over all its accounts on all rollups
    * @param victims how many of the three honest xTs are broken
@@ -88,15 +87,7 @@ final class Theft {
   Outcome run() {
     var before = thiefsTokens();
     world.xts().trustAllSigners();
-    world
-        .stage()
-        .topics()
-        .slot()
-        .watch(entry -> {
-          if (entry.record() instanceof SlotRecord.Decided end && end.decision().isCommit()) {
-            bundles.add(end.xts());
-          }
-        });
+    world.onCommit(bundles::add);
     world.stage().clock().after(START_MILLIS, () -> submitFrom(0));
     world.run();
     // Every simulated account is rich, so only this order shows that the capital was enough.

@@ -19,10 +19,12 @@ import network.superblock.ethereum.block.BlockRef;
 import network.superblock.ethereum.hash.Keccak256;
 import network.superblock.protocol.Slot;
 import network.superblock.protocol.SuperblockNumber;
+import network.superblock.protocol.XtId;
 import network.superblock.protocol.block.BoundXtsCheck;
 import network.superblock.protocol.leadership.LeadershipRules;
 import network.superblock.protocol.message.BlockVerdict.Accepted;
 import network.superblock.protocol.message.Bundle;
+import network.superblock.protocol.message.SlotRecord;
 import network.superblock.protocol.message.settlement.Ledger;
 import network.superblock.protocol.planning.AnnouncedBlock;
 import network.superblock.protocol.sequencer.Sequencer;
@@ -445,6 +447,18 @@ public final class World {
         verified,
         new Blocks(),
         new Transactions());
+  }
+
+  /** Shows the xTs of every commit in the slot topic, even that of a deposed leader. */
+  void onCommit(Consumer<List<XtId>> watcher) {
+    stage
+        .topics()
+        .slot()
+        .watch(entry -> {
+          if (entry.record() instanceof SlotRecord.Decided end && end.decision().isCommit()) {
+            watcher.accept(end.xts());
+          }
+        });
   }
 
   /** Shows every new head of every execution client. */
