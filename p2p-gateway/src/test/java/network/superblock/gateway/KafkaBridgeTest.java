@@ -161,7 +161,7 @@ class KafkaBridgeTest {
     until("the records are passed", () -> !position().equals(place));
   }
 
-  /** Preconfirmation section 7: everybody is told, and what stood is judged and found again. */
+  /** Everybody is told, and what stood is judged and found again. */
   @Test
   @Order(4)
   void aReorgOfL1IsNoticed() throws InterruptedException {

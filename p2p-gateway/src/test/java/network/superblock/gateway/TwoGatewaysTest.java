@@ -120,7 +120,7 @@ class TwoGatewaysTest {
     assertThat(api(again).peers()).hasSize(1);
   }
 
-  /** Preconfirmation section 9, on a running gateway and under the names that Prometheus sees. */
+  /** Checks the meters of a running gateway, under the names that Prometheus sees. */
   private static void measuresEverything(
       ConfigurableApplicationContext a, ConfigurableApplicationContext b) {
     var garbage = ByteString.copyFromUtf8("garbage");

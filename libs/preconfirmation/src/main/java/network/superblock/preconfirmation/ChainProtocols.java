@@ -2,7 +2,7 @@ package network.superblock.preconfirmation;
 
 import network.superblock.libp2p.reqresp.RequestProtocol;
 
-/** The names under which a chain's preconfirmations travel. See preconfirmation section 3. */
+/** The names under which a chain's preconfirmations travel. */
 public record ChainProtocols(
     String commitmentTopic,
     String txListTopic,

@@ -23,7 +23,7 @@ import network.superblock.preconfirmation.validation.ValidationReason;
 
 /**
  * Validates and stores a message before it sends it, so the node cannot contradict itself even
- * after a crash. A message that reached no peer stays stored. See preconfirmation section 8.
+ * after a crash. A message that reached no peer stays stored.
  */
 final class GossipPublisher {
 

@@ -8,7 +8,7 @@ import java.util.Map;
 import network.superblock.libp2p.peer.PeerId;
 import network.superblock.libp2p.wire.LruMap;
 
-/** Scores the behaviour of peers. See preconfirmation section 4, "App score". */
+/** Scores the behaviour of peers. */
 public final class PeerReputation {
 
   private static final int MOST_PEERS = 4096;

@@ -199,7 +199,7 @@ public record SdkConfig(
     return new Builder().build(chain, slasher);
   }
 
-  /** Returns the topics and protocols of the chain. See preconfirmation section 3. */
+  /** Returns the topics and protocols of the chain. */
   public ChainProtocols protocols() {
     var topics = "/taiko/" + chain + "/0/";
     return new ChainProtocols(

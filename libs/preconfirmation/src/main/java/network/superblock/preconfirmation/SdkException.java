@@ -2,7 +2,7 @@ package network.superblock.preconfirmation;
 
 import org.jspecify.annotations.Nullable;
 
-/** The reason why an operation of the node failed. See preconfirmation section 10. */
+/** The reason why an operation of the node failed. */
 public abstract sealed class SdkException extends RuntimeException {
 
   private SdkException(String message, @Nullable Throwable cause) {
@@ -13,7 +13,7 @@ public abstract sealed class SdkException extends RuntimeException {
   public static final class Validation extends SdkException {
     private final String reason;
 
-    /** {@code reason} is a label of preconfirmation section 5. */
+    /** {@code reason} names the rule that the message breaks. */
     public Validation(String reason, String detail) {
       super(reason + ": " + detail, null);
       this.reason = reason;

@@ -35,7 +35,7 @@ import network.superblock.preconfirmation.validation.ValidationOutcome;
 import network.superblock.preconfirmation.validation.ValidationReason;
 import org.junit.jupiter.api.Test;
 
-/** Preconfirmation sections 5 to 7: what is kept, in which order, and what a failure may cost. */
+/** Tests what is kept, in which order, and what a failure may cost. */
 class CommitmentImporterTest {
 
   private static final Instant NOW = Instant.parse("2026-01-01T00:00:00Z");

@@ -10,7 +10,7 @@ import java.util.stream.LongStream;
 import network.superblock.ethereum.Hash32;
 import org.junit.jupiter.api.Test;
 
-/** Preconfirmation section 7: missing lists are never forgotten, and none hides another. */
+/** Missing lists are never forgotten, and none hides another. */
 class FetchScheduleTest {
 
   private static final Duration FIRST = Duration.ofMillis(500);

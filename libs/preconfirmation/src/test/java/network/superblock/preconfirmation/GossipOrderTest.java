@@ -7,9 +7,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
-/**
- * Sections 4 and 5 together: what is judged before its parent waits, and is then never forwarded.
- */
+/** A commitment that is judged before its parent waits, and is then never forwarded. */
 @Timeout(120)
 class GossipOrderTest {
 

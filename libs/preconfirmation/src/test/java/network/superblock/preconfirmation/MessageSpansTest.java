@@ -26,7 +26,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.slf4j.LoggerFactory;
 
-/** Preconfirmation section 9: each message leaves one span and one line that say the same. */
+/** Each message leaves one span and one line that say the same. */
 @Timeout(120)
 class MessageSpansTest {
 

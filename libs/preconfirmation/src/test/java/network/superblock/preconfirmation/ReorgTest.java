@@ -14,7 +14,7 @@ import network.superblock.preconfirmation.storage.MemoryStorage;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
-/** Preconfirmation section 7, "On an L1 reorg", with a peer that has what is missing then. */
+/** Tests a reorg of L1, with a peer that has what is missing then. */
 @Timeout(120)
 class ReorgTest {
 

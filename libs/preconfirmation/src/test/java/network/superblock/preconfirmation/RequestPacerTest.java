@@ -8,7 +8,7 @@ import java.util.Random;
 import network.superblock.libp2p.peer.Identity;
 import org.junit.jupiter.api.Test;
 
-/** Preconfirmation section 3: catch-up paces itself, for Rust peers drop what is too much. */
+/** Catch-up paces itself, for Rust peers drop what is too much. */
 class RequestPacerTest {
 
   private static final Duration WINDOW = Duration.ofSeconds(10);

@@ -24,7 +24,7 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
-/** Preconfirmation section 9: each request of a peer leaves a span, an event and a count. */
+/** Each request of a peer leaves a span, an event and a count. */
 @Timeout(120)
 class ServedRequestsTest {
 

@@ -11,7 +11,7 @@ import network.superblock.preconfirmation.storage.MemoryStorage;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
-/** Section 7: catch-up in pages smaller than the step that it takes back after a failure. */
+/** A node catches up in pages smaller than the step that it takes back after a failure. */
 @Timeout(120)
 class SmallPagesTest {
 

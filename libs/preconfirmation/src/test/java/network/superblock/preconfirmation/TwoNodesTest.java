@@ -33,7 +33,7 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
-/** Two nodes with in-memory storage over loopback: sections 3, 7, 8 and 9 as they work together. */
+/** Two nodes with in-memory storage publish, ask and catch up over loopback. */
 @Timeout(120)
 class TwoNodesTest {
 

@@ -21,12 +21,12 @@ import network.superblock.preconfirmation.storage.ConfirmedTip;
 import network.superblock.preconfirmation.storage.PendingCommitment;
 import network.superblock.preconfirmation.storage.PendingCommitment.Missing;
 import network.superblock.preconfirmation.storage.PreconfirmationStorage;
-import network.superblock.preconfirmation.storage.Section6StorageContract;
+import network.superblock.preconfirmation.storage.StorageContract;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.Test;
 
 /** The storage in Postgres. Each test has a chain of its own in one database. */
-class PostgresStorageTest extends Section6StorageContract {
+class PostgresStorageTest extends StorageContract {
 
   private static final TestDatabase DATABASE = TestDatabase.of(PostgresStorageTest.class);
 

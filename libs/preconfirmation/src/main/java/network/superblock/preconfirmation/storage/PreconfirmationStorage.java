@@ -13,7 +13,7 @@ import network.superblock.preconfirmation.ssz.UInt256;
 /**
  * Stores one chain. Its methods block; one thread writes and any may read. Each write but pruning
  * is atomic, and durable when it returns. A write that throws {@code SdkException.Storage} may have
- * happened, and is safe to repeat. See preconfirmation section 6.
+ * happened, and is safe to repeat.
  */
 public interface PreconfirmationStorage {
 

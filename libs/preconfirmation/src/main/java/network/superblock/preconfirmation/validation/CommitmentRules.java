@@ -20,7 +20,7 @@ import network.superblock.preconfirmation.ssz.UInt256;
 import network.superblock.preconfirmation.storage.ConfirmedTip;
 import network.superblock.preconfirmation.storage.KnownCommitment;
 
-/** Judges commitments: the table of preconfirmation section 5, row by row. */
+/** Judges commitments. {@link ValidationReason} names the rules. */
 public record CommitmentRules(
     SdkConfig config, Lookahead lookahead, LinkRule links, InstantSource clock) {
 

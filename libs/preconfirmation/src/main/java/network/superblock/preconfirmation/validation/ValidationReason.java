@@ -2,7 +2,7 @@ package network.superblock.preconfirmation.validation;
 
 import java.util.Locale;
 
-/** The labels of preconfirmation section 5. */
+/** Says why a message is not accepted, or {@code NONE} if it is. */
 public enum ValidationReason {
   NONE,
   DECODE,

@@ -1,7 +1,7 @@
 package network.superblock.preconfirmation.storage;
 
 /** The storage in memory. */
-class MemoryStorageTest extends Section6StorageContract {
+class MemoryStorageTest extends StorageContract {
 
   @Override
   protected PreconfirmationStorage open() {

@@ -24,9 +24,9 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
-/** Preconfirmation section 10: each failure has a type of its own, and its cause. */
+/** Each failure has a type of its own, and its cause. */
 @Timeout(120)
-class Section10ErrorsTest {
+class ErrorsTest {
 
   private final Error bug = new StackOverflowError("made to break");
 

@@ -27,8 +27,8 @@ import network.superblock.preconfirmation.ssz.TxListRequest;
 import network.superblock.preconfirmation.ssz.UInt256;
 import org.junit.jupiter.api.Test;
 
-/** Preconfirmation section 1: SSZ containers. */
-class Section1ContainersTest {
+/** Tests the SSZ containers. */
+class ContainersTest {
 
   private static final String V4 =
       "a87442ba90c6ae27caefcd5c53358cbf291611e0ecf91d95dd246deaf5e491fe";

@@ -8,8 +8,8 @@ import java.time.Duration;
 import network.superblock.ethereum.ChainId;
 import org.junit.jupiter.api.Test;
 
-/** Preconfirmation section 3: topics, protocols, framing; and the configuration around them. */
-class Section3ProtocolsTest {
+/** Tests topics, protocols, framing and their settings. */
+class ProtocolsTest {
 
   private static final SdkConfig CONFIG = SdkConfig.forChain(new ChainId(167000), Samples.SLASHER);
 

@@ -10,8 +10,8 @@ import network.superblock.libp2p.peer.Identity;
 import network.superblock.libp2p.peer.PeerId;
 import org.junit.jupiter.api.Test;
 
-/** Preconfirmation section 4: the gossip profile and the app score. */
-class Section4ConductTest {
+/** Tests the gossip profile and the app score. */
+class ConductTest {
 
   private static final Instant START = Instant.parse("2026-01-01T00:00:00Z");
   private final PeerId peer = Identity.generate().peerId();

@@ -34,8 +34,8 @@ import network.superblock.preconfirmation.validation.ValidationOutcome;
 import network.superblock.preconfirmation.validation.ValidationReason;
 import org.junit.jupiter.api.Test;
 
-/** Preconfirmation section 5: validation, a test for each row of the table. */
-class Section5RulesTest {
+/** Tests each rule of validation. */
+class ValidationRulesTest {
 
   /** The time of block 1. */
   private static final Instant NOW = Instant.ofEpochSecond(1_000_001);

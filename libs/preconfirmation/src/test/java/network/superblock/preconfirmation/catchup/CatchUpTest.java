@@ -35,8 +35,8 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Preconfirmation section 7: catch-up without I/O. */
-class Section7CatchUpTest {
+/** Tests catching up without I/O. */
+class CatchUpTest {
 
   private static final PeerId HONEST = peer(1);
   private static final PeerId LIAR = peer(2);

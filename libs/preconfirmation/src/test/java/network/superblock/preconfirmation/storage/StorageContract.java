@@ -26,8 +26,8 @@ import network.superblock.preconfirmation.ssz.SignedCommitment;
 import network.superblock.preconfirmation.ssz.UInt256;
 import org.junit.jupiter.api.Test;
 
-/** Preconfirmation section 6: what every storage must do. */
-public abstract class Section6StorageContract {
+/** Tests what every storage must do. */
+public abstract class StorageContract {
 
   private static final Instant NOW = Instant.parse("2026-01-01T00:00:00Z");
 
@@ -371,7 +371,7 @@ public abstract class Section6StorageContract {
   }
 
   private static List<KnownCommitment> known(List<SignedCommitment> chain) {
-    return chain.stream().map(Section6StorageContract::known).toList();
+    return chain.stream().map(StorageContract::known).toList();
   }
 
   private static PendingCommitment waiting(KnownCommitment commitment, String peer) {

@@ -32,9 +32,9 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
-/** Preconfirmation section 8: what is refused leaves nothing behind. */
+/** A refused message leaves nothing behind. */
 @Timeout(120)
-class Section8PublishingTest {
+class PublishingTest {
 
   private static final SdkConfig CONFIG = TestNode.config();
   private final PreconfirmationStorage storage = new MemoryStorage(CONFIG.caches());

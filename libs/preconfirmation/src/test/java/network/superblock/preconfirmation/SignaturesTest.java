@@ -16,8 +16,8 @@ import network.superblock.preconfirmation.signature.SigningDomain;
 import network.superblock.preconfirmation.ssz.SignedCommitment;
 import org.junit.jupiter.api.Test;
 
-/** Preconfirmation section 2: hashes and signatures. */
-class Section2SignaturesTest {
+/** Tests hashes and signatures. */
+class SignaturesTest {
 
   private static final BigInteger ORDER =
       new BigInteger("fffffffffffffffffffffffffffffffebaaedce6af48a03bbfd25e8cd0364141", 16);
