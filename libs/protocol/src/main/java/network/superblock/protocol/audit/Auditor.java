@@ -245,7 +245,7 @@ public final class Auditor {
       ChainPair pair, SortedMap<ChainId, Long> tips, BlockTimes times) {
     if (ofPairs.getOrDefault(pair, List.of()).stream()
         .anyMatch(each -> each.kind().level() == Observation.Level.FINDING)) {
-      // What one rollup lacks is no longer under way.
+      // The pair has a finding, so a missing leg will not arrive, and waiting for it is useless.
       return Optional.of(tips);
     }
     var one = rollup(pair.first()).mailbox.with(pair.second());

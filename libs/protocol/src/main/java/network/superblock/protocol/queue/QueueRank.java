@@ -4,13 +4,13 @@ import java.math.BigInteger;
 import java.time.Instant;
 
 /**
- * Ranks xTs by a virtual arrival time, which is fixed at admission. A higher tip makes it earlier,
- * but only up to a limit. A waiting xT therefore outranks all later ones in the end, and a database
- * can index the rank.
+ * Ranks xTs by a virtual arrival time. A higher tip makes it earlier, but only up to a limit, so an
+ * xT outranks all that arrive more than that limit later. The rank does not depend on the current
+ * time, so a database can index it.
  */
 public final class QueueRank {
 
-  // Tips from 1 wei to 2^50 wei (about 1,126 gwei) spread over the whole head start.
+  // Each bit of a tip earns an equal part of the head start, so 2^49 wei (563,000 gwei) earn all.
   private static final int TIP_BITS = 50;
 
   /** An xT that is not covered may never pay its tip, so every such tip counts as 1 gwei. */

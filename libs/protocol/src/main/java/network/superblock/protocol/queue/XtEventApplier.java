@@ -209,8 +209,8 @@ public final class XtEventApplier {
   }
 
   /**
-   * Applies a decision to its xTs, and ends their offer. The offer of an xT that was put off stays
-   * open, because the publisher runs it again by itself.
+   * Applies a decision to its xTs, and ends their offer. An xT that was put off stays marked as
+   * offered, because the queue keeps it in its window and plans it again.
    */
   private void decide(SlotRecord.Decided decided, Instant at) {
     for (var id : decided.xts()) {
