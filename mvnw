@@ -14,4 +14,10 @@ JVM_FLAGS+=(-XX:TieredStopAtLevel=1 -XX:ReservedCodeCacheSize=240m)
 # Pauses do not matter in a build, and this collector needs the least processor time.
 JVM_FLAGS+=(-XX:+UseSerialGC -Xms768m -Xmn512m -XX:MetaspaceSize=256m)
 export MAVEN_OPTS="${JVM_FLAGS[*]} ${MAVEN_OPTS:-}"
-exec mvn --no-transfer-progress --batch-mode "$@"
+maven=(mvn --no-transfer-progress --batch-mode "$@")
+[ "$*" = verify ] || exec "${maven[@]}"
+
+# The command before each commit shows only its progress, its failures and one count.
+mkdir -p target
+echo "Building and testing. The whole log is in target/verify.log."
+"${maven[@]}" 2>&1 | tee target/verify.log | node .mvn/summary.mjs

@@ -72,13 +72,14 @@
     <protobuf-java.version>4.36.2</protobuf-java.version>
     <kafka.version>4.2.2</kafka.version>
 
-    <!-- The profile quick changes this. -->
+    <!-- The profile checks changes this. -->
     <classes.folder>classes</classes.folder>
     <!-- The JUnit tags of the tiers that do not run. The profiles below change it. -->
     <excluded.tags>acceptance,nightly</excluded.tags>
-    <!-- The same for cli, devnet and embedded, which reach real servers only in the second tier. -->
-    <excluded.tool.tags>${excluded.tags}</excluded.tool.tags>
-    <excluded.module.tags>${excluded.tags}</excluded.module.tags>
+    <!-- A module that has no test of the first tier sets skipTests to this. -->
+    <first.tier.only>true</first.tier.only>
+    <!-- The format and the dependencies are checked in this phase. The profile checks sets it. -->
+    <checks.phase>none</checks.phase>
     <!-- The first tier uses neither wallet libraries nor Uniswap, so only those profiles install them. -->
     <test.packages.phase>none</test.packages.phase>
     <!-- The tests of one module may take this long. -->
@@ -429,6 +430,7 @@
 
   <build>
     <outputDirectory>${project.build.directory}/${classes.folder}</outputDirectory>
+    <testOutputDirectory>${project.build.directory}/test-${classes.folder}</testOutputDirectory>
     <pluginManagement>
       <plugins>
         <plugin>
@@ -441,7 +443,7 @@
               -XX:MetaspaceSize=256m -XX:+IgnoreUnrecognizedVMOptions -XX:+UseTransparentHugePages
               --enable-native-access=ALL-UNNAMED @{coverage.agent}
             </argLine>
-            <excludedGroups>${excluded.module.tags}</excludedGroups>
+            <excludedGroups>${excluded.tags}</excludedGroups>
             <redirectTestOutputToFile>true</redirectTestOutputToFile>
             <trimStackTrace>true</trimStackTrace>
             <!-- A test that hangs must fail and show where. @Timeout on a class does not cover its set-up and
@@ -528,6 +530,7 @@
           <!-- Versions with a known hole, whoever asks for them. No feed of advisories is asked. -->
           <execution>
             <id>banned-dependencies</id>
+            <phase>${checks.phase}</phase>
             <goals>
               <goal>enforce</goal>
             </goals>
@@ -585,7 +588,7 @@
         <executions>
           <execution>
             <id>format-check</id>
-            <phase>verify</phase>
+            <phase>${checks.phase}</phase>
             <goals>
               <goal>check</goal>
             </goals>
@@ -596,22 +599,60 @@
   </build>
 
   <profiles>
+    <!-- -Dchecks adds the analysers: Error Prone, NullAway, the format and the banned dependencies. -->
     <profile>
       <id>checks</id>
       <activation>
         <property>
-          <name>!quick</name>
+          <name>checks</name>
+        </property>
+      </activation>
+      <properties>
+        <checks.phase>validate</checks.phase>
+      </properties>
+    </profile>
+    <profile>
+      <id>checking-compiler</id>
+      <activation>
+        <property>
+          <name>checks</name>
         </property>
         <!-- Only tools/compiler has this file. That module cannot compile itself. -->
         <file>
           <missing>${basedir}/src/main/resources/META-INF/plexus/components.xml</missing>
         </file>
       </activation>
+      <properties>
+        <!-- Checked classes have their own folders and executions, so this build never takes unchecked ones. -->
+        <classes.folder>checked-classes</classes.folder>
+      </properties>
       <build>
         <pluginManagement>
           <plugins>
             <plugin>
               <artifactId>maven-compiler-plugin</artifactId>
+              <executions>
+                <execution>
+                  <id>default-compile</id>
+                  <phase>none</phase>
+                </execution>
+                <execution>
+                  <id>checked-compile</id>
+                  <goals>
+                    <goal>compile</goal>
+                  </goals>
+                </execution>
+                <execution>
+                  <id>default-testCompile</id>
+                  <phase>none</phase>
+                </execution>
+                <execution>
+                  <id>checked-testCompile</id>
+                  <goals>
+                    <goal>testCompile</goal>
+                  </goals>
+                </execution>
+              </executions>
               <configuration>
                 <compilerId>checking-javac</compilerId>
                 <compilerArgs>
@@ -650,24 +691,12 @@
       </activation>
       <properties>
         <skipTests>true</skipTests>
-        <!-- Unchecked classes have their own folder and execution, so a later build never takes them for checked. -->
-        <classes.folder>unchecked-classes</classes.folder>
       </properties>
       <build>
         <plugins>
           <plugin>
             <artifactId>maven-compiler-plugin</artifactId>
             <executions>
-              <execution>
-                <id>unchecked-compile</id>
-                <goals>
-                  <goal>compile</goal>
-                </goals>
-              </execution>
-              <execution>
-                <id>default-compile</id>
-                <phase>none</phase>
-              </execution>
               <execution>
                 <id>default-testCompile</id>
                 <phase>none</phase>
@@ -692,15 +721,6 @@
               </execution>
             </executions>
           </plugin>
-          <plugin>
-            <artifactId>maven-enforcer-plugin</artifactId>
-            <executions>
-              <execution>
-                <id>banned-dependencies</id>
-                <phase>none</phase>
-              </execution>
-            </executions>
-          </plugin>
         </plugins>
       </build>
     </profile>
@@ -709,6 +729,7 @@
       <id>acceptance</id>
       <properties>
         <excluded.tags>nightly</excluded.tags>
+        <first.tier.only>false</first.tier.only>
         <test.packages.phase>process-test-resources</test.packages.phase>
       </properties>
     </profile>
@@ -716,8 +737,21 @@
       <id>nightly</id>
       <properties>
         <excluded.tags/>
+        <first.tier.only>false</first.tier.only>
         <test.packages.phase>process-test-resources</test.packages.phase>
         <module.test.seconds>0</module.test.seconds>
+      </properties>
+    </profile>
+    <!-- -Dtest finds its test in any module. -->
+    <profile>
+      <id>named-test</id>
+      <activation>
+        <property>
+          <name>test</name>
+        </property>
+      </activation>
+      <properties>
+        <first.tier.only>false</first.tier.only>
       </properties>
     </profile>
     <!-- The tests' shared Kafka and Postgres run in containers. This needs a Docker engine. -->

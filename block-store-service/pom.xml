@@ -15,6 +15,7 @@
   <description>Checks each L2 block by itself, keeps it, gives the verdict and answers recovery requests.</description>
 
   <properties>
+    <skipTests>${first.tier.only}</skipTests>
     <start-class>network.superblock.blockstore.BlockStoreApplication</start-class>
   </properties>
 

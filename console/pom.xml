@@ -15,6 +15,7 @@
   <description>The HTTP entrance of a network: the web page, all APIs and JSON-RPC.</description>
 
   <properties>
+    <skipTests>${first.tier.only}</skipTests>
     <start-class>network.superblock.console.ConsoleApplication</start-class>
   </properties>
 

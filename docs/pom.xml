@@ -16,6 +16,7 @@
   <description>Checks the handbook's links and generated pages, and builds its site.</description>
 
   <properties>
+    <skipTests>${first.tier.only}</skipTests>
     <!-- -Dreference=write rewrites the generated pages. -->
     <reference>check</reference>
   </properties>

@@ -15,6 +15,7 @@
   <description>Between the preconfirmation network and ours: libp2p gossip, Kafka, REST.</description>
 
   <properties>
+    <skipTests>${first.tier.only}</skipTests>
     <start-class>network.superblock.gateway.GatewayApplication</start-class>
   </properties>
 

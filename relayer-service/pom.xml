@@ -15,6 +15,7 @@
   <description>Turns users' signed orders into xTs, and pays for their gas.</description>
 
   <properties>
+    <skipTests>${first.tier.only}</skipTests>
     <start-class>network.superblock.relayer.RelayerApplication</start-class>
   </properties>
 

@@ -15,6 +15,7 @@
   <description>Opens, decides, seals and closes slots; writes the slot topic.</description>
 
   <properties>
+    <skipTests>${first.tier.only}</skipTests>
     <start-class>network.superblock.slot.SlotServiceApplication</start-class>
   </properties>
 

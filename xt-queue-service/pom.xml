@@ -15,6 +15,7 @@
   <description>Admits cross-chain transactions, ranks them and offers them to the publisher.</description>
 
   <properties>
+    <skipTests>${first.tier.only}</skipTests>
     <start-class>network.superblock.xtqueue.XtQueueApplication</start-class>
   </properties>
 

@@ -40,8 +40,8 @@ jobs:
             target/build.log
             .devnet/**/*.log
 
-  # The first tier and the tools' second, with the official images of Kafka and Postgres and with a coverage report.
-  first-tier:
+  # All but the whole networks, with the official images of Kafka and Postgres and with a coverage report.
+  containers:
     runs-on: ubuntu-24.04
     timeout-minutes: 60
     steps:
@@ -50,12 +50,12 @@ jobs:
         with: { distribution: temurin, java-version: 25, cache: maven }
       - uses: actions/setup-node@v5
         with: { node-version: 20 }
-      - run: ./mvnw verify -Pcontainers,coverage -Dexcluded.tool.tags=nightly
+      - run: ./mvnw verify -Pacceptance,containers,coverage -Dtest='*Test,!**/acceptance/**'
       - uses: actions/upload-artifact@v4
         with: { name: coverage, path: tests/coverage/target/site/jacoco-aggregate }
       - if: failure()
         uses: actions/upload-artifact@v4
-        with: { name: first-tier-reports, path: "**/target/surefire-reports" }
+        with: { name: containers-reports, path: "**/target/surefire-reports" }
 
   # The first two tiers for each change, and all three at night or on request.
   higher-tiers:

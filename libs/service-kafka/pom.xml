@@ -15,6 +15,10 @@
   <name>Superblock :: service-kafka</name>
   <description>How a service reads and writes signed records in Kafka.</description>
 
+  <properties>
+    <skipTests>${first.tier.only}</skipTests>
+  </properties>
+
   <dependencies>
     <dependency>
       <groupId>network.superblock</groupId>

@@ -15,6 +15,10 @@
   <name>Superblock :: acceptance</name>
   <description>Tests of whole networks.</description>
 
+  <properties>
+    <skipTests>${first.tier.only}</skipTests>
+  </properties>
+
   <dependencies>
     <dependency>
       <groupId>network.superblock</groupId>

@@ -15,6 +15,10 @@
   <name>Superblock :: model</name>
   <description>TLA+ models of the protocol, checked by TLC.</description>
 
+  <properties>
+    <skipTests>${first.tier.only}</skipTests>
+  </properties>
+
   <dependencies>
     <!-- TLC, the model checker. -->
     <dependency>

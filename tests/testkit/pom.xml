@@ -15,6 +15,10 @@
   <name>Superblock :: testkit</name>
   <description>Tools that the tests of several modules share.</description>
 
+  <properties>
+    <skipTests>${first.tier.only}</skipTests>
+  </properties>
+
   <dependencies>
     <dependency>
       <groupId>network.superblock</groupId>

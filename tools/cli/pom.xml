@@ -16,7 +16,7 @@
   <description>The superblock command line, and a formatter for Kafka's own console consumer.</description>
 
   <properties>
-    <excluded.module.tags>${excluded.tool.tags}</excluded.module.tags>
+    <skipTests>${first.tier.only}</skipTests>
   </properties>
 
   <dependencies>

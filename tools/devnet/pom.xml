@@ -15,10 +15,6 @@
   <name>Superblock :: devnet</name>
   <description>The whole network on one machine, of real parts.</description>
 
-  <properties>
-    <excluded.module.tags>${excluded.tool.tags}</excluded.module.tags>
-  </properties>
-
   <dependencies>
     <dependency>
       <groupId>network.superblock</groupId>

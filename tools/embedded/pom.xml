@@ -16,7 +16,7 @@
   <description>Real Kafka, Postgres and Ethereum nodes, started in or beside this JVM. For the devnet and for tests.</description>
 
   <properties>
-    <excluded.module.tags>${excluded.tool.tags}</excluded.module.tags>
+    <skipTests>${first.tier.only}</skipTests>
   </properties>
 
   <dependencies>

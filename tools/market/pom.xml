@@ -15,6 +15,10 @@
   <name>Superblock :: market</name>
   <description>The users of tests and benchmarks, who trade across two rollups, and their books.</description>
 
+  <properties>
+    <skipTests>${first.tier.only}</skipTests>
+  </properties>
+
   <dependencies>
     <dependency>
       <groupId>network.superblock</groupId>

@@ -17,8 +17,8 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
 /** What the store depends on is away, at its start and in the middle of a slot. */
-@Tag("acceptance")
 @Timeout(300)
+@Tag("nightly")
 class OutageTest {
 
   private static final String BLOCKS = "/api/v1/chains/11111/blocks/";

@@ -22,8 +22,8 @@ import org.junit.jupiter.api.Timeout;
 import org.slf4j.LoggerFactory;
 
 /** Postgres takes no writes for a while, in which a slot starts and a block comes. */
-@Tag("acceptance")
 @Timeout(300)
+@Tag("nightly")
 class ReadOnlyPostgresTest {
 
   private final TestRollup rollup = new TestRollup(TestStore.A);

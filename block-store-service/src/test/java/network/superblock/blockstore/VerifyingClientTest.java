@@ -57,13 +57,11 @@ import network.superblock.testkit.RunningService;
 import network.superblock.testkit.TestL1;
 import network.superblock.testkit.TestNetwork;
 import org.junit.jupiter.api.AfterEach;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.springframework.context.ConfigurableApplicationContext;
 
 /** A rollup on a real geth, and a second geth that executes its blocks before they count. */
-@Tag("acceptance")
 @Timeout(300)
 class VerifyingClientTest {
 

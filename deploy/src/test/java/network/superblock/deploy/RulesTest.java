@@ -10,7 +10,6 @@ import java.util.Set;
 import java.util.TreeSet;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** The alert rules against histories of metrics, by Prometheus' own promtool. */
@@ -20,14 +19,12 @@ class RulesTest {
   private static final Pattern MODULE = Pattern.compile("<module>(.+)</module>");
 
   @Test
-  @Tag("acceptance")
   void everyAlertFiresWhenItShouldAndNotOtherwise() throws IOException {
     var ended = Programs.run(PROMETHEUS, "promtool", "test", "rules", "rules.test.yml");
     assertThat(ended.code()).as(ended.output()).isZero();
   }
 
   @Test
-  @Tag("acceptance")
   void prometheusTakesRulesAndConfiguration() throws IOException {
     var ended = Programs.run(PROMETHEUS, "promtool", "check", "config", "prometheus.yml");
     assertThat(ended.code()).as(ended.output()).isZero();

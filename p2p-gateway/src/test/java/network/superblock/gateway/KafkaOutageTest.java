@@ -10,13 +10,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.nio.file.Path;
 import network.superblock.testkit.TestNetwork;
 import org.junit.jupiter.api.AfterEach;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Two gateways write what they hear to a Kafka that is away for a while. */
-@Tag("acceptance")
 @Timeout(300)
 class KafkaOutageTest {
 

@@ -45,8 +45,8 @@ import tools.jackson.databind.node.BooleanNode;
  *                       \____________/
  * </pre>
  */
-@Tag("acceptance")
 @Timeout(300)
+@Tag("nightly")
 class KilledGatewayTest {
 
   private static final ChainProtocols PROTOCOLS =

@@ -48,8 +48,8 @@ import org.springframework.context.ConfigurableApplicationContext;
  * A gateway on Postgres and a node on rust-libp2p. Each side builds, encodes and signs the same
  * blocks with its own code. The Rust peer ends if it loses its connection or reads a wrong message.
  */
-@Tag("acceptance")
 @Timeout(300)
+@Tag("nightly")
 class RustPeerTest {
 
   private static final Address SLASHER = Address.fromHex("0x" + "03".repeat(20));

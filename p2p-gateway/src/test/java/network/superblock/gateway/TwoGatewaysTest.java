@@ -175,7 +175,6 @@ class TwoGatewaysTest {
 
   /** The clock of promtool starts at 0, so the schedule must end within its first minutes. */
   @Test
-  @Tag("acceptance")
   void aScheduleThatHasEndedRaisesAnAlert() throws IOException {
     var a = startWith(schedule(Promises.KEY.address(), 120));
     var end = a.getBean(MeterRegistry.class).get(SdkMetrics.SCHEDULE_END);

@@ -19,7 +19,6 @@ import network.superblock.protocol.message.vote.Ballot;
 import network.superblock.protocol.message.vote.VoteRefusal;
 import network.superblock.testkit.TestNetwork;
 import org.junit.jupiter.api.AutoClose;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
@@ -39,7 +38,6 @@ class BindingTest {
   }
 
   @Test
-  @Tag("acceptance")
   void runsALegOnlyWithItsXtOnGeth() {
     var publisher = ScriptedPublisher.start(network.inRealTime(ScriptedPublisher.longSlots()));
     try (var rollup = TestRollup.onGeth(71_092);

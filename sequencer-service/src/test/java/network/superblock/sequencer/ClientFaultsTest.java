@@ -32,7 +32,6 @@ import network.superblock.protocol.sequencer.client.TopXt;
 import network.superblock.testkit.RecordedMetrics;
 import network.superblock.testkit.TestNetwork;
 import org.junit.jupiter.api.AutoClose;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
@@ -48,7 +47,6 @@ class ClientFaultsTest {
   }
 
   @Test
-  @Tag("acceptance")
   void raisesAnAlarmWhenTheCoordinatorHasNoFunds() {
     var publisher = inRealTime();
     var unfunded = Map.of("superblock.sequencer.coordinator-key", "11".repeat(32));
@@ -72,7 +70,6 @@ class ClientFaultsTest {
   }
 
   @Test
-  @Tag("acceptance")
   void raisesAnAlarmWhenTheClientStandsStill() {
     var publisher = inRealTime();
     try (var rollup = TestRollup.onGeth(71_062);
@@ -93,7 +90,6 @@ class ClientFaultsTest {
   }
 
   @Test
-  @Tag("acceptance")
   void raisesAnAlarmWhenTheClientRefusesItsSecret(@TempDir Path folder) throws IOException {
     network.inRealTime(ScriptedPublisher.longSlots());
     var secret = Map.of("superblock.sequencer.jwt-secret-file", otherSecret(folder));

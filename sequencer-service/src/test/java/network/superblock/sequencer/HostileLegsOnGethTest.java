@@ -11,10 +11,8 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import network.superblock.protocol.scp.SimulationResult;
 import network.superblock.testkit.ProcessMemory;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
-@Tag("acceptance")
 class HostileLegsOnGethTest extends HostileLegsContract {
 
   private static final int ADD_POINTS = 6;

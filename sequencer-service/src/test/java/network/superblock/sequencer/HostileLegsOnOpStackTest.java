@@ -21,11 +21,9 @@ import network.superblock.protocol.scp.SimulationResult;
 import network.superblock.protocol.sequencer.client.ClientAnswer;
 import network.superblock.protocol.sequencer.client.ClientCommand;
 import network.superblock.sequencer.building.BlockBuilder;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** In every block here, a stranger's deposit fails and burns more gas than a leg may use. */
-@Tag("acceptance")
 class HostileLegsOnOpStackTest extends HostileLegsContract {
 
   private static final int MAP_TO_CURVE = 0x10;

@@ -10,12 +10,10 @@ import network.superblock.protocol.message.vote.VoteRefusal;
 import network.superblock.protocol.scp.LegBudget;
 import network.superblock.testkit.TestNetwork;
 import org.junit.jupiter.api.AutoClose;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
 /** A running sequencer blames a leg for the work that it causes, and raises no alarm. */
-@Tag("acceptance")
 @Timeout(300)
 class OverBudgetTest {
 

@@ -7,12 +7,10 @@ import java.util.Map;
 import network.superblock.testkit.TestNetwork;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeAll;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
 /** Sends a real geth the calls that cost it most. */
-@Tag("acceptance")
 @Timeout(240)
 class PublicCallsOnGethTest {
   private static final String TARGET = "0x" + "aa".repeat(20);

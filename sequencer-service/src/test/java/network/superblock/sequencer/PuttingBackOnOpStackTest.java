@@ -35,13 +35,11 @@ import network.superblock.protocol.sequencer.client.ClientCommand.Trace;
 import network.superblock.sequencer.building.BlockBuilder;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.api.Timeout;
 
 /** A real client repeats, traces and reads blocks with xTs. Each block has a deposit that fails. */
-@Tag("acceptance")
 @Timeout(120)
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 class PuttingBackOnOpStackTest {

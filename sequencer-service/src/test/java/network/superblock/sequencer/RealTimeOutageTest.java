@@ -20,7 +20,6 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
 /** On geth and in real time, an outage of Kafka during an open vote delays no block. */
-@Tag("acceptance")
 @Timeout(300)
 class RealTimeOutageTest {
 

@@ -18,7 +18,6 @@ import org.junit.jupiter.api.Timeout;
  * A sequencer that is killed and started again finds in the topics and in its execution client all
  * that it has promised. Each test kills the process that the one before has left.
  */
-@Tag("acceptance")
 @Timeout(400)
 class RestartTest {
 
@@ -46,6 +45,7 @@ class RestartTest {
   }
 
   @Test
+  @Tag("nightly")
   void goesOnWithItsBlocks() {
     sequencer.close();
     startAgain();
@@ -59,6 +59,7 @@ class RestartTest {
    * them holds a payment, so the sequencer cannot just build the same blocks again.
    */
   @Test
+  @Tag("nightly")
   void givesItsClientBackWhatItHasLost() {
     var kept = rollup.height();
     rollup.awaitBlocks(1);
@@ -83,6 +84,7 @@ class RestartTest {
 
   /** It does not know what its vote stood for, so it takes it back and votes against the xT. */
   @Test
+  @Tag("nightly")
   void withdrawsAVoteThatNobodyHasAnswered() {
     var xt = PingPongXts.next(rollup);
     var vote = publisher.startAndAwaitVote(xt, rollup);

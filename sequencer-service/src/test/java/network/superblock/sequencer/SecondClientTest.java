@@ -16,12 +16,10 @@ import network.superblock.jsonrpc.JsonRpcClient;
 import network.superblock.protocol.sequencer.client.BlockAttributes;
 import network.superblock.sequencer.calls.SecondClient;
 import network.superblock.testkit.TestNetwork;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
 /** Two real geths: one builds the blocks, and the other executes users' calls. */
-@Tag("acceptance")
 @Timeout(240)
 class SecondClientTest {
 

@@ -18,7 +18,6 @@ import network.superblock.protocol.message.vote.Ballot;
 import network.superblock.protocol.message.vote.VoteRefusal;
 import network.superblock.testkit.TestNetwork;
 import org.junit.jupiter.api.AutoClose;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
@@ -38,7 +37,6 @@ class SequencerServiceTest {
   }
 
   @Test
-  @Tag("acceptance")
   void makesBlocksWithLocalTransactionsAndXtsOnGeth() {
     var publisher = inRealTime();
     try (var rollup = TestRollup.onGeth(71_002);
@@ -110,7 +108,6 @@ class SequencerServiceTest {
   }
 
   @Test
-  @Tag("acceptance")
   void keepsALegOutOfItsBlocksWhileTheXtRuns() {
     var publisher = inRealTime();
     try (var rollup = TestRollup.onGeth(71_003);
@@ -142,7 +139,6 @@ class SequencerServiceTest {
   }
 
   @Test
-  @Tag("acceptance")
   void endsWhenASecondProcessClaimsTheRollup() {
     var publisher = inRealTime();
     try (var rollup = TestRollup.onGeth(71_004);

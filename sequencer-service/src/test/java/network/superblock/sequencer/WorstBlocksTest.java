@@ -51,13 +51,11 @@ import network.superblock.protocol.sequencer.client.TopXt;
 import network.superblock.sequencer.building.BlockBuilder;
 import network.superblock.testkit.TestNetwork;
 import org.junit.jupiter.api.AutoClose;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.api.Timeout;
 
 /** The worst blocks that geth builds at its gas limit can be read, sent and accepted. */
-@Tag("acceptance")
 @Timeout(300)
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 class WorstBlocksTest {

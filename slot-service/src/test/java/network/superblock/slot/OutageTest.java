@@ -11,7 +11,6 @@ import network.superblock.messages.Topic;
 import network.superblock.testkit.RecordedMetrics;
 import network.superblock.testkit.TestL1;
 import network.superblock.testkit.TestNetwork;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.extension.ExtendWith;
@@ -19,7 +18,6 @@ import org.springframework.boot.test.system.CapturedOutput;
 import org.springframework.boot.test.system.OutputCaptureExtension;
 
 /** What the publisher depends on is away, at its start and in the middle of its slots. */
-@Tag("acceptance")
 @Timeout(300)
 @ExtendWith(OutputCaptureExtension.class)
 class OutageTest {

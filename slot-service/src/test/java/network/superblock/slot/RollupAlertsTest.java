@@ -7,12 +7,10 @@ import java.util.List;
 import network.superblock.messages.Topic;
 import network.superblock.testkit.RecordedMetrics;
 import network.superblock.testkit.TestNetwork;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
 /** The alert rules fire on what the leader reports of rollups that fail it. */
-@Tag("acceptance")
 @Timeout(300)
 class RollupAlertsTest {
 

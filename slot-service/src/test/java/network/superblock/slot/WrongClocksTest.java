@@ -14,7 +14,6 @@ import network.superblock.protocol.message.SlotRecord.LeaderClaim;
 import network.superblock.service.clock.ManualClock;
 import network.superblock.testkit.RecordedMetrics;
 import network.superblock.testkit.TestNetwork;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
@@ -46,7 +45,6 @@ class WrongClocksTest {
   }
 
   @Test
-  @Tag("acceptance")
   void aClockThatIsBehindRaisesTheAlert() {
     assumeTrue(RecordedMetrics.HAS_PROMTOOL, "needs promtool: install Prometheus");
     try (var network = TestNetwork.start()) {

@@ -54,6 +54,7 @@ class L1FaultsTest {
   }
 
   @Test
+  @Tag("nightly")
   void reportsNoReorgWhenALaggingNodeAnswers() throws Exception {
     try (var balancer = new LaggingBalancer(l1.node().rpc(), TestL1.CHAIN.value())) {
       var settings = Map.<String, Object>of("superblock.l1.url", balancer.url());
@@ -94,7 +95,6 @@ class L1FaultsTest {
   }
 
   @Test
-  @Tag("acceptance")
   void leavesOutEndpointsThatLagOrFailOrRunAnotherChain() throws Exception {
     try (var lagging = new LaggingBalancer(l1.node().rpc(), TestL1.CHAIN.value());
         var otherChain = EthereumNode.start(NodeOptions.l2(5));
@@ -186,7 +186,7 @@ class L1FaultsTest {
   }
 
   @Test
-  @Tag("acceptance")
+  @Tag("nightly")
   void logsOneWarningAndOneAllClearForAnOutage(CapturedOutput log) throws InterruptedException {
     try (var line = TcpProxy.cutOffFrom(l1.node().port().number())) {
       line.mend();
@@ -287,7 +287,6 @@ class L1FaultsTest {
   }
 
   @Test
-  @Tag("acceptance")
   void publishesWithAKeyInAnOutsideSigner(CapturedOutput log) {
     try (var signer = new TestSigner(TestL1.PUBLISHER_KEY)) {
       signer.answerWith(_ -> "locked");

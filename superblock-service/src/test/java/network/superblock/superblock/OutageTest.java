@@ -26,7 +26,6 @@ import org.springframework.boot.test.system.CapturedOutput;
 import org.springframework.boot.test.system.OutputCaptureExtension;
 
 /** What the service depends on is away, at its start and between its superblocks. */
-@Tag("acceptance")
 @Timeout(400)
 class OutageTest {
 
@@ -34,6 +33,7 @@ class OutageTest {
 
   /** One history: each part needs what the part before has left. */
   @Test
+  @Tag("nightly")
   void waitsAtItsStartAndPublishesEverySuperblockInTheEnd() {
     try (var fixture = new PublishingFixture(TestNetwork.startWithOwnBroker())) {
       var network = fixture.network;

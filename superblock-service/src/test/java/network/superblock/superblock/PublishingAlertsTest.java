@@ -9,12 +9,10 @@ import network.superblock.testkit.RecordedMetrics;
 import network.superblock.testkit.TestNetwork;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeAll;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
 /** The alert rules fire on the metrics that the service reports during a fault. */
-@Tag("acceptance")
 @Timeout(240)
 class PublishingAlertsTest {
 

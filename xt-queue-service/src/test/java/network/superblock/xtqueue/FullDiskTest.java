@@ -18,13 +18,11 @@ import network.superblock.testkit.RunningService;
 import network.superblock.testkit.SharedPostgres;
 import network.superblock.testkit.SmallDatabase;
 import network.superblock.testkit.TestNetwork;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.slf4j.LoggerFactory;
 
 /** The disk of Postgres is full: nothing is taken that is not durable, and it is said. */
-@Tag("acceptance")
 @Timeout(240)
 class FullDiskTest {
 

@@ -30,12 +30,10 @@ import network.superblock.testkit.RunningService;
 import network.superblock.testkit.TestL1;
 import network.superblock.testkit.TestNetwork;
 import network.superblock.xtqueue.simulation.XtSimulator.Timeouts;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
 /** What the queue depends on is away, at its start and in the middle of a slot. */
-@Tag("acceptance")
 @Timeout(240)
 class OutageTest {
 

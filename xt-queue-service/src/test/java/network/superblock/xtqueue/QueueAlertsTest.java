@@ -20,14 +20,12 @@ import network.superblock.protocol.scp.SimulationResult;
 import network.superblock.testkit.RecordedMetrics;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /** The alert rules fire on the metrics that the queue reports during a fault. */
-@Tag("acceptance")
 @Timeout(240)
 class QueueAlertsTest {
 

@@ -26,7 +26,6 @@ import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Postgres answers every question and takes no writes. */
-@Tag("acceptance")
 @Timeout(240)
 class ReadOnlyPostgresTest {
 
@@ -65,6 +64,7 @@ class ReadOnlyPostgresTest {
   }
 
   @Test
+  @Tag("nightly")
   void takesNothingWhileItsDatabaseIsSetToReadOnly() {
     try (var network = TestNetwork.start();
         var queue = new ManualRegistry().queue(network, "queue").start()) {

@@ -7,7 +7,6 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import network.superblock.deploy.Programs;
 import network.superblock.deploy.YamlFile;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import tools.jackson.databind.JsonNode;
 
@@ -19,7 +18,6 @@ class ComposeTest {
       YamlFile.read(ROOT.resolve("docker-compose.yml")).path("services");
 
   @Test
-  @Tag("acceptance")
   void dockerComposeReadsIt() throws IOException {
     var ended = Programs.run(ROOT, "docker-compose", "config", "--quiet");
     assertThat(ended.code()).as(ended.output()).isZero();

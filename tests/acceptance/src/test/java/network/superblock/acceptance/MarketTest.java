@@ -20,6 +20,7 @@ import network.superblock.market.Trade;
 import network.superblock.market.TraderRole;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
@@ -27,6 +28,7 @@ import org.junit.jupiter.api.io.TempDir;
 /** Runs the market on anvil, so that it is tested on a machine without the other clients too. */
 @WholeNetwork
 @Timeout(400)
+@Tag("nightly")
 class MarketTest {
 
   /** With this seed, the second swap of the first user misses its minimum. */

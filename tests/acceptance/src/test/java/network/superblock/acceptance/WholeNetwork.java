@@ -5,18 +5,15 @@ import java.lang.annotation.Inherited;
 import java.lang.annotation.Retention;
 import java.lang.annotation.RetentionPolicy;
 import java.lang.annotation.Target;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.extension.ExtendWith;
 
 /**
- * Marks a test class that needs a whole network, and so belongs to the second tier. If its
- * constructor takes a {@link TestDevnet}, it gets a shared one. Otherwise it starts its own, and no
- * other network runs in its JVM meanwhile.
+ * Marks a test class that needs a whole network. If its constructor takes a {@link TestDevnet}, it
+ * gets a shared one. Otherwise it starts its own, and no other network runs in its JVM meanwhile.
  */
 @Target(ElementType.TYPE)
 @Retention(RetentionPolicy.RUNTIME)
 @Inherited
-@Tag("acceptance")
 @ExtendWith(SharedDevnet.class)
 public @interface WholeNetwork {
 

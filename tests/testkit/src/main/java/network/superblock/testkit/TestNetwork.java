@@ -235,7 +235,7 @@ public final class TestNetwork implements AutoCloseable {
     return this;
   }
 
-  /** Uses the machine's clock, which first-tier tests must not. Call it before anything starts. */
+  /** Uses the machine's clock, for a test about real time. Call it before anything starts. */
   public TestNetwork inRealTime(SlotSchedule other) {
     clock = new WallClock();
     return withSchedule(other);

@@ -12,14 +12,12 @@ import network.superblock.bench.report.JsonReport;
 import network.superblock.bench.report.Machine;
 import network.superblock.bench.report.Results;
 import network.superblock.bench.report.Table;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 import tools.jackson.databind.json.JsonMapper;
 
 /** The harness with tiny counts: that it measures, not what. */
-@Tag("acceptance")
 @Timeout(400)
 class SmokeTest {
 

@@ -20,7 +20,7 @@ import org.junit.jupiter.api.io.TempDir;
 class SmokeTest {
 
   @Test
-  void anXtBecomesFinal(@TempDir Path data) {
+  void oneXtBecomesFinalOnL1AndAnotherAborts(@TempDir Path data) {
     // A slow machine may miss a vote's timer. With long blocks, it only needs longer.
     var options =
         DevnetOptions.keptIn(data)
@@ -34,12 +34,19 @@ class SmokeTest {
       var chains = client.network().rollups();
       var xt = demos.sign(Demo.PINGPONG, Accounts.user(0), chains.getFirst(), chains.getLast());
 
+      var unfunded =
+          demos.sign(Demo.BRIDGE_NO_FUNDS, Accounts.user(1), chains.getFirst(), chains.getLast());
+
+      client.submit(unfunded);
       var report =
           client.waitFor(
               client.submit(xt), StatusName.FINALIZED, Duration.ofMinutes(8), System.out::println);
 
       assertThat(client.superblocks().get(String.valueOf(report.superblock())).includedXts())
           .containsExactly(xt.id());
+      var aborted = client.waitForEnd(unfunded.id(), Duration.ofMinutes(4), System.out::println);
+      assertThat(aborted.status()).isEqualTo(StatusName.ABORTED);
+      assertThat(String.valueOf(aborted.reason())).contains("ERC20InsufficientBalance");
     }
   }
 }

@@ -22,12 +22,10 @@ import network.superblock.embedded.ethereum.GethOptions;
 import network.superblock.ethereum.Bytes;
 import network.superblock.jsonrpc.JsonRpcClient;
 import network.superblock.protocol.sequencer.client.BlockAttributes;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
-@Tag("acceptance")
 @Timeout(180)
 class ClientCheckTest {
 

@@ -13,11 +13,9 @@ import network.superblock.messages.Sender;
 import network.superblock.messages.Topic;
 import network.superblock.messages.log.ReceivedRecord;
 import network.superblock.testkit.TestNetwork;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
-@Tag("acceptance")
 @Timeout(180)
 class LogWriterTest {
 

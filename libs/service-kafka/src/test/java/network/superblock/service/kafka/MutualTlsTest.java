@@ -14,14 +14,12 @@ import network.superblock.embedded.kafka.KafkaOptions;
 import network.superblock.ethereum.ChainId;
 import network.superblock.messages.Sender;
 import network.superblock.service.lifecycle.Failures;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 import org.springframework.boot.kafka.autoconfigure.KafkaProperties;
 
 /** Brokers and services that show each other certificates, as the chart sets them up. */
-@Tag("acceptance")
 @Timeout(180)
 class MutualTlsTest {
 

@@ -34,7 +34,6 @@ import network.superblock.service.lifecycle.ServiceStop;
 import network.superblock.service.lifecycle.ServiceTask;
 import network.superblock.testkit.TestNetwork;
 import org.junit.jupiter.api.AfterEach;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
@@ -115,7 +114,6 @@ class ServiceTest {
   }
 
   @Test
-  @Tag("acceptance")
   void startsWithoutAnythingAndWorksWhenAllOfItIsThere() throws Exception {
     var service = start("slot-service/a");
     assertThat(get(service, "/actuator/health/liveness").statusCode()).isEqualTo(200);

@@ -10,13 +10,11 @@ import network.superblock.embedded.TcpProxy;
 import network.superblock.embedded.kafka.EmbeddedKafka;
 import network.superblock.embedded.kafka.KafkaOptions;
 import network.superblock.service.lifecycle.UnavailableException;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.springframework.boot.kafka.autoconfigure.KafkaProperties;
 
 /** A load balancer without a way to the broker takes connections, and they stay silent for good. */
-@Tag("acceptance")
 @Timeout(180)
 class SilentBrokerTest {
 

@@ -31,7 +31,6 @@ import reactor.core.publisher.Flux;
 import reactor.core.publisher.Mono;
 
 /** A service's pool meets what lies between it and a production server. */
-@Tag("acceptance")
 @Timeout(120)
 class FailoverTest {
 
@@ -78,6 +77,7 @@ class FailoverTest {
   }
 
   @Test
+  @Tag("nightly")
   void migratesAlthoughItsFirstConnectionGoesSilent() {
     var isFirst = new AtomicBoolean(true);
     line.holding(

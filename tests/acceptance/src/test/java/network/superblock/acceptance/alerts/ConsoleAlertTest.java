@@ -10,13 +10,11 @@ import java.util.Map;
 import network.superblock.console.ConsoleApplication;
 import network.superblock.service.lifecycle.ServiceApplication;
 import network.superblock.testkit.RecordedMetrics;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
 /** Plays the alert rules on the metrics of a real console, before and after it stops. */
 @Timeout(300)
-@Tag("acceptance")
 class ConsoleAlertTest {
 
   private static final String ABOUT_CONSOLE = "service='console'";

@@ -91,6 +91,7 @@ class FailoverTest {
 
   /** In Locked. */
   @Test
+  @Tag("nightly")
   void aStoppedLeaderStepsDownWhenItWakesUp() {
     stopBefore(Decided.class);
   }

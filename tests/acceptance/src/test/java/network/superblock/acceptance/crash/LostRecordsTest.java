@@ -45,6 +45,7 @@ import org.junit.jupiter.api.io.TempDir;
 /** Kafka comes back with a slot topic that lacks its last records, as an old disk holds it. */
 @WholeNetwork
 @Timeout(value = 300, unit = TimeUnit.SECONDS)
+@Tag("nightly")
 class LostRecordsTest {
 
   /** Longer than the publisher waits for an acknowledgement. */
@@ -77,7 +78,6 @@ class LostRecordsTest {
 
   /** The publisher may write once before it notices, and that may be a StartSC. */
   @Test
-  @Tag("nightly")
   void aTopicThatCameBackAtOnceIsRebuilt(@TempDir Path old) {
     var heads = loseRecords(old, Duration.ZERO);
     var xt = submitInVain();

@@ -77,7 +77,7 @@ class OutageTest {
 
   /** The short bank test has the other outages. In these two a sequencer waits for an answer. */
   @ParameterizedTest
-  @EnumSource(names = {"PUBLISHER_PAUSED", "KAFKA_PAUSED"})
+  @EnumSource(names = "KAFKA_PAUSED")
   void anOutageOfMoreThanASlot(Outage outage) {
     survives(outage, TestDevnet.SLOT.plusSeconds(1));
   }

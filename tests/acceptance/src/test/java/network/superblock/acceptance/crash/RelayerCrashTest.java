@@ -47,6 +47,7 @@ class RelayerCrashTest {
   }
 
   @Test
+  @Tag("nightly")
   void anOrderThatWasNotStoredRunsOnce() {
     anOrderRunsOnce("relayer.xt-signed");
   }

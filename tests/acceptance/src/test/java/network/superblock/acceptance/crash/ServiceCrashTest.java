@@ -99,6 +99,7 @@ class ServiceCrashTest {
   }
 
   @Test
+  @Tag("nightly")
   void queueAfterMarkingAnOfferBeforeWritingIt() {
     survives("xt-queue-service", "xt-queue.offer-marked");
   }

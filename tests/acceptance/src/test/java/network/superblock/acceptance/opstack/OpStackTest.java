@@ -140,6 +140,7 @@ class OpStackTest extends OnOpDevnet {
   }
 
   @Test
+  @Tag("nightly")
   void withALimitALateCommitIsPutBackWhileOtherUsersGoOnAndDoctorWarns() {
     decidesLate(0, true);
 

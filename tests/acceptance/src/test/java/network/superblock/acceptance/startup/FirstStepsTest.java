@@ -81,6 +81,7 @@ class FirstStepsTest {
   }
 
   @Test
+  @Tag("nightly")
   void theReleasesArchiveGetsAFinalXtInAnEmptyHomeWithAJdkAlone() throws Exception {
     var home = Files.createDirectory(directory.resolve("home"));
     run(ROOT, "deploy/devnet-archive.sh '" + home + "'");

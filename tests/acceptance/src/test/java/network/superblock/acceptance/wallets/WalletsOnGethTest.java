@@ -4,7 +4,9 @@ import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import network.superblock.devnet.network.RollupClient;
 import network.superblock.embedded.ethereum.Geth;
+import org.junit.jupiter.api.Tag;
 
+@Tag("nightly")
 class WalletsOnGethTest extends WalletsTest {
 
   @Override

@@ -18,6 +18,7 @@ import network.superblock.protocol.sequencer.api.SequencerSignatures;
 import network.superblock.simulator.Parts;
 import network.superblock.simulator.Plan;
 import network.superblock.simulator.world.DishonestPublisher.Lie;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
@@ -26,6 +27,7 @@ import org.junit.jupiter.params.provider.EnumSource;
  * With all of the publisher's keys, no honest rollup loses a block that it has sent, or executes a
  * leg that a partner did not vote for. Its blocks stay on time.
  */
+@Tag("acceptance")
 class DishonestPublisherTest {
 
   private static final int SEEDS = Integer.getInteger("seeds", 160);

@@ -8,9 +8,11 @@ import java.util.function.Predicate;
 import network.superblock.protocol.message.SlotRecord.Decided;
 import network.superblock.protocol.message.SlotRecord.StartSc;
 import network.superblock.protocol.message.Vote;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** What a rollup's execution client can do to its sequencer. */
+@Tag("acceptance")
 class ExecutionClientFaultsTest {
 
   private static final List<Class<?>> STEPS = List.of(StartSc.class, Vote.class, Decided.class);

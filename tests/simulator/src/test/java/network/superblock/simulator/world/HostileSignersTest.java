@@ -27,6 +27,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /** Honest wallets keep their share of the rollups. See docs/policy/credit.md, "Credit". */
+@Tag("acceptance")
 class HostileSignersTest {
 
   private static final double SHARE = 0.7;
@@ -38,7 +39,6 @@ class HostileSignersTest {
     newKeysWhoseXtsPassTheSimulationAndThenFailTakeOnlyTheirShare(1, XtKind.FAILING_IN_BLOCK);
   }
 
-  @Tag("acceptance")
   @ParameterizedTest(name = "{0} wallets against {1}")
   @CsvSource({"1, DEADLOCK", "6, NEVER_SENT", "6, FAILING_IN_BLOCK"})
   void newKeysWhoseXtsPassTheSimulationAndThenFailTakeOnlyTheirShare(int wallets, XtKind kind) {
@@ -50,7 +50,6 @@ class HostileSignersTest {
     assertThat(network.load.decisions()).anyMatch(HostileSignersTest::isSpoiled);
   }
 
-  @Tag("acceptance")
   @Test
   void keysThatPayForOneCommitAndThenFailStayInTheTail() {
     var network = new Network(6);
@@ -67,7 +66,6 @@ class HostileSignersTest {
   }
 
   /** All xTs have the same gas limits, and use two thirds of them. */
-  @Tag("acceptance")
   @Test
   void aKeyWastesNoMoreThanTheGasThatItHasPaidAndOneBundle() {
     var network = new Network(6);
@@ -98,7 +96,6 @@ class HostileSignersTest {
         .isBetween(1, commits * 2 / 3 + Collections.max(wasted.values()));
   }
 
-  @Tag("acceptance")
   @Test
   void xtsThatFailTheSimulationNeverStartAndANewWalletCommitsAtOnce() {
     var network = new Network(6);

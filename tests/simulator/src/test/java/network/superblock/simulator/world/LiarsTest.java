@@ -13,9 +13,11 @@ import network.superblock.protocol.message.SlotRecord.Decided;
 import network.superblock.protocol.message.vote.Decision.Abort;
 import network.superblock.protocol.message.vote.Decision.AbortReason.CandidateRejected;
 import network.superblock.simulator.world.Liar.Lie;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** A lying sequencer is refused by name, and no other rollup loses anything. */
+@Tag("acceptance")
 class LiarsTest {
 
   @Test

@@ -28,11 +28,13 @@ import network.superblock.simulator.invariant.Violation;
 import network.superblock.simulator.opstack.OpNode;
 import network.superblock.simulator.sequencer.SequencerBrain;
 import network.superblock.simulator.world.OpRestarts.Fault;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Each fault of an OP rollup by itself. A is an OP rollup, and B is of either kind. */
+@Tag("acceptance")
 class OpNodeFaultsTest {
 
   @Test

@@ -17,12 +17,12 @@ import org.junit.jupiter.params.provider.EnumSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** See docs/policy/order.md, "Bundles". Every run also checks all invariants. */
+@Tag("acceptance")
 class OverloadTest {
 
   /**
    * The capacity is the largest bundle that such a machine plans and commits in one block of 1 s.
    */
-  @Tag("acceptance")
   @ParameterizedTest(name = "{0}")
   @CsvSource({
     "a slow block store, 30, 5, 100, 30, 30, 11",

@@ -8,9 +8,11 @@ import network.superblock.protocol.message.SlotRecord.RequestSeal;
 import network.superblock.protocol.message.SlotRecord.SlotClosed;
 import network.superblock.protocol.message.SlotRecord.StartSc;
 import network.superblock.protocol.message.Vote;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Each service of the publisher is struck at each step of an xT, in each way. */
+@Tag("acceptance")
 class PublisherFaultsTest {
 
   @Test

@@ -11,9 +11,11 @@ import network.superblock.protocol.message.L2Block;
 import network.superblock.protocol.message.SlotRecord.Decided;
 import network.superblock.protocol.message.SlotRecord.StartSc;
 import network.superblock.protocol.message.Vote;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** A rollup's sequencer is struck at each step of an xT. */
+@Tag("acceptance")
 class SequencerFaultsTest {
 
   @Test

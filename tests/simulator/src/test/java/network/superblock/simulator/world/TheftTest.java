@@ -8,12 +8,14 @@ import java.util.List;
 import java.util.Map;
 import network.superblock.simulator.world.Theft.Outcome;
 import network.superblock.simulator.world.Theft.Rule;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.EnumSource;
 
 /** The evidence for docs/adr/0006-give-up-only-what-fails.md. Each thief has 10 tokens. */
+@Tag("acceptance")
 class TheftTest {
 
   private static final long SEED = 1;

@@ -63,7 +63,6 @@ import network.superblock.testkit.RecordedMetrics;
 import network.superblock.testkit.RunningService;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeEach;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import tools.jackson.databind.JsonNode;
@@ -71,7 +70,6 @@ import tools.jackson.databind.node.JsonNodeFactory;
 import tools.jackson.databind.node.NullNode;
 
 /** Audits three anvils with the real contracts. The test is their publisher and sequencers. */
-@Tag("acceptance")
 class AuditCommandTest {
 
   private static final ChainId A = new ChainId(7);

@@ -38,7 +38,6 @@ import network.superblock.testkit.SharedKafka;
 import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.clients.admin.NewTopic;
 import org.apache.kafka.clients.producer.ProducerRecord;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import tools.jackson.databind.json.JsonMapper;
@@ -117,7 +116,6 @@ class ReplayTest {
   }
 
   @Test
-  @Tag("acceptance")
   void savesTheWholeTopicOfABrokerAndFoldsIt() throws Exception {
     contradict();
     write("first", 1, seal(3));

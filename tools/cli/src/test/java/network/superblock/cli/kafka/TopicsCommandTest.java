@@ -30,7 +30,6 @@ import org.apache.kafka.common.serialization.ByteArraySerializer;
 import org.awaitility.Awaitility;
 import org.awaitility.core.ThrowingRunnable;
 import org.junit.jupiter.api.BeforeEach;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
@@ -65,7 +64,6 @@ class TopicsCommandTest {
   }
 
   @Test
-  @Tag("acceptance")
   void itCreatesTopicsUsersAndAclsAndCanRunAgain() throws IOException {
     try (var kafka = EmbeddedKafka.start(ScramUsers.broker(Map.of("admin", "root")))) {
       servers = kafka.bootstrapServers();

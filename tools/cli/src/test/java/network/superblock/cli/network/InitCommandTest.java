@@ -31,11 +31,9 @@ import network.superblock.ethereum.Bytes;
 import network.superblock.testkit.SharedKafka;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeEach;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-@Tag("acceptance")
 class InitCommandTest {
 
   /** There are two contracts, five keys and one transfer. */

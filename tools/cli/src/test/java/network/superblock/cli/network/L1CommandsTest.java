@@ -38,13 +38,11 @@ import network.superblock.protocol.superblock.BlocksTree;
 import network.superblock.protocol.superblock.HeadDomain;
 import network.superblock.protocol.superblock.Publication;
 import network.superblock.protocol.superblock.SuperblockHeader;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-@Tag("acceptance")
 class L1CommandsTest {
   /** The key of anvil's second account is public knowledge. */
   private static final String KEY =

@@ -9,12 +9,10 @@ import network.superblock.cli.Terminal;
 import network.superblock.cli.network.NetworkSettings.Setting;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeEach;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Anvil makes L1's blocks at the times of slots, and a proxy gives them a beacon chain's mark. */
-@Tag("acceptance")
 class L1SlotsTest {
 
   /** L1's clock is ahead of this machine's, so init cannot take a block's time as it is. */

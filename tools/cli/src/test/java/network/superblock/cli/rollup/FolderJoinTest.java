@@ -20,13 +20,11 @@ import network.superblock.ethereum.Address;
 import network.superblock.ethereum.ChainId;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeEach;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import tools.jackson.databind.json.JsonMapper;
 
 /** Runs 'rollup join --network' on two anvils. Only the services' answers are canned. */
-@Tag("acceptance")
 class FolderJoinTest {
 
   private static final ChainId CHAIN = new ChainId(901);

@@ -41,13 +41,11 @@ import network.superblock.protocol.XtId;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeEach;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import tools.jackson.databind.json.JsonMapper;
 
 /** Runs the commands on two anvils. Only the services' and op-node's answers are canned. */
-@Tag("acceptance")
 class RollupCommandsTest {
 
   private static final ChainId CHAIN = new ChainId(7);

@@ -14,11 +14,9 @@ import network.superblock.contracts.node.NodeClient;
 import network.superblock.embedded.StartFailedException;
 import network.superblock.ethereum.Address;
 import network.superblock.ethereum.transaction.Wei;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-@Tag("acceptance")
 class EthereumNodeTest {
 
   private static final String RECEIVER = "0x00000000000000000000000000000000000000aa";

@@ -24,11 +24,9 @@ import network.superblock.ethereum.Hash32;
 import network.superblock.ethereum.transaction.Wei;
 import network.superblock.jsonrpc.JsonRpcClient;
 import org.junit.jupiter.api.BeforeAll;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-@Tag("acceptance")
 class GethTest {
 
   private static final Duration LIMIT = Duration.ofSeconds(60);

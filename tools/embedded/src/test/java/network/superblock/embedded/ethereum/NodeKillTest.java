@@ -12,11 +12,9 @@ import network.superblock.embedded.ForkedJvm;
 import network.superblock.embedded.Port;
 import network.superblock.ethereum.Address;
 import network.superblock.ethereum.transaction.Wei;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-@Tag("acceptance")
 class NodeKillTest {
 
   private static final String RECEIVER = "0x00000000000000000000000000000000000000aa";

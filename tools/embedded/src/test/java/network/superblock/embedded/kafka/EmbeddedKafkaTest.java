@@ -11,11 +11,9 @@ import java.util.Map;
 import java.util.stream.IntStream;
 import network.superblock.embedded.StartFailedException;
 import org.apache.kafka.clients.admin.NewTopic;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-@Tag("acceptance")
 class EmbeddedKafkaTest {
 
   private static final String TOPIC = "sbcp.slot";

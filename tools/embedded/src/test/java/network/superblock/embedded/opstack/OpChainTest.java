@@ -39,7 +39,6 @@ class OpChainTest {
   }
 
   @Test
-  @Tag("acceptance")
   void takesADepositAndPostsBlocksThatAReplicaDerives() {
     try (var l1 = OpChain.startL1();
         var chain = OpChain.start(l1, OpChainOptions.of(901).keptIn(data))) {

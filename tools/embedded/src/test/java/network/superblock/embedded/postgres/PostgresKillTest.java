@@ -17,7 +17,6 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-@Tag("acceptance")
 class PostgresKillTest {
 
   private static final Duration LIMIT = Duration.ofSeconds(60);
@@ -38,6 +37,7 @@ class PostgresKillTest {
 
   /** The killed JVM's server may still be running then, on the port and in the directory. */
   @Test
+  @Tag("nightly")
   void startsOnTheSamePortAfterItsJvmWasKilled() throws IOException, SQLException {
     Port port;
     try (var jvm = ForkedJvm.start(PostgresKillTest.class, directory.toString())) {
@@ -53,6 +53,7 @@ class PostgresKillTest {
 
   /** As in a container: root, and no user namespaces to hide it in. */
   @Test
+  @Tag("nightly")
   void runsForRootWithoutUserNamespaces() throws IOException, SQLException {
     assumeThat(System.getProperty("user.name")).isEqualTo("root");
     var programs = Files.createDirectory(directory.resolve("bin"));

@@ -56,13 +56,11 @@ import network.superblock.jsonrpc.JsonRpcClient;
 import network.superblock.protocol.sequencer.client.BlockAttributes;
 import network.superblock.service.lifecycle.UnavailableException;
 import org.assertj.core.api.ThrowableAssert.ThrowingCallable;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.web3j.crypto.Credentials;
 import org.web3j.crypto.Hash;
 import org.web3j.crypto.Sign;
 
-@Tag("acceptance")
 class GethClientTest extends ExecutionClientContract {
 
   private static final Duration PATIENCE = Duration.ofMinutes(1);

@@ -44,13 +44,11 @@ import network.superblock.protocol.sequencer.client.BlockAttributes;
 import network.superblock.protocol.sequencer.client.Footprint;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AfterEach;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.api.Timeout;
 
 /** The tests share one real client, and each leaves its mempool empty. */
-@Tag("acceptance")
 @Timeout(180)
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 class OpClientTest {

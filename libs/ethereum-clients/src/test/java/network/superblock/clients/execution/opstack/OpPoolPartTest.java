@@ -28,11 +28,9 @@ import network.superblock.ethereum.transaction.Transaction;
 import network.superblock.ethereum.transaction.Wei;
 import network.superblock.protocol.sequencer.client.BlockAttributes;
 import org.junit.jupiter.api.AutoClose;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
-@Tag("acceptance")
 @Timeout(180)
 class OpPoolPartTest {
 

@@ -41,7 +41,6 @@ import network.superblock.protocol.sequencer.client.BlockAttributes;
 import okhttp3.Interceptor;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.api.Timeout;
@@ -50,7 +49,6 @@ import org.junit.jupiter.api.Timeout;
  * Shows each way in which op-reth differs from op-geth, and that we work with it. The same tests
  * run on the real program and on {@link RethStandIn}, which keeps that one true.
  */
-@Tag("acceptance")
 @Timeout(180)
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 abstract class OpRethContract {
