@@ -5,6 +5,7 @@ import static java.util.Objects.requireNonNull;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Collections;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -14,6 +15,7 @@ import java.util.SequencedMap;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.function.Predicate;
 import network.superblock.ethereum.ChainId;
 import network.superblock.ethereum.Hash32;
 import network.superblock.protocol.XtId;
@@ -40,8 +42,8 @@ public final class BundlePlanner {
   /** The batch is cut after this many rounds on each rollup. A swap without seeds needs four. */
   static final int ROUNDS = 8;
 
-  /** The tail gets this many more on each rollup, once the xTs before it have settled. */
-  static final int ROUNDS_OF_THE_TAIL = 2;
+  /** An xT gets this many rounds on each rollup, once the xTs before it have settled. */
+  static final int ROUNDS_OF_AN_XT = 3;
 
   /** A bundle ends at this size, so that its offer, start and votes each fit into a record. */
   static final int FULL_BYTES = 512 * 1024;
@@ -55,7 +57,7 @@ public final class BundlePlanner {
    * @param after the xTs of the batch that hold its signers' earlier nonces
    * @param seeds the messages of its last plan or screening
    * @param isScreened whether a trace has shown that it hides no missed message
-   * @param isTail whether it must not keep the xTs before it waiting
+   * @param isTail whether it leaves first if the node refuses a round
    */
   public record Candidate(
       XtId id,
@@ -89,9 +91,12 @@ public final class BundlePlanner {
   private final SequencedMap<ChainId, Integer> ran = new LinkedHashMap<>();
 
   private final List<XtId> failed = new ArrayList<>();
-  private Optional<XtId> unsettled = Optional.empty();
+
+  /** Counts for each xT the rounds in which it was the first that had not settled. */
+  private final Map<XtId, Integer> ownRounds = new HashMap<>();
+
+  private final Set<XtId> longConversations = new HashSet<>();
   private int rounds;
-  private int roundsOfTheTail;
 
   /**
    * Plans these xTs in this order.
@@ -115,10 +120,10 @@ public final class BundlePlanner {
 
   /** Returns the round to run now; empty when the planning is over. */
   public Optional<BundleRound> next(Instant now) {
-    removeFailed();
+    removeFailed(_ -> false);
     var settled = countSettled();
-    if (settled < batch.size() && mustStop(settled, now)) {
-      cutAt(settled);
+    if (settled < batch.size()) {
+      limitRounds(settled, now);
     }
     return ran.keySet().stream()
         .filter(chain -> countCurrent(chain) < batch.size())
@@ -136,7 +141,7 @@ public final class BundlePlanner {
       throw new IllegalArgumentException("the results do not fit the round");
     }
     rounds++;
-    roundsOfTheTail += waitsOnlyForTheTail(countSettled()) ? 1 : 0;
+    ownRounds.merge(batch.get(countSettled()).candidate().id(), 1, Integer::sum);
     for (var i = 0; i < batch.size(); i++) {
       var planner = batch.get(i).planner();
       planner.answered(planner.repetitionOf(round.chain()), answers.get(i));
@@ -190,14 +195,17 @@ public final class BundlePlanner {
    * Removes the failed xTs from the batch, and those that must follow them. They all leave
    * together, so the rest runs again only once.
    */
-  private void removeFailed() {
+  private void removeFailed(Predicate<Member> mustLeave) {
     var settled = countSettled();
     var gone = new HashSet<XtId>();
     var staying = new ArrayList<Member>();
     for (var i = 0; i < batch.size(); i++) {
       var member = batch.get(i);
       var follows = !Collections.disjoint(gone, member.candidate().after());
-      if (follows || member.planner().isOverBudget() || (i < settled && hasFailed(member))) {
+      if (follows
+          || member.planner().isOverBudget()
+          || mustLeave.test(member)
+          || (i < settled && hasFailed(member))) {
         gone.add(member.candidate().id());
         if (!follows) {
           failed.add(member.candidate().id());
@@ -216,26 +224,24 @@ public final class BundlePlanner {
         || (!member.candidate().isScreened() && member.planner().hasTransactionWithoutMessage());
   }
 
-  private boolean mustStop(int settled, Instant now) {
-    return rounds >= (now.isBefore(stopAt) ? ROUNDS : ROUNDS / 2) * ran.size()
-        || (waitsOnlyForTheTail(settled) && roundsOfTheTail >= ROUNDS_OF_THE_TAIL * ran.size());
-  }
-
-  private boolean waitsOnlyForTheTail(int settled) {
-    return settled < batch.size()
-        && batch.get(settled).candidate().isTail()
-        && !batch.getFirst().candidate().isTail();
-  }
-
   /**
-   * Cuts the batch down to its first {@code settled} xTs. The first xT always stays, so even the
-   * slowest machine finishes a plan.
+   * Takes a long conversation out, unless it is alone and has time. After that, or after too many
+   * rounds, only the settled xTs stay. If there is none, one xT goes on, so that even the slowest
+   * machine finishes a plan.
    */
-  private void cutAt(int settled) {
-    if (waitsOnlyForTheTail(settled)) {
-      unsettled = Optional.of(batch.get(settled).candidate().id());
+  private void limitRounds(int settled, Instant now) {
+    var first = batch.get(settled);
+    var hasTime = now.isBefore(stopAt);
+    var isLong = ownRounds.getOrDefault(first.candidate().id(), 0) >= ROUNDS_OF_AN_XT * ran.size();
+    if (isLong) {
+      longConversations.add(first.candidate().id());
+      if (batch.size() > 1 || !hasTime) {
+        removeFailed(first::equals);
+      }
     }
-    batch.subList(Math.max(1, settled), batch.size()).clear();
+    if ((isLong && settled > 0) || rounds >= (hasTime ? ROUNDS : ROUNDS / 2) * ran.size()) {
+      batch.subList(Math.min(Math.max(1, settled), batch.size()), batch.size()).clear();
+    }
   }
 
   /** Returns the plan once there is no {@link #next} round; empty if no xT is left. */
@@ -287,9 +293,9 @@ public final class BundlePlanner {
     return List.copyOf(failed);
   }
 
-  /** Returns the xT of the tail for which the others could wait no longer, if there was one. */
-  public Optional<XtId> unsettled() {
-    return unsettled;
+  /** Says whether an xT has needed more than its own rounds. */
+  public boolean isLongConversation(XtId xt) {
+    return longConversations.contains(xt);
   }
 
   /** Returns what each xT last wrote, which seeds its next plan. */

@@ -3,6 +3,7 @@ package network.superblock.protocol.queue;
 import static java.util.stream.Collectors.toSet;
 
 import java.util.Collection;
+import java.util.Comparator;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Set;
@@ -20,18 +21,20 @@ record Batch(List<PendingXt> xts, boolean isFull) {
   private static final int TAIL_PART = 4;
 
   /**
-   * Takes the covered xTs and then the tail, each by rank. Both get at least one xT.
+   * Takes the covered xTs by rank, and then the tail by caller. Both get at least one xT. Suspects
+   * stand last, where they can change nothing for the others.
    *
-   * @param ready the group's xTs that a plan may take, by rank, without suspects
+   * @param ready the group's xTs that a plan may take, by rank
    * @param allowance the most gas, counted in gas limits
    */
   static Batch of(List<PendingXt> ready, long allowance) {
     var covered = ready.stream().filter(xt -> !xt.isTail()).toList();
-    var tail = ready.stream().filter(PendingXt::isTail).toList();
+    var tail = PendingXt.byCaller(ready.stream().filter(PendingXt::isTail).toList());
     var chosen = new LinkedHashSet<PendingXt>();
     var isFull = take(covered, allowance - Math.min(allowance / TAIL_PART, gasOf(tail)), chosen);
     isFull |= take(tail, allowance - gasOf(chosen), chosen);
-    return new Batch(List.copyOf(chosen), isFull);
+    return new Batch(
+        chosen.stream().sorted(Comparator.comparing(xt -> xt.suspicion)).toList(), isFull);
   }
 
   private static boolean take(List<PendingXt> xts, long allowance, Set<PendingXt> chosen) {
@@ -48,11 +51,6 @@ record Batch(List<PendingXt> xts, boolean isFull) {
       chosen.add(xt);
     }
     return false;
-  }
-
-  /** Returns the allowance that these covered xTs need beside a tail. */
-  static long allowanceFor(List<PendingXt> covered) {
-    return gasOf(covered) * TAIL_PART / (TAIL_PART - 1);
   }
 
   static long gasOf(Collection<PendingXt> xts) {

@@ -1,5 +1,7 @@
 package network.superblock.protocol.queue;
 
+import static java.util.Objects.requireNonNull;
+
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -28,8 +30,8 @@ import network.superblock.protocol.message.slot.SlotOpening;
 import network.superblock.protocol.message.vote.Decision;
 import network.superblock.protocol.message.vote.Decision.AbortReason;
 import network.superblock.protocol.planning.AnnouncedBlock;
+import network.superblock.protocol.planning.BundlePlanner;
 import network.superblock.protocol.queue.OfferWindow.WaitingXt;
-import network.superblock.protocol.queue.RollupGroup.Turn;
 
 /**
  * Decides which xTs the queue's leader screens, plans and offers, and when. A group of rollups has
@@ -45,7 +47,9 @@ public final class OfferScheduler {
   /**
    * An xT that the store has marked for the open slot.
    *
-   * @param credit the gas that its signers could stake for it beyond what they have staked
+   * @param owners whose credit and strikes count for it: its signers, or the user of a relayed
+   *     order. There are none if anybody may have sent it again
+   * @param credit the gas that its owners could stake for it beyond what they have staked
    * @param queued false if it runs, or if its user has withdrawn it
    */
   public record WindowXt(
@@ -53,6 +57,8 @@ public final class OfferScheduler {
       long rank,
       Instant expiresAt,
       List<Address> signers,
+      List<Address> owners,
+      CallerName caller,
       boolean covered,
       long credit,
       boolean queued) {}
@@ -69,8 +75,11 @@ public final class OfferScheduler {
     /** Lists the marked xTs that are withdrawn or replaced. */
     List<XtId> toWithdraw(Slot slot);
 
-    /** Finds the best xTs for each room that are not marked and may run in the open slot. */
-    List<WaitingXt> candidates(List<Room> rooms, Instant now);
+    /**
+     * Finds the best xTs for each room that are not marked and may run in the open slot. It leaves
+     * out the newcomers of the {@code crowding} callers.
+     */
+    List<WaitingXt> candidates(List<Room> rooms, Set<CallerName> crowding, Instant now);
 
     /** Marks those of the xTs for the slot that are still candidates, and returns them. */
     List<WindowXt> mark(List<XtId> xts, Slot slot);
@@ -89,7 +98,7 @@ public final class OfferScheduler {
     Turn turn();
   }
 
-  private record Planning(Turn turn, PlanningTask.Plan task) implements Stage {}
+  private record Planning(Turn turn, RollupGroup.Plan plan) implements Stage {}
 
   /** The plan waits for the next call of {@link #advance}, which has the newest marks. */
   private record Planned(Turn turn, Bundle bundle, Instant at) implements Stage {}
@@ -99,7 +108,7 @@ public final class OfferScheduler {
   private record Running(Turn turn, SlotRecord.StartSc instance) implements Stage {}
 
   private final DueWork work = new DueWork();
-  private final BackOff backOff = new BackOff();
+
   private final PlannedRollups rollups = new PlannedRollups(work);
   private final XtWindow window;
   private final Screenings screenings;
@@ -113,7 +122,7 @@ public final class OfferScheduler {
   public OfferScheduler(OfferRules rules, Store store, OpenSlot slot) {
     this.window = new XtWindow(rules, store);
     this.screenings = new Screenings(window, rollups, work);
-    this.order = new TurnOrder(window, rollups, backOff, work);
+    this.order = new TurnOrder(window, rollups, work);
     this.slot = slot;
   }
 
@@ -161,22 +170,21 @@ public final class OfferScheduler {
     for (var stage : List.copyOf(turns.values())) {
       if (stage instanceof Running(var turn, var start)
           && start.instance().equals(end.instance())) {
-        var group = order.group(start.bundle().chains());
-        turns.remove(group.chains);
-        switch (end.decision()) {
-          case Decision.Commit commit -> {
-            commit
-                .votes()
-                .forEach((chain, vote) ->
-                    rollups
-                        .get(chain)
-                        .committed(start.bundle(), end.slot(), vote.ballot().candidate()));
-            group.committed(turn, window.recall(end.xts()), commit, now);
-          }
-          case Decision.Abort abort -> group.aborted(turn, window.recall(end.xts()), abort, now);
+        var chains = start.bundle().chains();
+        if (end.decision() instanceof Decision.Commit(var votes)) {
+          votes.forEach((chain, vote) ->
+              rollups.get(chain).committed(start.bundle(), end.slot(), vote.ballot().candidate()));
+        } else if (end.decision() instanceof Decision.Abort abort && abort.isForStalePlan()) {
+          chains.forEach(chain -> rollups.get(chain).forgetNext());
         }
+        var xts = window.recall(end.xts());
+        end(chains, Ending.of(end.decision(), turn, xts, now), xts, now);
       }
     }
+  }
+
+  private void end(SortedSet<ChainId> chains, Ending ending, List<PendingXt> xts, Instant now) {
+    order.group(chains).ended(ending, requireNonNull(turns.remove(chains)).turn(), xts, now);
   }
 
   /** Reads the store for new and withdrawn xTs. Call it whenever the store may have changed. */
@@ -212,12 +220,15 @@ public final class OfferScheduler {
   /** Ends a plan or a screening whose planner has no next round. */
   public void finished(PlanningTask task, Instant now) {
     switch (task) {
-      case PlanningTask.Plan plan ->
-          endPlanning(
-              plan,
-              (group, turn) -> {
-                var bundle = group.planned(turn, plan.planner(), window, now);
-                bundle.ifPresent(it -> turns.put(group.chains, new Planned(turn, it, now)));
+      case PlanningTask.Plan(var planner) ->
+          ifPlanning(
+              planner,
+              (chains, plan) -> {
+                turns.remove(chains);
+                order
+                    .group(chains)
+                    .planned(plan, now)
+                    .ifPresent(bundle -> turns.put(chains, new Planned(plan.turn(), bundle, now)));
               });
       case PlanningTask.Screen screen -> screenings.finished(screen, now);
       case PlanningTask.Announce _ -> throw new IllegalArgumentException("it has an answer");
@@ -227,27 +238,28 @@ public final class OfferScheduler {
   /** Ends a task that got no definite answer, which never aborts an xT. */
   public void failed(PlanningTask task, Optional<ChainId> culprit, Instant now) {
     switch (task) {
-      case PlanningTask.Plan plan ->
-          endPlanning(
-              plan,
-              (group, turn) -> {
-                var failing = culprit.map(Set::of).orElse(group.chains);
-                failing.forEach(chain -> rollups.get(chain).failed(false, now));
-                backOff.charge(new BackOff.Rollups(failing), turn.wasteAt(now), now);
-                var xts = window.recall(List.copyOf(plan.planner().seeds().keySet()));
-                group.unanswered(turn, xts, now);
+      case PlanningTask.Plan(var planner) ->
+          ifPlanning(
+              planner,
+              (chains, plan) -> {
+                culprit.ifPresent(chain -> rollups.get(chain).failed(false, now));
+                end(
+                    chains,
+                    new Ending.Late(culprit.map(Set::of).orElse(Set.of())),
+                    plan.xts(),
+                    now);
               });
       case PlanningTask.Screen screen -> screenings.failed(screen, now);
       case PlanningTask.Announce(var chain) -> rollups.get(chain).failed(true, now);
     }
   }
 
-  /** Ends the turn that waits for this task, unless a start has ended it already. */
-  private void endPlanning(PlanningTask.Plan task, BiConsumer<RollupGroup, Turn> then) {
+  /** Finds the turn that waits for this planner, unless a start or its time has ended it. */
+  private void ifPlanning(
+      BundlePlanner planner, BiConsumer<SortedSet<ChainId>, RollupGroup.Plan> then) {
     for (var chains : List.copyOf(turns.keySet())) {
-      if (turns.get(chains) instanceof Planning(var turn, var own) && own.equals(task)) {
-        turns.remove(chains);
-        then.accept(order.group(chains), turn);
+      if (turns.get(chains) instanceof Planning(_, var plan) && plan.planner().equals(planner)) {
+        then.accept(chains, plan);
       }
     }
   }
@@ -265,13 +277,13 @@ public final class OfferScheduler {
       if (xt.mayStart && !xt.isWithdrawalSent && (xt.isWithdrawn || traffic != XtTraffic.OPEN)) {
         xt.isWithdrawalSent = true;
         messages.add(new XtWithdrawal(slot.slot(), xt.id));
-        if (turns.get(xt.chains) instanceof Offered(var turn, var offer, _) && holds(offer, xt)) {
-          turns.remove(xt.chains);
-          order.group(xt.chains).chargeCulprits(List.of(xt), turn, now);
+        if (turns.get(xt.chains) instanceof Offered(_, var offer, _) && holds(offer, xt)) {
+          giveUp(xt.chains, List.of(xt), now);
         }
       }
     }
     for (var chains : List.copyOf(turns.keySet())) {
+      endIfOverdue(chains, now);
       offer(chains, now).ifPresent(messages::add);
     }
     if (traffic == XtTraffic.OPEN) {
@@ -279,16 +291,15 @@ public final class OfferScheduler {
       order
           .begin(turns.keySet(), slot.slot(), now)
           .forEach((chains, plan) -> {
-            var task = new PlanningTask.Plan(plan.planner());
-            turns.put(chains, new Planning(plan.turn(), task));
-            work.start(task);
+            turns.put(chains, new Planning(plan.turn(), plan));
+            work.start(new PlanningTask.Plan(plan.planner()));
+            endIfOverdue(chains, now);
           });
       screenings.start(now);
     }
     work.need(rollups.asked());
     turns.forEach((chains, stage) -> {
-      if (work.waitsFor(order.group(chains).behindUntil, now)
-          || (stage.turn().draftGas() == 0 && work.waitsFor(stage.turn().votesUntil(), now))) {
+      if (stage.turn().draftGas() == 0 && work.waitsFor(stage.turn().votesUntil(), now)) {
         work.need(chains);
       }
     });
@@ -297,11 +308,15 @@ public final class OfferScheduler {
 
   /**
    * Lists the rollups whose planning nodes are needed for the first bundle of a block, as of the
-   * last {@link #advance}. They import its parent, plan it, or check its candidate block. A group
-   * that is behind needs them all the time, since more xTs would only wait.
+   * last {@link #advance}. They import its parent, plan it, or check its candidate block.
    */
   public Set<ChainId> neededNodes() {
     return work.neededNodes();
+  }
+
+  /** Lists the groups that are overloaded, as of the last {@link #advance}. */
+  public List<Backlog> backlogs(Instant now) {
+    return order.backlogs(now);
   }
 
   /** Returns when {@link #advance} has something to do without any other input. */
@@ -313,21 +328,36 @@ public final class OfferScheduler {
     return offer.bundle().xts().contains(xt.request());
   }
 
-  /** Offers a finished plan whose xTs all still wait, and gives up an offer that does not start. */
-  private Optional<XtOffer> offer(SortedSet<ChainId> chains, Instant now) {
-    if (turns.get(chains) instanceof Offered(_, _, var at)
-        && !work.waitsFor(at.plus(BackOff.PATIENCE), now)) {
-      turns.remove(chains);
-      backOff.charge(new BackOff.Rollups(chains), BackOff.PATIENCE, now);
+  /** Ends a plan that has taken a whole block, or an offer that does not start. */
+  private void endIfOverdue(SortedSet<ChainId> chains, Instant now) {
+    if (turns.get(chains) instanceof Planning(var turn, var plan)
+        && !work.waitsFor(turn.beganAt().plus(order.group(chains).blockTime()), now)) {
+      end(chains, new Ending.Late(Set.of()), plan.xts(), now);
+    } else if (turns.get(chains) instanceof Offered(_, _, var at)
+        && !work.waitsFor(at.plus(Turn.PATIENCE), now)) {
+      end(chains, new Ending.Unavailable(Set.of()), List.of(), now);
     }
+  }
+
+  /** Ends a turn whose bundle must not start. A withdrawal has spoiled it, but a halt has not. */
+  private void giveUp(SortedSet<ChainId> chains, List<PendingXt> gone, Instant now) {
+    var withdrawn = gone.stream().filter(xt -> xt.isWithdrawn).toList();
+    var ending =
+        withdrawn.isEmpty()
+            ? new Ending.Interrupted()
+            : new Ending.Spoiled(withdrawn.getFirst(), Set.of());
+    end(chains, ending, withdrawn, now);
+  }
+
+  /** Offers a finished plan whose xTs all still wait. */
+  private Optional<XtOffer> offer(SortedSet<ChainId> chains, Instant now) {
     if (!(turns.get(chains) instanceof Planned(var turn, var bundle, var plannedAt))) {
       return Optional.empty();
     }
     var xts = bundle.ids().stream().flatMap(id -> window.find(id).stream()).toList();
     var gone = xts.stream().filter(xt -> !xt.isWaiting(now)).toList();
     if (traffic != XtTraffic.OPEN || xts.size() < bundle.size() || !gone.isEmpty()) {
-      turns.remove(chains);
-      order.group(chains).chargeCulprits(gone, turn, now);
+      giveUp(chains, gone, now);
       return Optional.empty();
     }
     for (var xt : xts) {
@@ -336,7 +366,7 @@ public final class OfferScheduler {
     }
     var offer = new XtOffer(new InstanceId(slot.slot(), slot.next()), bundle);
     turns.put(chains, new Offered(turn, offer, plannedAt));
-    var givenUpAt = List.of(plannedAt.plus(BackOff.PATIENCE), now.plus(SHORTEST_WAIT));
+    var givenUpAt = List.of(plannedAt.plus(Turn.PATIENCE), now.plus(SHORTEST_WAIT));
     var _ = work.waitsFor(Collections.max(givenUpAt), now);
     return Optional.of(offer);
   }

@@ -21,7 +21,12 @@ public final class OfferWindow {
 
   /** A waiting xT that may run in the slot. */
   public record WaitingXt(
-      XtId id, long rank, SortedSet<ChainId> chains, Instant queuedAt, boolean covered) {
+      XtId id,
+      long rank,
+      SortedSet<ChainId> chains,
+      Instant queuedAt,
+      boolean covered,
+      CallerName caller) {
 
     /** Orders by rank, then by id. */
     public static final Comparator<WaitingXt> BY_RANK =

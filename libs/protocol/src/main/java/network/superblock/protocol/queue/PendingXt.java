@@ -7,11 +7,14 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.SortedSet;
+import java.util.function.BinaryOperator;
+import network.superblock.ethereum.Address;
 import network.superblock.ethereum.BlockNumber;
 import network.superblock.ethereum.ChainId;
 import network.superblock.protocol.XtId;
 import network.superblock.protocol.mailbox.MailboxMessage;
 import network.superblock.protocol.message.XtRequest;
+import network.superblock.protocol.queue.Strikes.Suspicion;
 import network.superblock.protocol.scp.LegBudget;
 
 /** An xT of the queue's window, and what its plans and screenings have shown so far. */
@@ -20,8 +23,11 @@ final class PendingXt {
   static final Comparator<PendingXt> BY_RANK =
       Comparator.<PendingXt>comparingLong(it -> it.stored.rank()).thenComparing(it -> it.id);
 
-  /** An xT is a suspect after it has left one fresh plan, or this many other ones. */
-  private static final int MISSES = 3;
+  /** An xT that works alone may fail for its neighbours this often without a strike. */
+  private static final int FREE_SETBACKS = 2;
+
+  /** A leg with such gas limits can take a tenth of a second each time that it runs. */
+  private static final long HEAVY_LEG = 2_000_000;
 
   /** This bounds the work for an xT with very many signers. */
   private static final int SIGNERS_ORDERED = 8;
@@ -36,6 +42,7 @@ final class PendingXt {
   final XtId id;
   final SortedSet<ChainId> chains;
   final List<Account> accounts;
+  final List<Address> owners;
 
   /** The gas limits of all its legs. */
   final long gas;
@@ -60,15 +67,27 @@ final class PendingXt {
   final Map<ChainId, BlockNumber> judgedAfter = new HashMap<>();
 
   Instant screenAt;
-  int unclearRuns;
-  private int misses;
-  private boolean wasMovedToTail;
+
+  /** How often it had to wait for another try. */
+  int setbacks;
+
+  int strikes;
+  Suspicion suspicion = Suspicion.NONE;
+  boolean isPaused;
+
+  /** When a plan could first have taken it. */
+  Instant readyAt = Instant.MAX;
+
+  /** When it came, or when its caller was last served. */
+  private Instant inLineSince;
 
   PendingXt(OfferScheduler.WindowXt stored, Instant now) {
     var xt = stored.request();
     var signers = stored.signers().stream().limit(SIGNERS_ORDERED).toList();
     this.stored = stored;
     this.screenAt = now;
+    this.inLineSince = now;
+    this.owners = stored.owners().stream().limit(SIGNERS_ORDERED).toList();
     this.id = xt.id();
     this.chains = xt.chains();
     this.accounts =
@@ -101,13 +120,50 @@ final class PendingXt {
     return block.compareTo(judgedAfter.getOrDefault(chain, block)) > 0;
   }
 
-  boolean isSuspect() {
-    return misses >= MISSES;
+  boolean waitsOnlyForATurn() {
+    return setbacks == 0 && after.isEmpty();
   }
 
-  /** Says whether it runs on the tail's time. */
+  /** Says whether it stands behind the covered xTs that nobody suspects. */
   boolean isTail() {
-    return !stored.covered() || wasMovedToTail || isSuspect();
+    return !stored.covered() || suspicion != Suspicion.NONE;
+  }
+
+  boolean isHeavy() {
+    return chains.stream()
+        .anyMatch(it -> LegBudget.gasLimitOf(request().transactionsOn(it)) > HEAVY_LEG);
+  }
+
+  /** Returns the gas that speaks for it: none for a newcomer, and else at least its stake. */
+  long credit() {
+    return stored.covered() ? Math.max(stored.credit(), gas) : 0;
+  }
+
+  /** Sets its suspicion. It cannot run before its signers' earlier xTs, so it shares theirs. */
+  void suspect(Suspicion own) {
+    suspicion =
+        after.stream()
+            .map(it -> it.suspicion)
+            .reduce(own, BinaryOperator.maxBy(Comparator.naturalOrder()));
+  }
+
+  /** Orders xTs so that their callers take turns. Those of one caller keep their order. */
+  static List<PendingXt> byCaller(List<PendingXt> xts) {
+    var counts = new HashMap<CallerName, Integer>();
+    var rounds = new HashMap<PendingXt, Integer>();
+    xts.forEach(xt -> rounds.put(xt, counts.merge(xt.stored.caller(), 1, Integer::sum)));
+    return xts.stream()
+        .sorted(
+            Comparator.<PendingXt>comparingInt(xt -> rounds.getOrDefault(xt, 0))
+                .thenComparing(xt -> xt.inLineSince))
+        .toList();
+  }
+
+  /** Notes that it is served, so the other callers in this line come before its own again. */
+  void sendCallerToTheBack(List<PendingXt> line, Instant now) {
+    line.stream()
+        .filter(xt -> !xt.equals(this) && xt.stored.caller().equals(stored.caller()))
+        .forEach(xt -> xt.inLineSince = now);
   }
 
   /** Notes that a screening has found these messages. */
@@ -117,29 +173,17 @@ final class PendingXt {
     judgedAfter.clear();
   }
 
-  /** Notes that it has left a plan, perhaps through no fault of its own. */
-  void missed() {
-    misses++;
-  }
-
-  /** Notes a miss that would only repeat itself before the block that is due then. */
-  void missedUntil(Instant dueAt) {
-    missed();
-    notBefore = dueAt;
-  }
-
-  /** Takes its place among the covered xTs away, but does not make it run alone. */
-  void moveToTail() {
-    wasMovedToTail = true;
-  }
-
-  void needsScreening(Instant now) {
+  /** Has it screened, and says whether it keeps failing in plans although it works alone. */
+  boolean failedInPlan(Instant nextBlockAt, Instant now) {
+    var worksAlone = screening == Screening.PASSED;
     screening = Screening.NEEDED;
     screenAt = now;
-  }
-
-  void suspect() {
-    misses = MISSES;
+    if (worksAlone) {
+      // Its neighbours stay until the next block.
+      notBefore = nextBlockAt;
+      setbacks++;
+    }
+    return worksAlone && setbacks > FREE_SETBACKS;
   }
 
   /**
@@ -148,15 +192,16 @@ final class PendingXt {
    */
   void screenLater(Instant earliest, Instant now) {
     screening = Screening.NEEDED;
-    screenAt = Collections.max(List.of(earliest, afterUnclearRun(now)));
+    screenAt = Collections.max(List.of(earliest, afterSetback(now)));
   }
 
-  /** Keeps it out of plans for twice as long as the last time. */
-  void planLater(Instant now) {
-    notBefore = afterUnclearRun(now);
+  /** Counts a strike, and keeps it out of plans for twice as long as the last time. */
+  void strike(Instant now) {
+    strikes++;
+    notBefore = afterSetback(now);
   }
 
-  private Instant afterUnclearRun(Instant now) {
-    return now.plusMillis(100L << Math.min(unclearRuns++, 20));
+  private Instant afterSetback(Instant now) {
+    return now.plusMillis(100L << Math.min(setbacks++, 20));
   }
 }

@@ -27,12 +27,19 @@ final class PlannedRollup {
   /** An announcement, with its times on the queue's clock. */
   record NextBlock(AnnouncedBlock block, Instant askedAt, Instant votesUntil, Instant dueAt) {}
 
+  /** Holds the time that this rollup may still waste. */
+  final TokenBucket waste = bucketOfARollup();
+
+  /** Holds the time that all suspects together may still waste on this rollup. */
+  final TokenBucket suspects = new TokenBucket(8, Turn.PATIENCE.multipliedBy(2));
+
   private final ChainId chain;
   private Optional<NextBlock> next = Optional.empty();
   private Instant askAt = Instant.MIN;
   private Instant askedAt = Instant.MIN;
   private boolean isAsked;
   private boolean hasFailed;
+  private long blockSeconds = 1;
 
   // The draft belongs to the block of the last commit.
   private CandidateRef drafted = new CandidateRef(new BlockNumber(0), Hash32.ZERO, Hash32.ZERO);
@@ -41,6 +48,16 @@ final class PlannedRollup {
 
   PlannedRollup(ChainId chain) {
     this.chain = chain;
+  }
+
+  /** Makes a bucket that forgives one timeout, because a crash causes that too. */
+  static TokenBucket bucketOfARollup() {
+    return new TokenBucket(5, Turn.PATIENCE);
+  }
+
+  /** Returns the longest time to a block that the rollup has announced, up to an SCP timer. */
+  Duration blockTime() {
+    return Duration.ofSeconds(blockSeconds);
   }
 
   /**
@@ -73,6 +90,8 @@ final class PlannedRollup {
     var dueAt = answeredAt.plus(block.dueIn());
     next = Optional.of(new NextBlock(block, askedAt, answeredAt.plus(block.votesFor()), dueAt));
     askAt = Collections.max(List.of(dueAt, now.plus(POLL)));
+    var seconds = Math.ceilDiv(block.votesFor().toMillis(), 1000);
+    blockSeconds = Math.clamp(seconds, blockSeconds, Turn.PATIENCE.toSeconds());
     isAsked = false;
     hasFailed = false;
   }

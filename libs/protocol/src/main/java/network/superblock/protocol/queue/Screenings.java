@@ -1,8 +1,5 @@
 package network.superblock.protocol.queue;
 
-import static java.util.stream.Collectors.counting;
-import static java.util.stream.Collectors.groupingBy;
-
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -26,9 +23,6 @@ final class Screenings {
   private static final int PER_CHAIN = 4;
   private static final int AT_A_TIME = 16;
 
-  /** More screened xTs of a group's tail would only wait, and their screenings slow the plans. */
-  private static final int AHEAD = 64;
-
   private final XtWindow window;
   private final PlannedRollups rollups;
   private final DueWork work;
@@ -40,23 +34,23 @@ final class Screenings {
     this.work = work;
   }
 
-  /** Starts the screenings that are due, those of covered xTs first, and repetitions last. */
+  /**
+   * Starts the screenings that are due: covered xTs first, repetitions last, and callers in turn.
+   */
   void start(Instant now) {
     var needing =
         window.byRank().stream()
-            .filter(
-                xt -> xt.screening == Screening.NEEDED && xt.isWaiting(now) && xt.after.isEmpty())
-            .sorted(Comparator.comparing(PendingXt::isTail).thenComparingInt(xt -> xt.unclearRuns));
-    var screened =
-        window.byRank().stream()
-            .filter(xt -> xt.isTail() && xt.isReady(now) && xt.after.isEmpty())
-            .collect(groupingBy(xt -> xt.chains, counting()));
-    for (var xt : needing.toList()) {
-      var isWanted = !xt.isTail() || screened.getOrDefault(xt.chains, 0L) < AHEAD;
-      if (isWanted && !work.waitsFor(xt.screenAt, now) && hasRoomFor(xt.chains)) {
+            .filter(xt -> xt.screening == Screening.NEEDED && !xt.isPaused)
+            .filter(xt -> xt.isWaiting(now) && xt.after.isEmpty())
+            .toList();
+    var line = new ArrayList<>(PendingXt.byCaller(needing));
+    line.sort(Comparator.comparing(PendingXt::isTail).thenComparingInt(xt -> xt.setbacks));
+    for (var xt : line) {
+      if (!work.waitsFor(xt.screenAt, now) && hasRoomFor(xt.chains)) {
         var blocks = rollups.nextBlocks(xt.chains, xt.screenAt, now);
         if (!blocks.isEmpty()) {
           start(xt, blocks);
+          xt.sendCallerToTheBack(line, now);
         }
       }
     }

@@ -7,6 +7,7 @@ import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.Comparator;
+import java.util.EnumMap;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -16,6 +17,7 @@ import java.util.Set;
 import java.util.SortedSet;
 import network.superblock.ethereum.ChainId;
 import network.superblock.protocol.Slot;
+import network.superblock.protocol.queue.Strikes.Suspicion;
 
 /**
  * Decides which groups of rollups get their turn, where they overlap. The one that has waited
@@ -30,20 +32,24 @@ final class TurnOrder {
   /** A wallet that sends one xT after the other has none waiting for a moment. */
   private static final Duration ACTIVE_FOR = Duration.ofSeconds(5);
 
-  private static final Duration BETWEEN_LOOKS_AT_A_PAUSE = Duration.ofMillis(100);
+  private static final Duration BETWEEN_LOOKS = Duration.ofMillis(100);
 
   private static final int GROUPS_KEPT = 10_000;
 
   private final XtWindow window;
   private final PlannedRollups rollups;
-  private final BackOff backOff;
   private final DueWork work;
   private final SequencedMap<SortedSet<ChainId>, RollupGroup> groups = new LinkedHashMap<>();
 
-  TurnOrder(XtWindow window, PlannedRollups rollups, BackOff backOff, DueWork work) {
+  /** The groups that have kept free rollups from others since {@code lookedAt}. */
+  private final List<RollupGroup> holding = new ArrayList<>();
+
+  private Instant lookedAt = Instant.EPOCH;
+  private Map<RollupGroup, List<PendingXt>> ready = Map.of();
+
+  TurnOrder(XtWindow window, PlannedRollups rollups, DueWork work) {
     this.window = window;
     this.rollups = rollups;
-    this.backOff = backOff;
     this.work = work;
   }
 
@@ -51,7 +57,7 @@ final class TurnOrder {
     if (groups.size() > GROUPS_KEPT) {
       groups.pollFirstEntry();
     }
-    return groups.computeIfAbsent(chains, _ -> new RollupGroup(chains, rollups, backOff));
+    return groups.computeIfAbsent(chains, _ -> new RollupGroup(chains, rollups));
   }
 
   /**
@@ -61,7 +67,10 @@ final class TurnOrder {
    */
   Map<SortedSet<ChainId>, RollupGroup.Plan> begin(
       Set<SortedSet<ChainId>> busy, Slot slot, Instant now) {
-    var ready = readyByGroup(now);
+    holding.forEach(group -> group.waste.take(Duration.between(lookedAt, now), now));
+    holding.clear();
+    lookedAt = now;
+    ready = readyByGroup(now);
     var waiting = new ArrayList<RollupGroup>();
     for (var group : groups.values()) {
       if (!ready.containsKey(group) || busy.contains(group.chains)) {
@@ -76,112 +85,89 @@ final class TurnOrder {
     busy.forEach(taken::addAll);
     var plans = new LinkedHashMap<SortedSet<ChainId>, RollupGroup.Plan>();
     for (var group : waiting) {
-      if (backOff.isPaused(new BackOff.Covered(group.chains), now)) {
-        requireCreditForNeighbours(requireNonNull(ready.get(group)));
-      }
-      var xts = withoutPaused(group, ready, now);
-      var isFree = !xts.isEmpty() && Collections.disjoint(taken, group.chains);
-      if (!isFree || now.isBefore(group.waitsSince.plus(RESERVE_AFTER))) {
-        group.holdsSince = Instant.MAX;
-      }
-      if (!xts.isEmpty() && work.waitsFor(group.behindUntil, now)) {
-        work.need(group.chains);
-      }
+      var isFree = Collections.disjoint(taken, group.chains);
       if (isFree) {
-        group.plan(xts, slot, now).ifPresent(plan -> plans.put(group.chains, plan));
+        group
+            .plan(requireNonNull(ready.get(group)), slot, now)
+            .ifPresent(plan -> plans.put(group.chains, plan));
       }
-      if (plans.containsKey(group.chains) && group.holdsSince.isBefore(now)) {
-        chargeReservation(group, now);
-      }
-      if (plans.containsKey(group.chains) || (!xts.isEmpty() && reserves(group, isFree, now))) {
+      var reserves = reserves(group, now);
+      if (reserves || plans.containsKey(group.chains)) {
         taken.addAll(group.chains);
+      }
+      if (reserves && isFree && work.waitsFor(now.plus(BETWEEN_LOOKS), now)) {
+        holding.add(group);
       }
     }
     return plans;
   }
 
+  /** Lists the overloaded groups, by the xTs that the last {@link #begin} has found ready. */
+  List<Backlog> backlogs(Instant now) {
+    var backlogs = new ArrayList<Backlog>();
+    ready.forEach((group, xts) -> {
+      var fresh = xts.stream().filter(PendingXt::waitsOnlyForATurn).toList();
+      group
+          .overload
+          .places(fresh, group.blockTime().plusSeconds(1), now)
+          .ifPresent(places ->
+              backlogs.add(new Backlog(group.chains, places, window.countByCaller(fresh))));
+    });
+    return backlogs;
+  }
+
+  /** Judges all xTs of the window, and returns those that a plan may take. */
   private Map<RollupGroup, List<PendingXt>> readyByGroup(Instant now) {
-    var ready = new LinkedHashMap<RollupGroup, List<PendingXt>>();
+    var found = new LinkedHashMap<RollupGroup, List<PendingXt>>();
     for (var xt : window.byRank()) {
-      if (!work.waitsFor(xt.notBefore, now) && xt.isReady(now)) {
-        ready.computeIfAbsent(group(xt.chains), _ -> new ArrayList<>()).add(xt);
+      var group = group(xt.chains);
+      xt.suspect(group.strikes.against(xt, now));
+      if (!work.waitsFor(xt.notBefore, now) && xt.isReady(now) && xt.after.isEmpty()) {
+        group.activeAt.put(xt.suspicion, now);
       }
+      found.computeIfAbsent(group, _ -> new ArrayList<>()).add(xt);
     }
-    ready.values().removeIf(xts -> xts.stream().noneMatch(xt -> xt.after.isEmpty()));
-    return ready;
+    found.forEach((group, xts) -> {
+      var pauses = new EnumMap<Suspicion, Boolean>(Suspicion.class);
+      xts.forEach(
+          xt -> xt.isPaused = pauses.computeIfAbsent(xt.suspicion, it -> pauses(group, it, now)));
+      xts.removeIf(xt -> xt.isPaused || !xt.isReady(now));
+      xts.forEach(xt -> xt.readyAt = Collections.min(List.of(xt.readyAt, now)));
+    });
+    found.values().removeIf(xts -> xts.stream().noneMatch(xt -> xt.after.isEmpty()));
+    return found;
   }
 
-  /**
-   * Moves an xT to the tail unless it could pay for the covered xTs with more credit, whose bundle
-   * it may spoil. Otherwise a key with the credit for one small xT could spoil a large bundle, and
-   * be thrown away with its debt. A signer's later xTs count on the same credit, so they follow.
-   */
-  private static void requireCreditForNeighbours(List<PendingXt> byRank) {
-    var mostCreditFirst = Comparator.<PendingXt>comparingLong(xt -> -xt.stored.credit());
-    var atRisk = 0L;
-    for (var xt : byRank.stream().sorted(mostCreditFirst).toList()) {
-      if (xt.stored.credit() < atRisk || xt.after.stream().anyMatch(PendingXt::isTail)) {
-        xt.moveToTail();
-      } else if (!xt.isTail()) {
-        atRisk += xt.gas;
-      }
-    }
-  }
-
-  /** Leaves out the xTs that must let others go first, because their party has wasted time. */
-  private List<PendingXt> withoutPaused(
-      RollupGroup group, Map<RollupGroup, List<PendingXt>> ready, Instant now) {
-    var xts = requireNonNull(ready.get(group));
-    var isPaused = backOff.isPaused(group.chains, now);
-    var isTailPaused = backOff.isTailPaused(group.chains, now);
-    if (!isPaused && !isTailPaused) {
-      return xts;
-    }
-    var _ = work.waitsFor(now.plus(BETWEEN_LOOKS_AT_A_PAUSE), now);
-    var activeSince = now.minus(ACTIVE_FOR);
-    for (var other : groups.values()) {
-      var isRival = !other.equals(group);
-      if (Collections.disjoint(other.chains, group.chains)
-          || (isRival && backOff.isPaused(other.chains, now))) {
-        continue;
-      }
-      var theirs = ready.getOrDefault(other, List.of());
-      if (isPaused && isRival && (!theirs.isEmpty() || other.committedAt.isAfter(activeSince))) {
-        return List.of();
-      }
-      if (isTailPaused
-          && (other.coveredCommittedAt.isAfter(activeSince)
-              || theirs.stream().anyMatch(xt -> !xt.isTail() && xt.after.isEmpty()))) {
-        xts = xts.stream().filter(xt -> !xt.isTail()).toList();
-      }
-    }
-    return xts;
-  }
-
-  /**
-   * Decides whether a group that has waited keeps others off its rollups. A group that holds free
-   * rollups for too long loses the reservation, so that one rollup can't stall the others.
-   */
-  private boolean reserves(RollupGroup group, boolean isFree, Instant now) {
-    var from = group.waitsSince.plus(RESERVE_AFTER);
-    if (now.isBefore(from) || group.chains.stream().anyMatch(it -> rollups.get(it).hasFailed())) {
+  /** Says whether such xTs have used up their time, while better ones want their rollups. */
+  private boolean pauses(RollupGroup group, Suspicion suspicion, Instant now) {
+    var hasGroupWasted = group.hasWastedTooMuch(now);
+    var hasTime = group.hasTimeFor(suspicion, now);
+    if (!hasGroupWasted && hasTime) {
       return false;
     }
-    if (!isFree) {
-      return true;
+    var _ = work.waitsFor(now.plus(BETWEEN_LOOKS), now);
+    for (var other : groups.values()) {
+      var isRival =
+          !other.equals(group)
+              && !Collections.disjoint(other.chains, group.chains)
+              && !other.hasWastedTooMuch(now);
+      for (var active : other.activeAt.entrySet()) {
+        var isBetter = active.getKey().compareTo(suspicion) < 0;
+        var goesFirst =
+            (hasGroupWasted && isRival && other.hasTimeFor(active.getKey(), now))
+                || (!hasTime && isBetter && (isRival || other.equals(group)));
+        if (goesFirst && active.getValue().isAfter(now.minus(ACTIVE_FOR))) {
+          return true;
+        }
+      }
     }
-    group.holdsSince = Collections.min(List.of(group.holdsSince, now));
-    if (work.waitsFor(group.holdsSince.plus(BackOff.PATIENCE), now)) {
-      return true;
-    }
-    group.waitsSince = now;
-    chargeReservation(group, now);
     return false;
   }
 
-  private void chargeReservation(RollupGroup group, Instant now) {
-    var held = Collections.min(List.of(Duration.between(group.holdsSince, now), BackOff.PATIENCE));
-    backOff.charge(new BackOff.Rollups(group.chains), held, now);
-    group.holdsSince = Instant.MAX;
+  /** Says whether a group has waited long enough to keep others off its rollups. */
+  private boolean reserves(RollupGroup group, Instant now) {
+    return !group.waitsSince.isAfter(now.minus(RESERVE_AFTER))
+        && group.waste.holds(0, now)
+        && group.chains.stream().noneMatch(it -> rollups.get(it).hasFailed());
   }
 }

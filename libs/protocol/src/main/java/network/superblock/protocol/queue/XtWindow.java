@@ -15,18 +15,23 @@ import java.util.NavigableSet;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.SequencedMap;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import network.superblock.protocol.XtId;
 import network.superblock.protocol.message.vote.Decision;
 import network.superblock.protocol.queue.OfferScheduler.Room;
 import network.superblock.protocol.queue.OfferScheduler.WindowXt;
+import network.superblock.protocol.queue.Strikes.Suspicion;
 
 /**
  * Holds the xTs that the store has marked for the open slot. Only they are planned, so each replica
  * of the queue can tell from the store whether an xT may still start.
  */
 final class XtWindow {
+
+  /** One caller's newcomers get this many places, so that a few callers cannot take them all. */
+  private static final int PER_CALLER = 48;
 
   private final OfferScheduler.Store store;
   private final OfferRules rules;
@@ -37,7 +42,7 @@ final class XtWindow {
   private final Map<XtId, PendingXt> byId = new HashMap<>();
   private final NavigableSet<PendingXt> byRank = new TreeSet<>(PendingXt.BY_RANK);
 
-  /** A new slot ends all marks, but an xT keeps its seeds and its misses. */
+  /** A new slot ends all marks, but an xT keeps its seeds and its strikes. */
   private final SequencedMap<XtId, PendingXt> unmarked = new LinkedHashMap<>();
 
   private boolean hasInherited;
@@ -98,8 +103,15 @@ final class XtWindow {
       // An earlier leader may have offered any of them.
       store.offered(slot.slot()).forEach(stored -> add(stored, now).mayStart = true);
     }
-    if (isOpen) {
-      fill(slot, now);
+    // An xT whose owner has a strike may wait long, so it leaves its place to another one.
+    if (byId.size() < rules.maxOffers()) {
+      byRank.stream()
+          .filter(xt -> xt.suspicion.compareTo(Suspicion.ONE_STRIKE) >= 0)
+          .forEach(xt -> free(xt.id));
+    }
+    // A caller that has just filled its places may have hidden the others' xTs.
+    for (var crowding = -1; isOpen && crowding < crowding().size(); fill(slot, now)) {
+      crowding = crowding().size();
     }
     // The withdrawals are read last, so no plan holds an xT together with its replacement.
     if (!byId.isEmpty()) {
@@ -122,17 +134,49 @@ final class XtWindow {
       }
     });
     var candidates =
-        rooms.isEmpty() ? List.<OfferWindow.WaitingXt>of() : store.candidates(rooms, now);
+        rooms.isEmpty()
+            ? List.<OfferWindow.WaitingXt>of()
+            : store.candidates(rooms, crowding(), now);
+    var taken = newcomersByCaller();
+    var fair = new ArrayList<OfferWindow.WaitingXt>();
+    for (var xt : candidates.stream().sorted(OfferWindow.WaitingXt.BY_RANK).toList()) {
+      if (xt.covered() || taken.merge(xt.caller(), 1, Integer::sum) <= PER_CALLER) {
+        fair.add(xt);
+      }
+    }
     var chosen = new ArrayList<XtId>();
     places.forEach((covered, window) ->
         window
-            .fill(candidates.stream().filter(each -> each.covered() == covered).toList(), now)
+            .fill(fair.stream().filter(each -> each.covered() == covered).toList(), now)
             .forEach(each -> chosen.add(each.id())));
     if (!chosen.isEmpty()) {
       // A user may have withdrawn a chosen xT in the meantime.
       chosen.forEach(this::free);
       store.mark(chosen, slot.slot()).forEach(stored -> add(stored, now));
     }
+  }
+
+  private Map<CallerName, Integer> newcomersByCaller() {
+    var counts = new HashMap<CallerName, Integer>();
+    byRank.stream()
+        .filter(xt -> !xt.stored.covered() && !xt.isWithdrawn)
+        .forEach(xt -> counts.merge(xt.stored.caller(), 1, Integer::sum));
+    return counts;
+  }
+
+  /** Lists the callers whose newcomers have all their places. */
+  private Set<CallerName> crowding() {
+    var counts = newcomersByCaller();
+    counts.values().removeIf(count -> count < PER_CALLER);
+    return counts.keySet();
+  }
+
+  /** Counts these xTs. A caller without a free place may have any number more in the store. */
+  Map<CallerName, Integer> countByCaller(List<PendingXt> xts) {
+    var counts = new HashMap<CallerName, Integer>();
+    xts.forEach(xt -> counts.merge(xt.stored.caller(), 1, Integer::sum));
+    crowding().forEach(caller -> counts.replace(caller, Integer.MAX_VALUE));
+    return counts;
   }
 
   private PendingXt add(WindowXt stored, Instant now) {

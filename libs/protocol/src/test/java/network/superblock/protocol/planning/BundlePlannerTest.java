@@ -121,18 +121,36 @@ class BundlePlannerTest {
   }
 
   @Test
-  void theTailKeepsTheOthersWaitingForTwoRoundsOnEachRollup() {
-    add(1, Kind.ASKING);
-    var tail = add(10, Kind.CHAINED);
-    for (var i = 1; i < batch.size(); i++) {
-      var it = batch.get(i);
-      batch.set(i, new Candidate(it.id(), it.xt(), it.after(), it.seeds(), true, true));
-    }
+  void anXtThatNeverSettlesKeepsThoseBeforeItWaitingOnlyForItsOwnRounds() {
+    var before = add(1, Kind.ASKING);
+    var restless = add(2, Kind.RESTLESS).getFirst();
 
     var planner = plan();
 
-    assertThat(planner.rounds()).isEqualTo(3 + 2 * BundlePlanner.ROUNDS_OF_THE_TAIL);
-    assertThat(planner.unsettled()).contains(tail.get(2));
+    assertThat(planner.rounds()).isEqualTo(3 + 2 * BundlePlanner.ROUNDS_OF_AN_XT);
+    assertThat(planner.bundle().orElseThrow().ids()).isEqualTo(before);
+    assertThat(planner.failed()).containsExactly(restless);
+    assertThat(planner.isLongConversation(restless)).isTrue();
+  }
+
+  @Test
+  void theFirstXtLeavesTooIfItNeverSettles() {
+    var restless = add(1, Kind.RESTLESS);
+    var behind = add(3, Kind.ASKING);
+
+    var planner = plan();
+
+    assertThat(planner.bundle().orElseThrow().ids()).isEqualTo(behind);
+    assertThat(planner.failed()).isEqualTo(restless);
+  }
+
+  @Test
+  void aLongConversationThatIsAloneGoesOnOnlyWhileItHasTime() {
+    add(1, Kind.RESTLESS);
+    assertThat(plan().rounds()).isGreaterThan(Planner.ROUNDS_OF_A_LEG);
+
+    stopAt = NOW;
+    assertThat(plan().rounds()).isEqualTo(2 * BundlePlanner.ROUNDS_OF_AN_XT);
   }
 
   @Test

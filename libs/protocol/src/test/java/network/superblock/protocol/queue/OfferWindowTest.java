@@ -72,7 +72,8 @@ class OfferWindowTest {
   }
 
   private static WaitingXt xt(int rank, Instant queuedAt, long... chains) {
-    return new WaitingXt(idOf(rank), rank, chains(chains), queuedAt, true);
+    return new WaitingXt(
+        idOf(rank), rank, chains(chains), queuedAt, true, new CallerName("anybody"));
   }
 
   private static XtId idOf(int number) {

@@ -84,6 +84,9 @@ final class SchedulerScene implements OfferScheduler.Store {
   /** The xTs that are submitted from now on expire after this time. */
   Duration lifetime = Duration.ofHours(1);
 
+  /** The xTs that are submitted from now on have this caller, and not each its own. */
+  Optional<String> caller = Optional.empty();
+
   /** The planners of all plans so far. */
   final List<BundlePlanner> plans = new ArrayList<>();
 
@@ -126,7 +129,16 @@ final class SchedulerScene implements OfferScheduler.Store {
     var credit = covered ? creditOfCovered : 0;
     waiting.put(
         xt.id(),
-        new WindowXt(xt, rank, now.plus(lifetime), List.of(address), covered, credit, true));
+        new WindowXt(
+            xt,
+            rank,
+            now.plus(lifetime),
+            List.of(address),
+            List.of(address),
+            new CallerName(caller.orElse(address.toString())),
+            covered,
+            credit,
+            true));
     return xt.id();
   }
 
@@ -271,11 +283,19 @@ final class SchedulerScene implements OfferScheduler.Store {
   }
 
   @Override
-  public List<WaitingXt> candidates(List<OfferScheduler.Room> rooms, Instant time) {
+  public List<WaitingXt> candidates(
+      List<OfferScheduler.Room> rooms, Set<CallerName> crowding, Instant time) {
     return waiting.values().stream()
         .filter(it -> !marked.contains(it.request().id()))
+        .filter(it -> it.covered() || !crowding.contains(it.caller()))
         .map(it ->
-            new WaitingXt(it.request().id(), it.rank(), it.request().chains(), time, it.covered()))
+            new WaitingXt(
+                it.request().id(),
+                it.rank(),
+                it.request().chains(),
+                time,
+                it.covered(),
+                it.caller()))
         .toList();
   }
 

@@ -173,6 +173,10 @@ final class BlockExecution {
         mailbox.write(new MailboxMessage(mailbox.sent(to, session, label), height));
         yield Optional.empty();
       }
+      case Op.Echo(var peer, var label) -> {
+        var heard = mailbox.read(mailbox.received(peer, session, label)).orElse(Bytes.EMPTY);
+        yield run(new Op.Write(peer, label, Keccak256.hash(heard).bytes()), session, sender);
+      }
       case Op.InBlock(var real) ->
           mode == Mode.PLAN ? Optional.empty() : run(real, session, sender);
       case Op.As(var contract, var real) -> run(real, session, contract);

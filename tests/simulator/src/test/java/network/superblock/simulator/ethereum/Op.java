@@ -24,6 +24,9 @@ public sealed interface Op {
   /** Reverts as a read does that finds no message, whether it is there or not. */
   record PretendToMiss(ChainId from, Bytes label) implements Op {}
 
+  /** Writes the hash of the peer's message, or of nothing, so two such legs never agree. */
+  record Echo(ChainId peer, Bytes label) implements Op {}
+
   record Revert() implements Op {}
 
   /** Raises the shared counter. It needs no mailbox, so a local transaction can do it too. */

@@ -29,6 +29,7 @@ import network.superblock.protocol.message.SlotRecord;
 import network.superblock.protocol.message.XtRequest;
 import network.superblock.protocol.message.settlement.ChainPair;
 import network.superblock.protocol.message.vote.Decision;
+import network.superblock.protocol.queue.CallerName;
 import network.superblock.protocol.queue.Credit;
 import network.superblock.protocol.queue.CreditBook;
 import network.superblock.protocol.queue.Inclusion;
@@ -59,6 +60,7 @@ final class MemoryQueueStore implements OfferScheduler.Store {
 
   private static final class Row {
     final XtRequest request;
+    final CallerName caller;
     final CreditBook.SignedXt signed;
     final long rank;
     final Instant queuedAt;
@@ -70,12 +72,14 @@ final class MemoryQueueStore implements OfferScheduler.Store {
 
     Row(
         XtRequest request,
+        CallerName caller,
         CreditBook.SignedXt signed,
         boolean covered,
         long rank,
         Instant queuedAt,
         XtEntry entry) {
       this.request = request;
+      this.caller = caller;
       this.signed = signed;
       this.covered = covered;
       this.rank = rank;
@@ -136,7 +140,13 @@ final class MemoryQueueStore implements OfferScheduler.Store {
   }
 
   /** Queues an xT, unless it is known. No xT waits for a nonce here. */
-  void admit(XtRequest xt, List<Address> signers, BigInteger tip, Instant now, Instant expiresAt) {
+  void admit(
+      XtRequest xt,
+      List<Address> signers,
+      CallerName caller,
+      BigInteger tip,
+      Instant now,
+      Instant expiresAt) {
     if (xts.containsKey(xt.id())) {
       return;
     }
@@ -149,7 +159,7 @@ final class MemoryQueueStore implements OfferScheduler.Store {
     var entry =
         new XtEntry(
             xts.size(), xt.id(), constraints, new XtStatus.Queued(0), Optional.empty(), false);
-    xts.put(entry.id(), new Row(xt, signed, covered, rank, now, entry));
+    xts.put(entry.id(), new Row(xt, caller, signed, covered, rank, now, entry));
   }
 
   private boolean cover(CreditBook.SignedXt xt) {
@@ -233,12 +243,14 @@ final class MemoryQueueStore implements OfferScheduler.Store {
 
   /** Answers as {@code OfferRepository.candidates} does. */
   @Override
-  public List<WaitingXt> candidates(List<OfferScheduler.Room> rooms, Instant now) {
+  public List<WaitingXt> candidates(
+      List<OfferScheduler.Room> rooms, Set<CallerName> crowding, Instant now) {
     var ready =
         xts.values().stream()
             .filter(row -> row.isCandidate() && !row.isExpiredAt(now))
             .filter(row -> openSlot.chains().containsAll(row.chains()))
             .filter(row -> Collections.disjoint(suspended, ChainPair.among(row.chains())))
+            .filter(row -> row.covered || !crowding.contains(row.caller))
             .filter(row -> row.hasWaitedIn(openSlot.slot()))
             .sorted(BY_RANK)
             .toList();
@@ -249,7 +261,8 @@ final class MemoryQueueStore implements OfferScheduler.Store {
                 .filter(row -> row.chains().contains(room.chain()))
                 .limit(room.places()))
         .distinct()
-        .map(it -> new WaitingXt(it.entry.id(), it.rank, it.chains(), it.queuedAt, it.covered))
+        .map(it ->
+            new WaitingXt(it.entry.id(), it.rank, it.chains(), it.queuedAt, it.covered, it.caller))
         .toList();
   }
 
@@ -324,6 +337,8 @@ final class MemoryQueueStore implements OfferScheduler.Store {
         row.rank,
         xt.constraints().expiresAt(),
         row.signed.signers(),
+        row.signed.signers(),
+        row.caller,
         row.covered,
         trustsAll ? Long.MAX_VALUE : least.orElse(0) * signers.size(),
         xt.status() instanceof XtStatus.Queued);

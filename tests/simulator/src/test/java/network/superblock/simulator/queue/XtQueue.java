@@ -27,6 +27,8 @@ import network.superblock.protocol.planning.BundlePlanner;
 import network.superblock.protocol.planning.BundleRound;
 import network.superblock.protocol.planning.Round;
 import network.superblock.protocol.planning.SimulatedLeg;
+import network.superblock.protocol.queue.Backlog;
+import network.superblock.protocol.queue.CallerName;
 import network.superblock.protocol.queue.OfferRules;
 import network.superblock.protocol.queue.OfferScheduler;
 import network.superblock.protocol.queue.PlanningTask;
@@ -82,10 +84,17 @@ public final class XtQueue {
   }
 
   /** Takes a user's request; a known one changes nothing. */
-  public void submit(XtRequest xt, List<Address> signers, int tip, Duration expiresIn) {
+  public void submit(
+      XtRequest xt, List<Address> signers, CallerName caller, int tip, Duration expiresIn) {
     var now = leader().process.now();
-    store.admit(xt, signers, BigInteger.valueOf(tip), now, now.plus(expiresIn));
+    store.admit(xt, signers, caller, BigInteger.valueOf(tip), now, now.plus(expiresIn));
     leader().storeChanged();
+  }
+
+  /** Says whether no overloaded group would refuse this work now. */
+  public boolean admits(CallerName caller, Backlog.Work work) {
+    return leader().offers.backlogs(leader().process.now()).stream()
+        .allMatch(it -> it.admits(caller, work));
   }
 
   /** Says whether an xT has run on its signers' credit. */

@@ -34,7 +34,11 @@ final class Load {
   }
 
   Load(long seed, Settings settings, Pace clients, Pace verifyingClients, int kafkaMillis) {
-    world = new World(Plan.quiet(seed, 2), Parts.SOUND, settings);
+    this(Plan.quiet(seed, 2), settings, clients, verifyingClients, kafkaMillis);
+  }
+
+  Load(Plan plan, Settings settings, Pace clients, Pace verifyingClients, int kafkaMillis) {
+    world = new World(plan, Parts.SOUND, settings);
     world.rollups().forEach(rollup -> rollup.connection().workAt(clients));
     // A round neither builds nor imports a block.
     var rounds = new Pace(clients.perBlock() / 4, clients.perLeg() / 4);

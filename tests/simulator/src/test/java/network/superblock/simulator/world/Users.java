@@ -16,6 +16,7 @@ import network.superblock.ethereum.Bytes;
 import network.superblock.ethereum.ChainId;
 import network.superblock.protocol.XtId;
 import network.superblock.protocol.message.XtRequest;
+import network.superblock.protocol.queue.CallerName;
 import network.superblock.simulator.Dice;
 import network.superblock.simulator.ethereum.Call;
 import network.superblock.simulator.ethereum.Op;
@@ -34,6 +35,7 @@ final class Users {
   private final Map<ChainId, List<Bytes>> locals = new TreeMap<>();
   private final Map<XtId, XtKind> kinds = new LinkedHashMap<>();
   private final Map<XtId, XtRequest> submitted = new HashMap<>();
+  private final Map<XtId, CallerName> callers = new HashMap<>();
   private int number;
 
   Users(World world, Dice dice) {
@@ -135,6 +137,12 @@ final class Users {
     }
   }
 
+  /** Submits the xT for a caller. Otherwise its first signer is a caller of its own. */
+  void submit(XtRequest xt, CallerName caller, Duration expiresIn) {
+    callers.put(xt.id(), caller);
+    submit(xt, expiresIn);
+  }
+
   /** Submits the xT with the tip that ranks it. Returns false if the queue is down. */
   boolean submitOnce(XtRequest xt, int tip, Duration expiresIn) {
     submitted.put(xt.id(), xt);
@@ -155,7 +163,8 @@ final class Users {
             .map(raw -> world.stage().transactions().read(raw).sender())
             .distinct()
             .toList();
-    world.xts().submit(xt, signers, tip, Duration.between(now, deadline));
+    var caller = callers.getOrDefault(xt.id(), new CallerName(signers.getFirst().toString()));
+    world.xts().submit(xt, signers, caller, tip, Duration.between(now, deadline));
   }
 
   private void submit() {

@@ -47,6 +47,10 @@ public enum XtKind {
   REVERTING,
   /** One leg succeeds in every plan, and fails in every block. */
   FAILING_IN_BLOCK,
+  /** Its messages never settle. */
+  RESTLESS,
+  /** Passes 32 messages, which takes a plan without seeds 33 rounds. */
+  LONG_CONVERSATION,
   /** A write that nobody reads. */
   UNREAD,
   /** Reads in another order than written. */
@@ -94,6 +98,8 @@ public enum XtKind {
           true;
       case REVERTING,
           FAILING_IN_BLOCK,
+          RESTLESS,
+          LONG_CONVERSATION,
           UNREAD,
           OUT_OF_ORDER,
           DEADLOCK,
@@ -116,7 +122,7 @@ public enum XtKind {
   }
 
   boolean mayCommit() {
-    return isGood() || this == TELLING_HEIGHT;
+    return isGood() || this == TELLING_HEIGHT || this == LONG_CONVERSATION;
   }
 
   /**
@@ -182,6 +188,8 @@ public enum XtKind {
       case SILENT, UNBOUND, LATE -> List.of();
       case ONE_WAY -> isFirst ? List.of(write(next, "M")) : List.of(read(last, "M"));
       case PING_PONG -> pingPong(isFirst, next, 1);
+      case RESTLESS -> List.of(new Op.Echo(next, label("E")));
+      case LONG_CONVERSATION -> pingPong(isFirst, next, 16);
       case DEEP -> pingPong(isFirst, next, 4);
       case BRIDGE ->
           List.of(isFirst ? new Op.Burn(next, label("B"), 10) : new Op.Mint(last, label("B")));

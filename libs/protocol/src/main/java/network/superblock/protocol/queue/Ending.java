@@ -1,0 +1,70 @@
+package network.superblock.protocol.queue;
+
+import java.time.Instant;
+import java.util.List;
+import java.util.Set;
+import network.superblock.ethereum.ChainId;
+import network.superblock.protocol.message.vote.Decision;
+import network.superblock.protocol.message.vote.Decision.AbortReason;
+import network.superblock.protocol.message.vote.VoteRefusal;
+
+/**
+ * Says how a turn has ended. Each ending is one row of the table in docs/policy/order.md, "How a
+ * turn ends". Where {@code rollups} is empty, nobody knows which one is behind it.
+ */
+sealed interface Ending {
+
+  /** The bundle has committed for the blocks of its plan. */
+  record InTime() implements Ending {}
+
+  /** The bundle has committed, but only for a later block. */
+  record Delayed() implements Ending {}
+
+  /** Time or room ran out, and no xT is named. */
+  record Late(Set<ChainId> rollups) implements Ending {}
+
+  /** One xT has failed, was too slow, or was withdrawn. */
+  record Spoiled(PendingXt culprit, Set<ChainId> rollups) implements Ending {}
+
+  /** The rollups could not try the bundle. */
+  record Unavailable(Set<ChainId> rollups) implements Ending {}
+
+  /** The publisher has ended the instance for a reason of its own. */
+  record Interrupted() implements Ending {}
+
+  static Ending of(Decision decision, Turn turn, List<PendingXt> xts, Instant now) {
+    return switch (decision) {
+      case Decision.Commit(var votes) ->
+          votes.values().stream()
+                  .allMatch(it -> turn.parents().contains(it.ballot().candidate().parentHash()))
+              ? new InTime()
+              : new Delayed();
+      case Decision.Abort abort ->
+          switch (abort.reason()) {
+            case AbortReason.VotedDown(var chain, var why)
+                when why.cause() == VoteRefusal.Cause.RECOVERING ->
+                new Unavailable(Set.of(chain));
+            // A plan that has missed its block fails at the first xT that reads a busy contract,
+            // which says nothing about who has made it late.
+            case AbortReason.VotedDown(var chain, _)
+                when abort.isForStalePlan() && now.isAfter(turn.dueAt()) ->
+                new Late(Set.of(chain));
+            case AbortReason.VotedDown(var chain, _) -> blame(abort, xts, Set.of(chain));
+            case AbortReason.MailboxMismatch _ -> blame(abort, xts, Set.of());
+            case AbortReason.CandidateRejected it -> new Late(Set.of(it.chain()));
+            case AbortReason.TimedOut(var silent) -> new Late(silent);
+            case AbortReason.RootsDiffer _, AbortReason.CutOff _, AbortReason.LeaderChanged _ ->
+                new Interrupted();
+          };
+    };
+  }
+
+  private static Ending blame(Decision.Abort abort, List<PendingXt> xts, Set<ChainId> voters) {
+    var hasFailedAlone = xts.size() == 1 && (abort.isCausedByAnXt() || abort.isForStalePlan());
+    return xts.stream()
+        .filter(xt -> hasFailedAlone || abort.blamed().contains(xt.id))
+        .findFirst()
+        .<Ending>map(xt -> new Spoiled(xt, voters))
+        .orElse(new Late(voters));
+  }
+}

@@ -1,0 +1,48 @@
+package network.superblock.protocol.queue;
+
+import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayDeque;
+import java.util.Deque;
+import java.util.List;
+import java.util.Optional;
+
+/**
+ * Tells a standing queue from a burst, as CoDel does: by how long xTs wait, not by their number.
+ * See docs/policy/order.md, "Overload".
+ */
+final class OverloadDetector {
+
+  private static final Duration INTERVAL = Duration.ofSeconds(6);
+  private static final int FEWEST_PLACES = 8;
+
+  private record Served(Instant at, int xts) {}
+
+  private final Deque<Served> turns = new ArrayDeque<>();
+  private boolean isOverloaded;
+
+  /** Notes a turn in which the rollups have worked, and how many xTs it has committed. */
+  void served(int xts, Instant now) {
+    forgetOldTurns(now);
+    turns.add(new Served(now, xts));
+  }
+
+  /**
+   * Returns how many xTs may wait, if the group is overloaded. A group without turns is not
+   * overloaded but sick, and its xTs can wait in the store.
+   *
+   * @param waiting the xTs that wait for nothing but a turn
+   * @param target the longest wait that a group without overload causes
+   */
+  Optional<Integer> places(List<PendingXt> waiting, Duration target, Instant now) {
+    forgetOldTurns(now);
+    var places = Math.max(FEWEST_PLACES, turns.stream().mapToInt(Served::xts).sum() / 2);
+    isOverloaded &= waiting.size() >= places / 4;
+    isOverloaded |= waiting.stream().anyMatch(xt -> xt.readyAt.isBefore(now.minus(target)));
+    return isOverloaded && !turns.isEmpty() ? Optional.of(places) : Optional.empty();
+  }
+
+  private void forgetOldTurns(Instant now) {
+    turns.removeIf(turn -> turn.at().isBefore(now.minus(INTERVAL)));
+  }
+}

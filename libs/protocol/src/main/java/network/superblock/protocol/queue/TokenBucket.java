@@ -1,0 +1,38 @@
+package network.superblock.protocol.queue;
+
+import java.time.Duration;
+import java.time.Instant;
+import java.util.Collections;
+import java.util.List;
+
+/**
+ * Gives those who waste the rollups' time a fixed part of it. See docs/policy/credit.md, "Waste".
+ */
+final class TokenBucket {
+
+  private final int parts;
+  private final Duration size;
+  private Instant fullAt = Instant.EPOCH;
+
+  /** Makes a full bucket, which gains one part in {@code parts} of the time that passes. */
+  TokenBucket(int parts, Duration size) {
+    this.parts = parts;
+    this.size = size;
+  }
+
+  /**
+   * Takes time out. Waste that nobody minded must not add up, so only the last one can leave a
+   * debt.
+   */
+  void take(Duration waste, Instant now) {
+    var missing = Math.clamp(Duration.between(now, fullAt).toMillis(), 0, size.toMillis() * parts);
+    // A leader that was paused must not charge its own delay.
+    var taken = Math.clamp(waste.toMillis(), 0, Turn.PATIENCE.toMillis());
+    fullAt = Collections.max(List.of(fullAt, now.plusMillis(missing + taken * parts)));
+  }
+
+  /** Says whether it is filled to at least this level, from 0 for no debt to 1 for full. */
+  boolean holds(double level, Instant now) {
+    return Duration.between(now, fullAt).toMillis() <= (1 - level) * size.toMillis() * parts;
+  }
+}

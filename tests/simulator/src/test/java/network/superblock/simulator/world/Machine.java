@@ -1,0 +1,26 @@
+package network.superblock.simulator.world;
+
+import network.superblock.simulator.Plan;
+import network.superblock.simulator.ethereum.Pace;
+
+/** A machine on which a whole network runs, with the shipped settings. */
+enum Machine {
+  FAST,
+  SLOW_BLOCK_STORE,
+  SLOW_KAFKA,
+  SLOW_CLIENTS,
+  /** It has slow clients too, and blocks of two seconds. */
+  LONG_BLOCKS;
+
+  Load load(Plan plan) {
+    var usual = Settings.SHIPPED;
+    return switch (this) {
+      case FAST -> new Load(plan, usual, new Pace(20, 4), new Pace(20, 4), 10);
+      case SLOW_BLOCK_STORE -> new Load(plan, usual, new Pace(30, 5), new Pace(100, 30), 30);
+      case SLOW_KAFKA -> new Load(plan, usual, new Pace(40, 8), new Pace(100, 10), 80);
+      case SLOW_CLIENTS -> new Load(plan, usual, new Pace(60, 8), new Pace(200, 10), 40);
+      case LONG_BLOCKS ->
+          new Load(plan, usual.withSlowBlocks(1), new Pace(80, 20), new Pace(250, 30), 40);
+    };
+  }
+}
