@@ -30,6 +30,10 @@ CREATE TABLE xt (
   request bytea NOT NULL,
   chains bigint[] NOT NULL,
   signers bytea[] NOT NULL,
+  -- Whose credit and strikes count for it: its signers, or the user that a known relayer has named.
+  owners bytea[] NOT NULL,
+  -- The IP address or API key that has sent it. Never public, and emptied when it commits or fails.
+  caller text NOT NULL,
   rank bigint NOT NULL,
   queued_at timestamptz NOT NULL,
   -- The deadline of its binding.
@@ -113,6 +117,7 @@ CREATE TABLE candidate (
   covered boolean NOT NULL,
   rank bigint NOT NULL,
   xt bigint NOT NULL,
+  caller text NOT NULL,
   PRIMARY KEY (chain, covered, rank, xt)
 );
 

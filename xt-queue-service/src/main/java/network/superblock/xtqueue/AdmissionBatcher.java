@@ -15,6 +15,7 @@ import network.superblock.service.lifecycle.UnavailableException;
 import network.superblock.service.tracing.XtTracer;
 import network.superblock.xtqueue.admission.AdmissionResult;
 import network.superblock.xtqueue.admission.BatchAdmission;
+import network.superblock.xtqueue.admission.XtOrigin;
 import network.superblock.xtqueue.admission.XtValidation.Passed;
 import network.superblock.xtqueue.admission.XtValidator;
 import network.superblock.xtqueue.postgres.QueueStore;
@@ -64,13 +65,13 @@ public final class AdmissionBatcher implements AutoCloseable {
    * Queues an xT durably, or says why not. It fails if too many requests wait or Postgres does not
    * answer. The xT may then be queued or not, and submitting it again is safe.
    */
-  public Mono<AdmissionResult> submit(XtSubmission submission) {
+  public Mono<AdmissionResult> submit(XtOrigin origin, XtSubmission submission) {
     return validator
         .validate(submission)
         .flatMap(validation ->
             switch (validation) {
               case Passed passed ->
-                  withAccounts(passed).flatMap(it -> Mono.fromFuture(enqueue(it)));
+                  withAccounts(passed, origin).flatMap(it -> Mono.fromFuture(enqueue(it)));
               case AdmissionResult.Refused refused -> Mono.<AdmissionResult>just(refused);
             })
         .onErrorMap(
@@ -88,10 +89,10 @@ public final class AdmissionBatcher implements AutoCloseable {
    * Adds the nonces and balances of the xT's signers. An xT with an objection may name any chain,
    * so no sequencer is asked about it.
    */
-  private Mono<BatchAdmission.Request> withAccounts(Passed xt) {
+  private Mono<BatchAdmission.Request> withAccounts(Passed xt, XtOrigin origin) {
     var states =
         xt.objection().isPresent() ? Mono.just(AccountStates.UNKNOWN) : accounts.read(xt.nonces());
-    return states.map(found -> new BatchAdmission.Request(xt, found));
+    return states.map(found -> new BatchAdmission.Request(xt, origin, found));
   }
 
   private CompletableFuture<AdmissionResult> enqueue(BatchAdmission.Request request) {

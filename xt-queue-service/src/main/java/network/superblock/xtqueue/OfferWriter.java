@@ -18,6 +18,7 @@ import network.superblock.protocol.message.SlotRecord;
 import network.superblock.protocol.message.XtRequest;
 import network.superblock.protocol.message.XtWithdrawal;
 import network.superblock.protocol.message.vote.Decision;
+import network.superblock.protocol.queue.CallerName;
 import network.superblock.protocol.queue.OfferRules;
 import network.superblock.protocol.queue.OfferScheduler;
 import network.superblock.protocol.queue.OfferScheduler.WindowXt;
@@ -143,8 +144,10 @@ final class OfferWriter {
     }
 
     @Override
-    public List<WaitingXt> candidates(List<OfferScheduler.Room> rooms, Instant now) {
-      return list(rows.candidates(new JsonRows(rooms), now));
+    public List<WaitingXt> candidates(
+        List<OfferScheduler.Room> rooms, Set<CallerName> crowding, Instant now) {
+      return list(
+          rows.candidates(new JsonRows(rooms), JsonRows.of(crowding, CallerName::value), now));
     }
 
     @Override

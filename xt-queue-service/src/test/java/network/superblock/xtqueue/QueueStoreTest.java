@@ -47,6 +47,7 @@ import network.superblock.protocol.message.settlement.L1BlockRef;
 import network.superblock.protocol.message.vote.Decision;
 import network.superblock.protocol.queue.Account;
 import network.superblock.protocol.queue.AccountStates;
+import network.superblock.protocol.queue.CallerName;
 import network.superblock.protocol.queue.NonceUse;
 import network.superblock.protocol.queue.OfferScheduler;
 import network.superblock.protocol.queue.OfferWindow.WaitingXt;
@@ -57,6 +58,7 @@ import network.superblock.service.postgres.TopicPositions.Lease;
 import network.superblock.testkit.RunningService;
 import network.superblock.testkit.TestNetwork;
 import network.superblock.xtqueue.admission.BatchAdmission;
+import network.superblock.xtqueue.admission.XtOrigin;
 import network.superblock.xtqueue.admission.XtValidation.Passed;
 import network.superblock.xtqueue.postgres.OfferRepository;
 import network.superblock.xtqueue.postgres.QueueStore;
@@ -70,6 +72,7 @@ class QueueStoreTest {
 
   private static final int BATCH = 250;
   private static final int BATCHES = 3;
+  private static final CallerName CALLER = new CallerName("10.0.0.1");
   private static final Slot SLOT = new Slot(3);
   private static final Hash32 HASH = TestPublisher.hash("any");
   private static final Transaction CALL = new Wallet(0).call(BigInteger.ONE, 0);
@@ -101,15 +104,21 @@ class QueueStoreTest {
         store.admit(
             IntStream.range(i * BATCH, (i + 1) * BATCH).mapToObj(n -> request(n, now)).toList());
         var rooms = Stream.of(true, false).map(it -> new OfferScheduler.Room(Wallet.A, it, BATCH));
-        var found = offers.candidates(new JsonRows(rooms.toList()), now);
+        var places = new JsonRows(rooms.toList());
+        assertThat(offers.candidates(places, new JsonRows(List.of(CALLER.value())), now).toStream())
+            .isEmpty();
+        var found = offers.candidates(places, new JsonRows(List.of("10.0.0.2")), now);
         var ids = new JsonRows(found.map(WaitingXt::id).toStream().toList());
         assertThat(offers.mark(ids, SLOT, deposed.epoch()).toStream()).isEmpty();
         var marked = offers.mark(ids, SLOT, lease.epoch()).toStream().toList();
         assertThat(marked).allMatch(xt -> xt.credit() == (xt.signers().contains(rich) ? 7 : 0));
+        assertThat(marked)
+            .allMatch(xt -> xt.caller().equals(CALLER) && xt.owners().equals(xt.signers()));
         foldUntilFinalized(store, lease, i, marked.stream().map(xt -> xt.request()).toList(), now);
       }
       assertThat(query("SELECT count(*) FROM xt WHERE status = 'FINALIZED'"))
           .containsExactly("" + BATCH * BATCHES);
+      assertThat(query("SELECT DISTINCT caller FROM xt")).containsExactly("");
       assertThat(store.hasWaiting()).isFalse();
 
       query("UPDATE queue SET slot = slot + 1 RETURNING 1");
@@ -195,7 +204,8 @@ class QueueStoreTest {
             .map(chain -> new BindingCheck.BoundLeg(chain, TestNetwork.MAILBOX, List.of(signed)))
             .toList();
     var passed = new Passed(xt, xt.id(), binding, legs, nonces, now, Optional.empty());
-    return new BatchAdmission.Request(passed, AccountStates.UNKNOWN);
+    return new BatchAdmission.Request(
+        passed, new XtOrigin(CALLER, Optional.empty()), AccountStates.UNKNOWN);
   }
 
   private List<String> query(String sql) throws SQLException {

@@ -29,14 +29,15 @@ import network.superblock.xtqueue.admission.XtValidation.Passed;
 public final class BatchAdmission {
 
   /** A well-formed xT, and its accounts as far as the sequencers have answered. */
-  public record Request(Passed xt, AccountStates accounts) {}
+  public record Request(Passed xt, XtOrigin origin, AccountStates accounts) {}
 
   /** The stored xT that has this binding hash. Copies with other signatures share its row. */
   public record KnownXt(
       Hash32 binding, XtId id, StatusName status, boolean failed, boolean withdrawn) {}
 
   /** An xT that enters the queue. */
-  public record NewXt(XtId id, Passed request, long rank, Clearance clearance, long stake) {}
+  public record NewXt(
+      XtId id, Passed request, XtOrigin origin, long rank, Clearance clearance, long stake) {}
 
   /** A waiting xT gives its place to a new one. */
   public record Replacement(XtId id, XtId replacedBy) {}
@@ -153,6 +154,6 @@ public final class BatchAdmission {
     var earned = QueueRank.of(xt.receivedAt(), tip, clearance.isCovered(), rules);
     var rank = nonces.rank(id, xt.nonces(), earned);
     nonces.take(id, xt.nonces());
-    entered.add(new NewXt(id, xt, rank, clearance, stake));
+    entered.add(new NewXt(id, xt, request.origin(), rank, clearance, stake));
   }
 }

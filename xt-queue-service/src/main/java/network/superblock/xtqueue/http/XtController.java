@@ -6,6 +6,7 @@ import io.swagger.v3.oas.annotations.responses.ApiResponse;
 import java.net.URI;
 import java.util.List;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.function.Function;
 import java.util.stream.Stream;
 import network.superblock.api.Page;
@@ -17,13 +18,16 @@ import network.superblock.ethereum.Address;
 import network.superblock.ethereum.ChainId;
 import network.superblock.ethereum.Hash32;
 import network.superblock.protocol.XtId;
+import network.superblock.protocol.queue.CallerName;
 import network.superblock.protocol.queue.StatusName;
 import network.superblock.service.http.PageRequest;
 import network.superblock.service.http.ProblemException;
 import network.superblock.service.http.ProblemType;
 import network.superblock.service.openapi.DeclaresProblems;
+import network.superblock.service.security.Caller;
 import network.superblock.xtqueue.AdmissionBatcher;
 import network.superblock.xtqueue.admission.AdmissionResult;
+import network.superblock.xtqueue.admission.XtOrigin;
 import network.superblock.xtqueue.postgres.ReportRepository;
 import network.superblock.xtqueue.postgres.XtCalls;
 import network.superblock.xtqueue.postgres.XtReports;
@@ -38,6 +42,7 @@ import org.springframework.web.bind.annotation.RequestBody;
 import org.springframework.web.bind.annotation.RequestMapping;
 import org.springframework.web.bind.annotation.RequestParam;
 import org.springframework.web.bind.annotation.RestController;
+import org.springframework.web.server.ServerWebExchange;
 import reactor.core.publisher.Mono;
 
 /** Submits and reports xTs. Every replica gives the same answers. */
@@ -70,16 +75,20 @@ class XtController implements DeclaresProblems {
           "An xT that has ended without being committed may be submitted again, unless it was withdrawn.")
   @ApiResponse(responseCode = "202", description = "It is queued, durably")
   @ApiResponse(responseCode = "200", description = "It is under way or committed already")
-  Mono<ResponseEntity<StatusResponse>> submit(@RequestBody XtSubmission body) {
-    return admissions.submit(body).map(XtController::answer);
+  Mono<ResponseEntity<StatusResponse>> submit(
+      @RequestBody XtSubmission body, ServerWebExchange exchange) {
+    var caller = Caller.of(exchange);
+    var origin = new XtOrigin(new CallerName(caller.name()), Optional.empty());
+    return admissions.submit(origin, body).map(XtController::answer);
   }
 
   @PostMapping(consumes = "application/x-protobuf")
   @Operation(operationId = "submit")
   @ApiResponse(responseCode = "202", description = "It is queued, durably")
   @ApiResponse(responseCode = "200", description = "It is under way or committed already")
-  Mono<ResponseEntity<StatusResponse>> submitProtobuf(@RequestBody byte[] body) {
-    return submit(ProtobufSubmissionReader.read(body));
+  Mono<ResponseEntity<StatusResponse>> submitProtobuf(
+      @RequestBody byte[] body, ServerWebExchange exchange) {
+    return submit(ProtobufSubmissionReader.read(body), exchange);
   }
 
   @GetMapping("/{xtId}")

@@ -100,10 +100,10 @@ interface NonceRepository extends Repository<XtRow, Long> {
           AS u(id bytea, covered boolean, rank bigint, check_at timestamptz)
         WHERE x.id = u.id
           AND (x.covered IS NULL AND x.status = 'QUEUED' AND x.offered_slot IS NULL) IS TRUE
-        RETURNING x.seq, x.chains, x.covered, x.rank
+        RETURNING x.seq, x.chains, x.covered, x.rank, x.caller
       )
       INSERT INTO candidate
-      SELECT unnest(chains), covered, rank, seq FROM checked WHERE covered IS NOT NULL
+      SELECT unnest(chains), covered, rank, seq, caller FROM checked WHERE covered IS NOT NULL
       """)
   Mono<Void> saveChecks(JsonRows xts);
 }

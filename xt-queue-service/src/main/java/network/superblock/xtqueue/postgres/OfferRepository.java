@@ -12,13 +12,14 @@ import reactor.core.publisher.Flux;
 /** Finds and marks the xTs to offer. It does not take the queue's lock, so admission goes on. */
 public interface OfferRepository extends Repository<XtRow, Long> {
 
-  /** The signers of an xT share each stake equally, so the poorest one limits its credit. */
+  /** The owners of an xT share each stake equally, so the poorest one limits its credit. */
   String OFFERS =
       """
-      SELECT request, signers, rank, expires_at, covered, status = 'QUEUED' AS queued,
-        (SELECT cardinality(x.signers) * min(coalesce(
+      SELECT request, signers, rank, expires_at, covered, status = 'QUEUED' AS queued, caller,
+        CASE WHEN resent THEN '{}' ELSE owners END AS owners,
+        (SELECT cardinality(x.owners) * min(coalesce(
             (SELECT gas FROM credit WHERE signer = s AND chains = x.chains), 0))
-          FROM unnest(x.signers) AS s) AS credit
+          FROM unnest(x.owners) AS s) AS credit
       """;
 
   @Query(OFFERS + "FROM xt x WHERE offered_slot = :slot ORDER BY rank, seq")
@@ -26,14 +27,14 @@ public interface OfferRepository extends Repository<XtRow, Long> {
 
   @Query(
       """
-      SELECT id, rank, chains, queued_at, covered FROM xt
+      SELECT id, rank, chains, queued_at, covered, caller FROM xt
       WHERE offered_slot = :slot AND withdrawn
       """)
   Flux<WaitingXt> toWithdraw(Slot slot);
 
   /**
    * Finds the best xTs for each room, among those whose rollups are all in the slot and may trade
-   * with each other.
+   * with each other. It leaves out the newcomers of the {@code crowding} callers.
    *
    * <p>After two aborts an xT runs only once a slot, and from the fifth on each wait is twice as
    * long. Only its deadline ends it, and until then it must not keep its rollups busy.
@@ -43,15 +44,16 @@ public interface OfferRepository extends Repository<XtRow, Long> {
       SELECT DISTINCT best.*
       FROM jsonb_to_recordset(:rooms) AS room(chain bigint, covered boolean, places int), LATERAL (
         SELECT x.* FROM candidate c, LATERAL (
-          SELECT id, rank, chains, queued_at, covered FROM xt x
+          SELECT id, rank, chains, queued_at, covered, caller FROM xt x
           WHERE seq = c.xt AND chains <@ (SELECT chains FROM queue) AND expires_at > :now
             AND NOT EXISTS (SELECT FROM suspended_pair p WHERE ARRAY[p.first, p.second] <@ chains)
             AND (attempts < 2 OR slot + 2 ^ greatest(attempts - 4, 0) <= (SELECT slot FROM queue))
           LIMIT 1) x
         WHERE c.chain = room.chain AND c.covered = room.covered
+          AND (c.covered OR c.caller <> ALL (ARRAY(SELECT jsonb_array_elements_text(:crowding))))
         ORDER BY c.rank, c.xt LIMIT room.places) AS best
       """)
-  Flux<WaitingXt> candidates(JsonRows rooms, Instant now);
+  Flux<WaitingXt> candidates(JsonRows rooms, JsonRows crowding, Instant now);
 
   /**
    * Marks and returns those of the xTs that may still be offered. A deposed leader marks none. It

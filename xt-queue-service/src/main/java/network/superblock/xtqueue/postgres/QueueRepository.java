@@ -82,19 +82,19 @@ interface QueueRepository extends Repository<XtRow, Long> {
         SELECT * FROM jsonb_to_recordset(:xts) AS i(id bytea, binding bytea, request bytea,
           chains bigint[], signers bytea[], nonces jsonb, legs jsonb, transactions jsonb,
           rank bigint, queued_at timestamptz, expires_at timestamptz, covered boolean,
-          check_at timestamptz, gas_limits bigint, stake bigint)
+          check_at timestamptz, gas_limits bigint, stake bigint, owners bytea[], caller text)
       ), entered AS (
         INSERT INTO xt (id, binding, request, chains, signers, rank, queued_at, expires_at, status,
-          attempts, covered, check_at, gas_limits, stake)
+          attempts, covered, check_at, gas_limits, stake, owners, caller)
         SELECT id, binding, request, chains, signers, rank, queued_at, expires_at, 'QUEUED', 0,
-          covered, check_at, gas_limits, stake
+          covered, check_at, gas_limits, stake, owners, caller
         FROM input
         ON CONFLICT (id) DO UPDATE SET
-          status = 'QUEUED', attempts = 0,
+          status = 'QUEUED', attempts = 0, caller = excluded.caller,
           rank = excluded.rank, queued_at = excluded.queued_at,
           slot = NULL, sequence = NULL, reason = NULL, offered_slot = NULL, ended_at = NULL,
           covered = excluded.covered, check_at = excluded.check_at, resent = true
-        RETURNING seq, id, chains, signers, rank, queued_at, covered
+        RETURNING seq, id, chains, signers, rank, queued_at, covered, caller
       ), events AS (
         INSERT INTO event (xt, at, name, status, attempts)
         SELECT seq, queued_at, 'QUEUED', 'QUEUED', 0 FROM entered ORDER BY seq
@@ -111,7 +111,7 @@ interface QueueRepository extends Repository<XtRow, Long> {
       ), by_signer AS (
         INSERT INTO xt_signer SELECT unnest(signers), seq FROM entered ON CONFLICT DO NOTHING
       ), candidates AS (
-        INSERT INTO candidate SELECT unnest(chains), covered, rank, seq FROM entered
+        INSERT INTO candidate SELECT unnest(chains), covered, rank, seq, caller FROM entered
         WHERE covered IS NOT NULL
       ), by_nonce AS (
         INSERT INTO xt_nonce SELECT n.chain, n.signer, n.nonce, seq, n.tip, n.fee_cap, n.gas_cost
@@ -173,18 +173,20 @@ interface QueueRepository extends Repository<XtRow, Long> {
           slot = coalesce(u.slot, x.slot), sequence = coalesce(u.sequence, x.sequence),
           superblock = u.superblock, l1_transaction = u.l1_transaction,
           offered_slot = u.offered_slot,
+          caller = CASE WHEN u.status IN ('QUEUED', 'WITHDRAWING', 'STARTED') THEN x.caller ELSE '' END,
           reason = CASE WHEN u.at IS NULL THEN x.reason ELSE u.reason END,
           ended_at = CASE WHEN u.final THEN coalesce(x.ended_at, u.at) END
         FROM jsonb_to_recordset(:xts) AS u(seq bigint, status text, final boolean, attempts int,
           slot bigint, sequence bigint, superblock bigint, l1_transaction bytea,
           offered_slot bigint, at timestamptz, reason text, waiting int)
         WHERE x.seq = u.seq
-        RETURNING x.seq, x.chains, x.signers, x.rank, x.status, x.offered_slot, x.covered, u.waiting
+        RETURNING x.seq, x.chains, x.signers, x.rank, x.status, x.offered_slot, x.covered, x.caller,
+          u.waiting
       ), dequeued AS (
         DELETE FROM candidate WHERE (chain, covered, rank, xt) IN (
           SELECT unnest(chains), covered, rank, seq FROM changed WHERE waiting = -1)
       ), requeued AS (
-        INSERT INTO candidate SELECT unnest(chains), covered, rank, seq FROM changed
+        INSERT INTO candidate SELECT unnest(chains), covered, rank, seq, caller FROM changed
         WHERE status = 'QUEUED' AND offered_slot IS NULL AND covered IS NOT NULL
         ON CONFLICT DO NOTHING
       ), freed AS (

@@ -44,6 +44,7 @@ import network.superblock.service.postgres.TopicPositions.Lease;
 import network.superblock.xtqueue.XtQueueProperties;
 import network.superblock.xtqueue.admission.AdmissionResult;
 import network.superblock.xtqueue.admission.BatchAdmission;
+import network.superblock.xtqueue.admission.XtOrigin;
 import network.superblock.xtqueue.admission.XtValidation;
 import network.superblock.xtqueue.xt.RollupContracts;
 import network.superblock.xtqueue.xt.XtReasons;
@@ -187,7 +188,9 @@ public final class QueueStore {
     var at = xt.receivedAt();
     var rank = QueueRank.of(at, BigInteger.ZERO, false, queue.queueRules());
     var row =
-        NewXtRow.of(new BatchAdmission.NewXt(xt.id(), xt, rank, new Clearance.HeldBack(at), 0));
+        NewXtRow.of(
+            new BatchAdmission.NewXt(
+                xt.id(), xt, XtOrigin.UNKNOWN, rank, new Clearance.HeldBack(at), 0));
     locked(
             rows.known(new JsonRows(List.of(row.binding())))
                 .hasElements()

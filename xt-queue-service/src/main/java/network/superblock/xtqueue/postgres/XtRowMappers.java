@@ -21,6 +21,7 @@ import network.superblock.protocol.Slot;
 import network.superblock.protocol.SuperblockNumber;
 import network.superblock.protocol.XtId;
 import network.superblock.protocol.queue.Account;
+import network.superblock.protocol.queue.CallerName;
 import network.superblock.protocol.queue.Clearance;
 import network.superblock.protocol.queue.Credit;
 import network.superblock.protocol.queue.CreditBook;
@@ -86,7 +87,8 @@ class XtRowMappers {
         get(row, "rank", Long.class),
         chains(row),
         get(row, "queued_at", Instant.class),
-        isCovered(row));
+        isCovered(row),
+        caller(row));
   }
 
   private static NonceBook.HeldNonce heldNonce(Row row) {
@@ -140,7 +142,7 @@ class XtRowMappers {
   private static CreditBook.SignedXt signed(Row row) {
     return new CreditBook.SignedXt(
         id(row),
-        signers(row),
+        addresses(row, "owners"),
         chains(row),
         get(row, "gas_limits", Long.class),
         get(row, "gas_used", Long.class),
@@ -165,8 +167,12 @@ class XtRowMappers {
     return Boolean.TRUE.equals(row.get("covered", Boolean.class));
   }
 
-  private static List<Address> signers(Row row) {
-    return Stream.of(get(row, "signers", ByteBuffer[].class)).map(XtRowMappers::address).toList();
+  private static CallerName caller(Row row) {
+    return new CallerName(get(row, "caller", String.class));
+  }
+
+  private static List<Address> addresses(Row row, String column) {
+    return Stream.of(get(row, column, ByteBuffer[].class)).map(XtRowMappers::address).toList();
   }
 
   private static WindowXt marked(Row row) {
@@ -174,7 +180,9 @@ class XtRowMappers {
         XtRow.request(Bytes.of(get(row, "request", byte[].class))),
         get(row, "rank", Long.class),
         get(row, "expires_at", Instant.class),
-        signers(row),
+        addresses(row, "signers"),
+        addresses(row, "owners"),
+        caller(row),
         isCovered(row),
         get(row, "credit", Long.class),
         get(row, "queued", Boolean.class));
