@@ -1,5 +1,6 @@
 package network.superblock.client;
 
+import java.time.Duration;
 import network.superblock.api.Problem;
 import network.superblock.protocol.UntrustedText;
 import org.jspecify.annotations.Nullable;
@@ -17,15 +18,22 @@ public abstract sealed class ApiException extends RuntimeException {
   /** The server has answered with a status of 300 or more. */
   public static final class Refused extends ApiException {
     private final transient Problem problem;
+    private final Duration retryAfter;
 
-    Refused(Problem problem) {
+    Refused(Problem problem, Duration retryAfter) {
       super("%s (%d): %s".formatted(problem.title(), problem.status(), problem.detail()), null);
       this.problem = problem;
+      this.retryAfter = retryAfter;
     }
 
     /** Returns the problem. Its type is {@code about:blank} if the answer held none. */
     public Problem problem() {
       return problem;
+    }
+
+    /** Returns the pause that the header {@code Retry-After} asks for, or zero without one. */
+    public Duration retryAfter() {
+      return retryAfter;
     }
 
     /** Says whether the problem has this name, such as {@code not-found}. */

@@ -183,6 +183,13 @@ final class HttpExchanges extends ReactorHttpExchangeAdapterDecorator {
         .onErrorComplete()
         .filter(problem -> problem.status() == status)
         .defaultIfEmpty(unexplained)
-        .map(ApiException.Refused::new);
+        .map(problem -> new ApiException.Refused(problem, retryAfter(response)));
+  }
+
+  private static Duration retryAfter(ClientResponse response) {
+    var seconds = String.join(",", response.headers().header(HttpHeaders.RETRY_AFTER));
+    return seconds.matches("\\d{1,9}")
+        ? Duration.ofSeconds(Long.parseLong(seconds))
+        : Duration.ZERO;
   }
 }

@@ -30,7 +30,8 @@ import reactor.core.publisher.Flux;
 
 /**
  * Calls a Superblock network. Its methods block, many threads may share it, and it needs no
- * closing. A call that fails throws an {@link ApiException}, and only the waits repeat one.
+ * closing. A call that fails throws an {@link ApiException}. The waits, {@link #send} and {@link
+ * #submit} repeat calls; for any other, use {@link #withBackOff}.
  *
  * <p>A method that lists takes a {@code limit} from 1 to 500, or null for 50. Its {@code cursor} is
  * the {@code next} of the page before, or null for the first page.
@@ -176,17 +177,30 @@ public final class SuperblockClient {
   }
 
   /**
+   * Runs a call, and repeats it while the network answers {@code overloaded} or {@code
+   * rate-limited}, which mean that nothing was taken. Each pause lasts as long as {@code
+   * Retry-After} asks, plus a random time whose bound doubles from 1 s to 8 s. See
+   * docs/apps/admission.md, "Overload".
+   *
+   * @throws ApiException.Refused the last refusal, if the next try would begin after this client's
+   *     timeout, or if the thread is interrupted
+   */
+  public <T> T withBackOff(Supplier<T> call) {
+    return Retries.whileOverloaded(call, timeout);
+  }
+
+  /**
    * Has the network prepare calls, signs them, and submits the xT. It does not wait for a decision.
    *
    * @throws XtException as {@link XtSigner#sign} does
    */
   public XtId send(UnsignedXt calls, XtSigner signer) {
-    return submit(signer.sign(calls, xts().prepare(calls)));
+    return submit(signer.sign(calls, withBackOff(() -> xts().prepare(calls))));
   }
 
   /** Submits a signed xT, and returns its id once the queue has stored it. It may be repeated. */
   public XtId submit(XtRequest xt) {
-    xts().submit(XtSubmission.of(xt));
+    withBackOff(() -> xts().submit(XtSubmission.of(xt)));
     return xt.id();
   }
 

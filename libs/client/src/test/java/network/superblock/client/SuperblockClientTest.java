@@ -135,6 +135,26 @@ class SuperblockClientTest {
   }
 
   @Test
+  void aBackOffWaitsAsAskedAndReportsTheLastRefusal() {
+    answers.addAll(List.of(overloaded("1"), overloaded("3600")));
+    var start = System.nanoTime();
+
+    assertThatExceptionOfType(ApiException.Refused.class)
+        .isThrownBy(() -> client.withBackOff(client::network))
+        .matches(refusal -> refusal.retryAfter().equals(Duration.ofHours(1)));
+    assertThat(Duration.ofNanos(System.nanoTime() - start)).isGreaterThan(Duration.ofSeconds(1));
+  }
+
+  @Test
+  void aBackOffRepeatsNothingThatMayHaveHadItsEffect() {
+    answers.addAll(List.of(overloaded("soon"), problem(503, "unavailable", "Try again")));
+
+    assertThatExceptionOfType(ApiException.Refused.class)
+        .isThrownBy(() -> client.withBackOff(client::network))
+        .matches(refusal -> refusal.is("unavailable"));
+  }
+
+  @Test
   void aCallOfARollupCarriesTheApiKeyToo() {
     answers.add(whole(200, JSON, "{'id': 1, 'result': '0x7'}"));
 
@@ -331,6 +351,13 @@ class SuperblockClientTest {
          'reason': {'kind': 'CUTOVER', 'summary': 'It was late.'}}
         """
             .formatted(XT, XT, status, status.hasEnded()));
+  }
+
+  private static HttpHandler overloaded(String retryAfter) {
+    return exchange -> {
+      exchange.getResponseHeaders().set("Retry-After", retryAfter);
+      problem(503, "overloaded", "Later").handle(exchange);
+    };
   }
 
   private static HttpHandler problem(int status, String name, String detail) {

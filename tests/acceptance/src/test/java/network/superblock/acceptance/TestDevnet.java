@@ -218,9 +218,10 @@ public class TestDevnet implements AutoCloseable {
     waitFor(submit(xt.sign()), StatusName.INCLUDED);
   }
 
-  /** Submits a new xT, which the queue must take at once. */
+  /** Submits a new xT, which the queue must take as soon as it is not overloaded. */
   public XtId submit(XtRequest xt) {
-    var answer = queue.xts().submit(XtSubmission.of(xt));
+    var answer =
+        queue.withTimeout(LIMIT).withBackOff(() -> queue.xts().submit(XtSubmission.of(xt)));
     assertThat(answer.getStatusCode().value()).as("%s", answer).isEqualTo(202);
     assertThat(answer.getBody()).isEqualTo(new StatusResponse(xt.id(), QUEUED));
     return xt.id();

@@ -145,7 +145,9 @@ public final class TokenPair {
 
   /** Posts an order to the relayer, and waits until both rollups have mined its xT. */
   public XtId relay(SignedOrder order) {
-    var xt = requireNonNull(network.console().relayer().relay(order).getBody()).xtId();
+    var console = network.console();
+    var xt =
+        requireNonNull(console.withBackOff(() -> console.relayer().relay(order)).getBody()).xtId();
     network.waitFor(xt, INCLUDED);
     return xt;
   }

@@ -132,7 +132,8 @@ final class Fuzzer {
               : harmless(key, 1));
     }
     var xt = builder.sign();
-    Refusals.of(() -> network.queue().xts().simulate(XtSubmission.of(xt)))
+    var queue = network.queue();
+    Refusals.of(() -> queue.withBackOff(() -> queue.xts().simulate(XtSubmission.of(xt))))
         .ifPresent(problem -> assertThat(problem.status()).as("%s", problem).isEqualTo(422));
     return network.submit(xt);
   }

@@ -90,7 +90,7 @@ final class SubmitCommand implements Callable<Integer> {
       output.println(ApiJson.MAPPER.writeValueAsString(xt));
       return Exit.OK;
     }
-    var answer = queue.askPatiently(client -> client.xts().submit(xt));
+    var answer = queue.askPatiently(client -> client.withBackOff(() -> client.xts().submit(xt)));
     var id = signedHere == null ? requireNonNull(answer.getBody()).xtId() : signedHere.id();
     output.note("Submitted xT " + id);
     var progress = new XtProgress(output::note);
@@ -108,7 +108,10 @@ final class SubmitCommand implements Callable<Integer> {
     }
     var signer = signer(keys);
     var calls = XtFiles.calls(file, keys.stream().map(SigningKey::address).distinct().toList());
-    return sign(signer, calls, queue.askPatiently(client -> client.xts().prepare(calls)));
+    return sign(
+        signer,
+        calls,
+        queue.askPatiently(client -> client.withBackOff(() -> client.xts().prepare(calls))));
   }
 
   private XtSigner signer(List<SigningKey> keys) {
