@@ -44,12 +44,18 @@ export class RequestFailedError extends BaseError {
   /** The last part of the problem's type, such as `fee-too-low`. */
   readonly problem?: string;
   readonly reason?: Reason;
+  /** The seconds that the header `Retry-After` asks you to wait. */
+  readonly retryAfter?: number;
 
-  constructor(words: string, facts: { status?: number; problem?: string; reason?: Reason; cause?: Error }) {
+  constructor(
+    words: string,
+    facts: { status?: number; problem?: string; reason?: Reason; retryAfter?: number; cause?: Error },
+  ) {
     super(words, { name: 'RequestFailedError', cause: facts.cause });
     this.status = facts.status;
     this.problem = facts.problem;
     this.reason = facts.reason;
+    this.retryAfter = facts.retryAfter;
   }
 }
 

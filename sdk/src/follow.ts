@@ -1,6 +1,6 @@
 import type { Abi, Hash, Log } from 'viem';
 import { BadAnswerError, type Reason, XtFailedError } from './errors.js';
-import { type Patience, events, isTemporary, limited, pause, request } from './http.js';
+import { BackOff, type Patience, events, isTemporary, limited, request } from './http.js';
 import type { Network } from './network.js';
 import type { Schemas } from './openapi.js';
 
@@ -94,7 +94,9 @@ export function watchXt(network: Network, { xtId, onChange, onError }: WatchXtPa
  */
 async function* states(network: Network, xtId: Hash, signal: AbortSignal): AsyncGenerator<XtState> {
   let seen = -1;
+  let backOff = new BackOff();
   for (;;) {
+    let failure: unknown;
     try {
       const report = await request(network, `xts/${xtId}`, undefined, signal);
       const timeline = report.timeline ?? [];
@@ -108,14 +110,16 @@ async function* states(network: Network, xtId: Hash, signal: AbortSignal): Async
       for await (const event of events(network, xtId, signal)) {
         if (event.id <= seen) continue;
         seen = event.id;
+        backOff = new BackOff();
         xt = after(xt, event);
         yield xt;
         if (isFinal(xt)) return;
       }
     } catch (error) {
       if (signal.aborted || !isTemporary(error)) throw error;
+      failure = error;
     }
-    await pause(signal);
+    await backOff.pause(signal, failure);
   }
 }
 

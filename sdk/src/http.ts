@@ -8,7 +8,9 @@ const MAX_ANSWER = 4 << 20;
 const REQUEST_MILLIS = 60_000;
 /** A live stream is never silent for this long. It copies `ApiLimits.STREAM_SILENCE`. */
 const SILENCE_MILLIS = 25_000;
-const PAUSE_MILLIS = 500;
+/** The bounds of a pause's random part. They copy `Retries` of the Java client. */
+const FIRST_SPREAD_MILLIS = 1_000;
+const WIDEST_SPREAD_MILLIS = 8_000;
 
 export type Server = { url: string; apiKey?: string };
 
@@ -40,7 +42,7 @@ export function relayerOf(network: Network): Server {
 }
 
 /**
- * Gets a path below /api/v1, or posts the body to it. It waits for its turn if the network runs too many simulations.
+ * Gets a path below /api/v1, or posts the body to it. It backs off for a minute while the network is overloaded.
  * The type is that of an honest answer, so the caller must still check it.
  */
 export async function request<path extends keyof Operations>(
@@ -49,20 +51,30 @@ export async function request<path extends keyof Operations>(
   body?: Sent<Json<Operations[path]['requestBody']>> & object,
   signal?: AbortSignal,
 ): Promise<Json<Operations[path]['responses'][200]>> {
-  let busy: RequestFailedError | undefined;
+  const backOff = new BackOff();
   const ask = async (limit: AbortSignal) => {
     for (;;) {
       try {
-        return await json(await open(server, path, body, limit));
+        return await requestOnce(server, path, body, limit);
       } catch (error) {
-        if (!(error instanceof RequestFailedError) || error.problem !== 'simulation-busy') throw error;
-        busy = error;
-        await pause(limit);
+        if (!isForLoad(error)) throw error;
+        await backOff.pause(limit, error);
       }
     }
   };
-  return limited({ timeout: REQUEST_MILLIS, signal }, ask, () =>
-    busy ?? new RequestFailedError(`${server.url} did not answer in time.`, {}));
+  // A request that was under way at the end may have had its effect, so no earlier refusal stands for it.
+  return limited({ timeout: REQUEST_MILLIS, signal }, ask, (last) => (isForLoad(last) ? last : silent(server)));
+}
+
+/** Works like `request`, but never asks again. */
+export const requestOnce: typeof request = (server, path, body, signal) => limited(
+  { timeout: REQUEST_MILLIS, signal },
+  async (limit) => json(await open(server, path, body, limit)),
+  () => silent(server),
+);
+
+function silent(server: Server): Error {
+  return new RequestFailedError(`${server.url} did not answer in time.`, {});
 }
 
 /** Yields each event of an xT until the server ends the stream. It fails if the stream goes silent. */
@@ -97,6 +109,11 @@ export function isTemporary(error: unknown): boolean {
   return error instanceof RequestFailedError && (!error.status || error.status === 429 || error.status >= 500);
 }
 
+/** Says whether a server has refused only because of its load. It has then taken nothing. */
+export function isForLoad(error: unknown): boolean {
+  return error instanceof RequestFailedError && (error.problem === 'overloaded' || error.problem === 'rate-limited');
+}
+
 /** Runs the work with a signal that fires when the caller's patience ends. */
 export async function limited<T>(
   { timeout = 180_000, signal }: Patience,
@@ -115,9 +132,26 @@ export async function limited<T>(
   }
 }
 
-export async function pause(signal: AbortSignal): Promise<void> {
-  signal.throwIfAborted();
-  await new Promise((resume) => setTimeout(resume, PAUSE_MILLIS));
+/** Spaces the tries of one call by exponential back-off with full jitter, so that refused callers come back apart. */
+export class BackOff {
+  private spread = FIRST_SPREAD_MILLIS;
+
+  /** Waits as the failure's `Retry-After` asks, and a random time more. It throws that failure if the signal fires. */
+  async pause(signal: AbortSignal, failure?: unknown): Promise<void> {
+    const asked = failure instanceof RequestFailedError ? failure.retryAfter ?? 0 : 0;
+    const millis = asked * 1000 + Math.random() * this.spread;
+    this.spread = Math.min(2 * this.spread, WIDEST_SPREAD_MILLIS);
+    await new Promise<void>((resume) => {
+      const end = () => {
+        clearTimeout(timer);
+        signal.removeEventListener('abort', end);
+        resume();
+      };
+      const timer = setTimeout(end, signal.aborted ? 0 : millis);
+      signal.addEventListener('abort', end);
+    });
+    if (signal.aborted) throw failure ?? signal.reason;
+  }
 }
 
 async function open(server: Server, path: string, body: object | undefined, signal: AbortSignal): Promise<Response> {
@@ -134,11 +168,13 @@ async function open(server: Server, path: string, body: object | undefined, sign
   });
   if (response.ok) return response;
   const { status } = response;
+  const seconds = response.headers.get('Retry-After') ?? '';
   const problem: Schemas['Problem'] | undefined = await json(response).catch(() => undefined);
   throw new RequestFailedError(String(problem?.detail ?? problem?.title ?? `${server.url} answered ${status}.`), {
     status,
     problem: typeof problem?.type === 'string' ? problem.type.split(':').pop() : undefined,
     reason: problem?.reason,
+    retryAfter: /^\d{1,6}$/.test(seconds) ? Number(seconds) : undefined,
   });
 }
 

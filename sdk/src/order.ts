@@ -5,10 +5,12 @@ import {
 } from 'viem';
 import { signTypedData } from 'viem/actions';
 import { type Approval, allowPermit2 } from './approval.js';
-import { BadAnswerError, RequestFailedError, XtFailedError } from './errors.js';
+import { BadAnswerError, RequestFailedError, WaitTimeoutError, XtFailedError } from './errors.js';
 import { type CommittedXt, type WaitOptions, waitForXt } from './follow.js';
 import { bridgeAbi, ordersAbi } from './generated.js';
-import { type Patience, isTemporary, limited, pause, relayerOf, request, xtIdOf } from './http.js';
+import {
+  BackOff, type Patience, isForLoad, isTemporary, limited, relayerOf, request, requestOnce, xtIdOf,
+} from './http.js';
 import { type Network, getAddresses, rollupClient } from './network.js';
 
 /** An OP rollup needs this long to put an order back after an outage. */
@@ -194,11 +196,18 @@ export async function sendOrder(
 ): Promise<SentOrder> {
   const { abi } = parameters;
   const signed = 'signed' in parameters ? parameters.signed : await signOrder(client, network, parameters);
-  return { xtId: await limited(parameters, (signal) => post(network, signed, abi, signal)), signed, abi };
+  let mayBeTaken = false;
+  const xtId = await limited(
+    parameters,
+    (signal) => post(network, signed, abi, signal, (error) => { mayBeTaken ||= !isForLoad(error); }),
+    (last) => (mayBeTaken ? new WaitTimeoutError(last) : last),
+  );
+  return { xtId, signed, abi };
 }
 
 export function waitForOrder(network: Network, parameters: SentOrder & WaitOptions): Promise<CommittedOrder> {
   const { signed, abi, until } = parameters;
+  const backOff = new BackOff();
   return limited(parameters, async (signal) => {
     for (let { xtId } = parameters; ; xtId = await post(network, signed, abi, signal)) {
       try {
@@ -208,7 +217,7 @@ export function waitForOrder(network: Network, parameters: SentOrder & WaitOptio
         // A broken xT has run on some rollups, so the order must not run again.
         if (!(error instanceof XtFailedError) || error.status === 'BROKEN') throw error;
       }
-      await pause(signal);
+      await backOff.pause(signal);
     }
   });
 }
@@ -241,17 +250,25 @@ async function termsFor(network: Network, chainId: number, token: Address) {
 }
 
 /** The relayer answers the same order with the same xT, so asking again is safe. */
-async function post(network: Network, signed: SignedOrder, abi: Abi | undefined, signal: AbortSignal): Promise<Hash> {
+async function post(
+  network: Network,
+  signed: SignedOrder,
+  abi: Abi | undefined,
+  signal: AbortSignal,
+  onFailure?: (error: unknown) => void,
+): Promise<Hash> {
+  const backOff = new BackOff();
   for (;;) {
     try {
-      return xtIdOf(await request(relayerOf(network), 'orders', signed, signal));
+      return xtIdOf(await requestOnce(relayerOf(network), 'orders', signed, signal));
     } catch (error) {
+      onFailure?.(error);
       if (error instanceof RequestFailedError && error.problem === 'would-fail') {
         throw new XtFailedError({ reason: error.reason }, abi);
       }
       if (signal.aborted || !isTemporary(error)) throw error;
+      await backOff.pause(signal, error);
     }
-    await pause(signal);
   }
 }
 

@@ -18,10 +18,12 @@ export const seatTaken = {
   revertData: encodeErrorResult({ abi, errorName: 'SeatTaken', args: [7n] }),
 };
 
-/** A route returns JSON, or one of these two. */
+/** A route returns JSON, or one of these. */
 export const problem = (status, name, more) => (response) => {
   response.writeHead(status).end(JSON.stringify({ type: `urn:superblock:problem:${name}`, detail: name, ...more }));
 };
+export const overloaded = (seconds) => (response) =>
+  problem(503, 'overloaded')(response.setHeader('Retry-After', seconds));
 export const stream = (events, { end = false } = {}) => (response) => {
   response.write(':connected\n\n' + events.map((event) => `id:${event.id}\ndata:${JSON.stringify(event)}\n\n`).join(''));
   if (end) response.end();

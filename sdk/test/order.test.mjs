@@ -5,7 +5,7 @@ import {
   erc20Abi, maxUint256, parseAbi, parseTransaction,
 } from 'viem';
 import { ordersAbi } from '../dist/index.js';
-import { A, B, abi, account, addresses, app, id, inTurn, problem, seatTaken, start } from './network.mjs';
+import { A, B, abi, account, addresses, app, id, inTurn, overloaded, problem, seatTaken, start } from './network.mjs';
 
 const token = `0x${'70'.repeat(20)}`;
 const relayer = `0x${'88'.repeat(20)}`;
@@ -145,6 +145,20 @@ for (const [name, [change, message, own]] of Object.entries(hostileTerms)) {
     assert.deepEqual(signed, []);
   });
 }
+
+test('an order that was never taken ends with the last refusal, and waits as Retry-After asks', async (t) => {
+  const { client, sentTo } = await relaying(t, allowed, { orders: () => overloaded(3600) });
+
+  const refusal = { name: 'RequestFailedError', problem: 'overloaded', retryAfter: 3600 };
+  await assert.rejects(client.sendOrder({ ...parameters, timeout: 3000 }), refusal);
+  assert.equal(sentTo('orders').length, 1);
+});
+
+test('an order may still commit if one of its tries had no clear answer', async (t) => {
+  const { client } = await relaying(t, allowed, { orders: inTurn(problem(503, 'unavailable'), overloaded(3600)) });
+
+  await assert.rejects(client.sendOrder({ ...parameters, timeout: 1500 }), { name: 'WaitTimeoutError' });
+});
 
 test('an order is followed to its next xT, past a busy relayer, with the same signature', async (t) => {
   const { client, routes, signed, sentTo } = await relaying(t, allowed, {

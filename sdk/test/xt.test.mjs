@@ -66,8 +66,8 @@ test('quoteXt decodes each result in the order of the calls, and prices every le
   assert.deepEqual(signed, []);
 });
 
-test('prepareXt waits for its turn while the network runs too many simulations', async (t) => {
-  const next = inTurn(() => problem(503, 'simulation-busy'), preparing());
+test('prepareXt asks again while the network is overloaded', async (t) => {
+  const next = inTurn(() => problem(503, 'overloaded'), preparing());
   const { client, sentTo } = await start(t, { 'xts/prepare': (request) => next()(request) });
 
   await client.prepareXt({ calls });
