@@ -14,6 +14,10 @@ CREATE TABLE queue (
 
 INSERT INTO queue DEFAULT VALUES;
 
+-- The leader tells the other replicas which groups of rollups are overloaded, in JSON. The text holds
+-- its time and soon lapses, so it needs neither the queue's lock nor the leader's epoch.
+CREATE TABLE overload (single boolean PRIMARY KEY DEFAULT true CHECK (single), backlogs text NOT NULL);
+
 -- How far the log was folded. The epoch counts the leaders, so a deposed one writes nothing.
 CREATE TABLE topic_position (reader text PRIMARY KEY, epoch bigint NOT NULL, position jsonb NOT NULL);
 

@@ -5,6 +5,8 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Semaphore;
 import network.superblock.api.xt.XtSubmission;
 import network.superblock.protocol.queue.AccountStates;
+import network.superblock.protocol.queue.AdmissionRefusal;
+import network.superblock.protocol.queue.Backlog;
 import network.superblock.protocol.queue.RequestLimits;
 import network.superblock.service.failpoint.Failpoints;
 import network.superblock.service.inbox.Inbox;
@@ -15,7 +17,9 @@ import network.superblock.service.lifecycle.UnavailableException;
 import network.superblock.service.tracing.XtTracer;
 import network.superblock.xtqueue.admission.AdmissionResult;
 import network.superblock.xtqueue.admission.BatchAdmission;
+import network.superblock.xtqueue.admission.Overload;
 import network.superblock.xtqueue.admission.XtOrigin;
+import network.superblock.xtqueue.admission.XtValidation;
 import network.superblock.xtqueue.admission.XtValidation.Passed;
 import network.superblock.xtqueue.admission.XtValidator;
 import network.superblock.xtqueue.postgres.QueueStore;
@@ -41,6 +45,7 @@ public final class AdmissionBatcher implements AutoCloseable {
   private final XtValidator validator;
   private final AccountReader accounts;
   private final QueueStore store;
+  private final SharedOverload overload;
   private final QueueMeters meters;
   private final XtTracer tracer;
   private final Semaphore freeBytes = new Semaphore(MAX_BYTES_WAITING);
@@ -50,12 +55,14 @@ public final class AdmissionBatcher implements AutoCloseable {
       XtValidator validator,
       AccountReader accounts,
       QueueStore store,
+      SharedOverload overload,
       Inboxes inboxes,
       QueueMeters meters,
       XtTracer tracer) {
     this.validator = validator;
     this.accounts = accounts;
     this.store = store;
+    this.overload = overload;
     this.meters = meters;
     this.tracer = tracer;
     this.inbox = inboxes.open(INBOX, this::storeAll);
@@ -68,6 +75,7 @@ public final class AdmissionBatcher implements AutoCloseable {
   public Mono<AdmissionResult> submit(XtOrigin origin, XtSubmission submission) {
     return validator
         .validate(submission)
+        .flatMap(validation -> unlessOverloaded(validation, origin))
         .flatMap(validation ->
             switch (validation) {
               case Passed passed ->
@@ -83,6 +91,21 @@ public final class AdmissionBatcher implements AutoCloseable {
   @Override
   public void close() {
     inbox.close();
+  }
+
+  /**
+   * Refuses a new xT for an overloaded group, before it costs a call to a sequencer or the queue's
+   * lock. An xT that the queue holds passes, because its user must not believe that it cannot
+   * commit.
+   */
+  private Mono<XtValidation> unlessOverloaded(XtValidation validation, XtOrigin origin) {
+    if (validation instanceof Passed xt
+        && xt.objection().isEmpty()
+        && overload.current().refuses(xt.xt().chains(), origin.caller(), Backlog.Work.XT)) {
+      var refusal = new AdmissionResult.Refused(AdmissionRefusal.OVERLOADED, Overload.DETAIL);
+      return store.holds(xt.binding().hash()).map(isHeld -> isHeld ? xt : refusal);
+    }
+    return Mono.just(validation);
   }
 
   /**

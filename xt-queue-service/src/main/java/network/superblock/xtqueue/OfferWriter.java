@@ -31,6 +31,7 @@ import network.superblock.service.kafka.OutgoingMessage;
 import network.superblock.service.kafka.TopicWriter;
 import network.superblock.service.postgres.JsonRows;
 import network.superblock.service.postgres.TopicPositions.Lease;
+import network.superblock.xtqueue.admission.Overload;
 import network.superblock.xtqueue.postgres.OfferRepository;
 import network.superblock.xtqueue.postgres.QueueStore;
 import network.superblock.xtqueue.simulation.PlanningTaskRunner;
@@ -97,6 +98,11 @@ final class OfferWriter {
   /** Lists the rollups whose planning nodes must serve no user until the next input. */
   Set<ChainId> neededNodes() {
     return scheduler.neededNodes();
+  }
+
+  /** Says which groups are overloaded, as of the last {@link #writeDue}. */
+  Overload overload(Instant now) {
+    return new Overload(now, scheduler.chains(), scheduler.backlogs(now));
   }
 
   /** Returns when {@link #writeDue} must run again, even without an input. */

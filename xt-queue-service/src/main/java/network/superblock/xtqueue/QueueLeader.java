@@ -78,6 +78,7 @@ final class QueueLeader extends LeaderLoop<QueueLeader.Input> {
   private final OfferWriter offers;
   private final PlanningTaskRunner tasks;
   private final PlansFirst plansFirst;
+  private final SharedOverload overload;
   private final HeldBackChecks heldBack;
   private final InstantSource clock;
   private final QueueMeters meters;
@@ -110,6 +111,7 @@ final class QueueLeader extends LeaderLoop<QueueLeader.Input> {
       TopicWriter offerTopic,
       PlanningTaskRunner tasks,
       PlansFirst plansFirst,
+      SharedOverload overload,
       PreparedPlans prepared,
       HeldBackChecks heldBack,
       XtQueueProperties queue,
@@ -122,6 +124,7 @@ final class QueueLeader extends LeaderLoop<QueueLeader.Input> {
     this.topics = topics;
     this.tasks = tasks;
     this.plansFirst = plansFirst;
+    this.overload = overload;
     this.heldBack = heldBack;
     this.clock = clock;
     this.meters = meters;
@@ -259,6 +262,7 @@ final class QueueLeader extends LeaderLoop<QueueLeader.Input> {
       offers.refill(clock.instant());
     }
     offers.writeDue(clock.instant());
+    overload.publish(offers.overload(clock.instant()));
     plansFirst.need(offers.neededNodes());
     startTasks();
   }

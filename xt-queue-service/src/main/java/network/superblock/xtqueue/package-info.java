@@ -15,6 +15,9 @@
  * gas that its signers have paid covers it, and {@code QueueRank} ranks it by its arrival and its
  * tip.
  *
+ * <p>While a group of rollups is overloaded, every replica refuses new xTs and quotes for it.
+ * {@code SharedOverload} brings them the leader's backlogs.
+ *
  * <h2>Plans and offers</h2>
  *
  * <p>One replica holds an advisory lock in Postgres, and runs {@code QueueLeader}. Its {@code

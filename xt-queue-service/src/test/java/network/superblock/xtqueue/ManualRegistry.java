@@ -73,7 +73,9 @@ final class ManualRegistry {
         .set("superblock.http.keep-alive", "1s")
         .set("superblock.queue.planning-nodes." + VERIFIED, "http://127.0.0.1:1")
         // These run on the machine's clock, so a slow machine must not reach them.
-        .withBean(Timeouts.class, new Timeouts(TestNetwork.PATIENCE, TestNetwork.PATIENCE))
+        .withBean(
+            Timeouts.class,
+            new Timeouts(TestNetwork.PATIENCE, TestNetwork.PATIENCE, TestNetwork.PATIENCE))
         .withBean(RollupDirectory.class, chain -> ROLLUPS.getOrDefault(chain, Registration.UNKNOWN))
         .withBean(
             RollupMailboxes.class,

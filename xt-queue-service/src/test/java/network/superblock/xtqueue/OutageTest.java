@@ -56,7 +56,7 @@ class OutageTest {
               .service(XtQueueApplication.class, QUEUE)
               .withDatabase(toPostgres)
               .withL1(l1, toL1)
-              .withBean(Timeouts.class, new Timeouts(PATIENCE, PATIENCE))
+              .withBean(Timeouts.class, new Timeouts(PATIENCE, PATIENCE, PATIENCE))
               .start()) {
         var service = RunningService.of(queue);
         service.awaitAway("kafka", "postgres", "l1");

@@ -172,7 +172,7 @@ class RefusalTest {
     assertThat(api.at("/paths/~1api~1v1~1xts~1simulate/post/responses").toString())
         .contains("sequencer-silent", "planning-node-unavailable");
     assertThat(api.at("/paths/~1api~1v1~1xts~1prepare/post/responses").toString())
-        .contains("PreparedXt", "simulation-busy", "bad-deadline");
+        .contains("PreparedXt", "overloaded", "bad-deadline");
     assertThat(api.at("/paths/~1api~1v1~1xts~1{xtId}/delete/responses").toString())
         .contains("not-queued", "not-found");
   }

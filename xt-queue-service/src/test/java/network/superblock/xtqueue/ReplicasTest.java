@@ -9,16 +9,27 @@ import static network.superblock.xtqueue.QueueAssertions.awaitStatus;
 import static network.superblock.xtqueue.QueueAssertions.timeline;
 import static network.superblock.xtqueue.Wallet.A;
 import static network.superblock.xtqueue.Wallet.B;
+import static network.superblock.xtqueue.Wallet.C;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import java.util.List;
+import java.util.Map;
+import java.util.TreeSet;
 import java.util.stream.IntStream;
+import network.superblock.api.xt.UnsignedXt;
+import network.superblock.api.xt.UnsignedXt.UnsignedCall;
+import network.superblock.api.xt.XtSubmission;
+import network.superblock.client.ApiException;
 import network.superblock.client.SuperblockClient;
+import network.superblock.ethereum.Bytes;
 import network.superblock.protocol.XtId;
 import network.superblock.protocol.message.XtRequest;
+import network.superblock.protocol.queue.Backlog;
+import network.superblock.protocol.queue.CallerName;
 import network.superblock.testkit.RunningService;
 import network.superblock.testkit.TestNetwork;
+import network.superblock.xtqueue.admission.Overload;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
@@ -41,6 +52,7 @@ class ReplicasTest {
     var other = clientOf(second);
     try (var publisher = new TestPublisher(network)) {
       bothAdmitAndOneOffers(publisher, one, other);
+      theOtherRefusesWhileTheLeaderReportsAnOverload(publisher, first, other);
       var waiting = offersAreOpenWhenTheLeaderStops(publisher, first, one, other);
       theOtherTakesOver(publisher, other, waiting);
       var left = offersAreOpenWhenTheLastOneStops(publisher, second, other);
@@ -72,6 +84,39 @@ class ReplicasTest {
     }
     assertThat(publisher.startsOf(here.id())).isEqualTo(1);
     assertThat(publisher.startsOf(there.id())).isEqualTo(1);
+  }
+
+  private void theOtherRefusesWhileTheLeaderReportsAnOverload(
+      TestPublisher publisher, ConfigurableApplicationContext leading, SuperblockClient other) {
+    var group = new TreeSet<>(List.of(A, C));
+    var backlog = new Backlog(group, 1, Map.of(new CallerName("127.0.0.1"), 3));
+    var held = new Wallet(33).xt(A, C);
+    var late = XtSubmission.of(new Wallet(34).xt(A, C));
+    var user = new Wallet(35).address();
+    var calls = UnsignedXt.of(A, UnsignedCall.of(user, user, Bytes.EMPTY));
+    assertQueued(other, held);
+
+    publisher.passTimeUntil(() -> {
+      var overload = new Overload(network.clock().instant(), group, List.of(backlog));
+      leading.getBean(SharedOverload.class).publish(overload);
+      return isOverloaded(() -> other.xts().simulate(late));
+    });
+
+    assertThat(isOverloaded(() -> other.xts().prepare(calls))).isTrue();
+    assertThat(isOverloaded(() -> other.xts().submit(late))).isTrue();
+    assertKnown(other, held);
+    assertThat(other.xts().simulate(XtSubmission.of(new Wallet(36).xt(A, B))).wouldCommit())
+        .isTrue();
+    publisher.passTimeUntil(() -> !isOverloaded(() -> other.xts().submit(late)));
+  }
+
+  private static boolean isOverloaded(Runnable call) {
+    try {
+      call.run();
+      return false;
+    } catch (ApiException.Refused e) {
+      return e.is("overloaded") && e.problem().status() == 503 && e.retryAfter().isPositive();
+    }
   }
 
   private static List<XtId> offersAreOpenWhenTheLeaderStops(

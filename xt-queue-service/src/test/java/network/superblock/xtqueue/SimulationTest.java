@@ -16,6 +16,7 @@ import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.stream.IntStream;
+import network.superblock.api.ApiLimits;
 import network.superblock.api.xt.SimulationReport;
 import network.superblock.api.xt.TransactionPlace;
 import network.superblock.api.xt.XtReason;
@@ -257,11 +258,13 @@ class SimulationTest {
     CompletableFuture<SimulationReport> waiting;
     try {
       takeAllPlacesOf("127.0.0.1", held);
-      assertRefused(() -> simulate(xt), 503, "simulation-busy");
+      assertRefused(() -> simulate(xt), 503, "overloaded");
       assertThat(simulator.simulate("10.0.0.7", Mono.just(xt)).block(PATIENCE)).isNotNull();
       assertThat(onA.lastUser()).isEqualTo("10.0.0.7");
 
-      takeAllPlacesOf("other hog", held);
+      for (var hog = 0; hog < ApiLimits.SIMULATIONS_PER_CALLER; hog++) {
+        takeAllPlacesOf("hog " + hog, held);
+      }
       waiting = simulator.simulate("10.0.0.8", Mono.just(xt)).toFuture();
       scene.awaitOffer(scene.submitted(701));
       assertThat(onA.lastToken().map(QueueToken::purpose)).contains(SimulationPurpose.PLAN);
@@ -273,10 +276,10 @@ class SimulationTest {
     assertThat(waiting).succeedsWithin(PATIENCE);
   }
 
-  /** Eight of the user's simulations run, and the others fill the user's half of the line. */
+  /** Asks for more simulations than the places and the line take. */
   private void takeAllPlacesOf(String user, Disposable.Composite held) {
-    for (var i = 0; i < 8 + 256; i++) {
-      held.add(scene.simulator.simulate(user, Mono.never()).subscribe());
+    for (var i = 0; i < 100; i++) {
+      held.add(scene.simulator.simulate(user, Mono.never()).onErrorComplete().subscribe());
     }
   }
 

@@ -30,8 +30,8 @@ public final class ApiLimits {
   /** The console and the clients wait this long for a service. The relayer is the slowest. */
   public static final Duration CALL_TIMEOUT = RELAYER_TIMEOUT.plus(MARGIN);
 
-  /** The queue runs this many simulations at a time for one caller, such as the relayer. */
-  public static final int SIMULATIONS_PER_CALLER = 8;
+  /** The queue runs at most this many simulations at a time for one caller. */
+  public static final int SIMULATIONS_PER_CALLER = 6;
 
   /** The relayer works on this many orders: half are simulated while the others are submitted. */
   public static final int ORDERS_AT_A_TIME = 2 * SIMULATIONS_PER_CALLER;

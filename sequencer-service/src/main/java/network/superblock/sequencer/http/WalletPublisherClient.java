@@ -7,6 +7,7 @@ import network.superblock.ethereum.ChainId;
 import network.superblock.ethereum.jsonrpc.JsonRpcException;
 import network.superblock.sequencer.SequencerProperties;
 import network.superblock.service.security.Caller;
+import org.springframework.http.HttpHeaders;
 import org.springframework.http.HttpStatusCode;
 import org.springframework.stereotype.Component;
 import org.springframework.web.reactive.function.client.ClientResponse;
@@ -80,10 +81,16 @@ final class WalletPublisherClient {
             case 401, 403 ->
                 JsonRpcException.refused(
                     detail + ". The console keeps keys from sequencers, so use POST /api/v1/xts");
-            case 429, 503 -> JsonRpcException.limitExceeded(detail);
+            case 429, 503 -> JsonRpcException.limitExceeded(detail + retryAfter(response));
             default -> JsonRpcException.refused(detail);
           };
         });
+  }
+
+  /** Puts the header into words, because the calls of a JSON-RPC batch share their headers. */
+  private static String retryAfter(ClientResponse response) {
+    var seconds = response.headers().header(HttpHeaders.RETRY_AFTER);
+    return seconds.isEmpty() ? "" : " (retry after " + seconds.getFirst() + " s)";
   }
 
   private static <T> Mono<T> inTime(Mono<T> call) {

@@ -46,6 +46,7 @@ final class RefusalProblems {
       case SIGNER_LIMIT ->
           type(refusal, HttpStatus.TOO_MANY_REQUESTS, "A signer has too many xTs waiting");
       case QUEUE_FULL -> type(refusal, HttpStatus.SERVICE_UNAVAILABLE, "The queue is full");
+      case OVERLOADED -> type(refusal, HttpStatus.SERVICE_UNAVAILABLE, "The network is overloaded");
       case ADMISSION_PAUSED ->
           type(refusal, HttpStatus.SERVICE_UNAVAILABLE, "The admission is paused");
     };
@@ -67,11 +68,7 @@ final class RefusalProblems {
       case TOO_SLOW ->
           new ProblemType(
               "simulation-too-slow", HttpStatus.GATEWAY_TIMEOUT, "The simulation took too long");
-      case BUSY ->
-          new ProblemType(
-              "simulation-busy",
-              HttpStatus.SERVICE_UNAVAILABLE,
-              "Too many simulations are running");
+      case OVERLOADED, LINE_TOO_LONG -> of(AdmissionRefusal.OVERLOADED);
     };
   }
 

@@ -1,5 +1,7 @@
 package network.superblock.xtqueue.http;
 
+import static java.util.stream.Collectors.toSet;
+
 import io.swagger.v3.oas.annotations.Operation;
 import io.swagger.v3.oas.annotations.media.Schema;
 import java.util.List;
@@ -9,11 +11,14 @@ import network.superblock.api.xt.SimulationReport;
 import network.superblock.api.xt.UnsignedXt;
 import network.superblock.api.xt.XtSubmission;
 import network.superblock.protocol.message.XtRequest;
+import network.superblock.protocol.queue.Backlog;
+import network.superblock.protocol.queue.CallerName;
 import network.superblock.service.http.ProblemException;
 import network.superblock.service.http.ProblemType;
 import network.superblock.service.openapi.DeclaresProblems;
 import network.superblock.service.security.Caller;
 import network.superblock.xtqueue.QueueMeters;
+import network.superblock.xtqueue.SharedOverload;
 import network.superblock.xtqueue.admission.AdmissionResult;
 import network.superblock.xtqueue.admission.XtValidation;
 import network.superblock.xtqueue.admission.XtValidator;
@@ -37,20 +42,26 @@ class SimulationController implements DeclaresProblems {
   private final XtValidator validator;
   private final XtSimulator simulator;
   private final XtPreparer preparer;
+  private final SharedOverload overload;
   private final QueueMeters meters;
 
   SimulationController(
-      XtValidator validator, XtSimulator simulator, XtPreparer preparer, QueueMeters meters) {
+      XtValidator validator,
+      XtSimulator simulator,
+      XtPreparer preparer,
+      SharedOverload overload,
+      QueueMeters meters) {
     this.validator = validator;
     this.simulator = simulator;
     this.preparer = preparer;
+    this.overload = overload;
     this.meters = meters;
   }
 
   @Override
   public List<ProblemType> problemsOf(HttpMethod method) {
     var own = Stream.of(SimulationException.Kind.values()).map(RefusalProblems::of);
-    return Stream.concat(RefusalProblems.ofAdmission().stream(), own).toList();
+    return Stream.concat(RefusalProblems.ofAdmission().stream(), own).distinct().toList();
   }
 
   @PostMapping(path = "/simulate", consumes = "application/json")
@@ -60,8 +71,14 @@ class SimulationController implements DeclaresProblems {
           "It is run on the rollups' heads as they are, with its messages exchanged, and"
               + " forgotten. What happens later may still change the answer.")
   Mono<SimulationReport> simulate(@RequestBody XtSubmission body, ServerWebExchange exchange) {
+    var caller = Caller.of(exchange).name();
+    var chains =
+        body.transactions().stream().map(XtSubmission.SubmittedLeg::chainId).collect(toSet());
+    if (overload.current().refuses(chains, new CallerName(caller), Backlog.Work.QUOTE)) {
+      return explained(Mono.error(SimulationException.overloaded()));
+    }
     return simulator
-        .simulate(Caller.of(exchange).name(), validator.validate(body).map(this::admissible))
+        .simulate(caller, validator.validate(body).map(this::admissible))
         .doOnNext(report -> meters.simulated(report.wouldCommit() ? "commits" : "aborts"))
         .transform(this::explained);
   }

@@ -17,6 +17,7 @@ import java.util.function.Function;
 import java.util.stream.Collectors;
 import network.superblock.api.xt.LegCalls.ContractAddresses;
 import network.superblock.ethereum.ChainId;
+import network.superblock.ethereum.Hash32;
 import network.superblock.messages.log.LogPosition;
 import network.superblock.protocol.Slot;
 import network.superblock.protocol.SuperblockNumber;
@@ -99,6 +100,11 @@ public final class QueueStore {
     this.transactions = transactions;
     this.queue = queue;
     this.lifecycle = new XtLifecycle();
+  }
+
+  /** Says whether an xT with this binding hash is under way or committed. It takes no lock. */
+  public Mono<Boolean> holds(Hash32 binding) {
+    return rows.known(new JsonRows(List.of(binding))).filter(xt -> !xt.failed()).hasElements();
   }
 
   /** Admits a batch in one transaction, and returns the answers in the order of the requests. */

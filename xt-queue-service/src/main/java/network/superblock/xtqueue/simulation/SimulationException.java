@@ -1,6 +1,7 @@
 package network.superblock.xtqueue.simulation;
 
 import network.superblock.ethereum.ChainId;
+import network.superblock.xtqueue.admission.Overload;
 
 /** A simulation ended without a prediction. */
 public final class SimulationException extends RuntimeException {
@@ -11,7 +12,10 @@ public final class SimulationException extends RuntimeException {
     SEQUENCER_DECLINED,
     PLANNING_NODE_UNAVAILABLE,
     TOO_SLOW,
-    BUSY
+    /** Too many xTs wait for its rollups. */
+    OVERLOADED,
+    /** Too many simulations wait. */
+    LINE_TOO_LONG
   }
 
   private final Kind kind;
@@ -19,6 +23,10 @@ public final class SimulationException extends RuntimeException {
   SimulationException(Kind kind, String detail) {
     super(detail);
     this.kind = kind;
+  }
+
+  public static SimulationException overloaded() {
+    return new SimulationException(Kind.OVERLOADED, Overload.DETAIL);
   }
 
   static SimulationException at(ChainId chain, Kind kind, String detail) {

@@ -9,6 +9,8 @@ import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
+import java.util.function.Predicate;
 import network.superblock.api.xt.PreparedXt;
 import network.superblock.api.xt.PreparedXt.Format;
 import network.superblock.api.xt.PreparedXt.PreparedLeg;
@@ -24,9 +26,12 @@ import network.superblock.protocol.NetworkId;
 import network.superblock.protocol.binding.XtBinding;
 import network.superblock.protocol.message.vote.Decision.AbortReason;
 import network.superblock.protocol.planning.Planner;
+import network.superblock.protocol.queue.Backlog;
+import network.superblock.protocol.queue.CallerName;
 import network.superblock.xtqueue.RollupDirectory;
 import network.superblock.xtqueue.RollupDirectory.Registration;
 import network.superblock.xtqueue.RollupMailboxes;
+import network.superblock.xtqueue.SharedOverload;
 import network.superblock.xtqueue.admission.AdmissionResult;
 import network.superblock.xtqueue.admission.XtValidator;
 import network.superblock.xtqueue.postgres.ReportRepository;
@@ -66,6 +71,7 @@ public final class XtPreparer {
   private final XtSimulator simulator;
   private final SequencerClients sequencers;
   private final XtValidator validator;
+  private final SharedOverload overload;
   private final ReportRepository waiting;
   private final RollupMailboxes mailboxes;
   private final RollupDirectory rollups;
@@ -77,6 +83,7 @@ public final class XtPreparer {
       XtSimulator simulator,
       SequencerClients sequencers,
       XtValidator validator,
+      SharedOverload overload,
       ReportRepository waiting,
       RollupMailboxes mailboxes,
       RollupDirectory rollups,
@@ -86,6 +93,7 @@ public final class XtPreparer {
     this.simulator = simulator;
     this.sequencers = sequencers;
     this.validator = validator;
+    this.overload = overload;
     this.waiting = waiting;
     this.mailboxes = mailboxes;
     this.rollups = rollups;
@@ -104,8 +112,23 @@ public final class XtPreparer {
       String caller, UnsignedXt xt, Format format, boolean checksFunds) {
     return Mono.defer(() -> {
       requireAdmissible(xt.legs(), deadlineOf(xt), /* mayGrow= */ xt.serveFrom() != null);
-      return simulator.forUser(caller, simulation -> simulate(simulation, xt, format, checksFunds));
+      // The overload at the arrival decides, so a later one does not waste work that has begun.
+      var atArrival = overload.current();
+      var name = new CallerName(caller);
+      Predicate<List<UnsignedLeg>> isRefused =
+          legs -> atArrival.refuses(chainsOf(legs), name, Backlog.Work.QUOTE);
+      if (xt.serveFrom() == null
+          ? isRefused.test(xt.legs())
+          : atArrival.refusesEveryQuoteWith(chainsOf(xt.legs()), name)) {
+        throw SimulationException.overloaded();
+      }
+      return simulator.forUser(
+          caller, simulation -> simulate(simulation, xt, isRefused, format, checksFunds));
     });
+  }
+
+  private static Set<ChainId> chainsOf(List<UnsignedLeg> legs) {
+    return Set.copyOf(legs.stream().map(UnsignedLeg::chainId).toList());
   }
 
   private void requireAdmissible(List<UnsignedLeg> legs, Instant deadline, boolean mayGrow) {
@@ -116,13 +139,19 @@ public final class XtPreparer {
   }
 
   private Mono<PreparedXt> simulate(
-      Simulation simulation, UnsignedXt xt, Format format, boolean checksFunds) {
+      Simulation simulation,
+      UnsignedXt xt,
+      Predicate<List<UnsignedLeg>> isRefused,
+      Format format,
+      boolean checksFunds) {
     var chains = xt.legs().stream().map(UnsignedLeg::chainId).toList();
     var mailbox = mailboxes.mailboxOf(chains.getFirst()).orElseThrow();
     var legs =
         new ServeLegs(xt, mailbox, chain -> rollups.registrationOf(chain) == Registration.ACTIVE);
     return simulation
         .plan(new Planner(chains), legs)
+        .filter(_ -> !isRefused.test(legs.all()))
+        .switchIfEmpty(Mono.error(SimulationException::overloaded))
         .flatMap(planner ->
             legs.objection(planner)
                 .map(reason -> Mono.just(PreparedXt.refused(XtReasons.of(reason))))

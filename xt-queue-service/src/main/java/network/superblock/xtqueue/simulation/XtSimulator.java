@@ -32,18 +32,17 @@ import reactor.core.publisher.Sinks;
 @Component
 public final class XtSimulator {
 
-  private static final int PER_CALLER = ApiLimits.SIMULATIONS_PER_CALLER;
-
   /** One caller may take half of the places. */
-  private static final int AT_A_TIME = 2 * PER_CALLER;
+  private static final int AT_A_TIME = 2 * ApiLimits.SIMULATIONS_PER_CALLER;
 
-  /** A waiting simulation holds its request. One caller may fill half of the line. */
-  private static final int WAITING = 512;
+  /** A waiting simulation holds its request. */
+  private static final int WAITING = 64;
 
-  /** How long a whole simulation may take, and one call to a rollup. */
-  public record Timeouts(Duration simulation, Duration call) {
+  /** How long a whole simulation may take, one call to a rollup, and a user's wait in line. */
+  public record Timeouts(Duration simulation, Duration call, Duration line) {
 
-    static final Timeouts DEFAULT = new Timeouts(ApiLimits.SIMULATION, Duration.ofSeconds(3));
+    static final Timeouts DEFAULT =
+        new Timeouts(ApiLimits.SIMULATION, Duration.ofSeconds(3), Duration.ofSeconds(1));
 
     /**
      * Returns the timeouts for a purpose. A user's are longer, because all users' rounds take
@@ -55,19 +54,21 @@ public final class XtSimulator {
         case USER ->
             new Timeouts(
                 simulation.multipliedBy(ApiLimits.USER_TIME_FACTOR),
-                call.multipliedBy(ApiLimits.USER_TIME_FACTOR));
+                call.multipliedBy(ApiLimits.USER_TIME_FACTOR),
+                line);
       };
     }
   }
 
   private final PlanningNodes nodes;
   private final Timeouts timeouts;
-  private final FairCalls users =
-      FairCalls.withShortLine("user-simulation", AT_A_TIME, PER_CALLER, WAITING);
+  private final FairCalls users;
 
   XtSimulator(PlanningNodes nodes, Optional<Timeouts> timeouts) {
     this.nodes = nodes;
     this.timeouts = timeouts.orElse(Timeouts.DEFAULT);
+    var target = this.timeouts.line().dividedBy(2);
+    this.users = FairCalls.withShortLine("user-simulation", AT_A_TIME, WAITING, target);
   }
 
   /**
@@ -91,11 +92,8 @@ public final class XtSimulator {
       var hungUp = Sinks.<Boolean>one();
       var running = simulation.takeUntilOther(hungUp.asMono()).contextWrite(context);
       var hasBegun = new AtomicBoolean();
-      // A user who has waited this long needs a new deadline and a new quote.
       var waitedTooLong =
-          Mono.delay(timeouts.simulation())
-              .filter(_ -> !hasBegun.get())
-              .switchIfEmpty(Mono.never());
+          Mono.delay(timeouts.line()).filter(_ -> !hasBegun.get()).switchIfEmpty(Mono.never());
       return users
           .run(
               caller,
@@ -103,8 +101,8 @@ public final class XtSimulator {
                 hasBegun.set(true);
                 return running.blockOptional();
               })
-          .timeout(waitedTooLong, failure(Kind.BUSY))
-          .onErrorResume(JsonRpcException.class, _ -> failure(Kind.BUSY))
+          .timeout(waitedTooLong, failure(Kind.LINE_TOO_LONG))
+          .onErrorResume(JsonRpcException.class, _ -> failure(Kind.LINE_TOO_LONG))
           .flatMap(Mono::justOrEmpty)
           .doOnCancel(() -> {
             var _ = hungUp.tryEmitValue(true);
@@ -114,7 +112,9 @@ public final class XtSimulator {
   }
 
   private static <T> Mono<T> failure(Kind kind) {
-    return Mono.error(() -> new SimulationException(kind, "Try again in a moment"));
+    return Mono.error(() ->
+        new SimulationException(
+            kind, "The network has no time for this simulation now. Ask again after a pause"));
   }
 
   private static Mono<SimulationReport> report(XtRequest xt, Simulation simulation) {

@@ -7,6 +7,7 @@ import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 import java.time.Duration;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
+import network.superblock.api.ApiLimits;
 import org.junit.jupiter.api.Test;
 import reactor.core.publisher.Mono;
 
@@ -16,19 +17,19 @@ class XtSimulatorTest {
 
   @SuppressWarnings("NullAway") // No simulation of this test reaches a planning node.
   private final XtSimulator simulator =
-      new XtSimulator(null, Optional.of(new XtSimulator.Timeouts(LIMIT, LIMIT)));
+      new XtSimulator(null, Optional.of(new XtSimulator.Timeouts(LIMIT, LIMIT, LIMIT)));
 
   @Test
   void aUserWhoGetsNoTurnInTimeIsToldToComeBack() {
     var end = new CompletableFuture<Mono<String>>();
     try {
-      for (var place = 0; place < 8; place++) {
+      for (var place = 0; place < ApiLimits.SIMULATIONS_PER_CALLER; place++) {
         simulator.forUser("user", _ -> end.join()).onErrorComplete().subscribe();
       }
 
       assertThatExceptionOfType(SimulationException.class)
           .isThrownBy(() -> simulator.forUser("user", _ -> Mono.just("ran")).block(PATIENCE))
-          .satisfies(e -> assertThat(e.kind()).isEqualTo(SimulationException.Kind.BUSY));
+          .satisfies(e -> assertThat(e.kind()).isEqualTo(SimulationException.Kind.LINE_TOO_LONG));
     } finally {
       end.complete(Mono.empty());
     }

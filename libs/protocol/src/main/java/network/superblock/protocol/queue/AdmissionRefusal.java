@@ -30,6 +30,8 @@ public enum AdmissionRefusal {
   /** A waiting xT holds a nonce, and the tip is not 10 % higher. */
   REPLACEMENT_UNDERPRICED,
   QUEUE_FULL,
+  /** Too many xTs wait for a turn of these rollups. */
+  OVERLOADED,
   /** One of the signers has too many xTs waiting. */
   SIGNER_LIMIT,
   /** Not every transaction carries the xT's binding. */

@@ -319,6 +319,11 @@ public final class OfferScheduler {
     return order.backlogs(now);
   }
 
+  /** Lists the rollups of the open slot. */
+  public Set<ChainId> chains() {
+    return slot.chains();
+  }
+
   /** Returns when {@link #advance} has something to do without any other input. */
   public Optional<Instant> wakeAt() {
     return work.wakeAt();

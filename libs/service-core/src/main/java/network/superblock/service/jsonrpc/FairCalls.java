@@ -27,18 +27,30 @@ public final class FairCalls {
   /** Slow calls fill one part in this many of a paced queue's time. */
   private static final int PARTS = 3;
 
+  private static final Duration FOREVER = ChronoUnit.FOREVER.getDuration();
+
+  /**
+   * Bounds the calls that wait.
+   *
+   * @param length beyond this number only callers with no waiting call get in
+   * @param reserved the last free places, which only callers with no running call get
+   * @param target nobody gets in behind a call that has waited for longer
+   */
+  private record Line(int length, int reserved, Duration target) {
+    static final Line LONG = new Line(WAITING, 0, FOREVER);
+  }
+
+  private record Call(Runnable task, long sinceNanos) {}
+
   private final int atATime;
   private final int perCaller;
   private final Duration slow;
   private final int pause;
-
-  /** Beyond this number only callers with no waiting call get a place. */
-  private final int maxWaiting;
-
+  private final Line line;
   private final ThreadFactory threads;
 
   /** The caller whose turn is next comes first. */
-  private final SequencedMap<String, Deque<Runnable>> waiting = new LinkedHashMap<>();
+  private final SequencedMap<String, Deque<Call>> waiting = new LinkedHashMap<>();
 
   private final Map<String, Integer> running = new HashMap<>();
   private int allWaiting;
@@ -53,12 +65,11 @@ public final class FairCalls {
    * @param slow after a longer call, its caller does without that place for as long again
    */
   public FairCalls(String name, int atATime, int perCaller, Duration slow) {
-    this(name, atATime, perCaller, slow, 0, WAITING);
+    this(name, atATime, perCaller, slow, 0, Line.LONG);
   }
 
-  private FairCalls(
-      String name, int atATime, int perCaller, Duration slow, int pause, int maxWaiting) {
-    this.maxWaiting = maxWaiting;
+  private FairCalls(String name, int atATime, int perCaller, Duration slow, int pause, Line line) {
+    this.line = line;
     this.pause = pause;
     this.atATime = atATime;
     this.perCaller = perCaller;
@@ -72,12 +83,20 @@ public final class FairCalls {
    * such a call.
    */
   public static FairCalls paced(String name, int places, Duration slow) {
-    return new FairCalls(name, places, 1, slow, PARTS * places - 1, WAITING);
+    return new FairCalls(name, places, 1, slow, PARTS * places - 1, Line.LONG);
   }
 
-  /** Makes a queue for calls that hold much memory, so fewer may wait. No call counts as slow. */
-  public static FairCalls withShortLine(String name, int atATime, int perCaller, int maxWaiting) {
-    return new FairCalls(name, atATime, perCaller, ChronoUnit.FOREVER.getDuration(), 0, maxWaiting);
+  /**
+   * Makes a queue that refuses a call rather than let it wait for long. Once half of the places are
+   * taken, the others go only to callers who have none. So a few callers with slow calls neither
+   * hold all places nor get others refused.
+   *
+   * @param maxWaiting beyond this number only callers with no waiting call get into the line
+   * @param target a call is refused at once if one that comes before it has waited for longer
+   */
+  public static FairCalls withShortLine(String name, int atATime, int maxWaiting, Duration target) {
+    return new FairCalls(
+        name, atATime, atATime, FOREVER, 0, new Line(maxWaiting, atATime / 2, target));
   }
 
   /**
@@ -89,7 +108,7 @@ public final class FairCalls {
     // The outcome travels as a value, since Reactor would log an error that follows a cancellation.
     return Mono.<Mono<T>>create(
             sink -> {
-              Runnable task = () -> sink.success(outcomeOf(call));
+              var task = new Call(() -> sink.success(outcomeOf(call)), System.nanoTime());
               if (add(caller, task)) {
                 sink.onCancel(() -> drop(caller, task));
               } else {
@@ -107,9 +126,12 @@ public final class FairCalls {
     }
   }
 
-  private synchronized boolean add(String caller, Runnable task) {
+  private synchronized boolean add(String caller, Call task) {
     var own = waiting.get(caller);
-    if (own != null && (own.size() >= WAITING_PER_CALLER || allWaiting >= maxWaiting)) {
+    if (own != null && (own.size() >= WAITING_PER_CALLER || allWaiting >= line.length())) {
+      return false;
+    }
+    if (!line.target().equals(FOREVER) && isBehindLateCall(caller)) {
       return false;
     }
     waiting.computeIfAbsent(caller, _ -> new ArrayDeque<>()).add(task);
@@ -118,7 +140,15 @@ public final class FairCalls {
     return true;
   }
 
-  private synchronized void drop(String caller, Runnable task) {
+  /** Looks at the calls that come first: the caller's own, and those of callers without a place. */
+  private boolean isBehindLateCall(String caller) {
+    var limit = System.nanoTime() - line.target().toNanos();
+    return waiting.entrySet().stream()
+        .filter(each -> each.getKey().equals(caller) || !running.containsKey(each.getKey()))
+        .anyMatch(each -> each.getValue().element().sinceNanos() - limit < 0);
+  }
+
+  private synchronized void drop(String caller, Call task) {
     var own = waiting.get(caller);
     if (own != null && own.remove(task)) {
       allWaiting--;
@@ -130,8 +160,9 @@ public final class FairCalls {
 
   private void startNext() {
     if (allRunning < atATime) {
+      var share = allRunning < atATime - line.reserved() ? perCaller : 1;
       waiting.keySet().stream()
-          .filter(caller -> running.getOrDefault(caller, 0) < perCaller)
+          .filter(caller -> running.getOrDefault(caller, 0) < share)
           .findFirst()
           .ifPresent(this::start);
     }
@@ -139,7 +170,7 @@ public final class FairCalls {
 
   private void start(String caller) {
     var own = waiting.getOrDefault(caller, new ArrayDeque<>());
-    var task = own.remove();
+    var task = own.remove().task();
     if (own.isEmpty()) {
       waiting.remove(caller);
     }

@@ -52,13 +52,37 @@ class FairCallsTest {
 
   @Test
   void aShortLineTakesOnlyNewCallersOnceItIsFull() {
-    var calls = FairCalls.withShortLine("test", 1, 1, 2);
+    var calls = FairCalls.withShortLine("test", 1, 2, NEVER);
     for (var i = 0; i < 1 + 2; i++) {
       var _ = call(calls, "hog");
     }
 
     assertThat(call(calls, "hog")).isCompletedExceptionally();
     assertThat(call(calls, "honest")).isNotDone();
+  }
+
+  @Test
+  void aFewSlowCallersNeitherHoldAllPlacesOfAShortLineNorShutIt() {
+    var calls = FairCalls.withShortLine("test", 12, 64, Duration.ZERO);
+    for (var hog = 0; hog < 4; hog++) {
+      for (var i = 0; i < 12; i++) {
+        var _ = call(calls, "hog " + hog);
+      }
+    }
+
+    assertThat(call(calls, "hog 0")).isCompletedExceptionally();
+    assertThat(calls.run("honest", () -> "answer").block()).isEqualTo("answer");
+  }
+
+  @Test
+  void aShortLineRefusesAtOnceWhileEvenAFirstCallWaitsTooLong() {
+    var calls = FairCalls.withShortLine("test", 1, 64, Duration.ZERO);
+    var _ = call(calls, "running");
+    var late = call(calls, "late");
+
+    assertThat(call(calls, "new")).isCompletedExceptionally();
+    late.cancel(true);
+    assertThat(call(calls, "new")).isNotDone();
   }
 
   @Test

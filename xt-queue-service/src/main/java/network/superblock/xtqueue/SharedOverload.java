@@ -1,0 +1,94 @@
+package network.superblock.xtqueue;
+
+import static java.util.Objects.requireNonNull;
+
+import com.fasterxml.jackson.annotation.JsonKey;
+import java.time.Duration;
+import java.time.Instant;
+import java.time.InstantSource;
+import java.util.concurrent.atomic.AtomicReference;
+import java.util.function.Supplier;
+import network.superblock.api.ProtocolJson;
+import network.superblock.protocol.queue.CallerName;
+import network.superblock.service.lifecycle.Failures;
+import network.superblock.service.postgres.LeaderElection;
+import network.superblock.xtqueue.admission.Overload;
+import network.superblock.xtqueue.postgres.OverloadRepository;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+import org.springframework.stereotype.Component;
+import reactor.core.publisher.Mono;
+import tools.jackson.databind.json.JsonMapper;
+
+/**
+ * Lets every replica know the leader's {@link Overload}. No method waits for Postgres, and a read
+ * or write that fails is simply made again a second later. Safe for many threads.
+ */
+@Component
+public final class SharedOverload {
+
+  private static final Logger log = LoggerFactory.getLogger(SharedOverload.class);
+
+  private static final Duration PERIOD = Duration.ofSeconds(1);
+
+  /** News may wait one period for its write and one for its read, and then serves for a third. */
+  private static final Duration LIFETIME = PERIOD.multipliedBy(3);
+
+  /** Has Jackson write a name as its text where it is the key of a map. */
+  interface NameAsKey {
+    @JsonKey
+    String value();
+  }
+
+  private static final JsonMapper JSON =
+      JsonMapper.builder()
+          .addModule(new ProtocolJson())
+          .addMixIn(CallerName.class, NameAsKey.class)
+          .build();
+
+  private final OverloadRepository rows;
+  private final LeaderElection election;
+  private final InstantSource clock;
+  private final AtomicReference<Instant> exchangedAt = new AtomicReference<>(Instant.EPOCH);
+  private volatile Overload newest = Overload.NONE;
+
+  SharedOverload(OverloadRepository rows, LeaderElection election, InstantSource clock) {
+    this.rows = rows;
+    this.election = election;
+    this.clock = clock;
+  }
+
+  /** Returns what this replica knows now. Without news from a leader nothing is overloaded. */
+  public Overload current() {
+    if (!election.isLeader()) {
+      exchangeIfDue(
+          () -> rows.shared().doOnNext(it -> newest = JSON.readValue(it, Overload.class)));
+    }
+    var known = newest;
+    return isWithin(LIFETIME, known.at()) ? known : Overload.NONE;
+  }
+
+  /** Takes the leader's news, and stores it only while a group is overloaded. */
+  void publish(Overload overload) {
+    newest = overload;
+    if (!overload.backlogs().isEmpty()) {
+      exchangeIfDue(() -> rows.share(JSON.writeValueAsString(overload)));
+    }
+  }
+
+  private void exchangeIfDue(Supplier<Mono<?>> statement) {
+    var last = requireNonNull(exchangedAt.get());
+    if (!isWithin(PERIOD, last) && exchangedAt.compareAndSet(last, clock.instant())) {
+      statement
+          .get()
+          .timeout(LIFETIME)
+          .subscribe(
+              _ -> {}, e -> log.debug("cannot share the overload: {}", Failures.describe(e)));
+    }
+  }
+
+  /** Measures in both directions, because a clock may be set back. */
+  private boolean isWithin(Duration limit, Instant time) {
+    return Duration.between(time, clock.instant()).abs().compareTo(limit) < 0;
+  }
+}

@@ -1,0 +1,42 @@
+package network.superblock.xtqueue;
+
+import static network.superblock.xtqueue.Wallet.A;
+import static network.superblock.xtqueue.Wallet.B;
+import static network.superblock.xtqueue.Wallet.C;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.time.Instant;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeSet;
+import network.superblock.ethereum.ChainId;
+import network.superblock.protocol.queue.Backlog;
+import network.superblock.protocol.queue.CallerName;
+import network.superblock.xtqueue.admission.Overload;
+import org.junit.jupiter.api.Test;
+
+class OverloadTest {
+
+  private static final CallerName HEAVY = new CallerName("192.0.2.1");
+
+  @Test
+  void aQuoteThatMayGrowIsRefusedOnlyIfAllItsGroupsRefuse() {
+    var some = overload(full(A, C), full(A, B, C));
+    var all = overload(full(A, B), full(A, C), full(A, B, C));
+
+    assertThat(some.refusesEveryQuoteWith(Set.of(A), HEAVY)).isFalse();
+    assertThat(some.refusesEveryQuoteWith(Set.of(A, C), HEAVY)).isTrue();
+    assertThat(all.refusesEveryQuoteWith(Set.of(A), HEAVY)).isTrue();
+    assertThat(all.refusesEveryQuoteWith(Set.of(A), new CallerName("192.0.2.2"))).isFalse();
+    assertThat(Overload.NONE.refusesEveryQuoteWith(Set.of(A), HEAVY)).isFalse();
+  }
+
+  private static Overload overload(Backlog... backlogs) {
+    return new Overload(Instant.EPOCH, Set.of(A, B, C), List.of(backlogs));
+  }
+
+  private static Backlog full(ChainId... chains) {
+    return new Backlog(new TreeSet<>(List.of(chains)), 8, Map.of(HEAVY, 100));
+  }
+}
