@@ -3,6 +3,7 @@ package network.superblock.slot.metrics;
 import static network.superblock.protocol.message.vote.VoteRefusal.Cause.BLOCK_FULL;
 import static network.superblock.protocol.message.vote.VoteRefusal.Cause.NONCE_TOO_HIGH;
 import static network.superblock.protocol.message.vote.VoteRefusal.Cause.STALE_PLAN;
+import static network.superblock.protocol.message.vote.VoteRefusal.Cause.TOO_SLOW;
 
 import java.time.Duration;
 import java.time.Instant;
@@ -114,6 +115,6 @@ final class VotesHealth implements SlotObserver, HealthIndicator {
    */
   private static boolean isOwnFault(VoteRefusal refusal) {
     return refusal.isForNow()
-        && !Set.of(BLOCK_FULL, STALE_PLAN, NONCE_TOO_HIGH).contains(refusal.cause());
+        && !Set.of(BLOCK_FULL, STALE_PLAN, NONCE_TOO_HIGH, TOO_SLOW).contains(refusal.cause());
   }
 }

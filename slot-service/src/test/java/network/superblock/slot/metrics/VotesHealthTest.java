@@ -65,7 +65,8 @@ class VotesHealthTest {
   }
 
   @ParameterizedTest
-  @EnumSource(names = {"EXECUTION_FAILED", "BLOCK_FULL", "STALE_PLAN", "NONCE_TOO_HIGH"})
+  @EnumSource(
+      names = {"EXECUTION_FAILED", "BLOCK_FULL", "STALE_PLAN", "TOO_SLOW", "NONCE_TOO_HIGH"})
   void aUsersFailuresDoNotCount(Cause cause) {
     refusedAfter(0, cause);
     assertThat(refusedAfter(12, cause)).isEqualTo(Status.UP);

@@ -22,9 +22,13 @@ import network.superblock.protocol.mailbox.MailboxMessage;
  * @param messages for each xT all its messages, each one written before it is read
  * @param bases for each rollup the {@link #baseOf state} on which the planner ran its legs. On any
  *     other state the plan is stale, and it is no xT's fault if the plan does not hold
+ * @param logs for some rollups what each leg has logged in the plan. No vote signs this hint
  */
 public record Bundle(
-    List<XtRequest> xts, List<List<MailboxMessage>> messages, SortedMap<ChainId, Hash32> bases) {
+    List<XtRequest> xts,
+    List<List<MailboxMessage>> messages,
+    SortedMap<ChainId, Hash32> bases,
+    SortedMap<ChainId, List<LogsDigest>> logs) {
 
   /** Readers refuse a bundle of more xTs. */
   public static final int MAX_SIZE = 1024;
@@ -36,13 +40,26 @@ public record Bundle(
     xts = List.copyOf(xts);
     messages = messages.stream().map(List::copyOf).toList();
     bases = Collections.unmodifiableSortedMap(new TreeMap<>(bases));
+    logs = new TreeMap<>(logs);
+    logs.replaceAll((_, legs) -> List.copyOf(legs));
+    logs = Collections.unmodifiableSortedMap(logs);
     var chains = xts.getFirst().chains();
     if (!xts.stream().allMatch(xt -> xt.chains().equals(chains))) {
       throw new IllegalArgumentException("the xTs of a bundle must name the same rollups");
     }
-    if (messages.size() != xts.size() || !chains.containsAll(bases.keySet())) {
+    var size = xts.size();
+    if (messages.size() != size
+        || !chains.containsAll(bases.keySet())
+        || !bases.keySet().containsAll(logs.keySet())
+        || logs.values().stream().anyMatch(legs -> legs.size() != size)) {
       throw new IllegalArgumentException("the plan does not fit the bundle's xTs and rollups");
     }
+  }
+
+  /** Makes a bundle whose plan says nothing about logs. */
+  public Bundle(
+      List<XtRequest> xts, List<List<MailboxMessage>> messages, SortedMap<ChainId, Hash32> bases) {
+    this(xts, messages, bases, new TreeMap<>());
   }
 
   /** Makes a bundle whose plan has no message and names no state. */

@@ -87,10 +87,11 @@ public sealed interface SlotRecord extends ProtocolMessage {
 
     /**
      * Says whether the xTs just run again. A 0 counts against an xT only if it ran alone, on the
-     * state for which it was planned.
+     * state for which it was planned, and no clock has decided.
      */
     public boolean putsOff() {
-      return decision instanceof Decision.Abort abort && (xts.size() > 1 || abort.isForStalePlan());
+      return decision instanceof Decision.Abort abort
+          && (xts.size() > 1 || abort.isForStalePlan() || abort.isForSlowTrial());
     }
   }
 

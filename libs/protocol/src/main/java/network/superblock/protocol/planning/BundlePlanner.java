@@ -22,6 +22,7 @@ import network.superblock.protocol.XtId;
 import network.superblock.protocol.mailbox.CoordinatorCost;
 import network.superblock.protocol.mailbox.MailboxMessage;
 import network.superblock.protocol.message.Bundle;
+import network.superblock.protocol.message.LogsDigest;
 import network.superblock.protocol.message.TransactionRequest;
 import network.superblock.protocol.message.XtRequest;
 import network.superblock.protocol.planning.BundleRound.SignedLeg;
@@ -248,6 +249,7 @@ public final class BundlePlanner {
   public Optional<Bundle> bundle() {
     var xts = new ArrayList<XtRequest>();
     var messages = new ArrayList<List<MailboxMessage>>();
+    var logs = new TreeMap<ChainId, List<LogsDigest>>();
     var bytes = 0L;
     for (var member : batch) {
       var own = member.planner().messages();
@@ -259,10 +261,14 @@ public final class BundlePlanner {
       }
       xts.add(member.candidate().xt());
       messages.add(own);
+      for (var chain : bases.keySet()) {
+        var digest = member.planner().lastAnswerOf(chain).logs();
+        logs.computeIfAbsent(chain, _ -> new ArrayList<>()).add(digest);
+      }
     }
     var hashes = new TreeMap<ChainId, Hash32>();
     bases.forEach((chain, base) -> hashes.put(chain, base.hash()));
-    return xts.isEmpty() ? Optional.empty() : Optional.of(new Bundle(xts, messages, hashes));
+    return xts.isEmpty() ? Optional.empty() : Optional.of(new Bundle(xts, messages, hashes, logs));
   }
 
   /**

@@ -4,6 +4,7 @@ import java.util.List;
 import network.superblock.ethereum.Bytes;
 import network.superblock.ethereum.block.ContractLog;
 import network.superblock.protocol.block.ResultRoom;
+import network.superblock.protocol.message.LogsDigest;
 import network.superblock.protocol.scp.LegBudget;
 import network.superblock.protocol.scp.SimulationResult;
 
@@ -12,8 +13,10 @@ import network.superblock.protocol.scp.SimulationResult;
  *
  * @param transactions one entry for each transaction if the leg has succeeded, else none
  * @param traced whether the node has looked into the calls, as it also may when nobody asked
+ * @param logs covers all logs of a leg that has succeeded in a bundle's round
  */
-public record SimulatedLeg(SimulationResult result, List<CallResult> transactions, boolean traced) {
+public record SimulatedLeg(
+    SimulationResult result, List<CallResult> transactions, boolean traced, LogsDigest logs) {
 
   /** The transactions of a leg share this many bytes of return data and logs. */
   public static final int RESULT_BYTES = 32 << 10;
@@ -47,6 +50,11 @@ public record SimulatedLeg(SimulationResult result, List<CallResult> transaction
       var isCut = returned.size() < output.size() || kept.size() < logs.size();
       return new CallResult(gasUsed, usedMailbox, returned, kept, isCut);
     }
+  }
+
+  /** Makes an answer without a digest of the logs. */
+  public SimulatedLeg(SimulationResult result, List<CallResult> transactions, boolean traced) {
+    this(result, transactions, traced, LogsDigest.UNKNOWN);
   }
 
   /**

@@ -15,8 +15,11 @@ import network.superblock.protocol.message.vote.VoteRefusal;
  */
 public final class LegBudget {
 
-  /** The sum of a leg's gas limits. EIP-7825 has the same cap for one transaction. */
-  public static final long GAS_LIMITS = 1 << 24;
+  /**
+   * The sum of a leg's gas limits. It is half as much again as {@link #GAS_USED}, because refunds
+   * reach a fifth of the gas (EIP-3529), and nested calls keep some back (EIP-150).
+   */
+  public static final long GAS_LIMITS = 4_500_000;
 
   /** The gas that a leg uses. A trial builds and imports it, and must fit between two blocks. */
   public static final long GAS_USED = 3_000_000;
@@ -33,6 +36,9 @@ public final class LegBudget {
   /** Geth needs about this long for the slowest gas (ecrecover, modexp) on a small machine. */
   private static final Duration SLOWEST_GAS = Duration.ofNanos(50);
 
+  /** The slowest gas that we have seen on any client took op-geth about this long. */
+  private static final Duration WORST_GAS = Duration.ofNanos(550);
+
   private LegBudget() {}
 
   /** Sums up the gas limits of signed transactions. The sum cannot overflow. */
@@ -47,9 +53,14 @@ public final class LegBudget {
     return xt.transactions().stream().mapToLong(leg -> gasLimitOf(leg.transactions())).sum();
   }
 
-  /** Estimates the longest time that one execution with this much gas may take. */
+  /** Estimates the longest time that one execution with this much gas may take on geth. */
   public static Duration longestExecution(long gas) {
-    return SLOWEST_GAS.multipliedBy(Math.min(gas, GAS_LIMITS));
+    return SLOWEST_GAS.multipliedBy(gas);
+  }
+
+  /** Says whether the worst code on the worst client could run longer than {@code time}. */
+  public static boolean mayOutlast(long gas, Duration time) {
+    return WORST_GAS.multipliedBy(gas).compareTo(time) > 0;
   }
 
   /** Refuses a leg that must not even be executed. */

@@ -120,10 +120,12 @@ public record ScpLeader(
 
   /**
    * Limits an abort's blame to the xTs of this bundle. A lying sequencer may blame any id, and an
-   * xT that ran alone needs no blame.
+   * xT that ran alone needs no blame. A slow trial is the exception, because the machine may be the
+   * cause.
    */
   private Decision withinBundle(Decision.Abort abort) {
-    var blamed = xts.size() > 1 ? Set.copyOf(abort.blamed()) : Set.<XtId>of();
+    var blamed =
+        xts.size() > 1 || abort.isForSlowTrial() ? Set.copyOf(abort.blamed()) : Set.<XtId>of();
     return new Decision.Abort(abort.reason(), xts.stream().filter(blamed::contains).toList());
   }
 

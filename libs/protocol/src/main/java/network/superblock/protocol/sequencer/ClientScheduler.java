@@ -1,6 +1,5 @@
 package network.superblock.protocol.sequencer;
 
-import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
@@ -16,6 +15,7 @@ import network.superblock.protocol.sequencer.api.SequencerEvent.NewHead;
 import network.superblock.protocol.sequencer.api.SequencerEvent.TrialExecuted;
 import network.superblock.protocol.sequencer.api.SequencerEvent.TrialFailed;
 import network.superblock.protocol.sequencer.api.SequencerEvent.TrialRefused;
+import network.superblock.protocol.sequencer.api.SequencerEvent.TrialTimedOut;
 import network.superblock.protocol.sequencer.api.SequencerInput.ClientAnswered;
 import network.superblock.protocol.sequencer.api.SequencerState;
 import network.superblock.protocol.sequencer.api.SequencerState.BuildingLocked;
@@ -28,7 +28,6 @@ import network.superblock.protocol.sequencer.client.ClientAnswer.TopRefused;
 import network.superblock.protocol.sequencer.client.ClientCommand;
 import network.superblock.protocol.sequencer.client.ClientCommand.Build;
 import network.superblock.protocol.sequencer.voting.BundleParticipation.Unvoted;
-import network.superblock.protocol.sequencer.voting.HeavyLegs;
 
 /**
  * Decides what the execution client does next, takes its answers, and sends the blocks that it has
@@ -40,7 +39,7 @@ final class ClientScheduler {
   private final RollupBlocks blocks;
   private final Consumer<SequencerEffect> effects;
   private final CurrentCommand current = new CurrentCommand();
-  private final HeavyLegs heavyLegs = new HeavyLegs();
+
   private boolean hasTrialFailed;
 
   ClientScheduler(RollupBlocks blocks, Consumer<SequencerEffect> effects) {
@@ -55,6 +54,20 @@ final class ClientScheduler {
     current.give(wanted, now).ifPresent(effects);
   }
 
+  /** Gives up a trial that still runs at the end of the voting time. */
+  Optional<TrialTimedOut> expire(Instant now) {
+    var expired = timeout().filter(it -> !now.isBefore(it.time().end()));
+    expired.ifPresent(_ -> current.abandon());
+    return expired;
+  }
+
+  /** Returns the event that ends the running trial unless the client answers in time. */
+  private Optional<TrialTimedOut> timeout() {
+    return current.command().orElse(null) instanceof Build build && build.isTrial()
+        ? blocks.next().votingTime().map(time -> new TrialTimedOut(build, current.givenAt(), time))
+        : Optional.empty();
+  }
+
   /** Takes the client's answer, and returns what the table must learn of it, if anything. */
   Optional<SequencerEvent> answered(ClientAnswered answered, Instant now) {
     var answer = answered.answer();
@@ -64,7 +77,7 @@ final class ClientScheduler {
             command instanceof Build build
                     && !blocks.isBuilding(build)
                     && !(answer instanceof HeadIs)
-                ? Optional.of(trialAnswered(build, answer, now))
+                ? Optional.of(trialAnswered(build, answer))
                 : blockAnswered(command, answer, now));
   }
 
@@ -72,7 +85,9 @@ final class ClientScheduler {
    * Returns the times at which {@link #advance} may have something new to do. Some may have passed.
    */
   Stream<Instant> alarms() {
-    return Stream.concat(blocks.alarms(), Stream.of(current.pausedUntil()));
+    var endOfTrial = timeout().map(it -> it.time().end());
+    return Stream.of(blocks.alarms(), Stream.of(current.pausedUntil()), endOfTrial.stream())
+        .flatMap(alarms -> alarms);
   }
 
   /** Q2: returns the trial that the running bundle needs, if it fits before the next block. */
@@ -85,12 +100,10 @@ final class ClientScheduler {
     return blocks
         .next()
         .candidateWith(legs.top())
-        .filter(trial ->
-            current.has(trial)
-                || (blocks.next().hasTimeFor(trial, now) && heavyLegs.mayStart(trial, now)));
+        .filter(trial -> current.has(trial) || blocks.next().hasTimeFor(trial, now));
   }
 
-  private SequencerEvent trialAnswered(Build trial, ClientAnswer answer, Instant now) {
+  private SequencerEvent trialAnswered(Build trial, ClientAnswer answer) {
     if (answer instanceof Built built && built.mailboxFailure().isPresent()) {
       return mailboxFailed(trial, built.mailboxFailure().get());
     }
@@ -100,11 +113,10 @@ final class ClientScheduler {
     }
     hasTrialFailed = answer instanceof Failed;
     return switch (answer) {
-      case Built built -> {
-        blocks.next().noteTrial(trial, Duration.between(current.givenAt(), now));
-        yield new TrialExecuted(trial, built);
-      }
+      case Built built -> new TrialExecuted(trial, built);
       case TopRefused refused -> new TrialRefused(trial, refused);
+      case ClientAnswer.TooSlow _ ->
+          new TrialTimedOut(trial, current.givenAt(), blocks.next().votingTime().orElseThrow());
       case Failed(var why) -> new TrialFailed(why);
       default -> new TrialFailed("its head is not the parent of the trial block");
     };

@@ -41,6 +41,15 @@ final class CurrentCommand {
     return answered;
   }
 
+  Optional<ClientCommand> command() {
+    return command;
+  }
+
+  /** Stops waiting for the open command's answer. */
+  void abandon() {
+    command = Optional.empty();
+  }
+
   Instant givenAt() {
     return givenAt;
   }

@@ -93,6 +93,7 @@ public final class Sequencer {
     if (recovery.isReplaced()) {
       return List.of();
     }
+    client.expire(now).ifPresent(event -> table.on(event, now));
     dispatch(input, now);
     wakeAt = recovery.isReplaced() ? Optional.empty() : advance(now);
     var todo = List.copyOf(effects);

@@ -38,6 +38,7 @@ import network.superblock.protocol.sequencer.api.SequencerEvent.Recovered;
 import network.superblock.protocol.sequencer.api.SequencerEvent.TrialExecuted;
 import network.superblock.protocol.sequencer.api.SequencerEvent.TrialFailed;
 import network.superblock.protocol.sequencer.api.SequencerEvent.TrialRefused;
+import network.superblock.protocol.sequencer.api.SequencerEvent.TrialTimedOut;
 import network.superblock.protocol.sequencer.api.SequencerInput.BlockDue;
 import network.superblock.protocol.sequencer.api.SequencerInput.LeavingChanged;
 import network.superblock.protocol.sequencer.api.SequencerInput.SlotRecordRead;
@@ -61,7 +62,6 @@ import network.superblock.protocol.sequencer.voting.BundleParticipation.Unanswer
 import network.superblock.protocol.sequencer.voting.BundleParticipation.Unvoted;
 import network.superblock.protocol.sequencer.voting.BundleParticipation.Voted;
 import network.superblock.protocol.sequencer.voting.BundleParticipation.Withdrawn;
-import network.superblock.protocol.sequencer.voting.VoteMargin;
 import network.superblock.protocol.sequencer.voting.XtVoting;
 
 /**
@@ -82,7 +82,6 @@ final class SequencerTable {
   private final XtVoting voting;
   private final Readiness readiness;
   private final VerdictApplier verdicts;
-  private final VoteMargin margin = new VoteMargin();
 
   /** The hash of the candidate block of this process's last vote 1. */
   private Hash32 lastCandidate = Hash32.ZERO;
@@ -149,12 +148,16 @@ final class SequencerTable {
 
       // Q4
       case When(BuildingLocked(Unvoted p), TrialRefused e) when mayFitNextBlock(p, e) ->
-          awaitNextBlock();
+          awaitNextBlock(p);
       case When(BuildingLocked(Unvoted p), TrialRefused(var trial, var a))
           when isOf(p, a.instance()) ->
           new BuildingLocked(voting.refused(p, trial, a));
       case When(BuildingLocked(Unvoted p), TrialRefused(_, var a)) ->
           blameClient(p, "it refuses an xT that has committed");
+      case When(BuildingLocked(Unvoted p), TrialTimedOut e)
+          when e.time().isEarly(p.legs().startedAt()) ->
+          new BuildingLocked(voting.timedOut(p, e));
+      case When(BuildingLocked(Unvoted p), TrialTimedOut _) -> awaitNextBlock(p);
       case When(BuildingLocked(Unvoted p), TrialFailed(var why)) -> blameClient(p, why);
       case When(BuildingLocked(Unvoted p), Ticked _) when readiness.objection(now).isPresent() ->
           refuseForNow(p, now);
@@ -217,6 +220,7 @@ final class SequencerTable {
           When(_, NewHead _),
           When(_, TrialExecuted _),
           When(_, TrialRefused _),
+          When(_, TrialTimedOut _),
           When(_, TrialFailed _),
           When(_, Ticked _) ->
           state;
@@ -342,7 +346,7 @@ final class SequencerTable {
 
   private SequencerState takeResults(Unvoted unvoted, TrialExecuted executed, Instant now) {
     lastTrial = Optional.of(executed);
-    var next = voting.executed(unvoted, executed.trial(), executed.built().results());
+    var next = voting.executed(unvoted, executed.trial(), executed.built());
     return next instanceof Unvoted confirmed
         ? voteIfDone(confirmed, now)
         : new BuildingLocked(next);
@@ -355,9 +359,7 @@ final class SequencerTable {
   private SequencerState voteIfDone(Unvoted unvoted, Instant now) {
     // A new head takes the legs' success back, so the last trial still holds.
     var executed = lastTrial.orElseThrow();
-    var legs = executed.trial().top().size();
-    var needed = margin.before(legs, legs - unvoted.legs().top().size());
-    if (!blocks.canVote() || !blocks.next().isDueAfter(now.plus(needed))) {
+    if (!blocks.canVote() || !blocks.next().takesVotes(now)) {
       return new BuildingLocked(unvoted);
     }
     var candidate = rules.block(executed.built().block(), executed.trial().top());
@@ -367,13 +369,12 @@ final class SequencerTable {
         highestVoted
             .filter(it -> it.compareTo(unvoted.instance()) > 0)
             .or(() -> Optional.of(unvoted.instance()));
-    margin.voted(legs, now);
     var overdueAt = executed.trial().attributes().timestamp().plus(ANSWER_PATIENCE);
     return new BuildingLocked(voting.vote(unvoted, candidate, overdueAt));
   }
 
-  private SequencerState awaitNextBlock() {
-    blocks.next().noteFull();
+  private SequencerState awaitNextBlock(Unvoted unvoted) {
+    blocks.next().postpone(unvoted.instance());
     return state;
   }
 
@@ -410,7 +411,6 @@ final class SequencerTable {
 
   private SequencerState addToDraft(Taken voted, Decided decided, Instant now) {
     if (outstanding.read(decided)) {
-      margin.committed(now);
       blocks.next().commit(voted.legs().top());
     }
     return readiness.idle(now);

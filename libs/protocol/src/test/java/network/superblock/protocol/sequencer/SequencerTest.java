@@ -282,6 +282,7 @@ class SequencerTest {
   @Test
   void putsADueBlockBeforeARun() {
     var rollup = TestRollup.inStep();
+    rollup.advance(Duration.ofMillis(500));
     rollup.holdClient();
     rollup.start("x");
     var trial = rollup.heldCommand();

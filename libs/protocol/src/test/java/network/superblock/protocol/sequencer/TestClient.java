@@ -27,6 +27,7 @@ import network.superblock.protocol.XtId;
 import network.superblock.protocol.mailbox.MailboxLayout;
 import network.superblock.protocol.mailbox.PairRoots;
 import network.superblock.protocol.message.L2Block;
+import network.superblock.protocol.message.LogsDigest;
 import network.superblock.protocol.message.block.BlockEvidence;
 import network.superblock.protocol.scp.SimulationResult;
 import network.superblock.protocol.sequencer.client.BlockAttributes;
@@ -44,6 +45,9 @@ import network.superblock.protocol.sequencer.client.TopXt;
 public final class TestClient {
 
   public static final SimulationResult SUCCESS = new SimulationResult.Succeeded(List.of());
+
+  /** Each leg logs this. */
+  public static final LogsDigest LOGS = new LogsDigest(1);
 
   /** Each block with xTs proves these roots towards its peers. */
   public static final PairRoots ROOTS = new PairRoots(AbiWord.of(1), AbiWord.of(2));
@@ -141,7 +145,8 @@ public final class TestClient {
     var block = block(build.attributes(), String.join(" ", parts));
     return new ClientAnswer.Built(
         build.top().isEmpty() ? block : withRoots(block, build.top()),
-        build.top().stream().map(execution).toList());
+        build.top().stream().map(execution).toList(),
+        build.top().stream().map(_ -> LOGS).toList());
   }
 
   private static BuiltBlock withRoots(BuiltBlock block, List<TopXt> top) {

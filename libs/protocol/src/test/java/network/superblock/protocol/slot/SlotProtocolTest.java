@@ -53,6 +53,7 @@ import network.superblock.protocol.message.settlement.ChainPair;
 import network.superblock.protocol.message.vote.Ballot;
 import network.superblock.protocol.message.vote.Decision;
 import network.superblock.protocol.message.vote.Decision.AbortReason;
+import network.superblock.protocol.message.vote.VoteRefusal;
 import network.superblock.protocol.slot.SlotEvent.CutoverNear;
 import network.superblock.protocol.slot.SlotEvent.CutoverReached;
 import network.superblock.protocol.slot.SlotEvent.TookLead;
@@ -471,6 +472,17 @@ class SlotProtocolTest {
 
     assertThat(scenario.written(Decided.class).decision())
         .isEqualTo(new Decision.Abort(new AbortReason.MailboxMismatch(A, B), List.of(AB.id())));
+  }
+
+  @Test
+  void p3ASlowTrialKeepsItsBlameOfALoneXtAndOnlyPutsItOff() {
+    var slow = new VoteRefusal(VoteRefusal.Cause.TOO_SLOW, "");
+    var xts = List.of(AB.id());
+    var decided =
+        new Decided(FIRST, xts, new Decision.Abort(new AbortReason.VotedDown(A, slow), xts));
+
+    voting().when(votesFor(FIRST, AB, A, 1).with(new Ballot.Abort(slow, xts))).then(decided);
+    assertThat(decided.putsOff()).isTrue();
   }
 
   @Test

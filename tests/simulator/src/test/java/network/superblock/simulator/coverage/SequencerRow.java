@@ -38,6 +38,7 @@ public enum SequencerRow {
   Q4_NODE_UNAVAILABLE,
   Q4_MESSAGE_MISSING,
   Q4_STALE_PLAN,
+  Q4_TOO_SLOW,
   Q5_COMMIT,
   Q5_FORGET,
   Q6_BLOCK_DUE,
@@ -142,6 +143,7 @@ public enum SequencerRow {
       case RECOVERING -> List.of(Q4_RECOVERING);
       case NODE_UNAVAILABLE -> List.of(Q4_NODE_UNAVAILABLE);
       case STALE_PLAN -> List.of(Q4_STALE_PLAN);
+      case TOO_SLOW -> List.of(Q4_TOO_SLOW);
       case MESSAGE_MISSING -> List.of(Q4_MESSAGE_MISSING);
       case BLOCK_FULL, NONCE_TOO_HIGH -> List.of();
       case OVER_BUDGET -> List.of();

@@ -10,10 +10,12 @@ import network.superblock.ethereum.Bytes;
 import network.superblock.ethereum.ChainId;
 import network.superblock.ethereum.Hash32;
 import network.superblock.ethereum.abi.AbiWord;
+import network.superblock.ethereum.block.ContractLog;
 import network.superblock.ethereum.hash.Keccak256;
 import network.superblock.protocol.mailbox.MailboxAccess;
 import network.superblock.protocol.mailbox.MailboxHeader;
 import network.superblock.protocol.mailbox.MailboxMessage;
+import network.superblock.protocol.message.LogsDigest;
 import network.superblock.protocol.message.vote.VoteRefusal;
 import network.superblock.protocol.message.vote.VoteRefusal.Cause;
 import network.superblock.simulator.ethereum.State.Account;
@@ -53,6 +55,7 @@ final class BlockExecution {
   private final Mode mode;
   private final Mailbox mailbox;
   private final List<Bytes> transactions = new ArrayList<>();
+  private final List<ContractLog> logs = new ArrayList<>();
   private State state;
   private long gas;
   private boolean hasLied;
@@ -96,7 +99,7 @@ final class BlockExecution {
     var sender = transaction.sender();
     var account = state.account(sender);
     state = state.with(sender, new Account(account.nonce() + 1, account.tokens()));
-    gas += transaction.gas();
+    gas += transaction.gasUsed();
     transactions.add(raw);
     var before = state;
     mailbox.startTransaction();
@@ -122,6 +125,11 @@ final class BlockExecution {
     return mailbox.accesses();
   }
 
+  /** Hashes what the counter has logged since the last {@code begin}. */
+  LogsDigest logsOfLeg() {
+    return LogsDigest.of(logs);
+  }
+
   State after() {
     if (transactions.isEmpty()) {
       return state;
@@ -142,6 +150,7 @@ final class BlockExecution {
         if (!begin.number().equals(number)) {
           return new Result.Reverted("WrongBlock");
         }
+        logs.clear();
         mailbox.begin(begin);
       }
       case Call.End _ -> mailbox.end();
@@ -184,7 +193,12 @@ final class BlockExecution {
           state.minted() > tokens
               ? Optional.of(new Result.Reverted("HourlyLimitExceeded"))
               : Optional.empty();
+      case Op.Stall _ -> Optional.empty();
       case Op.Count _ -> {
+        logs.add(new ContractLog(COUNTER, List.of(), AbiWord.of(count()).bytes()));
+        yield Optional.empty();
+      }
+      case Op.CountQuietly _ -> {
         count();
         yield Optional.empty();
       }

@@ -1,17 +1,22 @@
 package network.superblock.simulator.ethereum;
 
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.function.Consumer;
+import network.superblock.protocol.XtId;
 import network.superblock.protocol.sequencer.client.ClientAnswer;
 import network.superblock.protocol.sequencer.client.ClientCommand;
+import network.superblock.protocol.sequencer.client.TopXt;
 import network.superblock.simulator.Dice;
 import network.superblock.simulator.clock.RunningProcess;
 import network.superblock.simulator.clock.VirtualClock;
 
 /**
  * The way to an execution client, which takes its time and may be away. It does one thing after the
- * other, also what nobody waits for any more.
+ * other, also what nobody waits for any more. Only trials run beside the rest, as on their own
+ * threads.
  */
 public final class ClientConnection {
 
@@ -20,9 +25,16 @@ public final class ClientConnection {
 
   private static final int RETRY = 100;
 
+  /** An {@link Op.Stall} is slow for so many milliseconds after its first trial. */
+  private static final int STALLING = 30_000;
+
+  /** Behind op-node a dry run gives up after about so many milliseconds. */
+  private static final int DRY_RUN = 300;
+
   private final VirtualClock clock;
   private final Dice dice;
   private final ExecutionClient client;
+  private final Map<XtId, Long> firstTrials = new HashMap<>();
   private long slowness;
   private Pace pace = Pace.USUAL;
   private long awayUntil;
@@ -84,10 +96,29 @@ public final class ClientConnection {
     }
     var call = new Call(caller, command, answer);
     clock.after(TIMEOUT, () -> call.answer(new ClientAnswer.Failed("no answer in time")));
+    if (command instanceof ClientCommand.Build build && build.isTrial()) {
+      runTrial(build, call);
+      return;
+    }
     next = Optional.of(call);
     if (!isBusy) {
       begin();
     }
+  }
+
+  private void runTrial(ClientCommand.Build trial, Call call) {
+    if (trial.top().stream().anyMatch(this::isStalling)) {
+      var millis = trial.attributes().op().isPresent() ? DRY_RUN : TIMEOUT - 1;
+      clock.after(millis, () -> call.answer(new ClientAnswer.TooSlow()));
+    } else {
+      clock.after(millisFor(trial), () -> answer(call));
+    }
+  }
+
+  private boolean isStalling(TopXt xt) {
+    return client.stalls(xt)
+        && clock.millis()
+            < firstTrials.computeIfAbsent(xt.leg().xt(), _ -> clock.millis()) + STALLING;
   }
 
   private void begin() {
@@ -107,9 +138,13 @@ public final class ClientConnection {
   }
 
   private void finish(Call call) {
+    answer(call);
+    begin();
+  }
+
+  private void answer(Call call) {
     call.answer(
         isAway() ? new ClientAnswer.Failed("connection lost") : client.answer(call.command));
-    begin();
   }
 
   /** A request that gets one answer, if only that there is none. */

@@ -24,6 +24,7 @@ import network.superblock.protocol.XtId;
 import network.superblock.protocol.mailbox.CoordinatorCost;
 import network.superblock.protocol.mailbox.MailboxAccess;
 import network.superblock.protocol.message.L2Block;
+import network.superblock.protocol.message.LogsDigest;
 import network.superblock.protocol.message.vote.VoteRefusal;
 import network.superblock.protocol.message.vote.VoteRefusal.Cause;
 import network.superblock.protocol.scp.LegBudget;
@@ -109,6 +110,10 @@ public final class ExecutionClient {
         own.transactions().stream()
             .anyMatch(raw -> transactions.read(raw).sender().equals(COORDINATOR)),
         Set.copyOf(own.transactions()));
+  }
+
+  boolean stalls(TopXt xt) {
+    return xt.leg().transactions().stream().map(transactions::read).anyMatch(Transaction::stalls);
   }
 
   /** A light pool part has no room for a slow transaction's gas limit. */
@@ -284,11 +289,13 @@ public final class ExecutionClient {
     }
     var execution = new BlockExecution(chain, attributes.number(), head.after(), mode);
     var results = new ArrayList<SimulationResult>();
+    var logs = new ArrayList<LogsDigest>();
     for (var xt : top) {
       var refusal =
           LegBudget.toGasLimits(LegBudget.gasLimitOf(xt.leg().transactions()))
               .or(() -> run(execution, attributes.number(), xt, results));
       if (refusal.isEmpty()) {
+        logs.add(execution.logsOfLeg());
         continue;
       }
       var blamed =
@@ -310,7 +317,7 @@ public final class ExecutionClient {
         xts.add(new ExecutedXt(top.get(i).leg().xt(), accesses));
       }
     }
-    return new ClientAnswer.Built(seal(attributes, execution, xts).built(), results);
+    return new ClientAnswer.Built(seal(attributes, execution, xts).built(), results, logs);
   }
 
   /** Why a transaction of the xT can stand in no block here; empty if all can. */

@@ -29,8 +29,17 @@ public sealed interface Op {
 
   record Revert() implements Op {}
 
-  /** Raises the shared counter. It needs no mailbox, so a local transaction can do it too. */
+  /**
+   * Raises the shared counter and logs it. It needs no mailbox, so a local transaction can do it
+   * too.
+   */
   record Count() implements Op {}
+
+  /** Raises the shared counter without a log. */
+  record CountQuietly() implements Op {}
+
+  /** Makes each trial outlast its block, for half a minute from the first one. */
+  record Stall() implements Op {}
 
   /** Tells a plan from a block, and does {@code op} only in a block. */
   record InBlock(Op op) implements Op {}

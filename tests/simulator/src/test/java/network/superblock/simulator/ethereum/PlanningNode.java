@@ -176,7 +176,7 @@ public final class PlanningNode {
       if (!run.isValid() && result.equals(run.result())) {
         return new RoundAnswer.Refused();
       }
-      answers.add(new SimulatedLeg(result, callsOf(leg, result), false));
+      answers.add(new SimulatedLeg(result, callsOf(leg, result), false, execution.logsOfLeg()));
     }
     return new RoundAnswer.Ran(answers);
   }
@@ -186,7 +186,7 @@ public final class PlanningNode {
       return List.of();
     }
     return leg.transactions().stream()
-        .map(raw -> Math.min(transactions.read(raw).gas(), LegBudget.GAS_USED))
+        .map(raw -> Math.min(transactions.read(raw).gasUsed(), LegBudget.GAS_USED))
         .map(gas -> new CallResult(gas, !accesses.isEmpty(), Bytes.EMPTY, List.of(), false))
         .toList();
   }

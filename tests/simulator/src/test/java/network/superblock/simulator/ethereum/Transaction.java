@@ -23,4 +23,13 @@ public record Transaction(Address sender, long nonce, long gas, Call call, Wei t
   public static Address account(int number) {
     return Mailbox.address(0x1_0000_0000L + number);
   }
+
+  boolean stalls() {
+    return call instanceof Call.Script script && script.ops().contains(new Op.Stall());
+  }
+
+  /** Returns the whole limit, unless the transaction needs most of it only to stall. */
+  long gasUsed() {
+    return stalls() ? gas / 15 : gas;
+  }
 }

@@ -29,7 +29,7 @@ public enum PlanForgery {
         messages.set(place, forged(xt, messages.get(place), transactions));
       }
     }
-    return new Bundle(honest.xts(), messages, honest.bases());
+    return new Bundle(honest.xts(), messages, honest.bases(), honest.logs());
   }
 
   private List<MailboxMessage> forged(

@@ -26,7 +26,7 @@ enum Attack {
 
   Arrivals on(Arrivals scene) {
     switch (this) {
-      case SLOW_TRIALS -> send(scene, scene::walletWithCredit, XtKind.FAILING_IN_BLOCK, 8, 0);
+      case SLOW_TRIALS -> send(scene, scene::walletWithCredit, XtKind.SLOW_IN_BLOCK, 8, 0);
       case RESTLESS_PLANS -> send(scene, scene::walletWithCredit, XtKind.RESTLESS, 8, 0);
       case SPENT_CREDIT -> send(scene, scene::walletWithCredit, XtKind.FAILING_IN_BLOCK, 30, 2);
       case LONG_CONVERSATIONS ->

@@ -6,8 +6,8 @@ import java.util.Optional;
 import network.superblock.ethereum.ChainId;
 import network.superblock.ethereum.transaction.L1Fees;
 import network.superblock.protocol.planning.AnnouncedBlock;
+import network.superblock.protocol.sequencer.chain.VotingTime;
 import network.superblock.protocol.sequencer.clock.BlockClock;
-import network.superblock.protocol.sequencer.voting.VoteMargin;
 import network.superblock.simulator.clock.Service;
 import network.superblock.simulator.ethereum.ClientConnection;
 import network.superblock.simulator.ethereum.ExecutionClient;
@@ -52,7 +52,7 @@ record Rollup(
         ExecutionClient.COORDINATOR,
         /* requiresTips= */ true,
         notNegative(dueIn),
-        notNegative(dueIn.minus(VoteMargin.LEAST)));
+        notNegative(dueIn.minus(VotingTime.MARGIN)));
   }
 
   private static Duration notNegative(Duration time) {

@@ -43,6 +43,10 @@ public enum XtKind {
   CHAINED,
   /** Raises the shared counter only in a block, so the hot xTs behind it leave their plan. */
   SPOILING,
+  /** Does the same without a log, so no sequencer can name it. */
+  SPOILING_QUIETLY,
+  /** One leg has the highest gas limits, and for half a minute its trials outlast a block. */
+  SLOW_IN_BLOCK,
   /** One leg fails. */
   REVERTING,
   /** One leg succeeds in every plan, and fails in every block. */
@@ -94,9 +98,21 @@ public enum XtKind {
   /** Whether nothing but an accident can keep it from committing. */
   public boolean isGood() {
     return switch (this) {
-      case SILENT, ONE_WAY, PING_PONG, DEEP, RING, LONG, BRIDGE, HOT, HOT_RING, CHAINED, SPOILING ->
+      case SILENT,
+          ONE_WAY,
+          PING_PONG,
+          DEEP,
+          RING,
+          LONG,
+          BRIDGE,
+          HOT,
+          HOT_RING,
+          CHAINED,
+          SPOILING,
+          SPOILING_QUIETLY ->
           true;
       case REVERTING,
+          SLOW_IN_BLOCK,
           FAILING_IN_BLOCK,
           RESTLESS,
           LONG_CONVERSATION,
@@ -122,7 +138,7 @@ public enum XtKind {
   }
 
   boolean mayCommit() {
-    return isGood() || this == TELLING_HEIGHT || this == LONG_CONVERSATION;
+    return isGood() || this == SLOW_IN_BLOCK || this == TELLING_HEIGHT || this == LONG_CONVERSATION;
   }
 
   /**
@@ -170,7 +186,7 @@ public enum XtKind {
     for (var part = 0; part < (this == LONG ? 2 : 1); part++) {
       var call = new Call.Script(number, ops(members, place, part));
       var nonce = first + (this == WRONG_NONCE && place == 1 ? -1 : part);
-      var gas = this == OVER_BUDGET && place == 1 ? LegBudget.GAS_LIMITS + 1 : GAS;
+      var gas = place == 1 ? gasOfSecondLeg() : GAS;
       var transaction =
           this == WITHOUT_TIP && place == 1
               ? new Transaction(sender, nonce, GAS, call, Wei.ZERO)
@@ -178,6 +194,14 @@ public enum XtKind {
       signed.add(transactions.sign(transaction));
     }
     return signed;
+  }
+
+  private long gasOfSecondLeg() {
+    return switch (this) {
+      case OVER_BUDGET -> LegBudget.GAS_LIMITS + 1;
+      case SLOW_IN_BLOCK -> LegBudget.GAS_LIMITS;
+      default -> GAS;
+    };
   }
 
   private List<Op> ops(List<ChainId> members, int place, int part) {
@@ -232,6 +256,11 @@ public enum XtKind {
               : List.of(read(last, "M"), new Op.InBlock(new Op.Revert()));
       case SPOILING ->
           List.of(isFirst ? write(next, "M") : read(last, "M"), new Op.InBlock(new Op.Count()));
+      case SPOILING_QUIETLY ->
+          List.of(
+              isFirst ? write(next, "M") : read(last, "M"), new Op.InBlock(new Op.CountQuietly()));
+      case SLOW_IN_BLOCK ->
+          isFirst ? List.of(write(next, "M")) : List.of(read(last, "M"), new Op.Stall());
       case UNREAD -> isFirst ? List.of(write(next, "M")) : List.of();
       case OUT_OF_ORDER ->
           isFirst

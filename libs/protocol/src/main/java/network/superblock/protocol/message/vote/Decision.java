@@ -30,7 +30,8 @@ public sealed interface Decision {
   /**
    * Nothing of the bundle commits.
    *
-   * @param blamed the xTs that spoiled a bundle of several, if that is known
+   * @param blamed the xTs that spoiled a bundle of several, or made any trial slow, if that is
+   *     known
    */
   record Abort(AbortReason reason, List<XtId> blamed) implements Decision {
 
@@ -47,6 +48,12 @@ public sealed interface Decision {
     public boolean isForStalePlan() {
       return reason instanceof AbortReason.VotedDown(_, var refusal)
           && refusal.cause() == VoteRefusal.Cause.STALE_PLAN;
+    }
+
+    /** Says whether a trial has run out of time. */
+    public boolean isForSlowTrial() {
+      return reason instanceof AbortReason.VotedDown(_, var refusal)
+          && refusal.cause() == VoteRefusal.Cause.TOO_SLOW;
     }
 
     /**

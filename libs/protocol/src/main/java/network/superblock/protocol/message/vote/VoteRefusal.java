@@ -60,7 +60,9 @@ public record VoteRefusal(
     /** The next block would come after the deadline that the transactions carry. */
     DEADLINE_PASSED,
     /** The coordinator's {@code begin} or {@code end} failed, which is the rollup's fault. */
-    MAILBOX_FAILED
+    MAILBOX_FAILED,
+    /** The trial did not end in time for its block. A slow leg or a slow machine can cause that. */
+    TOO_SLOW
   }
 
   /**
@@ -140,7 +142,13 @@ public record VoteRefusal(
           DEADLINE_PASSED,
           MESSAGE_MISSING ->
           false;
-      case BLOCK_FULL, RECOVERING, NODE_UNAVAILABLE, STALE_PLAN, NONCE_TOO_HIGH, MAILBOX_FAILED ->
+      case BLOCK_FULL,
+          RECOVERING,
+          NODE_UNAVAILABLE,
+          STALE_PLAN,
+          NONCE_TOO_HIGH,
+          MAILBOX_FAILED,
+          TOO_SLOW ->
           true;
     };
   }

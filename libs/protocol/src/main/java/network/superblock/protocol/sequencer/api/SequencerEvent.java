@@ -1,5 +1,6 @@
 package network.superblock.protocol.sequencer.api;
 
+import java.time.Instant;
 import java.util.Optional;
 import network.superblock.protocol.message.slot.SlotOpening;
 import network.superblock.protocol.sequencer.api.SequencerInput.BlockDue;
@@ -7,6 +8,7 @@ import network.superblock.protocol.sequencer.api.SequencerInput.LeavingChanged;
 import network.superblock.protocol.sequencer.api.SequencerInput.SlotRecordRead;
 import network.superblock.protocol.sequencer.api.SequencerInput.Ticked;
 import network.superblock.protocol.sequencer.api.SequencerInput.VerdictRead;
+import network.superblock.protocol.sequencer.chain.VotingTime;
 import network.superblock.protocol.sequencer.client.ClientAnswer.Built;
 import network.superblock.protocol.sequencer.client.ClientAnswer.TopRefused;
 import network.superblock.protocol.sequencer.client.ClientCommand.Build;
@@ -27,6 +29,7 @@ public sealed interface SequencerEvent
         SequencerEvent.NewHead,
         SequencerEvent.TrialExecuted,
         SequencerEvent.TrialRefused,
+        SequencerEvent.TrialTimedOut,
         SequencerEvent.TrialFailed {
 
   /**
@@ -46,6 +49,9 @@ public sealed interface SequencerEvent
 
   /** The client refuses a transaction of the running bundle, or of the draft. */
   record TrialRefused(Build trial, TopRefused answer) implements SequencerEvent {}
+
+  /** The trial cannot end within its block's voting time. */
+  record TrialTimedOut(Build trial, Instant begunAt, VotingTime time) implements SequencerEvent {}
 
   /** The client could not execute the running bundle, and the bundle is not at fault. */
   record TrialFailed(String detail) implements SequencerEvent {}

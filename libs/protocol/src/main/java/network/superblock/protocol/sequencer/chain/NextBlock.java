@@ -5,8 +5,13 @@ import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import network.superblock.ethereum.Bytes;
 import network.superblock.ethereum.block.BlockRef;
+import network.superblock.ethereum.rlp.MalformedRlpException;
+import network.superblock.ethereum.transaction.Deposit;
+import network.superblock.protocol.InstanceId;
 import network.superblock.protocol.XtId;
+import network.superblock.protocol.scp.LegBudget;
 import network.superblock.protocol.sequencer.client.BlockAttributes;
 import network.superblock.protocol.sequencer.client.ClientCommand.Build;
 import network.superblock.protocol.sequencer.client.ClientCommand.Pool;
@@ -14,11 +19,6 @@ import network.superblock.protocol.sequencer.client.TopXt;
 
 /** The head, and the block after it as far as trials and votes need it: attributes and draft. */
 public final class NextBlock {
-
-  /**
-   * A slow trial must not block all later ones: with no draft and this much time left, one runs.
-   */
-  private static final Duration LONGEST_GUESS = Duration.ofMillis(300);
 
   private final Duration lead;
   private BlockRef head;
@@ -30,8 +30,8 @@ public final class NextBlock {
 
   private Optional<Instant> dueSince = Optional.empty();
   private boolean hasMoved;
-  private boolean isFull;
-  private Duration trialTimePerLeg = Duration.ZERO;
+  private Optional<InstanceId> postponed = Optional.empty();
+
   private Duration headStart = Duration.ZERO;
 
   /** The xTs that the next block must hold, as far as their legs are known. */
@@ -86,7 +86,7 @@ public final class NextBlock {
     isClosed = false;
     dueSince = Optional.empty();
     hasMoved = true;
-    isFull = false;
+    postponed = Optional.empty();
     draft.clear();
   }
 
@@ -118,7 +118,7 @@ public final class NextBlock {
     isClosed = true;
   }
 
-  /** Notes how long before its due time a block's building starts. Trials must end before that. */
+  /** Notes how long before its due time a block's building starts. */
   public void noteHeadStart(Duration time) {
     headStart = time;
   }
@@ -145,23 +145,38 @@ public final class NextBlock {
     return draft.stream().anyMatch(entry -> entry.leg().xt().equals(xt));
   }
 
-  public void noteTrial(Build trial, Duration took) {
-    trialTimePerLeg = took.dividedBy(trial.top().size());
+  /** Returns the block's voting time; empty if it is not planned, or is being built. */
+  public Optional<VotingTime> votingTime() {
+    return dueAt().map(due -> new VotingTime(timestamp, due.minus(VotingTime.MARGIN)));
+  }
+
+  public boolean takesVotes(Instant now) {
+    return votingTime().filter(time -> now.isBefore(time.end())).isPresent();
   }
 
   /**
-   * Whether there is time for a trial before the next block. The client works on one command at a
-   * time, so a trial should end before the block begins.
+   * Says whether a trial may start. It runs the users' deposits twice before it can give up, and
+   * that must not delay the block. Only a block with a new L1 origin has any.
    */
   public boolean hasTimeFor(Build trial, Instant now) {
-    var end = now.plus(trialTimePerLeg.multipliedBy(trial.top().size()));
-    return isDueAfter(end.plus(headStart))
-        || (draft.isEmpty() && isDueAfter(now.plus(LONGEST_GUESS)));
+    var block = trial.attributes();
+    var ofUsers = block.op().stream().flatMap(op -> op.deposits().stream().skip(1));
+    var once = LegBudget.longestExecution(ofUsers.mapToLong(NextBlock::gasLimitOf).sum());
+    return takesVotes(now) && !now.plus(once.multipliedBy(2)).isAfter(block.timestamp());
   }
 
-  /** Notes that the draft leaves no room for the running bundle, which waits for the next block. */
-  public void noteFull() {
-    isFull = true;
+  private static long gasLimitOf(Bytes deposit) {
+    try {
+      return Deposit.decode(deposit).gasLimit();
+    } catch (MalformedRlpException _) {
+      // The client refuses such a block at once.
+      return 0;
+    }
+  }
+
+  /** Notes that an instance gets no further trial before the next head. */
+  public void postpone(InstanceId instance) {
+    postponed = Optional.of(instance);
   }
 
   /** Whether the next block is planned and due after {@code time}. */
@@ -173,6 +188,9 @@ public final class NextBlock {
   public Optional<Build> candidateWith(List<TopXt> bundle) {
     var top = new ArrayList<>(draft);
     top.addAll(bundle);
-    return open().filter(_ -> !isFull).map(planned -> new Build(planned, top, new Pool.Empty()));
+    var isPostponed = postponed.equals(Optional.of(bundle.getFirst().leg().instance()));
+    return open()
+        .filter(_ -> !isPostponed)
+        .map(planned -> new Build(planned, top, new Pool.Empty()));
   }
 }

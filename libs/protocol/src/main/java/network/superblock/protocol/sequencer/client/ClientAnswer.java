@@ -7,6 +7,7 @@ import java.util.stream.Stream;
 import network.superblock.ethereum.block.BlockRef;
 import network.superblock.protocol.InstanceId;
 import network.superblock.protocol.XtId;
+import network.superblock.protocol.message.LogsDigest;
 import network.superblock.protocol.message.vote.VoteRefusal;
 import network.superblock.protocol.scp.SimulationResult;
 
@@ -18,10 +19,17 @@ public sealed interface ClientAnswer {
    *
    * @param results the results of the top's last xTs, in order. Earlier xTs have succeeded. A trial
    *     has a result for each xT of the running bundle
+   * @param logs one digest for each result, or none at all
    */
-  record Built(BuiltBlock block, List<SimulationResult> results) implements ClientAnswer {
+  record Built(BuiltBlock block, List<SimulationResult> results, List<LogsDigest> logs)
+      implements ClientAnswer {
     public Built {
       results = List.copyOf(results);
+      logs = List.copyOf(logs);
+    }
+
+    public Built(BuiltBlock block, List<SimulationResult> results) {
+      this(block, results, List.of());
     }
 
     /** Returns why a {@code begin} of this block failed, if one did. */
@@ -42,7 +50,10 @@ public sealed interface ClientAnswer {
   record TopRefused(InstanceId instance, VoteRefusal refusal, List<XtId> blamed)
       implements ClientAnswer {}
 
-  /** The pool part would make the block late. Any user can cause that, so it raises no alarm. */
+  /**
+   * The trial or the pool part would make the block late. Any user can cause that, so it raises no
+   * alarm.
+   */
   record TooSlow() implements ClientAnswer {}
 
   record HeadIs(BlockRef head, Instant timestamp) implements ClientAnswer {}

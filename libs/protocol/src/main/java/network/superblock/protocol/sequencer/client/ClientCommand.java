@@ -18,8 +18,8 @@ public sealed interface ClientCommand {
 
   /**
    * Build the block [top][pool] on the head and execute it, without adopting it. Answered by Built,
-   * by TopRefused, or by HeadIs when the attributes' parent is not the head. A trial that cannot
-   * end before its block is due may get no answer: the command for that block replaces it.
+   * by TopRefused, or by HeadIs when the attributes' parent is not the head. A build that would
+   * make its block late is answered by TooSlow.
    */
   record Build(BlockAttributes attributes, List<TopXt> top, Pool pool) implements ClientCommand {
     public Build {

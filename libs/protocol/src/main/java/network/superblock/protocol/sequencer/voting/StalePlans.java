@@ -44,7 +44,7 @@ final class StalePlans {
                 .anyMatch(sum -> LegBudget.toGasLimits(sum).isPresent()));
   }
 
-  private static boolean isStale(BundleLegs legs, Build trial) {
+  static boolean isStale(BundleLegs legs, Build trial) {
     var block = trial.attributes();
     var draft = trial.top().subList(0, trial.top().size() - legs.top().size());
     var base =

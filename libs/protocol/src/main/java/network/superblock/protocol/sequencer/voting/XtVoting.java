@@ -2,24 +2,33 @@ package network.superblock.protocol.sequencer.voting;
 
 import java.time.Duration;
 import java.time.Instant;
+import java.util.Collections;
+import java.util.Comparator;
 import java.util.List;
+import java.util.Optional;
 import java.util.function.Consumer;
+import java.util.stream.IntStream;
 import network.superblock.ethereum.ChainId;
 import network.superblock.protocol.InstanceId;
 import network.superblock.protocol.VoteNumber;
 import network.superblock.protocol.XtId;
 import network.superblock.protocol.message.CandidateBlock;
 import network.superblock.protocol.message.L2Block;
+import network.superblock.protocol.message.LogsDigest;
 import network.superblock.protocol.message.ProtocolMessage;
 import network.superblock.protocol.message.Vote;
 import network.superblock.protocol.message.VoteWithdrawn;
 import network.superblock.protocol.message.vote.Ballot;
 import network.superblock.protocol.message.vote.CandidateRef;
 import network.superblock.protocol.message.vote.VoteRefusal;
+import network.superblock.protocol.scp.LegBudget;
 import network.superblock.protocol.scp.PlanChecks;
 import network.superblock.protocol.scp.SimulationResult;
+import network.superblock.protocol.sequencer.api.SequencerEvent.TrialTimedOut;
+import network.superblock.protocol.sequencer.client.ClientAnswer.Built;
 import network.superblock.protocol.sequencer.client.ClientAnswer.TopRefused;
 import network.superblock.protocol.sequencer.client.ClientCommand.Build;
+import network.superblock.protocol.sequencer.client.TopXt;
 import network.superblock.protocol.sequencer.voting.BundleParticipation.Refused;
 import network.superblock.protocol.sequencer.voting.BundleParticipation.Unvoted;
 import network.superblock.protocol.sequencer.voting.BundleParticipation.Voted;
@@ -27,6 +36,12 @@ import network.superblock.protocol.sequencer.voting.BundleParticipation.Withdraw
 
 /** Writes a sequencer's votes and withdrawals for one instance. */
 public final class XtVoting {
+
+  /** A spoiler's refusal holds nothing of its victim's failure. */
+  private static final VoteRefusal SPOILED =
+      new VoteRefusal(
+          VoteRefusal.Cause.EXECUTION_FAILED,
+          "its logs differ from its plan, and a later xT fails");
 
   private final ChainId chain;
   private final Consumer<ProtocolMessage> topics;
@@ -52,22 +67,62 @@ public final class XtVoting {
   /**
    * Takes the results of a trial, and votes against the bundle if an xT has left the plan. It
    * blames only the first one, because all later xTs have run on a state that nobody has planned.
-   *
-   * @param results they end with one for each leg
    */
-  public BundleParticipation executed(
-      Unvoted participation, Build trial, List<SimulationResult> results) {
+  public BundleParticipation executed(Unvoted participation, Build trial, Built built) {
+    var results = built.results();
     var legs = participation.legs();
     var ofBundle = results.subList(results.size() - legs.top().size(), results.size());
     for (var place = 0; place < ofBundle.size(); place++) {
       var leg = legs.top().get(place).leg();
       var why = PlanChecks.toResult(leg, legs.bundle().messages().get(place), ofBundle.get(place));
       if (why.isPresent()) {
-        return refuse(participation, StalePlans.excuse(why.get(), legs, trial), List.of(leg.xt()));
+        var spoiler = spoilerBefore(place, legs, trial, built.logs());
+        return spoiler.isPresent()
+            ? refuse(participation, SPOILED, List.of(spoiler.get()))
+            : refuse(participation, StalePlans.excuse(why.get(), legs, trial), List.of(leg.xt()));
       }
     }
     var confirmed = ofBundle.stream().map(SimulationResult.Succeeded.class::cast).toList();
     return new Unvoted(legs.confirmedBy(confirmed), participation.number());
+  }
+
+  /** Finds the first xT before a failed one whose logs differ from those of a fresh plan. */
+  private Optional<XtId> spoilerBefore(
+      int failed, BundleLegs legs, Build trial, List<LogsDigest> logs) {
+    var planned = legs.bundle().logs().get(chain);
+    if (planned == null || logs.isEmpty() || StalePlans.isStale(legs, trial)) {
+      return Optional.empty();
+    }
+    var actual = logs.subList(logs.size() - planned.size(), logs.size());
+    return IntStream.range(0, failed)
+        .filter(place -> planned.get(place).contradicts(actual.get(place)))
+        .mapToObj(place -> legs.top().get(place).leg().xt())
+        .findFirst();
+  }
+
+  /**
+   * Votes against a bundle whose trial has run out of time. If the trial had most of the voting
+   * time, the vote blames a leg that ran alone, or the heaviest one if it could fill all of that
+   * time.
+   */
+  public Refused timedOut(Unvoted participation, TrialTimedOut timeout) {
+    var trial = timeout.trial();
+    var heaviest =
+        Collections.max(participation.legs().top(), Comparator.comparingLong(XtVoting::gasLimitOf));
+    // The first deposit sets the L1 attributes. Any other one runs a stranger's code.
+    var wasFair =
+        timeout.time().isEarly(timeout.begunAt()) && trial.attributes().depositCount() <= 1;
+    var isSuspect =
+        trial.top().size() == 1
+            || LegBudget.mayOutlast(gasLimitOf(heaviest), timeout.time().length());
+    return refuse(
+        participation,
+        new VoteRefusal(VoteRefusal.Cause.TOO_SLOW, ""),
+        wasFair && isSuspect ? List.of(heaviest.leg().xt()) : List.of());
+  }
+
+  private static long gasLimitOf(TopXt xt) {
+    return LegBudget.gasLimitOf(xt.leg().transactions());
   }
 
   /** Votes against a bundle that the client has refused, and blames the first xT that it names. */

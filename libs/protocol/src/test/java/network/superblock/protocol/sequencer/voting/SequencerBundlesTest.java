@@ -22,6 +22,7 @@ import network.superblock.protocol.mailbox.MailboxHeader;
 import network.superblock.protocol.mailbox.MailboxMessage;
 import network.superblock.protocol.message.Bundle;
 import network.superblock.protocol.message.CandidateBlock;
+import network.superblock.protocol.message.LogsDigest;
 import network.superblock.protocol.message.SlotRecord.Decided;
 import network.superblock.protocol.message.Vote;
 import network.superblock.protocol.message.vote.Ballot;
@@ -36,6 +37,8 @@ import network.superblock.protocol.sequencer.client.ClientAnswer;
 import network.superblock.protocol.sequencer.client.ClientCommand;
 import network.superblock.protocol.sequencer.client.TopXt;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** The sequencer's rules of docs/policy/order.md, "Bundles", and docs/spec/queue.md, "Plans". */
 class SequencerBundlesTest {
@@ -178,16 +181,38 @@ class SequencerBundlesTest {
   }
 
   @Test
-  void behindADraftItCastsNoVoteThatWouldHaveToBeWithdrawn() {
-    rollup.start("slow");
-    rollup.advance(Duration.ofMillis(600));
-    rollup.commit("slow");
+  void blamesTheFirstXtWhoseLogsDifferWithoutItsVictimsRevertData() {
+    failY();
+    rollup.start(withLogsOfX(new LogsDigest(2)));
 
-    rollup.start("next");
-    assertThat(rollup.lastSent(Vote.class).instance()).isEqualTo(rollup.instanceOf("slow"));
+    assertBlames(X, Cause.EXECUTION_FAILED);
+    assertThat(abort().refusal().revertData()).isEqualTo(Bytes.EMPTY);
+  }
 
+  @ParameterizedTest
+  @ValueSource(booleans = {true, false})
+  void blamesTheFailedXtIfEarlierLogsAreEqualOrUnknown(boolean isKnown) {
+    failY();
+    rollup.start(withLogsOfX(isKnown ? TestClient.LOGS : LogsDigest.UNKNOWN));
+
+    assertBlames(Y, Cause.EXECUTION_FAILED);
+  }
+
+  @Test
+  void theLogsOfAStalePlanSayNothing() {
+    failY();
+    var bundle = withLogsOfX(new LogsDigest(2));
     rollup.blockDue();
-    assertThat(rollup.lastSent(Vote.class).instance()).isEqualTo(rollup.instanceOf("next"));
+    rollup.start(bundle);
+
+    assertBlames(Y, Cause.STALE_PLAN);
+  }
+
+  @Test
+  void otherLogsAloneFailNoTrial() {
+    rollup.start(withLogsOfX(new LogsDigest(2)));
+
+    assertThat(rollup.lastSent(Vote.class).ballot()).isInstanceOf(Ballot.Commit.class);
   }
 
   @Test
@@ -229,20 +254,16 @@ class SequencerBundlesTest {
     assertThat(rollup.lastSent(CandidateBlock.class).block().includedXts()).containsExactly(X);
   }
 
-  @Test
-  void aTrialBehindTheDraftWaitsForTheNextBlockIfItWouldEndTooLate() {
-    rollup.holdClient();
-    rollup.start("w");
-    rollup.advance(Duration.ofMillis(400));
-    rollup.releaseClient();
-    rollup.commit("w");
-    rollup.sent.clear();
+  private void failY() {
+    var why = new VoteRefusal(Cause.EXECUTION_FAILED, "").withRevertData(Bytes.fromHex("bad0"));
+    rollup.client.execution =
+        xt -> xt.leg().xt().equals(Y) ? new SimulationResult.Failed(why) : TestClient.SUCCESS;
+  }
 
-    rollup.start("x");
-    assertThat(rollup.sent).isEmpty();
-    rollup.blockDue();
-
-    assertThat(rollup.lastSent(CandidateBlock.class).block().includedXts()).containsExactly(X);
+  private Bundle withLogsOfX(LogsDigest digest) {
+    var plan = planned();
+    var logs = new TreeMap<>(Map.of(TestRollup.US, List.of(digest, TestClient.LOGS)));
+    return new Bundle(plan.xts(), plan.messages(), plan.bases(), logs);
   }
 
   /** Plans x and y for the next block, each with these messages. */
