@@ -110,6 +110,7 @@ class MempoolTest {
     List.of(A, A, B).forEach(chain -> twice.add(chain, wallet.key(), call(5, GWEI, FEE_CAP, GAS)));
     assertRefused(twice.sign(), 422, "nonce-too-low");
     assertRefused(xt(wallet, 5, GWEI, FEE_CAP, 20_000), 422, "gas-too-low");
+    assertRefused(xt(wallet, 5, GWEI, FEE_CAP, 4_500_001), 422, "gas-too-high");
     submit(xt(5 + NonceBook.MAX_GAP));
   }
 

@@ -29,6 +29,7 @@ import network.superblock.protocol.mailbox.MailboxHeader;
 import network.superblock.protocol.mailbox.MailboxMessage;
 import network.superblock.protocol.message.vote.VoteRefusal;
 import network.superblock.protocol.planning.SimulatedLeg;
+import network.superblock.protocol.scp.LegBudget;
 import network.superblock.protocol.scp.SimulationResult;
 import network.superblock.service.simulation.SimulationJson;
 import network.superblock.testkit.RawHttp;
@@ -141,6 +142,13 @@ class PreparationTest {
         .flatMap(PreparedXt.PreparedLeg::transactions)
         .map(PreparedTransaction::nonce)
         .containsExactly(0L, 2L, 7L);
+  }
+
+  @Test
+  void theHeaviestCallGetsNoMoreGasThanALegMayHave() {
+    behaves(_ -> using(LegBudget.GAS_USED, 1));
+
+    assertThat(firstOfLeg(prepare(call), 0).gas()).isEqualTo(LegBudget.GAS_LIMITS);
   }
 
   @Test

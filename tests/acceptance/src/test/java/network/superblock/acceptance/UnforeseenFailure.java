@@ -13,17 +13,25 @@ public final class UnforeseenFailure {
 
   private static final long GAS = 200_000;
 
-  /** A plan gives no transaction more gas than this, whatever its limit. */
-  private static final int GAS_IN_A_PLAN = 4_500_000;
+  /** Only in a plan does the coordinator have this many wei. */
+  private static final Bytes RICHES = Bytes.fromHex("ff".repeat(14));
 
   private UnforeseenFailure() {}
 
-  /** Deploys a contract and returns a call of it, which reverts if it gets all its gas. */
+  /**
+   * Deploys a contract and returns a call of it, which reverts unless the coordinator is that rich.
+   */
   public static Transaction on(TestDevnet network, Rollup rollup, long nonce) {
     var client = network.demos().rollup(rollup.chain());
-    var code = new Bytecode().push(GAS_IN_A_PLAN).op(Bytecode.Op.GAS).op(Bytecode.Op.LT).require();
+    var code =
+        new Bytecode()
+            .push(rollup.coordinator().address().bytes())
+            .op(Bytecode.Op.BALANCE)
+            .push(RICHES)
+            .op(Bytecode.Op.LT)
+            .require();
     var creation = Bytecode.creationOf(code.bytes());
     var receipt = Accounts.owner().transact(client, Optional.empty(), creation, GAS);
-    return DevKey.unsigned(nonce, receipt.created(), Bytes.EMPTY, GAS_IN_A_PLAN + GAS);
+    return DevKey.unsigned(nonce, receipt.created(), Bytes.EMPTY, GAS);
   }
 }

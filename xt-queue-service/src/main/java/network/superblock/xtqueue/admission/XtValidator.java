@@ -24,6 +24,7 @@ import network.superblock.protocol.queue.AdmissionRefusal;
 import network.superblock.protocol.queue.NonceUse;
 import network.superblock.protocol.queue.RequestLimits;
 import network.superblock.protocol.queue.XtTraffic;
+import network.superblock.protocol.scp.LegBudget;
 import network.superblock.xtqueue.RollupDirectory;
 import network.superblock.xtqueue.RollupMailboxes;
 import network.superblock.xtqueue.XtHaltSwitch;
@@ -95,6 +96,7 @@ public final class XtValidator {
       if (elsewhere.isPresent()) {
         return refusal(elsewhere.get());
       }
+      objection = objection.or(() -> tooMuchGas(xt, leg.chain()));
       objection = objection.or(() -> nonceGap(leg.chain(), leg.transactions()));
       for (var signed : leg.transactions()) {
         objection = objection.or(() -> neverValid(leg.chain(), signed));
@@ -113,6 +115,12 @@ public final class XtValidator {
           case UNBOUND -> AdmissionRefusal.UNBOUND;
         };
     return new Refused(reason, refused.message());
+  }
+
+  private static Optional<Refused> tooMuchGas(XtRequest xt, ChainId chain) {
+    return LegBudget.toGasLimits(LegBudget.gasLimitOf(xt.transactionsOn(chain)))
+        .flatMap(
+            why -> refuse(AdmissionRefusal.GAS_TOO_HIGH, "On chain " + chain + " " + why.detail()));
   }
 
   /** Finds what makes a transaction invalid in every block. */

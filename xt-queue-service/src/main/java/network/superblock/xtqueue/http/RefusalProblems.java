@@ -34,6 +34,7 @@ final class RefusalProblems {
       case BAD_DEADLINE -> invalid(refusal, "The deadline is past or too far away");
       case WITHDRAWN -> type(refusal, HttpStatus.CONFLICT, "The xT has been withdrawn");
       case GAS_TOO_LOW -> invalid(refusal, "A gas limit is below the intrinsic gas");
+      case GAS_TOO_HIGH -> invalid(refusal, "The gas limits of a leg are too high");
       case FEE_TOO_LOW -> invalid(refusal, "A fee cap is too low");
       case INSUFFICIENT_FUNDS -> invalid(refusal, "A signer cannot pay for the gas");
       case NONCE_TOO_LOW -> invalid(refusal, "A nonce is used");

@@ -11,6 +11,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.IntStream;
+import java.util.stream.LongStream;
 import network.superblock.api.xt.UnsignedXt;
 import network.superblock.api.xt.UnsignedXt.UnsignedCall;
 import network.superblock.api.xt.UnsignedXt.UnsignedLeg;
@@ -26,6 +27,7 @@ import network.superblock.protocol.mailbox.CoordinatorCost;
 import network.superblock.protocol.message.vote.VoteRefusal;
 import network.superblock.protocol.planning.Round;
 import network.superblock.protocol.planning.SimulatedLeg;
+import network.superblock.protocol.scp.LegBudget;
 import network.superblock.protocol.scp.SimulationResult;
 import network.superblock.service.simulation.SimulateLegRequest;
 import network.superblock.xtqueue.simulation.SimulationException.Kind;
@@ -36,9 +38,6 @@ import reactor.core.publisher.Mono;
  * docs/apps/submit.md, "Prepare".
  */
 final class LegPreparation {
-
-  /** The gas limits of a leg add up to at most this, as for one transaction (EIP-7825). */
-  private static final long LEG_GAS = 1 << 24;
 
   private static final int GAS_TRIALS = 4;
 
@@ -98,7 +97,17 @@ final class LegPreparation {
         indexes()
             .mapToLong(i -> call(i).gas() == null ? used(first, i) * 3 / 2 : ownGas(call(i)))
             .toArray();
+    // Near the leg's limit, the estimates give up some of that half.
+    for (var i = 0; i < limits.length; i++) {
+      if (call(i).gas() == null) {
+        limits[i] -= Math.clamp(withBindings(limits) - LegBudget.GAS_LIMITS, 0, used(first, i) / 4);
+      }
+    }
     return tryWith(limits, 1);
+  }
+
+  private static long withBindings(long[] limits) {
+    return LongStream.of(limits).map(gas -> gas + XtBinding.ENTRY_GAS).sum();
   }
 
   private Mono<Outcome> tryWith(long[] limits, int trial) {
@@ -153,7 +162,7 @@ final class LegPreparation {
 
   /** Gives the suspects up to five times their gas; false if none could get more. */
   private boolean raise(long[] limits, List<Integer> suspects) {
-    var room = LEG_GAS - indexes().mapToLong(i -> limits[i] + XtBinding.ENTRY_GAS).sum();
+    var room = LegBudget.GAS_LIMITS - withBindings(limits);
     var open = suspects.stream().filter(i -> call(i).gas() == null).toList();
     if (open.isEmpty() || room < open.size()) {
       return false;
@@ -169,10 +178,9 @@ final class LegPreparation {
    * blocks on the sequencer, and throws an IllegalArgumentException for absurd prices.
    */
   private Outcome fill(JsonRpcClient sequencer, long[] limits, SimulatedLeg answer) {
-    var allGas = indexes().mapToLong(i -> limits[i] + XtBinding.ENTRY_GAS).sum();
-    if (allGas > LEG_GAS) {
-      var words = "its gas limits add up to %d; a leg may have %d".formatted(allGas, LEG_GAS);
-      return new Refused(new VoteRefusal(VoteRefusal.Cause.OVER_BUDGET, words));
+    var tooMuch = LegBudget.toGasLimits(withBindings(limits));
+    if (tooMuch.isPresent()) {
+      return new Refused(tooMuch.get());
     }
     var block = simulation.blockOf(leg.chainId());
     var baseFee = number(block.baseFee().amount());

@@ -9,6 +9,7 @@ import network.superblock.ethereum.Bytes;
 import network.superblock.ethereum.ChainId;
 import network.superblock.ethereum.transaction.Wei;
 import network.superblock.protocol.binding.XtBinding;
+import network.superblock.protocol.scp.LegBudget;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -49,7 +50,7 @@ public record UnsignedXt(
    * @param to the account to call; absent to create a contract
    * @param value the ether to send, in wei, in decimal or 0x-hex; absent for none
    * @param data the calldata, or the creation code of a contract; absent for none
-   * @param gas the gas limit with the binding's 6,200, from 27,200 to 16,777,216; absent to have it
+   * @param gas the gas limit with the binding's 6,200, from 27,200 to 4,500,000; absent to have it
    *     estimated
    * @param nonce absent for the sender's next free one
    * @param maxPriorityFeePerGas the lowest tip, in wei per gas; the answer has a higher one if the
@@ -67,7 +68,7 @@ public record UnsignedXt(
     public UnsignedCall {
       require(from, "from");
       var _ = amount(value);
-      requireRange(gas, 21_000 + XtBinding.ENTRY_GAS, 1 << 24, "gas");
+      requireRange(gas, 21_000 + XtBinding.ENTRY_GAS, LegBudget.GAS_LIMITS, "gas");
       requireRange(nonce, 0, MAX_NUMBER, "nonce");
       requireRange(maxPriorityFeePerGas, 0, MAX_NUMBER / 2, "maxPriorityFeePerGas");
     }

@@ -19,6 +19,8 @@ public enum AdmissionRefusal {
   TOO_MANY_TRANSACTIONS,
   /** A gas limit is below the transaction's intrinsic gas. */
   GAS_TOO_LOW,
+  /** The gas limits of one leg add up to more than a leg may have. */
+  GAS_TOO_HIGH,
   /** A fee cap is below the base fee, or below the transaction's own tip. */
   FEE_TOO_LOW,
   /** A balance does not cover the gas of all the signer's xTs. */

@@ -35,6 +35,8 @@ import network.superblock.ethereum.transaction.SignedTransaction;
 import network.superblock.ethereum.transaction.Transaction;
 import network.superblock.ethereum.transaction.Wei;
 import network.superblock.protocol.XtId;
+import network.superblock.protocol.binding.XtBinding;
+import network.superblock.protocol.scp.LegBudget;
 
 /** Sends random programs in every type of transaction. The seed chooses all but the accounts. */
 final class Fuzzer {
@@ -128,7 +130,7 @@ final class Fuzzer {
           chain,
           key,
           chain.equals(hostile) || random.nextInt(4) == 0
-              ? transaction(anyOf(types), chain, 1)
+              ? withinBudget(transaction(anyOf(types), chain, 1))
               : harmless(key, 1));
     }
     var xt = builder.sign();
@@ -136,6 +138,10 @@ final class Fuzzer {
     Refusals.of(() -> queue.withBackOff(() -> queue.xts().simulate(XtSubmission.of(xt))))
         .ifPresent(problem -> assertThat(problem.status()).as("%s", problem).isEqualTo(422));
     return network.submit(xt);
+  }
+
+  private static Transaction withinBudget(Transaction body) {
+    return body.withGasLimit(Math.min(body.gasLimit(), LegBudget.GAS_LIMITS - XtBinding.ENTRY_GAS));
   }
 
   private Transaction transaction(Transaction.Type type, ChainId chain, long nonce) {
