@@ -36,6 +36,7 @@ import network.superblock.protocol.message.L2Block;
 import network.superblock.protocol.message.vote.VoteRefusal;
 import network.superblock.protocol.message.vote.VoteRefusal.Cause;
 import network.superblock.protocol.scp.Leg;
+import network.superblock.protocol.scp.LegBudget;
 import network.superblock.protocol.scp.SimulationResult;
 import network.superblock.protocol.scp.SimulationResult.Succeeded;
 import network.superblock.protocol.sequencer.client.BlockAttributes;
@@ -192,10 +193,8 @@ class DeliveryTest {
     var head = rollup.client().head();
     var next =
         BlockAttributes.after(head.ref(), head.timestamp().plusSeconds(1), COORDINATOR.address());
-    return runner
-        .run(
-            new ClientCommand.Build(next, List.of(top), new ClientCommand.Pool.Empty()), () -> true)
-        .orElseThrow();
+    return runner.run(
+        new ClientCommand.Build(next, List.of(top), new ClientCommand.Pool.Empty()), () -> true);
   }
 
   private void commit(TopXt xt) {
@@ -233,7 +232,7 @@ class DeliveryTest {
     var input = RelayContract.receiveAll(PEER, rollup.relay(), Hash32.ZERO, labels);
     var call =
         Transaction.call(
-            Hex.quantity(nonce), 5_000_000, tip.plus(GWEI), tip, rollup.relay(), input);
+            Hex.quantity(nonce), LegBudget.GAS_LIMITS, tip.plus(GWEI), tip, rollup.relay(), input);
     var signed = SignedTransaction.sign(call, user, rollup.chain());
     var instance = new InstanceId(new Slot(1), new SequenceNumber(0));
     var peers = new TreeSet<>(Set.of(PEER));

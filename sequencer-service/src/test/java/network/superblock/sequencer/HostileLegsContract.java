@@ -16,6 +16,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.TreeSet;
 import java.util.concurrent.atomic.AtomicReference;
+import java.util.stream.LongStream;
 import java.util.stream.Stream;
 import network.superblock.clients.execution.BuildResult;
 import network.superblock.clients.execution.CallSummary;
@@ -133,7 +134,7 @@ abstract class HostileLegsContract {
   }
 
   @Test
-  void theReceiptsShowWhichLegOfABundleUsesTooMuchGasAndItIsNotRunAgain() {
+  void theReceiptsShowWhichLegOfABundleUsesTooMuchGas() {
     var heavy = legs.sign(BOB, legs.program().fill(70), legs.program().fill(70));
     var trial = legs.command(List.of(legs.sign(ALICE, legs.program().fill(130)), heavy), NOTHING);
 
@@ -142,15 +143,18 @@ abstract class HostileLegsContract {
     assertThat(results.getFirst()).isInstanceOf(Succeeded.class);
     assertRefused(results.getLast(), OVER_BUDGET);
     assertThat(legs.calls).doesNotContain("trace");
-    assertBlamedWithoutRunning(trial, heavy);
   }
 
   @Test
   void aBundleThatUsesMoreThanHalfOfTheBlockIsNotImported() {
     var burning = legs.program().add("fe");
-    var trial = legs.command(List.of(legs.sign(ALICE, burning), legs.sign(BOB, burning)), NOTHING);
+    var all =
+        LongStream.rangeClosed(0, rollup.client().head().gasLimit() / 2 / LegBudget.GAS_LIMITS)
+            .mapToObj(nonce ->
+                List.of(legs.sign(ALICE, nonce, LegBudget.GAS_LIMITS, TestLegs.FEE, burning)));
+    var trial = legs.command(all.toList(), NOTHING);
 
-    assertThat(legs.runner.run(trial, () -> true).orElseThrow())
+    assertThat(legs.runner.run(trial, () -> true))
         .isInstanceOfSatisfying(
             TopRefused.class,
             it -> assertThat(it.refusal().cause()).isEqualTo(VoteRefusal.Cause.BLOCK_FULL));
@@ -327,36 +331,11 @@ abstract class HostileLegsContract {
   }
 
   @Test
-  void aHeavyLegThatOutlastsItsBlockIsBlamedAndNotRunAgain() {
-    var heavy = legs.sign(BOB, legs.program().fill(140));
-    var trial = legs.command(List.of(legs.sign(ALICE, legs.program().write(1)), heavy), NOTHING);
-    legs.delay("build", TestLegs.TIME_LEFT);
-
-    var _ = legs.runner.run(trial, () -> true);
-
-    assertThat(legs.calls).doesNotContain("execute");
-    assertBlamedWithoutRunning(trial, heavy);
-  }
-
-  private void assertBlamedWithoutRunning(ClientCommand.Build trial, List<Bytes> heavy) {
-    legs.calls.clear();
-
-    assertThat(legs.runner.run(trial, () -> true).orElseThrow())
-        .isInstanceOfSatisfying(
-            TopRefused.class,
-            refused -> {
-              assertThat(refused.refusal().cause()).isEqualTo(OVER_BUDGET);
-              assertThat(refused.blamed()).containsExactly(TestLegs.idOf(heavy));
-            });
-    assertThat(legs.calls).isEmpty();
-  }
-
-  @Test
   void aSlowClientBlamesNoLegAndImportsNothingThatWouldDelayTheBlock() {
     var trial = legs.command(List.of(legs.sign(ALICE, legs.program().write(1))), NOTHING);
     legs.delay("build", TestLegs.TIME_LEFT.dividedBy(2).plusMillis(1));
 
-    assertThat(legs.runner.run(trial, () -> true)).isEmpty();
+    assertThat(legs.runner.run(trial, () -> true)).isEqualTo(new ClientAnswer.TooSlow());
     assertThat(legs.calls).contains("build").doesNotContain("execute", "trace");
   }
 
@@ -481,7 +460,7 @@ abstract class HostileLegsContract {
   }
 
   List<SimulationResult> resultsOf(ClientCommand.Build trial) {
-    var answer = legs.runner.run(trial, () -> true).orElseThrow();
+    var answer = legs.runner.run(trial, () -> true);
     assertThat(answer).isInstanceOf(ClientAnswer.Built.class);
     return ((ClientAnswer.Built) answer).results();
   }

@@ -37,9 +37,9 @@ class HostileLegsOnOpStackTest extends HostileLegsContract {
   void aTrialWhoseDryRunTimesOutIsNotBuilt() {
     var slow = legs.sign(ALICE, legs.program().calls(MAP_TO_CURVE, 5_000, 64));
     var trial = legs.command(List.of(slow), NOTHING);
-    legs.clock.set(trial.attributes().timestamp().minusMillis(150));
+    legs.clock.set(trial.attributes().timestamp().minusMillis(40));
 
-    assertThat(legs.runner.run(trial, () -> true)).isEmpty();
+    assertThat(legs.runner.run(trial, () -> true)).isEqualTo(new ClientAnswer.TooSlow());
     assertThat(legs.calls).contains("runsWithin").doesNotContain("build");
   }
 
@@ -47,7 +47,7 @@ class HostileLegsOnOpStackTest extends HostileLegsContract {
   void onlyGasLimitsThatCouldMakeTheBlockLateNeedADryRun() {
     var light = List.of(legs.sign(ALICE, 0, 1_000_000, TestLegs.FEE, legs.program()));
     var heavy = legs.sign(ALICE, legs.program());
-    legs.clock.set(legs.next().timestamp().minusSeconds(4));
+    legs.clock.set(legs.next().timestamp().minusSeconds(2));
 
     assertThat(legs.trial(light, NOTHING)).isInstanceOf(SimulationResult.Succeeded.class);
     assertThat(legs.calls).doesNotContain("runsWithin");
@@ -61,7 +61,7 @@ class HostileLegsOnOpStackTest extends HostileLegsContract {
     var light = List.of(legs.sign(ALICE, 0, 1_000_000, TestLegs.FEE, legs.program()));
     var top =
         List.of(draft.top().getFirst(), legs.command(List.of(light), NOTHING).top().getFirst());
-    legs.clock.set(draft.attributes().timestamp().minusSeconds(4));
+    legs.clock.set(draft.attributes().timestamp().minusSeconds(2));
 
     var results =
         resultsOf(new ClientCommand.Build(legs.next(), top, new ClientCommand.Pool.Empty()));
@@ -73,7 +73,7 @@ class HostileLegsOnOpStackTest extends HostileLegsContract {
   @Test
   void anInvalidTransactionEndsTheDryRunAndIsBlamed() {
     var early = List.of(legs.sign(ALICE, 1, LegBudget.GAS_LIMITS, TestLegs.FEE, legs.program()));
-    legs.clock.set(legs.next().timestamp().minusSeconds(4));
+    legs.clock.set(legs.next().timestamp().minusSeconds(2));
 
     assertRefused(legs.trial(early, NOTHING), VoteRefusal.Cause.NONCE_TOO_HIGH);
     assertThat(legs.calls).contains("runsWithin");
@@ -106,7 +106,7 @@ class HostileLegsOnOpStackTest extends HostileLegsContract {
         legs.runner.run(
             new ClientCommand.Build(attributes, top, new ClientCommand.Pool.Empty()), () -> true);
 
-    assertThat(answer).containsInstanceOf(ClientAnswer.Built.class);
+    assertThat(answer).isInstanceOf(ClientAnswer.Built.class);
   }
 
   @Test
@@ -163,7 +163,6 @@ class HostileLegsOnOpStackTest extends HostileLegsContract {
 
     assertThat(planner.objection()).isEmpty();
     assertThat(planned.traced()).isFalse();
-    assertThat(((ClientAnswer.Built) answer.orElseThrow()).results())
-        .containsExactly(planned.result());
+    assertThat(((ClientAnswer.Built) answer).results()).containsExactly(planned.result());
   }
 }

@@ -145,7 +145,7 @@ final class TestLegs {
 
   SimulationResult trial(List<Bytes> leg, List<MailboxMessage> inbox) {
     calls.clear();
-    var answer = runner.run(command(List.of(leg), inbox), () -> true).orElseThrow();
+    var answer = runner.run(command(List.of(leg), inbox), () -> true);
     return switch (answer) {
       case ClientAnswer.Built built -> built.results().getFirst();
       case ClientAnswer.TopRefused refused -> new SimulationResult.Failed(refused.refusal());

@@ -208,6 +208,10 @@ public final class TestRollup implements AutoCloseable {
     return new XtBuilder(TestNetwork.ID, mailbox(), client.head().timestamp().plusSeconds(1800));
   }
 
+  Address token() {
+    return contracts.token();
+  }
+
   Address relay() {
     return contracts.relay();
   }

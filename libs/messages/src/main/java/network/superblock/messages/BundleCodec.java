@@ -14,13 +14,16 @@ import com.google.protobuf.ByteString;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
+import java.util.TreeMap;
 import java.util.stream.Stream;
+import network.superblock.ethereum.ChainId;
 import network.superblock.messages.v1.RollupV1;
 import network.superblock.protocol.XtId;
 import network.superblock.protocol.mailbox.InboxLimits;
 import network.superblock.protocol.mailbox.MailboxHeader;
 import network.superblock.protocol.mailbox.MailboxMessage;
 import network.superblock.protocol.message.Bundle;
+import network.superblock.protocol.message.LogsDigest;
 import network.superblock.protocol.message.SlotRecord.StartSc;
 import network.superblock.protocol.message.XtOffer;
 import network.superblock.protocol.message.XtRequest;
@@ -73,8 +76,13 @@ final class BundleCodec {
     }
     bundle
         .bases()
-        .forEach(
-            (chain, base) -> out.addBasesBuilder().setChainId(write(chain)).setHash(write(base)));
+        .forEach((chain, base) -> {
+          var wire = out.addBasesBuilder().setChainId(write(chain)).setHash(write(base));
+          bundle
+              .logs()
+              .getOrDefault(chain, List.of())
+              .forEach(logs -> wire.addLogsDigests(logs.value()));
+        });
     return out.build();
   }
 
@@ -95,9 +103,18 @@ final class BundleCodec {
             "bases",
             base -> chainId(base.getChainId(), "chain_id"),
             base -> hash(base.getHash(), "hash"));
+    var logs = new TreeMap<ChainId, List<LogsDigest>>();
+    for (var base : in.getBasesList()) {
+      requireAtMost(xts.size(), base.getLogsDigestsList(), "logs_digests");
+      if (base.getLogsDigestsCount() > 0) {
+        logs.put(
+            chainId(base.getChainId(), "chain_id"),
+            base.getLogsDigestsList().stream().map(LogsDigest::new).toList());
+      }
+    }
     return new StartSc(
         instance(in.getSlot(), in.getXtSequenceNumber()),
-        new Bundle(xts, byXt(in.getCircMessagesList(), ids), bases));
+        new Bundle(xts, byXt(in.getCircMessagesList(), ids), bases, logs));
   }
 
   /** Splits the plan into the messages of each xT. */

@@ -21,6 +21,7 @@ import network.superblock.protocol.mailbox.MailboxDigest;
 import network.superblock.protocol.mailbox.MailboxHeader;
 import network.superblock.protocol.mailbox.MailboxMessage;
 import network.superblock.protocol.message.Bundle;
+import network.superblock.protocol.message.LogsDigest;
 import network.superblock.protocol.message.ProtocolMessage;
 import network.superblock.protocol.message.SlotRecord;
 import network.superblock.protocol.message.SlotRecord.StartSc;
@@ -51,7 +52,9 @@ class BundleMessagesTest {
     var digests = List.of(MailboxDigest.NONE, new MailboxDigest(SECOND.id().hash(), Hash32.ZERO));
     var ping = Samples.circMessage();
     var empty = new MailboxMessage(ping.header().withLabel(Bytes.EMPTY), Bytes.EMPTY);
-    var planned = new Bundle(BUNDLE.xts(), List.of(List.of(ping, empty), List.of(ping)), BASES);
+    var logs = new TreeMap<>(Map.of(Samples.B, List.of(new LogsDigest(-7), LogsDigest.UNKNOWN)));
+    var planned =
+        new Bundle(BUNDLE.xts(), List.of(List.of(ping, empty), List.of(ping)), BASES, logs);
     var counted =
         new Decision.CountedVote(
             new VoteNumber(1), Samples.withPlan(Samples.COMMIT, planned.planHash()));
@@ -64,6 +67,7 @@ class BundleMessagesTest {
             Samples.INSTANCE,
             BUNDLE.ids(),
             new Decision.Commit(new TreeMap<>(Map.of(Samples.A, counted)))),
+        vote(new Ballot.Abort(new VoteRefusal(VoteRefusal.Cause.TOO_SLOW, ""), blamed)),
         vote(new Ballot.Abort(refusal, blamed)),
         vote(
             new Ballot.Commit(

@@ -31,6 +31,7 @@ import network.superblock.protocol.binding.XtBinding;
 import network.superblock.protocol.block.BlockLimits;
 import network.superblock.protocol.mailbox.MailboxLayout;
 import network.superblock.protocol.message.L2Block;
+import network.superblock.protocol.message.LogsDigest;
 import network.superblock.protocol.message.block.BlockEvidence;
 import network.superblock.protocol.message.vote.VoteRefusal;
 import network.superblock.protocol.scp.Leg;
@@ -213,7 +214,7 @@ public final class BlockBuilder {
             .limit(sizeOf(command.top()))
             .map(BlockBuilder::receipt)
             .allMatch(Receipt::succeeded)
-        ? proven(command, payload, receipts, List.of())
+        ? proven(command, payload, receipts, List.of(), List.of())
         : new Failed("a committed xT fails in block " + payload.header().ref());
   }
 
@@ -233,7 +234,8 @@ public final class BlockBuilder {
       ClientCommand.Build command,
       Payload payload,
       List<Bytes> receipts,
-      List<SimulationResult> results) {
+      List<SimulationResult> results,
+      List<LogsDigest> logs) {
     var peers = new TreeSet<ChainId>();
     for (var xt : command.top()) {
       peers.addAll(xt.leg().peers());
@@ -254,12 +256,13 @@ public final class BlockBuilder {
       var why = "the block and the receipts of its xTs have %d bytes".formatted(size);
       return command.isTrial() ? full(command.top(), why) : new Failed(why);
     }
-    return new Built(block, results);
+    return new Built(block, results, logs);
   }
 
   /** Answers with a trial block that no vote will use, so it needs no evidence. */
-  static ClientAnswer unproven(Payload payload, List<SimulationResult> results) {
-    return new Built(block(payload, BlockEvidence.NONE), results);
+  static ClientAnswer unproven(
+      Payload payload, List<SimulationResult> results, List<LogsDigest> logs) {
+    return new Built(block(payload, BlockEvidence.NONE), results, logs);
   }
 
   /** Counts a top's transactions: each leg with its {@code begin}, and one {@code end}. */

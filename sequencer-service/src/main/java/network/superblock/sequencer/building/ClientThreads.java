@@ -8,15 +8,16 @@ import network.superblock.protocol.sequencer.client.ClientAnswer;
 import network.superblock.protocol.sequencer.client.ClientCommand;
 
 /**
- * Gives the execution client its commands. Trials have their own thread, so a block never waits for
- * a trial that it has replaced. Of the commands that wait for a thread, only the newest counts.
+ * Gives the execution client its commands. Trials have two threads of their own, so neither a block
+ * nor the next trial waits for a slow one. Of the commands that wait for a thread, only the newest
+ * counts.
  */
 public final class ClientThreads implements AutoCloseable {
 
   private final BlockBuilder builder;
   private final TrialRunner runner;
   private final BiConsumer<Long, ClientAnswer> answered;
-  private final ThreadPoolExecutor blocks = thread("execution-client");
+  private final ThreadPoolExecutor blocks = threads(1, "execution-client");
   private final ThreadPoolExecutor trials;
   private volatile long newest;
 
@@ -33,7 +34,7 @@ public final class ClientThreads implements AutoCloseable {
     this.builder = builder;
     this.runner = runner;
     this.answered = answered;
-    this.trials = isConcurrent ? thread("execution-client-trials") : blocks;
+    this.trials = isConcurrent ? threads(2, "execution-client-trials") : blocks;
   }
 
   /** Takes a command in place of all earlier ones. Call it from one thread only. */
@@ -41,7 +42,7 @@ public final class ClientThreads implements AutoCloseable {
     newest = number;
     if (command instanceof ClientCommand.Build trial && trial.isTrial()) {
       trials.execute(() -> {
-        runner.run(trial, () -> newest == number).ifPresent(it -> answered.accept(number, it));
+        answered.accept(number, runner.run(trial, () -> newest == number));
         builder.followUp(command);
       });
     } else {
@@ -61,10 +62,10 @@ public final class ClientThreads implements AutoCloseable {
     trials.close();
   }
 
-  private static ThreadPoolExecutor thread(String name) {
+  private static ThreadPoolExecutor threads(int count, String name) {
     return new ThreadPoolExecutor(
-        1,
-        1,
+        count,
+        count,
         0,
         TimeUnit.SECONDS,
         new ArrayBlockingQueue<>(1),

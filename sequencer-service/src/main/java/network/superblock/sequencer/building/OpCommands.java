@@ -125,13 +125,13 @@ final class OpCommands {
     var built = client.build(command.attributes(), forced);
     // The xTs will get a block of their own, so a full block says nothing against them.
     return isFull(built)
-        ? BlockBuilder.unproven(before, List.of())
+        ? BlockBuilder.unproven(before, List.of(), List.of())
         : compared(
             command,
             first,
             built,
             transactions.size(),
-            (payload, _) -> BlockBuilder.unproven(payload, List.of()));
+            (payload, _) -> BlockBuilder.unproven(payload, List.of(), List.of()));
   }
 
   private static boolean isFull(BuildResult built) {

@@ -12,12 +12,12 @@ import java.util.function.BooleanSupplier;
 import java.util.function.Function;
 import java.util.stream.Stream;
 import network.superblock.clients.execution.BlockStart;
-import network.superblock.clients.execution.CallSummary;
 import network.superblock.clients.execution.ExecutionClient;
 import network.superblock.clients.execution.Payload;
 import network.superblock.contracts.MailboxView;
 import network.superblock.ethereum.Bytes;
 import network.superblock.ethereum.jsonrpc.ResponseTooLargeException;
+import network.superblock.protocol.message.LogsDigest;
 import network.superblock.protocol.message.vote.VoteRefusal;
 import network.superblock.protocol.scp.LegBudget;
 import network.superblock.protocol.scp.SimulationResult;
@@ -25,19 +25,15 @@ import network.superblock.protocol.sequencer.client.ClientAnswer;
 import network.superblock.protocol.sequencer.client.ClientAnswer.TopRefused;
 import network.superblock.protocol.sequencer.client.ClientCommand.Build;
 import network.superblock.protocol.sequencer.client.TopXt;
-import org.jspecify.annotations.Nullable;
 import org.springframework.stereotype.Component;
 
 /**
  * Runs trials, and keeps each leg within its {@link LegBudget}. The client builds the block and
- * imports it once, and the receipts give the legs' results. Confined to one thread. See
- * docs/policy/budgets.md, "Time for voting".
+ * imports it once, and the receipts give the legs' results. Safe for many threads, as far as the
+ * client is. See docs/policy/budgets.md, "Time for voting".
  */
 @Component
 public final class TrialRunner {
-
-  /** The slowest gas that we have seen op-geth run took about this long. */
-  private static final Duration SLOWEST_GAS = Duration.ofNanos(550);
 
   /** The time until the block is due must suffice for the dry run, the build and the import. */
   private static final int RUNS_WITH_DRY_RUN = 3;
@@ -48,20 +44,10 @@ public final class TrialRunner {
   private final MailboxView mailbox;
   private final InstantSource clock;
 
-  /** A heavy leg may outlast its block. Its next trial then gets this answer without running. */
-  private @Nullable TopRefused overBudget;
-
   /** A leg of the running bundle, whose {@code begin} has this index in the block. */
   private record Placed(TopXt xt, int begin) {
     int end() {
       return begin + 1 + xt.leg().transactions().size();
-    }
-  }
-
-  /** The next execution would not end before the block is due, or nobody waits for it any more. */
-  private static final class TooLateException extends RuntimeException {
-    TooLateException() {
-      super(null, null, false, false);
     }
   }
 
@@ -81,27 +67,18 @@ public final class TrialRunner {
    * Runs a trial. A failure of the client becomes an answer.
    *
    * @param isWanted says whether the sequencer still waits for the answer
-   * @return empty if the trial was given up, because it was replaced or would end after the block
-   *     is due
+   * @return {@link ClientAnswer.TooSlow} if the trial was given up, because it was replaced or
+   *     would end after the block is due
    */
-  public Optional<ClientAnswer> run(Build trial, BooleanSupplier isWanted) {
+  public ClientAnswer run(Build trial, BooleanSupplier isWanted) {
     var bundle = bundleOf(trial.top(), trial.attributes().depositCount());
-    var known = overBudget;
-    if (known != null && known.instance().equals(bundle.getFirst().xt().leg().instance())) {
-      return Optional.of(known);
-    }
     var refused = refuse(bundle, it -> refusalBeforeRunning(it.xt().leg().transactions()));
-    if (refused.isPresent() || !isWanted.getAsBoolean()) {
-      return refused;
-    }
     try {
-      return Optional.of(build(trial, bundle, isWanted));
-    } catch (TooLateException _) {
-      return Optional.empty();
+      return refused.orElseGet(() -> build(trial, bundle, isWanted));
     } catch (ResponseTooLargeException _) {
-      return Optional.of(BlockBuilder.full(trial.top(), "its transactions return too much data"));
+      return BlockBuilder.full(trial.top(), "its transactions return too much data");
     } catch (RuntimeException e) {
-      return Optional.of(BlockBuilder.failed(trial, e));
+      return BlockBuilder.failed(trial, e);
     }
   }
 
@@ -111,8 +88,8 @@ public final class TrialRunner {
 
   private ClientAnswer build(Build trial, List<Placed> bundle, BooleanSupplier isWanted) {
     var top = builder.signedTop(trial.attributes(), trial.top());
-    if (!isSafeToBuild(trial, top) || !isWanted.getAsBoolean()) {
-      throw new TooLateException();
+    if (!isWanted.getAsBoolean() || !isSafeToBuild(trial, top) || !isWanted.getAsBoolean()) {
+      return new ClientAnswer.TooSlow();
     }
     var start = clock.instant();
     return builder.build(
@@ -128,7 +105,7 @@ public final class TrialRunner {
               .orElseGet(() ->
                   hasTime.getAsBoolean()
                       ? examine(trial, bundle, payload, hasTime)
-                      : refuseLate(trial, bundle, payload).orElseThrow(TooLateException::new));
+                      : new ClientAnswer.TooSlow());
         });
   }
 
@@ -143,7 +120,7 @@ public final class TrialRunner {
     var gas =
         trial.top().stream().mapToLong(xt -> LegBudget.gasLimitOf(xt.leg().transactions())).sum();
     return attributes.op().isEmpty()
-        || SLOWEST_GAS.multipliedBy(gas).compareTo(left) <= 0
+        || !LegBudget.mayOutlast(gas, left)
         || client.runsWithin(attributes, top, left.dividedBy(RUNS_WITH_DRY_RUN));
   }
 
@@ -171,24 +148,6 @@ public final class TrialRunner {
     return block.header().gasUsed() - builder.start(trial.attributes()).gasUsed();
   }
 
-  /**
-   * Refuses a leg of a late trial that is over its budget, because that leg would be late each
-   * time. It uses a trace, because an import would hold up the block.
-   */
-  private Optional<ClientAnswer> refuseLate(Build trial, List<Placed> bundle, Payload block) {
-    if (gasOfTop(trial, block) <= LegBudget.GAS_USED) {
-      return Optional.empty();
-    }
-    var gasUsed = client.trace(block).stream().map(CallSummary::gasUsed).toList();
-    // A trace ends early at a transaction that passes far more bytes than a leg may.
-    return refuse(
-        bundle,
-        it ->
-            it.end() <= gasUsed.size()
-                ? toGasUsed(sum(gasUsed.subList(it.begin() + 1, it.end())))
-                : Optional.of(LegBudget.untraceable()).filter(_ -> it.begin() < gasUsed.size()));
-  }
-
   private ClientAnswer examine(
       Build trial, List<Placed> bundle, Payload payload, BooleanSupplier hasTime) {
     var block = TrialBlock.imported(client, payload, hasTime);
@@ -198,13 +157,13 @@ public final class TrialRunner {
         .isPresent()) {
       return new ClientAnswer.Failed("a committed xT fails in block " + payload.header().ref());
     }
-    // The import may have ended too late for this answer to count, so this only remembers.
-    var _ = refuse(bundle, it -> toGasUsed(sum(block.gasUsed(it.begin() + 1, it.end()))));
     var prices = builder.start(trial.attributes());
     var results = bundle.stream().map(it -> result(it, block, prices)).toList();
+    var logs =
+        bundle.stream().map(it -> LogsDigest.of(block.logs(it.begin() + 1, it.end()))).toList();
     return results.stream().allMatch(SimulationResult.Succeeded.class::isInstance)
-        ? builder.proven(trial, payload, block.encodedReceipts(), results)
-        : BlockBuilder.unproven(payload, results);
+        ? builder.proven(trial, payload, block.encodedReceipts(), results, logs)
+        : BlockBuilder.unproven(payload, results, logs);
   }
 
   private SimulationResult result(Placed leg, TrialBlock block, BlockStart prices) {
@@ -253,16 +212,14 @@ public final class TrialRunner {
     return gas.stream().mapToLong(Long::longValue).sum();
   }
 
-  /** Blames the bundle's first leg that fails the check, and remembers that. */
-  private Optional<ClientAnswer> refuse(
+  /** Blames the bundle's first leg that fails the check. */
+  private static Optional<ClientAnswer> refuse(
       List<Placed> bundle, Function<Placed, Optional<VoteRefusal>> check) {
     for (var placed : bundle) {
       var refusal = check.apply(placed);
       if (refusal.isPresent()) {
         var leg = placed.xt().leg();
-        var refused = new TopRefused(leg.instance(), refusal.get(), List.of(leg.xt()));
-        overBudget = refused;
-        return Optional.of(refused);
+        return Optional.of(new TopRefused(leg.instance(), refusal.get(), List.of(leg.xt())));
       }
     }
     return Optional.empty();

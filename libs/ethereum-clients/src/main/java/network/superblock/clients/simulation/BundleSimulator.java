@@ -14,6 +14,7 @@ import network.superblock.ethereum.Address;
 import network.superblock.ethereum.Bytes;
 import network.superblock.ethereum.ChainId;
 import network.superblock.ethereum.transaction.TransactionDecoding;
+import network.superblock.protocol.message.LogsDigest;
 import network.superblock.protocol.message.vote.VoteRefusal;
 import network.superblock.protocol.planning.AnnouncedBlock;
 import network.superblock.protocol.planning.BundleRound;
@@ -101,7 +102,7 @@ public final class BundleSimulator {
           if (underpriced.isPresent()) {
             return new LeftOut(naming(leg, underpriced.get(), index));
           }
-          calls.add(LegSimulator.capped(signed.sender(), signed.body()));
+          calls.add(new Call(signed.sender(), signed.body()));
         }
       }
     }
@@ -142,9 +143,11 @@ public final class BundleSimulator {
     if (!(result instanceof SimulationResult.Succeeded)) {
       return new SimulatedLeg(result, List.of(), false);
     }
+    var logs = LogsDigest.of(ran.stream().flatMap(each -> each.logs().stream()).toList());
     return LegSimulator.toTips(block, leg.partners(), leg.inbox(), leg.transactions(), ran)
         .map(unpaid -> new SimulatedLeg(new SimulationResult.Failed(unpaid), List.of(), false))
-        .orElseGet(() -> new SimulatedLeg(result, ran.stream().map(this::brief).toList(), false));
+        .orElseGet(
+            () -> new SimulatedLeg(result, ran.stream().map(this::brief).toList(), false, logs));
   }
 
   /**

@@ -43,12 +43,6 @@ import network.superblock.service.simulation.SimulateLegRequest;
  */
 public final class LegSimulator {
 
-  /**
-   * No transaction gets more gas. It is enough for any leg within its budget: refunds reach a fifth
-   * of the gas (EIP-3529), and nested calls keep some back (EIP-150).
-   */
-  private static final long MOST_GAS = LegBudget.GAS_USED * 3 / 2;
-
   /** Says whether a block could hold a transaction behind those that have run. */
   private sealed interface Validity {}
 
@@ -78,8 +72,8 @@ public final class LegSimulator {
   /** Returns the most gas that one execution of this leg can use in a simulation. */
   public static long mostGasOf(SimulateLegRequest leg) {
     return leg.calls().isEmpty()
-        ? Math.min(LegBudget.gasLimitOf(leg.transactions()), MOST_GAS)
-        : MOST_GAS;
+        ? Math.min(LegBudget.gasLimitOf(leg.transactions()), LegBudget.GAS_LIMITS)
+        : LegBudget.GAS_LIMITS;
   }
 
   /**
@@ -176,7 +170,7 @@ public final class LegSimulator {
   private Validity validity(int index) {
     if (!leg.calls().isEmpty()) {
       var call = leg.calls().get(index);
-      var gas = call.gasLimit() == 0 ? MOST_GAS : call.gasLimit();
+      var gas = call.gasLimit() == 0 ? LegBudget.GAS_LIMITS : call.gasLimit();
       var type = Transaction.Type.DYNAMIC_FEE;
       return funded(
           call.from(),
@@ -224,11 +218,7 @@ public final class LegSimulator {
           "insufficient funds for gas * price + value: address %s have %s want %s"
               .formatted(sender, balance, body.maxCost()));
     }
-    return new Valid(capped(sender, body));
-  }
-
-  static Call capped(Address sender, Transaction body) {
-    return new Call(sender, body.withGasLimit(Math.min(body.gasLimit(), MOST_GAS)));
+    return new Valid(new Call(sender, body));
   }
 
   private SimulatedLeg answer(
