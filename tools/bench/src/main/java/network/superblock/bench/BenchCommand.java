@@ -16,6 +16,7 @@ import network.superblock.bench.report.Results;
 import network.superblock.bench.report.Table;
 import picocli.CommandLine;
 import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 
 /** Runs the benchmarks and prints their results. */
@@ -53,13 +54,7 @@ public final class BenchCommand implements Callable<Integer> {
       description = "a built checkout of another commit, for the two baselines")
   private Optional<Path> baseline = Optional.empty();
 
-  @Option(
-      names = "--swappers",
-      split = ",",
-      paramLabel = "<count>",
-      defaultValue = "4,200",
-      description = "how many users swap in each run of the market (${DEFAULT-VALUE})")
-  private List<Integer> swappers = List.of();
+  @Mixin private MarketOptions market = new MarketOptions();
 
   public static void main(String[] args) {
     System.exit(new CommandLine(new BenchCommand()).execute(args));
@@ -93,7 +88,7 @@ public final class BenchCommand implements Callable<Integer> {
       if (!each.sharesDevnet()) {
         warm.close();
       }
-      each.benchmark(warm, baseline, swappers)
+      each.benchmark(warm, baseline, market)
           .run(brief ? RunFraction.SHORT : RunFraction.FULL, results);
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();

@@ -2,7 +2,6 @@ package network.superblock.bench;
 
 import java.nio.file.Path;
 import java.util.EnumSet;
-import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
 import java.util.Set;
@@ -39,16 +38,17 @@ enum Suite {
     return EnumSet.range(BASELINE, STARVATION_OP_STACK).contains(this);
   }
 
-  /** Only the two baselines use {@code baseline}, and only the markets use {@code swappers}. */
-  Benchmark benchmark(WarmDevnet warm, Optional<Path> baseline, List<Integer> swappers) {
+  /** Only the two baselines use {@code baseline}. */
+  Benchmark benchmark(WarmDevnet warm, Optional<Path> baseline, MarketOptions market) {
     var name = toString();
     return switch (this) {
       case BASELINE -> new BaselineBenchmark(name, RollupClient.GETH, warm, baseline);
-      case MARKET -> new MarketBenchmark(name, RollupClient.GETH, warm, swappers);
-      case STARVATION -> new StarvationBenchmark(name, RollupClient.GETH, warm);
+      case MARKET -> new MarketBenchmark(name, RollupClient.GETH, warm, market);
+      case STARVATION -> new StarvationBenchmark(name, RollupClient.GETH, warm, market);
       case BASELINE_OP_STACK -> new BaselineBenchmark(name, RollupClient.OP_STACK, warm, baseline);
-      case MARKET_OP_STACK -> new MarketBenchmark(name, RollupClient.OP_STACK, warm, swappers);
-      case STARVATION_OP_STACK -> new StarvationBenchmark(name, RollupClient.OP_STACK, warm);
+      case MARKET_OP_STACK -> new MarketBenchmark(name, RollupClient.OP_STACK, warm, market);
+      case STARVATION_OP_STACK ->
+          new StarvationBenchmark(name, RollupClient.OP_STACK, warm, market);
       case DISTANCE -> new DistanceBenchmark();
       case DELAY -> new BlockDelayBenchmark();
       case GOSSIP -> new GossipBenchmark();

@@ -5,7 +5,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Instant;
-import java.util.List;
 import java.util.Optional;
 import network.superblock.bench.network.WarmDevnet;
 import network.superblock.bench.report.JsonReport;
@@ -28,7 +27,9 @@ class SmokeTest {
   @Test
   void measuresAndReports() throws Exception {
     var results = new Results(_ -> {});
-    Suite.GOSSIP.benchmark(new WarmDevnet(), Optional.empty(), List.of()).run(TINY, results);
+    Suite.GOSSIP
+        .benchmark(new WarmDevnet(), Optional.empty(), new MarketOptions())
+        .run(TINY, results);
 
     assertThat(results.measurements())
         .extracting(measured -> measured.id())

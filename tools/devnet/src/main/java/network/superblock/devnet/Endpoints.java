@@ -27,6 +27,7 @@ public record Endpoints(
     URI xtQueueService,
     URI blockStoreService,
     URI superblockService,
+    URI relayerService,
     URI console,
     SortedMap<ChainId, URI> sequencers,
     SortedMap<ChainId, URI> gateways) {
@@ -40,6 +41,7 @@ public record Endpoints(
         ports.of(Use.XT_QUEUE_SERVICE).http(),
         ports.of(Use.BLOCK_STORE_SERVICE).http(),
         ports.of(Use.SUPERBLOCK_SERVICE).http(),
+        ports.of(Use.RELAYER_SERVICE).http(),
         ports.of(Use.CONSOLE).http(),
         byChain(ports, Use.SEQUENCER, rollups),
         byChain(ports, Use.GATEWAY, rollups));

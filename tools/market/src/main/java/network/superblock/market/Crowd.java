@@ -19,24 +19,6 @@ public record Crowd(Map<TraderRole, Integer> users, Duration pause) {
     users = Collections.unmodifiableMap(new TreeMap<>(users));
   }
 
-  /**
-   * Returns the honest crowd, which never pauses. Of those who swap, a quarter use the relayer and
-   * a twentieth are newcomers. One mover for every ten and one local trader come on top. Shares are
-   * rounded up.
-   *
-   * @param swappers fewer than three count as three
-   */
-  public static Crowd of(int swappers) {
-    var relayed = Math.ceilDiv(swappers, 4);
-    var newcomers = Math.ceilDiv(swappers, 20);
-    return NOBODY
-        .with(TraderRole.SWAPPER, Math.max(1, swappers - relayed - newcomers))
-        .with(TraderRole.RELAYED_SWAPPER, relayed)
-        .with(TraderRole.NEWCOMER, newcomers)
-        .with(TraderRole.MOVER, Math.ceilDiv(swappers, 10))
-        .with(TraderRole.LOCAL_TRADER, 1);
-  }
-
   /** Returns a crowd in which exactly this many users have the role. */
   public Crowd with(TraderRole role, int count) {
     var changed = new TreeMap<>(users);

@@ -36,7 +36,7 @@ record Exchange(Side a, Side b, Address bridge, Address swapRouter, Address pool
 
   private static final long FUNDS = 1_000_000 * LARGEST_TRADE;
   private static final Wei CENTIETHER = Wei.of(10_000_000_000_000_000L);
-  private static final Wei GAS_MONEY = CENTIETHER.times(1_000);
+
   private static final long POOL_FEE = 3_000;
   private static final long CALL_GAS = 250_000;
   private static final String GOLD = "GOLD";
@@ -109,7 +109,13 @@ record Exchange(Side a, Side b, Address bridge, Address swapRouter, Address pool
   /** Adds the ether, tokens and allowances that a role needs for some hours. */
   void fund(TraderRole role, SigningKey user, LocalBatch onA, LocalBatch onB) {
     if (role != TraderRole.RELAYED_SWAPPER) {
-      var ether = role == TraderRole.NEWCOMER ? GAS_MONEY.times(20) : GAS_MONEY;
+      var ether =
+          CENTIETHER.times(
+              switch (role) {
+                case NEWCOMER -> 20_000;
+                case SWAPPER -> 300;
+                default -> 1_000;
+              });
       onA.pay(user.address(), ether);
       onB.pay(user.address(), ether);
     }
@@ -144,6 +150,12 @@ record Exchange(Side a, Side b, Address bridge, Address swapRouter, Address pool
   /** Adds a swap on B alone, at any price. */
   void swapLocally(LocalBatch onB, Address trader, boolean sellsGold, long amount) {
     onB.call(swapRouter, sale(sellsGold, amount, trader), CALL_GAS);
+  }
+
+  /** Adds a gift of silver to an account on B, and says how it can sell some. */
+  Market.LocalSale fundLocalSales(LocalBatch onB, Address seller) {
+    onB.call(silverOn(b), TokenContract.transfer(seller, BigInteger.valueOf(FUNDS)), CALL_GAS);
+    return new Market.LocalSale(silverOn(b), swapRouter, sale(false, 100 * LARGEST_TRADE, seller));
   }
 
   /** Asks rollup A whom the pool must pay when this account calls the bridge. */

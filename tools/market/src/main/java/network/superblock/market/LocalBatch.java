@@ -83,6 +83,9 @@ final class LocalBatch {
 
   /** Waits in the same way, and then checks all the others. */
   void awaitAll(Duration patience) {
+    if (signed.isEmpty()) {
+      return;
+    }
     awaitLast(patience);
     var node = rollup.best();
     signed.forEach(it -> node.awaitSuccess(it.hash()));

@@ -12,14 +12,20 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.Queue;
 import java.util.Random;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.concurrent.locks.LockSupport;
+import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import network.superblock.api.order.RelayerTerms;
 import network.superblock.api.xt.UnsignedXt.UnsignedCall;
 import network.superblock.client.ApiException;
@@ -29,17 +35,19 @@ import network.superblock.client.XtSigner;
 import network.superblock.contracts.BridgeContract;
 import network.superblock.contracts.node.NodeException;
 import network.superblock.ethereum.Address;
+import network.superblock.ethereum.Bytes;
 import network.superblock.ethereum.hash.Keccak256;
 import network.superblock.ethereum.signature.SigningKey;
 import network.superblock.protocol.message.XtRequest;
 import network.superblock.protocol.queue.StatusName;
 
 /**
- * Lets a {@link Crowd} trade across two rollups, and keeps its books. The users outlast an outage
- * of any process. One thread starts and stops the market; any thread may read it.
+ * Lets a {@link Crowd} and each {@link Wave} of arriving users trade across two rollups, and keeps
+ * its books. The users outlast an outage of any process. One thread starts and stops the market;
+ * any thread may read it.
  *
  * {@snippet :
- * try (var market = Market.open(network, Crowd.of(4), seed)) {
+ * try (var market = Market.open(network, crowd, seed)) {
  *   market.start();
  *   // Measure the network, or break it.
  *   market.stop(patience);
@@ -51,28 +59,47 @@ public final class Market implements AutoCloseable {
 
   private static final Duration TO_OPEN = Duration.ofMinutes(1);
   private static final Duration BETWEEN_READINGS = Duration.ofMillis(500);
+
+  /** Their transactions fit into geth's mempool. */
+  private static final int FUNDED_AT_ONCE = 500;
+
   private static final int FAULTS_SHOWN = 20;
 
+  /**
+   * A call of {@code router} on B that sells some of the caller's {@code token} to the pool. It
+   * needs an allowance.
+   */
+  public record LocalSale(Address token, Address router, Bytes input) {}
+
+  private final MarketNetwork network;
+  private final SuperblockClient client;
+  private final Exchange exchange;
+  private final Random seeds;
   private final Crowd crowd;
   private final Bookkeeper bookkeeper;
   private final TokenHistory historyOfB;
   private final List<Trader> traders = new ArrayList<>();
-  private final List<Address> localTraders = new ArrayList<>();
+  private final Set<Trader> visitors = ConcurrentHashMap.newKeySet();
+
   private final Map<Trader, Thread> threads = new LinkedHashMap<>();
   private final Queue<Trade> trades = new ConcurrentLinkedQueue<>();
   private final Queue<Throwable> failures = new ConcurrentLinkedQueue<>();
   private final List<Consumer<Trade>> listeners = new CopyOnWriteArrayList<>();
+  private final Map<TraderRole, IdleUsers> idle = new ConcurrentHashMap<>();
+  private final ExecutorService arrivals = Executors.newVirtualThreadPerTaskExecutor();
   private CountDownLatch stop = new CountDownLatch(0);
 
   private Market(MarketNetwork network, Crowd crowd, long seed) {
-    var client = new SuperblockClient(network.address());
+    this.network = network;
+    this.seeds = new Random(seed);
+    this.client = new SuperblockClient(network.address());
     var rollups =
         network.nodes().entrySet().stream()
             .map(it -> new RollupNodes(it.getKey(), it.getValue()))
             .toList();
     var onA = new LocalBatch(rollups.get(0), network.funder());
     var onB = new LocalBatch(rollups.get(1), network.funder());
-    var exchange = Exchange.deploy(network.mailbox(), onA, onB);
+    this.exchange = Exchange.deploy(network.mailbox(), onA, onB);
     var historyOfA = new TokenHistory(exchange, exchange.a());
     this.historyOfB = new TokenHistory(exchange, exchange.b());
     this.bookkeeper =
@@ -81,17 +108,16 @@ public final class Market implements AutoCloseable {
             Map.of(exchange.a().chain(), historyOfA, exchange.b().chain(), historyOfB));
     this.crowd = crowd;
     mine(network.funder(), onA, onB);
-    sendStock(network, client, exchange, exchange.a());
-    sendStock(network, client, exchange, exchange.b());
-    fund(network, client, exchange, seed);
+    sendStock(exchange.a());
+    sendStock(exchange.b());
+    fund();
   }
 
   /**
    * Makes the wrapper of a rollup's token. A new network or a late planning node may need several
    * tries.
    */
-  private void sendStock(
-      MarketNetwork network, SuperblockClient client, Exchange exchange, Exchange.Side home) {
+  private void sendStock(Exchange.Side home) {
     var funder = network.funder().address();
     var signer = new XtSigner(network.mailbox(), List.of(network.funder()), InstantSource.system());
     var input =
@@ -120,36 +146,33 @@ public final class Market implements AutoCloseable {
   }
 
   /** Fills the pool, and makes the users. */
-  private void fund(MarketNetwork network, SuperblockClient client, Exchange exchange, long seed) {
-    var onA = LocalBatch.afterBlocks(exchange.a().nodes(), network.funder());
-    var onB = LocalBatch.afterBlocks(exchange.b().nodes(), network.funder());
+  private void fund() {
+    var onA = fundersBatch(exchange.a());
+    var onB = fundersBatch(exchange.b());
     exchange.fillPool(onB);
-    var seeds = new Random(seed);
-    crowd
-        .users()
-        .forEach((role, count) -> {
-          var relayer =
-              role == TraderRole.RELAYED_SWAPPER && count > 0
-                  ? Optional.of(client.relayer().terms())
-                  : Optional.<RelayerTerms>empty();
-          for (var i = 0; i < count; i++) {
-            var trader =
-                new Trader(
-                    role,
-                    seeds.nextLong(),
-                    client,
-                    network.mailbox(),
-                    relayer,
-                    exchange,
-                    bookkeeper);
-            exchange.fund(role, trader.key(), onA, onB);
-            traders.add(trader);
-            if (role == TraderRole.LOCAL_TRADER) {
-              localTraders.add(trader.key().address());
-            }
-          }
-        });
+    crowd.users().forEach((role, count) -> traders.addAll(newUsers(role, count, onA, onB)));
     mine(network.funder(), onA, onB);
+  }
+
+  private LocalBatch fundersBatch(Exchange.Side side) {
+    return LocalBatch.afterBlocks(side.nodes(), network.funder());
+  }
+
+  private List<Trader> newUsers(TraderRole role, int count, LocalBatch onA, LocalBatch onB) {
+    var relayer =
+        role == TraderRole.RELAYED_SWAPPER && count > 0
+            ? Optional.of(client.relayer().terms())
+            : Optional.<RelayerTerms>empty();
+    var users = new ArrayList<Trader>();
+    for (var i = 0; i < count; i++) {
+      var user =
+          new Trader(
+              role, seeds.nextLong(), client, network.mailbox(), relayer, exchange, bookkeeper);
+      user.prepareClient();
+      exchange.fund(role, user.key(), onA, onB);
+      users.add(user);
+    }
+    return users;
   }
 
   private static void mine(SigningKey funder, LocalBatch onA, LocalBatch onB) {
@@ -175,7 +198,76 @@ public final class Market implements AutoCloseable {
     return new Market(network, crowd, seed);
   }
 
-  /** Lets all users trade. It may follow {@link #stop}, and the books then go on. */
+  /**
+   * Funds more users for {@link #arrive}, on a healthy network. A newcomer arrives only once, and
+   * any other user again from 4 s after its swap.
+   *
+   * @throws NodeException if a transaction fails or gets no block
+   */
+  public void addArrivingUsers(TraderRole role, int count) {
+    // A newcomer of a crowd would fund its wallet during the measurement.
+    var actsAs = role == TraderRole.NEWCOMER ? TraderRole.SWAPPER : role;
+    for (var left = count; left > 0; left -= FUNDED_AT_ONCE) {
+      var onA = fundersBatch(exchange.a());
+      var onB = fundersBatch(exchange.b());
+      var users = newUsers(actsAs, Math.min(left, FUNDED_AT_ONCE), onA, onB);
+      mine(network.funder(), onA, onB);
+      users.forEach(idleUsers(role)::add);
+    }
+  }
+
+  /**
+   * Lets users arrive from now on, beside the crowd, and returns at once. If none of {@link
+   * #addArrivingUsers} is idle, an arrival is abandoned with the setback {@code no idle user}.
+   */
+  public Wave arrive(ArrivalRate rate, Duration length) {
+    return new Wave(
+        rate.countIn(length),
+        length,
+        seeds,
+        arrivals,
+        (arrival, isWanted) -> visit(rate.role(), arrival, isWanted));
+  }
+
+  private Trade visit(TraderRole role, Instant arrival, BooleanSupplier isWanted)
+      throws InterruptedException {
+    var user = idleUsers(role).take();
+    if (user.isEmpty()) {
+      return new Trade(
+          role,
+          false,
+          arrival,
+          Optional.empty(),
+          arrival,
+          Trade.Outcome.ABANDONED,
+          Optional.empty(),
+          0,
+          0,
+          List.of("no idle user"));
+    }
+    visitors.add(user.get());
+    var trade = user.get().swapOnce(arrival, isWanted);
+    visitors.remove(user.get());
+    if (role != TraderRole.NEWCOMER) {
+      idleUsers(role).giveBack(user.get());
+    }
+    ended(trade);
+    return trade;
+  }
+
+  private IdleUsers idleUsers(TraderRole role) {
+    return idle.computeIfAbsent(role, _ -> new IdleUsers());
+  }
+
+  /** Gives an account on B the tokens for 10,000 sales, each of which moves the pool's price. */
+  public LocalSale fundLocalSales(Address seller) {
+    var onB = fundersBatch(exchange.b());
+    var sale = exchange.fundLocalSales(onB, seller);
+    mine(network.funder(), fundersBatch(exchange.a()), onB);
+    return sale;
+  }
+
+  /** Lets the whole crowd trade. It may follow {@link #stop}, and the books then go on. */
   public void start() {
     start(crowd);
   }
@@ -200,8 +292,8 @@ public final class Market implements AutoCloseable {
   }
 
   /**
-   * Lets no trade begin, and waits for the end of the open ones. An xT lives for 30 s and an order
-   * for 45 s.
+   * Lets no trade of the crowd begin, and waits for the end of all open ones. Stop each wave first.
+   * An xT lives for 30 s and an order for 45 s.
    *
    * @throws IllegalStateException if a trade has no end in time, or a user or a listener has thrown
    */
@@ -212,9 +304,12 @@ public final class Market implements AutoCloseable {
         Duration.ofMillis(50),
         "trades have no end",
         () ->
-            threads.entrySet().stream()
-                .filter(it -> it.getValue().isAlive())
-                .map(it -> it.getKey().toString())
+            Stream.concat(
+                    visitors.stream(),
+                    threads.entrySet().stream()
+                        .filter(it -> it.getValue().isAlive())
+                        .map(Map.Entry::getKey))
+                .map(Trader::toString)
                 .toList());
     if (!failures.isEmpty()) {
       throw new IllegalStateException("a user of the market has failed", failures.peek());
@@ -273,6 +368,11 @@ public final class Market implements AutoCloseable {
    * one.
    */
   public double shareOfBlocksWithLocalTrades() {
+    var localTraders =
+        traders.stream()
+            .filter(it -> it.role() == TraderRole.LOCAL_TRADER)
+            .map(it -> it.key().address())
+            .toList();
     var blocks = historyOfB.blocksWithPaymentsOf(localTraders);
     return blocks.isEmpty() ? 0 : blocks.size() / (blocks.last() - blocks.first() + 1.0);
   }
@@ -282,6 +382,7 @@ public final class Market implements AutoCloseable {
   public void close() {
     stop.countDown();
     threads.values().forEach(Thread::interrupt);
+    arrivals.shutdownNow();
   }
 
   private void run(Trader trader, Optional<Thread> earlier, Duration pause, CountDownLatch signal) {

@@ -14,6 +14,7 @@ import network.superblock.api.order.SignedOrder;
 import network.superblock.api.xt.EventReport;
 import network.superblock.api.xt.LegReport;
 import network.superblock.api.xt.XtReason;
+import network.superblock.api.xt.XtSubmission;
 import network.superblock.client.ApiException;
 import network.superblock.client.SuperblockClient;
 import network.superblock.client.XtException;
@@ -35,18 +36,34 @@ final class OpenTrade {
   private final SuperblockClient network;
   private final TraderRole role;
   private final boolean missesMinimum;
-  private final Instant sentAt = Instant.now();
+  private final Instant sentAt;
+  private final BooleanSupplier isWanted;
   private final List<String> setbacks = new CopyOnWriteArrayList<>();
   private volatile Optional<XtId> lastXt = Optional.empty();
+  private Optional<Instant> turnedAwayAt = Optional.empty();
   private long pauseMillis = FIRST_PAUSE_MILLIS;
   private int attempts;
   private long gas;
 
-  /** Starts the trade's clock. */
-  OpenTrade(SuperblockClient network, TraderRole role, boolean missesMinimum) {
+  /**
+   * Begins a trade. {@code isWanted} says whether to ask again while the network has not accepted
+   * it.
+   */
+  OpenTrade(
+      SuperblockClient network,
+      TraderRole role,
+      boolean missesMinimum,
+      Instant sentAt,
+      BooleanSupplier isWanted) {
     this.network = network;
     this.role = role;
     this.missesMinimum = missesMinimum;
+    this.sentAt = sentAt;
+    this.isWanted = isWanted;
+  }
+
+  boolean missesMinimum() {
+    return missesMinimum;
   }
 
   /**
@@ -54,13 +71,12 @@ final class OpenTrade {
    *
    * @param signer has the network prepare it, and signs; it is not called again once it has
    *     returned
-   * @param isWanted says whether to go on while nothing is signed
    */
-  Trade send(Supplier<XtRequest> signer, BooleanSupplier isWanted) throws InterruptedException {
-    while (isWanted.getAsBoolean()) {
-      XtRequest xt;
+  Trade send(Supplier<XtRequest> signer) throws InterruptedException {
+    do {
+      Optional<XtRequest> xt;
       try {
-        xt = signer.get();
+        xt = withBackOff(signer);
       } catch (XtException.WouldFail e) {
         setbacks.add("would-fail" + describe(e.reason()));
         return end(Outcome.REFUSED);
@@ -70,8 +86,8 @@ final class OpenTrade {
         }
         continue;
       }
-      return end(submit(xt));
-    }
+      return end(xt.isPresent() ? submit(xt.get()) : Outcome.ABANDONED);
+    } while (isWanted.getAsBoolean());
     return end(Outcome.ABANDONED);
   }
 
@@ -82,7 +98,11 @@ final class OpenTrade {
   Trade relay(SignedOrder order, Consumer<XtId> onXt) throws InterruptedException {
     while (true) {
       try {
-        var xt = requireNonNull(network.relayer().relay(order).getBody()).xtId();
+        var answer = withBackOff(() -> network.relayer().relay(order));
+        if (answer.isEmpty()) {
+          return end(Outcome.ABANDONED);
+        }
+        var xt = requireNonNull(answer.get().getBody()).xtId();
         onXt.accept(xt);
         if (follow(xt) == Outcome.COMMITTED) {
           return end(Outcome.COMMITTED);
@@ -102,7 +122,7 @@ final class OpenTrade {
   private Outcome submit(XtRequest xt) throws InterruptedException {
     while (true) {
       try {
-        network.submit(xt);
+        var _ = withBackOff(() -> network.xts().submit(XtSubmission.of(xt)));
         break;
       } catch (ApiException e) {
         if (givesUpAfter(e)) {
@@ -158,6 +178,28 @@ final class OpenTrade {
     return false;
   }
 
+  /**
+   * Calls with the client's back-off, and returns nothing once a user who was turned away has given
+   * up.
+   */
+  private <T> Optional<T> withBackOff(Supplier<T> call) {
+    return network.withBackOff(() -> {
+      if (turnedAwayAt.isPresent() && !isWanted.getAsBoolean()) {
+        return Optional.empty();
+      }
+      try {
+        return Optional.of(call.get());
+      } catch (ApiException.Refused refusal) {
+        var isForLoad = refusal.is("overloaded") || refusal.is("relayer-busy");
+        if (isForLoad && turnedAwayAt.isEmpty()) {
+          turnedAwayAt = Optional.of(Instant.now());
+          setbacks.add(refusal.problem().name());
+        }
+        throw refusal;
+      }
+    });
+  }
+
   /** Chance keeps many users from coming back at the same moment. */
   private void pause() throws InterruptedException {
     Thread.sleep(ThreadLocalRandom.current().nextLong(pauseMillis / 2, pauseMillis));
@@ -166,7 +208,16 @@ final class OpenTrade {
 
   private Trade end(Outcome outcome) {
     return new Trade(
-        role, missesMinimum, sentAt, Instant.now(), outcome, lastXt, attempts, gas, setbacks);
+        role,
+        missesMinimum,
+        sentAt,
+        turnedAwayAt,
+        Instant.now(),
+        outcome,
+        lastXt,
+        attempts,
+        gas,
+        setbacks);
   }
 
   private static String describe(@Nullable XtReason reason) {

@@ -1,5 +1,6 @@
 package network.superblock.market;
 
+import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
@@ -9,18 +10,21 @@ import network.superblock.protocol.XtId;
  * One swap or transfer between the rollups, as its user has seen it.
  *
  * @param missesMinimum whether it is a swap that asks for more than the pool pays, and so must fail
- * @param sentAt when the user first called {@code prepare} or the relayer
+ * @param sentAt when the user arrived, or else began the trade
+ * @param turnedAwayAt when the network first told the user to come back later
  * @param endedAt when the user read the outcome
  * @param xt the last xT that carried it; empty if the user knows of none
  * @param attempts how often its xTs have started
  * @param gas what its legs use together; 0 unless the event {@code COMMITTED} had results
  * @param setbacks names each failed attempt, refusal and missing answer, such as {@code ABORTED
- *     VOTED_DOWN EXECUTION_FAILED} or {@code simulation-busy}
+ *     VOTED_DOWN EXECUTION_FAILED} or {@code overloaded}, but not the repetitions within the
+ *     client's back-off
  */
 public record Trade(
     TraderRole role,
     boolean missesMinimum,
     Instant sentAt,
+    Optional<Instant> turnedAwayAt,
     Instant endedAt,
     Outcome outcome,
     Optional<XtId> xt,
@@ -36,12 +40,21 @@ public record Trade(
     FAILED,
     /** The queue or the relayer has refused it for good. */
     REFUSED,
-    /** The market stopped before the network had prepared it, so nothing was signed. */
+    /** The user gave up before the network had prepared it, or taken its order. */
     ABANDONED
   }
 
   public Trade {
     setbacks = List.copyOf(setbacks);
+  }
+
+  /** Returns how long the user has waited for the outcome. */
+  public Duration time() {
+    return Duration.between(sentAt, endedAt);
+  }
+
+  public boolean committedWithin(Duration limit) {
+    return committed() && time().compareTo(limit) <= 0;
   }
 
   public boolean committed() {

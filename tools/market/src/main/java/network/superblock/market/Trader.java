@@ -79,12 +79,14 @@ final class Trader {
       Bookkeeper books) {
     this.role = role;
     this.random = new Random(seed);
-    this.network = network;
+
     this.mailbox = mailbox;
     this.relayer = relayer;
     this.exchange = exchange;
     this.books = books;
     this.key = newKey();
+    // A devnet takes every API key, and each is a caller of its own.
+    this.network = network.withApiKey(key.address().toString());
     this.signer = signerOf(key);
     this.executor =
         relayer
@@ -117,18 +119,33 @@ final class Trader {
     } while (!stop.await(pause.toMillis(), TimeUnit.MILLISECONDS));
   }
 
+  /** Makes one good swap, whose time counts from {@code arrival}. */
+  Trade swapOnce(Instant arrival, BooleanSupplier isWanted) throws InterruptedException {
+    swaps++;
+    var trade = begin(false, arrival, isWanted);
+    return relayer.isPresent()
+        ? order(nextAmount(), trade)
+        : swap(key, signer, executor, nextAmount(), trade);
+  }
+
+  /** Builds the user's HTTP client, so that this takes no time from a measurement. */
+  void prepareClient() {
+    var _ = relayer.isPresent() ? network.relayer() : network.xts();
+  }
+
   /** Returns nothing if the user has sent only ordinary transactions. */
   private Optional<Trade> trade(BooleanSupplier isWanted) throws InterruptedException {
-    var amount = random.nextLong(Exchange.LARGEST_TRADE / 10, Exchange.LARGEST_TRADE);
+    var amount = nextAmount();
     return switch (role) {
-      case SWAPPER -> Optional.of(swap(key, signer, executor, amount, isWanted));
-      case RELAYED_SWAPPER -> Optional.of(order(amount));
+      case SWAPPER -> Optional.of(swap(key, signer, executor, amount, beginSwap(isWanted)));
+      case RELAYED_SWAPPER -> Optional.of(order(amount, beginSwap(isWanted)));
       case MOVER, NONCE_THIEF, ONE_BLOCK -> Optional.of(move(amount, isWanted));
       case NEWCOMER -> {
         var wallet = newKey();
         var itsExecutor = fund(wallet);
         yield itsExecutor.isPresent()
-            ? Optional.of(swap(wallet, signerOf(wallet), itsExecutor.get(), amount, isWanted))
+            ? Optional.of(
+                swap(wallet, signerOf(wallet), itsExecutor.get(), amount, beginSwap(isWanted)))
             : Optional.empty();
       }
       case LOCAL_TRADER -> {
@@ -142,38 +159,28 @@ final class Trader {
    * A swap that misses its minimum is prepared with a lower one, as if the price fell afterwards.
    */
   private Trade swap(
-      SigningKey wallet,
-      XtSigner itsSigner,
-      Address itsExecutor,
-      long amount,
-      BooleanSupplier isWanted)
+      SigningKey wallet, XtSigner itsSigner, Address itsExecutor, long amount, OpenTrade trade)
       throws InterruptedException {
-    var misses = ++swaps % SWAPS_PER_MISS == 0;
+    var misses = trade.missesMinimum();
     var user = wallet.address();
     var quoted =
         UnsignedCall.of(
             user,
             exchange.bridge(),
             exchange.swap(amount, minimum(amount, false), itsExecutor, user));
-    return begin(misses)
-        .send(
-            () -> {
-              var calls = xtOf(exchange.a().chain(), quoted);
-              var prepared = network.xts().prepare(calls);
-              return books.signed(
-                  misses && prepared.wouldCommit()
-                      ? signWithInput(
-                          prepared,
-                          wallet,
-                          exchange.swap(amount, minimum(amount, true), itsExecutor, user))
-                      : itsSigner.sign(calls, prepared));
-            },
-            isWanted);
+    return trade.send(() -> {
+      var calls = xtOf(exchange.a().chain(), quoted);
+      var prepared = network.xts().prepare(calls);
+      return books.signed(
+          misses && prepared.wouldCommit()
+              ? signWithInput(
+                  prepared, wallet, exchange.swap(amount, minimum(amount, true), itsExecutor, user))
+              : itsSigner.sign(calls, prepared));
+    });
   }
 
-  private Trade order(long amount) throws InterruptedException {
-    var misses = ++swaps % SWAPS_PER_MISS == 0;
-    var minimum = minimum(amount, misses);
+  private Trade order(long amount, OpenTrade trade) throws InterruptedException {
+    var minimum = minimum(amount, trade.missesMinimum());
     var terms = relayer.orElseThrow();
     var home = exchange.a();
     var permit =
@@ -192,7 +199,7 @@ final class Trader {
             BigInteger.ZERO);
     var signed = Permits.order(key, home.chain(), terms.orders(), permit, order);
     books.ordered(key.address());
-    return begin(misses).relay(signed, books::relayed);
+    return trade.relay(signed, books::relayed);
   }
 
   private Trade move(long amount, BooleanSupplier isWanted) throws InterruptedException {
@@ -212,13 +219,11 @@ final class Trader {
                     BigInteger.valueOf(amount),
                     user));
     var trade =
-        begin(false)
-            .send(
-                () -> {
-                  var calls = xtOf(from.chain(), call);
-                  return books.signed(signer.sign(calls, network.xts().prepare(calls)));
-                },
-                isWanted);
+        begin(false, Instant.now(), isWanted)
+            .send(() -> {
+              var calls = xtOf(from.chain(), call);
+              return books.signed(signer.sign(calls, network.xts().prepare(calls)));
+            });
     if (role == TraderRole.NONCE_THIEF && trade.committed()) {
       var xt = books.requestOf(trade.xt().orElseThrow());
       way.forEach(side -> side.nodes().offerNonceOf(xt, key));
@@ -282,8 +287,16 @@ final class Trader {
     return xt.sign();
   }
 
-  private OpenTrade begin(boolean missesMinimum) {
-    var trade = new OpenTrade(network, role, missesMinimum);
+  private long nextAmount() {
+    return random.nextLong(Exchange.LARGEST_TRADE / 10, Exchange.LARGEST_TRADE);
+  }
+
+  private OpenTrade beginSwap(BooleanSupplier isWanted) {
+    return begin(++swaps % SWAPS_PER_MISS == 0, Instant.now(), isWanted);
+  }
+
+  private OpenTrade begin(boolean missesMinimum, Instant sentAt, BooleanSupplier isWanted) {
+    var trade = new OpenTrade(network, role, missesMinimum, sentAt, isWanted);
     lastTrade = Optional.of(trade);
     return trade;
   }

@@ -91,6 +91,7 @@ class BooksTest {
             TraderRole.SWAPPER,
             missesMinimum,
             Instant.EPOCH,
+            Optional.empty(),
             Instant.EPOCH,
             Trade.Outcome.COMMITTED,
             Optional.of(XT),

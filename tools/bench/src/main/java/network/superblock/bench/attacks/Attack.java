@@ -3,25 +3,27 @@ package network.superblock.bench.attacks;
 import java.time.Duration;
 import java.util.Locale;
 
-/** Names the ways in which an {@link Attacker} tries to take the rollups' time without paying. */
-enum Attack {
-  MESSAGES("two established wallets spoil blocks with 32 messages", 2, 250),
-  MODEXP("new wallets burn 2^24 gas in modexp, but not in a plan", 300, 200),
-  UNFUNDED("20 new keys a second without funds offer a tip of 2^50", 1_200, 50),
-  TWO_FACED("1,000 funded keys pass every plan and then fail", 1_000, 30);
+/** Names the ways in which an {@link Attacker} tries to take the rollups' time. */
+public enum Attack {
+  SLOW_TRIAL("eight wallets with credit are slow only in the trial", 8, 250, 5_000_000),
+  UNSETTLED("eight wallets with credit have messages that never settle", 8, 250, 2_000_000),
+  SLOW_ORDERS("eight orders of one caller are slow only in the trial", 8, 250, 0),
+  MESSAGES("two wallets with credit spoil blocks with 32 messages", 2, 250, 10_000_000),
+  POOL("a paying xT a second moves the pool only in a block", 4, 1_000, 5_000_000),
+  MODEXP("five new wallets a second are slow only in the trial", 300, 200, 0),
+  UNFUNDED("20 new keys a second without funds offer a tip of 2^50", 1_200, 50, 0),
+  TWO_FACED("1,000 funded keys pass every plan and then fail", 1_000, 30, 0);
 
   private final String description;
   private final int wallets;
   private final long pauseMillis;
+  private final long credit;
 
-  Attack(String description, int wallets, long pauseMillis) {
+  Attack(String description, int wallets, long pauseMillis, long credit) {
     this.description = description;
     this.wallets = wallets;
     this.pauseMillis = pauseMillis;
-  }
-
-  String id() {
-    return name().toLowerCase(Locale.ROOT);
+    this.credit = credit;
   }
 
   String description() {
@@ -33,16 +35,28 @@ enum Attack {
     return wallets;
   }
 
-  /** Returns the time between two xTs of the attack. */
+  /** Says among how many callers the wallets are divided. */
+  int callers() {
+    return this == SLOW_ORDERS ? 1 : 4;
+  }
+
+  /** Returns the time between two turns. */
   Duration pause() {
     return Duration.ofMillis(pauseMillis);
   }
 
-  /** Says whether the attack fills the line that honest newcomers have to share. */
-  boolean crowdsNewcomers() {
-    return switch (this) {
-      case MODEXP, TWO_FACED -> true;
-      case MESSAGES, UNFUNDED -> false;
-    };
+  /** Returns the gas for which each wallet pays before the attack. */
+  long credit() {
+    return credit;
+  }
+
+  /** Says whether the wallets have ether. */
+  boolean isFunded() {
+    return this != UNFUNDED && this != SLOW_ORDERS;
+  }
+
+  @Override
+  public String toString() {
+    return name().toLowerCase(Locale.ROOT).replace('_', '-');
   }
 }

@@ -127,11 +127,6 @@ public final class Bytecode {
     return skipIfSet(revert);
   }
 
-  /** Takes a value from the stack, and stops with success unless it is zero. */
-  public Bytecode stopIfSet() {
-    return op(Op.ISZERO).skipIfSet(new Bytecode().op(Op.STOP).bytes());
-  }
-
   private Bytecode skipIfSet(Bytes skipped) {
     // The jump takes four bytes: PUSH2, its two bytes, and JUMPI.
     var after = code.size() + 4 + skipped.size();

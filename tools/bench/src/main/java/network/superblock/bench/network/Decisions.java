@@ -18,7 +18,7 @@ import org.apache.kafka.clients.consumer.ConsumerRecord;
 /** Reads the decisions on a network's slot topic. */
 public final class Decisions implements AutoCloseable {
   private final Map<XtId, CompletableFuture<Decision>> awaited = new ConcurrentHashMap<>();
-  private final Map<XtId, Integer> runs = new ConcurrentHashMap<>();
+
   private final BackgroundConsumer listening;
 
   public Decisions(String kafka) {
@@ -31,19 +31,10 @@ public final class Decisions implements AutoCloseable {
     return awaited.computeIfAbsent(xt, _ -> new CompletableFuture<>());
   }
 
-  public boolean hasCommitted(XtId xt) {
-    return of(xt).isDone() && of(xt).join().isCommit();
-  }
-
-  /** Counts the decided instances that held the xT, also those that put it off. */
-  public int runsOf(XtId xt) {
-    return runs.getOrDefault(xt, 0);
-  }
-
   private void read(ConsumerRecord<byte[], byte[]> record) {
     if (MessageCodec.decode(Bytes.of(record.value())) instanceof Decoding.Decoded decoded
         && decoded.message() instanceof Decided decided) {
-      decided.xts().forEach(xt -> runs.merge(xt, 1, Integer::sum));
+
       complete(decided);
     }
   }

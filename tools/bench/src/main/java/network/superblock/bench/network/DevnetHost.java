@@ -23,6 +23,9 @@ public final class DevnetHost {
   /** Names a {@link Hosting}. */
   public static final String HOSTING = "superblock.devnet.hosting";
 
+  /** The OP Stack has a block time of its own. */
+  static final Duration BLOCK_TIME = Duration.ofSeconds(1);
+
   private DevnetHost() {}
 
   /** Returns the options for rollups on this client, and a process for each service. */
@@ -40,7 +43,7 @@ public final class DevnetHost {
             .on(ListenAddress.FREE)
             .slot(Duration.ofSeconds(12))
             .client(RollupClient.valueOf(System.getProperty(CLIENT, "ANVIL")))
-            .blockTime(Duration.ofSeconds(1))
+            .blockTime(BLOCK_TIME)
             .distance(Duration.parse(System.getProperty(DISTANCE, "PT0S")))
             .in(Hosting.valueOf(System.getProperty(HOSTING, "ONE_JVM")));
     try (var devnet = Devnet.start(options, line -> System.err.println("  " + line))) {

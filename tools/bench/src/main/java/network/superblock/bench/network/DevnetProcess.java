@@ -162,6 +162,16 @@ public final class DevnetProcess implements AutoCloseable {
     return URI.create(endpoints.get("xtQueueService").asString());
   }
 
+  /** Returns the own address of each service that works for an xT, by a short name. */
+  SortedMap<String, URI> services() {
+    var services = new TreeMap<String, URI>();
+    for (var name : List.of("slot", "xtQueue", "blockStore", "superblock", "relayer")) {
+      services.put(name, URI.create(endpoints.required(name + "Service").asString()));
+    }
+    sequencers().forEach((chain, url) -> services.put("sequencer-" + chain, url));
+    return services;
+  }
+
   public SortedMap<ChainId, URI> sequencers() {
     return byChain("sequencers");
   }

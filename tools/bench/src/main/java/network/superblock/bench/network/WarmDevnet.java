@@ -14,6 +14,7 @@ public final class WarmDevnet implements AutoCloseable {
   private record Running(RollupClient client, DevnetProcess devnet) {}
 
   private @Nullable Running running;
+  private @Nullable DevnetMarket market;
 
   /** Returns the devnet, with a process for each service. One on another client stops first. */
   public DevnetProcess on(RollupClient client, Consumer<String> progress) throws IOException {
@@ -24,9 +25,25 @@ public final class WarmDevnet implements AutoCloseable {
     return running.devnet();
   }
 
+  /**
+   * Returns that devnet's market with a busy pool. It stays open, so its users keep their credit.
+   */
+  public DevnetMarket marketOn(RollupClient client, Consumer<String> progress) throws IOException {
+    var devnet = on(client, progress);
+    if (market == null) {
+      progress.accept("  opens the market");
+      market = new DevnetMarket(devnet, client, DevnetMarket.BUSY_POOL);
+    }
+    return market;
+  }
+
   /** Stops the devnet. The next call of {@link #on} starts a new one. */
   @Override
   public void close() {
+    if (market != null) {
+      market.close();
+      market = null;
+    }
     var last = running;
     running = null;
     if (last != null) {

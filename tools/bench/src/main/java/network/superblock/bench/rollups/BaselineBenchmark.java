@@ -13,6 +13,7 @@ import network.superblock.bench.Benchmark;
 import network.superblock.bench.RunFraction;
 import network.superblock.bench.network.DecisionSteps;
 import network.superblock.bench.network.DevnetHost;
+import network.superblock.bench.network.DevnetMarket;
 import network.superblock.bench.network.DevnetProcess;
 import network.superblock.bench.network.WarmDevnet;
 import network.superblock.bench.report.Measurement;
@@ -20,7 +21,7 @@ import network.superblock.bench.report.Results;
 import network.superblock.bench.report.Target;
 import network.superblock.devnet.network.RollupClient;
 import network.superblock.ethereum.ChainId;
-import network.superblock.market.Crowd;
+import network.superblock.market.ArrivalRate;
 
 /**
  * Compares this build with another. The machine's speed drifts, so they take their turns one right
@@ -38,13 +39,13 @@ public record BaselineBenchmark(
 
   private static final Duration LOAD = Duration.ofSeconds(30);
   private static final int LONE_XTS = 20;
-  private static final int SWAPPERS = 200;
+  private static final int ARRIVALS = 13;
 
   /** Names a number that both builds give. The target is for ours divided by the other's. */
   private enum Compared {
     TRANSFERS("transfers a second", Target.atLeast(1)),
     DECISION("ms to a lone PingPong's decision, p50", Target.atMost(1)),
-    SWAPS("swaps a second in the market of " + SWAPPERS, Target.atLeast(5));
+    SWAPS("swaps a second, of " + ARRIVALS + " that arrive", Target.atLeast(1));
 
     private final String what;
 
@@ -85,7 +86,10 @@ public record BaselineBenchmark(
       values.put(Compared.TRANSFERS, transfersPerSecond(devnet, fraction, results));
       values.put(Compared.DECISION, decisionMillis(devnet, fraction, results));
     }
-    var swaps = MarketBenchmark.valueOf("swaps", devnet, Crowd.of(SWAPPERS), fraction);
+    var rush = ArrivalRate.withKeys(ARRIVALS);
+    var swaps =
+        MarketBenchmark.runOnce(devnet, client, DevnetMarket.BUSY_POOL, rush, fraction)
+            .commitsPerSecond();
     results.tell("  the market: %.2f swaps/s".formatted(swaps));
     values.put(Compared.SWAPS, swaps);
     return values;

@@ -10,15 +10,14 @@ import network.superblock.bench.report.Measurement;
 import network.superblock.bench.report.Results;
 import network.superblock.bench.report.Target;
 import network.superblock.devnet.network.RollupClient;
+import network.superblock.market.ArrivalRate;
 import network.superblock.market.Crowd;
-import network.superblock.market.TraderRole;
 
 /** Measures how much longer a lone swap takes if the rollups are 40 ms away from Kafka. */
 public final class DistanceBenchmark implements Benchmark {
 
-  /** The pauses let this user's swaps meet every moment of a block. */
-  private static final Crowd LONE_SWAPPER =
-      Crowd.NOBODY.with(TraderRole.SWAPPER, 1).withPause(Duration.ofMillis(500));
+  /** At this rate few swaps meet each other. */
+  private static final ArrivalRate RATE = ArrivalRate.withKeys(0.5);
 
   @Override
   public void run(RunFraction fraction, Results results) throws Exception {
@@ -34,7 +33,9 @@ public final class DistanceBenchmark implements Benchmark {
     var options = new ArrayList<>(DevnetHost.inProcesses(RollupClient.GETH));
     options.add("-D" + DevnetHost.DISTANCE + "=" + distance);
     try (var devnet = DevnetProcess.start(options, results::tell)) {
-      return MarketBenchmark.valueOf("swaps.p50", devnet, LONE_SWAPPER, fraction);
+      return MarketBenchmark.runOnce(devnet, RollupClient.GETH, Crowd.NOBODY, RATE, fraction)
+          .times()
+          .median();
     }
   }
 }

@@ -64,10 +64,28 @@ public final class Fixtures {
     return withWords(bytecode("ChainedPing"), MAILBOX);
   }
 
+  /**
+   * Creates a Spoiler for two rollups, with the sizes in bytes of its arguments for {@code modexp}.
+   */
+  public static Bytes spoilerCreation(ChainId first, ChainId second, int modulus, int exponent) {
+    return withWords(
+        bytecode("Spoiler"),
+        MAILBOX,
+        AbiWord.of(first),
+        AbiWord.of(second),
+        AbiWord.of(modulus),
+        AbiWord.of(exponent));
+  }
+
+  /** Encodes a call whose arguments each fill one word. */
+  public static Bytes call(String signature, Hash32... arguments) {
+    return withWords(selector(signature), arguments);
+  }
+
   /** Lets the bridge burn the caller's tokens and read the other chain's acknowledgement. */
   static Bytes send(ChainId destination, Address to, long amount, Hash32 session) {
-    return withWords(
-        selector("send(uint256,address,uint256,uint256)"),
+    return call(
+        "send(uint256,address,uint256,uint256)",
         AbiWord.of(destination),
         AbiWord.of(to),
         AbiWord.of(amount),
@@ -76,7 +94,7 @@ public final class Fixtures {
 
   /** Lets the bridge mint what the source chain burnt in this session, and acknowledge it. */
   static Bytes receiveTokens(ChainId source, Hash32 session) {
-    return withWords(selector("receiveTokens(uint256,uint256)"), AbiWord.of(source), session);
+    return call("receiveTokens(uint256,uint256)", AbiWord.of(source), session);
   }
 
   private static Bytes bytecode(String contract) {

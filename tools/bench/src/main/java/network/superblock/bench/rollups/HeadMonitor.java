@@ -12,13 +12,18 @@ import network.superblock.contracts.node.NodeException;
 /** Looks at an execution client all the time, and notes when it has each new head. */
 public final class HeadMonitor implements AutoCloseable {
 
-  private static final Duration INTERVAL = Duration.ofMillis(25);
-
   private final NodeClient node;
   private final NavigableMap<Long, Instant> seen = new ConcurrentSkipListMap<>();
+  private final Duration interval;
   private final Thread thread;
 
   public HeadMonitor(URI node) {
+    this(node, Duration.ofMillis(25));
+  }
+
+  /** Pauses this long between two looks. */
+  public HeadMonitor(URI node, Duration interval) {
+    this.interval = interval;
     this.node = new NodeClient(node);
     this.thread = Thread.ofVirtual().start(this::watch);
   }
@@ -31,7 +36,7 @@ public final class HeadMonitor implements AutoCloseable {
     try {
       while (true) {
         look();
-        Thread.sleep(INTERVAL);
+        Thread.sleep(interval);
       }
     } catch (InterruptedException | NodeException.Unreachable _) {
       // It was closed, or the client was.

@@ -1,109 +1,93 @@
 package network.superblock.bench.rollups;
 
 import java.time.Duration;
-import java.time.Instant;
-import java.util.List;
-import java.util.Locale;
 import java.util.Map;
-import java.util.OptionalDouble;
-import java.util.TreeMap;
+import java.util.stream.Collectors;
+import network.superblock.bench.network.MarketRun;
+import network.superblock.bench.network.ServiceWork;
 import network.superblock.bench.report.Latencies;
 import network.superblock.bench.report.Measurement;
 import network.superblock.bench.report.Results;
 import network.superblock.bench.report.Target;
-import network.superblock.market.Trade;
-import network.superblock.market.TraderRole;
 
 /**
- * Turns the trades of one crowd into measurements, with ids such as {@code market.4.swaps}.
+ * Turns one run of the market into measurements.
  *
- * @param targets by the end of the id, such as {@code swaps.p50}
+ * @param name with which their ids begin, such as {@code market.keys.4}
  */
-record MarketNumbers(String benchmark, int swappers, Map<String, Target> targets, Results results) {
+public record MarketNumbers(String name, MarketRun run, Results results) {
 
-  /**
-   * Rates count the commits from {@code begin} to {@code end}. All other numbers also cover the
-   * trades that ended later, so that the slowest are not left out.
-   */
-  void addTrades(List<Trade> all, Instant begin, Instant end) {
-    var trades =
-        all.stream().filter(it -> it.endedAt().isAfter(begin) && !it.missesMinimum()).toList();
-    var swaps = trades.stream().filter(it -> it.role().swaps()).toList();
-    addKind("swaps", swaps, begin, end);
-    addKind("transfers", trades.stream().filter(it -> !it.role().swaps()).toList(), begin, end);
-    var relayed = swaps.stream().filter(it -> it.role() == TraderRole.RELAYED_SWAPPER).toList();
-    add("orders", "swaps through the relayer", rate(relayed, begin, end), "/s");
+  /** Adds what the users have met. */
+  public void addSwaps() {
+    var trades = run.trades();
+    add("commits", "commits", run.commitsPerSecond(), "/s");
+    add("timely", "arrivals that commit within three blocks", run.percentTimely(), "%");
+    if (!run.committed().isEmpty()) {
+      add("p50", "arrival -> COMMITTED, p50", run.times().median(), "ms");
+      add("p99", "arrival -> COMMITTED, p99", run.times().percentile(99), "ms");
+    }
     add(
-        "swaps.forfeits",
-        "swaps whose xT ended without a commit, which costs its stake",
-        (double) swaps.stream().filter(MarketNumbers::lostAnXt).count(),
+        "lost",
+        "arrivals without a commit, of " + trades.size(),
+        trades.size() - run.committed().size(),
         "swaps");
-    var setbacks = new TreeMap<String, Integer>();
-    swaps.forEach(swap -> swap.setbacks().forEach(it -> setbacks.merge(it, 1, Integer::sum)));
-    setbacks.forEach((cause, count) ->
-        add(
-            "setbacks." + cause.toLowerCase(Locale.ROOT).replace(' ', '.'),
-            "swaps met " + cause,
-            count,
-            "times"));
-  }
-
-  /** Returns the value that was added with this end of an id; empty if there is none. */
-  OptionalDouble valueOf(String id) {
-    var whole = "%s.%d.%s".formatted(benchmark, swappers, id);
-    return results.measurements().stream()
-        .filter(it -> it.id().equals(whole))
-        .mapToDouble(Measurement::value)
-        .findFirst();
-  }
-
-  void add(String id, String what, double value, String unit) {
+    var expired =
+        trades.stream()
+            .flatMap(it -> it.setbacks().stream())
+            .filter(it -> it.startsWith("EXPIRED"))
+            .count();
     results.add(
-        Measurement.of(
-                "%s.%d.%s".formatted(benchmark, swappers, id),
-                "%s, %d users: %s".formatted(benchmark, swappers, what),
-                value,
-                unit)
-            .against(targets.getOrDefault(id, Target.none())));
+        measurement("expired", "accepted xTs that expired", (double) expired, "xTs")
+            .against(Target.atMost(0)));
+    addRefusals();
+    results.add(
+        measurement("recovery", "back to normal after", (double) run.recovery().toMillis(), "ms")
+            .against(Target.atMost(10_000)));
+    results.tell("    setbacks: " + run.setbacks());
   }
 
-  private void addKind(String kind, List<Trade> trades, Instant begin, Instant end) {
-    var committed = trades.stream().filter(Trade::committed).toList();
-    var ended = trades.stream().filter(it -> it.outcome() != Trade.Outcome.ABANDONED).toList();
-    add(kind, kind, rate(trades, begin, end), "/s");
-    add(
-        kind + ".lost",
-        "%s that could succeed and did not, of %d".formatted(kind, ended.size()),
-        ended.size() - committed.size(),
-        kind);
-    if (committed.isEmpty()) {
+  private void addRefusals() {
+    var waits =
+        run.trades().stream()
+            .flatMap(it -> it.turnedAwayAt().map(at -> Duration.between(it.sentAt(), at)).stream())
+            .toList();
+    if (waits.isEmpty()) {
       return;
     }
     var times = new Latencies();
-    committed.forEach(it -> times.add(Duration.between(it.sentAt(), it.endedAt()).toNanos()));
-    add(kind + ".p50", kind + " sent -> COMMITTED, p50", times.median(), "ms");
-    add(kind + ".p99", kind + " sent -> COMMITTED, p99", times.percentile(99), "ms");
-    add(kind + ".slowest", kind + " sent -> COMMITTED, slowest", times.percentile(100), "ms");
-    var atOnce = committed.stream().filter(it -> it.attempts() == 1).count();
-    add(
-        kind + ".first",
-        kind + " that commit at their first attempt",
-        100.0 * atOnce / ended.size(),
-        "%");
-    committed.stream()
-        .mapToLong(Trade::gas)
-        .filter(gas -> gas > 0)
-        .average()
-        .ifPresent(gas -> add(kind + ".gas", kind + ", both legs, mean", gas, "gas"));
+    waits.forEach(wait -> times.add(wait.toNanos()));
+    var what = "arrival -> first refusal of %d users, ".formatted(waits.size());
+    results.add(
+        measurement("refusal.p50", what + "p50", times.median(), "ms")
+            .against(Target.atMost(1_000)));
+    add("refusal.p99", what + "p99", times.percentile(99), "ms");
   }
 
-  /** A commit returns all credit. But an order can commit after an earlier xT of it has ended. */
-  private static boolean lostAnXt(Trade trade) {
-    return trade.setbacks().stream().anyMatch(it -> it.matches("(ABORTED|EXPIRED).*"));
+  /**
+   * Divides all work during the run among its commits, also what an idle network would have done.
+   */
+  void addWork(ServiceWork work) {
+    work.calls().forEach((kind, counts) -> addForEachSwap(kind, counts, "calls"));
+    addForEachSwap("processor", work.processorMillis(), "ms");
   }
 
-  private static double rate(List<Trade> trades, Instant begin, Instant end) {
-    var commits = trades.stream().filter(it -> it.committed() && it.endedAt().isBefore(end));
-    return 1e3 * commits.count() / Duration.between(begin, end).toMillis();
+  private void addForEachSwap(String id, Map<String, Long> parts, String unit) {
+    // One more swap has shown that the network is back to normal.
+    var swaps = run.committed().size() + 1.0;
+    add(id, id + " for each swap", parts.values().stream().mapToLong(it -> it).sum() / swaps, unit);
+    results.tell(
+        parts.entrySet().stream()
+            .sorted(Map.Entry.<String, Long>comparingByValue().reversed())
+            .map(it -> "%s %.2f".formatted(it.getKey(), it.getValue() / swaps))
+            .collect(Collectors.joining(", ", "    ", "")));
+  }
+
+  private void add(String id, String what, double value, String unit) {
+    results.add(measurement(id, what, value, unit));
+  }
+
+  /** Names a number of this run, and does not add it. */
+  public Measurement measurement(String id, String what, double value, String unit) {
+    return Measurement.of(name + "." + id, name + ": " + what, value, unit);
   }
 }

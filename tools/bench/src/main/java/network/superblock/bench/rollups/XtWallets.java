@@ -8,12 +8,9 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.Callable;
-import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executors;
 import java.util.concurrent.TimeUnit;
-import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicInteger;
-import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
 import network.superblock.bench.network.Decisions;
@@ -109,61 +106,18 @@ public final class XtWallets implements AutoCloseable {
   public int saturate(Duration time) throws Exception {
     var end = Instant.now().plus(time);
     var committed = new AtomicInteger();
-    saturate(() -> Instant.now().isBefore(end), committed);
-    return committed.get();
-  }
-
-  private void saturate(BooleanSupplier goesOn, AtomicInteger committed) throws Exception {
     var tasks = new ArrayList<Callable<Account>>();
     for (var wallet : wallets) {
       tasks.add(() -> {
         do {
           send(wallet);
           committed.incrementAndGet();
-        } while (goesOn.getAsBoolean());
+        } while (Instant.now().isBefore(end));
         return wallet;
       });
     }
     runAll(tasks);
-  }
-
-  /** Lets all wallets send transfers until the load is closed. */
-  public Load startTransfers() {
-    return new Load(this);
-  }
-
-  /** Keeps the network saturated, so that periods can be compared without a start or an end. */
-  public static final class Load implements AutoCloseable {
-
-    private final AtomicInteger committed = new AtomicInteger();
-    private final AtomicBoolean goesOn = new AtomicBoolean(true);
-    private final CompletableFuture<Boolean> ended = new CompletableFuture<>();
-
-    private Load(XtWallets wallets) {
-      Thread.startVirtualThread(() -> {
-        try {
-          wallets.saturate(goesOn::get, committed);
-          ended.complete(true);
-        } catch (Exception e) {
-          ended.completeExceptionally(e);
-        }
-      });
-    }
-
-    /** Waits for this long, and returns the commits a second meanwhile. */
-    public double rateOver(Duration time) throws InterruptedException {
-      var before = committed.get();
-      var begin = System.nanoTime();
-      Thread.sleep(time);
-      return (committed.get() - before) * 1e9 / (System.nanoTime() - begin);
-    }
-
-    /** Waits for the last decisions, and throws if one of the load's xTs did not commit. */
-    @Override
-    public void close() {
-      goesOn.set(false);
-      ended.join();
-    }
+    return committed.get();
   }
 
   /**

@@ -1,15 +1,13 @@
 package network.superblock.bench.rollups;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.assertj.core.api.Assertions.tuple;
 
+import java.time.Duration;
 import java.time.Instant;
-import java.util.ArrayList;
-import java.util.Collections;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Collectors;
+import network.superblock.bench.network.MarketRun;
 import network.superblock.bench.report.Measurement;
 import network.superblock.bench.report.Results;
 import network.superblock.bench.report.Target;
@@ -25,32 +23,35 @@ class MarketNumbersTest {
     var results = new Results(_ -> {});
     var trades =
         List.of(
-            swap(5, Outcome.COMMITTED, 1, false),
-            swap(12, Outcome.COMMITTED, 1, false),
-            swap(14, Outcome.COMMITTED, 2, false),
-            swap(15, Outcome.FAILED, 1, true),
-            swap(16, Outcome.FAILED, 3, false),
-            swap(21, Outcome.ABANDONED, 0, false),
-            swap(30, Outcome.COMMITTED, 1, false));
+            swap(3, Outcome.COMMITTED),
+            swap(8, Outcome.COMMITTED, "overloaded"),
+            swap(30, Outcome.COMMITTED),
+            swap(2, Outcome.ABANDONED, "overloaded"),
+            swap(30, Outcome.FAILED, "EXPIRED"));
+    var run =
+        new MarketRun(
+            trades,
+            Instant.EPOCH,
+            Instant.ofEpochSecond(10),
+            Duration.ofSeconds(3),
+            Duration.ofSeconds(20));
 
-    new MarketNumbers("market", 4, Map.of("swaps.lost", Target.atMost(0)), results)
-        .addTrades(trades, Instant.ofEpochSecond(10), Instant.ofEpochSecond(20));
+    new MarketNumbers("market", run, results).addSwaps();
 
     assertThat(
             results.measurements().stream()
                 .collect(Collectors.toMap(Measurement::id, Measurement::value)))
-        .containsEntry("market.4.swaps", 0.2)
-        .containsEntry("market.4.swaps.p50", 14_000.0)
-        .containsEntry("market.4.swaps.slowest", 30_000.0)
-        .containsEntry("market.4.swaps.lost", 1.0)
-        .containsEntry("market.4.swaps.forfeits", 1.0)
-        .containsEntry("market.4.swaps.first", 50.0)
-        .containsEntry("market.4.setbacks.requeued.cutover", 3.0)
-        .containsEntry("market.4.transfers", 0.0);
+        .containsEntry("market.commits", 0.2)
+        .containsEntry("market.timely", 20.0)
+        .containsEntry("market.p50", 8_000.0)
+        .containsEntry("market.p99", 30_000.0)
+        .containsEntry("market.lost", 2.0)
+        .containsEntry("market.expired", 1.0)
+        .containsEntry("market.refusal.p50", 500.0);
     assertThat(results.measurements())
-        .filteredOn(it -> it.isMet().isPresent())
-        .extracting(Measurement::id, Measurement::isMet)
-        .containsExactly(tuple("market.4.swaps.lost", Optional.of(false)));
+        .filteredOn(it -> !it.isMet().orElse(true))
+        .extracting(Measurement::id)
+        .containsExactly("market.expired", "market.recovery");
   }
 
   @Test
@@ -60,20 +61,19 @@ class MarketNumbersTest {
     assertThat(ratio.against(Target.atLeast(5)).isMet()).isEmpty();
   }
 
-  private static Trade swap(long endSecond, Outcome outcome, int attempts, boolean missesMinimum) {
-    var setbacks =
-        new ArrayList<>(Collections.nCopies(Math.max(0, attempts - 1), "REQUEUED CUTOVER"));
-    if (outcome == Outcome.FAILED) {
-      setbacks.add("ABORTED VOTED_DOWN");
-    }
+  private static Trade swap(long endSecond, Outcome outcome, String... met) {
+    var setbacks = List.of(met);
+    var turnedAwayAt =
+        Optional.of(Instant.ofEpochMilli(500)).filter(_ -> setbacks.contains("overloaded"));
     return new Trade(
         TraderRole.SWAPPER,
-        missesMinimum,
+        false,
         Instant.EPOCH,
+        turnedAwayAt,
         Instant.ofEpochSecond(endSecond),
         outcome,
         Optional.empty(),
-        attempts,
+        1,
         1,
         setbacks);
   }

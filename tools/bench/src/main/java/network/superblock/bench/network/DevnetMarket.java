@@ -1,0 +1,151 @@
+package network.superblock.bench.network;
+
+import java.time.Duration;
+import java.time.Instant;
+import java.util.Collections;
+import java.util.Comparator;
+import java.util.EnumMap;
+import java.util.List;
+import java.util.Map;
+import java.util.function.Consumer;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+import network.superblock.contracts.node.NodeClient;
+import network.superblock.devnet.chain.DevKey;
+import network.superblock.devnet.network.RollupClient;
+import network.superblock.devnet.setup.Accounts;
+import network.superblock.devnet.setup.ChainSetup;
+import network.superblock.embedded.opstack.OpChainOptions;
+import network.superblock.market.ArrivalRate;
+import network.superblock.market.Crowd;
+import network.superblock.market.Market;
+import network.superblock.market.MarketNetwork;
+import network.superblock.market.Trade;
+import network.superblock.market.TraderRole;
+
+/** Runs the market on a devnet, at one rate of arrivals after the other. */
+public final class DevnetMarket implements AutoCloseable {
+
+  public static final Crowd BUSY_POOL = Crowd.NOBODY.with(TraderRole.LOCAL_TRADER, 1);
+  public static final Duration PATIENCE = Duration.ofMinutes(2);
+
+  /** Users are funded for the arrivals of this time. By then the first ones are idle again. */
+  private static final Duration LONGEST_VISIT = Duration.ofSeconds(40);
+
+  private static final int SPARE_USERS = 10;
+  private static final List<ArrivalRate> WARM_UP =
+      List.of(ArrivalRate.withKeys(2), ArrivalRate.withOrders(0.5));
+  private static final long SEED = 1;
+
+  private final Market market;
+  private final Duration threeBlocks;
+  private final Map<TraderRole, Integer> users = new EnumMap<>(TraderRole.class);
+  private boolean isWarm;
+
+  /** Opens a market, whose crowd trades until it is closed. */
+  public DevnetMarket(DevnetProcess devnet, RollupClient client, Crowd crowd) {
+    var network =
+        MarketNetwork.of(
+            devnet.console(),
+            ChainSetup.ON_ROLLUPS.mailbox(),
+            richestUser(devnet).signingKey(),
+            devnet.nodes());
+    var blockTime =
+        client == RollupClient.OP_STACK ? OpChainOptions.BLOCK_TIME : DevnetHost.BLOCK_TIME;
+    this.threeBlocks = blockTime.multipliedBy(3);
+    this.market = Market.open(network, crowd, SEED);
+    market.start();
+  }
+
+  /** A large market takes a third of a user's ether, and one devnet may see many markets. */
+  private static DevKey richestUser(DevnetProcess devnet) {
+    var rollup = new NodeClient(devnet.nodes().firstEntry().getValue());
+    return IntStream.range(0, Accounts.USERS)
+        .mapToObj(Accounts::user)
+        .max(Comparator.comparing(user -> rollup.balance(user.address()).amount()))
+        .orElseThrow();
+  }
+
+  public Market market() {
+    return market;
+  }
+
+  /**
+   * Warms the network up, unless an earlier call has. Meanwhile it funds the users for runs of
+   * these rates and this length.
+   */
+  public void prepare(List<ArrivalRate> rates, Duration length, Duration warmUp)
+      throws InterruptedException {
+    var warming = isWarm ? List.<ArrivalRate>of() : WARM_UP;
+    isWarm = true;
+    fund(warming, warmUp);
+    var waves = warming.stream().map(rate -> market.arrive(rate, warmUp)).toList();
+    fund(rates, length);
+    for (var wave : waves) {
+      wave.stopAtEnd();
+    }
+    for (var wave : waves) {
+      wave.awaitTrades(PATIENCE);
+    }
+  }
+
+  private void fund(List<ArrivalRate> rates, Duration length) {
+    var time = Collections.min(List.of(length, LONGEST_VISIT));
+    var before = Map.copyOf(users);
+    rates.forEach(rate -> users.merge(rate.role(), rate.countIn(time) + SPARE_USERS, Math::max));
+    users.forEach(
+        (role, count) -> market.addArrivingUsers(role, count - before.getOrDefault(role, 0)));
+  }
+
+  /**
+   * Lets users arrive for this long, and returns when the network is back to normal.
+   *
+   * @throws IllegalStateException if a swap has no end within {@link #PATIENCE}
+   */
+  public MarketRun run(ArrivalRate rate, Duration length) throws InterruptedException {
+    var wave = market.arrive(rate, length);
+    wave.stopAtEnd();
+    var timelyFrom = awaitTimelySwap(rate.role());
+    var trades = wave.awaitTrades(PATIENCE);
+    var ends =
+        trades.stream()
+            .filter(it -> it.committed() || it.outcome() == Trade.Outcome.FAILED)
+            .map(Trade::endedAt);
+    var normalFrom =
+        Stream.concat(ends, Stream.of(timelyFrom)).max(Comparator.naturalOrder()).orElseThrow();
+    return new MarketRun(
+        trades, wave.begin(), wave.end(), threeBlocks, Duration.between(wave.end(), normalFrom));
+  }
+
+  /**
+   * Lets one user after the other arrive, and returns when the first timely one came, or when it
+   * gave up.
+   */
+  private Instant awaitTimelySwap(TraderRole role) throws InterruptedException {
+    var end = Instant.now().plus(PATIENCE);
+    while (Instant.now().isBefore(end)) {
+      var single = market.arrive(new ArrivalRate(role, 2), Duration.ofMillis(500));
+      single.stopAtEnd();
+      for (var trade : single.awaitTrades(PATIENCE)) {
+        if (trade.committedWithin(threeBlocks)) {
+          return trade.sentAt();
+        }
+      }
+    }
+    return end;
+  }
+
+  /** Throws an {@link IllegalStateException} unless the books balance and no xT is broken. */
+  public void checkBooks(Consumer<String> progress) {
+    var books = market.awaitBalancedBooks(PATIENCE);
+    if (!books.broken().isEmpty()) {
+      throw new IllegalStateException("xTs broke: " + books.broken());
+    }
+    progress.accept("  the books balance after %d commits".formatted(books.committed().size()));
+  }
+
+  @Override
+  public void close() {
+    market.close();
+  }
+}

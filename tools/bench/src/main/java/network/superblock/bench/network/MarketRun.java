@@ -1,0 +1,51 @@
+package network.superblock.bench.network;
+
+import java.time.Duration;
+import java.time.Instant;
+import java.util.List;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import network.superblock.bench.report.Latencies;
+import network.superblock.market.Trade;
+
+/**
+ * Holds what the users met who arrived from {@code begin} to {@code end}.
+ *
+ * @param threeBlocks a swap is timely if it commits within this time
+ * @param recovery the time from the end until all accepted swaps had ended, and a new swap was
+ *     timely
+ */
+public record MarketRun(
+    List<Trade> trades, Instant begin, Instant end, Duration threeBlocks, Duration recovery) {
+
+  /** Counts only the commits before the end. */
+  public double commitsPerSecond() {
+    var commits = committed().stream().filter(it -> it.endedAt().isBefore(end)).count();
+    return 1e3 * commits / Duration.between(begin, end).toMillis();
+  }
+
+  public List<Trade> committed() {
+    return trades.stream().filter(Trade::committed).toList();
+  }
+
+  /** Returns the timely swaps' share of all arrivals. */
+  public double percentTimely() {
+    return 100.0
+        * trades.stream().filter(it -> it.committedWithin(threeBlocks)).count()
+        / trades.size();
+  }
+
+  /** Returns the times from arrival to commit, also of the commits after the end. */
+  public Latencies times() {
+    var times = new Latencies();
+    committed().forEach(it -> times.add(it.time().toNanos()));
+    return times;
+  }
+
+  /** Counts each kind of setback. */
+  public SortedMap<String, Integer> setbacks() {
+    var counts = new TreeMap<String, Integer>();
+    trades.forEach(trade -> trade.setbacks().forEach(it -> counts.merge(it, 1, Integer::sum)));
+    return counts;
+  }
+}

@@ -1,0 +1,97 @@
+package network.superblock.market;
+
+import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.Random;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Future;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.TimeoutException;
+import java.util.function.BooleanSupplier;
+
+/**
+ * The users who arrive during one period. Their number is fixed, and their moments are random. A
+ * user whom the network refuses asks again for 30 s, or until the wave stops.
+ */
+public final class Wave {
+
+  /** Makes one user's swap. */
+  interface Visit {
+    Trade make(Instant arrival, BooleanSupplier isWanted) throws InterruptedException;
+  }
+
+  private static final Duration KEEPS_ASKING = Duration.ofSeconds(30);
+
+  private final Instant begin = Instant.now();
+  private final Instant end;
+  private final CompletableFuture<Instant> stoppedAt = new CompletableFuture<>();
+  private final List<Future<Optional<Trade>>> visits;
+
+  Wave(int users, Duration length, Random random, ExecutorService threads, Visit visit) {
+    this.end = begin.plus(length);
+    this.visits =
+        random
+            .longs(users, 0, length.toMillis() + 1)
+            .sorted()
+            .mapToObj(begin::plusMillis)
+            .map(arrival -> threads.submit(() -> arrive(arrival, visit)))
+            .toList();
+  }
+
+  private Optional<Trade> arrive(Instant arrival, Visit visit)
+      throws InterruptedException, ExecutionException {
+    try {
+      var wait = Duration.between(Instant.now(), arrival);
+      if (stoppedAt.get(wait.toNanos(), TimeUnit.NANOSECONDS).isBefore(arrival)) {
+        return Optional.empty();
+      }
+    } catch (TimeoutException _) {
+      // The user's moment has come.
+    }
+    var givesUpAt = arrival.plus(KEEPS_ASKING);
+    return Optional.of(
+        visit.make(arrival, () -> !stoppedAt.isDone() && Instant.now().isBefore(givesUpAt)));
+  }
+
+  public Instant begin() {
+    return begin;
+  }
+
+  public Instant end() {
+    return end;
+  }
+
+  /** Waits for the end of the period, and then stops the wave. */
+  public void stopAtEnd() throws InterruptedException {
+    Thread.sleep(Duration.between(Instant.now(), end));
+    stop();
+  }
+
+  /** Lets nobody else arrive, and lets refused users give up. Accepted swaps go on. */
+  public void stop() {
+    stoppedAt.complete(Instant.now());
+  }
+
+  /**
+   * Waits for the end of all swaps, and lists them by their arrival.
+   *
+   * @throws IllegalStateException if one has no end in time, or its user has thrown
+   */
+  public List<Trade> awaitTrades(Duration patience) throws InterruptedException {
+    var deadline = System.nanoTime() + patience.toNanos();
+    var trades = new ArrayList<Trade>();
+    try {
+      for (var visit : visits) {
+        visit.get(deadline - System.nanoTime(), TimeUnit.NANOSECONDS).ifPresent(trades::add);
+      }
+    } catch (ExecutionException | TimeoutException e) {
+      throw new IllegalStateException("a swap has no end", e);
+    }
+    return trades;
+  }
+}
