@@ -21,7 +21,9 @@ record BankFault(Moment moment, List<Strike> strikes) {
     BLOCK,
     /** The publisher has decided a bundle and not yet written that, so the votes are open. */
     VOTE,
-    /** As {@link #VOTE}, but a larger crowd trades without a pause, and the bundle is large. */
+    /**
+     * As {@link #VOTE}, but more users arrive than the network can serve, and the bundle is large.
+     */
     RUSH,
 
     /** The network has just healed. */

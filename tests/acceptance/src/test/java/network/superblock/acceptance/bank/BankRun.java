@@ -10,6 +10,7 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Optional;
 import java.util.concurrent.atomic.AtomicInteger;
 import network.superblock.acceptance.Await;
 import network.superblock.api.xt.XtReport;
@@ -17,10 +18,12 @@ import network.superblock.cli.command.Exit;
 import network.superblock.client.ApiException;
 import network.superblock.embedded.opstack.OpChainOptions;
 import network.superblock.ethereum.jsonrpc.JsonRpcException;
+import network.superblock.market.ArrivalRate;
 import network.superblock.market.BookedXt;
 import network.superblock.market.Crowd;
 import network.superblock.market.Market;
 import network.superblock.market.TraderRole;
+import network.superblock.market.Wave;
 import network.superblock.protocol.XtId;
 import network.superblock.protocol.queue.StatusName;
 import org.awaitility.core.ThrowingRunnable;
@@ -50,6 +53,12 @@ final class BankRun implements AutoCloseable {
           .with(TraderRole.ONE_BLOCK, 4)
           .withPause(Duration.ZERO);
 
+  /** These arrive meanwhile, which is more than two cores can serve. */
+  private static final ArrivalRate RUSH_RATE = ArrivalRate.withKeys(15);
+
+  /** While this many wait, nobody else arrives. */
+  private static final int RUSH_USERS = 100;
+
   /** Such a fault waits for a bundle with at least this many xTs. */
   private static final int LARGE_BUNDLE = 5;
 
@@ -74,6 +83,7 @@ final class BankRun implements AutoCloseable {
   private final HeightWatch onB;
   private final Arrivals commits = new Arrivals();
   private final Arrivals greedyCommits = new Arrivals();
+  private Optional<Wave> lastRush = Optional.empty();
   private int faults;
 
   BankRun(BankNetwork network, long seed) {
@@ -142,6 +152,7 @@ final class BankRun implements AutoCloseable {
     var ended = Instant.now();
     faults++;
     if (fault.moment() == BankFault.Moment.RUSH) {
+      lastRush.ifPresent(Wave::stop);
       market.start(CROWD);
     }
     heal();
@@ -149,7 +160,11 @@ final class BankRun implements AutoCloseable {
   }
 
   private void holdLargeBundle() {
+    if (lastRush.isEmpty()) {
+      market.addArrivingUsers(RUSH_RATE.role(), RUSH_USERS);
+    }
     market.start(RUSH);
+    lastRush = Optional.of(market.arrive(RUSH_RATE, TO_HEAL));
     var size =
         Await.within(TO_HEAL)
             .alias("a large bundle")
