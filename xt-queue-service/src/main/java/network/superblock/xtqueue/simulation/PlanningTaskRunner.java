@@ -140,7 +140,7 @@ public final class PlanningTaskRunner {
       var answer = await(round.chain(), nodes.run(round), limit.minus(since(start)));
       meters.roundRan(
           round.chain(), answer.isPresent(), Duration.between(askedAt, clock.instant()));
-      answer.ifPresentOrElse(legs -> planner.answered(round, legs), () -> planner.refused(round));
+      answer.ifPresentOrElse(legs -> planner.answered(round, legs), planner::refused);
     }
   }
 

@@ -151,21 +151,16 @@ public final class BundlePlanner {
   }
 
   /**
-   * Notes that the node has refused the last round as a whole. It does not say for which xT, so a
-   * tail behind covered xTs takes the blame.
+   * Notes that the node has refused the last round as a whole. It does not say for which xT, so the
+   * tail is halved until one xT is left to blame. Without a tail, the batch is.
    */
-  public void refused(BundleRound round) {
+  public void refused() {
     var covered = (int) batch.stream().takeWhile(it -> !it.candidate().isTail()).count();
-    if (covered > 0 && covered < batch.size()) {
-      var tail = batch.subList(covered, batch.size());
-      tail.forEach(member -> failed.add(member.candidate().id()));
-      tail.clear();
-      return;
+    var doubtful = batch.subList(covered < batch.size() ? covered : 0, batch.size());
+    if (doubtful.size() == 1) {
+      failed.add(doubtful.getFirst().candidate().id());
     }
-    if (round.legs().size() == 1) {
-      failed.add(batch.getFirst().candidate().id());
-    }
-    batch.subList(batch.size() / 2, batch.size()).clear();
+    doubtful.subList(doubtful.size() / 2, doubtful.size()).clear();
   }
 
   private BundleRound round(ChainId chain) {

@@ -26,7 +26,7 @@ sealed interface Ending {
   /** One xT has failed, was too slow, or was withdrawn. */
   record Spoiled(PendingXt culprit, Set<ChainId> rollups) implements Ending {}
 
-  /** The rollups could not try the bundle. */
+  /** The rollups could not try the bundle, or not on the state of its plan. */
   record Unavailable(Set<ChainId> rollups) implements Ending {}
 
   /** The publisher has ended the instance for a reason of its own. */
@@ -44,11 +44,15 @@ sealed interface Ending {
             case AbortReason.VotedDown(var chain, var why)
                 when why.cause() == VoteRefusal.Cause.RECOVERING ->
                 new Unavailable(Set.of(chain));
-            // A plan that has missed its block fails at the first xT that reads a busy contract,
-            // which says nothing about who has made it late.
-            case AbortReason.VotedDown(var chain, _)
-                when abort.isForStalePlan() && now.isAfter(turn.dueAt()) ->
+            case AbortReason.VotedDown(var chain, var why)
+                when why.cause() == VoteRefusal.Cause.BLOCK_FULL ->
                 new Late(Set.of(chain));
+            // A stale plan fails at the first xT that reads a busy contract, which is not its
+            // fault.
+            case AbortReason.VotedDown(var chain, _) when abort.isForStalePlan() ->
+                now.isAfter(turn.dueAt())
+                    ? new Late(Set.of(chain))
+                    : new Unavailable(Set.of(chain));
             case AbortReason.VotedDown(var chain, _) -> blame(abort, xts, Set.of(chain));
             case AbortReason.MailboxMismatch _ -> blame(abort, xts, Set.of());
             case AbortReason.CandidateRejected it -> new Late(Set.of(it.chain()));
@@ -60,7 +64,8 @@ sealed interface Ending {
   }
 
   private static Ending blame(Decision.Abort abort, List<PendingXt> xts, Set<ChainId> voters) {
-    var hasFailedAlone = xts.size() == 1 && (abort.isCausedByAnXt() || abort.isForStalePlan());
+
+    var hasFailedAlone = xts.size() == 1 && abort.isCausedByAnXt();
     return xts.stream()
         .filter(xt -> hasFailedAlone || abort.blamed().contains(xt.id))
         .findFirst()

@@ -14,7 +14,7 @@ import java.util.Optional;
 final class OverloadDetector {
 
   private static final Duration INTERVAL = Duration.ofSeconds(6);
-  private static final int FEWEST_PLACES = 8;
+  private static final int FEWEST_PLACES = 12;
 
   private record Served(Instant at, int xts) {}
 

@@ -15,7 +15,13 @@ final class Pace {
   /** This is about thirteen swaps a second. */
   private static final long FIRST = 16_000_000;
 
-  private static final long STEP = Long.getLong("step", 500_000);
+  /** Below this, round trips make a turn late and not its size, so each commit leads back here. */
+  private static final long LEAST = FIRST / 4;
+
+  /** Each step adds this much, and more for each millisecond that the turn has left unused. */
+  private static final long STEP = 150_000;
+
+  private static final long STEP_FOR_A_MILLISECOND = 2_000;
 
   private long gasASecond = FIRST;
   private long gasOfABlock = Long.MAX_VALUE;
@@ -32,9 +38,12 @@ final class Pace {
     gasOfABlock = gasOfAFullBlock;
   }
 
-  /** Returns how long before the last moment for votes a plan must start to have a chance. */
-  Duration leastTime() {
-    return Duration.ofMillis(Math.max(100, lastTurn.toMillis() * Long.getLong("least", 50) / 100));
+  /**
+   * Returns how long before a block a turn must begin to have a chance. A block's first third
+   * always does.
+   */
+  Duration leastTime(Duration blockTime) {
+    return Duration.ofMillis(Math.clamp(lastTurn.toMillis(), 300, blockTime.toMillis() * 2 / 3));
   }
 
   /** Adds a step, or jumps to the pace that this turn has shown. */
@@ -42,21 +51,23 @@ final class Pace {
     // A leader that was paused reads the decision late. If that counted, no block would seem to
     // leave enough time again.
     lastTurn = Duration.between(turn.beganAt(), Collections.min(List.of(now, turn.dueAt())));
-    var step = turn.isFull() || gasASecond < FIRST ? STEP : 0;
-    gasASecond = Math.max(gasASecond + step, perSecond(gas, Duration.between(turn.beganAt(), now)));
+    var unused = Math.clamp(Duration.between(now, turn.dueAt()).toMillis(), 0, 1_000);
+    var step = turn.isFull() || gasASecond < FIRST ? STEP + STEP_FOR_A_MILLISECOND * unused : 0;
+    var raised = Math.max(gasASecond + step, (gasASecond + LEAST) / 2);
+    gasASecond = Math.max(raised, perSecond(gas, Duration.between(turn.beganAt(), now)));
   }
 
-  /** Takes an eighth off. On the slowest machines every bundle is delayed, so some pace stays. */
+  /** Takes an eighth off after a full turn. */
   void ease(Turn turn) {
     if (turn.isFull()) {
-      gasASecond = Math.max(gasASecond * 7 / 8, FIRST / 4);
+      gasASecond = Math.max(gasASecond * 7 / 8, LEAST);
     }
   }
 
   /** Falls below the pace that this turn has tried, but by half at most. */
   void shrink(Turn turn, long gas) {
     var tried = Math.min(gasASecond, perSecond(gas, turn.time()));
-    gasASecond = Math.max(gasASecond / 2, tried * Long.getLong("md", 7) / 10);
+    gasASecond = Math.max(gasASecond / 2, tried * 7 / 10);
   }
 
   private static long perSecond(long gas, Duration time) {

@@ -120,6 +120,13 @@ final class PendingXt {
     return block.compareTo(judgedAfter.getOrDefault(chain, block)) > 0;
   }
 
+  /** Says whether it is ready and not paused, and notes since when. */
+  boolean checkReady(Instant now) {
+    var mayRun = !isPaused && isReady(now);
+    readyAt = isPaused ? Instant.MAX : mayRun && now.isBefore(readyAt) ? now : readyAt;
+    return mayRun;
+  }
+
   boolean waitsOnlyForATurn() {
     return setbacks == 0 && after.isEmpty();
   }

@@ -31,7 +31,7 @@ final class PlannedRollup {
   final TokenBucket waste = bucketOfARollup();
 
   /** Holds the time that all suspects together may still waste on this rollup. */
-  final TokenBucket suspects = new TokenBucket(8, Turn.PATIENCE.multipliedBy(2));
+  final TokenBucket suspects = new TokenBucket(8, Duration.ofSeconds(4));
 
   private final ChainId chain;
   private Optional<NextBlock> next = Optional.empty();

@@ -33,6 +33,18 @@ final class RollupGroup {
   /** A plan that comes too late for its block is sized as if it had this long. */
   private static final Duration LEAST_TIME = Duration.ofMillis(200);
 
+  /** A wallet that sends one xT after the other has none waiting for a moment. */
+  private static final Duration ACTIVE_FOR = Duration.ofSeconds(5);
+
+  /** A slow machine can make this many turns late in a row, until their size fits it. */
+  private static final int LATE_BY_CHANCE = 2;
+
+  private static final Comparator<PendingXt> BY_DOUBT =
+      Comparator.comparing(PendingXt::isHeavy)
+          .thenComparing(xt -> xt.suspicion)
+          .thenComparing(PendingXt::isTail)
+          .thenComparingLong(xt -> xt.gas);
+
   /** A turn that begins, its xTs, and the planner that must now run. */
   record Plan(Turn turn, List<PendingXt> xts, BundlePlanner planner) {}
 
@@ -43,8 +55,8 @@ final class RollupGroup {
   /** Holds the time that its rollups may still waste together. */
   final TokenBucket waste = PlannedRollup.bucketOfARollup();
 
-  /** When an xT with each suspicion was last ready or committed. */
-  final Map<Suspicion, Instant> activeAt = new EnumMap<>(Suspicion.class);
+  /** Until when xTs with each suspicion count as wanting the rollups. */
+  final Map<Suspicion, Instant> activeUntil = new EnumMap<>(Suspicion.class);
 
   /** Since when it has xTs that are ready, and no turn. */
   Instant waitsSince = Instant.MAX;
@@ -53,6 +65,7 @@ final class RollupGroup {
 
   private final PlannedRollups rollups;
   private final Pace pace = new Pace();
+  private int lateInARow;
 
   /** The parents of the blocks for which the group came too late since its last turn. */
   private final Map<ChainId, Hash32> skipped = new HashMap<>();
@@ -141,7 +154,8 @@ final class RollupGroup {
       var next = requireNonNull(blocks.get(chain));
       var hasDraft = !rollups.get(chain).draftOf(next.block()).isEmpty();
       // P2 starts nothing behind the xTs of a sealed slot.
-      if (now.plus(pace.leastTime()).isAfter(next.votesUntil())
+      if (now.plus(pace.leastTime(rollups.get(chain).blockTime())).isAfter(next.dueAt())
+          || now.isAfter(next.votesUntil())
           || (hasDraft && !rollups.get(chain).draftedIn().equals(slot))) {
         var parent = next.block().parent().hash();
         isInTime &= !skipped.computeIfAbsent(chain, _ -> parent).equals(parent) && !hasDraft;
@@ -193,25 +207,6 @@ final class RollupGroup {
   /** Applies the row of the ending. */
   void ended(Ending ending, Turn turn, List<PendingXt> xts, Instant now) {
     var gas = turn.draftGas() + Batch.gasOf(xts);
-    if (Boolean.getBoolean("trace")) {
-      System.out.println(
-          "TURN "
-              + turn.beganAt().toString().substring(14)
-              + " "
-              + Duration.between(turn.beganAt(), now).toMillis()
-              + "/"
-              + turn.time().toMillis()
-              + " "
-              + ending.getClass().getSimpleName()
-              + " n="
-              + xts.size()
-              + " gas="
-              + gas / 100000
-              + " draft="
-              + turn.draftGas() / 100000
-              + (turn.isFull() ? " full " : " ")
-              + xts.stream().map(x -> "" + x.suspicion.ordinal()).reduce("", String::concat));
-    }
     switch (ending) {
       case Ending.InTime _ -> {
         pace.grow(turn, gas, now);
@@ -227,25 +222,27 @@ final class RollupGroup {
         }
         overload.served(0, now);
         notBefore = turn.dueAt();
-        slowest(turn, xts)
-            .ifPresentOrElse(
-                xt -> strike(xt, behind, turn, now), () -> chargeRollups(behind, turn, now));
+        lateInARow++;
+        slowest(xts).ifPresent(xt -> strikes.add(xt, now));
+        charge(xts, behind, turn, now);
       }
       case Ending.Spoiled(var culprit, var voters) -> {
         prefix = xts.subList(0, xts.indexOf(culprit));
-        strike(culprit, voters, turn, now);
+        strikes.add(culprit, now);
+        charge(List.of(culprit), voters, turn, now);
       }
       case Ending.Unavailable(var away) -> {
         notBefore = turn.dueAt();
-        chargeRollups(away, turn, now);
+        charge(xts, away, turn, now);
       }
       case Ending.Interrupted _ -> {}
     }
   }
 
   private void committed(Turn turn, List<PendingXt> xts, Instant now) {
+    lateInARow = 0;
     overload.served(xts.size(), now);
-    xts.forEach(xt -> activeAt.put(xt.suspicion, now));
+    xts.forEach(xt -> activeUntil.put(xt.suspicion, now.plus(ACTIVE_FOR)));
     if (xts.stream().anyMatch(xt -> xt.strikes > 0)) {
       chargeSuspects(turn, now);
     }
@@ -255,28 +252,29 @@ final class RollupGroup {
    * Finds the xT that may have made a turn late by itself. A slow machine makes any bundle late, so
    * there is often none.
    */
-  private static Optional<PendingXt> slowest(Turn turn, List<PendingXt> xts) {
-    var hasKeptAllOut = xts.size() == 1 && turn.isFull();
+  private Optional<PendingXt> slowest(List<PendingXt> xts) {
     return xts.reversed().stream()
-        .max(Comparator.comparingLong(xt -> xt.gas))
-        .filter(xt -> xt.isHeavy() || xt.strikes > 0 || hasKeptAllOut);
+        .max(BY_DOUBT)
+        .filter(xt -> xt.isHeavy() || xt.strikes > 0 || lateInARow > LATE_BY_CHANCE);
   }
 
-  private void strike(PendingXt culprit, Set<ChainId> accusers, Turn turn, Instant now) {
-    // A hostile rollup could blame one good xT after the other.
-    if (culprit.suspicion == Suspicion.NONE) {
-      chargeRollups(accusers, turn, now);
+  /**
+   * Charges a lost turn to the suspects among its possible causes. The rollups pay if there was
+   * none before, because a hostile one could blame one good xT after the other.
+   */
+  private void charge(List<PendingXt> causes, Set<ChainId> behind, Turn turn, Instant now) {
+    var hadSuspects = causes.stream().anyMatch(xt -> xt.suspicion != Suspicion.NONE);
+    if (hadSuspects || causes.stream().anyMatch(xt -> xt.strikes > 0)) {
+      chargeSuspects(turn, now);
     }
-    strikes.add(culprit, now);
-    chargeSuspects(turn, now);
+    if (!hadSuspects) {
+      waste.take(turn.costAt(now), now);
+      behind.forEach(chain -> rollups.get(chain).waste.take(turn.costAt(now), now));
+    }
   }
 
   private void chargeSuspects(Turn turn, Instant now) {
-    chains.forEach(chain -> rollups.get(chain).suspects.take(turn.costAt(now), now));
-  }
-
-  private void chargeRollups(Set<ChainId> known, Turn turn, Instant now) {
-    waste.take(turn.costAt(now), now);
-    known.forEach(chain -> rollups.get(chain).waste.take(turn.costAt(now), now));
+    var cost = turn.costAt(Collections.max(List.of(now, notBefore)));
+    chains.forEach(chain -> rollups.get(chain).suspects.take(cost, now));
   }
 }

@@ -29,9 +29,6 @@ final class TurnOrder {
   /** A group reserves its rollups after waiting this long. */
   private static final Duration RESERVE_AFTER = Duration.ofSeconds(1);
 
-  /** A wallet that sends one xT after the other has none waiting for a moment. */
-  private static final Duration ACTIVE_FOR = Duration.ofSeconds(5);
-
   private static final Duration BETWEEN_LOOKS = Duration.ofMillis(100);
 
   private static final int GROUPS_KEPT = 10_000;
@@ -123,7 +120,7 @@ final class TurnOrder {
       var group = group(xt.chains);
       xt.suspect(group.strikes.against(xt, now));
       if (!work.waitsFor(xt.notBefore, now) && xt.isReady(now) && xt.after.isEmpty()) {
-        group.activeAt.put(xt.suspicion, now);
+        group.activeUntil.merge(xt.suspicion, now, (old, _) -> old.isAfter(now) ? old : now);
       }
       found.computeIfAbsent(group, _ -> new ArrayList<>()).add(xt);
     }
@@ -131,8 +128,7 @@ final class TurnOrder {
       var pauses = new EnumMap<Suspicion, Boolean>(Suspicion.class);
       xts.forEach(
           xt -> xt.isPaused = pauses.computeIfAbsent(xt.suspicion, it -> pauses(group, it, now)));
-      xts.removeIf(xt -> xt.isPaused || !xt.isReady(now));
-      xts.forEach(xt -> xt.readyAt = Collections.min(List.of(xt.readyAt, now)));
+      xts.removeIf(xt -> !xt.checkReady(now));
     });
     found.values().removeIf(xts -> xts.stream().noneMatch(xt -> xt.after.isEmpty()));
     return found;
@@ -151,12 +147,12 @@ final class TurnOrder {
           !other.equals(group)
               && !Collections.disjoint(other.chains, group.chains)
               && !other.hasWastedTooMuch(now);
-      for (var active : other.activeAt.entrySet()) {
+      for (var active : other.activeUntil.entrySet()) {
         var isBetter = active.getKey().compareTo(suspicion) < 0;
         var goesFirst =
             (hasGroupWasted && isRival && other.hasTimeFor(active.getKey(), now))
                 || (!hasTime && isBetter && (isRival || other.equals(group)));
-        if (goesFirst && active.getValue().isAfter(now.minus(ACTIVE_FOR))) {
+        if (goesFirst && !active.getValue().isBefore(now)) {
           return true;
         }
       }

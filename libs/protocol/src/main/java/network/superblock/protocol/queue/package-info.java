@@ -8,8 +8,10 @@
  * <p>{@link OfferScheduler} keeps the best xTs in an {@link XtWindow}, and gives each group of
  * rollups its turn. It does no I/O, but hands out a {@link PlanningTask}: ask for a rollup's next
  * block, plan a {@link Batch}, or screen one xT. {@link TurnOrder} says which {@link RollupGroup}
- * goes next, and the group chooses its xTs. {@link Pace} sizes the batch, and {@link BackOff}
- * pauses whoever wastes the rollups' time.
+ * goes next, and the group chooses its xTs. {@link Pace} sizes the batch. Each {@link Turn} has one
+ * {@link Ending}. {@link Strikes} remembers the culprits, and a {@link TokenBucket} bounds the time
+ * that they waste. An overloaded group reports its {@link Backlog}, by which the queue refuses new
+ * work.
  *
  * <p>{@link XtEventApplier} turns the topics' records into events. With them {@link XtLifecycle}
  * moves an xT through QUEUED, STARTED, COMMITTED, INCLUDED, SETTLED, PUBLISHED and FINALIZED. Until

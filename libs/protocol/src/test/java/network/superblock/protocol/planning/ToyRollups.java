@@ -104,7 +104,7 @@ public final class ToyRollups {
     for (var next = planner.next(now); next.isPresent(); next = planner.next(now)) {
       var round = next.get();
       if (round.legs().stream().anyMatch(leg -> toy(leg.xt()).kind() == Kind.INVALID)) {
-        planner.refused(round);
+        planner.refused();
         continue;
       }
       var state = new State(round.chain());

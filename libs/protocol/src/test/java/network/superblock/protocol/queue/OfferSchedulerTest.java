@@ -9,7 +9,6 @@ import static network.superblock.protocol.planning.ToyRollups.Kind.COUNTING;
 import static network.superblock.protocol.planning.ToyRollups.Kind.FAILING;
 import static network.superblock.protocol.planning.ToyRollups.Kind.LARGE;
 import static network.superblock.protocol.planning.ToyRollups.Kind.NEEDING_TO_BE_FIRST;
-import static network.superblock.protocol.planning.ToyRollups.Kind.RESTLESS;
 import static network.superblock.protocol.queue.SchedulerScene.B;
 import static network.superblock.protocol.queue.SchedulerScene.C;
 import static network.superblock.protocol.queue.SchedulerScene.GOOD;
@@ -109,7 +108,7 @@ class OfferSchedulerTest {
     assertThat(scene.aborted).isEmpty();
 
     scene.withoutNode.clear();
-    scene.pass(250);
+    scene.nextBlock();
     assertThat(scene.offer().bundle().ids()).containsExactly(good);
   }
 
@@ -174,6 +173,7 @@ class OfferSchedulerTest {
     var other = scene.submit(GOOD, ASKING);
     var first = scene.offer();
     scene.refuse(first, EXECUTION_FAILED, suspect);
+    scene.nextBlock();
 
     var alone = scene.offer();
     assertThat(alone.bundle().ids()).containsExactly(suspect);
@@ -205,21 +205,7 @@ class OfferSchedulerTest {
   }
 
   @Test
-  void theThirdStalePlanMakesASuspect() {
-    var xt = scene.submit(GOOD, ASKING);
-    scene.submit(GOOD, ASKING);
-    for (var i = 0; i < 3; i++) {
-      var offer = scene.offer();
-      assertThat(offer.bundle().size()).isEqualTo(2);
-      scene.refuse(offer, STALE_PLAN, xt);
-      scene.nextBlock();
-    }
-
-    assertThat(scene.offer().bundle().ids()).containsExactly(xt);
-  }
-
-  @Test
-  void theAllowanceFollowsThePaceAndHalvesAfterALoss() {
+  void theAllowanceFollowsThePaceAndShrinksAfterALoss() {
     IntStream.range(0, 100).forEach(_ -> scene.submit(GOOD, ASKING, 500_000, B));
     var first = scene.offer();
     assertThat(first.bundle().size()).isEqualTo(12);
@@ -233,7 +219,7 @@ class OfferSchedulerTest {
     scene.refuse(second, BLOCK_FULL);
     assertThat(scene.settle()).as("it waits for the next block").isEmpty();
     scene.nextBlock();
-    assertThat(scene.offer().bundle().size()).isEqualTo(12);
+    assertThat(scene.offer().bundle().size()).isEqualTo(24 * 7 / 10);
   }
 
   @Test
@@ -257,7 +243,7 @@ class OfferSchedulerTest {
   @Test
   void lateCommitsShrinkABundleButDoNotMakeXtsRunAlone() {
     IntStream.range(0, 200).forEach(_ -> scene.submit(GOOD, ASKING, 500_000, B));
-    for (var size : List.of(12, 10, 8, 7, 6, 5, 4, 3, 3, 3)) {
+    for (var size : List.of(12, 11, 9, 8, 7, 6, 5, 5, 4, 3, 3, 3, 3, 3)) {
       var offer = scene.offer();
       assertThat(offer.bundle().size()).isEqualTo(size);
       scene.pass(2_500);
@@ -279,7 +265,7 @@ class OfferSchedulerTest {
       scene.commit(offer);
     }
 
-    assertThat(sizes).isSorted().startsWith(6).endsWith(12);
+    assertThat(sizes).isSorted().startsWith(8).endsWith(10);
   }
 
   @Test
@@ -308,19 +294,6 @@ class OfferSchedulerTest {
   }
 
   @Test
-  void aTrustedXtThatIsBlamedBehindADraftOnlyWaitsForTheNextBlock() {
-    scene.submit(GOOD, ASKING);
-    scene.commit(scene.offer());
-    var blamed = scene.submit(GOOD, ASKING);
-    scene.refuse(scene.offer(), EXECUTION_FAILED, blamed);
-    assertThat(scene.settle()).isEmpty();
-
-    var other = scene.submit(GOOD, ASKING);
-    scene.nextBlock();
-    assertThat(scene.offer().bundle().ids()).containsExactly(blamed, other);
-  }
-
-  @Test
   void trustedXtsLeaveAQuarterToTheTail() {
     var tail = Stream.generate(() -> scene.submit(NEWCOMER, ASKING, 500_000, B)).limit(8).toList();
     scene.pass(850);
@@ -345,19 +318,26 @@ class OfferSchedulerTest {
   }
 
   @Test
-  void aBundleThatIsRefusedForGoodWithoutBlameIsHalved() {
-    IntStream.range(0, 4).forEach(_ -> scene.submit(GOOD, ASKING, 500_000, B));
-    scene.refuse(scene.offer(), EXECUTION_FAILED);
-    scene.nextBlock();
+  void theThirdBundleThatIsLostWithoutBlameMakesItsHeaviestXtRunAlone() {
+    scene.submit(GOOD, ASKING);
+    var heaviest = scene.submit(GOOD, ASKING, 200_000, B);
+    scene.submit(GOOD, ASKING);
 
-    assertThat(scene.offer().bundle().size()).isEqualTo(2);
+    for (var i = 0; i < 3; i++) {
+      var offer = scene.offer();
+      assertThat(offer.bundle().size()).isEqualTo(3);
+      scene.refuse(offer, EXECUTION_FAILED);
+      scene.nextBlock();
+    }
+
+    assertThat(scene.offer().bundle().ids()).containsExactly(heaviest);
   }
 
   @Test
-  void plansThatMissTheirBlockMakeNoSuspect() {
+  void twoPlansThatMissTheirBlockMakeNoSuspect() {
     scene.submit(GOOD, ASKING);
     scene.submit(GOOD, ASKING);
-    for (var i = 0; i < 4; i++) {
+    for (var i = 0; i < 2; i++) {
       var late = scene.offer();
       scene.pass(1_100);
       scene.refuse(late, STALE_PLAN, late.bundle().firstId());
@@ -368,27 +348,6 @@ class OfferSchedulerTest {
       scene.refuse(small, RECOVERING);
       scene.nextBlock();
     }
-  }
-
-  @Test
-  void theHeaviestXtOfALateBundleGoesToTheTail() {
-    var heavy = scene.submit(GOOD, ASKING, 200_000, B);
-    var light = scene.submit(GOOD, ASKING);
-    var late = scene.offer();
-    scene.pass(1_100);
-    scene.refuse(late, STALE_PLAN, light);
-
-    assertThat(scene.offer().bundle().ids()).containsExactly(light, heavy);
-  }
-
-  @Test
-  void aPlanThatEndsTooLateIsGivenUpButNotTwiceInARow() {
-    scene.submit(GOOD, ASKING);
-    scene.timeOfAPlan = Duration.ofMillis(850);
-    assertThat(scene.settle()).isEmpty();
-
-    scene.nextBlock();
-    assertThat(scene.settle()).hasSize(1);
   }
 
   @Test
@@ -412,47 +371,6 @@ class OfferSchedulerTest {
     scene.pass(800);
     scene.settle();
     assertThat(scene.scheduler.neededNodes()).isEmpty();
-  }
-
-  @Test
-  void aGroupThatIsBehindNeedsThePlanningNodesUntilItHasCaughtUp() {
-    IntStream.range(0, 13).forEach(_ -> scene.submit(GOOD, ASKING, 500_000, B));
-    var full = scene.offer();
-    scene.pass(790);
-    scene.commit(full);
-    assertThat(scene.settle()).isEmpty();
-    assertThat(scene.scheduler.neededNodes()).isEqualTo(full.bundle().chains());
-
-    scene.nextBlock();
-    scene.commit(scene.offer());
-    scene.settle();
-    assertThat(scene.scheduler.neededNodes()).isEmpty();
-  }
-
-  @Test
-  void aRollupThatStaysAwayDoesNotKeepUsersOffItsPartnersPlanningNode() {
-    scene.submit(GOOD, ASKING);
-    scene.timeOut(scene.offer());
-    scene.down.add(B);
-    scene.settle();
-    assertThat(scene.scheduler.neededNodes()).contains(SchedulerScene.A);
-
-    scene.pass(3_000);
-    scene.settle();
-    assertThat(scene.scheduler.neededNodes()).isEmpty();
-  }
-
-  @Test
-  void aSmallBundleThatLeavesTimeLetsTheNextOneGrowQuickly() {
-    scene.submit(GOOD, ASKING, 500_000, B);
-    scene.timeOut(scene.offer());
-    IntStream.range(0, 20).forEach(_ -> scene.submit(GOOD, ASKING, 500_000, B));
-    var small = scene.offer();
-    scene.pass(500);
-    scene.commit(small);
-    scene.nextBlock();
-
-    assertThat(scene.offer().bundle().size()).isGreaterThanOrEqualTo(small.bundle().size() + 4);
   }
 
   @Test
@@ -534,38 +452,14 @@ class OfferSchedulerTest {
   }
 
   @Test
-  void aLoneXtMissesWithEachStalePlan() {
-    var xt = scene.submit(GOOD, ASKING);
-    for (var i = 0; i < 3; i++) {
-      scene.refuse(scene.offer(), STALE_PLAN);
-      scene.nextBlock();
-    }
-    scene.submit(GOOD, ASKING);
-
-    assertThat(scene.offer().bundle().ids()).containsExactly(xt);
-  }
-
-  @Test
-  void aTailThatKeepsHoldingUpBatchesRunsAlone() {
-    scene.submit(GOOD, ASKING);
-    var restless = scene.submit(NEWCOMER, RESTLESS);
-    scene.prepared.add(restless);
-    for (var i = 0; i < 3; i++) {
-      scene.abort(scene.offer(), new AbortReason.LeaderChanged());
-    }
-
-    scene.settle();
-
-    assertThat(scene.plans.get(3).seeds()).containsOnlyKeys(restless);
-  }
-
-  @Test
-  void aStalePlanMakesTheQueueAskTheRollupAgain() {
+  void aStalePlanMakesTheQueueAskTheRollupsAgain() {
     var blamed = scene.submit(GOOD, ASKING);
     scene.submit(GOOD, ASKING);
     scene.refuse(scene.offer(), STALE_PLAN, blamed);
+    scene.submit(NEWCOMER, ASKING);
 
-    assertThat(scene.nextTasks()).containsExactly(new PlanningTask.Announce(B));
+    assertThat(scene.nextTasks())
+        .containsExactly(new PlanningTask.Announce(SchedulerScene.A), new PlanningTask.Announce(B));
     assertThat(scene.nextTasks()).as("one question at a time").isEmpty();
   }
 

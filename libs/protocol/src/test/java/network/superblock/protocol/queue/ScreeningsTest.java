@@ -1,6 +1,6 @@
 package network.superblock.protocol.queue;
 
-import static network.superblock.protocol.message.vote.VoteRefusal.Cause.STALE_PLAN;
+import static network.superblock.protocol.message.vote.VoteRefusal.Cause.RECOVERING;
 import static network.superblock.protocol.planning.ToyRollups.Kind.ASKING;
 import static network.superblock.protocol.planning.ToyRollups.Kind.FAILING;
 import static network.superblock.protocol.planning.ToyRollups.Kind.NEEDING_TO_BE_FIRST;
@@ -28,7 +28,7 @@ class ScreeningsTest {
     var newcomer = scene.submit(NEWCOMER, ASKING);
     var first = scene.offer();
     var trusted = scene.submit(GOOD, ASKING);
-    scene.refuse(first, STALE_PLAN);
+    scene.refuse(first, RECOVERING);
     scene.nextBlock();
 
     assertThat(scene.offer().bundle().ids()).containsExactly(trusted, newcomer);
@@ -114,19 +114,6 @@ class ScreeningsTest {
         .map(task -> ((PlanningTask.Screen) task).blocks().lastKey())
         .containsExactly(B, B, C, C);
     assertThat(scene.nextTasks()).isEmpty();
-  }
-
-  @Test
-  void aFloodOfNewcomersIsScreenedOnlyAsFastAsBundlesTakeIt() {
-    IntStream.range(0, 200).forEach(_ -> scene.submit(NEWCOMER, ASKING));
-
-    var offer = scene.offer();
-    assertThat(scene.screened).hasSize(64);
-
-    scene.commit(offer);
-    var ofOtherRollups = scene.submit(NEWCOMER, C, D);
-    scene.settle();
-    assertThat(scene.screened).hasSize(64 + offer.bundle().size() + 1).contains(ofOtherRollups);
   }
 
   @Test

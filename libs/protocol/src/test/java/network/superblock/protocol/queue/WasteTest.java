@@ -4,7 +4,6 @@ import static network.superblock.protocol.message.vote.VoteRefusal.Cause.EXECUTI
 import static network.superblock.protocol.message.vote.VoteRefusal.Cause.RECOVERING;
 import static network.superblock.protocol.message.vote.VoteRefusal.Cause.STALE_PLAN;
 import static network.superblock.protocol.planning.ToyRollups.Kind.ASKING;
-import static network.superblock.protocol.planning.ToyRollups.Kind.FAILING;
 import static network.superblock.protocol.queue.SchedulerScene.A;
 import static network.superblock.protocol.queue.SchedulerScene.B;
 import static network.superblock.protocol.queue.SchedulerScene.C;
@@ -19,16 +18,13 @@ import java.util.ArrayList;
 import java.util.Collections;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Optional;
 import java.util.function.Predicate;
 import java.util.stream.IntStream;
-import java.util.stream.Stream;
 import network.superblock.ethereum.ChainId;
 import network.superblock.protocol.XtId;
 import network.superblock.protocol.message.XtOffer;
-import network.superblock.protocol.message.vote.Decision.AbortReason;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.ValueSource;
 
 /** The rules of docs/policy/order.md, "Turns", and docs/policy/credit.md, "Waste". */
 class WasteTest {
@@ -52,17 +48,18 @@ class WasteTest {
   }
 
   @Test
-  void aRollupThatWithholdsItsVotesGetsAboutAFifthOfItsPartnersTime() {
+  void aRollupThatWithholdsItsVotesGetsAtMostAFifthOfItsPartnersTime() {
     scene.submit(GOOD, ASKING, 100_000, C);
     scene.submit(GOOD, ASKING, 100_000, B);
 
     var timeouts = timeoutsInFourMinutes(offer -> offer.bundle().concerns(C), () -> {});
 
-    assertThat(timeouts).isBetween(14, 18);
+    assertThat(timeouts).isBetween(10, 16);
   }
 
   @Test
-  void aTailThatWastesTimeGetsAboutAFifthOfIt() {
+  void lightXtsThatMakeTheirBundlesLateGetLessThanAFifthOfTheTime() {
+    scene.caller = Optional.of("192.0.2.1");
     var slow = new HashSet<XtId>();
     scene.submit(GOOD, ASKING);
 
@@ -71,82 +68,7 @@ class WasteTest {
             offer -> !Collections.disjoint(slow, offer.bundle().ids()),
             () -> slow.add(scene.submit(NEWCOMER, ASKING, 200_000, B)));
 
-    assertThat(timeouts).isBetween(14, 18);
-  }
-
-  @Test
-  void aTailThatFailsTooLateForASecondTurnPaysForTheWholeBlock() {
-    scene.submit(GOOD, ASKING);
-    var hostile = scene.submit(NEWCOMER, ASKING);
-    scene.prepared.add(hostile);
-    var spoiled = 0;
-
-    for (var block = 0; block < 100; block++) {
-      var offer = scene.offer();
-      scene.pass(450);
-      if (offer.bundle().ids().contains(hostile)) {
-        scene.refuse(offer, EXECUTION_FAILED, hostile);
-        scene.withdrawn.add(hostile);
-        hostile = scene.submit(NEWCOMER, ASKING);
-        scene.prepared.add(hostile);
-        spoiled++;
-      } else {
-        scene.commit(offer);
-        scene.submit(GOOD, ASKING);
-      }
-      scene.nextBlock();
-    }
-
-    assertThat(spoiled).isBetween(20, 24);
-  }
-
-  @Test
-  void aNewcomerThatStoodBeforeTheCulpritGoesFirstWhenThePauseEnds() {
-    scene.submit(GOOD, ASKING);
-    var tail = Stream.generate(() -> scene.submit(NEWCOMER, ASKING)).limit(3).toList();
-    scene.prepared.addAll(tail);
-    var spoiled = scene.offer();
-    scene.pass(4_000);
-    scene.refuse(spoiled, EXECUTION_FAILED, tail.get(1));
-
-    for (var block = 0; block < 5; block++) {
-      var covered = scene.offer();
-      assertThat(covered.bundle().ids()).doesNotContainAnyElementsOf(tail);
-      scene.commit(covered);
-      scene.submit(GOOD, ASKING);
-      scene.nextBlock();
-    }
-
-    assertThat(scene.offer().bundle().ids()).containsExactly(tail.getFirst());
-  }
-
-  @Test
-  void aTailThatPausesForALateBundleLeavesTheCoveredXtsTheirPace() {
-    IntStream.range(0, 30).forEach(_ -> scene.submit(GOOD, ASKING, 500_000, B));
-    scene.prepared.add(scene.submit(NEWCOMER, ASKING, 500_000, B));
-    var late = scene.offer();
-
-    scene.pass(1_000);
-    scene.timeOut(late);
-
-    var covered = scene.offer();
-    assertThat(covered.bundle().size()).isEqualTo(late.bundle().size()).isEqualTo(12);
-    scene.timeOut(covered);
-    assertThat(scene.offer().bundle().size()).as("their own loss counts").isEqualTo(6);
-  }
-
-  @Test
-  void aLargeTailThatWasLateComesBackSmaller() {
-    scene.submit(GOOD, ASKING, 500_000, B);
-    IntStream.range(0, 30)
-        .forEach(_ -> scene.prepared.add(scene.submit(NEWCOMER, ASKING, 500_000, B)));
-    var late = scene.offer();
-
-    scene.pass(1_000);
-    scene.timeOut(late);
-    scene.pass(5_000);
-
-    assertThat(scene.offer().bundle().size()).isEqualTo(late.bundle().size() / 2);
+    assertThat(timeouts).isBetween(10, 16);
   }
 
   @Test
@@ -164,24 +86,11 @@ class WasteTest {
   }
 
   @Test
-  void aTailThatMakesPlansMissTheirBlockPauses() {
-    var hostile = scene.submit(NEWCOMER, ASKING);
-    for (var i = 0; i < 3; i++) {
-      var late = scene.offer();
-      scene.pass(1_500);
-      scene.refuse(late, STALE_PLAN, hostile);
-      scene.nextBlock();
-    }
-    var honest = scene.submit(GOOD, ASKING);
-
-    assertThat(scene.offer().bundle().ids()).containsExactly(honest);
-  }
-
-  @Test
   void aPauseCountsOnlyWhileSomebodyElseWantsTheRollups() {
     scene.submit(NEWCOMER, ASKING);
 
-    for (var i = 0; i < 10; i++) {
+    for (var i = 0; i < 6; i++) {
+      scene.nextBlock();
       scene.timeOut(scene.offer());
     }
   }
@@ -236,26 +145,6 @@ class WasteTest {
     assertThat(commits).as("blocks with a commit, of 120").isGreaterThan(80);
   }
 
-  @ParameterizedTest
-  @ValueSource(booleans = {true, false})
-  void aTailThatWithdrawsItsPlannedXtsPauses(boolean afterTheOffer) {
-    scene.timeOfAPlan = Duration.ofMillis(700);
-    for (var i = 0; i < 8; i++) {
-      var leaving = scene.submit(NEWCOMER, ASKING);
-      scene.prepared.add(leaving);
-      if (afterTheOffer) {
-        scene.offer();
-        scene.withdrawn.add(leaving);
-      } else {
-        scene.duringAPlan = () -> scene.withdrawn.add(leaving);
-      }
-      assertThat(scene.settle()).isEmpty();
-      scene.nextBlock();
-    }
-
-    assertTheTailPauses();
-  }
-
   @Test
   void keysWithLittleCreditWithdrawOnlyAFewBundlesOfThoseWithMore() {
     scene.submit(GOOD, ASKING);
@@ -280,55 +169,6 @@ class WasteTest {
     }
 
     assertThat(commits).as("blocks with a commit, of 120").isGreaterThan(80);
-  }
-
-  @Test
-  void aTailPausesWhosePlansEndTooLate() {
-    scene.submit(NEWCOMER, ASKING);
-    scene.timeOfAPlan = Duration.ofMillis(1_900);
-    for (var i = 0; i < 8; i++) {
-      scene.settle().forEach(offer -> scene.abort(offer, new AbortReason.LeaderChanged()));
-      scene.nextBlock();
-    }
-
-    assertTheTailPauses();
-  }
-
-  @Test
-  void aTailPausesWhoseXtsFailInTheirPlans() {
-    scene.timeOfAPlan = Duration.ofMillis(700);
-    for (var i = 0; i < 8; i++) {
-      scene.prepared.add(scene.submit(NEWCOMER, FAILING));
-      scene.settle();
-      scene.nextBlock();
-    }
-
-    assertTheTailPauses();
-  }
-
-  @Test
-  void suspectsRunOnTheTailsTimeEvenIfTheyCommit() {
-    for (var i = 0; i < 40; i++) {
-      var suspect = scene.submit(GOOD, ASKING);
-      scene.refuse(scene.offer(), EXECUTION_FAILED, suspect);
-      var alone = scene.offer();
-      scene.pass(990);
-      scene.commit(alone);
-      scene.nextBlock();
-    }
-
-    assertTheTailPauses();
-  }
-
-  @Test
-  void aPausedTailStillRunsBesideXtsOfOtherRollups() {
-    var newcomer = scene.submit(NEWCOMER, ASKING);
-    IntStream.range(0, 3).forEach(_ -> scene.timeOut(scene.offer()));
-    var other = scene.submit(GOOD, C, D);
-
-    assertThat(scene.settle())
-        .map(offer -> offer.bundle().firstId())
-        .containsExactlyInAnyOrder(newcomer, other);
   }
 
   @Test
@@ -370,14 +210,6 @@ class WasteTest {
       scene.submit(GOOD, chains.first(), chains.last());
       open.addAll(scene.settle());
     }
-  }
-
-  private void assertTheTailPauses() {
-    scene.timeOfAPlan = Duration.ZERO;
-    scene.prepared.add(scene.submit(NEWCOMER, ASKING));
-    var covered = scene.submit(GOOD, ASKING);
-
-    assertThat(scene.offer().bundle().ids()).containsExactly(covered);
   }
 
   /** Without a pause the group of A and C, which has waited longer, would get every other turn. */

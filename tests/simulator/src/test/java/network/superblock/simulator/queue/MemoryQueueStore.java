@@ -9,6 +9,7 @@ import java.util.Collection;
 import java.util.Collections;
 import java.util.Comparator;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -116,9 +117,15 @@ final class MemoryQueueStore implements OfferScheduler.Store {
   private final List<Inclusion> inclusions = new ArrayList<>();
   private final CreditBook credits = new CreditBook(Map.of());
   private boolean trustsAll;
+  private final Set<Address> trusted = new HashSet<>();
   private final Map<ChainId, RollupFinality> finality = new TreeMap<>();
   private Set<ChainPair> suspended = Set.of();
   private OpenSlot openSlot = new OpenSlot(new Slot(0), new TreeSet<>());
+
+  /** Makes this signer's xTs enter as if it had just enough credit. */
+  void trust(Address signer) {
+    trusted.add(signer);
+  }
 
   /** Makes every xT enter as if its signers had credit without end. */
   void trustAllSigners() {
@@ -153,7 +160,7 @@ final class MemoryQueueStore implements OfferScheduler.Store {
     var gas = LegBudget.gasLimitOf(xt);
     // The simulated clients count no gas, so each xT uses as much as a prepared one would.
     var signed = new CreditBook.SignedXt(xt.id(), signers, xt.chains(), gas, gas * 2 / 3, 0, false);
-    var covered = cover(signed);
+    var covered = cover(signed) || trusted.containsAll(signers);
     var rank = QueueRank.of(now, tip, covered, QueueRules.DEFAULT);
     var constraints = new XtLifecycle.XtConstraints(xt.chains(), expiresAt);
     var entry =

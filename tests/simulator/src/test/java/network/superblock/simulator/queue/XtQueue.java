@@ -78,6 +78,11 @@ public final class XtQueue {
     next.start();
   }
 
+  /** Makes this signer's xTs enter as if it had just enough credit. */
+  public void trust(Address signer) {
+    store.trust(signer);
+  }
+
   /** Makes every xT enter as if its signers had credit without end. */
   public void trustAllSigners() {
     store.trustAllSigners();
@@ -230,7 +235,7 @@ public final class XtQueue {
           answer -> {
             switch (answer) {
               case PlanningNode.RoundAnswer.Ran(var legs) -> planner.answered(round, legs);
-              case PlanningNode.RoundAnswer.Refused _ -> planner.refused(round);
+              case PlanningNode.RoundAnswer.Refused _ -> planner.refused();
             }
             run(task);
           };

@@ -63,22 +63,19 @@ final class Arrivals {
           });
       world.users().submit(xt, new CallerName(caller), LIFETIME);
     }
-
-    /** Pays for so many commits. */
-    void earnCredit(int commits, Runnable then) {
-      send(XtKind.PING_PONG, commits == 1 ? then : () -> earnCredit(commits - 1, then));
-    }
   }
 
   /**
    * What the honest users have met in the measured minute.
    *
+   * @param arrivals how many came in a second
    * @param rate their commits a second
    * @param median the seconds from an arrival to its commit
    * @param slowestNewWallet the same for the slowest of eight new wallets
    * @param expired how many accepted swaps never committed
    */
   record Result(
+      double arrivals,
       double rate,
       double median,
       double slowestNewWallet,
@@ -94,6 +91,7 @@ final class Arrivals {
   private final List<Double> times = new ArrayList<>();
   private final Map<Integer, Double> ofNewWallets = new HashMap<>();
   private int wallets;
+  private int arrived;
 
   Arrivals(Machine machine, long seed, double perSecond) {
     load = machine.load(Plan.quiet(seed, 2, SLOTS));
@@ -134,10 +132,10 @@ final class Arrivals {
     return new Wallet("attacker-" + attacker);
   }
 
-  /** Returns an attacker's wallet that earns its credit before the measured minute. */
+  /** Returns an attacker's wallet whose credit just covers each xT. */
   Wallet walletWithCredit(int attacker) {
     var wallet = walletOf(attacker);
-    at(-WARM_UP - 9, () -> wallet.earnCredit(3, () -> {}));
+    world.xts().trust(wallet.address);
     return wallet;
   }
 
@@ -153,6 +151,7 @@ final class Arrivals {
     load.run();
     var kinds = world.users().kinds();
     return new Result(
+        arrived / (double) SECONDS,
         times.size() / (double) SECONDS,
         times.stream().sorted().skip(times.size() / 2).findFirst().orElse(Double.NaN),
         Collections.max(ofNewWallets.values()),
@@ -167,6 +166,7 @@ final class Arrivals {
   private void arrive() {
     var wallet = idle.isEmpty() ? newUser() : idle.remove();
     var arrivedAt = now();
+    arrived += arrivedAt >= 0 ? 1 : 0;
     wallet.send(
         XtKind.HOT,
         () -> {

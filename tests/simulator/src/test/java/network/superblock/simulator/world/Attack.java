@@ -19,6 +19,8 @@ enum Attack {
   FLOOD_OF_FAILURES,
   /** Each second a paying xT moves the pool only in a block. */
   SPOILERS,
+  /** The same leaves no log, so the votes blame its victims. */
+  QUIET_SPOILERS,
   /** More good xTs than the network can take try to make it refuse the others. */
   HOLDING_THE_DOOR;
 
@@ -36,6 +38,7 @@ enum Attack {
       case RARE_FAILURES -> send(scene, scene::walletOf, XtKind.FAILING_IN_BLOCK, 15, 4);
       case FLOOD_OF_FAILURES -> send(scene, scene::walletOf, XtKind.FAILING_IN_BLOCK, 300, 0.2);
       case SPOILERS -> send(scene, scene::walletOf, XtKind.SPOILING, 60, 1);
+      case QUIET_SPOILERS -> send(scene, scene::walletOf, XtKind.SPOILING_QUIETLY, 60, 1);
       case HOLDING_THE_DOOR -> send(scene, scene::walletOf, XtKind.PING_PONG, 1_200, 0.05);
     }
     return scene;

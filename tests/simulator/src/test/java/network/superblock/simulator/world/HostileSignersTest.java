@@ -113,7 +113,7 @@ class HostileSignersTest {
 
   private static boolean isSpoiled(SlotRecord.Decided end) {
     return end.decision() instanceof Decision.Abort abort
-        && abort.isCausedByAnXt()
+        && (abort.isCausedByAnXt() || abort.isForStalePlan())
         && (!end.putsOff() || !abort.blamed().isEmpty());
   }
 

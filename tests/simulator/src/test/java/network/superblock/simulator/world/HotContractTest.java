@@ -12,6 +12,7 @@ import network.superblock.ethereum.ChainId;
 import network.superblock.protocol.XtId;
 import network.superblock.protocol.message.SlotRecord.Decided;
 import network.superblock.protocol.message.XtRequest;
+import network.superblock.protocol.queue.XtStatus;
 import network.superblock.simulator.ethereum.Op;
 import network.superblock.simulator.ethereum.Pace;
 import org.junit.jupiter.api.Test;
@@ -51,7 +52,7 @@ class HotContractTest {
     assertThat(world.xts().statuses().values()).allMatch(FinalChecks::isSettled);
   }
 
-  /** Their victims become suspects and run alone, which is slow. So the spoilers are few. */
+  /** The spoilers get strikes, so some of them expire. */
   @Test
   void aNeighbourThatMovesTheCounterOnlyInABlockAbortsNobody() {
     var load =
@@ -62,7 +63,11 @@ class HotContractTest {
 
     assertThat(load.run()).isGreaterThan(0.7 * PER_SECOND);
     assertThat(load.decisions()).anyMatch(each -> !each.decision().isCommit());
-    assertThat(load.world().xts().statuses().values()).allMatch(FinalChecks::isSettled);
+    var kinds = load.world().users().kinds();
+    assertThat(load.world().xts().statuses().entrySet())
+        .filteredOn(it -> !FinalChecks.isSettled(it.getValue()))
+        .allMatch(it ->
+            kinds.get(it.getKey()) == XtKind.SPOILING && it.getValue() instanceof XtStatus.Expired);
   }
 
   private static void assertCommitTogether(XtKind kind, List<ChainId> chains) {

@@ -12,6 +12,15 @@ enum Machine {
   /** It has slow clients too, and blocks of two seconds. */
   LONG_BLOCKS;
 
+  /** Returns about the most swaps that it commits in a second. */
+  double capacity() {
+    return switch (this) {
+      case FAST -> 14;
+      case SLOW_BLOCK_STORE, SLOW_CLIENTS -> 6;
+      case SLOW_KAFKA, LONG_BLOCKS -> 3;
+    };
+  }
+
   Load load(Plan plan) {
     var usual = Settings.SHIPPED;
     return switch (this) {
@@ -20,7 +29,7 @@ enum Machine {
       case SLOW_KAFKA -> new Load(plan, usual, new Pace(40, 8), new Pace(100, 10), 80);
       case SLOW_CLIENTS -> new Load(plan, usual, new Pace(60, 8), new Pace(200, 10), 40);
       case LONG_BLOCKS ->
-          new Load(plan, usual.withSlowBlocks(1), new Pace(80, 20), new Pace(250, 30), 40);
+          new Load(plan, usual.withSlowBlocks(1), new Pace(60, 8), new Pace(350, 60), 40);
     };
   }
 }

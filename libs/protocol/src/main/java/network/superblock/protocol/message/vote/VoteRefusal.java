@@ -47,7 +47,7 @@ public record VoteRefusal(
     RECOVERING,
     /** The sequencer's execution client does not answer. */
     NODE_UNAVAILABLE,
-    /** The xT has left a plan that was made for another state, or it ran alone behind a draft. */
+    /** The xT has left a plan that was made for another state, or it ran behind a draft. */
     STALE_PLAN,
     /** An earlier transaction of the same account must come first. */
     NONCE_TOO_HIGH,

@@ -56,8 +56,8 @@ final class StalePlans {
     var planned = legs.bundle().bases().getOrDefault(legs.top().getFirst().leg().chain(), base);
     // The first deposit sets the L1 attributes. The planner does not run the users' deposits.
     var hasUsersDeposits = block.depositCount() > 1;
-    // A lone xT is aborted for good, and no neighbour in the draft may decide that.
-    var isAloneBehindDraft = legs.top().size() == 1 && !draft.isEmpty();
-    return !planned.equals(base) || hasUsersDeposits || isAloneBehindDraft;
+    // An xT of the draft can run otherwise in the block than in the plan, and so fail those behind
+    // it.
+    return !planned.equals(base) || hasUsersDeposits || !draft.isEmpty();
   }
 }

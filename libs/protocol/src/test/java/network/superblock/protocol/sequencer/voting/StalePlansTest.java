@@ -87,12 +87,12 @@ class StalePlansTest {
   }
 
   @Test
-  void aBundleThatWasPlannedBehindTheDraftIsFresh() {
+  void soDoesAKnownDraftBecauseItMayHaveRunOtherwiseInThePlan() {
     commitToDraft();
 
     rollup.start(planned(List.of("draft"), "good", "bad"));
 
-    assertThat(abort().refusal()).isEqualTo(REVERTS);
+    assertThat(abort().refusal().cause()).isEqualTo(STALE_PLAN);
   }
 
   @Test
