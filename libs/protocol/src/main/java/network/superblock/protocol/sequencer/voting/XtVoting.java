@@ -37,10 +37,6 @@ import network.superblock.protocol.sequencer.voting.BundleParticipation.Withdraw
 /** Writes a sequencer's votes and withdrawals for one instance. */
 public final class XtVoting {
 
-  private static final VoteRefusal SPOILED_BY_DRAFT =
-      new VoteRefusal(
-          VoteRefusal.Cause.STALE_PLAN, "an xT of the draft runs differently in a plan");
-
   /** A spoiler's refusal holds nothing of its victim's failure. */
   private static final VoteRefusal SPOILED =
       new VoteRefusal(
@@ -49,9 +45,6 @@ public final class XtVoting {
 
   private final ChainId chain;
   private final Consumer<ProtocolMessage> topics;
-
-  /** An xT that has passed a trial with other logs than planned. It matters only in the draft. */
-  private Optional<XtId> twoFaced = Optional.empty();
 
   public XtVoting(ChainId chain, Consumer<ProtocolMessage> topics) {
     this.chain = chain;
@@ -79,36 +72,29 @@ public final class XtVoting {
     var results = built.results();
     var legs = participation.legs();
     var ofBundle = results.subList(results.size() - legs.top().size(), results.size());
-    var draft = trial.top().subList(0, trial.top().size() - ofBundle.size());
-    twoFaced = twoFaced.filter(id -> draft.stream().anyMatch(xt -> xt.leg().xt().equals(id)));
     for (var place = 0; place < ofBundle.size(); place++) {
       var leg = legs.top().get(place).leg();
       var why = PlanChecks.toResult(leg, legs.bundle().messages().get(place), ofBundle.get(place));
-      if (why.isPresent() && twoFaced.isPresent()) {
-        return refuse(participation, SPOILED_BY_DRAFT, List.of());
-      }
       if (why.isPresent()) {
-        var spoiler =
-            firstWithOtherLogs(place, legs, built.logs())
-                .filter(_ -> !StalePlans.isStale(legs, trial));
+        var spoiler = spoilerBefore(place, legs, trial, built.logs());
         return spoiler.isPresent()
             ? refuse(participation, SPOILED, List.of(spoiler.get()))
             : refuse(participation, StalePlans.excuse(why.get(), legs, trial), List.of(leg.xt()));
       }
     }
-    twoFaced = twoFaced.or(() -> firstWithOtherLogs(ofBundle.size(), legs, built.logs()));
     var confirmed = ofBundle.stream().map(SimulationResult.Succeeded.class::cast).toList();
     return new Unvoted(legs.confirmedBy(confirmed), participation.number());
   }
 
-  /** Finds the first of the bundle's first {@code count} xTs whose logs differ from the plan's. */
-  private Optional<XtId> firstWithOtherLogs(int count, BundleLegs legs, List<LogsDigest> logs) {
+  /** Finds the first xT before a failed one whose logs differ from those of a fresh plan. */
+  private Optional<XtId> spoilerBefore(
+      int failed, BundleLegs legs, Build trial, List<LogsDigest> logs) {
     var planned = legs.bundle().logs().get(chain);
-    if (planned == null || logs.isEmpty()) {
+    if (planned == null || logs.isEmpty() || StalePlans.isStale(legs, trial)) {
       return Optional.empty();
     }
     var actual = logs.subList(logs.size() - planned.size(), logs.size());
-    return IntStream.range(0, count)
+    return IntStream.range(0, failed)
         .filter(place -> planned.get(place).contradicts(actual.get(place)))
         .mapToObj(place -> legs.top().get(place).leg().xt())
         .findFirst();

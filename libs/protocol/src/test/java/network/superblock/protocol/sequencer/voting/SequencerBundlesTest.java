@@ -209,18 +209,6 @@ class SequencerBundlesTest {
   }
 
   @Test
-  void nobodyIsBlamedBehindACommittedXtWithOtherLogs() {
-    rollup.start(withLogsOfX(new LogsDigest(2)));
-    rollup.commitBundle("x", "y");
-    rollup.client.execution = _ -> ASKS;
-
-    rollup.startBundle("victim", "other");
-
-    assertThat(abort().refusal().cause()).isEqualTo(Cause.STALE_PLAN);
-    assertThat(abort().blamed()).isEmpty();
-  }
-
-  @Test
   void otherLogsAloneFailNoTrial() {
     rollup.start(withLogsOfX(new LogsDigest(2)));
 
