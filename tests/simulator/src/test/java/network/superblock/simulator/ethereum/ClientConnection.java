@@ -40,6 +40,7 @@ public final class ClientConnection {
   private long awayUntil;
   private Optional<Call> next = Optional.empty();
   private boolean isBusy;
+  private boolean hasRecovered;
 
   public ClientConnection(VirtualClock clock, Dice dice, ExecutionClient client) {
     this.clock = clock;
@@ -71,7 +72,9 @@ public final class ClientConnection {
     pace = slower;
   }
 
+  /** Ends all faults, and slow legs are among them. */
   public void recover() {
+    hasRecovered = true;
     awayUntil = 0;
     slowness = 0;
   }
@@ -116,7 +119,8 @@ public final class ClientConnection {
   }
 
   private boolean isStalling(TopXt xt) {
-    return client.stalls(xt)
+    return !hasRecovered
+        && client.stalls(xt)
         && clock.millis()
             < firstTrials.computeIfAbsent(xt.leg().xt(), _ -> clock.millis()) + STALLING;
   }
