@@ -23,7 +23,7 @@ final class PendingXt {
   static final Comparator<PendingXt> BY_RANK =
       Comparator.<PendingXt>comparingLong(it -> it.stored.rank()).thenComparing(it -> it.id);
 
-  /** An xT that works alone may fail for its neighbours this often without a strike. */
+  /** A light xT that works alone may fail for its neighbours this often without a strike. */
   private static final int FREE_SETBACKS = 2;
 
   /** A leg with such gas limits can take a tenth of a second each time that it runs. */
@@ -180,7 +180,7 @@ final class PendingXt {
     judgedAfter.clear();
   }
 
-  /** Has it screened, and says whether it keeps failing in plans although it works alone. */
+  /** Has it screened, and says whether it wastes plans although it works alone. */
   boolean failedInPlan(Instant nextBlockAt, Instant now) {
     var worksAlone = screening == Screening.PASSED;
     screening = Screening.NEEDED;
@@ -190,7 +190,7 @@ final class PendingXt {
       notBefore = nextBlockAt;
       setbacks++;
     }
-    return worksAlone && setbacks > FREE_SETBACKS;
+    return worksAlone && (isHeavy() || setbacks > FREE_SETBACKS);
   }
 
   /**

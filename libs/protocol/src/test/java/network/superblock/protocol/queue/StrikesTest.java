@@ -101,11 +101,12 @@ class StrikesTest {
     assertThat(scene.aborted).isEmpty();
   }
 
-  @Test
-  void anXtThatKeepsFailingBehindOthersGetsATurnAlone() {
-    var victim = scene.submit(NEWCOMER, NEEDING_TO_BE_FIRST);
+  @ParameterizedTest
+  @CsvSource({"100000, 3", "3000000, 1"})
+  void anXtThatKeepsFailingBehindOthersGetsATurnAlone(long gas, int plans) {
+    var victim = scene.submit(NEWCOMER, NEEDING_TO_BE_FIRST, gas, B);
     scene.prepared.add(victim);
-    for (var block = 0; block < 3; block++) {
+    for (var block = 0; block < plans; block++) {
       scene.submit(GOOD, ASKING);
       scene.commit(scene.offer());
       scene.nextBlock();
