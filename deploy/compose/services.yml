@@ -63,6 +63,7 @@ gateway:
 spring.config.activate.on-profile: relayer-service
 relayer:
   network: http://console:8080
+  api-key: relayer # On a devnet every key has every role.
   mailbox: "0xcf1cea61865ecbbb95734f0e25f6e227fa74ab19"
   chains: [77777, 88888]
   fee-recipient: "0xfe01b688823ab8524a9c32d1483294b9afce5529"

@@ -46,6 +46,7 @@ apps:
   xts.xt: {tag: *xts}
   xts.eventsOf: {tag: *xts}
   xts.xts: {tag: *xts}
+  xts.statuses: {tag: *xts}
   xts.calls: {tag: *xts}
   xts.nonces: {tag: *xts}
   xts.withdrawAsSigner: {tag: *xts, request: {signature: &signature "0x6b3a1b"}}

@@ -35,6 +35,7 @@ CREATE TABLE xt (
   chains bigint[] NOT NULL,
   signers bytea[] NOT NULL,
   -- Whose credit and strikes count for it: its signers, or the user that a known relayer has named.
+  -- There are none if a stranger may have sent it.
   owners bytea[] NOT NULL,
   -- The IP address or API key that has sent it. Never public, and emptied when it commits or fails.
   caller text NOT NULL,
@@ -51,7 +52,7 @@ CREATE TABLE xt (
   l1_transaction bytea,
   -- Why it was aborted or queued again last, in JSON.
   reason text,
-  -- The gas limits of all its legs, and the gas that it has taken from each signer's credit.
+  -- The gas limits of all its legs, and the gas that it has taken from each owner and not forfeited.
   gas_limits bigint NOT NULL,
   stake bigint NOT NULL,
   -- Whether that credit covers it. With NULL it is held back, and checked again at check_at.

@@ -11,6 +11,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import java.sql.SQLException;
+import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -18,6 +20,9 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.LongStream;
+import network.superblock.api.ApiLimits;
+import network.superblock.api.xt.StatusResponse;
+import network.superblock.api.xt.XtSubmission;
 import network.superblock.client.SuperblockClient;
 import network.superblock.ethereum.Bytes;
 import network.superblock.ethereum.ChainId;
@@ -32,6 +37,7 @@ import network.superblock.protocol.message.vote.VoteRefusal;
 import network.superblock.protocol.queue.Account;
 import network.superblock.protocol.queue.AccountStates;
 import network.superblock.protocol.queue.NonceBook;
+import network.superblock.protocol.queue.StatusName;
 import network.superblock.protocol.scp.SimulationResult;
 import network.superblock.testkit.ProblemAssertions;
 import org.junit.jupiter.api.AfterEach;
@@ -151,6 +157,31 @@ class MempoolTest {
       assertThat(client.xts().get(submit(xt(1, tip))).covered()).isTrue();
     }
     assertThat(client.xts().get(submit(xt(1, 4 * GWEI))).covered()).isFalse();
+  }
+
+  @Test
+  void theCreditOfARelayedXtIsItsUsersAndNobodyElseMayNameThatUser() throws SQLException {
+    var user = new Wallet(WALLETS.incrementAndGet());
+    var relayer = client.withApiKey("relayer").xts();
+    var first = relayer.submitFor("192.0.2.1", user.address(), XtSubmission.of(xt(0))).xtId();
+    scene.settleFor(first, 3 * GAS);
+    assertThat(scene.creditOf(wallet)).isZero();
+
+    var ofStranger = client.xts().submitFor("192.0.2.1", user.address(), ofNewKey()).xtId();
+    var ofUser = relayer.submitFor("192.0.2.1", user.address(), ofNewKey()).xtId();
+    var ofNobody =
+        relayer
+            .submitFor("192.0.2.1", null, XtSubmission.of(xt(user, 0, GWEI, FEE_CAP, GAS)))
+            .xtId();
+
+    assertThat(List.of(ofStranger, ofUser, ofNobody))
+        .map(xt -> client.xts().get(xt).covered())
+        .containsExactly(false, true, false);
+    assertThat(scene.creditOf(user)).isEqualTo(4 * GAS);
+    var asked = new ArrayList<>(Collections.nCopies(ApiLimits.STATUSES - 1, xt(9).id()));
+    asked.add(first);
+    assertThat(relayer.statuses(asked))
+        .containsExactly(new StatusResponse(first, StatusName.SETTLED));
   }
 
   @Test
@@ -305,6 +336,10 @@ class MempoolTest {
     var xt = Wallet.builder(Wallet.LIFETIME);
     List.of(A, B).forEach(chain -> xt.add(chain, signer.key(), call(nonce, tip, feeCap, gas)));
     return xt.sign();
+  }
+
+  private XtSubmission ofNewKey() {
+    return XtSubmission.of(xt(new Wallet(WALLETS.incrementAndGet()), 0, GWEI, FEE_CAP, GAS));
   }
 
   private XtRequest withLeg(Transaction first, Transaction second) {

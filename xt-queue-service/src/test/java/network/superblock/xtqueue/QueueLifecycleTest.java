@@ -305,7 +305,7 @@ class QueueLifecycleTest {
 
     publisher.awaitStart(bad);
     publisher.votesAgainst(bad, B);
-    await().atMost(PATIENCE).until(() -> scene.creditOf(blamed) == 1_600_000);
+    await().atMost(PATIENCE).until(() -> timeline(client, bad).contains("PUT_OFF"));
     publisher.commitAll(List.of(good, bad));
 
     for (var xt : List.of(good, bad)) {
@@ -318,7 +318,7 @@ class QueueLifecycleTest {
     }
     var bundles = requireNonNull(client.xts().get(good).bundles());
     assertThat(bundles.getFirst().ranWith()).containsExactly(bad);
-    assertThat(scene.creditOf(blamed)).isEqualTo(2_000_000);
+    assertThat(scene.creditOf(blamed)).as("its stake is forfeit").isEqualTo(1_800_000);
   }
 
   @Test

@@ -106,14 +106,15 @@ class QueueStoreTest {
         var rooms = Stream.of(true, false).map(it -> new OfferScheduler.Room(Wallet.A, it, BATCH));
         var places = new JsonRows(rooms.toList());
         assertThat(offers.candidates(places, new JsonRows(List.of(CALLER.value())), now).toStream())
-            .isEmpty();
+            .hasSize(BATCH / 2)
+            .allMatch(WaitingXt::covered);
         var found = offers.candidates(places, new JsonRows(List.of("10.0.0.2")), now);
         var ids = new JsonRows(found.map(WaitingXt::id).toStream().toList());
         assertThat(offers.mark(ids, SLOT, deposed.epoch()).toStream()).isEmpty();
         var marked = offers.mark(ids, SLOT, lease.epoch()).toStream().toList();
         assertThat(marked).allMatch(xt -> xt.credit() == (xt.signers().contains(rich) ? 7 : 0));
         assertThat(marked)
-            .allMatch(xt -> xt.caller().equals(CALLER) && xt.owners().equals(xt.signers()));
+            .allMatch(xt -> xt.caller().equals(CALLER) && xt.owners().isEmpty() != xt.covered());
         foldUntilFinalized(store, lease, i, marked.stream().map(xt -> xt.request()).toList(), now);
       }
       assertThat(query("SELECT count(*) FROM xt WHERE status = 'FINALIZED'"))
@@ -204,8 +205,10 @@ class QueueStoreTest {
             .map(chain -> new BindingCheck.BoundLeg(chain, TestNetwork.MAILBOX, List.of(signed)))
             .toList();
     var passed = new Passed(xt, xt.id(), binding, legs, nonces, now, Optional.empty());
+    // It has no gas limits, so it is covered if it has an owner.
+    var owners = number % 2 == 1 ? List.of(signer) : List.<Address>of();
     return new BatchAdmission.Request(
-        passed, new XtOrigin(CALLER, Optional.empty()), AccountStates.UNKNOWN);
+        passed, new XtOrigin(CALLER, Optional.of(owners)), AccountStates.UNKNOWN);
   }
 
   private List<String> query(String sql) throws SQLException {

@@ -33,12 +33,12 @@ public final class ApiLimits {
   /** The queue runs at most this many simulations at a time for one caller. */
   public static final int SIMULATIONS_PER_CALLER = 6;
 
-  /** The relayer works on this many orders: half are simulated while the others are submitted. */
-  public static final int ORDERS_AT_A_TIME = 2 * SIMULATIONS_PER_CALLER;
+  /** One call asks for the statuses of at most this many xTs, so that its URL fits in 4 KiB. */
+  public static final int STATUSES = 50;
 
   /**
    * The relayer refuses an order with less time left, because one that expires while it runs would
-   * cost the relayer's key its stake.
+   * cost its user a stake.
    */
   public static final Duration LEAST_ORDER_LIFETIME = Duration.ofSeconds(15);
 

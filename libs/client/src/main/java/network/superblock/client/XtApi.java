@@ -2,6 +2,7 @@ package network.superblock.client;
 
 import java.util.List;
 import network.superblock.api.Page;
+import network.superblock.api.order.RelayHeaders;
 import network.superblock.api.xt.AdmissionReport;
 import network.superblock.api.xt.LegCalls;
 import network.superblock.api.xt.PreparedXt;
@@ -20,6 +21,7 @@ import org.jspecify.annotations.Nullable;
 import org.springframework.http.ResponseEntity;
 import org.springframework.web.bind.annotation.PathVariable;
 import org.springframework.web.bind.annotation.RequestBody;
+import org.springframework.web.bind.annotation.RequestHeader;
 import org.springframework.web.bind.annotation.RequestParam;
 import org.springframework.web.service.annotation.DeleteExchange;
 import org.springframework.web.service.annotation.GetExchange;
@@ -44,6 +46,35 @@ public interface XtApi {
    */
   @PostExchange("/xts")
   ResponseEntity<StatusResponse> submit(@RequestBody XtSubmission xt);
+
+  /**
+   * Prepares as a relayer. The name counts only if the API key has the role {@code relay}.
+   *
+   * @param caller who has posted the order; see {@link RelayHeaders#CALLER}
+   */
+  @PostExchange("/xts/prepare")
+  PreparedXt prepareFor(
+      @RequestHeader(RelayHeaders.CALLER) String caller, @RequestBody UnsignedXt calls);
+
+  /**
+   * Submits as a relayer; see {@link #prepareFor}.
+   *
+   * @param user whose credit and strikes count for the xT, or null for nobody's
+   */
+  @PostExchange("/xts")
+  StatusResponse submitFor(
+      @RequestHeader(RelayHeaders.CALLER) String caller,
+      @RequestHeader(name = RelayHeaders.USER, required = false) @Nullable Address user,
+      @RequestBody XtSubmission xt);
+
+  /** Returns the statuses of 1 to 50 xTs, in any order. It leaves out those that are not known. */
+  default List<StatusResponse> statuses(List<XtId> xts) {
+    return statuses(String.join(",", xts.stream().map(XtId::toString).toList()));
+  }
+
+  /** Does the same for ids that are separated by commas. */
+  @GetExchange("/xts/statuses")
+  List<StatusResponse> statuses(@RequestParam String ids);
 
   /** Reports on an xT, with its timeline. */
   @GetExchange("/xts/{xt}")

@@ -96,11 +96,13 @@ public final class BatchAdmission {
           "Chains " + pair.get() + " are suspended until both admins resume the pair");
     }
     var id = before == null ? xt.id() : before.id();
-    var signed = xt.signed(before != null);
+    // Anybody can read a failed xT from the log and send it again, so it counts for nobody.
+    var isResent = before != null;
+    var signed = xt.signed(isResent ? List.of() : request.origin().ownersOf(xt));
     var now = xt.receivedAt();
     var hasCredit = stored.credits().covers(signed);
     var clearance = nonces.clear(id, xt.nonces(), hasCredit, request.accounts(), now, now);
-    var objection = objectionTo(request, signed.isResent(), clearance);
+    var objection = objectionTo(request, isResent, clearance);
     if (objection.isPresent()) {
       return new Refused(objection.get().reason(), objection.get().detail());
     }

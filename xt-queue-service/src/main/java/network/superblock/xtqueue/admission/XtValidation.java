@@ -36,9 +36,9 @@ public sealed interface XtValidation permits XtValidation.Passed, AdmissionResul
       return nonces.stream().map(use -> use.account().signer()).distinct().sorted().toList();
     }
 
-    public CreditBook.SignedXt signed(boolean isResent) {
+    public CreditBook.SignedXt signed(List<Address> owners) {
       var gasLimits = LegBudget.gasLimitOf(xt);
-      return new CreditBook.SignedXt(id, signers(), xt.chains(), gasLimits, 0, 0, isResent);
+      return new CreditBook.SignedXt(id, owners, xt.chains(), gasLimits, 0, 0);
     }
   }
 }

@@ -6,10 +6,11 @@ import io.swagger.v3.oas.annotations.responses.ApiResponse;
 import java.net.URI;
 import java.util.List;
 import java.util.Objects;
-import java.util.Optional;
 import java.util.function.Function;
 import java.util.stream.Stream;
+import network.superblock.api.ApiLimits;
 import network.superblock.api.Page;
+import network.superblock.api.order.RelayHeaders;
 import network.superblock.api.xt.LegCalls;
 import network.superblock.api.xt.StatusResponse;
 import network.superblock.api.xt.XtReport;
@@ -24,6 +25,7 @@ import network.superblock.service.http.PageRequest;
 import network.superblock.service.http.ProblemException;
 import network.superblock.service.http.ProblemType;
 import network.superblock.service.openapi.DeclaresProblems;
+import network.superblock.service.postgres.JsonRows;
 import network.superblock.service.security.Caller;
 import network.superblock.xtqueue.AdmissionBatcher;
 import network.superblock.xtqueue.admission.AdmissionResult;
@@ -78,7 +80,9 @@ class XtController implements DeclaresProblems {
   Mono<ResponseEntity<StatusResponse>> submit(
       @RequestBody XtSubmission body, ServerWebExchange exchange) {
     var caller = Caller.of(exchange);
-    var origin = new XtOrigin(new CallerName(caller.name()), Optional.empty());
+    var origin =
+        new XtOrigin(
+            new CallerName(caller.name()), caller.relayedFor().map(_ -> namedUser(exchange)));
     return admissions.submit(origin, body).map(XtController::answer);
   }
 
@@ -96,6 +100,21 @@ class XtController implements DeclaresProblems {
   Mono<XtReport> xt(@PathVariable String xtId) {
     var id = parse(xtId);
     return reports.find(id).switchIfEmpty(Mono.error(() -> unknown(id)));
+  }
+
+  @GetMapping("/statuses")
+  @Operation(
+      summary = "Get the statuses of several xTs",
+      description = "The answer leaves out the xTs that are not known.")
+  Mono<List<StatusResponse>> statuses(
+      @Parameter(description = "at most " + ApiLimits.STATUSES + " xT ids, separated by commas")
+          @RequestParam
+          String ids) {
+    var xts = Stream.of(ids.split(",")).map(XtController::parse).toList();
+    if (xts.size() > ApiLimits.STATUSES) {
+      throw ProblemType.INVALID_PARAMETER.exception("give at most " + ApiLimits.STATUSES + " ids");
+    }
+    return rows.statuses(new JsonRows(xts)).collectList();
   }
 
   @GetMapping("/{xtId}/calls")
@@ -144,6 +163,11 @@ class XtController implements DeclaresProblems {
         signer == null ? null : parameter(signer, Address::fromHex),
         address == null ? null : parameter(address, Address::fromHex),
         hash == null ? null : parameter(hash, Hash32::fromHex));
+  }
+
+  private static List<Address> namedUser(ServerWebExchange exchange) {
+    var user = exchange.getRequest().getHeaders().getFirst(RelayHeaders.USER);
+    return user == null ? List.of() : List.of(parameter(user, Address::fromHex));
   }
 
   private static ResponseEntity<StatusResponse> answer(AdmissionResult admission) {

@@ -23,7 +23,7 @@ interface CreditRepository extends Repository<XtRow, Long> {
 
   @Query(
       """
-      SELECT id, owners, chains, gas_limits, stake, resent,
+      SELECT id, owners, chains, gas_limits, stake,
         (SELECT coalesce(sum(gas_used), 0)::bigint FROM leg_result WHERE xt = seq) AS gas_used
       FROM xt
       """

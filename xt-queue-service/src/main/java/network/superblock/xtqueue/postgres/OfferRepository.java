@@ -15,10 +15,9 @@ public interface OfferRepository extends Repository<XtRow, Long> {
   /** The owners of an xT share each stake equally, so the poorest one limits its credit. */
   String OFFERS =
       """
-      SELECT request, signers, rank, expires_at, covered, status = 'QUEUED' AS queued, caller,
-        CASE WHEN resent THEN '{}' ELSE owners END AS owners,
-        (SELECT cardinality(x.owners) * min(coalesce(
-            (SELECT gas FROM credit WHERE signer = s AND chains = x.chains), 0))
+      SELECT request, signers, rank, expires_at, covered, status = 'QUEUED' AS queued, caller, owners,
+        (SELECT cardinality(x.owners) * coalesce(min(coalesce(
+            (SELECT gas FROM credit WHERE signer = s AND chains = x.chains), 0)), 0)
           FROM unnest(x.owners) AS s) AS credit
       """;
 

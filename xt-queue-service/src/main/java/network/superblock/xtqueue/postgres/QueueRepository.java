@@ -90,7 +90,7 @@ interface QueueRepository extends Repository<XtRow, Long> {
           covered, check_at, gas_limits, stake, owners, caller
         FROM input
         ON CONFLICT (id) DO UPDATE SET
-          status = 'QUEUED', attempts = 0, caller = excluded.caller,
+          status = 'QUEUED', attempts = 0, caller = excluded.caller, owners = '{}', stake = 0,
           rank = excluded.rank, queued_at = excluded.queued_at,
           slot = NULL, sequence = NULL, reason = NULL, offered_slot = NULL, ended_at = NULL,
           covered = excluded.covered, check_at = excluded.check_at, resent = true

@@ -4,6 +4,7 @@ import java.time.Instant;
 import java.util.List;
 import java.util.SortedSet;
 import network.superblock.api.xt.EventReport;
+import network.superblock.api.xt.StatusResponse;
 import network.superblock.api.xt.XtReport;
 import network.superblock.ethereum.Address;
 import network.superblock.ethereum.Bytes;
@@ -11,6 +12,7 @@ import network.superblock.ethereum.ChainId;
 import network.superblock.ethereum.Hash32;
 import network.superblock.protocol.XtId;
 import network.superblock.service.http.StreamEvent;
+import network.superblock.service.postgres.JsonRows;
 import network.superblock.xtqueue.xt.LegReports;
 import network.superblock.xtqueue.xt.XtReasons;
 import network.superblock.xtqueue.xt.XtStatusColumns;
@@ -148,6 +150,9 @@ public interface ReportRepository extends Repository<ReportRepository.ReportRow,
 
   @Query("SELECT * FROM xt_transaction WHERE xt = :xt ORDER BY chain, index")
   Flux<TransactionRow> transactions(long xt);
+
+  @Query("SELECT id AS xt_id, status FROM xt " + QueueRepository.WITH_IDS)
+  Flux<StatusResponse> statuses(JsonRows ids);
 
   /** Lists the nonces, from {@code first} on, that an account has in xTs which have not failed. */
   @Query(

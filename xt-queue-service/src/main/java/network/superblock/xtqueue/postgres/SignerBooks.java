@@ -12,6 +12,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.SortedSet;
+import java.util.stream.Stream;
 import network.superblock.ethereum.Address;
 import network.superblock.ethereum.ChainId;
 import network.superblock.protocol.XtId;
@@ -78,7 +79,13 @@ final class SignerBooks {
     var reserved =
         JsonRows.of(firstNonces.entrySet(), each -> new NonceKey(each.getKey(), each.getValue()))
             .ifAny(nonces::reserved);
-    var signed = requests.stream().map(each -> each.xt().signed(/* isResent= */ false)).toList();
+    // The owners' rows hold the credit, and the signers' rows count the waiting xTs.
+    var signed =
+        requests.stream()
+            .flatMap(each ->
+                Stream.of(each.origin().ownersOf(each.xt()), each.xt().signers())
+                    .map(each.xt()::signed))
+            .toList();
     return Mono.zip(
         signers(signed),
         Mono.zip(held(uses), reserved.collectList(), NonceBook::new),
@@ -186,7 +193,9 @@ final class SignerBooks {
 
   private Mono<Void> save(CreditBook book, Instant now) {
     var stakes = JsonRows.of(book.stakes().entrySet(), it -> new Stake(it.getKey(), it.getValue()));
-    return book.changed().isEmpty() ? Mono.empty() : credits.save(changedRows(book, now), stakes);
+    return book.changed().isEmpty() && book.stakes().isEmpty()
+        ? Mono.empty()
+        : credits.save(changedRows(book, now), stakes);
   }
 
   private static CreditBook bookOf(List<SignerRow> rows) {

@@ -146,8 +146,7 @@ class XtRowMappers {
         chains(row),
         get(row, "gas_limits", Long.class),
         get(row, "gas_used", Long.class),
-        get(row, "stake", Long.class),
-        get(row, "resent", Boolean.class));
+        get(row, "stake", Long.class));
   }
 
   private static Account account(Row row) {

@@ -4,7 +4,7 @@ import network.superblock.protocol.XtId;
 import network.superblock.protocol.queue.StatusName;
 
 /**
- * An xT's status just after a submission or a withdrawal.
+ * An xT's status, without the rest of its report.
  *
  * @param xtId names the xT in {@code /api/v1/xts}
  */

@@ -2,10 +2,7 @@ package network.superblock.protocol.queue;
 
 import java.time.Duration;
 
-/**
- * The gas that somebody has paid for and not lost since. It is negative after a loss that it did
- * not cover. See docs/policy/credit.md, "Credit".
- */
+/** The gas that somebody has paid for and not lost since. See docs/policy/credit.md, "Credit". */
 public record Credit(long gas) {
 
   public static final Credit NONE = new Credit(0);

@@ -9,7 +9,6 @@ import java.util.Map;
 import java.util.SortedSet;
 import network.superblock.ethereum.Address;
 import network.superblock.ethereum.ChainId;
-import network.superblock.protocol.InstanceId;
 import network.superblock.protocol.XtId;
 import network.superblock.protocol.message.vote.Decision;
 import network.superblock.protocol.queue.XtEventApplier.XtChange;
@@ -29,29 +28,29 @@ public final class CreditBook {
   /**
    * The parts of an xT that credit goes by.
    *
+   * @param owners its signers, or the user of a relayed order. There are none if a stranger may
+   *     have sent it, and it is then never covered
    * @param gasUsed the gas of its latest run
-   * @param stake the gas that it has taken from each signer so far
-   * @param isResent whether it has ended before. Anybody may have submitted it again
+   * @param stake the gas that it has taken from each owner, and may still return
    */
   public record SignedXt(
       XtId id,
-      List<Address> signers,
+      List<Address> owners,
       SortedSet<ChainId> chains,
       long gasLimits,
       long gasUsed,
-      long stake,
-      boolean isResent) {
+      long stake) {
 
     public List<Key> keys() {
-      return signers.stream().map(signer -> new Key(signer, chains)).toList();
+      return owners.stream().map(owner -> new Key(owner, chains)).toList();
     }
 
     /**
-     * Returns one signer's share of the gas. The signers share all gas equally, or one payment
-     * would give credit to many keys.
+     * Returns one owner's share of the gas. The owners share all gas equally, or one payment would
+     * give credit to many keys.
      */
     private long shareOf(long gas) {
-      return gas / signers.size();
+      return gas / Math.max(1, owners.size());
     }
   }
 
@@ -63,15 +62,17 @@ public final class CreditBook {
     this.credits = new HashMap<>(credits);
   }
 
-  /** Says whether each signer's credit covers what the xT has still to stake. */
+  /** Says whether each owner's credit covers what the xT has still to stake. */
   public boolean covers(SignedXt xt) {
-    return !xt.isResent()
+    return !xt.owners().isEmpty()
         && xt.keys().stream().allMatch(key -> creditOf(key).covers(missingStake(xt)));
   }
 
-  /** Takes the gas limits of a covered xT from its signers, unless it has them already. */
+  /** Takes the gas limits of a covered xT from its owners, unless it has them already. */
   public void stake(SignedXt xt) {
-    raiseStake(xt, missingStake(xt));
+    var gas = missingStake(xt);
+    stakes.put(xt.id(), stakeOf(xt) + gas);
+    xt.keys().forEach(key -> put(key, creditOf(key).minus(gas)));
   }
 
   public long stakeOf(SignedXt xt) {
@@ -80,32 +81,23 @@ public final class CreditBook {
 
   /** Says whether {@link #apply} needs the change. */
   public static boolean counts(XtChange change) {
-    return hasCommitted(change) || !spoiledBundles(change).isEmpty();
+    return isBlamed(change) || hasCommitted(change) || hasExpired(change);
   }
 
   /**
-   * Raises the stakes of the xTs that have spoiled a bundle, and pays out those that committed.
-   *
-   * @param changes all changes of one fold that count, and so all xTs of a spoiled bundle
+   * Forfeits the stakes of blamed xTs, and pays out the xTs that have committed or expired. Wasted
+   * time is never given back, so a blamed xT must stake anew to be covered again.
    */
   public void apply(List<XtChange> changes, Map<XtId, SignedXt> xts) {
-    var gasOfBundles = new HashMap<InstanceId, Long>();
-    for (var change : changes) {
-      var gas = requireNonNull(xts.get(change.after().id())).gasLimits();
-      spoiledBundles(change).forEach(run -> gasOfBundles.merge(run.instance(), gas, Long::sum));
-    }
     for (var change : changes) {
       var xt = requireNonNull(xts.get(change.after().id()));
-      for (var run : spoiledBundles(change)) {
-        // An xT without a stake has run on the tail's time.
-        if (run.decision().blamed().contains(xt.id()) && stakeOf(xt) > 0 && !xt.isResent()) {
-          var ofNeighbours = requireNonNull(gasOfBundles.get(run.instance())) - xt.gasLimits();
-          raiseStake(xt, xt.shareOf(ofNeighbours));
-        }
+      if (isBlamed(change) && stakeOf(xt) > 0) {
+        stakes.put(xt.id(), 0L);
       }
       if (hasCommitted(change)) {
-        var earned = stakeOf(xt) + xt.shareOf(xt.gasUsed());
-        xt.keys().forEach(key -> put(key, creditOf(key).plus(earned)));
+        pay(xt, stakeOf(xt) + xt.shareOf(xt.gasUsed()));
+      } else if (hasExpired(change) && stakeOf(xt) > 0) {
+        pay(xt, stakeOf(xt));
       }
     }
   }
@@ -121,8 +113,11 @@ public final class CreditBook {
 
   /** Says whether the xT and its signers' later xTs are held back until a new check. */
   public static boolean needsNewCheck(XtChange change) {
-    return (change.after().isLeaving() && !change.before().isLeaving())
-        || change.transitions().stream().anyMatch(CreditBook::isBlamed);
+    return (change.after().isLeaving() && !change.before().isLeaving()) || isBlamed(change);
+  }
+
+  private static boolean isBlamed(XtChange change) {
+    return change.transitions().stream().anyMatch(CreditBook::isBlamed);
   }
 
   private static boolean isBlamed(XtTransition transition) {
@@ -134,13 +129,9 @@ public final class CreditBook {
     };
   }
 
-  private static List<XtEvent.PutOff> spoiledBundles(XtChange change) {
-    return change.transitions().stream()
-        .map(XtTransition::event)
-        .filter(XtEvent.PutOff.class::isInstance)
-        .map(XtEvent.PutOff.class::cast)
-        .filter(run -> run.decision().isCausedByAnXt())
-        .toList();
+  private static boolean hasExpired(XtChange change) {
+    return change.after().status() instanceof XtStatus.Expired
+        && !(change.before().status() instanceof XtStatus.Expired);
   }
 
   private static boolean hasCommitted(XtChange change) {
@@ -152,9 +143,8 @@ public final class CreditBook {
     return Math.max(0, xt.shareOf(xt.gasLimits()) - stakeOf(xt));
   }
 
-  private void raiseStake(SignedXt xt, long gas) {
-    stakes.put(xt.id(), stakeOf(xt) + gas);
-    xt.keys().forEach(key -> put(key, creditOf(key).minus(gas)));
+  private void pay(SignedXt xt, long gas) {
+    xt.keys().forEach(key -> put(key, creditOf(key).plus(gas)));
   }
 
   private Credit creditOf(Key key) {

@@ -8,7 +8,6 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Random;
 import java.util.SortedSet;
 import java.util.TreeSet;
 import java.util.stream.Stream;
@@ -65,24 +64,35 @@ class CreditBookTest {
   }
 
   @Test
-  void aBlamedXtStakesItsWholeBundleAndAVictimGetsThatBack() {
-    earn(4);
-    var follower = staked();
+  void aBlamedXtForfeitsItsStakeEvenIfItCommitsAndItsNeighbourLosesNothing() {
+    earn(5);
+    var neighbour = staked();
     var blamed = staked();
 
-    blame(VoteRefusal.Cause.EXECUTION_FAILED, blamed, List.of(follower, next(BOB)));
-
-    assertThat(book.stakeOf(blamed)).isEqualTo(3 * LIMITS);
-    assertThat(book.stakeOf(follower)).isEqualTo(LIMITS);
-    assertThat(book.covers(follower)).as("its signer is in debt").isFalse();
-
+    blame(VoteRefusal.Cause.EXECUTION_FAILED, blamed, List.of(neighbour));
+    book.stake(blamed);
     commit(blamed);
-    assertThat(creditOf(ALICE)).isEqualTo(5 * USED - LIMITS);
+    commit(neighbour);
+
+    assertThat(creditOf(ALICE)).isEqualTo(7 * USED - LIMITS);
+  }
+
+  @Test
+  void anExpiryReturnsOnlyAStakeThatIsNotForfeit() {
+    earn(3);
+    var innocent = staked();
+    var blamed = staked();
+    blame(VoteRefusal.Cause.EXECUTION_FAILED, blamed, List.of(innocent));
+
+    end(innocent, new XtStatus.Expired());
+    end(blamed, new XtStatus.Expired());
+
+    assertThat(creditOf(ALICE)).isEqualTo(3 * USED - LIMITS);
   }
 
   @ParameterizedTest
   @EnumSource(names = {"STALE_PLAN", "NODE_UNAVAILABLE", "BLOCK_FULL"})
-  void aBlameThatIsNotTheXtsFaultRaisesNoStake(VoteRefusal.Cause cause) {
+  void aBlameThatIsNotTheXtsFaultForfeitsNothing(VoteRefusal.Cause cause) {
     earn(2);
     var xt = staked();
 
@@ -101,14 +111,12 @@ class CreditBookTest {
   }
 
   @Test
-  void aResentXtIsNotCoveredAndCostsNothingMore() {
-    earn(10);
-    var resent = new SignedXt(staked().id(), List.of(ALICE), CHAINS, LIMITS, USED, LIMITS, true);
-
-    blame(VoteRefusal.Cause.EXECUTION_FAILED, resent, List.of(next(BOB)));
+  void anXtWithoutOwnersIsNotCoveredAndPaysNobody() {
+    var resent = next();
 
     assertThat(book.covers(resent)).isFalse();
-    assertThat(creditOf(ALICE)).isEqualTo(10 * USED - LIMITS);
+    commit(resent);
+    assertThat(book.changed()).isEmpty();
   }
 
   @Test
@@ -119,8 +127,7 @@ class CreditBookTest {
 
     assertThat(creditOf(BOB)).isEqualTo(USED / 2);
     assertThat(book.covers(next(ALICE, BOB))).isFalse();
-    assertThat(book.covers(new SignedXt(nextId(), List.of(ALICE), elsewhere, 1, 1, 0, false)))
-        .isFalse();
+    assertThat(book.covers(new SignedXt(nextId(), List.of(ALICE), elsewhere, 1, 1, 0))).isFalse();
   }
 
   @Test
@@ -128,39 +135,12 @@ class CreditBookTest {
     assertThat(new Credit(Credit.MAX_GAS - 1).plus(USED).gas()).isEqualTo(Credit.MAX_GAS);
   }
 
-  /** Alice's covered xTs commit, leave or spoil bundles at random, and Bob's are her neighbours. */
-  @Test
-  void whatASignerWastesIsBoundedByTheGasThatItPaidAndOneBundle() {
-    var random = new Random(1);
-    var waiting = new ArrayList<SignedXt>();
-    var paid = 0L;
-    var wasted = 0L;
-    for (var step = 0; step < 5_000; step++) {
-      var move = random.nextInt(5);
-      if (move < 2 && book.covers(next(ALICE))) {
-        waiting.add(staked());
-        continue;
-      }
-      var xt = waiting.isEmpty() ? next(ALICE) : waiting.removeFirst();
-      if (move == 2 || book.stakeOf(xt) == 0 || !book.covers(xt)) {
-        commit(xt);
-        paid += USED;
-      } else {
-        var neighbours = Stream.generate(() -> next(BOB)).limit(random.nextInt(8)).toList();
-        blame(VoteRefusal.Cause.EXECUTION_FAILED, xt, neighbours);
-        wasted += (neighbours.size() + 1) * LIMITS;
-      }
-      assertThat(wasted).isLessThanOrEqualTo(paid + 8 * LIMITS);
-    }
-    assertThat(wasted).as("the attack uses its credit up").isGreaterThan(paid * 9 / 10);
-  }
-
   private XtId nextId() {
     return new XtId(AbiWord.of(++xts));
   }
 
   private SignedXt next(Address... signers) {
-    return new SignedXt(nextId(), List.of(signers), CHAINS, LIMITS, USED, 0, false);
+    return new SignedXt(nextId(), List.of(signers), CHAINS, LIMITS, USED, 0);
   }
 
   private SignedXt staked() {
@@ -174,8 +154,13 @@ class CreditBookTest {
   }
 
   private void commit(SignedXt xt) {
-    var committed = started(xt).with(new XtStatus.Committed(XtStatus.XtBlocks.none(RUN)));
-    book.apply(List.of(new XtChange(started(xt), committed, List.of())), Map.of(xt.id(), xt));
+    end(xt, new XtStatus.Committed(XtStatus.XtBlocks.none(RUN)));
+  }
+
+  private void end(SignedXt xt, XtStatus status) {
+    var change = new XtChange(started(xt), started(xt).with(status), List.of());
+    assertThat(CreditBook.counts(change)).isTrue();
+    book.apply(List.of(change), Map.of(xt.id(), xt));
   }
 
   private void blame(VoteRefusal.Cause cause, SignedXt blamed, List<SignedXt> neighbours) {

@@ -6,6 +6,8 @@ import java.util.Locale;
 public enum ApiRole {
   /** Submits and simulates xTs. */
   SUBMIT,
+  /** Names the caller and the user of each order that it relays. */
+  RELAY,
   /** Publishes preconfirmations. */
   PUBLISH,
   /** Pauses, drains and resumes, and withdraws anybody's xT. */
@@ -20,7 +22,7 @@ public enum ApiRole {
       }
     }
     throw new IllegalArgumentException(
-        "there is no role " + name + "; the roles are submit, publish, operate and admin");
+        "there is no role " + name + "; the roles are submit, relay, publish, operate and admin");
   }
 
   public String label() {

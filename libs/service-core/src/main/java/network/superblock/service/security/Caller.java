@@ -1,6 +1,7 @@
 package network.superblock.service.security;
 
 import io.github.resilience4j.ratelimiter.RateLimiter;
+import java.util.Optional;
 import org.springframework.http.HttpHeaders;
 import org.springframework.web.server.ServerWebExchange;
 
@@ -12,8 +13,16 @@ import org.springframework.web.server.ServerWebExchange;
  * @param maySubmit whether its key or the settings let it submit and simulate xTs
  * @param identity the headers that name this caller to another service: its own key, if it showed
  *     one, and its address
+ * @param relayedFor the caller that a known relayer has named. The limits and roles stay the
+ *     relayer's
  */
-public record Caller(RateLimiter limiter, boolean maySubmit, HttpHeaders identity) {
+public record Caller(
+    RateLimiter limiter, boolean maySubmit, HttpHeaders identity, Optional<String> relayedFor) {
+
+  /** Makes a caller that speaks for itself. */
+  public Caller(RateLimiter limiter, boolean maySubmit, HttpHeaders identity) {
+    this(limiter, maySubmit, identity, Optional.empty());
+  }
 
   public static Caller of(ServerWebExchange exchange) {
     Caller known = exchange.getAttribute(Caller.class.getName());
@@ -24,9 +33,9 @@ public record Caller(RateLimiter limiter, boolean maySubmit, HttpHeaders identit
             .callerOf(exchange.getRequest());
   }
 
-  /** Returns the name of its key or service, or else its address. */
+  /** Returns the name of its key or service, or else its address; for an order, its poster's. */
   public String name() {
-    return limiter.getName();
+    return relayedFor.orElseGet(limiter::getName);
   }
 
   /** Leaves out the headers, which may hold a key. */

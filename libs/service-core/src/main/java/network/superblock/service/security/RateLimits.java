@@ -10,6 +10,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.function.Supplier;
 import java.util.regex.Pattern;
+import network.superblock.api.order.RelayHeaders;
 import network.superblock.service.http.ProblemType;
 import org.springframework.http.HttpHeaders;
 import org.springframework.http.HttpMethod;
@@ -32,6 +33,9 @@ final class RateLimits implements WebFilter {
 
   /** Some load balancers add the caller's port, which is another one for each connection. */
   private static final Pattern WITH_PORT = Pattern.compile("^([\\d.]+|\\[.+]):\\d+$");
+
+  /** A relayer may name an address or a key, but no service. */
+  private static final Pattern RELAYED = Pattern.compile("(key )?\\S{1,80}");
 
   private record Allowance(String name, int requests) {}
 
@@ -99,9 +103,16 @@ final class RateLimits implements WebFilter {
             new Caller(
                 limiterOf("key " + key.name(), limit.perKey()),
                 anybodyMaySubmit || key.allows(ApiRole.SUBMIT),
-                identity))
+                identity,
+                relayedFor(request, key)))
         .orElseGet(
             () -> new Caller(limiterOf(address, limit.perAddress()), anybodyMaySubmit, identity));
+  }
+
+  private Optional<String> relayedFor(ServerHttpRequest request, ApiKeys.Key key) {
+    return Optional.ofNullable(request.getHeaders().getFirst(RelayHeaders.CALLER))
+        .filter(_ -> takesEveryKey || key.allows(ApiRole.RELAY))
+        .filter(RELAYED.asMatchPredicate());
   }
 
   /** Takes the address that the outermost trusted proxy saw. The caller can fake earlier ones. */

@@ -132,8 +132,8 @@ final class MemoryQueueStore implements OfferScheduler.Store {
     trustsAll = true;
   }
 
-  long stakeOf(XtId xt) {
-    return credits.stakeOf(row(xt).signed);
+  boolean hasStaked(XtId xt) {
+    return credits.stakes().containsKey(xt);
   }
 
   OpenSlot openSlot() {
@@ -159,7 +159,7 @@ final class MemoryQueueStore implements OfferScheduler.Store {
     }
     var gas = LegBudget.gasLimitOf(xt);
     // The simulated clients count no gas, so each xT uses as much as a prepared one would.
-    var signed = new CreditBook.SignedXt(xt.id(), signers, xt.chains(), gas, gas * 2 / 3, 0, false);
+    var signed = new CreditBook.SignedXt(xt.id(), signers, xt.chains(), gas, gas * 2 / 3, 0);
     var covered = cover(signed) || trusted.containsAll(signers);
     var rank = QueueRank.of(now, tip, covered, QueueRules.DEFAULT);
     var constraints = new XtLifecycle.XtConstraints(xt.chains(), expiresAt);
@@ -343,8 +343,8 @@ final class MemoryQueueStore implements OfferScheduler.Store {
         row.request,
         row.rank,
         xt.constraints().expiresAt(),
-        row.signed.signers(),
-        row.signed.signers(),
+        row.signed.owners(),
+        row.signed.owners(),
         row.caller,
         row.covered,
         trustsAll ? Long.MAX_VALUE : least.orElse(0) * signers.size(),

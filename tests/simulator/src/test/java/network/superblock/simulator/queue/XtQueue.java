@@ -104,7 +104,7 @@ public final class XtQueue {
 
   /** Says whether an xT has run on its signers' credit. */
   public boolean wasCovered(XtId xt) {
-    return store.stakeOf(xt) > 0;
+    return store.hasStaked(xt);
   }
 
   /** A user wants the xT back. */

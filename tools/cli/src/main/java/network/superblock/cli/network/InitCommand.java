@@ -87,7 +87,12 @@ public final class InitCommand implements Callable<Integer> {
       folder.write(
           folder.secret("api-keys"),
           apiKey(folder, folder.file("operator.key"), "operator", roles)
-              + apiKey(folder, folder.secret("test-api-key"), "test", List.of(RoleOption.SUBMIT)));
+              + apiKey(folder, folder.secret("test-api-key"), "test", List.of(RoleOption.SUBMIT))
+              + apiKey(
+                  folder,
+                  folder.secret("relayer-service.api-key"),
+                  "relayer",
+                  List.of(RoleOption.SUBMIT, RoleOption.RELAY)));
     }
     for (var chain : settings.rollups()) {
       new NewRollup(folder, chain).create();

@@ -56,7 +56,7 @@ public final class KeysCommand {
               names = "--role",
               required = true,
               split = ",",
-              description = "the key's roles: submit, publish, operate, admin")
+              description = "the key's roles: submit, relay, publish, operate, admin")
           List<RoleOption> roles,
       @Mixin Output output)
       throws IOException {
@@ -89,6 +89,7 @@ public final class KeysCommand {
   /** The services know the same roles. */
   enum RoleOption {
     SUBMIT,
+    RELAY,
     PUBLISH,
     OPERATE,
     ADMIN

@@ -85,6 +85,8 @@ class InitCommandTest {
         .containsEntry("postgres-password", "p@ss+word")
         .containsKeys("rollup-901.genesis.json", "verifier-901.jwt", "test.key", "api-keys")
         .doesNotContainKeys("owner.key", "operator.key", "rollup-901.admin.key");
+    assertThat(secret).containsKey("relayer-service.api-key");
+    assertThat(secret.get("api-keys")).contains("relayer submit,relay ");
     var shown = plan + " " + done + network.read("values.yaml");
     secret.forEach((name, value) ->
         assertThat(name.equals("postgres-username") || !shown.contains(value.strip()))
