@@ -12,15 +12,12 @@ CREATE TABLE relayed_order (
   aborts      integer NOT NULL,      -- how many of the order's xTs have aborted
   received_at timestamptz NOT NULL,
   changed_at  timestamptz NOT NULL,
-  caller      text NOT NULL,         -- the name of the API key that posted it, or else the IP address
-  gas_limits  bigint NOT NULL,       -- those of all legs of the xT
-  stake       bigint NOT NULL,       -- the gas that the xT has taken from the user's credit
-  credit      bigint NOT NULL        -- the gas that it has earned its user, less the stakes not returned
+  caller      text NOT NULL,         -- the API key or IP address that posted it; emptied when the order ends
+  names_user  boolean NOT NULL       -- whether the user's credit and strikes count for the xT
 );
 
 -- A failed xT leaves its nonces unused, so a second xT of the same key would wait behind a gap.
 CREATE UNIQUE INDEX one_xt_for_each_key ON relayed_order (sender) WHERE status = 'RELAYING';
 CREATE UNIQUE INDEX one_order_for_each_nonce ON relayed_order (chain, account, nonce) WHERE status <> 'REFUSED';
 CREATE INDEX orders_by_status ON relayed_order (status, changed_at);
-CREATE INDEX orders_of_caller ON relayed_order (caller, changed_at);
-CREATE INDEX orders_of_user ON relayed_order (account, changed_at);
+CREATE INDEX orders_by_nonce ON relayed_order (chain, account, nonce);

@@ -1,37 +1,43 @@
 package network.superblock.relayer;
 
-import java.util.HashSet;
+import java.util.Collections;
+import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.SequencedMap;
-import java.util.Set;
+import java.util.function.Supplier;
 import network.superblock.ethereum.Address;
 import network.superblock.ethereum.signature.SigningKey;
-import network.superblock.relayer.postgres.OrderRepository;
+import network.superblock.relayer.postgres.OrderRepository.OpenXt;
 import org.springframework.stereotype.Component;
 
 /**
- * Lends each key to one xT at a time. Postgres knows the keys of stored xTs, so this class adds
- * only those whose xT is being prepared. The first half of the keys serves only the orders that
- * their users' credit covers, and the second half only the others. Safe for many threads.
+ * Lends each key to one xT at a time. It works from memory, and a unique index in Postgres has the
+ * last word. Safe for many threads.
  */
 @Component
 public final class KeyPool {
 
-  /** The first keys get the most commits, and so the most credit in the queue. */
+  /** The key that has rested longest comes first, so that its last xT is in a block by now. */
   private final SequencedMap<Address, SigningKey> keys = new LinkedHashMap<>();
 
   private final List<Address> addresses;
-  private final Set<Address> lent = new HashSet<>();
-  private final OrderRepository orders;
 
-  KeyPool(RelayerProperties settings, OrderRepository orders) {
+  /** These keys are with requests at work. Like the next two maps, it gives each key's caller. */
+  private final Map<Address, String> lent = new HashMap<>();
+
+  private final Map<Address, String> stored = new HashMap<>();
+
+  /** A reading of Postgres that is under way may miss these keys. */
+  private final Map<Address, String> justStored = new HashMap<>();
+
+  KeyPool(RelayerProperties settings) {
     for (var key : settings.signingKeys()) {
       keys.put(key.address(), key);
     }
     this.addresses = List.copyOf(keys.keySet());
-    this.orders = orders;
   }
 
   /** Lists the keys' addresses in the order of the settings. */
@@ -39,30 +45,52 @@ public final class KeyPool {
     return addresses;
   }
 
-  /** Returns a free key. Give it back once its xT is stored, or if there is no xT. */
-  synchronized Optional<SigningKey> take(boolean isCovered) {
-    var half = addresses.size() / 2;
-    var fitting =
-        Set.copyOf(
-            isCovered
-                ? addresses.subList(0, Math.max(half, 1))
-                : addresses.subList(half, addresses.size()));
-    var busy = new HashSet<>(lent);
-    orders.busySenders().toIterable().forEach(row -> busy.add(row.sender()));
-    var free =
-        keys.values().stream()
-            .filter(key -> fitting.contains(key.address()) && !busy.contains(key.address()))
-            .findFirst();
-    free.ifPresent(key -> lent.add(key.address()));
-    return free;
+  /**
+   * Returns a free key, which must be given back. A caller gets one only while it holds fewer than
+   * are free, as with the dynamic thresholds of a switch's buffer. So a few cannot take them all.
+   */
+  synchronized Optional<SigningKey> take(String caller) {
+    var busy = new HashMap<>(stored);
+    busy.putAll(lent);
+    var free = keys.values().stream().filter(key -> !busy.containsKey(key.address())).toList();
+    if (Collections.frequency(busy.values(), caller) >= free.size()) {
+      return Optional.empty();
+    }
+    lent.put(free.getFirst().address(), caller);
+    return Optional.of(free.getFirst());
+  }
+
+  /** Keeps a key busy until its stored xT ends. */
+  synchronized void keep(Address key, String caller) {
+    stored.put(key, caller);
+    justStored.put(key, caller);
+  }
+
+  /**
+   * Reads which keys carry xTs, and returns those xTs. That mends what a restart or a lost answer
+   * of Postgres has left. Only one thread may call it.
+   */
+  List<OpenXt> refresh(Supplier<List<OpenXt>> reading) {
+    synchronized (this) {
+      justStored.clear();
+    }
+    var open = reading.get();
+    synchronized (this) {
+      stored.clear();
+      open.forEach(xt -> stored.put(xt.sender(), xt.caller()));
+      stored.putAll(justStored);
+    }
+    return open;
   }
 
   synchronized void giveBack(SigningKey key) {
     lent.remove(key.address());
   }
 
-  /** Uses all other keys first, because this one has lost credit or lacks ether. */
+  /** Frees a key whose xT has ended, or that lacks ether. All other keys are used first. */
   synchronized void useLast(Address address) {
+    stored.remove(address);
+    justStored.remove(address);
     var key = keys.get(address);
     if (key != null) {
       keys.putLast(address, key);

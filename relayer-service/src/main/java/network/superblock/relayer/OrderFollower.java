@@ -31,8 +31,8 @@ final class OrderFollower implements ServiceTask {
 
   private static final Logger log = LoggerFactory.getLogger(OrderFollower.class);
 
-  /** Most xTs are decided within this time. */
-  private static final Duration POLL = Duration.ofMillis(400);
+  /** A key is free this soon after its commit. No user waits for that. */
+  private static final Duration POLL = Duration.ofMillis(500);
 
   private static final Duration BETWEEN_BALANCES = Duration.ofMinutes(1);
 
@@ -96,11 +96,10 @@ final class OrderFollower implements ServiceTask {
   }
 
   private Mono<Void> followXts() {
-    return orders
-        .findTop1000ByStatusAndChangedAtBeforeOrderByChangedAt(Status.RELAYING, ago(POLL))
-        .collectList()
+    return Mono.fromCallable(relay::recordCommits)
+        .subscribeOn(Schedulers.boundedElastic())
         .flatMapMany(Flux::fromIterable)
-        .flatMapDelayError(row -> blocking(() -> relay.follow(row)), AT_A_TIME, 1)
+        .flatMapDelayError(relay::follow, AT_A_TIME, 1)
         .then();
   }
 
@@ -110,7 +109,7 @@ final class OrderFollower implements ServiceTask {
             Status.WAITING, ago(OrderRelay.PAUSE))
         .collectList()
         .flatMapMany(Flux::fromIterable)
-        .flatMapDelayError(relay::retry, AT_A_TIME, 1)
+        .flatMapDelayError(row -> relay.retry(row.id()), AT_A_TIME, 1)
         .then();
   }
 

@@ -1,25 +1,23 @@
 package network.superblock.relayer;
 
-import static java.util.Objects.requireNonNull;
-
 import io.micrometer.core.instrument.MeterRegistry;
 import java.math.BigDecimal;
 import java.time.Duration;
 import java.time.InstantSource;
 import java.time.temporal.ChronoUnit;
+import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
-import java.util.concurrent.Callable;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Supplier;
-import java.util.stream.Stream;
+import java.util.stream.Gatherers;
 import network.superblock.api.ApiLimits;
 import network.superblock.api.order.SignedOrder;
 import network.superblock.api.xt.XtReason;
-import network.superblock.api.xt.XtReport;
 import network.superblock.api.xt.XtSubmission;
 import network.superblock.client.ApiException;
 import network.superblock.client.SuperblockClient;
@@ -31,19 +29,19 @@ import network.superblock.protocol.XtId;
 import network.superblock.protocol.message.XtRequest;
 import network.superblock.protocol.message.vote.VoteRefusal;
 import network.superblock.protocol.queue.StatusName;
-import network.superblock.protocol.scp.LegBudget;
 import network.superblock.relayer.RelayResult.Busy;
+import network.superblock.relayer.RelayResult.Overloaded;
 import network.superblock.relayer.RelayResult.Refusal;
 import network.superblock.relayer.RelayResult.Refused;
 import network.superblock.relayer.RelayResult.Relayed;
 import network.superblock.relayer.RelayResult.WouldFail;
 import network.superblock.relayer.postgres.OrderRepository;
+import network.superblock.relayer.postgres.OrderRepository.OpenXt;
 import network.superblock.relayer.postgres.OrderRepository.OrderRow;
 import network.superblock.relayer.postgres.OrderRepository.Status;
-import network.superblock.relayer.postgres.OrderRepository.UserCredit;
-import network.superblock.relayer.postgres.OrderRepository.UserHistory;
 import network.superblock.service.failpoint.Failpoints;
-import network.superblock.service.jsonrpc.FairCalls;
+import network.superblock.service.postgres.JsonRows;
+import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import org.springframework.dao.DuplicateKeyException;
@@ -64,22 +62,29 @@ public final class OrderRelay {
   /** A stuck xT holds its key for this long. The order then gets a new xT. */
   private static final Duration XT_LIFETIME = Duration.ofMinutes(1);
 
+  /** An app can pass every simulation and fail in every block. */
+  private static final int MAX_ABORTS = 2;
+
   private static final Duration LONGEST_RELAY = Duration.ofHours(1);
   private static final Busy WILL_TRY_AGAIN =
       new Busy("The order's xT did not commit, and the relayer will try again. Ask again");
-  private static final Busy NOT_COVERED = new Busy("The user's credit does not cover the order");
+  private static final Overloaded NO_KEY =
+      new Overloaded(
+          "The relayer has no key free for you. Post the order again after a pause",
+          Duration.ofSeconds(1));
+  private static final Refused NONCE_TAKEN =
+      new Refused(Refusal.NONCE_TAKEN, "Another order of yours has this nonce");
   private static final Logger log = LoggerFactory.getLogger(OrderRelay.class);
 
-  private record Attempt(String caller, SigningKey key, boolean isCovered, boolean followsAborts) {}
+  /**
+   * One try to give an order an xT.
+   *
+   * @param ifNotTaken the order's status if the queue is overloaded
+   */
+  private record Attempt(
+      Hash32 id, String caller, boolean namesUser, SigningKey key, Status ifNotTaken) {}
 
-  private final FairCalls turns =
-      new FairCalls("relay", ApiLimits.ORDERS_AT_A_TIME, 6, Duration.ofSeconds(1));
-
-  /** All callers whose orders keep failing share one slow place. */
-  private final FairCalls slowTurns = FairCalls.paced("relay-slowly", 1, Duration.ZERO);
-
-  private final FailingCallers failing;
-  private final Map<Object, CompletableFuture<Void>> running = new ConcurrentHashMap<>();
+  private final Map<Hash32, CompletableFuture<RelayResult>> running = new ConcurrentHashMap<>();
   private final OrderTerms terms;
   private final OrderXts xts;
   private final KeyPool keys;
@@ -104,125 +109,128 @@ public final class OrderRelay {
     this.network = network;
     this.json = json;
     this.clock = clock;
-    this.failing = new FailingCallers(clock);
+
     this.meters = meters;
   }
 
   /**
-   * Relays an order, or finds its xT. Callers take turns, so one caller's slow orders do not stand
-   * before another's. A user with credit has turns of its own, because many may share an address.
+   * Relays an order, or finds its xT. The relayer has no line: an order gets a key at once or is
+   * refused, and callers take turns in the queue.
    */
   public Mono<RelayResult> relay(String caller, SignedOrder signed) {
-    Callable<RelayResult> step = () -> alone(signed.id(), () -> advance(caller, signed));
-    var answer =
-        creditOf(caller, signed)
-            .map(credit -> nameInLine(caller, signed, credit))
-            .flatMap(name -> (failing.contains(name) ? slowTurns : turns).run(name, step));
-    return answer.timeout(
-        ApiLimits.RELAYER_TIMEOUT, Mono.just(new Busy("The relayer has no answer yet. Ask again")));
+    var id = signed.id();
+    return alone(id, () -> advance(id, caller, signed))
+        .timeout(
+            ApiLimits.RELAYER_TIMEOUT,
+            Mono.just(new Busy("The relayer has no answer yet. Ask again")));
   }
 
-  private static String nameInLine(String caller, SignedOrder signed, UserCredit credit) {
-    return credit.gas() > 0 ? signed.user().toString() : caller;
-  }
-
-  /** Learns the fate of a stored xT, and submits it if the queue does not know it. */
-  void follow(OrderRow row) {
-    if (!running.containsKey(row.id())) {
-      var _ = alone(row.id(), () -> stored(row.id()).map(this::check).orElse(WILL_TRY_AGAIN));
+  /**
+   * Asks for all stored xTs together, and frees the keys of those that have committed. It returns
+   * the orders to {@link #follow}, whose xTs have failed or are not known. It blocks.
+   */
+  List<Hash32> recordCommits() {
+    var open = keys.refresh(() -> orders.openXts().toStream().toList());
+    var statuses = statusesOf(open.stream().map(OpenXt::xt).toList());
+    var committed = new ArrayList<XtId>();
+    var toFollow = new ArrayList<Hash32>();
+    for (var each : open) {
+      var status = statuses.get(each.xt());
+      if (status != null && status.wasCommitted()) {
+        committed.add(each.xt());
+      } else if ((status == null || status.hasEnded()) && !running.containsKey(each.id())) {
+        toFollow.add(each.id());
+      }
     }
+    end(committed, Status.COMMITTED, 0, "committed");
+    return toFollow;
+  }
+
+  /** Learns the fate of an order's xT, and submits it if the queue does not know it. */
+  Mono<RelayResult> follow(Hash32 id) {
+    return alone(id, () -> stored(id).map(this::check).orElse(WILL_TRY_AGAIN));
   }
 
   /** Tries a waiting order again, unless a user's request has dealt with it meanwhile. */
-  Mono<RelayResult> retry(OrderRow row) {
-    return turns.run(
-        RelayerApplication.NAME,
+  Mono<RelayResult> retry(Hash32 id) {
+    return alone(
+        id,
         () ->
-            alone(
-                row.id(),
-                () ->
-                    stored(row.id())
-                        .filter(now -> now.status() == Status.WAITING)
-                        .map(this::afterWaiting)
-                        .orElse(WILL_TRY_AGAIN)));
+            stored(id)
+                .filter(row -> row.status() == Status.WAITING)
+                .map(this::afterWaiting)
+                .orElse(WILL_TRY_AGAIN));
   }
 
-  /** Runs a step when no other thread works on this order or user. */
-  private <T> T alone(Object id, Supplier<T> step) {
-    var done = new CompletableFuture<Void>();
-    for (var other = running.putIfAbsent(id, done); other != null; ) {
-      other.join();
-      other = running.putIfAbsent(id, done);
-    }
-    try {
-      return step.get();
-    } finally {
-      running.remove(id);
-      done.complete(null);
-    }
+  /** Runs a step on a virtual thread, or shares the answer of the step that this order is in. */
+  private Mono<RelayResult> alone(Hash32 id, Supplier<RelayResult> step) {
+    return Mono.fromFuture(() -> {
+      var answer = new CompletableFuture<RelayResult>();
+      var other = running.putIfAbsent(id, answer);
+      if (other != null) {
+        return other.thenApply(
+            it -> it instanceof Relayed(var xt, _) ? new Relayed(xt, false) : it);
+      }
+      return answer
+          .completeAsync(
+              () -> {
+                try {
+                  return step.get();
+                } finally {
+                  running.remove(id);
+                }
+              },
+              Thread::startVirtualThread)
+          .copy();
+    });
   }
 
-  private RelayResult advance(String caller, SignedOrder signed) {
-    return stored(signed.id())
-        .map(row ->
-            switch (row.status()) {
-              case RELAYING, COMMITTED -> check(row);
-              case WAITING -> afterWaiting(row);
-              case REFUSED -> attempt(caller, signed);
-            })
-        .orElseGet(() -> attempt(caller, signed));
+  private RelayResult advance(Hash32 id, String caller, SignedOrder signed) {
+    var sameNonce = withNonceOf(id, signed);
+    return sameNonce.stream()
+        .filter(row -> row.id().equals(id) && row.status() != Status.REFUSED)
+        .findFirst()
+        .map(row -> row.status() == Status.WAITING ? afterWaiting(row) : check(row))
+        .orElseGet(() -> attempt(id, caller, signed, sameNonce, Status.REFUSED));
   }
 
   private RelayResult check(OrderRow row) {
     if (row.status() != Status.RELAYING) {
       return row.status() == Status.COMMITTED ? new Relayed(row.xt(), false) : WILL_TRY_AGAIN;
     }
-    var report = reportOf(row.xt());
-    if (report.isEmpty()) {
+    var xt = List.of(row.xt());
+    var status = statusesOf(xt).get(row.xt());
+    if (status == null) {
+      var body = json.readValue(row.signedXt(), XtSubmission.class);
       return submit(
-          row.id(), row.sender(), row.xt(), json.readValue(row.signedXt(), XtSubmission.class));
+          row.caller(), row.namesUser() ? row.account() : null, row.xt(), body, Status.WAITING);
     }
-    var status = report.get().status();
-    return switch (status) {
-      case QUEUED, WITHDRAWING, STARTED -> new Relayed(row.xt(), false);
-      case COMMITTED, INCLUDED, SETTLED, PUBLISHED, FINALIZED, BROKEN -> {
-        var gas = gasUsedBy(report.get());
-        if (isTrue(orders.end(row.id(), row.xt(), Status.COMMITTED, 0, gas, clock.instant()))) {
-          countXt("committed");
-        }
-        yield new Relayed(row.xt(), false);
-      }
-      case ABORTED, EXPIRED, WITHDRAWN, REPLACED -> {
-        countXt(status.name().toLowerCase(Locale.ROOT));
-        yield failed(row.id(), row.sender(), row.xt(), status == StatusName.ABORTED);
-      }
-    };
-  }
-
-  private static long gasUsedBy(XtReport xt) {
-    return Stream.ofNullable(xt.results())
-        .flatMap(List::stream)
-        .flatMap(leg -> leg.transactions().stream())
-        .mapToLong(transaction -> Math.min(transaction.gasUsed(), LegBudget.GAS_USED))
-        .sum();
-  }
-
-  /** Returns nothing if the queue does not know the xT. */
-  private Optional<XtReport> reportOf(XtId xt) {
-    try {
-      return Optional.of(network.xts().get(xt));
-    } catch (ApiException.Refused e) {
-      if (e.is("not-found")) {
-        return Optional.empty();
-      }
-      throw e;
+    if (status.hasEnded() && !status.wasCommitted()) {
+      end(
+          xt,
+          Status.WAITING,
+          status == StatusName.ABORTED ? 1 : 0,
+          status.name().toLowerCase(Locale.ROOT));
+      return WILL_TRY_AGAIN;
     }
+    return new Relayed(row.xt(), false);
   }
 
-  private RelayResult failed(Hash32 id, Address sender, XtId xt, boolean aborted) {
-    keys.useLast(sender);
-    orders.end(id, xt, Status.WAITING, aborted ? 1 : 0, 0, clock.instant()).block();
-    return WILL_TRY_AGAIN;
+  /** Leaves out the xTs that the queue does not know. */
+  private Map<XtId, StatusName> statusesOf(List<XtId> ids) {
+    var statuses = new HashMap<XtId, StatusName>();
+    for (var some : ids.stream().gather(Gatherers.windowFixed(ApiLimits.STATUSES)).toList()) {
+      network.xts().statuses(some).forEach(it -> statuses.put(it.xtId(), it.status()));
+    }
+    return statuses;
+  }
+
+  private void end(List<XtId> ids, Status status, int aborts, String outcome) {
+    var ended = new JsonRows(ids).ifAny(all -> orders.end(all, status, aborts, clock.instant()));
+    for (var xt : ended.toStream().toList()) {
+      keys.useLast(xt.sender());
+      meters.counter("superblock.relayer.xts", "outcome", outcome).increment();
+    }
   }
 
   /**
@@ -235,67 +243,70 @@ public final class OrderRelay {
       return WILL_TRY_AGAIN;
     }
     orders.afterWaiting(row.id(), Status.WAITING, now).block();
+    var signed = json.readValue(row.request(), SignedOrder.class);
     var result =
         now.isAfter(row.receivedAt().plus(LONGEST_RELAY))
             ? new Refused(Refusal.REFUSED_BY_NETWORK, "The order did not commit within an hour")
-            : attempt(row.caller(), json.readValue(row.request(), SignedOrder.class));
+            : attempt(
+                row.id(), row.caller(), signed, withNonceOf(row.id(), signed), Status.WAITING);
     if (result instanceof Refused || result instanceof WouldFail) {
       orders.afterWaiting(row.id(), Status.REFUSED, now).block();
     }
-    return result;
+    // This order was taken earlier, so its user must not hear that it was not.
+    return result instanceof Overloaded ? WILL_TRY_AGAIN : result;
   }
 
-  private RelayResult attempt(String caller, SignedOrder signed) {
+  private RelayResult attempt(
+      Hash32 id, String caller, SignedOrder signed, List<OrderRow> sameNonce, Status ifNotTaken) {
     var refusal = terms.refusalOf(signed, clock.instant());
     if (refusal.isPresent()) {
       return refusal.get();
     }
-    var credit = requireNonNull(creditOf(caller, signed).block());
-    var result = credit.mayCoverNext() ? attempt(caller, signed, credit, true) : NOT_COVERED;
-    return result.equals(NOT_COVERED) ? attempt(caller, signed, credit, false) : result;
-  }
-
-  private RelayResult attempt(
-      String caller, SignedOrder signed, UserCredit credit, boolean isCovered) {
-    var history = historyOf(caller, signed);
-    var refusal = refusalOfUser(isCovered, history);
-    if (refusal.isPresent()) {
-      return refusal.get();
+    if (hasRival(id, sameNonce)) {
+      return NONCE_TAKEN;
     }
-    var key = keys.take(isCovered);
-    if (key.isEmpty()) {
-      return new Busy("All of the relayer's keys are in use. Try again in a moment");
-    }
-    try {
-      var followsAborts = history.aborts() > 0 || history.callerAborts() > 0;
-      var result = prepare(new Attempt(caller, key.get(), isCovered, followsAborts), signed);
-      if (result instanceof WouldFail || result instanceof Refused) {
-        failing.failed(nameInLine(caller, signed, credit));
-      } else if (result instanceof Relayed) {
-        failing.passed(nameInLine(caller, signed, credit));
+    for (var row : sameNonce) {
+      if (row.id().equals(id) && row.aborts() >= MAX_ABORTS) {
+        return lastAbortOf(row);
       }
-      return result;
+    }
+    var key = keys.take(caller);
+    if (key.isEmpty()) {
+      return NO_KEY;
+    }
+    // Anybody can read an aborted order from the log, and post it again under another id by
+    // reshaping its signature. That must not cost its user anything.
+    var namesUser = sameNonce.stream().allMatch(row -> row.aborts() == 0);
+    try {
+      return prepare(new Attempt(id, caller, namesUser, key.get(), ifNotTaken), signed);
     } finally {
       keys.giveBack(key.get());
     }
   }
 
-  private Mono<UserCredit> creditOf(String caller, SignedOrder signed) {
-    return orders.creditOf(caller, signed.user()).defaultIfEmpty(UserCredit.NONE);
+  private RelayResult lastAbortOf(OrderRow row) {
+    try {
+      var reason = network.xts().get(row.xt()).reason();
+      if (reason != null) {
+        return new WouldFail(reason);
+      }
+    } catch (ApiException.Refused e) {
+      // The queue may have forgotten the xT.
+      var _ = NetworkFailures.ofRequest(e);
+    }
+    return new Refused(Refusal.REFUSED_BY_NETWORK, "The order keeps aborting. Sign a new one");
   }
 
-  private UserHistory historyOf(String caller, SignedOrder signed) {
-    var since = clock.instant().minus(OrderTerms.MEMORY);
-    return requireNonNull(
-        orders
-            .historyOf(caller, signed.user(), signed.chainId(), nonceOf(signed), signed.id(), since)
-            .block());
+  private List<OrderRow> withNonceOf(Hash32 id, SignedOrder signed) {
+    return orders
+        .withNonce(signed.chainId(), signed.user(), nonceOf(signed), id)
+        .toStream()
+        .toList();
   }
 
-  private Optional<Refused> refusalOfUser(boolean isCovered, UserHistory history) {
-    return history.sameNonce() > 0
-        ? Optional.of(new Refused(Refusal.NONCE_TAKEN, "Another order of yours has this nonce"))
-        : terms.refusalOfUser(isCovered, history.open(), history.aborts(), history.callerAborts());
+  private static boolean hasRival(Hash32 id, List<OrderRow> sameNonce) {
+    return sameNonce.stream()
+        .anyMatch(row -> !row.id().equals(id) && row.status() != Status.REFUSED);
   }
 
   private RelayResult prepare(Attempt attempt, SignedOrder signed) {
@@ -304,8 +315,11 @@ public final class OrderRelay {
     var calls = xts.calls(signed, attempt.key().address(), deadline);
     XtRequest xt;
     try {
-      xt = xts.sign(signed, calls, network.xts().prepare(calls));
+      xt = xts.sign(signed, calls, network.xts().prepareFor(attempt.caller(), calls));
     } catch (ApiException.Refused e) {
+      if (e.is("overloaded")) {
+        return new Overloaded(e.problem().detail(), e.retryAfter());
+      }
       return e.is("single-chain")
           ? new Refused(Refusal.SINGLE_CHAIN, "The order's app calls no other rollup")
           : new Refused(Refusal.REFUSED_BY_NETWORK, NetworkFailures.ofRequest(e).detail());
@@ -356,76 +370,48 @@ public final class OrderRelay {
     var sender = attempt.key().address();
     var body = XtSubmission.of(xt);
     Failpoints.reach("relayer.xt-signed");
-    if (attempt.followsAborts()) {
-      // The prepared calls ran without fees, and a hostile app can tell that from the real xT.
-      var reason = revertOf(body);
-      if (reason.isPresent()) {
-        return new WouldFail(reason.get());
-      }
-    }
-    // Other orders of the user may have been stored during the simulation.
-    var obstacle = alone(signed.user(), () -> store(attempt, signed, xt, body));
-    if (obstacle.isPresent()) {
-      return obstacle.get();
-    }
-    Failpoints.reach("relayer.xt-stored");
-    return submit(signed.id(), sender, xt.id(), body);
-  }
-
-  /** Simulates a signed xT, and returns the reason if one of its transactions reverts. */
-  private Optional<XtReason> revertOf(XtSubmission xt) {
-    try {
-      return Optional.ofNullable(network.xts().simulate(xt).reason())
-          .filter(reason -> reason.cause() == VoteRefusal.Cause.EXECUTION_FAILED);
-    } catch (ApiException.Refused e) {
-      // The submission deals with a refusal of the xT itself.
-      var _ = NetworkFailures.ofRequest(e);
-      return Optional.empty();
-    }
-  }
-
-  /** Returns why the xT was not stored. */
-  private Optional<RelayResult> store(
-      Attempt attempt, SignedOrder signed, XtRequest xt, XtSubmission body) {
-    var caller = attempt.caller();
-    var refusal = refusalOfUser(attempt.isCovered(), historyOf(caller, signed));
-    if (refusal.isPresent()) {
-      return Optional.of(refusal.get());
-    }
-    var gasLimits = LegBudget.gasLimitOf(xt);
-    if (attempt.isCovered()
-        && !requireNonNull(creditOf(caller, signed).block()).covers(gasLimits)) {
-      return Optional.of(NOT_COVERED);
-    }
     var stored =
         orders
             .start(
-                signed.id(),
-                caller,
+                attempt.id(),
+                attempt.caller(),
                 signed.chainId(),
                 signed.user(),
                 nonceOf(signed),
                 json.writeValueAsString(signed),
-                attempt.key().address(),
+                sender,
                 xt.id(),
                 json.writeValueAsString(body),
-                gasLimits,
-                attempt.isCovered() ? gasLimits : 0,
+                attempt.namesUser(),
                 clock.instant())
             .onErrorReturn(DuplicateKeyException.class, false);
-    return isTrue(stored)
-        ? Optional.empty()
-        : Optional.of(new Busy("Another request was faster. Ask again"));
+    if (!stored.blockOptional().orElse(false)) {
+      return hasRival(attempt.id(), withNonceOf(attempt.id(), signed))
+          ? NONCE_TAKEN
+          : new Busy("Another request was faster. Ask again");
+    }
+    keys.keep(sender, attempt.caller());
+    Failpoints.reach("relayer.xt-stored");
+    // The simulation has checked the user's signature, so a forged order never names a user.
+    var user = attempt.namesUser() ? signed.user() : null;
+    return submit(attempt.caller(), user, xt.id(), body, attempt.ifNotTaken());
   }
 
-  private RelayResult submit(Hash32 id, Address sender, XtId xt, XtSubmission body) {
+  private RelayResult submit(
+      String caller, @Nullable Address user, XtId xt, XtSubmission body, Status ifNotTaken) {
     try {
-      network.xts().submit(body);
+      network.xts().submitFor(caller, user, body);
     } catch (ApiException.Refused e) {
+      if (e.is("overloaded")) {
+        end(List.of(xt), ifNotTaken, 0, "refused");
+        return ifNotTaken == Status.WAITING
+            ? WILL_TRY_AGAIN
+            : new Overloaded(e.problem().detail(), e.retryAfter());
+      }
       var problem = NetworkFailures.ofRequest(e);
-      log.info("the queue refuses the xT {} of key {}: {}", xt, sender, problem.detail());
-      countXt("refused");
-      return failed(id, sender, xt, false);
+      log.info("the queue refuses the xT {}: {}", xt, problem.detail());
+      end(List.of(xt), Status.WAITING, 0, "refused");
+      return WILL_TRY_AGAIN;
     }
     Failpoints.reach("relayer.xt-submitted");
     return new Relayed(xt, true);
@@ -435,15 +421,7 @@ public final class OrderRelay {
     return orders.findById(id).blockOptional();
   }
 
-  private void countXt(String outcome) {
-    meters.counter("superblock.relayer.xts", "outcome", outcome).increment();
-  }
-
   private static BigDecimal nonceOf(SignedOrder signed) {
     return new BigDecimal(signed.permit().nonce());
-  }
-
-  private static boolean isTrue(Mono<Boolean> change) {
-    return change.blockOptional().orElse(false);
   }
 }

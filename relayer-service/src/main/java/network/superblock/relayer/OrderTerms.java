@@ -1,6 +1,5 @@
 package network.superblock.relayer;
 
-import java.time.Duration;
 import java.time.Instant;
 import java.util.Optional;
 import network.superblock.api.ApiLimits;
@@ -12,15 +11,6 @@ import network.superblock.relayer.RelayResult.Refused;
 
 /** Decides whether the relayer takes an order, before it spends a simulation on it. */
 record OrderTerms(RelayerProperties settings) {
-
-  /** A user's aborted xTs count for this long. */
-  static final Duration MEMORY = Duration.ofMinutes(10);
-
-  private static final int MAX_OPEN = 4;
-  private static final int MAX_ABORTS = 3;
-
-  /** New users cost nothing, so the limit for each user is not enough. */
-  private static final int MAX_CALLER_ABORTS = 20;
 
   Optional<Refused> refusalOf(SignedOrder signed, Instant now) {
     if (!serves(signed.chainId())) {
@@ -48,32 +38,6 @@ record OrderTerms(RelayerProperties settings) {
           Refusal.DEADLINE_TOO_NEAR,
           "The order has expired, or will in less than %d seconds. Sign a new one"
               .formatted(ApiLimits.LEAST_ORDER_LIFETIME.toSeconds()));
-    }
-    return Optional.empty();
-  }
-
-  /**
-   * Limits a user, and whoever posts the user's orders. A covered order pays for its abort with
-   * credit, so earlier aborts do not stop it.
-   *
-   * @param open how many other orders of the user are under way
-   * @param aborts how many xTs of the user's orders have aborted within {@link #MEMORY}
-   * @param callerAborts the same for all users of the caller, less one for each commit
-   */
-  Optional<Refused> refusalOfUser(boolean isCovered, long open, long aborts, long callerAborts) {
-    if (!isCovered && callerAborts >= MAX_CALLER_ABORTS) {
-      return refused(
-          Refusal.USER_LIMIT,
-          "Too many orders from your IP address or API key have aborted. Wait %d minutes"
-              .formatted(MEMORY.toMinutes()));
-    }
-    if (!isCovered && aborts >= MAX_ABORTS) {
-      return refused(
-          Refusal.USER_LIMIT,
-          "%d of your xTs have aborted. Wait %d minutes".formatted(aborts, MEMORY.toMinutes()));
-    }
-    if (open >= MAX_OPEN) {
-      return refused(Refusal.USER_LIMIT, "You have " + open + " orders under way. Wait for one");
     }
     return Optional.empty();
   }

@@ -1,5 +1,6 @@
 package network.superblock.relayer;
 
+import java.time.Duration;
 import network.superblock.api.xt.XtReason;
 import network.superblock.protocol.XtId;
 
@@ -18,6 +19,9 @@ public sealed interface RelayResult {
   /** The relayer has no answer yet. It may still relay the order. */
   record Busy(String detail) implements RelayResult {}
 
+  /** The order is not taken, and nothing counts against it. It may come again after the pause. */
+  record Overloaded(String detail, Duration retryAfter) implements RelayResult {}
+
   /** Clients see these names as the types of problems. */
   enum Refusal {
     CHAIN_NOT_SERVED,
@@ -28,7 +32,6 @@ public sealed interface RelayResult {
     TOO_MUCH_GAS,
     SINGLE_CHAIN,
     REFUSED_BY_NETWORK,
-    NONCE_TAKEN,
-    USER_LIMIT
+    NONCE_TAKEN
   }
 }

@@ -1,92 +1,233 @@
 package network.superblock.relayer;
 
+import static java.util.Objects.requireNonNull;
 import static network.superblock.relayer.Samples.A;
 import static network.superblock.relayer.Samples.NOW;
 import static network.superblock.relayer.Samples.ORDER;
 import static network.superblock.relayer.Samples.PERMIT;
 import static network.superblock.relayer.Samples.SIGNATURE;
+import static network.superblock.relayer.Samples.SIGNED;
+import static network.superblock.relayer.Samples.USER;
 import static network.superblock.relayer.Samples.address;
 import static network.superblock.relayer.Samples.key;
 import static network.superblock.relayer.Samples.settings;
-import static network.superblock.testkit.TestNetwork.PATIENCE;
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.awaitility.Awaitility.await;
 
+import com.sun.net.httpserver.HttpExchange;
+import com.sun.net.httpserver.HttpServer;
 import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
+import java.io.IOException;
 import java.lang.reflect.Proxy;
-import java.time.InstantSource;
+import java.net.InetAddress;
+import java.net.InetSocketAddress;
+import java.net.URI;
+import java.time.Duration;
+import java.time.Instant;
 import java.util.List;
-import java.util.Set;
-import java.util.concurrent.CompletableFuture;
+import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
-import java.util.stream.IntStream;
+import java.util.concurrent.CopyOnWriteArrayList;
+import network.superblock.api.ApiJson;
+import network.superblock.api.Problem;
+import network.superblock.api.order.RelayHeaders;
 import network.superblock.api.order.SignedOrder;
+import network.superblock.api.xt.StatusResponse;
+import network.superblock.api.xt.UnsignedXt;
 import network.superblock.client.SuperblockClient;
-import network.superblock.ethereum.Hash32;
+import network.superblock.protocol.XtId;
+import network.superblock.protocol.queue.StatusName;
 import network.superblock.relayer.postgres.OrderRepository;
+import network.superblock.service.postgres.TestRepositories;
+import network.superblock.testkit.SharedPostgres;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
-import reactor.core.publisher.Mono;
-import tools.jackson.databind.json.JsonMapper;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
-/** All users share one address. Each order keeps its turn, because its lookup does not end. */
+/** The relayer has a real Postgres, and a queue that answers as each test says. */
 class OrderRelayTest {
 
-  private final Set<Object> usersWithCredit = ConcurrentHashMap.newKeySet();
-  private final Set<Object> ordersInTheirTurn = ConcurrentHashMap.newKeySet();
-  private final CompletableFuture<Object> lookup = new CompletableFuture<>();
-  private final OrderRelay relay = newRelay();
+  private static final String CALLER = "192.0.2.1";
+  private static final TestRepositories DATABASE =
+      new TestRepositories(
+          SharedPostgres.databaseOf(OrderRelayTest.class), RelayerApplication.NAME);
+
+  private final OrderRepository orders = DATABASE.of(OrderRepository.class);
+  private final List<String> queries = new CopyOnWriteArrayList<>();
+  private final List<String> calls = new CopyOnWriteArrayList<>();
+  private final Map<XtId, StatusName> statuses = new ConcurrentHashMap<>();
+  private final HttpServer queue;
+  private final OrderRelay relay;
+  private volatile String overloaded = "";
+  private volatile Instant now = NOW;
+
+  OrderRelayTest() throws IOException {
+    queue =
+        HttpServer.create(
+            new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 0, "/", this::serve);
+    queue.start();
+    var counted =
+        Proxy.newProxyInstance(
+            getClass().getClassLoader(),
+            new Class<?>[] {OrderRepository.class},
+            (_, method, arguments) -> {
+              queries.add(method.getName());
+              return method.invoke(orders, arguments);
+            });
+    var settings = settings(false, key(1), key(2), key(3));
+    relay =
+        new OrderRelay(
+            settings,
+            new KeyPool(settings),
+            (OrderRepository) counted,
+            new SuperblockClient(URI.create("http://127.0.0.1:" + queue.getAddress().getPort())),
+            ApiJson.MAPPER,
+            () -> now,
+            new SimpleMeterRegistry());
+  }
+
+  @BeforeAll
+  static void migrate() {
+    DATABASE.migrateTo("latest");
+  }
 
   @AfterEach
-  void endTheTurns() {
-    lookup.completeExceptionally(new IllegalStateException("the test is over"));
+  void clear() {
+    queue.stop(0);
+    DATABASE.client().sql("DELETE FROM relayed_order").then().block();
   }
 
   @Test
-  void usersWithCreditHaveTheirOwnTurnsAndTheOthersShareSix() {
-    IntStream.range(20, 30).forEach(user -> usersWithCredit.add(address(user)));
+  void anOrderTakesTwoQueriesAndTwoCallsThatNameItsCallerAndUser() {
+    relayed(SIGNED);
 
-    var ofNewUsers = post(0, 20);
-    var ofKnownUsers = post(20, 30);
-
-    await().atMost(PATIENCE).until(ordersInTheirTurn::size, count -> count == 16);
-    assertThat(ordersInTheirTurn).containsAll(ofKnownUsers).containsAll(ofNewUsers.subList(0, 6));
+    assertThat(queries).containsExactly("withNonce", "start");
+    assertThat(calls).containsExactly("prepare " + CALLER + " null", "xts " + CALLER + " " + USER);
+    assertThat(post(reshaped()))
+        .isInstanceOfSatisfying(
+            RelayResult.Refused.class,
+            it -> assertThat(it.refusal()).isEqualTo(RelayResult.Refusal.NONCE_TAKEN));
   }
 
-  private List<Hash32> post(int fromUser, int toUser) {
-    var orders =
-        IntStream.range(fromUser, toUser)
-            .mapToObj(user -> new SignedOrder(A, address(user), PERMIT, ORDER, SIGNATURE, null))
-            .toList();
-    orders.forEach(order -> relay.relay("192.0.2.1", order).onErrorComplete().subscribe());
-    return orders.stream().map(SignedOrder::id).toList();
+  @Test
+  void oneRoundFreesTheKeysOfAllCommitsAndForgetsTheirCallers() {
+    statuses.put(relayed(SIGNED), StatusName.COMMITTED);
+    statuses.put(relayed(ofUser(1)), StatusName.INCLUDED);
+    calls.clear();
+    assertThat(post(ofUser(2))).isInstanceOf(RelayResult.Overloaded.class);
+    queries.clear();
+
+    assertThat(relay.recordCommits()).isEmpty();
+
+    assertThat(queries).containsExactly("openXts", "end");
+    assertThat(calls).hasSize(1);
+    assertThat(orders.findById(SIGNED.id()).map(row -> row.caller()).block()).isEmpty();
+    relayed(ofUser(2));
   }
 
-  private OrderRelay newRelay() {
-    var orders =
-        (OrderRepository)
-            Proxy.newProxyInstance(
-                getClass().getClassLoader(),
-                new Class<?>[] {OrderRepository.class},
-                (_, method, arguments) -> answer(method.getName(), arguments));
-    var settings = settings(false, key(1));
-    return new OrderRelay(
-        settings,
-        new KeyPool(settings, orders),
-        orders,
-        new SuperblockClient(settings.network()),
-        JsonMapper.shared(),
-        InstantSource.fixed(NOW),
-        new SimpleMeterRegistry());
-  }
-
-  private Mono<?> answer(String query, Object[] arguments) {
-    if (query.equals("creditOf")) {
-      return Mono.just(new OrderRepository.UserCredit(1, 1))
-          .filter(_ -> usersWithCredit.contains(arguments[1]));
+  @ParameterizedTest
+  @ValueSource(strings = {"prepare", "xts"})
+  void anOverloadedQueueMeansThatANewOrderIsNotTakenAndNothingCountsAgainstIt(String call) {
+    overloaded = call;
+    for (var i = 0; i < 4; i++) {
+      assertThat(post(SIGNED))
+          .isEqualTo(new RelayResult.Overloaded("Later", Duration.ofSeconds(7)));
     }
-    assertThat(query).isEqualTo("findById");
-    ordersInTheirTurn.add(arguments[0]);
-    return Mono.fromFuture(lookup);
+    assertThat(orders.findById(SIGNED.id()).flux().toStream())
+        .allMatch(row -> row.status() == OrderRepository.Status.REFUSED);
+
+    overloaded = "";
+    relayed(SIGNED);
+    assertThat(calls.getLast()).endsWith(USER.toString());
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"prepare", "xts"})
+  void anOrderThatWasTakenOutlastsAnOverload(String call) {
+    end(relayed(SIGNED), StatusName.EXPIRED);
+    overloaded = call;
+    assertThat(post(SIGNED)).isInstanceOf(RelayResult.Busy.class);
+
+    overloaded = "";
+    now = now.plus(OrderRelay.PAUSE);
+    assertThat(relay.retry(SIGNED.id()).block()).isInstanceOf(RelayResult.Relayed.class);
+  }
+
+  @Test
+  void anXtThatTheQueueLacksIsSubmittedAgainWithTheSameNames() {
+    var xt = relayed(SIGNED);
+
+    assertThat(relay.recordCommits()).containsExactly(SIGNED.id());
+    assertThat(relay.follow(SIGNED.id()).block()).isEqualTo(new RelayResult.Relayed(xt, true));
+    assertThat(calls.getLast()).isEqualTo(calls.get(1));
+  }
+
+  @Test
+  void anAbortedOrderGetsOneMoreXtAndNoCopyOfItNamesItsUser() {
+    end(relayed(SIGNED), StatusName.ABORTED);
+    var second = relayed(SIGNED);
+    assertThat(calls.getLast()).endsWith("null");
+    end(second, StatusName.ABORTED);
+
+    assertThat(List.of(post(SIGNED), post(SIGNED)))
+        .hasOnlyElementsOfType(RelayResult.Refused.class);
+    relayed(reshaped());
+    assertThat(calls.getLast()).endsWith("null");
+  }
+
+  private void end(XtId xt, StatusName status) {
+    statuses.put(xt, status);
+    relay.recordCommits().forEach(id -> relay.follow(id).block());
+    now = now.plus(OrderRelay.PAUSE);
+  }
+
+  private RelayResult post(SignedOrder order) {
+    return requireNonNull(relay.relay(CALLER, order).block());
+  }
+
+  private XtId relayed(SignedOrder order) {
+    return ((RelayResult.Relayed) post(order)).xt();
+  }
+
+  private static SignedOrder ofUser(int user) {
+    return new SignedOrder(A, address(user), PERMIT, ORDER, SIGNATURE, null);
+  }
+
+  private static SignedOrder reshaped() {
+    return new SignedOrder(A, USER, PERMIT, ORDER, SIGNATURE.slice(0, 64), null);
+  }
+
+  private void serve(HttpExchange exchange) throws IOException {
+    var call = exchange.getRequestURI().getPath().replaceFirst(".*/", "");
+    var headers = exchange.getRequestHeaders();
+    calls.add(
+        String.join(
+            " ", call, headers.getFirst(RelayHeaders.CALLER), headers.getFirst(RelayHeaders.USER)));
+    var request = exchange.getRequestBody().readAllBytes();
+    Object answer =
+        call.equals(overloaded)
+            ? problem("overloaded", 503)
+            : switch (call) {
+              case "prepare" ->
+                  OrderXtsTest.prepared(
+                      ApiJson.MAPPER.readValue(request, UnsignedXt.class), 10, List.of());
+              case "xts" -> new StatusResponse(new XtId(SIGNED.id()), StatusName.QUEUED);
+              case "statuses" ->
+                  statuses.entrySet().stream()
+                      .map(it -> new StatusResponse(it.getKey(), it.getValue()))
+                      .toList();
+              default -> problem("not-found", 404);
+            };
+    try (exchange) {
+      exchange.getResponseHeaders().set("Content-Type", "application/json");
+      exchange.getResponseHeaders().set("Retry-After", "7");
+      exchange.sendResponseHeaders(answer instanceof Problem it ? it.status() : 200, 0);
+      exchange.getResponseBody().write(ApiJson.MAPPER.writeValueAsBytes(answer));
+    }
+  }
+
+  private static Problem problem(String name, int status) {
+    return new Problem(Problem.TYPE_PREFIX + name, name, status, "Later", null, null, null);
   }
 }

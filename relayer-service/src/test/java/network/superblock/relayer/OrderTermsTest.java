@@ -74,27 +74,6 @@ class OrderTermsTest {
     assertThat(refusal(PAID, lasting(-900))).contains(Refusal.DEADLINE_TOO_NEAR);
   }
 
-  @Test
-  void aUserWaitsAfterFourOpenOrdersOrThreeAborts() {
-    assertThat(PAID.refusalOfUser(false, 3, 2, 19)).isEmpty();
-    assertThat(PAID.refusalOfUser(false, 4, 0, 0).map(Refused::refusal))
-        .contains(Refusal.USER_LIMIT);
-    assertThat(PAID.refusalOfUser(false, 0, 3, 0).map(Refused::refusal))
-        .contains(Refusal.USER_LIMIT);
-  }
-
-  @Test
-  void aCallerWaitsAfterTwentyAbortsOfNewUsers() {
-    assertThat(PAID.refusalOfUser(false, 0, 0, 20).map(Refused::refusal))
-        .contains(Refusal.USER_LIMIT);
-  }
-
-  @Test
-  void abortsDoNotStopACoveredOrderButOpenOrdersDo() {
-    assertThat(PAID.refusalOfUser(true, 3, 3, 20)).isEmpty();
-    assertThat(PAID.refusalOfUser(true, 4, 0, 0)).isPresent();
-  }
-
   private static SignedOrder paying(BigInteger fee) {
     return signed(A, PERMIT, order(ORDER.data(), RECIPIENT, fee));
   }

@@ -1,5 +1,6 @@
 package network.superblock.relayer;
 
+import static java.util.Objects.requireNonNull;
 import static network.superblock.relayer.Samples.A;
 import static network.superblock.relayer.Samples.B;
 import static network.superblock.relayer.Samples.MAILBOX;
@@ -26,6 +27,7 @@ import network.superblock.api.xt.PreparedXt;
 import network.superblock.api.xt.PreparedXt.PreparedLeg;
 import network.superblock.api.xt.PreparedXt.PreparedTransaction;
 import network.superblock.api.xt.TransactionPlace;
+import network.superblock.api.xt.UnsignedXt;
 import network.superblock.api.xt.UnsignedXt.UnsignedCall;
 import network.superblock.api.xt.UnsignedXt.UnsignedLeg;
 import network.superblock.contracts.OrdersContract;
@@ -92,7 +94,14 @@ class OrderXtsTest {
   /** Signs an answer in which each transaction has 500,000 gas at this price. */
   private XtRequest sign(SignedOrder order, long feeCap, List<TransactionPlace> unsafeAlone) {
     var calls = xts.calls(order, SENDER, DEADLINE);
-    var serve = UnsignedCall.of(SENDER, ORDERS, OrdersContract.serve(A, List.of(A)));
+    return xts.sign(order, calls, prepared(calls, feeCap, unsafeAlone));
+  }
+
+  /** Answers as the queue does for an app that calls B. */
+  static PreparedXt prepared(UnsignedXt calls, long feeCap, List<TransactionPlace> unsafeAlone) {
+    var sender = requireNonNull(calls.serveFrom());
+    var deadline = Instant.ofEpochSecond(requireNonNull(calls.deadline()));
+    var serve = UnsignedCall.of(sender, ORDERS, OrdersContract.serve(A, List.of(A)));
     var all = new ArrayList<XtBinding.Unsigned>();
     var legs = new ArrayList<PreparedLeg>();
     for (var leg : List.of(calls.legs().getFirst(), new UnsignedLeg(B, List.of(serve)))) {
@@ -109,14 +118,14 @@ class OrderXtsTest {
                 Wei.ZERO,
                 call.input(),
                 List.of());
-        all.add(new XtBinding.Unsigned(leg.chainId(), SENDER, body));
+        all.add(new XtBinding.Unsigned(leg.chainId(), sender, body));
         prepared.add(
-            PreparedTransaction.of(leg.chainId(), SENDER, body, PreparedXt.Format.STANDARD));
+            PreparedTransaction.of(leg.chainId(), sender, body, PreparedXt.Format.STANDARD));
       }
       legs.add(new PreparedLeg(leg.chainId(), prepared, List.of()));
     }
-    var hash = XtBinding.of(new NetworkId("test"), DEADLINE, all).hash();
-    var binding = new PreparedXt.Binding("test", hash, DEADLINE.getEpochSecond());
-    return xts.sign(order, calls, new PreparedXt(true, null, binding, legs, unsafeAlone));
+    var hash = XtBinding.of(new NetworkId("test"), deadline, all).hash();
+    var binding = new PreparedXt.Binding("test", hash, deadline.getEpochSecond());
+    return new PreparedXt(true, null, binding, legs, unsafeAlone);
   }
 }

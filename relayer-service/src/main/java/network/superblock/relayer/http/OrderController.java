@@ -13,7 +13,6 @@ import network.superblock.api.order.RelayerTerms.TokenFee;
 import network.superblock.api.order.SignedOrder;
 import network.superblock.contracts.OrdersContract;
 import network.superblock.ethereum.Address;
-import network.superblock.ethereum.jsonrpc.JsonRpcException;
 import network.superblock.relayer.KeyPool;
 import network.superblock.relayer.OrderRelay;
 import network.superblock.relayer.RelayResult;
@@ -23,6 +22,7 @@ import network.superblock.service.http.ProblemException;
 import network.superblock.service.http.ProblemType;
 import network.superblock.service.openapi.DeclaresProblems;
 import network.superblock.service.security.Caller;
+import org.springframework.http.HttpHeaders;
 import org.springframework.http.HttpMethod;
 import org.springframework.http.HttpStatus;
 import org.springframework.http.ResponseEntity;
@@ -39,6 +39,8 @@ class OrderController implements DeclaresProblems {
 
   private static final ProblemType WOULD_FAIL =
       new ProblemType("would-fail", HttpStatus.UNPROCESSABLE_CONTENT, "The order would fail");
+  private static final ProblemType OVERLOADED =
+      new ProblemType("overloaded", HttpStatus.SERVICE_UNAVAILABLE, "The network is overloaded");
   private static final ProblemType BUSY =
       new ProblemType("relayer-busy", HttpStatus.SERVICE_UNAVAILABLE, "The relayer is busy");
 
@@ -68,7 +70,7 @@ class OrderController implements DeclaresProblems {
   public List<ProblemType> problemsOf(HttpMethod method) {
     var refusals = Stream.of(Refusal.values()).map(OrderController::typeOf);
     return method.equals(HttpMethod.POST)
-        ? Stream.concat(refusals, Stream.of(WOULD_FAIL, BUSY)).toList()
+        ? Stream.concat(refusals, Stream.of(WOULD_FAIL, BUSY, OVERLOADED)).toList()
         : List.of();
   }
 
@@ -90,12 +92,10 @@ class OrderController implements DeclaresProblems {
       @RequestBody SignedOrder order, ServerWebExchange exchange) {
     return relay
         .relay(Caller.of(exchange).name(), order)
-        .onErrorReturn(
-            JsonRpcException.class, new RelayResult.Busy("Too many orders wait. Slow down"))
-        .map(this::answer);
+        .map(result -> answer(result, exchange.getResponse().getHeaders()));
   }
 
-  private ResponseEntity<RelayedOrder> answer(RelayResult result) {
+  private ResponseEntity<RelayedOrder> answer(RelayResult result, HttpHeaders headers) {
     return switch (result) {
       case RelayResult.Relayed(var xt, var isNew) -> {
         count(isNew ? "relayed" : "known");
@@ -109,6 +109,10 @@ class OrderController implements DeclaresProblems {
         throw problem;
       }
       case RelayResult.Refused(var refusal, var detail) -> throw refuse(typeOf(refusal), detail);
+      case RelayResult.Overloaded(var detail, var pause) -> {
+        headers.set(HttpHeaders.RETRY_AFTER, Long.toString(Math.max(1, pause.toSeconds())));
+        throw refuse(OVERLOADED, detail);
+      }
       case RelayResult.Busy(var detail) -> throw refuse(BUSY, detail);
     };
   }
@@ -124,11 +128,8 @@ class OrderController implements DeclaresProblems {
 
   private static ProblemType typeOf(Refusal refusal) {
     var status =
-        refusal == Refusal.NONCE_TAKEN
-            ? HttpStatus.CONFLICT
-            : refusal == Refusal.USER_LIMIT
-                ? HttpStatus.TOO_MANY_REQUESTS
-                : HttpStatus.UNPROCESSABLE_CONTENT;
+        refusal == Refusal.NONCE_TAKEN ? HttpStatus.CONFLICT : HttpStatus.UNPROCESSABLE_CONTENT;
+
     var name = refusal.name().toLowerCase(Locale.ROOT).replace('_', '-');
     return new ProblemType(name, status, "The relayer refuses the order");
   }

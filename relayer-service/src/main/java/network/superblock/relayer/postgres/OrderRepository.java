@@ -6,7 +6,7 @@ import network.superblock.ethereum.Address;
 import network.superblock.ethereum.ChainId;
 import network.superblock.ethereum.Hash32;
 import network.superblock.protocol.XtId;
-import network.superblock.protocol.queue.Credit;
+import network.superblock.service.postgres.JsonRows;
 import org.springframework.data.annotation.Id;
 import org.springframework.data.r2dbc.repository.Modifying;
 import org.springframework.data.r2dbc.repository.Query;
@@ -35,6 +35,9 @@ public interface OrderRepository extends Repository<OrderRepository.OrderRow, Ha
   record OrderRow(
       @Id Hash32 id,
       String caller,
+      Address account,
+      boolean namesUser,
+      int aborts,
       String request,
       Status status,
       Address sender,
@@ -43,69 +46,24 @@ public interface OrderRepository extends Repository<OrderRepository.OrderRow, Ha
       Instant receivedAt,
       Instant changedAt) {}
 
-  record Sender(Address sender) {}
-
-  /**
-   * Counts a user's other open orders, the recent aborts, and the other orders with a nonce.
-   *
-   * @param callerAborts the aborts less the commits among the caller's last 200 recent orders
-   */
-  record UserHistory(long open, long aborts, long sameNonce, long callerAborts) {}
-
-  /**
-   * Holds a user's credit in gas.
-   *
-   * @param lastGasLimits those of the user's newest xT
-   */
-  record UserCredit(long gas, long lastGasLimits) {
-
-    public static final UserCredit NONE = new UserCredit(0, 0);
-
-    public boolean covers(long gasLimits) {
-      return new Credit(gas).covers(gasLimits);
-    }
-
-    /** Guesses whether it covers the next order, whose gas only a simulation will show. */
-    public boolean mayCoverNext() {
-      return gas > 0 && covers(lastGasLimits);
-    }
-  }
+  /** An xT that holds a key. */
+  record OpenXt(Hash32 id, String caller, Address sender, XtId xt) {}
 
   Mono<OrderRow> findById(Hash32 id);
 
   Flux<OrderRow> findTop1000ByStatusAndChangedAtBeforeOrderByChangedAt(
       Status status, Instant before);
 
-  @Query("SELECT sender FROM relayed_order WHERE status = 'RELAYING'")
-  Flux<Sender> busySenders();
+  @Query("SELECT id, caller, sender, xt FROM relayed_order WHERE status = 'RELAYING'")
+  Flux<OpenXt> openXts();
 
+  /** Finds an order, the order that holds its nonce, and one with that nonce that has aborted. */
   @Query(
       """
-      SELECT count(*) FILTER (WHERE status IN ('RELAYING', 'WAITING') AND id <> :id) AS open,
-        coalesce(sum(aborts), 0) AS aborts,
-        (SELECT count(*) FROM relayed_order WHERE chain = :chain AND account = :account
-          AND nonce = :nonce AND status <> 'REFUSED' AND id <> :id) AS same_nonce,
-        (SELECT coalesce(sum(aborts), 0) - count(*) FILTER (WHERE status = 'COMMITTED')
-          FROM (SELECT aborts, status FROM relayed_order WHERE caller = :caller
-            AND changed_at > :since ORDER BY changed_at DESC LIMIT 200) AS newest) AS caller_aborts
-      FROM relayed_order WHERE account = :account AND changed_at > :since
+      SELECT * FROM relayed_order WHERE chain = :chain AND account = :account AND nonce = :nonce
+      ORDER BY id <> :id, status = 'REFUSED', aborts DESC LIMIT 3
       """)
-  Mono<UserHistory> historyOf(
-      String caller, Address account, ChainId chain, BigDecimal nonce, Hash32 id, Instant since);
-
-  /**
-   * Sums up a user's newest orders. Anybody can post a forged order in a user's name, so there is
-   * no answer for a caller that has posted none of the committed ones.
-   */
-  @Query(
-      """
-      SELECT sum(credit)::bigint AS gas,
-        (array_agg(gas_limits ORDER BY changed_at DESC))[1] AS last_gas_limits
-      FROM (SELECT credit, gas_limits, changed_at, caller, status FROM relayed_order
-        WHERE account = :account ORDER BY changed_at DESC LIMIT 100) AS newest
-      HAVING bool_or(caller = :caller AND status = 'COMMITTED')
-      """)
-  Mono<UserCredit> creditOf(String caller, Address account);
+  Flux<OrderRow> withNonce(ChainId chain, Address account, BigDecimal nonce, Hash32 id);
 
   /** Stores an order's next xT. It yields false if the order has an xT that may still commit. */
   @Modifying
@@ -113,10 +71,10 @@ public interface OrderRepository extends Repository<OrderRepository.OrderRow, Ha
       """
       INSERT INTO relayed_order AS o VALUES
         (:id, :chain, :account, :nonce, :request, 'RELAYING', :sender, :xt, :signedXt, 0, :now, :now,
-          :caller, :gasLimits, :stake, 0 - :stake)
+          :caller, :namesUser)
       ON CONFLICT (id) DO UPDATE SET request = :request, status = 'RELAYING', sender = :sender,
         xt = :xt, signed_xt = :signedXt, changed_at = :now, caller = :caller,
-        gas_limits = :gasLimits, stake = :stake, credit = o.credit - :stake,
+        names_user = :namesUser,
         received_at = CASE o.status WHEN 'REFUSED' THEN :now ELSE o.received_at END
       WHERE o.status IN ('WAITING', 'REFUSED')
       """)
@@ -130,24 +88,24 @@ public interface OrderRepository extends Repository<OrderRepository.OrderRow, Ha
       Address sender,
       XtId xt,
       String signedXt,
-      long gasLimits,
-      long stake,
+      boolean namesUser,
       Instant now);
 
-  /** Records how an xT has ended, which frees its key. Only a commit returns its stake. */
-  @Modifying
+  /** Records how xTs have ended, and returns those for which that is news. */
   @Query(
       """
       UPDATE relayed_order SET status = :status, aborts = aborts + :aborts, changed_at = :now,
-        credit = credit + CASE WHEN :status = 'COMMITTED' THEN stake + :gasUsed ELSE 0 END
-      WHERE id = :id AND xt = :xt AND status = 'RELAYING'
+        caller = CASE WHEN :status = 'WAITING' THEN caller ELSE '' END
+      WHERE status = 'RELAYING' AND xt = ANY (ARRAY(SELECT jsonb_array_elements_text(:xts)::bytea))
+      RETURNING id, caller, sender, xt
       """)
-  Mono<Boolean> end(Hash32 id, XtId xt, Status status, int aborts, long gasUsed, Instant now);
+  Flux<OpenXt> end(JsonRows xts, Status status, int aborts, Instant now);
 
   /** Gives a waiting order up, or lets it wait anew. */
   @Modifying
   @Query(
-      "UPDATE relayed_order SET status = :status, changed_at = :now"
+      "UPDATE relayed_order SET status = :status, changed_at = :now,"
+          + " caller = CASE WHEN :status = 'WAITING' THEN caller ELSE '' END"
           + " WHERE id = :id AND status = 'WAITING'")
   Mono<Boolean> afterWaiting(Hash32 id, Status status, Instant now);
 

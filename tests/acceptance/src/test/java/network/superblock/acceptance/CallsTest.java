@@ -87,19 +87,6 @@ class CallsTest {
   }
 
   @Test
-  void onlyAnOrderThatItsUsersCreditCoversGetsOneOfTheFirstKeys() {
-    // This token's balance rises with each call, which burns 780,000 gas.
-    var code = "746175305b6001900380600357505a195f5260205ff35f526015600bf3";
-    var heavy = token.deploy(B, Bytes.fromHex(code));
-    var user = token.newUser(100);
-
-    assertThat(getsOneOfTheFirstKeys(token.order(user, 0, 10, 10))).isFalse();
-    assertThat(getsOneOfTheFirstKeys(token.order(user, 1, 10, 10))).isFalse();
-    assertThat(getsOneOfTheFirstKeys(token.order(user, 2, 10, 10))).isTrue();
-    assertThat(getsOneOfTheFirstKeys(token.order(user, 3, 10, heavy, 1))).isFalse();
-  }
-
-  @Test
   void theRelayerRefusesABadOrderWithItsReason() {
     var user = token.newUser(100);
     ObjectNode good = ApiJson.MAPPER.valueToTree(token.order(user, 0, 80, 80));
@@ -138,7 +125,7 @@ class CallsTest {
   }
 
   @Test
-  void anOrderThatFailsOnlyWithFeesAbortsOnceAndThenGetsItsReason() {
+  void anOrderThatFailsOnlyWithFeesAbortsTwiceAndThenGetsItsReason() {
     // This token's balances rise with each call while gas is free. Otherwise it reverts.
     var sly = token.deploy(B, Bytes.fromHex("6f3a600c575a195f5260205ff35b5f5ffd5f5260106010f3"));
     var user = token.newUser(100);
@@ -150,14 +137,6 @@ class CallsTest {
     assertThat(refused.name()).isEqualTo("would-fail");
     assertThat(requireNonNull(refused.reason()).chains()).startsWith(B);
     assertThat(token.balance(A, user.address())).isEqualTo(100);
-  }
-
-  private boolean getsOneOfTheFirstKeys(SignedOrder order) {
-    var signer = console.xts().get(token.relay(order)).signers().getFirst();
-    // A second post makes the relayer learn of the commit at once.
-    assertThat(statusOf(order)).isEqualTo(200);
-    var keys = console.relayer().terms().senders();
-    return keys.subList(0, keys.size() / 2).contains(signer);
   }
 
   private int statusOf(SignedOrder order) {
