@@ -123,7 +123,8 @@ public final class CreditBook {
   private static boolean isBlamed(XtTransition transition) {
     return switch (transition.event()) {
       case XtEvent.PutOff(_, var abort) ->
-          abort.isCausedByAnXt() && abort.blamed().contains(transition.xt().id());
+          (abort.isCausedByAnXt() || abort.isForSlowTrial())
+              && abort.blamed().contains(transition.xt().id());
       case XtEvent.DecidedAs(_, Decision.Abort abort) -> abort.isCausedByAnXt();
       default -> false;
     };

@@ -63,13 +63,14 @@ class CreditBookTest {
     assertThat(creditOf(ALICE)).isEqualTo(3 * USED);
   }
 
-  @Test
-  void aBlamedXtForfeitsItsStakeEvenIfItCommitsAndItsNeighbourLosesNothing() {
+  @ParameterizedTest
+  @EnumSource(names = {"EXECUTION_FAILED", "TOO_SLOW"})
+  void onlyTheBlamedXtForfeitsItsStakeEvenIfItCommits(VoteRefusal.Cause cause) {
     earn(5);
     var neighbour = staked();
     var blamed = staked();
 
-    blame(VoteRefusal.Cause.EXECUTION_FAILED, blamed, List.of(neighbour));
+    blame(cause, blamed, List.of(neighbour));
     book.stake(blamed);
     commit(blamed);
     commit(neighbour);
