@@ -5,6 +5,7 @@ import { readdirSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { test } from 'node:test';
 import { fileURLToPath } from 'node:url';
+import { ask } from '../../main/resources/page/js/ask.js';
 import { follow, pauseBefore } from '../../main/resources/page/js/stream.js';
 import { plural, reasonText, seconds, short } from '../../main/resources/page/js/text.js';
 import { statusTextOf } from '../../main/resources/page/js/view/lanes.js';
@@ -81,4 +82,12 @@ test('a lane gives the age of its last block, and does not call a frozen rollup 
   const report = { state: 'BUILDING_FREE', head: { number: 7 }, headAt, blockTime: 1, outstandingXts: [] };
   assert.equal(statusTextOf({ chain: 77777, report }, null, Date.parse(headAt) + 720_000, true),
     'held up, block #7, 720 s old, every 1 s');
+});
+
+test('the page asks an overloaded network again, until Retry-After is beyond its patience', async (t) => {
+  const pauses = ['1', '3600'];
+  t.mock.method(globalThis, 'fetch', async () => Response.json(
+    { type: 'urn:superblock:problem:overloaded', detail: 'later' },
+    { status: 503, headers: { 'Retry-After': pauses.shift() } }));
+  await assert.rejects(ask('/api/v1/xts', {}), { message: 'later', retryAfter: 3600 });
 });

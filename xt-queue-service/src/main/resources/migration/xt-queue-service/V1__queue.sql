@@ -58,6 +58,8 @@ CREATE TABLE xt (
   -- Whether that credit covers it. With NULL it is held back, and checked again at check_at.
   covered boolean,
   check_at timestamptz,
+  -- Whether it is held back for a nonce that no xT holds.
+  behind_gap boolean NOT NULL DEFAULT false,
   -- Whether it has ended before, and was submitted again.
   resent boolean NOT NULL DEFAULT false,
   -- The xT that has taken one of its nonces. A replaced xT is also withdrawn.

@@ -288,6 +288,23 @@ class MempoolTest {
   }
 
   @Test
+  void anXtBehindANonceGapKeepsNoNonceFromOrdinaryTransactions() {
+    has(A, 1, GWEI * GWEI);
+    submit(xt(1));
+    submit(xt(2));
+    assertThat(client.xts().nonces(A, wallet.address(), 1)).isEmpty();
+
+    has(B, 1, GWEI * GWEI);
+
+    await()
+        .atMost(PATIENCE)
+        .until(() -> {
+          scene.nextSlot();
+          return client.xts().nonces(A, wallet.address(), 1).equals(List.of(1L, 2L));
+        });
+  }
+
+  @Test
   void aRollupThatAnswersNonsenseDoesNotHideWhatAnotherOneKnows() {
     var huge = "0x" + "f".repeat(1_000_000);
     b.reports(_ ->

@@ -13,6 +13,7 @@ import static network.superblock.xtqueue.Wallet.C;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeSet;
@@ -97,6 +98,7 @@ class ReplicasTest {
     assertQueued(other, held);
 
     publisher.passTimeUntil(() -> {
+      network.clock().advance(Duration.ofMillis(200));
       var overload = new Overload(network.clock().instant(), group, List.of(backlog));
       leading.getBean(SharedOverload.class).publish(overload);
       return isOverloaded(() -> other.xts().simulate(late));
@@ -107,7 +109,8 @@ class ReplicasTest {
     assertKnown(other, held);
     assertThat(other.xts().simulate(XtSubmission.of(new Wallet(36).xt(A, B))).wouldCommit())
         .isTrue();
-    publisher.passTimeUntil(() -> !isOverloaded(() -> other.xts().submit(late)));
+    network.clock().advance(Duration.ofSeconds(3));
+    assertThat(other.xts().submit(late).getStatusCode().value()).isEqualTo(202);
   }
 
   private static boolean isOverloaded(Runnable call) {

@@ -128,7 +128,10 @@ public interface XtApi {
   Page<XtReport> withHash(
       @RequestParam Hash32 hash, @RequestParam(required = false) @Nullable ChainId chain);
 
-  /** Lists an account's nonces, from {@code from} on, in xTs that wait, run or are committed. */
+  /**
+   * Lists an account's nonces, from {@code from} on, in xTs that wait, run or are committed. It
+   * leaves out an xT that waits for a missing nonce on any of its rollups.
+   */
   @GetExchange("/xts/nonces")
   List<Long> nonces(
       @RequestParam ChainId chain, @RequestParam Address signer, @RequestParam long from);

@@ -128,12 +128,15 @@ class XtController implements DeclaresProblems {
   }
 
   @GetMapping("/nonces")
-  @Operation(summary = "List an account's nonces in xTs that wait, run or are committed")
+  @Operation(
+      summary = "List an account's nonces in xTs that wait, run or are committed",
+      description = "It leaves out an xT that waits for a missing nonce on any of its rollups.")
   Mono<List<Long>> nonces(
       @RequestParam long chain,
       @RequestParam String signer,
       @RequestParam(defaultValue = "0") long from) {
-    return rows.nonces(parameter(chain, ChainId::new), parameter(signer, Address::fromHex), from)
+    return rows.pendingNonces(
+            parameter(chain, ChainId::new), parameter(signer, Address::fromHex), from)
         .collectList();
   }
 

@@ -24,7 +24,7 @@ interface NonceRepository extends Repository<XtRow, Long> {
         FROM jsonb_to_recordset(:nonces) AS i(chain bigint, signer bytea, nonce bigint)) i, LATERAL (
         SELECT * FROM xt_nonce WHERE (chain, signer, nonce) = (i.chain, i.signer, i.nonce) LIMIT 1
       ) n, LATERAL (
-        SELECT id, status, offered_slot, covered, check_at, rank, resent
+        SELECT id, status, offered_slot, covered, check_at, behind_gap, rank, resent
         FROM xt WHERE seq = n.xt LIMIT 1
       ) x
       """)
@@ -95,9 +95,10 @@ interface NonceRepository extends Repository<XtRow, Long> {
       """
       WITH checked AS (
         UPDATE xt x SET
-          covered = u.covered, rank = u.rank, check_at = coalesce(u.check_at, x.check_at)
+          covered = u.covered, rank = u.rank, check_at = coalesce(u.check_at, x.check_at),
+          behind_gap = u.behind_gap
         FROM jsonb_to_recordset(:xts)
-          AS u(id bytea, covered boolean, rank bigint, check_at timestamptz)
+          AS u(id bytea, covered boolean, rank bigint, check_at timestamptz, behind_gap boolean)
         WHERE x.id = u.id
           AND (x.covered IS NULL AND x.status = 'QUEUED' AND x.offered_slot IS NULL) IS TRUE
         RETURNING x.seq, x.chains, x.covered, x.rank, x.caller

@@ -82,18 +82,20 @@ interface QueueRepository extends Repository<XtRow, Long> {
         SELECT * FROM jsonb_to_recordset(:xts) AS i(id bytea, binding bytea, request bytea,
           chains bigint[], signers bytea[], nonces jsonb, legs jsonb, transactions jsonb,
           rank bigint, queued_at timestamptz, expires_at timestamptz, covered boolean,
-          check_at timestamptz, gas_limits bigint, stake bigint, owners bytea[], caller text)
+          check_at timestamptz, behind_gap boolean,
+          gas_limits bigint, stake bigint, owners bytea[], caller text)
       ), entered AS (
         INSERT INTO xt (id, binding, request, chains, signers, rank, queued_at, expires_at, status,
-          attempts, covered, check_at, gas_limits, stake, owners, caller)
+          attempts, covered, check_at, behind_gap, gas_limits, stake, owners, caller)
         SELECT id, binding, request, chains, signers, rank, queued_at, expires_at, 'QUEUED', 0,
-          covered, check_at, gas_limits, stake, owners, caller
+          covered, check_at, behind_gap, gas_limits, stake, owners, caller
         FROM input
         ON CONFLICT (id) DO UPDATE SET
           status = 'QUEUED', attempts = 0, caller = excluded.caller, owners = '{}', stake = 0,
           rank = excluded.rank, queued_at = excluded.queued_at,
           slot = NULL, sequence = NULL, reason = NULL, offered_slot = NULL, ended_at = NULL,
-          covered = excluded.covered, check_at = excluded.check_at, resent = true
+          covered = excluded.covered, check_at = excluded.check_at,
+          behind_gap = excluded.behind_gap, resent = true
         RETURNING seq, id, chains, signers, rank, queued_at, covered, caller
       ), events AS (
         INSERT INTO event (xt, at, name, status, attempts)

@@ -196,7 +196,7 @@ public final class QueueStore {
     var row =
         NewXtRow.of(
             new BatchAdmission.NewXt(
-                xt.id(), xt, XtOrigin.UNKNOWN, rank, new Clearance.HeldBack(at), 0));
+                xt.id(), xt, XtOrigin.UNKNOWN, rank, new Clearance.HeldBack(at, false), 0));
     locked(
             rows.known(new JsonRows(List.of(row.binding())))
                 .hasElements()

@@ -162,6 +162,15 @@ public interface ReportRepository extends Repository<ReportRepository.ReportRow,
       """)
   Flux<Long> nonces(ChainId chain, Address signer, long first);
 
+  /** Lists those of the {@link #nonces} that an ordinary transaction can safely follow. */
+  @Query(
+      """
+      SELECT nonce FROM xt_nonce n WHERE chain = :chain AND signer = :signer AND nonce >= :first
+        AND NOT (SELECT behind_gap AND status = 'QUEUED' FROM xt WHERE seq = n.xt)
+      ORDER BY nonce LIMIT 10000
+      """)
+  Flux<Long> pendingNonces(ChainId chain, Address signer, long first);
+
   @Query(EVENTS + " ORDER BY e.id LIMIT :limit")
   Flux<EventRow> events(long after, int limit);
 

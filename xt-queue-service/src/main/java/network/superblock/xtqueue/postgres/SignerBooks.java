@@ -104,7 +104,8 @@ final class SignerBooks {
   /** Stores what the changes mean for the signers. It must come before the xTs are stored. */
   Mono<Void> account(List<XtChange> changes, Instant now) {
     var doubted = changes.stream().filter(CreditBook::needsNewCheck).toList();
-    var making = changes.stream().filter(SignerBooks::makesWay).toList();
+    var making =
+        changes.stream().filter(it -> makesWay(it) || CreditBook.needsNewCheck(it)).toList();
     var counting = changes.stream().filter(CreditBook::counts).toList();
     return JsonRows.of(doubted, change -> change.after().seq())
         .ifAny(seqs -> nonces.holdBack(seqs, now))

@@ -109,7 +109,8 @@ class XtRowMappers {
         wei(row, "gas_cost"),
         stage,
         row.get("covered") == null
-            ? new Clearance.HeldBack(get(row, "check_at", Instant.class))
+            ? new Clearance.HeldBack(
+                get(row, "check_at", Instant.class), get(row, "behind_gap", Boolean.class))
             : new Clearance.Ready(isCovered(row)),
         get(row, "rank", Long.class),
         get(row, "resent", Boolean.class));

@@ -226,7 +226,7 @@ public final class NonceBook {
         firsts.stream()
             .map(use -> clear(use, isCovered, accounts, later, now))
             .filter(Clearance.HeldBack.class::isInstance)
-            .findFirst()
+            .reduce((first, other) -> !first.isBehindGap() && other.isBehindGap() ? other : first)
             .orElse(new Clearance.Ready(isCovered));
     cleared.put(xt, clearance);
     return clearance;
@@ -235,24 +235,28 @@ public final class NonceBook {
   private Clearance clear(
       NonceUse use, boolean isCovered, AccountStates accounts, Instant later, Instant now) {
     var ready = new Clearance.Ready(isCovered);
-    var heldBack = new Clearance.HeldBack(later);
+    var heldBack = new Clearance.HeldBack(later, /* behindGap= */ false);
+    var behindGap = new Clearance.HeldBack(later, /* behindGap= */ true);
     var next = accounts.stateOf(use.account()).map(AccountStates.State::nonce);
     if (next.isPresent() && use.nonce() <= next.get()) {
       return ready;
     }
     var before = holderOf(use.account(), use.nonce() - 1);
     if (before.isEmpty()) {
-      return next.isPresent() ? heldBack : ready;
+      return next.isPresent() ? behindGap : ready;
     }
     // A screening runs on the newest block, so it cannot follow an xT that is in no block yet.
     return switch (stageOf(before.get())) {
-      case LEAVING -> heldBack;
+      case LEAVING -> behindGap;
       case COMMITTED -> isCovered || next.isEmpty() ? ready : heldBack;
       case STARTED -> isCovered ? ready : heldBack;
       case ENTERING, WAITING, OFFERED ->
           switch (clearanceOf(before.get())) {
             // Both are checked in the same round, so a long row of xTs starts all at once.
-            case Clearance.HeldBack first -> first.checkAt().isAfter(now) ? first : heldBack;
+            case Clearance.HeldBack first ->
+                first.checkAt().isAfter(now)
+                    ? first
+                    : new Clearance.HeldBack(later, first.behindGap());
             // The tail is ranked apart, so a covered xT could overtake an xT of the tail.
             case Clearance.Ready first -> isCovered && first.covered() ? ready : heldBack;
           };

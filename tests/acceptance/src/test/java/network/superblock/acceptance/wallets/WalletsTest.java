@@ -129,10 +129,8 @@ abstract class WalletsTest {
                     .sign());
     await().atMost(LIMIT).until(() -> Boolean.TRUE.equals(network.report(xt).heldBack()));
 
-    // The sequencer leaves the xT's nonce out if the queue takes over 2 s to answer.
-    await().atMost(LIMIT).untilAsserted(() -> assertThat(b.nextNonce(user.address())).isEqualTo(1));
+    assertThat(b.nextNonce(user.address())).as("while A has a gap").isZero();
     var after = b.send(pay.apply(b, 1));
-    await().atMost(LIMIT).untilAsserted(() -> assertThat(b.nextNonce(user.address())).isEqualTo(2));
     a.send(pay.apply(a, 0));
 
     await().atMost(LIMIT).until(() -> b.blockOf(after).isPresent());
