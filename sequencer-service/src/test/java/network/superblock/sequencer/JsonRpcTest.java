@@ -62,6 +62,11 @@ class JsonRpcTest {
     var nonce =
         sequencer.call("eth_getTransactionCount", TestRollup.BOB.address().toString(), "pending");
     assertThat(nonce.path("result").asString()).isEqualTo("0x0");
+    var bob = TestRollup.BOB.address().toString();
+    var sender = sequencer.call(AccountsJson.SENDER_METHOD, bob).path("result");
+    assertThat(sender.path("nonce").asString()).isEqualTo("0x0");
+    assertThat(sender.path("balance"))
+        .isEqualTo(rollup.client().read("eth_getBalance", bob, "latest"));
     fails(-32603, sequencer.call("eth_sendXTransaction", Map.of("transactions", List.of())));
     fails(-32000, sequencer.call("eth_getBlockByNumber", "finalized", false));
     fails(-32602, sequencer.call("eth_sendXTransaction", "0xzz"));

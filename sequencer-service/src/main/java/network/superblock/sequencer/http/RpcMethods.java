@@ -80,6 +80,7 @@ final class RpcMethods {
                   .put("networkId", network.value())
                   .put("mailbox", mailbox.toString()));
       case AccountsJson.METHOD -> calls.read(caller, client -> accounts(client, given.path(0)));
+      case AccountsJson.SENDER_METHOD -> sender(caller, given);
       case "eth_accounts", "eth_requestAccounts" -> Mono.just(NODES.arrayNode());
       case "eth_getTransactionCount" ->
           given.path(1).equals(NODES.stringNode("pending"))
@@ -197,6 +198,17 @@ final class RpcMethods {
             instanceof TransactionDecoding.Refused refused
         ? refused.message()
         : "transaction type not supported";
+  }
+
+  private Mono<JsonNode> sender(Caller caller, ArrayNode given) {
+    var account = parsed(() -> new Address(bytes(given))).toString();
+    return calls
+        .forward(caller, "eth_getTransactionCount", NODES.arrayNode().add(account).add("pending"))
+        .zipWhen(
+            _ ->
+                calls.forward(
+                    caller, "eth_getBalance", NODES.arrayNode().add(account).add("latest")),
+            (nonce, balance) -> NODES.objectNode().set("nonce", nonce).set("balance", balance));
   }
 
   private static JsonNode accounts(ExecutionClient client, JsonNode question) {

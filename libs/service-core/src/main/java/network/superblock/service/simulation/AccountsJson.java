@@ -22,6 +22,12 @@ public final class AccountsJson {
 
   public static final String METHOD = "superblock_getAccounts";
 
+  /**
+   * Gives {@code {"nonce": "0x0", "balance": "0x0"}} for one address. That nonce counts the mempool
+   * but no waiting xT, so the sequencer need not ask the queue.
+   */
+  public static final String SENDER_METHOD = "superblock_getSender";
+
   /** One call names at most this many addresses. */
   public static final int MAX_ACCOUNTS = 128;
 
