@@ -73,6 +73,10 @@ final class PlanningNodes {
 
   private record SharedBlock(AnnouncedBlock block, long untilNanos) {}
 
+  /** All who wait for a parent share the questions to the node, and its final answer. */
+  private record ParentWait(BlockRef parent, AtomicBoolean hasAnswered, Mono<Boolean> adopted) {}
+
+  private final Map<ChainId, ParentWait> parents = new ConcurrentHashMap<>();
   private final Map<ChainId, SharedBlock> announced = new ConcurrentHashMap<>();
   private final Map<ChainId, Node> nodes = new HashMap<>();
   private final Map<Mailbox, BundleSimulator> simulators = new ConcurrentHashMap<>();
@@ -121,25 +125,28 @@ final class PlanningNodes {
    * answer until the sequencer may begin to build that block.
    */
   Mono<AnnouncedBlock> nextBlock(ChainId chain, Requester requester) {
-    return Mono.defer(() -> {
-      var askedAt = System.nanoTime();
-      var shared = announced.get(chain);
-      if (shared != null && askedAt - shared.untilNanos() < 0) {
-        return Mono.just(shared.block());
-      }
-      return announcement(chain, requester)
-          .delayUntil(block -> awaitParent(chain, block, requester))
-          .doOnNext(block -> {
-            var lasts = Collections.min(List.of(block.dueIn(), block.votesFor()));
-            announced.put(chain, new SharedBlock(block, askedAt + lasts.toNanos()));
-          });
-    });
+    return Mono.defer(
+            () -> {
+              var shared = announced.get(chain);
+              return shared != null && System.nanoTime() - shared.untilNanos() < 0
+                  ? Mono.just(shared.block())
+                  : announcement(chain, requester);
+            })
+        .delayUntil(block -> awaitParent(chain, block, requester));
   }
 
-  /** Asks a rollup's sequencer for its next block. */
+  /** Asks a rollup's sequencer for its next block, and keeps the answer for simulations. */
   Mono<AnnouncedBlock> announcement(ChainId chain, Requester requester) {
     return sequencers.ask(
-        chain, requester, rpc -> SimulationJson.block(rpc.forward(AnnouncedBlock.METHOD)));
+        chain,
+        requester,
+        rpc -> {
+          var askedAt = System.nanoTime();
+          var block = SimulationJson.block(rpc.forward(AnnouncedBlock.METHOD));
+          var lasts = Collections.min(List.of(block.dueIn(), block.votesFor()));
+          announced.put(chain, new SharedBlock(block, askedAt + lasts.toNanos()));
+          return block;
+        });
   }
 
   /** Waits until the rollup's planning node has the parent of an announced block. */
@@ -150,17 +157,30 @@ final class PlanningNodes {
   }
 
   private Mono<Boolean> awaitParent(ChainId chain, Node node, BlockRef parent, Requester asking) {
-    var hasAnswered = new AtomicBoolean();
+    var wait =
+        parents.compute(
+            chain,
+            (_, last) ->
+                last != null && last.parent().equals(parent) ? last : waitFor(node, parent));
     var lack = "it does not have block %s yet".formatted(parent.number());
     Mono<Boolean> late =
-        Mono.defer(() -> hasAnswered.get() ? unavailable(chain, "behind", lack) : silent(chain));
-    return Mono.fromCallable(() -> hasAdopted(node, parent))
-        .subscribeOn(SequencerClients.THREADS)
-        .doOnNext(_ -> hasAnswered.set(true))
-        .filter(has -> has)
-        .repeatWhenEmpty(tries -> tries.delayElements(POLL))
+        Mono.defer(
+            () -> wait.hasAnswered().get() ? unavailable(chain, "behind", lack) : silent(chain));
+    return wait.adopted()
         .timeout(timeouts.of(asking.purpose()).call(), late)
         .transform(call -> explained(chain, call));
+  }
+
+  private static ParentWait waitFor(Node node, BlockRef parent) {
+    var hasAnswered = new AtomicBoolean();
+    var polls =
+        Mono.fromCallable(() -> hasAdopted(node, parent))
+            .subscribeOn(SequencerClients.THREADS)
+            .doOnNext(_ -> hasAnswered.set(true))
+            .filter(has -> has)
+            .repeatWhenEmpty(tries -> tries.delayElements(POLL));
+    // Unlike cache(), this keeps no failure, and stops when nobody waits any more.
+    return new ParentWait(parent, hasAnswered, polls.cacheInvalidateIf(_ -> false));
   }
 
   /**
@@ -297,6 +317,8 @@ final class PlanningNodes {
 
   private <T> Mono<T> unavailable(ChainId chain, String result, String detail) {
     return Mono.error(() -> {
+      // The node may have restarted, and lost the parent.
+      parents.remove(chain);
       meters.planningNodeAsked(chain, result);
       return new SimulationException(
           SimulationException.Kind.PLANNING_NODE_UNAVAILABLE,
