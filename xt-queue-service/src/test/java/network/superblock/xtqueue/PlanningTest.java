@@ -171,12 +171,12 @@ class PlanningTest {
           """)
   void withoutAnAnswerNothingIsOfferedOrAborted(int wallet, String answer) {
     var xt = scene.trusted(wallet).xt(A, B);
-    var before = b.singleRounds();
+    var before = b.rounds().size();
     b.answers(answer);
     scene.submit(xt);
 
-    // The plan gets no answer, and neither do the screenings that follow.
-    publisher.passTimeUntil(() -> b.singleRounds() >= before + 2);
+    // The plan gets no answer, and neither does the next one.
+    publisher.passTimeUntil(() -> b.rounds().size() >= before + 2);
     publisher.poll();
     assertThat(publisher.offersOf(xt.id())).isEmpty();
     assertThat(timeline(scene.client, xt.id())).isEqualTo("QUEUED");
