@@ -233,11 +233,18 @@ CREATE TABLE superblock (
 
 CREATE INDEX superblock_built ON superblock (number) WHERE built;
 
-CREATE FUNCTION notify_new_event() RETURNS trigger LANGUAGE plpgsql AS $$
+CREATE FUNCTION notify_news() RETURNS trigger LANGUAGE plpgsql AS $$
 BEGIN
-  PERFORM pg_notify(TG_TABLE_SCHEMA || '_news', '');
+  PERFORM pg_notify(TG_TABLE_SCHEMA || '_news', coalesce(TG_ARGV[0], ''));
   RETURN NULL;
 END
 $$;
 
-CREATE TRIGGER notify_new_event AFTER INSERT ON event FOR EACH STATEMENT EXECUTE FUNCTION notify_new_event();
+CREATE TRIGGER notify_new_event AFTER INSERT ON event FOR EACH STATEMENT EXECUTE FUNCTION notify_news();
+
+-- These tell the leader of new work, by the names of StoredWork. A transaction sends each name once.
+CREATE TRIGGER notify_candidate AFTER INSERT ON candidate FOR EACH ROW EXECUTE FUNCTION notify_news('CANDIDATE');
+CREATE TRIGGER notify_withdrawn AFTER UPDATE OF withdrawn ON xt FOR EACH ROW EXECUTE FUNCTION notify_news('WITHDRAWN');
+CREATE TRIGGER notify_held_back AFTER INSERT OR UPDATE ON xt FOR EACH ROW
+  WHEN (NEW.covered IS NULL AND NEW.status = 'QUEUED' AND NEW.offered_slot IS NULL)
+  EXECUTE FUNCTION notify_news('HELD_BACK');

@@ -39,18 +39,15 @@ final class HeldBackChecks {
     this.clock = clock;
   }
 
-  /**
-   * Pauses, checks a portion of the xTs that are due, and says if there were any. It never fails.
-   */
-  Mono<Boolean> round() {
+  /** Pauses, and checks a portion of the xTs that are due. It never fails. */
+  Mono<Void> round() {
     return Mono.delay(PAUSE)
         .flatMap(_ -> store.heldBack(clock.instant(), PER_ROUND))
         .filter(xts -> !xts.isEmpty())
-        .delayUntil(this::check)
-        .hasElement()
+        .flatMap(this::check)
         .doOnSuccess(_ -> outage.worked())
         .doOnError(e -> outage.failed("cannot check held-back xTs: " + Failures.describe(e)))
-        .onErrorReturn(false);
+        .onErrorComplete();
   }
 
   private Mono<Void> check(List<HeldBackXt> xts) {

@@ -4,12 +4,15 @@ import static java.util.Objects.requireNonNull;
 
 import java.time.Duration;
 import java.time.Instant;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Consumer;
 import network.superblock.ethereum.ChainId;
+import network.superblock.ethereum.Hash32;
 import network.superblock.messages.Topic;
 import network.superblock.protocol.Slot;
 import network.superblock.protocol.XtId;
@@ -34,6 +37,7 @@ import network.superblock.service.postgres.TopicPositions.Lease;
 import network.superblock.xtqueue.admission.Overload;
 import network.superblock.xtqueue.postgres.OfferRepository;
 import network.superblock.xtqueue.postgres.QueueStore;
+import network.superblock.xtqueue.postgres.StoredWork;
 import network.superblock.xtqueue.simulation.PlanningTaskRunner;
 import network.superblock.xtqueue.simulation.PreparedPlans;
 import reactor.core.publisher.Flux;
@@ -49,10 +53,15 @@ final class OfferWriter {
   private final OfferScheduler scheduler;
   private final AtomicBoolean hasWriteFailed = new AtomicBoolean();
 
-  /** Makes a writer. It tells {@code aborted} about each xT that fails its screening. */
+  /**
+   * Makes a writer. It tells {@code aborted} about each xT that fails its screening.
+   *
+   * @param work what the store may hold; the writer asks for nothing else, and updates it
+   */
   OfferWriter(
       OfferRepository rows,
       QueueStore store,
+      Set<StoredWork> work,
       PreparedPlans prepared,
       Consumer<XtTransition> aborted,
       Lease lease,
@@ -63,7 +72,8 @@ final class OfferWriter {
     this.topic = topic;
     this.haltSwitch = haltSwitch;
     this.meters = meters;
-    var stored = new PostgresOffers(rows, store, prepared, aborted, lease, meters);
+    var stored =
+        new PostgresOffers(rows, store, work, new HashMap<>(), prepared, aborted, lease, meters);
     this.scheduler = new OfferScheduler(rules, stored, store.openSlot());
   }
 
@@ -133,6 +143,8 @@ final class OfferWriter {
   private record PostgresOffers(
       OfferRepository rows,
       QueueStore store,
+      Set<StoredWork> work,
+      Map<XtId, Hash32> justMarked,
       PreparedPlans plans,
       Consumer<XtTransition> aborted,
       Lease lease,
@@ -146,19 +158,23 @@ final class OfferWriter {
 
     @Override
     public List<XtId> toWithdraw(Slot slot) {
-      return list(rows.toWithdraw(slot).map(WaitingXt::id));
+      return work.contains(StoredWork.WITHDRAWN)
+          ? list(rows.toWithdraw(slot).map(WaitingXt::id))
+          : List.of();
     }
 
     @Override
     public List<WaitingXt> candidates(
         List<OfferScheduler.Room> rooms, Set<CallerName> crowding, Instant now) {
-      return list(
-          rows.candidates(new JsonRows(rooms), JsonRows.of(crowding, CallerName::value), now));
+      return work.contains(StoredWork.CANDIDATE)
+          ? list(
+              rows.candidates(new JsonRows(rooms), JsonRows.of(crowding, CallerName::value), now))
+          : List.of();
     }
 
     @Override
     public Optional<List<MailboxMessage>> prepared(XtRequest xt) {
-      return plans.take(xt);
+      return Optional.ofNullable(justMarked.get(xt.id())).flatMap(plans::take);
     }
 
     @Override
@@ -170,8 +186,20 @@ final class OfferWriter {
     public List<WindowXt> mark(List<XtId> xts, Slot slot) {
       var marked = list(rows.mark(new JsonRows(xts), slot, lease.epoch()));
       Failpoints.reach("xt-queue.offer-marked");
-      marked.forEach(each -> meters.offered(each.covered()));
-      return marked;
+      justMarked.clear();
+      for (var each : marked) {
+        meters.offered(each.xt().covered());
+        justMarked.put(each.xt().request().id(), each.binding());
+        work.add(StoredWork.WAITING);
+        if (!each.hasMore()) {
+          work.remove(StoredWork.CANDIDATE);
+        }
+        // This xT may replace a marked one, whose notification is still on its way.
+        if (each.hasWithdrawn()) {
+          work.add(StoredWork.WITHDRAWN);
+        }
+      }
+      return marked.stream().map(OfferRepository.Marked::xt).toList();
     }
 
     private static <T> List<T> list(Flux<T> rows) {

@@ -4,9 +4,10 @@ import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
 import java.util.ArrayList;
+import java.util.EnumSet;
 import java.util.List;
 import java.util.Set;
-import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.concurrent.ConcurrentHashMap;
 import network.superblock.messages.Topic;
 import network.superblock.messages.log.LogPosition;
 import network.superblock.messages.log.ReceivedRecord;
@@ -27,6 +28,7 @@ import network.superblock.service.postgres.LeaderLoop;
 import network.superblock.service.postgres.TopicPositions.Lease;
 import network.superblock.xtqueue.postgres.OfferRepository;
 import network.superblock.xtqueue.postgres.QueueStore;
+import network.superblock.xtqueue.postgres.StoredWork;
 import network.superblock.xtqueue.simulation.PlanningTaskRunner;
 import network.superblock.xtqueue.simulation.PlansFirst;
 import network.superblock.xtqueue.simulation.PreparedPlans;
@@ -61,11 +63,11 @@ final class QueueLeader extends LeaderLoop<QueueLeader.Input> {
   /** The inputs before this one hold the slot topic as it was at the takeover. */
   private record BacklogRead() implements Input {}
 
-  private record StoreChanged() implements Input {}
+  private record Notified(StoredWork kind) implements Input {}
 
   private record TaskEnded(PlanningTaskRunner.Result result) implements Input {}
 
-  private record HeldBackChecked(boolean wereAnyDue) implements Input {}
+  private record HeldBackChecked() implements Input {}
 
   /** A timer cannot be cancelled, so it says for when it was set. */
   private record Ticked(Instant due) implements Input {}
@@ -83,7 +85,7 @@ final class QueueLeader extends LeaderLoop<QueueLeader.Input> {
   private final InstantSource clock;
   private final QueueMeters meters;
   private final Lease lease;
-  private final AtomicBoolean isNoticePending = new AtomicBoolean();
+  private final Set<StoredWork> pendingNotices = ConcurrentHashMap.newKeySet();
   private final Disposable.Swap checking = Disposables.swap();
 
   private final XtRebuilder rebuilder;
@@ -98,8 +100,8 @@ final class QueueLeader extends LeaderLoop<QueueLeader.Input> {
   private Instant tickedAt = Instant.MIN;
   private Instant tickAt = Instant.EPOCH;
   private Instant pruneAt = Instant.MIN;
-  // While this is false the leader leaves Postgres alone.
-  private boolean mayHaveWaiting = true;
+  // What the store may hold. While this is empty the leader leaves Postgres alone.
+  private final Set<StoredWork> work = EnumSet.allOf(StoredWork.class);
   // A step that brings only a task's result or a wake-up does not wait for Postgres.
   private boolean needsRefill = true;
 
@@ -133,8 +135,9 @@ final class QueueLeader extends LeaderLoop<QueueLeader.Input> {
         new OfferWriter(
             offerRows,
             store,
+            work,
             prepared,
-            this::report,
+            this::screenedOut,
             lease,
             offerTopic,
             queue.offerRules(),
@@ -179,9 +182,13 @@ final class QueueLeader extends LeaderLoop<QueueLeader.Input> {
   }
 
   @Override
-  protected void storeChanged() {
-    if (!isNoticePending.getAndSet(true)) {
-      inbox().at(Instant.EPOCH, new StoreChanged());
+  protected void notified(String payload) {
+    notice(StoredWork.valueOf(payload));
+  }
+
+  private void notice(StoredWork kind) {
+    if (pendingNotices.add(kind)) {
+      inbox().at(Instant.EPOCH, new Notified(kind));
     }
   }
 
@@ -213,19 +220,16 @@ final class QueueLeader extends LeaderLoop<QueueLeader.Input> {
           isBacklogRead = true;
           inbox().at(Instant.EPOCH, new Ticked(Instant.EPOCH));
         }
-        case StoreChanged _ -> {
-          isNoticePending.set(false);
-          mayHaveWaiting = true;
+        case Notified(var kind) -> {
+          pendingNotices.remove(kind);
+          work.add(kind);
           needsRefill = true;
         }
         case TaskEnded(var result) -> {
           offers.ended(result, clock.instant());
           tasksOfTurns -= result.task() instanceof PlanningTask.Screen ? 0 : 1;
         }
-        case HeldBackChecked(var wereAnyDue) -> {
-          isChecking = false;
-          needsRefill |= wereAnyDue;
-        }
+        case HeldBackChecked _ -> isChecking = false;
         case Woken(var due) when due.equals(wakeAt) -> wakeAt = Instant.MAX;
         case SlotRead _, TopicRead _, Ticked _, Woken _ -> {}
       }
@@ -257,7 +261,7 @@ final class QueueLeader extends LeaderLoop<QueueLeader.Input> {
   }
 
   private void schedule() {
-    if (mayHaveWaiting && needsRefill) {
+    if (needsRefill) {
       needsRefill = false;
       offers.refill(clock.instant());
     }
@@ -278,9 +282,9 @@ final class QueueLeader extends LeaderLoop<QueueLeader.Input> {
       wakeAt = wanted;
       inbox().at(wanted, new Woken(wanted));
     }
-    if (mayHaveWaiting && !isChecking) {
+    if (work.contains(StoredWork.HELD_BACK) && !isChecking) {
       isChecking = true;
-      var round = heldBack.round().map(HeldBackChecked::new);
+      var round = heldBack.round().thenReturn(new HeldBackChecked());
       checking.replace(round.subscribe(checked -> inbox().at(Instant.EPOCH, checked)));
     }
   }
@@ -291,7 +295,10 @@ final class QueueLeader extends LeaderLoop<QueueLeader.Input> {
     offers.folded(slotRecords, changes, clock.instant());
     batch = new RecordBatch();
     slotRecords = new ArrayList<>();
-    mayHaveWaiting |= !changes.isEmpty();
+    // A plan that has met the seal needs its marks again before any notification can arrive.
+    if (changes.stream().anyMatch(change -> change.after().isWaiting())) {
+      work.addAll(List.of(StoredWork.CANDIDATE, StoredWork.WITHDRAWN));
+    }
     needsRefill = true;
     fold.transitions().forEach(this::report);
   }
@@ -302,10 +309,11 @@ final class QueueLeader extends LeaderLoop<QueueLeader.Input> {
       fold();
     }
     var hasMore = false;
-    if (mayHaveWaiting) {
-      mayHaveWaiting = store.hasWaiting();
+    if (!work.isEmpty()) {
+      work.clear();
+      work.addAll(store.work(now));
     }
-    if (mayHaveWaiting) {
+    if (work.contains(StoredWork.EXPIRED)) {
       var expired = store.expire(now);
       expired.forEach(this::report);
       hasMore = expired.size() == QueueStore.PORTION;
@@ -321,6 +329,12 @@ final class QueueLeader extends LeaderLoop<QueueLeader.Input> {
     tickedAt = now;
     tickAt = hasMore ? clock.instant() : now.plus(TICK);
     inbox().at(tickAt, new Ticked(tickAt));
+  }
+
+  /** Reports an xT that has failed its screening, and has its place filled in the next step. */
+  private void screenedOut(XtTransition transition) {
+    report(transition);
+    notice(StoredWork.WAITING);
   }
 
   private void report(XtTransition transition) {

@@ -27,7 +27,8 @@
  *
  * <p>The scheduler belongs to {@code protocol}, and does no I/O. {@code OfferWriter} connects it to
  * Postgres and Kafka. {@code PlanningTaskRunner} runs its tasks: ask for a rollup's next block,
- * plan a batch with a {@code BundlePlanner}, or screen one xT with a {@code Planner}.
+ * plan a batch with a {@code BundlePlanner}, or screen one xT with a {@code Planner}. The leader
+ * asks Postgres only for the kinds of {@code StoredWork} that may be there.
  *
  * <h2>Status and results</h2>
  *

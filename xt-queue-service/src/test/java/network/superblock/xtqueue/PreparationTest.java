@@ -68,8 +68,7 @@ class PreparationTest {
     scene.registry.sequencers.put(B, onB.endpoint());
     for (var sequencer : List.of(onA, onB)) {
       sequencer.measures(question -> using(USED, question.calls().size()));
-      sequencer.gives("eth_getTransactionCount", "\"0x0\"");
-      sequencer.gives("eth_getBalance", "\"0xffffffffffff\"");
+      sequencer.knowsSenders(0, Long.MAX_VALUE);
       sequencer.announces(0, Wei.of(BASE_FEE), L1Fees.NONE);
     }
   }
@@ -132,7 +131,7 @@ class PreparationTest {
     var waiting = other.xt(A, B);
     assertQueued(scene.client, waiting);
     register();
-    onB.gives("eth_getTransactionCount", "\"0x7\"");
+    onB.knowsSenders(7, Long.MAX_VALUE);
     var own = callOf(other, null);
 
     var legs = requireNonNull(prepare(request(List.of(own, own), own)).legs());
@@ -142,6 +141,11 @@ class PreparationTest {
         .flatMap(PreparedXt.PreparedLeg::transactions)
         .map(PreparedTransaction::nonce)
         .containsExactly(0L, 2L, 7L);
+
+    // Now the xT is next, and only the sequencer knows of the transactions behind it.
+    onA.knowsSenders(1, Long.MAX_VALUE);
+    onA.gives("eth_getTransactionCount", "\"0x4\"");
+    assertThat(firstOfLeg(prepare(own), 0).nonce()).isEqualTo(4);
   }
 
   @Test
@@ -161,7 +165,7 @@ class PreparationTest {
 
   @Test
   void saysWhyTheCallsWouldNotCommit() {
-    onB.gives("eth_getBalance", "\"0x1\"");
+    onB.knowsSenders(0, 1);
     var poor = prepare(call);
     assertThat(requireNonNull(poor.reason()).detail()).contains("insufficient funds");
     assertThat(requireNonNull(poor.reason()).chains()).containsExactly(B);

@@ -93,6 +93,25 @@ class QueueLifecycleTest {
         .isEqualTo("QUEUED STARTED COMMITTED INCLUDED SETTLED PUBLISHED REORGED FINALIZED");
   }
 
+  @Test
+  void theLeaderAsksPostgresForNothingThatItKnows() {
+    // With this one's ticks the leader learns that earlier tests have left nothing.
+    scene.settle(scene.submitted(5069));
+    var idle = List.of("toWithdraw", "lockExpired", "checkSoon", "finality");
+    var before = idle.stream().map(this::callsOf).toList();
+    var marks = callsOf("mark");
+
+    scene.settle(scene.submitted(5070));
+
+    assertThat(callsOf("mark")).isGreaterThan(marks);
+    assertThat(idle).map(this::callsOf).isEqualTo(before);
+  }
+
+  private double callsOf(String method) {
+    return scene.metric(
+        "spring_data_repository_invocations_seconds_count", "method=\"" + method + "\"");
+  }
+
   /** The first is in a final superblock, the second in one that L1 has not seen. */
   @Test
   void aRollBackLeavesXtsInTheirBlocksAndTheySettleAgain() {

@@ -62,6 +62,7 @@ import network.superblock.xtqueue.admission.XtOrigin;
 import network.superblock.xtqueue.admission.XtValidation.Passed;
 import network.superblock.xtqueue.postgres.OfferRepository;
 import network.superblock.xtqueue.postgres.QueueStore;
+import network.superblock.xtqueue.postgres.StoredWork;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
@@ -111,7 +112,13 @@ class QueueStoreTest {
         var found = offers.candidates(places, new JsonRows(List.of("10.0.0.2")), now);
         var ids = new JsonRows(found.map(WaitingXt::id).toStream().toList());
         assertThat(offers.mark(ids, SLOT, deposed.epoch()).toStream()).isEmpty();
-        var marked = offers.mark(ids, SLOT, lease.epoch()).toStream().toList();
+        assertThat(store.work(now.plus(Duration.ofDays(1))))
+            .containsExactlyInAnyOrder(
+                StoredWork.WAITING, StoredWork.CANDIDATE, StoredWork.EXPIRED);
+        var rows = offers.mark(ids, SLOT, lease.epoch()).toStream().toList();
+        assertThat(rows).noneMatch(row -> row.hasMore() || row.hasWithdrawn());
+        assertThat(store.work(now)).containsExactly(StoredWork.WAITING);
+        var marked = rows.stream().map(OfferRepository.Marked::xt).toList();
         assertThat(marked).allMatch(xt -> xt.credit() == (xt.signers().contains(rich) ? 7 : 0));
         assertThat(marked)
             .allMatch(xt -> xt.caller().equals(CALLER) && xt.owners().isEmpty() != xt.covered());
@@ -120,7 +127,7 @@ class QueueStoreTest {
       assertThat(query("SELECT count(*) FROM xt WHERE status = 'FINALIZED'"))
           .containsExactly("" + BATCH * BATCHES);
       assertThat(query("SELECT DISTINCT caller FROM xt")).containsExactly("");
-      assertThat(store.hasWaiting()).isFalse();
+      assertThat(store.work(now)).isEmpty();
 
       query("UPDATE queue SET slot = slot + 1 RETURNING 1");
       query("INSERT INTO xt_account SELECT xt, chain, mailbox, 'USER' FROM xt_chain RETURNING 1");

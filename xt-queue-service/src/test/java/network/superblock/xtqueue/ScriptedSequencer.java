@@ -164,6 +164,13 @@ final class ScriptedSequencer implements AutoCloseable {
     script = question -> "\"result\":" + SimulationJson.write(simulation.apply(question));
   }
 
+  /** Gives every sender this nonce after the mempool, and this balance in wei. */
+  void knowsSenders(long nonce, long balance) {
+    gives(
+        AccountsJson.SENDER_METHOD,
+        "{\"nonce\":\"0x%x\",\"balance\":\"0x%x\"}".formatted(nonce, balance));
+  }
+
   /** Gives this result to every call of a method. */
   void gives(String method, String json) {
     results.put(method, json);

@@ -1,7 +1,6 @@
 package network.superblock.xtqueue.http;
 
 import io.swagger.v3.oas.annotations.Operation;
-import java.util.function.Function;
 import network.superblock.api.xt.EventReport;
 import network.superblock.protocol.XtId;
 import network.superblock.service.http.EventHistory;
@@ -27,21 +26,24 @@ import reactor.core.publisher.Mono;
 @RequestMapping(path = "/api/v1/xts", produces = MediaType.TEXT_EVENT_STREAM_VALUE)
 class XtEventController {
 
+  /** A new stream starts at the last admission, or an earlier outcome could pass for this one's. */
+  private static final long FROM_ADMISSION = -1;
+
   private final ReportRepository reader;
   private final EventStreams streams;
   private final NewEventSignal newEvents;
-  private final Function<XtId, Flux<?>> newEventsOf;
+  private final EventStreams.SubjectStreams<XtId, EventReport> byXt;
 
   XtEventController(ReportRepository reader, EventStreams streams, NewEventSignal newEvents) {
     this.reader = reader;
     this.streams = streams;
     this.newEvents = newEvents;
-    EventHistory<XtId> xts =
+    EventHistory<EventRow> all =
         (after, limit) ->
-            reader
-                .xtsOfEvents(after, limit)
-                .map(row -> new StreamEvent<>(row.id(), "", row.xtId()));
-    this.newEventsOf = streams.ticksBySubject(Mono.defer(reader::lastEventId), xts, newEvents);
+            reader.events(after, limit).map(row -> new StreamEvent<>(row.id(), row.name(), row));
+    this.byXt =
+        streams.bySubject(
+            Mono.defer(reader::lastEventId), all, EventRow::xtId, EventRow::report, newEvents);
   }
 
   @GetMapping("/events")
@@ -65,13 +67,17 @@ class XtEventController {
       @PathVariable String xtId,
       @RequestHeader(name = "Last-Event-ID", required = false) @Nullable String lastEventId) {
     var id = XtController.parse(xtId);
+    var from = EventStreams.lastEventId(lastEventId, FROM_ADMISSION);
+    var sinceAdmission =
+        reader.sinceAdmission(id).switchIfEmpty(Mono.error(() -> XtController.unknown(id)));
     EventHistory<EventReport> history =
-        (after, limit) -> reader.eventsOf(id, after, limit).map(EventRow::streamed);
-    // Start at the last admission, or a client would mistake an earlier outcome for this one's.
-    return reader
-        .lastAdmission(id)
-        .switchIfEmpty(Mono.error(() -> XtController.unknown(id)))
-        .map(admission -> EventStreams.lastEventId(lastEventId, admission - 1))
-        .flatMapMany(from -> streams.after(from, history, newEventsOf.apply(id)));
+        (after, limit) ->
+            (after == FROM_ADMISSION
+                    ? sinceAdmission.take(limit)
+                    : reader.eventsOf(id, after, limit))
+                .map(EventRow::streamed);
+    var stream = byXt.after(id, from, history);
+    // A client that comes back must also learn if its xT is not known.
+    return from == FROM_ADMISSION ? stream : sinceAdmission.thenMany(stream);
   }
 }

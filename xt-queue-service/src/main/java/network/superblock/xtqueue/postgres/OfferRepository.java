@@ -1,6 +1,7 @@
 package network.superblock.xtqueue.postgres;
 
 import java.time.Instant;
+import network.superblock.ethereum.Hash32;
 import network.superblock.protocol.Slot;
 import network.superblock.protocol.queue.OfferScheduler.WindowXt;
 import network.superblock.protocol.queue.OfferWindow.WaitingXt;
@@ -20,6 +21,14 @@ public interface OfferRepository extends Repository<XtRow, Long> {
             (SELECT gas FROM credit WHERE signer = s AND chains = x.chains), 0)), 0)
           FROM unnest(x.owners) AS s) AS credit
       """;
+
+  /**
+   * An xT that has just been marked.
+   *
+   * @param hasMore whether any candidate is left
+   * @param hasWithdrawn whether an xT that was marked earlier is withdrawn or replaced
+   */
+  record Marked(WindowXt xt, Hash32 binding, boolean hasMore, boolean hasWithdrawn) {}
 
   @Query(OFFERS + "FROM xt x WHERE offered_slot = :slot ORDER BY rank, seq")
   Flux<WindowXt> offered(Slot slot);
@@ -76,6 +85,11 @@ public interface OfferRepository extends Repository<XtRow, Long> {
       )
       """
           + OFFERS
-          + "FROM marked x ORDER BY rank, seq")
-  Flux<WindowXt> mark(JsonRows ids, Slot slot, long epoch);
+          + """
+          , binding,
+            EXISTS (SELECT FROM candidate WHERE xt NOT IN (SELECT seq FROM marked)) AS has_more,
+            (SELECT bool_or(withdrawn) FROM xt WHERE offered_slot = :slot) IS TRUE AS has_withdrawn
+          FROM marked x ORDER BY rank, seq
+          """)
+  Flux<Marked> mark(JsonRows ids, Slot slot, long epoch);
 }

@@ -21,18 +21,35 @@ interface QueueRepository extends Repository<XtRow, Long> {
   String XTS = "SELECT" + XtRow.COLUMNS + "FROM xt ";
   String WITH_IDS = "WHERE id = ANY (ARRAY(SELECT jsonb_array_elements_text(:ids)::bytea))";
 
-  record QueueRow(int waiting, boolean paused, boolean hasSuspended) {}
+  /** Unlike EXISTS, the minimum keeps Postgres on the index when its statistics are old. */
+  String HAS_HELD_BACK =
+      "(SELECT min(check_at) IS NOT NULL FROM xt"
+          + " WHERE covered IS NULL AND status = 'QUEUED' AND offered_slot IS NULL)";
+
+  record QueueRow(int waiting, boolean paused, boolean hasSuspended, boolean hasHeldBack) {}
 
   @Query(
       """
       SELECT waiting, paused_since IS NOT NULL AS paused,
-        EXISTS (SELECT FROM suspended_pair) AS has_suspended
-      FROM queue FOR UPDATE
-      """)
+        EXISTS (SELECT FROM suspended_pair) AS has_suspended,
+      """
+          + HAS_HELD_BACK
+          + " AS has_held_back FROM queue FOR UPDATE")
   Mono<QueueRow> lock();
 
-  @Query("SELECT waiting > 0 FROM queue")
-  Mono<Boolean> hasWaiting();
+  /** Lists the kinds of {@link StoredWork} that there are. */
+  @Query(
+      """
+      SELECT 'WAITING' FROM queue WHERE waiting > 0
+      UNION ALL SELECT 'CANDIDATE' WHERE EXISTS (SELECT FROM candidate)
+      UNION ALL SELECT 'WITHDRAWN' WHERE (
+        SELECT bool_or(withdrawn) FROM xt WHERE offered_slot IS NOT NULL)
+      UNION ALL SELECT 'EXPIRED' WHERE :now >= (
+        SELECT min(expires_at) FROM xt WHERE status = 'QUEUED' AND offered_slot IS NULL)
+      UNION ALL SELECT 'HELD_BACK' WHERE
+      """
+          + HAS_HELD_BACK)
+  Flux<String> work(Instant now);
 
   @Query("UPDATE queue SET paused_since = CASE WHEN :paused THEN coalesce(paused_since, :now) END")
   Mono<Void> pause(boolean paused, Instant now);

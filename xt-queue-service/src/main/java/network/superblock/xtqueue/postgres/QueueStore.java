@@ -11,9 +11,10 @@ import java.time.Instant;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.function.Function;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.stream.Collectors;
 import network.superblock.api.xt.LegCalls.ContractAddresses;
 import network.superblock.ethereum.ChainId;
@@ -39,9 +40,11 @@ import network.superblock.protocol.queue.XtEventApplier;
 import network.superblock.protocol.queue.XtLifecycle;
 import network.superblock.protocol.queue.XtStatus;
 import network.superblock.protocol.queue.XtTransition;
+import network.superblock.service.lifecycle.UnavailableException;
 import network.superblock.service.postgres.JsonRows;
 import network.superblock.service.postgres.TopicPositions;
 import network.superblock.service.postgres.TopicPositions.Lease;
+import network.superblock.xtqueue.RollupMailboxes;
 import network.superblock.xtqueue.XtQueueProperties;
 import network.superblock.xtqueue.admission.AdmissionResult;
 import network.superblock.xtqueue.admission.BatchAdmission;
@@ -77,10 +80,13 @@ public final class QueueStore {
   private final RollupRepository rollups;
   private final ResultRepository results;
   private final RollupContracts contracts;
+  private final RollupMailboxes mailboxes;
   private final TopicPositions positions;
   private final TransactionalOperator transactions;
   private final XtQueueProperties queue;
   private final XtLifecycle lifecycle;
+  // Only folds change these rows, so the leader reads them once.
+  private final Map<ChainId, RollupFinality> finality = new ConcurrentHashMap<>();
 
   QueueStore(
       QueueRepository rows,
@@ -88,6 +94,7 @@ public final class QueueStore {
       RollupRepository rollups,
       ResultRepository results,
       RollupContracts contracts,
+      RollupMailboxes mailboxes,
       TopicPositions positions,
       TransactionalOperator transactions,
       XtQueueProperties queue) {
@@ -96,6 +103,7 @@ public final class QueueStore {
     this.rollups = rollups;
     this.results = results;
     this.contracts = contracts;
+    this.mailboxes = mailboxes;
     this.positions = positions;
     this.transactions = transactions;
     this.queue = queue;
@@ -213,15 +221,19 @@ public final class QueueStore {
   }
 
   public Lease takeOver() {
-    return result(positions.takeOver(READER));
+    var lease = result(positions.takeOver(READER));
+    finality.clear();
+    finality.putAll(result(rollups.finality().collectMap(RollupFinality::chain)));
+    return lease;
   }
 
   public OpenSlot openSlot() {
     return result(rows.openSlot());
   }
 
-  public boolean hasWaiting() {
-    return result(rows.hasWaiting());
+  /** Lists the kinds of work that the leader has now. */
+  public List<StoredWork> work(Instant now) {
+    return result(rows.work(now).map(StoredWork::valueOf).collectList());
   }
 
   /** Stores the effects of a batch together with the position after it. */
@@ -237,7 +249,14 @@ public final class QueueStore {
             .thenMany(saveResults(batch, now))
             .then(load(batch))
             .delayUntil(fold -> save(fold.on(batch), now).then(saveSlot));
-    return requireNonNull(locked(work).block(FOLD_TIMEOUT));
+    var locked =
+        rows.lock()
+            .flatMap(row ->
+                work.delayUntil(fold ->
+                    row.hasHeldBack() ? signers.makeWay(fold.changes(), now) : Mono.empty()));
+    var done = requireNonNull(transactions.transactional(locked).block(FOLD_TIMEOUT));
+    done.changedFinality().forEach(each -> finality.put(each.chain(), each));
+    return done;
   }
 
   /**
@@ -262,11 +281,15 @@ public final class QueueStore {
   }
 
   /**
-   * Finds a rollup's contracts from the mailbox that its last xT names, because the registry may
-   * not have been read yet.
+   * Finds a rollup's contracts from its mailbox. Until the registry is read, its last xT names
+   * that.
    */
   private Mono<ContractAddresses> contractsOn(ChainId chain) {
-    return results.lastLegOn(chain).map(leg -> contracts.beside(leg.mailbox())).cache();
+    return Mono.defer(() -> Mono.justOrEmpty(mailboxes.mailboxOf(chain)))
+        .onErrorComplete(UnavailableException.class)
+        .switchIfEmpty(Mono.defer(() -> results.lastLegOn(chain)).map(NewXtRow.ChainRow::mailbox))
+        .map(contracts::beside)
+        .cache();
   }
 
   /** Ends a portion of the xTs that have waited too long and are not offered. */
@@ -307,14 +330,11 @@ public final class QueueStore {
       superblocks = superblocks.concatWith(rows.builtAfter(batch.lastValid()));
     }
     return Mono.zip(xts.collectList(), superblocks.collectList(), AffectedRows::new)
-        .zipWith(
-            rollups.finality().collectList(), (found, finality) -> load(batch, found, finality))
-        .flatMap(Function.identity());
+        .flatMap(found -> load(batch, found));
   }
 
   /** Adds what the fold needs to tell whether the OP rollups have finalized the loaded xTs. */
-  private Mono<XtEventApplier> load(
-      RecordBatch batch, AffectedRows affected, List<RollupFinality> finality) {
+  private Mono<XtEventApplier> load(RecordBatch batch, AffectedRows affected) {
     var instances = new HashSet<>(batch.instances);
     var numbers = new HashSet<SuperblockNumber>();
     if (!batch.finalized.isEmpty() || (!finality.isEmpty() && !batch.superblocks.isEmpty())) {
@@ -332,7 +352,7 @@ public final class QueueStore {
         entries.collectList(),
         new JsonRows(instances).ifAny(rows::inclusions).collectList(),
         (superblocks, inclusions) ->
-            foldOf(affected.xts(), superblocks, inclusions).with(finality));
+            foldOf(affected.xts(), superblocks, inclusions).with(finality.values()));
   }
 
   private XtEventApplier foldOf(

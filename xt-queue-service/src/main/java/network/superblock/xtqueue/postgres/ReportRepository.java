@@ -18,17 +18,23 @@ import network.superblock.xtqueue.xt.XtReasons;
 import network.superblock.xtqueue.xt.XtStatusColumns;
 import org.jspecify.annotations.Nullable;
 import org.springframework.data.r2dbc.repository.Query;
-import org.springframework.data.relational.core.mapping.Embedded;
 import org.springframework.data.repository.Repository;
 import reactor.core.publisher.Flux;
 import reactor.core.publisher.Mono;
 
 /** The queries behind the REST API and the metrics. */
-public interface ReportRepository extends Repository<ReportRepository.ReportRow, Long> {
+public interface ReportRepository extends Repository<XtRow, Long> {
 
   String COLUMNS =
-      "SELECT binding, signers, queued_at, covered, ARRAY(SELECT DISTINCT account"
-          + " FROM xt_account a WHERE a.xt = seq AND role = 'USER' ORDER BY 1) AS users,"
+      """
+      SELECT binding, signers, queued_at, covered,
+        ARRAY(SELECT DISTINCT account FROM xt_account a WHERE a.xt = seq AND role = 'USER' ORDER BY 1)
+          AS users,
+        to_json(ARRAY(
+          SELECT json_build_object('chainId', i.chain, 'number', number, 'hash', '0x' || encode(hash, 'hex'))
+          FROM inclusion i WHERE i.slot = xt.slot AND i.sequence = xt.sequence ORDER BY i.chain
+        ))::text AS blocks,
+      """
           + XtRow.COLUMNS;
   String PAGE = " AND (:status IS NULL OR status = :status) ORDER BY seq DESC LIMIT :limit";
   String PAGE_ON_CHAIN = " AND (:chain IS NULL OR :chain = ANY (chains))" + PAGE;
@@ -38,12 +44,12 @@ public interface ReportRepository extends Repository<ReportRepository.ReportRow,
   String EVENTS =
       "SELECT e.*, x.id AS xt_id FROM event e JOIN xt x ON x.seq = e.xt WHERE e.id > :after";
 
-  /** An xT as a list shows it. Only {@link #find} reads the request. */
+  /** An xT as a list shows it. Only {@link #find} reads the request and the bundles. */
   record ReportRow(
       long seq,
       XtId id,
       Hash32 binding,
-      @Embedded(onEmpty = Embedded.OnEmpty.USE_EMPTY) XtStatusColumns columns,
+      XtStatusColumns columns,
       SortedSet<ChainId> chains,
       List<Address> signers,
       List<Address> users,
@@ -52,6 +58,8 @@ public interface ReportRepository extends Repository<ReportRepository.ReportRow,
       @Nullable Boolean covered,
       @Nullable XtId replacedBy,
       @Nullable String reason,
+      List<XtReport.XtBlock> blocks,
+      @Nullable List<XtReport.SharedInstance> bundles,
       @Nullable Bytes request) {}
 
   record EventRow(
@@ -59,11 +67,11 @@ public interface ReportRepository extends Repository<ReportRepository.ReportRow,
       XtId xtId,
       Instant at,
       String name,
-      @Embedded(onEmpty = Embedded.OnEmpty.USE_EMPTY) XtStatusColumns columns,
+      XtStatusColumns columns,
       @Nullable String reason,
       @Nullable String results) {
 
-    EventReport report() {
+    public EventReport report() {
       return new EventReport(
           id,
           xtId,
@@ -86,27 +94,26 @@ public interface ReportRepository extends Repository<ReportRepository.ReportRow,
   }
 
   /** An xT and the accounts that may withdraw it. */
-  record EventOfXt(long id, XtId xtId) {}
-
   record SignedBy(XtId id, Hash32 binding, List<Address> signers) {}
 
   record Depth(long waiting, @Nullable Instant oldest) {}
 
-  @Query(COLUMNS + ", request FROM xt WHERE id = :id")
+  @Query(
+      COLUMNS
+          + """
+          , request, to_json(ARRAY(
+            SELECT json_build_object('slot', own.slot, 'sequence', own.sequence, 'ranWith', json_agg(
+              (SELECT '0x' || encode(x.id, 'hex') FROM xt x WHERE x.seq = other.xt) ORDER BY other.id))
+            FROM event own JOIN event other USING (name, slot, sequence)
+            WHERE own.xt = xt.seq AND other.xt <> xt.seq AND name = 'STARTED'
+            GROUP BY own.slot, own.sequence ORDER BY own.slot, own.sequence))::text AS bundles
+          FROM xt WHERE id = :id
+          """)
   Mono<ReportRow> find(XtId id);
 
   /** Finds an xT by its id or by its binding hash. */
   @Query("SELECT id, binding, signers FROM xt WHERE id = :name OR binding = :name")
   Mono<SignedBy> signersOf(Hash32 name);
-
-  @Query(
-      """
-      SELECT own.slot, own.sequence,
-        array_agg((SELECT id FROM xt WHERE seq = other.xt) ORDER BY other.id) AS ran_with
-      FROM event own JOIN event other USING (name, slot, sequence)
-      WHERE own.xt = :xt AND other.xt <> :xt AND name = 'STARTED' GROUP BY 1, 2 ORDER BY 1, 2
-      """)
-  Flux<XtReport.SharedInstance> sharedInstances(long xt);
 
   @Query(COLUMNS + "FROM xt WHERE seq < :before" + PAGE)
   Flux<ReportRow> page(@Nullable String status, long before, int limit);
@@ -154,15 +161,10 @@ public interface ReportRepository extends Repository<ReportRepository.ReportRow,
   @Query("SELECT id AS xt_id, status FROM xt " + QueueRepository.WITH_IDS)
   Flux<StatusResponse> statuses(JsonRows ids);
 
-  /** Lists the nonces, from {@code first} on, that an account has in xTs which have not failed. */
-  @Query(
-      """
-      SELECT nonce FROM xt_nonce WHERE chain = :chain AND signer = :signer AND nonce >= :first
-      ORDER BY nonce LIMIT 10000
-      """)
-  Flux<Long> nonces(ChainId chain, Address signer, long first);
-
-  /** Lists those of the {@link #nonces} that an ordinary transaction can safely follow. */
+  /**
+   * Lists an account's nonces in xTs, from {@code first} on, that an ordinary transaction can
+   * safely follow.
+   */
   @Query(
       """
       SELECT nonce FROM xt_nonce n WHERE chain = :chain AND signer = :signer AND nonce >= :first
@@ -171,18 +173,26 @@ public interface ReportRepository extends Repository<ReportRepository.ReportRow,
       """)
   Flux<Long> pendingNonces(ChainId chain, Address signer, long first);
 
+  /** An account's nonce on a chain. */
+  record NonceRow(ChainId chain, Address signer, long nonce) {}
+
+  /**
+   * Lists the nonces, from each given one on, that the accounts have in xTs which have not failed.
+   */
+  @Query(
+      """
+      SELECT i.chain, i.signer, n.nonce
+      FROM jsonb_to_recordset(:firsts) AS i(chain bigint, signer bytea, nonce bigint), LATERAL (
+        SELECT nonce FROM xt_nonce WHERE chain = i.chain AND signer = i.signer AND nonce >= i.nonce
+        ORDER BY nonce LIMIT 10000) n
+      """)
+  Flux<NonceRow> noncesFrom(JsonRows firsts);
+
   @Query(EVENTS + " ORDER BY e.id LIMIT :limit")
   Flux<EventRow> events(long after, int limit);
 
   @Query(EVENTS + " AND x.id = :xt ORDER BY e.id LIMIT :limit")
   Flux<EventRow> eventsOf(XtId xt, long after, int limit);
-
-  @Query(
-      """
-      SELECT e.id, x.id AS xt_id FROM event e JOIN xt x ON x.seq = e.xt
-      WHERE e.id > :after ORDER BY e.id LIMIT :limit
-      """)
-  Flux<EventOfXt> xtsOfEvents(long after, int limit);
 
   @Query("SELECT greatest(pruned_event, (SELECT max(id) FROM event)) FROM queue")
   Mono<Long> lastEventId();
@@ -190,13 +200,14 @@ public interface ReportRepository extends Repository<ReportRepository.ReportRow,
   @Query("SELECT pruned_event FROM queue")
   Mono<Long> lastPrunedEventId();
 
-  /** Finds the event with which an xT last entered the queue; empty if the xT is not known. */
+  /** Lists an xT's events since it last entered the queue; none if the xT is not known. */
   @Query(
       """
-      SELECT max(e.id) FROM event e JOIN xt x ON x.seq = e.xt WHERE x.id = :xt AND name = 'QUEUED'
-      GROUP BY x.id
+      SELECT e.*, x.id AS xt_id FROM event e JOIN xt x ON x.seq = e.xt
+      WHERE x.id = :xt AND e.id >= (SELECT max(id) FROM event WHERE xt = x.seq AND name = 'QUEUED')
+      ORDER BY e.id
       """)
-  Mono<Long> lastAdmission(XtId xt);
+  Flux<EventRow> sinceAdmission(XtId xt);
 
   /**
    * Counts the waiting xTs, and finds the oldest that is not held back. An xT that is held back

@@ -104,15 +104,18 @@ final class SignerBooks {
   /** Stores what the changes mean for the signers. It must come before the xTs are stored. */
   Mono<Void> account(List<XtChange> changes, Instant now) {
     var doubted = changes.stream().filter(CreditBook::needsNewCheck).toList();
-    var making =
-        changes.stream().filter(it -> makesWay(it) || CreditBook.needsNewCheck(it)).toList();
     var counting = changes.stream().filter(CreditBook::counts).toList();
     return JsonRows.of(doubted, change -> change.after().seq())
-        .ifAny(seqs -> nonces.holdBack(seqs, now))
-        .thenMany(
-            JsonRows.of(making, change -> change.after().seq())
-                .ifAny(seqs -> nonces.checkSoon(seqs, now)))
+        .ifAny(seqs -> nonces.holdBack(seqs, now).then(nonces.checkSoon(seqs, now)))
         .then(counting.isEmpty() ? Mono.empty() : count(counting, now));
+  }
+
+  /** Brings the checks forward for the xTs that were held back behind these ones. */
+  Mono<Void> makeWay(List<XtChange> changes, Instant now) {
+    var making = changes.stream().filter(SignerBooks::makesWay).toList();
+    return JsonRows.of(making, change -> change.after().seq())
+        .ifAny(seqs -> nonces.checkSoon(seqs, now))
+        .then();
   }
 
   /**

@@ -1,10 +1,8 @@
 package network.superblock.xtqueue.postgres;
 
 import static java.util.Objects.requireNonNull;
-import static java.util.stream.Collectors.groupingBy;
 
 import java.util.List;
-import java.util.Map;
 import network.superblock.api.Page;
 import network.superblock.api.xt.EventReport;
 import network.superblock.api.xt.LegReport;
@@ -14,13 +12,10 @@ import network.superblock.api.xt.XtSubmission;
 import network.superblock.ethereum.Address;
 import network.superblock.ethereum.ChainId;
 import network.superblock.ethereum.Hash32;
-import network.superblock.protocol.InstanceId;
 import network.superblock.protocol.XtId;
-import network.superblock.protocol.queue.Inclusion;
 import network.superblock.protocol.queue.StatusName;
 import network.superblock.service.http.Cursor;
 import network.superblock.service.http.PageRequest;
-import network.superblock.service.postgres.JsonRows;
 import network.superblock.xtqueue.postgres.ReportRepository.EventRow;
 import network.superblock.xtqueue.postgres.ReportRepository.ReportRow;
 import network.superblock.xtqueue.xt.XtReasons;
@@ -33,26 +28,16 @@ import reactor.core.publisher.Mono;
 @Component
 public final class XtReports {
 
-  private record History(List<XtReport.SharedInstance> bundles, List<EventReport> timeline) {}
-
   private final ReportRepository reports;
-  private final QueueRepository queue;
 
-  XtReports(ReportRepository reports, QueueRepository queue) {
+  XtReports(ReportRepository reports) {
     this.reports = reports;
-    this.queue = queue;
   }
 
   /** Reports on one xT, with its timeline; empty if the xT is not known. */
   public Mono<XtReport> find(XtId id) {
     var timeline = reports.eventsOf(id, 0, Integer.MAX_VALUE).map(EventRow::report).collectList();
-    return reports
-        .find(id)
-        .flatMap(row ->
-            Mono.zip(
-                inclusions(List.of(row)),
-                reports.sharedInstances(row.seq()).collectList().zipWith(timeline, History::new),
-                (blocks, history) -> report(row, blocks, history.bundles(), history.timeline())));
+    return reports.find(id).zipWhen(_ -> timeline, XtReports::report);
   }
 
   /**
@@ -80,22 +65,11 @@ public final class XtReports {
       rows = reports.page(name, before, request.fetch());
     }
     return rows.collectList()
-        .zipWhen(
-            this::inclusions,
-            (found, blocks) -> {
-              var page = request.page(found, row -> Cursor.of(row.seq()));
-              return new Page<>(
-                  page.items().stream().map(row -> report(row, blocks, null, null)).toList(),
-                  page.next());
-            });
-  }
-
-  private Mono<Map<InstanceId, List<Inclusion>>> inclusions(List<ReportRow> rows) {
-    var instances =
-        rows.stream().flatMap(row -> row.columns().instance().stream()).distinct().toList();
-    return new JsonRows(instances)
-        .ifAny(queue::inclusions)
-        .collect(groupingBy(Inclusion::instance));
+        .map(found -> {
+          var page = request.page(found, row -> Cursor.of(row.seq()));
+          return new Page<>(
+              page.items().stream().map(row -> report(row, null)).toList(), page.next());
+        });
   }
 
   /** Finds the last results in a timeline. A broken leg has none, because no block holds it. */
@@ -110,22 +84,14 @@ public final class XtReports {
     return null;
   }
 
-  private static XtReport report(
-      ReportRow row,
-      Map<InstanceId, List<Inclusion>> inclusions,
-      @Nullable List<XtReport.SharedInstance> bundles,
-      @Nullable List<EventReport> timeline) {
+  private static XtReport report(ReportRow row, @Nullable List<EventReport> timeline) {
     var reason = XtReasons.fromJson(row.reason());
     // The rest of a broken xT's bundle may be in a block of the rollup on which it broke.
     var brokenOn =
         reason != null && reason.kind() == XtReason.Kind.BROKEN
             ? reason.chains()
             : List.<ChainId>of();
-    var blocks =
-        row.columns().instance().map(inclusions::get).orElse(List.of()).stream()
-            .filter(each -> !brokenOn.contains(each.chain()))
-            .map(each -> new XtReport.XtBlock(each.chain(), each.number(), each.hash()))
-            .toList();
+    var blocks = row.blocks().stream().filter(each -> !brokenOn.contains(each.chainId())).toList();
     var legs =
         row.request() != null && row.columns().status().wasCommitted()
             ? XtSubmission.of(XtRow.request(row.request())).transactions()
@@ -155,7 +121,7 @@ public final class XtReports {
         timeline != null && row.columns().status().wasCommitted()
             ? results(timeline, brokenOn)
             : null,
-        bundles,
+        row.bundles(),
         timeline);
   }
 }

@@ -11,6 +11,8 @@ import java.util.SortedSet;
 import java.util.TreeSet;
 import java.util.function.Function;
 import java.util.stream.Stream;
+import network.superblock.api.ProtocolJson;
+import network.superblock.api.xt.XtReport;
 import network.superblock.ethereum.Address;
 import network.superblock.ethereum.Bytes;
 import network.superblock.ethereum.ChainId;
@@ -37,13 +39,16 @@ import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Configuration;
 import org.springframework.data.convert.ConverterBuilder;
 import org.springframework.data.r2dbc.convert.R2dbcCustomConversions;
+import tools.jackson.databind.json.JsonMapper;
 
 /**
- * Reads the rows that the leader loads for every step of every xT. With Spring Data's reflective
- * mapping, reading them took more than half of the store's processor time in Java.
+ * Reads the rows that the leader and the API load for every step of every xT. With Spring Data's
+ * reflective mapping, reading them took more than half of the store's processor time in Java.
  */
 @Configuration(proxyBeanMethods = false)
 class XtRowMappers {
+
+  private static final JsonMapper JSON = JsonMapper.builder().addModule(new ProtocolJson()).build();
 
   @Bean
   R2dbcCustomConversions queueConversions() {
@@ -55,20 +60,74 @@ class XtRowMappers {
             Row.class, NonceRepository.HeldBackRow.class, XtRowMappers::heldBack),
         ConverterBuilder.reading(Row.class, CreditRepository.SignerRow.class, XtRowMappers::signer),
         ConverterBuilder.reading(Row.class, CreditBook.SignedXt.class, XtRowMappers::signed),
+        ConverterBuilder.reading(Row.class, ReportRepository.ReportRow.class, XtRowMappers::report),
+        ConverterBuilder.reading(Row.class, ReportRepository.EventRow.class, XtRowMappers::event),
+        ConverterBuilder.reading(Row.class, QueueRepository.QueueRow.class, XtRowMappers::queue),
+        ConverterBuilder.reading(Row.class, OfferRepository.Marked.class, XtRowMappers::justMarked),
         ConverterBuilder.reading(Row.class, WaitingXt.class, XtRowMappers::candidate),
         ConverterBuilder.reading(Row.class, WindowXt.class, XtRowMappers::marked));
   }
 
-  private static XtRow xt(Row row) {
+  private static XtStatusColumns status(Row row) {
     var transaction = row.get("l1_transaction", byte[].class);
-    var columns =
-        new XtStatusColumns(
-            StatusName.valueOf(get(row, "status", String.class)),
-            row.get("attempts", Integer.class),
-            number(row, "slot", Slot::new),
-            number(row, "sequence", SequenceNumber::new),
-            number(row, "superblock", SuperblockNumber::new),
-            transaction == null ? null : Hash32.of(transaction));
+    return new XtStatusColumns(
+        StatusName.valueOf(get(row, "status", String.class)),
+        row.get("attempts", Integer.class),
+        number(row, "slot", Slot::new),
+        number(row, "sequence", SequenceNumber::new),
+        number(row, "superblock", SuperblockNumber::new),
+        transaction == null ? null : Hash32.of(transaction));
+  }
+
+  private static ReportRepository.ReportRow report(Row row) {
+    var successor = row.get("replaced_by", byte[].class);
+    var isFull = row.getMetadata().contains("request");
+    return new ReportRepository.ReportRow(
+        get(row, "seq", Long.class),
+        id(row),
+        hash(row, "binding"),
+        status(row),
+        chains(row),
+        addresses(row, "signers"),
+        addresses(row, "users"),
+        get(row, "queued_at", Instant.class),
+        get(row, "expires_at", Instant.class),
+        row.get("covered", Boolean.class),
+        successor == null ? null : new XtId(Hash32.of(successor)),
+        row.get("reason", String.class),
+        json(row, "blocks", XtReport.XtBlock[].class),
+        isFull ? json(row, "bundles", XtReport.SharedInstance[].class) : null,
+        isFull ? Bytes.of(get(row, "request", byte[].class)) : null);
+  }
+
+  private static ReportRepository.EventRow event(Row row) {
+    return new ReportRepository.EventRow(
+        get(row, "id", Long.class),
+        new XtId(hash(row, "xt_id")),
+        get(row, "at", Instant.class),
+        get(row, "name", String.class),
+        status(row),
+        row.get("reason", String.class),
+        row.get("results", String.class));
+  }
+
+  private static QueueRepository.QueueRow queue(Row row) {
+    return new QueueRepository.QueueRow(
+        get(row, "waiting", Integer.class),
+        get(row, "paused", Boolean.class),
+        get(row, "has_suspended", Boolean.class),
+        get(row, "has_held_back", Boolean.class));
+  }
+
+  private static OfferRepository.Marked justMarked(Row row) {
+    return new OfferRepository.Marked(
+        marked(row),
+        hash(row, "binding"),
+        get(row, "has_more", Boolean.class),
+        get(row, "has_withdrawn", Boolean.class));
+  }
+
+  private static XtRow xt(Row row) {
     return new XtRow(
         get(row, "seq", Long.class),
         id(row),
@@ -76,7 +135,7 @@ class XtRowMappers {
         get(row, "expires_at", Instant.class),
         get(row, "withdrawn", Boolean.class),
         row.get("replaced_by", byte[].class) != null,
-        columns,
+        status(row),
         row.get("reason", String.class),
         number(row, "offered_slot", Slot::new));
   }
@@ -195,7 +254,15 @@ class XtRowMappers {
   }
 
   private static XtId id(Row row) {
-    return new XtId(Hash32.of(get(row, "id", byte[].class)));
+    return new XtId(hash(row, "id"));
+  }
+
+  private static Hash32 hash(Row row, String column) {
+    return Hash32.of(get(row, column, byte[].class));
+  }
+
+  private static <T> List<T> json(Row row, String column, Class<T[]> type) {
+    return List.of(JSON.readValue(get(row, column, String.class), type));
   }
 
   private static SortedSet<ChainId> chains(Row row) {

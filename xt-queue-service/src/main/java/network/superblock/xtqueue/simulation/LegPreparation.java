@@ -27,8 +27,10 @@ import network.superblock.protocol.mailbox.CoordinatorCost;
 import network.superblock.protocol.message.vote.VoteRefusal;
 import network.superblock.protocol.planning.Round;
 import network.superblock.protocol.planning.SimulatedLeg;
+import network.superblock.protocol.queue.Account;
 import network.superblock.protocol.scp.LegBudget;
 import network.superblock.protocol.scp.SimulationResult;
+import network.superblock.service.simulation.AccountsJson;
 import network.superblock.service.simulation.SimulateLegRequest;
 import network.superblock.xtqueue.simulation.SimulationException.Kind;
 import reactor.core.publisher.Mono;
@@ -51,39 +53,36 @@ final class LegPreparation {
   record Refused(VoteRefusal refusal) implements Outcome {}
 
   /**
-   * A sender's nonces.
+   * A sender's nonces, and its balance in wei.
    *
    * @param pending the first that its sequencer holds to be free
    * @param waiting those from there on that waiting xTs have
    */
-  record Nonces(long pending, Set<Long> waiting) {}
+  record Sender(long pending, Set<Long> waiting, BigInteger balance) {}
 
   private final Simulation simulation;
-  private final SequencerClients sequencers;
   private final UnsignedLeg leg;
   private final Round round;
   private final SimulatedLeg first;
-  private final Map<Address, Nonces> known;
+  private final Map<Account, Sender> known;
   private final boolean checksFunds;
 
   /**
    * Starts from the leg's last run in the simulation.
    *
    * @param round repeats that run
-   * @param known the nonces of each of the leg's senders
+   * @param known holds each of the leg's senders
    * @param checksFunds whether the senders must be able to pay for the gas
    */
   LegPreparation(
       Simulation simulation,
-      SequencerClients sequencers,
       UnsignedLeg leg,
       Round round,
       SimulatedLeg first,
-      Map<Address, Nonces> known,
+      Map<Account, Sender> known,
       boolean checksFunds) {
     this.checksFunds = checksFunds;
     this.simulation = simulation;
-    this.sequencers = sequencers;
     this.leg = leg;
     this.round = round;
     this.first = first;
@@ -117,8 +116,12 @@ final class LegPreparation {
         .flatMap(answer -> {
           var suspects = shortOfGas(answer);
           if (suspects.isEmpty()) {
-            return sequencers.ask(
-                leg.chainId(), simulation.requester(), rpc -> fill(rpc, limits, answer));
+            return Mono.fromCallable(() -> fill(limits, answer))
+                .onErrorMap(
+                    IllegalArgumentException.class,
+                    _ ->
+                        SimulationException.at(
+                            leg.chainId(), Kind.SEQUENCER_DECLINED, "its answer cannot be read"));
           }
           return trial < GAS_TRIALS && raise(limits, suspects)
               ? tryWith(limits, trial + 1)
@@ -175,9 +178,9 @@ final class LegPreparation {
 
   /**
    * Turns the calls into transactions with nonces, gas limits and fees, or refuses the leg. It
-   * blocks on the sequencer, and throws an IllegalArgumentException for absurd prices.
+   * throws an IllegalArgumentException for absurd prices.
    */
-  private Outcome fill(JsonRpcClient sequencer, long[] limits, SimulatedLeg answer) {
+  private Outcome fill(long[] limits, SimulatedLeg answer) {
     var tooMuch = LegBudget.toGasLimits(withBindings(limits));
     if (tooMuch.isPresent()) {
       return new Refused(tooMuch.get());
@@ -210,7 +213,7 @@ final class LegPreparation {
               List.of());
       transactions.add(new XtBinding.Unsigned(leg.chainId(), call.from(), body));
     }
-    return (checksFunds ? unaffordable(sequencer, transactions) : Optional.<VoteRefusal>empty())
+    return (checksFunds ? unaffordable(transactions) : Optional.<VoteRefusal>empty())
         .<Outcome>map(Refused::new)
         .orElseGet(() -> new Ready(transactions, answer.transactions()));
   }
@@ -219,7 +222,7 @@ final class LegPreparation {
     var next = new HashMap<Address, Long>();
     var nonces = new ArrayList<Long>();
     for (var call : leg.calls()) {
-      var sender = requireNonNull(known.get(call.from()));
+      var sender = senderOf(call.from());
       long free = next.getOrDefault(call.from(), sender.pending());
       while (sender.waiting().contains(free)) {
         free++;
@@ -231,6 +234,19 @@ final class LegPreparation {
     return nonces;
   }
 
+  private Sender senderOf(Address address) {
+    return requireNonNull(known.get(new Account(leg.chainId(), address)));
+  }
+
+  /** Reads a sender as its rollup's client sees it, which knows of no waiting xT. */
+  static Sender readSender(JsonRpcClient sequencer, Address sender) {
+    var answer = sequencer.forward(AccountsJson.SENDER_METHOD, sender.toString());
+    return new Sender(
+        number(Hex.integer(Hex.required(answer, "nonce"))),
+        Set.of(),
+        Hex.integer(Hex.required(answer, "balance")));
+  }
+
   static long pendingNonce(JsonRpcClient sequencer, Address sender) {
     return number(
         Hex.integer(sequencer.forward("eth_getTransactionCount", sender.toString(), "pending")));
@@ -240,19 +256,14 @@ final class LegPreparation {
    * Returns a refusal if a sender cannot pay. An earlier call may bring the value of a later one,
    * but gas must be there from the start.
    */
-  private static Optional<VoteRefusal> unaffordable(
-      JsonRpcClient sequencer, List<XtBinding.Unsigned> transactions) {
-    var balances = new HashMap<Address, BigInteger>();
+  private Optional<VoteRefusal> unaffordable(List<XtBinding.Unsigned> transactions) {
     var needed = new HashMap<Address, Wei>();
     for (var i = 0; i < transactions.size(); i++) {
       var sender = transactions.get(i).sender();
       var body = transactions.get(i).body();
       var cost = i == 0 ? body.maxCost() : body.feeCap().times(body.gasLimit());
       var sum = needed.merge(sender, cost, Wei::plus);
-      var balance =
-          balances.computeIfAbsent(
-              sender,
-              _ -> Hex.integer(sequencer.forward("eth_getBalance", sender.toString(), "latest")));
+      var balance = senderOf(sender).balance();
       if (balance.compareTo(sum.amount()) < 0) {
         var words =
             "insufficient funds: %s has %s wei and needs %s".formatted(sender, balance, sum);

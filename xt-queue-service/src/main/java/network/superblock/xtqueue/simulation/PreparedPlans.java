@@ -5,11 +5,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import network.superblock.ethereum.Hash32;
-import network.superblock.protocol.NetworkId;
-import network.superblock.protocol.binding.BindingCheck;
 import network.superblock.protocol.binding.XtBinding;
 import network.superblock.protocol.mailbox.MailboxMessage;
-import network.superblock.protocol.message.XtRequest;
 import org.springframework.stereotype.Component;
 
 /**
@@ -23,7 +20,6 @@ public final class PreparedPlans {
   private static final long MAX_BYTES = 16 << 20;
   private static final int BYTES_OF_AN_ENTRY = 512;
 
-  private final NetworkId network;
   private final Map<Hash32, List<MailboxMessage>> byBinding =
       Caffeine.newBuilder()
           .maximumWeight(MAX_BYTES)
@@ -31,19 +27,13 @@ public final class PreparedPlans {
           .build()
           .asMap();
 
-  PreparedPlans(NetworkId network) {
-    this.network = network;
-  }
-
   void add(XtBinding binding, List<MailboxMessage> messages) {
     byBinding.put(binding.hash(), messages);
   }
 
   /** Returns the messages of a prepared xT once, so an xT that is sent again gets screened. */
-  public Optional<List<MailboxMessage>> take(XtRequest xt) {
-    return !byBinding.isEmpty() && BindingCheck.of(network, xt) instanceof BindingCheck.Bound bound
-        ? Optional.ofNullable(byBinding.remove(bound.binding().hash()))
-        : Optional.empty();
+  public Optional<List<MailboxMessage>> take(Hash32 binding) {
+    return Optional.ofNullable(byBinding.remove(binding));
   }
 
   private static int sizeOf(List<MailboxMessage> messages) {

@@ -1,12 +1,11 @@
 package network.superblock.xtqueue.simulation;
 
-import static java.util.stream.Collectors.toSet;
-
 import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
 import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -19,15 +18,16 @@ import network.superblock.api.xt.UnsignedXt;
 import network.superblock.api.xt.UnsignedXt.UnsignedCall;
 import network.superblock.api.xt.UnsignedXt.UnsignedLeg;
 import network.superblock.api.xt.XtSubmission;
-import network.superblock.ethereum.Address;
 import network.superblock.ethereum.Bytes;
 import network.superblock.ethereum.ChainId;
 import network.superblock.protocol.NetworkId;
 import network.superblock.protocol.binding.XtBinding;
 import network.superblock.protocol.message.vote.Decision.AbortReason;
 import network.superblock.protocol.planning.Planner;
+import network.superblock.protocol.queue.Account;
 import network.superblock.protocol.queue.Backlog;
 import network.superblock.protocol.queue.CallerName;
+import network.superblock.service.postgres.JsonRows;
 import network.superblock.xtqueue.RollupDirectory;
 import network.superblock.xtqueue.RollupDirectory.Registration;
 import network.superblock.xtqueue.RollupMailboxes;
@@ -35,6 +35,8 @@ import network.superblock.xtqueue.SharedOverload;
 import network.superblock.xtqueue.admission.AdmissionResult;
 import network.superblock.xtqueue.admission.XtValidator;
 import network.superblock.xtqueue.postgres.ReportRepository;
+import network.superblock.xtqueue.postgres.ReportRepository.NonceRow;
+import network.superblock.xtqueue.simulation.LegPreparation.Sender;
 import network.superblock.xtqueue.xt.LegReports;
 import network.superblock.xtqueue.xt.XtReasons;
 import org.springframework.stereotype.Component;
@@ -169,8 +171,11 @@ public final class XtPreparer {
       boolean checksFunds) {
     requireAdmissible(legs, deadline, /* mayGrow= */ false);
     var chains = legs.stream().map(UnsignedLeg::chainId).toList();
-    return Flux.fromIterable(legs)
-        .flatMapSequential(leg -> prepareLeg(simulation, planner, leg, checksFunds))
+    return sendersOf(legs, simulation.requester())
+        .flatMapMany(senders ->
+            Flux.fromIterable(legs)
+                .flatMapSequential(
+                    leg -> prepareLeg(simulation, planner, leg, senders, checksFunds)))
         .collectList()
         .map(outcomes -> {
           var ready = new ArrayList<LegPreparation.Ready>();
@@ -196,34 +201,68 @@ public final class XtPreparer {
         });
   }
 
-  private Mono<LegPreparation.Outcome> prepareLeg(
-      Simulation simulation, Planner planner, UnsignedLeg leg, boolean checksFunds) {
+  private static Mono<LegPreparation.Outcome> prepareLeg(
+      Simulation simulation,
+      Planner planner,
+      UnsignedLeg leg,
+      Map<Account, Sender> senders,
+      boolean checksFunds) {
     var chain = leg.chainId();
     var round = planner.repetitionOf(chain);
     var first = planner.lastAnswerOf(chain);
+    return new LegPreparation(simulation, leg, round, first, senders, checksFunds).run();
+  }
+
+  /** Finds each sender's balance and next nonce, and the later nonces that waiting xTs hold. */
+  private Mono<Map<Account, Sender>> sendersOf(List<UnsignedLeg> legs, Requester requester) {
+    return Flux.fromIterable(legs)
+        .flatMap(leg -> sendersOf(leg, requester))
+        .collectList()
+        .flatMapMany(senders ->
+            takenNonces(senders)
+                .flatMapMany(taken ->
+                    Flux.fromIterable(senders).concatMap(it -> behindXts(it, taken, requester))))
+        .collectMap(Map.Entry::getKey, Map.Entry::getValue);
+  }
+
+  private Flux<Map.Entry<Account, Sender>> sendersOf(UnsignedLeg leg, Requester requester) {
     return Flux.fromIterable(leg.calls())
         .map(UnsignedCall::from)
         .distinct()
-        .concatMap(sender ->
-            noncesOf(chain, sender, simulation.requester()).map(it -> Map.entry(sender, it)))
-        .collectMap(Map.Entry::getKey, Map.Entry::getValue)
-        .flatMap(nonces ->
-            new LegPreparation(simulation, sequencers, leg, round, first, nonces, checksFunds)
-                .run());
+        .concatMap(from ->
+            sequencers
+                .ask(leg.chainId(), requester, rpc -> LegPreparation.readSender(rpc, from))
+                .map(sender -> Map.entry(new Account(leg.chainId(), from), sender)));
+  }
+
+  private Mono<Map<Account, Collection<Long>>> takenNonces(
+      List<Map.Entry<Account, Sender>> senders) {
+    var firsts =
+        JsonRows.of(
+            senders,
+            it -> new NonceRow(it.getKey().chain(), it.getKey().signer(), it.getValue().pending()));
+    return waiting
+        .noncesFrom(firsts)
+        .collectMultimap(row -> new Account(row.chain(), row.signer()), NonceRow::nonce);
   }
 
   /**
-   * Finds a sender's next nonce, and the later ones that waiting xTs hold. The sequencer counts its
-   * mempool. It leaves waiting xTs out if the queue answers slowly.
+   * Adds a sender's waiting xTs. If one has its next nonce, the sequencer is asked again, because
+   * ordinary transactions may wait behind that xT.
    */
-  private Mono<LegPreparation.Nonces> noncesOf(ChainId chain, Address sender, Requester requester) {
-    return sequencers
-        .ask(chain, requester, rpc -> LegPreparation.pendingNonce(rpc, sender))
-        .flatMap(pending ->
-            waiting
-                .nonces(chain, sender, pending)
-                .collect(toSet())
-                .map(taken -> new LegPreparation.Nonces(pending, taken)));
+  private Mono<Map.Entry<Account, Sender>> behindXts(
+      Map.Entry<Account, Sender> read, Map<Account, Collection<Long>> taken, Requester requester) {
+    var account = read.getKey();
+    var sender = read.getValue();
+    var own = Set.copyOf(taken.getOrDefault(account, List.of()));
+    Mono<Long> pending =
+        own.contains(sender.pending())
+            ? sequencers.ask(
+                account.chain(),
+                requester,
+                rpc -> LegPreparation.pendingNonce(rpc, account.signer()))
+            : Mono.just(sender.pending());
+    return pending.map(it -> Map.entry(account, new Sender(it, own, sender.balance())));
   }
 
   private PreparedLeg bound(LegPreparation.Ready leg, XtBinding binding, Format format) {

@@ -1,14 +1,15 @@
 package network.superblock.service.http;
 
-import static java.util.stream.Collectors.toSet;
+import static java.util.stream.Collectors.groupingBy;
 
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.Consumer;
 import java.util.function.Function;
-import java.util.function.Predicate;
 import network.superblock.service.lifecycle.Failures;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -61,15 +62,14 @@ public final class EventStreams {
    * @return fails, before anything is sent, when the first read of the history does
    */
   public <T> Flux<ServerSentEvent<T>> after(long id, EventHistory<T> history, NewEventSignal news) {
-    return after(id, history, news.ticks());
+    return serve(chunks(id, history, news));
   }
 
-  /** Serves a stream that reads its history whenever {@code ticks} emits. */
-  public <T> Flux<ServerSentEvent<T>> after(long id, EventHistory<T> history, Flux<?> ticks) {
+  private <T> Flux<ServerSentEvent<T>> serve(Flux<List<StreamEvent<T>>> chunks) {
     return Flux.defer(() -> {
       var greeted = new AtomicBoolean();
       var comment = ServerSentEvent.<T>builder().comment("keep-alive").build();
-      return chunks(id, history, ticks)
+      return chunks
           .concatMapIterable(chunk -> frames(chunk, !greeted.getAndSet(true)))
           .mergeWith(Flux.interval(keepAlive).onBackpressureDrop().map(_ -> comment))
           .onErrorResume(_ -> greeted.get(), EventStreams::endAfter)
@@ -77,37 +77,88 @@ public final class EventStreams {
     });
   }
 
-  /**
-   * Gives ticks to streams that each follow one subject. One reader looks at the new events for all
-   * of them, because otherwise each event would make every stream read.
-   *
-   * @param newest reads the id of the newest event
-   * @param subjects holds the subject of each event
-   */
-  public <S> Function<S, Flux<?>> ticksBySubject(
-      Mono<Long> newest, EventHistory<S> subjects, NewEventSignal news) {
-    Flux<Predicate<S>> changed =
-        newest
-            .flatMapMany(id ->
-                chunks(id, subjects, news.ticks())
-                    .<Predicate<S>>map(
-                        chunk -> chunk.stream().map(StreamEvent::data).collect(toSet())::contains)
-                    // A stream may have read before the reader found its place.
-                    .startWith(Mono.just(_ -> true)))
-            .retryWhen(Retry.fixedDelay(Long.MAX_VALUE, RECONNECT))
-            .share();
-    return subject -> changed.filter(test -> test.test(subject)).onBackpressureLatest();
+  /** Serves streams that each follow one subject. */
+  public interface SubjectStreams<S, T> {
+
+    /**
+     * Streams a subject's events after {@code id}, which {@code history} holds, then those to come.
+     */
+    Flux<ServerSentEvent<T>> after(S subject, long id, EventHistory<T> history);
   }
 
-  private <T> Flux<List<StreamEvent<T>>> chunks(long id, EventHistory<T> history, Flux<?> ticks) {
-    var seen = new AtomicLong(id);
-    var next =
-        Mono.defer(() -> history.after(seen.get(), CHUNK).collectList())
-            .doOnNext(chunk -> chunk.forEach(event -> seen.set(event.id())));
-    // The stream subscribes to the news before its first read, so it misses nothing in between.
-    return Flux.merge(ticks, Mono.just(id), Flux.interval(keepAlive).onBackpressureDrop())
-        .onBackpressureLatest()
-        .concatMap(_ -> next.expand(chunk -> chunk.size() < CHUNK ? Mono.empty() : next), 1);
+  /**
+   * Lets one reader fetch the new events for all streams that follow a subject. Such a stream reads
+   * its own history only when it begins, and with each keep-alive. One that falls far behind ends,
+   * and its client comes back.
+   *
+   * @param newest reads the id of the newest event
+   * @param all holds the events of all subjects
+   * @param convert runs only for the events that a stream sends
+   */
+  public <R, S, T> SubjectStreams<S, T> bySubject(
+      Mono<Long> newest,
+      EventHistory<R> all,
+      Function<R, S> subjectOf,
+      Function<R, T> convert,
+      NewEventSignal news) {
+    var changes =
+        newest
+            .flatMapMany(id ->
+                chunks(id, all, news)
+                    .filter(chunk -> !chunk.isEmpty())
+                    .map(chunk ->
+                        chunk.stream().collect(groupingBy(it -> subjectOf.apply(it.data()))))
+                    // A stream may have read before the reader found its place, so all read again.
+                    .startWith(Mono.just(Map.of())))
+            .retryWhen(Retry.fixedDelay(Long.MAX_VALUE, RECONNECT))
+            .publish()
+            .refCount(1, keepAlive);
+    Function<StreamEvent<R>, StreamEvent<T>> converted =
+        it -> new StreamEvent<>(it.id(), it.type(), convert.apply(it.data()));
+    return (subject, id, history) -> {
+      var own =
+          changes
+              .filter(events -> events.isEmpty() || events.containsKey(subject))
+              .map(events ->
+                  events.getOrDefault(subject, List.of()).stream().map(converted).toList());
+      return serve(follow(id, history, withReads(own).onBackpressureBuffer(CHUNK)));
+    };
+  }
+
+  private <T> Flux<List<StreamEvent<T>>> chunks(
+      long id, EventHistory<T> history, NewEventSignal news) {
+    var ticks = news.ticks().map(_ -> List.<StreamEvent<T>>of());
+    return follow(id, history, withReads(ticks).onBackpressureLatest());
+  }
+
+  /**
+   * Adds the first read and the regular ones. It subscribes first, so nothing is missed in between.
+   */
+  private <T> Flux<List<T>> withReads(Flux<List<T>> news) {
+    var reads = Flux.interval(keepAlive).onBackpressureDrop().startWith(0L);
+    return news.mergeWith(reads.map(_ -> List.of()));
+  }
+
+  /**
+   * Emits each event after {@code id} once, in chunks.
+   *
+   * @param news brings the next events, or an empty list if the history must be read for them
+   */
+  private static <T> Flux<List<StreamEvent<T>>> follow(
+      long id, EventHistory<T> history, Flux<List<StreamEvent<T>>> news) {
+    return Flux.defer(() -> {
+      var seen = new AtomicLong(id);
+      var hasRead = new AtomicBoolean();
+      Consumer<List<StreamEvent<T>>> note = chunk -> chunk.forEach(event -> seen.set(event.id()));
+      var next = Mono.defer(() -> history.after(seen.get(), CHUNK).collectList()).doOnNext(note);
+      return news.concatMap(
+          events ->
+              !hasRead.getAndSet(true) || events.isEmpty()
+                  ? next.expand(chunk -> chunk.size() < CHUNK ? Mono.empty() : next)
+                  : Flux.just(events.stream().filter(it -> it.id() > seen.get()).toList())
+                      .doOnNext(note),
+          1);
+    });
   }
 
   private static <T> List<ServerSentEvent<T>> frames(List<StreamEvent<T>> chunk, boolean first) {

@@ -1,7 +1,6 @@
 package network.superblock.service.http;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.awaitility.Awaitility.await;
 
 import java.time.Duration;
 import java.util.List;
@@ -12,7 +11,6 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.springframework.http.codec.ServerSentEvent;
 import org.springframework.util.unit.DataSize;
-import reactor.core.Disposables;
 import reactor.core.publisher.Flux;
 import reactor.core.publisher.Mono;
 import reactor.test.StepVerifier;
@@ -44,23 +42,26 @@ class EventStreamsTest {
   }
 
   @Test
-  void anEventWakesOnlyTheStreamsOfItsSubject() {
-    var ticksOf = streams.ticksBySubject(Mono.just(0L), events, news);
-    var ofOne = new AtomicInteger();
-    var ofTwo = new AtomicInteger();
-    var both =
-        Disposables.composite(
-            ticksOf.apply(1L).subscribe(_ -> ofOne.incrementAndGet()),
-            ticksOf.apply(2L).subscribe(_ -> ofTwo.incrementAndGet()));
-    // The first stream started the reader, and so it had to read again.
-    assertThat(ofOne).hasValue(1);
-
+  void aSubjectsStreamGetsItsNewEventsWithoutReadingThem() {
+    var calm = new EventStreams(new HttpProperties(DataSize.ofMegabytes(1), Duration.ofHours(1)));
+    var byParity = calm.bySubject(Mono.just(0L), events, it -> it % 2, it -> it, news);
+    var reads = new AtomicInteger();
+    EventHistory<Long> odd =
+        (id, limit) -> {
+          reads.incrementAndGet();
+          return events.after(id, limit).filter(it -> it.id() % 2 == 1);
+        };
     add(1);
-    add(2);
 
-    await().until(() -> ofTwo.get() == 1);
-    assertThat(ofOne).hasValue(2);
-    both.dispose();
+    StepVerifier.create(byParity.after(1L, 0, odd).mapNotNull(ServerSentEvent::data))
+        .expectNext(1L)
+        .then(() -> reads.set(0))
+        .then(() -> LongStream.rangeClosed(2, 5).forEach(this::add))
+        .expectNext(3L, 5L)
+        .thenCancel()
+        .verify();
+
+    assertThat(reads).hasValue(0);
   }
 
   @Test

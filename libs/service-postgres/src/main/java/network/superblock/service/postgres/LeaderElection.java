@@ -32,6 +32,8 @@ import reactor.core.publisher.Mono;
  * Runs the service's {@link LeaderLoop} while this replica's session holds an advisory lock.
  * Postgres ends the session of a silent replica, and {@link TopicPositions} then refuses its
  * writes. The session also hears the channel {@code <schema>_news}, which wakes the event streams.
+ * A notification with a payload goes only to the leader. None is lost while that one leads, because
+ * the lock ends with the session.
  */
 public final class LeaderElection implements ServiceTask {
 
@@ -163,6 +165,15 @@ public final class LeaderElection implements ServiceTask {
     }
   }
 
+  private void notified(@Nullable String payload) {
+    var loop = leader;
+    if (payload == null || payload.isEmpty()) {
+      storeChanged();
+    } else if (loop != null) {
+      loop.notified(payload);
+    }
+  }
+
   private void storeChanged() {
     news.tell();
     var loop = leader;
@@ -181,7 +192,7 @@ public final class LeaderElection implements ServiceTask {
     void listen() {
       connection
           .getNotifications()
-          .subscribe(_ -> storeChanged(), failure -> failures.add(lost(failure)));
+          .subscribe(it -> notified(it.getParameter()), failure -> failures.add(lost(failure)));
       ask(LISTEN);
       // Events may have been stored while this replica did not listen.
       storeChanged();

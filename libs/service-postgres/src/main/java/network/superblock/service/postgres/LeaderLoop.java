@@ -44,6 +44,9 @@ public abstract class LeaderLoop<E> {
   /** Tells the loop that some replica has stored an event. It must not block. */
   protected void storeChanged() {}
 
+  /** Passes on a notification that has a payload. It must not block. */
+  protected void notified(String payload) {}
+
   protected final Inbox<E> inbox() {
     return requireNonNull(inbox);
   }
