@@ -153,8 +153,11 @@ final class RollupGroup {
     for (var chain : chains) {
       var next = requireNonNull(blocks.get(chain));
       var hasDraft = !rollups.get(chain).draftOf(next.block()).isEmpty();
+      var blockTime = rollups.get(chain).blockTime();
+      // A rollup that takes votes for more than a block beyond the due time needs no hurry.
+      var dueAt = Collections.max(List.of(next.dueAt(), next.votesUntil().minus(blockTime)));
       // P2 starts nothing behind the xTs of a sealed slot.
-      if (now.plus(pace.leastTime(rollups.get(chain).blockTime())).isAfter(next.dueAt())
+      if (now.plus(pace.leastTime(blockTime)).isAfter(dueAt)
           || now.isAfter(next.votesUntil())
           || (hasDraft && !rollups.get(chain).draftedIn().equals(slot))) {
         var parent = next.block().parent().hash();
