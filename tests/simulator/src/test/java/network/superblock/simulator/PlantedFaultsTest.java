@@ -59,7 +59,7 @@ import org.junit.jupiter.api.Test;
  */
 class PlantedFaultsTest {
 
-  private static final int SEEDS = 100;
+  private static final int SEEDS = 1_000;
 
   @Test
   void thePublisherDecidesTwice() {

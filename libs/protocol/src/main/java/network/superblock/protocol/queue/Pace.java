@@ -39,11 +39,13 @@ final class Pace {
   }
 
   /**
-   * Returns how long before a block a turn must begin to have a chance. A block's first third
-   * always does.
+   * Returns how long before the last moment for votes a turn must begin to have a chance. A block's
+   * first third always has one.
    */
   Duration leastTime(Duration blockTime) {
-    return Duration.ofMillis(Math.clamp(lastTurn.toMillis(), 300, blockTime.toMillis() * 2 / 3));
+    // The verdict and the decision may come in the 200 ms after that moment.
+    return Duration.ofMillis(
+        Math.clamp(lastTurn.toMillis(), 300, blockTime.toMillis() * 2 / 3) - 200);
   }
 
   /** Adds a step, or jumps to the pace that this turn has shown. */

@@ -154,11 +154,8 @@ final class RollupGroup {
       var next = requireNonNull(blocks.get(chain));
       var hasDraft = !rollups.get(chain).draftOf(next.block()).isEmpty();
       var blockTime = rollups.get(chain).blockTime();
-      // A rollup that takes votes for more than a block beyond the due time needs no hurry.
-      var dueAt = Collections.max(List.of(next.dueAt(), next.votesUntil().minus(blockTime)));
       // P2 starts nothing behind the xTs of a sealed slot.
-      if (now.plus(pace.leastTime(blockTime)).isAfter(dueAt)
-          || now.isAfter(next.votesUntil())
+      if (now.plus(pace.leastTime(blockTime)).isAfter(next.votesUntil())
           || (hasDraft && !rollups.get(chain).draftedIn().equals(slot))) {
         var parent = next.block().parent().hash();
         isInTime &= !skipped.computeIfAbsent(chain, _ -> parent).equals(parent) && !hasDraft;
