@@ -39,8 +39,7 @@ class OrderController implements DeclaresProblems {
 
   private static final ProblemType WOULD_FAIL =
       new ProblemType("would-fail", HttpStatus.UNPROCESSABLE_CONTENT, "The order would fail");
-  private static final ProblemType OVERLOADED =
-      new ProblemType("overloaded", HttpStatus.SERVICE_UNAVAILABLE, "The network is overloaded");
+
   private static final ProblemType BUSY =
       new ProblemType("relayer-busy", HttpStatus.SERVICE_UNAVAILABLE, "The relayer is busy");
 
@@ -70,7 +69,7 @@ class OrderController implements DeclaresProblems {
   public List<ProblemType> problemsOf(HttpMethod method) {
     var refusals = Stream.of(Refusal.values()).map(OrderController::typeOf);
     return method.equals(HttpMethod.POST)
-        ? Stream.concat(refusals, Stream.of(WOULD_FAIL, BUSY, OVERLOADED)).toList()
+        ? Stream.concat(refusals, Stream.of(WOULD_FAIL, BUSY, ProblemType.OVERLOADED)).toList()
         : List.of();
   }
 
@@ -111,7 +110,7 @@ class OrderController implements DeclaresProblems {
       case RelayResult.Refused(var refusal, var detail) -> throw refuse(typeOf(refusal), detail);
       case RelayResult.Overloaded(var detail, var pause) -> {
         headers.set(HttpHeaders.RETRY_AFTER, Long.toString(Math.max(1, pause.toSeconds())));
-        throw refuse(OVERLOADED, detail);
+        throw refuse(ProblemType.OVERLOADED, detail);
       }
       case RelayResult.Busy(var detail) -> throw refuse(BUSY, detail);
     };

@@ -47,7 +47,7 @@ final class RefusalProblems {
       case SIGNER_LIMIT ->
           type(refusal, HttpStatus.TOO_MANY_REQUESTS, "A signer has too many xTs waiting");
       case QUEUE_FULL -> type(refusal, HttpStatus.SERVICE_UNAVAILABLE, "The queue is full");
-      case OVERLOADED -> type(refusal, HttpStatus.SERVICE_UNAVAILABLE, "The network is overloaded");
+      case OVERLOADED -> ProblemType.OVERLOADED;
       case ADMISSION_PAUSED ->
           type(refusal, HttpStatus.SERVICE_UNAVAILABLE, "The admission is paused");
     };

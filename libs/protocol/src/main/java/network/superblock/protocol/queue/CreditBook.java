@@ -124,15 +124,25 @@ public final class CreditBook {
     return switch (transition.event()) {
       case XtEvent.PutOff(_, var abort) ->
           (abort.isCausedByAnXt() || abort.isForSlowTrial())
+              && !abort.isForDeadline()
               && abort.blamed().contains(transition.xt().id());
-      case XtEvent.DecidedAs(_, Decision.Abort abort) -> abort.isCausedByAnXt();
+      case XtEvent.DecidedAs(_, Decision.Abort abort) ->
+          abort.isCausedByAnXt() && !abort.isForDeadline();
       default -> false;
     };
   }
 
   private static boolean hasExpired(XtChange change) {
-    return change.after().status() instanceof XtStatus.Expired
-        && !(change.before().status() instanceof XtStatus.Expired);
+    return isExpired(change.after().status()) && !isExpired(change.before().status());
+  }
+
+  /**
+   * The queue plans no xT beyond its deadline, so a vote for that cause means that we were late.
+   */
+  private static boolean isExpired(XtStatus status) {
+    return status instanceof XtStatus.Expired
+        || (status instanceof XtStatus.Aborted(var reason)
+            && new Decision.Abort(reason, List.of()).isForDeadline());
   }
 
   private static boolean hasCommitted(XtChange change) {

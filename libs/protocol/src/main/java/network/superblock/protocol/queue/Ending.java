@@ -45,7 +45,7 @@ sealed interface Ending {
                 when why.cause() == VoteRefusal.Cause.RECOVERING ->
                 new Unavailable(Set.of(chain));
             case AbortReason.VotedDown(var chain, var why)
-                when why.cause() == VoteRefusal.Cause.BLOCK_FULL ->
+                when why.cause() == VoteRefusal.Cause.BLOCK_FULL || abort.isForDeadline() ->
                 new Late(Set.of(chain));
             // A stale plan fails at the first xT that reads a busy contract, which is not its
             // fault.

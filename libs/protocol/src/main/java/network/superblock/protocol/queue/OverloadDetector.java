@@ -19,7 +19,7 @@ final class OverloadDetector {
   private record Served(Instant at, int xts) {}
 
   private final Deque<Served> turns = new ArrayDeque<>();
-  private boolean isOverloaded;
+  private Instant overloadedUntil = Instant.MIN;
 
   /** Notes a turn in which the rollups have worked, and how many xTs it has committed. */
   void served(int xts, Instant now) {
@@ -31,15 +31,19 @@ final class OverloadDetector {
    * Returns how many xTs may wait, if the group is overloaded. A group without turns is not
    * overloaded but sick, and its xTs can wait in the store.
    *
-   * @param waiting the xTs that wait for nothing but a turn
+   * @param waiting the xTs that have a turn, or wait for nothing else
    * @param target the longest wait that a group without overload causes
    */
   Optional<Integer> places(List<PendingXt> waiting, Duration target, Instant now) {
     forgetOldTurns(now);
     var places = Math.max(FEWEST_PLACES, turns.stream().mapToInt(Served::xts).sum() / 2);
-    isOverloaded &= waiting.size() >= places / 4;
-    isOverloaded |= waiting.stream().anyMatch(xt -> xt.readyAt.isBefore(now.minus(target)));
-    return isOverloaded && !turns.isEmpty() ? Optional.of(places) : Optional.empty();
+    var isStillFull = now.isBefore(overloadedUntil) && waiting.size() >= places;
+    if (isStillFull || waiting.stream().anyMatch(xt -> xt.readyAt.isBefore(now.minus(target)))) {
+      overloadedUntil = now.plus(INTERVAL);
+    }
+    return now.isBefore(overloadedUntil) && !turns.isEmpty()
+        ? Optional.of(places)
+        : Optional.empty();
   }
 
   private void forgetOldTurns(Instant now) {

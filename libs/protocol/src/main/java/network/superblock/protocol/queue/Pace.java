@@ -27,6 +27,9 @@ final class Pace {
   private long gasOfABlock = Long.MAX_VALUE;
   private Duration lastTurn = Duration.ZERO;
 
+  /** The largest bundle that came in time. Each late turn takes an eighth off. */
+  private long provenGas;
+
   /** Returns the gas that would be decided within this time, and has room in the blocks. */
   long allowance(Duration time) {
     // xTs may use half of a block, and the next ones may be a little heavier than the last.
@@ -53,6 +56,7 @@ final class Pace {
     // A leader that was paused reads the decision late. If that counted, no block would seem to
     // leave enough time again.
     lastTurn = Duration.between(turn.beganAt(), Collections.min(List.of(now, turn.dueAt())));
+    provenGas = Math.max(provenGas, gas);
     var unused = Math.clamp(Duration.between(now, turn.dueAt()).toMillis(), 0, 1_000);
     var step = turn.isFull() || gasASecond < FIRST ? STEP + STEP_FOR_A_MILLISECOND * unused : 0;
     var raised = Math.max(gasASecond + step, (gasASecond + LEAST) / 2);
@@ -66,10 +70,16 @@ final class Pace {
     }
   }
 
-  /** Falls below the pace that this turn has tried, but by half at most. */
+  /**
+   * Falls below the pace that this turn has tried, but by half at most. If larger bundles have come
+   * in time, the machine was busy with other work, and a smaller one would not help.
+   */
   void shrink(Turn turn, long gas) {
-    var tried = Math.min(gasASecond, perSecond(gas, turn.time()));
-    gasASecond = Math.max(gasASecond / 2, tried * 7 / 10);
+    provenGas = provenGas * 7 / 8;
+    if (gas > provenGas) {
+      var tried = Math.min(gasASecond, perSecond(gas, turn.time()));
+      gasASecond = Math.max(gasASecond / 2, tried * 7 / 10);
+    }
   }
 
   private static long perSecond(long gas, Duration time) {

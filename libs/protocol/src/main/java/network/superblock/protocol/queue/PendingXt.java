@@ -127,8 +127,10 @@ final class PendingXt {
     return mayRun;
   }
 
-  boolean waitsOnlyForATurn() {
-    return setbacks == 0 && after.isEmpty();
+  /** Says whether it has its turn, or waits for nothing else. */
+  boolean isInLine(Instant now) {
+    var hasTurn = !isQueued && !isWithdrawn;
+    return (hasTurn || isReady(now)) && !isPaused && setbacks == 0 && after.isEmpty();
   }
 
   /** Says whether it stands behind the covered xTs that nobody suspects. */

@@ -37,7 +37,7 @@ final class RollupGroup {
   private static final Duration ACTIVE_FOR = Duration.ofSeconds(5);
 
   /** A slow machine can make this many turns late in a row, until their size fits it. */
-  private static final int LATE_BY_CHANCE = 2;
+  private static final int LATE_BY_CHANCE = 3;
 
   private static final Comparator<PendingXt> BY_DOUBT =
       Comparator.comparing(PendingXt::isHeavy)
@@ -153,9 +153,11 @@ final class RollupGroup {
     for (var chain : chains) {
       var next = requireNonNull(blocks.get(chain));
       var hasDraft = !rollups.get(chain).draftOf(next.block()).isEmpty();
-      var blockTime = rollups.get(chain).blockTime();
+      var least = pace.leastTime(rollups.get(chain).blockTime());
+      // Each step of a turn runs the draft again, so it can take twice as long.
+      var votedAt = now.plus(hasDraft ? least.multipliedBy(2) : least);
       // P2 starts nothing behind the xTs of a sealed slot.
-      if (now.plus(pace.leastTime(blockTime)).isAfter(next.votesUntil())
+      if (votedAt.isAfter(next.votesUntil())
           || (hasDraft && !rollups.get(chain).draftedIn().equals(slot))) {
         var parent = next.block().parent().hash();
         isInTime &= !skipped.computeIfAbsent(chain, _ -> parent).equals(parent) && !hasDraft;
@@ -201,6 +203,13 @@ final class RollupGroup {
     }
     var bundle = planner.bundle();
     bundle.ifPresent(_ -> pace.planned(planner.gasLimitsOfAFullBlock()));
+    // An offer that misses its block spoils the next one too. On a slow machine every offer is
+    // that late, so only every other one is given up.
+    var votedAt = now.plus(pace.leastTime(blockTime()).dividedBy(2));
+    if (bundle.isPresent() && votedAt.isAfter(plan.turn().votesUntil()) && lateInARow % 2 == 0) {
+      ended(new Ending.Late(Set.of()), plan.turn(), plan.xts(), now);
+      return Optional.empty();
+    }
     return bundle;
   }
 
@@ -223,8 +232,9 @@ final class RollupGroup {
         overload.served(0, now);
         notBefore = turn.dueAt();
         lateInARow++;
-        slowest(xts).ifPresent(xt -> strikes.add(xt, now));
-        charge(xts, behind, turn, now);
+        var slowest = slowest(xts);
+        slowest.ifPresent(xt -> strikes.add(xt, now));
+        charge(lateInARow > 1 ? xts : slowest.stream().toList(), behind, turn, now);
       }
       case Ending.Spoiled(var culprit, var voters) -> {
         prefix = xts.subList(0, xts.indexOf(culprit));

@@ -15,6 +15,7 @@ import java.util.Map;
 import java.util.SequencedMap;
 import java.util.Set;
 import java.util.SortedSet;
+import java.util.stream.Collectors;
 import network.superblock.ethereum.ChainId;
 import network.superblock.protocol.Slot;
 import network.superblock.protocol.queue.Strikes.Suspicion;
@@ -42,7 +43,6 @@ final class TurnOrder {
   private final List<RollupGroup> holding = new ArrayList<>();
 
   private Instant lookedAt = Instant.EPOCH;
-  private Map<RollupGroup, List<PendingXt>> ready = Map.of();
 
   TurnOrder(XtWindow window, PlannedRollups rollups, DueWork work) {
     this.window = window;
@@ -67,7 +67,7 @@ final class TurnOrder {
     holding.forEach(group -> group.waste.take(Duration.between(lookedAt, now), now));
     holding.clear();
     lookedAt = now;
-    ready = readyByGroup(now);
+    var ready = readyByGroup(now);
     var waiting = new ArrayList<RollupGroup>();
     for (var group : groups.values()) {
       if (!ready.containsKey(group) || busy.contains(group.chains)) {
@@ -99,17 +99,20 @@ final class TurnOrder {
     return plans;
   }
 
-  /** Lists the overloaded groups, by the xTs that the last {@link #begin} has found ready. */
+  /** Lists the overloaded groups, as the last {@link #begin} has judged the xTs. */
   List<Backlog> backlogs(Instant now) {
     var backlogs = new ArrayList<Backlog>();
-    ready.forEach((group, xts) -> {
-      var fresh = xts.stream().filter(PendingXt::waitsOnlyForATurn).toList();
-      group
-          .overload
-          .places(fresh, group.blockTime().plusSeconds(1), now)
-          .ifPresent(places ->
-              backlogs.add(new Backlog(group.chains, places, window.countByCaller(fresh))));
-    });
+    window.byRank().stream()
+        .filter(xt -> xt.isInLine(now))
+        .collect(
+            Collectors.groupingBy(xt -> group(xt.chains), LinkedHashMap::new, Collectors.toList()))
+        .forEach((group, fresh) -> {
+          group
+              .overload
+              .places(fresh, group.blockTime().multipliedBy(2), now)
+              .ifPresent(places ->
+                  backlogs.add(new Backlog(group.chains, places, window.countByCaller(fresh))));
+        });
     return backlogs;
   }
 

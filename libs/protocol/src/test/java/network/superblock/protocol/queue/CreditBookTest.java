@@ -92,7 +92,7 @@ class CreditBookTest {
   }
 
   @ParameterizedTest
-  @EnumSource(names = {"STALE_PLAN", "NODE_UNAVAILABLE", "BLOCK_FULL"})
+  @EnumSource(names = {"STALE_PLAN", "NODE_UNAVAILABLE", "BLOCK_FULL", "DEADLINE_PASSED"})
   void aBlameThatIsNotTheXtsFaultForfeitsNothing(VoteRefusal.Cause cause) {
     earn(2);
     var xt = staked();
@@ -129,6 +129,16 @@ class CreditBookTest {
     assertThat(creditOf(BOB)).isEqualTo(USED / 2);
     assertThat(book.covers(next(ALICE, BOB))).isFalse();
     assertThat(book.covers(new SignedXt(nextId(), List.of(ALICE), elsewhere, 1, 1, 0))).isFalse();
+  }
+
+  @Test
+  void aVoteThatComesAfterTheDeadlineCountsAsAnExpiry() {
+    earn(2);
+    var late = new VoteRefusal(VoteRefusal.Cause.DEADLINE_PASSED, "");
+
+    end(staked(), new XtStatus.Aborted(new Decision.AbortReason.VotedDown(A, late)));
+
+    assertThat(creditOf(ALICE)).isEqualTo(2 * USED);
   }
 
   @Test

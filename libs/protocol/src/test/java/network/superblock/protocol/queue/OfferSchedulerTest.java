@@ -318,12 +318,12 @@ class OfferSchedulerTest {
   }
 
   @Test
-  void theThirdBundleThatIsLostWithoutBlameMakesItsHeaviestXtRunAlone() {
+  void theFourthBundleThatIsLostWithoutBlameMakesItsHeaviestXtRunAlone() {
     scene.submit(GOOD, ASKING);
     var heaviest = scene.submit(GOOD, ASKING, 200_000, B);
     scene.submit(GOOD, ASKING);
 
-    for (var i = 0; i < 3; i++) {
+    for (var i = 0; i < 4; i++) {
       var offer = scene.offer();
       assertThat(offer.bundle().size()).isEqualTo(3);
       scene.refuse(offer, EXECUTION_FAILED);
@@ -348,6 +348,30 @@ class OfferSchedulerTest {
       scene.refuse(small, RECOVERING);
       scene.nextBlock();
     }
+  }
+
+  @Test
+  void aPlanThatEndsTooLateIsGivenUpButNotTwiceInARow() {
+    scene.submit(GOOD, ASKING);
+    scene.timeOfAPlan = Duration.ofMillis(850);
+
+    assertThat(scene.settle()).isEmpty();
+    scene.nextBlock();
+    assertThat(scene.settle()).hasSize(1);
+  }
+
+  @Test
+  void aLateBundleThatIsSmallerThanAnEarlierOneKeepsThePace() {
+    IntStream.range(0, 14).forEach(_ -> scene.submit(GOOD, ASKING, 500_000, B));
+    var large = scene.offer();
+    scene.pass(990);
+    scene.commit(large);
+    scene.nextBlock();
+    scene.timeOut(scene.offer());
+
+    IntStream.range(0, 14).forEach(_ -> scene.submit(GOOD, ASKING, 500_000, B));
+
+    assertThat(scene.offer().bundle().size()).isEqualTo(large.bundle().size());
   }
 
   @Test

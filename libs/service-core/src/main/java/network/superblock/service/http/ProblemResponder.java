@@ -3,6 +3,7 @@ package network.superblock.service.http;
 import java.net.URI;
 import java.time.Duration;
 import java.util.UUID;
+import network.superblock.api.ApiLimits;
 import network.superblock.service.lifecycle.Failures;
 import network.superblock.service.lifecycle.Outage;
 import network.superblock.service.lifecycle.OutageLog;
@@ -56,7 +57,11 @@ final class ProblemResponder implements WebExceptionHandler {
     var headers = response.getHeaders();
     headers.setContentType(MediaType.APPLICATION_PROBLEM_JSON);
     if (mayPass(problem) && !headers.containsHeader(HttpHeaders.RETRY_AFTER)) {
-      headers.set(HttpHeaders.RETRY_AFTER, "1");
+      var seconds =
+          ProblemType.OVERLOADED.uri().equals(problem.getType())
+              ? ApiLimits.OVERLOAD_PAUSE_SECONDS
+              : 1;
+      headers.set(HttpHeaders.RETRY_AFTER, Integer.toString(seconds));
     }
     if (failure instanceof MethodNotAllowedException method) {
       headers.setAllow(method.getSupportedMethods());

@@ -53,6 +53,8 @@ public record ProblemType(String name, HttpStatus status, String title) {
   public static final ProblemType SERVICE_UNREACHABLE =
       new ProblemType(
           "service-unreachable", HttpStatus.SERVICE_UNAVAILABLE, "A service does not answer");
+  public static final ProblemType OVERLOADED =
+      new ProblemType("overloaded", HttpStatus.SERVICE_UNAVAILABLE, "The network is overloaded");
   public static final ProblemType INTERNAL =
       new ProblemType(
           "internal", HttpStatus.INTERNAL_SERVER_ERROR, "The request could not be served");

@@ -44,6 +44,12 @@ public sealed interface Decision {
       return !reason.mayRunAgain() || isForNonceGap();
     }
 
+    /** Says whether the bundle came too late for the deadline of one of its xTs. */
+    public boolean isForDeadline() {
+      return reason instanceof AbortReason.VotedDown(_, var refusal)
+          && refusal.cause() == VoteRefusal.Cause.DEADLINE_PASSED;
+    }
+
     /** Says whether an xT has left a plan that was made for another state. */
     public boolean isForStalePlan() {
       return reason instanceof AbortReason.VotedDown(_, var refusal)
