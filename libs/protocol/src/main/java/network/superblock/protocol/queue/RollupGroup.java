@@ -199,6 +199,8 @@ final class RollupGroup {
       }
     }
     if (hasWasted) {
+      // The rest of this bundle may be late through no fault of its own.
+      lateInARow = 0;
       chargeSuspects(plan.turn(), now);
     }
     var bundle = planner.bundle();
@@ -232,9 +234,8 @@ final class RollupGroup {
         overload.served(0, now);
         notBefore = turn.dueAt();
         lateInARow++;
-        var slowest = slowest(xts);
-        slowest.ifPresent(xt -> strikes.add(xt, now));
-        charge(lateInARow > 1 ? xts : slowest.stream().toList(), behind, turn, now);
+        slowest(xts).ifPresent(xt -> strikes.add(xt, now));
+        charge(xts, behind, turn, now);
       }
       case Ending.Spoiled(var culprit, var voters) -> {
         prefix = xts.subList(0, xts.indexOf(culprit));
