@@ -27,11 +27,11 @@ import network.superblock.protocol.mailbox.CoordinatorCost;
 import network.superblock.protocol.mailbox.MailboxMessage;
 import network.superblock.protocol.message.vote.VoteRefusal;
 import network.superblock.protocol.planning.AnnouncedBlock;
-import network.superblock.protocol.sequencer.chain.VotingTime;
 import network.superblock.protocol.sequencer.client.BlockAttributes;
 import network.superblock.protocol.sequencer.client.TopXt;
 import network.superblock.protocol.sequencer.opstack.ExecutedTop;
 import network.superblock.protocol.sequencer.opstack.OpBlocks;
+import network.superblock.protocol.sequencer.voting.VotingTime;
 import network.superblock.sequencer.SequencerProperties;
 import org.springframework.stereotype.Component;
 

@@ -156,7 +156,7 @@ final class SequencerTable {
           blameClient(p, "it refuses an xT that has committed");
       case When(BuildingLocked(Unvoted p), TrialTimedOut e)
           when e.time().isEarly(p.legs().startedAt()) ->
-          new BuildingLocked(voting.timedOut(p, e));
+          new BuildingLocked(voting.timedOut(p, e.trial(), e.begunAt(), e.time()));
       case When(BuildingLocked(Unvoted p), TrialTimedOut _) -> awaitNextBlock(p);
       case When(BuildingLocked(Unvoted p), TrialFailed(var why)) -> blameClient(p, why);
       case When(BuildingLocked(Unvoted p), Ticked _) when readiness.objection(now).isPresent() ->

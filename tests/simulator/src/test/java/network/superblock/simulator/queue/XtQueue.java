@@ -102,11 +102,6 @@ public final class XtQueue {
         .allMatch(it -> it.admits(caller, work));
   }
 
-  /** Says whether an xT has run on its signers' credit. */
-  public boolean wasCovered(XtId xt) {
-    return store.hasStaked(xt);
-  }
-
   /** A user wants the xT back. */
   public void withdraw(XtId id) {
     store.withdraw(id, leader().process.now());

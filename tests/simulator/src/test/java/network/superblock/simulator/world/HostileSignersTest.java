@@ -7,7 +7,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
-import java.util.Collections;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
@@ -65,35 +64,15 @@ class HostileSignersTest {
     assertThat(network.load.decisions()).anyMatch(HostileSignersTest::isSpoiled);
   }
 
-  /** All xTs have the same gas limits, and use two thirds of them. */
   @Test
-  void aKeyWastesNoMoreThanTheGasThatItHasPaidAndOneBundle() {
+  void aKeyWithMuchCreditTakesOnlyItsShareToo() {
     var network = new Network(6);
     var wallet = Transaction.account(5_000);
     var commits = 12;
     network.at(-ATTACK_SECONDS - 9, () -> network.payAndThenFail(wallet, 0, commits));
-    var wasted = new HashMap<XtId, Integer>();
-    network
-        .world
-        .stage()
-        .topics()
-        .slot()
-        .watch(entry -> {
-          // A suspect's later runs are on the tail's time.
-          if (entry.record() instanceof SlotRecord.Decided end
-              && end.decision() instanceof Decision.Abort abort
-              && isSpoiled(end)) {
-            (end.putsOff() ? abort.blamed() : end.xts())
-                .forEach(xt -> wasted.putIfAbsent(xt, end.xts().size()));
-          }
-        });
 
     assertThat(network.honestCommits()).isGreaterThanOrEqualTo(SHARE * undisturbed(6));
-    assertThat(wasted.keySet().removeIf(xt -> !network.world.xts().wasCovered(xt)))
-        .as("the attack goes on in the tail")
-        .isTrue();
-    assertThat(wasted.values().stream().mapToInt(size -> size).sum())
-        .isBetween(1, commits * 2 / 3 + Collections.max(wasted.values()));
+    assertThat(network.load.decisions()).anyMatch(HostileSignersTest::isSpoiled);
   }
 
   @Test

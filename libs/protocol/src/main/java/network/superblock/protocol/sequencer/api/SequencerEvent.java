@@ -8,11 +8,11 @@ import network.superblock.protocol.sequencer.api.SequencerInput.LeavingChanged;
 import network.superblock.protocol.sequencer.api.SequencerInput.SlotRecordRead;
 import network.superblock.protocol.sequencer.api.SequencerInput.Ticked;
 import network.superblock.protocol.sequencer.api.SequencerInput.VerdictRead;
-import network.superblock.protocol.sequencer.chain.VotingTime;
 import network.superblock.protocol.sequencer.client.ClientAnswer.Built;
 import network.superblock.protocol.sequencer.client.ClientAnswer.TopRefused;
 import network.superblock.protocol.sequencer.client.ClientCommand.Build;
 import network.superblock.protocol.sequencer.voting.BundleParticipation.Inherited;
+import network.superblock.protocol.sequencer.voting.VotingTime;
 
 /**
  * An event of the {@code SequencerTable}. Some are inputs of the sequencer as they come; {@code

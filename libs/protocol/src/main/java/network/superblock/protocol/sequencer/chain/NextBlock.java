@@ -16,6 +16,7 @@ import network.superblock.protocol.sequencer.client.BlockAttributes;
 import network.superblock.protocol.sequencer.client.ClientCommand.Build;
 import network.superblock.protocol.sequencer.client.ClientCommand.Pool;
 import network.superblock.protocol.sequencer.client.TopXt;
+import network.superblock.protocol.sequencer.voting.VotingTime;
 
 /** The head, and the block after it as far as trials and votes need it: attributes and draft. */
 public final class NextBlock {

@@ -14,12 +14,12 @@ import network.superblock.protocol.message.L2Block;
 import network.superblock.protocol.scp.SimulationResult;
 import network.superblock.protocol.sequencer.api.SequencerRules;
 import network.superblock.protocol.sequencer.chain.NextBlock;
-import network.superblock.protocol.sequencer.chain.VotingTime;
 import network.superblock.protocol.sequencer.client.ClientAnswer.Built;
 import network.superblock.protocol.sequencer.client.ClientCommand;
 import network.superblock.protocol.sequencer.client.ClientCommand.Adopt;
 import network.superblock.protocol.sequencer.client.ClientCommand.Build;
 import network.superblock.protocol.sequencer.client.ClientCommand.Pool;
+import network.superblock.protocol.sequencer.voting.VotingTime;
 
 /**
  * Makes the next block of a rollup on our own clock, from its attributes to its adoption. See

@@ -24,7 +24,6 @@ import network.superblock.protocol.message.vote.VoteRefusal;
 import network.superblock.protocol.scp.LegBudget;
 import network.superblock.protocol.scp.PlanChecks;
 import network.superblock.protocol.scp.SimulationResult;
-import network.superblock.protocol.sequencer.api.SequencerEvent.TrialTimedOut;
 import network.superblock.protocol.sequencer.client.ClientAnswer.Built;
 import network.superblock.protocol.sequencer.client.ClientAnswer.TopRefused;
 import network.superblock.protocol.sequencer.client.ClientCommand.Build;
@@ -105,16 +104,13 @@ public final class XtVoting {
    * time, the vote blames a leg that ran alone, or the heaviest one if it could fill all of that
    * time.
    */
-  public Refused timedOut(Unvoted participation, TrialTimedOut timeout) {
-    var trial = timeout.trial();
+  public Refused timedOut(Unvoted participation, Build trial, Instant begunAt, VotingTime time) {
     var heaviest =
         Collections.max(participation.legs().top(), Comparator.comparingLong(XtVoting::gasLimitOf));
     // The first deposit sets the L1 attributes. Any other one runs a stranger's code.
-    var wasFair =
-        timeout.time().isEarly(timeout.begunAt()) && trial.attributes().depositCount() <= 1;
+    var wasFair = time.isEarly(begunAt) && trial.attributes().depositCount() <= 1;
     var isSuspect =
-        trial.top().size() == 1
-            || LegBudget.mayOutlast(gasLimitOf(heaviest), timeout.time().length());
+        trial.top().size() == 1 || LegBudget.mayOutlast(gasLimitOf(heaviest), time.length());
     return refuse(
         participation,
         new VoteRefusal(VoteRefusal.Cause.TOO_SLOW, ""),

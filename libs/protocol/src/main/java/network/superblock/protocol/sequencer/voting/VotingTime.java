@@ -1,4 +1,4 @@
-package network.superblock.protocol.sequencer.chain;
+package network.superblock.protocol.sequencer.voting;
 
 import java.time.Duration;
 import java.time.Instant;
