@@ -42,7 +42,10 @@ public final class ClientThreads implements AutoCloseable {
     newest = number;
     if (command instanceof ClientCommand.Build trial && trial.isTrial()) {
       trials.execute(() -> {
-        answered.accept(number, runner.run(trial, () -> newest == number));
+        var answer = runner.run(trial, () -> newest == number);
+        if (newest == number) {
+          answered.accept(number, answer);
+        }
         builder.followUp(command);
       });
     } else {

@@ -47,8 +47,7 @@ sealed interface Ending {
             case AbortReason.VotedDown(var chain, var why)
                 when why.cause() == VoteRefusal.Cause.BLOCK_FULL || abort.isForDeadline() ->
                 new Late(Set.of(chain));
-            // A stale plan fails at the first xT that reads a busy contract, which is not its
-            // fault.
+            // A stale plan fails at whichever xT first reads a busy contract.
             case AbortReason.VotedDown(var chain, _) when abort.isForStalePlan() ->
                 now.isAfter(turn.dueAt())
                     ? new Late(Set.of(chain))

@@ -337,6 +337,8 @@ public final class OfferScheduler {
   private void endIfOverdue(SortedSet<ChainId> chains, Instant now) {
     if (turns.get(chains) instanceof Planning(var turn, var plan)
         && !work.waitsFor(turn.beganAt().plus(order.group(chains).blockTime()), now)) {
+      // Without seeds the next plan would take as long.
+      plan.xts().forEach(xt -> xt.screenOnce(now));
       end(chains, new Ending.Late(Set.of()), plan.xts(), now);
     } else if (turns.get(chains) instanceof Offered(_, _, var at)
         && !work.waitsFor(at.plus(Turn.PATIENCE), now)) {

@@ -123,7 +123,11 @@ final class PendingXt {
   /** Says whether it is ready and not paused, and notes since when. */
   boolean checkReady(Instant now) {
     var mayRun = !isPaused && isReady(now);
-    readyAt = isPaused ? Instant.MAX : mayRun && now.isBefore(readyAt) ? now : readyAt;
+    if (isPaused || !after.isEmpty()) {
+      readyAt = Instant.MAX;
+    } else if (mayRun && now.isBefore(readyAt)) {
+      readyAt = now;
+    }
     return mayRun;
   }
 
@@ -202,6 +206,14 @@ final class PendingXt {
   void screenLater(Instant earliest, Instant now) {
     screening = Screening.NEEDED;
     screenAt = Collections.max(List.of(earliest, afterSetback(now)));
+  }
+
+  /** Has its messages found outside a turn, unless a screening has done that. */
+  void screenOnce(Instant now) {
+    if (screening == Screening.NOT_NEEDED) {
+      screening = Screening.NEEDED;
+      screenAt = now;
+    }
   }
 
   /** Counts a strike, and keeps it out of plans for twice as long as the last time. */

@@ -42,7 +42,6 @@ final class RollupGroup {
   private static final Comparator<PendingXt> BY_DOUBT =
       Comparator.comparing(PendingXt::isHeavy)
           .thenComparing(xt -> xt.suspicion)
-          .thenComparing(PendingXt::isTail)
           .thenComparingLong(xt -> xt.gas);
 
   /** A turn that begins, its xTs, and the planner that must now run. */

@@ -61,7 +61,7 @@ class BacklogTest {
     scene.caller = Optional.of(HEAVY.value());
     IntStream.range(0, 100).forEach(_ -> scene.submit(GOOD, ASKING, 500_000, B, 7));
 
-    assertThat(afterBlocks(4)).allMatch(it -> it.admits(HEAVY, Backlog.Work.QUOTE));
+    assertThat(afterBlocks(4)).isEmpty();
   }
 
   private void submit(int count) {

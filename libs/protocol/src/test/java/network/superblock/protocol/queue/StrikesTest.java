@@ -86,7 +86,7 @@ class StrikesTest {
 
   @Test
   void aPlanKeepsItsRollupsForOneBlockAtMost() {
-    scene.submit(GOOD, A, C);
+    var slow = scene.submit(GOOD, A, C);
     scene.nextTasks().forEach(scene::run);
     var hanging = scene.nextTasks().getFirst();
     var other = scene.submit(GOOD, A, B);
@@ -96,6 +96,7 @@ class StrikesTest {
     scene.pass(1);
 
     assertThat(scene.offer().bundle().ids()).containsExactly(other);
+    assertThat(scene.screened).containsExactly(slow);
     scene.run(hanging);
     assertThat(scene.settle()).isEmpty();
     assertThat(scene.aborted).isEmpty();

@@ -132,10 +132,6 @@ final class MemoryQueueStore implements OfferScheduler.Store {
     trustsAll = true;
   }
 
-  boolean hasStaked(XtId xt) {
-    return credits.stakes().containsKey(xt);
-  }
-
   OpenSlot openSlot() {
     return openSlot;
   }
