@@ -184,7 +184,7 @@ class OpModesTest {
     var hash = Keccak256.hash(leg).toString();
     assertThat(rollup.client().read("eth_getTransactionReceipt", hash).isNull()).isTrue();
     publisher.commit(xt, vote);
-    publisher.blockWith(rollup, instance);
+    publisher.blockWith(rollup, vote.instance());
   }
 
   @Test
@@ -222,13 +222,14 @@ class OpModesTest {
 
     var slow = sequencer.send(rollup.run(TestRollup.DEPLOYER, Bytes.fromHex(code), 45_000_000));
 
-    publisher.keepRunning(
-        instance,
-        () -> {
-          await().atMost(PATIENCE).until(() -> sequencer.isMined(slow));
-          pay();
-        });
-    publisher.abort(xt, instance);
+    var vote =
+        publisher.keepRunning(
+            instance,
+            () -> {
+              await().atMost(PATIENCE).until(() -> sequencer.isMined(slow));
+              pay();
+            });
+    publisher.abort(xt, vote.instance());
   }
 
   @Test

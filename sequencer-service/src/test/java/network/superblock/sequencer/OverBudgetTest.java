@@ -22,7 +22,7 @@ class OverBudgetTest {
   @AutoClose private final TestNetwork network = TestNetwork.start();
 
   @Test
-  void abortsEachHostileLegAtItsFirstAttemptAndThenVotesForAnHonestOne() {
+  void refusesEachHostileLegAtItsFirstAttemptAndThenVotesForAnHonestOne() {
     var publisher = ScriptedPublisher.start(network.inRealTime(ScriptedPublisher.longSlots()));
     try (var rollup = TestRollup.onGeth(71_273);
         var sequencer = RunningSequencer.start(network, rollup)) {
@@ -51,13 +51,16 @@ class OverBudgetTest {
                     TestRollup.BOB,
                     TestLegs.creation(0, 100_000, TestLegs.FEE, legs.program()))
                 .sign();
-        var vote = publisher.vote(publisher.start(xt), VoteNumber.NONE.next());
+        var vote = publisher.anyVote(publisher.start(xt), VoteNumber.NONE.next());
         publisher.abort(xt, vote.instance());
 
+        // On a busy machine the voting time ends first. HostileLegsOnGethTest has no such clock.
         assertThat(vote.ballot())
             .isInstanceOfSatisfying(
                 Ballot.Abort.class,
-                it -> assertThat(it.refusal().cause()).isEqualTo(each.getValue()));
+                it ->
+                    assertThat(it.refusal().cause())
+                        .isIn(each.getValue(), VoteRefusal.Cause.TOO_SLOW));
       }
 
       assertThat(publisher.startAndAwaitVote(PingPongXts.next(rollup), rollup).ballot())

@@ -1,5 +1,6 @@
 package network.superblock.sequencer;
 
+import static java.util.Objects.requireNonNull;
 import static network.superblock.testkit.TestNetwork.PATIENCE;
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -12,6 +13,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.function.Predicate;
 import network.superblock.ethereum.ChainId;
@@ -57,6 +59,7 @@ import network.superblock.protocol.message.slot.InputOffsets;
 import network.superblock.protocol.message.slot.SlotOpening;
 import network.superblock.protocol.message.vote.Ballot;
 import network.superblock.protocol.message.vote.Decision;
+import network.superblock.protocol.message.vote.VoteRefusal;
 import network.superblock.service.clock.WallClock;
 import network.superblock.service.kafka.ReadFrom;
 import network.superblock.service.kafka.TopicClients;
@@ -81,6 +84,7 @@ final class ScriptedPublisher implements AutoCloseable {
 
   private final Map<ChainId, JudgedRollup> rollups = new HashMap<>();
   private final Map<InstanceId, VoteNumber> released = new HashMap<>();
+  private final Map<InstanceId, Bundle> started = new ConcurrentHashMap<>();
   private boolean isReleasing;
   private long slot = 100;
   private long sequence;
@@ -187,9 +191,14 @@ final class ScriptedPublisher implements AutoCloseable {
   }
 
   /** Starts an xT. Its plan names no base, so it is meant for whatever state it meets. */
-  synchronized InstanceId start(XtRequest xt, List<MailboxMessage> plan) {
+  InstanceId start(XtRequest xt, List<MailboxMessage> plan) {
+    return start(new Bundle(List.of(xt), List.of(plan), new TreeMap<>()));
+  }
+
+  private synchronized InstanceId start(Bundle bundle) {
     var instance = new InstanceId(new Slot(slot), new SequenceNumber(sequence++));
-    say(new SlotRecord.StartSc(instance, new Bundle(List.of(xt), List.of(plan), new TreeMap<>())));
+    started.put(instance, bundle);
+    say(new SlotRecord.StartSc(instance, bundle));
     return instance;
   }
 
@@ -296,8 +305,25 @@ final class ScriptedPublisher implements AutoCloseable {
     say(new SlotRecord.VoteReleased(withdrawn.instance(), withdrawn.from(), withdrawn.number()));
   }
 
-  /** Waits for the rollup's vote of this number. */
+  /**
+   * Waits for the rollup's vote of this number. Any trial can be too slow on a busy machine. As the
+   * real publisher does, this one then starts the bundle anew, and returns the vote on that
+   * instance.
+   */
   Vote vote(InstanceId instance, VoteNumber number) {
+    var vote = anyVote(instance, number);
+    while (vote.ballot() instanceof Ballot.Abort abort
+        && abort.refusal().cause() == VoteRefusal.Cause.TOO_SLOW) {
+      System.out.println("the trial of instance " + vote.instance() + " was too slow");
+      var bundle = requireNonNull(started.get(instance));
+      abort(bundle.xts().getFirst(), vote.instance());
+      vote = anyVote(start(bundle), VoteNumber.NONE.next());
+    }
+    return vote;
+  }
+
+  /** Waits for the rollup's vote of this number, whatever it says. */
+  Vote anyVote(InstanceId instance, VoteNumber number) {
     return await(
         Vote.class, vote -> vote.instance().equals(instance) && vote.number().equals(number));
   }

@@ -132,7 +132,7 @@ class SequencerServiceTest {
       assertThat(sequencer.call("eth_getTransactionReceipt", hash).hasNonNull("result")).isFalse();
 
       publisher.commit(xt, vote);
-      publisher.blockWith(rollup, instance);
+      publisher.blockWith(rollup, vote.instance());
       assertThat(sequencer.call("eth_getTransactionReceipt", hash).at("/result/status").asString())
           .isEqualTo("0x1");
     }
