@@ -81,7 +81,7 @@ report = run(commits, "PUBLISHED")
 for stream in streams:
     next(stream)
 
-known.update(slot=report["slot"], signer=report["signers"][0])
+known.update(slot=report["slot"], signer=report["signers"][0], ids=report["xtId"])
 payment = {"from": known["signer"], "to": known["signer"], "value": "1"}
 legs = [{"chainId": chain, "calls": [payment]} for chain in report["chains"]]
 assert ask("/api/v1/xts/prepare", "post", body={"legs": legs}).json()["wouldCommit"]

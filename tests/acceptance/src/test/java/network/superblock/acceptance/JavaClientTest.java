@@ -22,6 +22,7 @@ import network.superblock.api.slot.InstanceReport;
 import network.superblock.api.slot.RollupReport;
 import network.superblock.api.superblock.SuperblockSummary;
 import network.superblock.api.xt.LegCalls;
+import network.superblock.api.xt.StatusResponse;
 import network.superblock.api.xt.UnsignedXt;
 import network.superblock.api.xt.XtReport;
 import network.superblock.api.xt.XtSubmission;
@@ -91,6 +92,7 @@ class JavaClientTest {
     client.waitFor(id, FINALIZED, LIMIT);
 
     assertThat(xts.get(id).transactions()).isEqualTo(XtSubmission.of(signed).transactions());
+    assertThat(xts.statuses(id.toString())).containsExactly(new StatusResponse(id, FINALIZED));
     assertThat(xts.calls(id)).extracting(LegCalls::chainId).containsExactly(A, B);
     for (var page :
         List.of(
