@@ -83,8 +83,9 @@ defaults:
     pullPolicy: IfNotPresent # -- Always, IfNotPresent or Never
   config: {} # -- Merged into the service's Spring configuration
   # In a small pod the JVM would choose the serial collector, whose pauses delay blocks.
-  # With its usual limits on inlining, the optimizing compiler takes three times as long for each method.
-  jvmOptions: -XX:+UseG1GC -XX:MaxRAMPercentage=70 -XX:+ExitOnOutOfMemoryError -XX:FreqInlineSize=50 -XX:InlineSmallCode=500 # -- Options of the JVM
+  # The optimizing compiler and its profiling would take more time from the votes than they save: see
+  # docs/performance.md, "The options of the JVM".
+  jvmOptions: -XX:+UseG1GC -XX:MaxRAMPercentage=70 -XX:+ExitOnOutOfMemoryError -XX:TieredStopAtLevel=1 -XX:CompileThresholdScaling=0.25 -XX:ReservedCodeCacheSize=240m -XX:+UseTransparentHugePages # -- Options of the JVM
   resources: { requests: { cpu: 500m, memory: 768Mi }, limits: { memory: 1536Mi } } # -- Resources of each pod
   extraEnv: [] # -- More environment variables; a service's list adds to this one
   extraVolumes: [] # -- More volumes; a service's list adds to this one

@@ -13,16 +13,16 @@ public final class ChartJvm {
 
   private static final String CHART =
       "-XX:+UseG1GC -XX:MaxRAMPercentage=70 -XX:+ExitOnOutOfMemoryError"
-          + " -XX:FreqInlineSize=50 -XX:InlineSmallCode=500";
+          + " -XX:TieredStopAtLevel=1 -XX:CompileThresholdScaling=0.25"
+          + " -XX:ReservedCodeCacheSize=240m -XX:+UseTransparentHugePages";
 
-  // A pod may use this much memory, and the heap gets 70 % of it.
-  private static final String POD = "-XX:MaxRAM=1536m -Xmx1076m";
+  // A pod may use this much memory, and the heap gets 70 % of it. The ratios are the image's.
+  private static final String POD =
+      "-XX:MaxRAM=1536m -Xmx1076m -XX:MinHeapFreeRatio=70 -XX:MaxHeapFreeRatio=80";
 
   // These flags take back those of a quick start.
   private static final String DEFAULTS =
-      "-XX:TieredStopAtLevel=4 -XX:CompileThresholdScaling=1 -XX:G1HeapRegionSize=1m"
-          + " -XX:MinHeapFreeRatio=40 -XX:MaxHeapFreeRatio=70 -XX:-UseTransparentHugePages"
-          + " -XX:G1ConcRefinementThreads="
+      "-XX:G1HeapRegionSize=1m -XX:G1ConcRefinementThreads="
           + Math.min(8, Runtime.getRuntime().availableProcessors());
 
   public static final Map<String, String> ENVIRONMENT =

@@ -27,11 +27,14 @@ class ChartJvmTest {
     assertThat(chart.find()).isTrue();
     var pod =
         flagsOf(
-            List.of("-XX:MaxRAM=" + chart.group(2) + "m"),
+            List.of(
+                "-XX:MaxRAM=" + chart.group(2) + "m",
+                "-XX:MinHeapFreeRatio=70",
+                "-XX:MaxHeapFreeRatio=80"),
             Map.of("JAVA_TOOL_OPTIONS", chart.group(1)));
 
     assertThat(flagsOf(ServiceProcess.FLAGS, ChartJvm.ENVIRONMENT))
-        .contains("TieredStopAtLevel = 4")
+        .contains("UseG1GC = true")
         .containsExactlyInAnyOrderElementsOf(pod);
   }
 
