@@ -11,6 +11,7 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Supplier;
 import network.superblock.client.SuperblockClient;
 import network.superblock.ethereum.ChainId;
+import network.superblock.ethereum.transaction.Wei;
 import network.superblock.relayer.postgres.OrderRepository;
 import network.superblock.relayer.postgres.OrderRepository.Status;
 import network.superblock.service.lifecycle.Failures;
@@ -116,8 +117,8 @@ final class OrderFollower implements ServiceTask {
   private void readBalances(long chain) {
     var node = network.rollup(new ChainId(chain));
     var lowest =
-        keys.addresses().stream()
-            .map(key -> node.balance(key).amount())
+        node.balances(keys.addresses()).stream()
+            .map(Wei::amount)
             .reduce(BigInteger::min)
             .orElseThrow();
     affordable.put(chain, lowest.divide(settings.maxCost()).doubleValue());

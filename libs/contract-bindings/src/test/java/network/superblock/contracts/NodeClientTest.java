@@ -11,6 +11,7 @@ import java.net.InetSocketAddress;
 import java.net.URI;
 import java.time.Duration;
 import java.util.Optional;
+import java.util.stream.IntStream;
 import network.superblock.contracts.node.NodeClient;
 import network.superblock.contracts.node.NodeException;
 import network.superblock.ethereum.Address;
@@ -51,6 +52,17 @@ class NodeClientTest {
       assertThatThrownBy(() -> node.awaitSuccess(failing))
           .isInstanceOf(NodeException.Refused.class)
           .hasMessage("L1 reverted the transaction %s", failing);
+    }
+  }
+
+  @Test
+  void readsManyBalancesInTheirOrder() {
+    try (var anvil = AnvilNode.start(new ChainId(7))) {
+      var node = new NodeClient(anvil.endpoint());
+      node.call("anvil_setBalance", USER.toString(), "0xde0b6b3a7640000");
+      var accounts = IntStream.range(0, 70).mapToObj(i -> i % 3 == 0 ? USER : OWNER).toList();
+
+      assertThat(node.balances(accounts)).isEqualTo(accounts.stream().map(node::balance).toList());
     }
   }
 

@@ -9,12 +9,15 @@ import java.net.URI;
 import java.time.DateTimeException;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.Function;
+import java.util.stream.Gatherers;
+import network.superblock.clients.execution.rpc.Hex;
 import network.superblock.contracts.AbiMismatchException;
 import network.superblock.contracts.ContractCall;
 import network.superblock.ethereum.Address;
@@ -45,6 +48,8 @@ import tools.jackson.databind.JsonNode;
  * may hold an API key.
  */
 public final class NodeClient {
+  /** Such a call needs about 600,000 gas. */
+  private static final int BALANCES_PER_CALL = 64;
 
   private final String name;
   private final String source;
@@ -146,6 +151,21 @@ public final class NodeClient {
   /** Says whether the account's next transaction waits in the mempool. */
   public boolean hasPending(Address account) {
     return nextNonce(account) > minedNonce(account);
+  }
+
+  /** Reads many balances in few calls: each runs a contract's creation that only returns them. */
+  public List<Wei> balances(List<Address> accounts) {
+    var balances = new ArrayList<Wei>();
+    for (var some : accounts.stream().gather(Gatherers.windowFixed(BALANCES_PER_CALL)).toList()) {
+      var code = new StringBuilder("0x");
+      // PUSH20 account, BALANCE, MSIZE, MSTORE; and at the end MSIZE, PUSH1 0, RETURN.
+      some.forEach(it -> code.append("73").append(it.bytes().toHex()).append("315952"));
+      var words = Hex.bytes(call("eth_call", Map.of("data", code + "596000f3"), "latest"));
+      for (var i = 0; i < some.size(); i++) {
+        balances.add(new Wei(new BigInteger(words.slice(32 * i, 32 * i + 32).toHex(), 16)));
+      }
+    }
+    return balances;
   }
 
   public Wei balance(Address account) {
