@@ -69,9 +69,7 @@ public final class OrderRelay {
   private static final Busy WILL_TRY_AGAIN =
       new Busy("The order's xT did not commit, and the relayer will try again. Ask again");
   private static final Overloaded NO_KEY =
-      new Overloaded(
-          "The relayer has no key free for you. Post the order again after a pause",
-          Duration.ofSeconds(1));
+      new Overloaded("The relayer has no key free for you. Post the order again after a pause");
   private static final Refused NONCE_TAKEN =
       new Refused(Refusal.NONCE_TAKEN, "Another order of yours has this nonce");
   private static final Logger log = LoggerFactory.getLogger(OrderRelay.class);
@@ -318,7 +316,7 @@ public final class OrderRelay {
       xt = xts.sign(signed, calls, network.xts().prepareFor(attempt.caller(), calls));
     } catch (ApiException.Refused e) {
       if (e.is("overloaded")) {
-        return new Overloaded(e.problem().detail(), e.retryAfter());
+        return new Overloaded(e.problem().detail());
       }
       return e.is("single-chain")
           ? new Refused(Refusal.SINGLE_CHAIN, "The order's app calls no other rollup")
@@ -404,9 +402,7 @@ public final class OrderRelay {
     } catch (ApiException.Refused e) {
       if (e.is("overloaded")) {
         end(List.of(xt), ifNotTaken, 0, "refused");
-        return ifNotTaken == Status.WAITING
-            ? WILL_TRY_AGAIN
-            : new Overloaded(e.problem().detail(), e.retryAfter());
+        return ifNotTaken == Status.WAITING ? WILL_TRY_AGAIN : new Overloaded(e.problem().detail());
       }
       var problem = NetworkFailures.ofRequest(e);
       log.info("the queue refuses the xT {}: {}", xt, problem.detail());

@@ -1,6 +1,5 @@
 package network.superblock.relayer;
 
-import java.time.Duration;
 import network.superblock.api.xt.XtReason;
 import network.superblock.protocol.XtId;
 
@@ -19,8 +18,8 @@ public sealed interface RelayResult {
   /** The relayer has no answer yet. It may still relay the order. */
   record Busy(String detail) implements RelayResult {}
 
-  /** The order is not taken, and nothing counts against it. It may come again after the pause. */
-  record Overloaded(String detail, Duration retryAfter) implements RelayResult {}
+  /** The order is not taken, and nothing counts against it. It may come again after a pause. */
+  record Overloaded(String detail) implements RelayResult {}
 
   /** Clients see these names as the types of problems. */
   enum Refusal {

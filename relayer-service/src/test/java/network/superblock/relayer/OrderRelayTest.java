@@ -21,7 +21,6 @@ import java.lang.reflect.Proxy;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.net.URI;
-import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
@@ -131,8 +130,7 @@ class OrderRelayTest {
   void anOverloadedQueueMeansThatANewOrderIsNotTakenAndNothingCountsAgainstIt(String call) {
     overloaded = call;
     for (var i = 0; i < 4; i++) {
-      assertThat(post(SIGNED))
-          .isEqualTo(new RelayResult.Overloaded("Later", Duration.ofSeconds(7)));
+      assertThat(post(SIGNED)).isEqualTo(new RelayResult.Overloaded("Later"));
     }
     assertThat(orders.findById(SIGNED.id()).flux().toStream())
         .allMatch(row -> row.status() == OrderRepository.Status.REFUSED);
@@ -221,7 +219,7 @@ class OrderRelayTest {
             };
     try (exchange) {
       exchange.getResponseHeaders().set("Content-Type", "application/json");
-      exchange.getResponseHeaders().set("Retry-After", "7");
+
       exchange.sendResponseHeaders(answer instanceof Problem it ? it.status() : 200, 0);
       exchange.getResponseBody().write(ApiJson.MAPPER.writeValueAsBytes(answer));
     }

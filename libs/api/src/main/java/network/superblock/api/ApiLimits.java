@@ -42,9 +42,6 @@ public final class ApiLimits {
    */
   public static final Duration LEAST_ORDER_LIFETIME = Duration.ofSeconds(15);
 
-  /** An overloaded network asks for this pause. With less, the refusals themselves overload it. */
-  public static final int OVERLOAD_PAUSE_SECONDS = 4;
-
   /** By default a quiet event stream gets a comment this often. */
   public static final int KEEP_ALIVE_SECONDS = 10;
 

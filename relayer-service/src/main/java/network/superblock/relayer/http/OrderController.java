@@ -22,7 +22,6 @@ import network.superblock.service.http.ProblemException;
 import network.superblock.service.http.ProblemType;
 import network.superblock.service.openapi.DeclaresProblems;
 import network.superblock.service.security.Caller;
-import org.springframework.http.HttpHeaders;
 import org.springframework.http.HttpMethod;
 import org.springframework.http.HttpStatus;
 import org.springframework.http.ResponseEntity;
@@ -89,12 +88,10 @@ class OrderController implements DeclaresProblems {
   @ApiResponse(responseCode = "200", description = "Its xT is under way or committed already")
   Mono<ResponseEntity<RelayedOrder>> relay(
       @RequestBody SignedOrder order, ServerWebExchange exchange) {
-    return relay
-        .relay(Caller.of(exchange).name(), order)
-        .map(result -> answer(result, exchange.getResponse().getHeaders()));
+    return relay.relay(Caller.of(exchange).name(), order).map(this::answer);
   }
 
-  private ResponseEntity<RelayedOrder> answer(RelayResult result, HttpHeaders headers) {
+  private ResponseEntity<RelayedOrder> answer(RelayResult result) {
     return switch (result) {
       case RelayResult.Relayed(var xt, var isNew) -> {
         count(isNew ? "relayed" : "known");
@@ -108,10 +105,7 @@ class OrderController implements DeclaresProblems {
         throw problem;
       }
       case RelayResult.Refused(var refusal, var detail) -> throw refuse(typeOf(refusal), detail);
-      case RelayResult.Overloaded(var detail, var pause) -> {
-        headers.set(HttpHeaders.RETRY_AFTER, Long.toString(Math.max(1, pause.toSeconds())));
-        throw refuse(ProblemType.OVERLOADED, detail);
-      }
+      case RelayResult.Overloaded(var detail) -> throw refuse(ProblemType.OVERLOADED, detail);
       case RelayResult.Busy(var detail) -> throw refuse(BUSY, detail);
     };
   }

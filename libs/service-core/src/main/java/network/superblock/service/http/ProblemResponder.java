@@ -3,7 +3,6 @@ package network.superblock.service.http;
 import java.net.URI;
 import java.time.Duration;
 import java.util.UUID;
-import network.superblock.api.ApiLimits;
 import network.superblock.service.lifecycle.Failures;
 import network.superblock.service.lifecycle.Outage;
 import network.superblock.service.lifecycle.OutageLog;
@@ -33,6 +32,7 @@ final class ProblemResponder implements WebExceptionHandler {
   private static final Logger log = LoggerFactory.getLogger(ProblemResponder.class);
 
   private final JsonMapper json;
+  private final RetryPauses pauses = new RetryPauses(System.nanoTime());
   private final OutageLog outage = new OutageLog(log, "no request has failed for a minute");
   private final Disposable.Swap allClear = Disposables.swap();
 
@@ -59,9 +59,9 @@ final class ProblemResponder implements WebExceptionHandler {
     if (mayPass(problem) && !headers.containsHeader(HttpHeaders.RETRY_AFTER)) {
       var seconds =
           ProblemType.OVERLOADED.uri().equals(problem.getType())
-              ? ApiLimits.OVERLOAD_PAUSE_SECONDS
+              ? pauses.nextSeconds(System.nanoTime())
               : 1;
-      headers.set(HttpHeaders.RETRY_AFTER, Integer.toString(seconds));
+      headers.set(HttpHeaders.RETRY_AFTER, Long.toString(seconds));
     }
     if (failure instanceof MethodNotAllowedException method) {
       headers.setAllow(method.getSupportedMethods());
