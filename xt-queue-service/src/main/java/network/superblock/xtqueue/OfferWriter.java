@@ -21,11 +21,10 @@ import network.superblock.protocol.message.SlotRecord;
 import network.superblock.protocol.message.XtRequest;
 import network.superblock.protocol.message.XtWithdrawal;
 import network.superblock.protocol.message.vote.Decision;
-import network.superblock.protocol.queue.CallerName;
 import network.superblock.protocol.queue.OfferRules;
 import network.superblock.protocol.queue.OfferScheduler;
+import network.superblock.protocol.queue.OfferScheduler.WaitingXt;
 import network.superblock.protocol.queue.OfferScheduler.WindowXt;
-import network.superblock.protocol.queue.OfferWindow.WaitingXt;
 import network.superblock.protocol.queue.PlanningTask;
 import network.superblock.protocol.queue.XtEventApplier;
 import network.superblock.protocol.queue.XtTransition;
@@ -164,11 +163,9 @@ final class OfferWriter {
     }
 
     @Override
-    public List<WaitingXt> candidates(
-        List<OfferScheduler.Room> rooms, Set<CallerName> crowding, Instant now) {
+    public List<WaitingXt> candidates(List<OfferScheduler.Room> rooms, Instant now) {
       return work.contains(StoredWork.CANDIDATE)
-          ? list(
-              rows.candidates(new JsonRows(rooms), JsonRows.of(crowding, CallerName::value), now))
+          ? list(rows.candidates(new JsonRows(rooms), now))
           : List.of();
     }
 

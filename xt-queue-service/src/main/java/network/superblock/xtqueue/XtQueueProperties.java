@@ -19,8 +19,7 @@ import org.springframework.validation.annotation.Validated;
  * @param retention how long an xT that has ended is kept; beyond what a settlement rollback can
  *     reach back
  * @param maxOffers how many covered xTs the leader holds ready for its plans, and how many others
- * @param maxOffersPerChain how many of them touch one chain; no bundle is larger
- * @param reserveAfter how old a blocked xT becomes before no lower-ranked one may take its chains
+ * @param maxOffersPerChain how many of these places each rollup has; no bundle is larger
  * @param planningNodes the JSON-RPC address of each rollup's verifying client, by chain id. It
  *     needs the APIs eth and debug. A rollup without one runs the rounds of plans and simulations
  *     itself
@@ -34,12 +33,11 @@ public record XtQueueProperties(
     @DefaultValue("7d") @DurationMin(nanos = 1) Duration retention,
     @DefaultValue(OfferRules.DEFAULT_MAX_OFFERS + "") int maxOffers,
     @DefaultValue(OfferRules.DEFAULT_MAX_PER_CHAIN + "") int maxOffersPerChain,
-    @DefaultValue(OfferRules.DEFAULT_RESERVE_SECONDS + "s") Duration reserveAfter,
     @DefaultValue Map<Long, URI> planningNodes) {
 
   public XtQueueProperties {
     planningNodes = Map.copyOf(planningNodes);
-    var _ = new OfferRules(maxOffers, maxOffersPerChain, reserveAfter);
+    var _ = new OfferRules(maxOffers, maxOffersPerChain);
     var _ = new QueueRules(maxWaiting, maxPerSigner, maxHeadStart);
   }
 
@@ -48,6 +46,6 @@ public record XtQueueProperties(
   }
 
   public OfferRules offerRules() {
-    return new OfferRules(maxOffers, maxOffersPerChain, reserveAfter);
+    return new OfferRules(maxOffers, maxOffersPerChain);
   }
 }

@@ -6,7 +6,6 @@ import static network.superblock.protocol.queue.StatusName.COMMITTED;
 import static network.superblock.protocol.queue.StatusName.FINALIZED;
 import static network.superblock.protocol.queue.StatusName.INCLUDED;
 import static network.superblock.protocol.queue.StatusName.PUBLISHED;
-import static network.superblock.protocol.queue.StatusName.QUEUED;
 import static network.superblock.protocol.queue.StatusName.SETTLED;
 import static network.superblock.protocol.queue.StatusName.STARTED;
 import static network.superblock.testkit.TestNetwork.PATIENCE;
@@ -256,32 +255,19 @@ class QueueLifecycleTest {
     assertThat(publisher.slot()).isEqualTo(slot);
   }
 
-  /** Timeouts end no xT. It runs again at once, then once a slot, then ever more seldom. */
   @Test
-  void anXtThatKeepsTimingOutWaitsLongerAndStillCommits() {
+  void anXtThatKeepsTimingOutStillCommits() {
     var xt = scene.submitted(5);
-    publisher.awaitStart(xt);
-    publisher.timeOut();
-    publisher.awaitStart(xt);
-    publisher.timeOut();
-    scene.awaitStatus(xt, QUEUED);
-    // One that came later runs first: it would hold the chains else.
-    publisher.commitAll(List.of(scene.submitted(508)));
-    assertThat(publisher.startsOf(xt)).isEqualTo(2);
-    for (var attempt = 3; attempt <= 5; attempt++) {
+    for (var attempt = 1; attempt <= 5; attempt++) {
       publisher.nextSlot();
       publisher.awaitStart(xt);
       publisher.timeOut();
     }
 
-    publisher.nextSlot();
-    publisher.commitAll(List.of(scene.submitted(1508)));
-    assertThat(publisher.startsOf(xt)).as("after five attempts it skips a slot").isEqualTo(5);
-    assertThat(client.xts().get(xt).attempts()).isEqualTo(5);
-    assertThat(scene.metric("superblock_queue_events_total", "event=\"requeued\"")).isPositive();
-
-    publisher.nextSlot();
     scene.settle(xt);
+
+    assertThat(client.xts().get(xt).attempts()).isEqualTo(6);
+    assertThat(scene.metric("superblock_queue_events_total", "event=\"requeued\"")).isPositive();
     assertThat(timeline(client, xt))
         .isEqualTo(
             "QUEUED" + " STARTED REQUEUED".repeat(5) + " STARTED COMMITTED INCLUDED SETTLED");

@@ -50,7 +50,7 @@ import network.superblock.protocol.queue.AccountStates;
 import network.superblock.protocol.queue.CallerName;
 import network.superblock.protocol.queue.NonceUse;
 import network.superblock.protocol.queue.OfferScheduler;
-import network.superblock.protocol.queue.OfferWindow.WaitingXt;
+import network.superblock.protocol.queue.OfferScheduler.WaitingXt;
 import network.superblock.protocol.queue.RecordBatch;
 import network.superblock.service.postgres.JsonRows;
 import network.superblock.service.postgres.LeaderElection;
@@ -104,12 +104,10 @@ class QueueStoreTest {
       for (var i = 0; i < BATCHES; i++) {
         store.admit(
             IntStream.range(i * BATCH, (i + 1) * BATCH).mapToObj(n -> request(n, now)).toList());
-        var rooms = Stream.of(true, false).map(it -> new OfferScheduler.Room(Wallet.A, it, BATCH));
-        var places = new JsonRows(rooms.toList());
-        assertThat(offers.candidates(places, new JsonRows(List.of(CALLER.value())), now).toStream())
+        assertThat(offers.candidates(roomsWithout(CALLER.value()), now).toStream())
             .hasSize(BATCH / 2)
             .allMatch(WaitingXt::covered);
-        var found = offers.candidates(places, new JsonRows(List.of("10.0.0.2")), now);
+        var found = offers.candidates(roomsWithout("10.0.0.2"), now);
         var ids = new JsonRows(found.map(WaitingXt::id).toStream().toList());
         assertThat(offers.mark(ids, SLOT, deposed.epoch()).toStream()).isEmpty();
         assertThat(store.work(now.plus(Duration.ofDays(1))))
@@ -229,5 +227,12 @@ class QueueStoreTest {
       }
       return values;
     }
+  }
+
+  private static JsonRows roomsWithout(String crowding) {
+    return new JsonRows(
+        List.of(
+            new OfferScheduler.Room(Wallet.A, true, BATCH, List.of()),
+            new OfferScheduler.Room(Wallet.A, false, BATCH, List.of(crowding))));
   }
 }

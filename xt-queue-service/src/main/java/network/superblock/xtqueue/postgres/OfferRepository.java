@@ -3,8 +3,8 @@ package network.superblock.xtqueue.postgres;
 import java.time.Instant;
 import network.superblock.ethereum.Hash32;
 import network.superblock.protocol.Slot;
+import network.superblock.protocol.queue.OfferScheduler.WaitingXt;
 import network.superblock.protocol.queue.OfferScheduler.WindowXt;
-import network.superblock.protocol.queue.OfferWindow.WaitingXt;
 import network.superblock.service.postgres.JsonRows;
 import org.springframework.data.r2dbc.repository.Query;
 import org.springframework.data.repository.Repository;
@@ -35,33 +35,30 @@ public interface OfferRepository extends Repository<XtRow, Long> {
 
   @Query(
       """
-      SELECT id, rank, chains, queued_at, covered, caller FROM xt
+      SELECT id, rank, chains, covered, caller FROM xt
       WHERE offered_slot = :slot AND withdrawn
       """)
   Flux<WaitingXt> toWithdraw(Slot slot);
 
   /**
    * Finds the best xTs for each room, among those whose rollups are all in the slot and may trade
-   * with each other. It leaves out the newcomers of the {@code crowding} callers.
-   *
-   * <p>After two aborts an xT runs only once a slot, and from the fifth on each wait is twice as
-   * long. Only its deadline ends it, and until then it must not keep its rollups busy.
+   * with each other.
    */
   @Query(
       """
       SELECT DISTINCT best.*
-      FROM jsonb_to_recordset(:rooms) AS room(chain bigint, covered boolean, places int), LATERAL (
+      FROM jsonb_to_recordset(:rooms) AS room(chain bigint, covered boolean, places int, "without" text[]),
+      LATERAL (
         SELECT x.* FROM candidate c, LATERAL (
-          SELECT id, rank, chains, queued_at, covered, caller FROM xt x
+          SELECT id, rank, chains, covered, caller FROM xt x
           WHERE seq = c.xt AND chains <@ (SELECT chains FROM queue) AND expires_at > :now
             AND NOT EXISTS (SELECT FROM suspended_pair p WHERE ARRAY[p.first, p.second] <@ chains)
-            AND (attempts < 2 OR slot + 2 ^ greatest(attempts - 4, 0) <= (SELECT slot FROM queue))
           LIMIT 1) x
         WHERE c.chain = room.chain AND c.covered = room.covered
-          AND (c.covered OR c.caller <> ALL (ARRAY(SELECT jsonb_array_elements_text(:crowding))))
+          AND c.caller <> ALL (room."without")
         ORDER BY c.rank, c.xt LIMIT room.places) AS best
       """)
-  Flux<WaitingXt> candidates(JsonRows rooms, JsonRows crowding, Instant now);
+  Flux<WaitingXt> candidates(JsonRows rooms, Instant now);
 
   /**
    * Marks and returns those of the xTs that may still be offered. A deposed leader marks none. It

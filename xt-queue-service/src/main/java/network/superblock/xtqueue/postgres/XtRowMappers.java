@@ -29,8 +29,8 @@ import network.superblock.protocol.queue.Credit;
 import network.superblock.protocol.queue.CreditBook;
 import network.superblock.protocol.queue.NonceBook;
 import network.superblock.protocol.queue.NonceUse;
+import network.superblock.protocol.queue.OfferScheduler.WaitingXt;
 import network.superblock.protocol.queue.OfferScheduler.WindowXt;
-import network.superblock.protocol.queue.OfferWindow.WaitingXt;
 import network.superblock.protocol.queue.StatusName;
 import network.superblock.service.postgres.ProtocolConverters;
 import network.superblock.xtqueue.xt.XtStatusColumns;
@@ -142,12 +142,7 @@ class XtRowMappers {
 
   private static WaitingXt candidate(Row row) {
     return new WaitingXt(
-        id(row),
-        get(row, "rank", Long.class),
-        chains(row),
-        get(row, "queued_at", Instant.class),
-        isCovered(row),
-        caller(row));
+        id(row), get(row, "rank", Long.class), chains(row), isCovered(row), caller(row));
   }
 
   private static NonceBook.HeldNonce heldNonce(Row row) {

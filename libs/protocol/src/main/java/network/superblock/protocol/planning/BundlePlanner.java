@@ -41,7 +41,7 @@ import network.superblock.protocol.scp.LegBudget;
 public final class BundlePlanner {
 
   /** The batch is cut after this many rounds on each rollup. A swap without seeds needs four. */
-  static final int ROUNDS = 8;
+  static final int ROUNDS = 6;
 
   /** An xT gets this many rounds on each rollup, once the xTs before it have settled. */
   static final int ROUNDS_OF_AN_XT = 3;
@@ -102,8 +102,7 @@ public final class BundlePlanner {
   /**
    * Plans these xTs in this order.
    *
-   * @param stopAt from when on the batch gets only half its rounds. It always gets these, or a slow
-   *     machine would make each xT run alone
+   * @param stopAt when even a long conversation that is alone must leave
    */
   public BundlePlanner(List<Candidate> xts, SortedMap<ChainId, Base> bases, Instant stopAt) {
     var chains =
@@ -227,15 +226,15 @@ public final class BundlePlanner {
    */
   private void limitRounds(int settled, Instant now) {
     var first = batch.get(settled);
-    var hasTime = now.isBefore(stopAt);
+
     var isLong = ownRounds.getOrDefault(first.candidate().id(), 0) >= ROUNDS_OF_AN_XT * ran.size();
     if (isLong) {
       longConversations.add(first.candidate().id());
-      if (batch.size() > 1 || !hasTime) {
+      if (batch.size() > 1 || !now.isBefore(stopAt)) {
         removeFailed(first::equals);
       }
     }
-    if ((isLong && settled > 0) || rounds >= (hasTime ? ROUNDS : ROUNDS / 2) * ran.size()) {
+    if ((isLong && settled > 0) || rounds >= ROUNDS * ran.size()) {
       batch.subList(Math.min(Math.max(1, settled), batch.size()), batch.size()).clear();
     }
   }

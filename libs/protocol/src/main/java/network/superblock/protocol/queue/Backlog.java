@@ -13,18 +13,10 @@ import network.superblock.ethereum.ChainId;
  */
 public record Backlog(SortedSet<ChainId> chains, int places, Map<CallerName, Integer> waiting) {
 
-  /**
-   * Work that has begun comes first, so a signed xT finds three times as many places as a quote.
-   */
+  /** Work that has begun comes first, so a signed xT finds four times as many places as a quote. */
   public enum Work {
-    QUOTE(1),
-    XT(3);
-
-    private final int times;
-
-    Work(int times) {
-      this.times = times;
-    }
+    QUOTE,
+    XT
   }
 
   public Backlog {
@@ -38,6 +30,6 @@ public record Backlog(SortedSet<ChainId> chains, int places, Map<CallerName, Int
   public boolean admits(CallerName caller, Work work) {
     var round = waiting.getOrDefault(caller, 0) + 1L;
     var ahead = waiting.values().stream().mapToLong(count -> Math.min(count, round)).sum();
-    return ahead < (long) places * work.times;
+    return ahead < (long) places * (work == Work.XT ? 4 : 1);
   }
 }

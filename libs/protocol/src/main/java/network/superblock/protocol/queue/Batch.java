@@ -7,6 +7,7 @@ import java.util.Comparator;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Set;
+import java.util.function.Predicate;
 import network.superblock.protocol.message.Bundle;
 import network.superblock.protocol.planning.BundlePlanner;
 
@@ -25,27 +26,33 @@ record Batch(List<PendingXt> xts, boolean isFull) {
    * stand last, where they can change nothing for the others.
    *
    * @param ready the group's xTs that a plan may take, by rank
+   * @param yields says which of them get only the room that the others leave
    * @param allowance the most gas, counted in gas limits
    */
-  static Batch of(List<PendingXt> ready, long allowance) {
-    var covered = ready.stream().filter(xt -> !xt.isTail()).toList();
-    var tail = PendingXt.byCaller(ready.stream().filter(PendingXt::isTail).toList());
+  static Batch of(List<PendingXt> ready, Predicate<PendingXt> yields, long allowance) {
     var chosen = new LinkedHashSet<PendingXt>();
-    var isFull = take(covered, allowance - Math.min(allowance / TAIL_PART, gasOf(tail)), chosen);
-    isFull |= take(tail, allowance - gasOf(chosen), chosen);
+    var isFull = false;
+    for (var part : List.of(yields.negate(), yields)) {
+      var covered = ready.stream().filter(part.and(xt -> !xt.isTail())).toList();
+      var tail = PendingXt.byCaller(ready.stream().filter(part.and(PendingXt::isTail)).toList());
+      var least = chosen.isEmpty() ? 1 : 0;
+      isFull |=
+          take(covered, least, allowance - Math.min(allowance / TAIL_PART, gasOf(tail)), chosen);
+      isFull |= take(tail, least, allowance, chosen);
+    }
     return new Batch(
         chosen.stream().sorted(Comparator.comparing(xt -> xt.suspicion)).toList(), isFull);
   }
 
-  private static boolean take(List<PendingXt> xts, long allowance, Set<PendingXt> chosen) {
-    var gas = 0L;
-    var before = chosen.size();
+  private static boolean take(
+      List<PendingXt> xts, int least, long allowance, Set<PendingXt> chosen) {
+    var enough = chosen.size() + least;
     for (var xt : xts) {
       if (!chosen.containsAll(xt.after)) {
         continue;
       }
-      gas += xt.gas;
-      if ((gas > allowance && chosen.size() > before) || chosen.size() == Bundle.MAX_SIZE) {
+      var fits = chosen.size() < enough || gasOf(chosen) + xt.gas <= allowance;
+      if (!fits || chosen.size() == Bundle.MAX_SIZE) {
         return true;
       }
       chosen.add(xt);

@@ -14,11 +14,7 @@ import network.superblock.protocol.message.vote.VoteRefusal;
  */
 sealed interface Ending {
 
-  /** The bundle has committed for the blocks of its plan. */
-  record InTime() implements Ending {}
-
-  /** The bundle has committed, but only for a later block. */
-  record Delayed() implements Ending {}
+  record Committed() implements Ending {}
 
   /** Time or room ran out, and no xT is named. */
   record Late(Set<ChainId> rollups) implements Ending {}
@@ -34,11 +30,7 @@ sealed interface Ending {
 
   static Ending of(Decision decision, Turn turn, List<PendingXt> xts, Instant now) {
     return switch (decision) {
-      case Decision.Commit(var votes) ->
-          votes.values().stream()
-                  .allMatch(it -> turn.parents().contains(it.ballot().candidate().parentHash()))
-              ? new InTime()
-              : new Delayed();
+      case Decision.Commit _ -> new Committed();
       case Decision.Abort abort ->
           switch (abort.reason()) {
             case AbortReason.VotedDown(var chain, var why)
@@ -56,8 +48,8 @@ sealed interface Ending {
             case AbortReason.MailboxMismatch _ -> blame(abort, xts, Set.of());
             case AbortReason.CandidateRejected it -> new Late(Set.of(it.chain()));
             case AbortReason.TimedOut(var silent) -> new Late(silent);
-            case AbortReason.RootsDiffer _, AbortReason.CutOff _, AbortReason.LeaderChanged _ ->
-                new Interrupted();
+            case AbortReason.RootsDiffer _ -> new Unavailable(Set.of());
+            case AbortReason.CutOff _, AbortReason.LeaderChanged _ -> new Interrupted();
           };
     };
   }

@@ -2,7 +2,6 @@ package network.superblock.protocol.queue;
 
 import static java.util.Objects.requireNonNull;
 
-import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -13,7 +12,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.SortedSet;
 import java.util.TreeSet;
-import java.util.function.BiConsumer;
+import java.util.stream.Stream;
 import network.superblock.ethereum.Address;
 import network.superblock.ethereum.ChainId;
 import network.superblock.protocol.InstanceId;
@@ -31,7 +30,6 @@ import network.superblock.protocol.message.vote.Decision;
 import network.superblock.protocol.message.vote.Decision.AbortReason;
 import network.superblock.protocol.planning.AnnouncedBlock;
 import network.superblock.protocol.planning.BundlePlanner;
-import network.superblock.protocol.queue.OfferWindow.WaitingXt;
 
 /**
  * Decides which xTs the queue's leader screens, plans and offers, and when. A group of rollups has
@@ -40,9 +38,6 @@ import network.superblock.protocol.queue.OfferWindow.WaitingXt;
  * docs/policy/credit.md, "Waste".
  */
 public final class OfferScheduler {
-
-  /** An offer that is written again after a seal gets at least this long to start. */
-  private static final Duration SHORTEST_WAIT = Duration.ofMillis(100);
 
   /**
    * An xT that the store has marked for the open slot.
@@ -63,8 +58,14 @@ public final class OfferScheduler {
       long credit,
       boolean queued) {}
 
-  /** Asks for the best covered xTs that name a chain, or for the best others. */
-  public record Room(ChainId chain, boolean covered, int places) {}
+  /** A waiting xT that may run in the open slot. */
+  public record WaitingXt(
+      XtId id, long rank, SortedSet<ChainId> chains, boolean covered, CallerName caller) {}
+
+  /**
+   * Asks for the best covered xTs that name a chain, or the best others, but not of these callers.
+   */
+  public record Room(ChainId chain, boolean covered, int places, List<String> without) {}
 
   /** The queue's durable xTs. After a call has failed, the scheduler must be replaced. */
   public interface Store {
@@ -75,11 +76,8 @@ public final class OfferScheduler {
     /** Lists the marked xTs that are withdrawn or replaced. */
     List<XtId> toWithdraw(Slot slot);
 
-    /**
-     * Finds the best xTs for each room that are not marked and may run in the open slot. It leaves
-     * out the newcomers of the {@code crowding} callers.
-     */
-    List<WaitingXt> candidates(List<Room> rooms, Set<CallerName> crowding, Instant now);
+    /** Finds the best xTs for each room that are not marked and may run in the open slot. */
+    List<WaitingXt> candidates(List<Room> rooms, Instant now);
 
     /** Marks those of the xTs for the slot that are still candidates, and returns them. */
     List<WindowXt> mark(List<XtId> xts, Slot slot);
@@ -101,9 +99,9 @@ public final class OfferScheduler {
   private record Planning(Turn turn, RollupGroup.Plan plan) implements Stage {}
 
   /** The plan waits for the next call of {@link #advance}, which has the newest marks. */
-  private record Planned(Turn turn, Bundle bundle, Instant at) implements Stage {}
+  private record Planned(Turn turn, Bundle bundle) implements Stage {}
 
-  private record Offered(Turn turn, XtOffer offer, Instant at) implements Stage {}
+  private record Offered(Turn turn, Bundle bundle) implements Stage {}
 
   private record Running(Turn turn, SlotRecord.StartSc instance) implements Stage {}
 
@@ -115,6 +113,7 @@ public final class OfferScheduler {
   private final TurnOrder order;
   private final Map<SortedSet<ChainId>, Stage> turns = new LinkedHashMap<>();
 
+  private Set<ChainId> neededNodes = Set.of();
   private OpenSlot slot;
   private XtTraffic traffic = XtTraffic.NOT_READ_YET;
 
@@ -148,9 +147,7 @@ public final class OfferScheduler {
     turns.values().removeIf(stage -> stage instanceof Running);
     // The plan of an offer that has met the seal is as good in the new slot, but gets no more time.
     turns.replaceAll((_, stage) ->
-        stage instanceof Offered(var turn, var offer, var at)
-            ? new Planned(turn, offer.bundle(), at)
-            : stage);
+        stage instanceof Offered(var turn, var bundle) ? new Planned(turn, bundle) : stage);
   }
 
   /**
@@ -177,7 +174,7 @@ public final class OfferScheduler {
         } else if (end.decision() instanceof Decision.Abort abort && abort.isForStalePlan()) {
           chains.forEach(chain -> rollups.get(chain).forgetNext());
         }
-        var xts = window.recall(end.xts());
+        var xts = end.xts().stream().flatMap(id -> window.recall(id).stream()).toList();
         end(chains, Ending.of(end.decision(), turn, xts, now), xts, now);
       }
     }
@@ -220,48 +217,37 @@ public final class OfferScheduler {
   /** Ends a plan or a screening whose planner has no next round. */
   public void finished(PlanningTask task, Instant now) {
     switch (task) {
-      case PlanningTask.Plan(var planner) ->
-          ifPlanning(
-              planner,
-              (chains, plan) -> {
-                turns.remove(chains);
-                order
-                    .group(chains)
-                    .planned(plan, now)
-                    .ifPresent(bundle -> turns.put(chains, new Planned(plan.turn(), bundle, now)));
-              });
+      case PlanningTask.Plan(var planner) -> planOf(planner).ifPresent(plan -> planned(plan, now));
       case PlanningTask.Screen screen -> screenings.finished(screen, now);
       case PlanningTask.Announce _ -> throw new IllegalArgumentException("it has an answer");
     }
   }
 
+  private void planned(RollupGroup.Plan plan, Instant now) {
+    turns.remove(plan.chains());
+    var bundle = order.group(plan.chains()).planned(plan, now);
+    bundle.ifPresent(it -> turns.put(plan.chains(), new Planned(plan.turn(), it)));
+  }
+
   /** Ends a task that got no definite answer, which never aborts an xT. */
   public void failed(PlanningTask task, Optional<ChainId> culprit, Instant now) {
     switch (task) {
-      case PlanningTask.Plan(var planner) ->
-          ifPlanning(
-              planner,
-              (chains, plan) -> {
-                culprit.ifPresent(chain -> rollups.get(chain).failed(false, now));
-                end(
-                    chains,
-                    new Ending.Late(culprit.map(Set::of).orElse(Set.of())),
-                    plan.xts(),
-                    now);
-              });
+      case PlanningTask.Plan(var planner) -> {
+        culprit.ifPresent(chain -> rollups.get(chain).failed(false, now));
+        var late = new Ending.Late(culprit.map(Set::of).orElse(Set.of()));
+        planOf(planner).ifPresent(plan -> end(plan.chains(), late, plan.xts(), now));
+      }
       case PlanningTask.Screen screen -> screenings.failed(screen, now);
       case PlanningTask.Announce(var chain) -> rollups.get(chain).failed(true, now);
     }
   }
 
   /** Finds the turn that waits for this planner, unless a start or its time has ended it. */
-  private void ifPlanning(
-      BundlePlanner planner, BiConsumer<SortedSet<ChainId>, RollupGroup.Plan> then) {
-    for (var chains : List.copyOf(turns.keySet())) {
-      if (turns.get(chains) instanceof Planning(_, var plan) && plan.planner().equals(planner)) {
-        then.accept(chains, plan);
-      }
-    }
+  private Optional<RollupGroup.Plan> planOf(BundlePlanner planner) {
+    return turns.values().stream()
+        .flatMap(stage -> stage instanceof Planning it ? Stream.of(it.plan()) : Stream.empty())
+        .filter(plan -> plan.planner().equals(planner))
+        .findFirst();
   }
 
   // The decisions
@@ -277,30 +263,28 @@ public final class OfferScheduler {
       if (xt.mayStart && !xt.isWithdrawalSent && (xt.isWithdrawn || traffic != XtTraffic.OPEN)) {
         xt.isWithdrawalSent = true;
         messages.add(new XtWithdrawal(slot.slot(), xt.id));
-        if (turns.get(xt.chains) instanceof Offered(_, var offer, _) && holds(offer, xt)) {
+        if (turns.get(xt.chains) instanceof Offered it && it.bundle().ids().contains(xt.id)) {
           giveUp(xt.chains, List.of(xt), now);
         }
       }
     }
     for (var chains : List.copyOf(turns.keySet())) {
-      endIfOverdue(chains, now);
       offer(chains, now).ifPresent(messages::add);
+      endIfOverdue(chains, now);
     }
     if (traffic == XtTraffic.OPEN) {
       window.orderByNonces();
-      order
-          .begin(turns.keySet(), slot.slot(), now)
-          .forEach((chains, plan) -> {
-            turns.put(chains, new Planning(plan.turn(), plan));
-            work.start(new PlanningTask.Plan(plan.planner()));
-            endIfOverdue(chains, now);
-          });
+      for (var plan : order.begin(turns.keySet(), slot.slot(), now)) {
+        turns.put(plan.chains(), new Planning(plan.turn(), plan));
+        work.start(new PlanningTask.Plan(plan.planner()));
+        endIfOverdue(plan.chains(), now);
+      }
       screenings.start(now);
     }
-    work.need(rollups.asked());
+    neededNodes = new TreeSet<>(rollups.asked());
     turns.forEach((chains, stage) -> {
       if (stage.turn().draftGas() == 0 && work.waitsFor(stage.turn().votesUntil(), now)) {
-        work.need(chains);
+        neededNodes.addAll(chains);
       }
     });
     return messages;
@@ -311,7 +295,7 @@ public final class OfferScheduler {
    * last {@link #advance}. They import its parent, plan it, or check its candidate block.
    */
   public Set<ChainId> neededNodes() {
-    return work.neededNodes();
+    return Set.copyOf(neededNodes);
   }
 
   /** Lists the groups that are overloaded, as of the last {@link #advance}. */
@@ -329,36 +313,29 @@ public final class OfferScheduler {
     return work.wakeAt();
   }
 
-  private static boolean holds(XtOffer offer, PendingXt xt) {
-    return offer.bundle().xts().contains(xt.request());
-  }
-
   /** Ends a plan that has taken a whole block, or an offer that does not start. */
   private void endIfOverdue(SortedSet<ChainId> chains, Instant now) {
     if (turns.get(chains) instanceof Planning(var turn, var plan)
         && !work.waitsFor(turn.beganAt().plus(order.group(chains).blockTime()), now)) {
       // Without seeds the next plan would take as long.
-      plan.xts().forEach(xt -> xt.screenOnce(now));
+      plan.xts().forEach(PendingXt::screenOnce);
       end(chains, new Ending.Late(Set.of()), plan.xts(), now);
-    } else if (turns.get(chains) instanceof Offered(_, _, var at)
-        && !work.waitsFor(at.plus(Turn.PATIENCE), now)) {
+    } else if (turns.get(chains) instanceof Offered(var turn, _)
+        && !work.waitsFor(turn.beganAt().plus(Turn.PATIENCE), now)) {
       end(chains, new Ending.Unavailable(Set.of()), List.of(), now);
     }
   }
 
   /** Ends a turn whose bundle must not start. A withdrawal has spoiled it, but a halt has not. */
   private void giveUp(SortedSet<ChainId> chains, List<PendingXt> gone, Instant now) {
-    var withdrawn = gone.stream().filter(xt -> xt.isWithdrawn).toList();
-    var ending =
-        withdrawn.isEmpty()
-            ? new Ending.Interrupted()
-            : new Ending.Spoiled(withdrawn.getFirst(), Set.of());
-    end(chains, ending, withdrawn, now);
+    var culprit = gone.stream().filter(xt -> xt.isWithdrawn).findFirst();
+    var spoiled = culprit.<Ending>map(xt -> new Ending.Spoiled(xt, Set.of()));
+    end(chains, spoiled.orElse(new Ending.Interrupted()), gone, now);
   }
 
   /** Offers a finished plan whose xTs all still wait. */
   private Optional<XtOffer> offer(SortedSet<ChainId> chains, Instant now) {
-    if (!(turns.get(chains) instanceof Planned(var turn, var bundle, var plannedAt))) {
+    if (!(turns.get(chains) instanceof Planned(var turn, var bundle))) {
       return Optional.empty();
     }
     var xts = bundle.ids().stream().flatMap(id -> window.find(id).stream()).toList();
@@ -371,10 +348,8 @@ public final class OfferScheduler {
       xt.mayStart = true;
       xt.isWithdrawalSent = false;
     }
-    var offer = new XtOffer(new InstanceId(slot.slot(), slot.next()), bundle);
-    turns.put(chains, new Offered(turn, offer, plannedAt));
-    var givenUpAt = List.of(plannedAt.plus(Turn.PATIENCE), now.plus(SHORTEST_WAIT));
-    var _ = work.waitsFor(Collections.max(givenUpAt), now);
-    return Optional.of(offer);
+
+    turns.put(chains, new Offered(turn, bundle));
+    return Optional.of(new XtOffer(new InstanceId(slot.slot(), slot.next()), bundle));
   }
 }

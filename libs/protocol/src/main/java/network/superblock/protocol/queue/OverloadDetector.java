@@ -4,8 +4,10 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayDeque;
 import java.util.Deque;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 
 /**
  * Tells a standing queue from a burst, as CoDel does: by how long xTs wait, not by their number.
@@ -28,22 +30,25 @@ final class OverloadDetector {
   }
 
   /**
-   * Returns how many xTs may wait, if the group is overloaded. A group without turns is not
-   * overloaded but sick, and its xTs can wait in the store.
+   * Returns the backlog, if the group is overloaded. A group without turns is not overloaded but
+   * sick, and its xTs can wait in the store.
    *
    * @param waiting the xTs that have a turn, or wait for nothing else
-   * @param target the longest wait that a group without overload causes
    */
-  Optional<Integer> places(List<PendingXt> waiting, Duration target, Instant now) {
+  Optional<Backlog> backlog(
+      List<PendingXt> waiting, Set<CallerName> crowding, Duration blockTime, Instant now) {
     forgetOldTurns(now);
     var places = Math.max(FEWEST_PLACES, turns.stream().mapToInt(Served::xts).sum() / 2);
     var isStillFull = now.isBefore(overloadedUntil) && waiting.size() >= places;
-    if (isStillFull || waiting.stream().anyMatch(xt -> xt.readyAt.isBefore(now.minus(target)))) {
+    var target = now.minus(blockTime.multipliedBy(2));
+    if (isStillFull || waiting.stream().anyMatch(xt -> xt.readyAt.isBefore(target))) {
       overloadedUntil = now.plus(INTERVAL);
     }
-    return now.isBefore(overloadedUntil) && !turns.isEmpty()
-        ? Optional.of(places)
-        : Optional.empty();
+    var counts = new HashMap<CallerName, Integer>();
+    waiting.forEach(xt -> counts.merge(xt.stored.caller(), 1, Integer::sum));
+    crowding.forEach(caller -> counts.replace(caller, Integer.MAX_VALUE));
+    return Optional.of(new Backlog(waiting.getFirst().chains, places, counts))
+        .filter(_ -> now.isBefore(overloadedUntil) && !turns.isEmpty());
   }
 
   private void forgetOldTurns(Instant now) {

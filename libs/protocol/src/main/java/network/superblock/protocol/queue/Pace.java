@@ -12,23 +12,20 @@ import java.util.List;
  */
 final class Pace {
 
-  /** This is about thirteen swaps a second. */
+  /** This is about twenty swaps a second. */
   private static final long FIRST = 16_000_000;
 
   /** Below this, round trips make a turn late and not its size, so each commit leads back here. */
   private static final long LEAST = FIRST / 4;
 
-  /** Each step adds this much, and more for each millisecond that the turn has left unused. */
-  private static final long STEP = 150_000;
+  /** A step grows with the time that a turn has left, and is negative after a very late commit. */
+  private static final long STEP = 500_000;
 
   private static final long STEP_FOR_A_MILLISECOND = 2_000;
 
   private long gasASecond = FIRST;
   private long gasOfABlock = Long.MAX_VALUE;
   private Duration lastTurn = Duration.ZERO;
-
-  /** The largest bundle that came in time. Each late turn takes an eighth off. */
-  private long provenGas;
 
   /** Returns the gas that would be decided within this time, and has room in the blocks. */
   long allowance(Duration time) {
@@ -56,30 +53,18 @@ final class Pace {
     // A leader that was paused reads the decision late. If that counted, no block would seem to
     // leave enough time again.
     lastTurn = Duration.between(turn.beganAt(), Collections.min(List.of(now, turn.dueAt())));
-    provenGas = Math.max(provenGas, gas);
-    var unused = Math.clamp(Duration.between(now, turn.dueAt()).toMillis(), 0, 1_000);
-    var step = turn.isFull() || gasASecond < FIRST ? STEP + STEP_FOR_A_MILLISECOND * unused : 0;
+
+    var unused = Math.clamp(Duration.between(now, turn.dueAt()).toMillis(), -1_000, 1_000);
+    var needsMore = turn.isFull() || (unused > 0 && gasASecond < FIRST);
+    var step = needsMore ? STEP + STEP_FOR_A_MILLISECOND * unused : 0;
     var raised = Math.max(gasASecond + step, (gasASecond + LEAST) / 2);
     gasASecond = Math.max(raised, perSecond(gas, Duration.between(turn.beganAt(), now)));
   }
 
-  /** Takes an eighth off after a full turn. */
-  void ease(Turn turn) {
-    if (turn.isFull()) {
-      gasASecond = Math.max(gasASecond * 7 / 8, LEAST);
-    }
-  }
-
-  /**
-   * Falls below the pace that this turn has tried, but by half at most. If larger bundles have come
-   * in time, the machine was busy with other work, and a smaller one would not help.
-   */
+  /** Falls below the pace that this turn has tried, but by half at most. */
   void shrink(Turn turn, long gas) {
-    provenGas = provenGas * 7 / 8;
-    if (gas > provenGas) {
-      var tried = Math.min(gasASecond, perSecond(gas, turn.time()));
-      gasASecond = Math.max(gasASecond / 2, tried * 7 / 10);
-    }
+    var tried = Math.min(gasASecond, perSecond(gas, turn.time()));
+    gasASecond = Math.max(gasASecond / 2, tried * 7 / 10);
   }
 
   private static long perSecond(long gas, Duration time) {

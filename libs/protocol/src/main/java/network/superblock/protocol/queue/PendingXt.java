@@ -7,14 +7,12 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.SortedSet;
-import java.util.function.BinaryOperator;
 import network.superblock.ethereum.Address;
 import network.superblock.ethereum.BlockNumber;
 import network.superblock.ethereum.ChainId;
 import network.superblock.protocol.XtId;
 import network.superblock.protocol.mailbox.MailboxMessage;
 import network.superblock.protocol.message.XtRequest;
-import network.superblock.protocol.queue.Strikes.Suspicion;
 import network.superblock.protocol.scp.LegBudget;
 
 /** An xT of the queue's window, and what its plans and screenings have shown so far. */
@@ -26,8 +24,8 @@ final class PendingXt {
   /** A light xT that works alone may fail for its neighbours this often without a strike. */
   private static final int FREE_SETBACKS = 2;
 
-  /** A leg with such gas limits can take a tenth of a second each time that it runs. */
-  private static final long HEAVY_LEG = 2_000_000;
+  /** An xT with such gas limits can take over a second each time that it runs. */
+  private static final long HEAVY = 3_000_000;
 
   /** This bounds the work for an xT with very many signers. */
   private static final int SIGNERS_ORDERED = 8;
@@ -72,7 +70,10 @@ final class PendingXt {
   int setbacks;
 
   int strikes;
-  Suspicion suspicion = Suspicion.NONE;
+
+  /** See {@link Strikes#against}. Above 0 the xT is a suspect. */
+  int suspicion;
+
   boolean isPaused;
 
   /** When a plan could first have taken it. */
@@ -92,16 +93,12 @@ final class PendingXt {
     this.chains = xt.chains();
     this.accounts =
         chains.stream().flatMap(it -> signers.stream().map(by -> new Account(it, by))).toList();
-    this.gas = chains.stream().mapToLong(it -> LegBudget.gasLimitOf(xt.transactionsOn(it))).sum();
+    this.gas = LegBudget.gasLimitOf(xt);
     this.screening = stored.covered() ? Screening.NOT_NEEDED : Screening.NEEDED;
   }
 
   XtRequest request() {
     return stored.request();
-  }
-
-  Instant expiresAt() {
-    return stored.expiresAt();
   }
 
   boolean isWaiting(Instant now) {
@@ -139,12 +136,16 @@ final class PendingXt {
 
   /** Says whether it stands behind the covered xTs that nobody suspects. */
   boolean isTail() {
-    return !stored.covered() || suspicion != Suspicion.NONE;
+    return !stored.covered() || suspicion > 0;
+  }
+
+  /** Such an xT leaves its rollups' places in the window to others. */
+  boolean mayWaitLong() {
+    return suspicion >= Strikes.ONE_STRIKE || !after.isEmpty();
   }
 
   boolean isHeavy() {
-    return chains.stream()
-        .anyMatch(it -> LegBudget.gasLimitOf(request().transactionsOn(it)) > HEAVY_LEG);
+    return gas > HEAVY;
   }
 
   /** Returns the gas that speaks for it: none for a newcomer, and else at least its stake. */
@@ -153,11 +154,8 @@ final class PendingXt {
   }
 
   /** Sets its suspicion. It cannot run before its signers' earlier xTs, so it shares theirs. */
-  void suspect(Suspicion own) {
-    suspicion =
-        after.stream()
-            .map(it -> it.suspicion)
-            .reduce(own, BinaryOperator.maxBy(Comparator.naturalOrder()));
+  void suspect(int own) {
+    suspicion = after.stream().mapToInt(it -> it.suspicion).reduce(own, Math::max);
   }
 
   /** Orders xTs so that their callers take turns. Those of one caller keep their order. */
@@ -187,7 +185,7 @@ final class PendingXt {
   }
 
   /** Has it screened, and says whether it wastes plans although it works alone. */
-  boolean failedInPlan(Instant nextBlockAt, Instant now) {
+  boolean failedInPlan(Instant nextBlockAt, boolean wasLate, Instant now) {
     var worksAlone = screening == Screening.PASSED;
     screening = Screening.NEEDED;
     screenAt = now;
@@ -196,7 +194,7 @@ final class PendingXt {
       notBefore = nextBlockAt;
       setbacks++;
     }
-    return worksAlone && (isHeavy() || setbacks > FREE_SETBACKS);
+    return worksAlone && (wasLate || isHeavy() || setbacks > FREE_SETBACKS);
   }
 
   /**
@@ -209,11 +207,8 @@ final class PendingXt {
   }
 
   /** Has its messages found outside a turn, unless a screening has done that. */
-  void screenOnce(Instant now) {
-    if (screening == Screening.NOT_NEEDED) {
-      screening = Screening.NEEDED;
-      screenAt = now;
-    }
+  void screenOnce() {
+    screening = screening == Screening.NOT_NEEDED ? Screening.NEEDED : screening;
   }
 
   /** Counts a strike, and keeps it out of plans for twice as long as the last time. */

@@ -28,10 +28,10 @@ final class PlannedRollup {
   record NextBlock(AnnouncedBlock block, Instant askedAt, Instant votesUntil, Instant dueAt) {}
 
   /** Holds the time that this rollup may still waste. */
-  final TokenBucket waste = bucketOfARollup();
+  final TokenBucket waste = new TokenBucket();
 
   /** Holds the time that all suspects together may still waste on this rollup. */
-  final TokenBucket suspects = new TokenBucket(8, Duration.ofSeconds(4));
+  final TokenBucket suspects = new TokenBucket();
 
   private final ChainId chain;
   private Optional<NextBlock> next = Optional.empty();
@@ -50,11 +50,6 @@ final class PlannedRollup {
     this.chain = chain;
   }
 
-  /** Makes a bucket that forgives one timeout, because a crash causes that too. */
-  static TokenBucket bucketOfARollup() {
-    return new TokenBucket(5, Turn.PATIENCE);
-  }
-
   /** Returns the longest time to a block that the rollup has announced, up to an SCP timer. */
   Duration blockTime() {
     return Duration.ofSeconds(blockSeconds);
@@ -68,14 +63,13 @@ final class PlannedRollup {
     return next.filter(it -> since.isBefore(it.dueAt()) || !it.askedAt().isBefore(since));
   }
 
-  /** Notes that the sequencer is asked now, unless an earlier question is still open. */
-  boolean ask(Instant now) {
-    if (isAsked) {
-      return false;
+  /** Asks the sequencer when it is time, unless an earlier question is still open. */
+  void ask(DueWork work, Instant now) {
+    if (!work.waitsFor(askAt, now) && !isAsked) {
+      isAsked = true;
+      askedAt = now;
+      work.start(new PlanningTask.Announce(chain));
     }
-    isAsked = true;
-    askedAt = now;
-    return true;
   }
 
   boolean isAsked() {

@@ -39,9 +39,7 @@ final class PlannedRollups {
     for (var chain : chains) {
       var rollup = get(chain);
       rollup.next(since).ifPresent(next -> blocks.put(chain, next));
-      if (!work.waitsFor(rollup.askAt(), now) && rollup.ask(now)) {
-        work.start(new PlanningTask.Announce(chain));
-      }
+      rollup.ask(work, now);
     }
     return blocks.size() == chains.size() ? blocks : Collections.emptySortedMap();
   }

@@ -19,9 +19,6 @@ public record QueueRules(int maxQueued, int maxPerSigner, Duration maxHeadStart)
   private static final int MAX_PER_SIGNER = 1_000;
   private static final Duration MAX_HEAD_START = Duration.ofSeconds(60);
 
-  /** This is THROTTLED_ENTITY_MEMPOOL_COUNT of ERC-7562. */
-  private static final int FEW_PER_SIGNER = 4;
-
   public static final QueueRules DEFAULT =
       new QueueRules(MAX_QUEUED, MAX_PER_SIGNER, MAX_HEAD_START);
 
@@ -51,10 +48,8 @@ public record QueueRules(int maxQueued, int maxPerSigner, Duration maxHeadStart)
           AdmissionRefusal.QUEUE_FULL,
           "The queue takes this xT only while fewer than " + places + " wait; try again later");
     }
-    var limit =
-        isCovered || waiting < tenth ? maxPerSigner : Math.min(FEW_PER_SIGNER, maxPerSigner);
     for (var signer : waitingOfSigners.entrySet()) {
-      if (signer.getValue() >= limit) {
+      if (signer.getValue() >= maxPerSigner) {
         return Objection.of(
             AdmissionRefusal.SIGNER_LIMIT,
             "%d xTs signed by %s wait already".formatted(signer.getValue(), signer.getKey()));

@@ -4,8 +4,8 @@ import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.Comparator;
-import java.util.List;
-import java.util.Set;
+import java.util.HashMap;
+import java.util.Map;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import network.superblock.ethereum.ChainId;
@@ -18,15 +18,15 @@ import network.superblock.protocol.queue.PlannedRollup.NextBlock;
 /** Screens the xTs that need it, a few at a time. See docs/spec/queue.md, "Screening". */
 final class Screenings {
 
-  // A slow rollup holds the screenings of its own groups, and leaves the other rollups some.
-  private static final int PER_GROUP = 2;
-  private static final int PER_CHAIN = 4;
-  private static final int AT_A_TIME = 16;
+  // A slow rollup or caller holds some screenings, and leaves places for the others.
+  private static final int OPEN_TO_ALL = 2;
+  private static final int PER_GROUP = 6;
+  private static final int PER_CHAIN = 8;
 
   private final XtWindow window;
   private final PlannedRollups rollups;
   private final DueWork work;
-  private final List<PlanningTask.Screen> running = new ArrayList<>();
+  private final Map<PlanningTask.Screen, PendingXt> running = new HashMap<>();
 
   Screenings(XtWindow window, PlannedRollups rollups, DueWork work) {
     this.window = window;
@@ -46,23 +46,27 @@ final class Screenings {
     var line = new ArrayList<>(PendingXt.byCaller(needing));
     line.sort(Comparator.comparing(PendingXt::isTail).thenComparingInt(xt -> xt.setbacks));
     for (var xt : line) {
-      if (!work.waitsFor(xt.screenAt, now) && hasRoomFor(xt.chains)) {
+      if (!work.waitsFor(xt.screenAt, now) && hasRoomFor(xt)) {
         var blocks = rollups.nextBlocks(xt.chains, xt.screenAt, now);
         if (!blocks.isEmpty()) {
           start(xt, blocks);
-          xt.sendCallerToTheBack(line, now);
         }
       }
     }
   }
 
-  private boolean hasRoomFor(Set<ChainId> chains) {
-    var groups = running.stream().map(it -> it.blocks().keySet()).toList();
-    return groups.size() < AT_A_TIME
-        && Collections.frequency(groups, chains) < PER_GROUP
-        && chains.stream()
-            .allMatch(
-                chain -> groups.stream().filter(it -> it.contains(chain)).count() < PER_CHAIN);
+  private boolean hasRoomFor(PendingXt xt) {
+    var near =
+        running.values().stream()
+            .filter(it -> !Collections.disjoint(it.chains, xt.chains))
+            .toList();
+    var callers =
+        near.stream()
+            .filter(it -> it.chains.equals(xt.chains))
+            .map(it -> it.stored.caller())
+            .toList();
+    var places = callers.contains(xt.stored.caller()) ? OPEN_TO_ALL : PER_GROUP;
+    return near.size() < PER_CHAIN && callers.size() < places;
   }
 
   private void start(PendingXt xt, SortedMap<ChainId, NextBlock> next) {
@@ -72,8 +76,9 @@ final class Screenings {
     xt.screening = Screening.RUNNING;
     var chains = xt.request().transactions().stream().map(TransactionRequest::chain).toList();
     // A screening takes no seeds, so that its result depends on no neighbour.
-    running.add(new PlanningTask.Screen(xt.request(), new Planner(chains), blocks));
-    work.start(running.getLast());
+    var task = new PlanningTask.Screen(xt.request(), new Planner(chains), blocks);
+    running.put(task, xt);
+    work.start(task);
   }
 
   void finished(PlanningTask.Screen task, Instant now) {

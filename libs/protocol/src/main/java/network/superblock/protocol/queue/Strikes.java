@@ -5,8 +5,10 @@ import java.time.Instant;
 import java.util.ArrayDeque;
 import java.util.Collections;
 import java.util.Deque;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
 import network.superblock.ethereum.Address;
 
 /**
@@ -21,19 +23,28 @@ final class Strikes {
   /** Once so many callers have sent culprits, a new address proves nothing. */
   private static final int CROWD = 8;
 
-  /**
-   * Says how much speaks against an xT, from the least to the most. All but the first are suspects.
-   */
-  enum Suspicion {
-    NONE,
-    LIKE_A_CULPRIT,
-    ONE_STRIKE,
-    MORE_STRIKES
-  }
+  /** The suspicion against an owner with one strike. */
+  static final int ONE_STRIKE = 2;
 
   private record Strike(List<Address> owners, CallerName caller, long credit, Instant until) {}
 
   private final Deque<Strike> recent = new ArrayDeque<>();
+  private final Map<CallerName, TokenBucket> lateness = new HashMap<>();
+
+  /** Notes a late turn, of which each xT may have taken up to 2 s for a million gas. */
+  void late(List<PendingXt> xts, Instant now) {
+    lateness.values().removeIf(bucket -> bucket.holds(1, now));
+    for (var xt : xts) {
+      var bucket = lateness.computeIfAbsent(xt.stored.caller(), _ -> new TokenBucket());
+      bucket.take(Duration.ofMillis(xt.gas / 500), now);
+    }
+  }
+
+  /** Says whether its caller has had much gas in late turns. That proves nothing against it. */
+  boolean isOftenLate(PendingXt xt, Instant now) {
+    var bucket = lateness.get(xt.stored.caller());
+    return bucket != null && !bucket.holds(0, now);
+  }
 
   void add(PendingXt xt, Instant now) {
     xt.strike(now);
@@ -43,7 +54,8 @@ final class Strikes {
     }
   }
 
-  Suspicion against(PendingXt xt, Instant now) {
+  /** Returns 1 for an xT that is like a culprit, 2 for one strike of its own, and 3 for more. */
+  int against(PendingXt xt, Instant now) {
     recent.removeIf(strike -> strike.until().isBefore(now));
     var ofOwners = 0;
     var callers = new HashSet<CallerName>();
@@ -55,10 +67,7 @@ final class Strikes {
     }
     var caller = xt.stored.caller();
     var isAlike = callers.contains(caller) || (callers.size() >= CROWD && !caller.hasKey());
-    return switch (Math.max(ofOwners, xt.strikes)) {
-      case 0 -> isAlike ? Suspicion.LIKE_A_CULPRIT : Suspicion.NONE;
-      case 1 -> Suspicion.ONE_STRIKE;
-      default -> Suspicion.MORE_STRIKES;
-    };
+    var own = Math.max(ofOwners, xt.strikes);
+    return own > 0 ? Math.min(own + 1, ONE_STRIKE + 1) : isAlike ? 1 : 0;
   }
 }

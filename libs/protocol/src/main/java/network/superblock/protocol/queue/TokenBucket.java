@@ -10,29 +10,27 @@ import java.util.List;
  */
 final class TokenBucket {
 
-  private final int parts;
-  private final Duration size;
-  private Instant fullAt = Instant.EPOCH;
+  /** The bucket gains one part in this many of the time that passes. */
+  private static final int PARTS = 8;
 
-  /** Makes a full bucket, which gains one part in {@code parts} of the time that passes. */
-  TokenBucket(int parts, Duration size) {
-    this.parts = parts;
-    this.size = size;
-  }
+  /** It holds 4 s, and so forgives the one timeout that a crash causes. */
+  private static final long MILLIS_TO_FILL = 4_000 * PARTS;
+
+  private Instant fullAt = Instant.EPOCH;
 
   /**
    * Takes time out. Waste that nobody minded must not add up, so only the last one can leave a
    * debt.
    */
   void take(Duration waste, Instant now) {
-    var missing = Math.clamp(Duration.between(now, fullAt).toMillis(), 0, size.toMillis() * parts);
+    var missing = Math.clamp(Duration.between(now, fullAt).toMillis(), 0, MILLIS_TO_FILL);
     // A leader that was paused must not charge its own delay.
     var taken = Math.clamp(waste.toMillis(), 0, Turn.PATIENCE.toMillis());
-    fullAt = Collections.max(List.of(fullAt, now.plusMillis(missing + taken * parts)));
+    fullAt = Collections.max(List.of(fullAt, now.plusMillis(missing + taken * PARTS)));
   }
 
   /** Says whether it is filled to at least this level, from 0 for no debt to 1 for full. */
   boolean holds(double level, Instant now) {
-    return Duration.between(now, fullAt).toMillis() <= (1 - level) * size.toMillis() * parts;
+    return Duration.between(now, fullAt).toMillis() <= (1 - level) * MILLIS_TO_FILL;
   }
 }

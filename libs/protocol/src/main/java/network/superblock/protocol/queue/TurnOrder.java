@@ -1,13 +1,15 @@
 package network.superblock.protocol.queue;
 
 import static java.util.Objects.requireNonNull;
+import static java.util.stream.Collectors.groupingBy;
+import static java.util.stream.Collectors.toList;
 
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.Comparator;
-import java.util.EnumMap;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -15,10 +17,9 @@ import java.util.Map;
 import java.util.SequencedMap;
 import java.util.Set;
 import java.util.SortedSet;
-import java.util.stream.Collectors;
+import java.util.function.Predicate;
 import network.superblock.ethereum.ChainId;
 import network.superblock.protocol.Slot;
-import network.superblock.protocol.queue.Strikes.Suspicion;
 
 /**
  * Decides which groups of rollups get their turn, where they overlap. The one that has waited
@@ -62,9 +63,8 @@ final class TurnOrder {
    *
    * @param busy the groups that have a turn
    */
-  Map<SortedSet<ChainId>, RollupGroup.Plan> begin(
-      Set<SortedSet<ChainId>> busy, Slot slot, Instant now) {
-    holding.forEach(group -> group.waste.take(Duration.between(lookedAt, now), now));
+  List<RollupGroup.Plan> begin(Set<SortedSet<ChainId>> busy, Slot slot, Instant now) {
+    holding.forEach(it -> it.charge(List.of(), Set.of(), Duration.between(lookedAt, now), now));
     holding.clear();
     lookedAt = now;
     var ready = readyByGroup(now);
@@ -80,19 +80,17 @@ final class TurnOrder {
     waiting.sort(Comparator.comparing(group -> group.waitsSince));
     var taken = new HashSet<ChainId>();
     busy.forEach(taken::addAll);
-    var plans = new LinkedHashMap<SortedSet<ChainId>, RollupGroup.Plan>();
+    var plans = new ArrayList<RollupGroup.Plan>();
     for (var group : waiting) {
       var isFree = Collections.disjoint(taken, group.chains);
       if (isFree) {
-        group
-            .plan(requireNonNull(ready.get(group)), slot, now)
-            .ifPresent(plan -> plans.put(group.chains, plan));
+        group.plan(requireNonNull(ready.get(group)), slot, now).ifPresent(plans::add);
       }
       var reserves = reserves(group, now);
-      if (reserves || plans.containsKey(group.chains)) {
+      if (reserves || plans.stream().anyMatch(plan -> plan.chains().equals(group.chains))) {
         taken.addAll(group.chains);
       }
-      if (reserves && isFree && work.waitsFor(now.plus(BETWEEN_LOOKS), now)) {
+      if (reserves && isFree && waiting.size() > 1 && work.waitsFor(now.plus(BETWEEN_LOOKS), now)) {
         holding.add(group);
       }
     }
@@ -102,71 +100,46 @@ final class TurnOrder {
   /** Lists the overloaded groups, as the last {@link #begin} has judged the xTs. */
   List<Backlog> backlogs(Instant now) {
     var backlogs = new ArrayList<Backlog>();
-    window.byRank().stream()
-        .filter(xt -> xt.isInLine(now))
-        .collect(
-            Collectors.groupingBy(xt -> group(xt.chains), LinkedHashMap::new, Collectors.toList()))
-        .forEach((group, fresh) -> {
-          group
-              .overload
-              .places(fresh, group.blockTime().multipliedBy(2), now)
-              .ifPresent(places ->
-                  backlogs.add(new Backlog(group.chains, places, window.countByCaller(fresh))));
-        });
+    byGroup(xt -> xt.isInLine(now))
+        .forEach((it, xts) ->
+            it.overload
+                .backlog(xts, window.crowding, it.blockTime(), now)
+                .ifPresent(backlogs::add));
     return backlogs;
   }
 
   /** Judges all xTs of the window, and returns those that a plan may take. */
   private Map<RollupGroup, List<PendingXt>> readyByGroup(Instant now) {
-    var found = new LinkedHashMap<RollupGroup, List<PendingXt>>();
     for (var xt : window.byRank()) {
-      var group = group(xt.chains);
-      xt.suspect(group.strikes.against(xt, now));
+      xt.suspect(group(xt.chains).strikes.against(xt, now));
       if (!work.waitsFor(xt.notBefore, now) && xt.isReady(now) && xt.after.isEmpty()) {
-        group.activeUntil.merge(xt.suspicion, now, (old, _) -> old.isAfter(now) ? old : now);
+        group(xt.chains).wantedBy(xt.suspicion, now);
       }
-      found.computeIfAbsent(group, _ -> new ArrayList<>()).add(xt);
     }
-    found.forEach((group, xts) -> {
-      var pauses = new EnumMap<Suspicion, Boolean>(Suspicion.class);
-      xts.forEach(
-          xt -> xt.isPaused = pauses.computeIfAbsent(xt.suspicion, it -> pauses(group, it, now)));
-      xts.removeIf(xt -> !xt.checkReady(now));
-    });
-    found.values().removeIf(xts -> xts.stream().noneMatch(xt -> xt.after.isEmpty()));
-    return found;
+    var least = new HashMap<ChainId, Integer>();
+    groups.forEach((chains, group) ->
+        group
+            .leastSuspicion(now)
+            .ifPresent(it -> chains.forEach(chain -> least.merge(chain, it, Math::min))));
+    for (var xt : window.byRank()) {
+      xt.isPaused =
+          !group(xt.chains).hasTimeFor(xt.suspicion, least, now)
+              && work.waitsFor(now.plus(BETWEEN_LOOKS), now);
+    }
+    var ready = byGroup(xt -> xt.checkReady(now));
+    ready.values().removeIf(xts -> xts.stream().noneMatch(xt -> xt.after.isEmpty()));
+    return ready;
   }
 
-  /** Says whether such xTs have used up their time, while better ones want their rollups. */
-  private boolean pauses(RollupGroup group, Suspicion suspicion, Instant now) {
-    var hasGroupWasted = group.hasWastedTooMuch(now);
-    var hasTime = group.hasTimeFor(suspicion, now);
-    if (!hasGroupWasted && hasTime) {
-      return false;
-    }
-    var _ = work.waitsFor(now.plus(BETWEEN_LOOKS), now);
-    for (var other : groups.values()) {
-      var isRival =
-          !other.equals(group)
-              && !Collections.disjoint(other.chains, group.chains)
-              && !other.hasWastedTooMuch(now);
-      for (var active : other.activeUntil.entrySet()) {
-        var isBetter = active.getKey().compareTo(suspicion) < 0;
-        var goesFirst =
-            (hasGroupWasted && isRival && other.hasTimeFor(active.getKey(), now))
-                || (!hasTime && isBetter && (isRival || other.equals(group)));
-        if (goesFirst && !active.getValue().isBefore(now)) {
-          return true;
-        }
-      }
-    }
-    return false;
+  private Map<RollupGroup, List<PendingXt>> byGroup(Predicate<PendingXt> filter) {
+    return window.byRank().stream()
+        .filter(filter)
+        .collect(groupingBy(xt -> group(xt.chains), LinkedHashMap::new, toList()));
   }
 
   /** Says whether a group has waited long enough to keep others off its rollups. */
   private boolean reserves(RollupGroup group, Instant now) {
     return !group.waitsSince.isAfter(now.minus(RESERVE_AFTER))
-        && group.waste.holds(0, now)
         && group.chains.stream().noneMatch(it -> rollups.get(it).hasFailed());
   }
 }

@@ -1,13 +1,14 @@
 package network.superblock.protocol.queue;
 
-import static java.util.Objects.requireNonNull;
 import static java.util.Objects.requireNonNullElseGet;
 
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Collections;
+import java.util.Comparator;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -18,11 +19,12 @@ import java.util.SequencedMap;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import network.superblock.ethereum.ChainId;
 import network.superblock.protocol.XtId;
 import network.superblock.protocol.message.vote.Decision;
 import network.superblock.protocol.queue.OfferScheduler.Room;
+import network.superblock.protocol.queue.OfferScheduler.WaitingXt;
 import network.superblock.protocol.queue.OfferScheduler.WindowXt;
-import network.superblock.protocol.queue.Strikes.Suspicion;
 
 /**
  * Holds the xTs that the store has marked for the open slot. Only they are planned, so each replica
@@ -30,14 +32,45 @@ import network.superblock.protocol.queue.Strikes.Suspicion;
  */
 final class XtWindow {
 
-  /** One caller's newcomers get this many places, so that a few callers cannot take them all. */
-  private static final int PER_CALLER = 48;
+  /**
+   * A number of places. A caller gets one only while it holds fewer than are free, as with the
+   * dynamic thresholds of a switch's buffer. So a few callers cannot take them all.
+   */
+  private static final class Places {
+    private final Map<CallerName, Integer> held = new HashMap<>();
+    private int free;
+
+    Places(int free) {
+      this.free = free;
+    }
+
+    boolean admits(CallerName caller) {
+      return held.getOrDefault(caller, 0) < free;
+    }
+
+    void take(CallerName caller) {
+      held.merge(caller, 1, Integer::sum);
+      free--;
+    }
+  }
+
+  /** The covered xTs have places of their own, which new keys cannot take. */
+  private record Half(Places all, Map<ChainId, Places> byChain) {
+    boolean admits(ChainId chain, CallerName caller) {
+      return all.admits(caller) && byChain.containsKey(chain) && byChain.get(chain).admits(caller);
+    }
+
+    void take(Set<ChainId> chains, CallerName caller) {
+      all.take(caller);
+      chains.stream().map(byChain::get).filter(Objects::nonNull).forEach(it -> it.take(caller));
+    }
+  }
+
+  /** These callers have all their places, and so may have any number of xTs more in the store. */
+  final Set<CallerName> crowding = new HashSet<>();
 
   private final OfferScheduler.Store store;
   private final OfferRules rules;
-
-  /** The covered xTs have places of their own, which new keys cannot take. */
-  private final Map<Boolean, OfferWindow> places = new TreeMap<>();
 
   private final Map<XtId, PendingXt> byId = new HashMap<>();
   private final NavigableSet<PendingXt> byRank = new TreeSet<>(PendingXt.BY_RANK);
@@ -51,8 +84,6 @@ final class XtWindow {
   XtWindow(OfferRules rules, OfferScheduler.Store store) {
     this.store = store;
     this.rules = rules;
-    places.put(true, new OfferWindow(rules));
-    places.put(false, new OfferWindow(rules));
   }
 
   Optional<PendingXt> find(XtId id) {
@@ -62,10 +93,6 @@ final class XtWindow {
   /** Finds an xT that is marked, or may soon be marked again. */
   Optional<PendingXt> recall(XtId id) {
     return find(id).or(() -> Optional.ofNullable(unmarked.get(id)));
-  }
-
-  List<PendingXt> recall(List<XtId> ids) {
-    return ids.stream().flatMap(id -> recall(id).stream()).toList();
   }
 
   Collection<PendingXt> byRank() {
@@ -78,7 +105,7 @@ final class XtWindow {
     if (entry.offeredIn().isEmpty()) {
       remove(entry.id()).filter(_ -> isQueued).ifPresent(xt -> unmarked.put(xt.id, xt));
     }
-    while (unmarked.size() > places.size() * rules.maxOffers()) {
+    while (unmarked.size() > 2 * rules.maxOffers()) {
       unmarked.pollFirstEntry();
     }
   }
@@ -92,7 +119,6 @@ final class XtWindow {
     var xt = Optional.ofNullable(byId.remove(id));
     xt.ifPresent(byRank::remove);
     isOrdered &= xt.isEmpty();
-    free(id);
     return xt;
   }
 
@@ -103,80 +129,60 @@ final class XtWindow {
       // An earlier leader may have offered any of them.
       store.offered(slot.slot()).forEach(stored -> add(stored, now).mayStart = true);
     }
-    // An xT whose owner has a strike may wait long, so it leaves its place to another one.
-    if (byId.size() < rules.maxOffers()) {
-      byRank.stream()
-          .filter(xt -> xt.suspicion.compareTo(Suspicion.ONE_STRIKE) >= 0)
-          .forEach(xt -> free(xt.id));
-    }
-    // A caller that has just filled its places may have hidden the others' xTs.
-    for (var crowding = -1; isOpen && crowding < crowding().size(); fill(slot, now)) {
-      crowding = crowding().size();
+    if (isOpen) {
+      fill(slot, now);
     }
     // The withdrawals are read last, so no plan holds an xT together with its replacement.
     if (!byId.isEmpty()) {
       for (var id : store.toWithdraw(slot.slot())) {
         find(id).ifPresent(xt -> xt.isWithdrawn = true);
         isOrdered = false;
-        // Otherwise a user could fill the window with withdrawn xTs until the slot ends.
-        free(id);
       }
     }
   }
 
   private void fill(OpenSlot slot, Instant now) {
     var rooms = new ArrayList<Room>();
-    places.forEach((covered, window) -> {
-      var chains = window.withRoom(slot.chains());
-      // An xT needs two chains.
-      if (chains.size() >= 2) {
-        chains.forEach(chain -> rooms.add(new Room(chain, covered, rules.maxPerChain())));
-      }
-    });
-    var candidates =
-        rooms.isEmpty()
-            ? List.<OfferWindow.WaitingXt>of()
-            : store.candidates(rooms, crowding(), now);
-    var taken = newcomersByCaller();
-    var fair = new ArrayList<OfferWindow.WaitingXt>();
-    for (var xt : candidates.stream().sorted(OfferWindow.WaitingXt.BY_RANK).toList()) {
-      if (xt.covered() || taken.merge(xt.caller(), 1, Integer::sum) <= PER_CALLER) {
-        fair.add(xt);
-      }
-    }
+    crowding.clear();
+    orderByNonces();
+    var covered = count(true, slot, rooms);
+    var others = count(false, slot, rooms);
+    var candidates = rooms.isEmpty() ? List.<WaitingXt>of() : store.candidates(rooms, now);
     var chosen = new ArrayList<XtId>();
-    places.forEach((covered, window) ->
-        window
-            .fill(fair.stream().filter(each -> each.covered() == covered).toList(), now)
-            .forEach(each -> chosen.add(each.id())));
-    if (!chosen.isEmpty()) {
-      // A user may have withdrawn a chosen xT in the meantime.
-      chosen.forEach(this::free);
-      store.mark(chosen, slot.slot()).forEach(stored -> add(stored, now));
+    for (var xt : candidates.stream().sorted(Comparator.comparingLong(WaitingXt::rank)).toList()) {
+      var half = xt.covered() ? covered : others;
+      if (xt.chains().stream().anyMatch(chain -> half.admits(chain, xt.caller()))) {
+        half.take(xt.chains(), xt.caller());
+        chosen.add(xt.id());
+      }
+    }
+    var marked = chosen.isEmpty() ? List.<WindowXt>of() : store.mark(chosen, slot.slot());
+    marked.forEach(stored -> add(stored, now));
+    // A caller that has just filled its places may have hidden the others' xTs.
+    if (!marked.isEmpty() && chosen.size() < candidates.size()) {
+      fill(slot, now);
     }
   }
 
-  private Map<CallerName, Integer> newcomersByCaller() {
-    var counts = new HashMap<CallerName, Integer>();
+  /** Counts the taken places of one half, and adds its free ones to the rooms. */
+  private Half count(boolean covered, OpenSlot slot, List<Room> rooms) {
+    var half = new Half(new Places(rules.maxOffers()), new TreeMap<>());
+    slot.chains().forEach(chain -> half.byChain().put(chain, new Places(rules.maxPerChain())));
     byRank.stream()
-        .filter(xt -> !xt.stored.covered() && !xt.isWithdrawn)
-        .forEach(xt -> counts.merge(xt.stored.caller(), 1, Integer::sum));
-    return counts;
-  }
-
-  /** Lists the callers whose newcomers have all their places. */
-  private Set<CallerName> crowding() {
-    var counts = newcomersByCaller();
-    counts.values().removeIf(count -> count < PER_CALLER);
-    return counts.keySet();
-  }
-
-  /** Counts these xTs. A caller without a free place may have any number more in the store. */
-  Map<CallerName, Integer> countByCaller(List<PendingXt> xts) {
-    var counts = new HashMap<CallerName, Integer>();
-    xts.forEach(xt -> counts.merge(xt.stored.caller(), 1, Integer::sum));
-    crowding().forEach(caller -> counts.replace(caller, Integer.MAX_VALUE));
-    return counts;
+        .filter(xt -> xt.stored.covered() == covered && !xt.isWithdrawn)
+        .forEach(xt -> half.take(xt.mayWaitLong() ? Set.of() : xt.chains, xt.stored.caller()));
+    half.byChain()
+        .forEach((chain, places) -> {
+          var full =
+              half.all().held.keySet().stream().filter(it -> !half.admits(chain, it)).toList();
+          crowding.addAll(full);
+          if (half.all().free > 0 && places.free > 0) {
+            rooms.add(
+                new Room(
+                    chain, covered, places.free, full.stream().map(CallerName::value).toList()));
+          }
+        });
+    return half;
   }
 
   private PendingXt add(WindowXt stored, Instant now) {
@@ -188,7 +194,7 @@ final class XtWindow {
     byId.put(id, xt);
     byRank.add(xt);
     isOrdered = false;
-    requireNonNull(places.get(stored.covered())).add(id, xt.chains);
+
     return xt;
   }
 
@@ -196,10 +202,6 @@ final class XtWindow {
     var xt = new PendingXt(stored, now);
     store.prepared(stored.request()).ifPresent(xt::passed);
     return xt;
-  }
-
-  private void free(XtId id) {
-    places.values().forEach(window -> window.remove(id));
   }
 
   /** Tells each xT which ones must commit before it. The ranks follow the nonces. */

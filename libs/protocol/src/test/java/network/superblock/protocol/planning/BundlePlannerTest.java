@@ -104,20 +104,8 @@ class BundlePlannerTest {
     var planner = plan();
 
     assertThat(planner.rounds()).isEqualTo(2 * BundlePlanner.ROUNDS);
-    assertThat(planner.bundle().orElseThrow().ids()).isEqualTo(chained.subList(0, 7));
+    assertThat(planner.bundle().orElseThrow().ids()).isEqualTo(chained.subList(0, 5));
     assertThat(planner.failed()).isEmpty();
-  }
-
-  @Test
-  void aPlanWithoutTimeGetsHalfTheRoundsWhichSettleAHotCounter() {
-    var hot = add(5, Kind.COUNTING);
-    add(30, Kind.CHAINED);
-    stopAt = NOW;
-
-    var planner = plan();
-
-    assertThat(planner.rounds()).isEqualTo(BundlePlanner.ROUNDS);
-    assertThat(planner.bundle().orElseThrow().ids()).containsAll(hot).hasSizeLessThan(10);
   }
 
   @Test

@@ -21,6 +21,7 @@ import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import network.superblock.ethereum.ChainId;
@@ -243,7 +244,7 @@ class OfferSchedulerTest {
   @Test
   void lateCommitsShrinkABundleButDoNotMakeXtsRunAlone() {
     IntStream.range(0, 200).forEach(_ -> scene.submit(GOOD, ASKING, 500_000, B));
-    for (var size : List.of(12, 11, 9, 8, 7, 6, 5, 5, 4, 3, 3, 3, 3, 3)) {
+    for (var size : List.of(12, 11, 10, 9, 8, 6, 5, 4, 3, 3, 3, 3)) {
       var offer = scene.offer();
       assertThat(offer.bundle().size()).isEqualTo(size);
       scene.pass(2_500);
@@ -265,7 +266,7 @@ class OfferSchedulerTest {
       scene.commit(offer);
     }
 
-    assertThat(sizes).isSorted().startsWith(8).endsWith(10);
+    assertThat(sizes).isSorted().startsWith(8).endsWith(13);
   }
 
   @Test
@@ -281,16 +282,6 @@ class OfferSchedulerTest {
     assertThat(scene.settle()).isEmpty();
     scene.nextBlock();
     assertThat(scene.settle()).hasSize(1);
-  }
-
-  @Test
-  void theXtsBeforeABlamedOneAreOfferedWithoutThoseBehindIt() {
-    var before = scene.submit(GOOD, ASKING);
-    var blamed = scene.submit(GOOD, ASKING);
-    scene.submit(GOOD, ASKING);
-    scene.refuse(scene.offer(), EXECUTION_FAILED, blamed);
-
-    assertThat(scene.offer().bundle().ids()).containsExactly(before);
   }
 
   @Test
@@ -361,20 +352,6 @@ class OfferSchedulerTest {
   }
 
   @Test
-  void aLateBundleThatIsSmallerThanAnEarlierOneKeepsThePace() {
-    IntStream.range(0, 14).forEach(_ -> scene.submit(GOOD, ASKING, 500_000, B));
-    var large = scene.offer();
-    scene.pass(990);
-    scene.commit(large);
-    scene.nextBlock();
-    scene.timeOut(scene.offer());
-
-    IntStream.range(0, 14).forEach(_ -> scene.submit(GOOD, ASKING, 500_000, B));
-
-    assertThat(scene.offer().bundle().size()).isEqualTo(large.bundle().size());
-  }
-
-  @Test
   void onlyTheFirstBundleOfABlockNeedsThePlanningNodesAndOnlyWhileItsRollupsVote() {
     scene.submit(GOOD, ASKING);
     scene.scheduler.refill(scene.traffic, scene.now);
@@ -428,10 +405,10 @@ class OfferSchedulerTest {
   void aCoveredXtDoesNotOvertakeItsSignersNewcomer() {
     var first = scene.submit(NEWCOMER, ASKING, 100_000, B, 7);
     scene.prepared.add(first);
-    scene.submit(GOOD, ASKING, 100_000, B, 7);
+    var second = scene.submit(GOOD, ASKING, 100_000, B, 7);
     var other = scene.submit(GOOD, ASKING);
 
-    assertThat(scene.offer().bundle().ids()).containsExactly(other, first);
+    assertThat(scene.offer().bundle().ids()).containsExactly(other, first, second);
   }
 
   @Test
@@ -539,5 +516,20 @@ class OfferSchedulerTest {
     scene.settle();
     scene.settle();
     assertThat(scene.marked).hasSize(258);
+  }
+
+  @Test
+  void xtsForARollupThatIsDownLeaveItsPartnersOtherXtsAPlace() {
+    scene.down.add(C);
+    scene.caller = Optional.of("key app");
+    IntStream.range(0, 600).forEach(i -> scene.submit(i % 2 == 0, ASKING, 100_000, C));
+    scene.settle();
+
+    var covered = scene.submit(GOOD, ASKING);
+    var newcomer = scene.submit(NEWCOMER, ASKING);
+    scene.prepared.add(newcomer);
+
+    assertThat(scene.offer().bundle().ids()).containsExactly(covered, newcomer);
+    assertThat(scene.marked).hasSize(2 * 128 + 2);
   }
 }

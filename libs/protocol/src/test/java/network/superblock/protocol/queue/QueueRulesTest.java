@@ -19,9 +19,7 @@ class QueueRulesTest {
     "true, false, 99999, 999, ''",
     "true, true, 100000, 0, QUEUE_FULL",
     "true, true, 1000, 1000, SIGNER_LIMIT",
-    "false, true, 9999, 999, ''",
-    "false, true, 10000, 3, ''",
-    "false, true, 10000, 4, SIGNER_LIMIT"
+    "false, true, 10000, 999, ''"
   })
   void theLessAnXtHasProvenTheSoonerTheQueueIsFullForIt(
       boolean isCovered, boolean isVerified, int waiting, int ofSigner, String refusal) {

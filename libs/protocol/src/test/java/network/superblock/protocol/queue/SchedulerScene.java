@@ -41,8 +41,8 @@ import network.superblock.protocol.message.vote.VoteRefusal;
 import network.superblock.protocol.planning.BundlePlanner;
 import network.superblock.protocol.planning.ToyRollups;
 import network.superblock.protocol.planning.ToyRollups.Kind;
+import network.superblock.protocol.queue.OfferScheduler.WaitingXt;
 import network.superblock.protocol.queue.OfferScheduler.WindowXt;
-import network.superblock.protocol.queue.OfferWindow.WaitingXt;
 
 /** Runs a scheduler with a store in memory, toy rollups that answer at once, and a scripted log. */
 final class SchedulerScene implements OfferScheduler.Store {
@@ -56,7 +56,7 @@ final class SchedulerScene implements OfferScheduler.Store {
   static final boolean GOOD = true;
   static final boolean NEWCOMER = false;
 
-  private static final OfferRules RULES = new OfferRules(1024, 256, Duration.ofSeconds(30));
+  private static final OfferRules RULES = new OfferRules(1024, 256);
 
   final Set<XtId> marked = new HashSet<>();
   final List<XtId> aborted = new ArrayList<>();
@@ -283,19 +283,12 @@ final class SchedulerScene implements OfferScheduler.Store {
   }
 
   @Override
-  public List<WaitingXt> candidates(
-      List<OfferScheduler.Room> rooms, Set<CallerName> crowding, Instant time) {
+  public List<WaitingXt> candidates(List<OfferScheduler.Room> rooms, Instant time) {
     return waiting.values().stream()
         .filter(it -> !marked.contains(it.request().id()))
-        .filter(it -> it.covered() || !crowding.contains(it.caller()))
         .map(it ->
             new WaitingXt(
-                it.request().id(),
-                it.rank(),
-                it.request().chains(),
-                time,
-                it.covered(),
-                it.caller()))
+                it.request().id(), it.rank(), it.request().chains(), it.covered(), it.caller()))
         .toList();
   }
 

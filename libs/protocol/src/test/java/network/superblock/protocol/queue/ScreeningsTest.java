@@ -13,6 +13,7 @@ import static network.superblock.protocol.queue.SchedulerScene.NEWCOMER;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.util.List;
+import java.util.Optional;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import network.superblock.protocol.Slot;
@@ -104,15 +105,32 @@ class ScreeningsTest {
   }
 
   @Test
-  void aGroupGetsTwoScreeningsAtATimeAndARollupFour() {
+  void fourCallersWithEndlessScreeningsLeaveAPlaceForAnother() {
+    for (var caller : List.of("1", "2", "3", "4")) {
+      scene.caller = Optional.of(caller);
+      IntStream.range(0, 9).forEach(_ -> scene.submit(NEWCOMER, A, B));
+      scene.nextTasks().stream()
+          .filter(PlanningTask.Announce.class::isInstance)
+          .forEach(scene::run);
+      scene.nextTasks();
+    }
+    scene.caller = Optional.empty();
+
+    var honest = scene.submit(NEWCOMER, A, B);
+
+    assertThat(scene.offer().bundle().ids()).containsExactly(honest);
+  }
+
+  @Test
+  void aGroupGetsSixScreeningsAtATimeAndARollupEight() {
     for (var partner : List.of(B, C, D)) {
-      IntStream.range(0, 3).forEach(_ -> scene.submit(NEWCOMER, A, partner));
+      IntStream.range(0, 7).forEach(_ -> scene.submit(NEWCOMER, A, partner));
     }
     scene.nextTasks().forEach(scene::run);
 
     assertThat(scene.nextTasks())
         .map(task -> ((PlanningTask.Screen) task).blocks().lastKey())
-        .containsExactly(B, B, C, C);
+        .containsExactly(B, B, B, B, B, B, C, C);
     assertThat(scene.nextTasks()).isEmpty();
   }
 

@@ -3,6 +3,7 @@ package network.superblock.protocol.queue;
 import static network.superblock.protocol.message.vote.VoteRefusal.Cause.EXECUTION_FAILED;
 import static network.superblock.protocol.message.vote.VoteRefusal.Cause.STALE_PLAN;
 import static network.superblock.protocol.planning.ToyRollups.Kind.ASKING;
+import static network.superblock.protocol.planning.ToyRollups.Kind.FAILING;
 import static network.superblock.protocol.planning.ToyRollups.Kind.NEEDING_TO_BE_FIRST;
 import static network.superblock.protocol.queue.SchedulerScene.A;
 import static network.superblock.protocol.queue.SchedulerScene.B;
@@ -11,6 +12,7 @@ import static network.superblock.protocol.queue.SchedulerScene.GOOD;
 import static network.superblock.protocol.queue.SchedulerScene.NEWCOMER;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.IntStream;
@@ -123,7 +125,42 @@ class StrikesTest {
     var other = prepared(NEWCOMER, Optional.empty());
 
     assertThat(scene.offer().bundle().ids()).element(1).isEqualTo(other);
-    assertThat(scene.marked).hasSize(48 + 1);
+    assertThat(scene.marked).hasSize(128 + 1);
+  }
+
+  @Test
+  void longRowsOfNoncesTakeNeitherTheWindowNorTheBundle() {
+    IntStream.range(0, 1_200).forEach(i -> scene.submit(GOOD, ASKING, 500_000, B, 9_000 + i % 4));
+    var other = scene.submit(GOOD, ASKING);
+
+    assertThat(scene.offer().bundle().ids()).hasSize(13).element(4).isEqualTo(other);
+  }
+
+  @Test
+  void aCallerWhoseLightXtsMakeATurnLateGetsOnlyTheRoomThatIsLeft() {
+    scene.caller = ATTACKER;
+    IntStream.range(0, 30).forEach(_ -> scene.submit(GOOD, ASKING, 300_000, B));
+    scene.timeOut(scene.offer());
+    scene.caller = Optional.empty();
+
+    var other = scene.submit(GOOD, ASKING, 500_000, B);
+
+    assertThat(scene.offer().bundle().ids()).startsWith(other).hasSizeGreaterThan(1);
+  }
+
+  @Test
+  void aPreparedXtThatMakesItsPlanLateAndFailsThereCastsDoubtOnItsCaller() {
+    scene.caller = ATTACKER;
+    scene.prepared.add(scene.submit(NEWCOMER, FAILING));
+    scene.timeOfAPlan = Duration.ofMillis(850);
+    scene.settle();
+    scene.timeOfAPlan = Duration.ZERO;
+    scene.nextBlock();
+
+    var alike = prepared(NEWCOMER, ATTACKER);
+    var other = prepared(NEWCOMER, Optional.empty());
+
+    assertThat(scene.offer().bundle().ids()).containsExactly(other, alike);
   }
 
   private XtId prepared(boolean covered, Optional<String> caller) {

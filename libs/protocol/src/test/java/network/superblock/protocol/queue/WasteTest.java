@@ -174,7 +174,7 @@ class WasteTest {
   @Test
   void aRollupThatVotesAgainstItsPlansPauses() {
     scene.submit(GOOD, A, C);
-    for (var i = 0; i < 3; i++) {
+    for (var i = 0; i < 5; i++) {
       var offer = scene.offer();
       scene.pass(2_000);
       scene.refuse(offer, RECOVERING);

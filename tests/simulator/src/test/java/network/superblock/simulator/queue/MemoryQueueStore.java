@@ -35,8 +35,8 @@ import network.superblock.protocol.queue.Credit;
 import network.superblock.protocol.queue.CreditBook;
 import network.superblock.protocol.queue.Inclusion;
 import network.superblock.protocol.queue.OfferScheduler;
+import network.superblock.protocol.queue.OfferScheduler.WaitingXt;
 import network.superblock.protocol.queue.OfferScheduler.WindowXt;
-import network.superblock.protocol.queue.OfferWindow.WaitingXt;
 import network.superblock.protocol.queue.OpenSlot;
 import network.superblock.protocol.queue.QueueRank;
 import network.superblock.protocol.queue.QueueRules;
@@ -64,12 +64,9 @@ final class MemoryQueueStore implements OfferScheduler.Store {
     final CallerName caller;
     final CreditBook.SignedXt signed;
     final long rank;
-    final Instant queuedAt;
+
     XtEntry entry;
     boolean covered;
-
-    int attempts;
-    Slot lastStartedIn = new Slot(0);
 
     Row(
         XtRequest request,
@@ -77,14 +74,13 @@ final class MemoryQueueStore implements OfferScheduler.Store {
         CreditBook.SignedXt signed,
         boolean covered,
         long rank,
-        Instant queuedAt,
         XtEntry entry) {
       this.request = request;
       this.caller = caller;
       this.signed = signed;
       this.covered = covered;
       this.rank = rank;
-      this.queuedAt = queuedAt;
+
       this.entry = entry;
     }
 
@@ -99,11 +95,6 @@ final class MemoryQueueStore implements OfferScheduler.Store {
 
     boolean isCandidate() {
       return entry.status() instanceof XtStatus.Queued && entry.offeredIn().isEmpty();
-    }
-
-    boolean hasWaitedIn(Slot open) {
-      return attempts < 2
-          || open.value() - lastStartedIn.value() >= 1L << Math.max(0, attempts - 4);
     }
 
     boolean isExpiredAt(Instant now) {
@@ -162,7 +153,7 @@ final class MemoryQueueStore implements OfferScheduler.Store {
     var entry =
         new XtEntry(
             xts.size(), xt.id(), constraints, new XtStatus.Queued(0), Optional.empty(), false);
-    xts.put(entry.id(), new Row(xt, caller, signed, covered, rank, now, entry));
+    xts.put(entry.id(), new Row(xt, caller, signed, covered, rank, entry));
   }
 
   private boolean cover(CreditBook.SignedXt xt) {
@@ -246,15 +237,12 @@ final class MemoryQueueStore implements OfferScheduler.Store {
 
   /** Answers as {@code OfferRepository.candidates} does. */
   @Override
-  public List<WaitingXt> candidates(
-      List<OfferScheduler.Room> rooms, Set<CallerName> crowding, Instant now) {
+  public List<WaitingXt> candidates(List<OfferScheduler.Room> rooms, Instant now) {
     var ready =
         xts.values().stream()
             .filter(row -> row.isCandidate() && !row.isExpiredAt(now))
             .filter(row -> openSlot.chains().containsAll(row.chains()))
             .filter(row -> Collections.disjoint(suspended, ChainPair.among(row.chains())))
-            .filter(row -> row.covered || !crowding.contains(row.caller))
-            .filter(row -> row.hasWaitedIn(openSlot.slot()))
             .sorted(BY_RANK)
             .toList();
     return rooms.stream()
@@ -262,10 +250,10 @@ final class MemoryQueueStore implements OfferScheduler.Store {
             ready.stream()
                 .filter(row -> row.covered == room.covered())
                 .filter(row -> row.chains().contains(room.chain()))
+                .filter(row -> !room.without().contains(row.caller.value()))
                 .limit(room.places()))
         .distinct()
-        .map(it ->
-            new WaitingXt(it.entry.id(), it.rank, it.chains(), it.queuedAt, it.covered, it.caller))
+        .map(it -> new WaitingXt(it.entry.id(), it.rank, it.chains(), it.covered, it.caller))
         .toList();
   }
 
@@ -308,14 +296,6 @@ final class MemoryQueueStore implements OfferScheduler.Store {
       row.entry = change.after();
       if (CreditBook.needsNewCheck(change) && !row.entry.isLeaving()) {
         row.covered = cover(row.signed);
-      }
-      for (var transition : change.transitions()) {
-        if (transition.xt().status() instanceof XtStatus.Started(var attempts, var instance)) {
-          row.attempts = attempts;
-          row.lastStartedIn = instance.slot();
-        } else if (transition.xt().status() instanceof XtStatus.Queued(var attempts)) {
-          row.attempts = attempts;
-        }
       }
     }
     fold.rewoundTo()

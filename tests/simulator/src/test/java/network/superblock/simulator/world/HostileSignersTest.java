@@ -46,7 +46,11 @@ class HostileSignersTest {
     network.load.withBlindPlanner().offering(kind, 10);
 
     assertThat(network.honestCommits()).isGreaterThanOrEqualTo(SHARE * undisturbed(wallets));
-    assertThat(network.load.decisions()).anyMatch(HostileSignersTest::isSpoiled);
+    // A failure behind a draft blames nobody.
+    assertThat(network.load.decisions())
+        .anyMatch(end ->
+            end.decision() instanceof Decision.Abort(Decision.AbortReason.VotedDown _, _)
+                && !network.honest.containsAll(end.xts()));
   }
 
   @Test

@@ -20,7 +20,7 @@ record Settings(
       new Settings(
           Duration.ofSeconds(3),
           Duration.ofMillis(800),
-          new OfferRules(48, 24, Duration.ofSeconds(9)),
+          new OfferRules(48, 24),
           /* slowBlocks= */ 0.2,
           /* unverified= */ 0.3);
 
@@ -29,10 +29,7 @@ record Settings(
       new Settings(
           Duration.ofSeconds(SlotSchedule.DEFAULT_SLOT_SECONDS),
           Duration.ofSeconds(SlotSchedule.DEFAULT_SCP_SECONDS),
-          new OfferRules(
-              OfferRules.DEFAULT_MAX_OFFERS,
-              OfferRules.DEFAULT_MAX_PER_CHAIN,
-              Duration.ofSeconds(OfferRules.DEFAULT_RESERVE_SECONDS)),
+          new OfferRules(OfferRules.DEFAULT_MAX_OFFERS, OfferRules.DEFAULT_MAX_PER_CHAIN),
           /* slowBlocks= */ 0,
           /* unverified= */ 0);
 
