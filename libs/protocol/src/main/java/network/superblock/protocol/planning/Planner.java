@@ -100,6 +100,11 @@ public final class Planner {
     return legs.values().stream().flatMap(leg -> leg.writtenTo(chain).stream()).toList();
   }
 
+  /** Says whether each rollup has answered a round. */
+  public boolean hasRunEverywhere() {
+    return turns.stream().allMatch(chain -> leg(chain).rounds() > 0);
+  }
+
   boolean isOverBudget() {
     return turns.stream().anyMatch(chain -> overBudget(chain).isPresent());
   }

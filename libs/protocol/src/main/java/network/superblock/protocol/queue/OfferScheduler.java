@@ -120,8 +120,8 @@ public final class OfferScheduler {
   /** Starts in the slot that the store has folded last. */
   public OfferScheduler(OfferRules rules, Store store, OpenSlot slot) {
     this.window = new XtWindow(rules, store);
-    this.screenings = new Screenings(window, rollups, work);
     this.order = new TurnOrder(window, rollups, work);
+    this.screenings = new Screenings(window, rollups, work, order);
     this.slot = slot;
   }
 
@@ -218,7 +218,7 @@ public final class OfferScheduler {
   public void finished(PlanningTask task, Instant now) {
     switch (task) {
       case PlanningTask.Plan(var planner) -> planOf(planner).ifPresent(plan -> planned(plan, now));
-      case PlanningTask.Screen screen -> screenings.finished(screen, now);
+      case PlanningTask.Screen screen -> screenings.ended(screen, true, now);
       case PlanningTask.Announce _ -> throw new IllegalArgumentException("it has an answer");
     }
   }
@@ -237,7 +237,7 @@ public final class OfferScheduler {
         var late = new Ending.Late(culprit.map(Set::of).orElse(Set.of()));
         planOf(planner).ifPresent(plan -> end(plan.chains(), late, plan.xts(), now));
       }
-      case PlanningTask.Screen screen -> screenings.failed(screen, now);
+      case PlanningTask.Screen screen -> screenings.ended(screen, false, now);
       case PlanningTask.Announce(var chain) -> rollups.get(chain).failed(true, now);
     }
   }

@@ -246,7 +246,7 @@ final class RollupGroup {
     }
   }
 
-  private void chargeSuspects(Duration lost, Instant now) {
+  void chargeSuspects(Duration lost, Instant now) {
     chains.forEach(chain -> rollups.get(chain).suspects.take(lost, now));
   }
 }

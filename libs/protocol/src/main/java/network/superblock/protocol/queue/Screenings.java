@@ -1,5 +1,8 @@
 package network.superblock.protocol.queue;
 
+import static java.util.Objects.requireNonNull;
+
+import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -26,9 +29,11 @@ final class Screenings {
   private final XtWindow window;
   private final PlannedRollups rollups;
   private final DueWork work;
+  private final TurnOrder order;
   private final Map<PlanningTask.Screen, PendingXt> running = new HashMap<>();
 
-  Screenings(XtWindow window, PlannedRollups rollups, DueWork work) {
+  Screenings(XtWindow window, PlannedRollups rollups, DueWork work, TurnOrder order) {
+    this.order = order;
     this.window = window;
     this.rollups = rollups;
     this.work = work;
@@ -49,7 +54,7 @@ final class Screenings {
       if (!work.waitsFor(xt.screenAt, now) && hasRoomFor(xt)) {
         var blocks = rollups.nextBlocks(xt.chains, xt.screenAt, now);
         if (!blocks.isEmpty()) {
-          start(xt, blocks);
+          start(xt, blocks, now);
         }
       }
     }
@@ -69,11 +74,12 @@ final class Screenings {
     return near.size() < PER_CHAIN && callers.size() < places;
   }
 
-  private void start(PendingXt xt, SortedMap<ChainId, NextBlock> next) {
+  private void start(PendingXt xt, SortedMap<ChainId, NextBlock> next, Instant now) {
     var blocks = new TreeMap<ChainId, AnnouncedBlock>();
     next.forEach((chain, it) -> blocks.put(chain, it.block()));
     xt.chains.forEach(on -> xt.judgedAfter.putIfAbsent(on, rollups.get(on).lastCommitted()));
     xt.screening = Screening.RUNNING;
+    xt.screenAt = now;
     var chains = xt.request().transactions().stream().map(TransactionRequest::chain).toList();
     // A screening takes no seeds, so that its result depends on no neighbour.
     var task = new PlanningTask.Screen(xt.request(), new Planner(chains), blocks);
@@ -81,14 +87,20 @@ final class Screenings {
     work.start(task);
   }
 
-  void finished(PlanningTask.Screen task, Instant now) {
-    running.remove(task);
-    window.recall(task.xt().id()).ifPresent(xt -> judge(xt, task, now));
-  }
-
-  void failed(PlanningTask.Screen task, Instant now) {
-    running.remove(task);
-    window.recall(task.xt().id()).ifPresent(xt -> xt.screenLater(now, now));
+  /** Ends a screening. One that has kept the nodes busy for long, and in vain, is waste too. */
+  void ended(PlanningTask.Screen task, boolean isAnswered, Instant now) {
+    var xt = requireNonNull(running.remove(task));
+    var took = Duration.between(xt.screenAt, now);
+    if (isAnswered && window.recall(xt.id).filter(xt::equals).isPresent()) {
+      judge(xt, task, now);
+    } else {
+      xt.screenLater(now, now);
+    }
+    var wasSlow = took.compareTo(Turn.PATIENCE) > 0 && task.planner().hasRunEverywhere();
+    if (wasSlow && xt.screening != Screening.PASSED) {
+      order.group(xt.chains).strikes.add(xt, now);
+      order.group(xt.chains).chargeSuspects(took, now);
+    }
   }
 
   private void judge(PendingXt xt, PlanningTask.Screen task, Instant now) {

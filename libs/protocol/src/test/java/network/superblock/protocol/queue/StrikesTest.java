@@ -163,6 +163,21 @@ class StrikesTest {
     assertThat(scene.offer().bundle().ids()).containsExactly(other, alike);
   }
 
+  @Test
+  void aCallerWhoseScreeningsAreSlowAndFailSoonGetsNoMore() {
+    scene.caller = ATTACKER;
+    IntStream.range(0, 9).forEach(_ -> scene.submit(NEWCOMER, FAILING));
+    scene.nextTasks().forEach(scene::run);
+    var slow = scene.nextTasks();
+    scene.pass(4_000);
+    slow.forEach(scene::run);
+
+    prepared(NEWCOMER, Optional.empty());
+    scene.offer();
+
+    assertThat(scene.screened).hasSameSizeAs(slow);
+  }
+
   private XtId prepared(boolean covered, Optional<String> caller) {
     scene.caller = caller;
     var xt = scene.submit(covered, ASKING);
