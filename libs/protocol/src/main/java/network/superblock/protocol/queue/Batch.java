@@ -41,7 +41,7 @@ record Batch(List<PendingXt> xts, boolean isFull) {
       isFull |= take(tail, least, allowance, chosen);
     }
     return new Batch(
-        chosen.stream().sorted(Comparator.comparing(xt -> xt.suspicion)).toList(), isFull);
+        chosen.stream().sorted(Comparator.comparingInt(xt -> xt.suspicion)).toList(), isFull);
   }
 
   private static boolean take(

@@ -37,7 +37,7 @@ final class RollupGroup {
 
   private static final Comparator<PendingXt> BY_DOUBT =
       Comparator.comparing(PendingXt::isHeavy)
-          .thenComparing(xt -> xt.suspicion)
+          .thenComparingInt(xt -> xt.suspicion)
           .thenComparingLong(xt -> xt.gas);
 
   /** A turn that begins, its xTs, and the planner that must now run. */
