@@ -17,7 +17,6 @@ import java.util.Optional;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.Function;
 import java.util.stream.Gatherers;
-import network.superblock.clients.execution.rpc.Hex;
 import network.superblock.contracts.AbiMismatchException;
 import network.superblock.contracts.ContractCall;
 import network.superblock.ethereum.Address;
@@ -160,7 +159,8 @@ public final class NodeClient {
       var code = new StringBuilder("0x");
       // PUSH20 account, BALANCE, MSIZE, MSTORE; and at the end MSIZE, PUSH1 0, RETURN.
       some.forEach(it -> code.append("73").append(it.bytes().toHex()).append("315952"));
-      var words = Hex.bytes(call("eth_call", Map.of("data", code + "596000f3"), "latest"));
+      var words =
+          Bytes.fromHex(call("eth_call", Map.of("data", code + "596000f3"), "latest").asString());
       for (var i = 0; i < some.size(); i++) {
         balances.add(new Wei(new BigInteger(words.slice(32 * i, 32 * i + 32).toHex(), 16)));
       }
