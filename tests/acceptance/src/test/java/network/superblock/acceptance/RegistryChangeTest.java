@@ -36,12 +36,14 @@ import network.superblock.protocol.RollupKind;
 import network.superblock.protocol.Slot;
 import network.superblock.protocol.message.slot.SlotOpening;
 import network.superblock.testkit.RunningService;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
 /** The registry's changes take effect at the first slot after they are final. */
 @Timeout(300)
 @WholeNetwork
+@Tag("nightly")
 class RegistryChangeTest {
 
   private static final long GAS = 1_000_000;

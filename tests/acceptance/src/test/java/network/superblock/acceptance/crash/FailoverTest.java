@@ -37,6 +37,7 @@ import org.junit.jupiter.params.provider.ValueSource;
  * replica goes on with the slot. See docs/spec/log.md, "Leadership and the log".
  */
 @WholeNetwork
+@Tag("nightly")
 @Timeout(value = 300, unit = TimeUnit.SECONDS)
 class FailoverTest {
 
@@ -69,21 +70,18 @@ class FailoverTest {
 
   /** In Free, before and after a decision. */
   @ParameterizedTest
-  @Tag("nightly")
   @ValueSource(classes = {StartSlot.class, Decided.class})
   void theOtherReplicaGoesOnWhenTheLeaderIsKilledAfter(Class<?> record) {
     killAfter(record);
   }
 
   @Test
-  @Tag("nightly")
   void theOtherReplicaGoesOnWhenTheLeaderIsKilledInSealing() {
     killAfter(RequestSeal.class);
   }
 
   /** Nothing of the batch is in the log: it is as if the leader had never decided it. */
   @ParameterizedTest
-  @Tag("nightly")
   @ValueSource(classes = {StartSlot.class, Decided.class})
   void theOtherReplicaDecidesWhatTheLeaderHadNotWritten(Class<?> record) {
     killAt("slot.decided." + record.getSimpleName());
@@ -91,21 +89,18 @@ class FailoverTest {
 
   /** In Locked. */
   @Test
-  @Tag("nightly")
   void aStoppedLeaderStepsDownWhenItWakesUp() {
     stopBefore(Decided.class);
   }
 
   /** Between two slots, in Free and in Sealing. */
   @ParameterizedTest
-  @Tag("nightly")
   @ValueSource(classes = {StartSlot.class, StartSc.class, SlotClosed.class})
   void aLeaderStepsDownWhenItWakesUpAndWasStoppedBefore(Class<? extends SlotRecord> record) {
     stopBefore(record);
   }
 
   @ParameterizedTest
-  @Tag("nightly")
   @ValueSource(strings = {"KILL", "STOP"})
   void theOtherReplicaLeadsWithinThreeSeconds(String signal) {
     var leader = leader();

@@ -30,6 +30,7 @@ import org.junit.jupiter.params.provider.EnumSource;
  * later one become final.
  */
 @WholeNetwork
+@Tag("nightly")
 @Timeout(300)
 class OutageTest {
 
@@ -84,7 +85,6 @@ class OutageTest {
 
   @ParameterizedTest
   @EnumSource
-  @Tag("nightly")
   void anOutageOfThirtySeconds(Outage outage) {
     survives(outage, Duration.ofSeconds(30));
   }

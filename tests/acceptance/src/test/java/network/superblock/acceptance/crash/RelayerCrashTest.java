@@ -24,6 +24,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /** The relayer is killed on each side of its write. No order runs twice, and no nonce strands. */
 @WholeNetwork
+@Tag("nightly")
 @Timeout(300)
 class RelayerCrashTest {
 
@@ -47,14 +48,12 @@ class RelayerCrashTest {
   }
 
   @Test
-  @Tag("nightly")
   void anOrderThatWasNotStoredRunsOnce() {
     anOrderRunsOnce("relayer.xt-signed");
   }
 
   /** In the second tier, the greedy user's test kills the relayer at these two points. */
   @ParameterizedTest
-  @Tag("nightly")
   @ValueSource(strings = {"relayer.xt-stored", "relayer.xt-submitted"})
   void anOrderRunsOnce(String point) {
     var order = token.order(user, 0, 10, 10);

@@ -23,6 +23,7 @@ import org.junit.jupiter.api.Timeout;
  * block.
  */
 @WholeNetwork
+@Tag("nightly")
 @Timeout(value = 300, unit = TimeUnit.SECONDS)
 class ServiceCrashTest {
 
@@ -40,7 +41,6 @@ class ServiceCrashTest {
   }
 
   @Test
-  @Tag("nightly")
   void sequencerBeforeItsVote() {
     survives(SEQUENCER, "sequencer.sending.Vote");
   }
@@ -52,27 +52,23 @@ class ServiceCrashTest {
   }
 
   @Test
-  @Tag("nightly")
   void sequencerAfterDecided() {
     survives(SEQUENCER, "sequencer.read.Decided");
   }
 
   @Test
-  @Tag("nightly")
   void sequencerWhileItsBlockIsBuilt() {
     survives(SEQUENCER, "sequencer.xt-block-requested");
   }
 
   /** The execution client has adopted the block that holds the xT. */
   @Test
-  @Tag("nightly")
   void sequencerBeforeItSendsItsBlock() {
     survives(SEQUENCER, "sequencer.xt-block-adopted");
   }
 
   /** Its partner goes on with its blocks, and the xT settles when the rollup is back. */
   @Test
-  @Tag("nightly")
   void sequencerStaysAwayForThreeSlotsWithAnOutstandingXt() {
     var partner = network.countBlocks(B).getFirst();
     network.arm(SEQUENCER, "sequencer.xt-block-adopted", "pause");
@@ -93,25 +89,21 @@ class ServiceCrashTest {
   }
 
   @Test
-  @Tag("nightly")
   void queueAfterStoringAnXtBeforeItsAnswer() {
     survives("xt-queue-service", "xt-queue.admitted");
   }
 
   @Test
-  @Tag("nightly")
   void queueAfterMarkingAnOfferBeforeWritingIt() {
     survives("xt-queue-service", "xt-queue.offer-marked");
   }
 
   @Test
-  @Tag("nightly")
   void blockStoreAfterRecordingAVerdictBeforeTellingIt() {
     survives("block-store-service", "block-store.verdict-recorded");
   }
 
   @Test
-  @Tag("nightly")
   void superblockServiceAfterStoringATransactionBeforeSendingIt() {
     survives("superblock-service", "superblock.publication-stored");
   }
