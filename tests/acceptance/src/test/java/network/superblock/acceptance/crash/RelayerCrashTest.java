@@ -52,7 +52,6 @@ class RelayerCrashTest {
     anOrderRunsOnce("relayer.xt-signed");
   }
 
-  /** In the second tier, the greedy user's test kills the relayer at these two points. */
   @ParameterizedTest
   @ValueSource(strings = {"relayer.xt-stored", "relayer.xt-submitted"})
   void anOrderRunsOnce(String point) {
