@@ -21,7 +21,7 @@ import org.springframework.validation.annotation.Validated;
  * @param xtQueueService the queue's HTTP address
  * @param blockStoreService the block store's HTTP address
  * @param superblockService the superblock service's HTTP address
- * @param sequencers the sequencers whose JSON-RPC and status the console serves
+ * @param sequencers addresses to use in place of the endpoints in the registry
  * @param gateways the p2p-gateways, if the network has any
  * @param relayerService absent if the network has no relayer
  * @param gateways the preconfirmation gateways; the first one answers below {@code /api/v1}
@@ -59,6 +59,10 @@ public record ConsoleProperties(
                 + explorer);
       }
     }
+
+    Upstream upstream() {
+      return new Upstream(Kind.SEQUENCER, "sequencer-" + chain, chain, url);
+    }
   }
 
   /**
@@ -95,9 +99,7 @@ public record ConsoleProperties(
     all.add(new Upstream(Kind.XTS, "xt-queue-service", null, xtQueueService));
     all.add(new Upstream(Kind.BLOCKS, "block-store-service", null, blockStoreService));
     all.add(new Upstream(Kind.SUPERBLOCKS, "superblock-service", null, superblockService));
-    for (var each : sequencers) {
-      all.add(new Upstream(Kind.SEQUENCER, "sequencer-" + each.chain(), each.chain(), each.url()));
-    }
+    sequencers.forEach(each -> all.add(each.upstream()));
     for (var each : gateways) {
       all.add(new Upstream(Kind.GATEWAY, "p2p-gateway-" + each.name(), null, each.url()));
     }

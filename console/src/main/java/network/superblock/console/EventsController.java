@@ -11,7 +11,7 @@ import io.swagger.v3.oas.annotations.Operation;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
-import java.util.TreeMap;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentSkipListMap;
 import network.superblock.service.http.HttpProperties;
 import network.superblock.service.http.ProblemType;
@@ -51,16 +51,21 @@ class EventsController implements DeclaresProblems {
   @JsonInclude(JsonInclude.Include.NON_NULL)
   record Event(String service, String type, @Nullable String id, @Nullable JsonNode data) {}
 
-  private final Map<String, ServiceFeed> feeds = new TreeMap<>();
+  private final Map<Upstream, ServiceFeed> feeds = new ConcurrentHashMap<>();
+  private final Upstreams upstreams;
+  private final WebClient client;
   private final Duration keepAlive;
   private final Bulkhead streams;
   private final Sinks.Empty<Void> closed = Sinks.empty();
 
   EventsController(
-      ConsoleProperties properties, HttpProperties http, WebClient client, MeterRegistry meters) {
-    properties
-        .services()
-        .forEach(it -> feeds.put(it.name(), new ServiceFeed(it, client, http.keepAlive())));
+      ConsoleProperties properties,
+      Upstreams upstreams,
+      HttpProperties http,
+      WebClient client,
+      MeterRegistry meters) {
+    this.upstreams = upstreams;
+    this.client = client;
     this.keepAlive = http.keepAlive();
     this.streams =
         Bulkhead.of(
@@ -81,11 +86,18 @@ class EventsController implements DeclaresProblems {
   Flux<ServerSentEvent<Event>> events(
       @RequestHeader(name = LAST_ID, defaultValue = "") String after) {
     var ids = parse(after);
+    var services = upstreams.services();
+    ids.keySet().retainAll(services.stream().map(Upstream::name).toList());
+    feeds.keySet().retainAll(services);
     var sources =
-        Flux.fromIterable(feeds.entrySet()).map(it -> it.getValue().after(ids.get(it.getKey())));
+        Flux.fromIterable(services)
+            .map(it ->
+                feeds
+                    .computeIfAbsent(it, _ -> new ServiceFeed(it, client, keepAlive))
+                    .after(ids.get(it.name())));
     var comment = ServerSentEvent.<Event>builder().comment("keep-alive").retry(RETRY).build();
     var merged =
-        Flux.merge(sources, feeds.size(), /* prefetch= */ 1)
+        Flux.merge(sources, services.size(), /* prefetch= */ 1)
             .map(event -> frame(event, ids))
             .mergeWith(
                 Flux.interval(Duration.ZERO, keepAlive).onBackpressureDrop().map(_ -> comment))
@@ -101,14 +113,15 @@ class EventsController implements DeclaresProblems {
    * name=12,other=7}.
    */
   private static ServerSentEvent<Event> frame(Event event, Map<String, String> ids) {
-    if (event.id() != null) {
+    // Another team's sequencer must not give readers an id with which they cannot come back.
+    if (event.id() != null && event.id().matches("\\d{1,18}")) {
       ids.put(event.service(), event.id());
     }
     var id = ids.entrySet().stream().map(Object::toString).collect(joining(","));
     return ServerSentEvent.builder(event).id(id).build();
   }
 
-  private Map<String, String> parse(String header) {
+  private static Map<String, String> parse(String header) {
     var ids = new ConcurrentSkipListMap<String, String>();
     if (header.isEmpty()) {
       return ids;
@@ -120,7 +133,7 @@ class EventsController implements DeclaresProblems {
       var pair = part.split("=", 2);
       ids.put(pair[0], pair[1]);
     }
-    ids.keySet().retainAll(feeds.keySet());
+
     return ids;
   }
 

@@ -5,7 +5,6 @@ import io.swagger.v3.oas.annotations.Operation;
 import io.swagger.v3.oas.annotations.responses.ApiResponse;
 import java.net.URI;
 import java.time.Duration;
-import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import network.superblock.api.network.NetworkReport;
@@ -25,25 +24,13 @@ class NetworkController {
 
   private static final Duration TIMEOUT = Duration.ofSeconds(5);
 
-  private final NetworkReport network;
-  private final List<Upstream> services;
+  private final ConsoleProperties properties;
+  private final Upstreams upstreams;
   private final WebClient client;
 
-  NetworkController(ConsoleProperties properties, WebClient client) {
-    var explorers = new TreeMap<Long, URI>();
-    for (var each : properties.sequencers()) {
-      if (each.explorer() != null) {
-        explorers.put(each.chain(), each.explorer());
-      }
-    }
-    this.services = properties.services();
-    this.network =
-        new NetworkReport(
-            properties.network(),
-            services.stream().map(Upstream::report).toList(),
-            properties.relayerService() != null,
-            properties.demos() != null,
-            explorers);
+  NetworkController(ConsoleProperties properties, Upstreams upstreams, WebClient client) {
+    this.properties = properties;
+    this.upstreams = upstreams;
     this.client = client;
   }
 
@@ -79,7 +66,18 @@ class NetworkController {
   @GetMapping("/api/v1/network")
   @Operation(summary = "The network's name and services, and the rollups' own explorers")
   NetworkReport network() {
-    return network;
+    var explorers = new TreeMap<Long, URI>();
+    for (var each : properties.sequencers()) {
+      if (each.explorer() != null) {
+        explorers.put(each.chain(), each.explorer());
+      }
+    }
+    return new NetworkReport(
+        properties.network(),
+        upstreams.services().stream().map(Upstream::report).toList(),
+        properties.relayerService() != null,
+        properties.demos() != null,
+        explorers);
   }
 
   @GetMapping("/api/v1/network/readiness")
@@ -87,7 +85,8 @@ class NetworkController {
   @ApiResponse(responseCode = "200", description = "All are ready")
   @ApiResponse(responseCode = "503", description = "Some are not ready", useReturnTypeSchema = true)
   Mono<ResponseEntity<Map<String, Boolean>>> readiness() {
-    return Flux.fromIterable(services)
+    // A rollup that only the registry names must not make the whole network look unready.
+    return Flux.fromIterable(properties.services())
         .flatMap(service -> isReady(service).map(ready -> Map.entry(service.name(), ready)))
         .collectMap(Map.Entry::getKey, Map.Entry::getValue, TreeMap::new)
         .map(all -> ResponseEntity.status(all.containsValue(false) ? 503 : 200).body(all));

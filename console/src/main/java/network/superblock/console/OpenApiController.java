@@ -29,12 +29,12 @@ import tools.jackson.databind.node.ObjectNode;
 @RestController
 class OpenApiController {
 
-  private final List<Upstream> services;
+  private final Upstreams upstreams;
   private final WebClient client;
   private final JsonNode guide;
 
-  OpenApiController(ConsoleProperties properties, WebClient client) throws IOException {
-    this.services = properties.routed();
+  OpenApiController(Upstreams upstreams, WebClient client) throws IOException {
+    this.upstreams = upstreams;
     this.client = client;
     try (var yaml = new ClassPathResource("api-guide.yml").getInputStream()) {
       this.guide = JsonMapper.shared().valueToTree(new Yaml().load(yaml));
@@ -47,7 +47,7 @@ class OpenApiController {
         URI.create("http://127.0.0.1:" + requireNonNull(request.getLocalAddress()).getPort());
     // Another team may run a sequencer, so its document comes last and replaces nothing.
     var others =
-        Flux.fromIterable(services)
+        Flux.fromIterable(upstreams.routed())
             .distinct(Upstream::kind)
             .sort(Comparator.comparing(each -> each.kind() == Kind.SEQUENCER))
             .flatMapSequential(each ->
@@ -108,7 +108,7 @@ class OpenApiController {
 
   /** Gives each path the form that it has at the console, for all services of this kind. */
   private ObjectNode routed(Upstream service, ObjectNode part) {
-    var alike = services.stream().filter(each -> each.kind() == service.kind()).toList();
+    var alike = upstreams.routed().stream().filter(each -> each.kind() == service.kind()).toList();
     var paths = part.objectNode();
     for (var entry : part.path("paths").properties()) {
       var path = entry.getKey();

@@ -36,9 +36,20 @@ class Routes {
    */
   @Bean
   RouteLocator serviceRoutes(
-      RouteLocatorBuilder builder, ConsoleProperties properties, HttpClient client) {
-    var routes = builder.routes();
-    for (var service : properties.routed()) {
+      RouteLocatorBuilder builder,
+      Upstreams upstreams,
+      ConsoleProperties properties,
+      HttpClient client) {
+    // The gateway asks again when the rollups have changed.
+    return () -> routesTo(upstreams.routed(), builder.routes(), properties, client).getRoutes();
+  }
+
+  private static RouteLocator routesTo(
+      List<Upstream> services,
+      RouteLocatorBuilder.Builder routes,
+      ConsoleProperties properties,
+      HttpClient client) {
+    for (var service : services) {
       var away = unreachable(service.name());
       var url = service.url();
       var own = service.prefix();

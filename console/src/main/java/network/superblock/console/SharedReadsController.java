@@ -3,7 +3,6 @@ package network.superblock.console;
 import io.swagger.v3.oas.annotations.Hidden;
 import java.net.URI;
 import java.time.Duration;
-import java.util.List;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 import network.superblock.service.http.ProblemType;
@@ -33,12 +32,12 @@ class SharedReadsController {
   /** The page's lists are this long. */
   private static final String QUERY = "?limit=12";
 
-  private final List<Upstream> services;
+  private final Upstreams upstreams;
   private final WebClient client;
   private final Map<URI, Mono<ResponseEntity<byte[]>>> gathering = new ConcurrentHashMap<>();
 
-  SharedReadsController(ConsoleProperties properties, WebClient client) {
-    this.services = properties.services();
+  SharedReadsController(Upstreams upstreams, WebClient client) {
+    this.upstreams = upstreams;
     this.client =
         client.mutate().codecs(it -> it.defaultCodecs().maxInMemorySize(LARGEST_ANSWER)).build();
   }
@@ -46,7 +45,7 @@ class SharedReadsController {
   @GetMapping("/shared/{name}/{*path}")
   Mono<ResponseEntity<byte[]>> read(@PathVariable String name, @PathVariable String path) {
     var service =
-        services.stream()
+        upstreams.services().stream()
             .filter(it -> it.name().equals(name) && isAskedOf(it, path))
             .findFirst()
             .orElseThrow(

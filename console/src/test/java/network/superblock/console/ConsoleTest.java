@@ -3,6 +3,7 @@ package network.superblock.console;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.awaitility.Awaitility.await;
 
 import io.netty.handler.codec.http.websocketx.ContinuationWebSocketFrame;
 import io.netty.handler.codec.http.websocketx.TextWebSocketFrame;
@@ -130,6 +131,7 @@ class ConsoleTest {
     RouterFunction<ServerResponse> endpoints() {
       return RouterFunctions.route()
           .POST("/**", request -> ServerResponse.ok().bodyValue(request.path()))
+          .GET("/api/v1/rollups", _ -> ServerResponse.ok().bodyValue(Map.of("rollups", registry)))
           .GET(
               "/api/v1/xts/events",
               request ->
@@ -152,6 +154,7 @@ class ConsoleTest {
 
   private static ConfigurableApplicationContext context;
   private static URI base;
+  private static volatile List<Map<String, ?>> registry = List.of();
   private static final List<String> paths = new CopyOnWriteArrayList<>();
   private static final List<String> credentials = new CopyOnWriteArrayList<>();
 
@@ -252,6 +255,50 @@ class ConsoleTest {
         .doesNotContain("http://");
     assertThat(get("/api/v1/demos").status()).isEqualTo(404);
     assertThat(get("/services/xt-queue-service/actuator/prometheus").status()).isEqualTo(404);
+  }
+
+  @Test
+  void servesEachRollupWhileTheRegistryHasItActive() {
+    var settings = new TreeMap<>(SETTINGS);
+    try (var other =
+        ServiceApplication.start(
+            Guarded.class,
+            "open",
+            Map.of(
+                "server.port",
+                0,
+                "server.shutdown",
+                "immediate",
+                "superblock.security.profile",
+                "devnet"))) {
+      settings.put("console.slot-service", address(other));
+      try (var console =
+          ServiceApplication.start(ConsoleApplication.class, ConsoleApplication.NAME, settings)) {
+        var http = new RawHttp(URI.create(address(console)));
+        registry =
+            List.of(
+                Map.of("chainId", 901, "active", true, "endpoint", address(other)),
+                Map.of("chainId", 902, "active", true, "endpoint", address(console) + "/rpc/902"),
+                Map.of("chainId", 903, "active", true, "endpoint", "no address"),
+                Map.of("chainId", 77777, "active", true, "endpoint", address(other)));
+
+        await()
+            .atMost(Duration.ofSeconds(20))
+            .until(() -> http.send("POST", "/rpc/901").status() == 200);
+
+        assertThat(http.send("GET", "/api/v1/network").text())
+            .contains("sequencer-901")
+            .doesNotContain("902", "903");
+        assertThat(http.send("GET", "/api/v1/network/readiness").text()).doesNotContain("901");
+        assertThat(http.send("POST", "/rpc/77777").status())
+            .as("the setting goes first")
+            .isEqualTo(503);
+        registry = List.of(Map.of("chainId", 901, "active", false, "endpoint", address(other)));
+        await()
+            .atMost(Duration.ofSeconds(20))
+            .until(() -> http.send("POST", "/rpc/901").status() == 404);
+      }
+    }
   }
 
   @Test

@@ -1,0 +1,104 @@
+package network.superblock.console;
+
+import java.net.URI;
+import java.time.Duration;
+import java.util.List;
+import java.util.stream.Stream;
+import network.superblock.api.ApiLimits;
+import org.springframework.boot.context.event.ApplicationStartedEvent;
+import org.springframework.cloud.gateway.event.RefreshRoutesEvent;
+import org.springframework.context.ApplicationEventPublisher;
+import org.springframework.context.event.EventListener;
+import org.springframework.stereotype.Component;
+import org.springframework.web.reactive.function.client.WebClient;
+import reactor.core.Disposable;
+import reactor.core.Disposables;
+import reactor.core.scheduler.Schedulers;
+
+/**
+ * Lists the services behind the console: those of its settings, and the sequencer of each other
+ * active rollup, at the endpoint that the network's owner has registered. Safe for many threads.
+ */
+@Component
+final class Upstreams implements AutoCloseable {
+
+  private static final Duration INTERVAL = Duration.ofSeconds(3);
+
+  private record Registry(List<Entry> rollups) {}
+
+  private record Entry(long chainId, boolean active, String endpoint) {}
+
+  private final ConsoleProperties properties;
+  private final WebClient client;
+  private final ApplicationEventPublisher events;
+  private final Disposable.Swap reading = Disposables.swap();
+  private volatile List<Upstream> registered = List.of();
+
+  Upstreams(ConsoleProperties properties, WebClient client, ApplicationEventPublisher events) {
+    this.properties = properties;
+    this.client = client;
+    this.events = events;
+  }
+
+  /** Lists the services that have events. */
+  List<Upstream> services() {
+    return Stream.concat(properties.services().stream(), registered.stream()).toList();
+  }
+
+  /** Adds the relayer to {@link #services}. */
+  List<Upstream> routed() {
+    return Stream.concat(properties.routed().stream(), registered.stream()).toList();
+  }
+
+  /**
+   * Follows slot-service's copy of the registry. While that service is away, its last answer stays.
+   */
+  @EventListener(ApplicationStartedEvent.class)
+  void start() {
+    reading.update(
+        client
+            .get()
+            .uri(properties.slotService().resolve("/api/v1/rollups"))
+            .retrieve()
+            .bodyToMono(Registry.class)
+            .timeout(ApiLimits.CALL_TIMEOUT)
+            .map(this::sequencersIn)
+            .onErrorComplete()
+            .repeatWhen(ends -> ends.delayElements(INTERVAL))
+            .filter(found -> !found.equals(registered))
+            // The gateway blocks while it refreshes its routes.
+            .publishOn(Schedulers.boundedElastic())
+            .subscribe(found -> {
+              registered = found;
+              events.publishEvent(new RefreshRoutesEvent(this));
+            }));
+  }
+
+  private List<Upstream> sequencersIn(Registry registry) {
+    return registry.rollups().stream()
+        .filter(Entry::active)
+        .filter(entry ->
+            properties.sequencers().stream().noneMatch(it -> it.chain() == entry.chainId()))
+        .flatMap(Upstreams::sequencerOf)
+        .toList();
+  }
+
+  /**
+   * Passes over an endpoint that no setting could have. One with a path may lead back to the
+   * console.
+   */
+  private static Stream<Upstream> sequencerOf(Entry entry) {
+    try {
+      return Stream.of(
+          new ConsoleProperties.Sequencer(entry.chainId(), URI.create(entry.endpoint()), null)
+              .upstream());
+    } catch (IllegalArgumentException _) {
+      return Stream.empty();
+    }
+  }
+
+  @Override
+  public void close() {
+    reading.dispose();
+  }
+}
