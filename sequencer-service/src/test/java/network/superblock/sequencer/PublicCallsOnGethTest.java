@@ -47,10 +47,12 @@ class PublicCallsOnGethTest {
 
   @Test
   void refusesAWideSearchOrProof() {
-    var search = Map.of("address", Collections.nCopies(65, TARGET));
+    var search = Map.of("address", Collections.nCopies(1_001, TARGET));
+    var widest = Map.of("address", Collections.nCopies(1_000, TARGET));
     var keys = Collections.nCopies(1_025, "0x0");
 
-    assertThat(sequencer.call("eth_getLogs", search).toString()).contains("at most 64");
+    assertThat(sequencer.call("eth_getLogs", search).toString()).contains("at most 1000");
+    assertThat(sequencer.call("eth_getLogs", widest).path("result").isArray()).isTrue();
     assertThat(sequencer.call("eth_getProof", TARGET, keys, "latest").toString())
         .contains("at most 1024");
   }

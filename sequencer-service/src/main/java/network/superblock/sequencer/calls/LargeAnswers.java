@@ -20,7 +20,7 @@ final class LargeAnswers {
 
   private static final int REMEMBERED = 16_384;
   private static final int LONGEST_KEY = 200;
-  private static final int LIMIT_EXCEEDED = -32_005;
+  static final int LIMIT_EXCEEDED = -32_005;
 
   /** A new note must always get in, which a cache that goes by frequency does not promise. */
   private final Set<String> large = Collections.newSetFromMap(new LruMap<>(REMEMBERED));

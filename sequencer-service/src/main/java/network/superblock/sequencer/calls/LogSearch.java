@@ -22,6 +22,9 @@ final class LogSearch {
 
   private static final int BLOCKS = 10_000;
 
+  /** Geth hashes each address and topic again for each block. A piece may cause so many hashes. */
+  private static final int HASHES = 640_000;
+
   /** Geth gives the history of this many blocks in one call. */
   private static final int HISTORY = 1_024;
 
@@ -48,7 +51,7 @@ final class LogSearch {
       throw JsonRpcException.invalidParams("block range extends beyond current head block");
     }
     if (to - from >= BLOCKS) {
-      throw JsonRpcException.limitExceeded("a search covers at most " + BLOCKS + " blocks");
+      throw tooLarge("a search covers at most " + BLOCKS + " blocks", from, from + BLOCKS - 1);
     }
     return inPieces(client, criteria, from, to);
   }
@@ -58,11 +61,12 @@ final class LogSearch {
     var fullness = fullness(client, from, to);
     var logs = JsonNodeFactory.instance.arrayNode();
     var bytes = 0L;
+    var longest = HASHES / Math.max(1, WorkLimits.alternativesIn(criteria));
     var next = 0;
     while (next < fullness.length) {
       var first = next;
       var sum = fullness[next++];
-      while (next < fullness.length && sum + fullness[next] <= 1) {
+      while (next < fullness.length && next - first < longest && sum + fullness[next] <= 1) {
         sum += fullness[next++];
       }
       var piece =
@@ -70,16 +74,34 @@ final class LogSearch {
               .deepCopy()
               .put("fromBlock", Hex.of(from + first))
               .put("toBlock", Hex.of(from + next - 1));
-      for (var log : client.read("eth_getLogs", piece)) {
+      for (var log : read(client, piece, from, from + next - 1)) {
         bytes += log.toString().length();
         logs.add(log);
       }
       var isLate = next < fullness.length && clock.instant().isAfter(deadline);
       if (bytes > JsonRpcClient.LARGEST_FORWARDED || isLate) {
-        throw JsonRpcException.limitExceeded("the search is too large; ask for fewer blocks");
+        throw halved(from, from + next - 1);
       }
     }
     return logs;
+  }
+
+  private static JsonNode read(ExecutionClient client, JsonNode piece, long from, long reached) {
+    try {
+      return client.read("eth_getLogs", piece);
+    } catch (JsonRpcException e) {
+      throw e.code() == LargeAnswers.LIMIT_EXCEEDED && reached > from ? halved(from, reached) : e;
+    }
+  }
+
+  private static JsonRpcException halved(long from, long reached) {
+    return tooLarge("the search is too large; ask for fewer blocks", from, (from + reached) / 2);
+  }
+
+  /** Proposes a range in the words of hosted nodes, which indexers such as Ponder read. */
+  private static JsonRpcException tooLarge(String why, long from, long to) {
+    return JsonRpcException.limitExceeded(
+        "%s. Try with this block range [%s, %s].".formatted(why, Hex.of(from), Hex.of(to)));
   }
 
   /** Gives each block's gas as a part of its limit. */

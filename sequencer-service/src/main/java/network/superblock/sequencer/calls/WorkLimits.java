@@ -1,5 +1,7 @@
 package network.superblock.sequencer.calls;
 
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import network.superblock.clients.execution.rpc.Hex;
 import network.superblock.ethereum.jsonrpc.JsonRpcException;
 import tools.jackson.databind.JsonNode;
@@ -19,7 +21,10 @@ final class WorkLimits {
   /** For percentiles the client loads each block's transactions and receipts. */
   private static final int HISTORY_WITH_PERCENTILES = 32;
 
-  /** Geth hashes each address and topic again for each block that it searches. */
+  /** This is geth's limit for a search's addresses, and for the topics of each position. */
+  private static final int SEARCHED = 1_000;
+
+  /** Geth compares each new log with each filter, and a block waits when that work falls behind. */
   private static final int ALTERNATIVES = 64;
 
   private static final int CRITERIA_LENGTH = 16_384;
@@ -43,10 +48,8 @@ final class WorkLimits {
           require(
               parameters.path(1).size() <= PROOF_KEYS,
               "a proof has at most " + PROOF_KEYS + " keys");
-      case "eth_getLogs",
-          "eth_newFilter",
-          "eth_newBlockFilter",
-          "eth_newPendingTransactionFilter" ->
+      case "eth_getLogs" -> limitSearch(first);
+      case "eth_newFilter", "eth_newBlockFilter", "eth_newPendingTransactionFilter" ->
           limitCriteria(first);
       default -> {}
     }
@@ -82,11 +85,26 @@ final class WorkLimits {
     parameters.set(0, Hex.of(Math.min(Long.decode(text), most)));
   }
 
-  private static void limitCriteria(JsonNode criteria) {
-    var topics = field(criteria, "topics").valueStream().mapToInt(JsonNode::size).sum();
+  /** Counts the addresses and topics in the lists of a search or a filter. */
+  static int alternativesIn(JsonNode criteria) {
+    return listSizes(criteria).sum();
+  }
+
+  private static IntStream listSizes(JsonNode criteria) {
+    return Stream.concat(
+            Stream.of(field(criteria, "address")), field(criteria, "topics").valueStream())
+        .mapToInt(JsonNode::size);
+  }
+
+  private static void limitSearch(JsonNode criteria) {
     require(
-        field(criteria, "address").size() + topics <= ALTERNATIVES
-            && criteria.toString().length() <= CRITERIA_LENGTH,
+        listSizes(criteria).allMatch(size -> size <= SEARCHED),
+        "a search lists at most " + SEARCHED + " addresses, and as many topics in each position");
+  }
+
+  private static void limitCriteria(JsonNode criteria) {
+    require(
+        alternativesIn(criteria) <= ALTERNATIVES && criteria.toString().length() <= CRITERIA_LENGTH,
         "a filter lists at most " + ALTERNATIVES + " addresses and topics");
   }
 

@@ -7,6 +7,7 @@ import java.lang.reflect.Proxy;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import network.superblock.clients.execution.ExecutionClient;
 import network.superblock.clients.execution.rpc.Hex;
@@ -22,6 +23,7 @@ class LogSearchTest {
 
   private final ManualClock clock = new ManualClock(Instant.EPOCH);
   private final List<String> pieces = new ArrayList<>();
+  private int addresses;
   private int bytesPerPiece = 1;
   private Duration timePerPiece = Duration.ZERO;
 
@@ -45,6 +47,23 @@ class LogSearchTest {
     assertThatThrownBy(() -> search(0, 10_000)).hasMessageContaining("at most 10000 blocks");
   }
 
+  @Test
+  void proposesASmallerRangeInWordsThatIndexersKnow() {
+    assertThatThrownBy(() -> search(1, 15_000))
+        .hasMessageContaining("Try with this block range [0x1, 0x2710]");
+    bytesPerPiece = 13_000_000;
+    assertThatThrownBy(() -> search(0, 3_000))
+        .hasMessageContaining("Try with this block range [0x0, 0x3e8]");
+  }
+
+  @Test
+  void searchesFewerBlocksAtATimeForMoreAddresses() {
+    addresses = 1_000;
+
+    assertThat(search(0, 1_000)).hasSize(2);
+    assertThat(pieces).containsExactly("0-639", "640-1000");
+  }
+
   private JsonNode search(long from, long to) {
     var client =
         (ExecutionClient)
@@ -54,6 +73,7 @@ class LogSearchTest {
                 (_, _, call) -> answer((String) call[0], JSON.valueToTree(call[1])));
     var criteria =
         JSON.createObjectNode().put("fromBlock", Hex.of(from)).put("toBlock", Hex.of(to));
+    criteria.set("address", JSON.valueToTree(Collections.nCopies(addresses, "0x01")));
     return new LogSearch(clock, Duration.ofSeconds(5)).search(client, criteria);
   }
 
