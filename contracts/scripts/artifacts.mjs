@@ -6,7 +6,7 @@ import { fileURLToPath } from 'node:url';
 
 const root = fileURLToPath(new URL('..', import.meta.url));
 const sourcesOfArtifacts = {
-  '../libs/contract-bindings/src/main/resources/contracts': ['src', 'demo', 'devnet'],
+  '../libs/contract-bindings/src/main/resources/contracts': ['src', 'demo'],
   '../tools/bench/src/main/resources/fixtures': ['bench'],
   '../tools/market/src/main/resources/market': ['market'],
 };

@@ -125,7 +125,7 @@ networkPolicy:
   enabled: true # -- Refuses all traffic that the services do not need
   clients: [] # -- Peers that may use HTTP. Empty: the release's namespace
   monitoring: [] # -- Peers that read metrics, on the same port. If both are empty: the whole cluster
-  opNodes: [] # -- Peers that may use a sequencer's Engine API. Empty: the release's namespace
+  opNodes: [] # -- Peers that may use a sequencer's Engine API: op-node and op-batcher. Empty: the release's namespace
   egressPorts: [443, 8545] # -- More ports, besides those of the URLs that Helm sees in the values and the Secret
 serviceAccount:
   annotations: {} # -- Annotations of the pods' ServiceAccount

@@ -55,7 +55,7 @@ export type PreparedXt = {
 export type XtQuote<calls extends readonly unknown[] = readonly unknown[]> = {
   /** Each call's return value, in the order of your calls. It is decoded if the call has an ABI. */
   results: MulticallResults<calls, false, { error: Error; mutability: AbiStateMutability }>;
-  /** What the gas of all legs would cost now, in wei. An OP rollup adds its L1 data fee. */
+  /** What all legs would cost now, in wei: their gas, and the most that an OP rollup's L1 fees can be. */
   fee: bigint;
   /** Give it to `signXt` to send exactly these calls. */
   prepared: PreparedXt;
@@ -136,7 +136,8 @@ export async function quoteXt<calls extends readonly unknown[]>(
       return call.abi ? decodeFunctionResult({ ...call, data }) : data;
     });
     const fee = prepared.transactions.reduce((sum, { chainId, maxPriorityFeePerGas: tip }, i) =>
-      sum + BigInt(whole(prepared.results[i].gasUsed) + BINDING_GAS) * (baseFees.get(chainId)! + tip), 0n);
+      sum + BigInt(whole(prepared.results[i].gasUsed) + BINDING_GAS) * (baseFees.get(chainId)! + tip)
+        + BigInt(prepared.results[i].l1Fee), 0n);
     return { results, fee, prepared } as XtQuote<calls>;
   } catch {
     throw new BadAnswerError("The quote's result is missing, or does not fit the ABI.");

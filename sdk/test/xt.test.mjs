@@ -52,7 +52,7 @@ test('sendXt signs the call and the added leg, bound to its own mailbox', async 
 test('quoteXt decodes each result in the order of the calls, and prices every leg', async (t) => {
   let count = 0;
   const withResults = ({ legs }) => legs.forEach((leg) => {
-    leg.results = leg.transactions.map(() => ({ gasUsed: 3800, returnData: id(++count) }));
+    leg.results = leg.transactions.map(() => ({ gasUsed: 3800, l1Fee: '5', returnData: id(++count) }));
   });
   const baseFee = (wei) => () => ({ result: { baseFeePerGas: toHex(wei) } });
   const { client, signed } = await start(t, {
@@ -62,7 +62,7 @@ test('quoteXt decodes each result in the order of the calls, and prices every le
   const { results, fee } = await client.quoteXt({ calls: [calls[0], { chainId: 5, to: app, data: '0x01' }, calls[0]] });
 
   assert.deepEqual(results, [1n, id(3), 2n]);
-  assert.equal(fee, 10_000n * (2n + 2n + 10n + 100n));
+  assert.equal(fee, 10_000n * (2n + 2n + 10n + 100n) + 4n * 5n);
   assert.deepEqual(signed, []);
 });
 

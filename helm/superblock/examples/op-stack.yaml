@@ -25,7 +25,11 @@ services:
         sequencer:
           publisher: https://superblock.example.org
           block-time: 2s
-          op-stack: { conductor: "http://op-conductor-${POD_INDEX}.op-conductor:8547" }
+          op-stack:
+            op-node: http://op-node-${POD_INDEX}.op-node:9545
+            conductor: http://op-conductor-${POD_INDEX}.op-conductor:8547
 networkPolicy:
-  opNodes: [{ podSelector: { matchLabels: { app.kubernetes.io/name: op-node } } }]
+  opNodes:
+    - podSelector: { matchLabels: { app.kubernetes.io/name: op-node } }
+    - podSelector: { matchLabels: { app.kubernetes.io/name: op-batcher } } # it sends its throttle to the same port
 ingress: { enabled: true, hosts: [{ host: rpc.other-team.example, service: sequencer-902 }] }

@@ -1,13 +1,18 @@
 package network.superblock.sequencer;
 
 import jakarta.validation.Valid;
+import jakarta.validation.constraints.Max;
+import jakarta.validation.constraints.Min;
 import jakarta.validation.constraints.NotNull;
+import jakarta.validation.constraints.PositiveOrZero;
 import java.net.URI;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Set;
 import network.superblock.ethereum.Address;
 import network.superblock.ethereum.signature.Signer;
+import network.superblock.ethereum.transaction.Wei;
+import network.superblock.protocol.planning.LegPolicy;
 import network.superblock.protocol.sequencer.clock.BlockClock;
 import network.superblock.sequencer.proxy.OpStackProperties;
 import network.superblock.service.settings.AccountKey;
@@ -35,6 +40,8 @@ import org.springframework.validation.annotation.Validated;
  * @param feeRecipient who gets the tips; the coordinator if nobody is named
  * @param requireTips whether a leg's tips must cover what the coordinator pays for it; if not,
  *     anybody can drain the coordinator
+ * @param minTip the lowest tip of a leg's transactions, in wei per gas. Legs run first in a block
+ * @param blockShare how many percent of a block's gas all xTs may have together
  * @param nodeTimeout how long the client may take for an answer
  * @param publisher the network's HTTP address, which the sequencer asks on behalf of wallets
  * @param secondClient executes users' calls and simulations in place of {@code node}
@@ -55,6 +62,8 @@ public record SequencerProperties(
     @DefaultValue("1s") Duration blockTime,
     @Nullable Address feeRecipient,
     @DefaultValue("true") boolean requireTips,
+    @DefaultValue("0") @PositiveOrZero long minTip,
+    @DefaultValue("50") @Min(1) @Max(100) int blockShare,
     @DefaultValue("5s") @DurationMin(nanos = 1) Duration nodeTimeout,
     @NotNull URI publisher,
     @Valid @Nullable SecondClientProperties secondClient,
@@ -85,6 +94,11 @@ public record SequencerProperties(
           "superblock.sequencer.engine is missing: op-stack needs the client's Engine API");
     }
     var _ = new BlockClock(blockTime, mailbox);
+  }
+
+  /** Returns the operator's rules for new legs, without a batcher's throttle. */
+  LegPolicy policy() {
+    return new LegPolicy(requireTips, Wei.of(minTip), blockShare, LegPolicy.Throttle.NONE);
   }
 
   BlockClock blockClock(Address coordinator) {

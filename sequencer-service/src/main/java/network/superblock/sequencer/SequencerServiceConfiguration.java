@@ -5,6 +5,7 @@ import java.time.Duration;
 import java.time.InstantSource;
 import java.util.Optional;
 import java.util.UUID;
+import java.util.function.Supplier;
 import network.superblock.clients.execution.ExecutionClient;
 import network.superblock.clients.execution.anvil.AnvilClient;
 import network.superblock.clients.execution.geth.EngineToken;
@@ -16,6 +17,7 @@ import network.superblock.jsonrpc.JsonRpcClient;
 import network.superblock.messages.Sender;
 import network.superblock.protocol.NetworkId;
 import network.superblock.protocol.SlotSchedule;
+import network.superblock.protocol.planning.LegPolicy;
 import network.superblock.protocol.sequencer.api.SequencerRules;
 import network.superblock.protocol.sequencer.api.SequencerSignatures;
 import network.superblock.protocol.sequencer.clock.BlockClock;
@@ -152,5 +154,12 @@ class SequencerServiceConfiguration {
   @Bean
   DataDirectory dataDirectory(SequencerProperties sequencer) {
     return new DataDirectory(sequencer.dataDir());
+  }
+
+  /** Tells the policy as it is now. Only the batcher changes it while the service runs. */
+  @Bean
+  Supplier<LegPolicy> legPolicy(SequencerProperties sequencer, Optional<EngineProxy> proxy) {
+    var own = sequencer.policy();
+    return () -> proxy.map(EngineProxy::throttle).map(own::with).orElse(own);
   }
 }

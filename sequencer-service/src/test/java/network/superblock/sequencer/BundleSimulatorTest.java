@@ -27,6 +27,7 @@ import network.superblock.protocol.message.vote.VoteRefusal.Cause;
 import network.superblock.protocol.planning.AnnouncedBlock;
 import network.superblock.protocol.planning.BundleRound;
 import network.superblock.protocol.planning.BundleRound.SignedLeg;
+import network.superblock.protocol.planning.LegPolicy;
 import network.superblock.protocol.planning.SimulatedLeg;
 import network.superblock.protocol.planning.SimulatedLeg.CallResult;
 import network.superblock.protocol.scp.LegBudget;
@@ -83,7 +84,10 @@ class BundleSimulatorTest {
       var head = rollup.client().head();
       var next = rollup.next(TestRollup.COORDINATOR.address());
       var prices = rollup.client().blockStart(head, next);
-      this.block = rollup.coordinator().announce(next, head.gasLimit(), prices, head.timestamp());
+      this.block =
+          rollup
+              .coordinator()
+              .announce(next, head.gasLimit(), prices, LegPolicy.DEFAULT, head.timestamp());
     }
 
     @AfterAll

@@ -167,8 +167,8 @@ class ClientFaultsTest {
 
       assertThat(builder.carryOut(new ClientCommand.Build(next, List.of(), noPool)))
           .isInstanceOf(ClientAnswer.Built.class);
-      var objection = builder.objection().orElseThrow();
-      assertThat(objection).contains("gets no xTs", "80000001", "--miner.gaslimit");
+      var objection = BlockLimits.objection(head.gasLimit()).orElseThrow();
+      assertThat(objection).contains("gets no xTs", "160000001", "--miner.gaslimit");
       assertThat(builder.carryOut(new ClientCommand.Build(next, List.of(xt), noPool)))
           .isEqualTo(new ClientAnswer.Failed(objection));
     }

@@ -180,7 +180,8 @@ class DeliveryTest {
             .bindOrCreate("", SequencerProperties.class);
     var account = new CoordinatorAccount(properties, rollup.chain());
     var builder = new BlockBuilder(rollup.client(), account);
-    return new TrialRunner(builder, rollup.client(), account, InstantSource.fixed(Instant.EPOCH));
+    return new TrialRunner(
+        builder, rollup.client(), account, properties::policy, InstantSource.fixed(Instant.EPOCH));
   }
 
   private ClientAnswer.Built trial(TrialRunner runner, TopXt... top) {

@@ -6,16 +6,21 @@ import static network.superblock.sequencer.TestRollup.COORDINATOR;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.util.List;
+import java.util.Optional;
 import network.superblock.clients.execution.BuildResult;
+import network.superblock.clients.execution.rpc.Hex;
 import network.superblock.contracts.Revert;
 import network.superblock.ethereum.Address;
 import network.superblock.ethereum.Bytes;
 import network.superblock.ethereum.block.EthereumBlock;
 import network.superblock.ethereum.rlp.MalformedRlpException;
 import network.superblock.ethereum.transaction.L1Fees;
+import network.superblock.ethereum.transaction.SignedTransaction;
+import network.superblock.ethereum.transaction.Transaction;
 import network.superblock.ethereum.transaction.Wei;
 import network.superblock.protocol.mailbox.CoordinatorCost;
 import network.superblock.protocol.message.vote.VoteRefusal;
+import network.superblock.protocol.planning.LegPolicy;
 import network.superblock.protocol.scp.LegBudget;
 import network.superblock.protocol.scp.SimulationResult;
 import network.superblock.protocol.sequencer.client.ClientAnswer;
@@ -135,6 +140,49 @@ class HostileLegsOnOpStackTest extends HostileLegsContract {
     assertRefused(legs.run(NOTHING, List.of(low)), VoteRefusal.Cause.TIPS_TOO_LOW);
     assertThat(legs.run(NOTHING, List.of(enough))).isInstanceOf(SimulationResult.Succeeded.class);
     assertRefused(legs.simulate(List.of(low)).result(), VoteRefusal.Cause.TIPS_TOO_LOW);
+  }
+
+  @Test
+  void aRoundKnowsThatTheSignerOfAllItsEtherCannotPayTheL1Fee() {
+    var balance =
+        Hex.integer(rollup.client().read("eth_getBalance", BOB.address().toString(), "latest"));
+    var rest = new Wei(balance.subtract(TestLegs.FEE.times(21_000).amount()));
+    var all =
+        new Transaction(
+            Transaction.Type.DYNAMIC_FEE,
+            0,
+            21_000,
+            TestLegs.FEE,
+            TestLegs.FEE,
+            Optional.of(ALICE.address()),
+            rest,
+            Bytes.EMPTY,
+            List.of());
+    var leg = List.of(SignedTransaction.sign(all, BOB, rollup.chain()).raw());
+
+    assertRefused(legs.run(NOTHING, leg), VoteRefusal.Cause.INVALID_TRANSACTION);
+  }
+
+  @Test
+  void aRoundAndATrialObeyTheSamePolicyWhichSparesTheDraft() {
+    var heavy = legs.sign(BOB, legs.program());
+    var draft = legs.command(List.of(heavy), NOTHING).top().getFirst();
+    var light = List.of(legs.sign(ALICE, 0, 100_000, TestLegs.FEE, legs.program()));
+    legs.policy = new LegPolicy(true, Wei.ZERO, 5, LegPolicy.Throttle.NONE);
+
+    var top = List.of(draft, legs.command(List.of(light), NOTHING).top().getFirst());
+
+    assertRefused(legs.run(NOTHING, heavy), VoteRefusal.Cause.OPERATOR_POLICY);
+    assertThat(resultsOf(new ClientCommand.Build(legs.next(), top, new ClientCommand.Pool.Empty())))
+        .singleElement()
+        .isInstanceOf(SimulationResult.Succeeded.class);
+  }
+
+  @Test
+  void noLegMayNameTheInteropInbox() {
+    var leg = List.of(legs.namingTheInteropInbox(BOB));
+
+    assertRefused(legs.run(NOTHING, leg), VoteRefusal.Cause.INVALID_TRANSACTION);
   }
 
   /** A round leaves the deposits out, so it holds for each block whose deposits leave it alone. */

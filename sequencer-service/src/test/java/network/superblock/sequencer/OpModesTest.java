@@ -18,6 +18,7 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Random;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
@@ -26,17 +27,22 @@ import network.superblock.api.sequencer.ModeReport;
 import network.superblock.api.sequencer.ModeRequest;
 import network.superblock.client.ApiException;
 import network.superblock.clients.execution.rpc.Hex;
+import network.superblock.contracts.node.NodeClient;
 import network.superblock.embedded.Port;
 import network.superblock.embedded.opstack.OpChain;
 import network.superblock.embedded.opstack.OpChainOptions;
 import network.superblock.ethereum.Bytes;
 import network.superblock.ethereum.block.BlockRef;
 import network.superblock.ethereum.hash.Keccak256;
+import network.superblock.ethereum.transaction.Transaction;
 import network.superblock.ethereum.transaction.TransactionSender;
+import network.superblock.ethereum.transaction.Wei;
 import network.superblock.messages.Sender;
 import network.superblock.messages.Topic;
+import network.superblock.protocol.VoteNumber;
 import network.superblock.protocol.message.SequencerClaim;
-import network.superblock.protocol.message.Vote;
+import network.superblock.protocol.message.XtRequest;
+import network.superblock.protocol.message.vote.Ballot;
 import network.superblock.protocol.planning.AnnouncedBlock;
 import network.superblock.testkit.RawHttp;
 import network.superblock.testkit.TestNetwork;
@@ -57,6 +63,8 @@ class OpModesTest {
 
   private static final Map<String, ?> WITHOUT_KAFKA =
       Map.of("spring.kafka.bootstrap-servers", "127.0.0.1:1");
+
+  private static final long LOWEST_TIP = 4_000_000_000L;
 
   private final Port port = Port.findFree();
   private final List<BlockRef> heads = new ArrayList<>();
@@ -247,9 +255,73 @@ class OpModesTest {
     assertThat(sequencer.alarms()).doesNotContain("BlocksReplaced");
   }
 
-  /** No op-node sends an unknown attribute yet, so a relay adds one, which the client ignores. */
   @Test
   @Order(9)
+  void aLegBelowTheLowestTipGetsAVoteThatBlamesNobody() {
+    assertKeptOut(payment(LOWEST_TIP - 1, 0), "tip");
+  }
+
+  @Test
+  @Order(10)
+  void theBatchersThrottleKeepsALargeLegOutButNoCommittedOne() {
+    chain.batcher().stop();
+    var committed = payment(LOWEST_TIP, 43_000);
+    var vote = publisher.vote(publisher.start(committed), new VoteNumber(1));
+
+    new RawHttp(port.http())
+        .post("/", "{\"id\":1,\"method\":\"miner_setMaxDASize\",\"params\":[\"0x0\",\"0x7d0\"]}");
+
+    publisher.commit(committed, vote);
+    publisher.blockWith(rollup, vote.instance());
+    sequencer.awaitInStep();
+    assertKeptOut(payment(LOWEST_TIP, 43_000), "2000 bytes");
+    chain.batcher().start();
+    await()
+        .atMost(PATIENCE)
+        .alias("the announcement has the limit of a batcher that keeps up")
+        .until(() ->
+            sequencer.call(AnnouncedBlock.METHOD).at("/result/policy/throttle/blockBytes").asLong(0)
+                == 130_000);
+  }
+
+  private XtRequest payment(long tip, int bytes) {
+    var data = new byte[bytes];
+    new Random(1).nextBytes(data);
+    var nonce = new NodeClient(rollup.process().rpc()).minedNonce(TestRollup.ALICE.address());
+    var call =
+        Transaction.call(
+            nonce,
+            30_000 + 40L * bytes,
+            TestLegs.FEE,
+            Wei.of(tip),
+            TestRollup.BOB.address(),
+            Bytes.of(data));
+    return rollup
+        .newXt()
+        .add(rollup.chain(), TestRollup.ALICE, call)
+        .add(PingPongXts.PEER, TestRollup.ALICE, call)
+        .sign();
+  }
+
+  private void assertKeptOut(XtRequest xt, String words) {
+    var instance = publisher.start(xt);
+    var vote = publisher.vote(instance, new VoteNumber(1));
+    publisher.abort(xt, instance);
+
+    assertThat(vote.ballot())
+        .isInstanceOfSatisfying(
+            Ballot.Abort.class,
+            it -> {
+              assertThat(it.refusal().isForNow()).isTrue();
+              assertThat(it.refusal().detail()).contains(words);
+              assertThat(it.blamed()).isEmpty();
+            });
+    sequencer.awaitInStep();
+  }
+
+  /** No op-node sends an unknown attribute yet, so a relay adds one, which the client ignores. */
+  @Test
+  @Order(11)
   void anUnknownForkStopsVotesButNoBlock() throws IOException {
     var isActive = new AtomicBoolean(true);
     chain
@@ -267,8 +339,8 @@ class OpModesTest {
     pay();
     pay();
 
-    assertThat(network.read(Topic.VOTE))
-        .noneMatch(it -> it.message() instanceof Vote vote && vote.instance().equals(instance));
+    assertThat(publisher.vote(instance, new VoteNumber(1)).ballot())
+        .isInstanceOf(Ballot.Abort.class);
     assertThat(sequencer.service().health("progress").reason())
         .contains("the payload attribute fresh");
     assertThat(sequencer.call(AnnouncedBlock.METHOD).at("/error/message").asString())
@@ -301,7 +373,7 @@ class OpModesTest {
   }
 
   @Test
-  @Order(10)
+  @Order(12)
   void holdsItsBlockWithoutADecisionAndSaysWhyUntilItIsForced() {
     var xt = PingPongXts.next(rollup);
     var vote = publisher.startAndAwaitVote(xt, rollup);
@@ -325,7 +397,7 @@ class OpModesTest {
   }
 
   @Test
-  @Order(11)
+  @Order(13)
   void deliversWhatItOwesBeforeItStopsAndThenNeedsNoKafka() {
     var xt = PingPongXts.next(rollup);
     publisher.commit(xt, publisher.startAndAwaitVote(xt, rollup));
@@ -340,7 +412,7 @@ class OpModesTest {
   }
 
   @Test
-  @Order(12)
+  @Order(14)
   void keepsALeakedCoordinatorsKeyOutOfTheClientsOwnBlockAlsoWhileItStarts() {
     var stolen = new KeyThief(rollup).callToItself();
     rollup.client().submit(stolen);
@@ -357,7 +429,7 @@ class OpModesTest {
   }
 
   @Test
-  @Order(13)
+  @Order(15)
   void aProcessThatHasLostItsDiskGivesNoBlockWithoutKafkaUntilItIsForced() throws IOException {
     sequencer.close();
     Files.delete(modeFile);
@@ -376,7 +448,7 @@ class OpModesTest {
   }
 
   @Test
-  @Order(14)
+  @Order(16)
   void aSequencerWithoutTheSettingsForOpNodeBuildsNothing() {
     try (var mistaken = RunningSequencer.start(network, rollup)) {
       await()
@@ -388,7 +460,7 @@ class OpModesTest {
   }
 
   @Test
-  @Order(15)
+  @Order(17)
   void saysThatBlocksStandStillAlsoInTheModeOffAndStaysReady() {
     ask("off");
     chain.node().process().stop();
@@ -405,6 +477,8 @@ class OpModesTest {
     var settings = new HashMap<String, Object>(different);
     settings.put("superblock.sequencer.op-stack.port", port.number());
     settings.put("superblock.sequencer.data-dir", modeFile.getParent());
+    settings.put("superblock.sequencer.op-stack.op-node", chain.node().rpc());
+    settings.put("superblock.sequencer.min-tip", LOWEST_TIP);
     settings.put("superblock.network.min-l1-depth", "0s");
     return RunningSequencer.start(network, rollup, settings);
   }

@@ -7,15 +7,22 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.Random;
+import java.util.function.IntFunction;
 import java.util.stream.Stream;
 import network.superblock.clients.execution.Payload;
 import network.superblock.clients.execution.rpc.Hex;
+import network.superblock.ethereum.Address;
 import network.superblock.ethereum.Bytes;
 import network.superblock.ethereum.Hash32;
 import network.superblock.ethereum.block.EthereumBlock;
 import network.superblock.ethereum.rlp.MalformedRlpException;
+import network.superblock.ethereum.transaction.L1Fees;
+import network.superblock.ethereum.transaction.Wei;
 import network.superblock.protocol.Slot;
 import network.superblock.protocol.XtId;
+import network.superblock.protocol.mailbox.CoordinatorCost;
+import network.superblock.protocol.mailbox.MailboxHeader;
 import network.superblock.protocol.mailbox.MailboxLayout;
 import network.superblock.protocol.mailbox.MailboxMessage;
 import network.superblock.protocol.message.L2Block;
@@ -123,6 +130,64 @@ class PuttingBackOnOpStackTest {
     assertThat(EthereumBlock.decode(again.rlp()).transactions())
         .containsAll(honest)
         .doesNotContainAnyElementsOf(stolen);
+  }
+
+  @Test
+  void repeatsNoTransactionThatNamesTheInteropInbox() throws MalformedRlpException {
+    var honest = legs.sign(ALICE, legs.program()).getFirst();
+    var interop = legs.namingTheInteropInbox(BOB);
+    var lost = build(List.of(), List.of(), List.of(interop, honest));
+    assertThat(EthereumBlock.decode(lost.block()).transactions()).contains(interop);
+
+    var again = ((Built) putBack(lost, List.of())).block();
+
+    assertThat(EthereumBlock.decode(again.rlp()).transactions())
+        .contains(honest)
+        .doesNotContain(interop);
+  }
+
+  @Test
+  void theCoordinatorsPriceCoversItsL1FeesAndIsCloseToThem() throws MalformedRlpException {
+    var random = new Random(1);
+    IntFunction<Bytes> noise =
+        size -> {
+          var bytes = new byte[size];
+          random.nextBytes(bytes);
+          return Bytes.of(bytes);
+        };
+    for (var count : List.of(0, 1, 8)) {
+      var inbox =
+          Stream.generate(() ->
+                  new MailboxMessage(
+                      new MailboxHeader(
+                          PingPongXts.PEER,
+                          rollup.chain(),
+                          new Address(noise.apply(20)),
+                          new Address(noise.apply(20)),
+                          new Hash32(noise.apply(32)),
+                          noise.apply(5)),
+                      noise.apply(120)))
+              .limit(count)
+              .toList();
+      var prices = legs.announce().l1Fees();
+      var block = build(List.of(legs.sign(ALICE, legs.program())), inbox, List.of());
+      seal(block.block());
+
+      var paid =
+          rollup
+              .client()
+              .read("eth_getBlockReceipts", block.hash().toString())
+              .valueStream()
+              .filter(it -> Hex.address(it.get("from")).equals(TestRollup.COORDINATOR.address()))
+              .mapToLong(it -> Hex.quantity(it.get("l1Fee")))
+              .sum();
+      var price =
+          CoordinatorCost.of(
+              1, inbox, Wei.ZERO, new L1Fees(prices.perMillionBytes(), Wei.ZERO, Wei.ZERO));
+      assertThat(price.amount().longValueExact())
+          .as("%d messages", count)
+          .isBetween(paid, paid * 4 / 3);
+    }
   }
 
   @Test

@@ -15,10 +15,13 @@ import java.util.function.Consumer;
 import network.superblock.clients.execution.ExecutionClient;
 import network.superblock.clients.execution.rpc.Hex;
 import network.superblock.clients.simulation.LegSimulator;
+import network.superblock.ethereum.Address;
 import network.superblock.ethereum.Bytes;
+import network.superblock.ethereum.Hash32;
 import network.superblock.ethereum.abi.AbiWord;
 import network.superblock.ethereum.hash.Keccak256;
 import network.superblock.ethereum.signature.SigningKey;
+import network.superblock.ethereum.transaction.AccessListEntry;
 import network.superblock.ethereum.transaction.SignedTransaction;
 import network.superblock.ethereum.transaction.Transaction;
 import network.superblock.ethereum.transaction.Wei;
@@ -30,6 +33,7 @@ import network.superblock.protocol.mailbox.MailboxAccess;
 import network.superblock.protocol.mailbox.MailboxHeader;
 import network.superblock.protocol.mailbox.MailboxMessage;
 import network.superblock.protocol.planning.AnnouncedBlock;
+import network.superblock.protocol.planning.LegPolicy;
 import network.superblock.protocol.planning.Planner;
 import network.superblock.protocol.planning.Round;
 import network.superblock.protocol.planning.SimulatedLeg;
@@ -63,6 +67,8 @@ final class TestLegs {
   /** This runs after each call of the client, with the method's name. */
   volatile Consumer<String> afterCall = _ -> {};
 
+  volatile LegPolicy policy = LegPolicy.DEFAULT;
+
   private final TestRollup rollup;
   private final ExecutionClient client;
   private int instances;
@@ -82,7 +88,7 @@ final class TestLegs {
         });
     this.clock = new ManualClock(next().timestamp().minus(TIME_LEFT));
     this.builder = new BlockBuilder(client, rollup.coordinator());
-    this.runner = new TrialRunner(builder, client, rollup.coordinator(), clock);
+    this.runner = new TrialRunner(builder, client, rollup.coordinator(), () -> policy, clock);
   }
 
   InitCode program() {
@@ -102,6 +108,25 @@ final class TestLegs {
 
   Bytes sign(SigningKey sender, long nonce, long gas, Wei fee, InitCode program) {
     return SignedTransaction.sign(creation(nonce, gas, fee, program), sender, rollup.chain()).raw();
+  }
+
+  Bytes namingTheInteropInbox(SigningKey sender) {
+    var inbox = Address.fromHex("42" + "00".repeat(18) + "22");
+    var nonce =
+        Hex.quantity(
+            rollup.client().read("eth_getTransactionCount", sender.address().toString(), "latest"));
+    var call =
+        new Transaction(
+            Transaction.Type.DYNAMIC_FEE,
+            nonce,
+            100_000,
+            FEE,
+            FEE,
+            Optional.of(sender.address()),
+            Wei.ZERO,
+            Bytes.EMPTY,
+            List.of(new AccessListEntry(inbox, List.of(Hash32.ZERO))));
+    return SignedTransaction.sign(call, sender, rollup.chain()).raw();
   }
 
   static Transaction creation(long nonce, long gas, Wei fee, InitCode program) {
@@ -229,6 +254,7 @@ final class TestLegs {
             next,
             rollup.client().head().gasLimit(),
             rollup.client().blockStart(rollup.client().head(), next),
+            policy,
             clock.instant());
   }
 

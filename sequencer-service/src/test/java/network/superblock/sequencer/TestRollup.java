@@ -34,6 +34,7 @@ import network.superblock.embedded.ethereum.Geth;
 import network.superblock.embedded.ethereum.GethOptions;
 import network.superblock.embedded.ethereum.NodeOptions;
 import network.superblock.embedded.opstack.OpChain;
+import network.superblock.embedded.opstack.OpChainOptions;
 import network.superblock.ethereum.Address;
 import network.superblock.ethereum.BlockNumber;
 import network.superblock.ethereum.Bytes;
@@ -145,9 +146,14 @@ public final class TestRollup implements AutoCloseable {
 
   /** Starts an OP rollup that makes no block by itself, for trials and simulations. */
   static TestRollup onOpStack(long number) {
-    var node = TestOpNode.start(number);
+    return onOpStack(OpChainOptions.of(number));
+  }
+
+  static TestRollup onOpStack(OpChainOptions options) {
+    var node = TestOpNode.start(options);
     var process = node.chain().client().node();
-    return new TestRollup(new ChainId(number), process, node.client(), Map.of(), Optional.of(node));
+    return new TestRollup(
+        new ChainId(process.chainId()), process, node.client(), Map.of(), Optional.of(node));
   }
 
   TestOpNode opNode() {

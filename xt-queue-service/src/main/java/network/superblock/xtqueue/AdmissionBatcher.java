@@ -115,7 +115,7 @@ public final class AdmissionBatcher implements AutoCloseable {
   private Mono<BatchAdmission.Request> withAccounts(Passed xt, XtOrigin origin) {
     var states =
         xt.objection().isPresent() ? Mono.just(AccountStates.UNKNOWN) : accounts.read(xt.nonces());
-    return states.map(found -> new BatchAdmission.Request(xt, origin, found));
+    return states.map(found -> new BatchAdmission.Request(xt.pricedBy(found), origin, found));
   }
 
   private CompletableFuture<AdmissionResult> enqueue(BatchAdmission.Request request) {

@@ -28,6 +28,7 @@ import network.superblock.ethereum.Bytes;
 import network.superblock.ethereum.ChainId;
 import network.superblock.ethereum.abi.AbiWord;
 import network.superblock.ethereum.transaction.Authorization;
+import network.superblock.ethereum.transaction.L1Fees;
 import network.superblock.ethereum.transaction.Transaction;
 import network.superblock.ethereum.transaction.Wei;
 import network.superblock.protocol.XtId;
@@ -101,6 +102,20 @@ class MempoolTest {
     assertRefused(xt(3), 422, "insufficient-funds");
     // A replacement needs only the funds that it frees.
     submit(xt(2, 2 * GWEI));
+  }
+
+  @Test
+  void countsTheLowestTipAndTheL1Fee() {
+    var prices =
+        new AccountStates.Prices(
+            Wei.of(GWEI), Wei.of(GWEI), new L1Fees(Wei.ZERO, Wei.ZERO, Wei.of(7)));
+    a.reports(A, prices, each -> accounts.getOrDefault(new Account(A, each), RICH));
+
+    assertRefused(xt(0, GWEI - 1), 422, "fee-too-low");
+    has(A, 0, GAS * FEE_CAP + 6);
+    assertRefused(xt(0), 422, "insufficient-funds");
+    has(A, 0, GAS * FEE_CAP + 7);
+    submit(xt(0));
   }
 
   @Test

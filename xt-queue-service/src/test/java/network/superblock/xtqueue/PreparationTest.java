@@ -7,6 +7,7 @@ import static network.superblock.xtqueue.QueueAssertions.assertQueued;
 import static network.superblock.xtqueue.Wallet.A;
 import static network.superblock.xtqueue.Wallet.B;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import java.util.Collections;
 import java.util.List;
@@ -28,6 +29,7 @@ import network.superblock.protocol.mailbox.MailboxAccess;
 import network.superblock.protocol.mailbox.MailboxHeader;
 import network.superblock.protocol.mailbox.MailboxMessage;
 import network.superblock.protocol.message.vote.VoteRefusal;
+import network.superblock.protocol.planning.LegPolicy;
 import network.superblock.protocol.planning.SimulatedLeg;
 import network.superblock.protocol.scp.LegBudget;
 import network.superblock.protocol.scp.SimulationResult;
@@ -114,14 +116,42 @@ class PreparationTest {
   }
 
   @Test
-  void theTipCoversL1FeesThatDouble() {
+  void theTipCoversPricesThatRiseByHalfAndNoMore() {
     var prices = new L1Fees(Wei.of(5_000_000_000_000L), Wei.of(7_000_000), Wei.of(900_000));
     onA.announces(0, Wei.of(BASE_FEE), prices);
 
     var tip = firstOfLeg(prepare(call), 0).maxPriorityFeePerGas();
 
-    var owed = CoordinatorCost.of(1, List.of(), Wei.of(1_500), prices.times(2));
-    assertThat(Wei.of(tip * USED)).isBetween(owed, owed.times(2));
+    var owed = CoordinatorCost.of(1, List.of(), Wei.of(BASE_FEE), prices).amount().doubleValue();
+    assertThat(tip * USED / owed).isBetween(1.5, 1.51);
+  }
+
+  @Test
+  void theSignerMustOwnItsL1FeeToo() {
+    onA.announces(0, Wei.of(BASE_FEE), new L1Fees(Wei.of(5_000_000_000_000L), Wei.ZERO, Wei.ZERO));
+    var prepared = prepare(call);
+    var first = firstOfLeg(prepared, 0);
+    var l1Fee =
+        Long.parseLong(requireNonNull(prepared.legs()).getFirst().results().getFirst().l1Fee());
+    var needed = requireNonNull(first.gas()) * first.maxFeePerGas() + l1Fee;
+
+    assertThat(l1Fee).isPositive();
+    onA.knowsSenders(0, needed);
+    assertThat(prepare(call).wouldCommit()).isTrue();
+    onA.knowsSenders(0, needed - 1);
+
+    assertThat(requireNonNull(prepare(call).reason()).detail()).contains("insufficient funds");
+  }
+
+  @Test
+  void aQuoteObeysTheOperatorsPolicy() {
+    onA.policy = new LegPolicy(true, Wei.of(7_000_000), 50, LegPolicy.Throttle.NONE);
+    onA.announces(0, Wei.of(BASE_FEE), L1Fees.NONE);
+    assertThat(firstOfLeg(prepare(call), 0).maxPriorityFeePerGas()).isEqualTo(7_000_000);
+
+    onA.policy = onA.policy.with(new LegPolicy.Throttle(150, 2_000));
+    onA.announces(0, Wei.of(BASE_FEE), L1Fees.NONE);
+    assertThatThrownBy(() -> prepare(call)).hasMessageContaining("150 bytes in a transaction");
   }
 
   @Test

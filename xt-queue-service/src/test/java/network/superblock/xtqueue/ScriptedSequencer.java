@@ -33,6 +33,7 @@ import network.superblock.ethereum.transaction.L1Fees;
 import network.superblock.ethereum.transaction.Wei;
 import network.superblock.protocol.planning.AnnouncedBlock;
 import network.superblock.protocol.planning.BundleRound;
+import network.superblock.protocol.planning.LegPolicy;
 import network.superblock.protocol.planning.SimulatedLeg;
 import network.superblock.protocol.queue.Account;
 import network.superblock.protocol.queue.AccountStates;
@@ -57,6 +58,9 @@ final class ScriptedSequencer implements AutoCloseable {
 
   /** A test's clock hardly moves. So a block is due at once, and still has time for votes. */
   private static final Duration VOTES_FOR = Duration.ofSeconds(12);
+
+  /** The next announcement has this policy. */
+  volatile LegPolicy policy = LegPolicy.DEFAULT;
 
   private final HttpServer server;
   private final List<BundleRound> rounds = new CopyOnWriteArrayList<>();
@@ -110,7 +114,7 @@ final class ScriptedSequencer implements AutoCloseable {
             baseFee,
             l1Fees,
             nobody,
-            true,
+            policy,
             dueIn,
             VOTES_FOR);
     gives(AnnouncedBlock.METHOD, SimulationJson.write(block).toString());
@@ -191,9 +195,14 @@ final class ScriptedSequencer implements AutoCloseable {
 
   /** Answers for the accounts with these nonces and balances. */
   void reports(ChainId chain, Wei baseFee, Function<Address, AccountStates.State> states) {
+    reports(chain, new AccountStates.Prices(baseFee), states);
+  }
+
+  void reports(
+      ChainId chain, AccountStates.Prices prices, Function<Address, AccountStates.State> states) {
     reports(asked -> {
       var found = asked.stream().collect(toMap(each -> new Account(chain, each), states));
-      var answer = AccountsJson.answer(asked, new AccountStates(Map.of(chain, baseFee), found));
+      var answer = AccountsJson.answer(asked, new AccountStates(Map.of(chain, prices), found));
       return "\"result\":" + answer;
     });
   }

@@ -27,8 +27,6 @@ enum ContractArtifact {
   PING_PONG("PingPong"),
   TOKEN("CrosschainToken"),
   RELAY("Relay"),
-  DEV_PORTAL("DevPortal"),
-  DEV_L1_BLOCK("DevL1Block"),
   REGISTRY("RollupRegistry"),
   SETTLEMENT("SuperblockSettlement");
 

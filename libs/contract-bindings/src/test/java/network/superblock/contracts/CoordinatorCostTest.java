@@ -4,7 +4,6 @@ import static java.util.stream.Collectors.toSet;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.SoftAssertions.assertSoftly;
 
-import java.math.BigInteger;
 import java.util.List;
 import java.util.Set;
 import java.util.stream.IntStream;
@@ -12,11 +11,7 @@ import network.superblock.ethereum.Address;
 import network.superblock.ethereum.Bytes;
 import network.superblock.ethereum.ChainId;
 import network.superblock.ethereum.Hash32;
-import network.superblock.ethereum.signature.SigningKey;
-import network.superblock.ethereum.transaction.SignedTransaction;
-import network.superblock.ethereum.transaction.Transaction;
 import network.superblock.ethereum.transaction.TransactionDecoder;
-import network.superblock.ethereum.transaction.Wei;
 import network.superblock.protocol.XtId;
 import network.superblock.protocol.mailbox.CoordinatorCost;
 import network.superblock.protocol.mailbox.InboxLimits;
@@ -96,8 +91,6 @@ class CoordinatorCostTest {
               .assertThat(2 * predicted + CoordinatorCost.NEW_PARTNER_GAS * count)
               .isLessThan(1 << 24);
           softly.assertThat(input.size()).isLessThan(TransactionDecoder.MAX_SIZE / 2);
-          var size = signedSize(input);
-          softly.assertThat(CoordinatorCost.beginSize(count, inbox)).isBetween(size, size + 10);
         }
       }
     });
@@ -110,14 +103,6 @@ class CoordinatorCostTest {
 
     assertThat(block.getLast().gasUsed())
         .isBetween(CoordinatorCost.END_GAS - 1_000, CoordinatorCost.END_GAS);
-  }
-
-  /** Every number is as long as it can be. */
-  private static long signedSize(Bytes input) {
-    var feeCap = new Wei(BigInteger.TWO.pow(255));
-    var call = Transaction.call(Long.MAX_VALUE, Long.MAX_VALUE, feeCap, Wei.ZERO, APP, input);
-    var key = SigningKey.fromHex("11".repeat(32));
-    return SignedTransaction.sign(call, key, new ChainId(Long.MAX_VALUE)).raw().size();
   }
 
   private TestChain.Sending sending(Bytes input) {

@@ -10,7 +10,7 @@ import com.github.luben.zstd.ZstdException;
 final class BlockCompression {
 
   /** The largest Message that a frame may hold. */
-  static final int MAX_DECOMPRESSED = 16 << 20;
+  static final int MAX_DECOMPRESSED = 24 << 20;
 
   private static final int LEVEL = 3;
   private static final byte[] MAGIC = {0x28, (byte) 0xb5, 0x2f, (byte) 0xfd};

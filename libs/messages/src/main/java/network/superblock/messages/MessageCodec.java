@@ -48,7 +48,7 @@ public final class MessageCodec {
    * Returns the value of a record.
    *
    * @throws IllegalArgumentException if the message has no wire form: a mailbox label that is not
-   *     UTF-8, a block message over 16 MiB
+   *     UTF-8, a block message over 24 MiB
    */
   public static Bytes encode(Sender sender, ProtocolMessage message) {
     var plain = toWire(message).setSenderId(sender.id()).build().toByteArray();

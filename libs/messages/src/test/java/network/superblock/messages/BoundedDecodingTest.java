@@ -28,7 +28,7 @@ class BoundedDecodingTest {
   void refusesAFrameThatHoldsTooMuchBeforeItUnpacks() {
     var frame = Zstd.compress(new byte[BlockCompression.MAX_DECOMPRESSED + 1]);
     assertThat(frame.length).isLessThan(10_000);
-    assertMalformed(frame, "zstd frame holds 16777217 bytes");
+    assertMalformed(frame, "zstd frame holds 25165825 bytes");
   }
 
   /** The announced size is an untrusted number: here 2^63 - 1. */

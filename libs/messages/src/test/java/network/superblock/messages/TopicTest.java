@@ -17,15 +17,15 @@ class TopicTest {
 
   @ParameterizedTest
   @CsvSource({
-    "sbcp.slot, 1, 9437184, SLOT_SERVICE",
+    "sbcp.slot, 1, 17825792, SLOT_SERVICE",
     "sbcp.heartbeat, 1, 1048576, SLOT_SERVICE",
     "sbcp.vote, 8, 1048576, SEQUENCER",
-    "sbcp.block, 8, 9437184, SEQUENCER",
-    "sbcp.block-verdict, 8, 9437184, BLOCK_STORE_SERVICE",
+    "sbcp.block, 8, 17825792, SEQUENCER",
+    "sbcp.block-verdict, 8, 17825792, BLOCK_STORE_SERVICE",
     "sbcp.xt, 1, 2097152, XT_QUEUE_SERVICE",
     "sbcp.superblock, 1, 1048576, SUPERBLOCK_SERVICE",
     "preconf.commitment, 8, 1048576, P2P_GATEWAY SEQUENCER",
-    "preconf.txlist, 8, 9437184, P2P_GATEWAY SEQUENCER",
+    "preconf.txlist, 8, 17825792, P2P_GATEWAY SEQUENCER",
   })
   void isWrittenByItsRolesAlone(String name, int partitions, int maxBytes, String writers) {
     var topic = Topic.named(name).orElseThrow();

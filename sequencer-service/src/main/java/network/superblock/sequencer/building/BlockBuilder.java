@@ -65,7 +65,7 @@ public final class BlockBuilder {
   private final ExecutionClient client;
   private final CoordinatorAccount coordinator;
   private final EvidenceReader evidence;
-  private volatile long gasLimit;
+
   private volatile @Nullable Parent lastParent;
 
   /** What the coordinator's transactions need to know of the block before theirs. */
@@ -133,11 +133,6 @@ public final class BlockBuilder {
     return headIs(client.head());
   }
 
-  /** Says why the rollup gets no xTs, if the gas limit of its last built block is too high. */
-  public Optional<String> objection() {
-    return BlockLimits.objection(gasLimit);
-  }
-
   /**
    * Builds the block, and passes it to {@code next} unless the client refuses.
    *
@@ -156,13 +151,11 @@ public final class BlockBuilder {
       case BuildResult.OtherHead _ -> head();
       case BuildResult.TooSlow _ -> new ClientAnswer.TooSlow();
       case BuildResult.Refused refused -> refused(command.top(), refused);
-      case BuildResult.Built(var payload) -> {
-        gasLimit = payload.header().gasLimit();
-        yield objection()
-            .filter(_ -> command.isTrial())
-            .<ClientAnswer>map(Failed::new)
-            .orElseGet(() -> next.apply(payload));
-      }
+      case BuildResult.Built(var payload) ->
+          BlockLimits.objection(payload.header().gasLimit())
+              .filter(_ -> command.isTrial())
+              .<ClientAnswer>map(Failed::new)
+              .orElseGet(() -> next.apply(payload));
     };
   }
 
@@ -186,6 +179,11 @@ public final class BlockBuilder {
   /** Returns the coordinator's nonce in the state of this block. */
   long nonceAfter(BlockRef block) {
     return parent(block).nonce();
+  }
+
+  /** Returns the gas limit that the sequencer announces for a block: its parent's. */
+  long gasLimitOf(BlockAttributes attributes) {
+    return parent(attributes.parent()).header().gasLimit();
   }
 
   BlockStart start(BlockAttributes attributes) {

@@ -24,9 +24,9 @@ import network.superblock.ethereum.transaction.TransactionSender;
 import network.superblock.ethereum.transaction.Wei;
 import network.superblock.libp2p.wire.LruMap;
 import network.superblock.protocol.mailbox.CoordinatorCost;
-import network.superblock.protocol.mailbox.MailboxMessage;
 import network.superblock.protocol.message.vote.VoteRefusal;
 import network.superblock.protocol.planning.AnnouncedBlock;
+import network.superblock.protocol.planning.LegPolicy;
 import network.superblock.protocol.sequencer.client.BlockAttributes;
 import network.superblock.protocol.sequencer.client.TopXt;
 import network.superblock.protocol.sequencer.opstack.ExecutedTop;
@@ -48,7 +48,6 @@ public final class CoordinatorAccount {
   private final Signer key;
   private final ChainId chain;
   private final Address mailbox;
-  private final boolean requiresTips;
 
   /** The sequencer casts no vote for a block within this time before its timestamp. */
   private final Duration margin;
@@ -60,7 +59,7 @@ public final class CoordinatorAccount {
     this.key = sequencer.coordinator();
     this.chain = chain;
     this.mailbox = sequencer.mailbox();
-    this.requiresTips = sequencer.requireTips();
+
     this.margin =
         VotingTime.MARGIN.plus(sequencer.opStack() == null ? Duration.ZERO : OpBlocks.LEAD);
   }
@@ -79,7 +78,7 @@ public final class CoordinatorAccount {
 
   /** Describes the next block to a planner, which simulates this account's calls in it. */
   public AnnouncedBlock announce(
-      BlockAttributes next, long gasLimit, BlockStart prices, Instant now) {
+      BlockAttributes next, long gasLimit, BlockStart prices, LegPolicy policy, Instant now) {
     return new AnnouncedBlock(
         next.parent(),
         next.timestamp().getEpochSecond(),
@@ -89,7 +88,7 @@ public final class CoordinatorAccount {
         prices.baseFee(),
         prices.l1Fees(),
         address(),
-        requiresTips,
+        policy,
         left(now, next.timestamp()),
         votesFor(next.timestamp(), now));
   }
@@ -121,25 +120,6 @@ public final class CoordinatorAccount {
                     VoteRefusal.Cause.INVALID_TRANSACTION,
                     "the key of the rollup's coordinator may sign no part of a leg; use another account")
                 .withTransaction(leg.indexOf(raw), raw));
-  }
-
-  /**
-   * Refuses a leg whose tips do not cover what this account pays for it, unless the operator has
-   * switched that off.
-   *
-   * @param partners counts the xT's other rollups
-   * @param gasUsed the gas that each transaction of the leg used
-   */
-  Optional<VoteRefusal> checkTips(
-      int partners,
-      List<MailboxMessage> inbox,
-      List<Bytes> leg,
-      List<Long> gasUsed,
-      BlockStart prices) {
-    return requiresTips
-        ? CoordinatorCost.checkTips(
-            partners, inbox, leg, gasUsed, prices.baseFee(), prices.l1Fees())
-        : Optional.empty();
   }
 
   /**

@@ -15,6 +15,7 @@ import network.superblock.ethereum.hash.Keccak256;
 import network.superblock.ethereum.transaction.Deposit;
 import network.superblock.ethereum.transaction.TransactionSender;
 import network.superblock.protocol.message.L2Block;
+import network.superblock.protocol.planning.LegPolicy;
 import network.superblock.protocol.sequencer.client.ClientAnswer;
 import network.superblock.protocol.sequencer.client.ClientAnswer.Built;
 import network.superblock.protocol.sequencer.client.ClientAnswer.Failed;
@@ -208,13 +209,20 @@ final class OpCommands {
         builder.start(attributes).baseFee());
   }
 
-  /** Joins the pool parts of lost blocks, which may have passed unchecked. */
+  /**
+   * Joins the pool parts of lost blocks, which may have passed unchecked. A message of interop may
+   * be the very reason for their loss.
+   */
   private List<Bytes> oldPools(L2Block first, List<L2Block> later) {
     var all =
         Stream.concat(Stream.of(first), later.stream())
             .flatMap(block -> poolOf(block).stream())
             .toList();
-    return PoolPart.of(all, List.of(), it -> !coordinator.hasSigned(it.raw())).raw();
+    return PoolPart.of(
+            all,
+            List.of(),
+            it -> !coordinator.hasSigned(it.raw()) && !LegPolicy.namesInteropInbox(it.raw()))
+        .raw();
   }
 
   private List<Bytes> poolOf(L2Block block) {

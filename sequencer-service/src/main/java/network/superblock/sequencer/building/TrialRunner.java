@@ -10,6 +10,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.function.BooleanSupplier;
 import java.util.function.Function;
+import java.util.function.Supplier;
 import java.util.stream.Stream;
 import network.superblock.clients.execution.BlockStart;
 import network.superblock.clients.execution.ExecutionClient;
@@ -17,8 +18,11 @@ import network.superblock.clients.execution.Payload;
 import network.superblock.contracts.MailboxView;
 import network.superblock.ethereum.Bytes;
 import network.superblock.ethereum.jsonrpc.ResponseTooLargeException;
+import network.superblock.protocol.XtId;
+import network.superblock.protocol.mailbox.CoordinatorCost;
 import network.superblock.protocol.message.LogsDigest;
 import network.superblock.protocol.message.vote.VoteRefusal;
+import network.superblock.protocol.planning.LegPolicy;
 import network.superblock.protocol.scp.LegBudget;
 import network.superblock.protocol.scp.SimulationResult;
 import network.superblock.protocol.sequencer.client.ClientAnswer;
@@ -41,6 +45,7 @@ public final class TrialRunner {
   private final BlockBuilder builder;
   private final ExecutionClient client;
   private final CoordinatorAccount coordinator;
+  private final Supplier<LegPolicy> policy;
   private final MailboxView mailbox;
   private final InstantSource clock;
 
@@ -55,7 +60,9 @@ public final class TrialRunner {
       BlockBuilder builder,
       ExecutionClient client,
       CoordinatorAccount coordinator,
+      Supplier<LegPolicy> policy,
       InstantSource clock) {
+    this.policy = policy;
     this.builder = builder;
     this.client = client;
     this.coordinator = coordinator;
@@ -74,7 +81,9 @@ public final class TrialRunner {
     var bundle = bundleOf(trial.top(), trial.attributes().depositCount());
     var refused = refuse(bundle, it -> refusalBeforeRunning(it.xt().leg().transactions()));
     try {
-      return refused.orElseGet(() -> build(trial, bundle, isWanted));
+      return refused
+          .or(() -> refuseByPolicy(trial, bundle))
+          .orElseGet(() -> build(trial, bundle, isWanted));
     } catch (ResponseTooLargeException _) {
       return BlockBuilder.full(trial.top(), "its transactions return too much data");
     } catch (RuntimeException e) {
@@ -84,6 +93,32 @@ public final class TrialRunner {
 
   private Optional<VoteRefusal> refusalBeforeRunning(List<Bytes> leg) {
     return LegBudget.toGasLimits(LegBudget.gasLimitOf(leg)).or(() -> coordinator.checkSigners(leg));
+  }
+
+  /**
+   * Judges the bundle, but not the draft. The policy may have changed since the plan, so it blames
+   * nobody.
+   */
+  private Optional<ClientAnswer> refuseByPolicy(Build trial, List<Placed> bundle) {
+    var rules = policy.get();
+    var baseFee = builder.start(trial.attributes()).baseFee();
+    var gasLimit = builder.gasLimitOf(trial.attributes());
+    var bytes =
+        trial.top().stream()
+            .mapToLong(it ->
+                LegPolicy.Size.of(it.leg().peers().size(), it.inbox(), it.leg().transactions())
+                    .totalBytes())
+            .sum();
+    return refuse(
+            bundle,
+            it ->
+                rules.objectionTo(
+                    it.xt().leg().peers().size(),
+                    it.xt().inbox(),
+                    it.xt().leg().transactions(),
+                    baseFee,
+                    gasLimit))
+        .or(() -> refuse(bundle, _ -> rules.objectionToBytes(bytes)));
   }
 
   private ClientAnswer build(Build trial, List<Placed> bundle, BooleanSupplier isWanted) {
@@ -129,9 +164,12 @@ public final class TrialRunner {
     var header = block.header();
     var gasUsed = gasOfTop(trial, block);
     if (trial.top().size() > 1) {
-      // xTs get half of the gas and of an OP rollup's DA footprint. The rest is for other users.
-      return Math.max(gasUsed, header.blobGasUsed()) > header.gasLimit() / 2
-          ? Optional.of(BlockBuilder.full(trial.top(), "xTs may use half of a block's gas"))
+      // The share holds for an OP rollup's DA footprint too.
+      return Math.max(gasUsed, header.blobGasUsed()) > policy.get().gasOfXts(header.gasLimit())
+          ? Optional.of(
+              BlockBuilder.full(
+                  trial.top(),
+                  "xTs may use %d %% of a block's gas".formatted(policy.get().blockShare())))
           : Optional.empty();
     }
     var all = block.block().transactions();
@@ -183,8 +221,14 @@ public final class TrialRunner {
       return failure(leg, block, failed.getAsInt());
     }
     var xt = leg.xt();
-    return coordinator
-        .checkTips(xt.leg().peers().size(), xt.inbox(), xt.leg().transactions(), gasUsed, prices)
+    return CoordinatorCost.checkTips(
+            xt.leg().peers().size(),
+            xt.inbox(),
+            xt.leg().transactions(),
+            gasUsed,
+            prices.baseFee(),
+            prices.l1Fees())
+        .filter(_ -> policy.get().requiresTips())
         .<SimulationResult>map(SimulationResult.Failed::new)
         .orElseGet(
             () -> new SimulationResult.Succeeded(mailbox.accessesOf(block.logs(first, leg.end()))));
@@ -212,14 +256,18 @@ public final class TrialRunner {
     return gas.stream().mapToLong(Long::longValue).sum();
   }
 
-  /** Blames the bundle's first leg that fails the check. */
+  /**
+   * Refuses the bundle for its first leg that fails the check, and blames that leg if the cause is
+   * final.
+   */
   private static Optional<ClientAnswer> refuse(
       List<Placed> bundle, Function<Placed, Optional<VoteRefusal>> check) {
     for (var placed : bundle) {
       var refusal = check.apply(placed);
       if (refusal.isPresent()) {
         var leg = placed.xt().leg();
-        return Optional.of(new TopRefused(leg.instance(), refusal.get(), List.of(leg.xt())));
+        var blamed = refusal.get().isForNow() ? List.<XtId>of() : List.of(leg.xt());
+        return Optional.of(new TopRefused(leg.instance(), refusal.get(), blamed));
       }
     }
     return Optional.empty();

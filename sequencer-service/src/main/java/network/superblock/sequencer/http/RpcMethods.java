@@ -13,9 +13,11 @@ import network.superblock.ethereum.hash.Keccak256;
 import network.superblock.ethereum.jsonrpc.JsonRpcException;
 import network.superblock.ethereum.transaction.TransactionDecoder;
 import network.superblock.ethereum.transaction.TransactionDecoding;
+import network.superblock.ethereum.transaction.Wei;
 import network.superblock.protocol.NetworkId;
 import network.superblock.protocol.binding.XtBinding;
 import network.superblock.protocol.planning.AnnouncedBlock;
+import network.superblock.protocol.queue.AccountStates;
 import network.superblock.sequencer.SequencerProperties;
 import network.superblock.sequencer.calls.PublicCalls;
 import network.superblock.sequencer.l1.SettledTags;
@@ -45,6 +47,7 @@ final class RpcMethods {
   private final NetworkId network;
   private final ChainId chain;
   private final Address mailbox;
+  private final Wei minTip;
 
   RpcMethods(
       PublicCalls calls,
@@ -57,6 +60,7 @@ final class RpcMethods {
     this.chain = chain;
     this.network = network;
     this.mailbox = settings.mailbox();
+    this.minTip = Wei.of(settings.minTip());
     this.calls = calls;
     this.simulations = simulations;
     this.publisher = publisher;
@@ -211,9 +215,13 @@ final class RpcMethods {
             (nonce, balance) -> NODES.objectNode().set("nonce", nonce).set("balance", balance));
   }
 
-  private static JsonNode accounts(ExecutionClient client, JsonNode question) {
+  private JsonNode accounts(ExecutionClient client, JsonNode question) {
     var accounts = parsed(() -> AccountsJson.addresses(question));
-    return AccountsJson.answer(accounts, client.accounts(accounts));
+    return AccountsJson.answer(
+        accounts,
+        client
+            .accounts(accounts)
+            .withPrices(it -> new AccountStates.Prices(it.baseFee(), minTip, it.l1Fees())));
   }
 
   private static Bytes bytes(ArrayNode given) {

@@ -12,8 +12,10 @@ import network.superblock.clients.simulation.LegSimulator;
 import network.superblock.ethereum.ChainId;
 import network.superblock.ethereum.block.BlockHeader;
 import network.superblock.ethereum.jsonrpc.JsonRpcException;
+import network.superblock.protocol.block.BlockLimits;
 import network.superblock.protocol.planning.AnnouncedBlock;
 import network.superblock.protocol.planning.BundleRound;
+import network.superblock.protocol.planning.LegPolicy;
 import network.superblock.protocol.scp.LegBudget;
 import network.superblock.protocol.sequencer.client.BlockAttributes;
 import network.superblock.protocol.sequencer.clock.BlockClock;
@@ -48,6 +50,7 @@ final class SimulateLegRpcMethod {
 
   private final PublicClient clients;
   private final CoordinatorAccount coordinator;
+  private final Supplier<LegPolicy> policy;
   private final BlockClock blockClock;
   private final Supplier<Optional<BlockAttributes>> planned;
   private final BundleSimulator bundles;
@@ -58,12 +61,14 @@ final class SimulateLegRpcMethod {
   SimulateLegRpcMethod(
       PublicClient clients,
       CoordinatorAccount coordinator,
+      Supplier<LegPolicy> policy,
       BlockClock blockClock,
       SequencerMonitor monitor,
       InstantSource clock) {
     this(
         clients,
         coordinator,
+        policy,
         blockClock,
         () -> lastPlanned(monitor),
         clock,
@@ -73,12 +78,14 @@ final class SimulateLegRpcMethod {
   SimulateLegRpcMethod(
       PublicClient clients,
       CoordinatorAccount coordinator,
+      Supplier<LegPolicy> policy,
       BlockClock blockClock,
       Supplier<Optional<BlockAttributes>> planned,
       InstantSource clock,
       Consumer<Duration> pause) {
     this.clients = clients;
     this.coordinator = coordinator;
+    this.policy = policy;
     this.blockClock = blockClock;
     this.planned = planned;
     this.bundles = new BundleSimulator(coordinator.chain(), coordinator.mailbox());
@@ -87,7 +94,7 @@ final class SimulateLegRpcMethod {
   }
 
   /**
-   * Returns the block that was planned last, or refuses during an unknown fork. Without an
+   * Returns the block that was planned last, or refuses near an unknown fork. Without an
    * announcement the queue starts no xT, so no partner waits for a vote that never comes.
    */
   private static Optional<BlockAttributes> lastPlanned(SequencerMonitor monitor) {
@@ -101,10 +108,14 @@ final class SimulateLegRpcMethod {
   /** Returns the {@link AnnouncedBlock} that follows the client's head. */
   JsonNode nextBlock(ExecutionClient client) {
     var head = client.head();
+    var objection = BlockLimits.objection(head.gasLimit());
+    if (objection.isPresent()) {
+      throw JsonRpcException.refused(objection.get());
+    }
     var next = plannedAfter(head).orElseGet(() -> client.expectedAttributes(head, after(head)));
     var prices = client.blockStart(head, next);
     return SimulationJson.write(
-        coordinator.announce(next, head.gasLimit(), prices, clock.instant()));
+        coordinator.announce(next, head.gasLimit(), prices, policy.get(), clock.instant()));
   }
 
   /**

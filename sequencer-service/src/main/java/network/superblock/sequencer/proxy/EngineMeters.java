@@ -14,7 +14,6 @@ import java.util.Objects;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
 import network.superblock.api.sequencer.ModeReport;
-import network.superblock.protocol.sequencer.api.SequencerAlert;
 import network.superblock.sequencer.status.SequencerMonitor;
 
 /** Measures op-node's calls in every mode. Safe for many threads. */
@@ -60,7 +59,11 @@ final class EngineMeters {
    */
   void jobStarted(ForkChoice.Job job) {
     if (!job.noTxPool()) {
-      monitor.forkSeen(job.unknownFork().map(SequencerAlert.UnknownFork::new), clock.instant());
+      var objection = job.fork().objection();
+      monitor.forkObjection(objection);
+      if (!(job.fork() instanceof ForkStatus.Unread)) {
+        objection.ifPresent(it -> monitor.forkAlarm(it, clock.instant()));
+      }
     }
   }
 

@@ -25,7 +25,7 @@ import reactor.netty.resources.LoopResources;
 /**
  * Serves the Engine API to op-node over HTTP. It shares no thread with the port for wallets, so
  * users cannot make op-node wait. A request without a valid token is refused before its body is
- * read.
+ * read, unless it is as short as op-batcher's throttle: the batcher cannot send a token.
  */
 final class EnginePort implements AutoCloseable {
 
@@ -38,6 +38,7 @@ final class EnginePort implements AutoCloseable {
   private static final Logger log = LoggerFactory.getLogger(EnginePort.class);
 
   private final EngineToken token;
+  private final BatcherThrottle throttle;
   private final Function<EngineCall, EngineAnswer> proxy;
   private final LoopResources loop = LoopResources.create("engine-port", 1, /* daemon= */ true);
   private final ChannelGroup connections = new DefaultChannelGroup(GlobalEventExecutor.INSTANCE);
@@ -47,8 +48,12 @@ final class EnginePort implements AutoCloseable {
 
   /** Opens the port. {@code proxy} answers each call on a thread of its own, and may block. */
   EnginePort(
-      InetSocketAddress address, EngineToken token, Function<EngineCall, EngineAnswer> proxy) {
+      InetSocketAddress address,
+      EngineToken token,
+      Function<EngineCall, EngineAnswer> proxy,
+      BatcherThrottle throttle) {
     this.token = token;
+    this.throttle = throttle;
     this.proxy = proxy;
     this.server =
         HttpServer.create()
@@ -63,7 +68,12 @@ final class EnginePort implements AutoCloseable {
   private Mono<Void> serve(HttpServerRequest request, HttpServerResponse response) {
     var refusal = token.refusal(request.requestHeaders().get(HttpHeaderNames.AUTHORIZATION, ""));
     if (refusal.isPresent()) {
-      return send(response.keepAlive(false), EngineAnswer.text(401, refusal.get()));
+      return takeThrottle(request)
+          .singleOptional()
+          .flatMap(answer ->
+              send(
+                  response.keepAlive(answer.isPresent()),
+                  answer.orElseGet(() -> EngineAnswer.text(401, refusal.get()))));
     }
     if (!request.method().equals(HttpMethod.POST)) {
       return send(response.keepAlive(false), EngineAnswer.text(405, "use POST over HTTP"));
@@ -81,6 +91,21 @@ final class EnginePort implements AutoCloseable {
               return Mono.just(EngineAnswer.text(413, "the request is too large"));
             })
         .flatMap(answer -> send(response, answer));
+  }
+
+  private Mono<EngineAnswer> takeThrottle(HttpServerRequest request) {
+    var headers = request.requestHeaders();
+    if (headers.contains(HttpHeaderNames.TRANSFER_ENCODING)
+        || headers.getInt(HttpHeaderNames.CONTENT_LENGTH, Integer.MAX_VALUE)
+            > BatcherThrottle.LARGEST_CALL) {
+      return Mono.empty();
+    }
+    return request
+        .receive()
+        .aggregate()
+        .asByteArray()
+        .timeout(EngineProxy.ABANDONED, Mono.empty())
+        .flatMap(body -> Mono.justOrEmpty(throttle.take(new EngineCall(body))));
   }
 
   private EngineAnswer answer(byte[] body) {

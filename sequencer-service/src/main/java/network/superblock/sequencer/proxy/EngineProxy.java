@@ -11,6 +11,7 @@ import network.superblock.api.sequencer.Mode;
 import network.superblock.clients.execution.geth.EngineToken;
 import network.superblock.ethereum.Address;
 import network.superblock.ethereum.Hash32;
+import network.superblock.protocol.planning.LegPolicy;
 import network.superblock.sequencer.disk.DataDirectory;
 import network.superblock.sequencer.proxy.ForkChoice.Job;
 import network.superblock.service.failpoint.Failpoints;
@@ -28,8 +29,9 @@ public final class EngineProxy implements AutoCloseable {
   /** op-node waits this long for an answer to getPayload, and then starts its job again. */
   static final Duration ABANDONED = Duration.ofSeconds(10);
 
-  private final UnknownForkDetector forks = new UnknownForkDetector();
-  private final ForkChoiceTurns turns = new ForkChoiceTurns(forks);
+  private final UnknownForkDetector forks;
+  private final ForkChoiceTurns turns;
+  private final BatcherThrottle throttle = new BatcherThrottle();
   private final EngineForwarder client;
   private final Optional<Mode> firstMode;
   private final NoteFile note;
@@ -43,6 +45,7 @@ public final class EngineProxy implements AutoCloseable {
    * Opens the port, and forwards from then on.
    *
    * @param token checks op-node's calls and signs those to {@code engine}
+   * @param forkLead how long before an unknown fork the votes stop
    * @throws IllegalArgumentException if the mode's file is malformed
    */
   EngineProxy(
@@ -50,7 +53,10 @@ public final class EngineProxy implements AutoCloseable {
       URI engine,
       EngineToken token,
       DataDirectory data,
-      Address coordinator) {
+      Address coordinator,
+      Duration forkLead) {
+    this.forks = new UnknownForkDetector(data, forkLead);
+    this.turns = new ForkChoiceTurns(forks);
     this.coordinator = coordinator;
     this.firstMode = new ModeFile(data).read();
     this.note = new NoteFile(data);
@@ -60,7 +66,7 @@ public final class EngineProxy implements AutoCloseable {
             : OpNodeFollower.FORWARDING;
     this.client = new EngineForwarder(engine, token);
     this.journal = new PayloadJournal(data, client);
-    this.port = new EnginePort(address, token, this::measured);
+    this.port = new EnginePort(address, token, this::measured, throttle);
   }
 
   /** Returns the interceptor through which all of our own calls to the Engine API must go. */
@@ -71,6 +77,15 @@ public final class EngineProxy implements AutoCloseable {
   /** Returns the mode that the file held at the start; empty if there was no file. */
   Optional<Mode> firstMode() {
     return firstMode;
+  }
+
+  /** Returns the limits that op-batcher has set last. */
+  public LegPolicy.Throttle throttle() {
+    return throttle.current();
+  }
+
+  UnknownForkDetector forks() {
+    return forks;
   }
 
   NoteFile note() {
@@ -179,7 +194,13 @@ public final class EngineProxy implements AutoCloseable {
 
   private EngineAnswer chooseFork(EngineCall call) {
     var job = turns.latest().flatMap(ForkChoice::job);
-    var answer = turns.inTurn(call, () -> forwardRestoring(call));
+    var answer =
+        turns.inTurn(
+            call,
+            () -> {
+              ForkChoice.headIn(call).ifPresent(journal::follow);
+              return forwardRestoring(call);
+            });
     note.change(it -> head().map(it::choosing).orElse(it));
     follower.forkChosen();
     job.filter(it -> !head().equals(Optional.of(it.parent())))

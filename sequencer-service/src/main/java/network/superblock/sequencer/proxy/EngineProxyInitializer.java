@@ -52,7 +52,8 @@ final class EngineProxyInitializer
             .orElseGet(() -> new InetSocketAddress(settings.port()));
     var data = new DataDirectory(required(binder, "data-dir", Path.class));
     try {
-      var proxy = new EngineProxy(address, engine, token, data, coordinator(binder));
+      var proxy =
+          new EngineProxy(address, engine, token, data, coordinator(binder), settings.maxRestore());
       log.info("forwards op-node's calls on port {}", settings.port());
       return proxy;
     } catch (ChannelBindException e) {

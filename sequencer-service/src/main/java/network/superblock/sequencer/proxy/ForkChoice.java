@@ -19,9 +19,9 @@ record ForkChoice(Hash32 head, Hash32 safe, Hash32 finalized, Optional<Job> job)
    *
    * @param id the client's payload id
    * @param attributes op-node's, whole and unchanged
-   * @param unknownFork the sign of a fork that we do not know, as of the job's start
+   * @param fork as of the job's start
    */
-  record Job(String id, Hash32 parent, JsonNode attributes, Optional<String> unknownFork) {
+  record Job(String id, Hash32 parent, JsonNode attributes, ForkStatus fork) {
 
     Instant timestamp() {
       return Instant.ofEpochSecond(Hex.quantity(attributes.path("timestamp")));
@@ -34,7 +34,7 @@ record ForkChoice(Hash32 head, Hash32 safe, Hash32 finalized, Optional<Job> job)
 
     /** Says whether op-node gets the client's own block, whatever the rollup owes. */
     boolean isClosed() {
-      return noTxPool() || unknownFork.isPresent();
+      return noTxPool() || fork instanceof ForkStatus.Active;
     }
   }
 
@@ -51,10 +51,19 @@ record ForkChoice(Hash32 head, Hash32 safe, Hash32 finalized, Optional<Job> job)
             .path("payloadId")
             .stringValueOpt()
             .filter(_ -> params.path(1).isObject())
-            .map(id -> new Job(id, head, params.get(1), forks.signFor(params.get(1))));
+            .map(id -> new Job(id, head, params.get(1), forks.statusOf(params.get(1))));
     return Optional.of(
         new ForkChoice(
             head, hash(params, "safeBlockHash"), hash(params, "finalizedBlockHash"), job));
+  }
+
+  /** Reads the head that a call names; empty if the call is malformed. */
+  static Optional<Hash32> headIn(EngineCall call) {
+    return call.json()
+        .at("/params/0/headBlockHash")
+        .stringValueOpt()
+        .filter(it -> it.matches("0x\\p{XDigit}{64}"))
+        .map(Hash32::fromHex);
   }
 
   /** Keeps the job of an earlier fork choice, if this one only moves the safe or final block. */

@@ -154,6 +154,9 @@ final class OpNodeSequencer implements BlockSource, OpNodeFollower, AutoCloseabl
     var planned = choice.job().filter(_ -> !choice.job().equals(fed.flatMap(ForkChoice::job)));
     var attributes = planned.map(blocks::attributes);
     feed(chosen);
+    planned
+        .filter(it -> !it.noTxPool())
+        .ifPresent(it -> feed(new SequencerInput.ForkAhead(it.fork().objection().isPresent())));
     attributes.ifPresent(it -> feed(new SequencerInput.NextBlockPlanned(it)));
     fed = newest;
   }

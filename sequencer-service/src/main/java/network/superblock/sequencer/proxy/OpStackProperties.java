@@ -1,5 +1,6 @@
 package network.superblock.sequencer.proxy;
 
+import jakarta.validation.constraints.NotNull;
 import java.net.URI;
 import java.time.Duration;
 import java.util.Optional;
@@ -13,17 +14,19 @@ import org.springframework.boot.convert.DurationStyle;
  *
  * @param port where op-node finds the Engine API, on the service's {@code server.address}. It asks
  *     for the client's JWT secret
+ * @param opNode op-node's own JSON-RPC, which tells the rollup's forks
  * @param maxBlockDelay how long a block waits for the decision on a vote. With a duration such as
  *     {@code 3s}, an outage can break an xT, and the rollup's partners bear the loss
  * @param maxSafeLag the sequencer does not vote while the safe head is older than this
  * @param maxDoubt how long local transactions may wait for a vote that has no answer
  * @param maxRestore how long the sequencer tries to put a lost xT back; blocks go without the
- *     mempool meanwhile
+ *     mempool meanwhile. Votes stop this long before an unknown fork
  * @param conductor the JSON-RPC of this member's op-conductor, which gives up the lead before the
  *     service stops
  */
 public record OpStackProperties(
     int port,
+    @NotNull URI opNode,
     @DefaultValue("unlimited") String maxBlockDelay,
     @DefaultValue("30m") Duration maxSafeLag,
     @DefaultValue("2m") Duration maxDoubt,
@@ -39,6 +42,10 @@ public record OpStackProperties(
     if (port < 1 || port > 65_535) {
       throw new IllegalArgumentException(
           "superblock.sequencer.op-stack needs a port from 1 to 65535");
+    }
+    if (opNode == null) {
+      throw new IllegalArgumentException(
+          "superblock.sequencer.op-stack.op-node is missing: give op-node's JSON-RPC");
     }
     var _ = parse(maxBlockDelay);
   }

@@ -1,6 +1,11 @@
 package network.superblock.sequencer.proxy;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
+
 import java.io.IOException;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import network.superblock.clients.execution.engine.EngineJson;
 import network.superblock.clients.execution.engine.ForkchoiceStateV1;
@@ -23,16 +28,65 @@ final class PayloadJournal {
 
   private static final Logger log = LoggerFactory.getLogger(PayloadJournal.class);
 
-  /** So many of the largest blocks take half a gigabyte. */
+  /** So many of the largest blocks take a gigabyte. */
   private static final int BLOCKS_KEPT = 32;
 
   private final DataDirectory directory;
   private final EngineForwarder client;
   private final OutageLog outage = new OutageLog(log, "the last blocks can be stored again");
 
+  /** The stored blocks, by the names of their files. */
+  private final Map<String, PayloadHeader> stored = new HashMap<>();
+
+  private Hash32 chosen = Hash32.ZERO;
+
   PayloadJournal(DataDirectory data, EngineForwarder client) {
     this.directory = new DataDirectory(data.path().resolve("payloads"));
     this.client = client;
+    for (var number = 0; number < BLOCKS_KEPT; number++) {
+      var name = nameOf(number);
+      try {
+        directory
+            .read(name)
+            .flatMap(start -> PayloadHeader.in(start.getBytes(UTF_8)))
+            .ifPresent(block -> stored.put(name, block));
+      } catch (IOException e) {
+        outage.failed("a stored block cannot be read: " + Failures.describe(e));
+      }
+    }
+  }
+
+  /**
+   * Forgets for good all blocks above a new head of op-node, or all blocks if that head is not
+   * among them. Call it before the client hears of the head, so that no crash can make a rewind
+   * look like a loss.
+   */
+  synchronized void follow(Hash32 head) {
+    // op-node may name its old head again between a new block and the choice of that block.
+    if (head.equals(chosen)) {
+      return;
+    }
+    chosen = head;
+    var height =
+        stored.values().stream()
+            .filter(it -> it.hash().equals(head))
+            .mapToLong(PayloadHeader::number)
+            .findFirst()
+            .orElse(-1);
+    for (var block : List.copyOf(stored.values())) {
+      if (block.number() > height) {
+        forget(nameOf(block.number()));
+      }
+    }
+  }
+
+  private void forget(String name) {
+    stored.remove(name);
+    try {
+      directory.delete(name);
+    } catch (IOException e) {
+      outage.failed("a dropped block cannot be deleted: " + Failures.describe(e));
+    }
   }
 
   /** Stores a call of newPayload durably. A disk that refuses must not stop the rollup. */
@@ -41,6 +95,7 @@ final class PayloadJournal {
     try {
       if (block.isPresent()) {
         directory.write(nameOf(block.get().number()), call.body());
+        stored.put(nameOf(block.get().number()), block.get());
         outage.worked();
       }
     } catch (IOException e) {
@@ -98,7 +153,10 @@ final class PayloadJournal {
         "engine_forkchoiceUpdatedV3", ForkchoiceStateV1.of(head), EngineJson.MAPPER.nullNode());
   }
 
-  private Optional<EngineCall> read(long number) {
+  private synchronized Optional<EngineCall> read(long number) {
+    if (!stored.containsKey(nameOf(number))) {
+      return Optional.empty();
+    }
     try {
       return directory.readBytes(nameOf(number)).map(EngineCall::new);
     } catch (IOException e) {

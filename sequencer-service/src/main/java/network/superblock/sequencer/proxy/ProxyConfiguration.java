@@ -6,6 +6,7 @@ import io.micrometer.core.instrument.MeterRegistry;
 import java.time.InstantSource;
 import network.superblock.clients.execution.ExecutionClient;
 import network.superblock.clients.execution.opstack.OpClient;
+import network.superblock.ethereum.ChainId;
 import network.superblock.jsonrpc.JsonRpcClient;
 import network.superblock.sequencer.SequencerProperties;
 import network.superblock.sequencer.SequencerStarter;
@@ -43,5 +44,12 @@ class ProxyConfiguration {
     var opStack = requireNonNull(settings.opStack());
     return new ModeSwitch(
         proxy, opStack, network.minL1Depth(), data, starter, blocks, monitor, meters, clock);
+  }
+
+  @Bean
+  ForkScheduleReader forkScheduleReader(
+      EngineProxy proxy, SequencerProperties settings, ChainId chain, SequencerMonitor monitor) {
+    return new ForkScheduleReader(
+        requireNonNull(settings.opStack()).opNode(), chain, proxy.forks(), monitor);
   }
 }

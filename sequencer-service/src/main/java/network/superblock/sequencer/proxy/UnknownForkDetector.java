@@ -1,20 +1,33 @@
 package network.superblock.sequencer.proxy;
 
+import java.io.IOException;
+import java.time.Duration;
+import java.time.Instant;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import network.superblock.clients.execution.opstack.ForkSchedule;
 import network.superblock.clients.execution.opstack.KnownForks;
+import network.superblock.clients.execution.rpc.Hex;
 import network.superblock.ethereum.Bytes;
+import network.superblock.sequencer.disk.DataDirectory;
+import network.superblock.service.lifecycle.Failures;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+import tools.jackson.core.JacksonException;
 import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.json.JsonMapper;
 
 /**
- * Finds the signs of an unknown fork in op-node's calls. Safe for many threads. See
- * docs/spec/op-stack.md, "Unknown forks".
+ * Finds an unknown fork in op-node's schedule, or by the signs in its calls. Safe for many threads.
+ * See docs/spec/op-stack.md, "Unknown forks".
  */
 final class UnknownForkDetector {
 
+  private static final Logger log = LoggerFactory.getLogger(UnknownForkDetector.class);
+  private static final String FILE = "fork-schedule.json";
   private static final Pattern FIRST_BYTE = Pattern.compile("0x\\p{XDigit}{2}");
 
   /** Only the last version counts, because an op-node that syncs uses those of old forks. */
@@ -24,6 +37,65 @@ final class UnknownForkDetector {
    * Only some blocks of a fork hold its new type, so one block counts for the life of the process.
    */
   private volatile Optional<String> unknownType = Optional.empty();
+
+  private final DataDirectory directory;
+  private final Duration lead;
+  private volatile Optional<ForkSchedule> schedule = Optional.empty();
+
+  /**
+   * Starts with the schedule that an earlier process has kept.
+   *
+   * @param lead how long before an unknown fork the votes stop
+   */
+  UnknownForkDetector(DataDirectory directory, Duration lead) {
+    this.directory = directory;
+    this.lead = lead;
+    try {
+      schedule =
+          directory.read(FILE).map(it -> JsonMapper.shared().readValue(it, ForkSchedule.class));
+    } catch (IOException | JacksonException e) {
+      log.warn("the kept schedule of forks cannot be read: {}", Failures.describe(e));
+    }
+  }
+
+  /**
+   * Takes op-node's schedule, even if the disk then refuses to keep it. Only one thread may call
+   * it.
+   */
+  void noteSchedule(ForkSchedule read) throws IOException {
+    if (!schedule.equals(Optional.of(read))) {
+      schedule = Optional.of(read);
+      directory.write(FILE, JsonMapper.shared().writeValueAsBytes(read));
+    }
+  }
+
+  /** Judges a job that starts now with these attributes. */
+  ForkStatus statusOf(JsonNode attributes) {
+    var sign = signFor(attributes);
+    if (sign.isPresent()) {
+      return new ForkStatus.Active(
+          "the rollup uses %s, which this version does not support: upgrade the sequencer"
+              .formatted(sign.get()));
+    }
+    return schedule
+        .map(it ->
+            it.unsupported()
+                .map(fork -> statusOf(fork, attributes))
+                .orElse(new ForkStatus.Supported()))
+        .orElse(new ForkStatus.Unread());
+  }
+
+  private ForkStatus statusOf(ForkSchedule.Fork fork, JsonNode attributes) {
+    var left =
+        Duration.between(
+            Instant.ofEpochSecond(Hex.quantity(attributes.path("timestamp"))), fork.start());
+    if (!left.isPositive()) {
+      return new ForkStatus.Active(fork.text());
+    }
+    return left.compareTo(lead) <= 0
+        ? new ForkStatus.Near(fork.text())
+        : new ForkStatus.Supported();
+  }
 
   void noteVersion(EngineCall call) {
     if (call.kind() != EngineCall.Kind.OTHER) {
@@ -37,7 +109,7 @@ final class UnknownForkDetector {
   }
 
   /** Names the sign, if a job that starts now with these attributes belongs to an unknown fork. */
-  Optional<String> signFor(JsonNode attributes) {
+  private Optional<String> signFor(JsonNode attributes) {
     return KnownForks.unknownAttribute(attributes)
         .or(() -> unknownTypeIn(attributes))
         .or(() -> unknownType)

@@ -4,7 +4,6 @@ import java.time.Duration;
 import java.time.InstantSource;
 import java.util.Optional;
 import network.superblock.api.sequencer.SequencerReport;
-import network.superblock.sequencer.building.BlockBuilder;
 import network.superblock.service.kafka.Registration;
 import org.springframework.boot.health.contributor.Health;
 import org.springframework.boot.health.contributor.HealthIndicator;
@@ -22,17 +21,14 @@ final class BlocksHealth implements HealthIndicator {
   private static final Duration TOLERATED = Duration.ofSeconds(10);
 
   private final SequencerMonitor monitor;
-  private final BlockBuilder builder;
+
   private final Registration registration;
   private final InstantSource clock;
 
-  BlocksHealth(
-      SequencerMonitor monitor,
-      BlockBuilder builder,
-      Registration registration,
-      InstantSource clock) {
+  BlocksHealth(SequencerMonitor monitor, Registration registration, InstantSource clock) {
+
     this.monitor = monitor;
-    this.builder = builder;
+
     this.registration = registration;
     this.clock = clock;
   }
@@ -44,6 +40,7 @@ final class BlocksHealth implements HealthIndicator {
     var health = Health.up();
     age.ifPresent(it -> health.withDetail("lastBlockAgeSeconds", Math.max(0, it.toSeconds())));
     report.maxBlockDelayMs().ifPresent(it -> health.withDetail("maxBlockDelayMs", it));
+    monitor.forkWarning().ifPresent(it -> health.withDetail("forkWarning", it));
     var trouble = standstill(report, age);
     if (monitor.isResting()) {
       report.outOfStep().ifPresent(why -> health.withDetail("resting", why));
@@ -51,7 +48,7 @@ final class BlocksHealth implements HealthIndicator {
       trouble =
           trouble
               .or(() -> ofLeader(unaccepted(report)))
-              .or(builder::objection)
+              .or(monitor::gasLimitObjection)
               .or(registration::fault)
               .or(() ->
                   ofLeader(report.outOfStep().map(why -> "the sequencer takes no xT: " + why)));

@@ -19,6 +19,7 @@ import network.superblock.api.sequencer.SequencerStreamEvent;
 import network.superblock.ethereum.ChainId;
 import network.superblock.ethereum.block.BlockHeader;
 import network.superblock.protocol.XtId;
+import network.superblock.protocol.block.BlockLimits;
 import network.superblock.protocol.message.L2Block;
 import network.superblock.protocol.message.ProtocolMessage;
 import network.superblock.protocol.message.Vote;
@@ -62,6 +63,7 @@ public final class SequencerMonitor {
   private volatile String waiting = "starting";
   private volatile boolean isResting;
   private volatile Optional<String> unknownFork = Optional.empty();
+  private volatile Optional<String> forkWarning = Optional.empty();
   private volatile Instant nextForkAlarm = Instant.MIN;
   private volatile Optional<BlockHeader> clientsHead = Optional.empty();
   private volatile Optional<BlockAttributes> planned = Optional.empty();
@@ -138,17 +140,38 @@ public final class SequencerMonitor {
     return planned;
   }
 
-  /** Notes whether op-node's newest job belongs to an unknown fork, and raises the alarm if so. */
-  public void forkSeen(Optional<SequencerAlert.UnknownFork> unknown, Instant now) {
-    unknownFork = unknown.map(SequencerAlert::text);
-    if (unknown.isPresent() && !now.isBefore(nextForkAlarm)) {
+  /** Notes why a fork keeps xTs out of op-node's newest job; empty if none does. */
+  public void forkObjection(Optional<String> reason) {
+    unknownFork = reason;
+  }
+
+  /** Raises the alarm {@code UnknownFork}, at most once a minute. */
+  public void forkAlarm(String reason, Instant now) {
+    if (!now.isBefore(nextForkAlarm)) {
       nextForkAlarm = now.plus(ALARM_INTERVAL);
-      log.error("{}", unknown.get().text());
-      alarmed(unknown.get(), now);
+      var alarm = new SequencerAlert.UnknownFork(reason);
+      log.error("{}", alarm.text());
+      alarmed(alarm, now);
     }
   }
 
-  /** Says why the rollup takes no xT, if it has activated an unknown fork. */
+  /**
+   * Notes a fork that will stop the xTs, or that the schedule is out of date; empty if all is well.
+   */
+  public void forkWarning(Optional<String> warning) {
+    forkWarning = warning;
+  }
+
+  Optional<String> forkWarning() {
+    return forkWarning;
+  }
+
+  /** Says why the rollup gets no xTs, if the gas limit of its client's head is too high. */
+  Optional<String> gasLimitObjection() {
+    return clientsHead.flatMap(head -> BlockLimits.objection(head.gasLimit()));
+  }
+
+  /** Says why the rollup takes no xT, if an unknown fork is or may be near. */
   public Optional<String> unknownFork() {
     return unknownFork;
   }

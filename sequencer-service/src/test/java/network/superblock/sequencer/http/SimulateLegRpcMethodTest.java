@@ -19,6 +19,7 @@ import network.superblock.ethereum.Hash32;
 import network.superblock.protocol.XtId;
 import network.superblock.protocol.planning.AnnouncedBlock;
 import network.superblock.protocol.planning.BundleRound;
+import network.superblock.protocol.planning.LegPolicy;
 import network.superblock.protocol.planning.Round;
 import network.superblock.protocol.planning.SimulatedLeg;
 import network.superblock.protocol.scp.SimulationResult;
@@ -159,6 +160,8 @@ class SimulateLegRpcMethodTest {
             "http://127.0.0.1:1",
             "jwt-secret-file",
             "unread",
+            "op-stack.op-node",
+            "http://127.0.0.1:1",
             "op-stack.port",
             1);
     var properties =
@@ -168,7 +171,8 @@ class SimulateLegRpcMethodTest {
     var clients = new PublicClient(rollup.client(), Optional.empty());
     Consumer<Duration> pause = _ -> planned = Optional.of(job);
     var method =
-        new SimulateLegRpcMethod(clients, coordinator, blocks, () -> planned, clock, pause);
+        new SimulateLegRpcMethod(
+            clients, coordinator, () -> LegPolicy.DEFAULT, blocks, () -> planned, clock, pause);
 
     var block = SimulationJson.block(method.nextBlock(rollup.client()));
 
@@ -237,7 +241,13 @@ class SimulateLegRpcMethodTest {
   private SimulateLegRpcMethod methodOn(ExecutionClient client) {
     var clients = new PublicClient(client, Optional.empty());
     return new SimulateLegRpcMethod(
-        clients, rollup.coordinator(), blocks, () -> planned, clock, pauses::add);
+        clients,
+        rollup.coordinator(),
+        () -> LegPolicy.DEFAULT,
+        blocks,
+        () -> planned,
+        clock,
+        pauses::add);
   }
 
   private List<Bytes> payment() {

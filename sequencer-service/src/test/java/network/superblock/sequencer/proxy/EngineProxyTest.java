@@ -15,6 +15,8 @@ import java.net.URI;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.GeneralSecurityException;
+import java.time.Duration;
+import java.time.Instant;
 import java.util.Base64;
 import java.util.List;
 import java.util.Map;
@@ -30,6 +32,7 @@ import javax.crypto.Mac;
 import javax.crypto.spec.SecretKeySpec;
 import network.superblock.api.sequencer.Mode;
 import network.superblock.clients.execution.geth.EngineToken;
+import network.superblock.clients.execution.opstack.ForkSchedule;
 import network.superblock.embedded.Port;
 import network.superblock.ethereum.Address;
 import network.superblock.ethereum.Bytes;
@@ -41,6 +44,7 @@ import network.superblock.ethereum.transaction.Transaction;
 import network.superblock.ethereum.transaction.Wei;
 import network.superblock.jsonrpc.CallGuard;
 import network.superblock.jsonrpc.JsonRpcClient;
+import network.superblock.protocol.planning.LegPolicy;
 import network.superblock.sequencer.TestRollup;
 import network.superblock.sequencer.disk.DataDirectory;
 import network.superblock.service.clock.WallClock;
@@ -258,7 +262,7 @@ class EngineProxyTest {
 
     call(forkChoice(FIRST, attributes));
 
-    assertThat(unknownFork().orElse("none")).endsWith(sign);
+    assertThat(unknownFork().orElse("none")).contains(sign);
     assertThat(call(GET_PAYLOAD).text()).isEqualTo(VALID);
     assertThat(received).endsWith(forkChoice(FIRST, attributes), GET_PAYLOAD);
   }
@@ -276,7 +280,47 @@ class EngineProxyTest {
   }
 
   private Optional<String> unknownFork() {
-    return proxy.forkChoice().flatMap(ForkChoice::job).orElseThrow().unknownFork();
+    return fork() instanceof ForkStatus.Active(var reason) ? Optional.of(reason) : Optional.empty();
+  }
+
+  private ForkStatus fork() {
+    return proxy.forkChoice().flatMap(ForkChoice::job).orElseThrow().fork();
+  }
+
+  @Test
+  void stopsTheVotesAheadOfAScheduledForkAndKeepsTheScheduleOverARestart() throws IOException {
+    var fork = new ForkSchedule.Fork("mangrove", Instant.ofEpochSecond(1_000));
+    assertThat(forkAt(1)).isEqualTo(new ForkStatus.Unread());
+
+    proxy.forks().noteSchedule(new ForkSchedule(Optional.of(fork)));
+    restartOn();
+
+    assertThat(forkAt(399)).isEqualTo(new ForkStatus.Supported());
+    assertThat(List.of(forkAt(400), forkAt(999))).containsOnly(new ForkStatus.Near(fork.text()));
+    assertThat(forkAt(1_000)).isEqualTo(new ForkStatus.Active(fork.text()));
+    assertThat(call(GET_PAYLOAD).text()).as("the client's own block").isEqualTo(VALID);
+    proxy.forks().noteSchedule(new ForkSchedule(Optional.empty()));
+    restartOn();
+    assertThat(forkAt(1_000)).isEqualTo(new ForkStatus.Supported());
+  }
+
+  private ForkStatus forkAt(long timestamp) {
+    call(forkChoice(FIRST, "{\"timestamp\":\"0x%x\"}".formatted(timestamp)));
+    return fork();
+  }
+
+  @Test
+  void takesOnlyTheBatchersThrottleWithoutAToken() {
+    var stranger = new RawHttp(URI.create("http://127.0.0.1:" + port));
+    var throttle = "{\"id\":1,\"method\":\"miner_setMaxDASize\",\"params\":[\"0x0\",%s]}";
+
+    assertThat(stranger.post("/", throttle.formatted("\"0x7d0\"")).text()).contains("true");
+    assertThat(stranger.post("/", throttle.formatted("[]")).text())
+        .contains("expected two numbers");
+    assertThat(stranger.post("/", forkChoice(FIRST, "null")).status()).isEqualTo(401);
+
+    assertThat(proxy.throttle()).isEqualTo(new LegPolicy.Throttle(Integer.MAX_VALUE, 2_000));
+    assertThat(received).isEmpty();
   }
 
   @Test
@@ -337,10 +381,7 @@ class EngineProxyTest {
   })
   void givesTheClientALostBlockBackBeforeOpNodeLearnsOfTheLoss(String method, String parameter)
       throws IOException {
-    var lost =
-        "{'method':'engine_newPayloadV4','params':[{'parentHash':'%s','blockNumber':'0x8','blockHash':'%s'}]}"
-            .formatted(FIRST, SECOND)
-            .replace('\'', '"');
+    var lost = newPayload(8, FIRST, SECOND);
     restartOn();
     call(lost);
     restartOn();
@@ -362,6 +403,36 @@ class EngineProxyTest {
 
     assertThat(answer.text()).isEqualTo(VALID);
     assertThat(received.get(received.indexOf(lost) + 1)).contains("forkchoiceUpdated", SECOND);
+  }
+
+  /** op-supernode reads the client's head to see that its rewind has worked. */
+  @Test
+  void forgetsTheLaterBlocksForGoodWhenOpNodeChoosesAnEarlierHead() throws IOException {
+    var dropped = newPayload(8, FIRST, SECOND);
+    restartOn();
+    call(newPayload(7, Hash32.ZERO.toString(), FIRST));
+    call(dropped);
+    call(forkChoice(SECOND, "null"));
+    restartOn();
+
+    call(forkChoice(FIRST, "null"));
+
+    restartOn();
+    received.clear();
+    answers =
+        request ->
+            request.contains("latest")
+                ? "{\"result\":{\"number\":\"0x7\",\"hash\":\"%s\"}}".formatted(FIRST)
+                : VALID;
+    call("{\"method\":\"eth_getBlockByNumber\",\"params\":[\"latest\"]}");
+    assertThat(received).doesNotContain(dropped);
+    assertThat(folder.resolve("payloads").toFile().list()).containsExactly("7.json");
+  }
+
+  private static String newPayload(int number, String parent, String hash) {
+    return "{'method':'engine_newPayloadV4','params':[{'parentHash':'%s','blockNumber':'0x%x','blockHash':'%s'}]}"
+        .formatted(parent, number, hash)
+        .replace('\'', '"');
   }
 
   /** Asks for a job that the proxy has not seen start. It never holds such a call. */
@@ -402,7 +473,12 @@ class EngineProxyTest {
 
     var address = new InetSocketAddress(InetAddress.getLoopbackAddress(), port);
     return new EngineProxy(
-        address, engine(), token, new DataDirectory(folder), COORDINATOR.address());
+        address,
+        engine(),
+        token,
+        new DataDirectory(folder),
+        COORDINATOR.address(),
+        Duration.ofSeconds(600));
   }
 
   private URI engine() {

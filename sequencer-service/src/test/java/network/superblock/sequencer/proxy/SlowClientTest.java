@@ -22,6 +22,7 @@ import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 import network.superblock.clients.execution.geth.EngineToken;
+import network.superblock.clients.execution.opstack.ForkSchedule;
 import network.superblock.clients.execution.opstack.OpClient;
 import network.superblock.clients.execution.rpc.Hex;
 import network.superblock.embedded.Port;
@@ -84,7 +85,8 @@ class SlowClientTest {
     var url = URI.create("http://127.0.0.1:" + client.getAddress().getPort());
     var address = new InetSocketAddress(loopback, Port.findFree().number());
     var token = new EngineToken(Hash32.ZERO, clock);
-    proxy = new EngineProxy(address, url, token, new DataDirectory(folder), ANYBODY);
+    proxy = new EngineProxy(address, url, token, new DataDirectory(folder), ANYBODY, Duration.ZERO);
+    proxy.forks().noteSchedule(new ForkSchedule(Optional.empty()));
     var rpc = JsonRpcClient.of(url);
     var settings = Map.of("coordinator-key", "22".repeat(32), "mailbox", ANYBODY);
     var sequencer =
@@ -123,7 +125,9 @@ class SlowClientTest {
             .put("suggestedFeeRecipient", ANYBODY.toString())
             .put("prevRandao", Hash32.ZERO.toString());
     attributes.putArray("transactions");
-    var job = Optional.of(new ForkChoice.Job("0x01", head.hash(), attributes, Optional.empty()));
+    var job =
+        Optional.of(
+            new ForkChoice.Job("0x01", head.hash(), attributes, new ForkStatus.Supported()));
     try (var source = new OpNodeSequencer(proxy, blocks, clock, (_, _) -> {})) {
       source.begin(
           new HeadIs(head.ref(), head.timestamp()),
@@ -161,7 +165,8 @@ class SlowClientTest {
   @SuppressWarnings("NullAway") // The mode observe starts no sequencer and reads no registry.
   private ModeSwitch modeSwitch() {
     var any = Duration.ofSeconds(2);
-    var settings = new OpStackProperties(1, "3s", any, any, any, null);
+    var settings =
+        new OpStackProperties(1, URI.create("http://127.0.0.1:1"), "3s", any, any, any, null);
     var monitor = new SequencerMonitor(CHAIN, new BlockClock(any, ANYBODY), null, meters, clock);
     var data = new DataDirectory(folder);
     return new ModeSwitch(proxy, settings, any, data, null, blocks, monitor, meters, clock);

@@ -2,6 +2,7 @@ package network.superblock.slot.metrics;
 
 import static network.superblock.protocol.message.vote.VoteRefusal.Cause.BLOCK_FULL;
 import static network.superblock.protocol.message.vote.VoteRefusal.Cause.NONCE_TOO_HIGH;
+import static network.superblock.protocol.message.vote.VoteRefusal.Cause.OPERATOR_POLICY;
 import static network.superblock.protocol.message.vote.VoteRefusal.Cause.STALE_PLAN;
 import static network.superblock.protocol.message.vote.VoteRefusal.Cause.TOO_SLOW;
 
@@ -115,6 +116,7 @@ final class VotesHealth implements SlotObserver, HealthIndicator {
    */
   private static boolean isOwnFault(VoteRefusal refusal) {
     return refusal.isForNow()
-        && !Set.of(BLOCK_FULL, STALE_PLAN, NONCE_TOO_HIGH, TOO_SLOW).contains(refusal.cause());
+        && !Set.of(BLOCK_FULL, STALE_PLAN, NONCE_TOO_HIGH, TOO_SLOW, OPERATOR_POLICY)
+            .contains(refusal.cause());
   }
 }

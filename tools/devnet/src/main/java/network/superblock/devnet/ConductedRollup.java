@@ -8,6 +8,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
+import network.superblock.devnet.infrastructure.ChainCopy;
 import network.superblock.devnet.infrastructure.Chains;
 import network.superblock.devnet.infrastructure.ShutdownSequence;
 import network.superblock.devnet.service.ServiceSpec;
@@ -50,6 +51,7 @@ public final class ConductedRollup {
     var name = "member-" + member;
     var client =
         member == 0 ? chain.client() : chain.startClient(name + "-client", Port.FREE, Port.FREE);
+    ChainCopy.copy(chain.client(), client);
     var folder = chain.directory().resolve(name + "-sequencer");
     try {
       Files.copy(mode, Files.createDirectories(folder).resolve(mode.getFileName()));
@@ -71,6 +73,7 @@ public final class ConductedRollup {
             .with("superblock.sequencer.engine", client.engine())
             .with("superblock.sequencer.data-dir", folder)
             .with("superblock.sequencer.op-stack.conductor", engine.conductor().http())
+            .with("superblock.sequencer.op-stack.op-node", engine.node().http())
             .with("superblock.sequencer.op-stack.port", proxy.number()));
     engines.add(engine);
   }

@@ -207,6 +207,9 @@ public final class ServicePlan {
   private ServiceSpec behindOpNode(ServiceSpec sequencer, Rollup rollup) {
     return sequencer
         .with("superblock.sequencer.block-time", OpChainOptions.BLOCK_TIME)
+        .with(
+            "superblock.sequencer.op-stack.op-node",
+            infrastructure.chains().opChain(rollup).orElseThrow().node().rpc())
         .with("superblock.sequencer.op-stack.port", proxy(rollup).number());
   }
 

@@ -8,6 +8,7 @@ import network.superblock.protocol.XtId;
 import network.superblock.protocol.binding.BindingCheck;
 import network.superblock.protocol.binding.XtBinding;
 import network.superblock.protocol.message.XtRequest;
+import network.superblock.protocol.queue.AccountStates;
 import network.superblock.protocol.queue.CreditBook;
 import network.superblock.protocol.queue.NonceUse;
 import network.superblock.protocol.scp.LegBudget;
@@ -31,6 +32,18 @@ public sealed interface XtValidation permits XtValidation.Passed, AdmissionResul
       Instant receivedAt,
       Optional<AdmissionResult.Refused> objection)
       implements XtValidation {
+
+    /** Adds the rollups' L1 fees to what each transaction may cost. */
+    public Passed pricedBy(AccountStates accounts) {
+      var priced =
+          legs.stream()
+              .flatMap(leg ->
+                  leg.transactions().stream()
+                      .map(it ->
+                          NonceUse.of(leg.chain(), it, accounts.pricesOf(leg.chain()).l1Fees())))
+              .toList();
+      return new Passed(xt, id, binding, legs, priced, receivedAt, objection);
+    }
 
     public List<Address> signers() {
       return nonces.stream().map(use -> use.account().signer()).distinct().sorted().toList();

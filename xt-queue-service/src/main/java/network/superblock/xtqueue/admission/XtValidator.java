@@ -14,6 +14,7 @@ import network.superblock.api.xt.XtSubmission.SubmittedLeg;
 import network.superblock.ethereum.Address;
 import network.superblock.ethereum.ChainId;
 import network.superblock.ethereum.Hash32;
+import network.superblock.ethereum.transaction.L1Fees;
 import network.superblock.ethereum.transaction.SignedTransaction;
 import network.superblock.protocol.NetworkId;
 import network.superblock.protocol.binding.BindingCheck;
@@ -100,7 +101,7 @@ public final class XtValidator {
       objection = objection.or(() -> nonceGap(leg.chain(), leg.transactions()));
       for (var signed : leg.transactions()) {
         objection = objection.or(() -> neverValid(leg.chain(), signed));
-        nonces.add(NonceUse.of(leg.chain(), signed));
+        nonces.add(NonceUse.of(leg.chain(), signed, L1Fees.NONE));
       }
     }
     return new XtValidation.Passed(

@@ -164,7 +164,7 @@ public final class AccountReader {
         var account = new Account(chain, signer);
         all.stateOf(account).ifPresent(state -> states.put(account, state));
       }
-      return new AccountStates(all.baseFees(), states);
+      return new AccountStates(all.prices(), states);
     }
 
     /**

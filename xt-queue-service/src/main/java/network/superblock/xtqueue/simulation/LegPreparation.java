@@ -24,7 +24,9 @@ import network.superblock.ethereum.transaction.Wei;
 import network.superblock.jsonrpc.JsonRpcClient;
 import network.superblock.protocol.binding.XtBinding;
 import network.superblock.protocol.mailbox.CoordinatorCost;
+import network.superblock.protocol.message.vote.ReasonText;
 import network.superblock.protocol.message.vote.VoteRefusal;
+import network.superblock.protocol.planning.LegPolicy;
 import network.superblock.protocol.planning.Round;
 import network.superblock.protocol.planning.SimulatedLeg;
 import network.superblock.protocol.queue.Account;
@@ -47,7 +49,10 @@ final class LegPreparation {
   sealed interface Outcome {}
 
   /** The transactions lack only the binding. With their gas limits they had these results. */
-  record Ready(List<XtBinding.Unsigned> transactions, List<SimulatedLeg.CallResult> results)
+  record Ready(
+      List<XtBinding.Unsigned> transactions,
+      List<SimulatedLeg.CallResult> results,
+      List<Wei> l1Fees)
       implements Outcome {}
 
   record Refused(VoteRefusal refusal) implements Outcome {}
@@ -187,19 +192,30 @@ final class LegPreparation {
     }
     var block = simulation.blockOf(leg.chainId());
     var baseFee = number(block.baseFee().amount());
-    // The tips still cover the coordinator if the base fee rises by half and the gas falls a fifth.
-    var leastGas = indexes().mapToLong(i -> used(first, i)).sum() * 4 / 5;
-    // The L1 fees follow the prices on L1, which may jump between two blocks.
-    var l1Fees = block.l1Fees().times(2);
+    var size =
+        LegPolicy.Size.of(
+            round.partners().size(),
+            round.inbox(),
+            withBindings(limits),
+            indexes().map(this::signedSize));
+    var keptOut = block.policy().objectionTo(size, block.gasLimit());
+    if (keptOut.isPresent()) {
+      throw SimulationException.at(
+          leg.chainId(), Kind.SEQUENCER_DECLINED, ReasonText.of(keptOut.get()));
+    }
+    // One margin serves all changes: the prices may rise by half, or the leg's gas may fall by a
+    // third.
+    var leastGas = indexes().mapToLong(i -> used(first, i)).sum() * 2 / 3;
     var covering =
         CoordinatorCost.sufficientTip(
-            round.partners().size(), round.inbox(), leastGas, Wei.of(baseFee * 3 / 2 + 1), l1Fees);
+            round.partners().size(), round.inbox(), leastGas, Wei.of(baseFee + 1), block.l1Fees());
+    var leastTip = number(covering.amount().max(block.policy().minTip().amount()));
     var nonces = nonces();
     var transactions = new ArrayList<XtBinding.Unsigned>();
     for (var i = 0; i < limits.length; i++) {
       var call = toSimulate(call(i), limits[i]);
       var own = requireNonNullElse(call(i).maxPriorityFeePerGas(), 0L);
-      var tip = Math.max(own, number(covering.amount()));
+      var tip = Math.max(own, leastTip);
       var body =
           new Transaction(
               Transaction.Type.DYNAMIC_FEE,
@@ -213,9 +229,18 @@ final class LegPreparation {
               List.of());
       transactions.add(new XtBinding.Unsigned(leg.chainId(), call.from(), body));
     }
-    return (checksFunds ? unaffordable(transactions) : Optional.<VoteRefusal>empty())
+    var l1Fees =
+        indexes()
+            .mapToObj(
+                i -> block.l1Fees().atMost(signedSize(i), transactions.get(i).body().gasLimit()))
+            .toList();
+    return (checksFunds ? unaffordable(transactions, l1Fees) : Optional.<VoteRefusal>empty())
         .<Outcome>map(Refused::new)
-        .orElseGet(() -> new Ready(transactions, answer.transactions()));
+        .orElseGet(() -> new Ready(transactions, answer.transactions(), l1Fees));
+  }
+
+  private int signedSize(int index) {
+    return XtPreparer.ENVELOPE + call(index).input().size();
   }
 
   private List<Long> nonces() {
@@ -256,13 +281,14 @@ final class LegPreparation {
    * Returns a refusal if a sender cannot pay. An earlier call may bring the value of a later one,
    * but gas must be there from the start.
    */
-  private Optional<VoteRefusal> unaffordable(List<XtBinding.Unsigned> transactions) {
+  private Optional<VoteRefusal> unaffordable(
+      List<XtBinding.Unsigned> transactions, List<Wei> l1Fees) {
     var needed = new HashMap<Address, Wei>();
     for (var i = 0; i < transactions.size(); i++) {
       var sender = transactions.get(i).sender();
       var body = transactions.get(i).body();
       var cost = i == 0 ? body.maxCost() : body.feeCap().times(body.gasLimit());
-      var sum = needed.merge(sender, cost, Wei::plus);
+      var sum = needed.merge(sender, cost.plus(l1Fees.get(i)), Wei::plus);
       var balance = senderOf(sender).balance();
       if (balance.compareTo(sum.amount()) < 0) {
         var words =

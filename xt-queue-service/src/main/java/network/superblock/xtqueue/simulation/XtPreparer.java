@@ -10,6 +10,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.function.Predicate;
+import java.util.stream.IntStream;
 import network.superblock.api.xt.PreparedXt;
 import network.superblock.api.xt.PreparedXt.Format;
 import network.superblock.api.xt.PreparedXt.PreparedLeg;
@@ -53,7 +54,7 @@ public final class XtPreparer {
   private static final Duration LIFETIME = Duration.ofMinutes(10);
 
   /** A signature, the binding and the other fields add at most this many bytes to the data. */
-  private static final int ENVELOPE = 288;
+  static final int ENVELOPE = 288;
 
   /** The queue would refuse the xT, whatever its calls do. */
   public static final class RefusedException extends RuntimeException {
@@ -274,10 +275,16 @@ public final class XtPreparer {
                 PreparedTransaction.of(
                     chain, each.sender(), binding.attachTo(each.body(), mailbox), format));
     var results =
-        leg.results().stream()
-            .map(each ->
-                new PreparedXt.PredictedResult(
-                    each.gasUsed(), each.returnData(), LegReports.of(each.logs()), each.cut()));
+        IntStream.range(0, leg.results().size())
+            .mapToObj(i -> {
+              var each = leg.results().get(i);
+              return new PreparedXt.PredictedResult(
+                  each.gasUsed(),
+                  leg.l1Fees().get(i).amount().toString(),
+                  each.returnData(),
+                  LegReports.of(each.logs()),
+                  each.cut());
+            });
     return new PreparedLeg(chain, transactions.toList(), results.toList());
   }
 

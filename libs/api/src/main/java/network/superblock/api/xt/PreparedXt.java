@@ -64,12 +64,14 @@ public record PreparedXt(
    * may change before the xT runs.
    *
    * @param gasUsed the gas that the call used, without the 6,200 that the binding adds
+   * @param l1Fee the most that an OP Stack rollup would charge beside the gas, in wei as a decimal
+   *     string
    * @param returnData what the call returned
    * @param logs the logs that it emitted, in order
    * @param cut whether the return data or the last logs are left out; a leg's calls share 32 KiB
    */
   public record PredictedResult(
-      long gasUsed, Bytes returnData, List<LegReport.LogReport> logs, boolean cut) {}
+      long gasUsed, String l1Fee, Bytes returnData, List<LegReport.LogReport> logs, boolean cut) {}
 
   /**
    * The entry of an access list (EIP-2930) that carries the binding.

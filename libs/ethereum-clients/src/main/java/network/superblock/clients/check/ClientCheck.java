@@ -42,7 +42,9 @@ import network.superblock.ethereum.transaction.Wei;
 import network.superblock.ethereum.trie.OrderedRoot;
 import network.superblock.jsonrpc.JsonRpcClient;
 import network.superblock.protocol.planning.AnnouncedBlock;
+import network.superblock.protocol.planning.LegPolicy;
 import network.superblock.protocol.sequencer.client.BlockAttributes;
+import tools.jackson.databind.JsonNode;
 
 /**
  * Finds out whether an execution client can do all that the network needs, by making each kind of
@@ -123,7 +125,7 @@ public final class ClientCheck {
             "Start op-reth with --rpc.eth-proof-window=10000, and geth with --gcmode=archive.",
             () ->
                 rpc.prove(Hex.of(old.value()), SENDER, List.of(Hash32.ZERO))
-                    .isOf(rpc.header(old).orElseThrow())),
+                    .startsAt(Hex.hash(anyBlock(rpc, old).path("stateRoot")))),
         check("tell prices and accounts", VERSION, () -> tellsPrices(client, head)),
         check(
             "simulate the next block",
@@ -168,7 +170,7 @@ public final class ClientCheck {
         check(
             "answer on its Engine API",
             "Check that address, and the file of its --authrpc.jwtsecret.",
-            () -> client.block(new BlockNumber(0)).equals(rpc.header(new BlockNumber(0))));
+            () -> genesisOf(new EthereumRpc(engine, chain, NO_HINT)).equals(genesisOf(rpc)));
     if (reached.failure().isPresent()) {
       return List.of(reached);
     }
@@ -181,6 +183,15 @@ public final class ClientCheck {
         return Stream.concat(Stream.of(reached), results.stream()).toList();
       }
     }
+  }
+
+  /** Reads a block that may be older than any fork whose headers we know. */
+  private static JsonNode anyBlock(EthereumRpc client, BlockNumber number) {
+    return client.call("eth_getBlockByNumber", Hex.of(number.value()), false);
+  }
+
+  private static Hash32 genesisOf(EthereumRpc client) {
+    return Hex.hash(anyBlock(client, new BlockNumber(0)).path("hash"));
   }
 
   private List<Result> buildingOn(ExecutionClient client, BlockHeader head) {
@@ -313,7 +324,7 @@ public final class ClientCheck {
             new Wei(head.baseFee()),
             L1Fees.NONE,
             SENDER,
-            /* requiresTips= */ false,
+            LegPolicy.DEFAULT,
             Duration.ZERO,
             Duration.ZERO));
   }

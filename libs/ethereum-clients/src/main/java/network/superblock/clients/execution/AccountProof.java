@@ -2,6 +2,7 @@ package network.superblock.clients.execution;
 
 import java.util.List;
 import network.superblock.ethereum.Bytes;
+import network.superblock.ethereum.Hash32;
 import network.superblock.ethereum.block.BlockHeader;
 import network.superblock.ethereum.hash.Keccak256;
 import network.superblock.protocol.message.block.BlockEvidence.StorageProof;
@@ -20,6 +21,10 @@ public record AccountProof(List<Bytes> account, List<StorageProof> slots) {
 
   /** Says whether the proof begins at this block's state root. It checks no further node. */
   public boolean isOf(BlockHeader block) {
-    return !account.isEmpty() && Keccak256.hash(account.getFirst()).equals(block.stateRoot());
+    return startsAt(block.stateRoot());
+  }
+
+  public boolean startsAt(Hash32 stateRoot) {
+    return !account.isEmpty() && Keccak256.hash(account.getFirst()).equals(stateRoot);
   }
 }

@@ -69,7 +69,7 @@ public final class BundleSimulator {
     var calls = new ArrayList<Call>();
     round.draft().forEach(leg -> calls.addAll(callsOf(prepare(leg, round.block()))));
     var ofDraft = calls.size();
-    var legs = round.legs().stream().map(leg -> prepare(leg, round.block())).toList();
+    var legs = round.legs().stream().map(leg -> prepareNew(leg, round.block())).toList();
     legs.forEach(leg -> calls.addAll(callsOf(leg)));
     if (calls.size() == ofDraft) {
       return Optional.of(read(round, legs, List.of()));
@@ -82,6 +82,16 @@ public final class BundleSimulator {
 
   private static List<Call> callsOf(PreparedLeg leg) {
     return leg instanceof Included(var calls) ? calls : List.of();
+  }
+
+  /** The policy does not judge the draft, because a committed leg always runs. */
+  private PreparedLeg prepareNew(SignedLeg leg, AnnouncedBlock block) {
+    var prepared = prepare(leg, block);
+    return block
+        .objectionTo(leg.partners().size(), leg.inbox(), leg.transactions())
+        .filter(_ -> prepared instanceof Included)
+        .<PreparedLeg>map(LeftOut::new)
+        .orElse(prepared);
   }
 
   private PreparedLeg prepare(SignedLeg leg, AnnouncedBlock block) {

@@ -5,8 +5,10 @@ import static network.superblock.protocol.message.vote.VoteRefusal.Cause.MAILBOX
 import static network.superblock.protocol.message.vote.VoteRefusal.Cause.NONCE_TOO_HIGH;
 
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.SortedSet;
 import network.superblock.clients.execution.ExecutedTransaction;
 import network.superblock.clients.execution.TracedTransaction;
@@ -18,6 +20,7 @@ import network.superblock.ethereum.Address;
 import network.superblock.ethereum.Bytes;
 import network.superblock.ethereum.ChainId;
 import network.superblock.ethereum.Hash32;
+import network.superblock.ethereum.transaction.SignedTransaction;
 import network.superblock.ethereum.transaction.Transaction;
 import network.superblock.ethereum.transaction.TransactionDecoder;
 import network.superblock.ethereum.transaction.TransactionDecoding;
@@ -55,6 +58,7 @@ public final class LegSimulator {
   private final SimulateLegRequest leg;
   private final Round round;
   private final LegResultReader reader;
+  private final Set<SignedTransaction> placed = new HashSet<>();
 
   /**
    * Prepares one round.
@@ -85,6 +89,8 @@ public final class LegSimulator {
   public SimulatedLeg run() {
     var ofCalls = leg.calls().stream().mapToLong(it -> Math.min(it.gasLimit(), Integer.MAX_VALUE));
     return LegBudget.toGasLimits(LegBudget.gasLimitOf(leg.transactions()) + ofCalls.sum())
+        .or(() ->
+            leg.block().objectionTo(round.partners().size(), round.inbox(), leg.transactions()))
         .map(LegSimulator::refused)
         .or(this::untraced)
         .orElseGet(this::traced);
@@ -175,11 +181,12 @@ public final class LegSimulator {
       return funded(
           call.from(),
           new Transaction(
-              type, 0, gas, Wei.ZERO, Wei.ZERO, call.to(), call.value(), call.data(), List.of()));
+              type, 0, gas, Wei.ZERO, Wei.ZERO, call.to(), call.value(), call.data(), List.of()),
+          Wei.ZERO);
     }
     return switch (new TransactionDecoder(round.chain()).decode(leg.transactions().get(index))) {
       case TransactionDecoding.Refused refused -> invalid(refused.message());
-      case TransactionDecoding.Decoded(var signed) -> placed(signed.sender(), signed.body());
+      case TransactionDecoding.Decoded(var signed) -> placed(signed);
     };
   }
 
@@ -187,7 +194,9 @@ public final class LegSimulator {
    * Checks a transaction's nonce, fee and funds. A block would check the nonce and the fee, but a
    * call does not. The words are geth's.
    */
-  private Validity placed(Address sender, Transaction body) {
+  private Validity placed(SignedTransaction signed) {
+    var sender = signed.sender();
+    var body = signed.body();
     var next = block.nonce(sender);
     var nonces = "address %s, tx: %s state: %s".formatted(sender, body.nonce(), next);
     if (body.nonce() > next) {
@@ -198,7 +207,7 @@ public final class LegSimulator {
     }
     return toFees(body, leg.block().baseFee())
         .<Validity>map(Refused::new)
-        .orElseGet(() -> funded(sender, body));
+        .orElseGet(() -> funded(sender, body, l1FeesUpTo(signed)));
   }
 
   static Optional<VoteRefusal> toFees(Transaction body, Wei baseFee) {
@@ -210,13 +219,25 @@ public final class LegSimulator {
         : Optional.empty();
   }
 
-  private Validity funded(Address sender, Transaction body) {
-    var cost = body.maxCost().amount();
+  /**
+   * Returns the L1 fees of a transaction and of its sender's earlier ones, which a simulation does
+   * not take.
+   */
+  private Wei l1FeesUpTo(SignedTransaction signed) {
+    placed.add(signed);
+    return placed.stream()
+        .filter(it -> it.sender().equals(signed.sender()))
+        .map(leg.block().l1Fees()::atMost)
+        .reduce(Wei.ZERO, Wei::plus);
+  }
+
+  private Validity funded(Address sender, Transaction body, Wei l1Fees) {
+    var cost = body.maxCost().plus(l1Fees).amount();
     var balance = cost.signum() == 0 ? cost : block.balance(sender);
     if (balance.compareTo(cost) < 0) {
       return invalid(
-          "insufficient funds for gas * price + value: address %s have %s want %s"
-              .formatted(sender, balance, body.maxCost()));
+          "insufficient funds for gas * price + value%s: address %s have %s want %s"
+              .formatted(l1Fees.equals(Wei.ZERO) ? "" : " + L1 fee", sender, balance, cost));
     }
     return new Valid(new Call(sender, body));
   }
@@ -248,7 +269,7 @@ public final class LegSimulator {
       List<MailboxMessage> inbox,
       List<Bytes> signed,
       List<? extends ExecutedTransaction> executed) {
-    if (!prices.requiresTips() || signed.isEmpty()) {
+    if (!prices.policy().requiresTips() || signed.isEmpty()) {
       return Optional.empty();
     }
     var gasUsed = executed.stream().map(each -> each.summary().gasUsed()).toList();

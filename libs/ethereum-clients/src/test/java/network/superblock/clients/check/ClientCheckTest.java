@@ -30,11 +30,8 @@ import org.junit.jupiter.api.io.TempDir;
 class ClientCheckTest {
 
   @Test
-  void anOpClientWithTheHandbooksOptionsPassesAndKeepsItsHead() {
+  void anOpChainThatWasBornBeforeIsthmusPassesAndKeepsItsHead() {
     try (var node = TestOpNode.start(CHAIN.value())) {
-      // On its genesis block op-geth cannot simulate either.
-      assertThat(failures(node.chain().client()).getLast()).contains("no block of op-node yet");
-      node.seal(((BuildResult.Built) node.client().build(node.plan(), List.of())).payload());
       var head = node.client().head();
 
       assertThat(failures(node.chain().client())).isEmpty();

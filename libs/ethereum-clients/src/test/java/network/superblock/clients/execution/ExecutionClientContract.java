@@ -427,7 +427,9 @@ public abstract class ExecutionClientContract {
     assertThat(alice.nonce()).isEqualTo(payment.nonce());
     assertThat(alice.balance()).isGreaterThan(Wei.ZERO);
     assertThat(states).containsEntry(nobody, new AccountStates.State(0, Wei.ZERO));
-    assertThat(accounts.baseFees().values()).containsExactly(new Wei(client.head().baseFee()));
+    assertThat(accounts.prices().values())
+        .map(AccountStates.Prices::baseFee)
+        .containsExactly(new Wei(client.head().baseFee()));
   }
 
   /** Builds a block of exactly these transactions and adopts it. */

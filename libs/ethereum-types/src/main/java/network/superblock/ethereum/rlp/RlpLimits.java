@@ -10,11 +10,12 @@ package network.superblock.ethereum.rlp;
 public record RlpLimits(int maxBytes, int maxDepth, int maxItems) {
 
   /**
-   * Enough for a block of 9 MiB, and for a receipt of 80 million gas: an empty log costs 375 gas
-   * and has four items. Body, transaction, access list and its keys are six lists deep.
+   * Enough for a block and a receipt of 160 million gas: a byte of a log costs 8 gas, and an empty
+   * log costs 375 gas and has four items. Body, transaction, access list and its keys are six lists
+   * deep.
    */
   public static final RlpLimits BLOCK =
-      new RlpLimits(/* maxBytes= */ 9 << 20, /* maxDepth= */ 8, /* maxItems= */ 1 << 20);
+      new RlpLimits(/* maxBytes= */ 20 << 20, /* maxDepth= */ 8, /* maxItems= */ 1 << 21);
 
   /** Enough for any one transaction that a node would relay. */
   public static final RlpLimits TRANSACTION =

@@ -55,6 +55,11 @@ public record L1Fees(Wei perMillionBytes, Wei perMillionGas, Wei perTransaction)
         .plus(perTransaction);
   }
 
+  /** Returns the most that a transaction's sender must own for these fees. */
+  public Wei atMost(SignedTransaction signed) {
+    return atMost(signed.raw().size(), signed.body().gasLimit());
+  }
+
   /** Returns the most bytes that the rollup counts for a signed transaction of this size. */
   public static long largestCompressed(long size) {
     return millionthsOfBytes(size) / MILLION;
@@ -64,12 +69,6 @@ public record L1Fees(Wei perMillionBytes, Wei perMillionGas, Wei perTransaction)
     // FastLZ adds one byte to each 32 that it cannot compress.
     var compressed = size + Math.ceilDiv(size, 32);
     return Math.max(SMALLEST_SIZE, SIZE_INTERCEPT + SIZE_PER_BYTE * compressed);
-  }
-
-  /** Multiplies every price. */
-  public L1Fees times(long factor) {
-    return new L1Fees(
-        perMillionBytes.times(factor), perMillionGas.times(factor), perTransaction.times(factor));
   }
 
   private static Wei divided(Wei amount, long divisor) {

@@ -12,7 +12,7 @@ public final class BlockLimits {
   private static final int GAS_OF_A_BYTE = 10;
 
   /** The highest gas limit of a chain that gets xTs. */
-  public static final long MAX_GAS_LIMIT = 80_000_000;
+  public static final long MAX_GAS_LIMIT = 160_000_000;
 
   /** The most bytes of a block with its requests and receipts. */
   public static final long MAX_BYTES = MAX_GAS_LIMIT / GAS_OF_A_BYTE + (1 << 19);

@@ -23,6 +23,9 @@ public final class CoordinatorCost {
   /** The gas that {@code end} uses at most. */
   public static final long END_GAS = 28_000;
 
+  /** The bytes that a signed {@code end} has at most. */
+  public static final long END_SIZE = 150;
+
   /**
    * The first xT of a pair fills two empty slots, which costs {@code begin} this much more for that
    * partner. The coordinator pays it, because a leg's price must not depend on earlier xTs.
@@ -44,12 +47,13 @@ public final class CoordinatorCost {
   private static final long CREATE_GAS = 38_500;
   private static final long CODE_BYTE_GAS = 201;
 
-  // These bound a signed call without its input, and the ABI encoding of the input of begin.
-  private static final long ENVELOPE_BYTES = 160;
-  private static final long SELECTOR_BYTES = 4;
-  private static final long WORD = 32;
-  private static final long BEGIN_WORDS = 6;
-  private static final long MESSAGE_WORDS = 9;
+  // The rest bounds the bytes of a signed call that compression may leave. Of a word that the ABI
+  // pads with
+  // zeros, it leaves the value and a few bytes.
+  private static final long PADDING = 8;
+  private static final long BEGIN_BYTES = 32 + 5 * PADDING;
+  private static final long PARTNER_BYTES = Long.BYTES + PADDING;
+  private static final long MESSAGE_BYTES = 2 * 20 + 32 + 10 * PADDING;
 
   private CoordinatorCost() {}
 
@@ -90,16 +94,17 @@ public final class CoordinatorCost {
     return gas + gas / 2 + 50_000;
   }
 
-  /** Returns the bytes that a signed {@code begin} with these messages has at most. */
+  /**
+   * Returns the bytes of a signed {@code begin} with these messages, without the zeros that
+   * compression removes.
+   */
   public static long beginSize(int partners, List<MailboxMessage> inbox) {
-    var words = BEGIN_WORDS + partners;
-    for (var message : inbox) {
-      words +=
-          MESSAGE_WORDS
-              + Math.ceilDiv(message.header().label().size(), WORD)
-              + Math.ceilDiv(message.data().size(), WORD);
-    }
-    return ENVELOPE_BYTES + SELECTOR_BYTES + WORD * words;
+    return END_SIZE
+        + BEGIN_BYTES
+        + PARTNER_BYTES * partners
+        + inbox.stream()
+            .mapToLong(it -> MESSAGE_BYTES + it.header().label().size() + it.data().size())
+            .sum();
   }
 
   /** Returns what a leg that reads these messages must pay in tips, in total. */
@@ -108,7 +113,7 @@ public final class CoordinatorCost {
     return baseFee
         .times(beginGas + END_GAS)
         .plus(l1Fees.atMost(beginSize(partners, inbox), beginGas))
-        .plus(l1Fees.atMost(ENVELOPE_BYTES + SELECTOR_BYTES, END_GAS));
+        .plus(l1Fees.atMost(END_SIZE, END_GAS));
   }
 
   /**

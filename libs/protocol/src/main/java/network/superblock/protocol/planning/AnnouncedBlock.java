@@ -1,12 +1,17 @@
 package network.superblock.protocol.planning;
 
 import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
 import network.superblock.ethereum.Address;
 import network.superblock.ethereum.BlockNumber;
+import network.superblock.ethereum.Bytes;
 import network.superblock.ethereum.Hash32;
 import network.superblock.ethereum.block.BlockRef;
 import network.superblock.ethereum.transaction.L1Fees;
 import network.superblock.ethereum.transaction.Wei;
+import network.superblock.protocol.mailbox.MailboxMessage;
+import network.superblock.protocol.message.vote.VoteRefusal;
 
 /**
  * A rollup's next block, as its sequencer expects it. All rounds of one simulation run in it, so a
@@ -17,7 +22,7 @@ import network.superblock.ethereum.transaction.Wei;
  * @param randomness what contracts read as {@code prevrandao}
  * @param l1Fees the prices that the rollup charges beside gas; the tips must cover them too
  * @param coordinator the account that calls {@code begin}
- * @param requiresTips whether a leg's tips must cover what the coordinator pays for it
+ * @param policy the operator's rules for new legs
  * @param dueIn how long after this announcement the block is due; zero if it is late
  * @param votesFor how long after this announcement the sequencer still votes for this block; may be
  *     zero. Both are durations, so the clocks of the queue and the sequencer need not agree
@@ -31,7 +36,7 @@ public record AnnouncedBlock(
     Wei baseFee,
     L1Fees l1Fees,
     Address coordinator,
-    boolean requiresTips,
+    LegPolicy policy,
     Duration dueIn,
     Duration votesFor) {
 
@@ -40,5 +45,11 @@ public record AnnouncedBlock(
 
   public BlockNumber number() {
     return parent.number().next();
+  }
+
+  /** Refuses a signed leg that the policy keeps out of this block. */
+  public Optional<VoteRefusal> objectionTo(
+      int partners, List<MailboxMessage> inbox, List<Bytes> leg) {
+    return policy.objectionTo(partners, inbox, leg, baseFee, gasLimit);
   }
 }

@@ -245,7 +245,7 @@ public final class BundlePlanner {
     var messages = new ArrayList<List<MailboxMessage>>();
     var logs = new TreeMap<ChainId, List<LogsDigest>>();
     var bytes = 0L;
-    for (var member : batch) {
+    for (var member : batch.subList(0, countUnthrottled())) {
       var own = member.planner().messages();
       bytes += RequestLimits.sizeOf(member.candidate().xt());
       bytes += own.stream().mapToLong(message -> HEADER_BYTES + message.size()).sum();
@@ -266,15 +266,45 @@ public final class BundlePlanner {
   }
 
   /**
-   * Returns the gas limits of as many xTs like those of the plan as would fill one of its blocks.
-   * There must be a {@link #bundle}.
+   * Counts the xTs at the batch's start for which each rollup's batcher leaves room behind the
+   * draft.
+   */
+  private int countUnthrottled() {
+    var count = batch.size();
+    for (var base : bases.entrySet()) {
+      var room = base.getValue().block().policy().bytesOfXts() - bytesOf(base.getValue().draft());
+      var legs = round(base.getKey()).legs();
+      for (var place = 0; place < count; place++) {
+        room -= bytesOf(List.of(legs.get(place)));
+        count = room < 0 ? place : count;
+      }
+    }
+    return count;
+  }
+
+  private static long bytesOf(List<SignedLeg> legs) {
+    return legs.stream()
+        .mapToLong(it ->
+            LegPolicy.Size.of(it.partners().size(), it.inbox(), it.transactions()).totalBytes())
+        .sum();
+  }
+
+  /**
+   * Returns the gas limits of as many xTs like those of the plan as each rollup's policy allows in
+   * a block. There must be a {@link #bundle}.
    */
   public long gasLimitsOfAFullBlock() {
     var limits = batch.stream().mapToLong(it -> LegBudget.gasLimitOf(it.candidate().xt())).sum();
     var times =
         bases.entrySet().stream()
-            .mapToDouble(it -> (double) it.getValue().block().gasLimit() / gasUsedOn(it.getKey()));
+            .mapToDouble(it -> timesThatFit(it.getKey(), it.getValue().block()));
     return Math.max(0, (long) (limits * times.min().orElseThrow()));
+  }
+
+  private double timesThatFit(ChainId chain, AnnouncedBlock block) {
+    return Math.min(
+        (double) block.policy().gasOfXts(block.gasLimit()) / gasUsedOn(chain),
+        (double) block.policy().bytesOfXts() / bytesOf(round(chain).legs()));
   }
 
   private long gasUsedOn(ChainId chain) {

@@ -9,36 +9,49 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.Function;
+import java.util.function.UnaryOperator;
 import network.superblock.ethereum.ChainId;
+import network.superblock.ethereum.transaction.L1Fees;
 import network.superblock.ethereum.transaction.Wei;
 
 /**
  * The accounts of an xT, as their sequencers have just reported them. A sequencer that did not
  * answer is missing. A false answer harms only xTs that name its rollup.
  *
- * @param baseFees of each rollup's newest block
+ * @param prices of each rollup's newest block
  */
-public record AccountStates(Map<ChainId, Wei> baseFees, Map<Account, State> states) {
+public record AccountStates(Map<ChainId, Prices> prices, Map<Account, State> states) {
 
   public static final AccountStates UNKNOWN = new AccountStates(Map.of(), Map.of());
+
+  /**
+   * What a rollup asks of a leg's transactions.
+   *
+   * @param minTip its operator's lowest tip, for each gas
+   */
+  public record Prices(Wei baseFee, Wei minTip, L1Fees l1Fees) {
+    public Prices(Wei baseFee) {
+      this(baseFee, Wei.ZERO, L1Fees.NONE);
+    }
+  }
 
   /** The nonce of an account's next transaction, and its balance. */
   public record State(long nonce, Wei balance) {}
 
   public AccountStates {
-    baseFees = Map.copyOf(baseFees);
+    prices = Map.copyOf(prices);
     states = Map.copyOf(states);
   }
 
   /** Combines answers. A later one counts where two differ. */
   public static AccountStates of(Collection<AccountStates> parts) {
-    var baseFees = new HashMap<ChainId, Wei>();
+    var prices = new HashMap<ChainId, Prices>();
     var states = new HashMap<Account, State>();
     for (var part : parts) {
-      baseFees.putAll(part.baseFees);
+      prices.putAll(part.prices);
       states.putAll(part.states);
     }
-    return new AccountStates(baseFees, states);
+    return new AccountStates(prices, states);
   }
 
   public Optional<State> stateOf(Account account) {
@@ -77,6 +90,13 @@ public record AccountStates(Map<ChainId, Wei> baseFees, Map<Account, State> stat
             "The fee cap of %s wei is below the base fee of %s wei on chain %s"
                 .formatted(use.feeCap(), baseFee(use), use.account().chain()));
       }
+      var minTip = pricesOf(use.account().chain()).minTip();
+      if (lowestTip(List.of(use)).compareTo(minTip.amount()) < 0) {
+        return Objection.of(
+            AdmissionRefusal.FEE_TOO_LOW,
+            "Chain %s asks for a tip of %s wei above its base fee of %s wei"
+                .formatted(use.account().chain(), minTip, baseFee(use)));
+      }
     }
     return shortfall(uses, _ -> BigInteger.ZERO);
   }
@@ -104,7 +124,19 @@ public record AccountStates(Map<ChainId, Wei> baseFees, Map<Account, State> stat
     return Optional.empty();
   }
 
+  /** Returns a rollup's prices; all zero if it has not answered. */
+  public Prices pricesOf(ChainId chain) {
+    return prices.getOrDefault(chain, new Prices(Wei.ZERO));
+  }
+
+  /** Returns the same accounts, with a change to each rollup's prices. */
+  public AccountStates withPrices(UnaryOperator<Prices> change) {
+    var changed = new HashMap<>(prices);
+    changed.replaceAll((_, old) -> change.apply(old));
+    return new AccountStates(changed, states);
+  }
+
   private Wei baseFee(NonceUse use) {
-    return baseFees.getOrDefault(use.account().chain(), Wei.ZERO);
+    return pricesOf(use.account().chain()).baseFee();
   }
 }

@@ -34,7 +34,8 @@ sealed interface Ending {
       case Decision.Abort abort ->
           switch (abort.reason()) {
             case AbortReason.VotedDown(var chain, var why)
-                when why.cause() == VoteRefusal.Cause.RECOVERING ->
+                when why.cause() == VoteRefusal.Cause.RECOVERING
+                    || why.cause() == VoteRefusal.Cause.OPERATOR_POLICY ->
                 new Unavailable(Set.of(chain));
             case AbortReason.VotedDown(var chain, var why)
                 when why.cause() == VoteRefusal.Cause.BLOCK_FULL || abort.isForDeadline() ->

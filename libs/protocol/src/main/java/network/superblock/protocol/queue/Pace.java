@@ -29,11 +29,11 @@ final class Pace {
 
   /** Returns the gas that would be decided within this time, and has room in the blocks. */
   long allowance(Duration time) {
-    // xTs may use half of a block, and the next ones may be a little heavier than the last.
-    return Math.min(gasASecond / 1000 * time.toMillis(), gasOfABlock / 16 * 7);
+    // The next xTs may be a little heavier than the last.
+    return Math.min(gasASecond / 1000 * time.toMillis(), gasOfABlock / 8 * 7);
   }
 
-  /** Takes the gas that would fill a block, judging by the last plan. */
+  /** Takes the gas that would fill the xTs' share of a block, judging by the last plan. */
   void planned(long gasOfAFullBlock) {
     gasOfABlock = gasOfAFullBlock;
   }

@@ -13,6 +13,7 @@ import network.superblock.ethereum.ChainId;
 import network.superblock.protocol.XtId;
 import network.superblock.protocol.mailbox.MailboxMessage;
 import network.superblock.protocol.message.XtRequest;
+import network.superblock.protocol.planning.BundlePlanner;
 import network.superblock.protocol.scp.LegBudget;
 
 /** An xT of the queue's window, and what its plans and screenings have shown so far. */
@@ -110,6 +111,19 @@ final class PendingXt {
     return isWaiting(now)
         && !now.isBefore(notBefore)
         && (screening == Screening.NOT_NEEDED || screening == Screening.PASSED);
+  }
+
+  /** Says whether each rollup's policy allows its leg, with the messages that it had last. */
+  boolean obeys(Map<ChainId, BundlePlanner.Base> bases) {
+    return bases.entrySet().stream()
+        .allMatch(on -> {
+          var inbox =
+              seeds.stream().filter(it -> it.header().destination().equals(on.getKey())).toList();
+          return on.getValue()
+              .block()
+              .objectionTo(chains.size() - 1, inbox, request().transactionsOn(on.getKey()))
+              .isEmpty();
+        });
   }
 
   /** Says whether a failure in this block of a rollup counts. */

@@ -121,10 +121,15 @@ final class RollupGroup {
     if (batch.xts().isEmpty()) {
       return Optional.empty();
     }
+    var dueAt = Collections.min(next.stream().map(NextBlock::dueAt).toList());
+    // The policy may have changed since an xT's quote. It then waits, and gets no strike.
+    if (batch.xts().stream().anyMatch(xt -> !xt.obeys(bases))) {
+      ready.stream().filter(xt -> !xt.obeys(bases)).forEach(xt -> xt.screenLater(dueAt, now));
+      return plan(ready.stream().filter(xt -> xt.isReady(now)).toList(), slot, now);
+    }
     batch.xts().forEach(xt -> xt.sendCallerToTheBack(ready, now));
 
     waitsSince = Instant.MAX;
-    var dueAt = Collections.min(next.stream().map(NextBlock::dueAt).toList());
     var turn = new Turn(now, time, dueAt, draftGas, batch.isFull());
     var planner = new BundlePlanner(batch.candidates(), bases, turn.votesUntil());
     return Optional.of(new Plan(chains, turn, batch.xts(), planner));
@@ -181,6 +186,10 @@ final class RollupGroup {
     }
     var bundle = planner.bundle();
     bundle.ifPresent(_ -> pace.planned(planner.gasLimitsOfAFullBlock()));
+    if (bundle.isEmpty() && failed.isEmpty()) {
+      // The draft has used up what a batcher allows.
+      notBefore = plan.turn().dueAt();
+    }
     // An offer that misses its block spoils the next one too. On a slow machine every offer is
     // that late, so only every other one is given up.
     var isGivenUp = isLate && lateInARow % 2 == 0;

@@ -21,6 +21,7 @@ final class Readiness {
   private final OutstandingXts outstanding;
   private Optional<SlotOpening> opening = Optional.empty();
   private boolean isLeaving;
+  private boolean isForkAhead;
 
   Readiness(ChainId chain, RollupBlocks blocks, OutstandingXts outstanding) {
     this.chain = chain;
@@ -41,9 +42,17 @@ final class Readiness {
     isLeaving = leaves;
   }
 
+  void expectFork(boolean isAhead) {
+    isForkAhead = isAhead;
+  }
+
   /** Returns a reason that also ends an instance in which the rollup has not voted yet. */
   Optional<WaitReason> objection(Instant now) {
-    return isLeaving ? Optional.of(WaitReason.LEAVING) : blocks.objection(now);
+    return isLeaving
+        ? Optional.of(WaitReason.LEAVING)
+        : blocks
+            .objection(now)
+            .or(() -> Optional.of(WaitReason.FORK_AHEAD).filter(_ -> isForkAhead));
   }
 
   /** Returns the state in which no xT of the rollup is running. */

@@ -176,6 +176,7 @@ public final class Sequencer {
       case NextBlockPlanned(var attributes) -> blocks.plan(attributes, now);
       case BlockFetched(var block) -> blocks.know(block);
       case ClientAnswered e -> client.answered(e, now).ifPresent(event -> table.on(event, now));
+      case SequencerInput.ForkAhead e -> table.on(e, now);
       case LeavingChanged e -> table.on(e, now);
       case SequencerInput.Stopping _ -> {
         table.on(new LeavingChanged(true), now);

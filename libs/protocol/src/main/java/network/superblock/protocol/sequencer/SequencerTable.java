@@ -40,6 +40,7 @@ import network.superblock.protocol.sequencer.api.SequencerEvent.TrialFailed;
 import network.superblock.protocol.sequencer.api.SequencerEvent.TrialRefused;
 import network.superblock.protocol.sequencer.api.SequencerEvent.TrialTimedOut;
 import network.superblock.protocol.sequencer.api.SequencerInput.BlockDue;
+import network.superblock.protocol.sequencer.api.SequencerInput.ForkAhead;
 import network.superblock.protocol.sequencer.api.SequencerInput.LeavingChanged;
 import network.superblock.protocol.sequencer.api.SequencerInput.SlotRecordRead;
 import network.superblock.protocol.sequencer.api.SequencerInput.Ticked;
@@ -204,6 +205,7 @@ final class SequencerTable {
 
       // Q1b, Q9, and the reasons for which an OP rollup takes no xT
       case When(_, LeavingChanged(var isLeaving)) -> leave(isLeaving);
+      case When(_, ForkAhead(var isAhead)) -> expectFork(isAhead);
       case When(Ready _, Ticked _) -> readiness.idle(now);
       case When(Waiting(var reason), Ticked _) when reason != WaitReason.READING ->
           readiness.idle(now);
@@ -456,6 +458,11 @@ final class SequencerTable {
 
   private SequencerState leave(boolean isLeaving) {
     readiness.leave(isLeaving);
+    return state;
+  }
+
+  private SequencerState expectFork(boolean isAhead) {
+    readiness.expectFork(isAhead);
     return state;
   }
 }

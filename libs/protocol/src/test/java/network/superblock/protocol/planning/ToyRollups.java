@@ -82,6 +82,10 @@ public final class ToyRollups {
 
   /** Announces the next block of a rollup that makes one each second. */
   public static AnnouncedBlock blockAt(Instant now) {
+    return blockAt(now, LegPolicy.DEFAULT);
+  }
+
+  public static AnnouncedBlock blockAt(Instant now, LegPolicy policy) {
     var second = now.getEpochSecond();
     var dueIn = Duration.between(now, Instant.ofEpochSecond(second + 1));
     var nobody = Address.of(new byte[20]);
@@ -94,7 +98,7 @@ public final class ToyRollups {
         Wei.ZERO,
         L1Fees.NONE,
         nobody,
-        false,
+        policy,
         dueIn,
         Collections.max(List.of(Duration.ZERO, dueIn.minusMillis(200))));
   }

@@ -26,12 +26,15 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import network.superblock.ethereum.ChainId;
 import network.superblock.ethereum.abi.AbiWord;
+import network.superblock.ethereum.transaction.Wei;
 import network.superblock.protocol.mailbox.CoordinatorCost;
 import network.superblock.protocol.message.ProtocolMessage;
 import network.superblock.protocol.message.XtOffer;
 import network.superblock.protocol.message.XtWithdrawal;
 import network.superblock.protocol.message.vote.Decision.AbortReason;
+import network.superblock.protocol.message.vote.VoteRefusal;
 import network.superblock.protocol.planning.BundlePlanner;
+import network.superblock.protocol.planning.LegPolicy;
 import network.superblock.protocol.planning.ToyRollups;
 import org.junit.jupiter.api.Test;
 
@@ -111,6 +114,48 @@ class OfferSchedulerTest {
     scene.withoutNode.clear();
     scene.nextBlock();
     assertThat(scene.offer().bundle().ids()).containsExactly(good);
+  }
+
+  @Test
+  void aPreparedXtThatANewPolicyKeepsOutWaitsAndHoldsNobodyUp() {
+    var heavy = scene.submit(GOOD, ASKING, 2_000_000, B);
+    scene.prepared.add(heavy);
+    var light = scene.submit(GOOD, ASKING);
+    scene.policy = new LegPolicy(true, Wei.ZERO, 3, LegPolicy.Throttle.NONE);
+
+    var first = scene.offer();
+    assertThat(first.bundle().ids()).containsExactly(light);
+    scene.commit(first);
+
+    scene.policy = LegPolicy.DEFAULT;
+    scene.nextBlock();
+    assertThat(scene.offer().bundle().ids()).containsExactly(heavy);
+    assertThat(scene.aborted).isEmpty();
+  }
+
+  @Test
+  void aThrottleLimitsABundleTogetherWithTheDraft() {
+    scene.policy = LegPolicy.DEFAULT.with(new LegPolicy.Throttle(20_000, 30_000));
+    var one = scene.submit(GOOD, ToyRollups.Kind.LARGE);
+    var other = scene.submit(GOOD, ToyRollups.Kind.LARGE);
+
+    var first = scene.offer();
+    assertThat(first.bundle().ids()).containsExactly(one);
+    scene.commit(first);
+    assertThat(scene.settle()).isEmpty();
+
+    scene.nextBlock();
+    assertThat(scene.offer().bundle().ids()).containsExactly(other);
+  }
+
+  @Test
+  void aVoteForAChangedPolicyMakesNoXtRunAlone() {
+    var both = List.of(scene.submit(GOOD, ASKING, 2_000_000, B), scene.submit(GOOD, ASKING));
+
+    scene.refuse(scene.offer(), VoteRefusal.Cause.OPERATOR_POLICY);
+
+    scene.nextBlock();
+    assertThat(scene.offer().bundle().ids()).isEqualTo(both);
   }
 
   @Test

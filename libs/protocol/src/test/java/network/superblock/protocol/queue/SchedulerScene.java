@@ -39,6 +39,7 @@ import network.superblock.protocol.message.vote.Decision;
 import network.superblock.protocol.message.vote.Decision.AbortReason;
 import network.superblock.protocol.message.vote.VoteRefusal;
 import network.superblock.protocol.planning.BundlePlanner;
+import network.superblock.protocol.planning.LegPolicy;
 import network.superblock.protocol.planning.ToyRollups;
 import network.superblock.protocol.planning.ToyRollups.Kind;
 import network.superblock.protocol.queue.OfferScheduler.WaitingXt;
@@ -71,6 +72,7 @@ final class SchedulerScene implements OfferScheduler.Store {
   /** These rollups announce a block, but run no round. */
   final Set<ChainId> withoutNode = new HashSet<>();
 
+  LegPolicy policy = LegPolicy.DEFAULT;
   XtTraffic traffic = XtTraffic.OPEN;
   Instant now = Instant.ofEpochSecond(1_000);
   Duration timeOfAPlan = Duration.ZERO;
@@ -185,7 +187,7 @@ final class SchedulerScene implements OfferScheduler.Store {
       case PlanningTask.Announce(var chain) when down.contains(chain) ->
           scheduler.failed(task, Optional.of(chain), now);
       case PlanningTask.Announce(var chain) ->
-          scheduler.announced(chain, ToyRollups.blockAt(now), now, now);
+          scheduler.announced(chain, ToyRollups.blockAt(now, policy), now, now);
       case PlanningTask _ when !withoutNode.isEmpty() ->
           scheduler.failed(task, withoutNode.stream().findFirst(), now);
       case PlanningTask.Plan(var planner)

@@ -7,6 +7,7 @@ import java.util.Map;
 import java.util.regex.Pattern;
 import network.superblock.ethereum.Address;
 import network.superblock.ethereum.ChainId;
+import network.superblock.ethereum.transaction.L1Fees;
 import network.superblock.ethereum.transaction.Wei;
 import network.superblock.protocol.queue.Account;
 import network.superblock.protocol.queue.AccountStates;
@@ -16,7 +17,8 @@ import tools.jackson.databind.node.JsonNodeFactory;
 /**
  * The JSON of {@code superblock_getAccounts}, with which the queue reads many nonces and balances
  * in one call. Its parameter is a list of addresses. Its result is {@code {"baseFee": "0x7",
- * "accounts": [{"nonce": "0x0", "balance": "0x0"}]}}, in the same order.
+ * "accounts": [{"nonce": "0x0", "balance": "0x0"}]}}, in the same order. It may also have a {@code
+ * minTip} and {@code l1Fees}.
  */
 public final class AccountsJson {
 
@@ -55,8 +57,18 @@ public final class AccountsJson {
 
   /** Writes the result. {@code states} holds one chain, and all the accounts. */
   public static JsonNode answer(List<Address> accounts, AccountStates states) {
-    var chain = states.baseFees().entrySet().iterator().next();
-    var answer = JsonNodeFactory.instance.objectNode().put("baseFee", hex(chain.getValue()));
+    var chain = states.prices().entrySet().iterator().next();
+    var prices = chain.getValue();
+    var answer =
+        JsonNodeFactory.instance
+            .objectNode()
+            .put("baseFee", hex(prices.baseFee()))
+            .put("minTip", hex(prices.minTip()));
+    answer
+        .putObject("l1Fees")
+        .put("perMillionBytes", hex(prices.l1Fees().perMillionBytes()))
+        .put("perMillionGas", hex(prices.l1Fees().perMillionGas()))
+        .put("perTransaction", hex(prices.l1Fees().perTransaction()));
     var list = answer.putArray("accounts");
     for (var account : accounts) {
       var state = states.stateOf(new Account(chain.getKey(), account)).orElseThrow();
@@ -87,7 +99,20 @@ public final class AccountsJson {
       states.put(
           new Account(chain, accounts.get(i)), new AccountStates.State(nonce.longValue(), balance));
     }
-    return new AccountStates(Map.of(chain, new Wei(quantity(answer.path("baseFee")))), states);
+    var l1 = answer.path("l1Fees");
+    var prices =
+        new AccountStates.Prices(
+            new Wei(quantity(answer.path("baseFee"))),
+            price(answer, "minTip"),
+            new L1Fees(
+                price(l1, "perMillionBytes"),
+                price(l1, "perMillionGas"),
+                price(l1, "perTransaction")));
+    return new AccountStates(Map.of(chain, prices), states);
+  }
+
+  private static Wei price(JsonNode object, String name) {
+    return object.has(name) ? new Wei(quantity(object.get(name))) : Wei.ZERO;
   }
 
   private static String hex(Wei amount) {

@@ -110,7 +110,7 @@ public final class SimulationJson {
         block.baseFee(),
         block.l1Fees(),
         block.coordinator(),
-        block.requiresTips(),
+        block.policy(),
         bounded(block.dueIn()),
         bounded(block.votesFor()));
   }

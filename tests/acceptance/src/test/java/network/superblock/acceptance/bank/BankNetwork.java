@@ -46,6 +46,7 @@ import network.superblock.embedded.ServerProcess;
 import network.superblock.embedded.SupervisedProcess;
 import network.superblock.embedded.TcpProxy;
 import network.superblock.embedded.ethereum.Geth;
+import network.superblock.embedded.opstack.OpChain;
 import network.superblock.embedded.opstack.OpCluster;
 import network.superblock.embedded.opstack.OpPrograms;
 import network.superblock.embedded.postgres.PostgresCluster;
@@ -308,6 +309,12 @@ final class BankNetwork extends TestDevnet {
 
   static String letterOf(ChainId rollup) {
     return rollup.equals(A) ? "A" : "B";
+  }
+
+  List<OpChain> opChains() {
+    return devnet().facts().rollups().stream()
+        .flatMap(it -> devnet().chains().opChain(it).stream())
+        .toList();
   }
 
   Path data() {

@@ -79,6 +79,7 @@ final class BankRun implements AutoCloseable {
   private final BankNetwork network;
   private final BankOperator operator;
   private final Market market;
+  private final Depositor depositor;
   private final HeightWatch onA;
   private final HeightWatch onB;
   private final Arrivals commits = new Arrivals();
@@ -90,6 +91,7 @@ final class BankRun implements AutoCloseable {
     this.network = network;
     this.operator = new BankOperator(network);
     this.market = Market.open(network.forMarket(), RUSH, seed);
+    this.depositor = new Depositor(network.opChains());
     this.onA = new HeightWatch(network.clientsOf(A));
     this.onB = new HeightWatch(network.clientsOf(B));
     market.onCommit(trade -> {
@@ -267,6 +269,7 @@ final class BankRun implements AutoCloseable {
   }
 
   private void checkFinalBooks() {
+    depositor.close();
     market.stop(TO_HEAL);
     var books = market.awaitBalancedBooks(TO_HEAL);
     requireNoBrokenXt();
@@ -275,6 +278,7 @@ final class BankRun implements AutoCloseable {
         .forEach(xt ->
             eventually(() ->
                 assertThat(report(xt).status()).as("xT %s", xt).isEqualTo(StatusName.FINALIZED)));
+    eventually(depositor::assertEachHasArrivedOnce);
     assertThat(market.books().faults()).as("faults in the final books").isEmpty();
     eventually(() -> assertThat(operator.doctor(Exit.OK)).contains("no xT is BROKEN"));
     assertThat(operator.audit(Exit.OK)).containsPattern("result clean  heads [1-9]");
@@ -305,6 +309,7 @@ final class BankRun implements AutoCloseable {
 
   @Override
   public void close() {
+    depositor.close();
     onA.close();
     onB.close();
     market.close();

@@ -3,7 +3,9 @@ package network.superblock.acceptance.bank;
 import static network.superblock.acceptance.TestDevnet.A;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
+import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -19,6 +21,9 @@ import java.util.stream.Stream;
 import network.superblock.acceptance.Handbook;
 import network.superblock.acceptance.WholeNetwork;
 import network.superblock.acceptance.bank.BankNetwork.Setup;
+import network.superblock.embedded.opstack.OpClientProgram;
+import network.superblock.embedded.opstack.OpPrograms;
+import org.assertj.core.api.ThrowingConsumer;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
@@ -58,7 +63,7 @@ class BankTest {
   @Test
   @Timeout(900)
   void shortForm(@TempDir(cleanup = CleanupMode.ON_SUCCESS) Path data) {
-    run(Setup.OP_STACK, 1, data, _ -> parse(OPENING));
+    run(Setup.OP_STACK, 1, data, _ -> parse(OPENING), _ -> {});
   }
 
   static Stream<Setup> setups() {
@@ -85,7 +90,28 @@ class BankTest {
           return Stream.concat(
               parse(System.getProperty("faults", "")),
               Stream.generate(schedule::next).takeWhile(_ -> Instant.now().isBefore(end)));
-        });
+        },
+        BankTest::proveThePoolsRollup);
+  }
+
+  /**
+   * op-program must find the root of all blocks so far, and no other. It reads only op-geth's
+   * database.
+   */
+  private static void proveThePoolsRollup(BankNetwork network)
+      throws IOException, InterruptedException {
+    var chains = network.opChains();
+    if (chains.isEmpty() || chains.getLast().program() != OpClientProgram.OP_GETH) {
+      return;
+    }
+    assumeTrue(OpPrograms.ofThisProcess().has("op-program"), "`.ci/run nightly` builds op-program");
+    var chain = chains.getLast();
+    var last = chain.node().unsafeHead().number().value();
+    var all = chain.faultProof(0, last);
+
+    assertThat(all.accepts(all.outputRoot())).as("the true root").isTrue();
+    assertThat(chain.faultProof(0, 30).accepts(all.outputRoot())).as("a false root").isFalse();
+    System.out.printf("op-program accepts %d blocks, and refuses a false root.%n", last);
   }
 
   /**
@@ -182,9 +208,20 @@ class BankTest {
   }
 
   private static void run(
-      Setup setup, long seed, Path data, Function<BankNetwork, Stream<BankFault>> faults) {
+      Setup setup,
+      long seed,
+      Path data,
+      Function<BankNetwork, Stream<BankFault>> faults,
+      ThrowingConsumer<BankNetwork> afterwards) {
     System.out.printf("The bank test runs with -Dsetup=%s -Dseed=%d in %s%n", setup, seed, data);
-    BankNetwork.run(setup, data, service -> service, network -> trade(network, seed, faults));
+    BankNetwork.run(
+        setup,
+        data,
+        service -> service,
+        network -> {
+          trade(network, seed, faults);
+          afterwards.accept(network);
+        });
   }
 
   private static void trade(

@@ -1,5 +1,6 @@
 package network.superblock.acceptance.opstack;
 
+import static java.util.stream.Collectors.joining;
 import static network.superblock.acceptance.TestDevnet.A;
 import static network.superblock.acceptance.TestDevnet.LIMIT;
 import static network.superblock.acceptance.TestDevnet.ON_L1;
@@ -14,37 +15,43 @@ import java.security.SecureRandom;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
-import java.util.TreeMap;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 import network.superblock.acceptance.Await;
+import network.superblock.acceptance.Handbook;
 import network.superblock.contracts.MailboxContract;
 import network.superblock.contracts.SharedContract;
 import network.superblock.contracts.node.NodeClient;
 import network.superblock.devnet.chain.DevKey;
 import network.superblock.devnet.demo.Demo;
 import network.superblock.devnet.demo.Demos;
+import network.superblock.devnet.infrastructure.ChainCopy;
 import network.superblock.devnet.service.ServiceSpec;
 import network.superblock.devnet.setup.Accounts;
 import network.superblock.devnet.setup.ChainSetup;
 import network.superblock.devnet.setup.GenesisState;
 import network.superblock.devnet.setup.Rollup;
-import network.superblock.embedded.ethereum.GethOptions.Account;
+import network.superblock.embedded.ethereum.Geth;
 import network.superblock.embedded.opstack.OpChain;
 import network.superblock.embedded.opstack.OpChainOptions;
 import network.superblock.ethereum.Address;
 import network.superblock.ethereum.Bytes;
 import network.superblock.ethereum.block.BlockRef;
+import network.superblock.ethereum.transaction.Wei;
 import network.superblock.protocol.message.XtRequest;
 
-/** Runs an OP rollup that starts without us, and takes the steps of docs/rollups/op-stack.md. */
+/** Runs an OP rollup that starts without us, and runs the commands of its guide. */
 final class LiveChain {
+  private static final String GUIDE = "docs/rollups/op-stack.md";
   private static final Rollup ROLLUP = Rollup.number(3);
   private static final DevKey ADMIN = DevKey.named("admin of a live chain");
   private static final BigInteger FUNDS = BigInteger.TEN.pow(20);
 
   private final OpDevnet network;
   private final OpChain chain;
+  private final Geth verifier;
   private final NodeClient client;
   private final ServiceSpec sequencer;
   private final List<BlockRef> seen = new ArrayList<>();
@@ -56,15 +63,18 @@ final class LiveChain {
     accounts.remove(ChainSetup.ON_ROLLUPS.mailbox());
     SharedContract.of(ChainSetup.ON_ROLLUPS.mailbox())
         .forEach(it -> accounts.keySet().removeAll(it.accounts()));
-    accounts.put(ADMIN.address(), new Account(FUNDS, 0, Bytes.EMPTY, new TreeMap<>()));
+
     network.l1().call("anvil_setBalance", ADMIN.address().toString(), "0x" + FUNDS.toString(16));
     var chains = network.devnet().chains();
     var node =
-        chains.startOpRollup(ROLLUP, OpChainOptions.of(ROLLUP.chain().value()).with(accounts));
+        chains.startOpRollup(
+            ROLLUP, OpChainOptions.of(ROLLUP.chain().value()).with(accounts).gasLimit(156_000_000));
     Files.delete(chains.modeFile(ROLLUP));
     this.sequencer = network.devnet().plan().sequencer(node);
     this.chain = chains.opChain(ROLLUP).orElseThrow();
+    this.verifier = node.verifier().orElseThrow();
     this.client = new NodeClient(node.node().rpc());
+    chain.deposit(ADMIN.address(), new Wei(FUNDS), 100_000, Bytes.EMPTY);
     chain.sequence(chain.client().engine());
   }
 
@@ -75,11 +85,40 @@ final class LiveChain {
     seen.add(client.blockAt(receipt.height()));
   }
 
-  void checkTheClient() {
-    var options =
-        "--node %s --engine %s --jwt-secret-file %s"
-            .formatted(node(), chain.client().engine(), chain.client().jwtSecret());
-    assertThat(rollupCommand(0, "check-client " + options))
+  /**
+   * Returns the guide's one command that begins with {@code rollup} and these words, filled in for
+   * this chain.
+   */
+  private String fromTheGuide(String start) throws IOException {
+    var at = network.devnet().endpoints();
+    var values =
+        Map.ofEntries(
+            Map.entry("$CLIENT_URL", node()),
+            Map.entry("$CLIENT_ENGINE_URL", chain.client().engine()),
+            Map.entry("$OP_NODE_URL", chain.node().rpc()),
+            Map.entry("$SEQUENCER_URL", sequencer.http()),
+            Map.entry("$SEQUENCER_ADDRESS", ROLLUP.sequencer().address()),
+            Map.entry("$COORDINATOR_ADDRESS", ROLLUP.coordinator().address()),
+            Map.entry("$CHAIN_ID", ROLLUP.chain()),
+            Map.entry("$REGISTRY", ON_L1.registry()),
+            Map.entry("$L1_URL", at.l1()),
+            Map.entry("$NETWORK_URL", at.console()),
+            Map.entry("jwt.hex", chain.client().jwtSecret()),
+            Map.entry("admin.key", network.keyFile(ADMIN)),
+            Map.entry("ops.key", Files.writeString(chain.directory().resolve("ops.key"), "ops")));
+    var found =
+        Handbook.blocks(GUIDE, "sh").stream()
+            .filter(it -> it.startsWith("./superblock rollup " + start))
+            .toList();
+    assertThat(found).hasSize(1);
+    return Stream.of(found.getFirst().split("[\\s\\\\]+"))
+        .skip(2)
+        .map(word -> Objects.toString(values.get(word), word))
+        .collect(joining(" "));
+  }
+
+  void checkTheClient() throws IOException {
+    assertThat(rollupCommand(0, fromTheGuide("check-client")))
         .contains("can give proofs before it adopts a block");
   }
 
@@ -89,35 +128,66 @@ final class LiveChain {
     chain.node().pointAt(proxy);
   }
 
-  /** Switches to a mode, or asks for the report if it is empty. */
-  String mode(String mode) {
-    return rollupCommand(0, "mode --sequencer %s %s".formatted(sequencer.http(), mode));
+  String report() throws IOException {
+    return rollupCommand(0, fromTheGuide("mode --sequencer"));
   }
 
-  void join() {
-    var keys =
-        "--sequencer-address %s --coordinator-address %s --node %s %s"
-            .formatted(
-                ROLLUP.sequencer().address(), ROLLUP.coordinator().address(), node(), registry());
-    var join =
-        "join %s --op-node %s --sequencer %s --key-file %s"
-            .formatted(
-                keys, chain.node().process().rpc(), sequencer.http(), network.keyFile(ADMIN));
-    assertThat(rollupCommand(1, join)).contains("rollup admit");
+  void switchOn() throws IOException {
+    rollupCommand(0, fromTheGuide("mode on"));
+  }
+
+  void join() throws IOException {
+    var join = fromTheGuide("join");
+    Await.within(LIMIT)
+        .alias("the deposit")
+        .until(() -> client.balance(ADMIN.address()).amount().signum() > 0);
+    var asked = rollupCommand(1, join);
+    assertThat(asked).contains("rollup admit");
     Await.within(LIMIT).until(() -> chain.node().finalizedHead().number().value() > 0);
+    var anchor = chain.node().finalizedHead().number();
+    addTheVerifyingClient();
     var admitted =
         rollupCommand(
             0,
-            "admit %s --chain %s --kind op_stack --admin %s --endpoint %s --key-file %s --unverified"
-                .formatted(
-                    keys,
-                    ROLLUP.chain(),
-                    ADMIN.address(),
-                    sequencer.http(),
-                    network.keyFile(Accounts.owner())));
+            asked
+                    .substring(asked.indexOf("admit --chain"))
+                    .strip()
+                    .replace("<your sequencer's URL>", sequencer.http().toString())
+                    .replace("<the owner's node>", node().toString())
+                    .replace("<owner.key>", network.keyFile(Accounts.owner()).toString())
+                    .replace("<the owner's L1 node>", network.devnet().endpoints().l1().toString())
+                + " --anchor "
+                + anchor);
     var permit = Pattern.compile("0x\\p{XDigit}{128}").matcher(admitted).results().findFirst();
     rollupCommand(0, join + " --permit " + permit.orElseThrow().group());
     Await.within(LIMIT).until(() -> network.takesPart(ROLLUP.chain()));
+  }
+
+  /** Does the operator's part, as in docs/operators/rollup.md. */
+  private void addTheVerifyingClient() {
+    ChainCopy.copy(chain.client(), verifier);
+    var store = network.devnet().plan().service("block-store-service");
+    var setting = "block-store.verifying-clients." + ROLLUP.chain();
+    network.devnet().services().stop(store);
+    network
+        .devnet()
+        .services()
+        .start(
+            List.of(
+                store
+                    .with(setting + ".engine", verifier.engine())
+                    .with(setting + ".jwt-secret-file", verifier.jwtSecret())));
+  }
+
+  /** No setting of the console names this rollup. */
+  void assertTheConsoleAndDoctorKnowIt() {
+    var console = network.devnet().endpoints().console();
+    assertThat(new NodeClient(console.resolve("/rpc/" + ROLLUP.chain())).chain())
+        .isEqualTo(ROLLUP.chain());
+    assertThat(OpDevnet.command(0, "doctor --wait 1m --url " + console))
+        .contains(
+            "sequencer-%s is ready".formatted(ROLLUP.chain()),
+            "rollup %s is required, is configured and works".formatted(ROLLUP.chain()));
   }
 
   XtRequest signPingPongWithA() {
@@ -126,19 +196,13 @@ final class LiveChain {
         .sign(Demo.PINGPONG, network.nextUser(), A, ROLLUP.chain());
   }
 
-  void leave() {
-    var leave =
-        "leave --chain %s --key-file %s %s --url %s"
-            .formatted(
-                ROLLUP.chain(),
-                network.keyFile(ADMIN),
-                registry(),
-                network.devnet().endpoints().console());
+  void leave() throws IOException {
+    var leave = fromTheGuide("leave");
     rollupCommand(1, leave);
     Await.within(LIMIT).untilAsserted(() -> rollupCommand(0, leave));
     assertThat(client.read(ChainSetup.ON_ROLLUPS.mailbox(), MailboxContract.coordinator()))
         .isEqualTo(Address.ZERO);
-    mode("off");
+    rollupCommand(0, "mode off --sequencer " + sequencer.http());
     chain.node().pointAt(chain.client().engine());
     network.devnet().services().stop(sequencer);
   }
@@ -155,9 +219,5 @@ final class LiveChain {
 
   private URI node() {
     return chain.client().node().rpc();
-  }
-
-  private String registry() {
-    return "--registry %s --l1 %s".formatted(ON_L1.registry(), network.devnet().endpoints().l1());
   }
 }

@@ -250,7 +250,7 @@ class OpFaultsTest extends OnOpDevnet {
     var height = network.awaitMined(xt, A);
     var dropped = network.lastStoredBlock(A).hash();
 
-    network.sendAsSequencerOfA(new RewindReport(A, client.genesis(), dropped));
+    network.sendAsSequencerOfA(new RewindReport(A, client.blockAt(height - 1), dropped));
 
     Await.within(LIMIT)
         .untilAsserted(() ->

@@ -11,11 +11,14 @@ import java.nio.file.Path;
 import java.security.SecureRandom;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.UnaryOperator;
+import java.util.stream.Collectors;
+import java.util.stream.LongStream;
 import network.superblock.acceptance.Await;
 import network.superblock.acceptance.GreedyUser;
 import network.superblock.acceptance.TestDevnet;
@@ -24,6 +27,7 @@ import network.superblock.contracts.node.NodeClient;
 import network.superblock.devnet.Devnet;
 import network.superblock.devnet.demo.Demo;
 import network.superblock.devnet.demo.Demos;
+import network.superblock.devnet.infrastructure.ChainCopy;
 import network.superblock.devnet.service.ServiceSpec;
 import network.superblock.devnet.setup.Accounts;
 import network.superblock.devnet.setup.ChainSetup;
@@ -37,6 +41,7 @@ import network.superblock.embedded.opstack.OpCluster;
 import network.superblock.embedded.opstack.OpPrograms;
 import network.superblock.ethereum.Bytes;
 import network.superblock.protocol.RollupKind;
+import network.superblock.protocol.block.BlockLimits;
 import network.superblock.protocol.message.XtRequest;
 import network.superblock.testkit.RunningService;
 import org.junit.jupiter.api.AfterAll;
@@ -56,6 +61,8 @@ import org.junit.jupiter.api.io.TempDir;
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 @SuppressWarnings("NullAway.Init") // Each test begins with addRollup.
 class OpSetupsTest {
+  private static final String OP_NODE = "superblock.sequencer.op-stack.op-node";
+
   private final List<ServiceSpec> sequencers = new ArrayList<>();
   private final List<XtRequest> sent = new ArrayList<>();
   private final List<URI> mempools = new ArrayList<>();
@@ -108,9 +115,15 @@ class OpSetupsTest {
   void forksActivateWhileXtsRun() {
     var jovianAfter = Duration.ofSeconds(60);
     var karstAfter = jovianAfter.plusSeconds(20);
-    // op-node 1.19.0 adds Karst's 55 million gas to all later blocks, and xTs allow 80 million.
-    addRollup(
-        options -> options.gasLimit(24_000_000).jovianAfter(jovianAfter).karstAfter(karstAfter));
+    var lagoonAfter = karstAfter.plusSeconds(10);
+    // op-node 1.19.0 keeps the gas of both upgrades in all later blocks, which makes over 150
+    // million.
+    addRollup(options ->
+        options
+            .gasLimit(40_000_000)
+            .jovianAfter(jovianAfter)
+            .karstAfter(karstAfter)
+            .lagoonAfter(lagoonAfter));
     sequenceAlone();
     var fork = client.timestampOf(0).plus(jovianAfter);
 
@@ -119,28 +132,40 @@ class OpSetupsTest {
         .until(() ->
             client
                 .timestampOf(awaitMined(submit()))
-                .isAfter(client.timestampOf(0).plus(karstAfter)));
+                .isAfter(client.timestampOf(0).plus(lagoonAfter)));
   }
 
   @Test
-  void aPayloadHasTwoMegabytes() {
-    addRollup(options -> options);
+  void theLargestBlocksOfTheHighestGasLimitCutNothingOff() {
+    addRollup(options -> options.gasLimit(BlockLimits.MAX_GAS_LIMIT));
     sequenceAlone();
     var sender = Accounts.user(Accounts.USERS - 1);
     var payee = Optional.of(Accounts.owner().address());
-    var zeros = Bytes.of(new byte[120_000]);
+    var zeros = Bytes.of(new byte[128_000]);
     var nonce = client.nextNonce(sender.address());
-    var large = new ArrayList<Bytes>();
-    for (var i = 0; i < 18; i++) {
-      large.add(sender.sign(client.chain(), nonce + i, payee, zeros, 1_300_000));
-    }
+    var large =
+        LongStream.range(nonce, nonce + 120)
+            .mapToObj(it -> sender.sign(client.chain(), it, payee, zeros, 1_301_000))
+            .toList();
 
-    // The first nonce goes last, so that all become ready at once.
-    var hashes = large.reversed().stream().map(client::send).toList();
+    // All wait in the mempool for one block, which no throttle limits.
+    chain.batcher().stop();
+    client.call("miner_setMaxDASize", "0x0", "0x0");
+    chain.node().process().stop();
+    var hashes = large.stream().map(client::send).toList();
+    chain.node().process().start();
+    var blocks =
+        hashes.stream()
+            .collect(
+                Collectors.groupingBy(
+                    hash -> client.awaitSuccess(hash).height(), Collectors.counting()));
+    chain.batcher().start();
+
+    System.out.println("The large transactions, by block: " + blocks);
+    assertThat(Collections.max(blocks.values()))
+        .as("more than a dry run can send")
+        .isGreaterThan(17);
     awaitMined(submit());
-
-    assertThat(hashes.stream().map(hash -> client.awaitSuccess(hash).height()).distinct())
-        .hasSize(1);
   }
 
   @Test
@@ -167,6 +192,7 @@ class OpSetupsTest {
     addRollup(options -> options);
     var members = new ArrayList<OpCluster.Sequencer>();
     members.add(new OpCluster.Sequencer(chain.client(), devnet.plan().proxy(rollup).http()));
+    sequencers.set(0, sequencers.getFirst().with(OP_NODE, members.getFirst().node().http()));
     members.add(addMember("second"));
     members.add(addMember("third"));
     devnet.services().launch(sequencers);
@@ -206,7 +232,9 @@ class OpSetupsTest {
     var endpoint = sequencers.getFirst().http();
     ChainSetup.register(
         network.l1(),
-        List.of(ChainSetup.registration(rollup, RollupKind.OP_STACK, client.genesis(), endpoint)),
+        List.of(
+            ChainSetup.registration(
+                rollup, RollupKind.OP_STACK, client.blockAt(client.height()), endpoint)),
         Set.of());
   }
 
@@ -219,18 +247,21 @@ class OpSetupsTest {
   /** Plans one more sequencer with the same keys, on a client of its own. */
   private OpCluster.Sequencer addMember(String name) {
     Geth geth = chain.startClient(name, Port.FREE, Port.FREE);
+    ChainCopy.copy(chain.client(), geth);
     mempools.add(geth.node().rpc());
     var first = sequencers.getFirst();
     var http = Port.findFree();
     var proxy = Port.findFree();
+    var member = new OpCluster.Sequencer(geth, proxy.http());
     sequencers.add(
         new ServiceSpec(first.label() + "-" + name, first.program(), http, first.settings())
             .with("server.port", http.number())
             .with("superblock.sequencer.node", geth.node().rpc())
             .with("superblock.sequencer.engine", geth.engine())
             .with("superblock.sequencer.data-dir", chain.directory().resolve(name + "-sequencer"))
+            .with(OP_NODE, member.node().http())
             .with("superblock.sequencer.op-stack.port", proxy.number()));
-    return new OpCluster.Sequencer(geth, proxy.http());
+    return member;
   }
 
   private XtRequest submit() {

@@ -100,15 +100,16 @@ class OpStackTest extends OnOpDevnet {
     live.checkTheClient();
     live.putTheSequencerInBetween();
     live.pay();
-    assertThat(live.mode("")).contains("The mode is observe");
+    assertThat(live.report()).contains("The mode is observe");
 
     live.join();
     live.pay();
-    live.mode("on");
+    live.switchOn();
     var xt = network.submitOnceItsRollupsAreKnown(live.signPingPongWithA());
     live.pay();
     network.finalized(xt);
 
+    live.assertTheConsoleAndDoctorKnowIt();
     live.leave();
     live.pay();
     live.assertNoBlockWasReplaced();

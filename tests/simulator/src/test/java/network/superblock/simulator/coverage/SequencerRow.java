@@ -146,7 +146,7 @@ public enum SequencerRow {
       case TOO_SLOW -> List.of(Q4_TOO_SLOW);
       case MESSAGE_MISSING -> List.of(Q4_MESSAGE_MISSING);
       case BLOCK_FULL, NONCE_TOO_HIGH -> List.of();
-      case OVER_BUDGET -> List.of();
+      case OVER_BUDGET, OPERATOR_POLICY -> List.of();
       case BAD_BINDING, DEADLINE_PASSED -> List.of();
       case TIPS_TOO_LOW, MAILBOX_FAILED -> List.of();
     };

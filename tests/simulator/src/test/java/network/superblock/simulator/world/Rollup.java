@@ -6,6 +6,7 @@ import java.util.Optional;
 import network.superblock.ethereum.ChainId;
 import network.superblock.ethereum.transaction.L1Fees;
 import network.superblock.protocol.planning.AnnouncedBlock;
+import network.superblock.protocol.planning.LegPolicy;
 import network.superblock.protocol.sequencer.clock.BlockClock;
 import network.superblock.protocol.sequencer.voting.VotingTime;
 import network.superblock.simulator.clock.Service;
@@ -50,7 +51,7 @@ record Rollup(
         Transaction.BASE_FEE,
         L1Fees.NONE,
         ExecutionClient.COORDINATOR,
-        /* requiresTips= */ true,
+        LegPolicy.DEFAULT,
         notNegative(dueIn),
         notNegative(dueIn.minus(VotingTime.MARGIN)));
   }

@@ -21,6 +21,7 @@ import network.superblock.ethereum.block.BlockRef;
 import network.superblock.ethereum.transaction.L1Fees;
 import network.superblock.ethereum.transaction.Wei;
 import network.superblock.protocol.planning.AnnouncedBlock;
+import network.superblock.protocol.planning.LegPolicy;
 import network.superblock.protocol.planning.SimulatedLeg;
 import network.superblock.protocol.scp.SimulationResult;
 import network.superblock.service.simulation.SimulateLegRequest;
@@ -91,7 +92,7 @@ final class FundedAccounts implements AutoCloseable {
         Wei.of(7),
         L1Fees.NONE,
         NOBODY,
-        false,
+        LegPolicy.DEFAULT,
         dueIn,
         dueIn);
   }

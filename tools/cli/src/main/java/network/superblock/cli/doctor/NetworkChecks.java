@@ -30,9 +30,11 @@ final class NetworkChecks {
   private static final String NO_PROGRESS = "blocks stand still, are not accepted, or hold no xTs";
 
   private final URI url;
+  private final List<ChainId> served;
   private final List<Finding> findings = new ArrayList<>();
 
-  private NetworkChecks(URI url) {
+  private NetworkChecks(URI url, List<ChainId> served) {
+    this.served = served;
     this.url = url;
   }
 
@@ -42,7 +44,7 @@ final class NetworkChecks {
    * @param network the console's answer to {@code GET /api/v1/network}
    */
   static List<Finding> of(URI url, NetworkReport network) {
-    var checks = new NetworkChecks(url);
+    var checks = new NetworkChecks(url, network.rollups());
     network.services().forEach(checks::service);
     if (network.relayer()) {
       checks.relayer();
@@ -120,7 +122,7 @@ final class NetworkChecks {
                     "has no active rollup",
                     "run superblock rollup join, and wait until that is final on L1"));
           }
-          return active.stream().map(NetworkChecks::takesPart).toList();
+          return active.stream().map(this::takesPart).toList();
         });
   }
 
@@ -130,8 +132,14 @@ final class NetworkChecks {
         .toList();
   }
 
-  private static Finding takesPart(RollupReport rollup) {
+  private Finding takesPart(RollupReport rollup) {
     var place = "rollup " + rollup.chainId();
+    if (rollup.inCurrentSlot() && !served.contains(rollup.chainId())) {
+      return Finding.warning(
+          place,
+          "takes part, but the console has no address for its sequencer, which stays unchecked",
+          "register an endpoint without a path, or name one in console.sequencers");
+    }
     return rollup.inCurrentSlot()
         ? Finding.good(place, "is registered, and takes part in this slot")
         : Finding.bad(
@@ -274,6 +282,14 @@ final class NetworkChecks {
               place,
               "waits only %s ms for a decision, so an outage can break its xTs".formatted(limit),
               "its partners bear that risk; ask its operator to remove max-block-delay"));
+    }
+    var fork = details.get("forkWarning");
+    if (fork != null) {
+      findings.add(
+          Finding.warning(
+              place,
+              fork.asString(""),
+              "its xTs stop before an unknown fork; see docs/rollups/op-stack.md, \"Clients and forks\""));
     }
     var resting = details.get("resting");
     if (resting != null) {

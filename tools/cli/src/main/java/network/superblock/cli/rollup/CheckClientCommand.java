@@ -31,7 +31,7 @@ import picocli.CommandLine.Option;
 final class CheckClientCommand implements Callable<Integer> {
 
   private static final Duration TIMEOUT = Duration.ofSeconds(10);
-  private static final long LARGEST_ANSWER = 24 << 20;
+  private static final long LARGEST_ANSWER = 64 << 20;
 
   @Option(names = "--node", required = true, description = "the client's JSON-RPC")
   private URI node = URI.create("");
@@ -53,8 +53,9 @@ final class CheckClientCommand implements Callable<Integer> {
   @Override
   public Integer call() {
     var token = token();
-    var gasLimit = RollupChecks.gasLimit(new NodeClient("the client", "--node", node));
-    output.finding(gasLimit);
+    var client = new NodeClient("the client", "--node", node);
+    var ofChain = List.of(RollupChecks.gasLimit(client), RollupChecks.gasToken(client));
+    ofChain.forEach(output::finding);
     var check = checkOf(node);
     var reading = findings(check.reading());
     reading.forEach(output::finding);
@@ -63,9 +64,7 @@ final class CheckClientCommand implements Callable<Integer> {
             check.building(
                 new JsonRpcClient(engine, TIMEOUT, LARGEST_ANSWER, CallGuard.NONE, token)));
     building.forEach(output::finding);
-    var isFit =
-        gasLimit.good()
-            && Stream.concat(reading.stream(), building.stream()).allMatch(Finding::good);
+    var isFit = Stream.of(ofChain, reading, building).flatMap(List::stream).allMatch(Finding::good);
     output.say(
         "next",
         isFit ? "the client is ready for a sequencer" : "mend what is BAD, and run this again");

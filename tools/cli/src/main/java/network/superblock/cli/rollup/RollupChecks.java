@@ -6,6 +6,7 @@ import java.util.List;
 import java.util.Optional;
 import network.superblock.api.sequencer.ModeReport;
 import network.superblock.cli.command.Finding;
+import network.superblock.contracts.OpStackContracts;
 import network.superblock.contracts.node.NodeClient;
 import network.superblock.contracts.node.NodeException;
 import network.superblock.ethereum.ChainId;
@@ -38,6 +39,29 @@ final class RollupChecks {
         "client",
         "has a gas limit of " + gasLimit,
         "Lower it to " + BlockLimits.MAX_GAS_LIMIT + ", or the rollup gets no xTs.");
+  }
+
+  /** Checks that gas is paid in ether. The bridge would pass any other token off as ether. */
+  static Finding gasToken(NodeClient client) {
+    var isEther = !hasCustomGasToken(client);
+    return Finding.of(
+        isEther,
+        "chain",
+        isEther ? "pays its gas in ether" : "has a custom gas token",
+        "Such a chain cannot join, because its partners would take that token for ether.");
+  }
+
+  private static boolean hasCustomGasToken(NodeClient client) {
+    try {
+      return kindOf(client) == RollupKind.OP_STACK
+          && client.read(Deposit.L1_BLOCK, OpStackContracts.isCustomGasToken());
+    } catch (NodeException.Refused e) {
+      // A contract that is older than such tokens lacks the function.
+      if (String.valueOf(e.getMessage()).contains("revert")) {
+        return false;
+      }
+      throw e;
+    }
   }
 
   /**

@@ -95,7 +95,7 @@ final class RollupSetup {
 
   /** Returns the results of all checks. Call it after planning, because it counts the gas. */
   List<Finding> findings() {
-    findings.addFirst(RollupChecks.gasLimit(client));
+    findings.addAll(0, List.of(RollupChecks.gasLimit(client), RollupChecks.gasToken(client)));
     checkFunds("coordinator", coordinator, client, COORDINATOR_GAS);
     // The sequencer keeps the coordinator's transactions out of the pool part.
     findings.add(

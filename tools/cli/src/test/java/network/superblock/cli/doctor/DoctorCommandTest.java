@@ -145,6 +145,23 @@ class DoctorCommandTest {
   }
 
   @Test
+  void warnsOfAForkThatIsStillFarAway() {
+    actuator("sequencer-2", BALANCE, gauge(1.0));
+    actuator(
+        "sequencer-2",
+        "health/progress",
+        """
+        {"status":"UP","components":{"blocks":{"status":"UP","details":{"forkWarning":"mangrove comes"}}}}
+        """);
+
+    assertThat(
+            NetworkChecks.of(url(), ApiJson.MAPPER.readValue(ONE_SEQUENCER, NetworkReport.class)))
+        .allMatch(Finding::good)
+        .map(Finding::what)
+        .contains("mangrove comes");
+  }
+
+  @Test
   void aSequencerThatRestsIsBadAlthoughItsBlocksCome() {
     actuator("sequencer-2", BALANCE, gauge(1.0));
     actuator(

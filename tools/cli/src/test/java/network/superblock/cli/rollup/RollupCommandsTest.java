@@ -37,6 +37,7 @@ import network.superblock.ethereum.ChainId;
 import network.superblock.ethereum.Hash32;
 import network.superblock.ethereum.abi.AbiWord;
 import network.superblock.ethereum.signature.SigningKey;
+import network.superblock.ethereum.transaction.Deposit;
 import network.superblock.protocol.XtId;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.AutoClose;
@@ -215,6 +216,10 @@ class RollupCommandsTest {
         .contains("BAD  op-node keeps its L1 origin 36 s deep", "--sequencer.l1-confs");
     canned.put("optimism_syncStatus", syncStatus(1_000_000, 48));
     assertThat(join(ADMIN, programs).out()).contains("BAD  op-node has the L1 origin 1000000");
+
+    // This code answers each call with true.
+    var _ = l2.call("anvil_setCode", Deposit.L1_BLOCK.toString(), "0x60015f5260205ff3");
+    assertThat(join(ADMIN, programs).out()).contains("BAD  chain has a custom gas token");
   }
 
   private String syncStatus(long origin, long secondsAfterL1Genesis) {

@@ -134,7 +134,7 @@ public final class Chains {
             .on(ports.of(Use.NODE, rollup), ports.of(Use.ENGINE, rollup));
     var chain = shutdown.add(name, OpChain.start(l1, options));
     opChains.put(rollup, chain);
-    takePartFromTheStart(modeFile(rollup), new NodeClient(chain.client().node().rpc()).genesis());
+
     var verifier =
         chain.startClient(
             "verifier",
@@ -142,6 +142,10 @@ public final class Chains {
             ports.of(Use.VERIFIER, rollup),
             ports.of(Use.VERIFIER_ENGINE, rollup));
     var builder = chain.client();
+    if (!Files.exists(modeFile(rollup))) {
+      ChainCopy.copy(builder, verifier);
+    }
+    takePartFromTheStart(modeFile(rollup), headOf(builder.node()));
     return new RollupNode(rollup, builder.node(), Optional.of(builder), Optional.of(verifier));
   }
 
@@ -159,19 +163,24 @@ public final class Chains {
   }
 
   /**
-   * Gives a new sequencer the mode {@code on}, and a closed note for the genesis block. Without the
-   * note it would look as if it had lost its disk, and hold block 1 until it has read the log. The
-   * files of a sequencer that has run stay.
+   * Gives a new sequencer the mode {@code on}, and a closed note for the chain's head. Without the
+   * note it would look as if it had lost its disk, and hold the next block until it has read the
+   * log. The files of a sequencer that has run stay.
    */
-  static void takePartFromTheStart(Path modeFile, BlockRef genesis) {
+  static void takePartFromTheStart(Path modeFile, BlockRef head) {
     try {
       if (!Files.exists(modeFile)) {
-        Files.writeString(modeFile.resolveSibling(NOTE_FILE), "closed " + genesis.hash() + "\n");
+        Files.writeString(modeFile.resolveSibling(NOTE_FILE), "closed " + head.hash() + "\n");
         Files.writeString(modeFile, "on\n");
       }
     } catch (IOException e) {
       throw new UncheckedIOException("cannot write " + modeFile, e);
     }
+  }
+
+  private static BlockRef headOf(EthereumNode node) {
+    var client = new NodeClient(node.rpc());
+    return client.blockAt(client.height());
   }
 
   private Geth startGeth(String prefix, Rollup rollup, GethOptions options, Use rpc, Use engine) {
@@ -182,8 +191,8 @@ public final class Chains {
 
   private RegisteredRollup registration(RollupNode on) {
     var endpoint = ports.of(Use.SEQUENCER, on.rollup()).http();
-    var client = new NodeClient(on.node().rpc());
+
     var kind = opChains.containsKey(on.rollup()) ? RollupKind.OP_STACK : RollupKind.OWN_CLOCK;
-    return ChainSetup.registration(on.rollup(), kind, client.genesis(), endpoint);
+    return ChainSetup.registration(on.rollup(), kind, headOf(on.node()), endpoint);
   }
 }

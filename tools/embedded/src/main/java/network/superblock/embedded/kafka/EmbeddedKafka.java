@@ -26,7 +26,7 @@ import org.apache.kafka.common.utils.Time;
 
 /**
  * A real Kafka broker in this JVM, its own KRaft controller, reachable on loopback alone. Topics
- * are never created by use. Records of up to 9 MiB pass where the topic allows them.
+ * are never created by use. Records of up to 17 MiB pass where the topic allows them.
  */
 public final class EmbeddedKafka implements AutoCloseable {
 

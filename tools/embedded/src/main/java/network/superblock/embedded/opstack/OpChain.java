@@ -12,7 +12,8 @@ import java.util.Deque;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Supplier;
-import network.superblock.contracts.OpStackStubs;
+import java.util.stream.Stream;
+import network.superblock.contracts.OpStackContracts;
 import network.superblock.contracts.node.NodeClient;
 import network.superblock.embedded.DataDirectory;
 import network.superblock.embedded.DataDirectory.LockedDirectory;
@@ -27,14 +28,13 @@ import network.superblock.embedded.ethereum.NodeOptions;
 import network.superblock.ethereum.Address;
 import network.superblock.ethereum.Bytes;
 import network.superblock.ethereum.block.BlockRef;
-import network.superblock.ethereum.transaction.SignedTransaction;
-import network.superblock.ethereum.transaction.Transaction;
 import network.superblock.ethereum.transaction.Wei;
 import network.superblock.jsonrpc.JsonRpcClient;
 
 /**
- * Runs one OP Stack rollup on an anvil L1. At first only the sequencer's client runs, so that the
- * caller can put something between it and op-node. Closing the chain ends all its programs.
+ * Runs one OP Stack rollup on an anvil L1. A new chain first makes a few blocks by itself. Then
+ * only the sequencer's client runs, so that the caller can put something between it and op-node.
+ * Closing the chain ends all its programs.
  */
 public final class OpChain implements AutoCloseable {
   /** op-node moves on by at most one L1 block for each of its own, so L1 must be slower. */
@@ -42,8 +42,10 @@ public final class OpChain implements AutoCloseable {
 
   private static final long L1_CHAIN = 900;
   private static final int L1_EPOCH = 4;
-  private static final long DEPOSIT_GAS_ON_L1 = 10_000_000;
-  private static final Wei DEPOSIT_FEE = Wei.of(10_000_000_000L);
+
+  /** Two blocks activate the forks, and the third is the first ordinary one. */
+  private static final int HISTORY = 3;
+
   private static final Duration TO_DERIVE = Duration.ofMinutes(2);
 
   private final LockedDirectory directory;
@@ -77,8 +79,23 @@ public final class OpChain implements AutoCloseable {
             "--sequencer.l1-confs=" + config.options().l1Confs,
             "--rpc.enable-admin",
             "--p2p.disable");
-    this.node = node("node", client.engine(), () -> role);
+    this.node = node("node", client.engine(), Port.findFree(), () -> role);
     this.batcher = batcher("batcher", List.of(client), List.of(node));
+    passFirstForks();
+  }
+
+  private void passFirstForks() {
+    var rpc = new NodeClient(client.node().rpc());
+    if (rpc.height() >= HISTORY) {
+      return;
+    }
+    node.process().start();
+    if (!Polling.until(TO_DERIVE, () -> rpc.height() >= HISTORY)) {
+      throw new StartFailedException("op-node makes no blocks; see its log in " + directory.root());
+    }
+    // A kill alone could leave a block that the client adopts a moment later.
+    node.call("admin_stopSequencer");
+    node.process().stop();
   }
 
   /** Starts a temporary L1 for tests. A block is final after eight more, which allows a reorg. */
@@ -170,7 +187,8 @@ public final class OpChain implements AutoCloseable {
   private synchronized Replica startedReplica() {
     if (replica.isEmpty()) {
       var geth = startClient("replica-client", Port.FREE, Port.FREE);
-      var reader = node("replica-node", geth.engine(), () -> List.of("--p2p.disable"));
+      var reader =
+          node("replica-node", geth.engine(), Port.findFree(), () -> List.of("--p2p.disable"));
       reader.process().start();
       replica = Optional.of(new Replica(geth, reader));
     }
@@ -211,20 +229,12 @@ public final class OpChain implements AutoCloseable {
 
   /** Sends a user's deposit to L1. The rollup mints {@code value} and calls {@code to} with it. */
   public void deposit(Address to, Wei value, long gasLimit, Bytes input) {
-    var key = config.key("depositor");
-    var l1 = new NodeClient(config.l1().rpc());
-    var call =
-        new Transaction(
-            Transaction.Type.DYNAMIC_FEE,
-            l1.nextNonce(key.address()),
-            DEPOSIT_GAS_ON_L1,
-            DEPOSIT_FEE,
-            DEPOSIT_FEE,
-            Optional.of(config.portal()),
+    var _ =
+        config.sendToL1(
+            config.key("depositor"),
+            config.portal(),
             value,
-            OpStackStubs.deposit(to, gasLimit, input),
-            List.of());
-    l1.send(SignedTransaction.sign(call, key, l1.chain()).raw());
+            OpStackContracts.deposit(to, value, gasLimit, input));
   }
 
   /**
@@ -242,12 +252,23 @@ public final class OpChain implements AutoCloseable {
     chains.forEach(chain -> chain.batcher.start());
   }
 
+  /**
+   * Prepares the fault proof of the blocks after {@code agreed}, up to {@code claimed}, once they
+   * are safe.
+   */
+  public FaultProof faultProof(long agreed, long claimed) {
+    if (!Polling.until(TO_DERIVE, () -> node.safeHead().number().value() >= claimed)) {
+      throw new IllegalStateException("L1 gives only " + node.safeHead());
+    }
+    return new FaultProof(config, client, node, agreed, claimed);
+  }
+
   OpConfig config() {
     return config;
   }
 
-  OpNode node(String name, URI engine, Supplier<List<String>> role) {
-    var created = new OpNode(config, program(), name, engine, role);
+  OpNode node(String name, URI engine, Port rpc, Supplier<List<String>> role) {
+    var created = new OpNode(config, program(), name, engine, rpc, role);
     own(created.process());
     return created;
   }
@@ -259,8 +280,7 @@ public final class OpChain implements AutoCloseable {
             "--l1-eth-rpc=" + config.l1().rpc(),
             "--l2-eth-rpc="
                 + blocks.stream().map(it -> it.node().rpc().toString()).collect(joining(",")),
-            "--rollup-rpc="
-                + heads.stream().map(it -> it.process().rpc().toString()).collect(joining(",")),
+            "--rollup-rpc=" + heads.stream().map(it -> it.rpc().toString()).collect(joining(",")),
             "--private-key=" + config.key("batcher").exportHex(),
             "--data-availability-type=calldata",
             // These post each block as soon as L1 allows, so that it is final within seconds.
@@ -269,7 +289,17 @@ public final class OpChain implements AutoCloseable {
             "--sub-safety-margin=2",
             "--num-confirmations=1",
             "--txmgr.receipt-query-interval=1s");
-    return own(OpService.process(config, name, "op-batcher", Port.findFree(), () -> flags));
+    Supplier<List<String>> all =
+        () -> Stream.concat(flags.stream(), throttledProxies(blocks, heads)).toList();
+    return own(OpService.process(config, name, "op-batcher", Port.findFree(), all));
+  }
+
+  /** Returns the flags that send op-batcher's throttle to whatever stands before the clients. */
+  private static Stream<String> throttledProxies(List<Geth> clients, List<OpNode> nodes) {
+    return nodes.stream()
+        .map(OpNode::engine)
+        .filter(engine -> clients.stream().noneMatch(it -> it.engine().equals(engine)))
+        .map(engine -> "--throttle.additional-endpoints=" + engine);
   }
 
   synchronized <T extends SupervisedProcess> T own(T part) {

@@ -26,13 +26,18 @@ public final class OpChainOptions {
   long gasLimit = Genesis.GAS_LIMIT;
   OpClientProgram client = OpPrograms.ofThisProcess().client();
   Optional<Duration> karstAfter = Optional.empty();
+  Optional<Duration> lagoonAfter = Optional.empty();
   Duration jovianAfter = Duration.ZERO;
+  boolean hasInterop;
 
   private OpChainOptions(long chainId) {
     this.chainId = chainId;
   }
 
-  /** Describes a temporary chain on free ports, with 2 s blocks and Jovian from its genesis on. */
+  /**
+   * Describes a temporary chain on free ports, with 2 s blocks. Block 1 activates Isthmus, and
+   * block 2 Jovian.
+   */
   public static OpChainOptions of(long chainId) {
     return new OpChainOptions(chainId);
   }
@@ -83,7 +88,7 @@ public final class OpChainOptions {
     return this;
   }
 
-  /** Starts the chain on Isthmus, and activates Jovian this long after its genesis. */
+  /** Puts Jovian off until this long after the genesis. */
   public OpChainOptions jovianAfter(Duration value) {
     jovianAfter = value;
     return this;
@@ -101,6 +106,18 @@ public final class OpChainOptions {
   /** Sets how many L1 blocks must follow one before op-node takes it as an origin; at first 0. */
   public OpChainOptions l1Confs(int blocks) {
     l1Confs = blocks;
+    return this;
+  }
+
+  /** Activates Lagoon this long after the genesis, which must be after Karst. */
+  public OpChainOptions lagoonAfter(Duration value) {
+    lagoonAfter = Optional.of(value);
+    return this;
+  }
+
+  /** Lets Lagoon bring interop with another chain, and runs op-supernode in place of op-node. */
+  public OpChainOptions withInterop() {
+    hasInterop = true;
     return this;
   }
 }

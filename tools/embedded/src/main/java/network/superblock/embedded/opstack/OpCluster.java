@@ -37,12 +37,13 @@ public final class OpCluster {
    *
    * @param client the chain's own op-geth, or one from {@link OpChain#startClient}
    * @param engine the Engine API that its op-node drives; it must answer already
+   * @param node where its op-node will serve JSON-RPC
    * @param conductor where its op-conductor will serve JSON-RPC
    */
-  public record Sequencer(Geth client, URI engine, Port conductor) {
+  public record Sequencer(Geth client, URI engine, Port node, Port conductor) {
 
     public Sequencer(Geth client, URI engine) {
-      this(client, engine, Port.findFree());
+      this(client, engine, Port.findFree(), Port.findFree());
     }
   }
 
@@ -95,12 +96,14 @@ public final class OpCluster {
     for (var other : cluster.members.subList(1, sequencers.size())) {
       first.ask("addServerAsVoter", other.name(), other.raft().address(), 0);
     }
-    first.node().call("admin_startSequencer", first.node().unsafeHead().hash().toString());
+    await("op-node finds no head", () -> first.node().unsafeHead().number().value() > 0);
+    var head = first.node().unsafeHead();
+    first.node().call("admin_startSequencer", head.hash().toString());
     cluster.batcher.start();
     for (var member : cluster.members) {
       await(
           member.name() + " does not follow",
-          () -> member.node().unsafeHead().number().value() > 0);
+          () -> member.node().unsafeHead().number().compareTo(head.number()) > 0);
       await(member.name() + " is not healthy", member::isHealthy);
     }
     cluster.members.forEach(member -> member.ask("resume"));
@@ -116,7 +119,10 @@ public final class OpCluster {
     var gossip = Port.findFree();
     var node =
         chain.node(
-            name + "-node", sequencer.engine(), () -> nodeFlags(name, conductorPort, gossip));
+            name + "-node",
+            sequencer.engine(),
+            sequencer.node(),
+            () -> nodeFlags(name, conductorPort, gossip));
     node.process().start();
     gossipAddresses.put(name, node.call("opp2p_self").required("addresses").required(0).asString());
     Supplier<List<String>> flags =
@@ -131,7 +137,7 @@ public final class OpCluster {
                 "--consensus.addr=127.0.0.1",
                 "--consensus.port=" + raft.number(),
                 "--rollup.config=" + config.rollup(),
-                "--node.rpc=" + node.process().rpc(),
+                "--node.rpc=" + node.rpc(),
                 "--execution.rpc=" + sequencer.client().node().rpc(),
                 "--healthcheck.interval=1",
                 "--healthcheck.unsafe-interval=" + UNSAFE_INTERVAL.toSeconds(),

@@ -8,43 +8,47 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.SecureRandom;
 import java.util.HexFormat;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.TreeMap;
-import network.superblock.contracts.Create2Deployer;
-import network.superblock.contracts.OpStackStubs;
+import java.util.Optional;
+import network.superblock.contracts.OpStackContracts;
+import network.superblock.contracts.node.NodeClient;
 import network.superblock.embedded.ethereum.EthereumNode;
 import network.superblock.embedded.ethereum.Genesis;
 import network.superblock.embedded.ethereum.GethGenesis;
-import network.superblock.embedded.ethereum.GethOptions.Account;
 import network.superblock.ethereum.Address;
 import network.superblock.ethereum.Bytes;
 import network.superblock.ethereum.Hash32;
-import network.superblock.ethereum.abi.AbiWord;
 import network.superblock.ethereum.hash.Keccak256;
 import network.superblock.ethereum.signature.SigningKey;
+import network.superblock.ethereum.transaction.SignedTransaction;
+import network.superblock.ethereum.transaction.Transaction;
+import network.superblock.ethereum.transaction.Wei;
 import network.superblock.jsonrpc.JsonRpcClient;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
 import tools.jackson.databind.node.ObjectNode;
 
 /**
- * Writes the files that all programs of one chain share, and prepares L1. The chain needs none of
- * the OP Stack's contracts: two stubs give it deposits and L1 data fees.
+ * Writes the files that all programs of one chain share, and prepares L1. The chain has the
+ * contracts of a live chain's genesis, which is older than Isthmus. op-node upgrades them at each
+ * fork.
  */
 record OpConfig(Path root, OpChainOptions options, EthereumNode l1) {
   private static final JsonMapper JSON = JsonMapper.shared();
-  private static final Address L1_BLOCK = predeploy("15");
-  private static final Address MESSAGE_PASSER = predeploy("16");
+  private static final String LIVE_CHAIN = "ink-mainnet";
+  private static final long L1_GAS = 10_000_000;
+  private static final Wei L1_FEE = Wei.of(10_000_000_000L);
   private static final String RICH = "0x" + BigInteger.TEN.pow(24).toString(16);
 
   private static final List<String> FORKS_BY_NUMBER =
       List.of(
           "homestead eip150 eip155 eip158 byzantium constantinople petersburg istanbul berlin london"
               .split(" "));
-  private static final List<String> FORKS_BY_TIME = List.of("shanghai", "cancun", "prague");
+  private static final List<String> FORKS_BY_TIME = List.of("shanghai", "cancun");
   private static final List<String> OP_FORKS =
-      List.of("regolith", "canyon", "ecotone", "fjord", "granite", "holocene", "isthmus");
+      List.of("regolith", "canyon", "ecotone", "fjord", "granite", "holocene");
 
   // These are OP Mainnet's kind of values. The parameters are a denominator and an elasticity.
   private static final int DENOMINATOR = 250;
@@ -52,7 +56,6 @@ record OpConfig(Path root, OpChainOptions options, EthereumNode l1) {
   private static final String FEE_PARAMETERS = "%08x%08x".formatted(DENOMINATOR, ELASTICITY);
   private static final int BASE_FEE_SCALAR = 1368;
   private static final int BLOB_BASE_FEE_SCALAR = 810_949;
-  private static final int DA_FOOTPRINT_SCALAR = 400;
 
   Path genesis() {
     return root.resolve("genesis.json");
@@ -64,6 +67,10 @@ record OpConfig(Path root, OpChainOptions options, EthereumNode l1) {
 
   Path l1Rules() {
     return root.resolve("l1.json");
+  }
+
+  Path dependencySet() {
+    return root.resolve("dependency-set.json");
   }
 
   Path jwtSecret() {
@@ -85,8 +92,7 @@ record OpConfig(Path root, OpChainOptions options, EthereumNode l1) {
 
   /** Prepares L1, and writes all files but the rollup's rules, which need block 0's hash. */
   void writeGenesis() throws IOException {
-    var rpc = JsonRpcClient.of(l1.rpc());
-    var origin = prepareL1(rpc);
+    var origin = prepareL1(new NodeClient(l1.rpc()));
     var secret = new byte[32];
     new SecureRandom().nextBytes(secret);
     Files.writeString(jwtSecret(), HexFormat.of().formatHex(secret));
@@ -94,55 +100,118 @@ record OpConfig(Path root, OpChainOptions options, EthereumNode l1) {
     Files.writeString(gethSettings(), "[Node.P2P]\nListenAddr = \"\"\n");
     Files.writeString(originFile(), origin.toString());
 
-    var l1Config = ethereumRules(l1.chainId());
+    var l1Config = ethereumRules(l1.chainId()).put("pragueTime", 0);
     var blobs = l1Config.putObject("blobSchedule");
     blobs.putObject("cancun").put("target", 3).put("max", 6).put("baseFeeUpdateFraction", 3338477);
     blobs.putObject("prague").put("target", 6).put("max", 9).put("baseFeeUpdateFraction", 5007716);
     Files.writeString(l1Rules(), l1Config.toPrettyString());
-    Files.writeString(genesis(), genesis(rpc, startTime(origin)).toPrettyString());
-  }
-
-  /** Returns the L1 block from which the rollup starts. */
-  private JsonNode prepareL1(JsonRpcClient rpc) {
-    for (var payer : List.of("batcher", "depositor")) {
-      rpc.call("anvil_setBalance", key(payer).address().toString(), RICH);
+    Files.writeString(genesis(), genesis(startTime(origin)).toPrettyString());
+    var dependencies = JSON.createObjectNode();
+    dependencies.putObject(Long.toString(options.chainId));
+    if (options.hasInterop) {
+      dependencies.putObject(Long.toString(options.chainId + 1));
     }
-    var code = runtimeCode(rpc, OpStackStubs.portalCreation());
-    rpc.call("anvil_setCode", portal().toString(), code.toString());
-    // op-node proves this slot when it starts. It names the key that signs gossiped blocks.
-    rpc.call(
-        "anvil_setStorageAt",
-        key("system config").address().toString(),
-        hash("systemconfig.unsafeblocksigner").toString(),
-        AbiWord.of(key("gossip").address()).toString());
-    rpc.call("evm_mine");
-    return rpc.call("eth_getBlockByNumber", "latest", false);
+    JSON.writeValue(dependencySet(), Map.of("dependencies", dependencies));
   }
 
-  private ObjectNode genesis(JsonRpcClient rpc, long time) {
+  /**
+   * Puts the portal and the system's settings on L1, and returns the block from which the rollup
+   * starts.
+   */
+  private JsonNode prepareL1(NodeClient node) {
+    var owner = key("owner");
+    for (var payer : List.of("owner", "batcher", "depositor")) {
+      node.call("anvil_setBalance", key(payer).address().toString(), RICH);
+    }
+    var systemConfig = key("system config").address();
+    // An interrupted first start may have come this far.
+    if (node.nextNonce(owner.address()) == 0) {
+      install(node, systemConfig, "SystemConfig", Bytes.EMPTY);
+      install(node, portal(), "OptimismPortal2", OpStackContracts.portalArguments());
+      var settings =
+          new OpStackContracts.SystemConfig(
+              owner.address(),
+              BASE_FEE_SCALAR,
+              BLOB_BASE_FEE_SCALAR,
+              key("batcher").address(),
+              options.gasLimit,
+              key("gossip").address(),
+              key("batch inbox").address(),
+              portal());
+      var sent =
+          List.of(
+              sendToL1(owner, systemConfig, Wei.ZERO, settings.initialize()),
+              sendToL1(owner, portal(), Wei.ZERO, OpStackContracts.initializePortal(systemConfig)));
+      node.call("evm_mine");
+      sent.forEach(node::awaitSuccess);
+    }
+    return node.call("eth_getBlockByNumber", "latest", false);
+  }
+
+  /** Gives an address a contract's code. It has no storage yet, like a new proxy. */
+  private static void install(NodeClient node, Address at, String contract, Bytes arguments) {
+    var creation = OpPrograms.ofThisProcess().creationOf(contract).concat(arguments);
+    var code = node.call("eth_call", Map.of("data", creation.toString()), "latest");
+    node.call("anvil_setCode", at.toString(), code);
+  }
+
+  /** Sends a call to L1, and returns its hash without waiting for a block. */
+  Hash32 sendToL1(SigningKey from, Address to, Wei value, Bytes input) {
+    var node = new NodeClient(l1.rpc());
+    var call =
+        new Transaction(
+            Transaction.Type.DYNAMIC_FEE,
+            node.nextNonce(from.address()),
+            L1_GAS,
+            L1_FEE,
+            L1_FEE,
+            Optional.of(to),
+            value,
+            input,
+            List.of());
+    return node.send(SignedTransaction.sign(call, from, node.chain()).raw());
+  }
+
+  private ObjectNode genesis(long time) throws IOException {
     var config = ethereumRules(options.chainId).put("mergeNetsplitBlock", 0).put("bedrockBlock", 0);
-    OP_FORKS.forEach(fork -> config.put(fork + "Time", 0));
-    config.put("jovianTime", jovianTime(time)).set("optimism", feeRules());
-    options.karstAfter.ifPresent(after -> config.put("karstTime", time + after.toSeconds()));
-    // From Jovian on the extra data has version 1, and ends with the lowest base fee.
-    var extraData = jovianTime(time) == 0 ? "0x01%s0000000000000000" : "0x00%s";
+    forks(time).forEach((fork, at) -> config.put(fork + "Time", at));
+    config.set("pragueTime", config.get("isthmusTime")).set("optimism", feeRules());
     var genesis =
         JSON.createObjectNode()
             .put("timestamp", "0x" + Long.toHexString(time))
             .put("difficulty", "0x0")
             .put("gasLimit", "0x" + Long.toHexString(options.gasLimit))
             .put("baseFeePerGas", "0x" + Long.toHexString(Genesis.BASE_FEE))
-            .put("extraData", extraData.formatted(FEE_PARAMETERS))
+            .put("extraData", "0x00" + FEE_PARAMETERS)
             .set("config", config);
-
-    var accounts = new TreeMap<>(options.accounts);
-    accounts.put(L1_BLOCK, contract(runtimeCode(rpc, OpStackStubs.l1BlockCreation()), Map.of()));
-    // Each header holds this account's storage root, and op-geth refuses an empty one.
-    accounts.put(MESSAGE_PASSER, contract(Bytes.of((byte) 0), Map.of(Hash32.ZERO, AbiWord.of(1))));
-    // Every OP Stack chain has the deployer from its genesis on, and anvil has the same one.
-    accounts.putIfAbsent(Create2Deployer.ADDRESS, contract(Create2Deployer.CODE, Map.of()));
-    GethGenesis.addAccounts(genesis.putObject("alloc"), accounts);
+    var accounts = genesis.putObject("alloc");
+    liveAccounts().forEachEntry((address, account) -> accounts.set("0x" + address, account));
+    GethGenesis.addAccounts(accounts, options.accounts);
     return genesis;
+  }
+
+  /** Asks op-geth, which holds the genesis of each chain in Optimism's registry. */
+  private static JsonNode liveAccounts() throws IOException {
+    var program = OpPrograms.ofThisProcess().path(OpClientProgram.OP_GETH.label());
+    var dump =
+        new ProcessBuilder(program, "--op-network=" + LIVE_CHAIN, "dumpgenesis")
+            .redirectError(ProcessBuilder.Redirect.DISCARD)
+            .start();
+    try (var output = dump.getInputStream()) {
+      return JSON.readTree(output).required("alloc");
+    }
+  }
+
+  /** Returns when each fork begins, in seconds since 1970. These programs call Lagoon "interop". */
+  private Map<String, Long> forks(long genesisTime) {
+    var block = options.blockTime.toSeconds();
+    var forks = new LinkedHashMap<String, Long>();
+    OP_FORKS.forEach(fork -> forks.put(fork, 0L));
+    forks.put("isthmus", genesisTime + block);
+    forks.put("jovian", genesisTime + Math.max(2 * block, options.jovianAfter.toSeconds()));
+    options.karstAfter.ifPresent(after -> forks.put("karst", genesisTime + after.toSeconds()));
+    options.lagoonAfter.ifPresent(after -> forks.put("interop", genesisTime + after.toSeconds()));
+    return forks;
   }
 
   /** Writes op-node's {@code rollup.json}. The chain exists once that file does. */
@@ -162,10 +231,8 @@ record OpConfig(Path root, OpChainOptions options, EthereumNode l1) {
             .put("deposit_contract_address", portal().toString())
             .put("l1_system_config_address", key("system config").address().toString())
             .put("delta_time", 0)
-            .put("jovian_time", jovianTime(time))
             .set("chain_op_config", feeRules());
-    OP_FORKS.forEach(fork -> rollup.put(fork + "_time", 0));
-    options.karstAfter.ifPresent(after -> rollup.put("karst_time", time + after.toSeconds()));
+    forks(time).forEach((fork, at) -> rollup.put(fork + "_time", at));
     var genesis = rollup.putObject("genesis").put("l2_time", time);
     genesis.set("l1", reference(origin)).set("l2", reference(first));
     genesis
@@ -174,10 +241,7 @@ record OpConfig(Path root, OpChainOptions options, EthereumNode l1) {
         .put("gasLimit", options.gasLimit)
         .put("overhead", Hash32.ZERO.toString())
         .put("scalar", "0x01%054x%08x".formatted(BLOB_BASE_FEE_SCALAR, BASE_FEE_SCALAR))
-        .put("eip1559Params", "0x" + FEE_PARAMETERS)
-        .put("operatorFeeParams", Hash32.ZERO.toString())
-        .put("minBaseFee", 0)
-        .put("daFootprintGasScalar", DA_FOOTPRINT_SCALAR);
+        .put("eip1559Params", "0x" + FEE_PARAMETERS);
     var draft = Files.writeString(root.resolve("rollup-next.json"), rollup.toPrettyString());
     Files.move(draft, rollup());
   }
@@ -190,10 +254,6 @@ record OpConfig(Path root, OpChainOptions options, EthereumNode l1) {
   private long startTime(JsonNode origin) {
     var step = options.blockTime.toSeconds();
     return Math.ceilDiv(quantity(origin, "timestamp"), step) * step;
-  }
-
-  private long jovianTime(long genesisTime) {
-    return options.jovianAfter.isZero() ? 0 : genesisTime + options.jovianAfter.toSeconds();
   }
 
   private static ObjectNode ethereumRules(long chainId) {
@@ -218,20 +278,6 @@ record OpConfig(Path root, OpChainOptions options, EthereumNode l1) {
 
   private static long quantity(JsonNode block, String field) {
     return Long.decode(block.required(field).asString());
-  }
-
-  /** A call without a recipient runs the creation code, and returns the contract's code. */
-  private static Bytes runtimeCode(JsonRpcClient rpc, Bytes creation) {
-    var call = Map.of("data", creation.toString());
-    return Bytes.fromHex(rpc.call("eth_call", call, "latest").asString());
-  }
-
-  private static Account contract(Bytes code, Map<Hash32, Hash32> storage) {
-    return new Account(BigInteger.ZERO, 0, code, new TreeMap<>(storage));
-  }
-
-  private static Address predeploy(String lastByte) {
-    return Address.fromHex("0x42" + "00".repeat(18) + lastByte);
   }
 
   private static Hash32 hash(String text) {

@@ -1,5 +1,7 @@
 package network.superblock.embedded.opstack;
 
+import static java.util.Objects.requireNonNull;
+
 import java.net.URI;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -18,6 +20,7 @@ import tools.jackson.databind.JsonNode;
 public final class OpNode {
   private final AtomicReference<URI> engine;
   private final SupervisedProcess process;
+  private final URI url;
   private final JsonRpcClient rpc;
 
   OpNode(
@@ -25,17 +28,16 @@ public final class OpNode {
       OpClientProgram client,
       String name,
       URI firstEngine,
+      Port port,
       Supplier<List<String>> role) {
     var address = new AtomicReference<>(firstEngine);
     this.engine = address;
+    var program = config.options().hasInterop ? OpService.SUPERNODE : "op-node";
     this.process =
         OpService.process(
-            config,
-            name,
-            "op-node",
-            Port.findFree(),
-            () -> flags(config, client, address, role.get()));
-    this.rpc = JsonRpcClient.of(process.rpc());
+            config, name, program, port, () -> flags(config, client, address, role.get()));
+    this.url = OpService.addressOf(config, program, port);
+    this.rpc = JsonRpcClient.of(url);
   }
 
   private static List<String> flags(
@@ -45,16 +47,39 @@ public final class OpNode {
         flags,
         "--rollup.config=" + config.rollup(),
         "--rollup.l1-chain-config=" + config.l1Rules(),
-        "--l1=" + config.l1().rpc(),
         "--l1.rpckind=standard",
         // anvil has no beacon chain, so the batcher posts calldata.
         "--l1.beacon.ignore",
-        "--l1.http-poll-interval=500ms",
         "--l1.epoch-poll-interval=1s",
         "--l2=" + engine.get(),
         "--l2.enginekind=" + client.engineKind(),
         "--l2.jwt-secret=" + config.jwtSecret());
+    if (config.options().lagoonAfter.isPresent()) {
+      flags.add("--interop.dependency-set=" + config.dependencySet());
+    }
+    if (config.options().hasInterop) {
+      var chain = config.options().chainId;
+      flags.replaceAll(flag ->
+          "--vn.%d.%s%s".formatted(chain, flag.substring(2), flag.contains("=") ? "" : "=true"));
+      Collections.addAll(
+          flags,
+          "--chains=" + chain,
+          "--disable-p2p=true",
+          "--rpc.enable-admin",
+          "--dependency-set=" + config.dependencySet(),
+          "--data-dir=" + config.root().resolve("supernode"));
+    }
+    Collections.addAll(flags, "--l1=" + config.l1().rpc(), "--l1.http-poll-interval=500ms");
     return flags;
+  }
+
+  /** Returns its JSON-RPC, also while it does not run. */
+  public URI rpc() {
+    return url;
+  }
+
+  URI engine() {
+    return requireNonNull(engine.get());
   }
 
   /** Returns the handle to stop, start, kill or pause op-node. */

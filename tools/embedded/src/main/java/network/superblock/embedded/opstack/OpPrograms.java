@@ -13,6 +13,8 @@ import java.util.function.Consumer;
 import java.util.stream.Stream;
 import network.superblock.embedded.DataDirectory;
 import network.superblock.embedded.StartFailedException;
+import network.superblock.ethereum.Bytes;
+import tools.jackson.databind.json.JsonMapper;
 
 /**
  * Finds op-geth, op-node, op-batcher and op-conductor, and builds them with Go if they are missing.
@@ -80,11 +82,22 @@ public final class OpPrograms {
   }
 
   public boolean areInstalled() {
-    return NAMES.stream().map(folder::resolve).allMatch(Files::isExecutable);
+    return NAMES.stream().allMatch(this::has) && Files.isDirectory(folder.resolve("contracts"));
+  }
+
+  /** Says whether a program such as {@code op-program} is built. */
+  public boolean has(String name) {
+    return Files.isExecutable(folder.resolve(name));
+  }
+
+  /** Returns the creation code of one of the OP Stack's contracts for L1. */
+  Bytes creationOf(String contract) {
+    var artifact = folder.resolve("contracts", contract + ".sol", contract + ".json");
+    return Bytes.fromHex(JsonMapper.shared().readTree(artifact).at("/bytecode/object").asString());
   }
 
   /**
-   * Builds the programs that are missing.
+   * Builds the programs that are missing, and fetches the contracts.
    *
    * @param progress gets a line for each step
    * @throws StartFailedException if Go is missing or the build fails
@@ -93,8 +106,9 @@ public final class OpPrograms {
     if (areInstalled()) {
       return;
     }
-    if (Stream.of(searchPath.split(File.pathSeparator))
-        .noneMatch(directory -> Files.isExecutable(Path.of(directory, "go")))) {
+    if (!NAMES.stream().allMatch(this::has)
+        && Stream.of(searchPath.split(File.pathSeparator))
+            .noneMatch(directory -> Files.isExecutable(Path.of(directory, "go")))) {
       throw new StartFailedException(
           "the OP Stack's programs are not in %s. Install Go 1.26 or newer to have them built, or set OP_STACK to a folder with %s"
               .formatted(folder, String.join(", ", NAMES)));
@@ -134,7 +148,8 @@ public final class OpPrograms {
       }
     }
     if (build.onExit().join().exitValue() != 0) {
-      throw new IOException("it needs Go 1.26 or newer.\n" + String.join("\n", complaints));
+      throw new IOException(
+          "it needs npm, and Go 1.26 or newer.\n" + String.join("\n", complaints));
     }
   }
 

@@ -1,6 +1,7 @@
 package network.superblock.embedded.opstack;
 
 import java.io.UncheckedIOException;
+import java.net.URI;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -12,11 +13,13 @@ import network.superblock.embedded.SupervisedProcess;
 import network.superblock.jsonrpc.JsonRpcClient;
 
 /**
- * Gives the command line of op-node, op-batcher or op-conductor.
+ * Gives the command line of op-node, op-supernode, op-batcher or op-conductor.
  *
  * @param flags is asked at each start
  */
 record OpService(String program, Port port, Supplier<List<String>> flags) implements ServerCommand {
+  static final String SUPERNODE = "op-supernode";
+
   private static final Duration PROBE_TIMEOUT = Duration.ofSeconds(2);
 
   /** Returns the process, not yet started, with its log in the chain's folder {@code name}. */
@@ -24,9 +27,16 @@ record OpService(String program, Port port, Supplier<List<String>> flags) implem
       OpConfig config, String name, String program, Port port, Supplier<List<String>> flags) {
     var directory =
         SupervisedProcess.lock(DataDirectory.kept(config.root().resolve(name)), program);
-    var rpc = JsonRpcClient.of(port.http(), PROBE_TIMEOUT);
+    var rpc = JsonRpcClient.of(addressOf(config, program, port), PROBE_TIMEOUT);
     var command = new OpService(program, port, flags);
     return new SupervisedProcess(program, command, directory, port, () -> answers(rpc));
+  }
+
+  /** Returns a program's JSON-RPC. op-supernode has a path for each chain. */
+  static URI addressOf(OpConfig config, String program, Port port) {
+    return program.equals(SUPERNODE)
+        ? port.http().resolve("/" + config.options().chainId)
+        : port.http();
   }
 
   private static boolean answers(JsonRpcClient rpc) {

@@ -46,6 +46,7 @@ class OpProgramsTest {
   }
 
   private OpPrograms withGo(String firstLine) throws IOException {
+    Files.createDirectories(directory.resolve("bin/contracts"));
     var go = directory.resolve("go");
     Files.writeString(go, "#!/bin/sh\n" + firstLine + "\n" + WRITES_ITS_OUTPUT + "\n");
     assertThat(go.toFile().setExecutable(true)).isTrue();

@@ -1,16 +1,17 @@
 package network.superblock.clients.execution.opstack;
 
 import java.time.Duration;
-import java.time.temporal.ChronoUnit;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.IntFunction;
 import java.util.function.Predicate;
-import java.util.stream.LongStream;
+import java.util.function.ToLongFunction;
 import java.util.stream.Stream;
+import network.superblock.clients.execution.BuildResult;
 import network.superblock.clients.execution.PoolTransaction;
 import network.superblock.clients.execution.rpc.EthereumRpc;
 import network.superblock.ethereum.Bytes;
@@ -18,6 +19,7 @@ import network.superblock.ethereum.block.BlockHeader;
 import network.superblock.ethereum.block.EthereumBlock;
 import network.superblock.ethereum.jsonrpc.JsonRpcException;
 import network.superblock.ethereum.transaction.TransactionDecoder;
+import network.superblock.ethereum.transaction.TransactionSender;
 
 /**
  * Times a pool part or a trial before the client builds it. op-geth cannot stop a build, and
@@ -35,42 +37,101 @@ final class DryRun {
 
   private static final long INTRINSIC_GAS = 21_000;
 
+  private sealed interface Outcome {}
+
+  private record Ran() implements Outcome {}
+
+  /** The trace has ended at an invalid transaction. */
+  private record Invalid(String reason) implements Outcome {}
+
+  /** The client has given no answer in time. */
+  private record Late() implements Outcome {}
+
   private DryRun() {}
 
   /**
-   * Says whether the block can be built in time. A block that is too large to send passes: its
-   * senders pay for so many bytes as much as for slow code.
+   * Builds the block with as much of its pool part as a trace has run in time. What is too large to
+   * send stays out.
    *
    * @param header of any block with the same attributes
    * @param before the deposits and the top
+   * @param build builds the block with so many of the pool part's first transactions
+   * @return what {@code build} returns; or without a build, that the pool part is too slow or has
+   *     an invalid transaction. op-reth would skip that one, and run what no trace has reached
    */
-  static boolean isQuick(
-      EthereumRpc rpc, BlockHeader header, List<Bytes> before, List<Bytes> pool) {
-    var limits = pool.stream().mapToLong(TransactionDecoder::gasLimitOf).toArray();
-    if (LongStream.of(limits).map(gas -> gas - INTRINSIC_GAS).sum() <= HARMLESS_GAS) {
-      return true;
+  static BuildResult guard(
+      EthereumRpc rpc,
+      BlockHeader header,
+      List<Bytes> before,
+      List<Bytes> pool,
+      IntFunction<BuildResult> build) {
+    if (pool.stream().mapToLong(it -> TransactionDecoder.gasLimitOf(it) - INTRINSIC_GAS).sum()
+        <= HARMLESS_GAS) {
+      return build.apply(pool.size());
     }
     var deadline = System.nanoTime() + LIMIT.toNanos();
-    // A trace ignores the block's gas limit, so each one adds at most a block's worth of limits.
-    for (var end = 0; end < limits.length; ) {
-      var gas = limits[end++];
-      while (end < limits.length && gas + limits[end] <= header.gasLimit()) {
-        gas += limits[end++];
-      }
-      var all = Stream.concat(before.stream(), pool.stream().limit(end)).toList();
-      var block = new EthereumBlock(header, all).encoded();
-      if (block.size() > BlockTracer.LARGEST_BLOCK_SENT) {
-        return true;
-      }
-      var isValid = runs(rpc, block, deadline);
-      if (System.nanoTime() - deadline >= 0) {
-        return false;
-      }
-      if (!isValid) {
-        return true;
+    IntFunction<Outcome> traceFirst =
+        count ->
+            run(
+                rpc,
+                new EthereumBlock(
+                        header, Stream.concat(before.stream(), pool.stream().limit(count)).toList())
+                    .encoded(),
+                deadline);
+    var room = BlockTracer.LARGEST_BLOCK_SENT - new EthereumBlock(header, before).encoded().size();
+    var sendable = pool.subList(0, countWithin(room, pool, Bytes::size));
+    for (var timed = 0; timed < sendable.size(); ) {
+      // A trace ignores the block's gas limit, so each one adds at most a block's worth of limits.
+      var end =
+          timed
+              + Math.max(
+                  1,
+                  countWithin(
+                      header.gasLimit(),
+                      sendable.subList(timed, sendable.size()),
+                      TransactionDecoder::gasLimitOf));
+      switch (traceFirst.apply(end)) {
+        case Ran _ -> timed = end;
+        case Late _ -> {
+          return new BuildResult.TooSlow();
+        }
+        case Invalid(var reason) -> {
+          return refusal(reason, pool, timed, end, traceFirst);
+        }
       }
     }
-    return true;
+    return build.apply(sendable.size());
+  }
+
+  /** Counts the first transactions whose amounts add up to no more than {@code room}. */
+  private static int countWithin(
+      long room, List<Bytes> transactions, ToLongFunction<Bytes> amount) {
+    var left = new AtomicLong(room);
+    return (int)
+        transactions.stream().takeWhile(it -> left.addAndGet(-amount.applyAsLong(it)) >= 0).count();
+  }
+
+  /**
+   * Names the sender of the first invalid transaction in a range. op-reth's error does not, so this
+   * halves the range.
+   */
+  private static BuildResult refusal(
+      String reason, List<Bytes> pool, int from, int to, IntFunction<Outcome> traceFirst) {
+    var refused = BuildResult.Refused.inGethsWords(reason);
+    var senders = pool.subList(from, to).stream().map(TransactionSender::of);
+    if (refused.sender().isPresent() && senders.anyMatch(refused.sender()::equals)) {
+      return refused;
+    }
+    if (to - from == 1) {
+      return new BuildResult.Refused(
+          BuildResult.Cause.INVALID, TransactionSender.of(pool.get(from)), reason);
+    }
+    var middle = (from + to) / 2;
+    return switch (traceFirst.apply(middle)) {
+      case Ran _ -> refusal(reason, pool, middle, to, traceFirst);
+      case Invalid _ -> refusal(reason, pool, from, middle, traceFirst);
+      case Late _ -> new BuildResult.TooSlow();
+    };
   }
 
   /**
@@ -78,19 +139,8 @@ final class DryRun {
    * invalid one. A block that is too large to send fails, because a trial may pay for nothing.
    */
   static boolean endsWithin(EthereumRpc rpc, Bytes block, Duration limit) {
-    var whole = limit.truncatedTo(ChronoUnit.MILLIS);
-    if (!whole.isPositive() || block.size() > BlockTracer.LARGEST_BLOCK_SENT) {
-      return false;
-    }
-    var deadline = System.nanoTime() + whole.toNanos();
-    var isAnswered =
-        trace(rpc, block, whole)
-            .handle(
-                (_, failure) -> failure == null || failure.getCause() instanceof JsonRpcException)
-            .completeOnTimeout(false, whole.toNanos(), TimeUnit.NANOSECONDS)
-            .join();
-    // The client's own timeout is an error too, but it never comes before the deadline.
-    return isAnswered && System.nanoTime() - deadline < 0;
+    return block.size() <= BlockTracer.LARGEST_BLOCK_SENT
+        && !(run(rpc, block, System.nanoTime() + limit.toNanos()) instanceof Late);
   }
 
   /**
@@ -110,34 +160,44 @@ final class DryRun {
   }
 
   /**
-   * Says whether a trace of the block succeeds before the deadline. A trace ends at the first
-   * invalid transaction, and so does the build. op-geth's timeout cannot stop a precompile, so we
-   * stop waiting at the deadline, and are free for the next block.
+   * Traces a block until the deadline, a value of {@link System#nanoTime}. op-geth's timeout cannot
+   * stop a precompile, so we stop waiting then, and are free for the next block.
    */
-  private static boolean runs(EthereumRpc rpc, Bytes block, long deadline) {
-    return trace(rpc, block, LIMIT)
-        .handle((_, failure) -> failure == null)
-        .completeOnTimeout(false, deadline - System.nanoTime(), TimeUnit.NANOSECONDS)
-        .join();
+  private static Outcome run(EthereumRpc rpc, Bytes block, long deadline) {
+    var left = deadline - System.nanoTime();
+    if (left <= 0) {
+      return new Late();
+    }
+    var outcome =
+        trace(rpc, block, Duration.ofNanos(left).plusMillis(1))
+            .completeOnTimeout(new Late(), left, TimeUnit.NANOSECONDS)
+            .join();
+    // The client's own timeout is an error too, but it never comes before the deadline.
+    return System.nanoTime() - deadline < 0 ? outcome : new Late();
   }
 
   /** Returns the client's words for why the block's last transaction is invalid. */
   static Optional<String> objection(EthereumRpc rpc, EthereumBlock block) {
-    return trace(rpc, block.encoded(), LIMIT)
-        .handle((_, failure) ->
-            failure != null && failure.getCause() instanceof JsonRpcException refusal
-                ? Optional.of(refusal.nodeMessage())
-                : Optional.<String>empty())
-        .join();
+    return trace(rpc, block.encoded(), LIMIT).join() instanceof Invalid(var reason)
+        ? Optional.of(reason)
+        : Optional.empty();
   }
 
   /**
    * Starts a trace that only executes the block. op-geth applies the timeout to each transaction.
    */
-  private static CompletableFuture<?> trace(EthereumRpc rpc, Bytes block, Duration timeout) {
+  private static CompletableFuture<Outcome> trace(EthereumRpc rpc, Bytes block, Duration timeout) {
     var options = Map.of("tracer", "noopTracer", "timeout", timeout.toMillis() + "ms");
     return CompletableFuture.supplyAsync(
-        () -> rpc.callUntrusted("debug_traceBlock", block.toString(), options),
-        Thread::startVirtualThread);
+            () -> rpc.callUntrusted("debug_traceBlock", block.toString(), options),
+            Thread::startVirtualThread)
+        .handle((_, failure) -> {
+          if (failure == null) {
+            return new Ran();
+          }
+          return failure.getCause() instanceof JsonRpcException refusal
+              ? new Invalid(refusal.nodeMessage())
+              : new Late();
+        });
   }
 }

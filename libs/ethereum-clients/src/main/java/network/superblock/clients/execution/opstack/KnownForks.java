@@ -8,7 +8,7 @@ import network.superblock.ethereum.transaction.Deposit;
 import tools.jackson.databind.JsonNode;
 
 /**
- * Lists what op-node and its client exchange in the forks from Isthmus to Karst. Anything else
+ * Lists what op-node and its client exchange in the forks from Isthmus to Lagoon. Anything else
  * belongs to a fork whose blocks we might build wrongly. Each method names the first unknown thing
  * for an operator. See docs/spec/op-stack.md, "Unknown forks".
  */
@@ -37,6 +37,9 @@ public final class KnownForks {
   /** Legacy transactions, EIP-2930, EIP-1559, EIP-7702, and deposits. */
   private static final Set<Integer> TRANSACTION_TYPES = Set.of(0, 1, 2, 4, (int) Deposit.TYPE);
 
+  /** An operator may switch these on from Lagoon on. They change the gas in receipts. */
+  private static final int GAS_REFUNDS = 0x7d;
+
   private KnownForks() {}
 
   /** Checks the version of a fork choice, a getPayload or a newPayload. */
@@ -58,7 +61,9 @@ public final class KnownForks {
         .map(KnownForks::typeOf)
         .filter(type -> !TRANSACTION_TYPES.contains(type))
         .findFirst()
-        .map("the transaction type 0x%02X"::formatted);
+        .map(type ->
+            (type == GAS_REFUNDS ? "gas refunds, with " : "")
+                + "the transaction type 0x%02X".formatted(type));
   }
 
   /**

@@ -133,11 +133,14 @@ public final class OpClient implements ExecutionClient {
     var history = rpc.call("eth_feeHistory", "0x1", Hex.of(parent.number().value()), List.of());
     var first =
         rpc.call("eth_getRawTransactionByBlockHashAndIndex", parent.hash().toString(), "0x0");
+
+    return new BlockStart(new Wei(Hex.integer(history.at("/baseFeePerGas/1"))), 0, feesOf(first));
+  }
+
+  /** Reads the prices from a block's first transaction, which a genesis block lacks. */
+  private static L1Fees feesOf(JsonNode first) {
     var deposit = first.isNull() ? Bytes.EMPTY : Hex.bytes(first);
-    return new BlockStart(
-        new Wei(Hex.integer(history.at("/baseFeePerGas/1"))),
-        0,
-        deposit.isEmpty() ? L1Fees.NONE : OpBlockRules.feesOf(deposit));
+    return deposit.isEmpty() ? L1Fees.NONE : OpBlockRules.feesOf(deposit);
   }
 
   private Payload depositsOnly(BlockAttributes attributes) {
@@ -272,9 +275,12 @@ public final class OpClient implements ExecutionClient {
       BlockAttributes attributes, BlockHeader header, List<Bytes> top) {
     var before = Stream.concat(opOf(attributes).deposits().stream(), top.stream()).toList();
     return list ->
-        DryRun.isQuick(rpc, header, before, list.subList(top.size(), list.size()))
-            ? buildAtLeast(top.size(), attributes, list)
-            : new BuildResult.TooSlow();
+        DryRun.guard(
+            rpc,
+            header,
+            before,
+            list.subList(top.size(), list.size()),
+            count -> buildAtLeast(top.size(), attributes, list.subList(0, top.size() + count)));
   }
 
   private PoolFiller filler(
@@ -432,7 +438,9 @@ public final class OpClient implements ExecutionClient {
 
   @Override
   public AccountStates accounts(List<Address> accounts) {
-    return geth.accounts(accounts);
+    var l1Fees = feesOf(rpc.call("eth_getRawTransactionByBlockNumberAndIndex", "latest", "0x0"));
+    return geth.accounts(accounts)
+        .withPrices(it -> new AccountStates.Prices(it.baseFee(), it.minTip(), l1Fees));
   }
 
   @Override

@@ -95,7 +95,7 @@ public final class EthereumRpc {
       states.put(new Account(chain, accounts.get(i)), new AccountStates.State(nonce, balance));
     }
     var baseFee = new Wei(Hex.integer(Hex.required(answers.getLast(), "baseFeePerGas")));
-    return new AccountStates(Map.of(chain, baseFee), states);
+    return new AccountStates(Map.of(chain, new AccountStates.Prices(baseFee)), states);
   }
 
   public void requireChain() {

@@ -20,6 +20,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.stream.LongStream;
+import java.util.stream.Stream;
 import network.superblock.clients.execution.BuildResult;
 import network.superblock.clients.execution.BuildResult.Cause;
 import network.superblock.clients.execution.Payload;
@@ -164,6 +166,41 @@ abstract class OpRethContract {
             });
     assertThat(signedIn(built(client.build(attributes, List.of(top), List.of(greedy, wanted)))))
         .containsExactly(top, wanted);
+  }
+
+  @Test
+  void neitherBulkNorAnInvalidTransactionHidesASlowOneFromTheDryRun() {
+    // This code maps a point to the curve BLS12-381 for ever, which is the slowest gas.
+    var slow = creating(BOB, Bytes.fromHex("5b5f5f60405f60105afa505f56"), 35_000_000);
+    var zeros = Bytes.of(new byte[127_000]);
+    var nonce = users.nonce(CAROL);
+    var bulk =
+        LongStream.range(nonce, nonce + 17)
+            .mapToObj(
+                it -> TestClient.sign(CAROL, it, Optional.of(STRANGER), zeros, 0, 1_300_000).raw())
+            .toList();
+    var top = pay(ALICE);
+
+    for (var cover : List.of(bulk, List.of(pay(PAUPER)))) {
+      var result =
+          client.buildInTime(
+              node.plan(), List.of(top), Stream.concat(cover.stream(), Stream.of(slow)).toList());
+
+      assertThat(result instanceof BuildResult.TooSlow || !signedIn(built(result)).contains(slow))
+          .as("it stays out behind %d transactions", cover.size())
+          .isTrue();
+    }
+  }
+
+  @Test
+  void theDryRunLeavesOutOnlyTheSenderOfAnInvalidTransaction() {
+    var before = creating(BOB, Bytes.EMPTY, 4_000_000);
+    var after = pay(CAROL);
+
+    var block =
+        built(client.buildInTime(node.plan(), List.of(), List.of(before, pay(PAUPER), after)));
+
+    assertThat(signedIn(block)).containsExactly(before, after);
   }
 
   @Test

@@ -59,8 +59,16 @@ final class RethStandIn implements Interceptor {
         yield ask(chain, call);
       }
       case "debug_getRawReceipts", "eth_getProof", "eth_getBalance" -> atBlock(chain, call);
+      case "debug_traceBlock" -> withoutAddresses(ask(chain, call));
       default -> ask(chain, call);
     };
+  }
+
+  private static JsonNode withoutAddresses(JsonNode answer) {
+    if (answer.path("error") instanceof ObjectNode error) {
+      error.put("message", error.path("message").asString().replaceAll("0x\\p{XDigit}+", ""));
+    }
+    return answer;
   }
 
   private static JsonNode getPayload(Chain chain, ObjectNode call) throws IOException {

@@ -66,7 +66,7 @@ public final class TestOpNode implements AutoCloseable {
     return start(OpChainOptions.of(chainId));
   }
 
-  static TestOpNode start(OpChainOptions options) {
+  public static TestOpNode start(OpChainOptions options) {
     assumeTrue(
         OpPrograms.ofThisProcess().areInstalled(),
         "op-geth is missing: CONTRIBUTING.md says how to build it");

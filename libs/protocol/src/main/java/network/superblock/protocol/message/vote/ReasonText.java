@@ -52,6 +52,7 @@ public final class ReasonText {
           case TIPS_TOO_LOW -> "the tips are " + refusal.missingTip() + " wei too low";
           case BAD_BINDING -> "the xT's binding is not valid";
           case DEADLINE_PASSED -> "the deadline has passed";
+          case OPERATOR_POLICY -> "the rollup does not take such a leg now";
           case TOO_SLOW -> "the trial ran out of time";
           case MAILBOX_FAILED -> "the rollup's mailbox does not work";
         };

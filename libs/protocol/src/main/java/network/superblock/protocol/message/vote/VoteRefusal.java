@@ -62,7 +62,12 @@ public record VoteRefusal(
     /** The coordinator's {@code begin} or {@code end} failed, which is the rollup's fault. */
     MAILBOX_FAILED,
     /** The trial did not end in time for its block. A slow leg or a slow machine can cause that. */
-    TOO_SLOW
+    TOO_SLOW,
+    /**
+     * The operator's lowest tip, its share for xTs or its batcher's throttle keeps the leg out for
+     * now.
+     */
+    OPERATOR_POLICY
   }
 
   /**
@@ -148,7 +153,8 @@ public record VoteRefusal(
           STALE_PLAN,
           NONCE_TOO_HIGH,
           MAILBOX_FAILED,
-          TOO_SLOW ->
+          TOO_SLOW,
+          OPERATOR_POLICY ->
           true;
     };
   }

@@ -25,12 +25,12 @@ public sealed interface SequencerAlert {
   record Outdated(int publishersVersion) implements SequencerAlert {}
 
   /**
-   * An OP rollup has activated a fork that this version does not know: it makes blocks and takes no
+   * An OP rollup has or nears a fork that this version does not know: it makes blocks and takes no
    * xT.
    *
-   * @param sign the unknown method version, payload attribute or transaction type
+   * @param reason names the fork, or the sign of it
    */
-  record UnknownFork(String sign) implements SequencerAlert {}
+  record UnknownFork(String reason) implements SequencerAlert {}
 
   /** L1 has settled a block of this rollup that its execution client does not have. */
   record ForeignHead(BlockRef head) implements SequencerAlert {}
@@ -64,9 +64,7 @@ public sealed interface SequencerAlert {
       case HeadRefused(var block, var reason) ->
           "the publisher names block %s as accepted, but %s".formatted(block, reason);
       case Outdated(var version) -> "the publisher speaks the newer protocol version " + version;
-      case UnknownFork(var sign) ->
-          "the rollup uses %s, which belongs to an unknown fork: upgrade the sequencer"
-              .formatted(sign);
+      case UnknownFork(var reason) -> "the rollup takes no xT, because " + reason;
       case ForeignHead(var head) ->
           "L1 has settled block %s, which is not on the rollup's chain".formatted(head);
       case BlockLate(var block, var reason) -> "block %s is late: %s".formatted(block, reason);

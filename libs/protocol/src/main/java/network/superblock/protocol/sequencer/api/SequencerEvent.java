@@ -25,6 +25,7 @@ public sealed interface SequencerEvent
         BlockDue,
         Ticked,
         LeavingChanged,
+        SequencerInput.ForkAhead,
         SequencerEvent.Recovered,
         SequencerEvent.NewHead,
         SequencerEvent.TrialExecuted,

@@ -44,6 +44,12 @@ public sealed interface SequencerInput {
    */
   record NextBlockPlanned(BlockAttributes attributes) implements SequencerInput {}
 
+  /**
+   * Says whether an OP rollup must cast no vote, because an unknown fork may be near. It precedes
+   * each job.
+   */
+  record ForkAhead(boolean isAhead) implements SequencerInput, SequencerEvent {}
+
   record BlockDue(BlockAttributes attributes) implements SequencerInput, SequencerEvent {}
 
   /**

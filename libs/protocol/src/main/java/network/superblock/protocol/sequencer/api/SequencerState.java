@@ -39,6 +39,7 @@ public sealed interface SequencerState {
     SAFE_HEAD_LAGS("the safe head lags, so the batcher is down or throttled"),
     SHALLOW_L1_ORIGIN(
         "its L1 origin lacks the network's min-l1-depth: raise op-node's --sequencer.l1-confs"),
+    FORK_AHEAD("a fork that it does not support may be near"),
     PAUSED("it pauses its votes, because a block had to wait for the publisher");
 
     private final String text;

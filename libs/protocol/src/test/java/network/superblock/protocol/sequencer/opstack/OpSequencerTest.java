@@ -11,6 +11,7 @@ import network.superblock.protocol.sequencer.TestRollup;
 import network.superblock.protocol.sequencer.api.OpRules;
 import network.superblock.protocol.sequencer.api.PayloadAnswer;
 import network.superblock.protocol.sequencer.api.SequencerAlert;
+import network.superblock.protocol.sequencer.api.SequencerInput;
 import network.superblock.protocol.sequencer.api.SequencerInput.LeavingChanged;
 import network.superblock.protocol.sequencer.api.SequencerState;
 import network.superblock.protocol.sequencer.api.SequencerState.BuildingFree;
@@ -229,6 +230,18 @@ class OpSequencerTest {
     node.l1Depth = Duration.ZERO;
     node.makeBlock();
 
+    assertThat(rollup.status().state()).isEqualTo(new BuildingFree());
+  }
+
+  @Test
+  void refusesXtsWhileAnUnknownForkIsAhead() {
+    rollup.on(new SequencerInput.ForkAhead(true));
+    node.makeBlock();
+    rollup.start("a");
+    assertThat(node.votes().getLast().ballot()).isInstanceOf(Ballot.Abort.class);
+    assertThat(rollup.status().state()).isEqualTo(new Waiting(WaitReason.FORK_AHEAD));
+
+    rollup.on(new SequencerInput.ForkAhead(false));
     assertThat(rollup.status().state()).isEqualTo(new BuildingFree());
   }
 

@@ -1,0 +1,90 @@
+package network.superblock.contracts;
+
+import java.math.BigInteger;
+import java.time.Duration;
+import network.superblock.ethereum.Address;
+import network.superblock.ethereum.Bytes;
+import network.superblock.ethereum.transaction.Wei;
+
+/** Encodes calls of the OP Stack's own contracts, as of their release 0.17.3 on npm. */
+public final class OpStackContracts {
+
+  private static final long WEEK = Duration.ofDays(7).toSeconds();
+
+  /** These are OP Mainnet's limits and prices for the gas of deposits. */
+  private static final Bytes RESOURCES =
+      Abi.encode(
+          20_000_000L,
+          10L,
+          8L,
+          1_000_000_000L,
+          1_000_000L,
+          BigInteger.TWO.pow(128).subtract(BigInteger.ONE));
+
+  private OpStackContracts() {}
+
+  /** The settings of a rollup that its {@code SystemConfig} holds. */
+  public record SystemConfig(
+      Address owner,
+      long baseFeeScalar,
+      long blobBaseFeeScalar,
+      Address batcher,
+      long gasLimit,
+      Address blockSigner,
+      Address batchInbox,
+      Address portal) {
+
+    /** Encodes {@code initialize}, for a rollup without bridges and dispute games. */
+    public Bytes initialize() {
+      var none = Address.ZERO;
+      return call(
+              "initialize(address,uint32,uint32,bytes32,uint64,address,(uint32,uint8,uint8,uint32,uint32,uint128),"
+                  + "address,(address,address,address,address,address,address,address))",
+              owner,
+              baseFeeScalar,
+              blobBaseFeeScalar,
+              batcher,
+              gasLimit,
+              blockSigner)
+          .concat(RESOURCES)
+          .concat(Abi.encode(batchInbox, none, none, none, none, portal, none, none));
+    }
+  }
+
+  /**
+   * Returns the arguments of the constructor of {@code OptimismPortal2}: the delays of a
+   * withdrawal.
+   */
+  public static Bytes portalArguments() {
+    return Abi.encode(WEEK, WEEK / 2);
+  }
+
+  /** Encodes the portal's {@code initialize}. Without dispute games it allows no withdrawal. */
+  public static Bytes initializePortal(Address systemConfig) {
+    return call(
+        "initialize(address,address,address,uint32)", Address.ZERO, systemConfig, Address.ZERO, 0L);
+  }
+
+  /** Encodes a deposit at the portal, which must get {@code value} with the call. */
+  public static Bytes deposit(Address to, Wei value, long gasLimit, Bytes input) {
+    return call(
+        "depositTransaction(address,uint256,uint64,bool,bytes)",
+        to,
+        value.amount(),
+        gasLimit,
+        false,
+        input);
+  }
+
+  /**
+   * Asks {@code L1Block} whether gas is paid in another token than ether. An old version reverts.
+   */
+  public static ContractCall<Boolean> isCustomGasToken() {
+    return new ContractCall<>(
+        call("isCustomGasToken()"), returned -> returned.equals(Abi.encode(true)));
+  }
+
+  private static Bytes call(String signature, Object... arguments) {
+    return Abi.selector(signature).concat(Abi.encode(arguments));
+  }
+}

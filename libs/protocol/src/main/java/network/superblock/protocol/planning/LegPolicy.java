@@ -1,0 +1,141 @@
+package network.superblock.protocol.planning;
+
+import java.util.Collections;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.IntStream;
+import java.util.stream.LongStream;
+import network.superblock.ethereum.Address;
+import network.superblock.ethereum.Bytes;
+import network.superblock.ethereum.transaction.L1Fees;
+import network.superblock.ethereum.transaction.TransactionDecoder;
+import network.superblock.ethereum.transaction.Wei;
+import network.superblock.protocol.mailbox.CoordinatorCost;
+import network.superblock.protocol.mailbox.MailboxMessage;
+import network.superblock.protocol.message.vote.VoteRefusal;
+import network.superblock.protocol.scp.LegBudget;
+
+/**
+ * The rules by which a rollup's operator takes new legs, which never pass its mempool. Quotes,
+ * plans and votes all ask this class. See docs/policy/operator.md.
+ *
+ * @param requiresTips whether a leg's tips must cover what the coordinator pays for it
+ * @param minTip the least that each transaction must pay above the base fee, for each gas
+ * @param blockShare how many percent of a block's gas all xTs may have together, from 1 to 100
+ */
+public record LegPolicy(boolean requiresTips, Wei minTip, int blockShare, Throttle throttle) {
+
+  public static final LegPolicy DEFAULT = new LegPolicy(true, Wei.ZERO, 50, Throttle.NONE);
+
+  private static final Address INTEROP_INBOX =
+      Address.fromHex("0x4200000000000000000000000000000000000022");
+
+  /** op-batcher's limits for one transaction and for all of a block, in bytes after compression. */
+  public record Throttle(int transactionBytes, int blockBytes) {
+    public static final Throttle NONE = new Throttle(Integer.MAX_VALUE, Integer.MAX_VALUE);
+  }
+
+  /**
+   * The most room that a leg takes together with its {@code begin}.
+   *
+   * @param bytes of each transaction, after compression
+   */
+  public record Size(long gas, List<Long> bytes) {
+
+    /**
+     * Measures a leg by its gas limits, and by the bytes that its transactions have when they are
+     * signed.
+     */
+    public static Size of(
+        int partners, List<MailboxMessage> inbox, long gasLimits, IntStream signedSizes) {
+      var all =
+          LongStream.concat(
+              LongStream.of(CoordinatorCost.beginSize(partners, inbox)),
+              signedSizes.asLongStream());
+      return new Size(
+          CoordinatorCost.beginGas(partners, inbox) + gasLimits,
+          all.map(L1Fees::largestCompressed).boxed().toList());
+    }
+
+    public static Size of(int partners, List<MailboxMessage> inbox, List<Bytes> leg) {
+      return of(partners, inbox, LegBudget.gasLimitOf(leg), leg.stream().mapToInt(Bytes::size));
+    }
+
+    public long totalBytes() {
+      return bytes.stream().mapToLong(Long::longValue).sum();
+    }
+  }
+
+  public LegPolicy {
+    if (blockShare < 1 || blockShare > 100) {
+      throw new IllegalArgumentException(
+          "block-share must be from 1 to 100 percent, not " + blockShare);
+    }
+  }
+
+  public LegPolicy with(Throttle limits) {
+    return new LegPolicy(requiresTips, minTip, blockShare, limits);
+  }
+
+  /** Returns the gas that all xTs may use in a block with this limit. */
+  public long gasOfXts(long gasLimit) {
+    return gasLimit / 100 * blockShare;
+  }
+
+  /** Returns the bytes that all legs of a block may have. Their one {@code end} takes the rest. */
+  public long bytesOfXts() {
+    return throttle.blockBytes() - L1Fees.largestCompressed(CoordinatorCost.END_SIZE);
+  }
+
+  /** Refuses a signed leg before it runs, in a block with this base fee and gas limit. */
+  public Optional<VoteRefusal> objectionTo(
+      int partners, List<MailboxMessage> inbox, List<Bytes> leg, Wei baseFee, long gasLimit) {
+    for (var index = 0; index < leg.size(); index++) {
+      var raw = leg.get(index);
+      if (namesInteropInbox(raw)) {
+        return Optional.of(
+            new VoteRefusal(
+                    VoteRefusal.Cause.INVALID_TRANSACTION,
+                    "no leg may name the OP Stack's interop inbox")
+                .withTransaction(index, raw));
+      }
+      if (TransactionDecoder.tipOf(raw, baseFee).compareTo(minTip) < 0) {
+        return forNow("each transaction needs a tip of %s wei per gas".formatted(minTip));
+      }
+    }
+    return objectionTo(Size.of(partners, inbox, leg), gasLimit);
+  }
+
+  /** Refuses a leg that is too large even for a block without other xTs. */
+  public Optional<VoteRefusal> objectionTo(Size leg, long gasLimit) {
+    if (leg.gas() + CoordinatorCost.END_GAS > gasOfXts(gasLimit)) {
+      return forNow("xTs may have %d gas of a block".formatted(gasOfXts(gasLimit)));
+    }
+    if (Collections.max(leg.bytes()) > throttle.transactionBytes()) {
+      return forNow(
+          "its batcher allows %d bytes in a transaction".formatted(throttle.transactionBytes()));
+    }
+    return objectionToBytes(leg.totalBytes());
+  }
+
+  /** Refuses legs that have so many bytes together. */
+  public Optional<VoteRefusal> objectionToBytes(long bytes) {
+    return bytes > bytesOfXts()
+        ? forNow("its batcher allows %d bytes in a block".formatted(throttle.blockBytes()))
+        : Optional.empty();
+  }
+
+  /**
+   * Says whether a transaction can execute a message of the OP Stack's interop, for which its
+   * access list must name the inbox. The chain drops each block with an invented message, and only
+   * its mempool checks them.
+   */
+  public static boolean namesInteropInbox(Bytes transaction) {
+    return TransactionDecoder.accessListOf(transaction).orElse(List.of()).stream()
+        .anyMatch(it -> it.account().equals(INTEROP_INBOX));
+  }
+
+  private static Optional<VoteRefusal> forNow(String rule) {
+    return Optional.of(new VoteRefusal(VoteRefusal.Cause.OPERATOR_POLICY, rule));
+  }
+}

@@ -1,0 +1,68 @@
+package network.superblock.sequencer.proxy;
+
+import java.io.IOException;
+import java.net.URI;
+import java.time.Duration;
+import java.util.Optional;
+import java.util.concurrent.Executors;
+import java.util.concurrent.ScheduledExecutorService;
+import java.util.concurrent.TimeUnit;
+import network.superblock.clients.execution.opstack.ForkSchedule;
+import network.superblock.ethereum.ChainId;
+import network.superblock.jsonrpc.JsonRpcClient;
+import network.superblock.sequencer.status.SequencerMonitor;
+import network.superblock.service.lifecycle.Failures;
+import network.superblock.service.lifecycle.OutageLog;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Asks op-node for its forks again and again, on a thread of its own. So no block waits for the
+ * answer.
+ */
+final class ForkScheduleReader implements AutoCloseable {
+
+  private static final Logger log = LoggerFactory.getLogger(ForkScheduleReader.class);
+
+  /**
+   * The schedule changes only when op-node restarts, and a new sequencer needs it for its first
+   * vote.
+   */
+  private static final Duration INTERVAL = Duration.ofSeconds(2);
+
+  private static final Duration TIMEOUT = Duration.ofSeconds(5);
+
+  private final OutageLog outage = new OutageLog(log, "op-node tells its forks again");
+  private final ScheduledExecutorService thread =
+      Executors.newSingleThreadScheduledExecutor(
+          Thread.ofPlatform().daemon().name("fork-schedule").factory());
+
+  ForkScheduleReader(URI url, ChainId chain, UnknownForkDetector forks, SequencerMonitor monitor) {
+    var opNode = JsonRpcClient.of(url, TIMEOUT);
+    var _ =
+        thread.scheduleWithFixedDelay(
+            () -> monitor.forkWarning(read(opNode, chain, forks)),
+            0,
+            INTERVAL.toSeconds(),
+            TimeUnit.SECONDS);
+  }
+
+  /** Passes the schedule on, and returns what an operator should know of it. */
+  private Optional<String> read(JsonRpcClient opNode, ChainId chain, UnknownForkDetector forks) {
+    try {
+      var schedule = ForkSchedule.read(opNode, chain);
+      forks.noteSchedule(schedule);
+      outage.worked();
+      return schedule.unsupported().map(ForkSchedule.Fork::text);
+    } catch (IOException | RuntimeException e) {
+      var trouble = "the sequencer cannot follow op-node's schedule of forks";
+      outage.failed(trouble + ": " + Failures.describe(e));
+      return Optional.of(trouble);
+    }
+  }
+
+  @Override
+  public void close() {
+    thread.shutdownNow();
+  }
+}

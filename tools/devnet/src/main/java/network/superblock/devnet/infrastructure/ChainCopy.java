@@ -1,0 +1,48 @@
+package network.superblock.devnet.infrastructure;
+
+import java.time.Duration;
+import network.superblock.clients.execution.PayloadStatus;
+import network.superblock.clients.execution.geth.EngineToken;
+import network.superblock.clients.execution.geth.GethClient;
+import network.superblock.contracts.node.NodeClient;
+import network.superblock.embedded.StartFailedException;
+import network.superblock.embedded.ethereum.Geth;
+import network.superblock.ethereum.BlockNumber;
+import network.superblock.ethereum.ChainId;
+import network.superblock.jsonrpc.CallGuard;
+import network.superblock.jsonrpc.JsonRpcClient;
+import network.superblock.service.clock.WallClock;
+
+/** Gives a new client the blocks of a chain with a history, as an operator does with a snapshot. */
+public final class ChainCopy {
+
+  private static final Duration TIMEOUT = Duration.ofSeconds(30);
+  private static final long LARGEST_ANSWER = 64 << 20;
+
+  private ChainCopy() {}
+
+  /**
+   * Makes {@code target} adopt all blocks of {@code source} above its own head.
+   *
+   * @throws StartFailedException if it refuses one
+   */
+  public static void copy(Geth source, Geth target) {
+    var from = clientOf(source);
+    var to = clientOf(target);
+    var last = from.head().number().value();
+    for (var next = new NodeClient(target.node().rpc()).height() + 1; next <= last; next++) {
+      var status = to.adopt(from.payload(new BlockNumber(next)).orElseThrow());
+      if (!(status instanceof PayloadStatus.Valid)) {
+        throw new StartFailedException("a new client refuses block " + next + ": " + status);
+      }
+    }
+  }
+
+  private static GethClient clientOf(Geth geth) {
+    var token = EngineToken.of(geth.jwtSecret(), new WallClock());
+    return new GethClient(
+        new JsonRpcClient(geth.engine(), TIMEOUT, LARGEST_ANSWER, CallGuard.NONE, token),
+        JsonRpcClient.of(geth.node().rpc()),
+        new ChainId(geth.node().chainId()));
+  }
+}

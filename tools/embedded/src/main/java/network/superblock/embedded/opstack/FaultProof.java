@@ -1,0 +1,67 @@
+package network.superblock.embedded.opstack;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.stream.Stream;
+import network.superblock.embedded.ethereum.Geth;
+import network.superblock.ethereum.Hash32;
+
+/**
+ * Runs op-program natively: it derives a range of blocks from L1, executes them, and judges a
+ * claim.
+ */
+public final class FaultProof {
+
+  private final Path log;
+  private final List<String> command;
+  private final Hash32 outputRoot;
+
+  FaultProof(OpConfig config, Geth client, OpNode node, long agreed, long claimed) {
+    var start = node.call("optimism_outputAtBlock", "0x" + Long.toHexString(agreed));
+    var end = node.call("optimism_outputAtBlock", "0x" + Long.toHexString(claimed));
+    this.log = config.root().resolve("op-program.log");
+    this.outputRoot = Hash32.fromHex(end.required("outputRoot").asString());
+    this.command =
+        List.of(
+            OpPrograms.ofThisProcess().path("op-program"),
+            "--l2.custom",
+            "--rollup.config=" + config.rollup(),
+            "--l2.genesis=" + config.genesis(),
+            "--l1.chainconfig=" + config.l1Rules(),
+            "--l1=" + config.l1().rpc(),
+            // The batches are calldata, so it never asks for a blob.
+            "--l1.beacon=" + config.l1().rpc(),
+            "--l1.head=" + end.at("/syncStatus/head_l1/hash").asString(),
+            "--l2=" + client.node().rpc(),
+            "--l2.head=" + start.at("/blockRef/hash").asString(),
+            "--l2.outputroot=" + start.required("outputRoot").asString(),
+            "--l2.blocknumber=" + claimed);
+  }
+
+  /** Returns the output root of the last block, as the sequencer's op-node has it. */
+  public Hash32 outputRoot() {
+    return outputRoot;
+  }
+
+  /**
+   * Says whether op-program finds this output root for the last block.
+   *
+   * @throws IOException if it ends without a judgement
+   */
+  public boolean accepts(Hash32 claim) throws IOException, InterruptedException {
+    var line = Stream.concat(command.stream(), Stream.of("--l2.claim=" + claim)).toList();
+    var program =
+        new ProcessBuilder(line).redirectErrorStream(true).redirectOutput(log.toFile()).start();
+    try {
+      var isValid = program.waitFor() == 0;
+      if (!isValid && !Files.readString(log).contains("invalid claim")) {
+        throw new IOException("op-program has failed; see " + log);
+      }
+      return isValid;
+    } finally {
+      program.destroyForcibly();
+    }
+  }
+}
