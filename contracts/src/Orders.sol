@@ -1,8 +1,12 @@
 // SPDX-License-Identifier: Apache-2.0
 pragma solidity ^0.8.37;
 
+import {EIP7702Utils} from "@openzeppelin/contracts/account/utils/EIP7702Utils.sol";
 import {IERC20} from "@openzeppelin/contracts/token/ERC20/IERC20.sol";
+import {IERC20Permit} from "@openzeppelin/contracts/token/ERC20/extensions/IERC20Permit.sol";
 import {Address} from "@openzeppelin/contracts/utils/Address.sol";
+import {Bytes} from "@openzeppelin/contracts/utils/Bytes.sol";
+import {LowLevelCall} from "@openzeppelin/contracts/utils/LowLevelCall.sol";
 import {Math} from "@openzeppelin/contracts/utils/math/Math.sol";
 import {ReentrancyGuardTransient} from "@openzeppelin/contracts/utils/ReentrancyGuardTransient.sol";
 import {RelayedCall} from "@openzeppelin/contracts/utils/RelayedCall.sol";
@@ -11,12 +15,13 @@ import {IMailbox} from "./IMailbox.sol";
 import {IPermit2} from "./IPermit2.sol";
 
 /// @title Runs an app for a user who has signed one Permit2 message and needs no ether.
-/// @notice The user signs: take at most this amount here, call this app, and I must get at least that amount there.
+/// @notice The user signs: take at most this amount here, call this app, and the receiver must get that much there.
 /// The contract has the same address on every rollup, has no owner and never holds tokens. See docs/apps/orders.md.
 contract Orders is ReentrancyGuardTransient {
     /// @notice The witness of Permit2's `PermitWitnessTransferFrom` is the user's address, followed by these fields.
     /// @param app gets an allowance for the permitted amount less the fee, and is called with `data`
-    /// @param receiveChainId the rollup on which the user's balance must grow; it may be this one
+    /// @param receiver the account whose balance must grow. `data` must tell the app to pay it
+    /// @param receiveChainId the rollup on which that balance must grow; it may be this one
     /// @param receiveToken the zero address stands for ether
     /// @param receiveAtLeast zero turns the check off
     /// @param relayer gets the fee, whoever sends the order
@@ -24,6 +29,7 @@ contract Orders is ReentrancyGuardTransient {
     struct Order {
         address app;
         bytes data;
+        address receiver;
         uint256 receiveChainId;
         address receiveToken;
         uint256 receiveAtLeast;
@@ -31,7 +37,7 @@ contract Orders is ReentrancyGuardTransient {
         uint256 fee;
     }
 
-    /// @notice The user's balance grew by less than the order's minimum.
+    /// @notice The receiver's balance grew by less than the order's minimum.
     error ReceivedTooLittle(uint256 received, uint256 atLeast);
 
     /// @notice The fee is a part of the permitted amount, so it cannot be more.
@@ -40,14 +46,21 @@ contract Orders is ReentrancyGuardTransient {
     /// @notice The token answered a transfer or an approval with false.
     error TokenRefused(address token);
 
+    /// @notice An order's approval may only be the user's `permit` for Permit2.
+    error NotAPermit();
+
     /// @param nonce the permit's
     /// @param result the app's return data
     event OrderExecuted(address indexed user, uint256 indexed nonce, address indexed app, bytes result);
 
     IPermit2 public constant PERMIT2 = IPermit2(0x000000000022D473030F116dDEE9F6B43aC78BA3);
 
-    string private constant ORDER_TYPE = "Order(address user,address app,bytes data,uint256 receiveChainId,"
-        "address receiveToken,uint256 receiveAtLeast,address relayer,uint256 fee)";
+    string private constant ORDER_TYPE = "Order(address user,address app,bytes data,address receiver,"
+        "uint256 receiveChainId,address receiveToken,uint256 receiveAtLeast,address relayer,uint256 fee)";
+
+    bytes4 private constant DAI_PERMIT =
+        bytes4(keccak256("permit(address,address,uint256,uint256,bool,uint8,bytes32,bytes32)"));
+    bytes32 private constant ERC6492_SUFFIX = 0x6492649264926492649264926492649264926492649264926492649264926492;
 
     CallRouter public immutable router;
     IMailbox private immutable _mailbox;
@@ -59,26 +72,29 @@ contract Orders is ReentrancyGuardTransient {
 
     /// @notice Takes the permitted amount, pays the fee, calls the app and gives the rest back. Anybody may send it.
     /// @param signature the user's, by ECDSA or ERC-1271. Permit2 checks it, with the nonce and the deadline.
+    /// @param approval empty, or a call of the token's `permit` for Permit2, as in ERC-2612 or as DAI has it
     function execute(
         address user,
         IPermit2.PermitTransferFrom calldata permit,
         Order calldata order,
-        bytes calldata signature
+        bytes calldata signature,
+        bytes memory approval
     ) external nonReentrant returns (bytes memory result) {
         address token = permit.permitted.token;
         require(order.fee <= permit.permitted.amount, FeeAboveAmount(order.fee, permit.permitted.amount));
-        _take(user, permit, order, signature);
+        if (approval.length > 0) _allowPermit2(user, permit.permitted, approval);
+        _take(user, permit, order, _forPermit2(user, signature));
         if (order.fee > 0) _callToken(user, token, abi.encodeCall(IERC20.transfer, (order.relayer, order.fee)));
 
         if (order.receiveAtLeast == 0) {
             result = _callApp(user, permit.permitted, order);
         } else if (order.receiveChainId == block.chainid) {
-            uint256 before = _balance(order.receiveToken, user);
+            uint256 before = _balance(order.receiveToken, order.receiver);
             result = _callApp(user, permit.permitted, order);
-            _requireGain(order.receiveToken, user, before, order.receiveAtLeast);
+            _requireGain(order.receiveToken, order.receiver, before, order.receiveAtLeast);
         } else {
             // An unread message aborts the xT, so whoever builds it cannot leave the check out.
-            bytes memory minimum = abi.encode(user, order.receiveToken, order.receiveAtLeast);
+            bytes memory minimum = abi.encode(order.receiver, order.receiveToken, order.receiveAtLeast);
             _mailbox.write(order.receiveChainId, address(this), 0, "", minimum);
             result = _callApp(user, permit.permitted, order);
         }
@@ -88,14 +104,14 @@ contract Orders is ReentrancyGuardTransient {
         emit OrderExecuted(user, permit.nonce, order.app, result);
     }
 
-    /// @notice Runs the router's `serve` and checks the user's minimum. This is the receiving rollup's whole leg.
+    /// @notice Runs the router's `serve` and checks the order's minimum. This is the receiving rollup's whole leg.
     /// @param origin the rollup that executes the order
     function serve(uint256 origin, uint256[] calldata callers) external nonReentrant {
-        (address user, address token, uint256 atLeast) =
+        (address receiver, address token, uint256 atLeast) =
             abi.decode(_mailbox.read(origin, address(this), 0, ""), (address, address, uint256));
-        uint256 before = _balance(token, user);
+        uint256 before = _balance(token, receiver);
         router.serve(callers);
-        _requireGain(token, user, before, atLeast);
+        _requireGain(token, receiver, before, atLeast);
     }
 
     /// @notice Returns the address that apps see as `msg.sender`. Only this user's orders control it.
@@ -105,11 +121,37 @@ contract Orders is ReentrancyGuardTransient {
         return RelayedCall.getRelayer(_salt(user));
     }
 
+    /// @dev A permit works once, and another order or a stranger may have sent it. So its failure counts only if the
+    /// allowance is missing. The order's signature does not cover this call, which is why it can only be a permit.
+    function _allowPermit2(address user, IPermit2.TokenPermissions calldata permitted, bytes memory approval) private {
+        bytes4 selector = bytes4(approval);
+        require(selector == IERC20Permit.permit.selector || selector == DAI_PERMIT, NotAPermit());
+        require(Bytes.equal(Bytes.slice(approval, 4, 68), abi.encode(user, PERMIT2)), NotAPermit());
+        (bool success, bytes memory answer) = RelayedCall.relayCall(permitted.token, approval, _salt(user));
+        if (!success && IERC20(permitted.token).allowance(user, address(PERMIT2)) < permitted.amount) {
+            LowLevelCall.bubbleRevert(answer);
+        }
+    }
+
+    /// @dev Turns two forms that wallets give into those that Permit2 knows. It unwraps ERC-6492, but deploys nothing:
+    /// a wallet exists once it has approved Permit2. It raises a v of 0 or 1 only for an account with a key, because
+    /// those values have other meanings for a Safe.
+    function _forPermit2(address user, bytes calldata given) private view returns (bytes memory signature) {
+        signature = given;
+        if (given.length > 65 && bytes32(given[given.length - 32:]) == ERC6492_SUFFIX) {
+            (,, signature) = abi.decode(given, (address, bytes, bytes));
+        }
+        if (signature.length == 65 && uint8(signature[64]) < 2) {
+            bool hasKey = user.code.length == 0 || EIP7702Utils.fetchDelegate(user) != address(0);
+            if (hasKey) signature[64] = bytes1(uint8(signature[64]) + 27);
+        }
+    }
+
     function _take(
         address user,
         IPermit2.PermitTransferFrom calldata permit,
         Order calldata order,
-        bytes calldata signature
+        bytes memory signature
     ) private {
         PERMIT2.permitWitnessTransferFrom(
             permit,
@@ -126,9 +168,17 @@ contract Orders is ReentrancyGuardTransient {
         private
         returns (bytes memory result)
     {
-        _callToken(user, permitted.token, abi.encodeCall(IERC20.approve, (order.app, permitted.amount - order.fee)));
+        _setAllowance(user, permitted.token, order.app, permitted.amount - order.fee);
         result = _callAs(user, order.app, order.data);
-        _callToken(user, permitted.token, abi.encodeCall(IERC20.approve, (order.app, 0)));
+        _setAllowance(user, permitted.token, order.app, 0);
+    }
+
+    /// @dev USDT changes an allowance only from or to zero. BNB refuses to approve zero, so nothing needless is sent.
+    function _setAllowance(address user, address token, address app, uint256 amount) private {
+        if (IERC20(token).allowance(executorOf(user), app) > 0) {
+            _callToken(user, token, abi.encodeCall(IERC20.approve, (app, 0)));
+        }
+        if (amount > 0) _callToken(user, token, abi.encodeCall(IERC20.approve, (app, amount)));
     }
 
     /// @dev Some tokens, such as USDT, return nothing.
@@ -142,8 +192,8 @@ contract Orders is ReentrancyGuardTransient {
         return Address.verifyCallResultFromTarget(target, success, answer);
     }
 
-    function _requireGain(address token, address user, uint256 before, uint256 atLeast) private view {
-        uint256 received = Math.saturatingSub(_balance(token, user), before);
+    function _requireGain(address token, address receiver, uint256 before, uint256 atLeast) private view {
+        uint256 received = Math.saturatingSub(_balance(token, receiver), before);
         require(received >= atLeast, ReceivedTooLittle(received, atLeast));
     }
 
@@ -161,6 +211,7 @@ contract Orders is ReentrancyGuardTransient {
                 user,
                 order.app,
                 keccak256(order.data),
+                order.receiver,
                 order.receiveChainId,
                 order.receiveToken,
                 order.receiveAtLeast,

@@ -92,7 +92,7 @@ contract GasReportTest is SignedOrders {
         Signed memory it;
         it.user = user;
         it.permit = IPermit2.PermitTransferFrom(IPermit2.TokenPermissions(address(gold), 1e18), nonce, 1e9);
-        it.order = Orders.Order(address(bridge), _swap().data, CHAIN_A, address(0), 0, RELAYER, 0);
+        it.order = Orders.Order(address(bridge), _swap().data, user, CHAIN_A, address(0), 0, RELAYER, 0);
         return _execute(_sign(it, KEY));
     }
 }

@@ -3,20 +3,24 @@ pragma solidity ^0.8.37;
 
 import {IERC20Errors} from "@openzeppelin/contracts/interfaces/draft-IERC6093.sol";
 import {ERC20} from "@openzeppelin/contracts/token/ERC20/ERC20.sol";
+import {ERC20Permit} from "@openzeppelin/contracts/token/ERC20/extensions/ERC20Permit.sol";
 import {IERC20, SafeERC20} from "@openzeppelin/contracts/token/ERC20/utils/SafeERC20.sol";
 import {ECDSA} from "@openzeppelin/contracts/utils/cryptography/ECDSA.sol";
 import {ReentrancyGuardTransient} from "@openzeppelin/contracts/utils/ReentrancyGuardTransient.sol";
 import {IMailbox} from "../src/IMailbox.sol";
 import {IPermit2} from "../src/IPermit2.sol";
+import {ITokenBridge} from "../src/ITokenBridge.sol";
 import {Orders} from "../src/Orders.sol";
+import {TokenBridge} from "../src/TokenBridge.sol";
 import {CHAIN_A, CHAIN_B} from "./Coordinator.sol";
 import {SignedOrders} from "./SignedOrders.sol";
 import {vm} from "./Vm.sol";
 
-contract OddToken is ERC20("Token", "T") {
+contract OddToken is ERC20("Token", "T"), ERC20Permit("Token") {
     bool private _silent;
     uint256 private _toll;
     bool private _refuses;
+    bool private _isStrict;
 
     function mint(address to, uint256 amount) external {
         _mint(to, amount);
@@ -37,7 +41,13 @@ contract OddToken is ERC20("Token", "T") {
         return _answer(!_refuses && super.transfer(to, amount));
     }
 
+    /// @notice Lets an allowance change only from or to zero, as USDT does, and refuses a needless zero.
+    function beStrict() external {
+        _isStrict = true;
+    }
+
     function approve(address spender, uint256 amount) public override returns (bool) {
+        require(!_isStrict || (amount == 0) != (allowance(msg.sender, spender) == 0));
         return _answer(super.approve(spender, amount));
     }
 
@@ -63,6 +73,19 @@ contract Doubler {
     }
 }
 
+/// @notice Moves its ether from A to B, and gives all those wrappers to its next caller.
+contract Seller {
+    constructor() payable {}
+
+    function stock(TokenBridge bridge) external {
+        bridge.send{value: address(this).balance}(CHAIN_B, address(0), address(this).balance, address(this));
+    }
+
+    function pay(IERC20 wrapper) external {
+        SafeERC20.safeTransfer(wrapper, msg.sender, wrapper.balanceOf(address(this)));
+    }
+}
+
 contract SmartWallet {
     address private immutable _signer;
 
@@ -73,6 +96,13 @@ contract SmartWallet {
     function isValidSignature(bytes32 digest, bytes calldata signature) external view returns (bytes4) {
         address signer = ECDSA.recover(digest, bytes32(signature[:32]), bytes32(signature[32:]));
         return signer == _signer ? this.isValidSignature.selector : bytes4(0);
+    }
+}
+
+/// @notice Takes only a v of 1, which tells a Safe that an owner has approved the hash.
+contract ApprovedHashWallet {
+    function isValidSignature(bytes32, bytes calldata signature) external pure returns (bytes4) {
+        return signature[64] == 0x01 ? this.isValidSignature.selector : bytes4(0);
     }
 }
 
@@ -163,7 +193,7 @@ contract OrdersTest is SignedOrders {
         it.order.data = abi.encodeCall(app.swap, (tokenIn, tokenOut, 80, alice));
         _sign(it);
         vm.expectRevert(abi.encodePacked(IMailbox.Closed.selector));
-        orders.execute(it.user, it.permit, it.order, it.signature);
+        orders.execute(it.user, it.permit, it.order, it.signature, "");
     }
 
     function test_aSignatureHoldsOnlyOnItsOwnRollupAndForItsOwnUser() external {
@@ -300,6 +330,109 @@ contract OrdersTest is SignedOrders {
         vm.assertEq(tokenIn.balanceOf(orders.executorOf(alice)), 0);
     }
 
+    function test_theMinimumIsTheReceiversOnEitherRollup() external {
+        for (uint256 calls = 0; calls < 2; calls++) {
+            (OddToken paid, Leg memory far) = calls == 0 ? (tokenOut, _serve(CHAIN_A, 0)) : (tokenOutProxy, _check(1));
+            Signed memory it = _swap(alice);
+            (it.permit.nonce, it.order.receiveChainId) = (calls, calls == 0 ? CHAIN_A : CHAIN_B);
+            it.order.data = abi.encodeCall(app.swap, (tokenIn, paid, 80, address(0xb0b)));
+            (bool commits,,) = _xt(_execute(_sign(it)), far);
+            vm.assertEq(commits, false);
+
+            it.order.receiver = address(0xb0b);
+            _abortOnA(_execute(it), far, abi.encodePacked(IPermit2.InvalidSigner.selector));
+            _commit(_execute(_sign(it)), far);
+        }
+        vm.assertEq(tokenOut.balanceOf(address(0xb0b)), 320);
+    }
+
+    function test_theMinimumMayBeEtherThatTheBridgeBringsHome() external {
+        TokenBridge bridge = new TokenBridge(router);
+        Seller seller = new Seller{value: 70}();
+        _commit(Leg(alice, address(seller), abi.encodeCall(seller.stock, (bridge))), _serve(CHAIN_A, 2));
+        bytes memory sale = abi.encodeCall(seller.pay, (IERC20(bridge.wrapperOf(CHAIN_A, address(0)))));
+        ITokenBridge.Call memory call =
+            ITokenBridge.Call(CHAIN_B, address(tokenIn), 80, address(seller), sale, CHAIN_A, address(0), 0, alice);
+        Signed memory it = _swap(alice);
+        (it.order.app, it.order.data) = (address(bridge), abi.encodeCall(bridge.sendAndCall, (call)));
+        (it.order.receiveChainId, it.order.receiveToken, it.order.receiveAtLeast) = (CHAIN_A, address(0), 71);
+        bytes memory reason = abi.encodeWithSelector(Orders.ReceivedTooLittle.selector, 70, 71);
+        _abortOnA(_execute(_sign(it)), _serve(CHAIN_A, 2), reason);
+
+        it.order.receiveAtLeast = 70;
+        _commit(_execute(_sign(it)), _serve(CHAIN_A, 2));
+        vm.assertEq(alice.balance, 70);
+    }
+
+    function test_aKeyMaySignWithAVOfZeroOrOne() external {
+        for (uint256 nonce = 0; nonce < 6; nonce++) {
+            Signed memory it = _swap(alice);
+            it.permit.nonce = nonce;
+            (uint8 v, bytes32 r, bytes32 s) = ECDSA.parse(_sign(it).signature);
+            it.signature = abi.encodePacked(r, s, v - 27);
+            _commit(_execute(it), _check(1));
+        }
+    }
+
+    function test_aSmartContractWalletGetsItsVUnchanged() external {
+        Signed memory it = _swap(address(new ApprovedHashWallet()));
+        _fund(it.user);
+        it.signature = abi.encodePacked(new bytes(64), uint8(1));
+        _commit(_execute(it), _check(1));
+    }
+
+    function test_aDeployedWalletMayWrapItsSignatureAndNoFactoryIsCalled() external {
+        Signed memory it = _sign(_swap(address(new SmartWallet(alice))));
+        _fund(it.user);
+        it.signature = abi.encode(tokenOut, abi.encodeCall(tokenOut.mint, (RELAYER, 1)), it.signature);
+        for (uint256 i = 0; i < 16; i++) it.signature = bytes.concat(it.signature, hex"6492");
+        _commit(_execute(it), _check(1));
+        vm.assertEq(tokenOut.balanceOf(RELAYER), 0);
+    }
+
+    function test_fourOrdersShareOnePermit() external {
+        Signed memory it = _firstSwap(1e18);
+        for (; it.permit.nonce < 4; it.permit.nonce++) _commit(_execute(_sign(it)), _check(1));
+        vm.assertEq(tokenOut.balanceOf(alice), 4 * 160);
+    }
+
+    function test_aPermitThatIsNeededFailsWithTheTokensReason() external {
+        bytes memory reason = abi.encodeWithSelector(ERC20Permit.ERC2612ExpiredSignature.selector, 0);
+        _abortOnA(_execute(_sign(_firstSwap(0))), _check(1), reason);
+    }
+
+    function test_aRelayerCannotCommandTheExecutorThroughTheApproval() external {
+        Signed memory it = _sign(_swap(alice));
+        it.approval = abi.encodeCall(tokenIn.transferFrom, (alice, address(permit2), 1));
+        _abortOnA(_execute(it), _check(1), abi.encodePacked(Orders.NotAPermit.selector));
+        it.approval = abi.encodeCall(tokenIn.permit, (orders.executorOf(alice), RELAYER, FUNDS, 1e18, 27, 0, 0));
+        _abortOnA(_execute(it), _check(1), abi.encodePacked(Orders.NotAPermit.selector));
+    }
+
+    function test_anOldAllowanceOfTheExecutorBlocksNoOrder() external {
+        tokenIn.beStrict();
+        vm.prank(orders.executorOf(alice));
+        tokenIn.approve(address(app), 1);
+        Signed memory it = _swap(alice);
+        it.permit.permitted.amount = 85;
+        _commit(_execute(_sign(it)), _check(1));
+    }
+
+    /// @dev Takes Permit2's allowance away, and returns a swap with a permit that holds until the deadline.
+    function _firstSwap(uint256 deadline) private returns (Signed memory it) {
+        vm.prank(alice);
+        tokenIn.approve(address(permit2), 0);
+        bytes32 message = vm.eip712HashStruct(
+            "Permit(address owner,address spender,uint256 value,uint256 nonce,uint256 deadline)",
+            abi.encode(alice, permit2, FUNDS, 0, deadline)
+        );
+        (bytes32 r, bytes32 vs) =
+            vm.signCompact(KEY, keccak256(abi.encodePacked("\x19\x01", tokenIn.DOMAIN_SEPARATOR(), message)));
+        (uint8 v,, bytes32 s) = ECDSA.parse(abi.encodePacked(r, vs));
+        it = _swap(alice);
+        it.approval = abi.encodeCall(tokenIn.permit, (alice, address(permit2), FUNDS, deadline, v, r, s));
+    }
+
     function _fund(address user) private {
         tokenIn.mint(user, FUNDS);
         vm.prank(user);
@@ -311,7 +444,7 @@ contract OrdersTest is SignedOrders {
         it.user = user;
         it.permit = IPermit2.PermitTransferFrom(IPermit2.TokenPermissions(address(tokenIn), 100), 0, 1e18);
         bytes memory data = abi.encodeCall(app.swap, (tokenIn, tokenOutProxy, 80, user));
-        it.order = Orders.Order(address(app), data, CHAIN_B, address(tokenOut), 160, RELAYER, 5);
+        it.order = Orders.Order(address(app), data, user, CHAIN_B, address(tokenOut), 160, RELAYER, 5);
     }
 
     function _sign(Signed memory it) private view returns (Signed memory) {

@@ -13,6 +13,7 @@ abstract contract SignedOrders is TwoRollups {
         IPermit2.PermitTransferFrom permit;
         Orders.Order order;
         bytes signature;
+        bytes approval;
     }
 
     /// @dev The wallet signs this.
@@ -28,6 +29,7 @@ abstract contract SignedOrders is TwoRollups {
         address user;
         address app;
         bytes data;
+        address receiver;
         uint256 receiveChainId;
         address receiveToken;
         uint256 receiveAtLeast;
@@ -36,8 +38,8 @@ abstract contract SignedOrders is TwoRollups {
     }
 
     address internal constant RELAYER = address(0x7e);
-    string internal constant ORDER = "Order(address user,address app,bytes data,uint256 receiveChainId,"
-        "address receiveToken,uint256 receiveAtLeast,address relayer,uint256 fee)";
+    string internal constant ORDER = "Order(address user,address app,bytes data,address receiver,"
+        "uint256 receiveChainId,address receiveToken,uint256 receiveAtLeast,address relayer,uint256 fee)";
 
     Orders internal orders;
     IPermit2 internal permit2;
@@ -52,7 +54,9 @@ abstract contract SignedOrders is TwoRollups {
 
     function _witness(Signed memory it) internal pure returns (Witness memory) {
         Orders.Order memory o = it.order;
-        return Witness(it.user, o.app, o.data, o.receiveChainId, o.receiveToken, o.receiveAtLeast, o.relayer, o.fee);
+        return Witness(
+            it.user, o.app, o.data, o.receiver, o.receiveChainId, o.receiveToken, o.receiveAtLeast, o.relayer, o.fee
+        );
     }
 
     /// @dev Forge's own EIP-712 encoder hashes the order, so a mistake in the contract's hash shows.
@@ -73,7 +77,7 @@ abstract contract SignedOrders is TwoRollups {
     }
 
     function _execute(Signed memory it) internal view returns (Leg memory) {
-        bytes memory data = abi.encodeCall(orders.execute, (it.user, it.permit, it.order, it.signature));
+        bytes memory data = abi.encodeCall(orders.execute, (it.user, it.permit, it.order, it.signature, it.approval));
         return Leg(RELAYER, address(orders), data);
     }
 

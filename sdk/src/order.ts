@@ -34,8 +34,11 @@ export type OrderParameters<
   args: ContractFunctionArgs<abi, Writing, name>;
   /** The app may take this much. The relayer's fee comes on top. Without an amount, only the fee is spent. */
   spend: { token: Address; amount?: bigint };
-  /** The user's balance must grow by this much, or nothing happens. The zero address stands for ether. */
-  receive?: { chainId: number; token: Address; atLeast: bigint };
+  /**
+   * The receiver's balance must grow by this much, or nothing happens. The zero address stands for ether. The receiver
+   * is the user unless you set it, and `args` must tell the app to pay it.
+   */
+  receive?: { chainId: number; token: Address; atLeast: bigint; receiver?: Address };
   /** The most that the relayer may take, in the token that is spent; zero unless you set it. */
   maxFee?: bigint;
   /** In seconds since 1970; 15 minutes from now unless you set it. */
@@ -61,6 +64,7 @@ export type SignedOrder = {
   order: {
     app: Address;
     data: Hex;
+    receiver: Address;
     receiveChainId: number;
     receiveToken: Address;
     receiveAtLeast: bigint;
@@ -96,6 +100,7 @@ const types = {
     { name: 'user', type: 'address' },
     { name: 'app', type: 'address' },
     { name: 'data', type: 'bytes' },
+    { name: 'receiver', type: 'address' },
     { name: 'receiveChainId', type: 'uint256' },
     { name: 'receiveToken', type: 'address' },
     { name: 'receiveAtLeast', type: 'uint256' },
@@ -172,6 +177,7 @@ export async function signOrder(client: Client, network: Network, parameters: Or
   const order = {
     app: parameters.address,
     data,
+    receiver: receive?.receiver ?? account.address,
     receiveChainId: receive?.chainId ?? chainId,
     receiveToken: receive?.token ?? zeroAddress,
     receiveAtLeast: receive?.atLeast ?? 0n,

@@ -81,6 +81,7 @@ test('an order needs one signature, names Orders as the spender, and pays the fe
     order: {
       app,
       data: encodeFunctionData(parameters),
+      receiver: account.address,
       receiveChainId: B,
       receiveToken: token,
       receiveAtLeast: '90',

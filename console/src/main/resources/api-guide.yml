@@ -68,6 +68,7 @@ apps:
       order:
         app: *app
         data: "0xcafe"
+        receiver: *user
         receiveChainId: 88888
         receiveToken: "0x00000000000000000000000000000000000000ff"
         receiveAtLeast: "1900"

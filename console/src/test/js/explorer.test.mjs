@@ -43,7 +43,7 @@ test('a revert is put into plain words', () => {
   assert.equal(words(`0x4e487b71${word(0x12)}`), 'The contract divided by zero.');
   assert.equal(words(`0x4e487b71${word(0x99)}`), 'The contract panicked with the code 153.');
   assert.equal(words(revert('ReceivedTooLittle(uint256,uint256)', 80, 10n ** 21n + 1n)),
-    'The user would receive 80, but the order demands at least 1,000,000,000,000,000,000,001.');
+    'The receiver would get 80, but the order demands at least 1,000,000,000,000,000,000,001.');
   assert.equal(words(revert('MintLimitExceeded(uint256,int256,uint256)', 77777, -5, 500)),
     'Transfers from rollup 77777 would mint -5 in all, but the token’s limit is 500.');
   assert.equal(words(`0xe450d38c${word(USER)}${word(1)}${word(2)}`), 'The account 0xcccccc…cccc has 1 of the token, but needs 2.');
@@ -128,7 +128,7 @@ test('an order over three rollups becomes arrows in the order in which it ran', 
     [minimum.write, outer.write, outerResult.read]);
   assert.deepEqual(outline(drawn), ['3>1 minimum', '3>1 call', '1>2 call', '2>1 return', '1>3 return']);
   const ends = ({ sender, receiver, selector, data }) => [sender, receiver, selector, data];
-  assert.deepEqual([drawn[0].user, drawn[0].token, drawn[0].atLeast], [USER, POOL, 80n]);
+  assert.deepEqual([drawn[0].account, drawn[0].token, drawn[0].atLeast], [USER, POOL, 80n]);
   assert.deepEqual(ends(drawn[1]), [APP, POOL, '0x11111111', '0x11111111ff']);
   assert.deepEqual(ends(drawn[3]), [POOL, APP, '0x22222222', '0x']);
   assert.deepEqual(ends(drawn[4]), [POOL, APP, '0x11111111', '0xbeef']);
@@ -170,7 +170,7 @@ async function swap({ bridge = BRIDGE, orders = ORDERS, answers = ANSWERS, more 
   const logs = [[there.write, back.read, received(APP, APP), received(BRIDGE, USER), ...more, executed], [there.read, back.write]];
   const execute = abiOf('Orders').find(({ name }) => name === 'execute');
   const selector = revert(signatureOf(execute));
-  const terms = encode(parameters(execute.inputs), [USER, [[GOLD, 1025n], 0n, 0n], [BRIDGE, '0x', 1n, GOLD, 0n, RELAYER, 25n], '0x']);
+  const terms = encode(parameters(execute.inputs), [USER, [[GOLD, 1025n], 0n, 0n], [BRIDGE, '0x', USER, 1n, GOLD, 0n, RELAYER, 25n], '0x', '0x']);
   const report = {
     results: logs.map((each, index) => ({ chainId: index + 1, transactions: [{ logs: each }] })),
     transactions: [{ chainId: 1, rawTransactions: [`0x02${packed(rlp([...Array(7).fill('0x'), selector + packed(terms)]))}`] }],

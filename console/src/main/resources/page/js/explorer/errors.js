@@ -23,9 +23,10 @@ export const WORDS = {
   Panic: 'The contract panicked with the code {code}.',
 
   // Orders and Permit2.
-  ReceivedTooLittle: 'The user would receive {received}, but the order demands at least {atLeast}.',
+  ReceivedTooLittle: 'The receiver would get {received}, but the order demands at least {atLeast}.',
   FeeAboveAmount: 'The fee of {fee} is more than the permitted amount of {amount}.',
   TokenRefused: 'The token {token} refused a transfer or an approval.',
+  NotAPermit: 'The order’s approval is not the user’s permit for Permit2.',
   InvalidNonce: 'The nonce of the signature is used or cancelled.',
   InvalidSigner: 'The user has not signed this order.',
   InvalidSignature: 'The signature is not valid.',

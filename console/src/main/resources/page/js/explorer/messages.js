@@ -6,7 +6,7 @@ import { openCall, openReturn } from './carried.js';
 import { decodeLog } from './signatures.js';
 
 // Orders encodes this message itself, so its ABI does not declare it.
-const MINIMUM = parseParameters('address user, address token, uint256 atLeast');
+const MINIMUM = parseParameters('address account, address token, uint256 atLeast');
 const CALL_HEAD = 2 + 2 * 41;
 const RETURN_HEAD = 2 + 2 * 2;
 

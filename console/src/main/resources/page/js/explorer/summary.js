@@ -13,7 +13,7 @@ import { answerOf, describe, ETHER } from './tokens.js';
 export const MOST = 12;
 
 const EXECUTE = parseParameters('address, (address, uint256, uint256, uint256),'
-  + ' (address, bytes, uint256, address, uint256, address, uint256)');
+  + ' (address, bytes, address, uint256, address, uint256, address, uint256)');
 const EXECUTOR_OF = selectorOf('executorOf(address)');
 const ORIGIN_OF = selectorOf('originOf(address)');
 
@@ -101,8 +101,7 @@ function ofTransaction(transaction, orders, messages) {
       say`${at(user)} called ${terms ? say`${{ selector: terms.selector }} on ` : ''}${at(app)} on rollup ${chain}.`);
   }
   if (!to) return [say`${at(from)} created a contract on rollup ${chain}.`];
-  const isPermit = functionName(selector) === 'permit' && orders.some((order) => order.terms?.token === to);
-  if (isPermit || isServe(transaction, contracts) || carries(to)) return [];
+  if (isServe(transaction, contracts) || carries(to)) return [];
   const value = BigInt(transaction.value ?? 0);
   return [selector
     ? say`${at(from)} called ${{ selector }} on ${at(to)} on rollup ${chain}${value ? say` with ${ether(value)}` : ''}.`

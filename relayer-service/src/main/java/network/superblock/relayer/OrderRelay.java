@@ -313,7 +313,7 @@ public final class OrderRelay {
     var calls = xts.calls(signed, attempt.key().address(), deadline);
     XtRequest xt;
     try {
-      xt = xts.sign(signed, calls, network.xts().prepareFor(attempt.caller(), calls));
+      xt = xts.sign(calls, network.xts().prepareFor(attempt.caller(), calls));
     } catch (ApiException.Refused e) {
       if (e.is("overloaded")) {
         return new Overloaded(e.problem().detail());
@@ -351,15 +351,6 @@ public final class OrderRelay {
       }
       keys.useLast(attempt.key().address());
       return new Busy("The relayer cannot pay for the order on rollup " + chain + " now");
-    }
-    // Anybody may have sent the approval already, and the order may work without it.
-    var approvalFailed =
-        signed.approval() != null
-            && chain.equals(signed.chainId())
-            && reason.transaction() != null
-            && reason.transaction().index() == 0;
-    if (approvalFailed) {
-      return prepare(attempt, signed.withoutApproval());
     }
     return new WouldFail(reason);
   }

@@ -2,17 +2,14 @@ package network.superblock.relayer;
 
 import java.time.Instant;
 import java.time.InstantSource;
-import java.util.ArrayList;
 import java.util.List;
 import network.superblock.api.order.SignedOrder;
 import network.superblock.api.xt.PreparedXt;
-import network.superblock.api.xt.TransactionPlace;
 import network.superblock.api.xt.UnsignedXt;
 import network.superblock.api.xt.UnsignedXt.UnsignedCall;
 import network.superblock.api.xt.UnsignedXt.UnsignedLeg;
 import network.superblock.client.XtSigner;
 import network.superblock.contracts.OrdersContract;
-import network.superblock.contracts.Permit2;
 import network.superblock.ethereum.Address;
 import network.superblock.ethereum.transaction.Wei;
 import network.superblock.protocol.message.XtRequest;
@@ -33,26 +30,13 @@ final class OrderXts {
 
   /** Returns the calls of an order. The network adds those of the rollups that its app calls. */
   UnsignedXt calls(SignedOrder signed, Address sender, Instant deadline) {
-    var calls = new ArrayList<UnsignedCall>();
-    var approval = signed.approval();
-    if (approval != null) {
-      var permit =
-          Permit2.approval(
-              signed.user(), approval.value(), approval.deadline(), approval.signature());
-      calls.add(UnsignedCall.of(sender, signed.permit().permitted().token(), permit));
-    }
-    calls.add(UnsignedCall.of(sender, orders, signed.execution()));
+    var calls = List.of(UnsignedCall.of(sender, orders, signed.execution()));
     return new UnsignedXt(
         List.of(new UnsignedLeg(signed.chainId(), calls)), deadline.getEpochSecond(), sender);
   }
 
-  /**
-   * Signs as {@link XtSigner#sign} does. An approval does not use the mailbox, but it may run
-   * alone: it moves no token, and anybody could send it.
-   */
-  XtRequest sign(SignedOrder signed, UnsignedXt calls, PreparedXt prepared) {
-    var approval = new TransactionPlace(signed.chainId(), 0);
-    return (signed.approval() == null ? signer : signer.allowingUnsafeAlone(approval))
-        .sign(calls, prepared);
+  /** Signs as {@link XtSigner#sign} does. */
+  XtRequest sign(UnsignedXt calls, PreparedXt prepared) {
+    return signer.sign(calls, prepared);
   }
 }

@@ -5,18 +5,12 @@ import static network.superblock.relayer.Samples.A;
 import static network.superblock.relayer.Samples.B;
 import static network.superblock.relayer.Samples.MAILBOX;
 import static network.superblock.relayer.Samples.NOW;
-import static network.superblock.relayer.Samples.ORDER;
-import static network.superblock.relayer.Samples.PERMIT;
-import static network.superblock.relayer.Samples.SIGNATURE;
 import static network.superblock.relayer.Samples.SIGNED;
-import static network.superblock.relayer.Samples.TOKEN;
-import static network.superblock.relayer.Samples.USER;
 import static network.superblock.relayer.Samples.key;
 import static network.superblock.relayer.Samples.settings;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import java.math.BigInteger;
 import java.time.Instant;
 import java.time.InstantSource;
 import java.util.ArrayList;
@@ -31,7 +25,6 @@ import network.superblock.api.xt.UnsignedXt;
 import network.superblock.api.xt.UnsignedXt.UnsignedCall;
 import network.superblock.api.xt.UnsignedXt.UnsignedLeg;
 import network.superblock.contracts.OrdersContract;
-import network.superblock.contracts.Permit2;
 import network.superblock.ethereum.Address;
 import network.superblock.ethereum.signature.SigningKey;
 import network.superblock.ethereum.transaction.Transaction;
@@ -47,41 +40,13 @@ class OrderXtsTest {
   private static final Address SENDER = SigningKey.fromHex(key(1)).address();
   private static final Address ORDERS = OrdersContract.address(MAILBOX);
   private static final Instant DEADLINE = NOW.plusSeconds(60);
-  private static final SignedOrder WITH_APPROVAL =
-      new SignedOrder(
-          A,
-          USER,
-          PERMIT,
-          ORDER,
-          SIGNATURE,
-          new SignedOrder.Approval(BigInteger.TEN, BigInteger.TWO, SIGNATURE));
 
   private final OrderXts xts = new OrderXts(settings(false, key(1)), InstantSource.fixed(NOW));
 
   @Test
-  void anApprovalRunsBeforeTheOrder() {
-    var approve = Permit2.approval(USER, BigInteger.TEN, BigInteger.TWO, SIGNATURE);
-
-    assertThat(xts.calls(WITH_APPROVAL, SENDER, DEADLINE).legs().getFirst().calls())
-        .containsExactly(
-            UnsignedCall.of(SENDER, TOKEN, approve),
-            UnsignedCall.of(SENDER, ORDERS, SIGNED.execution()));
-  }
-
-  @Test
-  void anApprovalMayBeUnsafeAloneButAPlainOrderMayNot() {
-    var first = List.of(new TransactionPlace(A, 0));
-
-    assertThat(sign(WITH_APPROVAL, 10, first).chains()).containsExactly(A, B);
-    assertThatThrownBy(() -> sign(SIGNED, 10, first)).hasMessageContaining("run alone");
-  }
-
-  @Test
-  void anApprovalExcusesNoOtherTransaction() {
-    for (var other : List.of(new TransactionPlace(A, 1), new TransactionPlace(B, 0))) {
-      assertThatThrownBy(() -> sign(WITH_APPROVAL, 10, List.of(new TransactionPlace(A, 0), other)))
-          .hasMessageContaining("transaction %d on rollup %s", other.index(), other.chainId());
-    }
+  void anOrderMayNotBeUnsafeAlone() {
+    assertThatThrownBy(() -> sign(SIGNED, 10, List.of(new TransactionPlace(A, 0))))
+        .hasMessageContaining("run alone");
   }
 
   @Test
@@ -94,7 +59,7 @@ class OrderXtsTest {
   /** Signs an answer in which each transaction has 500,000 gas at this price. */
   private XtRequest sign(SignedOrder order, long feeCap, List<TransactionPlace> unsafeAlone) {
     var calls = xts.calls(order, SENDER, DEADLINE);
-    return xts.sign(order, calls, prepared(calls, feeCap, unsafeAlone));
+    return xts.sign(calls, prepared(calls, feeCap, unsafeAlone));
   }
 
   /** Answers as the queue does for an app that calls B. */

@@ -47,7 +47,7 @@ final class Samples {
   }
 
   static Order order(Bytes data, Address relayer, BigInteger fee) {
-    return new Order(APP, data, B, TOKEN, BigInteger.TEN, relayer, fee);
+    return new Order(APP, data, USER, B, TOKEN, BigInteger.TEN, relayer, fee);
   }
 
   static SignedOrder signed(ChainId chain, Permit permit, Order order) {

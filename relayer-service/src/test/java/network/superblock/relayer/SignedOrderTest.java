@@ -24,12 +24,15 @@ import network.superblock.api.ProtocolJson;
 import network.superblock.api.order.SignedOrder;
 import network.superblock.api.order.SignedOrder.Approval;
 import network.superblock.contracts.OrdersContract.Order;
+import network.superblock.contracts.Permit2;
 import network.superblock.contracts.Permit2.Permit;
 import network.superblock.contracts.Permit2.TokenPermissions;
 import network.superblock.ethereum.Bytes;
+import network.superblock.ethereum.abi.AbiWord;
 import org.junit.jupiter.api.Named;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.MethodSource;
 import org.junit.jupiter.params.provider.ValueSource;
 import tools.jackson.core.JsonPointer;
@@ -41,7 +44,8 @@ class SignedOrderTest {
   private static final JsonMapper JSON = JsonMapper.builder().addModule(new ProtocolJson()).build();
   private static final BigInteger LARGEST = BigInteger.TWO.pow(256).subtract(BigInteger.ONE);
   private static final SignedOrder APPROVED =
-      new SignedOrder(A, USER, PERMIT, ORDER, SIGNATURE, new Approval(LARGEST, LARGEST, SIGNATURE));
+      new SignedOrder(
+          A, USER, PERMIT, ORDER, SIGNATURE, new Approval(LARGEST, LARGEST, SIGNATURE, LARGEST));
 
   static List<Named<Function<BigInteger, Object>>> numbers() {
     var permitted = PERMIT.permitted();
@@ -55,10 +59,12 @@ class SignedOrderTest {
         Named.of("deadline", n -> signed(A, new Permit(permitted, one, n), ORDER)),
         Named.of(
             "receiveAtLeast",
-            n -> signed(A, PERMIT, new Order(USER, ORDER.data(), B, USER, n, RECIPIENT, FEE))),
+            n ->
+                signed(A, PERMIT, new Order(USER, ORDER.data(), USER, B, USER, n, RECIPIENT, FEE))),
         Named.of("fee", n -> signed(A, PERMIT, order(ORDER.data(), RECIPIENT, n))),
-        Named.of("the approval's value", n -> new Approval(n, one, SIGNATURE)),
-        Named.of("the approval's deadline", n -> new Approval(one, n, SIGNATURE)));
+        Named.of("the approval's value", n -> new Approval(n, one, SIGNATURE, null)),
+        Named.of("DAI's nonce", n -> new Approval(one, one, SIGNATURE, n)),
+        Named.of("the approval's deadline", n -> new Approval(one, n, SIGNATURE, null)));
   }
 
   @ParameterizedTest
@@ -87,6 +93,7 @@ class SignedOrderTest {
         "/order",
         "/order/app",
         "/order/data",
+        "/order/receiver",
         "/order/receiveChainId",
         "/order/receiveToken",
         "/order/receiveAtLeast",
@@ -126,7 +133,7 @@ class SignedOrderTest {
   @ValueSource(ints = {0, 64, 66})
   void anApprovalsSignatureHas65Bytes(int size) {
     assertThatIllegalArgumentException()
-        .isThrownBy(() -> new Approval(LARGEST, LARGEST, Bytes.of(new byte[size])));
+        .isThrownBy(() -> new Approval(LARGEST, LARGEST, Bytes.of(new byte[size]), null));
   }
 
   @Test
@@ -145,7 +152,24 @@ class SignedOrderTest {
                 new SignedOrder(A, USER, PERMIT, ORDER, Bytes.fromHex("0x01"), null).id()))
         .doesNotHaveDuplicates();
     assertThat(APPROVED.id()).isEqualTo(SIGNED.id());
-    assertThat(APPROVED.withoutApproval()).isEqualTo(SIGNED);
+  }
+
+  @ParameterizedTest
+  @CsvSource({"00, 1b", "01, 1c", "1b, 1b", "1c, 1c"})
+  void anApprovalBecomesThePermitOfItsKindWithTheVThatTokensWant(String given, String sent) {
+    var rs = "12".repeat(32) + "34".repeat(32);
+    var signature = Bytes.fromHex(rs + given);
+    var parties = AbiWord.of(USER).bytes().concat(AbiWord.of(Permit2.ADDRESS).bytes()).toHex();
+    var vrs = "00".repeat(31) + sent + rs;
+
+    assertThat(executionWith(new Approval(BigInteger.TEN, BigInteger.TWO, signature, null)))
+        .contains("d505accf%s%064x%064x%s".formatted(parties, 10, 2, vrs));
+    assertThat(executionWith(new Approval(LARGEST, BigInteger.TWO, signature, BigInteger.TEN)))
+        .contains("8fcbaf0c%s%064x%064x%064x%s".formatted(parties, 10, 2, 1, vrs));
+  }
+
+  private static String executionWith(Approval approval) {
+    return new SignedOrder(A, USER, PERMIT, ORDER, SIGNATURE, approval).execution().toHex();
   }
 
   private static SignedOrder withSizes(int data, int signature) {

@@ -93,7 +93,8 @@ class HonestLogsTest {
         wallet,
         new Permit2.Permit(new Permit2.TokenPermissions(token, none), none, BigInteger.TWO.pow(40)),
         new OrdersContract.Order(
-            rollup.pingPong(), ping.input(), rollup.chain(), token, none, wallet, none),
+            rollup.pingPong(), ping.input(), wallet, rollup.chain(), token, none, wallet, none),
+        Bytes.EMPTY,
         Bytes.EMPTY);
   }
 

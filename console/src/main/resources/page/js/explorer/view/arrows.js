@@ -43,7 +43,7 @@ function titleOf(message) {
       if (message.isTransfer) return 'Transfer accepted';
       return ['Return from ', name, message.returned || message.unspent ? ', with tokens' : null];
     case 'minimum':
-      return [addressLink(message.user), ` must receive at least ${count(message.atLeast)} `,
+      return [addressLink(message.account), ` must receive at least ${count(message.atLeast)} `,
         ...(message.token === ETHER ? ['wei'] : ['of ', addressLink(message.token)])];
     case 'missing':
       return ['Message ', label, ' never came'];

@@ -8,7 +8,6 @@ import java.time.InstantSource;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import java.util.function.Predicate;
 import network.superblock.api.xt.PreparedXt;
 import network.superblock.api.xt.PreparedXt.PreparedLeg;
 import network.superblock.api.xt.PreparedXt.PreparedTransaction;
@@ -55,7 +54,7 @@ public final class XtSigner {
   private final List<Signer> keys;
   private final InstantSource clock;
   private final Wei maxFee;
-  private final Predicate<TransactionPlace> mayRunAlone;
+  private final boolean mayRunAlone;
 
   /**
    * Makes a signer for one network.
@@ -72,7 +71,7 @@ public final class XtSigner {
         List.copyOf(keys),
         clock,
         DEFAULT_MAX_FEE,
-        _ -> false);
+        false);
   }
 
   private XtSigner(
@@ -80,7 +79,7 @@ public final class XtSigner {
       List<Signer> keys,
       InstantSource clock,
       Wei maxFee,
-      Predicate<TransactionPlace> mayRunAlone) {
+      boolean mayRunAlone) {
     this.contracts = contracts;
     this.keys = keys;
     this.clock = clock;
@@ -98,14 +97,7 @@ public final class XtSigner {
    * transaction fails if somebody gets it into a block without its xT, so do not pay with one.
    */
   public XtSigner allowingUnsafeAlone() {
-    return new XtSigner(contracts, keys, clock, maxFee, _ -> true);
-  }
-
-  /**
-   * Returns a signer that lets this transaction be unsafe alone too, and still checks the others.
-   */
-  public XtSigner allowingUnsafeAlone(TransactionPlace place) {
-    return new XtSigner(contracts, keys, clock, maxFee, mayRunAlone.or(place::equals));
+    return new XtSigner(contracts, keys, clock, maxFee, true);
   }
 
   /**
@@ -150,8 +142,9 @@ public final class XtSigner {
           Objection.FEE_TOO_HIGH,
           "its gas may cost %s wei, and the limit is %s".formatted(fee, maxFee));
     }
-    unsafeAlone.removeIf(mayRunAlone);
-    checkSafeAlone(unsafeAlone);
+    if (!mayRunAlone) {
+      checkSafeAlone(unsafeAlone);
+    }
     return xt.sign();
   }
 

@@ -95,6 +95,7 @@ final class Abi {
               typed(
                   o.app(),
                   o.data(),
+                  o.receiver(),
                   o.receiveChainId(),
                   o.receiveToken(),
                   o.receiveAtLeast(),

@@ -18,17 +18,18 @@ public final class OrdersContract {
    *
    * @param app the contract to call; it may spend the permitted amount less the fee
    * @param data the calldata for {@code app}
-   * @param receiveChainId the rollup on which the user's balance must grow; it may be the order's
-   *     own
-   * @param receiveToken the token that the user must receive; the zero address stands for ether
-   * @param receiveAtLeast by how much the user's balance must grow, in the token's smallest unit;
-   *     zero turns the check off
+   * @param receiver the account whose balance must grow; {@code data} must tell the app to pay it
+   * @param receiveChainId the rollup on which that balance must grow; it may be the order's own
+   * @param receiveToken the token that the receiver must get; the zero address stands for ether
+   * @param receiveAtLeast by how much that balance must grow, in the token's smallest unit; zero
+   *     turns the check off
    * @param relayer the account that gets the fee, whoever sends the order
    * @param fee the relayer's part of the permitted amount, in the permitted token's smallest unit
    */
   public record Order(
       Address app,
       Bytes data,
+      Address receiver,
       ChainId receiveChainId,
       Address receiveToken,
       BigInteger receiveAtLeast,
@@ -37,9 +38,14 @@ public final class OrdersContract {
 
   private OrdersContract() {}
 
-  /** Takes the permitted tokens and calls the app. Anybody may send it. */
-  public static Bytes execute(Address user, Permit2.Permit permit, Order order, Bytes signature) {
-    return ORDERS.call("execute", user, permit, order, signature);
+  /**
+   * Takes the permitted tokens and calls the app. Anybody may send it.
+   *
+   * @param approval empty, or the result of {@link Permit2#approval} or {@link Permit2#daiApproval}
+   */
+  public static Bytes execute(
+      Address user, Permit2.Permit permit, Order order, Bytes signature, Bytes approval) {
+    return ORDERS.call("execute", user, permit, order, signature, approval);
   }
 
   /** Asks for the account that calls apps for this user's orders. */

@@ -42,11 +42,23 @@ public final class Permit2 {
    */
   public static Bytes approval(
       Address owner, BigInteger value, BigInteger deadline, Bytes signature) {
-    var r = new Hash32(signature.slice(0, 32));
-    var s = new Hash32(signature.slice(32, 64));
-    var v = new BigInteger(1, signature.slice(64, 65).toArray());
     return Abi.selector("permit(address,address,uint256,uint256,uint8,bytes32,bytes32)")
-        .concat(Abi.encode(owner, ADDRESS, value, deadline, v, r, s));
+        .concat(Abi.encode(owner, ADDRESS, value, deadline))
+        .concat(asArguments(signature));
+  }
+
+  /** Returns the same call for a token with DAI's older {@code permit}, which allows any amount. */
+  public static Bytes daiApproval(
+      Address owner, BigInteger nonce, BigInteger deadline, Bytes signature) {
+    return Abi.selector("permit(address,address,uint256,uint256,bool,uint8,bytes32,bytes32)")
+        .concat(Abi.encode(owner, ADDRESS, nonce, deadline, true))
+        .concat(asArguments(signature));
+  }
+
+  /** Encodes v, r and s. Some wallets give v as 0 or 1, and tokens want 27 or 28. */
+  private static Bytes asArguments(Bytes signature) {
+    long v = signature.get(64) & 0xff;
+    return Abi.encode(v < 2 ? v + 27 : v).concat(signature.slice(0, 64));
   }
 
   static Bytes creation() {

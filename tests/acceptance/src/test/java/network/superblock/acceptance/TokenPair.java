@@ -113,6 +113,7 @@ public final class TokenPair {
         new OrdersContract.Order(
             on(A),
             transferTo(B, user.address(), amount),
+            user.address(),
             B,
             received,
             BigInteger.valueOf(atLeastOnB),
@@ -134,12 +135,13 @@ public final class TokenPair {
                         + "Order witness"),
                 fields("address token,uint256 amount"),
                 fields(
-                    "address user,address app,bytes data,uint256 receiveChainId,"
+                    "address user,address app,bytes data,address receiver,uint256 receiveChainId,"
                         + "address receiveToken,uint256 receiveAtLeast,address relayer,uint256 fee"),
                 A,
                 Permit2.ADDRESS,
                 message.set("witness", witness.put("user", user.address().toString())));
-    var approval = new SignedOrder.Approval(BigInteger.valueOf(SUPPLY), deadline, approval(user));
+    var approval =
+        new SignedOrder.Approval(BigInteger.valueOf(SUPPLY), deadline, approval(user), null);
     return new SignedOrder(A, user.address(), permit, order, sign(user, typedData), approval);
   }
 

@@ -20,8 +20,8 @@ public final class Permits {
   private static final long DEADLINE = Integer.MAX_VALUE;
   private static final String PERMISSIONS = "TokenPermissions(address token,uint256 amount)";
   private static final String ORDER =
-      "Order(address user,address app,bytes data,uint256 receiveChainId,address receiveToken,"
-          + "uint256 receiveAtLeast,address relayer,uint256 fee)";
+      "Order(address user,address app,bytes data,address receiver,uint256 receiveChainId,"
+          + "address receiveToken,uint256 receiveAtLeast,address relayer,uint256 fee)";
   private static final String TRANSFER =
       "PermitWitnessTransferFrom(TokenPermissions permitted,address spender,uint256 nonce,"
           + "uint256 deadline,Order witness)";
@@ -86,6 +86,7 @@ public final class Permits {
             user.address(),
             order.app(),
             Keccak256.hash(order.data()),
+            order.receiver(),
             order.receiveChainId(),
             order.receiveToken(),
             order.receiveAtLeast(),

@@ -192,6 +192,7 @@ final class Trader {
         new OrdersContract.Order(
             exchange.bridge(),
             exchange.swap(amount, minimum, executor, key.address()),
+            key.address(),
             home.chain(),
             exchange.silverOn(home),
             BigInteger.valueOf(minimum),

@@ -40,18 +40,30 @@ public record SignedOrder(
   private static final BigInteger LAST_SECOND = BigInteger.valueOf(Instant.MAX.getEpochSecond());
 
   /**
-   * An ERC-2612 permit that allows Permit2 to spend the user's token.
+   * The token's own permit, which allows Permit2 to spend it. Several orders may carry the same.
    *
    * @param value the allowance, in the token's smallest unit
    * @param deadline until when this signature is valid, in Unix seconds
    * @param signature 65 bytes: r, s and v
+   * @param daiNonce only for a permit like DAI's: the nonce that was signed. Such a permit allows
+   *     any amount, whatever {@code value} says
    */
-  public record Approval(BigInteger value, BigInteger deadline, Bytes signature) {
+  public record Approval(
+      BigInteger value, BigInteger deadline, Bytes signature, @Nullable BigInteger daiNonce) {
     public Approval {
       requireFields("value, deadline and signature", value, deadline, signature);
       if (signature.size() != 65) {
         throw new IllegalArgumentException("the signature must have 65 bytes");
       }
+      if (daiNonce != null) {
+        requireFields("daiNonce", daiNonce);
+      }
+    }
+
+    private Bytes callFor(Address user) {
+      return daiNonce == null
+          ? Permit2.approval(user, value, deadline, signature)
+          : Permit2.daiApproval(user, daiNonce, deadline, signature);
     }
   }
 
@@ -66,9 +78,11 @@ public record SignedOrder(
     requireFields(
         "the permitted token and amount", permit.permitted().token(), permit.permitted().amount());
     requireFields(
-        "the order's app, data, receiveChainId, receiveToken, receiveAtLeast, relayer and fee",
+        "the order's app, data, receiver, receiveChainId, receiveToken, receiveAtLeast, relayer"
+            + " and fee",
         order.app(),
         order.data(),
+        order.receiver(),
         order.receiveChainId(),
         order.receiveToken(),
         order.receiveAtLeast(),
@@ -82,20 +96,18 @@ public record SignedOrder(
 
   /** Returns the input of {@code Orders.execute}. */
   public Bytes execution() {
-    return OrdersContract.execute(user, permit, order, signature);
+    return OrdersContract.execute(
+        user, permit, order, signature, approval == null ? Bytes.EMPTY : approval.callFor(user));
   }
 
   /** Names the order. It covers the signature, so a forgery is never taken for the real order. */
   public Hash32 id() {
-    return Keccak256.hash(AbiWord.of(chainId.value()).bytes().concat(execution()));
+    var withoutApproval = OrdersContract.execute(user, permit, order, signature, Bytes.EMPTY);
+    return Keccak256.hash(AbiWord.of(chainId.value()).bytes().concat(withoutApproval));
   }
 
   public Instant deadline() {
     return Instant.ofEpochSecond(permit.deadline().min(LAST_SECOND).longValueExact());
-  }
-
-  public SignedOrder withoutApproval() {
-    return new SignedOrder(chainId, user, permit, order, signature, null);
   }
 
   /**

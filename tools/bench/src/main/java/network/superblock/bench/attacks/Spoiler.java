@@ -118,7 +118,14 @@ final class Spoiler {
             AbiWord.of(end.getEpochSecond()));
     var order =
         new OrdersContract.Order(
-            contract, input, A, token, BigInteger.ZERO, relayer.address(), BigInteger.ZERO);
+            contract,
+            input,
+            user.address(),
+            A,
+            token,
+            BigInteger.ZERO,
+            relayer.address(),
+            BigInteger.ZERO);
     return Permits.order(user, A, relayer.orders(), permit, order);
   }
 
