@@ -10,8 +10,8 @@ import {Math} from "@openzeppelin/contracts/utils/math/Math.sol";
 import {SafeCast} from "@openzeppelin/contracts/utils/math/SafeCast.sol";
 import {ReentrancyGuardTransient} from "@openzeppelin/contracts/utils/ReentrancyGuardTransient.sol";
 import {TransientSlot} from "@openzeppelin/contracts/utils/TransientSlot.sol";
-import {BridgeExecutor} from "./BridgeExecutor.sol";
 import {CallRouter} from "./CallRouter.sol";
+import {Executor} from "./Executor.sol";
 import {HourlyLimit} from "./HourlyLimit.sol";
 import {ITokenBridge} from "./ITokenBridge.sol";
 import {Mailbox} from "./Mailbox.sol";
@@ -71,7 +71,7 @@ contract TokenBridge is ITokenBridge, ReentrancyGuardTransient {
 
     CallRouter public immutable router;
     address private immutable _wrapperCode = address(new WrappedToken());
-    address private immutable _executorCode = address(new BridgeExecutor());
+    address private immutable _executorCode = address(new Executor());
 
     /// @inheritdoc ITokenBridge
     mapping(address wrapper => Origin) public originOf;
@@ -157,7 +157,7 @@ contract TokenBridge is ITokenBridge, ReentrancyGuardTransient {
             _listed[home].push(wrapper);
             emit WrapperCreated(home, token, wrapper);
         }
-        if (IERC20(wrapper).totalSupply() == 0) WrappedToken(wrapper).describe(name, symbol, decimals);
+        if (IERC20(wrapper).totalSupply() == 0) WrappedToken(wrapper).describe(home, name, symbol, decimals);
     }
 
     /// @notice Another rollup's `send` calls this.
@@ -265,7 +265,7 @@ contract TokenBridge is ITokenBridge, ReentrancyGuardTransient {
 
     function _run(address executor, address token, uint256 amount) private returns (bytes memory) {
         if (_target() == address(0)) return "";
-        return BridgeExecutor(payable(executor)).run(IERC20(token), amount, _target(), msg.data[126:]);
+        return Executor(payable(executor)).run(IERC20(token), amount, _target(), msg.data[126:]);
     }
 
     function _takeFromCaller(uint256 peer, Origin memory origin, uint256 amount) private returns (uint256) {
@@ -340,7 +340,7 @@ contract TokenBridge is ITokenBridge, ReentrancyGuardTransient {
     function _pull(address token, address from, uint256 amount) private nonReentrant returns (uint256) {
         uint256 before = _balance(token, address(this)) - msg.value;
         uint256 theirs = _balance(token, from);
-        if (from != msg.sender) BridgeExecutor(payable(from)).payBridge(IERC20(token), amount);
+        if (from != msg.sender) Executor(payable(from)).pay(token, address(this), amount);
         else if (token != ETHER) SafeERC20.safeTransferFrom(IERC20(token), from, address(this), amount);
         // Such a token could never leave again.
         require(_balance(token, from) + amount >= theirs, TokenTookMore(token));

@@ -115,7 +115,8 @@ contract TokenBridgeTest is TwoRollups {
 
         vm.assertEq(commits, true);
         vm.assertEq(a.written.length + b.written.length, 1);
-        vm.assertEq(abi.encode(goldOnB.name(), goldOnB.symbol(), goldOnB.decimals()), abi.encode("Gold", "GOLD", 6));
+        vm.assertEq(abi.encode(goldOnB.name(), goldOnB.symbol()), abi.encode("Gold from rollup 77777", "GOLD.77777"));
+        vm.assertEq(goldOnB.decimals(), 6);
         _commit(_serve(CHAIN_B, 1), _home(30));
         vm.assertEq(goldOnB.balanceOf(BOB), 120);
         vm.assertEq(gold.balanceOf(BOB), 30);
@@ -382,7 +383,7 @@ contract TokenBridgeTest is TwoRollups {
     function test_OddTokensWorkOrAreRefusedWithTheirReason() external {
         gold.set(QuirkyToken.Quirk.EndlessName);
         _commit(_out(10), _serveOnB());
-        vm.assertEq(bytes(goldOnB.name()).length, 0);
+        vm.assertEq(bytes(goldOnB.name()), bytes(" from rollup 77777"));
         gold.set(QuirkyToken.Quirk.Fee);
         _commit(_out(100), _serveOnB());
         gold.set(QuirkyToken.Quirk.ReturnsNothing);

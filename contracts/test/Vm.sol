@@ -20,6 +20,7 @@ interface Vm {
     function chainId(uint256 id) external;
     function coinbase(address recipient) external;
     function cool(address target) external;
+    function deal(address account, uint256 balance) external;
     function eip712HashStruct(string calldata definition, bytes calldata encoded) external pure returns (bytes32);
     function etch(address target, bytes calldata code) external;
     function expectPartialRevert(bytes4 selector) external;

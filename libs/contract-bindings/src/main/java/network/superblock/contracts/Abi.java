@@ -113,6 +113,17 @@ final class Abi {
                   c.returnToken(),
                   c.minimum(),
                   c.receiver()));
+      case RouteContract.Call c ->
+          new DynamicStruct(
+              typed(
+                  c.token(),
+                  c.amount(),
+                  c.reserveIn(),
+                  c.target(),
+                  c.data(),
+                  c.reserveOut(),
+                  c.returnToken(),
+                  c.minimum()));
       case Long number -> new Uint256(number);
       case BigInteger number -> new Uint256(number);
       case Boolean flag -> new Bool(flag);

@@ -1,14 +1,19 @@
 package network.superblock.contracts;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
 import static network.superblock.contracts.ContractArtifact.TOKEN_BRIDGE;
 
 import java.math.BigInteger;
 import java.time.Instant;
+import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
 import network.superblock.ethereum.Address;
 import network.superblock.ethereum.Bytes;
 import network.superblock.ethereum.ChainId;
+import network.superblock.ethereum.Hash32;
+import network.superblock.ethereum.abi.AbiWord;
+import network.superblock.ethereum.transaction.Wei;
 
 /** Calls of the token bridge. See docs/apps/bridge.md. */
 public final class BridgeContract {
@@ -107,6 +112,24 @@ public final class BridgeContract {
     return new ContractCall<>(
         TOKEN_BRIDGE.call("books", peer, first, count),
         page -> page.isEmpty() ? List.of() : new AbiValues(page).list(BridgeContract::book));
+  }
+
+  /**
+   * Returns the two calls that the home's bridge makes here when ether moves for the first time.
+   * Only that bridge's proxy may make them.
+   */
+  public static List<Bytes> firstEtherFrom(ChainId home, Wei amount, Address to) {
+    var packed = "%016x%042x%064x".formatted(home.value(), 0, amount.amount());
+    return List.of(
+        TOKEN_BRIDGE.call("createWrapper", home, Address.ZERO, word("Ether"), word("ETH"), 18L),
+        TOKEN_BRIDGE
+            .selector("receiveTokens")
+            .concat(Bytes.fromHex("0x" + packed))
+            .concat(Bytes.of(to.toArray())));
+  }
+
+  private static Hash32 word(String text) {
+    return Hash32.of(Arrays.copyOf(text.getBytes(UTF_8), AbiWord.SIZE));
   }
 
   private static Book book(AbiValues values) {

@@ -28,6 +28,11 @@ public final class CallRouterContract {
     return CALL_ROUTER.call("serve", callers);
   }
 
+  /** Asks for the local address that stands for an account of another rollup. */
+  public static ContractCall<Address> proxyOf(ChainId chain, Address account) {
+    return CALL_ROUTER.query(AbiValues::address, "proxyOf", chain, account);
+  }
+
   public static boolean isServe(Bytes input) {
     return CALL_ROUTER.isCallOf("serve", input);
   }

@@ -24,6 +24,8 @@ enum ContractArtifact {
   ERC7786_ADAPTER("Erc7786Adapter"),
   ORDERS("Orders"),
   TOKEN_BRIDGE("TokenBridge"),
+  RESERVE("Reserve"),
+  ROUTE("Route"),
   PING_PONG("PingPong"),
   TOKEN("CrosschainToken"),
   RELAY("Relay"),

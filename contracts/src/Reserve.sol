@@ -1,0 +1,130 @@
+// SPDX-License-Identifier: Apache-2.0
+pragma solidity ^0.8.37;
+
+import {IERC20Metadata} from "@openzeppelin/contracts/token/ERC20/extensions/IERC20Metadata.sol";
+import {Math} from "@openzeppelin/contracts/utils/math/Math.sol";
+import {ReentrancyGuardTransient} from "@openzeppelin/contracts/utils/ReentrancyGuardTransient.sol";
+import {Funds} from "./Funds.sol";
+
+/// @title Exchanges one of the bridge's wrappers and one local token 1:1, in both directions, less a fee.
+/// @notice Anybody may open one, and fills it by plain transfers. Its terms never change, and only its funder can
+/// withdraw. The zero address stands for ether, and amounts are in a token's smallest unit. Rebasing tokens are not
+/// supported. See docs/apps/reserves.md.
+contract Reserve is ReentrancyGuardTransient {
+    using Funds for address;
+
+    /// @notice A reserve needs a funder, two different tokens, and a fee below the whole amount.
+    error BadTerms();
+
+    /// @notice The address has no contract. A wrapper exists after the bridge's `introduce`, or after a first move.
+    error NotAToken(address token);
+
+    /// @notice One unit of each token must be worth the same.
+    error DecimalsDiffer(uint8 ofWrapper, uint8 ofLocal);
+
+    /// @notice The token is neither of this reserve's two.
+    error NotInReserve(address reserve, address token);
+
+    /// @notice The reserve has less of this token than it would have to pay.
+    error TooLittleStock(address reserve, address token, uint256 needed, uint256 stock);
+
+    /// @notice The receiver would get less than the minimum.
+    error ReturnedTooLittle(uint256 returned, uint256 minimum);
+
+    /// @notice Tokens at this address would be lost.
+    error ReceiverCannotSpend(address receiver);
+
+    /// @notice The token takes a fee on top of the amount, which the funder would pay.
+    error TokenTookMore(address token);
+
+    error NotTheFunder(address caller);
+
+    /// @notice The reserve has paid `paid` of `paidToken` for `taken` of its other token. The difference is its fee.
+    event Exchanged(address indexed paidToken, address indexed to, uint256 taken, uint256 paid);
+
+    event Withdrawn(address indexed token, address indexed to, uint256 amount);
+
+    uint256 private constant MILLION = 1_000_000;
+
+    address public immutable wrapper;
+    address public immutable local;
+
+    /// @notice In millionths of what arrives, so 500 is 0.05 %. It is rounded up.
+    uint256 public immutable fee;
+
+    address public immutable funder;
+
+    constructor(address wrapper_, address local_, uint256 fee_, address funder_) {
+        require(wrapper_ != local_ && fee_ < MILLION && funder_ != address(0), BadTerms());
+        (uint8 ofWrapper, uint8 ofLocal) = (_decimals(wrapper_), local_ == Funds.ETHER ? 18 : _decimals(local_));
+        require(ofWrapper == ofLocal, DecimalsDiffer(ofWrapper, ofLocal));
+        (wrapper, local, fee, funder) = (wrapper_, local_, fee_, funder_);
+    }
+
+    receive() external payable {
+        require(local == Funds.ETHER, NotInReserve(address(this), Funds.ETHER));
+    }
+
+    /// @notice Takes one of the two tokens, by allowance or as the call's value, and pays for what has really arrived.
+    /// @param minimum `to` must get at least this much of the other token
+    /// @return received what `to` has got
+    function exchange(address token, uint256 amount, uint256 minimum, address to)
+        external
+        payable
+        nonReentrant
+        returns (uint256 received)
+    {
+        address paidToken = counterpart(token);
+        uint256 before = token.heldBy(address(this)) - (token == Funds.ETHER ? msg.value : 0);
+        token.collect(address(this), amount);
+        uint256 taken = Math.min(amount, token.heldBy(address(this)) - before);
+        uint256 paid = quote(token, taken);
+        emit Exchanged(paidToken, to, taken, paid);
+        received = _pay(paidToken, to, paid);
+        require(received >= minimum, ReturnedTooLittle(received, minimum));
+    }
+
+    /// @notice Lets the funder take out any token, also one that was sent here by mistake.
+    /// @param amount more than the stock takes the whole stock, so that no exchange can make this call fail
+    function withdraw(address token, uint256 amount, address to) external nonReentrant {
+        require(msg.sender == funder, NotTheFunder(msg.sender));
+        require(to != address(0), ReceiverCannotSpend(to));
+        amount = Math.min(amount, token.heldBy(address(this)));
+        emit Withdrawn(token, to, amount);
+        token.pay(to, amount);
+    }
+
+    /// @notice Returns what the reserve pays now if this amount arrives, or reverts with `TooLittleStock`.
+    function quote(address token, uint256 amount) public view returns (uint256 paid) {
+        address paidToken = counterpart(token);
+        paid = Math.mulDiv(amount, MILLION - fee, MILLION);
+        uint256 held = paidToken.heldBy(address(this));
+        require(paid <= held, TooLittleStock(address(this), paidToken, paid, held));
+    }
+
+    /// @notice Returns the token that the reserve pays for this one.
+    function counterpart(address token) public view returns (address) {
+        require(token == wrapper || token == local, NotInReserve(address(this), token));
+        return token == wrapper ? local : wrapper;
+    }
+
+    /// @notice Returns what it holds of each token. Their sum is its worth, which only the funder can lower.
+    function stock() external view returns (uint256 ofWrapper, uint256 ofLocal) {
+        return (wrapper.heldBy(address(this)), local.heldBy(address(this)));
+    }
+
+    /// @dev Ether counts as received in full, because a receiver may pass it on at once.
+    function _pay(address token, address to, uint256 amount) private returns (uint256 received) {
+        require(to != address(0) && to != address(this), ReceiverCannotSpend(to));
+        if (amount == 0) return 0;
+        (uint256 ours, uint256 theirs) = (token.heldBy(address(this)), token.heldBy(to));
+        token.pay(to, amount);
+        require(token.heldBy(address(this)) + amount >= ours, TokenTookMore(token));
+        return token == Funds.ETHER ? amount : Math.saturatingSub(token.heldBy(to), theirs);
+    }
+
+    function _decimals(address token) private view returns (uint8) {
+        require(token.code.length > 0, NotAToken(token));
+        return IERC20Metadata(token).decimals();
+    }
+}

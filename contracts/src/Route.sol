@@ -1,0 +1,108 @@
+// SPDX-License-Identifier: Apache-2.0
+pragma solidity ^0.8.37;
+
+import {Clones} from "@openzeppelin/contracts/proxy/Clones.sol";
+import {IERC20} from "@openzeppelin/contracts/token/ERC20/IERC20.sol";
+import {Math} from "@openzeppelin/contracts/utils/math/Math.sol";
+import {ReentrancyGuardTransient} from "@openzeppelin/contracts/utils/ReentrancyGuardTransient.sol";
+import {Executor} from "./Executor.sol";
+import {Funds} from "./Funds.sol";
+import {Reserve} from "./Reserve.sol";
+
+/// @title Lets the bridge's `sendAndCall` reach a contract that knows no wrappers.
+/// @notice It exchanges what arrives at one reserve, calls the target, exchanges the proceeds at another reserve, and
+/// pays its caller. It has the same address on every rollup, has no owner and keeps nothing. See docs/apps/routes.md.
+/// @dev Callers give this contract allowances, so a target such as a token's `transferFrom` must never see it as the
+/// sender. Each caller's own executor holds the tokens and makes every call that can change a target or a reserve.
+contract Route is ReentrancyGuardTransient {
+    using Funds for address;
+
+    /// @notice All addresses are on this rollup. As a token, the zero address stands for ether.
+    /// @param token comes from the caller, by allowance or as the call's value
+    /// @param reserveIn exchanges `token` for what the target takes; the zero address leaves that out
+    /// @param target gets an allowance, or ether with the call, and must pay `executorOf(caller)`. The zero address
+    /// calls nothing, and brings back what that executor holds from earlier
+    /// @param reserveOut exchanges what the target pays for `returnToken`; the zero address leaves that out
+    /// @param minimum the caller must get at least this much of `returnToken`
+    struct Call {
+        address token;
+        uint256 amount;
+        Reserve reserveIn;
+        address target;
+        bytes data;
+        Reserve reserveOut;
+        address returnToken;
+        uint256 minimum;
+    }
+
+    /// @dev Only what a call adds counts. An older balance would meet the minimum in the target's place, and a
+    /// stranger's gift could exceed a reserve's stock.
+    struct Holding {
+        Executor executor;
+        address token;
+        uint256 older;
+    }
+
+    /// @notice The call has brought back less than its minimum.
+    error ReturnedTooLittle(uint256 returned, uint256 minimum);
+
+    address private immutable _executorCode = address(new Executor());
+
+    /// @notice Runs the call. What the target does not spend returns through `reserveIn`, which takes its fee again.
+    /// If the target takes and pays the same token, all of it counts as proceeds.
+    /// @return returned what the caller has got of `returnToken`
+    function run(Call calldata call) external payable nonReentrant returns (uint256 returned) {
+        Executor executor = Executor(payable(executorOf(msg.sender)));
+        if (address(executor).code.length == 0) Clones.cloneDeterministic(_executorCode, _salt(msg.sender));
+        Holding memory input = _holding(executor, call, call.token);
+        Holding memory spent = _holding(executor, call, _counterpart(call.reserveIn, call.token));
+        Holding memory earned = _holding(executor, call, _counterpart(call.reserveOut, call.returnToken));
+        Holding memory output = _holding(executor, call, call.returnToken);
+
+        call.token.collect(address(executor), call.amount);
+        _exchange(call.reserveIn, input);
+        if (call.target != address(0)) executor.run(IERC20(spent.token), _added(spent), call.target, call.data);
+        _exchange(call.reserveOut, earned);
+        returned = _payCaller(output);
+        require(returned >= call.minimum, ReturnedTooLittle(returned, call.minimum));
+        _exchange(call.reserveIn, spent);
+        _payCaller(input);
+    }
+
+    /// @notice Returns the `msg.sender` that targets see for this caller, and must pay. Only that caller controls it.
+    function executorOf(address caller) public view returns (address) {
+        return Clones.predictDeterministicAddress(_executorCode, _salt(caller));
+    }
+
+    function _exchange(Reserve reserve, Holding memory holding) private {
+        uint256 amount = address(reserve) == address(0) ? 0 : _added(holding);
+        if (amount == 0) return;
+        bytes memory data = abi.encodeCall(Reserve.exchange, (holding.token, amount, 0, address(holding.executor)));
+        holding.executor.run(IERC20(holding.token), amount, address(reserve), data);
+    }
+
+    /// @dev Returns what the caller has got, which is less for a token that takes a fee.
+    function _payCaller(Holding memory holding) private returns (uint256) {
+        uint256 amount = _added(holding);
+        if (amount == 0) return 0;
+        uint256 before = holding.token.heldBy(msg.sender);
+        holding.executor.pay(holding.token, msg.sender, amount);
+        return holding.token == Funds.ETHER ? amount : Math.saturatingSub(holding.token.heldBy(msg.sender), before);
+    }
+
+    function _holding(Executor executor, Call calldata call, address token) private view returns (Holding memory) {
+        return Holding(executor, token, call.target == address(0) ? 0 : token.heldBy(address(executor)));
+    }
+
+    function _added(Holding memory holding) private view returns (uint256) {
+        return Math.saturatingSub(holding.token.heldBy(address(holding.executor)), holding.older);
+    }
+
+    function _counterpart(Reserve reserve, address token) private view returns (address) {
+        return address(reserve) == address(0) ? token : reserve.counterpart(token);
+    }
+
+    function _salt(address caller) private pure returns (bytes32) {
+        return bytes32(uint256(uint160(caller)));
+    }
+}

@@ -1,0 +1,51 @@
+package network.superblock.contracts;
+
+import static network.superblock.contracts.ContractArtifact.RESERVE;
+
+import java.math.BigInteger;
+import network.superblock.ethereum.Address;
+import network.superblock.ethereum.Bytes;
+import network.superblock.ethereum.Hash32;
+import network.superblock.ethereum.block.ContractLog;
+
+/**
+ * Calls of a reserve. The zero address stands for ether, and amounts are in a token's smallest
+ * unit. See docs/apps/reserves.md.
+ */
+public final class ReserveContract {
+
+  /** What a reserve holds of each of its tokens. */
+  public record Stock(BigInteger wrapper, BigInteger local) {}
+
+  /** A reserve has paid one of its tokens, and has taken the other. */
+  public record Exchanged(Address paidToken, Address to, BigInteger taken, BigInteger paid) {
+
+    /** The first topic of its logs. */
+    public static final Hash32 TOPIC = RESERVE.topic("Exchanged");
+
+    /**
+     * Decodes a log that has the {@link #TOPIC}.
+     *
+     * @throws AbiMismatchException if it is malformed
+     */
+    public static Exchanged of(ContractLog log) {
+      var values = new AbiValues(log);
+      return new Exchanged(values.address(), values.address(), values.integer(), values.integer());
+    }
+  }
+
+  private ReserveContract() {}
+
+  /**
+   * Opens an empty reserve. The wrapper must exist.
+   *
+   * @param fee in millionths
+   */
+  public static Bytes creation(Address wrapper, Address local, long fee, Address funder) {
+    return RESERVE.creation(wrapper, local, fee, funder);
+  }
+
+  public static ContractCall<Stock> stock() {
+    return RESERVE.query(values -> new Stock(values.integer(), values.integer()), "stock");
+  }
+}
