@@ -8,15 +8,18 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
+import network.superblock.contracts.BridgeContract;
 import network.superblock.contracts.Create2Deployer;
 import network.superblock.contracts.MailboxContract;
 import network.superblock.contracts.Multicall3;
 import network.superblock.contracts.Permit2;
 import network.superblock.contracts.RegisteredRollup;
 import network.superblock.contracts.RegistryContract;
+import network.superblock.contracts.ReserveContract;
 import network.superblock.contracts.node.NodeClient;
 import network.superblock.devnet.setup.Accounts;
 import network.superblock.devnet.setup.ChainSetup;
+import network.superblock.devnet.setup.EtherReserve;
 import network.superblock.devnet.setup.Rollup;
 import network.superblock.embedded.ethereum.EthereumNode;
 import network.superblock.embedded.ethereum.NodeOptions;
@@ -75,6 +78,14 @@ class ChainSetupTest {
       assertThat(l2.codeAt(Multicall3.ADDRESS)).isEqualTo(Multicall3.code());
       assertThat(l2.codeAt(Create2Deployer.ADDRESS)).isEqualTo(Create2Deployer.CODE);
       assertThat(l2.codeAt(Permit2.ADDRESS).size()).isPositive();
+      var bridge = BridgeContract.address(onRollup.mailbox());
+      var stock = l2.balance(bridge).amount();
+      assertThat(l2.read(EtherReserve.ADDRESS, ReserveContract.stock()))
+          .isEqualTo(new ReserveContract.Stock(stock, stock));
+      assertThat(l2.read(bridge, BridgeContract.books(Rollup.number(1).chain(), 0, 9)))
+          .as("the wrapper's supply, and the locked ether")
+          .extracting(BridgeContract.Book::amount)
+          .containsExactly(stock, stock);
 
       var onL1 = ChainSetup.prepareL1(l1, GENESIS, new NetworkId("test"));
       var entry =

@@ -4,6 +4,7 @@ import network.superblock.contracts.SharedContract;
 import network.superblock.devnet.Endpoints;
 import network.superblock.devnet.setup.Accounts;
 import network.superblock.devnet.setup.ChainSetup;
+import network.superblock.devnet.setup.EtherReserve;
 
 /** Tells people how to use the network that has just started. */
 final class Banner {
@@ -29,6 +30,8 @@ final class Banner {
     for (var contract : SharedContract.of(l2.mailbox())) {
       out.line("                " + contract.address() + " is the " + contract.name());
     }
+    out.line(
+        "                " + EtherReserve.ADDRESS + " is the first two rollups' ether reserve");
     out.line("  These test accounts have money on every rollup. Their keys are public:");
     for (var i = 0; i < USERS_SHOWN; i++) {
       out.line("    " + Accounts.user(i).address() + "  key " + Accounts.user(i).privateKey());

@@ -76,6 +76,7 @@ public final class GenesisState {
         wanted.addAll(shared.accounts());
       }
       setUpToken(chain, rollup);
+      wanted.addAll(EtherReserve.open(chain, rollup));
       var accounts = dump(chain);
       accounts.keySet().retainAll(wanted);
       accounts.put(

@@ -1,0 +1,88 @@
+package network.superblock.devnet.setup;
+
+import java.math.BigInteger;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import network.superblock.contracts.BridgeContract;
+import network.superblock.contracts.CallRouterContract;
+import network.superblock.contracts.ReserveContract;
+import network.superblock.contracts.node.NodeClient;
+import network.superblock.devnet.chain.DevKey;
+import network.superblock.ethereum.Address;
+import network.superblock.ethereum.Bytes;
+import network.superblock.ethereum.Hash32;
+import network.superblock.ethereum.transaction.Wei;
+import org.web3j.crypto.ContractUtils;
+
+/**
+ * Gives each of the first two rollups a reserve that exchanges the other's ether for its own. Both
+ * begin as if they had sent each other the same stock, so the bridge's books balance.
+ */
+public final class EtherReserve {
+
+  private static final DevKey FUNDER = DevKey.named("reserve funder");
+
+  /** It is the same on both rollups. The SDK exports it as {@code devnetEtherReserve}. */
+  public static final Address ADDRESS =
+      Address.fromHex(
+          ContractUtils.generateContractAddress(FUNDER.address().toString(), BigInteger.ZERO));
+
+  private static final Address ETHER = Address.ZERO;
+  private static final Wei STOCK = new Wei(BigInteger.TEN.pow(18 + 3));
+  private static final long FEE_IN_MILLIONTHS = 500;
+  private static final long GAS = 2_000_000;
+
+  /** This holds up nobody, and {@code doctor} would warn of locked ether without a limit. */
+  private static final BigInteger HOURLY_LIMIT = BigInteger.TEN.pow(18 + 6);
+
+  private EtherReserve() {}
+
+  /** Opens and fills it on a scratch anvil that has the bridge, and returns the new accounts. */
+  static List<Address> open(NodeClient anvil, Rollup rollup) {
+    if (rollup.index() > 1) {
+      return List.of();
+    }
+    var peer = Rollup.number(1 - rollup.index()).chain();
+    var mailbox = ChainSetup.ON_ROLLUPS.mailbox();
+    var bridge = BridgeContract.address(mailbox);
+    var proxy =
+        anvil.read(CallRouterContract.address(mailbox), CallRouterContract.proxyOf(peer, bridge));
+    Accounts.fund(anvil, proxy);
+    anvil.call("anvil_impersonateAccount", proxy.toString());
+    for (var call : BridgeContract.firstEtherFrom(peer, STOCK, ADDRESS)) {
+      anvil.awaitSuccess(anvil.sendAs(proxy, Optional.of(bridge), call, GAS));
+    }
+
+    var wrapper = anvil.read(bridge, BridgeContract.wrapperOf(peer, ETHER));
+    Accounts.fund(anvil, FUNDER.address());
+    FUNDER.transact(
+        anvil,
+        Optional.empty(),
+        ReserveContract.creation(wrapper, ETHER, FEE_IN_MILLIONTHS, FUNDER.address()),
+        GAS);
+    payStock(anvil, proxy, ADDRESS, Bytes.EMPTY);
+    payStock(anvil, proxy, bridge, BridgeContract.fill(peer, ETHER, STOCK.amount()));
+    Accounts.owner()
+        .transact(
+            anvil,
+            Optional.of(bridge),
+            BridgeContract.setHourlyLimit(peer, ETHER, HOURLY_LIMIT),
+            GAS);
+    return List.of(wrapper, ADDRESS, FUNDER.address());
+  }
+
+  private static void payStock(NodeClient anvil, Address from, Address to, Bytes input) {
+    var call =
+        Map.of(
+            "from",
+            from.toString(),
+            "to",
+            to.toString(),
+            "data",
+            input.toString(),
+            "value",
+            "0x" + STOCK.amount().toString(16));
+    anvil.awaitSuccess(Hash32.fromHex(anvil.call("eth_sendTransaction", call).asString()));
+  }
+}
