@@ -7,6 +7,7 @@ import static network.superblock.market.TraderRole.NEWCOMER;
 import static network.superblock.market.TraderRole.NONCE_THIEF;
 import static network.superblock.market.TraderRole.ONE_BLOCK;
 import static network.superblock.market.TraderRole.RELAYED_SWAPPER;
+import static network.superblock.market.TraderRole.ROUTED_SWAPPER;
 import static network.superblock.market.TraderRole.SWAPPER;
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -50,10 +51,15 @@ class MarketTest {
 
   @Test
   void usersSwapInEveryWayAndASwapBelowItsMinimumRunsNowhere() {
-    var crowd = UNHURRIED.with(SWAPPER, 1).with(RELAYED_SWAPPER, 1).with(NEWCOMER, 1);
+    var crowd =
+        UNHURRIED
+            .with(SWAPPER, 1)
+            .with(RELAYED_SWAPPER, 1)
+            .with(NEWCOMER, 1)
+            .with(ROUTED_SWAPPER, 1);
     try (var market = Market.open(network.forMarket(), crowd, SEED)) {
       market.start();
-      awaitCommits(market, Instant.MIN, SWAPPER, RELAYED_SWAPPER, NEWCOMER);
+      awaitCommits(market, Instant.MIN, SWAPPER, RELAYED_SWAPPER, NEWCOMER, ROUTED_SWAPPER);
       Await.within(LIMIT)
           .untilAsserted(() ->
               assertThat(market.trades())
@@ -63,6 +69,7 @@ class MarketTest {
       var books = market.awaitBalancedBooks(LIMIT);
 
       assertThat(books.broken()).isEmpty();
+      assertThat(books.reserves().orElseThrow().delivered()).isPositive();
       assertThat(books.committed())
           .hasSizeLessThan(books.xts().size())
           .allMatch(xt -> xt.legs().size() == 2 && xt.committedAt().isPresent());

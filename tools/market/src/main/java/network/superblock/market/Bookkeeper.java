@@ -67,7 +67,7 @@ final class Bookkeeper {
     relayed.add(xt);
   }
 
-  Books read(List<Trade> trades) {
+  Books read(List<Trade> trades, Optional<ReserveBooks> reserves) {
     var reports =
         allIds().stream()
             .flatMap(id -> reportOf(id).stream())
@@ -89,7 +89,7 @@ final class Bookkeeper {
     for (var report : reports) {
       xts.add(book(report, unclaimed));
     }
-    return new Books(xts, trades, List.copyOf(unclaimed.values()), backing);
+    return new Books(xts, trades, List.copyOf(unclaimed.values()), backing, reserves);
   }
 
   private SortedSet<XtId> allIds() {

@@ -4,6 +4,7 @@ import java.math.BigInteger;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.stream.Collectors;
 import network.superblock.ethereum.ChainId;
 import network.superblock.protocol.queue.StatusName;
@@ -16,12 +17,14 @@ import network.superblock.protocol.queue.StatusName;
  * @param strays the transactions that have locked, released, minted or burnt, and are no leg of
  *     {@code xts}
  * @param backing of each token, by its home
+ * @param reserves empty if the market has no routed swappers
  */
 public record Books(
     List<BookedXt> xts,
     List<Trade> trades,
     List<BookedXt.Leg> strays,
-    Map<ChainId, Backing> backing) {
+    Map<ChainId, Backing> backing,
+    Optional<ReserveBooks> reserves) {
 
   /**
    * Three amounts of one token that must be equal.
@@ -54,6 +57,7 @@ public record Books(
     xts.forEach(xt -> check(xt, faults));
     strays.forEach(leg -> faults.add("no known xT holds " + leg));
     checkTrades(faults);
+    reserves.ifPresent(it -> faults.addAll(it.faults(!broken().isEmpty())));
     return faults;
   }
 

@@ -32,13 +32,13 @@ record Exchange(Side a, Side b, Address bridge, Address swapRouter, Address pool
   static final long LARGEST_TRADE = 1_000_000_000_000L;
 
   /** Each trade changes what the next one buys, but 100,000 move the price by only 0.2 %. */
-  private static final BigInteger LIQUIDITY = BigInteger.TEN.pow(20);
+  static final BigInteger LIQUIDITY = BigInteger.TEN.pow(20);
 
   private static final long FUNDS = 1_000_000 * LARGEST_TRADE;
   private static final Wei CENTIETHER = Wei.of(10_000_000_000_000_000L);
 
   private static final long POOL_FEE = 3_000;
-  private static final long CALL_GAS = 250_000;
+  static final long CALL_GAS = 250_000;
   private static final String GOLD = "GOLD";
   private static final String SILVER = "SILVER";
   private static final String WRAPPERS_DOMAIN = "Superblock wrapper";
@@ -108,7 +108,7 @@ record Exchange(Side a, Side b, Address bridge, Address swapRouter, Address pool
 
   /** Adds the ether, tokens and allowances that a role needs for some hours. */
   void fund(TraderRole role, SigningKey user, LocalBatch onA, LocalBatch onB) {
-    if (role != TraderRole.RELAYED_SWAPPER) {
+    if (!role.orders()) {
       var ether =
           CENTIETHER.times(
               switch (role) {
@@ -125,7 +125,7 @@ record Exchange(Side a, Side b, Address bridge, Address swapRouter, Address pool
     }
     switch (role) {
       case SWAPPER, MOVER, NONCE_THIEF -> allow(onA, a, goldOn(a), user, bridge);
-      case RELAYED_SWAPPER -> allow(onA, a, goldOn(a), user, Permit2.ADDRESS);
+      case RELAYED_SWAPPER, ROUTED_SWAPPER -> allow(onA, a, goldOn(a), user, Permit2.ADDRESS);
       case ONE_BLOCK -> {
         allow(onA, a, goldOn(a), user, a.oneBlockTransfer());
         allow(onB, b, goldOn(b), user, b.oneBlockTransfer());
@@ -184,10 +184,17 @@ record Exchange(Side a, Side b, Address bridge, Address swapRouter, Address pool
   }
 
   private Bytes sale(boolean sellsGold, long amount, Address receiver) {
+    return sellsGold
+        ? sale(goldOn(b), silverOn(b), amount, receiver)
+        : sale(silverOn(b), goldOn(b), amount, receiver);
+  }
+
+  /** Returns the input of Uniswap's router for a sale at any price. */
+  static Bytes sale(Address sold, Address bought, long amount, Address receiver) {
     return Words.call(
         "exactInputSingle((address,address,uint24,address,uint256,uint256,uint256,uint160))",
-        sellsGold ? goldOn(b) : silverOn(b),
-        sellsGold ? silverOn(b) : goldOn(b),
+        sold,
+        bought,
         POOL_FEE,
         receiver,
         Long.MAX_VALUE,

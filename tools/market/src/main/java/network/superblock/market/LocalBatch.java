@@ -67,6 +67,10 @@ final class LocalBatch {
     add(Optional.of(contract), Wei.ZERO, input, gas);
   }
 
+  void call(Address contract, Wei value, Bytes input, long gas) {
+    add(Optional.of(contract), value, input, gas);
+  }
+
   void pay(Address account, Wei value) {
     add(Optional.of(account), value, Bytes.EMPTY, PAYMENT_GAS);
   }

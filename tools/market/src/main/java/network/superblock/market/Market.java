@@ -24,6 +24,7 @@ import java.util.concurrent.locks.LockSupport;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
+import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import network.superblock.api.order.RelayerTerms;
@@ -88,6 +89,7 @@ public final class Market implements AutoCloseable {
   private final Map<TraderRole, IdleUsers> idle = new ConcurrentHashMap<>();
   private final ExecutorService arrivals = Executors.newVirtualThreadPerTaskExecutor();
   private CountDownLatch stop = new CountDownLatch(0);
+  private volatile Optional<RoutedPool> routedPool = Optional.empty();
 
   private Market(MarketNetwork network, Crowd crowd, long seed) {
     this.network = network;
@@ -110,19 +112,43 @@ public final class Market implements AutoCloseable {
     mine(network.funder(), onA, onB);
     sendStock(exchange.a());
     sendStock(exchange.b());
+    crowd.users().forEach(this::openRoutedPoolFor);
     fund();
   }
 
-  /**
-   * Makes the wrapper of a rollup's token. A new network or a late planning node may need several
-   * tries.
-   */
+  /** Makes the wrapper of a rollup's token. */
   private void sendStock(Exchange.Side home) {
     var funder = network.funder().address();
-    var signer = new XtSigner(network.mailbox(), List.of(network.funder()), InstantSource.system());
     var input =
         BridgeContract.send(exchange.peerOf(home).chain(), home.own(), Exchange.STOCK, funder);
-    var call = UnsignedCall.of(funder, exchange.bridge(), input);
+    sendAsFunder(home, UnsignedCall.of(funder, exchange.bridge(), input), bookkeeper::signed);
+  }
+
+  /** Opens the second pool and its reserves if these users are the first to need them. */
+  private void openRoutedPoolFor(TraderRole role, int count) {
+    if (role != TraderRole.ROUTED_SWAPPER || count == 0 || routedPool.isPresent()) {
+      return;
+    }
+    var funder = network.funder().address();
+    var input = BridgeContract.send(exchange.b().chain(), Address.ZERO, RoutedPool.STOCK, funder);
+    // The books know an xT by its gold or silver, and this one moves neither.
+    sendAsFunder(
+        exchange.a(),
+        new UnsignedCall(
+            funder, exchange.bridge(), RoutedPool.STOCK.toString(), input, null, null, null),
+        UnaryOperator.identity());
+    var onB = fundersBatch(exchange.b());
+    var pool = new RoutedPool(exchange, funder, onB);
+    mine(network.funder(), fundersBatch(exchange.a()), onB);
+    routedPool = Optional.of(pool);
+  }
+
+  /**
+   * Sends an xT, and waits for its blocks. A new network or a late planning node may need several
+   * tries.
+   */
+  private void sendAsFunder(Exchange.Side home, UnsignedCall call, UnaryOperator<XtRequest> note) {
+    var signer = new XtSigner(network.mailbox(), List.of(network.funder()), InstantSource.system());
     await(
         TO_OPEN,
         BETWEEN_READINGS,
@@ -130,7 +156,7 @@ public final class Market implements AutoCloseable {
         () -> {
           try {
             var calls = Trader.xtOf(home.chain(), call);
-            var xt = bookkeeper.signed(signer.sign(calls, client.xts().prepare(calls)));
+            var xt = note.apply(signer.sign(calls, client.xts().prepare(calls)));
             client.waitFor(client.submit(xt), StatusName.INCLUDED, TO_OPEN);
             awaitLeg(xt, exchange.a());
             awaitLeg(xt, exchange.b());
@@ -160,14 +186,21 @@ public final class Market implements AutoCloseable {
 
   private List<Trader> newUsers(TraderRole role, int count, LocalBatch onA, LocalBatch onB) {
     var relayer =
-        role == TraderRole.RELAYED_SWAPPER && count > 0
+        role.orders() && count > 0
             ? Optional.of(client.relayer().terms())
             : Optional.<RelayerTerms>empty();
     var users = new ArrayList<Trader>();
     for (var i = 0; i < count; i++) {
       var user =
           new Trader(
-              role, seeds.nextLong(), client, network.mailbox(), relayer, exchange, bookkeeper);
+              role,
+              seeds.nextLong(),
+              client,
+              network.mailbox(),
+              relayer,
+              exchange,
+              routedPool.filter(_ -> role == TraderRole.ROUTED_SWAPPER),
+              bookkeeper);
       user.prepareClient();
       exchange.fund(role, user.key(), onA, onB);
       users.add(user);
@@ -205,6 +238,7 @@ public final class Market implements AutoCloseable {
    * @throws NodeException if a transaction fails or gets no block
    */
   public void addArrivingUsers(TraderRole role, int count) {
+    openRoutedPoolFor(role, count);
     // A newcomer of a crowd would fund its wallet during the measurement.
     var actsAs = role == TraderRole.NEWCOMER ? TraderRole.SWAPPER : role;
     for (var left = count; left > 0; left -= FUNDED_AT_ONCE) {
@@ -336,7 +370,7 @@ public final class Market implements AutoCloseable {
    * @throws NodeException if all clients of a rollup are away
    */
   public Books books() {
-    return bookkeeper.read(trades());
+    return bookkeeper.read(trades(), routedPool.map(it -> it.books(historyOfB)));
   }
 
   /**

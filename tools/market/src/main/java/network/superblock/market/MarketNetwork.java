@@ -12,8 +12,8 @@ import network.superblock.ethereum.signature.SigningKey;
  * All that the market knows of a network.
  *
  * @param address the network's one address
- * @param funder has up to 10 ether for each user and 200 for each newcomer on both rollups; nobody
- *     else may use it while the market opens or adds users
+ * @param funder has up to 10 ether for each user and 200 for each newcomer on both rollups, and 101
+ *     for the pool of routed swappers; nobody else may use it while the market opens or adds users
  * @param nodes the JSON-RPC of each rollup's execution client, or of all of them under
  *     op-conductor. For an anvil name the sequencer, which keeps its mempool. The first two rollups
  *     are A and B.

@@ -9,6 +9,7 @@ import java.util.SortedSet;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import network.superblock.contracts.BridgeContract;
+import network.superblock.contracts.ReserveContract;
 import network.superblock.contracts.TokenContract;
 import network.superblock.contracts.node.NodeClient;
 import network.superblock.ethereum.Address;
@@ -112,14 +113,27 @@ final class TokenHistory {
   }
 
   private Map<Place, List<ContractLog>> transfers(NodeClient node, long head) {
+    return logs(node, head, TRANSFER, List.of(side.own(), side.wrapper()));
+  }
+
+  /** Lists a reserve's exchanges up to that block. */
+  List<ReserveContract.Exchanged> exchanges(NodeClient node, long head, Address reserve) {
+    return logs(node, head, ReserveContract.Exchanged.TOPIC, List.of(reserve)).values().stream()
+        .flatMap(List::stream)
+        .map(ReserveContract.Exchanged::of)
+        .toList();
+  }
+
+  private Map<Place, List<ContractLog>> logs(
+      NodeClient node, long head, Hash32 topic, List<Address> contracts) {
     var found = new LinkedHashMap<Place, List<ContractLog>>();
     for (var from = firstBlock; from <= head; from += BLOCKS_PER_CALL) {
       var filter =
           Map.of(
               "fromBlock", NodeClient.at(from).getValue(),
               "toBlock", NodeClient.at(Math.min(head, from + BLOCKS_PER_CALL - 1)).getValue(),
-              "address", List.of(side.own().toString(), side.wrapper().toString()),
-              "topics", List.of(TRANSFER.toString()));
+              "address", contracts.stream().map(Address::toString).toList(),
+              "topics", List.of(topic.toString()));
       for (var log : node.call("eth_getLogs", filter)) {
         found.computeIfAbsent(placeOf(log), _ -> new ArrayList<>()).add(contentOf(log));
       }

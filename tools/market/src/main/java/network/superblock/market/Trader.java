@@ -62,13 +62,17 @@ final class Trader {
   private final Address mailbox;
   private final Optional<RelayerTerms> relayer;
   private final Exchange exchange;
+  private final Optional<RoutedPool> routedPool;
   private final Bookkeeper books;
   private final XtSigner signer;
   private final Address executor;
   private long swaps;
   private volatile Optional<OpenTrade> lastTrade = Optional.empty();
 
-  /** Makes a user without funds. Only a relayed swapper has the relayer's terms. */
+  /**
+   * Makes a user without funds. Only one who orders has the relayer's terms, and only a routed
+   * swapper has the routed pool.
+   */
   Trader(
       TraderRole role,
       long seed,
@@ -76,6 +80,7 @@ final class Trader {
       Address mailbox,
       Optional<RelayerTerms> relayer,
       Exchange exchange,
+      Optional<RoutedPool> routedPool,
       Bookkeeper books) {
     this.role = role;
     this.random = new Random(seed);
@@ -93,6 +98,8 @@ final class Trader {
             .map(terms -> exchange.executorOfOrders(terms.orders(), key.address()))
             .orElseGet(() -> exchange.executorOf(key.address()));
     this.swaps = random.nextInt(SWAPS_PER_MISS);
+    this.routedPool = routedPool;
+    routedPool.ifPresent(pool -> pool.add(key.address(), executor));
   }
 
   TraderRole role() {
@@ -138,7 +145,7 @@ final class Trader {
     var amount = nextAmount();
     return switch (role) {
       case SWAPPER -> Optional.of(swap(key, signer, executor, amount, beginSwap(isWanted)));
-      case RELAYED_SWAPPER -> Optional.of(order(amount, beginSwap(isWanted)));
+      case RELAYED_SWAPPER, ROUTED_SWAPPER -> Optional.of(order(amount, beginSwap(isWanted)));
       case MOVER, NONCE_THIEF, ONE_BLOCK -> Optional.of(move(amount, isWanted));
       case NEWCOMER -> {
         var wallet = newKey();
@@ -191,10 +198,12 @@ final class Trader {
     var order =
         new OrdersContract.Order(
             exchange.bridge(),
-            exchange.swap(amount, minimum, executor, key.address()),
+            routedPool
+                .map(pool -> pool.swap(amount, minimum, key.address()))
+                .orElseGet(() -> exchange.swap(amount, minimum, executor, key.address())),
             key.address(),
             home.chain(),
-            exchange.silverOn(home),
+            routedPool.isPresent() ? Address.ZERO : exchange.silverOn(home),
             BigInteger.valueOf(minimum),
             terms.address(),
             BigInteger.ZERO);
@@ -311,7 +320,7 @@ final class Trader {
     return new XtSigner(mailbox, List.of(wallet), InstantSource.system());
   }
 
-  /** One gold buys about one silver. */
+  /** One gold buys about one silver, or one ether. */
   private static long minimum(long amount, boolean misses) {
     return amount * (misses ? 102 : 98) / 100;
   }

@@ -15,10 +15,17 @@ public enum TraderRole {
   /** Moves gold, and offers each leg's nonce to the mempool as soon as it reads the commit. */
   NONCE_THIEF,
   /** Moves gold with legs that work only in the blocks for which their rollups have voted. */
-  ONE_BLOCK;
+  ONE_BLOCK,
+  /** Orders a sale of gold on a pool of B's own tokens, through two reserves, for ether on A. */
+  ROUTED_SWAPPER;
 
   /** Says whether this user's xTs are swaps. */
   public boolean swaps() {
-    return this == SWAPPER || this == RELAYED_SWAPPER || this == NEWCOMER;
+    return this == SWAPPER || orders() || this == NEWCOMER;
+  }
+
+  /** Says whether this user goes through the relayer, and so needs no ether. */
+  public boolean orders() {
+    return this == RELAYED_SWAPPER || this == ROUTED_SWAPPER;
   }
 }

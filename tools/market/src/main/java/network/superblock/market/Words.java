@@ -10,6 +10,9 @@ import network.superblock.ethereum.ChainId;
 import network.superblock.ethereum.Hash32;
 import network.superblock.ethereum.abi.AbiWord;
 import network.superblock.ethereum.hash.Keccak256;
+import org.web3j.abi.TypeEncoder;
+import org.web3j.abi.datatypes.DynamicArray;
+import org.web3j.abi.datatypes.DynamicBytes;
 
 /** Encodes calls and structs whose values each fill one word of the ABI. */
 final class Words {
@@ -18,6 +21,15 @@ final class Words {
 
   static Bytes call(String signature, Object... values) {
     return hash(signature).bytes().slice(0, 4).concat(of(values));
+  }
+
+  /** Encodes Uniswap's call of several of its own functions. */
+  static Bytes multicall(Bytes... calls) {
+    var parts = Stream.of(calls).map(it -> new DynamicBytes(it.toArray())).toList();
+    return call("multicall(bytes[])", (long) AbiWord.SIZE)
+        .concat(
+            Bytes.fromHex(
+                "0x" + TypeEncoder.encode(new DynamicArray<>(DynamicBytes.class, parts))));
   }
 
   static Hash32 hash(String text) {

@@ -12,6 +12,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.stream.LongStream;
+import network.superblock.contracts.ReserveContract;
+import network.superblock.ethereum.Address;
 import network.superblock.ethereum.ChainId;
 import network.superblock.ethereum.Hash32;
 import network.superblock.market.BookedXt.Leg;
@@ -71,7 +73,9 @@ class BooksTest {
 
   @Test
   void nothingMayMintOutsideTheKnownXts() {
-    assertFaults(new Books(List.of(), List.of(), List.of(mint(5)), Map.of()).faults(), "no known");
+    assertFaults(
+        new Books(List.of(), List.of(), List.of(mint(5)), Map.of(), Optional.empty()).faults(),
+        "no known");
   }
 
   @Test
@@ -83,6 +87,38 @@ class BooksTest {
   @Test
   void aSwapMustNotCommitBelowItsMinimum() {
     assertFaults(faultsAfterACommit(INCLUDED, true), "below its minimum");
+  }
+
+  @Test
+  void aReservePaysWhatItTakesLessItsFeeAndAllOfThatReachesTheUsers() {
+    assertThat(reserveFaults(INCLUDED, 99, 99, 0, 0)).isEmpty();
+    assertFaults(reserveFaults(INCLUDED, 100, 100, 0, 0), "gold reserve", "ether reserve");
+    assertFaults(reserveFaults(INCLUDED, 99, 98, 0, 1), "got 98 wei", "left 1 behind");
+  }
+
+  @Test
+  void onlyABrokenXtExcusesEtherThatStaysLocked() {
+    assertFaults(reserveFaults(INCLUDED, 99, 0, -99, 0), "off by -99", "got 0 wei");
+    assertThat(reserveFaults(BROKEN, 99, 0, -99, 0)).isEmpty();
+    assertFaults(reserveFaults(BROKEN, 99, 0, -98, 0), "got 0 wei");
+  }
+
+  /** Each reserve has taken 100 in one exchange. */
+  private static List<String> reserveFaults(
+      StatusName status, long paid, long delivered, long unbacked, long left) {
+    var exchange =
+        new ReserveContract.Exchanged(
+            Address.ZERO, Address.ZERO, BigInteger.valueOf(100), BigInteger.valueOf(paid));
+    var ledger = new ReserveBooks.Ledger(List.of(exchange), exchange.taken(), exchange.paid());
+    var reserves =
+        new ReserveBooks(
+            ledger,
+            ledger,
+            BigInteger.valueOf(delivered),
+            BigInteger.valueOf(unbacked),
+            BigInteger.valueOf(left));
+    return new Books(List.of(xt(status)), List.of(), List.of(), Map.of(), Optional.of(reserves))
+        .faults();
   }
 
   private static List<String> faultsAfterACommit(StatusName status, boolean missesMinimum) {
@@ -98,7 +134,8 @@ class BooksTest {
             1,
             0,
             List.of());
-    return new Books(List.of(xt(status)), List.of(trade), List.of(), Map.of()).faults();
+    return new Books(List.of(xt(status)), List.of(trade), List.of(), Map.of(), Optional.empty())
+        .faults();
   }
 
   private static List<String> faults(long surplus, StatusName status, Leg... legs) {
@@ -109,7 +146,8 @@ class BooksTest {
     var backing =
         new Books.Backing(
             BigInteger.valueOf(held), BigInteger.valueOf(locked), BigInteger.valueOf(wrapped));
-    return new Books(List.of(xts), List.of(), List.of(), Map.of(HOME, backing)).faults();
+    return new Books(List.of(xts), List.of(), List.of(), Map.of(HOME, backing), Optional.empty())
+        .faults();
   }
 
   private static void assertFaults(List<String> faults, String... parts) {

@@ -1,0 +1,158 @@
+package network.superblock.market;
+
+import static java.util.Objects.requireNonNull;
+import static network.superblock.market.Exchange.CALL_GAS;
+import static network.superblock.market.Exchange.LIQUIDITY;
+
+import java.math.BigInteger;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.stream.Stream;
+import network.superblock.contracts.BridgeContract;
+import network.superblock.contracts.ReserveContract;
+import network.superblock.contracts.RouteContract;
+import network.superblock.contracts.TokenContract;
+import network.superblock.contracts.node.NodeClient;
+import network.superblock.ethereum.Address;
+import network.superblock.ethereum.Bytes;
+import network.superblock.ethereum.transaction.Wei;
+
+/**
+ * A second Uniswap pool, which trades B's own gold for B's ether, and the two reserves on B through
+ * which users of A reach it.
+ */
+final class RoutedPool {
+
+  /** Each reserve begins with so much of the token that it pays. That lasts a million swaps. */
+  static final BigInteger STOCK = BigInteger.TEN.pow(18);
+
+  private static final Address ETHER = Address.ZERO;
+  private static final long FEE_IN_MILLIONTHS = 500;
+
+  private final Exchange exchange;
+  private final Address gold;
+  private final Address weth;
+  private final Address etherOfA;
+  private final Address swapRouter;
+  private final Address goldReserve;
+  private final Address etherReserve;
+  private final BigInteger unbackedAtOpening;
+  private final Map<Address, Payees> users = new ConcurrentHashMap<>();
+
+  /** A user's two executors on B. */
+  private record Payees(Address ofBridge, Address ofRoute) {}
+
+  /**
+   * Adds the deployment to the batch of a funder that has sent {@link #STOCK} of A's ether to B.
+   */
+  RoutedPool(Exchange exchange, Address funder, LocalBatch onB) {
+    this.exchange = exchange;
+    this.etherOfA =
+        onB.rollup()
+            .best()
+            .read(exchange.bridge(), BridgeContract.wrapperOf(exchange.a().chain(), ETHER));
+    this.unbackedAtOpening = unbacked(exchange, etherOfA);
+    this.gold = onB.create(MarketCode.token(LIQUIDITY.add(STOCK), "GOLD"));
+    this.weth = onB.create(MarketCode.own("Weth"));
+    var factory = onB.create(MarketCode.uniswap("v3-core", "UniswapV3Factory"));
+    this.swapRouter = onB.create(MarketCode.uniswap("v3-periphery", "SwapRouter", factory, weth));
+    var opener = onB.create(MarketCode.own("PoolOpener", factory, gold, weth));
+    onB.call(weth, new Wei(LIQUIDITY), Words.call("deposit()"), CALL_GAS);
+    onB.call(weth, TokenContract.transfer(opener, LIQUIDITY), CALL_GAS);
+    onB.call(gold, TokenContract.transfer(opener, LIQUIDITY), CALL_GAS);
+    onB.call(opener, Words.call("fillPool()"), 4 * CALL_GAS);
+
+    this.goldReserve =
+        onB.create(
+            ReserveContract.creation(exchange.b().wrapper(), gold, FEE_IN_MILLIONTHS, funder));
+    this.etherReserve =
+        onB.create(ReserveContract.creation(etherOfA, ETHER, FEE_IN_MILLIONTHS, funder));
+    onB.call(gold, TokenContract.transfer(goldReserve, STOCK), CALL_GAS);
+    onB.call(etherOfA, TokenContract.transfer(etherReserve, STOCK), CALL_GAS);
+  }
+
+  /** Returns what either reserve pays for this amount. */
+  static long lessFee(long amount) {
+    return amount - Math.ceilDiv(amount * FEE_IN_MILLIONTHS, 1_000_000);
+  }
+
+  /** Enters a user, who has this executor of the bridge, into the books. */
+  void add(Address user, Address executor) {
+    var ofRoute =
+        exchange.b().nodes().best().read(RouteContract.ADDRESS, RouteContract.executorOf(executor));
+    users.put(user, new Payees(executor, ofRoute));
+  }
+
+  /** Returns the bridge's input for a swap of a user that was added. */
+  Bytes swap(long amount, long minimum, Address user) {
+    var sale =
+        Words.multicall(
+            Exchange.sale(gold, weth, lessFee(amount), swapRouter),
+            Words.call(
+                "unwrapWETH9(uint256,address)", 0L, requireNonNull(users.get(user)).ofRoute()));
+    var sent = BigInteger.valueOf(amount);
+    var route =
+        new RouteContract.Call(
+            exchange.b().wrapper(),
+            sent,
+            goldReserve,
+            swapRouter,
+            sale,
+            etherReserve,
+            etherOfA,
+            BigInteger.ZERO);
+    return BridgeContract.sendAndCall(
+        new BridgeContract.Call(
+            exchange.b().chain(),
+            exchange.a().own(),
+            sent,
+            RouteContract.ADDRESS,
+            RouteContract.run(route),
+            exchange.a().chain(),
+            ETHER,
+            BigInteger.valueOf(minimum),
+            user));
+  }
+
+  ReserveBooks books(TokenHistory historyOfB) {
+    var onA = exchange.a().nodes().best();
+    var onB = exchange.b().nodes().best();
+    var head = onB.height();
+    var ofGold = onB.read(goldReserve, ReserveContract.stock(), NodeClient.at(head));
+    var ofEther = onB.read(etherReserve, ReserveContract.stock(), NodeClient.at(head));
+    var onTheWay = new ArrayList<>(List.of(RouteContract.ADDRESS));
+    users.forEach((user, its) -> onTheWay.addAll(List.of(user, its.ofBridge(), its.ofRoute())));
+    return new ReserveBooks(
+        new ReserveBooks.Ledger(
+            historyOfB.exchanges(onB, head, goldReserve),
+            ofGold.wrapper(),
+            STOCK.subtract(ofGold.local())),
+        new ReserveBooks.Ledger(
+            historyOfB.exchanges(onB, head, etherReserve),
+            ofEther.local(),
+            STOCK.subtract(ofEther.wrapper())),
+        users.keySet().stream()
+            .map(it -> onA.balance(it).amount())
+            .reduce(BigInteger.ZERO, BigInteger::add),
+        unbacked(exchange, etherOfA).subtract(unbackedAtOpening),
+        onTheWay.stream().map(it -> heldBy(onB, it)).reduce(BigInteger.ZERO, BigInteger::add));
+  }
+
+  private BigInteger heldBy(NodeClient onB, Address account) {
+    return Stream.of(exchange.b().wrapper(), gold, etherOfA)
+        .map(token -> onB.read(token, TokenContract.balanceOf(account)))
+        .reduce(onB.balance(account).amount(), BigInteger::add);
+  }
+
+  private static BigInteger unbacked(Exchange exchange, Address etherOfA) {
+    var locked =
+        exchange
+            .a()
+            .nodes()
+            .best()
+            .read(exchange.bridge(), BridgeContract.locked(exchange.b().chain(), ETHER));
+    return exchange.b().nodes().best().read(etherOfA, TokenContract.totalSupply()).subtract(locked);
+  }
+}
