@@ -15,6 +15,17 @@
   <name>Superblock :: sdk</name>
   <description>Builds and tests the npm package while Maven builds the Java modules.</description>
 
+  <dependencies>
+    <!-- Maven builds this first. The tests need its anvil, and the code of Permit2. -->
+    <dependency>
+      <groupId>network.superblock</groupId>
+      <artifactId>contracts</artifactId>
+      <version>${project.version}</version>
+      <type>pom</type>
+      <scope>test</scope>
+    </dependency>
+  </dependencies>
+
   <build>
     <plugins>
       <plugin>

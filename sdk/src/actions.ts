@@ -114,7 +114,8 @@ export type SuperblockActions = {
   ): Promise<OrderQuote<abi, name>>;
 
   /**
-   * Checks the relayer's fee, lets Permit2 move the token if it may not yet, and has the user sign the order.
+   * Checks the relayer's fee, lets Permit2 move the token if it may not yet, and has the user sign the order. It
+   * throws `WalletError` if the wallet or the token cannot do that, or if the receiver does not exist.
    *
    * @returns the signed order, for `sendOrder`.
    * @example
@@ -128,7 +129,7 @@ export type SuperblockActions = {
    * });
    */
   signOrder<const abi extends Abi, name extends FunctionName<abi>>(
-    parameters: OrderParameters<abi, name>,
+    parameters: OrderParameters<abi, name> & Patience,
   ): Promise<SignedOrder>;
 
   /**

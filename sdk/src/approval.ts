@@ -1,86 +1,140 @@
 import {
-  type Account, type Address, BaseError, type Client, type Hex, type PublicClient, domainSeparator, erc20Abi,
-  maxUint256, parseAbi, parseSignature, serializeSignature, size,
+  type Account, type Address, BaseError, type Client, type Hash, type PublicClient, type Transaction,
+  encodeFunctionData, erc20Abi, maxUint256, toHex, zeroHash,
 } from 'viem';
-import { signTypedData, writeContract } from 'viem/actions';
+import { getCapabilities, signTypedData, writeContract } from 'viem/actions';
+import { getAction } from 'viem/utils';
+import { WalletError } from './errors.js';
+import { type Allowance, type Approval, findPermit, takesPermit } from './permit.js';
+import { abortable, absent, keySignature, kindOf, poll } from './wallet.js';
 
-/** An ERC-2612 permit of the token for Permit2. */
-export type Approval = { value: bigint; deadline: bigint; signature: Hex };
+/** A permit outlasts its first order by this long, so that the next orders can carry it too. */
+const SHARED_SECONDS = 3600n;
+const MAX_REMEMBERED = 1000;
 
-type Need = { account: Account; token: Address; permit2: Address; amount: bigint; deadline: bigint; chainId: number };
+type Need = Allowance & { account: Account; amount: bigint; deadline: bigint; signal: AbortSignal };
 
-const erc2612Abi = parseAbi([
-  'function DOMAIN_SEPARATOR() view returns (bytes32)',
-  'function nonces(address owner) view returns (uint256)',
-  'function version() view returns (string)',
-  'function permit(address owner, address spender, uint256 value, uint256 deadline, uint8 v, bytes32 r, bytes32 s)',
-]);
-
-const types = {
-  Permit: [
-    { name: 'owner', type: 'address' },
-    { name: 'spender', type: 'address' },
-    { name: 'value', type: 'uint256' },
-    { name: 'nonce', type: 'uint256' },
-    { name: 'deadline', type: 'uint256' },
-  ],
-} as const;
+/** For each allowance, the last of the orders that are asking for it, and what they need together. */
+const asking = new Map<string, { done: Promise<unknown>; amount: bigint }>();
+/** The newest permit for each allowance. No block shows it until its first order has run. */
+const permits = new Map<string, Approval>();
 
 /**
  * Lets Permit2 move the token, unless it may already. The allowance has no limit, so that later orders need one
- * signature. Permit2 moves nothing without such a signature.
+ * signature. Permit2 moves nothing without such a signature. Orders that come together take turns, so that the user is
+ * asked once.
  */
 export async function allowPermit2(wallet: Client, rollup: PublicClient, need: Need): Promise<Approval | undefined> {
-  const { account, token: address, permit2 } = need;
-  const args = [account.address, permit2] as const;
-  if (await rollup.readContract({ address, abi: erc20Abi, functionName: 'allowance', args }) >= need.amount) return;
-
-  const approval = await signPermit(wallet, rollup, need);
-  if (approval) return approval;
-
-  const hash = await writeContract(wallet, {
-    account, chain: wallet.chain, address, abi: erc20Abi, functionName: 'approve', args: [permit2, maxUint256],
-  }).catch((cause) => {
-    const why = `This token has no permits, so it needs one approval, which costs ether on rollup ${need.chainId}.`;
-    throw new BaseError(`${why} The wallet has not confirmed that transaction.`, { cause });
+  const key = [rollup.transport.url, need.token, need.owner].join().toLowerCase();
+  const before = asking.get(key);
+  const amount = need.amount + (before?.amount ?? 0n);
+  const work = abortable(async () => {
+    await before?.done;
+    const known = permits.get(key);
+    if (known && known.deadline >= need.deadline && await takesPermit(rollup, need, known)) return known;
+    permits.delete(key);
+    if (await allowanceOf(rollup, need) >= amount) return undefined;
+    await requireTokens(rollup, need);
+    const approval = await askWallet(wallet, rollup, { ...need, amount });
+    if (approval) permits.set(key, approval);
+    if (permits.size > MAX_REMEMBERED) permits.delete(permits.keys().next().value!);
+    return approval;
+  }, need.signal);
+  const done = Promise.allSettled([before?.done, work]).then(() => {
+    if (asking.get(key)?.done === done) asking.delete(key);
   });
-  const { status } = await rollup.waitForTransactionReceipt({ hash });
-  if (status !== 'success') throw new BaseError(`On rollup ${need.chainId} the token refused to approve Permit2.`);
+  asking.set(key, { done, amount });
+  return work;
+}
+
+/** Asks for a permit if one can work, and else for an `approve`. Few tokens take a contract's signature. */
+async function askWallet(wallet: Client, rollup: PublicClient, need: Need): Promise<Approval | undefined> {
+  const kind = await kindOf(rollup, need.owner);
+  const permit = kind !== 'contract' && await findPermit(rollup, need, need.deadline + SHARED_SECONDS);
+  if (permit) {
+    need.signal.throwIfAborted();
+    const signature = keySignature(await signTypedData(wallet, { account: need.account, ...permit.typedData }));
+    const approval = signature && { ...permit.terms, signature };
+    if (approval && await takesPermit(rollup, need, approval)) return approval;
+  }
+  const values = await approvalsFor(rollup, need);
+  if (values.length > 0 && !permit && kind === 'plain') await requireEther(wallet, rollup, need);
+  for (const value of values) await approve(wallet, rollup, need, value);
   return undefined;
 }
 
-/** Returns nothing unless the token takes the signature. Some tokens have a `permit` of another kind. */
-async function signPermit(wallet: Client, rollup: PublicClient, need: Need): Promise<Approval | undefined> {
-  const { account, token, permit2, deadline, chainId } = need;
-  const contract = { address: token, abi: erc2612Abi };
-  const [separator, nonce, name, version, described] = await Promise.all([
-    rollup.readContract({ ...contract, functionName: 'DOMAIN_SEPARATOR' }).catch(absent),
-    rollup.readContract({ ...contract, functionName: 'nonces', args: [account.address] }).catch(absent),
-    rollup.readContract({ address: token, abi: erc20Abi, functionName: 'name' }).catch(absent),
-    rollup.readContract({ ...contract, functionName: 'version' }).catch(absent),
-    rollup.getEip712Domain({ address: token }).catch(absent),
-  ]);
-  // The chain and the contract are our own, so no answer can make the user sign for another token.
-  const domain = {
-    name: described?.domain.name ?? name,
-    version: described?.domain.version ?? version ?? '1',
-    chainId,
-    verifyingContract: token,
-  };
-  if (nonce === undefined || separator !== domainSeparator({ domain })) return undefined;
-
-  const message = { owner: account.address, spender: permit2, value: maxUint256, nonce, deadline };
-  const signature = await signTypedData(wallet, { account, domain, types, primaryType: 'Permit', message });
-  if (size(signature) !== 65) return undefined;
-  const { r, s, yParity } = parseSignature(signature);
-  const args = [account.address, permit2, maxUint256, deadline, 27 + yParity, r, s] as const;
-  const works = await rollup.simulateContract({ ...contract, functionName: 'permit', args }).catch(absent);
-  return works && { value: maxUint256, deadline, signature: serializeSignature({ r, s, yParity }) };
+/** Lists the values to approve, one after the other. USDT changes an allowance only from or to zero. */
+async function approvalsFor(rollup: PublicClient, need: Need): Promise<bigint[]> {
+  const old = await allowanceOf(rollup, need);
+  if (old >= need.amount) return [];
+  let cause: BaseError | undefined;
+  const takes = (...args: [Address, bigint]) => rollup.call({
+    account: need.owner, to: need.token, data: encodeFunctionData({ abi: erc20Abi, functionName: 'approve', args }),
+  }).then(({ data }) => data !== zeroHash, (error) => {
+    cause ??= error;
+    return absent(error);
+  });
+  // A stranger has no old allowance, so it shows whether a reset would help.
+  const stranger = toHex(crypto.getRandomValues(new Uint8Array(20)));
+  for (const value of [maxUint256, need.amount]) {
+    if (await takes(need.spender, value)) return [value];
+    if (old > 0n && await takes(need.spender, 0n) && await takes(stranger, value)) return [0n, value];
+  }
+  const why = cause?.shortMessage ?? 'It answers false.';
+  throw new WalletError('token-refused', `The token refuses to approve Permit2. ${why}`, cause);
 }
 
-/** A revert says that the token lacks a function. An outage says nothing, and must not cost the user an `approve`. */
-function absent(error: unknown): undefined {
-  const isOutage = (cause: any) => ['HttpRequestError', 'TimeoutError'].includes(cause?.name);
-  if (error instanceof BaseError && error.walk(isOutage)) throw error;
-  return undefined;
+/**
+ * Sends an `approve`, and waits for the allowance itself. The wallet's answer only tells of a failure: a Safe gives a
+ * hash of its own or never answers, and a transaction that is sped up gets another hash.
+ */
+async function approve(wallet: Client, rollup: PublicClient, need: Need, value: bigint) {
+  const { account, token: address, spender, amount, chainId, signal } = need;
+  let hash: Hash | undefined;
+  let refusal: Error | undefined;
+  let sent: Transaction | undefined;
+  signal.throwIfAborted();
+  getAction(wallet, writeContract, 'writeContract')({
+    account, chain: wallet.chain, address, abi: erc20Abi, functionName: 'approve', args: [spender, value],
+  }).then((answer) => { hash = answer; }, (error) => { refusal = error; });
+
+  await poll(async () => {
+    sent ??= hash && await rollup.getTransaction({ hash }).catch(absent);
+    const hasEnded = sent && await rollup.getTransactionCount({ address: sent.from }) > sent.nonce;
+    const allowed = await allowanceOf(rollup, need);
+    if (value === 0n ? allowed === 0n : allowed >= amount) return true;
+    if (refusal) {
+      const why = refusal instanceof BaseError ? refusal.shortMessage : refusal.message;
+      throw new WalletError('not-approved', `${needsApproval(need)} The wallet has not sent it: ${why}`, refusal);
+    }
+    if (hasEnded) {
+      throw new WalletError('not-approved', `On rollup ${chainId} the approval failed, was cancelled or was lowered. `
+        + `Permit2 may move ${allowed}, and needs ${amount}.`);
+    }
+    return false;
+  }, signal);
+}
+
+async function requireTokens(rollup: PublicClient, { token: address, owner, amount, chainId }: Need) {
+  const balance = await rollup.readContract({ address, abi: erc20Abi, functionName: 'balanceOf', args: [owner] });
+  if (balance < amount) {
+    throw new WalletError('too-few-tokens', `The order needs ${amount}, and you have ${balance} on rollup ${chainId}.`);
+  }
+}
+
+/** A smart wallet that is not deployed yet looks like a key, but somebody else may pay its gas. */
+async function requireEther(wallet: Client, rollup: PublicClient, need: Need) {
+  const { account, owner: address, chainId } = need;
+  if (account.type === 'smart' || await rollup.getBalance({ address }) > 0n) return;
+  const can = account.type === 'json-rpc' && await getCapabilities(wallet, { account, chainId }).catch(() => undefined);
+  if (can && can.paymasterService?.supported) return;
+  throw new WalletError('no-ether', `${needsApproval(need)} You have none there.`);
+}
+
+function needsApproval({ chainId }: Need): string {
+  return `This token takes no permit from this wallet. It needs an approval, which costs ether on rollup ${chainId}.`;
+}
+
+function allowanceOf(rollup: PublicClient, { token: address, owner, spender }: Allowance): Promise<bigint> {
+  return rollup.readContract({ address, abi: erc20Abi, functionName: 'allowance', args: [owner, spender] });
 }

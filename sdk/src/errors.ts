@@ -81,6 +81,18 @@ export class UnsafeAloneError extends BaseError {
   }
 }
 
+/** The user's wallet or token cannot make this order. No relayer has seen it. */
+export class WalletError extends BaseError {
+  /** What stands in the way. See docs/apps/orders.md, "Wallets and tokens". */
+  readonly problem:
+    'no-receiver' | 'too-few-tokens' | 'no-ether' | 'token-refused' | 'not-approved' | 'signature-refused' | 'timeout';
+
+  constructor(problem: WalletError['problem'], words: string, cause?: Error) {
+    super(words, { name: 'WalletError', cause });
+    this.problem = problem;
+  }
+}
+
 /** The caller's time is over. The xT or the order may still commit. */
 export class WaitTimeoutError extends BaseError {
   constructor(cause?: Error) {
@@ -122,6 +134,7 @@ const OWN_WORDS = new Map<string, (args: readonly unknown[]) => string>([
   ['FailedCall', () => 'a call there failed without a reason; check its function, and the addresses on that rollup'],
   ['InvalidNonce', () => 'the order has run already, or was cancelled'],
   ['InvalidSigner', () => 'the signature is not from the user, or the order was changed'],
+  ['InvalidContractSignature', () => "the user's smart wallet refuses the signature"],
   ['SignatureExpired', () => 'the deadline of the order has passed'],
   ['ViewCallNotSupported', () => 'a call to another rollup must not be declared view'],
   ['ValueNotSupported', () => 'a call to another rollup cannot carry ether'],

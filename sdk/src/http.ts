@@ -16,7 +16,7 @@ export type Server = { url: string; apiKey?: string };
 
 /** How long an action waits. */
 export type Patience = {
-  /** In milliseconds; three minutes unless you set it. */
+  /** In milliseconds; three minutes unless you set it, and 15 for a wallet's prompts. */
   timeout?: number;
   /** It ends the wait. What you have sent may still commit. */
   signal?: AbortSignal;

@@ -1,7 +1,8 @@
 export { type SuperblockActions, superblockActions } from './actions.js';
 export { type Binding, type XtTransaction, bindingHash } from './binding.js';
 export {
-  BadAnswerError, type Reason, RequestFailedError, type Revert, UnsafeAloneError, WaitTimeoutError, XtFailedError,
+  BadAnswerError, type Reason, RequestFailedError, type Revert, UnsafeAloneError, WaitTimeoutError, WalletError,
+  XtFailedError,
 } from './errors.js';
 export type {
   CommittedXt, LegResult, WaitOptions, WatchXtParameters, XtLog, XtProgress, XtState, XtStatus,

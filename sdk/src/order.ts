@@ -1,17 +1,20 @@
 import {
   type Abi, type Address, BaseError, type Client, type ContractFunctionArgs, type ContractFunctionName,
   type ContractFunctionReturnType, type Hash, type Hex, type Log, bytesToBigInt, decodeFunctionResult,
-  encodeFunctionData, erc20Abi, isAddress, isAddressEqual, parseEventLogs, zeroAddress,
+  encodeFunctionData, erc20Abi, hashTypedData, isAddress, isAddressEqual, parseEventLogs, zeroAddress,
 } from 'viem';
 import { signTypedData } from 'viem/actions';
-import { type Approval, allowPermit2 } from './approval.js';
-import { BadAnswerError, RequestFailedError, WaitTimeoutError, XtFailedError } from './errors.js';
+import { allowPermit2 } from './approval.js';
+import { BadAnswerError, RequestFailedError, WaitTimeoutError, WalletError, XtFailedError } from './errors.js';
 import { type CommittedXt, type WaitOptions, waitForXt } from './follow.js';
 import { bridgeAbi, ordersAbi } from './generated.js';
 import {
   BackOff, type Patience, isForLoad, isTemporary, limited, relayerOf, request, requestOnce, xtIdOf,
 } from './http.js';
 import { type Network, getAddresses, rollupClient } from './network.js';
+import type { Approval } from './permit.js';
+import { requireReceivers } from './receiver.js';
+import { abortable, untilSignatureHolds } from './wallet.js';
 
 /** An OP rollup needs this long to put an order back after an outage. */
 const DEFAULT_SECONDS = 15 * 60;
@@ -136,11 +139,12 @@ async function localExecutor(network: Network, chainId: number, user: Address): 
 /** Without a signature `Orders` would refuse, so the simulation takes its steps in the name of each account. */
 export async function quoteOrder(client: Client, network: Network, parameters: OrderParameters): Promise<OrderQuote> {
   const { account: { address: user }, chainId, token, forApp } = payerOf(client, parameters);
-  const { address: app, abi, functionName } = parameters;
+  const { address: app, abi, functionName, receive } = parameters;
   const [{ fee }, executor] = await Promise.all([
     termsFor(network, chainId, token),
     localExecutor(network, chainId, user),
     ...[token, app].map((address) => requireContract(network, chainId, address)),
+    requireReceivers(network, { chainId, user, app, data: encodeFunctionData(parameters), receive }),
   ]);
   const ofToken = (from: Address, name: 'transfer' | 'approve', ...args: [Address, bigint]) =>
     ({ from, to: token, data: encodeFunctionData({ abi: erc20Abi, functionName: name, args }) });
@@ -159,40 +163,61 @@ export async function quoteOrder(client: Client, network: Network, parameters: O
   }
 }
 
-export async function signOrder(client: Client, network: Network, parameters: OrderParameters): Promise<SignedOrder> {
+export function signOrder(client: Client, network: Network, parameters: OrderParameters & Patience) {
+  return limited(
+    { timeout: parameters.timeout ?? DEFAULT_SECONDS * 1000, signal: parameters.signal },
+    (signal) => abortable(() => sign(client, network, parameters, signal), signal),
+    () => new WalletError('timeout', 'The wallet has not approved and signed in time. No order was sent.'),
+  );
+}
+
+async function sign(
+  client: Client,
+  network: Network,
+  parameters: OrderParameters,
+  signal: AbortSignal,
+): Promise<SignedOrder> {
   const { account, chainId, token, forApp } = payerOf(client, parameters);
   const { receive, maxFee = 0n } = parameters;
   const { orders, permit2 } = getAddresses(network);
   const data = encodeFunctionData(parameters);
+  const user = account.address;
+  const payment = { chainId, user, app: parameters.address, data, receive };
+  await requireReceivers(network, payment);
   const { relayer, fee } = await termsFor(network, chainId, token);
   if (fee > maxFee) throw refused(`its fee is ${fee}, and maxFee allows ${maxFee}`);
 
   const amount = forApp + fee;
-  const deadline = BigInt(parameters.deadline ?? Math.floor(Date.now() / 1000) + DEFAULT_SECONDS);
-  const need = { account, chainId, token, permit2, amount, deadline };
-  const approval = await allowPermit2(client, rollupClient(network, chainId), need);
+  const deadline = () => BigInt(parameters.deadline ?? Math.floor(Date.now() / 1000) + DEFAULT_SECONDS);
+  const rollup = rollupClient(network, chainId);
+  const need = { account, chainId, token, owner: user, spender: permit2, amount, deadline: deadline(), signal };
+  const approval = await allowPermit2(client, rollup, need);
+  // A new smart wallet has looked like a key until its `approve` deployed it.
+  await requireReceivers(network, payment);
 
   const nonce = bytesToBigInt(crypto.getRandomValues(new Uint8Array(32)));
-  const permit = { permitted: { token, amount }, nonce, deadline };
+  const permit = { permitted: { token, amount }, nonce, deadline: deadline() };
   const order = {
     app: parameters.address,
     data,
-    receiver: receive?.receiver ?? account.address,
+    receiver: receive?.receiver ?? user,
     receiveChainId: receive?.chainId ?? chainId,
     receiveToken: receive?.token ?? zeroAddress,
     receiveAtLeast: receive?.atLeast ?? 0n,
     relayer,
     fee,
   };
-  const witness = { user: account.address, ...order, receiveChainId: BigInt(order.receiveChainId) };
-  const signature = await signTypedData(client, {
-    account,
+  const witness = { user, ...order, receiveChainId: BigInt(order.receiveChainId) };
+  const typedData = {
     domain: { name: 'Permit2', chainId, verifyingContract: permit2 },
     types,
     primaryType: 'PermitWitnessTransferFrom',
     message: { ...permit, spender: orders, witness },
-  });
-  return { chainId, user: account.address, permit, order, signature, approval };
+  } as const;
+  signal.throwIfAborted();
+  const signature = await signTypedData(client, { account, ...typedData });
+  await untilSignatureHolds(rollup, { user, permit2, hash: hashTypedData(typedData), signature }, signal);
+  return { chainId, user, permit, order, signature, approval };
 }
 
 export async function sendOrder(
@@ -200,11 +225,12 @@ export async function sendOrder(
   network: Network,
   parameters: (OrderParameters | { signed: SignedOrder; abi?: Abi }) & Patience,
 ): Promise<SentOrder> {
-  const { abi } = parameters;
+  const { abi, timeout } = parameters;
+  const began = Date.now();
   const signed = 'signed' in parameters ? parameters.signed : await signOrder(client, network, parameters);
   let mayBeTaken = false;
   const xtId = await limited(
-    parameters,
+    { ...parameters, timeout: timeout && Math.max(0, began + timeout - Date.now()) },
     (signal) => post(network, signed, abi, signal, (error) => { mayBeTaken ||= !isForLoad(error); }),
     (last) => (mayBeTaken ? new WaitTimeoutError(last) : last),
   );

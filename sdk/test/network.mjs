@@ -57,5 +57,5 @@ export async function start(t, routes, settings) {
     chain: defineRollup(network, A),
     transport: http(),
   }).extend(superblockActions(network));
-  return { client, signed, sentTo: (path) => requests.filter((request) => request.path === path) };
+  return { network, client, signed, sentTo: (path) => requests.filter((request) => request.path === path) };
 }

@@ -1,8 +1,7 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import {
-  decodeFunctionData, domainSeparator, encodeAbiParameters, encodeEventTopics, encodeFunctionData, encodeFunctionResult,
-  erc20Abi, maxUint256, parseAbi, parseTransaction,
+  decodeFunctionData, encodeAbiParameters, encodeEventTopics, encodeFunctionData, encodeFunctionResult, erc20Abi,
 } from 'viem';
 import { ordersAbi } from '../dist/index.js';
 import { A, B, abi, account, addresses, app, id, inTurn, overloaded, problem, seatTaken, start } from './network.mjs';
@@ -20,36 +19,21 @@ const parameters = {
   maxFee: 5n,
 };
 
-const tokenAbi = [...erc20Abi, ...parseAbi([
-  'function DOMAIN_SEPARATOR() view returns (bytes32)',
-  'function nonces(address) view returns (uint256)',
-  'function version() view returns (string)',
-  'function eip712Domain()',
-  'function permit(address, address, uint256, uint256, uint8, bytes32, bytes32)',
-])];
-const domain = { name: 'Gold', version: '2', chainId: A, verifyingContract: token };
 const allowed = { allowance: 105n };
-const erc2612 = {
-  allowance: 104n, name: 'Gold', version: '2', nonces: 4n, DOMAIN_SEPARATOR: domainSeparator({ domain }), permit: undefined,
-};
 
 /** Plays a rollup whose token has these functions. */
 const rollup = (functions, logs = []) => ({ id: number, method, params }) => {
   const results = {
     eth_chainId: `0x${A.toString(16)}`,
-    eth_getTransactionCount: '0x0',
-    eth_getBlockByNumber: { baseFeePerGas: '0x1' },
-    eth_maxPriorityFeePerGas: '0x1',
-    eth_estimateGas: '0xffff',
-    eth_sendRawTransaction: id(9),
+    eth_getCode: '0x',
     eth_getTransactionReceipt: { status: '0x1', blockNumber: '0x1', logs },
   };
   if (method !== 'eth_call') {
     return { id: number, ...(method in results ? { result: results[method] } : { error: { code: -32601 } }) };
   }
-  const { functionName } = decodeFunctionData({ abi: tokenAbi, data: params[0].data });
+  const { functionName } = decodeFunctionData({ abi: erc20Abi, data: params[0].data });
   return functionName in functions
-    ? { id: number, result: encodeFunctionResult({ abi: tokenAbi, functionName, result: functions[functionName] }) }
+    ? { id: number, result: encodeFunctionResult({ abi: erc20Abi, functionName, result: functions[functionName] }) }
     : { id: number, error: { code: 3, message: 'execution reverted' } };
 };
 
@@ -99,39 +83,6 @@ test('an order may spend nothing but the fee', async (t) => {
   await assert.rejects(client.signOrder({ ...parameters, spend: undefined }), /pays its fee in a token/);
 });
 
-test('a user who cannot pay for an approval learns why it is needed', async (t) => {
-  const usual = rollup({ allowance: 0n });
-  const poor = (body) => (
-    body.method === 'eth_sendRawTransaction' ? { error: { code: -32000, message: 'insufficient funds' } } : usual(body)
-  );
-  const { client } = await relaying(t, {}, { [`/rpc/${A}`]: poor });
-  await assert.rejects(client.signOrder(parameters), /has no permits, so it needs one approval/);
-});
-
-test('a token with ERC-2612 allows Permit2 by a second signature', async (t) => {
-  const { client, signed } = await relaying(t, erc2612);
-  const { approval, permit: { deadline } } = await client.signOrder(parameters);
-
-  assert.deepEqual(signed.map(({ primaryType }) => primaryType), ['Permit', 'PermitWitnessTransferFrom']);
-  assert.deepEqual(signed[0].domain, domain);
-  const value = maxUint256;
-  assert.deepEqual(signed[0].message, { owner: account.address, spender: addresses.permit2, value, nonce: 4n, deadline });
-  assert.deepEqual(approval, { value, deadline, signature: await account.signTypedData(signed[0]) });
-});
-
-const { permit: _, ...otherPermit } = erc2612;
-for (const [name, functions] of Object.entries({ 'no permit': { allowance: 0n }, 'another permit': otherPermit })) {
-  test(`a token with ${name} allows Permit2 by a transaction`, async (t) => {
-    const { client, sentTo } = await relaying(t, functions);
-    assert.equal((await client.signOrder(parameters)).approval, undefined);
-
-    const { body } = sentTo(`/rpc/${A}`).find(({ body }) => body.method === 'eth_sendRawTransaction');
-    const { to, data } = parseTransaction(body.params[0]);
-    assert.equal(to, token);
-    assert.deepEqual(decodeFunctionData({ abi: erc20Abi, data }).args, [addresses.permit2, maxUint256]);
-  });
-}
-
 const hostileTerms = {
   'asks for too much': [{ fees: [{ chainId: A, token, fee: '6' }] }, /its fee is 6, and maxFee allows 5/],
   'asks for a fee that nobody has allowed': [{}, /maxFee allows 0/, { maxFee: undefined }],
@@ -141,7 +92,7 @@ const hostileTerms = {
 };
 for (const [name, [change, message, own]] of Object.entries(hostileTerms)) {
   test(`nothing is signed if the relayer ${name}`, async (t) => {
-    const { client, signed } = await relaying(t, erc2612, { relayer: () => ({ ...terms, ...change }) });
+    const { client, signed } = await relaying(t, allowed, { relayer: () => ({ ...terms, ...change }) });
     await assert.rejects(client.sendOrder({ ...parameters, ...own }), { name: 'BadAnswerError', message });
     assert.deepEqual(signed, []);
   });
@@ -151,14 +102,16 @@ test('an order that was never taken ends with the last refusal, and waits as Ret
   const { client, sentTo } = await relaying(t, allowed, { orders: () => overloaded(3600) });
 
   const refusal = { name: 'RequestFailedError', problem: 'overloaded', retryAfter: 3600 };
-  await assert.rejects(client.sendOrder({ ...parameters, timeout: 3000 }), refusal);
+  const signed = await client.signOrder(parameters);
+  await assert.rejects(client.sendOrder({ signed, timeout: 3000 }), refusal);
   assert.equal(sentTo('orders').length, 1);
 });
 
 test('an order may still commit if one of its tries had no clear answer', async (t) => {
   const { client } = await relaying(t, allowed, { orders: inTurn(problem(503, 'unavailable'), overloaded(3600)) });
 
-  await assert.rejects(client.sendOrder({ ...parameters, timeout: 1500 }), { name: 'WaitTimeoutError' });
+  const signed = await client.signOrder(parameters);
+  await assert.rejects(client.sendOrder({ signed, timeout: 1500 }), { name: 'WaitTimeoutError' });
 });
 
 test('an order is followed to its next xT, past a busy relayer, with the same signature', async (t) => {

@@ -1,5 +1,7 @@
 package network.superblock.client;
 
+import static java.util.Objects.requireNonNull;
+
 import java.net.URI;
 import java.time.Duration;
 import java.util.Map;
@@ -8,11 +10,13 @@ import java.util.function.Consumer;
 import java.util.function.Supplier;
 import network.superblock.api.ApiLimits;
 import network.superblock.api.network.NetworkReport;
+import network.superblock.api.order.SignedOrder;
 import network.superblock.api.xt.EventReport;
 import network.superblock.api.xt.UnsignedXt;
 import network.superblock.api.xt.XtReport;
 import network.superblock.api.xt.XtSubmission;
 import network.superblock.contracts.node.NodeClient;
+import network.superblock.ethereum.Address;
 import network.superblock.ethereum.ChainId;
 import network.superblock.jsonrpc.CallGuard;
 import network.superblock.jsonrpc.JsonRpcClient;
@@ -30,8 +34,8 @@ import reactor.core.publisher.Flux;
 
 /**
  * Calls a Superblock network. Its methods block, many threads may share it, and it needs no
- * closing. A call that fails throws an {@link ApiException}. The waits, {@link #send} and {@link
- * #submit} repeat calls; for any other, use {@link #withBackOff}.
+ * closing. A call that fails throws an {@link ApiException}. The waits, {@link #send}, {@link
+ * #relay} and {@link #submit} repeat calls; for any other, use {@link #withBackOff}.
  *
  * <p>A method that lists takes a {@code limit} from 1 to 500, or null for 50. Its {@code cursor} is
  * the {@code next} of the page before, or null for the first page.
@@ -205,6 +209,23 @@ public final class SuperblockClient {
   }
 
   /**
+   * Gives a signed order to the relayer, and returns its xT. It may be repeated.
+   *
+   * @throws XtException.NoReceiver if the order's receiver is a smart wallet that the receiving
+   *     rollup lacks. No key belongs to that address, so tokens there may be lost for good.
+   */
+  public XtId relay(SignedOrder signed) {
+    var receiver = signed.order().receiver();
+    var far = signed.order().receiveChainId();
+    if (!far.equals(signed.chainId())
+        && isContract(signed.chainId(), receiver)
+        && !isContract(far, receiver)) {
+      throw new XtException.NoReceiver(receiver, far);
+    }
+    return requireNonNull(withBackOff(() -> relayer().relay(signed)).getBody()).xtId();
+  }
+
+  /**
    * Waits until an xT has the status {@code goal}, or a later one on its way to L1. It follows the
    * xT's event stream, and reconnects as long as the time lasts.
    *
@@ -244,6 +265,12 @@ public final class SuperblockClient {
    */
   public Flux<EventReport> events(XtId xt) {
     return Flux.defer(() -> follower(xt).events());
+  }
+
+  /** An account that delegates by EIP-7702 has code, but still has its key on every rollup. */
+  private boolean isContract(ChainId chain, Address account) {
+    var code = rollup(chain).codeAt(account);
+    return !code.isEmpty() && !code.toHex().startsWith("ef0100");
   }
 
   private XtFollower follower(XtId xt) {

@@ -3,6 +3,8 @@ package network.superblock.client;
 import java.time.Duration;
 import network.superblock.api.xt.XtReason;
 import network.superblock.api.xt.XtReport;
+import network.superblock.ethereum.Address;
+import network.superblock.ethereum.ChainId;
 import network.superblock.protocol.XtId;
 import network.superblock.protocol.queue.StatusName;
 import org.jspecify.annotations.Nullable;
@@ -54,6 +56,16 @@ public abstract sealed class XtException extends RuntimeException {
 
     public Objection objection() {
       return objection;
+    }
+  }
+
+  /** An order would pay a smart wallet on a rollup where it does not exist. Nothing was sent. */
+  public static final class NoReceiver extends XtException {
+
+    NoReceiver(Address wallet, ChainId chain) {
+      super(
+          "the smart wallet %s has no code on rollup %s, so name another receiver"
+              .formatted(wallet, chain));
     }
   }
 

@@ -5,6 +5,7 @@ import static network.superblock.acceptance.TestDevnet.A;
 import static network.superblock.acceptance.TestDevnet.B;
 import static network.superblock.protocol.queue.StatusName.INCLUDED;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import java.util.stream.Gatherers;
 import java.util.stream.IntStream;
@@ -15,6 +16,7 @@ import network.superblock.api.order.SignedOrder;
 import network.superblock.api.xt.XtReason;
 import network.superblock.client.ApiException;
 import network.superblock.client.SuperblockClient;
+import network.superblock.client.XtException;
 import network.superblock.contracts.CallRouterContract;
 import network.superblock.devnet.chain.DevKey;
 import network.superblock.devnet.setup.Accounts;
@@ -87,6 +89,16 @@ class CallsTest {
   }
 
   @Test
+  void aNewUsersFourOrdersShareOnePermitAndEachCommitsInItsFirstXt() {
+    var user = token.newUser(100);
+    var orders = IntStream.range(0, 4).mapToObj(nonce -> token.order(user, nonce, 10, 10)).toList();
+
+    assertThat(orders.stream().gather(Gatherers.mapConcurrent(4, token::relay)))
+        .doesNotHaveDuplicates();
+    assertThat(token.balance(B, user.address())).isEqualTo(40);
+  }
+
+  @Test
   void theRelayerRefusesABadOrderWithItsReason() {
     var user = token.newUser(100);
     ObjectNode good = ApiJson.MAPPER.valueToTree(token.order(user, 0, 80, 80));
@@ -108,6 +120,11 @@ class CallsTest {
     assertRefused(negative, 400, "malformed-body");
     assertRefused(good.deepCopy().without("permit"), 400, "malformed-body");
     assertThat(token.balance(A, user.address())).isEqualTo(100);
+
+    var onlyOnA = token.deploy(A, Bytes.fromHex("60015ff3"));
+    good.withObject("/order").put("receiver", onlyOnA.toString());
+    assertThatThrownBy(() -> console.relay(ApiJson.MAPPER.treeToValue(good, SignedOrder.class)))
+        .isInstanceOf(XtException.NoReceiver.class);
   }
 
   @Test

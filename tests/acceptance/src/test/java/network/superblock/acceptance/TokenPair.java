@@ -147,9 +147,7 @@ public final class TokenPair {
 
   /** Posts an order to the relayer, and waits until both rollups have mined its xT. */
   public XtId relay(SignedOrder order) {
-    var console = network.console();
-    var xt =
-        requireNonNull(console.withBackOff(() -> console.relayer().relay(order)).getBody()).xtId();
+    var xt = network.console().relay(order);
     network.waitFor(xt, INCLUDED);
     return xt;
   }

@@ -1,0 +1,50 @@
+import { type Address, type Hex, decodeFunctionData, hexToNumber, isAddressEqual, slice } from 'viem';
+import { WalletError } from './errors.js';
+import { bridgeAbi, crosschainTokenAbi } from './generated.js';
+import { type Network, getAddresses, rollupClient } from './network.js';
+import { kindOf } from './wallet.js';
+
+type Destination = { chainId: number; receiver?: Address };
+type Payment = { chainId: number; user: Address; app: Address; data: Hex; receive?: Destination };
+
+/**
+ * Refuses an order that pays a smart wallet's address on a rollup where that wallet does not exist. No key belongs to
+ * such an address, so the tokens may be lost for good.
+ */
+export async function requireReceivers(network: Network, payment: Payment) {
+  const { chainId: home, user, data, receive } = payment;
+  const isContract = async (chainId: number, account: Address) =>
+    await kindOf(rollupClient(network, chainId), account) === 'contract';
+  const inCall = destinationsIn(network, payment);
+  if (!inCall && !receive && names(data, user) && await isContract(home, user)) {
+    throw new WalletError('no-receiver',
+      `The call names the smart wallet ${user}, which another rollup may lack. Say in \`receive\` who is paid where.`);
+  }
+  for (const { chainId, receiver = user } of [...(inCall ?? []), ...(receive ? [receive] : [])]) {
+    if (chainId !== home && await isContract(home, receiver) && !await isContract(chainId, receiver)) {
+      throw new WalletError('no-receiver', `${receiver} is a smart wallet on rollup ${home}, but has no code on rollup `
+        + `${chainId}, so tokens there could be lost. Name another receiver, or deploy the wallet there first.`);
+    }
+  }
+}
+
+/** Reads whom our own contracts pay on another rollup. It returns nothing for any other call. */
+function destinationsIn(network: Network, { user, app, data }: Payment): Destination[] | undefined {
+  try {
+    const { functionName, args } = decodeFunctionData({ abi: [...bridgeAbi, ...crosschainTokenAbi], data });
+    if (functionName === 'crosschainTransfer') {
+      // ERC-7930 has five bytes, the chain id, one byte, and the address.
+      return [{ chainId: hexToNumber(slice(args[0], 5, -21)), receiver: slice(args[0], -20) }];
+    }
+    if (!isAddressEqual(app, getAddresses(network).bridge)) return undefined;
+    if (functionName === 'send') return [{ chainId: Number(args[0]), receiver: args[3] }];
+    if (functionName === 'sendAndCall') return names(args[0].data, user) ? [{ chainId: Number(args[0].chainId) }] : [];
+    return undefined;
+  } catch {
+    return undefined;
+  }
+}
+
+function names(data: Hex, account: Address): boolean {
+  return data.toLowerCase().includes(account.slice(2).toLowerCase());
+}

@@ -1,0 +1,73 @@
+import {
+  type Address, BaseError, type Hash, type Hex, type PublicClient, compactSignatureToSignature, parseAbi,
+  parseCompactSignature, parseSignature, serializeSignature, size,
+} from 'viem';
+import { WalletError } from './errors.js';
+
+const POLL_MILLIS = 500;
+const OUTAGES = ['HttpRequestError', 'TimeoutError', 'LimitExceededRpcError', 'ResourceUnavailableRpcError'];
+
+const erc1271Abi = parseAbi(['function isValidSignature(bytes32 hash, bytes signature) view returns (bytes4)']);
+
+/** A `delegated` account has code by EIP-7702, and still has its key on every rollup. */
+export async function kindOf(rollup: PublicClient, address: Address): Promise<'plain' | 'delegated' | 'contract'> {
+  const code = await rollup.getCode({ address });
+  if (!code) return 'plain';
+  return code.startsWith('0xef0100') ? 'delegated' : 'contract';
+}
+
+/** Returns a key's signature as 65 bytes with a v of 27 or 28, and nothing for any other signature. */
+export function keySignature(signature: Hex): Hex | undefined {
+  try {
+    if (size(signature) !== 64) return serializeSignature(parseSignature(signature));
+    return serializeSignature(compactSignatureToSignature(parseCompactSignature(signature)));
+  } catch {
+    return undefined;
+  }
+}
+
+/**
+ * Deals with two signatures that Permit2 would refuse without a clear reason. A Safe that signs on chain answers `0x`,
+ * which holds only once its transaction has run. And an account's delegate may know nothing of signatures.
+ */
+export async function untilSignatureHolds(
+  rollup: PublicClient,
+  { user, permit2, hash, signature }: { user: Address; permit2: Address; hash: Hash; signature: Hex },
+  signal: AbortSignal,
+) {
+  const holds = async (form: Hex) => '0x1626ba7e' === await rollup.readContract({
+    account: permit2, address: user, abi: erc1271Abi, functionName: 'isValidSignature', args: [hash, form],
+  }).catch(absent);
+  if (signature === '0x') return poll(() => holds(signature), signal);
+  const ofKey = keySignature(signature);
+  if (ofKey && await kindOf(rollup, user) === 'delegated' && !await holds(ofKey)) {
+    throw new WalletError('signature-refused',
+      'This account delegates to a contract that refuses its signature. End the delegation, or use another account.');
+  }
+}
+
+/** Asks until the answer is true, also through an outage. */
+export async function poll(isDone: () => Promise<boolean>, signal: AbortSignal) {
+  const ask = () => isDone().catch((error) => (isOutage(error) ? false : Promise.reject(error)));
+  while (!await abortable(ask, signal)) await new Promise((resume) => setTimeout(resume, POLL_MILLIS));
+}
+
+/** Stops waiting when the signal fires, and begins nothing after that. A wallet may never answer. */
+export function abortable<T>(work: () => Promise<T>, signal: AbortSignal): Promise<T> {
+  return new Promise((resolve, reject) => {
+    signal.throwIfAborted();
+    const abort = () => reject(signal.reason);
+    signal.addEventListener('abort', abort);
+    work().then(resolve, reject).finally(() => signal.removeEventListener('abort', abort));
+  });
+}
+
+/** A revert says that a contract lacks a function. An outage says nothing, and must not cost the user an `approve`. */
+export function absent(error: unknown): undefined {
+  if (isOutage(error)) throw error;
+  return undefined;
+}
+
+function isOutage(error: unknown): boolean {
+  return error instanceof BaseError && !!error.walk((cause: any) => OUTAGES.includes(cause?.name));
+}
