@@ -48,6 +48,7 @@ const foreignErrors = [
 const abi = [
   ...foreignErrors,
   ...abisIn(UNISWAP, 'IMulticall3.sol/IMulticall3.default'),
+  ...abisIn(OURS, 'Reserve', 'Route'),
   ...abisIn(OURS, 'PingPong', 'Relay', 'CrosschainToken', 'TokenBridge', 'Orders', 'Erc7786Adapter', 'CallRouter', 'Mailbox'),
 ];
 const kept = ['type', 'name', 'inputs', 'indexed', 'components'];

@@ -9,6 +9,7 @@ import { fromHex as rlp } from 'ox/Rlp';
 import { wordOf } from '../../main/resources/page/js/explorer/abi.js';
 import { ERRORS, explainReason, explainRevert, isBareRevert, servedCalls, WORDS } from '../../main/resources/page/js/explorer/errors.js';
 import { find, MOST_ROLLUPS } from '../../main/resources/page/js/explorer/find.js';
+import { headlineOf } from '../../main/resources/page/js/explorer/headline.js';
 import { messagesOf } from '../../main/resources/page/js/explorer/messages.js';
 import { ownExplorerUrl, pathOf, routeOf, sliceOf, termOf } from '../../main/resources/page/js/explorer/paths.js';
 import { argumentsOf, decodeLog, functionName } from '../../main/resources/page/js/explorer/signatures.js';
@@ -20,6 +21,7 @@ import { pauseOf } from '../../main/resources/page/js/explorer/view/xt.js';
 const address = (byte) => `0x${byte.repeat(20)}`;
 const [MAILBOX, ROUTER, ORDERS, APP, POOL, USER] = ['01', '02', '03', 'aa', 'bb', 'cc'].map(address);
 const [BRIDGE, GOLD, SILVER, EXECUTOR, RELAYER] = ['04', '60', '51', 'ee', 'ff'].map(address);
+const [ETHER, ROUTE, RESERVE_IN, RESERVE_OUT, WRAPPED_GOLD, WRAPPED_ETHER] = ['00', '05', 'e1', 'e2', '61', '62'].map(address);
 const HASH = `0x${'ab'.repeat(32)}`;
 
 const word = (value) => BigInt.asUintN(256, BigInt(value)).toString(16).padStart(64, '0');
@@ -55,7 +57,7 @@ test('a revert is put into plain words', () => {
 });
 
 test('every error of the contracts that apps use has words', () => {
-  const errors = ['Mailbox', 'CallRouter', 'Erc7786Adapter', 'Orders', 'TokenBridge', 'CrosschainToken']
+  const errors = ['Mailbox', 'CallRouter', 'Erc7786Adapter', 'Orders', 'TokenBridge', 'CrosschainToken', 'Reserve', 'Route']
     .flatMap(abiOf).filter((entry) => entry.type === 'error');
   assert.ok(errors.length > 50);
   for (const error of errors) {
@@ -104,7 +106,7 @@ test('calls and logs have names only if they fit their declarations', () => {
   assert.deepEqual([wordOf('0x50494e47'), wordOf('0x500a')], ['PING', null]);
 });
 
-const LEGS = [1, 2, 3].map((chainId) => ({ chainId, contracts: { mailbox: MAILBOX, router: ROUTER, orders: ORDERS, bridge: BRIDGE } }));
+const LEGS = [1, 2, 3].map((chainId) => ({ chainId, contracts: { mailbox: MAILBOX, router: ROUTER, orders: ORDERS, bridge: BRIDGE, route: ROUTE } }));
 let keys = 0;
 
 /** Returns the two logs of a message. */
@@ -158,16 +160,23 @@ const ANSWERS = {
   [`1 ${GOLD} 0x95d89b41`]: string('GOLD'), [`1 ${GOLD} 0x313ce567`]: `0x${word(2)}`,
   [`2 ${SILVER} 0x95d89b41`]: string('SILVER'), [`2 ${SILVER} 0x313ce567`]: `0x${word(3)}`,
   [`1 ${ORDERS} ${revert('executorOf(address)', USER)}`]: `0x${word(EXECUTOR)}`,
+  [`2 ${BRIDGE} ${revert('originOf(address)', WRAPPED_GOLD)}`]: `0x${word(1)}${word(GOLD)}`,
+  [`2 ${BRIDGE} ${revert('originOf(address)', WRAPPED_ETHER)}`]: `0x${word(1)}${word(ETHER)}`,
+  [`2 ${RESERVE_IN} ${revert('counterpart(address)', SILVER)}`]: `0x${word(WRAPPED_GOLD)}`,
+  [`2 ${RESERVE_OUT} ${revert('counterpart(address)', WRAPPED_ETHER)}`]: `0x${word(ETHER)}`,
 };
 
-/** Sums up an order that swaps through the bridge. An address appears as its first byte. */
-async function swap({ bridge = BRIDGE, orders = ORDERS, answers = ANSWERS, more = [] } = {}) {
+/** Makes the report and the legs of an order that swaps through the bridge. */
+function order({
+  bridge = BRIDGE, orders = ORDERS, more = [], during = [], later = [],
+  input = ['00', GOLD, word(1000)], output = ['01', SILVER], target = [POOL, '414bf389'], brought = [19_920, 50],
+}) {
   const there = message(1, 2, ROUTER, 0, packed(
-    '00', bridge, bridge, revert('receiveCall()'), word(1).slice(48), '00', GOLD, word(1000), EXECUTOR, '01', SILVER, POOL, '414bf389'));
-  const back = message(2, 1, ROUTER, 1, packed('0100', word(19_920), word(50)));
+    '00', bridge, bridge, revert('receiveCall()'), word(1).slice(48), ...input, EXECUTOR, ...output, ...target));
+  const back = message(2, 1, ROUTER, 1, packed('0100', ...brought.map(word)));
   const received = (emitter, to) => event(emitter, 'TokensReceived(uint256,address,address,uint256)', [2, APP, to], word(19_920));
   const executed = event(orders, 'OrderExecuted(address,uint256,address,bytes)', [USER, 0, BRIDGE], word(32) + word(0));
-  const logs = [[there.write, back.read, received(APP, APP), received(BRIDGE, USER), ...more, executed], [there.read, back.write]];
+  const logs = [[there.write, back.read, received(APP, APP), received(BRIDGE, USER), ...more, executed], [there.read, ...during, back.write, ...later]];
   const execute = abiOf('Orders').find(({ name }) => name === 'execute');
   const selector = revert(signatureOf(execute));
   const terms = encode(parameters(execute.inputs), [USER, [[GOLD, 1025n], 0n, 0n], [BRIDGE, '0x', USER, 1n, GOLD, 0n, RELAYER, 25n], '0x', '0x']);
@@ -177,22 +186,85 @@ async function swap({ bridge = BRIDGE, orders = ORDERS, answers = ANSWERS, more 
   };
   const legs = [{ to: ORDERS, selector }, { to: ROUTER, selector: revert('serve(uint256[])') }]
     .map((each, index) => ({ ...LEGS[index], calls: [{ ...each, index: 0, hash: `0x0${index}`, from: RELAYER }] }));
-  const { sentences, notes } = await summarize(report, legs, async (chain, _, asked) => answers[`${chain} ${asked.to ?? asked} ${asked.data ?? ''}`] ?? null);
+  return [report, legs];
+}
+
+async function swap({ answers = ANSWERS, ...changes } = {}) {
+  const { sentences, notes } = await summarize(...order(changes), async (chain, _, asked) => answers[`${chain} ${asked.to ?? asked} ${asked.data ?? ''}`] ?? null);
+  return [...sentences, ...notes].map(inWords);
+}
+
+const NAMES = [{ chain: '1', address: GOLD, symbol: string('GOLD'), decimals: `0x${word(2)}` }];
+const headline = (changes) => inWords(headlineOf(...order(changes), NAMES));
+
+/** An address appears as its first byte. */
+function inWords(parts) {
   const textOf = ({ account, token, amount, selector: called }) => account?.slice(2, 4) ?? (token
     ? `${amount ? `${roughly(amount, token.decimals ?? 0)} ` : ''}${token.symbol ?? token.address.slice(2, 4)}` : functionName(called));
-  return [...sentences, ...notes].map((parts) => parts.map((part) => (typeof part === 'string' ? part : textOf(part))).join(''));
+  return parts.map((part) => (typeof part === 'string' ? part : textOf(part))).join('');
 }
 
 test('a swap says who sent what, what came back, and the fee', async () => {
   assert.deepEqual(await swap(), [
-    'cc sent 10 GOLD from rollup 1 to bb on rollup 2, and called exactInputSingle on it.',
-    '19.92 SILVER came back to cc on rollup 1.',
+    'cc sent 10 GOLD from rollup 1 to bb on rollup 2, and called exactInputSingle on it. It arrived as GOLD.1.',
+    '19.92 SILVER.2 came back to cc on rollup 1.',
     '0.5 GOLD was not spent, and came back to cc.',
     'The fee was 0.25 GOLD.',
-    'On rollup 2, GOLD is a wrapper. Its home is rollup 1.',
-    'On rollup 1, SILVER is a wrapper. Its home is rollup 2.',
+    'On rollup 2, GOLD.1 is a wrapper. Its home is rollup 1.',
+    'On rollup 1, SILVER.2 is a wrapper. Its home is rollup 2.',
   ]);
   assert.match((await swap({ answers: {} }))[0], /^ee sent 1,000 60 from/);
+});
+
+const MILLI = 10n ** 15n;
+const exchanged = (reserve, token, taken, paid) =>
+  event(reserve, 'Exchanged(address,address,uint256,uint256)', [token, USER], word(taken) + word(paid));
+const RUN = abiOf('Route').find(({ name }) => name === 'run');
+const ROUTED = {
+  target: [ROUTE, revert(signatureOf(RUN)),
+    encode(parameters(RUN.inputs), [[WRAPPED_GOLD, 1000n, RESERVE_IN, POOL, '0x18cbafe5', RESERVE_OUT, WRAPPED_ETHER, 0n]])],
+  during: [exchanged(RESERVE_IN, SILVER, 1000, 9990), exchanged(POOL, ETHER, 1, 1), exchanged(RESERVE_OUT, WRAPPED_ETHER, 500n * MILLI, 499n * MILLI)],
+  later: [exchanged(RESERVE_IN, SILVER, 1, 1)],
+  output: ['00', ETHER],
+  brought: [499n * MILLI, 0],
+};
+
+test('a swap through reserves is told step by step, and ends in real ether', async () => {
+  assert.deepEqual(await swap(ROUTED), [
+    'cc sent 10 GOLD from rollup 1 to 05 on rollup 2. It arrived as GOLD.1.',
+    'The reserve e1 gave 9.99 SILVER for 10 GOLD.1.',
+    '05 called swapExactTokensForETH on bb.',
+    'The reserve e2 gave 0.499 ETH.1 for 0.5 ETH.',
+    '0.499 ETH came back to cc on rollup 1, as real ether.',
+    'The fee was 0.25 GOLD.',
+    'On rollup 2, GOLD.1 is a wrapper. Its home is rollup 1.',
+    'On rollup 2, ETH.1 is a wrapper, not real ether. Its home is rollup 1.',
+    'Anybody can make a reserve, and only its own log vouches for what it paid.',
+  ]);
+  assert.equal(headline(ROUTED), 'cc sent 10 GOLD from 1 to bb on 2 for swapExactTokensForETH, and 0.499 ETH came back.');
+  const [, run, terms] = ROUTED.target;
+  for (const target of [[APP, run, terms], [ROUTE, run], [ROUTE, run, word(-1)]])
+    assert.doesNotMatch((await swap({ ...ROUTED, target })).join(), /reserve|swapExact/);
+});
+
+test('ether’s wrapper is never called ETH, and a reserve’s ether is its own claim', async () => {
+  const wrapped = { input: ['01', ETHER, word(MILLI)], output: ['01', ETHER], brought: [MILLI, MILLI] };
+  assert.doesNotMatch([...await swap(wrapped), headline(wrapped)].join(), /ETH(?!\.2)/);
+  assert.match((await swap(wrapped))[0], /sent 0.001 ETH.2 .* It arrived as real ether/);
+  const moved = {
+    input: ['00', ETHER, word(500n * MILLI)], target: [RESERVE_OUT, revert('exchange(address,uint256,uint256,address)')],
+    during: [exchanged(RESERVE_OUT, ETHER, 500n * MILLI, 499n * MILLI)], brought: [0, 0],
+  };
+  assert.equal((await swap(moved))[1], 'The reserve reports paying 0.499 ETH to cc on rollup 2, as real ether.');
+  assert.equal(headline(moved), 'cc sent 0.5 ETH from 1 to a reserve on 2, which reports paying 0.499 ETH to cc.');
+});
+
+test('a row names no forged user, and only the signers of an xT that has not taken effect', () => {
+  assert.match(headline({ orders: APP }), /^For ff, ee sent 10 GOLD .* went to cc on 1\.$/);
+  assert.equal(headline({ bridge: APP }), 'For cc, aa sent a call of receiveCall from 1 to aa on 2.');
+  const [report, legs] = order({});
+  for (const known of [{ status: 'QUEUED' }, { ...report, status: 'BROKEN' }])
+    assert.equal(inWords(headlineOf({ ...known, signers: [RELAYER], chains: [1, 2] }, legs, [])), 'ff signed an xT for rollups 1 and 2.');
 });
 
 test('an app can forge neither a transfer of the bridge nor an order, and cannot make the summary long', async () => {
@@ -212,7 +284,7 @@ test('a symbol is one short word, and an amount has few digits', async () => {
   const symbol = async (answer, decimals = 18) =>
     (await describe(async (...asked) => (asked[2] === '0x95d89b41' ? answer : `0x${word(decimals)}`), { address: GOLD })).symbol;
   assert.deepEqual([await symbol(string('USDC.e')), await symbol(`0x${utf8('MKR').padEnd(64, '0')}`)], ['USDC.e', 'MKR']);
-  for (const answer of [...['', 'ETH', 'A to you', '000', 'A\u202e', 'A'.repeat(13)].map(string), '0x', null, {}])
+  for (const answer of [...['', 'ETH', 'eth_', '1ETH', 'Ethereum', '\u0415TH', 'ETH.77777', 'GOLD.1', 'A to you', '000', 'A\u202e', 'A'.repeat(13)].map(string), '0x', null, {}])
     assert.equal(await symbol(answer), undefined);
   assert.equal(await symbol(string('GOLD'), -1), undefined);
   assert.deepEqual([0n, 10n ** 11n, 1_992_019_999n, 1_000_000_001n, 12_345n].map((amount) => roughly(amount, 8)),

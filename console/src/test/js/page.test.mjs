@@ -6,6 +6,7 @@ import { join } from 'node:path';
 import { test } from 'node:test';
 import { fileURLToPath } from 'node:url';
 import { ask } from '../../main/resources/page/js/ask.js';
+import { feedsOf } from '../../main/resources/page/js/feeds.js';
 import { follow, pauseBefore } from '../../main/resources/page/js/stream.js';
 import { plural, reasonText, seconds, short } from '../../main/resources/page/js/text.js';
 import { statusTextOf } from '../../main/resources/page/js/view/lanes.js';
@@ -41,6 +42,13 @@ test('a stream leaves coming back to the browser, and opens anew where that give
   assert.equal(lost, 3);
   assert.deepEqual(events, [{ x: 1 }]);
   assert.equal(pauseBefore(50), 15_000);
+});
+
+test('the rows have one read under way, and one more follows for all that happened meanwhile', async (t) => {
+  const fetch = t.mock.method(globalThis, 'fetch', async () => Response.json({ xts: [], tokens: [] }));
+  const { refresh } = feedsOf({ id: 'xt-queue-service', kind: 'xts' }, () => {});
+  await Promise.all(Array.from({ length: 100 }, refresh));
+  assert.deepEqual(fetch.mock.calls.map((call) => call.arguments[0]), Array(2).fill('/shared/xt-queue-service/rows'));
 });
 
 test('numbers and reasons in words', () => {

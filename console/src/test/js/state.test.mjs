@@ -4,10 +4,10 @@ import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import { nothing, reduce } from '../../main/resources/page/js/state/store.js';
 import { clockOf, placeIn } from '../../main/resources/page/js/state/slots.js';
-import { progressOf } from '../../main/resources/page/js/state/xts.js';
+import { progressOf, timeTaken } from '../../main/resources/page/js/state/xts.js';
 import { brokenXts, troubles } from '../../main/resources/page/js/state/progress.js';
 import { newestFirst } from '../../main/resources/page/js/state/superblocks.js';
-import { announcement, summary } from '../../main/resources/page/js/state/services.js';
+import { announcement, servicesOf, summary } from '../../main/resources/page/js/state/services.js';
 
 const XT = `0x${'ab'.repeat(32)}`;
 const BEGIN = Date.parse('2026-01-01T00:00:00Z');
@@ -98,63 +98,43 @@ test('marks and slots are forgotten in time', () => {
   assert.equal(state.log.length, 60);
 });
 
-const xtEvent = (id, status, facts = {}) => ({
-  type: 'xt/event', news: { id, xtId: XT, at: at(id), event: status, status, final: false, attempts: 1, ...facts },
-});
-const places = (state) => progressOf(state.xts.byId[XT]).steps.map((step) => step.place).join(' ');
+/** Makes the report of an xT that has taken one of these steps each second. */
+const after = (...steps) => ({ status: steps.at(-1), timeline: steps.map((status, id) => ({ id, at: at(id), event: status, status })) });
+const places = (report) => progressOf(report).steps.map((step) => step.place).join(' ');
 
-test('an xT walks from queued to final', () => {
-  const state = play(xtEvent(1, 'QUEUED', { attempts: 0 }), xtEvent(2, 'STARTED', { slot: 4 }), xtEvent(3, 'COMMITTED'));
-  assert.equal(places(state), 'done done now next next next next');
-  const final = [xtEvent(4, 'INCLUDED'), xtEvent(5, 'SETTLED', { superblock: 9 }), xtEvent(6, 'PUBLISHED'), xtEvent(7, 'FINALIZED', { final: true })].reduce(reduce, state);
-  assert.equal(places(final), 'done done done done done done done');
-  assert.equal(final.xts.byId[XT].superblock, 9);
-  assert.equal(progressOf(final.xts.byId[XT]).requeues, 0);
-  const rolledBack = reduce(final, xtEvent(8, 'INCLUDED', { event: 'ROLLED_BACK', reason: { kind: 'ROLLED_BACK' } }));
-  assert.equal(places(rolledBack), 'done done done now next next next');
-  assert.equal(rolledBack.xts.byId[XT].superblock, undefined);
-});
-
-test('an aborted xT says why and where it stopped', () => {
-  const reason = { kind: 'VOTED_DOWN', chains: [88888], cause: 'EXECUTION_FAILED', detail: 'reverted' };
-  const state = play(xtEvent(1, 'QUEUED', { attempts: 0 }), xtEvent(2, 'STARTED'), xtEvent(3, 'ABORTED', { final: true, reason }));
-  assert.equal(places(state), 'done done failed next next next next');
-  assert.equal(progressOf(state.xts.byId[XT]).failed, true);
-  assert.deepEqual(state.xts.byId[XT].reason, reason);
+test('an xT walks from queued to final, or shows where it stopped', () => {
+  assert.equal(places(after('QUEUED', 'STARTED', 'COMMITTED')), 'done done now next next next next');
+  assert.equal(places(after('PUBLISHED', 'FINALIZED')), 'done done done done done done done');
+  assert.equal(places(after('FINALIZED', 'INCLUDED')), 'done done done now next next next');
+  assert.equal(places(after('QUEUED', 'STARTED', 'EXPIRED')), 'done done failed next next next next');
+  assert.equal(places(after('SETTLED', 'BROKEN')), 'done done done failed next next next');
+  assert.deepEqual([1, 2].map((attempts) => progressOf({ status: 'STARTED', attempts }).requeues), [0, 1]);
 });
 
 test('an xT of a list tells where it stopped without its history', () => {
-  const listed = (status) => play({ type: 'xts/page', items: [{ xtId: XT, status, final: true, chains: [1, 2] }] });
-  assert.equal(places(listed('ABORTED')), 'done done failed next next next next');
-  assert.equal(places(listed('EXPIRED')), 'done failed next next next next next');
+  assert.equal(places({ status: 'ABORTED' }), 'done done failed next next next next');
+  assert.equal(places({ status: 'EXPIRED' }), 'done failed next next next next next');
 });
 
-test('a rewind and a broken xT are told, and the xT stops after its commit', () => {
+test('an xT’s time runs from its last submission to its first commit, or to its end', () => {
+  assert.equal(timeTaken(after('QUEUED', 'STARTED', 'COMMITTED', 'INCLUDED', 'COMMITTED')), 'committed in 2.00 s');
+  assert.equal(timeTaken(after('QUEUED', 'ABORTED', 'QUEUED', 'STARTED', 'COMMITTED')), 'committed in 2.00 s');
+  assert.equal(timeTaken(after('QUEUED', 'ABORTED')), 'ended after 1.00 s');
+  for (const report of [after('QUEUED', 'ABORTED', 'QUEUED'), after('COMMITTED'), {}]) assert.equal(timeTaken(report), '');
+});
+
+test('a rewind and a broken xT are told', () => {
   const dropped = (number) => ({ type: 'block/event', news: { kind: 'DROPPED', at: at(21), chainId: 77777, number, hash: XT } });
-  const state = play(xtEvent(1, 'SETTLED'), dropped(5), dropped(6), xtEvent(2, 'BROKEN', { final: true }));
-  assert.equal(places(state), 'done done done failed next next next');
+  const state = play(dropped(5), dropped(6), { type: 'xt/event', news: { ...after('BROKEN').timeline[0], xtId: XT } });
   assert.equal(state.log.length, 2);
   assert.match(state.log.map((line) => line.text).join(), /drops its blocks from #5 on/);
 });
 
-test('a requeued xT starts again and counts its tries', () => {
-  const state = play(xtEvent(1, 'STARTED'), xtEvent(2, 'QUEUED', { event: 'REQUEUED', reason: { kind: 'TIMEOUT', chains: [88888] } }), xtEvent(3, 'STARTED', { attempts: 2 }));
-  assert.equal(places(state), 'done now next next next next next');
-  assert.equal(progressOf(state.xts.byId[XT]).requeues, 1);
-});
-
-test('an event that comes late or twice changes no status', () => {
-  const state = play(xtEvent(3, 'COMMITTED'), xtEvent(2, 'STARTED'), xtEvent(3, 'COMMITTED'));
-  assert.equal(state.xts.byId[XT].status, 'COMMITTED');
-  assert.deepEqual(state.xts.byId[XT].events.map((event) => event.id), [2, 3]);
-});
-
-test('a page of xTs is newest first and the list is bounded', () => {
-  const items = Array.from({ length: 30 }, (_, index) => ({ xtId: `0x${index}`, status: 'FINALIZED', final: true, chains: [1, 2] }));
-  const state = play({ type: 'xts/page', items });
-  assert.equal(state.xts.order.length, 12);
-  assert.equal(state.xts.order[0], '0x0');
-  assert.equal(Object.keys(state.xts.byId).length, 12);
+test('the relayer is a service if the network has one, and a rollup that has left is forgotten', () => {
+  const ids = (relayer) => servicesOf({ services: [{ name: 'slot-service', kind: 'SLOTS' }], relayer }).map(({ id }) => id);
+  assert.deepEqual([ids(true), ids(false)], [['slot-service', 'relayer-service'], ['slot-service']]);
+  const state = play(configured, { type: 'progress', id: 'sequencer-88888' }, { ...configured, chains: [77777] });
+  assert.deepEqual([Object.keys(state.lanes), troubles(state.progress)], [['77777'], []]);
 });
 
 test('superblocks follow L1, also backwards', () => {

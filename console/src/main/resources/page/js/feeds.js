@@ -4,7 +4,7 @@ import { ask } from './ask.js';
 import { STATUS_OF } from './state/superblocks.js';
 
 const XT_EVENTS = ['QUEUED', 'REQUEUED', 'PUT_OFF', 'REORGED', 'ROLLED_BACK', 'STARTED', 'COMMITTED', 'ABORTED', 'INCLUDED',
-  'SETTLED', 'PUBLISHED', 'FINALIZED', 'EXPIRED', 'WITHDRAWN', 'REPLACED', 'WITHDRAWING', 'REWOUND', 'BROKEN'];
+  'SETTLED', 'PUBLISHED', 'FINALIZED', 'EXPIRED', 'WITHDRAWN', 'REPLACED', 'WITHDRAWING', 'REWOUND', 'BROKEN', 'CORRECTED'];
 const SLOT_EVENTS = ['StartSlot', 'RollBackAndStartSlot', 'StartSc', 'Decided', 'RequestSeal', 'SlotClosed', 'XtsOverdue'];
 const SEQUENCER_EVENTS = ['vote', 'withdrawal', 'block', 'alarm'];
 const GATEWAY_EVENTS = ['SyncChanged', 'PeerBanned'];
@@ -35,6 +35,8 @@ export function feedsOf(service, dispatch) {
       const refresh = async () => dispatch({ type: 'peers', gateway: service.id, peers: await get('/api/v1/peers') });
       return { types: GATEWAY_EVENTS, onEvent: () => void refresh().catch(() => {}), refresh, every: 5000 };
     }
+    case 'relayer':
+      return { types: [], refresh: async () => {} };
     default:
       throw new Error(`no feed of ${service.kind}`);
   }
@@ -63,24 +65,30 @@ function slots(get, dispatch) {
 }
 
 function xts(get, dispatch) {
-  // Events do not name an xT's chains. One list a second does, however many xTs come.
-  let isAsking = false;
-  const askForChains = async () => {
-    for (const { xtId, chains, queuedAt } of (await get('/api/v1/xts')).items)
-      dispatch({ type: 'xt/chains', xtId, chains, queuedAt });
+  // The console answers after a second, so one read covers any number of events.
+  let [isAsking, isStale] = [false, false];
+  const refresh = async () => {
+    isStale = true;
+    if (isAsking) return;
+    isAsking = true;
+    try {
+      while (isStale) {
+        isStale = false;
+        dispatch({ type: 'xts/rows', ...await get('/rows') });
+      }
+    } finally {
+      isAsking = false;
+    }
   };
   return {
     types: XT_EVENTS,
-    onEvent: (kind, news) => {
+    onEvent: (_, news) => {
       dispatch({ type: 'xt/event', news });
-      if (kind !== 'QUEUED' || isAsking) return;
-      isAsking = true;
-      setTimeout(() => {
-        isAsking = false;
-        askForChains().catch(() => {});
-      }, 1000);
+      if (!document.hidden) void refresh().catch(() => {});
     },
-    refresh: async () => dispatch({ type: 'xts/page', items: (await get('/api/v1/xts')).items }),
+    refresh,
+    // A read may have failed, or a token may have told its name late.
+    every: 10_000,
   };
 }
 

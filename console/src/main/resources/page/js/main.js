@@ -3,7 +3,7 @@
 import { ask } from './ask.js';
 import { byId, text } from './dom.js';
 import { feedsOf } from './feeds.js';
-import { announcement } from './state/services.js';
+import { announcement, servicesOf } from './state/services.js';
 import { storeOf } from './state/store.js';
 import { follow } from './stream.js';
 import { drawClock } from './view/clock.js';
@@ -27,23 +27,56 @@ async function start() {
       'This page needs server-sent events (EventSource), and your browser lacks them. Use a current ' +
         'Firefox, Chrome, Edge or Safari, or watch on the command line: ./superblock tail slot --follow');
   const network = await ask('/api/v1/network');
-  const services = network.services.map(({ name, kind, chainId }) =>
-    ({ id: name, label: name, kind: kind.toLowerCase(), chain: chainId }));
   text(byId('network'), network.name);
   document.title = `${network.name} – Superblock console`;
   const store = storeOf(draw());
-  store.dispatch({
-    type: 'configured',
-    at: Date.now(),
-    services,
-    chains: services.filter((each) => each.kind === 'sequencer').map((each) => each.chain),
+  let services = servicesOf(network);
+  let watching = watch(services, store);
+  // The registry can gain or lose a rollup while the page is open.
+  repeat(10_000, async () => {
+    const next = await ask('/api/v1/network').then(servicesOf, () => services);
+    if (JSON.stringify(next) === JSON.stringify(services)) return;
+    watching.abort();
+    services = next;
+    watching = watch(services, store);
   });
-  const listeners = new Map(services.map((service) => [service.id, listen(service, store)]));
-  follow((event) => listeners.get(event.service)?.(event),
-    () => listeners.forEach((listener) => listener({ type: 'unreachable' })));
-  services.filter(({ kind }) => WITH_PROGRESS.includes(kind)).forEach(({ id }) => watchProgress(id, store));
   if (network.demos) offerDemos(store);
   tick(store);
+}
+
+/** Follows these services until the caller aborts the controller that it gets. */
+function watch(services, store) {
+  const watching = new AbortController();
+  const { signal } = watching;
+  const dispatch = (action) => signal.aborted || store.dispatch(action);
+  dispatch({ type: 'configured', at: Date.now(), services, chains: services.flatMap((each) => each.chain ?? []) });
+  const listeners = new Map();
+  for (const service of services) {
+    const listener = listen(service, dispatch, signal);
+    const check = (name) => ask(`/shared/${service.id}/actuator/health/${name}`);
+    // The relayer has no events.
+    if (service.kind !== 'relayer') listeners.set(service.id, listener);
+    else repeat(3000, async () => listener({ type: await check('readiness').then(() => 'connected', () => 'unreachable') }), signal);
+    if (!WITH_PROGRESS.includes(service.kind)) continue;
+    // A stream stays connected while nothing moves, so only the health checks tell of a standstill.
+    repeat(3000, async () => {
+      // A failing check answers 503, with the same JSON.
+      const health = await check('progress').catch((failure) => failure.json);
+      dispatch({ type: 'progress', id: service.id, health });
+    }, signal);
+  }
+  signal.onabort = follow((event) => listeners.get(event.service)?.(event),
+    () => listeners.forEach((listener) => listener({ type: 'unreachable' })));
+  return watching;
+}
+
+/** Runs an action again and again, with a pause of so many milliseconds. It rests while the page is hidden. */
+async function repeat(pause, action, signal) {
+  while (!signal?.aborted) {
+    if (document.hidden) await new Promise((resume) => document.addEventListener('visibilitychange', resume, { once: true }));
+    await action();
+    await new Promise((resume) => setTimeout(resume, pause));
+  }
 }
 
 /** Draws what has changed, once a frame. */
@@ -78,21 +111,20 @@ function paint(state, before) {
   if (changed('services', 'progress')) drawServices(state);
 }
 
-function listen(service, store) {
-  const feed = feedsOf(service, store.dispatch);
+function listen(service, dispatch, signal) {
+  const feed = feedsOf(service, dispatch);
+  let known = 'connecting';
   let lostOnce = false;
   const report = (status) => {
-    if (store.state.services[service.id].status === status) return;
-    store.dispatch({ type: 'service/state', id: service.id, label: service.label, status, at: Date.now(), again: lostOnce });
+    if (known === status) return;
+    known = status;
+    dispatch({ type: 'service/state', id: service.id, label: service.label, status, at: Date.now(), again: lostOnce });
     if (status === 'lost') lostOnce = true;
   };
   const refresh = () => feed.refresh().catch(() => {
     // The stream says whether the service is there; the next connection asks again.
   });
-  if (feed.every)
-    setInterval(() => {
-      if (!document.hidden && store.state.services[service.id].status === 'live') refresh();
-    }, feed.every);
+  if (feed.every) repeat(feed.every, () => known === 'live' && refresh(), signal);
   return ({ type, data }) => {
     if (type === 'unreachable') report('lost');
     else if (type === 'connected') {
@@ -100,16 +132,6 @@ function listen(service, store) {
       refresh();
     } else if (feed.types.includes(type)) feed.onEvent(type, data);
   };
-}
-
-/** A stream stays connected while nothing moves, so only the health checks tell of a standstill. */
-async function watchProgress(id, store) {
-  if (!document.hidden) {
-    // A failing check answers 503, with the same JSON.
-    const health = await ask(`/shared/${id}/actuator/health/progress`).catch((failure) => failure.json);
-    store.dispatch({ type: 'progress', id, health });
-  }
-  setTimeout(() => watchProgress(id, store), 3000);
 }
 
 function tick(store) {

@@ -6,17 +6,23 @@ const LONGEST_PAUSE = 15_000;
 /** Returns how many milliseconds to wait before the next attempt. */
 export const pauseBefore = (attempt) => Math.min(LONGEST_PAUSE, 1000 * 2 ** Math.min(attempt, 10));
 
+/** Returns the function that stops it. */
 export function follow(onEvent, onLost, browser = globalThis) {
   let attempt = 0;
+  let stream, retry;
   open();
+  return () => {
+    browser.clearTimeout(retry);
+    stream.close();
+  };
 
   function open() {
-    const stream = new browser.EventSource('/api/v1/events');
+    stream = new browser.EventSource('/api/v1/events');
     stream.onopen = () => (attempt = 0);
     stream.onmessage = (message) => onEvent(JSON.parse(message.data));
     stream.onerror = () => {
       onLost();
-      if (stream.readyState === 2) browser.setTimeout(open, pauseBefore(attempt++));
+      if (stream.readyState === 2) retry = browser.setTimeout(open, pauseBefore(attempt++));
     };
   }
 }

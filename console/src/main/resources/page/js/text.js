@@ -26,6 +26,10 @@ export function clockTime(iso) {
 /** Tenths of a second, never negative: 3.4 s. */
 export const seconds = (ms) => `${(Math.max(0, ms) / 1000).toFixed(1)} s`;
 
+/** 0.42 s, 63 s, 10 min. */
+export const duration = (ms) =>
+  (ms < 120_000 ? `${(Math.max(0, ms) / 1000).toFixed(ms < 10_000 ? 2 : 0)} s` : `${count(Math.round(ms / 60_000))} min`);
+
 export const wholeSeconds = (ms) => `${Math.ceil(Math.max(0, ms) / 1000)} s`;
 
 const STATES = {

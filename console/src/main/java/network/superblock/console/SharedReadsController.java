@@ -5,6 +5,7 @@ import java.net.URI;
 import java.time.Duration;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Supplier;
 import network.superblock.service.http.ProblemType;
 import org.springframework.http.MediaType;
 import org.springframework.http.ResponseEntity;
@@ -13,6 +14,7 @@ import org.springframework.web.bind.annotation.PathVariable;
 import org.springframework.web.bind.annotation.RestController;
 import org.springframework.web.reactive.function.client.WebClient;
 import reactor.core.publisher.Mono;
+import tools.jackson.databind.json.JsonMapper;
 
 /**
  * Answers the questions that every open live page asks. It gathers equal ones for a moment, and
@@ -26,17 +28,24 @@ class SharedReadsController {
   private static final Duration GATHERING = Duration.ofMillis(250);
   private static final Duration TIMEOUT = Duration.ofSeconds(5);
 
+  /** The rows of xTs cost the queue up to 26 reads. */
+  private static final Duration GATHERING_XTS = Duration.ofSeconds(1);
+
   /** Another team may run a sequencer, and the console holds each answer in memory. */
   private static final int LARGEST_ANSWER = 1 << 20;
 
   /** The page's lists are this long. */
-  private static final String QUERY = "?limit=12";
+  private static final String QUERY = "?limit=" + LiveXts.ROWS;
 
   private final Upstreams upstreams;
   private final WebClient client;
-  private final Map<URI, Mono<ResponseEntity<byte[]>>> gathering = new ConcurrentHashMap<>();
+  private final LiveXts xts;
+  private final JsonMapper json;
+  private final Map<String, Mono<ResponseEntity<byte[]>>> gathering = new ConcurrentHashMap<>();
 
-  SharedReadsController(Upstreams upstreams, WebClient client) {
+  SharedReadsController(Upstreams upstreams, WebClient client, LiveXts xts, JsonMapper json) {
+    this.xts = xts;
+    this.json = json;
     this.upstreams = upstreams;
     this.client =
         client.mutate().codecs(it -> it.defaultCodecs().maxInMemorySize(LARGEST_ANSWER)).build();
@@ -45,17 +54,36 @@ class SharedReadsController {
   @GetMapping("/shared/{name}/{*path}")
   Mono<ResponseEntity<byte[]>> read(@PathVariable String name, @PathVariable String path) {
     var service =
-        upstreams.services().stream()
+        upstreams.routed().stream()
             .filter(it -> it.name().equals(name) && isAskedOf(it, path))
             .findFirst()
             .orElseThrow(
                 () -> ProblemType.NOT_FOUND.exception("The live page asks no such question"));
+    return share(name, path, GATHERING, () -> ask(service.url().resolve(path + QUERY)));
+  }
+
+  @GetMapping("/shared/xt-queue-service/rows")
+  Mono<ResponseEntity<byte[]>> rows() {
+    return share(
+        "xt-queue-service",
+        "/rows",
+        GATHERING_XTS,
+        () ->
+            xts.read()
+                .map(json::writeValueAsBytes)
+                .map(ResponseEntity.ok().contentType(MediaType.APPLICATION_JSON)::body));
+  }
+
+  private Mono<ResponseEntity<byte[]>> share(
+      String name, String path, Duration wait, Supplier<Mono<ResponseEntity<byte[]>>> ask) {
     return gathering.computeIfAbsent(
-        service.url().resolve(path + QUERY),
-        url ->
-            Mono.delay(GATHERING)
-                .doOnNext(_ -> gathering.remove(url))
-                .then(ask(name, url))
+        name + path,
+        question ->
+            Mono.delay(wait)
+                .doOnNext(_ -> gathering.remove(question))
+                .then(Mono.defer(ask).timeout(TIMEOUT))
+                .onErrorMap(
+                    _ -> ProblemType.SERVICE_UNREACHABLE.exception(name + " does not answer"))
                 .cache());
   }
 
@@ -63,15 +91,15 @@ class SharedReadsController {
     return path.equals("/actuator/health/progress")
         || switch (service.kind()) {
           case SLOTS -> path.matches("/api/v1/slots(/current|/\\d{1,18})?");
-          case XTS -> path.equals("/api/v1/xts");
           case SUPERBLOCKS -> path.equals("/api/v1/superblocks");
           case SEQUENCER -> path.equals("/api/v1/sequencer");
           case GATEWAY -> path.equals("/api/v1/peers");
-          case BLOCKS, RELAYER -> false;
+          case RELAYER -> path.equals("/actuator/health/readiness");
+          case BLOCKS, XTS -> false;
         };
   }
 
-  private Mono<ResponseEntity<byte[]>> ask(String name, URI url) {
+  private Mono<ResponseEntity<byte[]>> ask(URI url) {
     return client
         .get()
         .uri(url)
@@ -82,8 +110,6 @@ class SharedReadsController {
                 .map(
                     ResponseEntity.status(answer.statusCode())
                             .contentType(MediaType.APPLICATION_JSON)
-                        ::body))
-        .timeout(TIMEOUT)
-        .onErrorMap(_ -> ProblemType.SERVICE_UNREACHABLE.exception(name + " does not answer"));
+                        ::body));
   }
 }

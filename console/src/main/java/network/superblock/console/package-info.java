@@ -4,7 +4,8 @@
  *
  * <p>{@code Routes} says which service answers each path, and {@code WebSocketRelay} connects
  * wallets' WebSockets to the sequencers. A {@code ServiceFeed} follows each service's events once
- * for all readers, and {@code SharedReadsController} asks their equal questions once.
+ * for all readers, and {@code SharedReadsController} asks their equal questions once. For the rows
+ * of xTs, {@code LiveXts} and {@code TokenNames} put one answer together.
  *
  * <p>springdoc writes each service's OpenAPI document, and {@code OpenApiController} merges them.
  * In service-core, {@code JsonSchemas} derives the schemas from the records, {@code

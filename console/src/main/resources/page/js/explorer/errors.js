@@ -4,6 +4,7 @@ import { abi } from '../../lib/contracts.js';
 import { getSelector, parseItem } from '../../lib/ox.js';
 import { count, reasonText, short } from '../text.js';
 import { decode, isHex, isIdentifier, selectorIn, valuesOf } from './abi.js';
+import { ETHER } from './tokens.js';
 
 const PANICS = new Map([
   [0x01n, 'An assertion in the contract failed.'],
@@ -54,9 +55,16 @@ export const WORDS = {
   WrongValue: 'The call carries {value} wei, and must carry {expected}.',
   ReceiverCannotSpend: 'Tokens for {receiver} would be lost.',
   NotAToken: 'The address {token} is no token with its home on this rollup.',
-  TokenTookMore: 'The token {token} takes a fee on top of the amount, so the bridge cannot carry it.',
+  TokenTookMore: 'The token {token} takes a fee on top of the amount, so neither the bridge nor a reserve takes it.',
   NoWrapper: 'The token {token} has no wrapper here. Call the bridge’s “introduce” on rollup {home}.',
   NotTheBridgeOf: 'The caller {caller} is not the bridge of rollup {chainId}.',
+
+  // Reserves.
+  TooLittleStock: 'The reserve {reserve} would have to pay {needed} units of {token}, but has only {stock}.',
+  NotInReserve: 'The reserve {reserve} does not exchange {token}.',
+  NotTheFunder: 'Only the reserve’s funder may withdraw, and {caller} is not it.',
+  BadTerms: 'A reserve needs a funder, two different tokens, and a fee below the whole amount.',
+  DecimalsDiffer: 'The wrapper has {ofWrapper} decimals, but the local token has {ofLocal}.',
 
   // The cross-chain token.
   NoPeer: 'The token has no peer on rollup {chainId}.',
@@ -170,5 +178,6 @@ export const explainReason = (reason) => (reason?.revertData
 
 function inSentence({ name, type, value }) {
   if (type === 'string' || isIdentifier(name)) return String(value);
+  if (name === 'token' && value === ETHER) return 'ether';
   return typeof value === 'bigint' ? count(value) : short(value);
 }

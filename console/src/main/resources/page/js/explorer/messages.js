@@ -13,7 +13,7 @@ const RETURN_HEAD = 2 + 2 * 2;
 /**
  * Returns the messages, each after those that its sender had read before.
  * Each has the `kind` call, return, minimum or message. It also has the `logsBefore` its write and the `logsAfter` its
- * read, within those transactions.
+ * read, within those transactions. `writtenIn` is the writing transaction's place in its leg.
  *
  * @param results those of the xT's report
  * @param legs the answer of /calls, which names each rollup's contracts
@@ -28,7 +28,7 @@ export function messagesOf(results, legs) {
 /** Lists a leg's reads and writes. Any contract can emit these events, so only the mailbox's count. */
 function stepsOf(leg, contracts) {
   const own = String(leg.chainId);
-  return leg.transactions.flatMap(({ logs }) => logs.flatMap((log, place) => {
+  return leg.transactions.flatMap(({ logs }, index) => logs.flatMap((log, place) => {
     const event = log.address === contracts.get(own)?.mailbox ? decodeLog(log) : null;
     const writes = event?.name === 'MessageWritten';
     if (!writes && event?.name !== 'MessageConsumed') return [];
@@ -36,7 +36,7 @@ function stepsOf(leg, contracts) {
     const other = String(writes ? chainMessageRecipient : chainMessageSender);
     if (other === own || !contracts.has(other)) return [];
     const [source, destination] = writes ? [own, other] : [other, own];
-    const around = writes ? { logsBefore: logs.slice(0, place) } : { logsAfter: logs.slice(place + 1) };
+    const around = writes ? { logsBefore: logs.slice(0, place), writtenIn: index } : { logsAfter: logs.slice(place + 1) };
     return [{ writes, message: { ...message, ...around, source, destination, key: `${source}>${destination}:${key}` } }];
   }));
 }

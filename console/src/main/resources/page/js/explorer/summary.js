@@ -1,13 +1,14 @@
 // Says in sentences what a committed xT did. A sentence is a list of texts and of these parts:
 // { account, chain }, { selector }, { token }, and { amount, token }.
 // A token has its `home`, its `address` there, and the `chain` of its wrapper, or else its home again.
+// `isWrapper` says which of the two a sentence means.
 
 import { decodeParameters, decodeRlp, parseParameters } from '../../lib/ox.js';
 import { plural } from '../text.js';
 import { selectorIn, valuesOf } from './abi.js';
 import { messagesOf } from './messages.js';
 import { decodeLog, functionName, selectorOf } from './signatures.js';
-import { answerOf, describe, ETHER } from './tokens.js';
+import { answerOf, describe, ETHER, heldOn, isEther } from './tokens.js';
 
 /** The summary covers this many steps, orders and receipts, because each costs requests to a rollup. */
 export const MOST = 12;
@@ -16,8 +17,9 @@ const EXECUTE = parseParameters('address, (address, uint256, uint256, uint256),'
   + ' (address, bytes, address, uint256, address, uint256, address, uint256)');
 const EXECUTOR_OF = selectorOf('executorOf(address)');
 const ORIGIN_OF = selectorOf('originOf(address)');
+const COUNTERPART = selectorOf('counterpart(address)');
 
-const say = (texts, ...parts) => texts.flatMap((text, index) => [text, parts[index] ?? ''].flat()).filter((part) => part !== '');
+export const say = (texts, ...parts) => texts.flatMap((text, index) => [text, parts[index] ?? ''].flat()).filter((part) => part !== '');
 const ether = (amount) => ({ amount, token: { address: ETHER } });
 const withArgument = (selector, address) => selector + address.slice(2).padStart(64, '0');
 
@@ -34,21 +36,28 @@ export async function summarize(report, legs, rpc) {
   const who = (account, chain) => (
     { account: orders.find((order) => order.chain === chain && order.executor === account)?.user ?? account, chain });
   const messages = messagesOf(report.results, legs);
+  const exchanges = messages.flatMap((message) => (message.exchanges ?? []).map((exchange) => [exchange, message.source]));
+  await Promise.all(exchanges.slice(0, MOST).map(async ([exchange, chain]) => {
+    const { contracts } = legs.find((leg) => String(leg.chainId) === chain);
+    const [taken] = answerOf(await call(chain, exchange.reserve, withArgument(COUNTERPART, exchange.paidToken)), 'address');
+    exchange.tokens = await Promise.all([exchange.paidToken, taken].map((token) => token && tokenAt(token, chain, contracts, call)));
+  }));
   const steps = [
     ...transactions.flatMap((transaction) => ofTransaction(transaction, orders, messages)),
     ...messages.flatMap((message) => ofMessage(message, who)),
   ];
   const sentences = [...steps.slice(0, MOST), ...await fees(report, transactions, orders, rpc)];
-  const tokens = sentences.flat().flatMap((part) => part.token ?? []);
-  await Promise.all(tokens.map(async (token) => Object.assign(token, await describe(call, token))));
-  const notes = [...new Map(tokens.flatMap(noteOn).map((note) => [JSON.stringify(note), note])).values()];
+  const tokensIn = (all) => all.flat().flatMap((part) => part.token ?? []);
+  const notes = [...new Map(tokensIn(sentences).flatMap(noteOn).map((note) => [JSON.stringify(note), note])).values()];
+  await Promise.all(tokensIn([...sentences, ...notes]).map(async (token) => Object.assign(token, await describe(call, token))));
+  if (exchanges.length > 0) notes.push(say`Anybody can make a reserve, and only its own log vouches for what it paid.`);
   if (steps.length > MOST) notes.push(say`This leaves out ${plural(steps.length - MOST, 'later step')}.`);
   if (transactions.some((each) => each.logsCut)) notes.push(say`Some logs were too large to keep, so steps may be missing.`);
   return { sentences, notes };
 }
 
 /** Joins what the API says of each transaction. */
-function transactionsOf(report, legs) {
+export function transactionsOf(report, legs) {
   return legs.flatMap(({ chainId, contracts = {}, calls }) => {
     const [result, signed] = [report.results, report.transactions].map((all) => all?.find((leg) => leg.chainId === chainId));
     return calls.map((call) => (
@@ -56,7 +65,7 @@ function transactionsOf(report, legs) {
   });
 }
 
-function ordersIn({ logs, contracts, chain, hash, to, selector, raw }) {
+export function ordersIn({ logs, contracts, chain, hash, to, selector, raw }) {
   const events = logs.filter((log) => log.address === contracts.orders).map(decodeLog);
   const isDirect = to === contracts.orders && functionName(selector) === 'execute';
   return events.filter((event) => event?.name === 'OrderExecuted')
@@ -77,13 +86,18 @@ function termsIn(raw) {
 /** Adds the account that acts for the user, and the token of the fee. */
 async function lookUp(order, call) {
   const { chain, contracts, user, terms } = order;
-  const [executor, origin] = await Promise.all([
+  const [executor, token] = await Promise.all([
     call(chain, contracts.orders, withArgument(EXECUTOR_OF, user)),
-    terms && call(chain, contracts.bridge, withArgument(ORIGIN_OF, terms.token)),
+    terms && tokenAt(terms.token, chain, contracts, call),
   ]);
-  const [home, address] = answerOf(origin, 'uint64', 'address');
-  const token = home ? { home: String(home), address, chain } : { home: chain, address: terms?.token, chain };
   return { ...order, executor: answerOf(executor, 'address')[0], token };
+}
+
+/** Asks a rollup's bridge whether an address there is a wrapper, and returns the token. */
+async function tokenAt(local, chain, contracts, call) {
+  const origin = local === ETHER ? null : await call(chain, contracts?.bridge, withArgument(ORIGIN_OF, local));
+  const [home, address] = answerOf(origin, 'uint64', 'address');
+  return heldOn(chain, home && String(home) !== chain ? { home: String(home), address, chain } : { home: chain, address: local, chain });
 }
 
 /** Says whether a transaction only runs the calls of other rollups. */
@@ -114,16 +128,42 @@ function ofMessage(message, who) {
   if (kind === 'return') {
     const receiver = message.paid ? say` to ${who(message.paid, destination)}` : '';
     return [
-      returned && say`${returned} came back${receiver} on rollup ${destination}.`,
+      ...ofReserves(message),
+      returned && say`${returned} came back${receiver} on rollup ${destination}${realEther(returned.token)}.`,
       unspent && say`${unspent} was not spent, and came back to ${to}.`,
     ].filter(Boolean);
   }
   if (kind !== 'call' || message.createsWrapper) return [];
   if (!sent) return [say`${from} on rollup ${source} called ${{ selector }} on ${to} on rollup ${destination}.`];
-  const called = message.isTransfer ? '' : say`, and called ${{ selector }} on it`;
+  const called = message.isTransfer || message.route ? '' : say`, and called ${{ selector }} on it`;
   // Tokens that arrive at an executor are not the user's yet.
   const receiver = { account: message.receiver, chain: destination };
-  return [say`${from} sent ${sent} from rollup ${source} to ${receiver} on rollup ${destination}${called}.`];
+  return [say`${from} sent ${sent} from rollup ${source} to ${receiver} on rollup ${destination}${called}.${arrival(message)}`];
+}
+
+const realEther = (token) => (isEther(token) ? ', as real ether' : '');
+
+function arrival({ sent, destination }) {
+  const token = heldOn(destination, sent.token);
+  return token.movesItself ? '' : say` It arrived as ${isEther(token) ? 'real ether' : { token }}.`;
+}
+
+/** Tells what happened between a call's arrival and its answer, if it went to Route or to a reserve. */
+function ofReserves({ call, exchanges = [], source: chain }) {
+  const at = (account) => ({ account, chain });
+  const route = call?.route;
+  const steps = exchanges.map(({ reserve, to, taken, paid, tokens: [paidToken, takenToken] = [] }) => {
+    if (!paidToken) return say`The reserve ${at(reserve)} made an exchange.`;
+    const payment = { amount: paid, token: paidToken };
+    return route
+      ? say`The reserve ${at(reserve)} gave ${payment}${takenToken ? say` for ${{ amount: taken, token: takenToken }}` : ''}.`
+      : say`The reserve reports paying ${payment} to ${at(to)} on rollup ${chain}${realEther(paidToken)}.`;
+  });
+  if (route?.receiver) {
+    const place = call.sent && exchanges[0]?.reserve === route.reserveIn ? 1 : 0;
+    steps.splice(place, 0, say`${at(call.receiver)} called ${{ selector: route.selector }} on ${at(route.receiver)}.`);
+  }
+  return steps;
 }
 
 async function fees(report, transactions, orders, rpc) {
@@ -139,7 +179,9 @@ async function fees(report, transactions, orders, rpc) {
   return [say`The fee was ${ether(total)} for gas.`];
 }
 
-function noteOn({ chain, movesItself, ...token }) {
+function noteOn({ home, address, chain, movesItself }) {
+  const token = heldOn(chain, { home, address });
   if (movesItself) return [say`${{ token }} moves without the bridge, so only its own contracts vouch for this transfer.`];
-  return chain === token.home ? [] : [say`On rollup ${chain}, ${{ token }} is a wrapper. Its home is rollup ${token.home}.`];
+  const what = address === ETHER ? 'a wrapper, not real ether' : 'a wrapper';
+  return token.isWrapper ? [say`On rollup ${chain}, ${{ token }} is ${what}. Its home is rollup ${home}.`] : [];
 }

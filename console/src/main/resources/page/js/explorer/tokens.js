@@ -7,16 +7,25 @@ export const ETHER = `0x${'0'.repeat(40)}`;
 const [SYMBOL, DECIMALS] = ['0x95d89b41', '0x313ce567'];
 const MOST_DECIMALS = 36n;
 
+/** Returns the token as this rollup has it: away from its home it is a wrapper. */
+export const heldOn = (chain, token) => ({ ...token, isWrapper: chain !== token.home });
+
+export const isEther = ({ address, isWrapper }) => address === ETHER && !isWrapper;
+
 /**
- * Returns the `symbol` and the `decimals`, or neither.
+ * Asks a token at its home for its name.
  *
  * @param call makes an `eth_call`, and gives null for a failure
  */
-export async function describe(call, { home, address }) {
-  if (address === ETHER) return { symbol: 'ETH', decimals: 18 };
-  const answers = await Promise.all([call(home, address, SYMBOL), call(home, address, DECIMALS)]);
-  const [symbol, [decimals]] = [symbolIn(answers[0]), answerOf(answers[1], 'uint256')];
-  return symbol && decimals <= MOST_DECIMALS ? { symbol, decimals: Number(decimals) } : {};
+export async function describe(call, token) {
+  const questions = token.address === ETHER ? [] : [SYMBOL, DECIMALS];
+  return nameOf(token, ...await Promise.all(questions.map((data) => call(token.home, token.address, data))));
+}
+
+/** Returns the `symbol` and the `decimals`, or neither. A wrapper's symbol ends with its home, as in a wallet. */
+export function nameOf({ home, address, isWrapper }, symbolAnswer, decimalsAnswer) {
+  const [symbol, decimals] = address === ETHER ? ['ETH', 18n] : [symbolIn(symbolAnswer), ...answerOf(decimalsAnswer, 'uint256')];
+  return symbol && decimals <= MOST_DECIMALS ? { symbol: isWrapper ? `${symbol}.${home}` : symbol, decimals: Number(decimals) } : {};
 }
 
 /** Returns the values of a short answer; none if they do not fit the types. */
@@ -25,11 +34,11 @@ export function answerOf(hex, ...types) {
   return fields ? fields.map(({ value }) => value) : [];
 }
 
-/** A symbol is one short word, so that it can pass neither for a part of the sentence nor for ether. */
+/** A symbol is one short word, and must not pass for a part of the sentence, for ether or for a wrapper. */
 function symbolIn(answer) {
   // Some old tokens answer with a word instead of a string.
   const symbol = answerOf(answer, 'string')[0] ?? wordOf(answerOf(answer, 'bytes32')[0]?.replace(/(00)+$/, '')) ?? '';
-  return /^\d?[a-z][\w.+-]{0,10}$/i.test(symbol) && !/^(eth|ether|g?wei)\W*$/i.test(symbol) ? symbol : null;
+  return /^\d?[a-z][\w.+-]{0,10}$/i.test(symbol) && !/^\d?(eth|ethers?|ethereum|g?wei)(?![a-z])|\.\d/i.test(symbol) ? symbol : null;
 }
 
 /** Writes an amount with all its digits. */

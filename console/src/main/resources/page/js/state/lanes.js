@@ -7,7 +7,7 @@ const empty = (chain) => ({ chain, report: null, marks: [] });
 export function lanes(state, action) {
   switch (action.type) {
     case 'configured':
-      return action.chains.reduce((all, chain) => change(all, chain, {}), state);
+      return Object.fromEntries(action.chains.map((chain) => [chain, state[chain] ?? empty(chain)]));
     case 'slot/current':
       return (action.report.slot?.rollups ?? []).reduce((all, chain) => change(all, chain, {}), state);
     case 'sequencer/report':

@@ -2,6 +2,7 @@
 
 /** Keeps each service's last answer. An action without `health` means that none came. */
 export function progress(state, action) {
+  if (action.type === 'configured') return {};
   if (action.type !== 'progress') return state;
   const checks = action.health?.components;
   const reasons = checks

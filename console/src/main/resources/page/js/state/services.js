@@ -1,5 +1,12 @@
 // Whether each service can be heard.
 
+/** Lists the services of an answer of /api/v1/network, which tells of the relayer apart. */
+export function servicesOf(network) {
+  const relayer = network.relayer ? [{ name: 'relayer-service', kind: 'RELAYER' }] : [];
+  return [...network.services, ...relayer]
+    .map(({ name, kind, chainId }) => ({ id: name, label: name, kind: kind.toLowerCase(), chain: chainId }));
+}
+
 export function services(state, action) {
   switch (action.type) {
     case 'configured':

@@ -52,11 +52,12 @@ export function statusTextOf({ chain, report }, slot, now, isHeldUp) {
   words.push(`every ${report.blockTime} s`);
   if (report.maxBlockDelayMs !== undefined)
     words.push(`waits only ${report.maxBlockDelayMs / 1000} s for a decision, so an outage can break its xTs`);
-  if (report.outstandingXts.length > 0) words.push(`${plural(report.outstandingXts.length, 'xT')} outstanding`);
+  if (report.outstandingXts?.length > 0) words.push(`${plural(report.outstandingXts.length, 'xT')} outstanding`);
   if (report.blocksKeptBack > 0) words.push(`${plural(report.blocksKeptBack, 'block')} kept back`);
   if (slot && slot.rollups.length > 0 && !slot.rollups.includes(chain)) words.push('not in this slot');
   else if (report.outOfStep) words.push(report.outOfStep);
-  return words.join(', ');
+  // Another team may run the sequencer, and its words must not fill the page.
+  return words.join(', ').slice(0, 400);
 }
 
 function createMark(mark) {

@@ -1,43 +1,50 @@
-// Each xT as a row of steps that can be opened to see its history.
+// Each xT as a row that says who sent what where, and how far it has come. It opens to show its history.
 
 import { byId, el, hidden, keyed, set, text } from '../dom.js';
 import { explainReason } from '../explorer/errors.js';
+import { headlineOf } from '../explorer/headline.js';
 import { pathOf } from '../explorer/paths.js';
-import { progressOf } from '../state/xts.js';
+import { drawSentence } from '../explorer/view/summary.js';
+import { progressOf, timeTaken } from '../state/xts.js';
 import { clockTime, count, short } from '../text.js';
 
 export const STEP_NAMES = { QUEUED: 'Queued', STARTED: 'Started', COMMITTED: 'Committed', INCLUDED: 'Included', SETTLED: 'Settled',
   PUBLISHED: 'Published', FINALIZED: 'Final' };
 export const PLACES = { done: 'done', now: 'now', next: 'to come', failed: 'failed' };
 
+const MOST_EVENTS = 40;
+
 export function drawXts(xts) {
-  byId('xts-empty').hidden = xts.order.length > 0;
-  keyed(byId('xts'), xts.order.map((id) => xts.byId[id]), (xt) => xt.id, create, fill);
+  byId('xts-empty').hidden = xts.rows.length > 0;
+  keyed(byId('xts'), xts.rows, (row) => row.report.xtId, create, (item, row) => fill(item, row, xts));
 }
 
-function create(xt) {
+function create({ report: xt }) {
   const steps = progressOf(xt).steps.map(({ name }) =>
     el('li', { class: 'step', 'data-step': name }, el('span', { class: 'step-name' }, STEP_NAMES[name]), hidden('')));
   return el('li', { class: 'xt' },
+    el('p', { class: 'xt-story' }),
     el('details', {},
       el('summary', {},
-        el('a', { class: 'xt-id mono', href: pathOf('xt', xt.id), title: xt.id }, short(xt.id)),
+        el('a', { class: 'xt-id mono', href: pathOf('xt', xt.xtId), title: xt.xtId }, short(xt.xtId)),
         el('span', { class: 'xt-own tag' }),
-        el('span', { class: 'xt-chains quiet' }),
+        el('span', { class: 'xt-time' }),
         el('span', { class: 'xt-label' })),
       el('div', { class: 'history' },
-        el('p', { class: 'mono full-id' }, xt.id), el('ol', { class: 'events' }))),
+        el('p', { class: 'mono full-id' }, xt.xtId), el('ol', { class: 'events' }))),
     el('ol', { class: 'steps', 'aria-label': 'Progress' }, steps),
     el('p', { class: 'xt-reason' }));
 }
 
-function fill(item, xt) {
+function fill(item, { report: xt, legs }, { tokens, own }) {
   const progress = progressOf(xt);
-  set(item, 'data-status', (xt.status ?? 'sent').toLowerCase());
+  set(item, 'data-status', xt.status.toLowerCase());
   set(item, 'data-failed', progress.failed);
   const find = (name) => item.querySelector(name);
-  text(find('.xt-own'), xt.own ?? '');
-  text(find('.xt-chains'), xt.chains ? `between ${xt.chains.join(' and ')}` : '');
+  const story = el('p', { class: 'xt-story' }, drawSentence(headlineOf(xt, legs, tokens), legs));
+  if (!story.isEqualNode(find('.xt-story'))) find('.xt-story').replaceWith(story);
+  text(find('.xt-own'), own[xt.xtId] ?? '');
+  text(find('.xt-time'), timeTaken(xt));
   text(find('.xt-label'), labelOf(xt, progress));
   progress.steps.forEach(({ place }, index) => {
     const step = find('.steps').children[index];
@@ -49,7 +56,7 @@ function fill(item, xt) {
   const line = reason && !progress.failed ? `before: ${reason}` : reason;
   text(find('.xt-reason'), line);
   find('.xt-reason').hidden = line === '';
-  keyed(find('.events'), xt.events, (each) => each.id, createEvent, () => {});
+  keyed(find('.events'), (xt.timeline ?? []).slice(-MOST_EVENTS), (each) => each.id, createEvent, () => {});
 }
 
 function labelOf(xt, progress) {

@@ -385,12 +385,12 @@ class ConsoleTest {
     var shared = context.getBean(SharedReadsController.class);
     var answers =
         Flux.range(0, 200)
-            .flatMap(_ -> shared.read("xt-queue-service", "/api/v1/xts"))
+            .flatMap(_ -> shared.read("sequencer-77777", "/api/v1/sequencer"))
             .count()
             .block();
 
     assertThat(answers).isEqualTo(200);
-    assertThat(Collections.frequency(paths, "/api/v1/xts"))
+    assertThat(Collections.frequency(paths, "/api/v1/sequencer"))
         .isBetween(1, (int) (Duration.ofNanos(System.nanoTime() - began).toMillis() / 250));
     assertThat(get("/shared/sequencer-5/api/v1/slots/7").status()).isEqualTo(404);
     assertThat(get("/shared/slot-service/api/v1/slots/7").status()).isEqualTo(503);

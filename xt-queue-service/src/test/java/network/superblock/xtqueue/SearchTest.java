@@ -22,6 +22,7 @@ import network.superblock.client.XtApi;
 import network.superblock.contracts.BridgeContract;
 import network.superblock.contracts.CallRouterContract;
 import network.superblock.contracts.OrdersContract;
+import network.superblock.contracts.RouteContract;
 import network.superblock.contracts.SharedContract;
 import network.superblock.ethereum.Address;
 import network.superblock.ethereum.Bytes;
@@ -135,6 +136,8 @@ class SearchTest {
         1,
         served(mailbox, A, contract(1), Bytes.EMPTY),
         served(mailbox, A, bridge, bridgeCall(contract(2))),
+        served(mailbox, A, bridge, routeCall(contract(6))),
+        served(mailbox, A, bridge, routeCall(contract(5)).slice(0, 300)),
         new ContractLog(ORDERS, ofOrder, Bytes.EMPTY),
         served(APP, A, contract(4), Bytes.EMPTY),
         served(mailbox, A, contract(1), bridgeCall(contract(5))),
@@ -145,7 +148,8 @@ class SearchTest {
     candidate(B, xt, 1, many.toArray(ContractLog[]::new));
     commit(xt);
 
-    for (var called : List.of(APP, bridge, contract(1), contract(2), contract(3), contract(132))) {
+    for (var called :
+        List.of(APP, bridge, contract(1), contract(2), contract(3), contract(6), contract(132))) {
       assertThat(ids(xts.ofAccount(called, null, null)))
           .containsOnlyOnce(xt)
           .doesNotContain(aborted);
@@ -282,6 +286,13 @@ class SearchTest {
 
   private static Address contract(int number) {
     return Address.fromHex("cc%038x".formatted(number));
+  }
+
+  private static Bytes routeCall(Address target) {
+    var call =
+        new RouteContract.Call(
+            APP, BigInteger.ONE, APP, target, Bytes.EMPTY, APP, APP, BigInteger.ONE);
+    return bridgeCall(RouteContract.ADDRESS).concat(RouteContract.run(call));
   }
 
   private static Bytes bridgeCall(Address target) {

@@ -31,10 +31,12 @@ export const shortSummary = (words) => panel('summary', null, el('p', { class: '
 
 export async function fullSummary(report, legs) {
   const { sentences, notes } = await summarize(report, legs, rpc);
-  const draw = (parts) => parts.flatMap((part) => drawPart(part, legs));
+  const draw = (parts) => drawSentence(parts, legs);
   return panel('summary', null,
     sentences.map((parts) => el('p', { class: 'sentence' }, draw(parts))), notes.map((parts) => hint(...draw(parts))));
 }
+
+export const drawSentence = (parts, legs = []) => parts.flatMap((part) => drawPart(part, legs));
 
 function drawPart(part, legs) {
   if (typeof part === 'string') return part;
@@ -47,7 +49,8 @@ function drawPart(part, legs) {
     : [el('strong', {}, count(amount)), amount === 1n ? ' unit of ' : ' units of ', tokenLink(token)];
 }
 
-function tokenLink({ address, home, symbol }) {
+function tokenLink({ address, home, symbol, isWrapper }) {
   if (address === ETHER) return symbol;
-  return symbol ? el('a', { href: pathOf('address', address), title: `${address} on rollup ${home}` }, symbol) : addressLink(address);
+  if (!symbol) return el('span', {}, isWrapper ? 'wrapped ' : '', addressLink(address));
+  return el('a', { href: pathOf('address', address), title: `${isWrapper ? 'It wraps ' : ''}${address} on rollup ${home}` }, symbol);
 }

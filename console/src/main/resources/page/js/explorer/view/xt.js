@@ -70,7 +70,7 @@ export function pauseOf(report, now = Date.now()) {
 const canBeSentAgain = (report, now) => report.status === 'ABORTED' && now < Date.parse(report.deadline);
 
 function draw(network, report, legs, summary) {
-  const progress = progressOf({ ...report, events: report.timeline });
+  const progress = progressOf(report);
   return [
     title('Cross-chain transaction', report.xtId, statusBadge(report.status)),
     summary,

@@ -13,7 +13,8 @@ import network.superblock.protocol.mailbox.MailboxMessage;
  * layouts.
  *
  * @param target the contract that the router calls
- * @param app the contract to which the bridge or the adapter passes the call, or else the target
+ * @param app the contract to which the bridge, Route or the adapter passes the call, or else the
+ *     target
  * @param selector the first bytes of the app's input, four at most
  */
 public record RoutedCall(Address target, Address app, Bytes selector) {
@@ -41,7 +42,11 @@ public record RoutedCall(Address target, Address app, Bytes selector) {
         && TOKEN_BRIDGE.isCallOf("receiveCall", input)
         && input.size() >= BRIDGE_HEAD) {
       var app = addressBefore(BRIDGE_HEAD, input);
-      return Optional.of(new RoutedCall(target, app, selectorAt(BRIDGE_HEAD, input)));
+      var call = new RoutedCall(target, app, selectorAt(BRIDGE_HEAD, input));
+      return Optional.of(
+          app.equals(RouteContract.ADDRESS)
+              ? call.behindRoute(input.slice(BRIDGE_HEAD, input.size()))
+              : call);
     }
     if (target.equals(adapter)
         && ERC7786_ADAPTER.isCallOf("deliver", input)
@@ -58,6 +63,23 @@ public record RoutedCall(Address target, Address app, Bytes selector) {
    */
   public boolean createsWrapper() {
     return selector.equals(TOKEN_BRIDGE.selector("createWrapper"));
+  }
+
+  /** Returns the call that Route makes for this input, or this call if the input is malformed. */
+  private RoutedCall behindRoute(Bytes input) {
+    if (!ContractArtifact.ROUTE.isCallOf("run", input)) {
+      return this;
+    }
+    try {
+      var values = new AbiValues(input.slice(Abi.SELECTOR_SIZE, input.size())).nested();
+      // The token, the amount and the first reserve stand before the target.
+      for (var skipped = 0; skipped < 3; skipped++) {
+        var _ = values.word();
+      }
+      return new RoutedCall(target, values.address(), selectorAt(0, values.bytes()));
+    } catch (AbiMismatchException _) {
+      return this;
+    }
   }
 
   private static Address addressBefore(int end, Bytes data) {

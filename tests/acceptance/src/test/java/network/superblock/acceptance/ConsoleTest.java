@@ -20,25 +20,31 @@ import network.superblock.api.xt.UnsignedXt;
 import network.superblock.api.xt.XtReport;
 import network.superblock.contracts.BridgeContract;
 import network.superblock.contracts.CallRouterContract;
+import network.superblock.contracts.RouteContract;
 import network.superblock.contracts.TokenContract;
+import network.superblock.contracts.node.NodeClient;
 import network.superblock.devnet.chain.DevKey;
 import network.superblock.devnet.setup.Accounts;
 import network.superblock.devnet.setup.ChainSetup;
+import network.superblock.devnet.setup.EtherReserve;
 import network.superblock.ethereum.Address;
 import network.superblock.ethereum.Bytes;
 import network.superblock.ethereum.ChainId;
+import network.superblock.ethereum.abi.AbiWord;
 import network.superblock.ethereum.transaction.Transaction;
 import network.superblock.ethereum.transaction.Wei;
 import network.superblock.protocol.NetworkId;
 import network.superblock.protocol.XtId;
 import network.superblock.protocol.binding.XtBuilder;
 import network.superblock.protocol.message.XtRequest;
+import network.superblock.testkit.RawHttp;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.openqa.selenium.By;
 import org.openqa.selenium.Keys;
 import org.openqa.selenium.interactions.Actions;
+import org.web3j.crypto.Hash;
 
 /** What a reader of the console sees and does, in a real browser on the running network. */
 @Timeout(300)
@@ -69,7 +75,8 @@ class ConsoleTest {
     var xt = submit();
     var row = "[data-key=\"" + xt.xtId() + "\"]";
     assertThat(browser.text(row + " .xt-own")).isEqualTo("your pingpong");
-    browser.awaitParts(row + " .xt-chains", "77777", "88888");
+    browser.awaitParts(row + " .xt-story", "sent a message “PING” from 77777 to", "on 88888");
+    assertThat(browser.text(row + " .xt-time")).matches("committed in [\\d.]+ s");
     assertThat(browser.count(row + " .step[data-place=done]")).isEqualTo(7);
 
     browser.awaitParts("#log", "77777 votes for xT", "88888 votes for xT");
@@ -148,7 +155,78 @@ class ConsoleTest {
     browser.awaitParts(".rows tr:has(a[href='/xt/" + order + "'])", name);
     searchesLeadTo(report);
     explainsTheBridge(owner, token.on(B), user.address());
+    explainsReserves(owner, user.address());
+
+    open(1280, 900);
+    var from = shortly(owner.address());
+    browser.awaitParts(
+        "#xts",
+        name + " sent 0.00000000000000008 T from 77777 to itself on 88888.",
+        from + " signed an xT for rollups 77777 and 88888.",
+        from + " sent 0.25 ETH from 77777 to " + name + " on 88888, as ETH.77777.",
+        "which reports paying 0.2498 ETH to " + name,
+        "and 0.2497 ETH came back.");
+    assertThat(number("performance.getEntries().filter(e => /rpc|v1.xts/.test(e.name)).length"))
+        .as("reads that are not shared")
+        .isZero();
+    assertThat(new RawHttp(console()).send("GET", "/shared/xt-queue-service/rows").text())
+        .contains(aborted.toString())
+        .doesNotContain("rawTransactions");
+    assertThat(
+            number(
+                "document.querySelectorAll('.chain-id')[1].offsetTop - (e => e.offsetTop + e.offsetHeight)(document.querySelector('.lane-state'))"))
+        .as("pixels between the rollups' labels")
+        .isGreaterThan(12);
+    look("live");
     assertThat(browser.complaints()).isEmpty();
+  }
+
+  /** Sends ether that arrives as real ether, and ether that Route takes there and back. */
+  private void explainsReserves(DevKey owner, Address receiver) {
+    var onB = new NodeClient(network.console().rpcUrl(B));
+    var wrapper = onB.read(BRIDGE, BridgeContract.wrapperOf(A, ETHER));
+    var reserve = EtherReserve.ADDRESS;
+    var exchange =
+        Bytes.fromHex(Hash.sha3String("exchange(address,uint256,uint256,address)")).slice(0, 4);
+    for (var word :
+        List.of(
+            AbiWord.of(wrapper),
+            AbiWord.of(AMOUNT.longValue()),
+            AbiWord.of(0),
+            AbiWord.of(receiver))) {
+      exchange = exchange.concat(word.bytes());
+    }
+    visitCall(owner, reserve, exchange);
+    browser.awaitParts(
+        "#summary",
+        "paying 0.2498 ETH to " + shortly(receiver) + " on rollup 88888, as real ether.",
+        " ETH for gas.");
+    look("ether");
+
+    // Route's executor pays itself, in place of a pool.
+    var caller = onB.read(BRIDGE, BridgeContract.executorOf(A, owner.address()));
+    var pool = onB.read(RouteContract.ADDRESS, RouteContract.executorOf(caller));
+    var route =
+        new RouteContract.Call(
+            wrapper, AMOUNT, reserve, pool, Bytes.EMPTY, reserve, wrapper, BigInteger.ONE);
+    var xt = visitCall(owner, RouteContract.ADDRESS, RouteContract.run(route));
+    browser.awaitParts(
+        "#summary",
+        "to Route on rollup 88888. It arrived as ETH.77777.",
+        "gave 0.2498 ETH for 0.25 ETH.77777.",
+        "Route called the fallback function on " + shortly(pool),
+        "gave 0.2497 ETH.77777 for 0.2498 ETH.",
+        "0.2497 ETH came back to " + shortly(owner.address()) + " on rollup 77777, as real ether.");
+    look("route");
+    search(pool.toString());
+    browser.awaitParts(".rows tr:has(a[href='/xt/" + xt + "'])", "Called in an xT of");
+  }
+
+  private XtId visitCall(DevKey owner, Address target, Bytes data) {
+    var call =
+        new BridgeContract.Call(
+            B, ETHER, AMOUNT, target, data, A, ETHER, BigInteger.ZERO, owner.address());
+    return visit(prepared(owner, BridgeContract.sendAndCall(call)));
   }
 
   /**
@@ -160,7 +238,7 @@ class ConsoleTest {
     browser.awaitParts(
         "#summary",
         from + " sent 0.25 ETH from rollup 77777 to " + shortly(receiver) + " on rollup 88888.",
-        "On rollup 88888, ETH is a wrapper. Its home is rollup 77777.",
+        "On rollup 88888, ETH.77777 is a wrapper, not real ether. Its home is rollup 77777.",
         " ETH for gas.");
 
     var transfer = TokenContract.transfer(receiver, BigInteger.ZERO);
@@ -168,7 +246,7 @@ class ConsoleTest {
     browser.awaitParts(
         "#summary",
         shortly(target) + " on rollup 88888, and called transfer on it.",
-        "0.25 ETH came back to " + shortly(receiver) + " on rollup 77777.",
+        "0.25 ETH came back to " + shortly(receiver) + " on rollup 77777, as real ether.",
         " ETH for gas.");
     assertThat(texts(".hop-title"))
         .containsExactly("Call of transfer, with tokens", "Return from transfer, with tokens");
@@ -279,9 +357,34 @@ class ConsoleTest {
     browser.await().until(() -> !browser.text("#slot-number").equals(slot));
 
     network.devnet().restart("xt-queue-service");
-    browser.awaitText("#connection-text", "all 8 services live");
+    browser.awaitText("#connection-text", "all 9 services live");
     browser.awaitText("#announcer", "xt-queue-service is back");
     assertThat(browser.text("#log")).contains("xt-queue-service is unreachable", "is back");
+    assertThat(browser.complaints()).isEmpty();
+  }
+
+  @Test
+  void thePageFollowsTheRelayerAndTheListOfRollups() {
+    // The page's first list lacks a rollup, as if that joined later.
+    browser.inject(
+        """
+        const real = fetch;
+        window.fetch = async (url) => {
+          window.fetch = real;
+          const network = await (await real(url)).json();
+          network.services = network.services.filter((each) => each.chainId !== 88888);
+          return Response.json(network);
+        };
+        """);
+    open(1280, 900);
+    browser.awaitParts(".lane[data-key='88888']", "block #");
+
+    browser.driver().executeCdpCommand("Network.enable", Map.of());
+    browser
+        .driver()
+        .executeCdpCommand(
+            "Network.setBlockedURLs", Map.of("urls", List.of("*/relayer-service/*")));
+    browser.awaitText("#connection-text", "relayer-service unreachable");
     assertThat(browser.complaints()).isEmpty();
   }
 
@@ -343,7 +446,7 @@ class ConsoleTest {
     browser.resize(width, height);
     browser.prefer("prefers-color-scheme", "light");
     browser.visit(console());
-    browser.awaitText("#connection-text", "all 8 services live");
+    browser.awaitText("#connection-text", "all 9 services live");
     browser.await().until(() -> browser.count("#demo:not([hidden]) option") > 0);
     browser.await().until(() -> browser.count(".state:not([data-state=none])") == 1);
   }

@@ -6,6 +6,7 @@ import network.superblock.api.xt.LegCalls.ContractAddresses;
 import network.superblock.contracts.BridgeContract;
 import network.superblock.contracts.CallRouterContract;
 import network.superblock.contracts.OrdersContract;
+import network.superblock.contracts.RouteContract;
 import network.superblock.ethereum.Address;
 import org.springframework.stereotype.Component;
 
@@ -28,6 +29,7 @@ public final class RollupContracts {
                 CallRouterContract.address(mailbox),
                 CallRouterContract.adapter(mailbox),
                 OrdersContract.address(mailbox),
-                BridgeContract.address(mailbox)));
+                BridgeContract.address(mailbox),
+                RouteContract.ADDRESS));
   }
 }

@@ -47,7 +47,13 @@ public record LegCalls(
    * @param adapter the ERC-7786 gateway on top of the router
    * @param orders executes users' signed orders
    * @param bridge moves tokens between rollups
+   * @param route leads the bridge's tokens through reserves to an app
    */
   public record ContractAddresses(
-      Address mailbox, Address router, Address adapter, Address orders, Address bridge) {}
+      Address mailbox,
+      Address router,
+      Address adapter,
+      Address orders,
+      Address bridge,
+      Address route) {}
 }

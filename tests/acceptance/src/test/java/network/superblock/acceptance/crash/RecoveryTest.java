@@ -28,7 +28,7 @@ class RecoveryTest {
     var blocks = network.countBlocks(A, B);
     try (var browser = Browser.start()) {
       browser.visit(network.devnet().endpoints().console());
-      browser.awaitText("#connection-text", "all 8 services live");
+      browser.awaitText("#connection-text", "all 9 services live");
 
       killAndAwaitReturn("block-store-service");
 

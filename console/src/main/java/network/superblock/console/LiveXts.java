@@ -1,0 +1,130 @@
+package network.superblock.console;
+
+import com.fasterxml.jackson.annotation.JsonInclude;
+import java.net.URI;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+import org.springframework.stereotype.Component;
+import org.springframework.web.reactive.function.client.WebClient;
+import reactor.core.publisher.Flux;
+import reactor.core.publisher.Mono;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.node.ObjectNode;
+
+/**
+ * Collects all that the live page needs to tell of the newest xTs. It reads the queue's public API
+ * without a key, so it learns no secret. Safe for many threads.
+ */
+@Component
+final class LiveXts {
+
+  static final int ROWS = 12;
+
+  /** In a busy network all of the newest xTs still wait, and nobody may know yet what they do. */
+  private static final int ROWS_FOR_DECIDED = 8;
+
+  private static final int SEARCHED_FOR_DECIDED = 100;
+  private static final Set<String> UNDECIDED = Set.of("QUEUED", "STARTED", "WITHDRAWING");
+  private static final int LARGEST_ANSWER = 1 << 20;
+  private static final int PARALLEL_READS = 4;
+  private static final Duration PATIENCE = Duration.ofSeconds(3);
+
+  /** The xTs, newest first, and what their tokens say of themselves. */
+  record Answer(List<Row> xts, List<TokenNames.Name> tokens) {}
+
+  /**
+   * One xT.
+   *
+   * @param report the queue's report; only its entry in the list, if that could not be read
+   * @param legs its calls; absent while it has no results
+   */
+  @JsonInclude(JsonInclude.Include.NON_NULL)
+  record Row(JsonNode report, @Nullable JsonNode legs) {
+
+    /** Results can arrive after the commit, and a read can fail. The list shows neither. */
+    private boolean lacksNothing() {
+      return legs != null || (report.has("timeline") && report.path("final").asBoolean(false));
+    }
+  }
+
+  private final URI queue;
+  private final WebClient client;
+  private final TokenNames names;
+
+  /** The last rows, by their entries in the list. An xT is read again when its entry changes. */
+  private volatile Map<JsonNode, Row> known = Map.of();
+
+  LiveXts(ConsoleProperties properties, WebClient client, TokenNames names) {
+    this.queue = properties.xtQueueService();
+    this.client =
+        client.mutate().codecs(it -> it.defaultCodecs().maxInMemorySize(LARGEST_ANSWER)).build();
+    this.names = names;
+  }
+
+  /** Reads the rows. It fails only if the queue does not give its list. */
+  Mono<Answer> read() {
+    return newest(ROWS)
+        .filter(xts -> xts.size() < ROWS || decided(xts).count() == ROWS_FOR_DECIDED)
+        .switchIfEmpty(newest(SEARCHED_FOR_DECIDED).map(LiveXts::choose))
+        .flatMap(this::rowsOf)
+        .zipWhen(rows -> names.in(rows.stream().map(Row::report).toList()), Answer::new);
+  }
+
+  private Mono<List<JsonNode>> newest(int limit) {
+    return get("?limit=" + limit).map(page -> page.path("items").valueStream().toList());
+  }
+
+  private static List<JsonNode> choose(List<JsonNode> xts) {
+    var chosen = Stream.concat(decided(xts), xts.stream()).distinct().limit(ROWS).toList();
+    return xts.stream().filter(chosen::contains).toList();
+  }
+
+  private static Stream<JsonNode> decided(List<JsonNode> xts) {
+    return xts.stream()
+        .filter(xt -> !UNDECIDED.contains(xt.path("status").asString()))
+        .limit(ROWS_FOR_DECIDED);
+  }
+
+  private Mono<List<Row>> rowsOf(List<JsonNode> xts) {
+    return Flux.fromIterable(xts)
+        .flatMap(xt -> rowOf(xt).map(row -> Map.entry(xt, row)), PARALLEL_READS)
+        .take(PATIENCE)
+        .collect(Collectors.toUnmodifiableMap(Map.Entry::getKey, Map.Entry::getValue))
+        .doOnNext(rows -> known = rows)
+        .map(rows -> xts.stream().map(xt -> rows.getOrDefault(xt, new Row(xt, null))).toList());
+  }
+
+  private Mono<Row> rowOf(JsonNode xt) {
+    var before = known.get(xt);
+    if (before != null && before.lacksNothing()) {
+      return Mono.just(before);
+    }
+    var path = "/" + xt.path("xtId").asString();
+    return get(path)
+        .doOnNext(LiveXts::trim)
+        .flatMap(report ->
+            report.has("results")
+                ? get(path + "/calls").map(legs -> new Row(report, legs))
+                : Mono.just(new Row(report, null)))
+        .onErrorComplete();
+  }
+
+  /** Removes the large parts that no row needs. */
+  private static void trim(JsonNode report) {
+    ((ObjectNode) report).remove(List.of("transactions", "bundles"));
+    report.path("timeline").forEach(event -> ((ObjectNode) event).remove("results"));
+  }
+
+  private Mono<JsonNode> get(String rest) {
+    return client
+        .get()
+        .uri(queue.resolve("/api/v1/xts" + rest))
+        .retrieve()
+        .bodyToMono(JsonNode.class);
+  }
+}

@@ -1,0 +1,107 @@
+package network.superblock.console;
+
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.stream.Stream;
+import org.springframework.stereotype.Component;
+import org.springframework.util.ConcurrentLruCache;
+import org.springframework.web.reactive.function.client.WebClient;
+import reactor.core.publisher.Flux;
+import reactor.core.publisher.Mono;
+import tools.jackson.databind.JsonNode;
+
+/**
+ * Asks tokens for their symbols and decimals, once for all live pages. Strangers make the tokens,
+ * and another team may run the rollup, so every count, size and wait has a bound. Safe for many
+ * threads.
+ */
+@Component
+final class TokenNames {
+
+  /** The topic of ERC-20's event {@code Transfer}. */
+  static final String TRANSFER =
+      "0xddf252ad1be2c89b69c2b068fc378daa952ba7f163c4a11628f55a4df523b3ef";
+
+  private static final String SYMBOL = "0x95d89b41";
+  private static final String DECIMALS = "0x313ce567";
+  private static final String GAS = "0x30000";
+  private static final int TOKENS_PER_XT = 8;
+  private static final int TOKENS_KEPT = 1024;
+  private static final int LARGEST_ANSWER = 2048;
+  private static final Duration ANSWER_KEPT = Duration.ofMinutes(10);
+  private static final Duration FAILURE_KEPT = Duration.ofSeconds(10);
+  private static final Duration TIMEOUT = Duration.ofSeconds(5);
+
+  /** The rows wait this long. A later answer is kept for the next read. */
+  private static final Duration PATIENCE = Duration.ofMillis(500);
+
+  /** A token's answers, in hex and unchecked. The page decides what it believes. */
+  record Name(String chain, String address, String symbol, String decimals) {}
+
+  private record Token(long chain, String address) {}
+
+  private final Upstreams upstreams;
+  private final WebClient client;
+  private final ConcurrentLruCache<Token, Mono<Name>> names;
+
+  TokenNames(Upstreams upstreams, WebClient client) {
+    this.upstreams = upstreams;
+    this.client =
+        client.mutate().codecs(it -> it.defaultCodecs().maxInMemorySize(LARGEST_ANSWER)).build();
+    this.names = new ConcurrentLruCache<>(TOKENS_KEPT, this::ask);
+  }
+
+  /** Names the tokens that have moved in these reports of xTs, as far as they answer in time. */
+  Mono<List<Name>> in(List<JsonNode> reports) {
+    return Flux.fromIterable(reports)
+        .flatMapIterable(report ->
+            report
+                .path("results")
+                .valueStream()
+                .flatMap(TokenNames::tokensOf)
+                .distinct()
+                .limit(TOKENS_PER_XT)
+                .toList())
+        .distinct()
+        .flatMap(token -> names.get(token).onErrorComplete())
+        .take(PATIENCE)
+        .collectList();
+  }
+
+  private static Stream<Token> tokensOf(JsonNode leg) {
+    return leg.path("transactions")
+        .valueStream()
+        .flatMap(transaction -> transaction.path("logs").valueStream())
+        .filter(log -> log.path("topics").path(0).asString("").equals(TRANSFER))
+        .map(log -> new Token(leg.path("chainId").asLong(), log.path("address").asString()));
+  }
+
+  private Mono<Name> ask(Token token) {
+    return Mono.defer(() -> call(token, SYMBOL))
+        .zipWhen(
+            _ -> call(token, DECIMALS),
+            (symbol, decimals) ->
+                new Name(Long.toString(token.chain()), token.address(), symbol, decimals))
+        .timeout(TIMEOUT)
+        .cache(_ -> ANSWER_KEPT, _ -> FAILURE_KEPT, () -> FAILURE_KEPT);
+  }
+
+  private Mono<String> call(Token token, String selector) {
+    var call = Map.of("to", token.address(), "data", selector, "gas", GAS);
+    var request =
+        Map.of("jsonrpc", "2.0", "id", 1, "method", "eth_call", "params", List.of(call, "latest"));
+    return Flux.fromIterable(upstreams.services())
+        .filter(service -> Objects.equals(service.chainId(), token.chain()))
+        .next()
+        .flatMap(sequencer ->
+            client
+                .post()
+                .uri(sequencer.url().resolve("/"))
+                .bodyValue(request)
+                .retrieve()
+                .bodyToMono(JsonNode.class))
+        .map(answer -> answer.required("result").asString());
+  }
+}

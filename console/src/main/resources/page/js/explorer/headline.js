@@ -1,0 +1,77 @@
+// Says in one sentence who sent what where, for a row of the live page. It asks nobody. summary.js describes the parts.
+
+import { plural } from '../text.js';
+import { wordOf } from './abi.js';
+import { messagesOf } from './messages.js';
+import { isServe, ordersIn, say, transactionsOf } from './summary.js';
+import { heldOn, nameOf } from './tokens.js';
+
+const LIST = new Intl.ListFormat('en-GB');
+
+/**
+ * @param legs the answer of /calls, if the xT has results
+ * @param names what tokens have told the console
+ */
+export function headlineOf(report, legs, names) {
+  const parts = legs && report.results && report.status !== 'BROKEN' ? ofResults(report, legs) : ofSigners(report);
+  return parts.map((part) => {
+    const { token } = part;
+    const told = token && names.find(({ chain, address }) => chain === token.home && address === token.address);
+    return token ? { ...part, token: { ...token, ...nameOf(token, told?.symbol, told?.decimals) } } : part;
+  });
+}
+
+/** Until the commit, only the signers and the rollups are public. */
+function ofSigners({ users, signers, chains }) {
+  const [account, ...others] = users ?? signers;
+  const more = others.length > 0 ? ` and ${plural(others.length, 'other')}` : '';
+  return say`${{ account }}${more} signed ${users ? 'an order' : 'an xT'} for rollups ${LIST.format(chains.map(String))}.`;
+}
+
+function ofResults(report, legs) {
+  const messages = messagesOf(report.results, legs);
+  const steps = messages.filter(({ kind, createsWrapper }) => kind === 'message' || (kind === 'call' && !createsWrapper));
+  const step = steps.find(({ sent }) => sent) ?? steps[0];
+  if (!step) return ofSigners(report);
+  const { subject, actor } = whoSent(step, steps, transactionsOf(report, legs));
+  const answer = messages.find(({ call }) => call?.key === step.key);
+  const more = steps.length > 1 ? ` It has ${plural(steps.length - 1, 'more step')}.` : '';
+  return say`${subject} ${deed(step, answer, actor)}${proceeds(answer, actor)}.${more}`;
+}
+
+/** The `actor` has signed the order or the transaction. An app that sends for it is named too. */
+function whoSent(step, steps, transactions) {
+  const at = (account) => ({ account, chain: step.source });
+  const transaction = transactions.find(({ chain, index }) => chain === step.source && index === step.writtenIn);
+  const orders = transaction ? ordersIn(transaction) : [];
+  if (!transaction || transaction.logsCut || orders.length > 1 || isServe(transaction, transaction.contracts)) {
+    return { subject: at(step.sender), actor: step.sender };
+  }
+  // Another contract can run a stranger's order beside its own calls.
+  const order = transaction.to === transaction.contracts.orders ? orders[0] : undefined;
+  const actor = order?.user ?? transaction.from;
+  const isExecutor = order && order.app === step.carrier && steps.length === 1;
+  return { subject: isExecutor || actor === step.sender ? at(actor) : say`For ${at(actor)}, ${at(step.sender)}`, actor };
+}
+
+function deed(step, answer, actor) {
+  const { kind, source, destination, sent, label } = step;
+  const { receiver, selector } = step.route?.receiver ? step.route : step;
+  const to = (account) => (account === actor ? 'itself' : { account, chain: destination });
+  const way = say`from ${source} to ${to(receiver)} on ${destination}`;
+  // An app chooses the label, which must not pass for a part of the sentence.
+  if (kind === 'message') return say`sent a message${/^\w{1,24}$/.test(wordOf(label) ?? '') ? ` “${wordOf(label)}”` : ''} ${way}`;
+  if (!sent) return say`sent a call of ${{ selector }} ${way}`;
+  if (step.isTransfer) return say`sent ${sent} ${way}${sent.token.movesItself ? '' : say`, as ${{ token: heldOn(destination, sent.token) }}`}`;
+  const exchange = !step.route && answer?.exchanges?.[0];
+  if (!exchange) return say`sent ${sent} ${way} for ${{ selector }}`;
+  const paid = { amount: exchange.paid, token: { home: destination, address: exchange.paidToken } };
+  return say`sent ${sent} from ${source} to a reserve on ${destination}, which reports paying ${paid} to ${{ account: exchange.to }}`;
+}
+
+function proceeds(answer, actor) {
+  if (!answer?.returned) return '';
+  const { returned, paid, destination } = answer;
+  if (paid === actor) return say`, and ${returned} came back`;
+  return say`, and ${returned} went to ${paid ? say`${{ account: paid }} on ` : ''}${destination}`;
+}
