@@ -2,10 +2,12 @@ package network.superblock.sequencer.http;
 
 import java.time.Duration;
 import java.time.InstantSource;
+import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
+import network.superblock.clients.execution.BlockStart;
 import network.superblock.clients.execution.ExecutionClient;
 import network.superblock.clients.simulation.BundleSimulator;
 import network.superblock.clients.simulation.LegSimulator;
@@ -13,6 +15,7 @@ import network.superblock.ethereum.ChainId;
 import network.superblock.ethereum.block.BlockHeader;
 import network.superblock.ethereum.jsonrpc.JsonRpcException;
 import network.superblock.protocol.block.BlockLimits;
+import network.superblock.protocol.mailbox.CoordinatorCost;
 import network.superblock.protocol.planning.AnnouncedBlock;
 import network.superblock.protocol.planning.BundleRound;
 import network.superblock.protocol.planning.LegPolicy;
@@ -26,6 +29,7 @@ import network.superblock.service.simulation.SimulateLegRequest;
 import network.superblock.service.simulation.SimulationJson;
 import org.springframework.beans.factory.annotation.Autowired;
 import org.springframework.stereotype.Component;
+import org.web3j.utils.Numeric;
 import tools.jackson.databind.JsonNode;
 
 /**
@@ -44,6 +48,12 @@ final class SimulateLegRpcMethod {
   private static final Duration BETWEEN_LOOKS = Duration.ofMillis(10);
 
   private static final int LOOKS = 10;
+
+  /**
+   * The coordinator needs ether for this many empty legs, because messages and gas limits ask for
+   * more.
+   */
+  private static final int LEGS_TO_AFFORD = 20;
 
   /** Committed xTs fit half a block, but their gas limits may be many times what they use. */
   private static final int BLOCKS_OF_A_DRAFT = 8;
@@ -114,8 +124,24 @@ final class SimulateLegRpcMethod {
     }
     var next = plannedAfter(head).orElseGet(() -> client.expectedAttributes(head, after(head)));
     var prices = client.blockStart(head, next);
+    requireFunds(client, prices);
     return SimulationJson.write(
         coordinator.announce(next, head.gasLimit(), prices, policy.get(), clock.instant()));
+  }
+
+  /**
+   * Refuses if the coordinator lacks ether. A simulation would not show that, and each vote would
+   * fail.
+   */
+  private void requireFunds(ExecutionClient client, BlockStart prices) {
+    var ofALeg =
+        CoordinatorCost.of(
+            1, List.of(), CoordinatorCost.gasPrice(prices.baseFee()), prices.l1Fees());
+    var balance = client.read("eth_getBalance", coordinator.address().toString(), "latest");
+    if (Numeric.toBigInt(balance.asString()).compareTo(ofALeg.times(LEGS_TO_AFFORD).amount()) < 0) {
+      throw JsonRpcException.refused(
+          "its coordinator %s has too little ether for xTs".formatted(coordinator.address()));
+    }
   }
 
   /**

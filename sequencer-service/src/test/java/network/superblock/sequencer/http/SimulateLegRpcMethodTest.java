@@ -78,6 +78,16 @@ class SimulateLegRpcMethodTest {
   }
 
   @Test
+  void announcesNoBlockWhileTheCoordinatorLacksEther() {
+    var coordinator = rollup.coordinator().address().toString();
+    rollup.client().read("anvil_setBalance", coordinator, "0xffff");
+    assertThatThrownBy(this::nextBlock).hasMessageContaining(coordinator + " has too little ether");
+
+    rollup.client().read("anvil_setBalance", coordinator, "0xffffffffffffffff");
+    assertThat(nextBlock().parent()).isEqualTo(rollup.client().head().ref());
+  }
+
+  @Test
   void aLaterRoundRunsInTheBlockOfTheFirst() {
     var method = methodOn(rollup.client());
     var leg = payment();
