@@ -154,10 +154,7 @@ class BundleSimulatorTest {
       assertThat(answers.subList(0, 4))
           .extracting(answer -> refusalOf(answer).cause())
           .containsExactly(
-              Cause.INVALID_TRANSACTION,
-              Cause.OVER_BUDGET,
-              Cause.TIPS_TOO_LOW,
-              Cause.INVALID_TRANSACTION);
+              Cause.TIPS_TOO_LOW, Cause.OVER_BUDGET, Cause.TIPS_TOO_LOW, Cause.INVALID_TRANSACTION);
       assertThat(refusalOf(answers.getFirst()).transaction().orElseThrow().index()).isEqualTo(1);
       assertThat(answers.getLast().result()).isInstanceOf(Succeeded.class);
     }

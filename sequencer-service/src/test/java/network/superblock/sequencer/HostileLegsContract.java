@@ -348,7 +348,7 @@ abstract class HostileLegsContract {
 
     assertSimulated(NONCE_TOO_HIGH, legs.sign(BOB, 1, 100_000, fee, empty));
     assertSimulated(INVALID_TRANSACTION, first, first);
-    assertSimulated(INVALID_TRANSACTION, legs.sign(BOB, 0, 100_000, Wei.of(1), empty));
+    assertSimulated(TIPS_TOO_LOW, legs.sign(BOB, 0, 100_000, Wei.of(1), empty));
     assertSimulated(INVALID_TRANSACTION, legs.sign(BOB, 0, 21_000, fee, empty));
     assertSimulated(INVALID_TRANSACTION, legs.sign(BOB, 0, 100_000, fee.times(1L << 50), empty));
     assertSimulated(INVALID_TRANSACTION, Bytes.of((byte) 2, (byte) 0xc0));

@@ -330,7 +330,7 @@ class QueueLifecycleTest {
   void aHigherTipDoesNotOvertakeTheWalletsEarlierNonce() {
     // Only a signer with credit has several xTs planned at a time, and gains from its tips.
     var wallet = scene.trusted(484);
-    var cheap = wallet.xt(BigInteger.ONE, Wallet.A, B);
+    var cheap = wallet.xt(BigInteger.valueOf(10_000), Wallet.A, B);
     var generous = wallet.xt(Wallet.A, B);
     var ids = List.of(cheap.id(), generous.id());
 

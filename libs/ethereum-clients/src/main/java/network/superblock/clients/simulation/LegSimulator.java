@@ -215,7 +215,10 @@ public final class LegSimulator {
       return Optional.of(invalid("max priority fee per gas higher than max fee per gas").refusal());
     }
     return body.feeCap().compareTo(baseFee) < 0
-        ? Optional.of(invalid("max fee per gas less than block base fee: " + baseFee).refusal())
+        ? Optional.of(
+            new VoteRefusal(
+                VoteRefusal.Cause.TIPS_TOO_LOW,
+                "max fee per gas less than block base fee: " + baseFee))
         : Optional.empty();
   }
 

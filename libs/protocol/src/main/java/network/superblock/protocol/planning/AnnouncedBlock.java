@@ -10,6 +10,7 @@ import network.superblock.ethereum.Hash32;
 import network.superblock.ethereum.block.BlockRef;
 import network.superblock.ethereum.transaction.L1Fees;
 import network.superblock.ethereum.transaction.Wei;
+import network.superblock.protocol.mailbox.CoordinatorCost;
 import network.superblock.protocol.mailbox.MailboxMessage;
 import network.superblock.protocol.message.vote.VoteRefusal;
 
@@ -51,5 +52,14 @@ public record AnnouncedBlock(
   public Optional<VoteRefusal> objectionTo(
       int partners, List<MailboxMessage> inbox, List<Bytes> leg) {
     return policy.objectionTo(partners, inbox, leg, baseFee, gasLimit);
+  }
+
+  /**
+   * Says whether the policy and the prices let a signed leg in, as far as that shows without
+   * running it.
+   */
+  public boolean admits(int partners, List<MailboxMessage> inbox, List<Bytes> leg) {
+    var owed = CoordinatorCost.of(partners, inbox, baseFee, l1Fees);
+    return objectionTo(partners, inbox, leg).isEmpty() && !policy.isUnderpriced(leg, baseFee, owed);
   }
 }

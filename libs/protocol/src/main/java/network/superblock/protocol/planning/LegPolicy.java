@@ -106,6 +106,25 @@ public record LegPolicy(boolean requiresTips, Wei minTip, int blockShare, Thrott
     return objectionTo(Size.of(partners, inbox, leg), gasLimit);
   }
 
+  /** Says whether a signed leg offers any tip. If not, no lower base fee lets it pay its way. */
+  public static boolean offersTips(List<Bytes> leg) {
+    return leg.stream().anyMatch(raw -> !TransactionDecoder.tipOf(raw, Wei.ZERO).equals(Wei.ZERO));
+  }
+
+  /**
+   * Says whether a signed leg must wait for lower prices, even if it uses all its gas.
+   *
+   * @param owed what the coordinator pays for it
+   */
+  boolean isUnderpriced(List<Bytes> leg, Wei baseFee, Wei owed) {
+    var most =
+        leg.stream()
+            .map(raw ->
+                TransactionDecoder.tipOf(raw, baseFee).times(LegBudget.gasLimitOf(List.of(raw))))
+            .reduce(Wei.ZERO, Wei::plus);
+    return requiresTips && most.compareTo(owed) < 0 && offersTips(leg);
+  }
+
   /** Refuses a leg that is too large even for a block without other xTs. */
   public Optional<VoteRefusal> objectionTo(Size leg, long gasLimit) {
     if (leg.gas() + CoordinatorCost.END_GAS > gasOfXts(gasLimit)) {

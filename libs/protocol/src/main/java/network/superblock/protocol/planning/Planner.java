@@ -16,6 +16,7 @@ import network.superblock.ethereum.ChainId;
 import network.superblock.protocol.mailbox.InboxLimits;
 import network.superblock.protocol.mailbox.MailboxHeader;
 import network.superblock.protocol.mailbox.MailboxMessage;
+import network.superblock.protocol.message.XtRequest;
 import network.superblock.protocol.message.vote.Decision.AbortReason;
 import network.superblock.protocol.message.vote.VoteRefusal;
 import network.superblock.protocol.scp.SimulationResult.Failed;
@@ -146,6 +147,13 @@ public final class Planner {
         .<AbortReason>map(each -> new AbortReason.VotedDown(each.getKey(), each.getValue()))
         .or(this::mismatch)
         .or(this::cycle);
+  }
+
+  /** Says whether lower prices could remove the {@link #objection} to this xT. */
+  public boolean isUnderpriced(XtRequest xt) {
+    return objection().orElse(null) instanceof AbortReason.VotedDown(var chain, var refusal)
+        && refusal.cause() == VoteRefusal.Cause.TIPS_TOO_LOW
+        && LegPolicy.offersTips(xt.transactionsOn(chain));
   }
 
   /** Lists the legs that have failed, or that wait for a message. */

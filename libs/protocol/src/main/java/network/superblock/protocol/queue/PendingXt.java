@@ -113,7 +113,7 @@ final class PendingXt {
         && (screening == Screening.NOT_NEEDED || screening == Screening.PASSED);
   }
 
-  /** Says whether each rollup's policy allows its leg, with the messages that it had last. */
+  /** Says whether each rollup's policy and prices allow its leg, with its last messages. */
   boolean obeys(Map<ChainId, BundlePlanner.Base> bases) {
     return bases.entrySet().stream()
         .allMatch(on -> {
@@ -121,8 +121,7 @@ final class PendingXt {
               seeds.stream().filter(it -> it.header().destination().equals(on.getKey())).toList();
           return on.getValue()
               .block()
-              .objectionTo(chains.size() - 1, inbox, request().transactionsOn(on.getKey()))
-              .isEmpty();
+              .admits(chains.size() - 1, inbox, request().transactionsOn(on.getKey()));
         });
   }
 

@@ -122,7 +122,7 @@ final class RollupGroup {
       return Optional.empty();
     }
     var dueAt = Collections.min(next.stream().map(NextBlock::dueAt).toList());
-    // The policy may have changed since an xT's quote. It then waits, and gets no strike.
+    // Policy or prices may have changed since an xT's quote. It then waits, and gets no strike.
     if (batch.xts().stream().anyMatch(xt -> !xt.obeys(bases))) {
       ready.stream().filter(xt -> !xt.obeys(bases)).forEach(xt -> xt.screenLater(dueAt, now));
       return plan(ready.stream().filter(xt -> xt.isReady(now)).toList(), slot, now);

@@ -115,7 +115,9 @@ final class Screenings {
             .filter(each -> !xt.isJudgedIn(each.getKey(), each.getValue().number()))
             .map(each -> rollups.get(each.getKey()).askAt())
             .max(Comparator.naturalOrder());
-    if (objection.get().mayRunAgain() || lacksADraft.isPresent() || xt.mayStart) {
+    var mayWait =
+        task.planner().isUnderpriced(xt.request()) && !window.crowding.contains(xt.stored.caller());
+    if (mayWait || objection.get().mayRunAgain() || lacksADraft.isPresent() || xt.mayStart) {
       xt.screenLater(lacksADraft.orElse(now), now);
     } else {
       window.abort(xt, objection.get(), now);

@@ -54,6 +54,8 @@ public final class ToyRollups {
     /** Its question holds its own answer, so it never settles. */
     RESTLESS,
     FAILING,
+    /** It offers a tip of 1 wei, which is enough only without a base fee. */
+    CHEAP,
     /** It fails behind any other xT of its block. */
     NEEDING_TO_BE_FIRST,
     /** The node refuses any batch that holds it. */
@@ -62,13 +64,18 @@ public final class ToyRollups {
 
   private record Toy(Kind kind, MailboxHeader question, MailboxHeader answer) {}
 
+  public Wei baseFee = Wei.ZERO;
+
   private final Map<XtId, Toy> toys = new HashMap<>();
 
   /** Makes an xT with this gas limit on each of its two rollups. */
   public XtRequest xt(Kind kind, long gas, ChainId asking, ChainId answering) {
     var number = toys.size();
+    var tip = kind == Kind.CHEAP ? 1L : 0L;
     // An EIP-1559 transaction has its gas limit in the fifth field.
-    var fields = RlpList.of(LongStream.of(0, number, 0, 0, gas).mapToObj(RlpString::of).toList());
+    var fields =
+        RlpList.of(
+            LongStream.of(0, number, tip, 1_000 * tip, gas).mapToObj(RlpString::of).toList());
     var transaction = Bytes.of((byte) 2).concat(fields.encoded());
     var xt =
         new XtRequest(
@@ -82,10 +89,10 @@ public final class ToyRollups {
 
   /** Announces the next block of a rollup that makes one each second. */
   public static AnnouncedBlock blockAt(Instant now) {
-    return blockAt(now, LegPolicy.DEFAULT);
+    return blockAt(now, LegPolicy.DEFAULT, Wei.ZERO);
   }
 
-  public static AnnouncedBlock blockAt(Instant now, LegPolicy policy) {
+  public static AnnouncedBlock blockAt(Instant now, LegPolicy policy, Wei baseFee) {
     var second = now.getEpochSecond();
     var dueIn = Duration.between(now, Instant.ofEpochSecond(second + 1));
     var nobody = Address.of(new byte[20]);
@@ -95,7 +102,7 @@ public final class ToyRollups {
         60_000_000,
         nobody,
         Hash32.ZERO,
-        Wei.ZERO,
+        baseFee,
         L1Fees.NONE,
         nobody,
         policy,
@@ -129,7 +136,7 @@ public final class ToyRollups {
     return requireNonNull(toys.get(xt));
   }
 
-  private static final class State {
+  private final class State {
     private final ChainId chain;
     private long counter;
     private Bytes lastAnswer = Bytes.EMPTY;
@@ -171,6 +178,9 @@ public final class ToyRollups {
     }
 
     private SimulationResult answer(Toy toy, List<MailboxMessage> inbox) {
+      if (toy.kind() == Kind.CHEAP && !baseFee.equals(Wei.ZERO)) {
+        return new Failed(new VoteRefusal(VoteRefusal.Cause.TIPS_TOO_LOW, ""));
+      }
       if (toy.kind() == Kind.FAILING
           || toy.kind() == Kind.COUNTING_THEN_FAILING
           || (toy.kind() == Kind.NEEDING_TO_BE_FIRST && legs > 0)) {

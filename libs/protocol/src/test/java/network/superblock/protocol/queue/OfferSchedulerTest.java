@@ -134,6 +134,62 @@ class OfferSchedulerTest {
   }
 
   @Test
+  void anUnderpricedXtWaitsWithoutATurnOrAStrikeUntilTheBaseFeeFalls() {
+    var cheap = scene.submit(GOOD, ToyRollups.Kind.CHEAP);
+    scene.prepared.add(cheap);
+    scene.rollups.baseFee = Wei.of(15);
+    for (var block = 0; block < 10; block++) {
+      scene.settle();
+      scene.nextBlock();
+    }
+    assertThat(scene.plans).isEmpty();
+    assertThat(scene.aborted).isEmpty();
+
+    scene.rollups.baseFee = Wei.ZERO;
+    scene.pass(10_000);
+    scene.nextTasks().forEach(scene::run);
+    scene.nextTasks().forEach(scene::run);
+    var other = scene.submit(GOOD, ASKING);
+    assertThat(scene.offer().bundle().ids()).containsExactly(cheap, other);
+  }
+
+  @Test
+  void anXtThatOnlyARunShowsToBeUnderpricedGetsOnePlan() {
+    scene.submit(GOOD, ToyRollups.Kind.CHEAP);
+    scene.rollups.baseFee = Wei.of(1);
+    for (var block = 0; block < 10; block++) {
+      assertThat(scene.settle()).isEmpty();
+      scene.nextBlock();
+    }
+
+    assertThat(scene.plans).hasSize(1);
+    assertThat(scene.aborted).isEmpty();
+  }
+
+  @Test
+  void underpricedXtsCannotFillTheirCallersPlaces() {
+    scene.caller = Optional.of("miser");
+    scene.rollups.baseFee = Wei.of(15);
+    for (var i = 0; i < 140; i++) {
+      scene.submit(NEWCOMER, ToyRollups.Kind.CHEAP);
+    }
+    var good = scene.submit(NEWCOMER, ASKING);
+
+    assertThat(scene.offer().bundle().ids()).containsExactly(good);
+    assertThat(scene.aborted).hasSizeBetween(13, 139);
+  }
+
+  @Test
+  void anXtThatIsUnderpricedOnlyInABlockGetsAStrike() {
+    var cheat = scene.submit(GOOD, ToyRollups.Kind.CHEAP);
+    var honest = scene.submit(GOOD, ASKING);
+
+    scene.refuse(scene.offer(), VoteRefusal.Cause.TIPS_TOO_LOW, cheat);
+
+    assertThat(scene.offer().bundle().ids()).containsExactly(honest);
+  }
+
+  @Test
   void aThrottleLimitsABundleTogetherWithTheDraft() {
     scene.policy = LegPolicy.DEFAULT.with(new LegPolicy.Throttle(20_000, 30_000));
     var one = scene.submit(GOOD, ToyRollups.Kind.LARGE);

@@ -95,7 +95,7 @@ final class SchedulerScene implements OfferScheduler.Store {
   /** A plan with one of these xTs gets no answer for 3 s, and then fails. */
   final Set<XtId> tooSlowInPlans = new HashSet<>();
 
-  private final ToyRollups rollups = new ToyRollups();
+  final ToyRollups rollups = new ToyRollups();
   private final Map<XtId, WindowXt> waiting = new LinkedHashMap<>();
 
   private OpenSlot slot = new OpenSlot(new Slot(1), new TreeSet<>(List.of(A, B, C, D)));
@@ -187,7 +187,7 @@ final class SchedulerScene implements OfferScheduler.Store {
       case PlanningTask.Announce(var chain) when down.contains(chain) ->
           scheduler.failed(task, Optional.of(chain), now);
       case PlanningTask.Announce(var chain) ->
-          scheduler.announced(chain, ToyRollups.blockAt(now, policy), now, now);
+          scheduler.announced(chain, ToyRollups.blockAt(now, policy, rollups.baseFee), now, now);
       case PlanningTask _ when !withoutNode.isEmpty() ->
           scheduler.failed(task, withoutNode.stream().findFirst(), now);
       case PlanningTask.Plan(var planner)

@@ -11,6 +11,7 @@ import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
 import network.superblock.clients.execution.AccountProof;
+import network.superblock.clients.execution.BlockStart;
 import network.superblock.clients.execution.BuildResult;
 import network.superblock.clients.execution.BuildResult.Built;
 import network.superblock.clients.execution.BuildResult.Cause;
@@ -37,9 +38,11 @@ import network.superblock.ethereum.block.BlockHeader;
 import network.superblock.ethereum.block.Receipt;
 import network.superblock.ethereum.hash.Keccak256;
 import network.superblock.ethereum.jsonrpc.JsonRpcException;
+import network.superblock.ethereum.transaction.L1Fees;
 import network.superblock.ethereum.transaction.TransactionDecoder;
 import network.superblock.ethereum.transaction.TransactionDecoding;
 import network.superblock.ethereum.transaction.TransactionDecoding.Decoded;
+import network.superblock.ethereum.transaction.Wei;
 import network.superblock.jsonrpc.JsonRpcClient;
 import network.superblock.jsonrpc.JsonRpcClient.Call;
 import network.superblock.protocol.planning.AnnouncedBlock;
@@ -64,6 +67,12 @@ public final class AnvilClient implements ExecutionClient {
    * before it. So one of this many blocks is rolled back and mined again, to keep the states small.
    */
   private static final int ROLLBACK_INTERVAL = 256;
+
+  /**
+   * Live rollups have a floor of about this many wei. Without one, empty blocks soon bring the base
+   * fee to 7 wei, which hides every mistake about fees.
+   */
+  private static final BigInteger MIN_BASE_FEE = BigInteger.valueOf(10_000_000);
 
   private final EthereumRpc rpc;
   private final TransactionDecoder decoder;
@@ -163,6 +172,11 @@ public final class AnvilClient implements ExecutionClient {
   }
 
   @Override
+  public BlockStart blockStart(BlockHeader parent, BlockAttributes attributes) {
+    return new BlockStart(new Wei(parent.nextBaseFee().max(MIN_BASE_FEE)), 0, L1Fees.NONE);
+  }
+
+  @Override
   public BuildResult build(BlockAttributes attributes, List<Bytes> transactions) {
     return build(attributes, transactions, List.of());
   }
@@ -191,7 +205,7 @@ public final class AnvilClient implements ExecutionClient {
             attributes.timestamp(),
             attributes.feeRecipient(),
             parent.gasLimit(),
-            parent.nextBaseFee());
+            blockStart(parent, attributes).baseFee().amount());
     trial = Optional.of(new TrialBlock(parent, Optional.empty()));
     var refusals = mine(environment, top, pool);
     var payload = rpc.newest(Stream.concat(top.stream(), pool.stream()).toList());

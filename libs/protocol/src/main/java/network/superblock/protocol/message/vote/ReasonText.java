@@ -2,6 +2,7 @@ package network.superblock.protocol.message.vote;
 
 import static java.util.stream.Collectors.joining;
 
+import network.superblock.ethereum.transaction.Wei;
 import network.superblock.protocol.UntrustedText;
 import network.superblock.protocol.message.vote.Decision.AbortReason;
 
@@ -49,7 +50,10 @@ public final class ReasonText {
           case STALE_PLAN -> "the state changed after it was planned";
           case NONCE_TOO_HIGH -> "the nonce of " + transaction + " is too high";
           case OVER_BUDGET -> "the leg exceeds a limit";
-          case TIPS_TOO_LOW -> "the tips are " + refusal.missingTip() + " wei too low";
+          case TIPS_TOO_LOW ->
+              refusal.missingTip().equals(Wei.ZERO)
+                  ? "the fees are too low"
+                  : "the tips are " + refusal.missingTip() + " wei too low";
           case BAD_BINDING -> "the xT's binding is not valid";
           case DEADLINE_PASSED -> "the deadline has passed";
           case OPERATOR_POLICY -> "the rollup does not take such a leg now";
