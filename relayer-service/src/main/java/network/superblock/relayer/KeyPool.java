@@ -1,15 +1,21 @@
 package network.superblock.relayer;
 
+import static java.util.Objects.requireNonNull;
+
 import java.util.Collections;
+import java.util.Comparator;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.SequencedMap;
+import java.util.Set;
 import java.util.function.Supplier;
 import network.superblock.ethereum.Address;
+import network.superblock.ethereum.ChainId;
 import network.superblock.ethereum.signature.SigningKey;
+import network.superblock.ethereum.transaction.Wei;
 import network.superblock.relayer.postgres.OrderRepository.OpenXt;
 import org.springframework.stereotype.Component;
 
@@ -20,20 +26,36 @@ import org.springframework.stereotype.Component;
 @Component
 public final class KeyPool {
 
+  /** One caller may hold this many keys for each that is free, in all groups together. */
+  private static final int IN_ALL_GROUPS = 3;
+
+  /**
+   * Who holds a key.
+   *
+   * @param group the rollups of the order, as far as they are known
+   */
+  private record Holder(String caller, Set<ChainId> group) {}
+
   /** The key that has rested longest comes first, so that its last xT is in a block by now. */
   private final SequencedMap<Address, SigningKey> keys = new LinkedHashMap<>();
 
   private final List<Address> addresses;
+  private final KeyFunds funds;
 
-  /** These keys are with requests at work. Like the next two maps, it gives each key's caller. */
-  private final Map<Address, String> lent = new HashMap<>();
+  /** With two rollups every order needs both, so no keys are kept for other groups. */
+  private final boolean hasOneGroup;
 
-  private final Map<Address, String> stored = new HashMap<>();
+  /** These keys are with requests at work. */
+  private final Map<Address, Holder> lent = new HashMap<>();
+
+  private final Map<Address, Holder> stored = new HashMap<>();
 
   /** A reading of Postgres that is under way may miss these keys. */
-  private final Map<Address, String> justStored = new HashMap<>();
+  private final Map<Address, Holder> justStored = new HashMap<>();
 
-  KeyPool(RelayerProperties settings) {
+  KeyPool(RelayerProperties settings, KeyFunds funds) {
+    this.funds = funds;
+    this.hasOneGroup = settings.chains().size() <= 2;
     for (var key : settings.signingKeys()) {
       keys.put(key.address(), key);
     }
@@ -46,24 +68,69 @@ public final class KeyPool {
   }
 
   /**
-   * Returns a free key, which must be given back. A caller gets one only while it holds fewer than
-   * are free, as with the dynamic thresholds of a switch's buffer. So a few cannot take them all.
+   * Returns a free key, which must be given back; empty if the order's share is used up.
+   *
+   * @param needs the ether that the key must have on the order's rollups, as far as they are known
    */
-  synchronized Optional<SigningKey> take(String caller) {
-    var busy = new HashMap<>(stored);
-    busy.putAll(lent);
-    var free = keys.values().stream().filter(key -> !busy.containsKey(key.address())).toList();
-    if (Collections.frequency(busy.values(), caller) >= free.size()) {
+  synchronized Optional<SigningKey> take(String caller, Map<ChainId, Wei> needs) {
+    var holder = holder(caller, needs.keySet());
+    var free = free(needs);
+    if (!hasShare(holder, free.size())) {
       return Optional.empty();
     }
-    lent.put(free.getFirst().address(), caller);
-    return Optional.of(free.getFirst());
+    var key = Collections.min(free, Comparator.comparingInt(funds::shortageOf));
+    lent.put(key, holder);
+    return Optional.ofNullable(keys.get(key));
+  }
+
+  /** Says whether an order may keep its key, now that a simulation has found all its rollups. */
+  synchronized boolean confirm(Address key, Map<ChainId, Wei> needs) {
+    var others = free(needs).size();
+    var before = requireNonNull(lent.remove(key));
+    var holder = holder(before.caller(), needs.keySet());
+    var mayKeep = hasOneGroup || hasShare(holder, others + 1);
+    lent.put(key, mayKeep ? holder : before);
+    return mayKeep;
+  }
+
+  /**
+   * Says whether a holder may have one more key. It must hold fewer than are free, as with the
+   * dynamic thresholds of a switch's buffer. Each other caller of its group counts as one of its
+   * own keys. So neither a few callers nor a sick rollup can take them all.
+   */
+  private boolean hasShare(Holder holder, int free) {
+    var all = busy().values();
+    var inAll = all.stream().filter(it -> it.caller().equals(holder.caller())).count();
+    var neighbours =
+        all.stream()
+            .filter(it -> !hasOneGroup && it.group().equals(holder.group()) && !it.equals(holder))
+            .distinct()
+            .count();
+    return Collections.frequency(all, holder) + neighbours < free
+        && inAll < (long) IN_ALL_GROUPS * free;
+  }
+
+  private Holder holder(String caller, Set<ChainId> chains) {
+    return new Holder(caller, hasOneGroup ? Set.of() : Set.copyOf(chains));
+  }
+
+  private Map<Address, Holder> busy() {
+    var busy = new HashMap<>(stored);
+    busy.putAll(lent);
+    return busy;
+  }
+
+  private List<Address> free(Map<ChainId, Wei> needs) {
+    var busy = busy();
+    return keys.keySet().stream()
+        .filter(key -> !busy.containsKey(key) && funds.canPay(key, needs))
+        .toList();
   }
 
   /** Keeps a key busy until its stored xT ends. */
-  synchronized void keep(Address key, String caller) {
-    stored.put(key, caller);
-    justStored.put(key, caller);
+  synchronized void keep(Address key, String caller, Set<ChainId> chains) {
+    stored.put(key, holder(caller, chains));
+    justStored.put(key, holder(caller, chains));
   }
 
   /**
@@ -76,8 +143,9 @@ public final class KeyPool {
     }
     var open = reading.get();
     synchronized (this) {
-      stored.clear();
-      open.forEach(xt -> stored.put(xt.sender(), xt.caller()));
+      stored.keySet().retainAll(Set.copyOf(open.stream().map(OpenXt::sender).toList()));
+      // The groups of xTs from before a restart are not known, but those xTs end soon.
+      open.forEach(xt -> stored.putIfAbsent(xt.sender(), holder(xt.caller(), Set.of())));
       stored.putAll(justStored);
     }
     return open;
@@ -87,7 +155,7 @@ public final class KeyPool {
     lent.remove(key.address());
   }
 
-  /** Frees a key whose xT has ended, or that lacks ether. All other keys are used first. */
+  /** Frees a key whose xT has ended, or that cannot send. All other keys are used first. */
   synchronized void useLast(Address address) {
     stored.remove(address);
     justStored.remove(address);

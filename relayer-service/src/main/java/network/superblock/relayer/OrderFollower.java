@@ -1,17 +1,10 @@
 package network.superblock.relayer;
 
-import io.micrometer.core.instrument.Gauge;
-import io.micrometer.core.instrument.MeterRegistry;
-import java.math.BigInteger;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
-import java.util.Map;
-import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Supplier;
-import network.superblock.client.SuperblockClient;
 import network.superblock.ethereum.ChainId;
-import network.superblock.ethereum.transaction.Wei;
 import network.superblock.relayer.postgres.OrderRepository;
 import network.superblock.relayer.postgres.OrderRepository.Status;
 import network.superblock.service.lifecycle.Failures;
@@ -35,7 +28,7 @@ final class OrderFollower implements ServiceTask {
   /** A key is free this soon after its commit. No user waits for that. */
   private static final Duration POLL = Duration.ofMillis(500);
 
-  private static final Duration BETWEEN_BALANCES = Duration.ofMinutes(1);
+  private static final Duration BETWEEN_BALANCES = Duration.ofSeconds(5);
 
   /** Permit2 still refuses an older order, because its nonce is used. */
   private static final Duration RETENTION = Duration.ofDays(1);
@@ -44,38 +37,23 @@ final class OrderFollower implements ServiceTask {
 
   private final Disposable.Composite loops = Disposables.composite();
 
-  /** A chain has no entry while its readings fail, so that an old balance hides no empty key. */
-  private final Map<Long, Double> affordable = new ConcurrentHashMap<>();
-
   private final RelayerProperties settings;
   private final OrderRelay relay;
   private final OrderRepository orders;
-  private final KeyPool keys;
-  private final SuperblockClient network;
+  private final KeyFunds funds;
   private final InstantSource clock;
 
   OrderFollower(
       RelayerProperties settings,
       OrderRelay relay,
       OrderRepository orders,
-      KeyPool keys,
-      SuperblockClient network,
-      InstantSource clock,
-      MeterRegistry meters) {
+      KeyFunds funds,
+      InstantSource clock) {
     this.settings = settings;
     this.relay = relay;
     this.orders = orders;
-    this.keys = keys;
-    this.network = network;
+    this.funds = funds;
     this.clock = clock;
-    for (var chain : settings.chains()) {
-      Gauge.builder(
-              "superblock.relayer.affordable.orders",
-              () -> affordable.getOrDefault(chain, Double.NaN))
-          .description("How many orders at the highest cost the poorest key can pay for")
-          .tag("chain", chain.toString())
-          .register(meters);
-    }
   }
 
   @Override
@@ -87,7 +65,7 @@ final class OrderFollower implements ServiceTask {
       repeat(
           "reading balances on rollup " + chain,
           BETWEEN_BALANCES,
-          () -> blocking(() -> readBalances(chain)).doOnError(_ -> affordable.remove(chain)));
+          () -> blocking(() -> funds.read(new ChainId(chain))));
     }
   }
 
@@ -108,20 +86,11 @@ final class OrderFollower implements ServiceTask {
     return orders
         .findTop1000ByStatusAndChangedAtBeforeOrderByChangedAt(
             Status.WAITING, ago(OrderRelay.PAUSE))
+        .filter(row -> OrderRelay.isDue(row, clock.instant()))
         .collectList()
         .flatMapMany(Flux::fromIterable)
         .flatMapDelayError(row -> relay.retry(row.id()), AT_A_TIME, 1)
         .then();
-  }
-
-  private void readBalances(long chain) {
-    var node = network.rollup(new ChainId(chain));
-    var lowest =
-        node.balances(keys.addresses()).stream()
-            .map(Wei::amount)
-            .reduce(BigInteger::min)
-            .orElseThrow();
-    affordable.put(chain, lowest.divide(settings.maxCost()).doubleValue());
   }
 
   /**

@@ -1,30 +1,37 @@
 package network.superblock.relayer;
 
+import static java.util.Objects.requireNonNull;
+
 import io.micrometer.core.instrument.MeterRegistry;
 import java.math.BigDecimal;
 import java.time.Duration;
+import java.time.Instant;
 import java.time.InstantSource;
 import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
+import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Supplier;
 import java.util.stream.Gatherers;
 import network.superblock.api.ApiLimits;
 import network.superblock.api.order.SignedOrder;
-import network.superblock.api.xt.XtReason;
+import network.superblock.api.xt.PreparedXt;
 import network.superblock.api.xt.XtSubmission;
 import network.superblock.client.ApiException;
 import network.superblock.client.SuperblockClient;
 import network.superblock.client.XtException;
 import network.superblock.ethereum.Address;
+import network.superblock.ethereum.ChainId;
 import network.superblock.ethereum.Hash32;
 import network.superblock.ethereum.signature.SigningKey;
+import network.superblock.ethereum.transaction.Wei;
 import network.superblock.protocol.XtId;
 import network.superblock.protocol.message.XtRequest;
 import network.superblock.protocol.message.vote.VoteRefusal;
@@ -34,6 +41,7 @@ import network.superblock.relayer.RelayResult.Overloaded;
 import network.superblock.relayer.RelayResult.Refusal;
 import network.superblock.relayer.RelayResult.Refused;
 import network.superblock.relayer.RelayResult.Relayed;
+import network.superblock.relayer.RelayResult.Unavailable;
 import network.superblock.relayer.RelayResult.WouldFail;
 import network.superblock.relayer.postgres.OrderRepository;
 import network.superblock.relayer.postgres.OrderRepository.OpenXt;
@@ -59,8 +67,16 @@ public final class OrderRelay {
   /** A simulation runs on the newest blocks, which soon hold whatever made the last xT fail. */
   static final Duration PAUSE = Duration.ofSeconds(3);
 
-  /** A stuck xT holds its key for this long. The order then gets a new xT. */
-  private static final Duration XT_LIFETIME = Duration.ofMinutes(1);
+  /**
+   * A stuck or underpriced xT holds its key for this long. The order then gets a new xT at new
+   * prices. Unlike a withdrawal, an expiry costs the user no stake.
+   */
+  private static final Duration XT_LIFETIME = Duration.ofSeconds(20);
+
+  /** An order is prepared with at most this many keys in a row. */
+  private static final int KEYS_TO_TRY = 3;
+
+  private static final Wei ANY_ETHER = Wei.of(1);
 
   /** An app can pass every simulation and fail in every block. */
   private static final int MAX_ABORTS = 2;
@@ -86,6 +102,7 @@ public final class OrderRelay {
   private final OrderTerms terms;
   private final OrderXts xts;
   private final KeyPool keys;
+  private final KeyFunds funds;
   private final OrderRepository orders;
   private final SuperblockClient network;
   private final JsonMapper json;
@@ -95,6 +112,7 @@ public final class OrderRelay {
   OrderRelay(
       RelayerProperties settings,
       KeyPool keys,
+      KeyFunds funds,
       OrderRepository orders,
       SuperblockClient network,
       JsonMapper json,
@@ -103,6 +121,7 @@ public final class OrderRelay {
     this.terms = new OrderTerms(settings);
     this.xts = new OrderXts(settings, clock);
     this.keys = keys;
+    this.funds = funds;
     this.orders = orders;
     this.network = network;
     this.json = json;
@@ -237,7 +256,7 @@ public final class OrderRelay {
    */
   private RelayResult afterWaiting(OrderRow row) {
     var now = clock.instant();
-    if (now.isBefore(row.changedAt().plus(PAUSE))) {
+    if (!isDue(row, now)) {
       return WILL_TRY_AGAIN;
     }
     orders.afterWaiting(row.id(), Status.WAITING, now).block();
@@ -247,11 +266,24 @@ public final class OrderRelay {
             ? new Refused(Refusal.REFUSED_BY_NETWORK, "The order did not commit within an hour")
             : attempt(
                 row.id(), row.caller(), signed, withNonceOf(row.id(), signed), Status.WAITING);
+    if (result instanceof Refused(var refusal, var detail)
+        && (refusal == Refusal.FEE_TOO_LOW || refusal == Refusal.TOO_MUCH_GAS)) {
+      return new Busy("The order waits for cheaper gas. " + detail);
+    }
     if (result instanceof Refused || result instanceof WouldFail) {
       orders.afterWaiting(row.id(), Status.REFUSED, now).block();
     }
     // This order was taken earlier, so its user must not hear that it was not.
+    if (result instanceof Unavailable(var detail)) {
+      return new Busy("The order waits. " + detail);
+    }
     return result instanceof Overloaded ? WILL_TRY_AGAIN : result;
+  }
+
+  /** Says whether a waiting order's pause is over. An old order pauses for a tenth of its age. */
+  static boolean isDue(OrderRow row, Instant now) {
+    var tenth = Duration.between(row.receivedAt(), row.changedAt()).dividedBy(10);
+    return !now.isBefore(row.changedAt().plus(Collections.max(List.of(PAUSE, tenth))));
   }
 
   private RelayResult attempt(
@@ -268,18 +300,45 @@ public final class OrderRelay {
         return lastAbortOf(row);
       }
     }
-    var key = keys.take(caller);
-    if (key.isEmpty()) {
-      return NO_KEY;
-    }
     // Anybody can read an aborted order from the log, and post it again under another id by
     // reshaping its signature. That must not cost its user anything.
     var namesUser = sameNonce.stream().allMatch(row -> row.aborts() == 0);
-    try {
-      return prepare(new Attempt(id, caller, namesUser, key.get(), ifNotTaken), signed);
-    } finally {
-      keys.giveBack(key.get());
+    var needs = new TreeMap<>(Map.of(signed.chainId(), ANY_ETHER));
+    if (signed.order().receiveAtLeast().signum() > 0
+        && terms.serves(signed.order().receiveChainId())) {
+      needs.put(signed.order().receiveChainId(), ANY_ETHER);
     }
+    for (var i = 0; i < KEYS_TO_TRY; i++) {
+      var key = keys.take(caller, needs);
+      if (key.isEmpty()) {
+        break;
+      }
+      try {
+        var result = prepare(new Attempt(id, caller, namesUser, key.get(), ifNotTaken), signed);
+        if (!(result instanceof WouldFail(var reason))
+            || reason.cause() != VoteRefusal.Cause.INVALID_TRANSACTION) {
+          return result;
+        }
+        var chain = reason.chains().stream().findFirst().orElse(signed.chainId());
+        if (!terms.serves(chain)) {
+          return terms.notServed(chain);
+        }
+        needs.put(chain, passOver(key.get().address(), chain));
+      } finally {
+        keys.giveBack(key.get());
+      }
+    }
+    return funds.refusalOf(needs).orElse(NO_KEY);
+  }
+
+  /**
+   * Sets a key aside that cannot send on a rollup, and returns the least that the next must hold
+   * there.
+   */
+  private Wei passOver(Address key, ChainId chain) {
+    keys.useLast(key);
+    funds.read(chain);
+    return funds.balanceOf(chain, key).orElse(Wei.ZERO).plus(ANY_ETHER);
   }
 
   private RelayResult lastAbortOf(OrderRow row) {
@@ -311,27 +370,24 @@ public final class OrderRelay {
     var latest = clock.instant().plus(XT_LIFETIME).truncatedTo(ChronoUnit.SECONDS);
     var deadline = signed.deadline().isBefore(latest) ? signed.deadline() : latest;
     var calls = xts.calls(signed, attempt.key().address(), deadline);
+    PreparedXt prepared;
     XtRequest xt;
     try {
-      xt = xts.sign(calls, network.xts().prepareFor(attempt.caller(), calls));
+      prepared = network.xts().prepareFor(attempt.caller(), /* checkFunds= */ true, calls);
+      xt = xts.sign(calls, prepared);
     } catch (ApiException.Refused e) {
-      if (e.is("overloaded")) {
-        return new Overloaded(e.problem().detail());
-      }
-      return e.is("single-chain")
-          ? new Refused(Refusal.SINGLE_CHAIN, "The order's app calls no other rollup")
-          : new Refused(Refusal.REFUSED_BY_NETWORK, NetworkFailures.ofRequest(e).detail());
+      return NetworkFailures.ofPreparation(e);
     } catch (XtException.WouldFail e) {
-      return explain(attempt, signed, e.reason());
+      return new WouldFail(e.reason());
     } catch (XtException.NotSigned e) {
       return refusalOf(e);
     }
-    for (var chain : xt.chains()) {
-      if (!terms.serves(chain)) {
-        return terms.notServed(chain);
-      }
+    var cost = OrderCost.of(requireNonNull(prepared.legs()));
+    var refusal = terms.refusalOf(signed, cost);
+    if (refusal.isPresent()) {
+      return refusal.get();
     }
-    return send(attempt, signed, xt);
+    return keys.confirm(attempt.key().address(), cost.most()) ? send(attempt, signed, xt) : NO_KEY;
   }
 
   private static Refused refusalOf(XtException.NotSigned refusal) {
@@ -341,18 +397,6 @@ public final class OrderRelay {
     }
     log.warn("the relayer does not sign what the network has prepared: {}", refusal.getMessage());
     return new Refused(Refusal.REFUSED_BY_NETWORK, "The network prepared a wrong xT");
-  }
-
-  private RelayResult explain(Attempt attempt, SignedOrder signed, XtReason reason) {
-    var chain = reason.chains().stream().findFirst().orElse(signed.chainId());
-    if (reason.cause() == VoteRefusal.Cause.INVALID_TRANSACTION) {
-      if (!terms.serves(chain)) {
-        return terms.notServed(chain);
-      }
-      keys.useLast(attempt.key().address());
-      return new Busy("The relayer cannot pay for the order on rollup " + chain + " now");
-    }
-    return new WouldFail(reason);
   }
 
   private RelayResult send(Attempt attempt, SignedOrder signed, XtRequest xt) {
@@ -379,7 +423,7 @@ public final class OrderRelay {
           ? NONCE_TAKEN
           : new Busy("Another request was faster. Ask again");
     }
-    keys.keep(sender, attempt.caller());
+    keys.keep(sender, attempt.caller(), xt.chains());
     Failpoints.reach("relayer.xt-stored");
     // The simulation has checked the user's signature, so a forged order never names a user.
     var user = attempt.namesUser() ? signed.user() : null;

@@ -1,5 +1,6 @@
 package network.superblock.relayer;
 
+import java.math.BigInteger;
 import java.time.Instant;
 import java.util.Optional;
 import network.superblock.api.ApiLimits;
@@ -9,29 +10,60 @@ import network.superblock.ethereum.ChainId;
 import network.superblock.relayer.RelayResult.Refusal;
 import network.superblock.relayer.RelayResult.Refused;
 
-/** Decides whether the relayer takes an order, before it spends a simulation on it. */
+/** Decides whether the relayer takes an order. Quotes and signed orders pass the same checks. */
 record OrderTerms(RelayerProperties settings) {
 
-  Optional<Refused> refusalOf(SignedOrder signed, Instant now) {
-    if (!serves(signed.chainId())) {
-      return Optional.of(notServed(signed.chainId()));
+  /** Checks where an order begins, and with which token it pays. */
+  Optional<Refused> refusalOf(ChainId chain, Address token) {
+    if (!serves(chain)) {
+      return Optional.of(notServed(chain));
     }
-    var token = signed.permit().permitted().token();
-    var fee = settings.feeFor(signed.chainId(), token);
-    if (fee.isEmpty()) {
+    if (settings.rateOf(chain, token).isEmpty()) {
       return refused(
           Refusal.TOKEN_NOT_ACCEPTED,
           "The relayer takes no fee in %s. GET /api/v1/relayer lists its tokens".formatted(token));
     }
+    return Optional.empty();
+  }
+
+  /** Checks the rollups and the cost that a simulation has found. */
+  Optional<Refused> refusalOf(OrderCost cost) {
+    for (var chain : cost.most().keySet()) {
+      if (!serves(chain)) {
+        return Optional.of(notServed(chain));
+      }
+    }
+    if (cost.mostInAll().amount().compareTo(settings.maxCost()) > 0) {
+      return refused(
+          Refusal.TOO_MUCH_GAS,
+          "The order may cost %s wei, and the relayer pays %s at most"
+              .formatted(cost.mostInAll(), settings.maxCost()));
+    }
+    return Optional.empty();
+  }
+
+  /** Checks a signed order after its simulation. */
+  Optional<Refused> refusalOf(SignedOrder signed, OrderCost cost) {
+    var fee = feeFor(signed.chainId(), signed.permit().permitted().token(), cost);
+    return refusalOf(cost)
+        .or(() ->
+            signed.order().fee().compareTo(fee) < 0
+                ? refused(
+                    Refusal.FEE_TOO_LOW,
+                    "The order's fee is %s, and its gas costs %s now"
+                        .formatted(signed.order().fee(), fee))
+                : Optional.empty());
+  }
+
+  /** Checks a signed order before the relayer spends a simulation on it. */
+  Optional<Refused> refusalOf(SignedOrder signed, Instant now) {
+    var ofToken = refusalOf(signed.chainId(), signed.permit().permitted().token());
+    if (ofToken.isPresent()) {
+      return ofToken;
+    }
     if (!signed.order().relayer().equals(Address.fromHex(settings.feeRecipient()))) {
       return refused(
           Refusal.WRONG_RELAYER, "The order's relayer must be " + settings.feeRecipient());
-    }
-    if (signed.order().fee().compareTo(fee.get()) < 0) {
-      return refused(
-          Refusal.FEE_TOO_LOW,
-          "The order's fee is %s, and the relayer asks for %s"
-              .formatted(signed.order().fee(), fee.get()));
     }
     if (signed.deadline().isBefore(now.plus(ApiLimits.LEAST_ORDER_LIFETIME))) {
       return refused(
@@ -40,6 +72,11 @@ record OrderTerms(RelayerProperties settings) {
               .formatted(ApiLimits.LEAST_ORDER_LIFETIME.toSeconds()));
     }
     return Optional.empty();
+  }
+
+  /** Returns the fee in a token that the relayer accepts. */
+  BigInteger feeFor(ChainId chain, Address token, OrderCost cost) {
+    return cost.feeAt(settings.rateOf(chain, token).orElseThrow());
   }
 
   boolean serves(ChainId chain) {

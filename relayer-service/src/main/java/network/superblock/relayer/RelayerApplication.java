@@ -25,7 +25,9 @@ public class RelayerApplication {
 
   @Bean
   AccessRules relayerAccessRules() {
-    return AccessRules.of(AccessRule.submission(HttpMethod.POST, "/api/v1/orders"));
+    return AccessRules.of(
+        AccessRule.submission(HttpMethod.POST, "/api/v1/orders"),
+        AccessRule.submission(HttpMethod.POST, "/api/v1/orders/quote"));
   }
 
   @Bean

@@ -29,7 +29,8 @@ import org.springframework.validation.annotation.Validated;
  * @param feeRecipient gets the fees; it needs no ether, and its key can stay offline
  * @param fees the tokens that the relayer accepts
  * @param otherTokensFree whether it relays orders in all other tokens for nothing
- * @param maxCost the most wei that the gas of one order may cost, on all rollups together
+ * @param maxCost the most wei that the gas and L1 fees of one order may cost, on all rollups
+ *     together
  */
 @Validated
 @ConfigurationProperties("relayer")
@@ -47,22 +48,24 @@ public record RelayerProperties(
   private static final String ADDRESS = "0x\\p{XDigit}{40}";
 
   /**
-   * The price of an order that pays with this token.
+   * The rate at which orders pay for their gas with this token.
    *
    * @param chain the chain ID of the rollup on which the order begins
    * @param token the token's address there
-   * @param amount the fee, in the token's smallest unit
+   * @param perEther the fee for gas worth one ether, in the token's smallest unit
    */
   public record Fee(
       @Positive long chain,
       @NotNull @Pattern(regexp = ADDRESS) String token,
-      @NotNull @PositiveOrZero BigInteger amount) {}
+      @NotNull @PositiveOrZero BigInteger perEther) {}
 
-  /** Returns nothing if the relayer does not accept the token. */
-  Optional<BigInteger> feeFor(ChainId chain, Address token) {
+  /**
+   * Returns the fee for gas worth one ether, or nothing if the relayer does not accept the token.
+   */
+  Optional<BigInteger> rateOf(ChainId chain, Address token) {
     return fees.stream()
         .filter(fee -> fee.chain == chain.value() && fee.token.equalsIgnoreCase(token.toString()))
-        .map(Fee::amount)
+        .map(Fee::perEther)
         .findFirst()
         .or(() -> otherTokensFree ? Optional.of(BigInteger.ZERO) : Optional.empty());
   }

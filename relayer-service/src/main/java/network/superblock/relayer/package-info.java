@@ -4,10 +4,11 @@
  *
  * <p>The service stores each signed xT, with its order and its key, before it submits it.
  *
- * <p>An app has a wallet sign an order, and posts it to {@code OrderController}. {@code OrderTerms}
- * checks the fee and the deadline, and {@code KeyPool} lends a key. The queue prepares the call of
- * {@code Orders.execute}. {@code XtSigner} takes only nonces, gas, fees and calls of {@code serve}
- * from that answer, and signs. {@code OrderRelay} stores the xT and then submits it. {@code
+ * <p>An app gets a fee from {@code OrderQuotes}, has a wallet sign an order, and posts it to {@code
+ * OrderController}. {@code OrderTerms} checks the token and the deadline, and {@code KeyPool} lends
+ * a key that has ether. The queue prepares the call of {@code Orders.execute}. {@code XtSigner}
+ * takes only nonces, gas, fees and calls of {@code serve} from that answer, and signs. If the fee
+ * covers the {@code OrderCost}, {@code OrderRelay} stores the xT and then submits it. {@code
  * OrderFollower} takes the same steps for stored orders, so a restart needs no recovery of its own.
  *
  * <p>The relayer has no inbox and no leader: one thread at a time works on an order, and unique

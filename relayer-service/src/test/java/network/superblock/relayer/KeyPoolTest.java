@@ -6,11 +6,17 @@ import static network.superblock.relayer.Samples.settings;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
 import java.util.List;
+import java.util.Map;
+import java.util.function.IntFunction;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import network.superblock.ethereum.Address;
+import network.superblock.ethereum.ChainId;
 import network.superblock.ethereum.abi.AbiWord;
 import network.superblock.ethereum.signature.SigningKey;
+import network.superblock.ethereum.transaction.Wei;
 import network.superblock.protocol.XtId;
 import network.superblock.relayer.postgres.OrderRepository.OpenXt;
 import org.junit.jupiter.api.Test;
@@ -21,6 +27,17 @@ class KeyPoolTest {
   private static final Address SECOND = SigningKey.fromHex(key(2)).address();
   private static final Address THIRD = SigningKey.fromHex(key(3)).address();
 
+  private static final ChainId C = new ChainId(903);
+  private static final Map<ChainId, Wei> AB = Map.of(Samples.A, Wei.of(1), Samples.B, Wei.of(1));
+  private static final Map<ChainId, Wei> AC = Map.of(Samples.A, Wei.of(1), C, Wei.of(1));
+  private static final Map<ChainId, Wei> BC = Map.of(Samples.B, Wei.of(1), C, Wei.of(1));
+
+  private final KeyPool ofEight =
+      poolWith(
+          settings(
+              List.of(Samples.A, Samples.B, C),
+              false,
+              IntStream.rangeClosed(1, 8).mapToObj(Samples::key).toArray(String[]::new)));
   private final KeyPool pool = poolOf(key(1), key(2), key(3));
 
   @Test
@@ -32,14 +49,29 @@ class KeyPoolTest {
   void oneCallerLeavesKeysForOthers() {
     pool.refresh(() -> carriedBy(FIRST));
 
-    assertThat(pool.take("hog")).isPresent();
-    assertThat(pool.take("hog")).isEmpty();
+    assertThat(pool.take("hog", AB)).isPresent();
+    assertThat(pool.take("hog", AB)).isEmpty();
     assertThat(takeAll()).containsExactly(THIRD);
   }
 
   @Test
+  void theUsersOfASickRollupLeaveKeysForOtherRollups() {
+    assertThat(carried(i -> "user " + i, AC)).isEqualTo(4);
+    assertThat(carried(i -> "other " + i, BC)).isEqualTo(2);
+    assertThat(carried(i -> "new " + i, AB)).isEqualTo(1);
+  }
+
+  @Test
+  void aCallersStuckOrdersHoldUpNeitherItsOtherRollupsNorOtherCallers() {
+    assertThat(carried(_ -> "app", AC)).isEqualTo(4);
+    assertThat(carried(_ -> "app", AB)).isEqualTo(2);
+    assertThat(carried(_ -> "app", BC)).isZero();
+    assertThat(carried(_ -> "other", AC)).isEqualTo(1);
+  }
+
+  @Test
   void aKeyThatComesBackUnusedIsTheFirstChoiceAgain() {
-    pool.giveBack(pool.take("any").orElseThrow());
+    pool.giveBack(pool.take("any", AB).orElseThrow());
 
     assertThat(takeAll()).containsExactly(FIRST, SECOND, THIRD);
   }
@@ -47,7 +79,7 @@ class KeyPoolTest {
   @Test
   void onlyAReadingThatBeganAfterAnXtWasStoredFreesItsKey() {
     pool.refresh(() -> {
-      pool.keep(FIRST, "any");
+      pool.keep(FIRST, "any", AB.keySet());
       return List.of();
     });
     assertThat(takeAll()).containsExactly(SECOND, THIRD);
@@ -58,7 +90,7 @@ class KeyPoolTest {
 
   @Test
   void aKeyWhoseXtHasEndedGoesLastButTheListKeepsItsOrder() {
-    pool.keep(FIRST, "any");
+    pool.keep(FIRST, "any", AB.keySet());
     pool.useLast(FIRST);
 
     assertThat(takeAll()).containsExactly(SECOND, THIRD, FIRST);
@@ -87,7 +119,7 @@ class KeyPoolTest {
 
   private List<Address> takeAll() {
     return Stream.of("a", "b", "c", "d")
-        .flatMap(caller -> pool.take(caller).stream())
+        .flatMap(caller -> pool.take(caller, AB).stream())
         .map(SigningKey::address)
         .toList();
   }
@@ -97,6 +129,25 @@ class KeyPoolTest {
   }
 
   private static KeyPool poolOf(String... keys) {
-    return new KeyPool(settings(false, keys));
+    return poolWith(settings(false, keys));
+  }
+
+  private static KeyPool poolWith(RelayerProperties settings) {
+    return new KeyPool(
+        settings, new KeyFunds(settings, (_, _) -> List.of(), new SimpleMeterRegistry()));
+  }
+
+  /** Counts how many of eight orders get a key. Only their simulations show their rollups. */
+  private int carried(IntFunction<String> callers, Map<ChainId, Wei> needs) {
+    var count = 0;
+    for (var i = 0; i < 8; i++) {
+      var key = ofEight.take(callers.apply(i), Map.of());
+      if (key.isPresent() && ofEight.confirm(key.get().address(), needs)) {
+        ofEight.keep(key.get().address(), callers.apply(i), needs.keySet());
+        count++;
+      }
+      key.ifPresent(ofEight::giveBack);
+    }
+    return count;
   }
 }

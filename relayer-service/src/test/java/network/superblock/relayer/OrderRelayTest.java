@@ -24,16 +24,23 @@ import java.net.URI;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CopyOnWriteArrayList;
 import network.superblock.api.ApiJson;
 import network.superblock.api.Problem;
 import network.superblock.api.order.RelayHeaders;
 import network.superblock.api.order.SignedOrder;
+import network.superblock.api.xt.PreparedXt;
 import network.superblock.api.xt.StatusResponse;
 import network.superblock.api.xt.UnsignedXt;
+import network.superblock.api.xt.XtReason;
 import network.superblock.client.SuperblockClient;
+import network.superblock.ethereum.Address;
+import network.superblock.ethereum.signature.SigningKey;
+import network.superblock.ethereum.transaction.Wei;
 import network.superblock.protocol.XtId;
+import network.superblock.protocol.message.vote.VoteRefusal;
 import network.superblock.protocol.queue.StatusName;
 import network.superblock.relayer.postgres.OrderRepository;
 import network.superblock.service.postgres.TestRepositories;
@@ -58,6 +65,10 @@ class OrderRelayTest {
   private final Map<XtId, StatusName> statuses = new ConcurrentHashMap<>();
   private final HttpServer queue;
   private final OrderRelay relay;
+  private final SimpleMeterRegistry meters = new SimpleMeterRegistry();
+  private final Set<Address> emptyOnB = ConcurrentHashMap.newKeySet();
+  private volatile long feeCap = 10;
+  private volatile boolean isSick;
   private volatile String overloaded = "";
   private volatile Instant now = NOW;
 
@@ -75,15 +86,24 @@ class OrderRelayTest {
               return method.invoke(orders, arguments);
             });
     var settings = settings(false, key(1), key(2), key(3));
+    var funds =
+        new KeyFunds(
+            settings,
+            (_, keys) ->
+                keys.stream()
+                    .map(it -> Wei.of(emptyOnB.contains(it) ? 7 : Long.MAX_VALUE))
+                    .toList(),
+            meters);
     relay =
         new OrderRelay(
             settings,
-            new KeyPool(settings),
+            new KeyPool(settings, funds),
+            funds,
             (OrderRepository) counted,
             new SuperblockClient(URI.create("http://127.0.0.1:" + queue.getAddress().getPort())),
             ApiJson.MAPPER,
             () -> now,
-            new SimpleMeterRegistry());
+            meters);
   }
 
   @BeforeAll
@@ -174,6 +194,58 @@ class OrderRelayTest {
     assertThat(calls.getLast()).endsWith("null");
   }
 
+  @Test
+  void emptyKeysArePassedOverAndNamed() {
+    var first = SigningKey.fromHex(key(1)).address();
+    emptyOnB.addAll(List.of(first, SigningKey.fromHex(key(2)).address()));
+
+    end(relayed(SIGNED), StatusName.COMMITTED);
+    calls.clear();
+    end(relayed(ofUser(1)), StatusName.COMMITTED);
+
+    assertThat(calls).filteredOn(it -> it.startsWith("prepare")).hasSize(1);
+    var gauges = meters.get("superblock.relayer.key.affordable.orders");
+    assertThat(gauges.tags("chain", "902", "address", first.toString()).gauge().value()).isZero();
+    emptyOnB.add(SigningKey.fromHex(key(3)).address());
+    assertThat(post(ofUser(2))).isInstanceOf(RelayResult.Unavailable.class);
+  }
+
+  @Test
+  void aSickRollupRefusesNewOrdersAndLetsTakenOnesWaitWithoutAKey() {
+    end(relayed(SIGNED), StatusName.EXPIRED);
+    isSick = true;
+
+    assertThat(post(ofUser(1))).isEqualTo(new RelayResult.Unavailable("Later"));
+    assertThat(post(SIGNED)).isInstanceOf(RelayResult.Busy.class);
+    assertThat(orders.openXts().toIterable()).isEmpty();
+  }
+
+  @Test
+  void theFeeMustCoverTheGasAndTheL1Fees() {
+    feeCap = 98;
+    assertThat(post(SIGNED))
+        .isEqualTo(
+            new RelayResult.Refused(
+                RelayResult.Refusal.FEE_TOO_LOW,
+                "The order's fee is 50, and its gas costs 51 now"));
+    feeCap = 96;
+    relayed(SIGNED);
+  }
+
+  @Test
+  void anOrderOutlastsARisingBaseFeeAndItsUserIsNotBlamed() {
+    for (var rise = 0; rise < 3; rise++) {
+      end(relayed(SIGNED), StatusName.EXPIRED);
+      feeCap *= 3;
+    }
+    assertThat(post(SIGNED)).asString().contains("waits for cheaper gas");
+
+    feeCap = 80;
+    now = now.plus(OrderRelay.PAUSE);
+    assertThat(relay.retry(SIGNED.id()).block()).isInstanceOf(RelayResult.Relayed.class);
+    assertThat(calls.getLast()).endsWith(USER.toString());
+  }
+
   private void end(XtId xt, StatusName status) {
     statuses.put(xt, status);
     relay.recordCommits().forEach(id -> relay.follow(id).block());
@@ -207,9 +279,7 @@ class OrderRelayTest {
         call.equals(overloaded)
             ? problem("overloaded", 503)
             : switch (call) {
-              case "prepare" ->
-                  OrderXtsTest.prepared(
-                      ApiJson.MAPPER.readValue(request, UnsignedXt.class), 10, List.of());
+              case "prepare" -> prepare(ApiJson.MAPPER.readValue(request, UnsignedXt.class));
               case "xts" -> new StatusResponse(new XtId(SIGNED.id()), StatusName.QUEUED);
               case "statuses" ->
                   statuses.entrySet().stream()
@@ -227,5 +297,25 @@ class OrderRelayTest {
 
   private static Problem problem(String name, int status) {
     return new Problem(Problem.TYPE_PREFIX + name, name, status, "Later", null, null, null);
+  }
+
+  private Object prepare(UnsignedXt xt) {
+    if (emptyOnB.contains(requireNonNull(xt.serveFrom()))) {
+      return PreparedXt.refused(
+          new XtReason(
+              XtReason.Kind.VOTED_DOWN,
+              "insufficient funds",
+              List.of(Samples.B),
+              VoteRefusal.Cause.INVALID_TRANSACTION,
+              null,
+              null,
+              null,
+              null,
+              null,
+              null));
+    }
+    return isSick
+        ? problem("sequencer-declined", 502)
+        : OrderXtsTest.prepared(xt, feeCap, List.of());
   }
 }

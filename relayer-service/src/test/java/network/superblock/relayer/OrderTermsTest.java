@@ -18,15 +18,19 @@ import static network.superblock.relayer.Samples.signed;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.math.BigInteger;
+import java.util.Map;
 import java.util.Optional;
 import network.superblock.api.order.SignedOrder;
 import network.superblock.ethereum.ChainId;
+import network.superblock.ethereum.transaction.Wei;
 import network.superblock.relayer.RelayResult.Refusal;
 import network.superblock.relayer.RelayResult.Refused;
 import org.junit.jupiter.api.Test;
 
 class OrderTermsTest {
 
+  private static final OrderCost COST =
+      new OrderCost(Wei.of(49_000_001), Map.of(A, Wei.of(90_000_000)));
   private static final OrderTerms PAID = new OrderTerms(settings(false));
   private static final OrderTerms FREE = new OrderTerms(settings(true));
 
@@ -83,6 +87,9 @@ class OrderTermsTest {
   }
 
   private static Optional<Refusal> refusal(OrderTerms terms, SignedOrder signed) {
-    return terms.refusalOf(signed, NOW).map(Refused::refusal);
+    return terms
+        .refusalOf(signed, NOW)
+        .or(() -> terms.refusalOf(signed, COST))
+        .map(Refused::refusal);
   }
 }

@@ -14,7 +14,9 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import java.time.Instant;
 import java.time.InstantSource;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
 import network.superblock.api.order.SignedOrder;
 import network.superblock.api.xt.PreparedXt;
@@ -26,6 +28,7 @@ import network.superblock.api.xt.UnsignedXt.UnsignedCall;
 import network.superblock.api.xt.UnsignedXt.UnsignedLeg;
 import network.superblock.contracts.OrdersContract;
 import network.superblock.ethereum.Address;
+import network.superblock.ethereum.Bytes;
 import network.superblock.ethereum.signature.SigningKey;
 import network.superblock.ethereum.transaction.Transaction;
 import network.superblock.ethereum.transaction.Wei;
@@ -65,7 +68,9 @@ class OrderXtsTest {
   /** Answers as the queue does for an app that calls B. */
   static PreparedXt prepared(UnsignedXt calls, long feeCap, List<TransactionPlace> unsafeAlone) {
     var sender = requireNonNull(calls.serveFrom());
-    var deadline = Instant.ofEpochSecond(requireNonNull(calls.deadline()));
+    var deadline =
+        Instant.ofEpochSecond(
+            Objects.requireNonNullElse(calls.deadline(), DEADLINE.getEpochSecond()));
     var serve = UnsignedCall.of(sender, ORDERS, OrdersContract.serve(A, List.of(A)));
     var all = new ArrayList<XtBinding.Unsigned>();
     var legs = new ArrayList<PreparedLeg>();
@@ -87,7 +92,10 @@ class OrderXtsTest {
         prepared.add(
             PreparedTransaction.of(leg.chainId(), sender, body, PreparedXt.Format.STANDARD));
       }
-      legs.add(new PreparedLeg(leg.chainId(), prepared, List.of()));
+      var result =
+          new PreparedXt.PredictedResult(300_000, "1000000", Bytes.EMPTY, List.of(), false);
+      legs.add(
+          new PreparedLeg(leg.chainId(), prepared, Collections.nCopies(prepared.size(), result)));
     }
     var hash = XtBinding.of(new NetworkId("test"), deadline, all).hash();
     var binding = new PreparedXt.Binding("test", hash, deadline.getEpochSecond());

@@ -24,6 +24,10 @@ final class Samples {
   static final Address TOKEN = address(0xab);
   static final Address RECIPIENT = address(0xac);
   static final BigInteger FEE = BigInteger.valueOf(50);
+
+  /** At this rate {@link #FEE} pays for a million gas at 50 wei. */
+  static final BigInteger PER_ETHER = BigInteger.TEN.pow(12);
+
   static final Bytes SIGNATURE = Bytes.of(new byte[65]);
   static final Permit PERMIT = permit(TOKEN, NOW.plusSeconds(900));
   static final Order ORDER = order(Bytes.fromHex("0x1234"), RECIPIENT, FEE);
@@ -56,14 +60,19 @@ final class Samples {
 
   /** Serves A and B, and has a fee only on A. Its addresses have capitals, as with a checksum. */
   static RelayerProperties settings(boolean otherTokensFree, String... keys) {
+    return settings(List.of(A, B), otherTokensFree, keys);
+  }
+
+  static RelayerProperties settings(List<ChainId> chains, boolean otherTokensFree, String... keys) {
     return new RelayerProperties(
         URI.create("http://console"),
         null,
         MAILBOX.toString(),
         List.of(keys),
-        List.of(A.value(), B.value()),
+        chains.stream().map(ChainId::value).toList(),
         RECIPIENT.toString().replace('a', 'A'),
-        List.of(new RelayerProperties.Fee(A.value(), TOKEN.toString().replace('a', 'A'), FEE)),
+        List.of(
+            new RelayerProperties.Fee(A.value(), TOKEN.toString().replace('a', 'A'), PER_ETHER)),
         otherTokensFree,
         BigInteger.TEN.pow(15));
   }

@@ -1,8 +1,10 @@
 package network.superblock.client;
 
+import network.superblock.api.order.OrderQuote;
 import network.superblock.api.order.RelayedOrder;
 import network.superblock.api.order.RelayerTerms;
 import network.superblock.api.order.SignedOrder;
+import network.superblock.api.order.UnsignedOrder;
 import org.springframework.http.ResponseEntity;
 import org.springframework.web.bind.annotation.RequestBody;
 import org.springframework.web.service.annotation.GetExchange;
@@ -13,9 +15,13 @@ import org.springframework.web.service.annotation.PostExchange;
 @HttpExchange("/api/v1")
 public interface RelayerApi {
 
-  /** Returns the relayer's addresses and fees. */
+  /** Returns the relayer's addresses and rates. */
   @GetExchange("/relayer")
   RelayerTerms terms();
+
+  /** Says what an order would return and which fee to sign, or refuses as {@link #relay} would. */
+  @PostExchange("/orders/quote")
+  OrderQuote quote(@RequestBody UnsignedOrder order);
 
   /**
    * Relays an order. If its xT ends without a commit, post the order again to learn of the next.

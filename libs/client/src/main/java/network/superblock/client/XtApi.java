@@ -51,10 +51,13 @@ public interface XtApi {
    * Prepares as a relayer. The name counts only if the API key has the role {@code relay}.
    *
    * @param caller who has posted the order; see {@link RelayHeaders#CALLER}
+   * @param checkFunds whether the senders must have the ether for their gas
    */
   @PostExchange("/xts/prepare")
   PreparedXt prepareFor(
-      @RequestHeader(RelayHeaders.CALLER) String caller, @RequestBody UnsignedXt calls);
+      @RequestHeader(RelayHeaders.CALLER) String caller,
+      @RequestParam boolean checkFunds,
+      @RequestBody UnsignedXt calls);
 
   /**
    * Submits as a relayer; see {@link #prepareFor}.

@@ -6,14 +6,18 @@ import io.swagger.v3.oas.annotations.responses.ApiResponse;
 import java.net.URI;
 import java.util.List;
 import java.util.Locale;
+import java.util.function.BiFunction;
 import java.util.stream.Stream;
+import network.superblock.api.order.OrderQuote;
 import network.superblock.api.order.RelayedOrder;
 import network.superblock.api.order.RelayerTerms;
 import network.superblock.api.order.RelayerTerms.TokenFee;
 import network.superblock.api.order.SignedOrder;
+import network.superblock.api.order.UnsignedOrder;
 import network.superblock.contracts.OrdersContract;
 import network.superblock.ethereum.Address;
 import network.superblock.relayer.KeyPool;
+import network.superblock.relayer.OrderQuotes;
 import network.superblock.relayer.OrderRelay;
 import network.superblock.relayer.RelayResult;
 import network.superblock.relayer.RelayResult.Refusal;
@@ -42,12 +46,21 @@ class OrderController implements DeclaresProblems {
   private static final ProblemType BUSY =
       new ProblemType("relayer-busy", HttpStatus.SERVICE_UNAVAILABLE, "The relayer is busy");
 
+  private static final ProblemType UNAVAILABLE =
+      new ProblemType(
+          "rollup-unavailable", HttpStatus.SERVICE_UNAVAILABLE, "A rollup takes no orders now");
+
   private final RelayerTerms terms;
+  private final OrderQuotes quotes;
   private final OrderRelay relay;
   private final MeterRegistry meters;
 
   OrderController(
-      RelayerProperties settings, KeyPool keys, OrderRelay relay, MeterRegistry meters) {
+      RelayerProperties settings,
+      KeyPool keys,
+      OrderQuotes quotes,
+      OrderRelay relay,
+      MeterRegistry meters) {
     this.terms =
         new RelayerTerms(
             Address.fromHex(settings.feeRecipient()),
@@ -56,10 +69,11 @@ class OrderController implements DeclaresProblems {
             settings.fees().stream()
                 .map(fee ->
                     new TokenFee(
-                        fee.chain(), Address.fromHex(fee.token()), fee.amount().toString()))
+                        fee.chain(), Address.fromHex(fee.token()), fee.perEther().toString()))
                 .toList(),
             settings.otherTokensFree(),
             keys.addresses());
+    this.quotes = quotes;
     this.relay = relay;
     this.meters = meters;
   }
@@ -68,14 +82,30 @@ class OrderController implements DeclaresProblems {
   public List<ProblemType> problemsOf(HttpMethod method) {
     var refusals = Stream.of(Refusal.values()).map(OrderController::typeOf);
     return method.equals(HttpMethod.POST)
-        ? Stream.concat(refusals, Stream.of(WOULD_FAIL, BUSY, ProblemType.OVERLOADED)).toList()
+        ? Stream.concat(refusals, Stream.of(WOULD_FAIL, BUSY, UNAVAILABLE, ProblemType.OVERLOADED))
+            .toList()
         : List.of();
   }
 
   @GetMapping("/api/v1/relayer")
-  @Operation(summary = "The relayer's addresses, and its fee for each token")
+  @Operation(summary = "The relayer's addresses, and its rate for each token")
   RelayerTerms terms() {
     return terms;
+  }
+
+  @PostMapping(path = "/api/v1/orders/quote", consumes = "application/json")
+  @Operation(
+      summary = "Say what an order would return, and which fee to sign",
+      description = "It checks the order's rollups, token and cost as for a signed order.")
+  Mono<OrderQuote> quote(@RequestBody UnsignedOrder order, ServerWebExchange exchange) {
+    return quotes
+        .quote(Caller.of(exchange).name(), order)
+        .map(result -> {
+          if (result instanceof RelayResult.Quoted(var quote)) {
+            return quote;
+          }
+          throw problemOf(result, ProblemType::exception);
+        });
   }
 
   @PostMapping(path = "/api/v1/orders", consumes = "application/json")
@@ -92,21 +122,29 @@ class OrderController implements DeclaresProblems {
   }
 
   private ResponseEntity<RelayedOrder> answer(RelayResult result) {
+    if (!(result instanceof RelayResult.Relayed(var xt, var isNew))) {
+      throw problemOf(result, this::refuse);
+    }
+    count(isNew ? "relayed" : "known");
+    return ResponseEntity.status(isNew ? HttpStatus.ACCEPTED : HttpStatus.OK)
+        .location(URI.create("/api/v1/xts/" + xt))
+        .body(new RelayedOrder(xt));
+  }
+
+  private static ProblemException problemOf(
+      RelayResult result, BiFunction<ProblemType, String, ProblemException> make) {
     return switch (result) {
-      case RelayResult.Relayed(var xt, var isNew) -> {
-        count(isNew ? "relayed" : "known");
-        yield ResponseEntity.status(isNew ? HttpStatus.ACCEPTED : HttpStatus.OK)
-            .location(URI.create("/api/v1/xts/" + xt))
-            .body(new RelayedOrder(xt));
-      }
       case RelayResult.WouldFail(var reason) -> {
-        var problem = refuse(WOULD_FAIL, reason.summary());
+        var problem = make.apply(WOULD_FAIL, reason.summary());
         problem.getBody().setProperty("reason", reason);
-        throw problem;
+        yield problem;
       }
-      case RelayResult.Refused(var refusal, var detail) -> throw refuse(typeOf(refusal), detail);
-      case RelayResult.Overloaded(var detail) -> throw refuse(ProblemType.OVERLOADED, detail);
-      case RelayResult.Busy(var detail) -> throw refuse(BUSY, detail);
+      case RelayResult.Refused(var refusal, var detail) -> make.apply(typeOf(refusal), detail);
+      case RelayResult.Overloaded(var detail) -> make.apply(ProblemType.OVERLOADED, detail);
+      case RelayResult.Unavailable(var detail) -> make.apply(UNAVAILABLE, detail);
+      case RelayResult.Busy(var detail) -> make.apply(BUSY, detail);
+      case RelayResult.Relayed _, RelayResult.Quoted _ ->
+          throw new IllegalArgumentException("no refusal: " + result);
     };
   }
 

@@ -23,10 +23,10 @@ public record RelayerTerms(
     List<Address> senders) {
 
   /**
-   * The relayer's fee for an order that spends one token.
+   * The rate at which the relayer charges for gas in one token.
    *
    * @param chainId the rollup that holds the token
-   * @param fee the lowest fee that it takes, in the token's smallest unit, in decimal
+   * @param perEther what it takes for gas worth one ether, in the token's smallest unit, in decimal
    */
-  public record TokenFee(long chainId, Address token, String fee) {}
+  public record TokenFee(long chainId, Address token, String perEther) {}
 }

@@ -35,7 +35,7 @@ public record SignedOrder(
     @Nullable Approval approval) {
 
   /** An OP rollup charges for each byte beside the gas, so the limit on gas does not bound it. */
-  private static final int MAX_BYTES = 8 << 10;
+  static final int MAX_BYTES = 8 << 10;
 
   private static final BigInteger LAST_SECOND = BigInteger.valueOf(Instant.MAX.getEpochSecond());
 
@@ -114,7 +114,7 @@ public record SignedOrder(
    * Throws if a value is missing or a number does not fit a uint256. JSON may leave out anything,
    * and its numbers have any size.
    */
-  private static void requireFields(String names, @Nullable Object... values) {
+  static void requireFields(String names, @Nullable Object... values) {
     if (Stream.of(values).anyMatch(value -> value == null)) {
       throw new IllegalArgumentException("it needs " + names);
     }

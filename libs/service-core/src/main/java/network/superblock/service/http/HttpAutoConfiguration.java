@@ -43,7 +43,8 @@ public class HttpAutoConfiguration {
           "/api/v1/xts/prepare",
           "/api/v1/xts/simulate",
           "/api/v1/xts/*/withdrawal",
-          "/api/v1/orders");
+          "/api/v1/orders",
+          "/api/v1/orders/quote");
 
   /**
    * Bounds the bytes that wait for slow readers. The limit fits two of the largest JSON-RPC

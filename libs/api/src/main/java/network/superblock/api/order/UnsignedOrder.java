@@ -1,0 +1,43 @@
+package network.superblock.api.order;
+
+import java.math.BigInteger;
+import network.superblock.ethereum.Address;
+import network.superblock.ethereum.Bytes;
+import network.superblock.ethereum.ChainId;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * What the relayer needs to quote an order.
+ *
+ * @param chainId the rollup that holds the tokens
+ * @param user the account that owns the tokens and will sign
+ * @param token the token that the order spends, and in which it pays the fee
+ * @param amount what the app may take, in the token's smallest unit; the fee comes on top
+ * @param app the contract to call
+ * @param data the calldata for {@code app}
+ * @param signatureGas what a smart wallet needs to check its signature, up to 3,000,000 gas; absent
+ *     for an ordinary signature
+ */
+public record UnsignedOrder(
+    ChainId chainId,
+    Address user,
+    Address token,
+    BigInteger amount,
+    Address app,
+    Bytes data,
+    @Nullable Long signatureGas) {
+
+  private static final int MAX_DATA = SignedOrder.MAX_BYTES - 65;
+  private static final long MAX_SIGNATURE_GAS = 3_000_000;
+
+  public UnsignedOrder {
+    SignedOrder.requireFields(
+        "chainId, user, token, amount, app and data", chainId, user, token, amount, app, data);
+    if (data.size() > MAX_DATA) {
+      throw new IllegalArgumentException("data may have " + MAX_DATA + " bytes");
+    }
+    if (signatureGas != null && (signatureGas < 0 || signatureGas > MAX_SIGNATURE_GAS)) {
+      throw new IllegalArgumentException("signatureGas must be from 0 to " + MAX_SIGNATURE_GAS);
+    }
+  }
+}

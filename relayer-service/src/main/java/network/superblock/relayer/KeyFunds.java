@@ -1,0 +1,116 @@
+package network.superblock.relayer;
+
+import io.micrometer.core.instrument.Gauge;
+import io.micrometer.core.instrument.MeterRegistry;
+import java.math.BigInteger;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeSet;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.BiFunction;
+import network.superblock.client.SuperblockClient;
+import network.superblock.ethereum.Address;
+import network.superblock.ethereum.ChainId;
+import network.superblock.ethereum.signature.SigningKey;
+import network.superblock.ethereum.transaction.Wei;
+import org.springframework.beans.factory.annotation.Autowired;
+import org.springframework.stereotype.Component;
+
+/**
+ * Knows each key's ether, as of the last reading. A balance that is not known counts as enough.
+ * Safe for many threads.
+ */
+@Component
+final class KeyFunds {
+
+  /** A rollup has no entry while its readings fail, so that an old balance hides no empty key. */
+  private final Map<ChainId, Map<Address, Wei>> balances = new ConcurrentHashMap<>();
+
+  private final List<Address> keys;
+  private final BigInteger maxCost;
+  private final BiFunction<ChainId, List<Address>, List<Wei>> reading;
+
+  @Autowired
+  KeyFunds(RelayerProperties settings, SuperblockClient network, MeterRegistry meters) {
+    this(settings, (chain, accounts) -> network.rollup(chain).balances(accounts), meters);
+  }
+
+  KeyFunds(
+      RelayerProperties settings,
+      BiFunction<ChainId, List<Address>, List<Wei>> reading,
+      MeterRegistry meters) {
+    this.keys = settings.signingKeys().stream().map(SigningKey::address).distinct().toList();
+    this.maxCost = settings.maxCost();
+    this.reading = reading;
+    for (var id : settings.chains()) {
+      var chain = new ChainId(id);
+      Gauge.builder(
+              "superblock.relayer.affordable.orders",
+              () -> keys.stream().mapToDouble(key -> affordable(chain, key)).min().orElseThrow())
+          .description("How many orders at the highest cost the poorest key can pay for")
+          .tag("chain", id.toString())
+          .register(meters);
+      for (var key : keys) {
+        Gauge.builder("superblock.relayer.key.affordable.orders", () -> affordable(chain, key))
+            .description("How many orders at the highest cost one key can pay for")
+            .tags("chain", id.toString(), "address", key.toString())
+            .register(meters);
+      }
+    }
+  }
+
+  /** Reads all keys' balances on a rollup. It blocks, and throws if the rollup does not answer. */
+  void read(ChainId chain) {
+    try {
+      var amounts = reading.apply(chain, keys);
+      var byKey = new HashMap<Address, Wei>();
+      for (var i = 0; i < keys.size(); i++) {
+        byKey.put(keys.get(i), amounts.get(i));
+      }
+      balances.put(chain, byKey);
+    } catch (RuntimeException e) {
+      balances.remove(chain);
+      throw e;
+    }
+  }
+
+  Optional<Wei> balanceOf(ChainId chain, Address key) {
+    return Optional.ofNullable(balances.get(chain)).map(byKey -> byKey.get(key));
+  }
+
+  boolean canPay(Address key, Map<ChainId, Wei> needs) {
+    return needs.entrySet().stream()
+        .allMatch(need ->
+            balanceOf(need.getKey(), key)
+                .map(it -> it.compareTo(need.getValue()) >= 0)
+                .orElse(true));
+  }
+
+  /** Refuses an order for which no key has the ether, be it free or busy. */
+  Optional<RelayResult> refusalOf(Map<ChainId, Wei> needs) {
+    return keys.stream().anyMatch(key -> canPay(key, needs))
+        ? Optional.empty()
+        : Optional.of(
+            new RelayResult.Unavailable(
+                "No key of the relayer has enough ether on the rollups "
+                    + new TreeSet<>(needs.keySet())));
+  }
+
+  /**
+   * Says how often a key's balances must double until it can pay for the dearest order everywhere.
+   */
+  int shortageOf(Address key) {
+    return balances.keySet().stream()
+        .flatMap(chain -> balanceOf(chain, key).stream())
+        .mapToInt(it -> Math.max(0, maxCost.bitLength() - it.amount().bitLength()))
+        .sum();
+  }
+
+  private double affordable(ChainId chain, Address key) {
+    return balanceOf(chain, key)
+        .map(it -> it.amount().divide(maxCost).doubleValue())
+        .orElse(Double.NaN);
+  }
+}

@@ -1,0 +1,71 @@
+package network.superblock.relayer;
+
+import static java.util.Objects.requireNonNull;
+
+import java.math.BigInteger;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.function.UnaryOperator;
+import network.superblock.api.xt.PreparedXt.PreparedLeg;
+import network.superblock.ethereum.ChainId;
+import network.superblock.ethereum.transaction.Wei;
+
+/**
+ * What the relayer pays for an xT, with the L1 fees. It counts gas limits, because an app can burn
+ * more gas in a block than in its simulation.
+ *
+ * @param now on all rollups together, at their present prices
+ * @param most on each rollup, at the fee caps; a key must hold this much
+ */
+record OrderCost(Wei now, Map<ChainId, Wei> most) {
+
+  private static final BigInteger ETHER = BigInteger.TEN.pow(18);
+
+  /** Sums up prepared legs. It throws an IllegalArgumentException for absurd numbers. */
+  static OrderCost of(List<PreparedLeg> legs) {
+    var cost = new OrderCost(Wei.ZERO, Map.of());
+    for (var leg : legs) {
+      for (var i = 0; i < leg.transactions().size(); i++) {
+        cost = cost.plus(leg, i, requireNonNull(leg.transactions().get(i).gas()));
+      }
+    }
+    return cost;
+  }
+
+  /**
+   * Adds a transaction with this gas limit, and with the prices and the L1 fee of the leg's
+   * transaction at {@code index}.
+   */
+  OrderCost plus(PreparedLeg leg, int index, long gas) {
+    var digits = index < leg.results().size() ? leg.results().get(index).l1Fee() : "";
+    if (!digits.matches("[0-9]{1,77}")) {
+      throw new IllegalArgumentException("the network names no L1 fee");
+    }
+    var l1Fee = new Wei(new BigInteger(digits));
+    var feeCap = leg.transactions().get(index).maxFeePerGas();
+    var tip = leg.transactions().get(index).maxPriorityFeePerGas();
+    // The fee cap is twice the base fee plus the tip.
+    var price = Wei.of((feeCap - tip) / 2 + tip);
+    var more = new TreeMap<>(most);
+    more.merge(leg.chainId(), Wei.of(feeCap).times(gas).plus(l1Fee), Wei::plus);
+    return new OrderCost(now.plus(price.times(gas)).plus(l1Fee), more);
+  }
+
+  /** Returns the cost at prices that are higher by a quarter. */
+  OrderCost withMargin() {
+    UnaryOperator<Wei> raise = it -> it.plus(new Wei(it.amount().shiftRight(2)));
+    var more = new TreeMap<>(most);
+    more.replaceAll((_, it) -> raise.apply(it));
+    return new OrderCost(raise.apply(now), more);
+  }
+
+  Wei mostInAll() {
+    return most.values().stream().reduce(Wei.ZERO, Wei::plus);
+  }
+
+  /** Converts {@link #now} into a token's smallest units, and rounds up. */
+  BigInteger feeAt(BigInteger perEther) {
+    return now.amount().multiply(perEther).add(ETHER).subtract(BigInteger.ONE).divide(ETHER);
+  }
+}

@@ -1,0 +1,129 @@
+package network.superblock.relayer;
+
+import static java.util.Objects.requireNonNull;
+
+import java.math.BigInteger;
+import java.util.List;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import network.superblock.api.ApiLimits;
+import network.superblock.api.order.OrderQuote;
+import network.superblock.api.order.UnsignedOrder;
+import network.superblock.api.xt.PreparedXt.PreparedLeg;
+import network.superblock.api.xt.UnsignedXt;
+import network.superblock.api.xt.UnsignedXt.UnsignedCall;
+import network.superblock.api.xt.UnsignedXt.UnsignedLeg;
+import network.superblock.client.ApiException;
+import network.superblock.client.SuperblockClient;
+import network.superblock.contracts.OrdersContract;
+import network.superblock.contracts.TokenContract;
+import network.superblock.contracts.node.NodeException;
+import network.superblock.ethereum.Address;
+import org.springframework.stereotype.Component;
+import reactor.core.publisher.Mono;
+
+/**
+ * Quotes orders, and takes no key for that. Without a signature {@code Orders} would refuse, so the
+ * simulation takes its steps in the name of each account. Safe for many threads.
+ */
+@Component
+public final class OrderQuotes {
+
+  /**
+   * A signed order's gas limit is higher by up to this, for Permit2, the fee, the minimum, and a
+   * new user's executor and approval.
+   */
+  private static final long GAS_AT_HOME = 200_000;
+
+  /** Each other rollup may have to check the minimum. */
+  private static final long GAS_ELSEWHERE = 90_000;
+
+  private final OrderTerms terms;
+  private final Address orders;
+  private final KeyFunds funds;
+  private final SuperblockClient network;
+
+  OrderQuotes(RelayerProperties settings, KeyFunds funds, SuperblockClient network) {
+    this.terms = new OrderTerms(settings);
+    this.orders = OrdersContract.address(Address.fromHex(settings.mailbox()));
+    this.funds = funds;
+    this.network = network;
+  }
+
+  /** Yields a quote, or the refusal that the signed order would get. */
+  public Mono<RelayResult> quote(String caller, UnsignedOrder order) {
+    return Mono.fromFuture(() ->
+            CompletableFuture.supplyAsync(() -> answer(caller, order), Thread::startVirtualThread))
+        .timeout(
+            ApiLimits.RELAYER_TIMEOUT,
+            Mono.just(new RelayResult.Busy("The relayer has no quote yet. Ask again")));
+  }
+
+  private RelayResult answer(String caller, UnsignedOrder order) {
+    var refusal = terms.refusalOf(order.chainId(), order.token());
+    if (refusal.isPresent()) {
+      return refusal.get();
+    }
+    try {
+      var prepared = network.xts().prepareFor(caller, /* checkFunds= */ false, stepsOf(order));
+      return prepared.wouldCommit()
+          ? price(order, requireNonNull(prepared.legs()))
+          : new RelayResult.WouldFail(requireNonNull(prepared.reason()));
+    } catch (ApiException.Refused e) {
+      return NetworkFailures.ofPreparation(e);
+    } catch (NodeException _) {
+      return new RelayResult.Unavailable("The relayer cannot read rollup " + order.chainId());
+    }
+  }
+
+  private UnsignedXt stepsOf(UnsignedOrder order) {
+    var executor =
+        network.rollup(order.chainId()).read(orders, OrdersContract.executorOf(order.user()));
+    var calls =
+        List.of(
+            UnsignedCall.of(
+                order.user(), order.token(), TokenContract.transfer(executor, order.amount())),
+            UnsignedCall.of(
+                executor, order.token(), TokenContract.approve(order.app(), order.amount())),
+            UnsignedCall.of(executor, order.app(), order.data()));
+    return new UnsignedXt(List.of(new UnsignedLeg(order.chainId(), calls)), null, order.user());
+  }
+
+  private RelayResult price(UnsignedOrder order, List<PreparedLeg> legs) {
+    // A gas limit is half as much again as the gas that is used.
+    var atHome = GAS_AT_HOME + Objects.requireNonNullElse(order.signatureGas(), 0L) * 3 / 2;
+    var cost = OrderCost.of(legs);
+    for (var leg : legs) {
+      cost = cost.plus(leg, 0, leg.chainId().equals(order.chainId()) ? atHome : GAS_ELSEWHERE);
+    }
+    var dearer = cost.withMargin();
+    var quote =
+        new OrderQuote(
+            terms.feeFor(order.chainId(), order.token(), dearer),
+            terms.feeFor(order.chainId(), order.token(), cost),
+            legs.getFirst().results().getLast().returnData());
+    return terms
+        .refusalOf(dearer)
+        .map(RelayResult.class::cast)
+        .or(() -> funds.refusalOf(dearer.most()))
+        .or(() -> refusalForBalance(order, quote.fee()))
+        .orElse(new RelayResult.Quoted(quote));
+  }
+
+  /** Checks that the user has the fee too. The simulation has moved only the app's amount. */
+  private Optional<RelayResult> refusalForBalance(UnsignedOrder order, BigInteger fee) {
+    if (fee.signum() == 0) {
+      return Optional.empty();
+    }
+    var balance =
+        network.rollup(order.chainId()).read(order.token(), TokenContract.balanceOf(order.user()));
+    return balance.compareTo(order.amount().add(fee)) >= 0
+        ? Optional.empty()
+        : Optional.of(
+            new RelayResult.Refused(
+                RelayResult.Refusal.BALANCE_TOO_LOW,
+                "The order needs %s of the token and a fee of %s, but the user has %s"
+                    .formatted(order.amount(), fee, balance)));
+  }
+}
