@@ -588,18 +588,18 @@ tests:
   - name: the relayer's ether runs out on one rollup, is refilled on another, and just suffices on a third
     interval: 1m
     input_series:
-      - { series: 'superblock_relayer_affordable_orders{chain="1"}', values: '22 21 20 19x10' }
-      - { series: 'superblock_relayer_affordable_orders{chain="2"}', values: '0x3 500x10' }
-      - { series: 'superblock_relayer_affordable_orders{chain="3"}', values: '20x13' }
+      - { series: 'superblock_relayer_key_affordable_orders{chain="1",address="0xa1"}', values: '22 21 20 19x10' }
+      - { series: 'superblock_relayer_key_affordable_orders{chain="2",address="0xa1"}', values: '0x3 500x10' }
+      - { series: 'superblock_relayer_key_affordable_orders{chain="3",address="0xa1"}', values: '20x13' }
     alert_rule_test:
       - { eval_time: 7m, alertname: RelayerFundsLow, exp_alerts: [] }
       - eval_time: 9m
         alertname: RelayerFundsLow
         exp_alerts:
-          - exp_labels: { severity: warn, chain: "1" }
+          - exp_labels: { severity: warn, chain: "1", address: "0xa1" }
             exp_annotations:
               summary: A key of the relayer has ether for fewer than 20 orders on a rollup, or its balance is unknown.
-              action: Send ether to the senders that GET /api/v1/relayer lists, unless its log says that it cannot read.
+              action: Send ether to the address in the label. Without one, the relayer's log says why it cannot read.
               runbook: docs/operators/alerts.md#relayerfundslow
   - name: the audit reads for three minutes, finds a split, and is gone later
     interval: 1m

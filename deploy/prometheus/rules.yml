@@ -328,12 +328,14 @@ groups:
     rules:
       - alert: RelayerFundsLow
         # The gauge is NaN while the relayer cannot read its balances, and NaN passes no comparison.
-        expr: count by (chain) (superblock_relayer_affordable_orders unless superblock_relayer_affordable_orders >= 20)
+        expr: >-
+          count by (chain, address) (superblock_relayer_key_affordable_orders < 20)
+          or count by (chain) (superblock_relayer_affordable_orders unless superblock_relayer_affordable_orders >= 0)
         for: 5m
         labels: { severity: warn }
         annotations:
           summary: A key of the relayer has ether for fewer than 20 orders on a rollup, or its balance is unknown.
-          action: Send ether to the senders that GET /api/v1/relayer lists, unless its log says that it cannot read.
+          action: Send ether to the address in the label. Without one, the relayer's log says why it cannot read.
           runbook: docs/operators/alerts.md#relayerfundslow
   - name: superblock-audit
     rules:

@@ -97,7 +97,8 @@ export type SuperblockActions = {
   getExecutors(): Promise<Executors>;
 
   /**
-   * Tries an order before the user signs it. It throws `XtFailedError` if the app's call would fail.
+   * Tries an order before the user signs it. It throws `XtFailedError` if the app's call would fail, and
+   * `RequestFailedError` if the relayer would refuse the order.
    *
    * @returns the app's return value and the relayer's fee.
    * @example

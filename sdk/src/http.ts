@@ -23,11 +23,10 @@ export type Patience = {
 };
 
 type Json<content> = content extends { content: { 'application/json': infer json } } ? json : never;
-type Posted = 'orders' | 'xts' | 'xts/prepare' | 'xts/simulate';
+type Posted = 'orders' | 'orders/quote' | 'xts' | 'xts/prepare' | 'xts/simulate';
 
 /** Each path that this package asks has this operation in the OpenAPI document. */
 type Operations = { [path in Posted]: paths[`/api/v1/${path}`]['post'] } & {
-  'xts/prepare?checkFunds=false': paths['/api/v1/xts/prepare']['post'];
   relayer: paths['/api/v1/relayer']['get'];
   [path: `xts/${Hash}`]: paths['/api/v1/xts/{xtId}']['get'];
 };

@@ -1,7 +1,7 @@
 import {
   type Abi, type Address, BaseError, type Client, type ContractFunctionArgs, type ContractFunctionName,
   type ContractFunctionReturnType, type Hash, type Hex, type Log, bytesToBigInt, decodeFunctionResult,
-  encodeFunctionData, erc20Abi, hashTypedData, isAddress, isAddressEqual, parseEventLogs, zeroAddress,
+  encodeFunctionData, hashTypedData, isAddress, isAddressEqual, parseEventLogs, zeroAddress,
 } from 'viem';
 import { signTypedData } from 'viem/actions';
 import { allowPermit2 } from './approval.js';
@@ -44,6 +44,8 @@ export type OrderParameters<
   receive?: { chainId: number; token: Address; atLeast: bigint; receiver?: Address };
   /** The most that the relayer may take, in the token that is spent; zero unless you set it. */
   maxFee?: bigint;
+  /** The gas that a smart wallet needs to check its signature, such as a passkey's. The fee must cover it. */
+  signatureGas?: number;
   /** In seconds since 1970; 15 minutes from now unless you set it. */
   deadline?: number;
 };
@@ -55,7 +57,7 @@ export type OrderQuote<
 > = {
   /** The app's decoded return value. */
   result: ContractFunctionReturnType<abi, Writing, name>;
-  /** The relayer's fee, in the token that is spent. Give it to `sendOrder` as `maxFee`. */
+  /** The relayer's fee for the gas plus a quarter, in the token that is spent. Give it to `sendOrder` as `maxFee`. */
   fee: bigint;
 };
 
@@ -136,28 +138,16 @@ async function localExecutor(network: Network, chainId: number, user: Address): 
   return result;
 }
 
-/** Without a signature `Orders` would refuse, so the simulation takes its steps in the name of each account. */
 export async function quoteOrder(client: Client, network: Network, parameters: OrderParameters): Promise<OrderQuote> {
-  const { account: { address: user }, chainId, token, forApp } = payerOf(client, parameters);
+  const { account: { address: user }, chainId, token } = payerOf(client, parameters);
   const { address: app, abi, functionName, receive } = parameters;
-  const [{ fee }, executor] = await Promise.all([
-    termsFor(network, chainId, token),
-    localExecutor(network, chainId, user),
+  await Promise.all([
     ...[token, app].map((address) => requireContract(network, chainId, address)),
     requireReceivers(network, { chainId, user, app, data: encodeFunctionData(parameters), receive }),
   ]);
-  const ofToken = (from: Address, name: 'transfer' | 'approve', ...args: [Address, bigint]) =>
-    ({ from, to: token, data: encodeFunctionData({ abi: erc20Abi, functionName: name, args }) });
-  const calls = [
-    ofToken(user, 'transfer', executor, forApp + fee),
-    ofToken(executor, 'approve', app, forApp),
-    { from: executor, to: app, data: encodeFunctionData(parameters) },
-  ];
-  const xt = { legs: [{ chainId, calls }], serveFrom: user };
-  const answer = await request(network, 'xts/prepare?checkFunds=false', xt);
-  if (answer?.wouldCommit !== true) throw new XtFailedError({ reason: answer?.reason }, abi);
+  const { fee, returnData } = await askRelayer(client, network, parameters);
   try {
-    return { fee, result: decodeFunctionResult({ abi, functionName, data: answer.legs![0].results[2].returnData }) };
+    return { fee, result: decodeFunctionResult({ abi, functionName, data: returnData }) };
   } catch {
     throw new BadAnswerError("The quote's result is missing, or does not fit the ABI.");
   }
@@ -184,8 +174,10 @@ async function sign(
   const user = account.address;
   const payment = { chainId, user, app: parameters.address, data, receive };
   await requireReceivers(network, payment);
-  const { relayer, fee } = await termsFor(network, chainId, token);
-  if (fee > maxFee) throw refused(`its fee is ${fee}, and maxFee allows ${maxFee}`);
+  const { relayer, fee: asked, leastFee } = await askRelayer(client, network, parameters, signal);
+  if (leastFee > maxFee) throw refused(`its fee is ${leastFee}, and maxFee allows ${maxFee}`);
+  // An earlier quote's margin covers a small rise since then.
+  const fee = asked < maxFee ? asked : maxFee;
 
   const amount = forApp + fee;
   const deadline = () => BigInt(parameters.deadline ?? Math.floor(Date.now() / 1000) + DEFAULT_SECONDS);
@@ -231,7 +223,7 @@ export async function sendOrder(
   let mayBeTaken = false;
   const xtId = await limited(
     { ...parameters, timeout: timeout && Math.max(0, began + timeout - Date.now()) },
-    (signal) => post(network, signed, abi, signal, (error) => { mayBeTaken ||= !isForLoad(error); }),
+    (signal) => post(network, signed, abi, signal, (error) => { mayBeTaken ||= !isNotTaken(error); }),
     (last) => (mayBeTaken ? new WaitTimeoutError(last) : last),
   );
   return { xtId, signed, abi };
@@ -267,18 +259,32 @@ function payerOf({ account, chain }: Client, { spend }: OrderParameters) {
   return { account, chainId: chain.id, token: spend.token, forApp: spend.amount ?? 0n };
 }
 
-async function termsFor(network: Network, chainId: number, token: Address) {
-  const offer = await request(relayerOf(network), 'relayer');
-  if (!isAddress(offer?.address) || !Array.isArray(offer.fees)) throw refused('its terms cannot be read');
+/** Gets the relayer's quote, or throws the refusal that the signed order would get. */
+async function askRelayer(client: Client, network: Network, parameters: OrderParameters, signal?: AbortSignal) {
+  const offer = await request(relayerOf(network), 'relayer', undefined, signal);
+  if (!isAddress(offer?.address)) throw refused('its terms cannot be read');
   const { orders } = getAddresses(network);
   if (!isSame(offer.orders, orders)) {
     throw refused(`it does not use the Orders contract ${orders}; check the mailbox and the version of this package`);
   }
-  const listed = offer.fees.find((each) => each?.chainId === chainId && isSame(each.token, token));
-  if (!listed && offer.otherTokensFree !== true) throw refused(`it does not take ${token} on rollup ${chainId}`);
-  if (listed && !/^\d{1,78}$/.test(listed.fee)) throw refused('its terms cannot be read');
-  const fee = BigInt(listed?.fee ?? 0);
-  return { relayer: offer.address, fee };
+  const { account: { address: user }, chainId, token, forApp: amount } = payerOf(client, parameters);
+  const { address: app, abi, signatureGas } = parameters;
+  const order = { chainId, user, token, amount, app, data: encodeFunctionData(parameters), signatureGas };
+  const quote = await request(relayerOf(network), 'orders/quote', order, signal).catch((error) => {
+    throw explained(error, abi);
+  });
+  if (![quote?.fee, quote?.leastFee].every((it) => /^\d{1,77}$/.test(`${it}`))) throw refused('its quote cannot be read');
+  return { ...quote, relayer: offer.address, fee: BigInt(quote.fee), leastFee: BigInt(quote.leastFee) };
+}
+
+function explained(error: unknown, abi: Abi | undefined): unknown {
+  const wouldFail = error instanceof RequestFailedError && error.problem === 'would-fail';
+  return wouldFail ? new XtFailedError({ reason: error.reason }, abi) : error;
+}
+
+/** Says whether the relayer has surely not taken the order, although it may do so later. */
+function isNotTaken(error: unknown): boolean {
+  return isForLoad(error) || (error instanceof RequestFailedError && error.problem === 'rollup-unavailable');
 }
 
 /** The relayer answers the same order with the same xT, so asking again is safe. */
@@ -295,10 +301,7 @@ async function post(
       return xtIdOf(await requestOnce(relayerOf(network), 'orders', signed, signal));
     } catch (error) {
       onFailure?.(error);
-      if (error instanceof RequestFailedError && error.problem === 'would-fail') {
-        throw new XtFailedError({ reason: error.reason }, abi);
-      }
-      if (signal.aborted || !isTemporary(error)) throw error;
+      if (signal.aborted || !isTemporary(error)) throw explained(error, abi);
       await backOff.pause(signal, error);
     }
   }

@@ -8,7 +8,8 @@ import { A, B, abi, account, addresses, app, id, inTurn, overloaded, problem, se
 
 const token = `0x${'70'.repeat(20)}`;
 const relayer = `0x${'88'.repeat(20)}`;
-const terms = { address: relayer, orders: addresses.orders, fees: [{ chainId: A, token, fee: '5' }] };
+const terms = { address: relayer, orders: addresses.orders };
+const quote = { fee: '5', leastFee: '4', returnData: '0x' };
 const parameters = {
   address: app,
   abi,
@@ -47,7 +48,10 @@ const included = (logs, logsCut = false) => () => (
 );
 
 async function relaying(t, functions, more) {
-  const routes = { relayer: () => terms, [`/rpc/${A}`]: rollup(functions), orders: () => ({ xtId: id(1) }), ...more };
+  const routes = {
+    relayer: () => terms, 'orders/quote': () => quote,
+    [`/rpc/${A}`]: rollup(functions), orders: () => ({ xtId: id(1) }), ...more,
+  };
   return { routes, ...await start(t, routes, { apiKey: 'secret' }) };
 }
 
@@ -84,16 +88,32 @@ test('an order may spend nothing but the fee', async (t) => {
 });
 
 const hostileTerms = {
-  'asks for too much': [{ fees: [{ chainId: A, token, fee: '6' }] }, /its fee is 6, and maxFee allows 5/],
+  'asks for too much': [{ fee: '7', leastFee: '6' }, /its fee is 6, and maxFee allows 5/],
   'asks for a fee that nobody has allowed': [{}, /maxFee allows 0/, { maxFee: undefined }],
-  'asks for a negative fee': [{ fees: [{ chainId: A, token, fee: '-1' }] }, /cannot be read/],
+  'asks for a negative fee': [{ fee: '-1' }, /cannot be read/],
   'names another spender': [{ orders: relayer }, /does not use the Orders contract/],
-  'takes the token only on another rollup': [{ fees: [{ chainId: B, token, fee: '0' }] }, /does not take/],
 };
 for (const [name, [change, message, own]] of Object.entries(hostileTerms)) {
   test(`nothing is signed if the relayer ${name}`, async (t) => {
-    const { client, signed } = await relaying(t, allowed, { relayer: () => ({ ...terms, ...change }) });
+    const { client, signed } = await relaying(t, allowed, {
+      relayer: () => ({ ...terms, ...change }),
+      'orders/quote': () => ({ ...quote, ...change }),
+    });
     await assert.rejects(client.sendOrder({ ...parameters, ...own }), { name: 'BadAnswerError', message });
+    assert.deepEqual(signed, []);
+  });
+}
+
+test('the signed fee is the quoted one, or maxFee while that is enough', async (t) => {
+  const { client } = await relaying(t, allowed);
+  assert.equal((await client.signOrder({ ...parameters, maxFee: 9n })).order.fee, 5n);
+  assert.equal((await client.signOrder({ ...parameters, maxFee: 4n })).order.fee, 4n);
+});
+
+for (const [status, name] of [[422, 'too-much-gas'], [422, 'token-not-accepted'], [503, 'rollup-unavailable']]) {
+  test(`the refusal ${name} comes before any prompt`, async (t) => {
+    const { client, signed } = await relaying(t, allowed, { 'orders/quote': () => problem(status, name) });
+    await assert.rejects(client.sendOrder(parameters), { name: 'RequestFailedError', problem: name });
     assert.deepEqual(signed, []);
   });
 }

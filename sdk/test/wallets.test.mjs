@@ -77,7 +77,8 @@ async function newUser(t, model, { domain = { version: '1', chainId: A }, ether 
     await write(token, 'setDomain', domainSeparator({ domain: { name: 'Gold', verifyingContract: token, ...domain } }));
   }
   const { network } = await start(t, {
-    relayer: () => ({ address: sender, orders: addresses.orders, fees: [], otherTokensFree: true }),
+    relayer: () => ({ address: sender, orders: addresses.orders }),
+    'orders/quote': () => ({ fee: '0', leastFee: '0', returnData: '0x' }),
     [`/rpc/${A}`]: forwardTo(a),
     [`/rpc/${B}`]: forwardTo(b),
   });

@@ -70,8 +70,8 @@ services:
         mailbox: "0x2000000000000000000000000000000000000001"
         chains: [901, 902]
         fee-recipient: "0x4000000000000000000000000000000000000001"
-        fees: [{ chain: 901, token: "0x5000000000000000000000000000000000000001", amount: "50000" }]
-        max-cost: "20000000000000"
+        fees: [{ chain: 901, token: "0x5000000000000000000000000000000000000001", per-ether: "3000000000" }]
+        max-cost: "2000000000000000"
 p2p: { identitiesSecret: p2p-identities }
 ingress:
   enabled: true

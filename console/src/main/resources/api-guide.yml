@@ -57,8 +57,12 @@ apps:
       orders: "0x00000000000000000000000000000000000000dd"
       senders: [*relayer]
       chains: [77777, 88888]
-      fees: [{chainId: 77777, token: &token "0x00000000000000000000000000000000000000ee", fee: "10"}]
+      fees: [{chainId: 77777, token: &token "0x00000000000000000000000000000000000000ee", perEther: "3000000000"}]
       otherTokensFree: false
+  relayer.quote:
+    tag: *orders
+    request: {chainId: 77777, user: *user, token: *token, amount: "1000", app: *app, data: "0xcafe"}
+    answer: {fee: "10", leastFee: "8", returnData: "0x"}
   relayer.relay:
     tag: *orders
     request:

@@ -80,10 +80,12 @@ public final class OrderQuotes {
   private UnsignedXt stepsOf(UnsignedOrder order) {
     var executor =
         network.rollup(order.chainId()).read(orders, OrdersContract.executorOf(order.user()));
+    // Some tokens refuse to move nothing, which an order with a fee never asks of them.
+    var rate = terms.settings().rateOf(order.chainId(), order.token()).orElseThrow();
+    var taken = order.amount().max(rate.min(BigInteger.ONE));
     var calls =
         List.of(
-            UnsignedCall.of(
-                order.user(), order.token(), TokenContract.transfer(executor, order.amount())),
+            UnsignedCall.of(order.user(), order.token(), TokenContract.transfer(executor, taken)),
             UnsignedCall.of(
                 executor, order.token(), TokenContract.approve(order.app(), order.amount())),
             UnsignedCall.of(executor, order.app(), order.data()));

@@ -234,9 +234,9 @@ class OrderRelayTest {
 
   @Test
   void anOrderOutlastsARisingBaseFeeAndItsUserIsNotBlamed() {
-    for (var rise = 0; rise < 3; rise++) {
+    for (var dearer : List.of(30, 90, 150)) {
       end(relayed(SIGNED), StatusName.EXPIRED);
-      feeCap *= 3;
+      feeCap = dearer;
     }
     assertThat(post(SIGNED)).asString().contains("waits for cheaper gas");
 

@@ -178,6 +178,9 @@ class SimulateLegRpcMethodTest {
         new Binder(new MapConfigurationPropertySource(settings))
             .bindOrCreate("", SequencerProperties.class);
     var coordinator = new CoordinatorAccount(properties, rollup.chain());
+    rollup
+        .client()
+        .read("anvil_setBalance", coordinator.address().toString(), "0xffffffffffffffff");
     var clients = new PublicClient(rollup.client(), Optional.empty());
     Consumer<Duration> pause = _ -> planned = Optional.of(job);
     var method =

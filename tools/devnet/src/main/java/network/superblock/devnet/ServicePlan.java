@@ -2,6 +2,7 @@ package network.superblock.devnet;
 
 import static java.util.stream.Collectors.joining;
 
+import java.math.BigInteger;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -24,6 +25,7 @@ import network.superblock.embedded.ethereum.Geth;
 import network.superblock.embedded.opstack.OpChain;
 import network.superblock.embedded.opstack.OpChainOptions;
 import network.superblock.ethereum.Address;
+import org.web3j.crypto.ContractUtils;
 
 /** Lists the services of a devnet with their settings. */
 public final class ServicePlan {
@@ -99,9 +101,15 @@ public final class ServicePlan {
     return console;
   }
 
-  /** The relayer takes every token for nothing, so that a new app works without settings. */
+  /**
+   * The relayer takes a fee in the first app. All other tokens are free, so that a new app works
+   * without settings.
+   */
   private ServiceSpec relayer() {
     var program = Program.RELAYER_SERVICE;
+    var firstAppsGold =
+        ContractUtils.generateContractAddress(
+            Accounts.user(2).address().toString(), BigInteger.ZERO);
     var keys = Accounts.relayerKeys().stream().map(DevKey::privateKey);
     var chains = facts.rollups().stream().map(rollup -> rollup.chain().toString());
     var relayer = ServiceSpec.of(program.programName(), program, ports.of(Use.RELAYER_SERVICE));
@@ -113,6 +121,9 @@ public final class ServicePlan {
         .with("relayer.keys", keys.collect(joining(",")))
         .with("relayer.chains", chains.collect(joining(",")))
         .with("relayer.fee-recipient", Accounts.owner().address())
+        .with("relayer.fees[0].chain", Rollup.number(0).chain())
+        .with("relayer.fees[0].token", firstAppsGold)
+        .with("relayer.fees[0].per-ether", BigInteger.TEN.pow(20))
         .with("relayer.other-tokens-free", true)
         .with("relayer.max-cost", "100000000000000000");
   }
