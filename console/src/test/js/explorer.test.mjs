@@ -241,7 +241,7 @@ test('a swap through reserves is told step by step, and ends in real ether', asy
     'On rollup 2, ETH.1 is a wrapper, not real ether. Its home is rollup 1.',
     'Anybody can make a reserve, and only its own log vouches for what it paid.',
   ]);
-  assert.equal(headline(ROUTED), 'cc sent 10 GOLD from 1 to bb on 2 for swapExactTokensForETH, and 0.499 ETH came back.');
+  assert.equal(headline(ROUTED), 'cc sent 10 GOLD from 1 through Route to swapExactTokensForETH at bb on 2, and 0.499 ETH came back.');
   const [, run, terms] = ROUTED.target;
   for (const target of [[APP, run, terms], [ROUTE, run], [ROUTE, run, word(-1)]])
     assert.doesNotMatch((await swap({ ...ROUTED, target })).join(), /reserve|swapExact/);
@@ -256,6 +256,7 @@ test('ether’s wrapper is never called ETH, and a reserve’s ether is its own 
     during: [exchanged(RESERVE_OUT, ETHER, 500n * MILLI, 499n * MILLI)], brought: [0, 0],
   };
   assert.equal((await swap(moved))[1], 'The reserve reports paying 0.499 ETH to cc on rollup 2, as real ether.');
+  assert.match(headline({ ...moved, during: [] }), /, as ETH\.1\.$/);
   assert.equal(headline(moved), 'cc sent 0.5 ETH from 1 to a reserve on 2, which reports paying 0.499 ETH to cc.');
 });
 

@@ -70,12 +70,11 @@ function watch(services, store) {
   return watching;
 }
 
-/** Runs an action again and again, with a pause of so many milliseconds. It rests while the page is hidden. */
-async function repeat(pause, action, signal) {
+/** Runs an action every `period` milliseconds, one at a time. It rests while the page is hidden. */
+async function repeat(period, action, signal) {
   while (!signal?.aborted) {
     if (document.hidden) await new Promise((resume) => document.addEventListener('visibilitychange', resume, { once: true }));
-    await action();
-    await new Promise((resume) => setTimeout(resume, pause));
+    await Promise.all([action(), new Promise((resume) => setTimeout(resume, period))]);
   }
 }
 

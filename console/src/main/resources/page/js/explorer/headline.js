@@ -4,7 +4,7 @@ import { plural } from '../text.js';
 import { wordOf } from './abi.js';
 import { messagesOf } from './messages.js';
 import { isServe, ordersIn, say, transactionsOf } from './summary.js';
-import { heldOn, nameOf } from './tokens.js';
+import { heldOn, isEther, nameOf } from './tokens.js';
 
 const LIST = new Intl.ListFormat('en-GB');
 
@@ -62,9 +62,11 @@ function deed(step, answer, actor) {
   // An app chooses the label, which must not pass for a part of the sentence.
   if (kind === 'message') return say`sent a message${/^\w{1,24}$/.test(wordOf(label) ?? '') ? ` “${wordOf(label)}”` : ''} ${way}`;
   if (!sent) return say`sent a call of ${{ selector }} ${way}`;
-  if (step.isTransfer) return say`sent ${sent} ${way}${sent.token.movesItself ? '' : say`, as ${{ token: heldOn(destination, sent.token) }}`}`;
+  if (step.route?.receiver) return say`sent ${sent} from ${source} through Route to ${{ selector }} at ${to(receiver)} on ${destination}`;
+  const arrival = say`, as ${{ token: heldOn(destination, sent.token) }}`;
+  if (step.isTransfer) return say`sent ${sent} ${way}${sent.token.movesItself ? '' : arrival}`;
   const exchange = !step.route && answer?.exchanges?.[0];
-  if (!exchange) return say`sent ${sent} ${way} for ${{ selector }}`;
+  if (!exchange) return say`sent ${sent} ${way} for ${{ selector }}${isEther(sent.token) ? arrival : ''}`;
   const paid = { amount: exchange.paid, token: { home: destination, address: exchange.paidToken } };
   return say`sent ${sent} from ${source} to a reserve on ${destination}, which reports paying ${paid} to ${{ account: exchange.to }}`;
 }

@@ -39,6 +39,7 @@ import network.superblock.protocol.binding.XtBuilder;
 import network.superblock.protocol.message.XtRequest;
 import network.superblock.testkit.RawHttp;
 import org.junit.jupiter.api.AutoClose;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.openqa.selenium.By;
@@ -364,6 +365,7 @@ class ConsoleTest {
   }
 
   @Test
+  @Tag("nightly")
   void thePageFollowsTheRelayerAndTheListOfRollups() {
     // The page's first list lacks a rollup, as if that joined later.
     browser.inject(
