@@ -40,6 +40,9 @@ contract Orders is ReentrancyGuardTransient {
     /// @notice The receiver's balance grew by less than the order's minimum.
     error ReceivedTooLittle(uint256 received, uint256 atLeast);
 
+    /// @notice The rollup that checks a minimum serves only one rollup meanwhile, or a relayer could add a payment.
+    error CallersDiffer(uint256 first, uint256 other);
+
     /// @notice The fee is a part of the permitted amount, so it cannot be more.
     error FeeAboveAmount(uint256 fee, uint256 amount);
 
@@ -61,6 +64,10 @@ contract Orders is ReentrancyGuardTransient {
     bytes4 private constant DAI_PERMIT =
         bytes4(keccak256("permit(address,address,uint256,uint256,bool,uint8,bytes32,bytes32)"));
     bytes32 private constant ERC6492_SUFFIX = 0x6492649264926492649264926492649264926492649264926492649264926492;
+
+    /// @dev The sessions of the two messages that enclose an order's calls. The second one is empty.
+    uint256 private constant MINIMUM = 0;
+    uint256 private constant END = 1;
 
     CallRouter public immutable router;
     IMailbox private immutable _mailbox;
@@ -93,10 +100,12 @@ contract Orders is ReentrancyGuardTransient {
             result = _callApp(user, permit.permitted, order);
             _requireGain(order.receiveToken, order.receiver, before, order.receiveAtLeast);
         } else {
-            // An unread message aborts the xT, so whoever builds it cannot leave the check out.
+            // An xT commits only if its messages are all read, and in their order. So whoever builds it can neither
+            // leave the check out, nor have it count a call that this rollup makes before or after the app's.
             bytes memory minimum = abi.encode(order.receiver, order.receiveToken, order.receiveAtLeast);
-            _mailbox.write(order.receiveChainId, address(this), 0, "", minimum);
+            _mailbox.write(order.receiveChainId, address(this), MINIMUM, "", minimum);
             result = _callApp(user, permit.permitted, order);
+            _mailbox.write(order.receiveChainId, address(this), END, "", "");
         }
 
         uint256 rest = _balance(token, executorOf(user));
@@ -106,12 +115,17 @@ contract Orders is ReentrancyGuardTransient {
 
     /// @notice Runs the router's `serve` and checks the order's minimum. This is the receiving rollup's whole leg.
     /// @param origin the rollup that executes the order
+    /// @param callers names one rollup, once for each of its calls
     function serve(uint256 origin, uint256[] calldata callers) external nonReentrant {
+        for (uint256 i = 1; i < callers.length; i++) {
+            require(callers[i] == callers[0], CallersDiffer(callers[0], callers[i]));
+        }
         (address receiver, address token, uint256 atLeast) =
-            abi.decode(_mailbox.read(origin, address(this), 0, ""), (address, address, uint256));
+            abi.decode(_mailbox.read(origin, address(this), MINIMUM, ""), (address, address, uint256));
         uint256 before = _balance(token, receiver);
         router.serve(callers);
         _requireGain(token, receiver, before, atLeast);
+        _mailbox.read(origin, address(this), END, "");
     }
 
     /// @notice Returns the address that apps see as `msg.sender`. Only this user's orders control it.

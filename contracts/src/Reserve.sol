@@ -84,14 +84,19 @@ contract Reserve is ReentrancyGuardTransient {
         require(received >= minimum, ReturnedTooLittle(received, minimum));
     }
 
-    /// @notice Lets the funder take out any token, also one that was sent here by mistake.
-    /// @param amount more than the stock takes the whole stock, so that no exchange can make this call fail
-    function withdraw(address token, uint256 amount, address to) external nonReentrant {
+    /// @notice Lets the funder take out any tokens, also those that were sent here by mistake.
+    /// @param tokens name both to empty the reserve, because an exchange between two calls could move the stock to the
+    /// side that was just emptied. Leave out a token that is frozen
+    /// @param amount of each token. More than its stock takes the whole stock, so that no exchange makes this call fail
+    function withdraw(address[] calldata tokens, uint256 amount, address to) external nonReentrant {
         require(msg.sender == funder, NotTheFunder(msg.sender));
         require(to != address(0), ReceiverCannotSpend(to));
-        amount = Math.min(amount, token.heldBy(address(this)));
-        emit Withdrawn(token, to, amount);
-        token.pay(to, amount);
+        for (uint256 i = 0; i < tokens.length; i++) {
+            uint256 paid = Math.min(amount, tokens[i].heldBy(address(this)));
+            if (paid == 0) continue;
+            emit Withdrawn(tokens[i], to, paid);
+            tokens[i].pay(to, paid);
+        }
     }
 
     /// @notice Returns what the reserve pays now if this amount arrives, or reverts with `TooLittleStock`.

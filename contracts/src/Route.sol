@@ -21,7 +21,7 @@ contract Route is ReentrancyGuardTransient {
     /// @param token comes from the caller, by allowance or as the call's value
     /// @param reserveIn exchanges `token` for what the target takes; the zero address leaves that out
     /// @param target gets an allowance, or ether with the call, and must pay `executorOf(caller)`. The zero address
-    /// calls nothing, and brings back what that executor holds from earlier
+    /// calls nothing. If `amount` is zero too, the caller gets what that executor holds of `returnToken` from earlier
     /// @param reserveOut exchanges what the target pays for `returnToken`; the zero address leaves that out
     /// @param minimum the caller must get at least this much of `returnToken`
     struct Call {
@@ -54,10 +54,11 @@ contract Route is ReentrancyGuardTransient {
     function run(Call calldata call) external payable nonReentrant returns (uint256 returned) {
         Executor executor = Executor(payable(executorOf(msg.sender)));
         if (address(executor).code.length == 0) Clones.cloneDeterministic(_executorCode, _salt(msg.sender));
-        Holding memory input = _holding(executor, call, call.token);
-        Holding memory spent = _holding(executor, call, _counterpart(call.reserveIn, call.token));
-        Holding memory earned = _holding(executor, call, _counterpart(call.reserveOut, call.returnToken));
-        Holding memory output = _holding(executor, call, call.returnToken);
+        Holding memory input = _holding(executor, call.token);
+        Holding memory spent = _holding(executor, _counterpart(call.reserveIn, call.token));
+        Holding memory earned = _holding(executor, _counterpart(call.reserveOut, call.returnToken));
+        Holding memory output = _holding(executor, call.returnToken);
+        if (call.target == address(0) && call.amount == 0) output.older = 0;
 
         call.token.collect(address(executor), call.amount);
         _exchange(call.reserveIn, input);
@@ -90,8 +91,8 @@ contract Route is ReentrancyGuardTransient {
         return holding.token == Funds.ETHER ? amount : Math.saturatingSub(holding.token.heldBy(msg.sender), before);
     }
 
-    function _holding(Executor executor, Call calldata call, address token) private view returns (Holding memory) {
-        return Holding(executor, token, call.target == address(0) ? 0 : token.heldBy(address(executor)));
+    function _holding(Executor executor, address token) private view returns (Holding memory) {
+        return Holding(executor, token, token.heldBy(address(executor)));
     }
 
     function _added(Holding memory holding) private view returns (uint256) {

@@ -157,7 +157,7 @@ contract TokenBridge is ITokenBridge, ReentrancyGuardTransient {
             _listed[home].push(wrapper);
             emit WrapperCreated(home, token, wrapper);
         }
-        if (IERC20(wrapper).totalSupply() == 0) WrappedToken(wrapper).describe(home, name, symbol, decimals);
+        if (IERC20(wrapper).totalSupply() == 0) WrappedToken(wrapper).describe(name, symbol, decimals);
     }
 
     /// @notice Another rollup's `send` calls this.

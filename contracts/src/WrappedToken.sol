@@ -4,9 +4,11 @@ pragma solidity ^0.8.37;
 import {ERC20} from "@openzeppelin/contracts/token/ERC20/ERC20.sol";
 import {ERC20Permit} from "@openzeppelin/contracts/token/ERC20/extensions/ERC20Permit.sol";
 import {Strings} from "@openzeppelin/contracts/utils/Strings.sol";
+import {ITokenBridge} from "./ITokenBridge.sol";
 
 /// @title The code behind every wrapper of the token bridge.
 /// @notice Its name and symbol end with its home, as in "Ether from rollup 77777" and "ETH.77777".
+/// A token that calls itself ether gets "Token Ether from rollup 77777" and "token-ETH.77777".
 /// All wrappers share the name of their EIP-712 domain, so read it with `eip712Domain` (ERC-5267).
 contract WrappedToken is ERC20Permit {
     error NotTheBridge(address caller);
@@ -15,7 +17,6 @@ contract WrappedToken is ERC20Permit {
     bytes32 private _nameAtHome;
     bytes32 private _symbolAtHome;
     uint8 private _decimals;
-    uint64 private _home;
 
     modifier onlyBridge() {
         require(msg.sender == _bridge, NotTheBridge(msg.sender));
@@ -25,8 +26,8 @@ contract WrappedToken is ERC20Permit {
     constructor() ERC20("", "") ERC20Permit("Superblock wrapper") {}
 
     /// @notice Each text ends at its first zero byte.
-    function describe(uint64 home, bytes32 name_, bytes32 symbol_, uint8 decimals_) external onlyBridge {
-        (_home, _nameAtHome, _symbolAtHome, _decimals) = (home, name_, symbol_, decimals_);
+    function describe(bytes32 name_, bytes32 symbol_, uint8 decimals_) external onlyBridge {
+        (_nameAtHome, _symbolAtHome, _decimals) = (name_, symbol_, decimals_);
     }
 
     function mint(address to, uint256 amount) external onlyBridge {
@@ -38,20 +39,39 @@ contract WrappedToken is ERC20Permit {
     }
 
     function name() public view override returns (string memory) {
-        return _withHome(_nameAtHome, " from rollup ");
+        return _label("Token ", _printable(_nameAtHome, " "), " from rollup ");
     }
 
     function symbol() public view override returns (string memory) {
-        return _withHome(_symbolAtHome, ".");
+        return _label("token-", _printable(_symbolAtHome, "!"), ".");
     }
 
     function decimals() public view override returns (uint8) {
         return _decimals;
     }
 
-    function _withHome(bytes32 word, string memory separator) private view returns (string memory) {
-        bytes memory text;
-        for (uint256 i = 0; i < 32 && word[i] != 0; i++) text = bytes.concat(text, word[i]);
-        return string.concat(string(text), separator, Strings.toString(_home));
+    function _label(string memory mark, bytes memory text, string memory joint) private view returns (string memory) {
+        (uint64 home, address token) = ITokenBridge(_bridge).originOf(address(this));
+        bytes32 word = _firstWord(text);
+        bool posesAsEther = token != address(0) && (word == "eth" || word == "ether");
+        return string.concat(posesAsEther ? mark : "", string(text), joint, Strings.toString(home));
+    }
+
+    /// @dev Keeps printable ASCII from `lowest` on, and writes "?" for other bytes. Those could hide the home.
+    function _printable(bytes32 given, bytes1 lowest) private pure returns (bytes memory text) {
+        for (uint256 i = 0; i < 32 && given[i] != 0; i++) {
+            text = bytes.concat(text, given[i] >= lowest && given[i] <= "~" ? given[i] : bytes1("?"));
+        }
+    }
+
+    /// @dev Returns the first run of letters, in lower case.
+    function _firstWord(bytes memory text) private pure returns (bytes32) {
+        bytes memory word;
+        for (uint256 i = 0; i < text.length; i++) {
+            bytes1 lower = text[i] | 0x20;
+            if (lower >= "a" && lower <= "z") word = bytes.concat(word, lower);
+            else if (word.length > 0) break;
+        }
+        return bytes32(word);
     }
 }

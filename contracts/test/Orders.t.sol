@@ -5,6 +5,7 @@ import {IERC20Errors} from "@openzeppelin/contracts/interfaces/draft-IERC6093.so
 import {ERC20} from "@openzeppelin/contracts/token/ERC20/ERC20.sol";
 import {ERC20Permit} from "@openzeppelin/contracts/token/ERC20/extensions/ERC20Permit.sol";
 import {IERC20, SafeERC20} from "@openzeppelin/contracts/token/ERC20/utils/SafeERC20.sol";
+import {Address} from "@openzeppelin/contracts/utils/Address.sol";
 import {ECDSA} from "@openzeppelin/contracts/utils/cryptography/ECDSA.sol";
 import {ReentrancyGuardTransient} from "@openzeppelin/contracts/utils/ReentrancyGuardTransient.sol";
 import {IMailbox} from "../src/IMailbox.sol";
@@ -83,6 +84,14 @@ contract Seller {
 
     function pay(IERC20 wrapper) external {
         SafeERC20.safeTransfer(wrapper, msg.sender, wrapper.balanceOf(address(this)));
+    }
+}
+
+/// @notice Lets a relayer make two calls in one transaction.
+contract TwoCalls {
+    function run(address first, bytes calldata ofFirst, address second, bytes calldata ofSecond) external {
+        Address.functionCall(first, ofFirst);
+        Address.functionCall(second, ofSecond);
     }
 }
 
@@ -173,6 +182,26 @@ contract OrdersTest is SignedOrders {
         (bool commits, Run memory a, Run memory b) = _xt(_execute(_sign(it)), _serve(CHAIN_A, 1));
         vm.assertEq(a.success && b.success, true);
         vm.assertEq(commits, false);
+    }
+
+    function test_aCallThatTheRelayerAddsMeetsNoMinimum() external {
+        bytes memory loan = abi.encodeCall(tokenOut.mint, (alice, 1));
+        _meetsNoMinimum(Leg(RELAYER, address(router), abi.encodeCall(router.post, (CHAIN_B, address(tokenOut), loan))));
+    }
+
+    function test_anotherOrderForTheSameReceiverMeetsNoMinimum() external {
+        Signed memory other = _swap(alice);
+        (other.user, other.order.receiveAtLeast) = (vm.addr(2), 0);
+        _fund(other.user);
+        _meetsNoMinimum(_execute(_sign(other, 2)));
+    }
+
+    function test_aRelayerCannotAddACallFromAThirdRollup() external {
+        uint256[] memory callers = _times(CHAIN_A, 2);
+        callers[1] = 99999;
+        Leg memory check = Leg(RELAYER, address(orders), abi.encodeCall(orders.serve, (CHAIN_A, callers)));
+        bytes memory reason = abi.encodeWithSelector(Orders.CallersDiffer.selector, CHAIN_A, 99999);
+        _abortOnB(_execute(_sign(_swap(alice))), check, reason);
     }
 
     function test_aReplayedExpiredOrAlteredOrderIsRefused() external {
@@ -416,6 +445,26 @@ contract OrdersTest is SignedOrders {
         Signed memory it = _swap(alice);
         it.permit.permitted.amount = 85;
         _commit(_execute(_sign(it)), _check(1));
+    }
+
+    /// @dev Adds the payment after and before an order that falls short.
+    function _meetsNoMinimum(Leg memory payment) private {
+        Signed memory it = _swap(alice);
+        it.order.receiveAtLeast = 161;
+        Leg memory order = _execute(_sign(it));
+
+        // Both legs succeed, but B has read the payment before the order's end.
+        (bool commits, Run memory a, Run memory b) = _xt(_together(order, payment), _check(2));
+        vm.assertEq(a.success && b.success, true);
+        vm.assertEq(commits, false);
+
+        (commits,,) = _xt(_together(payment, order), _check(2));
+        vm.assertEq(commits, false);
+    }
+
+    function _together(Leg memory first, Leg memory second) private returns (Leg memory) {
+        bytes memory data = abi.encodeCall(TwoCalls.run, (first.to, first.data, second.to, second.data));
+        return Leg(RELAYER, address(new TwoCalls()), data);
     }
 
     /// @dev Takes Permit2's allowance away, and returns a swap with a permit that holds until the deadline.

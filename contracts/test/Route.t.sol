@@ -16,6 +16,11 @@ Reserve constant NONE = Reserve(payable(0));
 
 using Funds for address;
 
+function only(address token) pure returns (address[] memory tokens) {
+    tokens = new address[](1);
+    tokens[0] = token;
+}
+
 /// @notice Anybody can mint it, or make each transfer cost its sender or its receiver something.
 contract Coin is ERC20("Coin", "COIN") {
     uint8 private _decimals = 18;
@@ -184,12 +189,32 @@ contract RouteTest is Reserves {
 
     function test_OnlyTheFunderEmptiesAReserveAndARouteThenNamesIt() external {
         vm.expectPartialRevert(Reserve.NotTheFunder.selector);
-        ethers.withdraw(wrappedEther, 1, ALICE);
+        ethers.withdraw(only(wrappedEther), 1, ALICE);
         vm.prank(FUNDER);
-        ethers.withdraw(wrappedEther, type(uint256).max, FUNDER);
+        ethers.withdraw(only(wrappedEther), type(uint256).max, FUNDER);
 
         vm.assertEq(wrappedEther.heldBy(FUNDER), START);
         _fails(_sale(990, 500), abi.encodeWithSelector(Reserve.TooLittleStock.selector, ethers, wrappedEther, 495, 0));
+    }
+
+    function test_OneCallEmptiesAReserveWhereverAnExchangeHasMovedTheStock() external {
+        _exchange(ethers, ETHER, START, ALICE);
+        _empty(ethers);
+
+        vm.assertEq(_worth(ethers), 0);
+        vm.assertEq(FUNDER.balance + wrappedEther.heldBy(FUNDER), 2 * START + START / 100);
+    }
+
+    function test_ATokenWhoseTransfersFailDoesNotLockTheOther() external {
+        Coin(usd).charge(type(uint256).max, 0);
+        vm.prank(FUNDER);
+        dollars.withdraw(only(wrappedUsd), START, FUNDER);
+
+        // Now the other token fails, even for an amount of zero, but the reserve has none of it.
+        Coin(usd).charge(0, 0);
+        Coin(wrappedUsd).charge(type(uint256).max, 0);
+        _empty(dollars);
+        vm.assertEq(_balances(FUNDER), abi.encode(START, START, 0, 0));
     }
 
     function test_ProceedsAndUnspentInputComeBackAsWrappers() external {
@@ -206,14 +231,32 @@ contract RouteTest is Reserves {
         vm.assertEq(_balances(ALICE), abi.encode(START + 495, START, START, START - 1000 + 99));
     }
 
-    function test_AGiftMeetsNoMinimumAndACallWithoutATargetFetchesIt() external {
+    function test_AGiftMeetsNoMinimumAndAnEmptyCallFetchesIt() external {
         _give(ETHER, route.executorOf(ALICE), 700);
         Route.Call memory call = _sale(990, 500);
         call.minimum = 496;
         _fails(call, abi.encodeWithSelector(Route.ReturnedTooLittle.selector, 495, 496));
 
-        (call.amount, call.target) = (0, address(0));
-        _returns(call, 693);
+        _returns(Route.Call(ETHER, 0, NONE, address(0), "", NONE, ETHER, 700), 700);
+    }
+
+    function test_AGiftNeitherBlocksAPlainExchangeNorMeetsItsMinimum() external {
+        _give(wrappedUsd, route.executorOf(ALICE), 2 * START);
+        _give(usd, route.executorOf(ALICE), 700);
+        Route.Call memory call = Route.Call(wrappedUsd, 1000, dollars, address(0), "", NONE, usd, 991);
+        _fails(call, abi.encodeWithSelector(Route.ReturnedTooLittle.selector, 990, 991));
+        call.minimum = 990;
+        _returns(call, 990);
+    }
+
+    function test_AHostileReserveGetsNoOlderBalance() external {
+        address executor = route.executorOf(ALICE);
+        _give(ETHER, executor, 700);
+        impostor.plan(ETHER, MALLORY, "");
+        Reserve hostile = Reserve(payable(impostor));
+        _returns(Route.Call(wrappedUsd, 1000, dollars, address(0), "", hostile, usd, 0), 990);
+        _returns(Route.Call(usd, 0, hostile, address(0), "", hostile, usd, 0), 0);
+        vm.assertEq(executor.balance, 700);
     }
 
     function test_ATargetCanNeitherReenterNorTakeAnOlderBalance() external {
@@ -244,6 +287,13 @@ contract RouteTest is Reserves {
     function _exchange(Reserve reserve, address token, uint256 amount, address to) private returns (uint256) {
         vm.prank(ALICE);
         return reserve.exchange{value: token == ETHER ? amount : 0}(token, amount, 0, to);
+    }
+
+    function _empty(Reserve reserve) private {
+        address[] memory both = new address[](2);
+        (both[0], both[1]) = (reserve.wrapper(), reserve.local());
+        vm.prank(FUNDER);
+        reserve.withdraw(both, type(uint256).max, FUNDER);
     }
 
     function _sale(uint256 takes, uint256 pays) private view returns (Route.Call memory) {
@@ -320,7 +370,7 @@ contract RouteActors is Reserves {
 
     function withdraw(uint8 token, uint8 amount) external keepsWorth {
         vm.prank(FUNDER);
-        _reserveOf(token).withdraw(tokens[token % 4], amount, FUNDER);
+        _reserveOf(token).withdraw(only(tokens[token % 4]), amount, FUNDER);
         _leastWorth[token % 4 / 2] -= amount;
     }
 
@@ -349,7 +399,7 @@ contract RouteActors is Reserves {
         if (way == 2) return (token, abi.encodeCall(IERC20.transfer, (MALLORY, 9)));
         if (way == 3) return (_hers, abi.encodeCall(Executor.pay, (token, MALLORY, 9)));
         if (way == 4) return (_hers, abi.encodeCall(Executor.run, (IERC20(token), 0, token, approval)));
-        if (way == 5) return (victim, abi.encodeCall(Reserve.withdraw, (token, 9, MALLORY)));
+        if (way == 5) return (victim, abi.encodeCall(Reserve.withdraw, (only(token), 9, MALLORY)));
         return (victim, abi.encodeCall(Reserve.exchange, (token, 9, 0, MALLORY)));
     }
 

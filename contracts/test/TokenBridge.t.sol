@@ -57,6 +57,10 @@ contract QuirkyToken is ERC20("Gold", "GOLD") {
     }
 }
 
+contract NamedToken is ERC20 {
+    constructor(string memory text) ERC20(text, text) {}
+}
+
 contract Nft is ERC721("Art", "ART") {
     constructor(address holder, address spender) {
         _mint(holder, 7);
@@ -380,6 +384,18 @@ contract TokenBridgeTest is TwoRollups {
         vm.assertEq(bridge.books(CHAIN_B, 3, 1).length, 0);
     }
 
+    function test_NoTokensWrapperPassesForEthersOrHidesItsHome() external {
+        _assertWrapperOf(address(0), "Ether from rollup 77777", "ETH.77777");
+        _assertWrapperOf(_named("Ether"), "Token Ether from rollup 77777", "token-Ether.77777");
+        _assertWrapperOf(_named("ETH"), "Token ETH from rollup 77777", "token-ETH.77777");
+        _assertWrapperOf(_named("ETH\x00x"), "Token ETH from rollup 77777", "token-ETH.77777");
+        _assertWrapperOf(_named(" eTh.1"), "Token  eTh.1 from rollup 77777", "token-?eTh.1.77777");
+        _assertWrapperOf(_named("\u0415TH"), "??TH from rollup 77777", "??TH.77777");
+        _assertWrapperOf(_named("USDC\n\x7f\u202e"), "USDC????? from rollup 77777", "USDC?????.77777");
+        _assertWrapperOf(_named("WETH"), "WETH from rollup 77777", "WETH.77777");
+        _assertWrapperOf(_named("Ethena"), "Ethena from rollup 77777", "Ethena.77777");
+    }
+
     function test_OddTokensWorkOrAreRefusedWithTheirReason() external {
         gold.set(QuirkyToken.Quirk.EndlessName);
         _commit(_out(10), _serveOnB());
@@ -444,6 +460,16 @@ contract TokenBridgeTest is TwoRollups {
 
     function _serveOnB() private view returns (Leg memory) {
         return _serve(CHAIN_A, bridge.locked(CHAIN_B, address(gold)) == 0 ? 2 : 1);
+    }
+
+    function _named(string memory text) private returns (address) {
+        return address(new NamedToken(text));
+    }
+
+    function _assertWrapperOf(address token, string memory name, string memory symbol) private {
+        _commit(Leg(ALICE, address(bridge), abi.encodeCall(bridge.introduce, (CHAIN_B, token))), _serve(CHAIN_A, 1));
+        ERC20 wrapper = ERC20(bridge.wrapperOf(CHAIN_A, token));
+        vm.assertEq(abi.encode(wrapper.name(), wrapper.symbol()), abi.encode(name, symbol));
     }
 
     function _out(uint256 amount) private view returns (Leg memory) {

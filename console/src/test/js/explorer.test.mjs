@@ -122,12 +122,13 @@ const outline = (messages) => messages.map((each) => `${each.source}>${each.dest
 
 test('an order over three rollups becomes arrows in the order in which it ran', () => {
   const minimum = message(3, 1, ORDERS, 0, word(USER) + word(POOL) + word(80));
+  const end = message(3, 1, ORDERS, 1, '');
   const [outer, inner] = [call(3, 1, 0, '11111111ff'), call(1, 2, 0, '22222222')];
   const [innerResult, outerResult] = [message(2, 1, ROUTER, 1, '0100'), message(1, 3, ROUTER, 1, '0100beef')];
   const drawn = arrows(
-    [minimum.read, outer.read, inner.write, innerResult.read, outerResult.write],
+    [minimum.read, outer.read, inner.write, innerResult.read, outerResult.write, end.read],
     [inner.read, innerResult.write],
-    [minimum.write, outer.write, outerResult.read]);
+    [minimum.write, outer.write, outerResult.read, end.write]);
   assert.deepEqual(outline(drawn), ['3>1 minimum', '3>1 call', '1>2 call', '2>1 return', '1>3 return']);
   const ends = ({ sender, receiver, selector, data }) => [sender, receiver, selector, data];
   assert.deepEqual([drawn[0].account, drawn[0].token, drawn[0].atLeast], [USER, POOL, 80n]);

@@ -25,6 +25,7 @@ export const WORDS = {
 
   // Orders and Permit2.
   ReceivedTooLittle: 'The receiver would get {received}, but the order demands at least {atLeast}.',
+  CallersDiffer: 'The rollup that checks an order’s minimum can serve only one rollup, not {first} and {other}.',
   FeeAboveAmount: 'The fee of {fee} is more than the permitted amount of {amount}.',
   TokenRefused: 'The token {token} refused a transfer or an approval.',
   NotAPermit: 'The order’s approval is not the user’s permit for Permit2.',

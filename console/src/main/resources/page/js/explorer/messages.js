@@ -10,6 +10,8 @@ const MINIMUM = parseParameters('address account, address token, uint256 atLeast
 const CALL_HEAD = 2 + 2 * 41;
 const RETURN_HEAD = 2 + 2 * 2;
 
+const isBetween = (each, contract) => each.sender === contract && each.receiver === contract && each.label === '0x';
+
 /**
  * Returns the messages, each after those that its sender had read before.
  * Each has the `kind` call, return, minimum or message. It also has the `logsBefore` its write and the `logsAfter` its
@@ -21,7 +23,9 @@ const RETURN_HEAD = 2 + 2 * 2;
 export function messagesOf(results, legs) {
   const contracts = new Map(legs.map((leg) => [String(leg.chainId), leg.contracts]));
   const steps = results.map((leg) => stepsOf(leg, contracts));
-  const ordered = inOrder(steps);
+  // The empty message that ends an order's calls tells a reader nothing.
+  const endsOrder = (message) => isBetween(message, contracts.get(message.source)?.orders) && message.data === '0x';
+  const ordered = inOrder(steps).filter((message) => !endsOrder(message));
   return ordered.map((message) => interpret(message, contracts.get(message.source), ordered));
 }
 
@@ -55,7 +59,6 @@ function inOrder(legs) {
 }
 
 function interpret(message, contracts, all) {
-  const isBetween = (each, contract) => each.sender === contract && each.receiver === contract && each.label === '0x';
   const callOf = (each) => (isBetween(each, contracts?.router) ? asCall(each, contracts) : null);
   const { data } = message;
   if (isBetween(message, contracts?.router) && data.startsWith('0x01') && data.length >= RETURN_HEAD) {

@@ -101,12 +101,13 @@ class ServeLegsTest {
   @Test
   void checksAnOrdersMinimumOnlyAroundAllCalls() {
     var minimum = message(ORDERS, A, C, 0, 0);
+    var end = message(ORDERS, A, C, 1, 0);
     var checked = OrdersContract.serve(A, List.of(B));
-    runs(A, APP, minimum, call(A, B, 0), result(B, A, 1));
+    runs(A, APP, minimum, call(A, B, 0), result(B, A, 1), end);
     runs(B, serve(A), call(A, B, 0), call(B, C, 0), result(C, B, 1), result(B, A, 1));
     runs(C, serve(B), call(B, C, 0), result(C, B, 1));
     runs(C, serve());
-    runs(C, checked, minimum, call(B, C, 0), result(C, B, 1));
+    runs(C, checked, minimum, call(B, C, 0), result(C, B, 1), end);
 
     assertThat(prepare(USER, A)).isEmpty();
     assertThat(found).endsWith(leg(B, ROUTER, serve(A)), leg(C, ORDERS, checked));
