@@ -7,14 +7,18 @@ import { privateKeyToAccount } from 'viem/accounts';
 export const network = { ...devnet, url: process.env.SUPERBLOCK_URL ?? devnet.url };
 await fetch(network.url).catch(() => stop(`No network answers at ${network.url}. Start one, or set SUPERBLOCK_URL.`));
 
-const account = privateKeyToAccount(keccak256(toHex('superblock devnet user 2')));
-export const me = account.address;
 export const [A, B] = [77777, 88888];
-export const [a, b] = [A, B].map((id) =>
-  createWalletClient({ account, chain: defineRollup(network, id), transport: http() })
-    .extend(publicActions).extend(superblockActions(network)));
+export const [a, b] = [A, B].map((id) => connect('user 2', id));
+export const me = a.account.address;
 export const router = { address: getAddresses(network).router, abi: routerAbi };
 export const bridge = { address: getAddresses(network).bridge, abi: bridgeAbi };
+
+/** Returns a client for one of the devnet's test accounts, whose key follows from its name. */
+export function connect(name, chainId) {
+  const account = privateKeyToAccount(keccak256(toHex(`superblock devnet ${name}`)));
+  return createWalletClient({ account, chain: defineRollup(network, chainId), transport: http() })
+    .extend(publicActions).extend(superblockActions(network));
+}
 
 export function readJson(file) {
   return JSON.parse(readFileSync(file, 'utf8'));

@@ -9,10 +9,10 @@ const artifact = (from, name) => readJson(`node_modules/@uniswap/${from}/artifac
 export const swapRouter = artifact('v3-periphery', 'SwapRouter');
 
 /** Opens a pool with your tokens, given as two pairs of an address and an amount. Returns the router's address. */
-export async function openUniswap(rollup, ...stocks) {
+export async function openUniswap(rollup, stocks, weth = zeroAddress) {
   const factory = await deploy(rollup, artifact('v3-core', 'UniswapV3Factory'));
   const manager = artifact('v3-periphery', 'NonfungiblePositionManager');
-  const positions = await deploy(rollup, manager, factory.address, zeroAddress, zeroAddress);
+  const positions = await deploy(rollup, manager, factory.address, weth, zeroAddress);
   for (const [address, amount] of stocks) {
     await write(rollup, { address, abi: erc20Abi }, 'approve', positions.address, amount);
   }
@@ -24,5 +24,5 @@ export async function openUniswap(rollup, ...stocks) {
     call('createAndInitializePoolIfNecessary', first, second, FEE, rootOfPrice),
     call('mint', [first, second, FEE, -LAST_TICK, LAST_TICK, ofFirst, ofSecond, 0n, 0n, me, maxUint40]),
   ]);
-  return (await deploy(rollup, swapRouter, factory.address, zeroAddress)).address;
+  return (await deploy(rollup, swapRouter, factory.address, weth)).address;
 }

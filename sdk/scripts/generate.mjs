@@ -3,7 +3,7 @@
 import { copyFileSync, mkdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import openapiTypes, { astToString } from 'openapi-typescript';
 import ts from 'typescript';
-import { encodeDeployData, getCreate2Address, keccak256, toHex, zeroHash } from 'viem';
+import { encodeDeployData, getCreate2Address, getCreateAddress, keccak256, toHex, zeroHash } from 'viem';
 import { privateKeyToAddress } from 'viem/accounts';
 
 const DEPLOYER = '0x4e59b44847b379578588920cA78FbF26c0B4956C';
@@ -20,10 +20,11 @@ for (const file of ['ICallRouter.sol', 'IMailbox.sol', 'ITokenBridge.sol']) {
 
 const [mailbox, router, adapter, orders, bridge, token] =
   ['Mailbox', 'CallRouter', 'Erc7786Adapter', 'Orders', 'TokenBridge', 'CrosschainToken'].map(artifact);
-const devnetOwner = privateKeyToAddress(keccak256(toHex('superblock devnet owner')));
+const [reserve, route] = ['Reserve', 'Route'].map(artifact);
+const devnetAccount = (name) => privateKeyToAddress(keccak256(toHex(`superblock devnet ${name}`)));
 const created = (contract, ...args) =>
   getCreate2Address({ from: DEPLOYER, salt: zeroHash, bytecode: encodeDeployData({ ...contract, args }) });
-const devnetMailbox = created(mailbox, devnetOwner);
+const devnetMailbox = created(mailbox, devnetAccount('owner'));
 const devnetRouter = created(router, devnetMailbox);
 
 writeFileSync('forge/Devnet.sol', `// SPDX-License-Identifier: Apache-2.0
@@ -37,20 +38,25 @@ address constant DEVNET_BRIDGE = ${created(bridge, devnetRouter)};
 const constants = {
   deployer: DEPLOYER,
   devnetMailbox,
+  etherReserve: getCreateAddress({ from: devnetAccount('reserve funder'), nonce: 0n }),
+  routeAddress: created(route),
   mailboxAbi: mailbox.abi,
   routerAbi: router.abi,
   adapterAbi: adapter.abi,
   ordersAbi: orders.abi,
   bridgeAbi: bridge.abi,
+  reserveAbi: reserve.abi,
+  routeAbi: route.abi,
   crosschainTokenAbi: token.abi,
 };
 const initCode = {
   router: router.bytecode, adapter: adapter.bytecode, orders: orders.bytecode, bridge: bridge.bytecode,
+  reserve: reserve.bytecode,
 };
 writeFileSync('src/generated.ts', [
   '// scripts/generate.mjs writes this file.',
   ...Object.entries(constants).map(([name, value]) => `export const ${name} = ${JSON.stringify(value)} as const;`),
-  `export const initCode: Record<'router' | 'adapter' | 'orders' | 'bridge', \`0x\${string}\`> =`,
+  `export const initCode: Record<'router' | 'adapter' | 'orders' | 'bridge' | 'reserve', \`0x\${string}\`> =`,
   `  ${JSON.stringify(initCode)};`,
   '',
 ].join('\n'));

@@ -6,6 +6,7 @@ import {
   type CommittedOrder, type Executors, type OrderParameters, type OrderQuote, type SentOrder, type SignedOrder,
   getExecutors, quoteOrder, sendOrder, signOrder, waitForOrder,
 } from './order.js';
+import { type Route, type RouteParameters, buildRoute } from './route.js';
 import {
   type PrepareXtParameters, type PreparedXt, type SignedXt, type Signers, type XtQuote, prepareXt, quoteXt, sendXt,
   signXt, simulateXt,
@@ -97,6 +98,17 @@ export type SuperblockActions = {
   getExecutors(): Promise<Executors>;
 
   /**
+   * Builds a call of the bridge that goes through reserves, for the client's account. Nothing is signed. It throws
+   * `XtFailedError` if a reserve has other tokens, or if `reserveIn` has too little stock. A quote checks `reserveOut`.
+   *
+   * @returns the route, to quote and send as an order or as an xT.
+   * @example
+   * const route = await client.buildRoute({ chainId: 88888, spend: { token, amount }, reserveIn, deliver });
+   * const { fee } = await client.quoteOrder(route.order(route.arrives));
+   */
+  buildRoute(parameters: RouteParameters): Promise<Route>;
+
+  /**
    * Tries an order before the user signs it. It throws `XtFailedError` if the app's call would fail, and
    * `RequestFailedError` if the relayer would refuse the order.
    *
@@ -183,6 +195,7 @@ export function superblockActions(network: Network) {
     waitForXt: (parameters) => waitForXt(network, parameters),
     watchXt: (parameters) => watchXt(network, parameters),
     getExecutors: () => getExecutors(client, network),
+    buildRoute: (parameters) => buildRoute(client, network, parameters),
     quoteOrder: (parameters) => quoteOrder(client, network, parameters as OrderParameters) as Promise<never>,
     signOrder: (parameters) => signOrder(client, network, parameters as OrderParameters),
     sendOrder: (parameters) => sendOrder(client, network, parameters as OrderParameters),

@@ -1,6 +1,8 @@
 import { type Abi, BaseError, type Hash, type Hex, decodeErrorResult, parseAbi, stringify } from 'viem';
 import type { XtStatus } from './follow.js';
-import { adapterAbi, bridgeAbi, crosschainTokenAbi, mailboxAbi, ordersAbi, routerAbi } from './generated.js';
+import {
+  adapterAbi, bridgeAbi, crosschainTokenAbi, mailboxAbi, ordersAbi, reserveAbi, routeAbi, routerAbi,
+} from './generated.js';
 import type { Schemas } from './openapi.js';
 
 /** The network's own account of a failure. See docs/apps/submit.md, "Reasons". */
@@ -114,6 +116,8 @@ const ENDINGS = new Map<XtStatus | undefined, string>([
 const OWN_ABI: Abi = [
   ...ordersAbi,
   ...bridgeAbi,
+  ...reserveAbi,
+  ...routeAbi,
   ...routerAbi,
   ...adapterAbi,
   ...mailboxAbi,
@@ -129,6 +133,10 @@ const OWN_ABI: Abi = [
 const OWN_WORDS = new Map<string, (args: readonly unknown[]) => string>([
   ['ReceivedTooLittle', ([received, atLeast]) => `you would receive ${received}, and the minimum is ${atLeast}`],
   ['ReturnedTooLittle', ([returned, minimum]) => `you would receive ${returned}, and the minimum is ${minimum}`],
+  ['TooLittleStock', ([reserve, , needed, stock]) => (
+    `the reserve ${reserve} has too little stock: it would have to pay ${needed}, and has ${stock}`
+  )],
+  ['NotInReserve', ([reserve, token]) => `the reserve ${reserve} does not exchange the token ${token}`],
   ['NotAToken', ([token]) => `${token} is no ERC-20 token with its home on this rollup`],
   ['WrapperGoesOnlyHome', ([token, home]) => `the token ${token} is at home on ${home}, and this call goes elsewhere`],
   ['FailedCall', () => 'a call there failed without a reason; check its function, and the addresses on that rollup'],

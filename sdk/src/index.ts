@@ -7,9 +7,14 @@ export {
 export type {
   CommittedXt, LegResult, WaitOptions, WatchXtParameters, XtLog, XtProgress, XtState, XtStatus,
 } from './follow.js';
-export { adapterAbi, bridgeAbi, crosschainTokenAbi, mailboxAbi, ordersAbi, routerAbi } from './generated.js';
+export {
+  adapterAbi, bridgeAbi, crosschainTokenAbi, mailboxAbi, ordersAbi, reserveAbi, routeAbi, routerAbi,
+} from './generated.js';
 export type { Patience } from './http.js';
-export { type Addresses, type Network, defineRollup, devnet, explorerUrl, getAddresses } from './network.js';
+export {
+  type Addresses, type Network, defineRollup, devnet, devnetEtherReserve, explorerUrl, getAddresses, reserveBytecode,
+} from './network.js';
 export type { Schemas, paths as Paths } from './openapi.js';
 export type { CommittedOrder, Executors, OrderParameters, OrderQuote, SentOrder, SignedOrder } from './order.js';
+export type { Route, RouteParameters } from './route.js';
 export type { CallOptions, PrepareXtParameters, PreparedXt, SignedXt, XtQuote } from './xt.js';

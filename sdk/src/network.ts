@@ -2,7 +2,7 @@ import {
   type Address, type Hex, type PublicClient, concat, createPublicClient, defineChain, getAddress, getCreate2Address,
   http, pad, zeroHash,
 } from 'viem';
-import { deployer, devnetMailbox, initCode } from './generated.js';
+import { deployer, devnetMailbox, etherReserve, initCode, routeAddress } from './generated.js';
 
 /** A Superblock network, as its operator publishes it. */
 export type Network = {
@@ -19,8 +19,14 @@ export type Network = {
 /** The network that `./superblock devnet` starts. */
 export const devnet: Network = { url: 'http://127.0.0.1:8080', mailbox: devnetMailbox };
 
+/** On the devnet's rollups 77777 and 88888, it exchanges the other's ether and their own for 0.05 %. */
+export const devnetEtherReserve: Address = etherReserve;
+
+/** It deploys a reserve, given the wrapper, the local token, the fee in millionths and the funder. */
+export const reserveBytecode: Hex = initCode.reserve;
+
 /** The contracts that every rollup of a network has. */
-export type Addresses = Record<'mailbox' | 'router' | 'adapter' | 'orders' | 'bridge' | 'permit2', Address>;
+export type Addresses = Record<'mailbox' | 'router' | 'adapter' | 'orders' | 'bridge' | 'route' | 'permit2', Address>;
 
 /**
  * Computes the addresses that are the same on every rollup of a network. It asks nobody.
@@ -37,6 +43,7 @@ export function getAddresses({ mailbox }: Pick<Network, 'mailbox'>): Addresses {
     adapter: created(initCode.adapter, router),
     orders: created(initCode.orders, router),
     bridge: created(initCode.bridge, router),
+    route: routeAddress,
     permit2: '0x000000000022D473030F116dDEE9F6B43aC78BA3',
   };
 }

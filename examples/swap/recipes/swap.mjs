@@ -1,22 +1,24 @@
-// Sells one GOLD on the other rollup's Uniswap, with a key.
-import { encodeFunctionData, formatEther, maxUint40, parseEther } from 'viem';
-import { A, B, a, bridge, me, read, readJson } from '../devnet.mjs';
+// Buys GOLD for ether on the other rollup's Uniswap, with a key.
+import { devnetEtherReserve } from '@superblock/sdk';
+import { encodeFunctionData, formatEther, maxUint40, parseEther, zeroAddress } from 'viem';
+import { B, a, readJson } from '../devnet.mjs';
 import { swapRouter } from '../uniswap.mjs';
 
-const { gold, goldOnB, silver, uniswap } = readJson('web/deployment.json');
-const amount = parseEther('1');
+const { gold, goldOfB, goldReserve, weth, uniswap } = readJson('web/deployment.json');
 
-const sale = {
-  tokenIn: goldOnB, tokenOut: silver, fee: 3000, recipient: await read(a, bridge, 'executorOf', A, me),
-  deadline: maxUint40, amountIn: amount, amountOutMinimum: 0n, sqrtPriceLimitX96: 0n,
-};
-const data = encodeFunctionData({ abi: swapRouter.abi, functionName: 'exactInputSingle', args: [sale] });
-const call = { chainId: B, token: gold, amount, target: uniswap, data, returnHome: B, returnToken: silver };
-const swap = (minimum) =>
-  [{ to: bridge.address, abi: bridge.abi, functionName: 'sendAndCall', args: [{ ...call, minimum, receiver: me }] }];
+const route = await a.buildRoute({
+  chainId: B, spend: { token: zeroAddress, amount: parseEther('0.1') }, reserveIn: devnetEtherReserve,
+  target: uniswap,
+  data: ({ amount, recipient }) => encodeFunctionData({
+    abi: swapRouter.abi,
+    functionName: 'exactInputSingle',
+    args: [[weth, goldOfB, 3000, recipient, maxUint40, amount, 0n, 0n]],
+  }),
+  reserveOut: goldReserve, returnToken: gold,
+});
 
-const { results: [[quoted]], fee } = await a.quoteXt({ calls: swap(0n) });
-console.log(`One GOLD buys ${formatEther(quoted)} SILVER, and the gas costs ${formatEther(fee)} ether.`);
-const xtId = await a.sendXt({ calls: swap(quoted * 99n / 100n) });
+const { results: [[quoted]], fee } = await a.quoteXt({ calls: [route.call(1n)] });
+console.log(`0.1 ether buys ${formatEther(quoted)} GOLD, and the gas costs ${formatEther(fee)} ether.`);
+const xtId = await a.sendXt({ calls: [route.call(quoted * 99n / 100n)] });
 const xt = await a.waitForXt({ xtId, until: 'INCLUDED' });
 console.log(`It ran on ${xt.results.map((leg) => leg.chainId).join(' and ')}.`);

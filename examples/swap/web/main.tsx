@@ -5,9 +5,9 @@ import { createRoot } from 'react-dom/client';
 import {
   type Address, BaseError, createClient, decodeFunctionResult, erc20Abi, formatEther, http, parseEther,
 } from 'viem';
-import { WagmiProvider, useConnect, useConnection, useReadContract } from 'wagmi';
+import { WagmiProvider, useBalance, useConnect, useConnection, useReadContract } from 'wagmi';
 import { getWalletClient, switchChain } from 'wagmi/actions';
-import { a, config, gold, network, silverOnA } from './config';
+import { a, config, gold, network } from './config';
 import { swap } from './swap';
 
 type Outcome = { kind: 'waiting' | 'done' | 'failed'; text: string; link?: string };
@@ -18,20 +18,21 @@ const queries = new QueryClient({ defaultOptions: { queries: { retry: false } } 
 /** A quote needs only the user's address, so the wallet is not asked. */
 async function getQuote(user: Address, amount: bigint) {
   const client = createClient({ account: user, chain: a, transport: http() }).extend(superblockActions(network));
-  const { remote: executor } = await client.getExecutors();
-  const { result: [bought], fee } = await client.quoteOrder(swap(user, executor, amount, 0n));
-  return { user, executor, amount, bought, fee };
+  const route = await client.buildRoute(swap(amount));
+  const { result: [bought], fee } = await client.quoteOrder(route.order(1n));
+  return { route, amount, bought, fee };
 }
 
-async function swapGold({ user, executor, amount, fee }: Quote, minimum: bigint, show: (outcome: Outcome) => void) {
+async function swapGold({ route, amount, fee }: Quote, minimum: bigint, show: (outcome: Outcome) => void) {
   show({ kind: 'waiting', text: 'Please sign in your wallet.' });
   await switchChain(config, { chainId: a.id });
   const client = (await getWalletClient(config, { chainId: a.id })).extend(superblockActions(network));
-  const order = await client.sendOrder({ ...swap(user, executor, amount, minimum), maxFee: fee });
+  const order = await client.sendOrder({ ...route.order(minimum), maxFee: fee });
   const { xtId, returned } = await client.waitForOrder(order);
 
   const [bought] = decodeFunctionResult({ abi: bridgeAbi, functionName: 'sendAndCall', data: returned });
-  const text = `You swapped ${shown(amount)} GOLD for ${shown(bought)} SILVER.`;
+  const taken = shown(order.signed.order.fee);
+  const text = `You swapped ${shown(amount)} GOLD for ${shown(bought)} ETH. The relayer took ${taken} GOLD.`;
   show({ kind: 'done', text, link: explorerUrl(network, { xtId }) });
 
   // The balances and the price change with the next blocks.
@@ -42,27 +43,27 @@ async function swapGold({ user, executor, amount, fee }: Quote, minimum: bigint,
 function explain(error: Error): string {
   if (error instanceof XtFailedError && error.revert?.errorName === 'ReturnedTooLittle') {
     const [offered, wanted] = (error.revert.args as bigint[]).map(shown);
-    return `Uniswap pays only ${offered} SILVER, and you asked for at least ${wanted}. Nothing was swapped.`;
+    return `You would get only ${offered} ETH, and you asked for at least ${wanted}. Nothing was swapped.`;
+  }
+  if (error instanceof XtFailedError && error.revert?.errorName === 'TooLittleStock') {
+    const [needed, stock] = (error.revert.args.slice(2) as bigint[]).map(shown);
+    return `A reserve has only ${stock} in stock, and this swap needs ${needed}. Try a smaller amount.`;
   }
   return error instanceof BaseError ? error.shortMessage : error.message;
 }
 
 function shown(amount: bigint): string {
-  return Number(formatEther(amount)).toLocaleString('en-US', { maximumFractionDigits: 2 });
+  return Number(formatEther(amount)).toLocaleString('en-US', { maximumFractionDigits: 4 });
 }
 
-type AmountProps = { token: Address; label: string; user: Address } & ComponentProps<'input'>;
-
-function Amount({ token, label, user, ...input }: AmountProps) {
-  const { data } =
-    useReadContract({ chainId: a.id, address: token, abi: erc20Abi, functionName: 'balanceOf', args: [user] });
+function Amount({ label, balance, ...input }: { label: string; balance?: bigint } & ComponentProps<'input'>) {
   return (
     <label>
       <span>{label}</span>
       <span>Rollup {a.id}</span>
       <input {...input} inputMode="decimal" pattern="\d+(\.\d+)?" />
       <strong>{input.name}</strong>
-      <span>You have <span id={input.name}>{data === undefined ? '…' : shown(data)}</span></span>
+      <span>You have <span id={input.name}>{balance === undefined ? '…' : shown(balance)}</span></span>
     </label>
   );
 }
@@ -70,6 +71,9 @@ function Amount({ token, label, user, ...input }: AmountProps) {
 function SwapForm({ user }: { user: Address }) {
   const [paid, setPaid] = useState('10');
   const [outcome, show] = useState<Outcome>();
+  const { data: ofGold } =
+    useReadContract({ chainId: a.id, address: gold, abi: erc20Abi, functionName: 'balanceOf', args: [user] });
+  const { data: ether } = useBalance({ chainId: a.id, address: user });
   const { data: quote, error } = useQuery({ queryKey: [user, paid], queryFn: () => getQuote(user, parseEther(paid)) });
   const suggested = (quote?.bought ?? 0n) * 99n / 100n;
   const { mutate, isPending } = useMutation({
@@ -77,12 +81,12 @@ function SwapForm({ user }: { user: Address }) {
     // An order that the relayer refuses has no xT, so the link leads to the account.
     onError: (cause) => show({ kind: 'failed', text: explain(cause), link: explorerUrl(network, { address: user }) }),
   });
-  const offer = quote && `Uniswap pays ${shown(quote.bought)} SILVER now. The fee is ${shown(quote.fee)} GOLD.`;
+  const offer = quote && `You get ${shown(quote.bought)} ETH now. The relayer's fee is ${shown(quote.fee)} GOLD.`;
   return (
-    <form onSubmit={(event) => { event.preventDefault(); mutate(event.currentTarget.SILVER.value); }}>
-      <Amount name="GOLD" token={gold} label="You pay" user={user} value={paid}
+    <form onSubmit={(event) => { event.preventDefault(); mutate(event.currentTarget.ETH.value); }}>
+      <Amount name="GOLD" label="You pay" balance={ofGold} value={paid}
         onChange={(event) => setPaid(event.target.value)} />
-      <Amount name="SILVER" token={silverOnA} label="You get at least" user={user} placeholder={shown(suggested)} />
+      <Amount name="ETH" label="You get at least" balance={ether?.value} placeholder={shown(suggested)} />
       <p id="quote">{error ? explain(error) : offer ?? 'Asking for a quote…'}</p>
       <button disabled={isPending || !quote}>Swap</button>
       <div role="status" className={outcome?.kind}>

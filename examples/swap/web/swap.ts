@@ -1,25 +1,28 @@
-import { bridgeAbi, getAddresses } from '@superblock/sdk';
-import { type Address, encodeFunctionData, maxUint40, parseAbi } from 'viem';
-import { a, b, gold, goldOnB, network, silver, silverOnA, uniswap } from './config';
+import { type RouteParameters, devnetEtherReserve } from '@superblock/sdk';
+import { type Address, encodeFunctionData, maxUint40, parseAbi, zeroAddress } from 'viem';
+import { b, gold, goldOfB, goldReserve, uniswap, weth } from './config';
 
-const uniswapAbi = parseAbi([
+const abi = parseAbi([
+  'function multicall(bytes[])',
   'function exactInputSingle((address, address, uint24, address, uint256, uint256, uint256, uint160))',
+  'function unwrapWETH9(uint256, address)',
 ]);
 
-/** Describes the order: take this GOLD to Uniswap on the other rollup, and bring back at least that much SILVER. */
-export function swap(user: Address, executor: Address, amount: bigint, minimum: bigint) {
-  // Uniswap's own call: sold, bought, the pool's fee, receiver, deadline, amount, and no limits.
-  const sale = [goldOnB, silver, 3000, executor, maxUint40, amount, 0n, 0n] as const;
+/** Describes the route: sell this GOLD on the other rollup's Uniswap, and bring the ether home. */
+export function swap(amount: bigint): RouteParameters {
   return {
-    address: getAddresses(network).bridge,
-    abi: bridgeAbi,
-    functionName: 'sendAndCall',
-    args: [{
-      chainId: BigInt(b.id), token: gold, amount,
-      target: uniswap, data: encodeFunctionData({ abi: uniswapAbi, args: [sale] }),
-      returnHome: BigInt(b.id), returnToken: silver, minimum, receiver: user,
-    }],
-    spend: { token: gold, amount },
-    receive: { chainId: a.id, token: silverOnA, atLeast: minimum },
-  } as const;
+    chainId: b.id, spend: { token: gold, amount }, reserveIn: goldReserve,
+    target: uniswap, data: sellForEther,
+    reserveOut: devnetEtherReserve, returnToken: zeroAddress,
+  };
+}
+
+/** Encodes what any user of that Uniswap would send. */
+function sellForEther({ amount, recipient }: { amount: bigint; recipient: Address }) {
+  // Sold, bought, the pool's fee, receiver, deadline, amount, and no limits.
+  const sale = [goldOfB, weth, 3000, uniswap, maxUint40, amount, 0n, 0n] as const;
+  return encodeFunctionData({ abi, functionName: 'multicall', args: [[
+    encodeFunctionData({ abi, functionName: 'exactInputSingle', args: [sale] }),
+    encodeFunctionData({ abi, functionName: 'unwrapWETH9', args: [0n, recipient] }),
+  ]] });
 }

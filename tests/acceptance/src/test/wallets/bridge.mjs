@@ -1,37 +1,60 @@
-// Sends ether over the bridge, checks a quoted fee, and prints the gas for docs/apps/bridge.md. FirstAppTest runs this
-// in the first app's folder, after the recipes.
+// Sends ether over the bridge, checks a quoted fee and the refusals of routes, and prints the gas for
+// docs/apps/bridge.md. FirstAppTest runs this in the first app's folder, after the recipes.
 import assert from 'node:assert/strict';
-import { encodeFunctionData, maxUint40, parseEther, zeroAddress } from 'viem';
+import { devnetEtherReserve } from '@superblock/sdk';
+import { encodeFunctionData, erc20Abi, maxUint40, parseEther, zeroAddress } from 'viem';
 import { generatePrivateKey, privateKeyToAddress } from 'viem/accounts';
 import { A, B, a, b, bridge, me, read, readJson, writeXt } from './devnet.mjs';
 import { swapRouter } from './uniswap.mjs';
 
-const { gold, goldOnB, silver, uniswap } = readJson('web/deployment.json');
+const { gold, goldOfB, goldReserve, weth, uniswap } = readJson('web/deployment.json');
 const stranger = privateKeyToAddress(generatePrivateKey());
 const amount = parseEther('1');
 
-const { remote } = await a.getExecutors();
-const order = { ...bridge, functionName: 'sendAndCall', args: [swap(remote)], spend: { token: gold, amount } };
+const delivery = { chainId: B, spend: { token: gold, amount }, reserveIn: goldReserve, deliver: goldOfB };
+const route = await a.buildRoute({ ...delivery, receiver: stranger });
+const order = route.order(route.arrives);
 await assert.rejects(a.quoteOrder({ ...order, address: stranger }), /Rollup 77777 has no contract at/);
+const sent = await a.sendOrder({ ...order, maxFee: (await a.quoteOrder(order)).fee });
+await report('first order of a delivery', await a.waitForOrder({ ...sent, until: 'INCLUDED' }));
+assert.equal(await read(b, { address: goldOfB, abi: erc20Abi }, 'balanceOf', stranger), parseEther('0.9995'));
 for (const turn of ['first', 'later']) {
-  await report(`${turn} order`, await a.waitForOrder({ ...await a.sendOrder(order), until: 'INCLUDED' }));
   await report(`${turn} move`, await writeXt(a, bridge, 'send', B, gold, amount, stranger));
 }
-await report('later swap', await writeXt(a, bridge, 'sendAndCall', swap(await read(a, bridge, 'executorOf', A, me))));
+
+for (const [change, refusal] of [
+  [{ spend: { token: gold, amount: 1000n * amount } }, /has too little stock/],
+  [{ reserveIn: devnetEtherReserve }, /does not exchange the token/],
+  [{ reserveIn: stranger }, /Rollup 88888 has no reserve at/],
+  [{ deliver: zeroAddress }, /The reserve \w+ pays/],
+]) await assert.rejects(a.buildRoute({ ...delivery, ...change }), refusal);
+assert.throws(() => route.call(0n), /needs a minimum/);
+await assert.rejects(a.quoteXt({ calls: [route.call(amount)] }), /you would receive 9995/);
+
+const purchase = {
+  chainId: B, spend: { token: zeroAddress, amount }, reserveIn: devnetEtherReserve, target: uniswap, data: buyGold,
+};
+const tooLarge = await a.buildRoute({ ...purchase, reserveOut: goldReserve, returnToken: gold });
+await assert.rejects(a.sendXt({ calls: [tooLarge.call(1n)] }), new RegExp(`${goldReserve} has too little stock`, 'i'));
+assert.throws(() => tooLarge.order(1n), /cannot spend ether/);
+const spend = { token: zeroAddress, amount: amount / 100n };
+const small = await a.buildRoute({ ...purchase, spend, reserveOut: goldReserve, returnToken: gold });
+await report('later route', await a.waitForXt({ xtId: await a.sendXt({ calls: [small.call(1n)] }), until: 'INCLUDED' }));
+const asWrapper = await a.buildRoute({ ...purchase, returnHome: B, returnToken: goldOfB });
+await a.quoteXt({ calls: [asWrapper.call(90n * amount)] });
 
 const calls = [{ to: bridge.address, abi: bridge.abi, functionName: 'send', args: [B, zeroAddress, 5n, me], value: 5n }];
 const { results, fee, prepared } = await a.quoteXt({ calls });
 assert.deepEqual(results, [5n]);
 const xtId = await a.sendXt({ xt: await a.signXt({ prepared }) });
-const paid = await report('first move of a token', await a.waitForXt({ xtId, until: 'INCLUDED' }));
+const paid = await report('move of ether', await a.waitForXt({ xtId, until: 'INCLUDED' }));
 assert.ok(paid > fee / 2n && paid < fee * 2n, `it was quoted ${fee}, and paid ${paid}`);
 await writeXt(b, bridge, 'send', A, await read(b, bridge, 'wrapperOf', A, zeroAddress), 5n, stranger);
 assert.equal(await a.getBalance({ address: stranger }), 5n);
 
-function swap(executor) {
-  const sale = [goldOnB, silver, 3000, executor, maxUint40, amount, 0n, 0n];
-  const data = encodeFunctionData({ abi: swapRouter.abi, functionName: 'exactInputSingle', args: [sale] });
-  return [B, gold, amount, uniswap, data, B, silver, 1n, me];
+function buyGold({ amount: ether, recipient }) {
+  const sale = [weth, goldOfB, 3000, recipient, maxUint40, ether, 0n, 0n];
+  return encodeFunctionData({ abi: swapRouter.abi, functionName: 'exactInputSingle', args: [sale] });
 }
 
 /** Prints the gas of each leg, between that of the coordinator's begin and end. Returns what the legs have paid. */

@@ -20,6 +20,8 @@ class FirstAppTest {
 
   private static final String SDK_PAGE = "docs/apps/sdk.md";
   private static final String RECIPES = "docs/apps/recipes.md";
+  private static final String ROUTES = "docs/apps/routes.md";
+  private static final String RESERVES = "docs/apps/reserves.md";
 
   private final TestDevnet network;
 
@@ -42,11 +44,10 @@ class FirstAppTest {
       app.run(FirstApp.command("npm run check"));
       assertThat(app.run("cp \"$SUPERBLOCK\"/sdk/test/*.t.sol test; npm test"))
           .contains("RollupsTest", "ArbitrageTest", "AppraiserTest");
-      var outputs = blocks(RECIPES, "text").iterator();
-      for (var recipe : blocks(RECIPES, "sh")) {
-        assertPrints(app.run(recipe), outputs.next());
-      }
+      assertRuns(app, RECIPES);
+      assertRuns(app, ROUTES);
       System.out.println(app.runScript(Files.readString(Path.of("src/test/wallets/bridge.mjs"))));
+      assertRuns(app, RESERVES);
       assertPrints(
           app.runScript(blocks(SDK_PAGE, "js").getFirst()), blocks(SDK_PAGE, "text").getFirst());
       try (var nginx = new Nginx(folder, network.console().url())) {
@@ -71,10 +72,20 @@ class FirstAppTest {
         sources.append(Files.readString(file));
       }
     }
-    for (var page : List.of(FirstApp.PAGE, RECIPES, "docs/apps/testing.md")) {
+    for (var page : List.of(FirstApp.PAGE, RECIPES, ROUTES, RESERVES, "docs/apps/testing.md")) {
       assertThat(blocks(page, "(?:solidity|js|ts)"))
           .isNotEmpty()
           .allSatisfy(quote -> assertThat(sources).containsIgnoringWhitespaces(quote));
+    }
+  }
+
+  /** Runs a page's commands, whose outputs are its last blocks of text. */
+  private static void assertRuns(FirstApp app, String page) throws Exception {
+    var commands = blocks(page, "sh");
+    var texts = blocks(page, "text");
+    var outputs = texts.listIterator(texts.size() - commands.size());
+    for (var command : commands) {
+      assertPrints(app.run(command), outputs.next());
     }
   }
 

@@ -109,7 +109,7 @@ public final class ServicePlan {
     var program = Program.RELAYER_SERVICE;
     var firstAppsGold =
         ContractUtils.generateContractAddress(
-            Accounts.user(2).address().toString(), BigInteger.ZERO);
+            Accounts.goldIssuer().address().toString(), BigInteger.ZERO);
     var keys = Accounts.relayerKeys().stream().map(DevKey::privateKey);
     var chains = facts.rollups().stream().map(rollup -> rollup.chain().toString());
     var relayer = ServiceSpec.of(program.programName(), program, ports.of(Use.RELAYER_SERVICE));

@@ -8,7 +8,9 @@ import static network.superblock.acceptance.TestDevnet.B;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.io.IOException;
+import java.math.BigDecimal;
 import java.math.BigInteger;
+import java.math.RoundingMode;
 import java.net.URI;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -30,6 +32,7 @@ import network.superblock.ethereum.transaction.Wei;
 import network.superblock.protocol.XtId;
 import network.superblock.testkit.RawHttp;
 import org.openqa.selenium.By;
+import org.openqa.selenium.Keys;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
 
@@ -102,23 +105,20 @@ public final class FirstApp implements AutoCloseable {
     return run("node script.mjs");
   }
 
-  /** Swaps twice, and then asks for more than the pool pays. */
+  /** Swaps twice, and then asks for more than the pool pays, and than a reserve has. */
   public void assertSwapsAndRefusesIn(Browser browser) throws Exception {
     open(browser);
     browser.await().until(() -> browser.count("#connect") == 1);
     browser.driver().findElement(By.id("connect")).click();
-    awaitBalances(browser, "100", "0");
-
-    browser.awaitText("#quote", "Uniswap pays 19.92 SILVER now. The fee is 0 GOLD.");
+    browser.awaitText("#GOLD", "100");
+    browser.awaitText("#ETH", "0");
+    browser.awaitParts("#quote", "You get 0.0995 ETH now. The relayer's fee is");
     assertThat(signed()).isEmpty();
-    swap(browser, "");
-    browser.awaitText(".done p", "You swapped 10 GOLD for 19.92 SILVER.");
-    awaitBalances(browser, "90", "19.92");
+
+    swapTenGold(browser, "", "0.0995", "0.0995");
     assertThat(signed()).as("the first swap also allows Permit2").containsExactly("Permit", ORDER);
 
-    swap(browser, "19");
-    browser.awaitText(".done p", "You swapped 10 GOLD for 19.88 SILVER.");
-    awaitBalances(browser, "80", "39.8");
+    swapTenGold(browser, "0.099", "0.0993", "0.1988");
     assertThat(signed()).containsExactly("Permit", ORDER, ORDER);
     pictures(browser, "swapped");
     var swapped = link(browser);
@@ -129,21 +129,24 @@ public final class FirstApp implements AutoCloseable {
         .contains(user.address().toString().substring(2));
 
     var before = balances();
-    swap(browser, "50");
+    swap(browser, "1");
     browser.awaitText(
         ".failed p",
-        "Uniswap pays only 19.84 SILVER, and you asked for at least 50. Nothing was swapped.");
+        "You would get only 0.0991 ETH, and you asked for at least 1. Nothing was swapped.");
     pictures(browser, "refused");
     var refused = link(browser);
     assertThat(refused.toString())
         .isEqualToIgnoringCase(console().resolve("/address/" + user.address()).toString());
     awaitTwoBlocks();
     assertThat(balances()).isEqualTo(before);
-    for (var chain : List.of(A, B)) {
-      assertThat(rollup(chain).balance(user.address()))
-          .as("ether on %s", chain)
-          .isEqualTo(Wei.ZERO);
-    }
+    assertThat(rollup(B).balance(user.address())).isEqualTo(Wei.ZERO);
+
+    browser.driver().findElement(By.name("GOLD")).sendKeys(Keys.BACK_SPACE, Keys.BACK_SPACE, "60");
+    browser.awaitText(
+        "#quote",
+        "A reserve has only 55.01 in stock, and this swap needs 59.97. Try a smaller amount.");
+    assertThat(browser.count("form button:disabled")).isOne();
+    assertThat(signed()).as("both refusals came before a signature").hasSize(3);
 
     browser.visit(refused);
     browser.awaitParts(".rows", "User of an order");
@@ -152,11 +155,13 @@ public final class FirstApp implements AutoCloseable {
     browser.awaitParts(
         "#summary",
         who,
-        "sent 10 GOLD from rollup 77777 to",
-        "and called exactInputSingle on it.",
-        "19.88",
-        "SILVER came back to " + who,
-        "The fee was 0 GOLD.");
+        "sent 10 GOLD from rollup 77777 to Route",
+        "gave 9.995 GOLD for 10 GOLD.77777.",
+        "Route called multicall on",
+        "0.0993",
+        "ETH came back to " + who,
+        "as real ether.",
+        "The fee was");
     pictures(browser, "explorer");
     browser.awaitParts("#legs", "calls execute on Orders", "calls serve on CallRouter");
     browser.visit(console().resolve("/address/" + deployment().get("uniswap").asString()));
@@ -185,15 +190,30 @@ public final class FirstApp implements AutoCloseable {
   private static void swap(Browser browser, String minimum) {
     var button = browser.driver().findElement(By.cssSelector("form button"));
     browser.await().until(button::isEnabled);
-    var field = browser.driver().findElement(By.name("SILVER"));
+    var field = browser.driver().findElement(By.name("ETH"));
     field.clear();
     field.sendKeys(minimum);
     button.click();
   }
 
-  private static void awaitBalances(Browser browser, String gold, String silver) {
-    browser.awaitText("#GOLD", gold);
-    browser.awaitText("#SILVER", silver);
+  /** Swaps, and checks the page's words against the user's real ether and GOLD on A. */
+  private void swapTenGold(Browser browser, String minimum, String bought, String ether) {
+    var before = gold();
+    swap(browser, minimum);
+    browser.awaitParts(".done p", "You swapped 10 GOLD for %s ETH.".formatted(bought));
+    browser.awaitText("#ETH", ether);
+    assertThat(shown(rollup(A).balance(user.address()).amount())).isEqualTo(ether);
+    browser.awaitText("#GOLD", shown(gold()));
+    var fee = before.subtract(gold()).subtract(BigInteger.TEN.pow(19));
+    assertThat(fee).as("the relayer's fee").isPositive();
+    browser.awaitParts(".done p", "The relayer took %s GOLD.".formatted(shown(fee)));
+  }
+
+  private static String shown(BigInteger amount) {
+    return new BigDecimal(amount, 18)
+        .setScale(4, RoundingMode.HALF_UP)
+        .stripTrailingZeros()
+        .toPlainString();
   }
 
   private static URI link(Browser browser) {
@@ -223,13 +243,12 @@ public final class FirstApp implements AutoCloseable {
   }
 
   private List<BigInteger> balances() {
-    var deployment = deployment();
-    return List.of(balance(A, deployment.get("gold")), balance(A, deployment.get("silverOnA")));
+    return List.of(gold(), rollup(A).balance(user.address()).amount());
   }
 
-  private BigInteger balance(ChainId chain, JsonNode token) {
-    var contract = Address.fromHex(token.asString());
-    return rollup(chain).read(contract, TokenContract.balanceOf(user.address()));
+  private BigInteger gold() {
+    var token = Address.fromHex(deployment().get("gold").asString());
+    return rollup(A).read(token, TokenContract.balanceOf(user.address()));
   }
 
   private void awaitTwoBlocks() {

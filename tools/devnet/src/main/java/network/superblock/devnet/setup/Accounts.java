@@ -41,6 +41,11 @@ public final class Accounts {
     return IntStream.range(0, RELAYER_KEYS).mapToObj(i -> DevKey.named("relayer " + i)).toList();
   }
 
+  /** Its first contract is the first app's GOLD, in which the relayer takes a fee. */
+  public static DevKey goldIssuer() {
+    return DevKey.named("gold issuer");
+  }
+
   public static DevKey user(int index) {
     return DevKey.named("user " + index);
   }
@@ -60,6 +65,7 @@ public final class Accounts {
     var accounts = new ArrayList<>(users());
     accounts.add(rollup.coordinator().address());
     accounts.add(owner().address());
+    accounts.add(goldIssuer().address());
     relayerKeys().forEach(key -> accounts.add(key.address()));
     return accounts;
   }

@@ -1,0 +1,15 @@
+// Sends real ether to a new account on the other rollup.
+import { devnetEtherReserve } from '@superblock/sdk';
+import { formatEther, parseEther, zeroAddress } from 'viem';
+import { generatePrivateKey, privateKeyToAddress } from 'viem/accounts';
+import { B, a, b } from '../devnet.mjs';
+
+const receiver = privateKeyToAddress(generatePrivateKey());
+
+const route = await a.buildRoute({
+  chainId: B, spend: { token: zeroAddress, amount: parseEther('1') },
+  reserveIn: devnetEtherReserve, deliver: zeroAddress, receiver,
+});
+const xtId = await a.sendXt({ calls: [route.call(parseEther('0.999'))] });
+await a.waitForXt({ xtId, until: 'INCLUDED' });
+console.log(`The receiver has ${formatEther(await b.getBalance({ address: receiver }))} ether on rollup ${B}.`);

@@ -1,0 +1,164 @@
+import {
+  type Address, BaseError, type Client, ContractFunctionRevertedError, type ContractFunctionArgs, type Hex,
+  encodeFunctionData, isAddressEqual, zeroAddress,
+} from 'viem';
+import { XtFailedError } from './errors.js';
+import { bridgeAbi, reserveAbi, routeAbi } from './generated.js';
+import { type Network, getAddresses, rollupClient } from './network.js';
+import { type OrderParameters, getExecutors } from './order.js';
+
+/** Takes tokens to another rollup through reserves. As a token, the zero address stands for ether. */
+export type RouteParameters = {
+  /** The other rollup, which has the reserves. */
+  chainId: number;
+  /** What leaves the client's rollup, by its address there and in its smallest unit. */
+  spend: { token: Address; amount: bigint };
+  /** Who gets the proceeds; the client's account unless you set it. */
+  receiver?: Address;
+} & ({
+  /** It exchanges what arrives for what the target takes. Leave it out if these are the same. */
+  reserveIn?: Address;
+  /** The contract to call there, such as a pool's router. */
+  target: Address;
+  /** Encodes that call. The target may spend `amount`, and must pay `recipient`. */
+  data: (given: { amount: bigint; recipient: Address }) => Hex;
+  /** It exchanges what the target pays for what comes back. Leave it out if these are the same. */
+  reserveOut?: Address;
+  /** The token to bring back, by its address at its home. */
+  returnToken: Address;
+  /** That home; the client's rollup unless you set it. A token of the other rollup comes back as a wrapper. */
+  returnHome?: number;
+} | {
+  /** It exchanges what arrives, and pays the receiver on the other rollup. Nothing comes back. */
+  reserveIn: Address;
+  /** The token that the receiver must get there. */
+  deliver: Address;
+});
+
+type BridgeArgs = ContractFunctionArgs<typeof bridgeAbi, 'payable', 'sendAndCall'>;
+
+/** One call of the bridge's `sendAndCall`. The receiver must get `minimum`, in the token's smallest unit. */
+export type Route = {
+  /** What is left of the amount behind `reserveIn`. The target may spend it, or it is delivered. */
+  arrives: bigint;
+  /** Describes it for `quoteOrder` and `sendOrder`. */
+  order: (minimum: bigint) => OrderParameters<typeof bridgeAbi, 'sendAndCall'>;
+  /** Describes it as one of the `calls` of `quoteXt` and `sendXt`. The bridge needs an allowance. */
+  call: (minimum: bigint) =>
+    { to: Address; abi: typeof bridgeAbi; functionName: 'sendAndCall'; args: BridgeArgs; value: bigint };
+};
+
+/** A token by its home, and by its addresses on the client's rollup and on the other. */
+type Token = { home: number; atHome: Address; here: Address; there: Address };
+
+export async function buildRoute(client: Client, network: Network, parameters: RouteParameters): Promise<Route> {
+  const { account, chain } = client;
+  if (!account || !chain) throw new BaseError('A route needs a client with an account and a chain.');
+  const { chainId, spend, reserveIn, receiver = account.address } = parameters;
+  if (chainId === chain.id) throw new BaseError(`A route leads to another rollup than the client's, ${chainId}.`);
+  const addresses = getAddresses(network);
+  const ask = questions(network, chain.id, chainId);
+  const input = await ask.tokenHere(spend.token);
+  const arrives = reserveIn ? await ask.quote(reserveIn, input.there, spend.amount) : spend.amount;
+
+  const bridgeCall = (target: Address, data: Hex, back: Token, minimum: bigint): BridgeArgs => [{
+    chainId: BigInt(chainId), ...spend, target, data, returnHome: BigInt(back.home), returnToken: back.atHome, minimum,
+    receiver,
+  }];
+  const routeTo = (
+    destination: { chainId: number; token: Address },
+    argsOf: (way: 'order' | 'call', minimum: bigint) => BridgeArgs,
+  ): Route => ({
+    arrives,
+    order: (minimum) => {
+      if (spend.token === zeroAddress) throw new BaseError('An order cannot spend ether. Send the route as an xT.');
+      const receive = { ...destination, atLeast: minimum, receiver: parameters.receiver };
+      const args = argsOf('order', positive(minimum));
+      return { address: addresses.bridge, abi: bridgeAbi, functionName: 'sendAndCall', args, spend, receive };
+    },
+    call: (minimum) => ({
+      to: addresses.bridge, abi: bridgeAbi, functionName: 'sendAndCall', args: argsOf('call', positive(minimum)),
+      value: spend.token === zeroAddress ? spend.amount : 0n,
+    }),
+  });
+
+  if ('deliver' in parameters) {
+    const { reserveIn: reserve, deliver } = parameters;
+    const paid = await ask.counterpart(reserve, input.there);
+    if (!isAddressEqual(paid, deliver)) throw new BaseError(`The reserve ${reserve} pays ${paid}, not ${deliver}.`);
+    return routeTo({ chainId, token: deliver }, (_, minimum) => {
+      const args = [input.there, spend.amount, minimum, receiver] as const;
+      return bridgeCall(reserve, encodeFunctionData({ abi: reserveAbi, functionName: 'exchange', args }), input, 0n);
+    });
+  }
+
+  const { target, reserveOut, returnToken, returnHome = chain.id } = parameters;
+  const [output, order, call] = await Promise.all([
+    ask.tokenAt(returnHome, returnToken),
+    getExecutors(client, network).then(({ local }) => ask.recipientFor(local)),
+    ask.recipientFor(account.address),
+  ]);
+  if (reserveOut) await ask.counterpart(reserveOut, output.there);
+  return routeTo({ chainId: chain.id, token: output.here }, (way, minimum) => {
+    // The bridge checks the minimum where the proceeds arrive, so `Route` need not.
+    const run = encodeFunctionData({
+      abi: routeAbi,
+      functionName: 'run',
+      args: [{
+        token: input.there, amount: spend.amount, reserveIn: reserveIn ?? zeroAddress,
+        target, data: parameters.data({ amount: arrives, recipient: { order, call }[way] }),
+        reserveOut: reserveOut ?? zeroAddress, returnToken: output.there, minimum: 0n,
+      }],
+    });
+    return bridgeCall(addresses.route, run, output, minimum);
+  });
+}
+
+/** Without a minimum, a target that pays a wrong address would commit. */
+function positive(minimum: bigint): bigint {
+  if (!(minimum > 0n)) throw new BaseError('A route needs a minimum above zero. For a quote, give 1n.');
+  return minimum;
+}
+
+/** Reads the bridge on the client's rollup, and `Route` and the reserves on the other. */
+function questions(network: Network, own: number, other: number) {
+  const addresses = getAddresses(network);
+  const bridge = { address: addresses.bridge, abi: bridgeAbi };
+  const route = { address: addresses.route, abi: routeAbi };
+  const [here, there] = [rollupClient(network, own), rollupClient(network, other)];
+
+  async function tokenAt(home: number, atHome: Address): Promise<Token> {
+    if (home !== own && home !== other) {
+      throw new BaseError(`The token ${atHome} is at home on ${home}, and this route goes elsewhere.`);
+    }
+    const wrapper = await here.readContract({ ...bridge, functionName: 'wrapperOf', args: [BigInt(home), atHome] });
+    return { home, atHome, here: home === own ? atHome : wrapper, there: home === own ? wrapper : atHome };
+  }
+
+  /** Reports a reserve's refusal as a quote would, so that an app handles both in one way. */
+  const refusalOf = (reserve: Address) => async (error: BaseError): Promise<never> => {
+    const revert = error.walk((cause) => cause instanceof ContractFunctionRevertedError);
+    if (revert instanceof ContractFunctionRevertedError && revert.data) {
+      const summary = `The reserve ${reserve} refuses.`;
+      throw new XtFailedError({ reason: { kind: 'VOTED_DOWN', summary, chains: [other], revertData: revert.raw } });
+    }
+    if (await there.getCode({ address: reserve })) throw error;
+    throw new BaseError(`Rollup ${other} has no reserve at ${reserve}. A route's reserves are where it leads.`);
+  };
+
+  return {
+    tokenAt,
+    async tokenHere(token: Address) {
+      const [home, atHome] = await here.readContract({ ...bridge, functionName: 'originOf', args: [token] });
+      return home === 0n ? tokenAt(own, token) : tokenAt(Number(home), atHome);
+    },
+    async recipientFor(sender: Address) {
+      const caller = await here.readContract({ ...bridge, functionName: 'executorOf', args: [BigInt(own), sender] });
+      return there.readContract({ ...route, functionName: 'executorOf', args: [caller] });
+    },
+    quote: (address: Address, ...args: [token: Address, amount: bigint]) =>
+      there.readContract({ address, abi: reserveAbi, functionName: 'quote', args }).catch(refusalOf(address)),
+    counterpart: (address: Address, ...args: [token: Address]) =>
+      there.readContract({ address, abi: reserveAbi, functionName: 'counterpart', args }).catch(refusalOf(address)),
+  };
+}
