@@ -39,7 +39,8 @@ await assert.rejects(a.sendXt({ calls: [tooLarge.call(1n)] }), new RegExp(`${gol
 assert.throws(() => tooLarge.order(1n), /cannot spend ether/);
 const spend = { token: zeroAddress, amount: amount / 100n };
 const small = await a.buildRoute({ ...purchase, spend, reserveOut: goldReserve, returnToken: gold });
-await report('later route', await a.waitForXt({ xtId: await a.sendXt({ calls: [small.call(1n)] }), until: 'INCLUDED' }));
+const bought = await a.sendXt({ calls: [small.call(1n)] });
+await report('later route', await a.waitForXt({ xtId: bought, until: 'INCLUDED' }));
 const asWrapper = await a.buildRoute({ ...purchase, returnHome: B, returnToken: goldOfB });
 await a.quoteXt({ calls: [asWrapper.call(90n * amount)] });
 
