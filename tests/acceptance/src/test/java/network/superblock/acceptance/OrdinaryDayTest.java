@@ -69,7 +69,7 @@ class OrdinaryDayTest {
   private static final long LOWEST_BASE_FEE = 10_000_000;
 
   /** The devnet's relayer takes a fee in this account's first contract. */
-  private static final DevKey DEVELOPER = Accounts.user(2);
+  private static final DevKey DEVELOPER = Accounts.goldIssuer();
 
   private static final BigInteger AMOUNT = BigInteger.TEN.pow(18);
 
