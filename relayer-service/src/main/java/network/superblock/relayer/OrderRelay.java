@@ -374,6 +374,10 @@ public final class OrderRelay {
     XtRequest xt;
     try {
       prepared = network.xts().prepareFor(attempt.caller(), /* checkFunds= */ true, calls);
+      if (signed.approval() != null && prepared.wouldCommit()) {
+        calls = OrderXts.withHigherTip(calls, prepared);
+        prepared = network.xts().prepareFor(attempt.caller(), /* checkFunds= */ true, calls);
+      }
       xt = xts.sign(calls, prepared);
     } catch (ApiException.Refused e) {
       return NetworkFailures.ofPreparation(e);

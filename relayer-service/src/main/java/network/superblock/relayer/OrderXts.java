@@ -1,5 +1,7 @@
 package network.superblock.relayer;
 
+import static java.util.Objects.requireNonNull;
+
 import java.time.Instant;
 import java.time.InstantSource;
 import java.util.List;
@@ -33,6 +35,25 @@ final class OrderXts {
     var calls = List.of(UnsignedCall.of(sender, orders, signed.execution()));
     return new UnsignedXt(
         List.of(new UnsignedLeg(signed.chainId(), calls)), deadline.getEpochSecond(), sender);
+  }
+
+  /**
+   * Returns an order's calls with a tip that is a third above the prepared one. That tip allows the
+   * gas to fall by a third, and this one by half. An order with an approval needs that, because
+   * another order may pay for the permit and the executor first.
+   */
+  static UnsignedXt withHigherTip(UnsignedXt calls, PreparedXt prepared) {
+    var home = calls.legs().getFirst();
+    var call = home.calls().getFirst();
+    var tip =
+        requireNonNull(prepared.legs()).getFirst().transactions().getFirst().maxPriorityFeePerGas();
+    var raised =
+        new UnsignedCall(
+            call.from(), call.to(), null, call.data(), null, null, tip + Math.ceilDiv(tip, 3));
+    return new UnsignedXt(
+        List.of(new UnsignedLeg(home.chainId(), List.of(raised))),
+        calls.deadline(),
+        calls.serveFrom());
   }
 
   /** Signs as {@link XtSigner#sign} does. */
