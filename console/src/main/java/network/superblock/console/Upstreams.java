@@ -1,10 +1,14 @@
 package network.superblock.console;
 
+import com.fasterxml.jackson.annotation.JsonIgnoreProperties;
 import java.net.URI;
 import java.time.Duration;
 import java.util.List;
 import java.util.stream.Stream;
 import network.superblock.api.ApiLimits;
+import network.superblock.service.lifecycle.Failures;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 import org.springframework.boot.context.event.ApplicationStartedEvent;
 import org.springframework.cloud.gateway.event.RefreshRoutesEvent;
 import org.springframework.context.ApplicationEventPublisher;
@@ -22,10 +26,13 @@ import reactor.core.scheduler.Schedulers;
 @Component
 final class Upstreams implements AutoCloseable {
 
+  private static final Logger log = LoggerFactory.getLogger(Upstreams.class);
   private static final Duration INTERVAL = Duration.ofSeconds(3);
 
+  @JsonIgnoreProperties(ignoreUnknown = true)
   private record Registry(List<Entry> rollups) {}
 
+  @JsonIgnoreProperties(ignoreUnknown = true)
   private record Entry(long chainId, boolean active, String endpoint) {}
 
   private final ConsoleProperties properties;
@@ -63,6 +70,7 @@ final class Upstreams implements AutoCloseable {
             .bodyToMono(Registry.class)
             .timeout(ApiLimits.CALL_TIMEOUT)
             .map(this::sequencersIn)
+            .doOnError(e -> log.debug("the registry cannot be read: {}", Failures.describe(e)))
             .onErrorComplete()
             .repeatWhen(ends -> ends.delayElements(INTERVAL))
             .filter(found -> !found.equals(registered))

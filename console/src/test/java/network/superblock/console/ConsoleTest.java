@@ -131,7 +131,9 @@ class ConsoleTest {
     RouterFunction<ServerResponse> endpoints() {
       return RouterFunctions.route()
           .POST("/**", request -> ServerResponse.ok().bodyValue(request.path()))
-          .GET("/api/v1/rollups", _ -> ServerResponse.ok().bodyValue(Map.of("rollups", registry)))
+          .GET(
+              "/api/v1/rollups",
+              _ -> ServerResponse.ok().bodyValue(Map.of("at", Map.of(), "rollups", registry)))
           .GET(
               "/api/v1/xts/events",
               request ->
@@ -277,7 +279,8 @@ class ConsoleTest {
         var http = new RawHttp(URI.create(address(console)));
         registry =
             List.of(
-                Map.of("chainId", 901, "active", true, "endpoint", address(other)),
+                Map.of(
+                    "chainId", 901, "kind", "OP_STACK", "active", true, "endpoint", address(other)),
                 Map.of("chainId", 902, "active", true, "endpoint", address(console) + "/rpc/902"),
                 Map.of("chainId", 903, "active", true, "endpoint", "no address"),
                 Map.of("chainId", 77777, "active", true, "endpoint", address(other)));
