@@ -478,7 +478,7 @@ class EngineProxyTest {
         token,
         new DataDirectory(folder),
         COORDINATOR.address(),
-        Duration.ofSeconds(600));
+        Duration.ofMinutes(10));
   }
 
   private URI engine() {

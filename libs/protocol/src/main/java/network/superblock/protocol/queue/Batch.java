@@ -2,6 +2,7 @@ package network.superblock.protocol.queue;
 
 import static java.util.stream.Collectors.toSet;
 
+import java.time.Instant;
 import java.util.Collection;
 import java.util.Comparator;
 import java.util.LinkedHashSet;
@@ -26,10 +27,11 @@ record Batch(List<PendingXt> xts, boolean isFull) {
    * stand last, where they can change nothing for the others.
    *
    * @param ready the group's xTs that a plan may take, by rank
-   * @param yields says which of them get only the room that the others leave
    * @param allowance the most gas, counted in gas limits
    */
-  static Batch of(List<PendingXt> ready, Predicate<PendingXt> yields, long allowance) {
+  static Batch of(List<PendingXt> ready, Strikes strikes, long allowance, Instant now) {
+    // These get only the room that the others leave, and keep their order.
+    Predicate<PendingXt> yields = xt -> !xt.after.isEmpty() || strikes.isOftenLate(xt, now);
     var chosen = new LinkedHashSet<PendingXt>();
     var isFull = false;
     for (var part : List.of(yields.negate(), yields)) {
@@ -40,8 +42,11 @@ record Batch(List<PendingXt> xts, boolean isFull) {
           take(covered, least, allowance - Math.min(allowance / TAIL_PART, gasOf(tail)), chosen);
       isFull |= take(tail, least, allowance, chosen);
     }
-    return new Batch(
-        chosen.stream().sorted(Comparator.comparingInt(xt -> xt.suspicion)).toList(), isFull);
+    var order =
+        Comparator.<PendingXt>comparingInt(xt -> xt.suspicion)
+            .thenComparing(yields.or(PendingXt::isTail)::test)
+            .thenComparingLong(xt -> yields.test(xt) ? Long.MAX_VALUE : strikes.timesAhead(xt));
+    return new Batch(chosen.stream().sorted(order).toList(), isFull);
   }
 
   private static boolean take(

@@ -160,8 +160,7 @@ final class RollupGroup {
       return new Batch(List.of(struck.get()), false);
     }
     var others = ready.stream().filter(xt -> xt.strikes == 0).toList();
-    var batch =
-        Batch.of(others, xt -> !xt.after.isEmpty() || strikes.isOftenLate(xt, now), allowance);
+    var batch = Batch.of(others, strikes, allowance, now);
     var fits = !hasDraft || batch.xts().stream().limit(1).allMatch(xt -> xt.gas <= allowance);
     return fits ? batch : new Batch(List.of(), false);
   }
@@ -227,7 +226,7 @@ final class RollupGroup {
         charge(xts, behind, turn.costAt(now), now);
       }
       case Ending.Spoiled(var culprit, var voters) -> {
-        strikes.add(culprit, now);
+        strikes.add(culprit, xts.stream().takeWhile(xt -> !xt.equals(culprit)).toList(), now);
         charge(List.of(culprit), voters, turn.costAt(now), now);
       }
       case Ending.Unavailable(var away) -> {

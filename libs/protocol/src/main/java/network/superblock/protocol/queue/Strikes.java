@@ -26,7 +26,12 @@ final class Strikes {
   /** The suspicion against an owner with one strike. */
   static final int ONE_STRIKE = 2;
 
-  private record Strike(List<Address> owners, CallerName caller, long credit, Instant until) {}
+  private record Strike(
+      List<Address> owners,
+      CallerName caller,
+      long credit,
+      List<CallerName> ahead,
+      Instant until) {}
 
   private final Deque<Strike> recent = new ArrayDeque<>();
   private final Map<CallerName, TokenBucket> lateness = new HashMap<>();
@@ -47,8 +52,16 @@ final class Strikes {
   }
 
   void add(PendingXt xt, Instant now) {
+    add(xt, List.of(), now);
+  }
+
+  /** Strikes an xT, which may be the victim of those that ran {@code ahead} of it. */
+  void add(PendingXt xt, List<PendingXt> ahead, Instant now) {
+    var callers =
+        ahead.stream().filter(it -> it.isTail() == xt.isTail()).map(it -> it.stored.caller());
     xt.strike(now);
-    recent.add(new Strike(xt.owners, xt.stored.caller(), xt.credit(), now.plus(MEMORY)));
+    recent.add(
+        new Strike(xt.owners, xt.stored.caller(), xt.credit(), callers.toList(), now.plus(MEMORY)));
     if (recent.size() > KEPT) {
       recent.remove();
     }
@@ -69,5 +82,10 @@ final class Strikes {
     var isAlike = callers.contains(caller) || (callers.size() >= CROWD && !caller.hasKey());
     var own = Math.max(ofOwners, xt.strikes);
     return own > 0 ? Math.min(own + 1, ONE_STRIKE + 1) : isAlike ? 1 : 0;
+  }
+
+  /** Counts how often its caller has lately run ahead of a blamed xT. */
+  long timesAhead(PendingXt xt) {
+    return recent.stream().filter(strike -> strike.ahead().contains(xt.stored.caller())).count();
   }
 }

@@ -20,6 +20,12 @@ class StarvationTest {
     assertWithstands(attack, Machine.SLOW_CLIENTS, 1);
   }
 
+  /** With this seed, the spoilers stand ahead of one new wallet after the other. */
+  @Test
+  void quietSpoilersFallBehindTheirVictims() {
+    assertWithstands(Attack.QUIET_SPOILERS, Machine.SLOW_KAFKA, 4);
+  }
+
   @Test
   void aRushKeepsTheRateAndLetsNoAcceptedXtExpire() {
     assertWithstandsARush(Machine.SLOW_CLIENTS, 1);
