@@ -85,7 +85,7 @@ class ChartSettingsTest {
     assertThat(relayer.keys()).containsExactly(SECRET + "relayer-service.keys");
     assertThat(relayer.apiKey()).isEqualTo(SECRET + "relayer-service.api-key");
     assertThat(relayer.chains()).containsExactly(901L, 902L);
-    assertThat(relayer.maxCost()).isEqualTo(BigInteger.valueOf(20_000_000_000_000L));
+    assertThat(relayer.maxCost()).isEqualTo(BigInteger.valueOf(2_000_000_000_000_000L));
   }
 
   @Test
