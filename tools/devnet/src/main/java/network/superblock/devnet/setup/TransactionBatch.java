@@ -7,7 +7,6 @@ import network.superblock.contracts.node.NodeClient;
 import network.superblock.devnet.chain.DevKey;
 import network.superblock.ethereum.Address;
 import network.superblock.ethereum.Bytes;
-import network.superblock.ethereum.Hash32;
 
 /** Mines the transactions of one key in one block, because each block takes seconds. */
 final class TransactionBatch {
@@ -15,7 +14,7 @@ final class TransactionBatch {
   private final NodeClient chain;
   private final DevKey from;
   private final long gas;
-  private final List<Hash32> sent = new ArrayList<>();
+  private final List<Bytes> signed = new ArrayList<>();
   private long nonce;
 
   TransactionBatch(NodeClient chain, DevKey from, long gas) {
@@ -26,19 +25,19 @@ final class TransactionBatch {
   }
 
   void create(Bytes creation) {
-    send(Optional.empty(), creation);
+    add(Optional.empty(), creation);
   }
 
   void call(Address contract, Bytes input) {
-    send(Optional.of(contract), input);
+    add(Optional.of(contract), input);
   }
 
   boolean isEmpty() {
-    return sent.isEmpty();
+    return signed.isEmpty();
   }
 
   /**
-   * Makes a block of what was sent.
+   * Sends the transactions, and makes a block of them.
    *
    * @throws network.superblock.contracts.node.NodeException if one of them failed
    */
@@ -46,12 +45,15 @@ final class TransactionBatch {
     if (isEmpty()) {
       return;
     }
+    // Anvil can leave a transaction waiting for good if it arrives while the nonce before it is
+    // mined. So the first nonce goes last, and nothing can be mined until all have arrived.
+    var sent = signed.reversed().stream().map(chain::send).toList().reversed();
     chain.call("anvil_mine", "0x1");
     sent.forEach(chain::awaitSuccess);
   }
 
-  private void send(Optional<Address> to, Bytes data) {
-    sent.add(chain.send(from.sign(chain.chain(), nonce, to, data, gas)));
+  private void add(Optional<Address> to, Bytes data) {
+    signed.add(from.sign(chain.chain(), nonce, to, data, gas));
     nonce++;
   }
 }
