@@ -19,11 +19,13 @@ contract CallProxy {
         if (msg.sender == address(_router)) return _act(address(bytes20(input)), input[20:]);
 
         require(msg.value == 0, ICallRouter.ValueNotSupported());
-        try _router.probeWrite{gas: PROBE_GAS}() {} catch {
-            revert ICallRouter.ViewCallNotSupported();
-        }
         (uint256 chainId, address account) = abi.decode(Clones.fetchCloneArgs(address(this)), (uint256, address));
-        return _router.forward(chainId, account, msg.sender, input);
+        try _router.probeWrite{gas: PROBE_GAS}() {
+            return _router.forward(chainId, account, msg.sender, input);
+        } catch {
+            // A caller that starves the probe gets no view: under 80 gas are left then (EIP-150), too few for a call.
+            return _router.lookUp(abi.encodePacked(uint64(chainId), msg.sender, account, input));
+        }
     }
 
     receive() external payable {

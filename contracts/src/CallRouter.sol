@@ -4,20 +4,26 @@ pragma solidity ^0.8.37;
 import {Clones} from "@openzeppelin/contracts/proxy/Clones.sol";
 import {Address} from "@openzeppelin/contracts/utils/Address.sol";
 import {Bytes} from "@openzeppelin/contracts/utils/Bytes.sol";
+import {Math} from "@openzeppelin/contracts/utils/math/Math.sol";
 import {SafeCast} from "@openzeppelin/contracts/utils/math/SafeCast.sol";
 import {TransientSlot} from "@openzeppelin/contracts/utils/TransientSlot.sol";
 import {CallProxy} from "./CallProxy.sol";
 import {ICallRouter} from "./ICallRouter.sol";
 import {IMailbox} from "./IMailbox.sol";
+import {Inbox} from "./Inbox.sol";
 
 /// @title Turns the calls of proxies into messages, and messages into calls.
-/// @notice It has the same address on every rollup, no owner and no storage.
-/// @dev Two routers number the messages between them from 0, in both directions together. The number is the last byte
-/// of the message's session. The other bytes are a hash of the Posts so far, or zero. The label is empty. The data is:
+/// @notice It has the same address on every rollup, and no owner.
+/// @dev See docs/spec/mailbox.md, "The router". These messages have an empty label:
 ///
 ///     Call:    0x00, the caller (20 bytes), the target (20 bytes), the call data
-///     Return:  0x01, the number of the call (1 byte), the result
+///     Return:  0x01, the hash of the Call's session and data (32 bytes), the result
 ///     Post:    0x02, and the rest as in a Call. It gets no Return
+///
+/// Their session sums up the earlier messages of the two routers, in both directions together: a hash of them
+/// (30 bytes), how many Calls are open (1 byte), and how many messages there were (1 byte). The first session is zero.
+///
+/// The answer to a view has the label "view", its question's hash as the session, and only the result as its data.
 contract CallRouter is ICallRouter {
     using Bytes for bytes;
     using TransientSlot for *;
@@ -26,20 +32,45 @@ contract CallRouter is ICallRouter {
     bytes1 private constant RETURN = 0x01;
     bytes1 private constant POST = 0x02;
     uint256 private constant CALL_HEAD = 41;
-    uint256 private constant RETURN_HEAD = 2;
+    uint256 private constant RETURN_HEAD = 33;
+
+    bytes private constant VIEW = "view";
+    uint256 private constant QUESTION_HEAD = 48;
+    uint256 private constant MAX_QUESTIONS = 8;
+    uint256 private constant MAX_ANSWER = 1024;
+
+    /// @dev With this much call data, `ViewMissing` still fits the 1,024 bytes of revert data that the queue sees.
+    uint256 private constant MAX_VIEW_DATA = 848;
+
+    uint256 private constant VIEW_GAS = 300_000;
+
+    /// @dev Covers the 64th that a call holds back (EIP-150), and the call's own price.
+    uint256 private constant VIEW_GAS_MARGIN = 10_000;
 
     IMailbox public immutable mailbox;
     address private immutable _proxyCode = address(new CallProxy());
 
+    /// @dev The mailbox's position behind the last `take`. The slot is never zero, so each `take` pays the same for it.
+    uint64 private _takenXt = 1;
+    uint64 private _takenMessages;
+
+    /// @dev The answers of the last `take`. It is a transaction of its own, so transient storage cannot hold them.
+    uint64 private _answersSize;
+    bytes32[32] private _answers;
+
+    /// @dev True during `answer`. This is transient slot 0; the sessions lie at the chain ids, and none of those is 0.
+    bool private transient _isAnswering;
+
     constructor(IMailbox mailbox_) {
         mailbox = mailbox_;
+        Inbox.initialize(_answers);
     }
 
     /// @inheritdoc ICallRouter
     function serve(uint256[] calldata callers) external {
         for (uint256 i = 0; i < callers.length; i++) {
-            (uint8 number, bytes memory message) = _receive(callers[i]);
-            _execute(callers[i], number, message);
+            (uint256 session, bytes memory message) = _receive(callers[i]);
+            _execute(callers[i], session, message);
         }
     }
 
@@ -55,19 +86,61 @@ contract CallRouter is ICallRouter {
         returns (bytes memory result)
     {
         require(msg.sender == caller || msg.sender == proxyOf(chainId, target), NotAProxy(msg.sender));
-        uint8 call = _send(chainId, abi.encodePacked(CALL, caller, target, data));
-        bytes2 answer = bytes2(RETURN) | bytes2(uint16(call));
-        (uint8 number, bytes memory message) = _receive(chainId);
-        while (message.length < RETURN_HEAD || bytes2(message) != answer) {
-            _execute(chainId, number, message);
-            (number, message) = _receive(chainId);
+        bytes memory message = abi.encodePacked(CALL, caller, target, data);
+        uint256 session = _send(chainId, message);
+        bytes32 call = _hashOf(session, message);
+        (session, message) = _receive(chainId);
+        while (!_isReturnOf(call, message)) {
+            _execute(chainId, session, message);
+            (session, message) = _receive(chainId);
         }
         return message.splice(RETURN_HEAD);
     }
 
+    /// @inheritdoc ICallRouter
+    function answer(uint256 home, bytes[] calldata questions) external {
+        require(questions.length <= MAX_QUESTIONS, TooManyViews());
+        _isAnswering = true;
+        for (uint256 i = 0; i < questions.length; i++) {
+            bytes calldata question = questions[i];
+            bytes32 key = _keyOf(question);
+            mailbox.write(home, address(this), uint256(key), VIEW, _runView(home, question));
+            emit ViewAnswered(home, question);
+        }
+        _isAnswering = false;
+    }
+
+    /// @inheritdoc ICallRouter
+    function take(bytes[] calldata questions) external {
+        require(questions.length <= MAX_QUESTIONS, TooManyViews());
+        (uint64 xt, uint64 messages) = mailbox.position();
+        require(messages == 0, ViewAfterMessage());
+        bytes memory packed;
+        for (uint256 i = 0; i < questions.length; i++) {
+            bytes32 key = _keyOf(questions[i]);
+            bytes memory result = mailbox.read(uint64(bytes8(questions[i])), address(this), uint256(key), VIEW);
+            _requireSize(result.length, MAX_ANSWER);
+            packed = Inbox.append(packed, key, result);
+        }
+        Inbox.store(_answers, packed);
+        (_takenXt, _takenMessages, _answersSize) = (xt, uint64(questions.length), uint64(packed.length));
+    }
+
+    /// @notice Returns the answer that `take` has read for this question. A proxy calls it inside a static call.
+    function lookUp(bytes calldata question) external view returns (bytes memory) {
+        require(!_isAnswering, ViewCrossesAgain());
+        (uint64 xt, uint64 messages) = mailbox.position();
+        (uint64 taken, uint64 size) = xt == _takenXt ? (_takenMessages, _answersSize) : (0, 0);
+        // Any other message may have changed the rollup that answered.
+        require(messages == taken, ViewAfterMessage());
+        (bool found, bytes memory result) = Inbox.find(Inbox.load(_answers, size), _keyOf(question));
+        require(found, ViewMissing(question));
+        return result;
+    }
+
     /// @notice Fails inside a static call and does nothing otherwise. The EVM has no other way to tell.
     function probeWrite() external {
-        _session(0).tstore(0);
+        _isAnswering = false;
     }
 
     /// @inheritdoc ICallRouter
@@ -86,19 +159,52 @@ contract CallRouter is ICallRouter {
 
     /// @dev The caller's proxy makes the call. A proxy could pass any caller to `forward`, so it must never be made to
     /// call the router.
-    function _execute(uint256 chainId, uint8 number, bytes memory message) private {
+    function _execute(uint256 chainId, uint256 session, bytes memory message) private {
         bool isCall = message.length >= CALL_HEAD && (message[0] == CALL || message[0] == POST);
-        require(isCall, UnexpectedMessage(chainId, number));
+        require(isCall, UnexpectedMessage(chainId, uint8(session)));
         bool wantsResult = message[0] == CALL;
+        bytes32 call = _hashOf(session, message);
         address caller = address(bytes20(bytes32(message) << 8));
         bytes memory targetAndData = message.splice(21);
         require(address(bytes20(targetAndData)) != address(this), RouterIsNoTarget());
         bytes memory result = Address.functionCall(createProxy(chainId, caller), targetAndData);
-        if (wantsResult) _send(chainId, abi.encodePacked(RETURN, number, result));
+        if (wantsResult) _send(chainId, abi.encodePacked(RETURN, call, result));
     }
 
-    /// @dev Each transaction counts from 0, so the mailbox refuses the numbers of a second one.
-    function _send(uint256 chainId, bytes memory message) private returns (uint8 number) {
+    function _hashOf(uint256 session, bytes memory message) private pure returns (bytes32) {
+        return keccak256(abi.encodePacked(session, message));
+    }
+
+    function _isReturnOf(bytes32 call, bytes memory message) private pure returns (bool) {
+        return message.length >= RETURN_HEAD && message[0] == RETURN && bytes32(message.slice(1, RETURN_HEAD)) == call;
+    }
+
+    function _runView(uint256 home, bytes calldata question) private returns (bytes memory) {
+        require(uint64(bytes8(question)) == block.chainid, InvalidQuestion());
+        bytes memory targetAndData = question[28:];
+        require(address(bytes20(targetAndData)) != address(this), RouterIsNoTarget());
+        address proxy = createProxy(home, address(bytes20(question[8:])));
+        // With less gas, the sender could make a view that has a `try` answer from its `catch` branch.
+        require(gasleft() >= VIEW_GAS + VIEW_GAS_MARGIN, TooLittleGasForView());
+        (bool succeeded, bytes memory result) = proxy.staticcall{gas: VIEW_GAS}(targetAndData);
+        Address.verifyCallResult(succeeded, result);
+        _requireSize(result.length, MAX_ANSWER);
+        return result;
+    }
+
+    /// @dev Checks a question's size, and returns its hash.
+    function _keyOf(bytes calldata question) private pure returns (bytes32) {
+        require(question.length >= QUESTION_HEAD, InvalidQuestion());
+        _requireSize(question.length - QUESTION_HEAD, MAX_VIEW_DATA);
+        return keccak256(question);
+    }
+
+    function _requireSize(uint256 size, uint256 limit) private pure {
+        require(size <= limit, ViewTooLarge(size, limit));
+    }
+
+    /// @dev Each transaction counts from 0, so the mailbox refuses the first message of a second one.
+    function _send(uint256 chainId, bytes memory message) private returns (uint256 session) {
         try mailbox.write(chainId, address(this), _session(chainId).tload(), "", message) {}
         catch (bytes memory reason) {
             require(bytes4(reason) != IMailbox.MessageExists.selector, OneTransactionPerRollup(chainId));
@@ -107,18 +213,23 @@ contract CallRouter is ICallRouter {
         return _advance(chainId, block.chainid, message);
     }
 
-    function _receive(uint256 chainId) private returns (uint8 number, bytes memory message) {
+    function _receive(uint256 chainId) private returns (uint256 session, bytes memory message) {
         message = mailbox.read(chainId, address(this), _session(chainId).tload(), "");
-        number = _advance(chainId, chainId, message);
+        session = _advance(chainId, chainId, message);
     }
 
-    /// @dev Nothing waits for a Post. Without its trace in the later sessions, a transaction could use up its number
-    /// with a Post of its own, and then serve the next call first.
-    function _advance(uint256 chainId, uint256 writer, bytes memory message) private returns (uint8 number) {
-        uint256 session = _session(chainId).tload();
-        number = uint8(session);
-        uint256 posts = bytes1(message) == POST ? uint256(keccak256(abi.encode(session, writer))) : session >> 8;
-        _session(chainId).tstore(posts << 8 | SafeCast.toUint8(uint256(number) + 1));
+    /// @dev Moves the session behind this message, and returns the message's own. A revert takes the session back, so a
+    /// mere number would let a frame that reverts read what the other rollup has written for a later one.
+    function _advance(uint256 chainId, uint256 writer, bytes memory message) private returns (uint256 session) {
+        session = _session(chainId).tload();
+        uint256 open = uint8(session >> 8);
+        if (bytes1(message) == CALL) open++;
+        if (bytes1(message) == RETURN) open = Math.saturatingSub(open, 1);
+        // The outermost result stays out of the hash. Otherwise a pool's new price would change all later sessions.
+        uint256 history = bytes1(message) == RETURN && open == 0
+            ? session >> 16
+            : uint256(keccak256(abi.encodePacked(session, writer, message)));
+        _session(chainId).tstore(history << 16 | open << 8 | SafeCast.toUint8((session & 0xff) + 1));
     }
 
     function _session(uint256 chainId) private pure returns (TransientSlot.Uint256Slot) {

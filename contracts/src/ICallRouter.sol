@@ -6,8 +6,27 @@ pragma solidity ^0.8.4;
 /// account and returns its result. That account's calls arrive with the proxy as `msg.sender`. A revert on any rollup
 /// aborts the whole cross-chain transaction (xT). See docs/apps/calls.md.
 interface ICallRouter {
-    /// @notice A call to another rollup writes a message, so the caller must not declare the function `view`.
-    error ViewCallNotSupported();
+    /// @notice The xT has not fetched this view. The queue's `prepare` adds the question to `answer` and `take`.
+    /// @param question packed: the id of the rollup that answers (8 bytes), the caller, the target, the call data
+    error ViewMissing(bytes question);
+
+    /// @notice A view crosses only before the xT's first message on this rollup. Declare that function without `view`.
+    error ViewAfterMessage();
+
+    /// @notice A view that another rollup has asked for cannot ask a further one.
+    error ViewCrossesAgain();
+
+    /// @notice A view's call data or its result has more bytes than the limit.
+    error ViewTooLarge(uint256 size, uint256 limit);
+
+    /// @notice An xT fetches at most eight views for a rollup.
+    error TooManyViews();
+
+    /// @notice The question is cut short, or `answer` got one that is for another rollup.
+    error InvalidQuestion();
+
+    /// @notice The gas limit of `answer` must leave 310,000 gas beyond what it uses.
+    error TooLittleGasForView();
 
     /// @notice Ether cannot travel with a call. Use the token bridge instead.
     error ValueNotSupported();
@@ -29,6 +48,9 @@ interface ICallRouter {
 
     event ProxyCreated(uint256 indexed chainId, address indexed account, address proxy);
 
+    /// @notice This rollup has answered a view for the rollup `home`. The message before it holds the result.
+    event ViewAnswered(uint256 indexed home, bytes question);
+
     /// @notice Returns the proxy's address, whether or not it exists yet. That is enough to recognize a caller.
     function proxyOf(uint256 chainId, address account) external view returns (address proxy);
 
@@ -43,4 +65,14 @@ interface ICallRouter {
     /// Anybody may send it, because the message authenticates the call.
     /// @param callers names a rollup once for each of its calls, but not for its callbacks
     function serve(uint256[] calldata callers) external;
+
+    /// @notice Runs views for the rollup `home`, and sends it their results. Each is a static call from its caller's
+    /// proxy, with 300,000 gas. A view that fails reverts this call with its own revert data. Anybody may send it.
+    /// @param questions at most eight, as `ViewMissing` names them
+    function answer(uint256 home, bytes[] calldata questions) external;
+
+    /// @notice Reads the results of `answer` from all rollups. The proxies return them to static calls until the xT's
+    /// next message here. It must come before any other message. Anybody may send it.
+    /// @param questions at most eight; those for one rollup in the order in which it answers them
+    function take(bytes[] calldata questions) external;
 }

@@ -1,6 +1,10 @@
 // SPDX-License-Identifier: Apache-2.0
 pragma solidity ^0.8.4;
 
+// Outside a cross-chain transaction the mailbox reverts with this `Error(string)`, which every wallet can show.
+// The relayer recognizes a call that crosses by this exact text.
+string constant MAILBOX_CLOSED = "Superblock: this call crosses rollups. Use the network's wallet RPC or its SDK";
+
 /// @title The mailbox as an application sees it.
 /// @notice A message is named by six header fields: source chain, destination chain, sender, receiver,
 /// session and label. See docs/spec/mailbox.md, "The mailbox".
@@ -24,9 +28,6 @@ interface IMailbox {
 
     /// @notice A message with this key was already written by this xT.
     error MessageExists(bytes32 key);
-
-    /// @notice Only a cross-chain transaction that the rollup's sequencer runs can read and write.
-    error Closed();
 
     /// @notice A recipient is another chain, with an id that EIP-2294 allows.
     error InvalidRecipientChain(uint256 chainId);
@@ -76,4 +77,9 @@ interface IMailbox {
         bytes calldata label,
         bytes calldata data
     ) external;
+
+    /// @notice Says how far the running xT has come on this chain. It reverts outside an xT, as `read` and `write` do.
+    /// @return xt a number that no other xT has on this chain. A plan cannot foresee it, so keep it out of messages
+    /// @return messages how many messages the xT has read or written here
+    function position() external view returns (uint64 xt, uint64 messages);
 }

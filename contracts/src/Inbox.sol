@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 pragma solidity ^0.8.37;
 
-/// @title Keeps the messages of the running xT from `begin` until its legs read them.
+/// @title Keeps the messages of the running xT from `begin` until its legs read them, and the router's answers.
 /// @notice Storing costs the same whatever was stored before, so no xT can raise the price of another one.
 /// Solidity's own `bytes` would clear the longer value of an earlier xT, and a slot that an earlier xT had filled
 /// with zeros would cost four times as much to fill again.
@@ -54,6 +54,11 @@ library Inbox {
             calldatacopy(add(entry, ENTRY_HEAD), data.offset, data.length)
         }
         return offset + ENTRY_HEAD + data.length;
+    }
+
+    /// @dev Returns a copy of `packed` with one more message. Unlike `put`, it needs no size in advance.
+    function append(bytes memory packed, bytes32 key, bytes memory data) internal pure returns (bytes memory) {
+        return abi.encodePacked(packed, bytes24(key), uint16(data.length), data);
     }
 
     /// @dev Returns the data of the first message with this key.

@@ -3,7 +3,7 @@ pragma solidity ^0.8.37;
 
 import {ECDSA} from "@openzeppelin/contracts/utils/cryptography/ECDSA.sol";
 import {SafeCast} from "@openzeppelin/contracts/utils/math/SafeCast.sol";
-import {IMailbox} from "./IMailbox.sol";
+import {IMailbox, MAILBOX_CLOSED} from "./IMailbox.sol";
 import {Inbox} from "./Inbox.sol";
 
 /// @title Messages of cross-chain transactions (xTs), in and out of one rollup.
@@ -127,7 +127,7 @@ contract Mailbox is IMailbox {
     }
 
     modifier whenOpen() {
-        require(_isOpen && _lastBlock == block.number, Closed());
+        require(_isOpen && _lastBlock == block.number, MAILBOX_CLOSED);
         _;
     }
 
@@ -209,6 +209,15 @@ contract Mailbox is IMailbox {
         outboxRoot[chainMessageRecipient] = _fold(outboxRoot[chainMessageRecipient], key, data);
         emit MessageWritten(key, chainMessageRecipient, msg.sender, receiver, sessionId, label, data);
         _noteWrite();
+    }
+
+    /// @inheritdoc IMailbox
+    function position() external view whenOpen returns (uint64 xt, uint64 messages) {
+        xt = _runningXt();
+        for (;; messages++) {
+            uint256 word = _folded[messages / 4];
+            if (word >> 192 != xt || uint48(word >> (messages % 4 * 48)) == 0) break;
+        }
     }
 
     /// @notice Hands the role to another key. The contract's address is shared by all rollups, so a key
@@ -322,7 +331,7 @@ contract Mailbox is IMailbox {
     /// @dev Notes this message, and says whether the running xT has neither written nor read it before. Two keys with
     /// one fingerprint, about one pair in 10^14, can only make their own xT fail.
     function _isFirstUse(bytes32 key) private returns (bool isFirst) {
-        uint256 xt = uint256(_lastBlock) << 16 | _begins;
+        uint256 xt = _runningXt();
         uint256 fingerprint = uint48(uint256(key)) | 1;
         for (uint256 i = 0; !isFirst; i++) {
             uint256 word = _folded[i / 4];
@@ -332,6 +341,10 @@ contract Mailbox is IMailbox {
             isFirst = uint48(word >> shift) == 0;
             if (isFirst) _folded[i / 4] = word | fingerprint << shift;
         }
+    }
+
+    function _runningXt() private view returns (uint64) {
+        return uint64(_lastBlock) << 16 | _begins;
     }
 
     function _fold(bytes32 root, bytes32 key, bytes memory data) private pure returns (bytes32) {

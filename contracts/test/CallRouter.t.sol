@@ -5,7 +5,7 @@ import {Address} from "@openzeppelin/contracts/utils/Address.sol";
 import {ICallRouter} from "../src/ICallRouter.sol";
 import {IMailbox} from "../src/IMailbox.sol";
 import {Mailbox} from "../src/Mailbox.sol";
-import {CHAIN_A, CHAIN_B, Coordinator} from "./Coordinator.sol";
+import {CHAIN_A, CHAIN_B, CLOSED, Coordinator} from "./Coordinator.sol";
 import {TwoRollups} from "./TwoRollups.sol";
 import {vm} from "./Vm.sol";
 
@@ -26,10 +26,6 @@ contract Counter {
     function bounce(Counter other, uint256 depth) external returns (uint256) {
         if (depth == 0) return 0;
         return 1 + (address(other) == address(0) ? Counter(msg.sender) : other).bounce(Counter(address(0)), depth - 1);
-    }
-
-    function peek(Counter other) external view returns (uint256) {
-        return other.count();
     }
 }
 
@@ -107,8 +103,8 @@ contract CallRouterTest is TwoRollups {
 
     function test_callsRunInTheOrderOfTheirNumbersHoweverTheyAreDelivered() external {
         Mailbox.Message[] memory calls = new Mailbox.Message[](2);
-        calls[0] = _callFromB(2, address(0xb0b));
         calls[1] = _callFromB(0, ALICE);
+        calls[0] = _callFromB(_sessionBehind(CHAIN_B, calls[1].data, 0, 2), address(0xb0b));
         mailbox.open(calls);
         router.serve(_times(CHAIN_B, 2));
         vm.assertEq(onA.lastCaller(), router.proxyOf(CHAIN_B, address(0xb0b)));
@@ -130,8 +126,7 @@ contract CallRouterTest is TwoRollups {
     }
 
     function test_aSecondTransactionCannotCallTheSameRollup() external {
-        bytes memory answer = abi.encodePacked(hex"0100", uint256(1));
-        mailbox.open(Mailbox.Message(CHAIN_B, address(router), address(router), 1, "", answer));
+        _answerOwnCall(abi.encodePacked(hex"01", keccak256(abi.encodePacked(uint256(0), _ownCall())), uint256(1)));
         proxy.add(1);
         vm.expectRevert(abi.encodeWithSelector(ICallRouter.OneTransactionPerRollup.selector, CHAIN_B));
         proxy.add(1);
@@ -152,22 +147,36 @@ contract CallRouterTest is TwoRollups {
     }
 
     function test_aHostileRollupCannotAnswerAnotherCallOrSendHalfAMessage() external {
-        bytes[4] memory answers = [bytes(hex"0105"), hex"01", hex"", hex"00aabb"];
+        bytes[4] memory answers = [abi.encodePacked(hex"01", keccak256("another call")), hex"01", hex"", hex"00aabb"];
         for (uint256 i = 0; i < answers.length; i++) {
-            mailbox.open(Mailbox.Message(CHAIN_B, address(router), address(router), 1, "", answers[i]));
+            _answerOwnCall(answers[i]);
             vm.expectRevert(abi.encodeWithSelector(ICallRouter.UnexpectedMessage.selector, CHAIN_B, 1));
             proxy.add(1);
         }
     }
 
-    function test_viewCallsEtherAndCallsOutsideAnXtSayWhatIsWrong() external {
-        vm.expectRevert(abi.encodePacked(ICallRouter.ViewCallNotSupported.selector));
-        onA.peek(proxy);
+    /// @dev The queue starts a plan from the last one's messages, and learns a leg's new Call only from this error.
+    function test_aCallWhoseArgumentHasChangedMissesItsReturn() external {
+        (,, Run memory b) = _xt(_add(1), _serve(CHAIN_A, 1));
+        mailbox.open(b.written);
+        vm.expectPartialRevert(IMailbox.MessageNotFound.selector);
+        vm.prank(ALICE);
+        proxy.add(2);
+    }
 
+    function test_aResultDoesNotChangeTheSessionOfTheNextCall() external {
+        Leg memory leg = Leg(ALICE, address(onA), abi.encodeCall(onA.addTwice, (proxy)));
+        (, Run memory first,) = _xt(leg, _serve(CHAIN_A, 2));
+        (, Run memory second,) = _xt(leg, _serve(CHAIN_A, 2));
+        vm.assertEq(onB.count(), 6);
+        vm.assertEq(second.written[1].sessionId, first.written[1].sessionId);
+    }
+
+    function test_etherAndCallsOutsideAnXtSayWhatIsWrong() external {
         (, bytes memory reason) = address(proxy).call{value: 1}(abi.encodeCall(onB.add, (1)));
         vm.assertEq(reason, abi.encodePacked(ICallRouter.ValueNotSupported.selector));
 
-        vm.expectRevert(abi.encodePacked(IMailbox.Closed.selector));
+        vm.expectRevert(CLOSED);
         proxy.add(1);
     }
 
@@ -176,9 +185,26 @@ contract CallRouterTest is TwoRollups {
         router.createProxy(CHAIN_A, ALICE);
     }
 
-    function _callFromB(uint256 number, address caller) private view returns (Mailbox.Message memory) {
+    function _ownCall() private view returns (bytes memory) {
+        return abi.encodePacked(hex"00", this, onB, abi.encodeCall(onB.add, (1)));
+    }
+
+    function _answerOwnCall(bytes memory data) private {
+        uint256 session = _sessionBehind(CHAIN_A, _ownCall(), 1, 1);
+        mailbox.open(Mailbox.Message(CHAIN_B, address(router), address(router), session, "", data));
+    }
+
+    function _sessionBehind(uint256 writer, bytes memory firstCall, uint256 open, uint256 number)
+        private
+        pure
+        returns (uint256)
+    {
+        return uint256(keccak256(abi.encodePacked(uint256(0), writer, firstCall))) << 16 | open << 8 | number;
+    }
+
+    function _callFromB(uint256 session, address caller) private view returns (Mailbox.Message memory) {
         bytes memory call = abi.encodePacked(hex"00", caller, onA, abi.encodeCall(onA.add, (1)));
-        return Mailbox.Message(CHAIN_B, address(router), address(router), number, "", call);
+        return Mailbox.Message(CHAIN_B, address(router), address(router), session, "", call);
     }
 
     function _add(uint256 amount) private view returns (Leg memory) {

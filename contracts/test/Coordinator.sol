@@ -8,6 +8,11 @@ uint256 constant CHAIN_A = 77777;
 uint256 constant CHAIN_B = 88888;
 address constant COORDINATOR = address(0xc0);
 
+// The relayer looks for this text, so the tests spell it out.
+bytes constant CLOSED = abi.encodeWithSignature(
+    "Error(string)", "Superblock: this call crosses rollups. Use the network's wallet RPC or its SDK"
+);
+
 /// @notice Creates a mailbox whose owner and admin is the calling contract.
 function activeMailbox() returns (Mailbox mailbox) {
     address self;

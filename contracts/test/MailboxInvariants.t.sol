@@ -3,7 +3,7 @@ pragma solidity ^0.8.37;
 
 import {IMailbox} from "../src/IMailbox.sol";
 import {Mailbox} from "../src/Mailbox.sol";
-import {CHAIN_A, CHAIN_B, COORDINATOR, Coordinator, noise, activeMailbox} from "./Coordinator.sol";
+import {CHAIN_A, CHAIN_B, CLOSED, COORDINATOR, Coordinator, noise, activeMailbox} from "./Coordinator.sol";
 import {InvariantTest, vm} from "./Vm.sol";
 
 /// @notice Uses a mailbox in any order, and holds each answer to a plain model of docs/spec/mailbox.md, "The mailbox".
@@ -21,6 +21,7 @@ contract MailboxModel {
     uint256 private delivered;
     mapping(uint256 session => bytes32) private dataHash;
     mapping(uint256 xt => mapping(bytes32 key => bool)) private isUsed;
+    mapping(uint256 xt => uint256 messages) private used;
 
     function begin(uint8 count, uint16 size, uint128 seed) external {
         vm.chainId(CHAIN_B);
@@ -49,7 +50,7 @@ contract MailboxModel {
         session %= SESSIONS;
         bytes32 key = keccak256(abi.encodePacked(CHAIN_A, CHAIN_B, address(this), address(this), session, "M"));
         bytes4 refusal = !isOpen
-            ? IMailbox.Closed.selector
+            ? bytes4(CLOSED)
             : session >= delivered
                 ? IMailbox.MessageNotFound.selector
                 : isUsed[xt][key] ? IMailbox.MessageAlreadyRead.selector : bytes4(0);
@@ -57,6 +58,7 @@ contract MailboxModel {
             vm.assertEq(bytes32(refusal), bytes32(0));
             vm.assertEq(keccak256(data), dataHash[session]);
             isUsed[xt][key] = true;
+            used[xt]++;
             inboxRoot = keccak256(abi.encode(inboxRoot, key, data));
         } catch (bytes memory reason) {
             _requireRefusal(reason, refusal);
@@ -72,13 +74,24 @@ contract MailboxModel {
         session %= SESSIONS;
         bytes32 key = keccak256(abi.encodePacked(CHAIN_B, CHAIN_A, address(this), address(this), session, "M"));
         bytes4 refusal =
-            !isOpen ? IMailbox.Closed.selector : isUsed[xt][key] ? IMailbox.MessageExists.selector : bytes4(0);
+            !isOpen ? bytes4(CLOSED) : isUsed[xt][key] ? IMailbox.MessageExists.selector : bytes4(0);
         try mailbox.write(CHAIN_A, address(this), session, "M", data) {
             vm.assertEq(bytes32(refusal), bytes32(0));
             isUsed[xt][key] = true;
+            used[xt]++;
             outboxRoot = keccak256(abi.encode(outboxRoot, key, data));
         } catch (bytes memory reason) {
             _requireRefusal(reason, refusal);
+        }
+    }
+
+    function checkPosition() external view {
+        try mailbox.position() returns (uint64, uint64 messages) {
+            vm.assertEq(isOpen, true);
+            vm.assertEq(messages, used[xt]);
+        } catch (bytes memory reason) {
+            vm.assertEq(isOpen, false);
+            vm.assertEq(reason, CLOSED);
         }
     }
 
@@ -99,5 +112,6 @@ contract MailboxInvariants is InvariantTest {
         vm.assertEq(model.mailbox().inboxRoot(CHAIN_A), model.inboxRoot());
         vm.assertEq(model.mailbox().outboxRoot(CHAIN_A), model.outboxRoot());
         vm.assertEq(model.mailbox().coordinator(), COORDINATOR);
+        model.checkPosition();
     }
 }

@@ -8,12 +8,11 @@ import {IERC20, SafeERC20} from "@openzeppelin/contracts/token/ERC20/utils/SafeE
 import {Address} from "@openzeppelin/contracts/utils/Address.sol";
 import {ECDSA} from "@openzeppelin/contracts/utils/cryptography/ECDSA.sol";
 import {ReentrancyGuardTransient} from "@openzeppelin/contracts/utils/ReentrancyGuardTransient.sol";
-import {IMailbox} from "../src/IMailbox.sol";
 import {IPermit2} from "../src/IPermit2.sol";
 import {ITokenBridge} from "../src/ITokenBridge.sol";
 import {Orders} from "../src/Orders.sol";
 import {TokenBridge} from "../src/TokenBridge.sol";
-import {CHAIN_A, CHAIN_B} from "./Coordinator.sol";
+import {CHAIN_A, CHAIN_B, CLOSED} from "./Coordinator.sol";
 import {SignedOrders} from "./SignedOrders.sol";
 import {vm} from "./Vm.sol";
 
@@ -221,7 +220,7 @@ contract OrdersTest is SignedOrders {
         Signed memory it = _swap(alice);
         it.order.data = abi.encodeCall(app.swap, (tokenIn, tokenOut, 80, alice));
         _sign(it);
-        vm.expectRevert(abi.encodePacked(IMailbox.Closed.selector));
+        vm.expectRevert(CLOSED);
         orders.execute(it.user, it.permit, it.order, it.signature, "");
     }
 

@@ -27,7 +27,7 @@ public record SharedContract(String name, Hash32 salt, Bytes initCode, long gas,
   public static List<SharedContract> of(Address mailbox) {
     return List.of(
         new SharedContract(
-            "call router", Hash32.ZERO, CallRouterContract.creation(mailbox), 2_000_000, 1),
+            "call router", Hash32.ZERO, CallRouterContract.creation(mailbox), 3_500_000, 1),
         adapter(mailbox),
         new SharedContract(
             "orders contract", Hash32.ZERO, OrdersContract.creation(mailbox), 1_800_000, 0),

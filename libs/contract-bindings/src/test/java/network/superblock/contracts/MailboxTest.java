@@ -37,6 +37,8 @@ class MailboxTest {
   private static final Address PEER_APP = Address.fromHex("22".repeat(20));
   private static final XtId XT = new XtId(Hash32.fromHex("a1".repeat(32)));
   private static final XtId NEXT_XT = new XtId(Hash32.fromHex("a2".repeat(32)));
+  private static final String CLOSED =
+      "Superblock: this call crosses rollups. Use the network's wallet RPC or its SDK";
 
   // The specification's vector.
   private static final Hash32 FOLDED_ONCE =
@@ -140,15 +142,15 @@ class MailboxTest {
 
   @Test
   void isClosedBeforeBehindAndBetweenTheXtsOfBlocks() {
-    assertThat(chain.refusal(APP, mailbox, write("PING").input()).text()).isEqualTo("Closed()");
-    assertThat(chain.refusal(APP, mailbox, read("PONG").input()).text()).isEqualTo("Closed()");
+    assertThat(chain.refusal(APP, mailbox, write("PING").input()).text()).isEqualTo(CLOSED);
+    assertThat(chain.refusal(APP, mailbox, read("PONG").input()).text()).isEqualTo(CLOSED);
     assertThat(chain.refusal(coordinator, mailbox, MailboxContract.end()).text())
-        .isEqualTo("Closed()");
+        .isEqualTo(CLOSED);
 
     var block =
         mined(write("PING"), begin(XT, incoming("PONG")), end(), read("PONG"), write("PING"));
 
-    assertThat(refusals(block)).containsExactly("Closed()", "", "", "Closed()", "Closed()");
+    assertThat(refusals(block)).containsExactly(CLOSED, "", "", CLOSED, CLOSED);
     assertThat(outboxRoot()).isEqualTo(Hash32.ZERO);
   }
 
@@ -157,7 +159,7 @@ class MailboxTest {
     succeeding(begin(XT, incoming("PONG")), write("PING"));
 
     assertThat(refusals(mined(read("PONG"), write("AGAIN"))))
-        .containsExactly("Closed()", "Closed()");
+        .containsExactly(CLOSED, CLOSED);
   }
 
   @Test
@@ -170,7 +172,7 @@ class MailboxTest {
 
     assertThat(refusals(block))
         .containsExactly(
-            "WrongBlock(named: %s, current: %s)".formatted(next, next.next()), "Closed()");
+            "WrongBlock(named: %s, current: %s)".formatted(next, next.next()), CLOSED);
   }
 
   @Test
