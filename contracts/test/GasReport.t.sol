@@ -59,12 +59,19 @@ contract GasReportTest is SignedOrders {
         _report("move", _move());
         _report("swap", _swap());
         _report("swap as an order", _order(1));
+        bytes[] memory questions = new bytes[](1);
+        questions[0] = abi.encodePacked(uint64(CHAIN_B), user, silver, abi.encodeCall(silver.totalSupply, ()));
+        _report("take and answer", _take(questions), _answer(questions));
         mailbox.close();
         vm.snapshotValue("gas", "end, once in a block", lastGas());
     }
 
     function _report(string memory name, Leg memory leg) private {
-        (bool commits, Run memory a, Run memory b) = _xt(leg, _serve(CHAIN_A, 1));
+        _report(name, leg, _serve(CHAIN_A, 1));
+    }
+
+    function _report(string memory name, Leg memory onA, Leg memory onB) private {
+        (bool commits, Run memory a, Run memory b) = _xt(onA, onB);
         vm.assertEq(commits, true);
         vm.snapshotValue("gas", string.concat(name, ": A begin"), a.beginGas);
         vm.snapshotValue("gas", string.concat(name, ": A leg"), a.gas);

@@ -73,6 +73,14 @@ abstract contract TwoRollups {
         return Leg(address(0x5e), address(router), abi.encodeCall(router.serve, (_times(caller, calls))));
     }
 
+    function _answer(bytes[] memory questions) internal view returns (Leg memory) {
+        return Leg(address(0x5e), address(router), abi.encodeCall(router.answer, (CHAIN_A, questions)));
+    }
+
+    function _take(bytes[] memory questions) internal view returns (Leg memory) {
+        return Leg(address(0x5e), address(router), abi.encodeCall(router.take, (questions)));
+    }
+
     function _times(uint256 caller, uint256 calls) internal pure returns (uint256[] memory callers) {
         callers = new uint256[](calls);
         for (uint256 i = 0; i < calls; i++) callers[i] = caller;
@@ -83,7 +91,7 @@ abstract contract TwoRollups {
         return mailbox.inboxRoot(writer) == mailbox.outboxRoot(reader);
     }
 
-    function _run(uint256 chain, Leg memory leg, Mailbox.Message[] memory inbox) private returns (Run memory run) {
+    function _run(uint256 chain, Leg memory leg, Mailbox.Message[] memory inbox) internal returns (Run memory run) {
         vm.chainId(chain);
         mailbox.open(keccak256("xT"), chain == CHAIN_A ? CHAIN_B : CHAIN_A, inbox);
         run.beginGas = lastGas();
