@@ -2,7 +2,7 @@
 pragma solidity ^0.8.13;
 
 import {ICallRouter} from "../contracts/ICallRouter.sol";
-import {IMailbox} from "../contracts/IMailbox.sol";
+import {IMailbox, MAILBOX_CLOSED} from "../contracts/IMailbox.sol";
 import {cheats} from "./Cheatcodes.sol";
 
 /// @dev What the running xT has done on one rollup.
@@ -16,12 +16,25 @@ struct Leg {
     uint256 size;
 }
 
+/// @dev The views that the running xT has fetched.
+/// @param missed the last question that had no answer
+/// @param refusal the error with which each view reverts now, or zero
+struct FetchedViews {
+    bytes[] questions;
+    bytes[] answers;
+    bytes missed;
+    bytes4 refusal;
+}
+
 /// @dev It has no legs between xTs.
+/// @param home the fork on which it begins
 struct RunningXt {
     Leg[] legs;
+    uint256 home;
     uint256 calls;
     bool hasFailed;
     bytes failure;
+    FetchedViews views;
 }
 
 /// @dev The router's own code moves here.
@@ -65,7 +78,12 @@ contract ForkRouter {
     error AddressEmptyCode(address target);
 
     uint256 private constant CALL_HEAD = 41;
-    uint256 private constant RETURN_HEAD = 2;
+    uint256 private constant RETURN_HEAD = 33;
+    uint256 private constant QUESTION_HEAD = 48;
+    uint256 private constant VIEW_LABEL = 4;
+
+    /// @dev The real router's storage lies here.
+    uint256[64] private _reserved;
 
     /// @dev Unlike `RunningXt.calls`, this forgets a call that a later revert has undone.
     uint256 public calls;
@@ -90,8 +108,45 @@ contract ForkRouter {
         _carry(chainId, msg.sender, abi.encodePacked(target, data), false);
     }
 
+    /// @notice Does the work of `answer` on the other rollups, and that of `take` on this one.
+    function fetch(bytes[] calldata questions) external {
+        RunningXt memory xt = load();
+        if (questions.length > 8) revert ICallRouter.TooManyViews();
+        xt.views.refusal = ICallRouter.ViewCrossesAgain.selector;
+        save(xt);
+        xt.views = FetchedViews(questions, new bytes[](questions.length), "", 0);
+        for (uint256 i = 0; i < questions.length; i++) xt.views.answers[i] = _answer(xt, questions[i]);
+        save(xt);
+    }
+
+    /// @dev Cheatcodes work inside a static call too.
+    function lookUp(bytes calldata question) external returns (bytes memory) {
+        RunningXt memory xt = load();
+        require(xt.legs.length > 0, MAILBOX_CLOSED);
+        if (xt.views.refusal != 0) revertWith(abi.encodePacked(xt.views.refusal));
+        _requireSize(question.length - QUESTION_HEAD, 848);
+        for (uint256 i = 0; i < xt.views.questions.length; i++) {
+            if (keccak256(xt.views.questions[i]) == keccak256(question)) return xt.views.answers[i];
+        }
+        xt.views.missed = question;
+        save(xt);
+        revert ICallRouter.ViewMissing(question);
+    }
+
     function select(uint256 fork) external {
         cheats.selectFork(fork);
+    }
+
+    function _answer(RunningXt memory xt, bytes calldata question) private returns (bytes memory result) {
+        (Leg memory here, Leg memory there) = (_leg(xt, cheats.getChainId()), _leg(xt, uint64(bytes8(question))));
+        address caller = address(bytes20(question[8:]));
+        result = _callThere(here, there, caller, question[28:], true);
+        _requireSize(result.length, 1024);
+        _deliver(xt, here, VIEW_LABEL + result.length);
+    }
+
+    function _requireSize(uint256 size, uint256 limit) private pure {
+        if (size > limit) revert ICallRouter.ViewTooLarge(size, limit);
     }
 
     function _carry(uint256 chainId, address caller, bytes memory targetAndData, bool waits)
@@ -99,24 +154,22 @@ contract ForkRouter {
         returns (bytes memory output)
     {
         RunningXt memory xt = load();
-        if (xt.legs.length == 0) revert IMailbox.Closed();
+        require(xt.legs.length > 0, MAILBOX_CLOSED);
         (Leg memory here, Leg memory there) = (_leg(xt, cheats.getChainId()), _leg(xt, chainId));
         uint256 waited = there.waitsFor;
         if (chainId == here.chainId) revert IMailbox.InvalidRecipientChain(chainId);
-        if (address(bytes20(targetAndData)) == address(this)) {
-            _abort(xt, abi.encodeWithSelector(ICallRouter.RouterIsNoTarget.selector));
-        }
         if (waited != 0 && waited != here.chainId) {
             _abort(xt, abi.encodeWithSelector(CallNotServed.selector, here.chainId, chainId));
         }
         _deliver(xt, there, CALL_HEAD + targetAndData.length - 20);
         calls++;
         xt.calls++;
+        xt.views.refusal = ICallRouter.ViewAfterMessage.selector;
         here.waitsFor = waits ? chainId : here.chainId;
         there.waitsFor = chainId;
         save(xt);
 
-        output = _callThere(here, there, caller, targetAndData);
+        output = _callThere(here, there, caller, targetAndData, false);
 
         xt = load();
         here = _leg(xt, here.chainId);
@@ -126,18 +179,19 @@ contract ForkRouter {
         save(xt);
     }
 
-    function _callThere(Leg memory here, Leg memory there, address caller, bytes memory targetAndData)
+    function _callThere(Leg memory here, Leg memory there, address caller, bytes memory targetAndData, bool isView)
         private
         returns (bytes memory)
     {
+        address target = address(bytes20(targetAndData));
+        if (target == address(this)) _abort(load(), abi.encodeWithSelector(ICallRouter.RouterIsNoTarget.selector));
         _switchTo(there.fork);
         address proxy = ICallRouter(address(this)).createProxy(here.chainId, caller);
-        address target = address(bytes20(targetAndData));
         // Forge would replace the proxy's own error with advice that does not fit here.
         (bool succeeded, bytes memory output) = (false, abi.encodeWithSelector(AddressEmptyCode.selector, target));
         if (target.code.length > 0) {
             cheats.prank(address(this), there.sender);
-            (succeeded, output) = proxy.call(targetAndData);
+            (succeeded, output) = isView ? proxy.staticcall{gas: 300_000}(targetAndData) : proxy.call(targetAndData);
         }
         _switchTo(here.fork);
         if (!succeeded) _abort(load(), output);

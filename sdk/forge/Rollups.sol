@@ -56,7 +56,8 @@ abstract contract Rollups {
         return output;
     }
 
-    /// @notice Runs a call as an xT. An abort leaves no trace on any rollup.
+    /// @notice Runs a call as an xT. An abort leaves no trace on any rollup. As in the queue's `prepare`, the call runs
+    /// once more for each view that crosses.
     /// @param value in wei, from the balance of `from`
     /// @return commits whether it has succeeded everywhere
     /// @return output the call's result, or the revert data of the first failure on any rollup
@@ -64,21 +65,51 @@ abstract contract Rollups {
         internal
         returns (bool commits, bytes memory output)
     {
-        uint256 home = cheats.activeFork();
-        uint256[] memory snapshots = _begin(home, from);
-        cheats.selectFork(home);
-        cheats.prank(from, from);
-        (commits, output) = to.call{value: value}(data);
+        bytes[] memory questions;
+        while (true) {
+            uint256[] memory snapshots = _begin(from);
+            // A `vm.expectEmit` holds only for the next call, so none comes first without need.
+            commits = questions.length == 0;
+            if (!commits) (commits, output) = address(router).call(abi.encodeCall(ForkRouter.fetch, (questions)));
+            if (commits) {
+                cheats.prank(from, from);
+                (commits, output) = to.call{value: value}(data);
+            }
+            RunningXt memory ended = load();
+            bool lacksView = _showsMiss(output, ended.views.missed);
+            (commits, output) = _verdict(ended, commits, output);
+            _endXt(ended, snapshots, commits && !lacksView);
+            if (!lacksView) break;
+            questions = _withQuestion(questions, ended.views.missed);
+        }
+    }
 
-        RunningXt memory ended = load();
-        (commits, output) = _verdict(ended, commits, output);
+    /// @dev The network finds a question only in the call's result or revert data.
+    function _showsMiss(bytes memory output, bytes memory question) private pure returns (bool shows) {
+        if (question.length == 0) return false;
+        bytes memory miss = abi.encodeWithSelector(ICallRouter.ViewMissing.selector, question);
+        bytes32 wanted = keccak256(miss);
+        for (uint256 i = 0; !shows && i + miss.length <= output.length; i++) {
+            assembly ("memory-safe") {
+                shows := eq(keccak256(add(add(output, 32), i), mload(miss)), wanted)
+            }
+        }
+    }
+
+    function _withQuestion(bytes[] memory questions, bytes memory next) private pure returns (bytes[] memory all) {
+        all = new bytes[](questions.length + 1);
+        for (uint256 i = 0; i < questions.length; i++) all[i] = questions[i];
+        all[questions.length] = next;
+    }
+
+    function _endXt(RunningXt memory ended, uint256[] memory snapshots, bool commits) private {
         for (uint256 i = snapshots.length; !commits && i > 0; i--) {
             cheats.selectFork(ended.legs[i - 1].fork);
             cheats.revertToState(snapshots[i - 1]);
         }
-        cheats.selectFork(home);
-        delete ended;
-        save(ended);
+        cheats.selectFork(ended.home);
+        RunningXt memory none;
+        save(none);
     }
 
     function _verdict(RunningXt memory ended, bool succeeded, bytes memory output)
@@ -98,7 +129,8 @@ abstract contract Rollups {
     }
 
     /// @dev A snapshot covers only the selected fork.
-    function _begin(uint256 home, address from) private returns (uint256[] memory snapshots) {
+    function _begin(address from) private returns (uint256[] memory snapshots) {
+        uint256 home = cheats.activeFork();
         Leg[] memory legs = _idleLegs;
         snapshots = new uint256[](legs.length);
         for (uint256 i = 0; i < legs.length; i++) {
@@ -106,6 +138,9 @@ abstract contract Rollups {
             snapshots[i] = cheats.snapshotState();
             if (legs[i].fork == home) (legs[i].sender, legs[i].waitsFor) = (from, legs[i].chainId);
         }
-        save(RunningXt(legs, ForkRouter(address(router)).calls(), false, ""));
+        RunningXt memory begun;
+        (begun.legs, begun.home, begun.calls) = (legs, home, ForkRouter(address(router)).calls());
+        save(begun);
+        cheats.selectFork(home);
     }
 }

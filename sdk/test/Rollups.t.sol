@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 pragma solidity ^0.8.28;
 
-import {IMailbox} from "@superblock/sdk/contracts/IMailbox.sol";
+import {MAILBOX_CLOSED} from "@superblock/sdk/contracts/IMailbox.sol";
 import "@superblock/sdk/forge/Rollups.sol";
 
 /// Makes the calls that a test gives it, and counts them.
@@ -40,8 +40,31 @@ contract Puppet {
         revert("failed");
     }
 
-    function countOf(Puppet other) external view returns (uint256) {
-        return other.count();
+    function peek(address target, bytes memory data) public view returns (bytes memory) {
+        (bool succeeded, bytes memory output) = target.staticcall(data);
+        if (!succeeded) revertWith(output);
+        return output;
+    }
+
+    function tryPeek(address target, bytes calldata data, bool tells) external returns (bytes memory output) {
+        note();
+        (, output) = target.staticcall(data);
+        if (!tells) return "";
+    }
+
+    function asker() external view returns (address) {
+        return msg.sender;
+    }
+
+    function zeros(uint256 size) external pure returns (bytes memory) {
+        return new bytes(size);
+    }
+
+    function viewAndNote(Puppet other, uint256 views, bool viewsAgain) external returns (uint256 seen) {
+        seen = other.count();
+        for (uint256 i = 1; i < views; i++) other.zeros(i);
+        other.note();
+        if (viewsAgain) other.count();
     }
 }
 
@@ -49,6 +72,7 @@ contract Puppet {
 contract RollupsTest is Rollups {
     address constant USER = address(0xA11CE);
     bytes constant NOTE = abi.encodeWithSignature("note()");
+    bytes constant ASKER = abi.encodeWithSignature("asker()");
     bytes constant FAIL = abi.encodeWithSignature("fail()");
     bytes constant FAILURE = abi.encodeWithSignature("Error(string)", "failed");
 
@@ -95,12 +119,37 @@ contract RollupsTest is Rollups {
         );
     }
 
-    function test_RefusesAViewCallEtherAndACallOutsideAnXt() external {
-        _aborts(abi.encodeCall(a.countOf, (Puppet(toB))), abi.encodePacked(ICallRouter.ViewCallNotSupported.selector));
+    function test_EightViewsCrossBeforeTheFirstMessage() external {
+        for (uint256 i = 0; i < 2; i++) assert(abi.decode(xt(USER, address(a), _views(8, false)), (uint256)) == i);
+        _aborts(_views(9, false), abi.encodePacked(ICallRouter.TooManyViews.selector));
+        _aborts(_views(1, true), abi.encodePacked(ICallRouter.ViewAfterMessage.selector));
+        _aborts(_run(toB, _peek(toA, ASKER)), abi.encodePacked(ICallRouter.ViewAfterMessage.selector));
+    }
+
+    function test_ACaughtViewCrossesOnlyIfTheResultShowsItsMiss() external {
+        bytes memory result = xt(USER, address(a), abi.encodeCall(a.tryPeek, (toB, ASKER, true)));
+        assert(abi.decode(abi.decode(result, (bytes)), (address)) == toA && a.count() == 1);
+        bytes memory hidden = abi.encodeCall(a.tryPeek, (toB, ASKER, false));
+        _aborts(hidden, abi.encodePacked(ForkRouter.NoOtherRollupCalled.selector));
+    }
+
+    function test_RefusesAViewThatFailsWritesCrossesAgainOrIsTooLarge() external {
+        _aborts(_peek(toB, FAIL), FAILURE);
+        _aborts(_peek(toB, NOTE), abi.encodeWithSignature("FailedCall()"));
+        _aborts(_peek(toB, _peek(toA, ASKER)), abi.encodePacked(ICallRouter.ViewCrossesAgain.selector));
+        bytes4 tooLarge = ICallRouter.ViewTooLarge.selector;
+        _aborts(_peek(toB, new bytes(849)), abi.encodeWithSelector(tooLarge, 849, 848));
+        _aborts(_peek(toB, abi.encodeCall(b.zeros, (961))), abi.encodeWithSelector(tooLarge, 1056, 1024));
+    }
+
+    function test_RefusesEtherAndACallOutsideAnXt() external {
         (, bytes memory reason) = tryXt(address(this), address(a), 1, _run(toB, NOTE));
         assert(bytes4(reason) == ICallRouter.ValueNotSupported.selector);
+        bytes32 closed = keccak256(abi.encodeWithSignature("Error(string)", MAILBOX_CLOSED));
         (, reason) = toB.call(NOTE);
-        assert(bytes4(reason) == IMailbox.Closed.selector);
+        assert(keccak256(reason) == closed);
+        (, reason) = toB.staticcall(ASKER);
+        assert(keccak256(reason) == closed);
     }
 
     function test_RefusesACallThatNobodyServes() external {
@@ -138,6 +187,14 @@ contract RollupsTest is Rollups {
         uint256 onB = b.count();
         on(A);
         return keccak256(abi.encode(a.count(), onB));
+    }
+
+    function _views(uint256 views, bool viewsAgain) private view returns (bytes memory) {
+        return abi.encodeCall(Puppet.viewAndNote, (Puppet(toB), views, viewsAgain));
+    }
+
+    function _peek(address target, bytes memory data) private pure returns (bytes memory) {
+        return abi.encodeCall(Puppet.peek, (target, data));
     }
 
     function _run(address target, bytes memory data) private pure returns (bytes memory) {

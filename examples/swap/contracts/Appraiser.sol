@@ -4,7 +4,7 @@ pragma solidity ^0.8.28;
 import {Multicall} from "@openzeppelin/contracts/utils/Multicall.sol";
 import {ICallRouter} from "@superblock/sdk/contracts/ICallRouter.sol";
 
-/// The feed's function, but without `view`: a call to another rollup writes a message.
+/// The feed's function, but without `view`, so that it also crosses behind the xT's first message.
 interface IRemoteFeed {
     function price() external returns (uint256);
 }
