@@ -70,7 +70,7 @@ export class BadAnswerError extends BaseError {
 
 /** Some transactions of an xT could also run without it, and the caller has not allowed that. */
 export class UnsafeAloneError extends BaseError {
-  /** Each index counts the transactions of one rollup, from 0. */
+  /** Each index counts the transactions of one rollup from 0, with those that the network has added. */
   readonly unsafeAlone: Schemas['TransactionPlace'][];
 
   constructor(unsafeAlone: Schemas['TransactionPlace'][]) {
@@ -130,6 +130,15 @@ const OWN_ABI: Abi = [
   ]),
 ];
 
+const OWN_TEXTS = new Map<unknown, string>([
+  // Permit2 replaces the token's own error with this text.
+  ['TRANSFER_FROM_FAILED', 'you have too few tokens, or Permit2 may not move them'],
+  [
+    "Superblock: this call crosses rollups. Use the network's wallet RPC or its SDK",
+    "a call to another rollup ran outside an xT, or through another network's mailbox",
+  ],
+]);
+
 const OWN_WORDS = new Map<string, (args: readonly unknown[]) => string>([
   ['ReceivedTooLittle', ([received, atLeast]) => `you would receive ${received}, and the minimum is ${atLeast}`],
   ['ReturnedTooLittle', ([returned, minimum]) => `you would receive ${returned}, and the minimum is ${minimum}`],
@@ -144,14 +153,15 @@ const OWN_WORDS = new Map<string, (args: readonly unknown[]) => string>([
   ['InvalidSigner', () => 'the signature is not from the user, or the order was changed'],
   ['InvalidContractSignature', () => "the user's smart wallet refuses the signature"],
   ['SignatureExpired', () => 'the deadline of the order has passed'],
-  ['ViewCallNotSupported', () => 'a call to another rollup must not be declared view'],
+  ['ViewMissing', () => 'a view of another rollup was not fetched; prepare the xT again, with at most eight views'],
+  ['ViewAfterMessage', () => "a view crosses only before the xT's first message; declare that function without view"],
+  ['ViewCrossesAgain', () => 'a view that another rollup has asked for cannot read a further rollup'],
+  ['ViewTooLarge', ([size, limit]) => `a view's call data or its result has ${size} bytes, and the limit is ${limit}`],
+  ['TooManyViews', () => 'an xT can fetch at most eight views for a rollup'],
   ['ValueNotSupported', () => 'a call to another rollup cannot carry ether'],
   ['OneTransactionPerRollup', ([chainId]) => `two transactions call rollup ${chainId}; make both calls in one`],
   ['Panic', ([code]) => `the contract stopped with Solidity's panic code ${code}`],
-  // Permit2 replaces the token's own error with this text.
-  ['Error', ([text]) => (
-    text === 'TRANSFER_FROM_FAILED' ? 'you have too few tokens, or Permit2 may not move them' : `${text}`
-  )],
+  ['Error', ([text]) => OWN_TEXTS.get(text) ?? `${text}`],
 ]);
 
 function decode(data: Hex, abi: Abi): (Revert & { words: string }) | undefined {

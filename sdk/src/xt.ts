@@ -1,7 +1,7 @@
 import {
   type Abi, type Address, BaseError, type Calls, type Client, type Hash, type Hex, type LocalAccount, type Narrow,
   type AbiStateMutability, type MulticallResults, decodeFunctionData, decodeFunctionResult, encodeFunctionData,
-  formatEther, getAddress, isAddressEqual, parseEther,
+  formatEther, getAddress, isAddressEqual, parseEther, size, slice,
 } from 'viem';
 import { type Binding, type XtTransaction, bindingHash, bound } from './binding.js';
 import { BadAnswerError, UnsafeAloneError, XtFailedError } from './errors.js';
@@ -11,6 +11,9 @@ import { type Network, getAddresses, rollupClient } from './network.js';
 import type { Schemas } from './openapi.js';
 
 const MAX_ADDED_LEGS = 8;
+const MAX_QUESTIONS = 8;
+const MIN_QUESTION_BYTES = 48;
+const MAX_QUESTION_BYTES = 896;
 const MAX_DEADLINE_SECONDS = 3600;
 const BINDING_GAS = 6200;
 
@@ -41,7 +44,7 @@ export type PrepareXtParameters<calls extends readonly unknown[] = readonly unkn
 
 /** An xT that is ready to sign. */
 export type PreparedXt = {
-  /** They come leg after leg. */
+  /** They come leg after leg. For views, the router's `take` or `answer` may stand in front of your calls. */
   transactions: XtTransaction[];
   /** It ties the transactions to each other, to the network and to a deadline. */
   binding: Binding;
@@ -72,6 +75,7 @@ export type Signers = {
 };
 
 type OwnCall = CallOptions & { chainId: number; from: Address; to?: Address; data: Hex; value: bigint };
+type PreparedLeg = Schemas['PreparedXt.PreparedLeg'];
 
 export async function prepareXt<calls extends readonly unknown[]>(
   client: Client,
@@ -95,10 +99,9 @@ export async function prepareXt<calls extends readonly unknown[]>(
   let prepared: PreparedXt;
   try {
     const { legs: proposed, binding } = answer;
-    if (!proposed || !binding) throw differs('it cannot be read');
-    const added = proposed.slice(legs.length).map((leg) => [serveCall(network, leg, serveFrom)]);
-    if (added.length > MAX_ADDED_LEGS) throw differs('it has too many legs');
-    const all: OwnCall[][] = [...legs, ...added];
+    if (!proposed || proposed.length < legs.length || !binding) throw differs('it cannot be read');
+    if (proposed.length > legs.length + MAX_ADDED_LEGS) throw differs('it has too many legs');
+    const all = withAddedCalls(network, legs, proposed, serveFrom);
     if (byChain(all.flat()).length < all.length) throw differs('it has two legs for one rollup');
     const { networkId, hash, deadline } = binding;
     prepared = {
@@ -129,7 +132,10 @@ export async function quoteXt<calls extends readonly unknown[]>(
   const baseFees = new Map(await Promise.all(byChain(prepared.transactions).map(async ([{ chainId }]) =>
     [chainId, (await rollupClient(network, chainId).getBlock()).baseFeePerGas ?? 0n] as const)));
   const calls = (parameters.calls as readonly any[]).map((call) => ({ ...call, ...ownCall(client, call) }));
-  const legAfterLeg = byChain(calls).flat();
+  const legAfterLeg = byChain(prepared.transactions).flatMap((leg) => {
+    const own = calls.filter(({ chainId }) => chainId === leg[0].chainId);
+    return [...leg.slice(0, leg.length - own.length), ...own];
+  });
   try {
     const results = calls.map((call) => {
       const data = prepared.results[legAfterLeg.indexOf(call)].returnData;
@@ -199,16 +205,45 @@ function asJson({ from, to, data, value, nonce, gas, maxPriorityFeePerGas: tip }
   return { from, to, data, value, nonce, gas: number(gas), maxPriorityFeePerGas: number(tip) };
 }
 
-/** Accepts a leg that the network has added only if it does nothing but serve calls. */
-function serveCall(network: Network, leg: Schemas['PreparedXt.PreparedLeg'], from: Address): OwnCall {
+/**
+ * Joins the caller's legs with what the network may add: one `take` or `answer` in front of each, and further legs
+ * that only answer views and serve calls.
+ */
+function withAddedCalls(network: Network, legs: OwnCall[][], proposed: PreparedLeg[], from: Address): OwnCall[][] {
+  const chains = proposed.map((leg, i) => legs[i]?.[0].chainId ?? whole(leg.chainId));
+  return proposed.map(({ transactions }, i) => {
+    const own = legs[i] ?? [];
+    const added = transactions.slice(0, Math.max(0, transactions.length - own.length))
+      .map(({ to = '', data }) => ({ chainId: chains[i], from, to: getAddress(to), data, value: 0n }));
+    const form = added.map((call) => addedFunction(network, call, chains)).join();
+    if (!(own.length > 0 ? ['', 'take', 'answer'] : ['serve', 'answer', 'answer,serve']).includes(form)) {
+      throw differs('it adds a transaction that does not serve your calls');
+    }
+    return [...added, ...own];
+  });
+}
+
+/** Names the function of an added call. A view must be of a bounded size, and between two rollups of the xT. */
+function addedFunction(network: Network, { chainId, to, data }: OwnCall & { to: Address }, chains: number[]): string {
   const { router, orders } = getAddresses(network);
-  const { to: recipient = '', data } = leg.transactions[0];
-  const to = getAddress(recipient);
-  const abi = isAddressEqual(to, router) ? routerAbi : isAddressEqual(to, orders) ? ordersAbi : undefined;
-  if (!abi || decodeFunctionData({ abi, data }).functionName !== 'serve') {
-    throw differs('it adds a transaction that does not serve your calls');
+  if (!isAddressEqual(to, router)) {
+    const serves = isAddressEqual(to, orders) && decodeFunctionData({ abi: ordersAbi, data }).functionName === 'serve';
+    return serves ? 'serve' : 'unknown';
   }
-  return { chainId: whole(leg.chainId), from, to, data, value: 0n };
+  const call = decodeFunctionData({ abi: routerAbi, data });
+  if (call.functionName !== 'take' && call.functionName !== 'answer') return call.functionName;
+  const [home, questions] = call.functionName === 'take' ? [chainId, call.args[0]] : call.args;
+  const fits = (question: Hex) => {
+    if (size(question) < MIN_QUESTION_BYTES || size(question) > MAX_QUESTION_BYTES) return false;
+    const asked = Number(slice(question, 0, 8));
+    const [here, peer] = call.functionName === 'take' ? [chainId, asked] : [asked, Number(home)];
+    return here === chainId && peer !== chainId && chains.includes(peer);
+  };
+  if (questions.length === 0 || questions.length > MAX_QUESTIONS || !questions.every(fits)
+    || encodeFunctionData({ abi: routerAbi as Abi, ...call }) !== data) {
+    throw differs('it adds views that your calls cannot have asked for');
+  }
+  return call.functionName;
 }
 
 /** Takes only the nonce, the gas and the fees from the answer. The caller's own choice goes first. */

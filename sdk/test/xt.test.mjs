@@ -1,6 +1,6 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
-import { encodeErrorResult, encodeFunctionData, parseAbi, parseTransaction, toHex } from 'viem';
+import { encodeErrorResult, encodeFunctionData, encodePacked, parseAbi, parseTransaction, toHex } from 'viem';
 import { bindingHash, ordersAbi, routerAbi } from '../dist/index.js';
 import { A, B, abi, account, addresses, app, id, inTurn, problem, seatTaken, start } from './network.mjs';
 
@@ -75,6 +75,47 @@ test('prepareXt asks again while the network is overloaded', async (t) => {
   assert.equal(sentTo('xts/prepare').length, 2);
 });
 
+const question = (chainId, bytes = 4) =>
+  encodePacked(['uint64', 'address', 'address', 'bytes'], [chainId, app, app, `0x${'11'.repeat(bytes)}`]);
+const ofRouter = (functionName, ...args) =>
+  ({ to: addresses.router, data: encodeFunctionData({ abi: routerAbi, functionName, args }) });
+const [take, answer] = [ofRouter('take', [question(B, 848)]), ofRouter('answer', A, [question(B, 848)])];
+const inFront = (leg, ...more) => ({ legs }) =>
+  legs[leg].transactions.unshift(...more.map((call) => ({ ...legs[leg].transactions[0], ...call })));
+
+for (const [name, far] of Object.entries({ alone: [answer], 'before serve': [answer, serve] })) {
+  test(`sendXt signs take in front of the call, and answer ${name}`, async (t) => {
+    const withViews = (prepared) => {
+      inFront(0, take)(prepared);
+      inFront(1, ...far)(prepared);
+      prepared.legs[1].transactions.pop();
+    };
+    const { client, signed } = await start(t, { 'xts/prepare': preparing(withViews), xts: () => ({ xtId: id(1) }) });
+
+    await client.sendXt({ calls });
+
+    assert.deepEqual(signed.map(({ chainId, data }) => [chainId, data]),
+      [[A, take.data], [A, encodeFunctionData(calls[0])], ...far.map(({ data }) => [B, data])]);
+  });
+}
+
+test('quoteXt leaves take and answer out of the results, but not out of the fee', async (t) => {
+  let count = 0;
+  const withViews = ({ legs }) => {
+    legs.pop();
+    legs.forEach((leg, i) => {
+      inFront(i, [take, answer][i])({ legs });
+      leg.results = leg.transactions.map(() => ({ gasUsed: 3800, l1Fee: '0', returnData: id(++count) }));
+    });
+  };
+  const free = () => ({ result: { baseFeePerGas: '0x0' } });
+  const { client } = await start(t, { 'xts/prepare': preparing(withViews), [`/rpc/${A}`]: free, [`/rpc/${B}`]: free });
+
+  const { results, fee } = await client.quoteXt({ calls: [calls[0], { ...calls[0], chainId: B }, calls[0]] });
+
+  assert.deepEqual([results, fee], [[2n, 5n, 3n], 50_000n]);
+});
+
 const own = (fields) => ({ legs }) => Object.assign(legs[0].transactions[0], fields);
 const added = (fields) => ({ legs }) => Object.assign(legs[1].transactions[0], fields);
 const createProxy = encodeFunctionData({ abi: routerAbi, functionName: 'createProxy', args: [1n, app] });
@@ -83,7 +124,7 @@ const attacks = {
   'other data': [own({ data: '0x1234' }), /binding belongs to other/],
   'a value': [own({ value: '1' }), /binding belongs to other/],
   'another nonce than the chosen one': [own({ nonce: 9 }), /binding belongs/, { calls: [{ ...calls[0], nonce: 4 }] }],
-  'a further transaction': [({ legs }) => legs[0].transactions.push(legs[0].transactions[0]), /binding belongs/],
+  'a further transaction': [({ legs }) => legs[0].transactions.push(legs[0].transactions[0]), /does not serve/],
   'a fee above the cap': [own({ maxFeePerGas: 1e13 }), /may cost 1\.0+2 ether, and maxFee allows 0.1/],
   'a fee above its own cap': [() => {}, /maxFee allows/, { maxFee: 3_999_999n }],
   'a far deadline': [({ binding }) => (binding.deadline += 3600), /over an hour away/],
@@ -93,6 +134,23 @@ const attacks = {
   'an added leg with a value': [added({ value: '1' }), /binding belongs to other/],
   'an added leg on a rollup that has one': [({ legs }) => (legs[1].chainId = A), /two legs/],
   'nine added legs': [({ legs }) => [1, 2, 3, 4, 5, 6, 7, 8].map((chainId) => legs.push({ ...legs[1], chainId })), /many/],
+  'an empty added leg': [({ legs }) => legs[1].transactions.pop(), /does not serve/],
+  'two calls in front': [inFront(0, take, take), /does not serve/],
+  'serve in front': [inFront(0, serve), /does not serve/],
+  'a post in front': [inFront(0, ofRouter('post', B, app, '0x')), /does not serve/],
+  'take on another contract': [inFront(0, { ...take, to: app }), /does not serve/],
+  'take with a value': [inFront(0, { ...take, value: '1' }), /binding belongs/],
+  'take from another sender': [inFront(0, { ...take, from: app }), /binding belongs/],
+  'take in place of the call': [own(take), /binding belongs/],
+  'take in an added leg': [inFront(1, ofRouter('take', [question(A)])), /does not serve/],
+  'answer behind serve': [({ legs: [, leg] }) => leg.transactions.push({ ...leg.transactions[0], ...answer }), /not serve/],
+  'take with more bytes': [inFront(0, { ...take, data: `${take.data}00` }), /adds views/],
+  'no question': [inFront(0, ofRouter('take', [])), /adds views/],
+  'nine questions': [inFront(0, ofRouter('take', Array(9).fill(question(B)))), /adds views/],
+  'a long question': [inFront(0, ofRouter('take', [question(B, 849)])), /adds views/],
+  'a question for a rollup without a leg': [inFront(0, ofRouter('take', [question(5)])), /adds views/],
+  'an answer to itself': [inFront(1, ofRouter('answer', B, [question(B)])), /adds views/],
+  "an answer to another rollup's question": [inFront(1, ofRouter('answer', A, [question(A)])), /adds views/],
   'no word on what is unsafe alone': [(answer) => delete answer.unsafeAlone, /does not say which/],
   'no legs': [({ legs }) => legs.splice(0), /cannot be read/],
 };
@@ -145,6 +203,15 @@ const reverts = {
   'Rollup 88888 refused: you would receive 1, and the minimum is 2.':
     encodeErrorResult({ abi: ordersAbi, errorName: 'ReceivedTooLittle', args: [1n, 2n] }),
   'Rollup 88888 refused: sold out.': encodeErrorResult({ abi: parseAbi(['error Error(string)']), args: ['sold out'] }),
+  'Rollup 88888 refused: a view of another rollup was not fetched; prepare the xT again, with at most eight views.':
+    encodeErrorResult({ abi: routerAbi, errorName: 'ViewMissing', args: [question(A)] }),
+  "Rollup 88888 refused: a view crosses only before the xT's first message; declare that function without view.":
+    encodeErrorResult({ abi: routerAbi, errorName: 'ViewAfterMessage' }),
+  "Rollup 88888 refused: a call to another rollup ran outside an xT, or through another network's mailbox.":
+    encodeErrorResult({
+      abi: parseAbi(['error Error(string)']),
+      args: ["Superblock: this call crosses rollups. Use the network's wallet RPC or its SDK"],
+    }),
   [seatTaken.summary]: seatTaken.revertData,
 };
 for (const [shortMessage, revertData] of Object.entries(reverts)) {

@@ -1,10 +1,10 @@
-// Sends ether over the bridge, checks a quoted fee and the refusals of routes, and prints the gas for
+// Sends ether over the bridge, checks a quoted fee, a view and the refusals of routes, and prints the gas for
 // docs/apps/bridge.md. FirstAppTest runs this in the first app's folder, after the recipes.
 import assert from 'node:assert/strict';
 import { devnetEtherReserve } from '@superblock/sdk';
 import { encodeFunctionData, erc20Abi, maxUint40, parseEther, zeroAddress } from 'viem';
 import { generatePrivateKey, privateKeyToAddress } from 'viem/accounts';
-import { A, B, a, b, bridge, me, read, readJson, writeXt } from './devnet.mjs';
+import { A, B, a, b, bridge, deploy, me, read, readJson, router, write, writeXt } from './devnet.mjs';
 import { swapRouter } from './uniswap.mjs';
 
 const { gold, goldOfB, goldReserve, weth, uniswap } = readJson('web/deployment.json');
@@ -52,6 +52,14 @@ const paid = await report('move of ether', await a.waitForXt({ xtId, until: 'INC
 assert.ok(paid > fee / 2n && paid < fee * 2n, `it was quoted ${fee}, and paid ${paid}`);
 await writeXt(b, bridge, 'send', A, await read(b, bridge, 'wrapperOf', A, zeroAddress), 5n, stranger);
 assert.equal(await a.getBalance({ address: stranger }), 5n);
+
+// This contract passes its call data to the proxy of B's GOLD, in a static call.
+await write(a, router, 'createProxy', B, goldOfB);
+const proxy = await read(a, router, 'proxyOf', B, goldOfB);
+const bytecode = `0x602e8060095f395ff3365f5f3760205f365f73${proxy.slice(2)}5afa3d5f5f3e602a573d5ffd5b3d5ff3`;
+const { address: reader } = await deploy(a, { abi: [], bytecode });
+const viewed = await a.quoteXt({ calls: [{ to: reader, abi: erc20Abi, functionName: 'decimals' }] });
+assert.deepEqual([viewed.results, viewed.prepared.transactions.map(({ chainId }) => chainId)], [[18], [A, A, B]]);
 
 function buyGold({ amount: ether, recipient }) {
   const sale = [weth, goldOfB, 3000, recipient, maxUint40, ether, 0n, 0n];
