@@ -19,6 +19,7 @@ const { metafile } = await build({
     contents: `
       export { from as parseItem, getSelector, getSignatureHash } from 'ox/AbiItem';
       export { decode as decodeParameters, from as parseParameters } from 'ox/AbiParameters';
+      export { keccak256 } from 'ox/Hash';
       export { toHex as decodeRlp } from 'ox/Rlp';
       export { fromNumber as hexOfNumber, toBytes as bytesOfHex } from 'ox/Hex';`,
     resolveDir: '.',

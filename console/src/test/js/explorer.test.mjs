@@ -114,7 +114,7 @@ function message(source, destination, contract, session, data, label = '') {
   const key = `0x${word(++keys)}`;
   const body = `0x${word(contract)}${word(session)}${word(128)}${word(128 + tail(label).length / 2)}${tail(label)}${tail(data)}`;
   const log = (event, other) => ({ address: MAILBOX, topics: [topicOf(event), key, `0x${word(other)}`, `0x${word(contract)}`], data: body });
-  return { write: log('MessageWritten', destination), read: log('MessageConsumed', source) };
+  return { write: log('MessageWritten', destination), read: log('MessageConsumed', source), hash: keccak256(`0x${word(session)}${data}`).slice(2) };
 }
 const call = (source, destination, session, input) => message(source, destination, ROUTER, session, `00${APP.slice(2)}${POOL.slice(2)}${input}`);
 const arrows = (...logsByLeg) => messagesOf(logsByLeg.map((logs, index) => ({ chainId: index + 1, transactions: [{ logs }] })), LEGS);
@@ -124,7 +124,7 @@ test('an order over three rollups becomes arrows in the order in which it ran', 
   const minimum = message(3, 1, ORDERS, 0, word(USER) + word(POOL) + word(80));
   const end = message(3, 1, ORDERS, 1, '');
   const [outer, inner] = [call(3, 1, 0, '11111111ff'), call(1, 2, 0, '22222222')];
-  const [innerResult, outerResult] = [message(2, 1, ROUTER, 1, '0100'), message(1, 3, ROUTER, 1, '0100beef')];
+  const [innerResult, outerResult] = [message(2, 1, ROUTER, 1, `01${inner.hash}`), message(1, 3, ROUTER, 1, `01${outer.hash}beef`)];
   const drawn = arrows(
     [minimum.read, outer.read, inner.write, innerResult.read, outerResult.write, end.read],
     [inner.read, innerResult.write],
@@ -137,6 +137,13 @@ test('an order over three rollups becomes arrows in the order in which it ran', 
   assert.deepEqual(ends(drawn[4]), [POOL, APP, '0x11111111', '0xbeef']);
 });
 
+test('a Return belongs to the Call whose hash it has', () => {
+  const [first, second] = [call(1, 2, 0, '11111111'), call(1, 2, 2, '22222222')];
+  const returns = [second.hash, first.hash, word(0)].map((hash, index) => message(2, 1, ROUTER, 3 + index, `01${hash}`).write);
+  assert.deepEqual(arrows([first.write, second.write], returns).slice(2).map(({ kind, selector }) => [kind, selector]),
+    [['return', '0x22222222'], ['return', '0x11111111'], ['message', undefined]]);
+});
+
 test('an app can forge neither an arrow nor a call', () => {
   const real = call(1, 2, 0, '11111111');
   assert.deepEqual(arrows([{ ...real.write, address: APP }], []), []);
@@ -147,7 +154,8 @@ test('an app can forge neither an arrow nor a call', () => {
 });
 
 test('cut logs and logs that wait for each other still give each message once', () => {
-  const [there, back] = [call(2, 1, 0, '11111111'), message(1, 2, ROUTER, 1, '0100')];
+  const there = call(2, 1, 0, '11111111');
+  const back = message(1, 2, ROUTER, 1, `01${there.hash}`);
   assert.deepEqual(outline(arrows([there.read, back.write], [])), ['2>1 call', '1>2 return']);
   assert.deepEqual(outline(arrows([there.read, back.write], [back.read, there.write])), ['2>1 call', '1>2 return']);
   assert.deepEqual(outline(arrows([back.write], [])), ['1>2 message']);
@@ -174,7 +182,7 @@ function order({
 }) {
   const there = message(1, 2, ROUTER, 0, packed(
     '00', bridge, bridge, revert('receiveCall()'), word(1).slice(48), ...input, EXECUTOR, ...output, ...target));
-  const back = message(2, 1, ROUTER, 1, packed('0100', ...brought.map(word)));
+  const back = message(2, 1, ROUTER, 1, packed('01', there.hash, ...brought.map(word)));
   const received = (emitter, to) => event(emitter, 'TokensReceived(uint256,address,address,uint256)', [2, APP, to], word(19_920));
   const executed = event(orders, 'OrderExecuted(address,uint256,address,bytes)', [USER, 0, BRIDGE], word(32) + word(0));
   const logs = [[there.write, back.read, received(APP, APP), received(BRIDGE, USER), ...more, executed], [there.read, ...during, back.write, ...later]];
@@ -182,6 +190,7 @@ function order({
   const selector = revert(signatureOf(execute));
   const terms = encode(parameters(execute.inputs), [USER, [[GOLD, 1025n], 0n, 0n], [BRIDGE, '0x', USER, 1n, GOLD, 0n, RELAYER, 25n], '0x', '0x']);
   const report = {
+    signers: [RELAYER],
     results: logs.map((each, index) => ({ chainId: index + 1, transactions: [{ logs: each }] })),
     transactions: [{ chainId: 1, rawTransactions: [`0x02${packed(rlp([...Array(7).fill('0x'), selector + packed(terms)]))}`] }],
   };
@@ -282,6 +291,39 @@ test('without an order, the fee is the gas of all legs', async () => {
   assert.ok((await swap({ orders: APP, answers })).includes('The fee was 0.000000000000000065 ETH for gas.'));
 });
 
+/** Makes the report and the legs of a plain transaction that reads a view, and may then call. */
+function guest({ result = word(7), router = ROUTER, post } = {}) {
+  const question = packed(word(2).slice(48), APP, POOL, revert('decimals()'));
+  const view = message(2, 1, router, keccak256(`0x${question}`), result, utf8('view'));
+  const answered = event(router, 'ViewAnswered(uint256,bytes)', [1], word(32) + tail(question));
+  const sponsored = (signature, ...logs) => ({ from: RELAYER, to: ROUTER, selector: revert(signature), logs });
+  const calls = [
+    [sponsored('take(bytes[])', view.read), { from: USER, to: APP, selector: revert('deposit()'), logs: post ? [post.write] : [] }],
+    [sponsored('answer(uint256,bytes[])', view.write, answered), ...(post ? [sponsored('serve(uint256[])', post.read)] : [])],
+  ];
+  return [
+    { signers: [RELAYER], chains: [1, 2], results: calls.map((transactions, index) => ({ chainId: index + 1, transactions })) },
+    calls.map((leg, place) => ({ ...LEGS[place], calls: leg.map(({ from, to, selector }, index) => ({ from, to, selector, index })) })),
+  ];
+}
+
+test('a plain transaction is told as its sender’s, with its view and without the sponsor’s calls', async () => {
+  const { sentences } = await summarize(...guest(), async () => ({ gasUsed: '0x1', effectiveGasPrice: `0x${MILLI.toString(16)}` }));
+  assert.deepEqual(sentences.map(inWords), [
+    'cc called deposit on aa on rollup 1.',
+    'bb on rollup 2 answered the view decimals for aa on rollup 1.',
+    'The fee was 0.001 ETH for gas. A sponsor paid 0.002 ETH more.',
+  ]);
+  assert.equal(inWords(headlineOf(...guest(), [])), 'cc sent a transaction on 1. It fetched decimals from bb on 2.');
+  assert.equal(inWords(headlineOf(...guest({ post: call(1, 2, 0, '11111111') }), [])), 'For cc, aa sent a call of 0x11111111 from 1 to bb on 2.');
+});
+
+test('the answer to a view never passes for a call, and an app cannot forge one', () => {
+  const drawn = (changes) => outline(messagesOf(guest(changes)[0].results, LEGS));
+  for (const first of ['00', '01', '02']) assert.deepEqual(drawn({ result: packed(first, USER, GOLD) }), ['2>1 view']);
+  assert.deepEqual(drawn({ router: APP }), ['2>1 message']);
+});
+
 test('a symbol is one short word, and an amount has few digits', async () => {
   const symbol = async (answer, decimals = 18) =>
     (await describe(async (...asked) => (asked[2] === '0x95d89b41' ? answer : `0x${word(decimals)}`), { address: GOLD })).symbol;
@@ -337,6 +379,28 @@ test('a search names the service that is away, and asks a bounded number of roll
   assert.deepEqual(hits.map((hit) => hit.path), [`/tx/2/${HASH}`]);
   assert.deepEqual(failures, ['Blocks: it is away']);
   assert.equal(fetch.mock.callCount(), 3 + MOST_ROLLUPS);
+});
+
+test('a search prefers a commit, the relayer and the rollup to a stranger’s failed xT', async (t) => {
+  const [failed, crossed] = [{ xtId: '0x01', status: 'ABORTED', final: true }, { xtId: '0x02', status: 'INCLUDED' }];
+  const search = async ({ items = [failed], relayer = true, status = 200, onRollup = null }) => {
+    t.mock.restoreAll();
+    t.mock.method(globalThis, 'fetch', async (url) => {
+      if (url.startsWith('/rpc/')) return Response.json({ result: onRollup });
+      if (url === `/api/v1/relayer/transactions/${HASH}`) return Response.json({ chainId: 2, detail: 'it is away' }, { status });
+      return url.startsWith('/api/v1/xts') ? Response.json({ items }) : Response.json({}, { status: 404 });
+    });
+    const { hits, failures } = await find(termOf(HASH), { relayer, services: [{ chainId: 1 }] });
+    return [...hits.map((hit) => hit.path), ...failures];
+  };
+  assert.deepEqual(await search({}), [`/tx/2/${HASH}`]);
+  assert.deepEqual(await search({ items: [] }), [`/tx/2/${HASH}`]);
+  assert.deepEqual(await search({ items: [failed, crossed] }), ['/xt/0x02']);
+  assert.deepEqual(await search({ status: 404, onRollup: {} }), [`/tx/1/${HASH}`]);
+  assert.deepEqual(await search({ status: 404 }), ['/xt/0x01']);
+  assert.deepEqual(await search({ relayer: false }), ['/xt/0x01']);
+  assert.deepEqual(await search({ status: 503 }), ['/xt/0x01', 'Relayer: it is away']);
+  assert.deepEqual(await search({ status: 503, items: [{ ...failed, xtId: HASH }] }), [`/xt/${HASH}`]);
 });
 
 test('the page follows an aborted xT while it can be sent again, and no final one', () => {

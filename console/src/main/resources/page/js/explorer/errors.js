@@ -38,7 +38,13 @@ export const WORDS = {
   SignatureExpired: 'The signature has expired.',
 
   // The router and the adapter.
-  ViewCallNotSupported: 'A call to another rollup cannot be a view call. Declare the function without “view”.',
+  ViewMissing: 'A contract reads a view of another rollup that the xT has not fetched.',
+  ViewAfterMessage: 'A view crosses rollups only before the xT’s first message. Declare the function without “view”.',
+  ViewCrossesAgain: 'A view that another rollup has asked for cannot read a further rollup.',
+  ViewTooLarge: 'A view’s call data or its result has {size} bytes, but the limit is {limit}.',
+  TooManyViews: 'An xT can fetch at most eight views for a rollup.',
+  InvalidQuestion: 'The question of a view is cut short, or is meant for another rollup.',
+  TooLittleGasForView: 'The transaction that answers the views has too low a gas limit.',
   ValueNotSupported: 'Ether cannot travel with a call to another rollup. Use the token bridge instead.',
   OneTransactionPerRollup: 'Two transactions of one leg call rollup {chainId}. Make all calls in one transaction.',
   NotAnotherRollup: 'A proxy must stand for an account of another rollup, and {chainId} is none.',
@@ -78,7 +84,6 @@ export const WORDS = {
     'The contract {receiver} waits for a message that {sender} on rollup {chainMessageSender} did not send.',
   MessageAlreadyRead: 'The xT reads the same message twice.',
   MessageExists: 'The xT writes the same message twice.',
-  Closed: 'Only a transaction of an xT can reach another rollup.',
   InvalidRecipientChain: 'A message must go to another rollup, and {chainId} is none.',
   NotCoordinator: 'Only the rollup’s coordinator may do this, and {caller} is not it.',
   NoGasPrice: 'A call without a gas price, such as a deposit from L1, cannot open the mailbox.',

@@ -3,6 +3,7 @@
 import { ask, askRollup } from '../ask.js';
 import { count } from '../text.js';
 import { pathOf } from './paths.js';
+import { wasCommitted } from './view/xts.js';
 
 /** The search asks this many rollups for a transaction that belongs to no xT. */
 export const MOST_ROLLUPS = 32;
@@ -35,16 +36,34 @@ export async function find(term, network, cursor) {
     ...(cursor ? [] : [['Superblocks', superblocks(term.value)]]),
     ['Blocks', blocks],
   ]);
-  if (hits.length === 0 && term.kind === 'hash') {
-    const asked = chainsOf(network).slice(0, MOST_ROLLUPS);
-    hits.push(...await collect(asked.map((chain) => [`Rollup ${chain}`, transactions(chain, term.value)])));
+  // Anybody can wrap a plain transaction in an xT that fails. So such an attempt counts only if nothing else is known.
+  let found = hits.filter((hit) => !hit.isAttempt);
+  if (found.length === 0 && term.kind === 'hash') {
+    const relayed = askRelayer(network, term.value).then((known) => (known ? [transactionHit(known.chainId, term.value)] : []));
+    found = await collect([['Relayer', relayed]]);
+    if (found.length === 0 && hits.every((hit) => hit.hasEnded)) {
+      const asked = chainsOf(network).slice(0, MOST_ROLLUPS);
+      found = await collect(asked.map((chain) => [`Rollup ${chain}`, transactions(chain, term.value)]));
+    }
   }
-  return { hits, failures, next };
+  return { hits: found.length > 0 ? found : hits, failures, next };
+}
+
+/** Returns what the relayer knows of a plain transaction; null if it knows nothing, or the network has none. */
+export async function askRelayer(network, hash) {
+  if (!network.relayer) return null;
+  return ask(`/api/v1/relayer/transactions/${hash}`).catch((failure) => {
+    if (failure.status !== 404) throw failure;
+    return null;
+  });
 }
 
 async function xts(hash) {
   const page = await ask(`/api/v1/xts?hash=${hash}`);
-  return page.items.map((xt) => ({ title: 'Cross-chain transaction', hash: xt.xtId, path: pathOf('xt', xt.xtId) }));
+  return page.items.map((xt) => ({
+    title: 'Cross-chain transaction', hash: xt.xtId, path: pathOf('xt', xt.xtId),
+    isAttempt: !wasCommitted(xt.status) && ![xt.xtId, xt.bindingHash].includes(hash), hasEnded: xt.final,
+  }));
 }
 
 async function superblocks(name) {
@@ -54,5 +73,7 @@ async function superblocks(name) {
 
 async function transactions(chain, hash) {
   const found = await askRollup(chain, 'eth_getTransactionByHash', hash);
-  return found ? [{ title: `Transaction on rollup ${chain}`, hash, path: pathOf('tx', chain, hash) }] : [];
+  return found ? [transactionHit(chain, hash)] : [];
 }
+
+const transactionHit = (chain, hash) => ({ title: `Transaction on rollup ${chain}`, hash, path: pathOf('tx', chain, hash) });

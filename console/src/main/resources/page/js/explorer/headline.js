@@ -3,7 +3,7 @@
 import { plural } from '../text.js';
 import { wordOf } from './abi.js';
 import { messagesOf } from './messages.js';
-import { isServe, ordersIn, say, transactionsOf } from './summary.js';
+import { guestOf, onlyCarries, ordersIn, say, transactionsOf } from './summary.js';
 import { heldOn, isEther, nameOf } from './tokens.js';
 
 const LIST = new Intl.ListFormat('en-GB');
@@ -32,11 +32,21 @@ function ofResults(report, legs) {
   const messages = messagesOf(report.results, legs);
   const steps = messages.filter(({ kind, createsWrapper }) => kind === 'message' || (kind === 'call' && !createsWrapper));
   const step = steps.find(({ sent }) => sent) ?? steps[0];
-  if (!step) return ofSigners(report);
-  const { subject, actor } = whoSent(step, steps, transactionsOf(report, legs));
+  const transactions = transactionsOf(report, legs);
+  if (!step) return withoutSteps(report, transactions, messages.filter(({ kind }) => kind === 'view'));
+  const { subject, actor } = whoSent(step, steps, transactions);
   const answer = messages.find(({ call }) => call?.key === step.key);
   const more = steps.length > 1 ? ` It has ${plural(steps.length - 1, 'more step')}.` : '';
   return say`${subject} ${deed(step, answer, actor)}${proceeds(answer, actor)}.${more}`;
+}
+
+function withoutSteps(report, transactions, [view, ...others]) {
+  const guest = guestOf(report, transactions);
+  const start = guest ? say`${{ account: guest.from }} sent a transaction on ${guest.chain}.` : ofSigners(report);
+  if (!view) return start;
+  const { selector, sender, source } = view;
+  const more = others.length > 0 ? `, and ${plural(others.length, 'more view')}` : '';
+  return say`${start} It fetched ${{ selector }} from ${{ account: sender, chain: source }} on ${source}${more}.`;
 }
 
 /** The `actor` has signed the order or the transaction. An app that sends for it is named too. */
@@ -44,7 +54,7 @@ function whoSent(step, steps, transactions) {
   const at = (account) => ({ account, chain: step.source });
   const transaction = transactions.find(({ chain, index }) => chain === step.source && index === step.writtenIn);
   const orders = transaction ? ordersIn(transaction) : [];
-  if (!transaction || transaction.logsCut || orders.length > 1 || isServe(transaction, transaction.contracts)) {
+  if (!transaction || transaction.logsCut || orders.length > 1 || onlyCarries(transaction, transaction.contracts)) {
     return { subject: at(step.sender), actor: step.sender };
   }
   // Another contract can run a stranger's order beside its own calls.

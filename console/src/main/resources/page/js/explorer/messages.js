@@ -1,6 +1,6 @@
 // Turns the mailbox's logs into the arrows between an xT's rollups.
 
-import { parseParameters } from '../../lib/ox.js';
+import { hexOfNumber, keccak256, parseParameters } from '../../lib/ox.js';
 import { decode, selectorIn, valuesOf } from './abi.js';
 import { openCall, openReturn } from './carried.js';
 import { decodeLog } from './signatures.js';
@@ -8,14 +8,17 @@ import { decodeLog } from './signatures.js';
 // Orders encodes this message itself, so its ABI does not declare it.
 const MINIMUM = parseParameters('address account, address token, uint256 atLeast');
 const CALL_HEAD = 2 + 2 * 41;
-const RETURN_HEAD = 2 + 2 * 2;
+const RETURN_HEAD = 2 + 2 * 33;
+const QUESTION_HEAD = 2 + 2 * 48;
+const VIEW_LABEL = '0x76696577';
 
-const isBetween = (each, contract) => each.sender === contract && each.receiver === contract && each.label === '0x';
+const isBetween = (each, contract, label = '0x') => each.sender === contract && each.receiver === contract && each.label === label;
+const sessionOf = (message) => hexOfNumber(message.sessionId, { size: 32 });
 
 /**
  * Returns the messages, each after those that its sender had read before.
- * Each has the `kind` call, return, minimum or message. It also has the `logsBefore` its write and the `logsAfter` its
- * read, within those transactions. `writtenIn` is the writing transaction's place in its leg.
+ * Each has the `kind` call, return, view, minimum or message. It also has the `logsBefore` its write and the
+ * `logsAfter` its read, within those transactions. `writtenIn` is the writing transaction's place in its leg.
  *
  * @param results those of the xT's report
  * @param legs the answer of /calls, which names each rollup's contracts
@@ -26,7 +29,18 @@ export function messagesOf(results, legs) {
   // The empty message that ends an order's calls tells a reader nothing.
   const endsOrder = (message) => isBetween(message, contracts.get(message.source)?.orders) && message.data === '0x';
   const ordered = inOrder(steps).filter((message) => !endsOrder(message));
-  return ordered.map((message) => interpret(message, contracts.get(message.source), ordered));
+  // A Return names its Call by this hash.
+  const calls = new Map(ordered.filter(({ data }) => data.startsWith('0x00'))
+    .filter((each) => isBetween(each, contracts.get(each.source)?.router))
+    .map((each) => [`${each.source}>${each.destination}:${keccak256(sessionOf(each) + each.data.slice(2))}`, each]));
+  const questions = new Map(results.flatMap((leg) => questionsOf(leg, contracts)).map((each) => [keccak256(each), each]));
+  return ordered.map((message) => interpret(message, contracts.get(message.source), calls, questions));
+}
+
+/** Lists the questions that a leg's router has answered. An answer has only the hash of its question. */
+function questionsOf({ chainId, transactions }, contracts) {
+  return transactions.flatMap(({ logs }) => logs).filter((log) => log.address === contracts.get(String(chainId))?.router)
+    .map(decodeLog).filter((event) => event?.name === 'ViewAnswered').map((event) => valuesOf(event.fields).question);
 }
 
 /** Lists a leg's reads and writes. Any contract can emit these events, so only the mailbox's count. */
@@ -58,20 +72,23 @@ function inOrder(legs) {
   return [...sent.values()];
 }
 
-function interpret(message, contracts, all) {
+function interpret(message, contracts, calls, questions) {
   const callOf = (each) => (isBetween(each, contracts?.router) ? asCall(each, contracts) : null);
   const { data } = message;
   if (isBetween(message, contracts?.router) && data.startsWith('0x01') && data.length >= RETURN_HEAD) {
-    const number = BigInt(`0x${data.slice(4, RETURN_HEAD)}`);
-    const asked = all.find((each) =>
-      each.source === message.destination && each.destination === message.source &&
-      each.sessionId % 256n === number && callOf(each));
+    const asked = calls.get(`${message.destination}>${message.source}:0x${data.slice(4, RETURN_HEAD)}`);
     const call = asked && callOf(asked);
     if (call) {
       const result = `0x${data.slice(RETURN_HEAD)}`;
       const ends = { sender: call.receiver, receiver: call.sender };
       return openReturn({ ...message, ...ends, kind: 'return', selector: call.selector, data: result }, call);
     }
+  }
+  const question = isBetween(message, contracts?.router, VIEW_LABEL) ? questions.get(sessionOf(message)) : undefined;
+  if (question?.length >= QUESTION_HEAD) {
+    const [caller, target] = [`0x${question.slice(18, 58)}`, `0x${question.slice(58, QUESTION_HEAD)}`];
+    const asked = `0x${question.slice(QUESTION_HEAD)}`;
+    return { ...message, kind: 'view', sender: target, receiver: caller, selector: selectorIn(asked), asked };
   }
   const minimum = isBetween(message, contracts?.orders) && decode(MINIMUM, data.slice(2));
   if (minimum) return { ...message, kind: 'minimum', ...valuesOf(minimum) };

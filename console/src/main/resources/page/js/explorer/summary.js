@@ -100,9 +100,12 @@ async function tokenAt(local, chain, contracts, call) {
   return heldOn(chain, home && String(home) !== chain ? { home: String(home), address, chain } : { home: chain, address: local, chain });
 }
 
-/** Says whether a transaction only runs the calls of other rollups. */
-export const isServe = ({ to, selector }, contracts = {}) =>
-  functionName(selector) === 'serve' && [contracts.router, contracts.orders].includes(to);
+/** Says whether a transaction only carries calls or views between rollups. */
+export const onlyCarries = ({ to, selector }, contracts = {}) =>
+  ['serve', 'take', 'answer'].includes(functionName(selector)) && [contracts.router, contracts.orders].includes(to);
+
+/** Finds the plain transaction around which a sponsor has signed the xT. Its sender is none of the signers. */
+export const guestOf = ({ signers }, transactions) => transactions.find(({ from }) => !signers.includes(from));
 
 /** Leaves out the relayer's own calls, and those that the sentence about their tokens covers. */
 function ofTransaction(transaction, orders, messages) {
@@ -115,7 +118,7 @@ function ofTransaction(transaction, orders, messages) {
       say`${at(user)} called ${terms ? say`${{ selector: terms.selector }} on ` : ''}${at(app)} on rollup ${chain}.`);
   }
   if (!to) return [say`${at(from)} created a contract on rollup ${chain}.`];
-  if (isServe(transaction, contracts) || carries(to)) return [];
+  if (onlyCarries(transaction, contracts) || carries(to)) return [];
   const value = BigInt(transaction.value ?? 0);
   return [selector
     ? say`${at(from)} called ${{ selector }} on ${at(to)} on rollup ${chain}${value ? say` with ${ether(value)}` : ''}.`
@@ -133,6 +136,8 @@ function ofMessage(message, who) {
       unspent && say`${unspent} was not spent, and came back to ${to}.`,
     ].filter(Boolean);
   }
+  // The xT's signer chooses the questions, so the account need not have asked.
+  if (kind === 'view') return [say`${from} on rollup ${source} answered the view ${{ selector }} for ${to} on rollup ${destination}.`];
   if (kind !== 'call' || message.createsWrapper) return [];
   if (!sent) return [say`${from} on rollup ${source} called ${{ selector }} on ${to} on rollup ${destination}.`];
   const called = message.isTransfer || message.route ? '' : say`, and called ${{ selector }} on it`;
@@ -175,8 +180,12 @@ async function fees(report, transactions, orders, rpc) {
   const receipts = await Promise.all(transactions.map(({ chain, hash }) => rpc(chain, 'eth_getTransactionReceipt', hash)));
   const costs = receipts.map((receipt) => [receipt?.gasUsed, receipt?.effectiveGasPrice, receipt?.l1Fee ?? '0x0']);
   if (!costs.flat().every((number) => typeof number === 'string' && /^0x[0-9a-f]{1,32}$/.test(number))) return [];
-  const total = costs.reduce((sum, [gas, price, onL1]) => sum + BigInt(gas) * BigInt(price) + BigInt(onL1), 0n);
-  return [say`The fee was ${ether(total)} for gas.`];
+  const paid = costs.map(([gas, price, onL1]) => BigInt(gas) * BigInt(price) + BigInt(onL1));
+  const total = paid.reduce((sum, each) => sum + each, 0n);
+  const guest = guestOf(report, transactions);
+  if (!guest) return [say`The fee was ${ether(total)} for gas.`];
+  const own = paid[transactions.indexOf(guest)];
+  return [say`The fee was ${ether(own)} for gas. A sponsor paid ${ether(total - own)} more.`];
 }
 
 function noteOn({ home, address, chain, movesItself }) {

@@ -42,6 +42,8 @@ function titleOf(message) {
     case 'return':
       if (message.isTransfer) return 'Transfer accepted';
       return ['Return from ', name, message.returned || message.unspent ? ', with tokens' : null];
+    case 'view':
+      return ['Answer to the view ', name];
     case 'minimum':
       return [addressLink(message.account), ` must receive at least ${count(message.atLeast)} `,
         ...(message.token === ETHER ? ['wei'] : ['of ', addressLink(message.token)])];
@@ -55,6 +57,7 @@ function titleOf(message) {
 function content(message, index, contracts) {
   if (message.kind === 'minimum' || message.kind === 'missing' || message.data === '0x') return null;
   const pairs = message.kind === 'call' && !message.isPayload ? pairsOf(argumentsOf(message.data), contracts) : [];
+  if (message.kind === 'view') pairs.push(['question', bytes(message.asked)]);
   if (message.kind === 'message') pairs.push(['session', String(message.sessionId)]);
   return details(`message-${index}`, 'Data', facts([...pairs, ['data', bytes(message.data)]]));
 }

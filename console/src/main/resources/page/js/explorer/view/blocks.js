@@ -4,12 +4,15 @@
 import { ask, askRollup } from '../../ask.js';
 import { el } from '../../dom.js';
 import { count } from '../../text.js';
+import { explainRevert } from '../errors.js';
+import { askRelayer } from '../find.js';
 import { pathOf, queryOf } from '../paths.js';
 import { argumentsOf, functionName } from '../signatures.js';
 import {
   addressLink, badge, blockLink, bytes, facts, hint, link, logList, mono, notice, ownExplorer, PAGE_SIZE, paged, pager,
   pairsOf, panel, rollupLink, show, spaced, superblockLink, table, time, title, xtLink, xtList,
 } from './parts.js';
+import { wasCommitted } from './xts.js';
 
 const FINALITY = { ACCEPTED: ['Accepted', 'wait'], INCLUDED: ['In a superblock', 'good'], FINALIZED: ['Final', 'good'] };
 const COLUMNS = ['Block', 'Status', 'Transactions', 'xTs', 'Time'];
@@ -74,16 +77,24 @@ export async function transaction({ network, query }, chain, hash) {
     askRollup(chain, 'eth_getTransactionReceipt', hash),
     ask(`/api/v1/xts?hash=${hash}`).then((page) => page.items, () => []),
   ]);
-  if (!sent) return show(title('Not found', hash), notice(`Rollup ${chain} does not know this transaction.`));
+  const committed = xts.filter((xt) => wasCommitted(xt.status));
+  const relayed = committed.length > 0 ? null : await askRelayer(network, hash).then(
+    (known) => (String(known?.chainId) === chain ? relayerPanel(known) : null),
+    (failure) => notice(`The relayer may know more, but the request failed: ${failure.message}`));
+  if (!sent) {
+    return show(title(relayed ? 'Transaction' : 'Not found', hash), relayed, notice(`Rollup ${chain} does not know this transaction.`));
+  }
   const [number, value, gas, nonce] = [receipt?.blockNumber, sent.value, receipt?.gasUsed, sent.nonce].map(quantity);
   const result = receipt?.status === '0x1' ? badge('Success', 'good') : badge('Failed', 'bad');
   const input = String(sent.input);
+  const links = (all) => spaced(all.map((xt) => xtLink(xt.xtId)));
   const logs = Array.isArray(receipt?.logs) ? receipt.logs : [];
   show(
     title('Transaction', hash, receipt ? result : badge('Pending', 'wait'), ownExplorer(network, chain, 'tx', hash)),
+    relayed,
     panel('overview', null,
       facts([
-        ['Part of the xT', xts.length > 0 && spaced(xts.map((xt) => xtLink(xt.xtId)))],
+        committed.length > 0 ? ['Part of the xT', links(committed)] : ['Tried in the xT', xts.length > 0 && links(xts)],
         ['Rollup', rollupLink(chain)],
         ['Block', number !== null && blockLink(chain, number)],
         ['From', addressLink(String(sent.from))],
@@ -97,4 +108,20 @@ export async function transaction({ network, query }, chain, hash) {
       ]),
       hint('These facts come from the rollup’s own node.')),
     logs.length > 0 ? panel('logs', 'Logs', paged(query, 'logs', logs, logList)) : null);
+}
+
+/** A plain transaction that could not cross runs alone, so its receipt does not have the true reason. */
+function relayerPanel({ held, xtId, reason, revertData }) {
+  const revert = revertData ? explainRevert(revertData) : null;
+  const state = held ? 'The relayer holds this transaction, and has not given it to the rollup yet.' : 'The relayer has passed this transaction on.';
+  const hasFailed = reason && !held;
+  return panel(hasFailed ? 'failure' : 'relayer', null,
+    hasFailed ? el('p', { class: 'failure-words' }, reason) : el('p', { class: 'sentence' }, state),
+    facts([
+      ['Last problem', held && reason],
+      ['Error', revert?.words],
+      ...pairsOf(revert?.fields ?? []),
+      ['Revert data', revert && bytes(revertData)],
+      ['The relayer’s last xT', xtId && xtLink(xtId)],
+    ]));
 }

@@ -8,7 +8,7 @@ import { PLACES, STEP_NAMES } from '../../view/xts.js';
 import { explainReason, explainRevert, isBareRevert, servedCalls } from '../errors.js';
 import { messagesOf } from '../messages.js';
 import { pathOf } from '../paths.js';
-import { isServe } from '../summary.js';
+import { guestOf, onlyCarries } from '../summary.js';
 import { arrows } from './arrows.js';
 import {
   addressLink, badge, blockLink, bytes, details, facts, functionWords, hashLink, hint, logList, mono, notice, ownExplorer,
@@ -75,13 +75,15 @@ function draw(network, report, legs, summary) {
     title('Cross-chain transaction', report.xtId, statusBadge(report.status)),
     summary,
     progress.failed ? failure(report, legs) : null,
-    overview(report, progress),
+    overview(report, legs, progress),
     wasCommitted(report.status) ? [traffic(report, legs), results(network, report, legs)] : secret(report),
     timeline(report.timeline),
   ].flat();
 }
 
-function overview(report, progress) {
+function overview(report, legs, progress) {
+  const guest = guestOf(report, legs.flatMap(({ calls }) => calls));
+  const role = report.users ? 'Relayed by' : 'Signed by';
   const steps = progress.steps.map(({ name, place }) =>
     el('li', { class: 'step', 'data-place': place }, el('span', { class: 'step-name' }, STEP_NAMES[name]), hidden(PLACES[place])));
   const others = report.bundles.find((each) => each.slot === report.slot && each.sequence === report.sequence)?.ranWith;
@@ -91,7 +93,8 @@ function overview(report, progress) {
       ['Status', report.heldBack ? 'queued, and held back by a nonce or a balance' : progress.label],
       ['Rollups', report.chains.join(', ')],
       ['Order of', report.users && spaced(report.users.map((user) => addressLink(user)))],
-      [report.users ? 'Relayed by' : 'Signed by', spaced(report.signers.map((signer) => addressLink(signer)))],
+      ['Transaction of', guest && addressLink(guest.from)],
+      [guest ? 'Sponsored by' : role, spaced(report.signers.map((signer) => addressLink(signer)))],
       ['Submitted', time(report.queuedAt)],
       ['Deadline', !wasCommitted(report.status) && time(report.deadline)],
       ['Superblock', report.superblock !== undefined && superblockLink(report.superblock)],
@@ -131,7 +134,7 @@ function failure(report, legs) {
 
 /** Without a reason, the call is all that a reader can go by. */
 function bareWords(reason, call, { chainId, contracts }) {
-  const served = isServe(call, contracts) ? servedCalls(reason) : [];
+  const served = onlyCarries(call, contracts) ? servedCalls(reason) : [];
   const calls = (served.length > 0 ? served : [call])
     .flatMap(({ selector, to }) => [' or of ', functionWords(selector), ' on ', addressLink(to, contracts)]);
   return ['The call of ', ...calls.slice(1), ` failed on rollup ${chainId}, and gave no reason.`];
