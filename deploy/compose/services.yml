@@ -68,6 +68,7 @@ relayer:
   chains: [77777, 88888]
   fee-recipient: "0xfe01b688823ab8524a9c32d1483294b9afce5529"
   other-tokens-free: true
+  sponsor: { any-contract: true, hourly-budget: "100000000000000000000" }
   max-cost: "100000000000000000"
   keys:
     - "0x01a492e2dca430fc6915ec2371a836e5beb7817cd2eea08ff75d8248fc74ba72"

@@ -101,6 +101,8 @@ for resource, field in ("commitments", "hash"), ("txlists", "rawTxListHash"):
     known["hash"] = commitment[field]
     ask("/api/v1/chains/{chainId}/" + resource + "/{hash}")
 
+ask("/api/v1/relayer/transactions/{hash}", status=404)
+
 known["id"] = str(report["superblock"])
 for path, item in document["paths"].items():
     if "get" in item and (path, "get") not in asked:

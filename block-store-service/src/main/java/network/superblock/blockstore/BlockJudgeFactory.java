@@ -3,6 +3,7 @@ package network.superblock.blockstore;
 import java.util.Optional;
 import network.superblock.blockstore.execution.VerifyingClients;
 import network.superblock.clients.l1.RegistryReader;
+import network.superblock.contracts.CallRouterContract;
 import network.superblock.contracts.RegisteredRollup;
 import network.superblock.ethereum.ChainId;
 import network.superblock.protocol.NetworkId;
@@ -91,7 +92,8 @@ final class BlockJudgeFactory {
               mailbox,
               registry.finalized().mailboxCode().orElseThrow());
       return new BoundXtsCheck(
-          new L1DepthCheck(evidence, network.minL1Depth()), bindings.forMailbox(mailbox));
+          new L1DepthCheck(evidence, network.minL1Depth()),
+          bindings.forRollup(mailbox, CallRouterContract.address(mailbox)));
     }
   }
 

@@ -33,7 +33,8 @@ record Upstream(Kind kind, String name, @Nullable Long chainId, URI url) {
                   "chains/*/txlists",
                   "chains/*/preconfirmations");
         };
-    return resources.map(resource -> "/api/v1/" + resource + "/**").toList();
+    var paths = resources.map(resource -> "/api/v1/" + resource + "/**");
+    return (kind == Kind.RELAYER ? Stream.concat(paths, Stream.of("/wallet/*")) : paths).toList();
   }
 
   /** Returns the path below which the console offers the whole API of this one service. */

@@ -29,6 +29,9 @@ public final class KeyPool {
   /** One caller may hold this many keys for each that is free, in all groups together. */
   private static final int IN_ALL_GROUPS = 3;
 
+  /** This stands before the name of a guest's caller. No address or API key has such a name. */
+  static final String GUEST = "guest ";
+
   /**
    * Who holds a key.
    *
@@ -106,7 +109,10 @@ public final class KeyPool {
             .filter(it -> !hasOneGroup && it.group().equals(holder.group()) && !it.equals(holder))
             .distinct()
             .count();
-    return Collections.frequency(all, holder) + neighbours < free
+    // Guests pay no fee, so all of them together get the share of one caller.
+    var guests = all.stream().filter(it -> it.caller().startsWith(GUEST)).count();
+    return (!holder.caller().startsWith(GUEST) || guests < free)
+        && Collections.frequency(all, holder) + neighbours < free
         && inAll < (long) IN_ALL_GROUPS * free;
   }
 
@@ -149,6 +155,11 @@ public final class KeyPool {
       stored.putAll(justStored);
     }
     return open;
+  }
+
+  /** Finds a key, unless the operator has removed it. */
+  synchronized Optional<SigningKey> find(Address address) {
+    return Optional.ofNullable(keys.get(address));
   }
 
   synchronized void giveBack(SigningKey key) {

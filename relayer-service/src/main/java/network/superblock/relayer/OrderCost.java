@@ -38,11 +38,7 @@ record OrderCost(Wei now, Map<ChainId, Wei> most) {
    * transaction at {@code index}.
    */
   OrderCost plus(PreparedLeg leg, int index, long gas) {
-    var digits = index < leg.results().size() ? leg.results().get(index).l1Fee() : "";
-    if (!digits.matches("[0-9]{1,77}")) {
-      throw new IllegalArgumentException("the network names no L1 fee");
-    }
-    var l1Fee = new Wei(new BigInteger(digits));
+    var l1Fee = l1FeeOf(leg, index);
     var feeCap = leg.transactions().get(index).maxFeePerGas();
     var tip = leg.transactions().get(index).maxPriorityFeePerGas();
     // The fee cap is twice the base fee plus the tip.
@@ -50,6 +46,14 @@ record OrderCost(Wei now, Map<ChainId, Wei> most) {
     var more = new TreeMap<>(most);
     more.merge(leg.chainId(), Wei.of(feeCap).times(gas).plus(l1Fee), Wei::plus);
     return new OrderCost(now.plus(price.times(gas)).plus(l1Fee), more);
+  }
+
+  static Wei l1FeeOf(PreparedLeg leg, int index) {
+    var digits = index < leg.results().size() ? leg.results().get(index).l1Fee() : "";
+    if (!digits.matches("[0-9]{1,77}")) {
+      throw new IllegalArgumentException("the network names no L1 fee");
+    }
+    return new Wei(new BigInteger(digits));
   }
 
   /** Returns the cost at prices that are higher by a quarter. */

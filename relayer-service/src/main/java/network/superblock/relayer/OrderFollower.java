@@ -5,6 +5,7 @@ import java.time.Instant;
 import java.time.InstantSource;
 import java.util.function.Supplier;
 import network.superblock.ethereum.ChainId;
+import network.superblock.relayer.postgres.GuestRepository;
 import network.superblock.relayer.postgres.OrderRepository;
 import network.superblock.relayer.postgres.OrderRepository.Status;
 import network.superblock.service.lifecycle.Failures;
@@ -19,7 +20,7 @@ import reactor.core.publisher.Flux;
 import reactor.core.publisher.Mono;
 import reactor.core.scheduler.Schedulers;
 
-/** Follows the stored xTs, tries failed orders again, and watches the keys' ether. */
+/** Follows the stored xTs, tries failed orders and guests again, and watches the keys' ether. */
 @Component
 final class OrderFollower implements ServiceTask {
 
@@ -40,6 +41,8 @@ final class OrderFollower implements ServiceTask {
   private final RelayerProperties settings;
   private final OrderRelay relay;
   private final OrderRepository orders;
+  private final GuestRelay guestRelay;
+  private final GuestRepository guests;
   private final KeyFunds funds;
   private final InstantSource clock;
 
@@ -47,11 +50,15 @@ final class OrderFollower implements ServiceTask {
       RelayerProperties settings,
       OrderRelay relay,
       OrderRepository orders,
+      GuestRelay guestRelay,
+      GuestRepository guests,
       KeyFunds funds,
       InstantSource clock) {
     this.settings = settings;
     this.relay = relay;
     this.orders = orders;
+    this.guestRelay = guestRelay;
+    this.guests = guests;
     this.funds = funds;
     this.clock = clock;
   }
@@ -61,6 +68,11 @@ final class OrderFollower implements ServiceTask {
     repeat("following xTs", POLL, this::followXts);
     repeat("relaying orders again", OrderRelay.PAUSE.dividedBy(3), this::retryOrders);
     repeat("deleting old orders", Duration.ofHours(1), () -> orders.prune(ago(RETENTION)));
+    repeat("following guests", POLL, this::followGuests);
+    repeat(
+        "deleting old guests",
+        Duration.ofHours(1),
+        () -> guests.prune(ago(RETENTION), clock.instant()));
     for (var chain : settings.chains()) {
       repeat(
           "reading balances on rollup " + chain,
@@ -79,6 +91,15 @@ final class OrderFollower implements ServiceTask {
         .subscribeOn(Schedulers.boundedElastic())
         .flatMapMany(Flux::fromIterable)
         .flatMapDelayError(relay::follow, AT_A_TIME, 1)
+        .then();
+  }
+
+  private Mono<Void> followGuests() {
+    return guests
+        .takeDue(clock.instant())
+        .collectList()
+        .flatMapMany(Flux::fromIterable)
+        .flatMapDelayError(it -> blocking(() -> guestRelay.follow(it)), AT_A_TIME, 1)
         .then();
   }
 

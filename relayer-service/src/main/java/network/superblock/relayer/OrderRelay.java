@@ -71,17 +71,17 @@ public final class OrderRelay {
    * A stuck or underpriced xT holds its key for this long. The order then gets a new xT at new
    * prices. Unlike a withdrawal, an expiry costs the user no stake.
    */
-  private static final Duration XT_LIFETIME = Duration.ofSeconds(20);
+  static final Duration XT_LIFETIME = Duration.ofSeconds(20);
 
   /** An order is prepared with at most this many keys in a row. */
   private static final int KEYS_TO_TRY = 3;
 
-  private static final Wei ANY_ETHER = Wei.of(1);
+  static final Wei ANY_ETHER = Wei.of(1);
 
   /** An app can pass every simulation and fail in every block. */
-  private static final int MAX_ABORTS = 2;
+  static final int MAX_ABORTS = 2;
 
-  private static final Duration LONGEST_RELAY = Duration.ofHours(1);
+  static final Duration LONGEST_RELAY = Duration.ofHours(1);
   private static final Busy WILL_TRY_AGAIN =
       new Busy("The order's xT did not commit, and the relayer will try again. Ask again");
   private static final Overloaded NO_KEY =
@@ -147,7 +147,10 @@ public final class OrderRelay {
    * the orders to {@link #follow}, whose xTs have failed or are not known. It blocks.
    */
   List<Hash32> recordCommits() {
-    var open = keys.refresh(() -> orders.openXts().toStream().toList());
+    var open =
+        keys.refresh(() -> orders.openXts().toStream().toList()).stream()
+            .filter(it -> !it.caller().startsWith(KeyPool.GUEST))
+            .toList();
     var statuses = statusesOf(open.stream().map(OpenXt::xt).toList());
     var committed = new ArrayList<XtId>();
     var toFollow = new ArrayList<Hash32>();

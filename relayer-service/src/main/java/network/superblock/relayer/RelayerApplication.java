@@ -9,9 +9,9 @@ import org.springframework.boot.context.properties.EnableConfigurationProperties
 import org.springframework.context.annotation.Bean;
 import org.springframework.http.HttpMethod;
 
-/** Relays orders. The network does not need it, and does not trust it. */
+/** Relays orders and wallets' transactions. The network does not need it, and does not trust it. */
 @SpringBootApplication(proxyBeanMethods = false)
-@EnableConfigurationProperties(RelayerProperties.class)
+@EnableConfigurationProperties({RelayerProperties.class, SponsorProperties.class})
 public class RelayerApplication {
 
   public static final String NAME = "relayer-service";
@@ -26,6 +26,8 @@ public class RelayerApplication {
   @Bean
   AccessRules relayerAccessRules() {
     return AccessRules.of(
+        // Only a call that crosses needs the right to submit.
+        AccessRule.open(HttpMethod.POST, "/wallet/*"),
         AccessRule.submission(HttpMethod.POST, "/api/v1/orders"),
         AccessRule.submission(HttpMethod.POST, "/api/v1/orders/quote"));
   }

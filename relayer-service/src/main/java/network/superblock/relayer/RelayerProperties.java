@@ -45,7 +45,7 @@ public record RelayerProperties(
     @DefaultValue("false") boolean otherTokensFree,
     @DefaultValue("1000000000000000") @Positive BigInteger maxCost) {
 
-  private static final String ADDRESS = "0x\\p{XDigit}{40}";
+  static final String ADDRESS = "0x\\p{XDigit}{40}";
 
   /**
    * The rate at which orders pay for their gas with this token.

@@ -11,6 +11,10 @@
  * covers the {@code OrderCost}, {@code OrderRelay} stores the xT and then submits it. {@code
  * OrderFollower} takes the same steps for stored orders, so a restart needs no recovery of its own.
  *
+ * <p>A wallet's plain transaction comes through {@code WalletRpc}. If it crosses, {@code Sponsor}
+ * stores its cost and signs an xT around it, and {@code GuestRelay} stores both before the wallet
+ * gets its answer.
+ *
  * <p>The relayer has no inbox and no leader: one thread at a time works on an order, and unique
  * indexes in the schema {@code relayer_service} give each key one xT. It runs as one process,
  * because two would pick the same key.

@@ -70,6 +70,13 @@ class KeyPoolTest {
   }
 
   @Test
+  void guestsOfManyCallersLeaveKeysForOrders() {
+    assertThat(Stream.of("a", "b", "c").flatMap(it -> pool.take(KeyPool.GUEST + it, AB).stream()))
+        .hasSize(2);
+    assertThat(takeAll()).containsExactly(THIRD);
+  }
+
+  @Test
   void aKeyThatComesBackUnusedIsTheFirstChoiceAgain() {
     pool.giveBack(pool.take("any", AB).orElseThrow());
 

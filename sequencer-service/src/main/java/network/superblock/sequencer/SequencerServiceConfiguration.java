@@ -12,6 +12,7 @@ import network.superblock.clients.execution.geth.EngineToken;
 import network.superblock.clients.execution.geth.GethClient;
 import network.superblock.clients.execution.opstack.OpClient;
 import network.superblock.clients.jsonrpc.CallGuardFactory;
+import network.superblock.contracts.CallRouterContract;
 import network.superblock.ethereum.ChainId;
 import network.superblock.jsonrpc.JsonRpcClient;
 import network.superblock.messages.Sender;
@@ -133,7 +134,9 @@ class SequencerServiceConfiguration {
       NetworkProperties settings,
       SequencerSignatures signatures,
       SequencerProperties sequencer) {
-    var bindings = new BindingCache(network).forMailbox(sequencer.mailbox());
+    var bindings =
+        new BindingCache(network)
+            .forRollup(sequencer.mailbox(), CallRouterContract.address(sequencer.mailbox()));
     var op = Optional.ofNullable(sequencer.opStack()).map(it -> it.rules(settings.minL1Depth()));
     var buildsAhead = !(client instanceof AnvilClient);
     return new SequencerRules(

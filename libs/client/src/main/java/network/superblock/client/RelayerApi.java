@@ -5,7 +5,10 @@ import network.superblock.api.order.RelayedOrder;
 import network.superblock.api.order.RelayerTerms;
 import network.superblock.api.order.SignedOrder;
 import network.superblock.api.order.UnsignedOrder;
+import network.superblock.api.order.WalletTransactionReport;
+import network.superblock.ethereum.Hash32;
 import org.springframework.http.ResponseEntity;
+import org.springframework.web.bind.annotation.PathVariable;
 import org.springframework.web.bind.annotation.RequestBody;
 import org.springframework.web.service.annotation.GetExchange;
 import org.springframework.web.service.annotation.HttpExchange;
@@ -29,4 +32,8 @@ public interface RelayerApi {
    */
   @PostExchange("/orders")
   ResponseEntity<RelayedOrder> relay(@RequestBody SignedOrder order);
+
+  /** Reports on a transaction that a wallet has sent through the relayer. */
+  @GetExchange("/relayer/transactions/{hash}")
+  WalletTransactionReport transaction(@PathVariable Hash32 hash);
 }

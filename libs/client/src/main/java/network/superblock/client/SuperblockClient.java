@@ -117,6 +117,13 @@ public final class SuperblockClient {
   }
 
   /**
+   * Returns the address of the relayer's JSON-RPC for wallets, on which plain transactions cross.
+   */
+  public URI walletRpcUrl(ChainId rollup) {
+    return below("wallet", rollup.toString());
+  }
+
+  /**
    * Returns a client of a rollup's JSON-RPC, with this client's limits and API key. The console
    * does not pass the key on to the rollup.
    */

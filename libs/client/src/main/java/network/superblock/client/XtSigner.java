@@ -154,17 +154,34 @@ public final class XtSigner {
     if (chains != answers.size() || chains < Math.max(2, calls.legs().size())) {
       throw wrong("it lacks a leg, or has two for one rollup");
     }
-    var legs = new ArrayList<>(calls.legs());
-    for (var added : answers.subList(legs.size(), answers.size())) {
-      var sender = calls.serveFrom();
-      if (sender == null || added.transactions().size() != 1) {
-        throw wrong("it adds transactions on rollup " + added.chainId());
-      }
-      legs.add(
-          new UnsignedLeg(
-              added.chainId(), List.of(serve(sender, added.transactions().getFirst()))));
+    var legs = new ArrayList<UnsignedLeg>();
+    for (var answer : answers) {
+      var own =
+          legs.size() < calls.legs().size()
+              ? calls.legs().get(legs.size())
+              : new UnsignedLeg(answer.chainId(), List.of());
+      legs.add(withAddedCalls(own, answer.transactions(), calls.serveFrom()));
     }
     return legs;
+  }
+
+  /** Any leg may get a first call that fetches views, and an added leg may serve behind that. */
+  private UnsignedLeg withAddedCalls(
+      UnsignedLeg own, List<PreparedTransaction> prepared, @Nullable Address sender) {
+    var all = new ArrayList<>(own.calls());
+    if (sender != null && prepared.size() > all.size()) {
+      var first = prepared.getFirst().data();
+      if (CallRouterContract.fetchesViews(first) && first.size() <= MAX_SERVE_BYTES) {
+        all.addFirst(UnsignedCall.of(sender, contracts.router(), first));
+      }
+      if (own.calls().isEmpty() && prepared.size() == all.size() + 1) {
+        all.add(serve(sender, prepared.getLast()));
+      }
+    }
+    if (own.calls().isEmpty() && (all.isEmpty() || all.size() != prepared.size())) {
+      throw wrong("it adds transactions on rollup " + own.chainId());
+    }
+    return new UnsignedLeg(own.chainId(), all);
   }
 
   /** Rebuilds an added call. It may only serve other rollups' calls, and sends no ether. */

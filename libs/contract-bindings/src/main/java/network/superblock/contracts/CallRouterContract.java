@@ -3,19 +3,42 @@ package network.superblock.contracts;
 import static network.superblock.contracts.ContractArtifact.CALL_ROUTER;
 import static network.superblock.contracts.ContractArtifact.ERC7786_ADAPTER;
 
+import java.nio.ByteBuffer;
+import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.ConcurrentHashMap;
 import network.superblock.ethereum.Address;
 import network.superblock.ethereum.Bytes;
 import network.superblock.ethereum.ChainId;
+import network.superblock.ethereum.abi.AbiWord;
 
 /** Calls of the router, which carries ordinary calls between rollups. See docs/apps/calls.md. */
 public final class CallRouterContract {
+
+  /** One xT may ask this many questions. */
+  public static final int MAX_QUESTIONS = 8;
+
+  /** Deriving an address hashes the router's code, and each xT needs it. */
+  private static final Map<Address, Address> BY_MAILBOX = new ConcurrentHashMap<>();
+
+  /**
+   * A view that a contract wants from another rollup. See docs/apps/calls.md, "Views".
+   *
+   * @param chain the rollup that answers
+   * @param encoded that rollup's ID (8 bytes), the caller, the target and the call data
+   */
+  public record Question(ChainId chain, Bytes encoded) {
+    private static final int LEAST_SIZE = 48;
+    private static final int MAX_SIZE = 896;
+  }
 
   private CallRouterContract() {}
 
   /** Returns the router's address on every rollup of the network that has this mailbox. */
   public static Address address(Address mailbox) {
-    return Create2Deployer.addressOf(creation(mailbox));
+    return BY_MAILBOX.computeIfAbsent(mailbox, it -> Create2Deployer.addressOf(creation(it)));
   }
 
   /** Returns the address of the ERC-7786 adapter that uses this router. */
@@ -35,6 +58,48 @@ public final class CallRouterContract {
 
   public static boolean isServe(Bytes input) {
     return CALL_ROUTER.isCallOf("serve", input);
+  }
+
+  /** Makes the static calls of these questions, and sends their results to {@code home}. */
+  public static Bytes answer(ChainId home, List<Question> questions) {
+    return CALL_ROUTER.call("answer", home, questions.stream().map(Question::encoded).toList());
+  }
+
+  /** Reads and stores the answers, for the transactions behind it. */
+  public static Bytes take(List<Question> questions) {
+    return CALL_ROUTER.call("take", questions.stream().map(Question::encoded).toList());
+  }
+
+  /** Says whether this is a call of {@link #answer} or {@link #take}. */
+  public static boolean fetchesViews(Bytes input) {
+    return CALL_ROUTER.isCallOf("answer", input) || CALL_ROUTER.isCallOf("take", input);
+  }
+
+  /**
+   * Finds each {@code ViewMissing} in what a call has returned or reverted with. It looks
+   * everywhere, because a contract such as Multicall3 puts failures into its own result.
+   */
+  public static List<Question> missesIn(Bytes data) {
+    var head = Abi.selector("ViewMissing(bytes)").concat(Abi.encode((long) AbiWord.SIZE));
+    var found = new ArrayList<Question>();
+    for (var at = 0; at + head.size() <= data.size(); at++) {
+      if (data.get(at) == head.get(0) && data.slice(at, at + head.size()).equals(head)) {
+        var end = Math.min(data.size(), at + head.size() + AbiWord.SIZE + Question.MAX_SIZE);
+        questionIn(data.slice(at + Abi.SELECTOR_SIZE, end)).ifPresent(found::add);
+      }
+    }
+    return found;
+  }
+
+  private static Optional<Question> questionIn(Bytes arguments) {
+    try {
+      var encoded = new AbiValues(arguments).bytes();
+      var chain =
+          encoded.size() < Question.LEAST_SIZE ? 0 : ByteBuffer.wrap(encoded.toArray()).getLong();
+      return chain > 0 ? Optional.of(new Question(new ChainId(chain), encoded)) : Optional.empty();
+    } catch (AbiMismatchException _) {
+      return Optional.empty();
+    }
   }
 
   static Bytes creation(Address mailbox) {

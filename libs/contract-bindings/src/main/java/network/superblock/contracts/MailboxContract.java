@@ -22,6 +22,10 @@ import network.superblock.protocol.mailbox.MailboxMessage;
  */
 public final class MailboxContract {
 
+  /** The mailbox reverts with these words outside an xT. */
+  public static final String CLOSED =
+      "Superblock: this call crosses rollups. Use the network's wallet RPC or its SDK";
+
   private MailboxContract() {}
 
   /** Returns the init code. It names only the network's owner, and the mailbox starts closed. */

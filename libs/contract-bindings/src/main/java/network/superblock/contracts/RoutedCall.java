@@ -32,6 +32,7 @@ public record RoutedCall(Address target, Address app, Bytes selector) {
     var data = message.data();
     if (!message.header().sender().equals(router)
         || !message.header().receiver().equals(router)
+        || !message.header().label().isEmpty()
         || data.size() < CALL_HEAD
         || (data.get(0) != CALL && data.get(0) != POST)) {
       return Optional.empty();

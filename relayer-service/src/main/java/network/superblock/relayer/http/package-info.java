@@ -1,2 +1,2 @@
-/** Takes orders over HTTP, and tells the relayer's terms. */
+/** Takes orders and wallets' calls over HTTP, and tells the relayer's terms. */
 package network.superblock.relayer.http;

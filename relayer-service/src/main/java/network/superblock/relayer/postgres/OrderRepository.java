@@ -54,7 +54,12 @@ public interface OrderRepository extends Repository<OrderRepository.OrderRow, Ha
   Flux<OrderRow> findTop1000ByStatusAndChangedAtBeforeOrderByChangedAt(
       Status status, Instant before);
 
-  @Query("SELECT id, caller, sender, xt FROM relayed_order WHERE status = 'RELAYING'")
+  /** Lists the xTs of orders and of guests, because they share the keys. */
+  @Query(
+      """
+      SELECT id, caller, sender, xt FROM relayed_order WHERE status = 'RELAYING'
+      UNION ALL SELECT hash, 'guest ' || caller, sender, xt FROM wallet_transaction WHERE status = 'RELAYING'
+      """)
   Flux<OpenXt> openXts();
 
   /** Finds an order, the order that holds its nonce, and one with that nonce that has aborted. */

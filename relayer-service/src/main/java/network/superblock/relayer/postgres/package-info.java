@@ -1,2 +1,2 @@
-/** Stores the orders and their xTs. */
+/** Stores the orders, the guests and their xTs. */
 package network.superblock.relayer.postgres;

@@ -13,10 +13,8 @@ import network.superblock.sequencer.status.SequencerMonitor;
 import network.superblock.service.http.HttpProperties;
 import network.superblock.service.jsonrpc.JsonRpcServer;
 import network.superblock.service.jsonrpc.JsonRpcSockets;
-import network.superblock.service.security.Caller;
 import org.springframework.context.event.ContextClosedEvent;
 import org.springframework.context.event.EventListener;
-import org.springframework.http.HttpStatus;
 import org.springframework.http.MediaType;
 import org.springframework.web.bind.annotation.GetMapping;
 import org.springframework.web.bind.annotation.PostMapping;
@@ -57,19 +55,7 @@ class RpcController {
       description = "All calls were notifications",
       content = @Content)
   Mono<Void> call(ServerWebExchange exchange) {
-    var response = exchange.getResponse();
-    return server
-        .answer(exchange.getRequest().getBody(), maxBody, Caller.of(exchange))
-        .singleOptional()
-        .flatMap(answer -> {
-          if (answer.isEmpty()) {
-            response.setStatusCode(HttpStatus.NO_CONTENT);
-            return response.setComplete();
-          }
-          response.getHeaders().setContentType(MediaType.APPLICATION_JSON);
-          response.getHeaders().setContentLength(answer.get().length);
-          return response.writeWith(Mono.just(response.bufferFactory().wrap(answer.get())));
-        });
+    return server.serve(exchange, maxBody);
   }
 
   @Hidden

@@ -1,8 +1,9 @@
 package network.superblock.sequencer.http;
 
+import static network.superblock.service.jsonrpc.JsonRpcMethods.parsed;
+
 import java.util.HashSet;
 import java.util.List;
-import java.util.function.Supplier;
 import java.util.regex.Pattern;
 import network.superblock.clients.execution.ExecutionClient;
 import network.superblock.clients.execution.rpc.Hex;
@@ -230,13 +231,5 @@ final class RpcMethods {
       throw JsonRpcException.invalidParams("invalid argument 0: expected a 0x-prefixed hex string");
     }
     return parsed(() -> Bytes.fromHex(value.stringValue()));
-  }
-
-  private static <T> T parsed(Supplier<T> firstParameter) {
-    try {
-      return firstParameter.get();
-    } catch (IllegalArgumentException e) {
-      throw JsonRpcException.invalidParams("invalid argument 0: " + e.getMessage());
-    }
   }
 }

@@ -70,6 +70,8 @@ class JavaClientTest {
     readsTheGateway(watched(client.gateway()));
     readsASequencer(client.service("sequencer-" + A));
     assertThat(watched(client.relayer()).terms().address()).isEqualTo(Accounts.owner().address());
+    ProblemAssertions.assertRefused(
+        () -> watched(client.relayer()).transaction(xt.xtId().hash()), 404, "not-found");
     assertThat(client.network().rollups()).containsExactly(A, B);
 
     var reads =

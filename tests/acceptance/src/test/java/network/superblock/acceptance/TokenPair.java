@@ -26,6 +26,9 @@ import network.superblock.devnet.setup.ChainSetup;
 import network.superblock.ethereum.Address;
 import network.superblock.ethereum.Bytes;
 import network.superblock.ethereum.ChainId;
+import network.superblock.ethereum.transaction.SignedTransaction;
+import network.superblock.ethereum.transaction.Transaction;
+import network.superblock.ethereum.transaction.Wei;
 import network.superblock.protocol.XtId;
 import org.web3j.crypto.Credentials;
 import org.web3j.crypto.Sign;
@@ -78,6 +81,35 @@ public final class TokenPair {
   UnsignedXt transfer(Address receiver, long amount) {
     return UnsignedXt.of(
         A, UnsignedXt.UnsignedCall.of(owner.address(), on(A), transferTo(B, receiver, amount)));
+  }
+
+  /** Gives tokens and ether to a new user, both only on A. */
+  public DevKey newWallet(long amount) {
+    var user = newUser(amount);
+    var ether = Wei.of(100_000_000_000_000_000L);
+    var _ =
+        client(A)
+            .transact(
+                owner.signingKey(),
+                client(A).nextNonce(owner.address()),
+                Optional.of(user.address()),
+                ether,
+                Bytes.EMPTY);
+    return user;
+  }
+
+  /** Signs an ordinary transaction, which moves tokens to the same user on B. */
+  public SignedTransaction plainTransfer(
+      DevKey user, long nonce, long amount, long feeCap, long tip) {
+    var body =
+        Transaction.call(
+            nonce,
+            600_000,
+            Wei.of(feeCap),
+            Wei.of(tip),
+            on(A),
+            transferTo(B, user.address(), amount));
+    return SignedTransaction.sign(body, user.signingKey(), A);
   }
 
   private static Bytes transferTo(ChainId chain, Address receiver, long amount) {

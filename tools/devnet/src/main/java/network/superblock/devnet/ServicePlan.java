@@ -125,6 +125,8 @@ public final class ServicePlan {
         .with("relayer.fees[0].token", firstAppsGold)
         .with("relayer.fees[0].per-ether", BigInteger.TEN.pow(20))
         .with("relayer.other-tokens-free", true)
+        .with("relayer.sponsor.any-contract", true)
+        .with("relayer.sponsor.hourly-budget", BigInteger.TEN.pow(20))
         .with("relayer.max-cost", "100000000000000000");
   }
 

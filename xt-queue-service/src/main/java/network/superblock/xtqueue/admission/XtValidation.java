@@ -19,7 +19,7 @@ public sealed interface XtValidation permits XtValidation.Passed, AdmissionResul
   /**
    * The submission is a well-formed xT that all its signers have signed as a whole.
    *
-   * @param nonces one for each transaction, in order
+   * @param nonces one for each transaction but a guest, in order
    * @param objection why the registry or the time keeps it out now; ignored if it is in the queue
    *     already
    */
@@ -38,7 +38,7 @@ public sealed interface XtValidation permits XtValidation.Passed, AdmissionResul
       var priced =
           legs.stream()
               .flatMap(leg ->
-                  leg.transactions().stream()
+                  leg.bound().stream()
                       .map(it ->
                           NonceUse.of(leg.chain(), it, accounts.pricesOf(leg.chain()).l1Fees())))
               .toList();

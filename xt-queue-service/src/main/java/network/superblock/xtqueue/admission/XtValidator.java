@@ -11,6 +11,7 @@ import java.util.SortedSet;
 import java.util.TreeSet;
 import network.superblock.api.xt.XtSubmission;
 import network.superblock.api.xt.XtSubmission.SubmittedLeg;
+import network.superblock.contracts.CallRouterContract;
 import network.superblock.ethereum.Address;
 import network.superblock.ethereum.ChainId;
 import network.superblock.ethereum.Hash32;
@@ -93,7 +94,10 @@ public final class XtValidator {
     var nonces = new ArrayList<NonceUse>();
     for (var leg : bound.legs()) {
       var elsewhere =
-          mailboxes.mailboxOf(leg.chain()).flatMap(own -> bound.checkMailbox(leg.chain(), own));
+          mailboxes
+              .mailboxOf(leg.chain())
+              .flatMap(
+                  own -> bound.checkAddresses(leg.chain(), own, CallRouterContract.address(own)));
       if (elsewhere.isPresent()) {
         return refusal(elsewhere.get());
       }
@@ -101,8 +105,9 @@ public final class XtValidator {
       objection = objection.or(() -> nonceGap(leg.chain(), leg.transactions()));
       for (var signed : leg.transactions()) {
         objection = objection.or(() -> neverValid(leg.chain(), signed));
-        nonces.add(NonceUse.of(leg.chain(), signed, L1Fees.NONE));
       }
+      // A stranger may have wrapped a guest, so it holds no nonce and makes nobody a signer.
+      leg.bound().forEach(it -> nonces.add(NonceUse.of(leg.chain(), it, L1Fees.NONE)));
     }
     return new XtValidation.Passed(
         xt, xt.id(), bound.binding(), bound.legs(), nonces, now, objection);

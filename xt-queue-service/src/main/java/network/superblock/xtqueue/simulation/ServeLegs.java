@@ -61,6 +61,7 @@ final class ServeLegs implements Simulation.Legs {
   private final Address router;
   private final Address orders;
   private final Predicate<ChainId> isActive;
+  private final ViewCalls views;
 
   /** Each added rollup serves one call from each of these chains, in order. */
   private final SortedMap<ChainId, List<ChainId>> callers = new TreeMap<>();
@@ -74,11 +75,13 @@ final class ServeLegs implements Simulation.Legs {
     this.router = CallRouterContract.address(mailbox);
     this.orders = OrdersContract.address(mailbox);
     this.isActive = isActive;
+    this.views = new ViewCalls(router);
   }
 
   /** Returns the user's legs in their order, and then the added ones by chain ID. */
   List<UnsignedLeg> all() {
-    return Stream.concat(given.values().stream(), callers.keySet().stream().map(this::added))
+    return Stream.concat(given.keySet().stream(), callers.keySet().stream())
+        .map(this::legOn)
         .toList();
   }
 
@@ -89,10 +92,16 @@ final class ServeLegs implements Simulation.Legs {
 
   /** Returns the calls that a rollup's leg has by now. */
   List<SimulateLegRequest.Call> callsOn(ChainId chain) {
-    var leg = given.containsKey(chain) ? given.get(chain) : added(chain);
-    return leg.calls().stream()
+    return legOn(chain).calls().stream()
         .map(call -> LegPreparation.toSimulate(call, LegPreparation.ownGas(call)))
         .toList();
+  }
+
+  private UnsignedLeg legOn(ChainId chain) {
+    var leg = given.containsKey(chain) ? given.get(chain) : added(chain);
+    return signer
+        .map(it -> new UnsignedLeg(chain, views.before(leg.calls(), chain, it)))
+        .orElse(leg);
   }
 
   private UnsignedLeg added(ChainId chain) {
@@ -109,14 +118,17 @@ final class ServeLegs implements Simulation.Legs {
   public void answered(Planner planner, Round round, SimulatedLeg answer) {
     var partners = new TreeSet<>(round.partners());
     for (var peer : reachedWithoutLeg(round.chain(), answer)) {
-      if (signer.isPresent() && hasRoomForALeg() && isActive.test(peer)) {
+      if (mayAdd(peer)) {
         callers.put(peer, new ArrayList<>());
         partners.add(peer);
         planner.runAgain(peer);
       }
     }
+    var askedMore = askForViews(planner, round.chain(), answer);
     planner.answered(new Round(round.chain(), partners, round.inbox(), round.traced()), answer);
-    if (!partners.equals(round.partners()) && planner.hasSucceeded(round.chain())) {
+    if (askedMore) {
+      planner.runAgain(round.chain());
+    } else if (!partners.equals(round.partners()) && planner.hasSucceeded(round.chain())) {
       // Its gas is not right yet: begin pays for a pair's first roots, but only if it names the
       // pair.
       planner.runAgain(round.chain());
@@ -128,8 +140,31 @@ final class ServeLegs implements Simulation.Legs {
     }
   }
 
-  private boolean hasRoomForALeg() {
-    return callers.size() < MAX_ADDED && given.size() + callers.size() < RequestLimits.MAX_CHAINS;
+  /** Has the rollups answer what a leg has missed, and says whether a question is new. */
+  private boolean askForViews(Planner planner, ChainId asker, SimulatedLeg answer) {
+    var askedMore = false;
+    for (var question : ViewCalls.missedIn(answer)) {
+      var peer = question.chain();
+      var hasLeg = given.containsKey(peer) || callers.containsKey(peer);
+      if (signer.isPresent()
+          && given.containsKey(asker)
+          && (hasLeg || mayAdd(peer))
+          && views.add(asker, question)) {
+        if (!hasLeg) {
+          callers.put(peer, new ArrayList<>());
+        }
+        planner.runAgain(peer);
+        askedMore = true;
+      }
+    }
+    return askedMore;
+  }
+
+  private boolean mayAdd(ChainId peer) {
+    return signer.isPresent()
+        && isActive.test(peer)
+        && callers.size() < MAX_ADDED
+        && given.size() + callers.size() < RequestLimits.MAX_CHAINS;
   }
 
   /**
@@ -182,6 +217,11 @@ final class ServeLegs implements Simulation.Legs {
       return unservedCall(planner);
     }
     var data = refusal.revertData();
+    if (!CallRouterContract.missesIn(data).isEmpty()) {
+      return Optional.of(
+          "it misses a view; with serveFrom, one leg gets up to %d views from active rollups"
+              .formatted(CallRouterContract.MAX_QUESTIONS));
+    }
     return data.size() >= 4 && data.slice(0, 4).equals(SECOND_TRANSACTION)
         ? Optional.of(
             "two transactions of the leg call the same rollup; make both calls in one"
@@ -254,6 +294,7 @@ final class ServeLegs implements Simulation.Legs {
 
   private boolean isCall(MailboxMessage message) {
     return isBetween(router, message)
+        && message.header().label().isEmpty()
         && !message.data().isEmpty()
         && CALLS.contains(message.data().get(0));
   }

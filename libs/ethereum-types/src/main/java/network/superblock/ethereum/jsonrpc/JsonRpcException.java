@@ -49,6 +49,14 @@ public final class JsonRpcException extends RuntimeException {
     return new JsonRpcException("JSON-RPC", code, message, null);
   }
 
+  /**
+   * Says whether the code is that of {@link #limitExceeded} or {@link #internal}, which blame no
+   * call.
+   */
+  public boolean isTemporary() {
+    return code == -32005 || code == -32603;
+  }
+
   public int code() {
     return code;
   }

@@ -14,37 +14,52 @@ public sealed interface BindingCheck {
   /**
    * Decodes every transaction, recovers its sender, and checks the entries. The cost is one
    * signature recovery for each transaction. The caller still has to check the deadline, and the
-   * address of each mailbox that it knows ({@link Bound#checkMailbox}). It never throws.
+   * address of each mailbox that it knows ({@link Bound#checkAddresses}). It never throws.
    */
   static BindingCheck of(NetworkId network, XtRequest xt) {
     return BindingReader.read(network, xt);
   }
 
   /**
-   * Every sender has signed the whole xT.
+   * Every sender but a guest's has signed the whole xT.
    *
    * @param legs in the order of the request
+   * @param home present if the xT has a guest
    */
-  record Bound(XtBinding binding, List<BoundLeg> legs) implements BindingCheck {
+  record Bound(XtBinding binding, List<BoundLeg> legs, Optional<Home> home)
+      implements BindingCheck {
 
     public Bound {
       legs = List.copyOf(legs);
     }
 
-    /** Lists the senders, sorted and each once. */
+    /** Lists the senders, sorted and each once. A guest's is none of them. */
     public List<Address> signers() {
-      var all = legs.stream().flatMap(leg -> leg.transactions().stream());
+      var all = legs.stream().flatMap(leg -> leg.bound().stream());
       return all.map(SignedTransaction::sender).distinct().sorted().toList();
     }
 
-    /** Refuses the xT if its entries on {@code chain} name another address than the mailbox's. */
-    public Optional<Refused> checkMailbox(ChainId chain, Address mailbox) {
+    /**
+     * Refuses the xT if its entries on {@code chain} name another address than the mailbox's, or if
+     * it has a guest and calls another router.
+     */
+    public Optional<Refused> checkAddresses(ChainId chain, Address mailbox, Address router) {
       return legs.stream()
           .filter(leg -> leg.chain().equals(chain) && !leg.mailbox().equals(mailbox))
           .findFirst()
-          .map(leg -> BindingReader.wrongMailbox(chain, leg.mailbox(), mailbox));
+          .map(leg -> BindingReader.wrongMailbox(chain, leg.mailbox(), mailbox))
+          .or(() ->
+              home.filter(it -> !it.router().equals(router))
+                  .map(it -> BindingReader.wrongRouter(it, router)));
     }
   }
+
+  /**
+   * The rollup of a guest.
+   *
+   * @param router the contract that all other transactions of its xT call
+   */
+  record Home(ChainId chain, Address router) {}
 
   /**
    * The decoded transactions for one rollup.
@@ -55,6 +70,11 @@ public sealed interface BindingCheck {
 
     public BoundLeg {
       transactions = List.copyOf(transactions);
+    }
+
+    /** Lists the transactions that carry the binding, which are all but a guest. */
+    public List<SignedTransaction> bound() {
+      return GuestForm.isHome(this) ? transactions.subList(0, GuestForm.INDEX) : transactions;
     }
   }
 

@@ -59,9 +59,9 @@ final class BindingReader {
   }
 
   private static BindingCheck bind(NetworkId network, List<BoundLeg> legs) {
-    var unsigned = new ArrayList<XtBinding.Unsigned>();
+    var parts = new ArrayList<XtBinding.Part>();
     for (var leg : legs) {
-      for (var i = 0; i < leg.transactions().size(); i++) {
+      for (var i = 0; i < leg.bound().size(); i++) {
         var signed = leg.transactions().get(i);
         var flaw = flawOf(signed.body(), leg.mailbox());
         if (flaw.isPresent()) {
@@ -69,14 +69,18 @@ final class BindingReader {
         }
         var entries = signed.body().accessList();
         var body = signed.body().withAccessList(entries.subList(0, entries.size() - 1));
-        unsigned.add(new XtBinding.Unsigned(leg.chain(), signed.sender(), body));
+        parts.add(new XtBinding.Unsigned(leg.chain(), signed.sender(), body));
+      }
+      if (GuestForm.isHome(leg)) {
+        var guest = leg.transactions().getLast();
+        parts.add(new XtBinding.Guest(leg.chain(), guest.sender(), guest.hash()));
       }
     }
     var seconds = deadlineIn(entryOf(legs.getFirst().transactions().getFirst()));
-    var binding = XtBinding.of(network, Instant.ofEpochSecond(seconds.longValue()), unsigned);
+    var binding = XtBinding.of(network, Instant.ofEpochSecond(seconds.longValue()), parts);
     for (var leg : legs) {
       var expected = binding.entry(leg.mailbox());
-      for (var i = 0; i < leg.transactions().size(); i++) {
+      for (var i = 0; i < leg.bound().size(); i++) {
         if (!entryOf(leg.transactions().get(i)).equals(expected)) {
           return refused(
               Fault.UNBOUND,
@@ -87,7 +91,14 @@ final class BindingReader {
         }
       }
     }
-    return new Bound(binding, legs);
+    // A second home fails the form of the first one's other legs.
+    var home = legs.stream().filter(GuestForm::isHome).findFirst();
+    return home.<BindingCheck>flatMap(it -> GuestForm.refusalOf(it, legs))
+        .orElseGet(() ->
+            new Bound(
+                binding,
+                legs,
+                home.map(it -> new BindingCheck.Home(it.chain(), GuestForm.routerOf(it)))));
   }
 
   /** Says what is wrong with the form of a transaction's entry, if anything. */
@@ -125,7 +136,15 @@ final class BindingReader {
     return refused(Fault.UNBOUND, chain, 0, text);
   }
 
-  private static Refused refused(Fault fault, ChainId chain, int index, String text) {
+  static Refused wrongRouter(BindingCheck.Home home, Address router) {
+    return refused(
+        Fault.UNBOUND,
+        home.chain(),
+        0,
+        " accompanies a guest, so it must call the router " + router);
+  }
+
+  static Refused refused(Fault fault, ChainId chain, int index, String text) {
     return new Refused(fault, chain, index, "Transaction " + index + " of chain " + chain + text);
   }
 }

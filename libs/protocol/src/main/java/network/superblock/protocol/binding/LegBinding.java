@@ -25,13 +25,13 @@ public sealed interface LegBinding {
   /** No block may hold the xT. The message names the transaction. */
   record Invalid(String message) implements LegBinding {}
 
-  /** Completes a check with the address of the rollup's mailbox. */
-  static LegBinding of(BindingCheck check, ChainId chain, Address mailbox) {
+  /** Completes a check with the addresses of the rollup's mailbox and router. */
+  static LegBinding of(BindingCheck check, ChainId chain, Address mailbox, Address router) {
     return switch (check) {
       case BindingCheck.Refused refused -> new Invalid(refused.message());
       case BindingCheck.Bound bound ->
           bound
-              .checkMailbox(chain, mailbox)
+              .checkAddresses(chain, mailbox, router)
               .<LegBinding>map(refused -> new Invalid(refused.message()))
               .orElse(new Valid(bound.binding()));
     };

@@ -21,7 +21,7 @@ import network.superblock.protocol.NetworkId;
  * entry of its access list, so whoever signs one transaction signs the whole xT. {@link
  * BindingCheck} checks a signed xT. See docs/spec/xt.md, "The binding".
  *
- * @param hash covers the network, the deadline and all transactions, but no signature
+ * @param hash covers the network, the deadline and all transactions, but no bound one's signature
  * @param deadline the latest timestamp of a block that may hold the xT, in whole seconds
  */
 public record XtBinding(Hash32 hash, Instant deadline) {
@@ -37,12 +37,33 @@ public record XtBinding(Hash32 hash, Instant deadline) {
 
   private static final byte[] DOMAIN = Keccak256.hash("Superblock xT binding v1".getBytes(UTF_8));
 
+  /** One transaction of an xT, as the binding hash covers it. */
+  public sealed interface Part {
+    ChainId chain();
+
+    Address sender();
+
+    Hash32 digest();
+  }
+
+  /**
+   * The one transaction that may lack the entry; see {@link GuestForm}.
+   *
+   * @param digest the transaction's hash
+   */
+  public record Guest(ChainId chain, Address sender, Hash32 digest) implements Part {}
+
   /**
    * One transaction of an xT before it is bound and signed.
    *
    * @param body the transaction without the entry; its gas limit includes {@link #ENTRY_GAS}
    */
-  public record Unsigned(ChainId chain, Address sender, Transaction body) {}
+  public record Unsigned(ChainId chain, Address sender, Transaction body) implements Part {
+    @Override
+    public Hash32 digest() {
+      return body.signingHash(chain);
+    }
+  }
 
   public XtBinding {
     if (!deadline.truncatedTo(ChronoUnit.SECONDS).equals(deadline)
@@ -59,7 +80,8 @@ public record XtBinding(Hash32 hash, Instant deadline) {
    * @param transactions all of them, leg after leg, in the order of the request
    * @throws IllegalArgumentException if the deadline is not a whole second of 1970 to 9999
    */
-  public static XtBinding of(NetworkId network, Instant deadline, List<Unsigned> transactions) {
+  public static XtBinding of(
+      NetworkId network, Instant deadline, List<? extends Part> transactions) {
     var hasher =
         new Keccak256()
             .update(DOMAIN)
@@ -69,7 +91,7 @@ public record XtBinding(Hash32 hash, Instant deadline) {
       hasher
           .update(AbiWord.of(transaction.chain()).bytes())
           .update(AbiWord.of(transaction.sender()).bytes())
-          .update(transaction.body().signingHash(transaction.chain()).bytes());
+          .update(transaction.digest().bytes());
     }
     return new XtBinding(Hash32.of(hasher.digest()), deadline);
   }

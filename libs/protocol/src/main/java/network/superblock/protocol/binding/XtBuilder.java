@@ -6,6 +6,7 @@ import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.SequencedMap;
+import java.util.function.Function;
 import network.superblock.ethereum.Address;
 import network.superblock.ethereum.Bytes;
 import network.superblock.ethereum.ChainId;
@@ -19,7 +20,7 @@ import network.superblock.protocol.message.XtRequest;
 /** Binds and signs a whole xT, for a caller that holds all of its keys. */
 public final class XtBuilder {
 
-  private record Call(Signer key, Transaction body) {}
+  private record Call(XtBinding.Part part, Function<XtBinding, Bytes> signing) {}
 
   private final NetworkId network;
   private final Address mailbox;
@@ -44,19 +45,25 @@ public final class XtBuilder {
    * @param body without the entry; its gas limit must include {@link XtBinding#ENTRY_GAS}
    */
   public XtBuilder add(ChainId chain, Signer key, Transaction body) {
-    legs.computeIfAbsent(chain, _ -> new ArrayList<>()).add(new Call(key, body));
+    return append(
+        new XtBinding.Unsigned(chain, key.address(), body),
+        binding -> SignedTransaction.sign(binding.attachTo(body, mailbox), key, chain).raw());
+  }
+
+  /** Appends somebody's signed transaction as it is. The xT must then have {@link GuestForm}. */
+  public XtBuilder addGuest(ChainId chain, SignedTransaction guest) {
+    return append(new XtBinding.Guest(chain, guest.sender(), guest.hash()), _ -> guest.raw());
+  }
+
+  private XtBuilder append(XtBinding.Part part, Function<XtBinding, Bytes> signing) {
+    legs.computeIfAbsent(part.chain(), _ -> new ArrayList<>()).add(new Call(part, signing));
     return this;
   }
 
   /** Computes the binding of the transactions so far. */
   public XtBinding binding() {
-    var unsigned = new ArrayList<XtBinding.Unsigned>();
-    legs.forEach((chain, calls) -> {
-      for (var call : calls) {
-        unsigned.add(new XtBinding.Unsigned(chain, call.key().address(), call.body()));
-      }
-    });
-    return XtBinding.of(network, deadline, unsigned);
+    var parts = legs.values().stream().flatMap(List::stream).map(Call::part).toList();
+    return XtBinding.of(network, deadline, parts);
   }
 
   /**
@@ -68,11 +75,7 @@ public final class XtBuilder {
     var binding = binding();
     var signed = new ArrayList<TransactionRequest>();
     legs.forEach((chain, calls) -> {
-      var raw = new ArrayList<Bytes>();
-      for (var call : calls) {
-        var bound = binding.attachTo(call.body(), mailbox);
-        raw.add(SignedTransaction.sign(bound, call.key(), chain).raw());
-      }
+      var raw = calls.stream().map(call -> call.signing().apply(binding)).toList();
       signed.add(new TransactionRequest(chain, raw));
     });
     return new XtRequest(signed);

@@ -201,8 +201,8 @@ class XtBindingTest {
   void refusesEntriesUnderAnotherAddressThanTheRollupsMailbox() {
     var bound = (Bound) BindingCheck.of(NETWORK, swap.sign());
 
-    assertThat(bound.checkMailbox(B, MAILBOX)).isEmpty();
-    assertThat(bound.checkMailbox(B, TO)).map(Refused::fault).contains(Fault.UNBOUND);
+    assertThat(bound.checkAddresses(B, MAILBOX, TO)).isEmpty();
+    assertThat(bound.checkAddresses(B, TO, TO)).map(Refused::fault).contains(Fault.UNBOUND);
   }
 
   @Test

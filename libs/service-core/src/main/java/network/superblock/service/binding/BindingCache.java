@@ -29,9 +29,9 @@ public final class BindingCache {
     this.network = network;
   }
 
-  /** Returns the source for a rollup whose mailbox has this address. */
-  public BindingSource forMailbox(Address mailbox) {
-    return (xt, chain) -> LegBinding.of(check(xt), chain, mailbox);
+  /** Returns the source for a rollup whose mailbox and router have these addresses. */
+  public BindingSource forRollup(Address mailbox, Address router) {
+    return (xt, chain) -> LegBinding.of(check(xt), chain, mailbox, router);
   }
 
   private BindingCheck check(XtRequest xt) {
@@ -61,13 +61,14 @@ public final class BindingCache {
 
   /** Drops the transactions from a check. They may take 128 KiB, and no caller needs them. */
   private static BindingCheck withoutTransactions(BindingCheck check) {
-    if (!(check instanceof BindingCheck.Bound(var binding, var legs))) {
+    if (!(check instanceof BindingCheck.Bound(var binding, var legs, var home))) {
       return check;
     }
     return new BindingCheck.Bound(
         binding,
         legs.stream()
             .map(leg -> new BindingCheck.BoundLeg(leg.chain(), leg.mailbox(), List.of()))
-            .toList());
+            .toList(),
+        home);
   }
 }

@@ -121,6 +121,7 @@ public class HttpAutoConfiguration {
       others.registerCorsConfiguration("/api/**", allowing(List.of("*"), "GET", "HEAD"));
       // The console serves JSON-RPC here. A WebSocket begins with a GET.
       others.registerCorsConfiguration("/rpc/*", allowing(List.of("*"), "GET", "POST"));
+      others.registerCorsConfiguration("/wallet/*", allowing(List.of("*"), "POST"));
       // A sequencer serves JSON-RPC at the root. No other service takes a POST there.
       others.registerCorsConfiguration("/", allowing(List.of("*"), "GET", "POST"));
     }

@@ -1,5 +1,7 @@
 package network.superblock.service.jsonrpc;
 
+import java.util.function.Supplier;
+import network.superblock.ethereum.jsonrpc.JsonRpcException;
 import network.superblock.service.security.Caller;
 import reactor.core.publisher.Mono;
 import tools.jackson.databind.JsonNode;
@@ -8,9 +10,17 @@ import tools.jackson.databind.node.ArrayNode;
 /** The methods that a JSON-RPC server offers. */
 public interface JsonRpcMethods {
 
-  /**
-   * Gives the result of a call, or fails with a {@link
-   * network.superblock.ethereum.jsonrpc.JsonRpcException}.
-   */
+  /** Gives the result of a call, or fails with a {@link JsonRpcException}. */
   Mono<JsonNode> call(Caller caller, String method, ArrayNode parameters);
+
+  /**
+   * Reads a call's first parameter, and turns an IllegalArgumentException into the caller's error.
+   */
+  static <T> T parsed(Supplier<T> firstParameter) {
+    try {
+      return firstParameter.get();
+    } catch (IllegalArgumentException e) {
+      throw JsonRpcException.invalidParams("invalid argument 0: " + e.getMessage());
+    }
+  }
 }

@@ -19,6 +19,9 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import org.springframework.core.io.buffer.DataBuffer;
 import org.springframework.core.io.buffer.DataBufferUtils;
+import org.springframework.http.HttpStatus;
+import org.springframework.http.MediaType;
+import org.springframework.web.server.ServerWebExchange;
 import reactor.core.publisher.Flux;
 import reactor.core.publisher.Mono;
 import tools.jackson.core.JacksonException;
@@ -71,8 +74,24 @@ public final class JsonRpcServer {
   }
 
   /** Returns a server of other methods, which shares this one's memory. */
-  JsonRpcServer with(JsonRpcMethods others) {
+  public JsonRpcServer with(JsonRpcMethods others) {
     return new JsonRpcServer(others, memory);
+  }
+
+  /** Answers an HTTP request whose body has at most {@code maxBytes}. */
+  public Mono<Void> serve(ServerWebExchange exchange, int maxBytes) {
+    var response = exchange.getResponse();
+    return answer(exchange.getRequest().getBody(), maxBytes, Caller.of(exchange))
+        .singleOptional()
+        .flatMap(answer -> {
+          if (answer.isEmpty()) {
+            response.setStatusCode(HttpStatus.NO_CONTENT);
+            return response.setComplete();
+          }
+          response.getHeaders().setContentType(MediaType.APPLICATION_JSON);
+          response.getHeaders().setContentLength(answer.get().length);
+          return response.writeWith(Mono.just(response.bufferFactory().wrap(answer.get())));
+        });
   }
 
   /**

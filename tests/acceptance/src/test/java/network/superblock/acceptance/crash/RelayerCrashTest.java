@@ -13,6 +13,7 @@ import network.superblock.acceptance.WholeNetwork;
 import network.superblock.api.order.SignedOrder;
 import network.superblock.client.ApiException;
 import network.superblock.client.RelayerApi;
+import network.superblock.contracts.node.NodeClient;
 import network.superblock.devnet.chain.DevKey;
 import network.superblock.devnet.setup.Accounts;
 import org.junit.jupiter.api.AfterEach;
@@ -96,6 +97,23 @@ class RelayerCrashTest {
     token.limitMinting(500);
     var _ = token.relay(order);
     assertThat(token.balance(B, user.address())).isEqualTo(10);
+  }
+
+  @Test
+  void guestsThatWereStoredCrossWithoutTheirWallet() {
+    var sender = token.newWallet(100);
+    var wallet = new NodeClient(network.clientOf(RELAYER).walletRpcUrl(A));
+    var second = wallet.send(token.plainTransfer(sender, 1, 20, 10_000_000_000L, 1).raw());
+    var first = token.plainTransfer(sender, 0, 10, 10_000_000_000L, 1);
+    network.arm(RELAYER, "relayer.guest-stored", "pause");
+    var _ = CompletableFuture.supplyAsync(() -> wallet.send(first.raw()));
+    network.awaitReached(RELAYER, "relayer.guest-stored");
+    network.kill(RELAYER);
+
+    network.restart(RELAYER);
+
+    wallet.awaitSuccess(second);
+    assertThat(token.balance(A, sender.address())).isEqualTo(70);
   }
 
   private void killAt(String point, SignedOrder order) {

@@ -3,6 +3,7 @@ package network.superblock.protocol.sequencer.api;
 import java.util.SortedSet;
 import java.util.TreeSet;
 import network.superblock.ethereum.Bytes;
+import network.superblock.protocol.binding.GuestForm;
 import network.superblock.protocol.sequencer.voting.BundleParticipation;
 
 /**
@@ -11,12 +12,15 @@ import network.superblock.protocol.sequencer.voting.BundleParticipation;
  */
 public sealed interface SequencerState {
 
-  /** Lists the running legs' transactions, so that no block takes one alone from the mempool. */
+  /**
+   * Lists the running legs' transactions, so that no block takes one alone from the mempool. It
+   * leaves out guests, or anybody could hold up a stranger's transaction by wrapping it.
+   */
   default SortedSet<Bytes> withheld() {
     var transactions = new TreeSet<Bytes>();
     if (this instanceof BuildingLocked(BundleParticipation.Taken taken)) {
       for (var each : taken.legs().top()) {
-        transactions.addAll(each.leg().transactions());
+        transactions.addAll(GuestForm.withoutGuest(each.leg().transactions()));
       }
     }
     return transactions;

@@ -1,0 +1,417 @@
+package network.superblock.relayer;
+
+import static java.util.Objects.requireNonNull;
+
+import com.github.benmanes.caffeine.cache.Caffeine;
+import com.github.benmanes.caffeine.cache.LoadingCache;
+import java.math.BigInteger;
+import java.time.Duration;
+import java.time.Instant;
+import java.time.InstantSource;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.locks.ReentrantLock;
+import java.util.function.LongSupplier;
+import network.superblock.api.xt.SignedWithdrawal;
+import network.superblock.api.xt.XtSubmission;
+import network.superblock.client.ApiException;
+import network.superblock.client.SuperblockClient;
+import network.superblock.ethereum.Address;
+import network.superblock.ethereum.Bytes;
+import network.superblock.ethereum.ChainId;
+import network.superblock.ethereum.Hash32;
+import network.superblock.ethereum.jsonrpc.JsonRpcException;
+import network.superblock.ethereum.transaction.SignedTransaction;
+import network.superblock.ethereum.transaction.Transaction;
+import network.superblock.ethereum.transaction.TransactionDecoder;
+import network.superblock.ethereum.transaction.TransactionDecoding;
+import network.superblock.ethereum.transaction.Wei;
+import network.superblock.protocol.UntrustedText;
+import network.superblock.protocol.binding.WithdrawalSignature;
+import network.superblock.protocol.queue.NonceBook;
+import network.superblock.protocol.queue.RequestLimits;
+import network.superblock.protocol.queue.StatusName;
+import network.superblock.relayer.RollupNodes.Alone;
+import network.superblock.relayer.postgres.GuestRepository;
+import network.superblock.relayer.postgres.GuestRepository.GuestNonce;
+import network.superblock.relayer.postgres.GuestRepository.GuestRow;
+import network.superblock.relayer.postgres.GuestRepository.Status;
+import network.superblock.service.failpoint.Failpoints;
+import network.superblock.service.security.Caller;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+import org.springframework.dao.DuplicateKeyException;
+import org.springframework.stereotype.Component;
+import reactor.core.publisher.Mono;
+import tools.jackson.databind.json.JsonMapper;
+
+/**
+ * Brings a wallet's transaction into a block: as a guest if it crosses, and otherwise through the
+ * mempool. {@link OrderFollower} moves each held one on from its stored state, so a restart needs
+ * no recovery of its own. Its methods block. Safe for many threads. See docs/apps/wallets.md.
+ */
+@Component
+final class GuestRelay {
+
+  /** A guest gets no new xT after this time, but goes to the mempool. */
+  private static final Duration TIME_TO_CROSS = Duration.ofMinutes(1);
+
+  private static final Duration QUEUE_TIMEOUT = Duration.ofSeconds(5);
+  private static final int PLACES = 1_024;
+  private static final int REPLACEMENT_PERCENT = 110;
+  private static final Logger log = LoggerFactory.getLogger(GuestRelay.class);
+
+  private record Nonce(ChainId chain, Address account, long value) {}
+
+  /** A transaction and its replacement share a lock. */
+  private final LoadingCache<Nonce, ReentrantLock> locks =
+      Caffeine.newBuilder().weakValues().build(_ -> new ReentrantLock());
+
+  private final Sponsor sponsor;
+  private final RollupNodes nodes;
+  private final KeyPool keys;
+  private final GuestRepository guests;
+  private final SuperblockClient network;
+  private final JsonMapper json;
+  private final InstantSource clock;
+
+  GuestRelay(
+      Sponsor sponsor,
+      RollupNodes nodes,
+      KeyPool keys,
+      GuestRepository guests,
+      SuperblockClient network,
+      JsonMapper json,
+      InstantSource clock) {
+    this.sponsor = sponsor;
+    this.nodes = nodes;
+    this.keys = keys;
+    this.guests = guests;
+    this.network = network.withTimeout(QUEUE_TIMEOUT);
+    this.json = json;
+    this.clock = clock;
+  }
+
+  /**
+   * Returns once the mempool or Postgres has the transaction, or throws a {@link JsonRpcException}.
+   */
+  void send(Caller caller, ChainId chain, SignedTransaction signed) {
+    alone(new Nonce(chain, signed.sender(), signed.nonce()), () -> take(caller, chain, signed));
+  }
+
+  /** Takes a held transaction's next step. */
+  void follow(GuestNonce due) {
+    alone(
+        new Nonce(due.chain(), due.account(), due.nonce()),
+        () -> held(due.hash()).ifPresent(this::advance));
+  }
+
+  /** Finds a transaction that the relayer holds. */
+  Optional<SignedTransaction> find(ChainId chain, Hash32 hash) {
+    return held(hash).filter(row -> row.chain().equals(chain)).map(GuestRelay::decode);
+  }
+
+  /**
+   * Raises a node's pending nonce beyond the held transactions, and those in its mempool behind
+   * them.
+   */
+  long pendingNonce(ChainId chain, Address account, LongSupplier ofNode) {
+    // In this order, a transaction that moves from here to the node is seen at least once.
+    var first = guests.from(chain, account, 0).filter(GuestNonce::isHeld).blockFirst();
+    var next = ofNode.getAsLong();
+    if (first != null && first.nonce() <= next) {
+      var taken = guests.from(chain, account, next).map(GuestNonce::nonce).toStream().toList();
+      while (taken.contains(next)) {
+        next++;
+      }
+    }
+    return next;
+  }
+
+  private void alone(Nonce nonce, Runnable step) {
+    var lock = locks.get(nonce);
+    lock.lock();
+    try {
+      step.run();
+    } finally {
+      lock.unlock();
+    }
+  }
+
+  private void take(Caller caller, ChainId chain, SignedTransaction signed) {
+    // The nonce comes before the execution, or an approval could be mined between the two.
+    var mined = nodes.minedNonce(chain, signed.sender());
+    var known = guests.from(chain, signed.sender(), mined).toStream().toList();
+    var same = known.stream().filter(it -> it.hash().equals(signed.hash())).findFirst();
+    if (same.filter(GuestNonce::isHeld).isPresent()) {
+      return;
+    }
+    var rivals =
+        known.stream()
+            .filter(it -> it.isHeld() && it.nonce() == signed.nonce())
+            .flatMap(it -> held(it.hash()).stream())
+            .toList();
+    rivals.forEach(it -> requireOutbid(it, signed.body()));
+    // Wallets send a transaction again even after its cancel, so one that has ended never crosses.
+    var alone =
+        same.isPresent() || signed.nonce() < mined ? Alone.SUCCEEDS : nodes.run(chain, signed);
+    var mayCrossLater =
+        alone == Alone.FAILS
+            && signed.nonce() > mined
+            && caller.maySubmit()
+            && sponsor.mayBeGuest(signed.body());
+    if (alone == Alone.CROSSES) {
+      WalletRpc.requireRightToCross(caller);
+      sponsor.requireSponsored(signed.body());
+    }
+    if (alone == Alone.CROSSES || mayCrossLater) {
+      hold(caller.name(), chain, signed, signed.nonce() - mined);
+    } else {
+      nodes.giveToMempool(chain, signed);
+      if (known.stream().anyMatch(GuestNonce::isHeld)) {
+        guests
+            .add(
+                signed.hash(),
+                chain,
+                signed.sender(),
+                signed.nonce(),
+                Bytes.EMPTY,
+                "",
+                Status.ENDED,
+                clock.instant())
+            .block();
+      }
+    }
+    rivals.forEach(this::withdraw);
+  }
+
+  private static void requireOutbid(GuestRow rival, Transaction body) {
+    if (rival.status() == Status.COMMITTED) {
+      throw JsonRpcException.refused("nonce too low: " + rival.hash() + " has committed");
+    }
+    var old = decode(rival).body();
+    if (!outbids(body.feeCap(), old.feeCap()) || !outbids(body.tipCap(), old.tipCap())) {
+      throw JsonRpcException.refused("replacement transaction underpriced");
+    }
+  }
+
+  /** Rounds down as geth does, because wallets add just so much. */
+  private static boolean outbids(Wei price, Wei old) {
+    var least = old.times(REPLACEMENT_PERCENT).amount().divide(BigInteger.valueOf(100));
+    return price.compareTo(old) > 0 && price.amount().compareTo(least) >= 0;
+  }
+
+  /**
+   * Makes a mempool's checks, and stores a transaction that stands {@code gap} nonces from its
+   * turn.
+   */
+  private void hold(String caller, ChainId chain, SignedTransaction signed, long gap) {
+    var body = signed.body();
+    require(gap <= NonceBook.MAX_GAP, "nonce too high");
+    require(signed.raw().size() <= RequestLimits.MAX_BYTES, "oversized data");
+    require(body.gasLimit() >= body.minimumGas(), "intrinsic gas too low");
+    require(
+        body.tipCap().compareTo(body.feeCap()) <= 0,
+        "max priority fee per gas higher than max fee per gas");
+    require(!body.feeCap().equals(Wei.ZERO), "transaction underpriced");
+    var balance = nodes.balance(chain, signed.sender());
+    Sponsor.requireFunds(balance, body.maxCost());
+    if (!guests.hasRoomFor(caller, PLACES).blockOptional().orElse(false)) {
+      throw JsonRpcException.limitExceeded(
+          "the relayer holds too many of your transactions; wait for them");
+    }
+    var add =
+        guests.add(
+            signed.hash(),
+            chain,
+            signed.sender(),
+            signed.nonce(),
+            signed.raw(),
+            caller,
+            Status.WAITING,
+            clock.instant());
+    if (gap > 0) {
+      add.block();
+    } else {
+      cross(caller, chain, signed, balance, add);
+    }
+  }
+
+  private static void require(boolean condition, String otherwise) {
+    if (!condition) {
+      throw JsonRpcException.refused(otherwise);
+    }
+  }
+
+  /**
+   * Gives a guest an xT. {@code add} runs only once that is signed, so a refused guest is never
+   * stored.
+   */
+  private void cross(
+      String caller, ChainId chain, SignedTransaction guest, Wei balance, Mono<Void> add) {
+    var stored =
+        sponsor.wrap(
+            caller,
+            chain,
+            guest,
+            balance,
+            it -> add.then(start(guest.hash(), it)).blockOptional().orElse(false));
+    Failpoints.reach("relayer.guest-stored");
+    try {
+      stored.ifPresent(it -> network.xts().submitFor(caller, null, XtSubmission.of(it.xt())));
+    } catch (ApiException e) {
+      log.debug("the xT of {} will be submitted again: {}", guest.hash(), e.getMessage());
+    }
+  }
+
+  private Mono<Boolean> start(Hash32 hash, Sponsor.Wrapped wrapped) {
+    return guests
+        .start(
+            hash,
+            wrapped.sender(),
+            wrapped.xt().id(),
+            wrapped.binding().hash(),
+            wrapped.binding().deadline(),
+            json.writeValueAsString(XtSubmission.of(wrapped.xt())),
+            clock.instant())
+        .onErrorReturn(DuplicateKeyException.class, false);
+  }
+
+  /** Ends a replaced transaction. Its xT may still commit, as any replacement can come too late. */
+  private void withdraw(GuestRow row) {
+    if (row.status() == Status.RELAYING) {
+      try {
+        keys.find(requireNonNull(row.sender()))
+            .map(key -> WithdrawalSignature.sign(requireNonNull(row.binding()), key))
+            .ifPresent(it ->
+                network.xts().withdraw(requireNonNull(row.xt()), new SignedWithdrawal(it.bytes())));
+      } catch (ApiException e) {
+        log.debug("the xT of {} is not withdrawn: {}", row.hash(), e.getMessage());
+      }
+    }
+    change(row, guests.end(row.hash()));
+  }
+
+  private void advance(GuestRow row) {
+    // The time comes before the nonce, or the xT's block could come between the two.
+    var deadline = row.status() == Status.WAITING ? Instant.MAX : requireNonNull(row.deadline());
+    var isOverdue = clock.instant().isAfter(deadline) && nodes.hasBlockAfter(row.chain(), deadline);
+    var mined = nodes.minedNonce(row.chain(), row.account());
+    if (mined > row.nonce()) {
+      change(row, guests.end(row.hash()));
+    } else if (isOverdue) {
+      fail(row, 0, notInTime());
+    } else if (row.status() == Status.RELAYING) {
+      askQueue(row);
+    } else if (row.status() == Status.WAITING && mined == row.nonce()) {
+      judge(row);
+    } else if (row.status() == Status.WAITING && isTooOld(row)) {
+      release(row);
+    }
+  }
+
+  private void askQueue(GuestRow row) {
+    var xt = requireNonNull(row.xt());
+    var known = network.xts().statuses(List.of(xt));
+    if (known.isEmpty()) {
+      try {
+        network
+            .xts()
+            .submitFor(row.caller(), null, json.readValue(row.signedXt(), XtSubmission.class));
+      } catch (ApiException.Refused e) {
+        fail(row, 1, JsonRpcException.refused(NetworkFailures.ofRequest(e).detail()));
+      }
+    } else if (known.getFirst().status().wasCommitted()) {
+      change(row, guests.committed(row.hash()));
+    } else if (known.getFirst().status().hasEnded()) {
+      var reason = network.xts().get(xt).reason();
+      var isAborted = known.getFirst().status() == StatusName.ABORTED;
+      fail(
+          row,
+          isAborted ? 1 : 0,
+          isAborted && reason != null ? Sponsor.failureOf(reason) : notInTime());
+    }
+  }
+
+  /** Gives a transaction whose nonce is next an xT, or gives it to the mempool. */
+  private void judge(GuestRow row) {
+    var signed = decode(row);
+    var isLate =
+        row.triedAt() != null && clock.instant().isAfter(row.triedAt().plus(TIME_TO_CROSS));
+    if (isLate || row.aborts() >= OrderRelay.MAX_ABORTS) {
+      release(row);
+      return;
+    }
+    try {
+      if (nodes.run(row.chain(), signed) == Alone.CROSSES) {
+        cross(
+            row.caller(),
+            row.chain(),
+            signed,
+            nodes.balance(row.chain(), row.account()),
+            Mono.empty());
+      } else {
+        release(row);
+      }
+    } catch (JsonRpcException e) {
+      fail(row, e.isTemporary() ? 0 : 1, e);
+    }
+  }
+
+  /**
+   * Gives a transaction to the mempool. One that is refused there is offered again for up to an
+   * hour.
+   */
+  private void release(GuestRow row) {
+    try {
+      nodes.giveToMempool(row.chain(), decode(row));
+    } catch (JsonRpcException e) {
+      if (e.isTemporary() || !isTooOld(row)) {
+        return;
+      }
+      log.info("the mempool of rollup {} keeps refusing {}", row.chain(), row.hash());
+    }
+    change(row, guests.end(row.hash()));
+  }
+
+  private boolean isTooOld(GuestRow row) {
+    return clock.instant().isAfter(row.receivedAt().plus(OrderRelay.LONGEST_RELAY));
+  }
+
+  private static JsonRpcException notInTime() {
+    return JsonRpcException.refused(
+        "its xT did not commit in time; its fees may be too low, or the network too busy");
+  }
+
+  private void fail(GuestRow row, int aborts, JsonRpcException why) {
+    var data =
+        why.data() != null && why.data().matches("0x(\\p{XDigit}{2}){0,1024}")
+            ? Bytes.fromHex(why.data())
+            : Bytes.EMPTY;
+    change(
+        row,
+        guests.failed(
+            row.hash(),
+            aborts,
+            UntrustedText.clean(why.nodeMessage(), 1_000),
+            data,
+            clock.instant()));
+  }
+
+  /** Stores a new status, and frees the key that the old one has held. */
+  private void change(GuestRow row, Mono<Void> update) {
+    update.block();
+    if (row.status() == Status.RELAYING) {
+      keys.useLast(requireNonNull(row.sender()));
+    }
+  }
+
+  private Optional<GuestRow> held(Hash32 hash) {
+    return guests.findById(hash).blockOptional().filter(row -> row.status() != Status.ENDED);
+  }
+
+  private static SignedTransaction decode(GuestRow row) {
+    return ((TransactionDecoding.Decoded) new TransactionDecoder(row.chain()).decode(row.raw()))
+        .transaction();
+  }
+}

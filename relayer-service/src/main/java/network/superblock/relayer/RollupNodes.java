@@ -1,0 +1,153 @@
+package network.superblock.relayer;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.math.BigInteger;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.HashMap;
+import java.util.Map;
+import java.util.regex.Pattern;
+import network.superblock.client.SuperblockClient;
+import network.superblock.contracts.MailboxContract;
+import network.superblock.ethereum.Address;
+import network.superblock.ethereum.Bytes;
+import network.superblock.ethereum.ChainId;
+import network.superblock.ethereum.jsonrpc.JsonRpcException;
+import network.superblock.ethereum.jsonrpc.MalformedResponseException;
+import network.superblock.ethereum.transaction.SignedTransaction;
+import network.superblock.ethereum.transaction.Wei;
+import network.superblock.jsonrpc.CallGuard;
+import network.superblock.jsonrpc.JsonRpcClient;
+import network.superblock.service.security.Caller;
+import okhttp3.Interceptor;
+import org.jspecify.annotations.Nullable;
+import org.springframework.stereotype.Component;
+import tools.jackson.databind.JsonNode;
+
+/**
+ * Calls the rollups' own JSON-RPC. A call blocks, and fails with a {@link JsonRpcException}. Safe
+ * for many threads.
+ */
+@Component
+final class RollupNodes {
+
+  /**
+   * The wallet for which a thread calls. A sequencer that trusts us as a proxy then limits that
+   * wallet.
+   */
+  static final ScopedValue<Caller> WALLET = ScopedValue.newInstance();
+
+  private static final String FORWARDED_FOR = "X-Forwarded-For";
+  private static final Duration TIMEOUT = Duration.ofSeconds(15);
+  private static final String CLOSED = Bytes.of(MailboxContract.CLOSED.getBytes(UTF_8)).toHex();
+
+  /**
+   * The clients have no common code for a failed execution, and use its codes for their own faults
+   * too.
+   */
+  private static final Pattern FAILED =
+      Pattern.compile("(?i)revert|out of gas|invalid (opcode|jump)|evm error|insufficient funds");
+
+  /** What a transaction would do outside an xT. */
+  enum Alone {
+    SUCCEEDS,
+    CROSSES,
+    FAILS
+  }
+
+  private final Map<ChainId, JsonRpcClient> clients = new HashMap<>();
+
+  RollupNodes(RelayerProperties settings, SuperblockClient network) {
+    for (var id : settings.chains()) {
+      var chain = new ChainId(id);
+      clients.put(
+          chain,
+          new JsonRpcClient(
+              network.rpcUrl(chain),
+              TIMEOUT,
+              JsonRpcClient.LARGEST_FORWARDED,
+              CallGuard.NONE,
+              RollupNodes::namingTheWallet));
+    }
+  }
+
+  private static okhttp3.Response namingTheWallet(Interceptor.Chain call) throws IOException {
+    var request = call.request().newBuilder();
+    if (WALLET.isBound()) {
+      WALLET
+          .get()
+          .identity()
+          .getOrEmpty(FORWARDED_FOR)
+          .forEach(it -> request.header(FORWARDED_FOR, it));
+    }
+    return call.proceed(request.build());
+  }
+
+  /** Says whether hex data holds the closed mailbox's words, which a contract may have wrapped. */
+  static boolean saysClosed(@Nullable String hex) {
+    return hex != null && hex.contains(CLOSED);
+  }
+
+  JsonNode call(ChainId chain, String method, Object... parameters) {
+    var client = clients.get(chain);
+    if (client == null) {
+      throw JsonRpcException.refused("the relayer does not serve rollup " + chain);
+    }
+    try {
+      return client.forward(method, parameters);
+    } catch (UncheckedIOException | MalformedResponseException _) {
+      throw JsonRpcException.limitExceeded(
+          "rollup " + chain + " does not answer the relayer; try again");
+    }
+  }
+
+  long minedNonce(ChainId chain, Address account) {
+    return quantity(call(chain, "eth_getTransactionCount", account.toString(), "latest"))
+        .longValue();
+  }
+
+  Wei balance(ChainId chain, Address account) {
+    return new Wei(quantity(call(chain, "eth_getBalance", account.toString(), "latest")));
+  }
+
+  boolean hasBlockAfter(ChainId chain, Instant time) {
+    return quantity(call(chain, "eth_getBlockByNumber", "latest", false).path("timestamp"))
+            .longValue()
+        > time.getEpochSecond();
+  }
+
+  void giveToMempool(ChainId chain, SignedTransaction signed) {
+    call(chain, "eth_sendRawTransaction", signed.raw().toString());
+  }
+
+  /**
+   * Executes a transaction once on the latest block, if it has call data. It throws if the node
+   * cannot tell.
+   */
+  Alone run(ChainId chain, SignedTransaction signed) {
+    var body = signed.body();
+    if (body.data().isEmpty()) {
+      return Alone.SUCCEEDS;
+    }
+    var request = TransactionJson.callOf(signed);
+    try {
+      call(chain, "eth_call", request, "latest");
+      return Alone.SUCCEEDS;
+    } catch (JsonRpcException e) {
+      if (!FAILED.matcher(e.nodeMessage()).find()) {
+        throw e;
+      }
+      return saysClosed(e.data()) ? Alone.CROSSES : Alone.FAILS;
+    }
+  }
+
+  static BigInteger quantity(JsonNode hex) {
+    if (!hex.asString("").matches("0x\\p{XDigit}{1,64}")) {
+      throw JsonRpcException.internal("the rollup's answer is no number");
+    }
+    return new BigInteger(hex.stringValue().substring(2), 16);
+  }
+}

@@ -1,0 +1,281 @@
+package network.superblock.relayer;
+
+import static java.util.Objects.requireNonNull;
+
+import java.math.BigDecimal;
+import java.math.BigInteger;
+import java.time.InstantSource;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+import java.util.concurrent.Semaphore;
+import java.util.function.Predicate;
+import network.superblock.api.xt.PreparedXt;
+import network.superblock.api.xt.PreparedXt.PreparedLeg;
+import network.superblock.api.xt.UnsignedXt;
+import network.superblock.api.xt.UnsignedXt.UnsignedCall;
+import network.superblock.api.xt.UnsignedXt.UnsignedLeg;
+import network.superblock.api.xt.XtReason;
+import network.superblock.client.ApiException;
+import network.superblock.client.SuperblockClient;
+import network.superblock.contracts.CallRouterContract;
+import network.superblock.contracts.Revert;
+import network.superblock.ethereum.Address;
+import network.superblock.ethereum.ChainId;
+import network.superblock.ethereum.jsonrpc.JsonRpcException;
+import network.superblock.ethereum.signature.SigningKey;
+import network.superblock.ethereum.transaction.SignedTransaction;
+import network.superblock.ethereum.transaction.Transaction;
+import network.superblock.ethereum.transaction.Wei;
+import network.superblock.protocol.NetworkId;
+import network.superblock.protocol.binding.BindingCheck;
+import network.superblock.protocol.binding.GuestForm;
+import network.superblock.protocol.binding.XtBinding;
+import network.superblock.protocol.binding.XtBuilder;
+import network.superblock.protocol.message.XtRequest;
+import network.superblock.protocol.scp.LegBudget;
+import network.superblock.relayer.postgres.GuestRepository;
+import network.superblock.service.postgres.JsonRows;
+import org.springframework.stereotype.Component;
+
+/**
+ * Quotes calls that cross, and signs the rest of a guest's xT within the operator's budget. Its
+ * methods block, and refuse with a {@link JsonRpcException} for the wallet. Safe for many threads.
+ */
+@Component
+final class Sponsor {
+
+  /** Wallets decode the data of an error with this code. */
+  private static final int REVERTED = 3;
+
+  /** A queue that hangs must leave room for the calls that do not cross. */
+  private final Semaphore quoting = new Semaphore(WalletRpc.AT_A_TIME / 2);
+
+  /** A signed xT around a guest, and the key that pays for it. */
+  record Wrapped(Address sender, XtRequest xt, XtBinding binding) {}
+
+  private record CostRow(ChainId chain, BigInteger wei) {}
+
+  private final SponsorProperties sponsored;
+  private final OrderTerms terms;
+  private final Address mailbox;
+  private final KeyPool keys;
+  private final KeyFunds funds;
+  private final GuestRepository guests;
+  private final SuperblockClient network;
+  private final InstantSource clock;
+
+  Sponsor(
+      SponsorProperties sponsored,
+      RelayerProperties settings,
+      KeyPool keys,
+      KeyFunds funds,
+      GuestRepository guests,
+      SuperblockClient network,
+      InstantSource clock) {
+    this.sponsored = sponsored;
+    this.terms = new OrderTerms(settings);
+    this.mailbox = Address.fromHex(settings.mailbox());
+    this.keys = keys;
+    this.funds = funds;
+    this.guests = guests;
+    this.network = network;
+    this.clock = clock;
+  }
+
+  /** Runs a call across the rollups. It is the last transaction of the first leg. */
+  List<PreparedLeg> quote(String caller, ChainId home, UnsignedCall call) {
+    var legs = List.of(new UnsignedLeg(home, List.of(call)));
+    return requireNonNull(
+        prepare(caller, new UnsignedXt(legs, null, keys.addresses().getFirst())).legs());
+  }
+
+  /** Says whether a transaction has a guest's type, and is part of no other xT. */
+  boolean mayBeGuest(Transaction body) {
+    return GuestForm.mayBeGuest(body, mailbox);
+  }
+
+  /** Refuses a transaction that no xT of this sponsor could carry. */
+  void requireSponsored(Transaction body) {
+    if (!mayBeGuest(body)) {
+      throw JsonRpcException.refused(
+          "a transaction crosses only with type 0, 1 or 2, and without the mailbox in its access list");
+    }
+    if (!sponsored.covers(body.recipient())) {
+      throw JsonRpcException.refused(
+          "this call crosses rollups, and the relayer does not sponsor its contract; use an order or the SDK");
+    }
+    if (body.gasLimit() > LegBudget.GAS_LIMITS - XtBinding.ENTRY_GAS) {
+      throw JsonRpcException.refused(
+          "this gas limit is too high for a call that crosses; use the estimate");
+    }
+  }
+
+  /**
+   * Signs an xT around a guest whose nonce is next.
+   *
+   * @param balance the ether of the guest's sender
+   * @param store runs while no other xT can get the key, and says whether the key stays busy
+   * @return the xT, if it was stored
+   */
+  Optional<Wrapped> wrap(
+      String caller, ChainId home, SignedTransaction guest, Wei balance, Predicate<Wrapped> store) {
+    requireSponsored(guest.body());
+    var key =
+        keys.take(KeyPool.GUEST + caller, Map.of(home, OrderRelay.ANY_ETHER))
+            .orElseThrow(Sponsor::noKey);
+    try {
+      var prepared = prepare(caller, around(home, guest, key.address()));
+      var l1Fee = OrderCost.l1FeeOf(requireNonNull(prepared.legs()).getFirst(), GuestForm.INDEX);
+      requireFunds(balance, guest.body().maxCost().plus(l1Fee));
+      var wrapped = Optional.of(sign(prepared, guest, key)).filter(store);
+      wrapped.ifPresent(it -> keys.keep(key.address(), KeyPool.GUEST + caller, it.xt().chains()));
+      return wrapped;
+    } finally {
+      keys.giveBack(key);
+    }
+  }
+
+  /** Refuses in geth's words, which wallets know. */
+  static void requireFunds(Wei balance, Wei cost) {
+    if (balance.compareTo(cost) < 0) {
+      throw JsonRpcException.refused(
+          "insufficient funds for gas * price + value: balance %s, tx cost %s"
+              .formatted(balance, cost));
+    }
+  }
+
+  private UnsignedXt around(ChainId home, SignedTransaction guest, Address key) {
+    var body = guest.body();
+    var calls =
+        List.of(
+            UnsignedCall.of(
+                key, CallRouterContract.address(mailbox), CallRouterContract.serve(List.of())),
+            new UnsignedCall(
+                guest.sender(),
+                body.recipient().orElse(null),
+                body.value().amount().toString(),
+                body.data(),
+                body.gasLimit() + XtBinding.ENTRY_GAS,
+                null,
+                null));
+    return new UnsignedXt(List.of(new UnsignedLeg(home, calls)), null, key);
+  }
+
+  private PreparedXt prepare(String caller, UnsignedXt calls) {
+    if (!quoting.tryAcquire()) {
+      throw JsonRpcException.limitExceeded("too many calls are crossing; try again");
+    }
+    try {
+      var prepared = network.xts().prepareFor(caller, /* checkFunds= */ false, calls);
+      if (!prepared.wouldCommit()) {
+        throw failureOf(requireNonNull(prepared.reason()));
+      }
+      return prepared;
+    } catch (ApiException.Refused e) {
+      throw e.isTemporary()
+          ? JsonRpcException.limitExceeded(e.problem().detail())
+          : JsonRpcException.refused(e.problem().detail());
+    } catch (ApiException _) {
+      throw JsonRpcException.limitExceeded(
+          "this call crosses rollups, and the publisher does not answer; try again");
+    } finally {
+      quoting.release();
+    }
+  }
+
+  /** Turns a revert on any rollup into the error that a node gives for its own. */
+  static JsonRpcException failureOf(XtReason reason) {
+    var data = reason.revertData();
+    if (data == null || data.isEmpty()) {
+      return JsonRpcException.own(REVERTED, "execution reverted: " + reason.summary());
+    }
+    var words = Revert.of(data) instanceof Revert.Reason(var text) ? text : reason.summary();
+    return new JsonRpcException(
+        "prepare", REVERTED, "execution reverted: " + words, data.toString());
+  }
+
+  /**
+   * Takes only nonces, gas, fees and the router's input from the network, and lets only an xT of
+   * the right form out.
+   */
+  private Wrapped sign(PreparedXt prepared, SignedTransaction guest, SigningKey key) {
+    var legs = requireNonNull(prepared.legs());
+    var networkId = new NetworkId(requireNonNull(prepared.binding()).networkId());
+    var xt = new XtBuilder(networkId, mailbox, clock.instant().plus(OrderRelay.XT_LIFETIME));
+    var home = legs.getFirst();
+    // The guest's tip may be next to nothing, so the first call pays what both were to pay.
+    var gasOfBoth = home.results().stream().mapToLong(PreparedXt.PredictedResult::gasUsed).sum();
+    var first = home.transactions().getFirst();
+    var tip =
+        Math.multiplyExact(
+            Math.ceilDiv(first.maxPriorityFeePerGas(), home.results().getFirst().gasUsed()),
+            gasOfBoth);
+    var opening = bodyOf(first, requireNonNull(first.gas()), tip);
+    xt.add(home.chainId(), key, opening).addGuest(home.chainId(), guest);
+    var costs =
+        new TreeMap<>(Map.of(home.chainId(), opening.maxCost().plus(OrderCost.l1FeeOf(home, 0))));
+    var gas = guest.body().gasLimit();
+    for (var leg : legs.subList(1, legs.size())) {
+      for (var i = 0; i < leg.transactions().size(); i++) {
+        var each = leg.transactions().get(i);
+        long estimate = requireNonNull(each.gas());
+        if (gas < leg.results().get(i).gasUsed() + XtBinding.ENTRY_GAS
+            || gas * (i + 1) > LegBudget.GAS_LIMITS) {
+          throw JsonRpcException.refused(
+              "the gas limit also counts on rollup %s, where it should be about %d"
+                  .formatted(leg.chainId(), estimate));
+        }
+        var body = bodyOf(each, gas, each.maxPriorityFeePerGas());
+        xt.add(leg.chainId(), key, body);
+        // An OP rollup's operator fee is part of this, and grows with the gas.
+        var l1Fee = OrderCost.l1FeeOf(leg, i).times(Math.ceilDiv(gas, estimate));
+        costs.merge(leg.chainId(), body.maxCost().plus(l1Fee), Wei::plus);
+      }
+    }
+    spend(key.address(), costs);
+    var signed = xt.sign();
+    if (BindingCheck.of(networkId, signed) instanceof BindingCheck.Refused refused) {
+      throw JsonRpcException.refused("this call needs an order or the SDK. " + refused.message());
+    }
+    return new Wrapped(key.address(), signed, xt.binding());
+  }
+
+  private Transaction bodyOf(PreparedXt.PreparedTransaction prepared, long gas, long tip) {
+    var feeCap =
+        Wei.of(prepared.maxFeePerGas() - prepared.maxPriorityFeePerGas()).plus(Wei.of(tip));
+    return Transaction.call(
+        prepared.nonce(),
+        gas,
+        feeCap,
+        Wei.of(tip),
+        CallRouterContract.address(mailbox),
+        prepared.data());
+  }
+
+  /** Stores the most that an xT can cost on each rollup, or refuses it. */
+  private synchronized void spend(Address key, Map<ChainId, Wei> costs) {
+    var refusal = terms.refusalOf(new OrderCost(Wei.ZERO, costs));
+    if (refusal.isPresent()) {
+      throw JsonRpcException.refused(refusal.get().detail());
+    }
+    if (!funds.canPay(key, costs) || !keys.confirm(key, costs)) {
+      throw noKey();
+    }
+    var rows =
+        JsonRows.of(costs.entrySet(), it -> new CostRow(it.getKey(), it.getValue().amount()));
+    if (!guests
+        .spend(rows, new BigDecimal(sponsored.hourlyBudget()), clock.instant())
+        .blockOptional()
+        .orElse(false)) {
+      throw JsonRpcException.refused(
+          "the sponsor's budget for this hour is used up; try later, or use an order or the SDK");
+    }
+  }
+
+  private static JsonRpcException noKey() {
+    return JsonRpcException.limitExceeded(
+        "the relayer has no key with enough ether free for you; try again");
+  }
+}

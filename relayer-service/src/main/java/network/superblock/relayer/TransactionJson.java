@@ -1,0 +1,79 @@
+package network.superblock.relayer;
+
+import java.math.BigInteger;
+import java.util.function.IntFunction;
+import network.superblock.ethereum.Address;
+import network.superblock.ethereum.ChainId;
+import network.superblock.ethereum.transaction.SignedTransaction;
+import network.superblock.ethereum.transaction.Transaction;
+import org.web3j.rlp.RlpDecoder;
+import org.web3j.rlp.RlpList;
+import org.web3j.rlp.RlpString;
+import tools.jackson.databind.node.JsonNodeFactory;
+import tools.jackson.databind.node.ObjectNode;
+
+/** Writes a signed transaction in the forms of Ethereum's JSON-RPC. */
+final class TransactionJson {
+
+  private TransactionJson() {}
+
+  /**
+   * Returns the first parameter of an {@code eth_call}. It names no fees, so no base fee can refuse
+   * it.
+   */
+  static ObjectNode callOf(SignedTransaction signed) {
+    var body = signed.body();
+    return JsonNodeFactory.instance
+        .objectNode()
+        .put("from", signed.sender().toString())
+        .put("to", body.recipient().map(Address::toString).orElse(null))
+        .put("gas", hex(body.gasLimit()))
+        .put("value", hex(body.value().amount()))
+        .put("input", body.data().toString());
+  }
+
+  /** Returns what {@code eth_getTransactionByHash} shows of a transaction that is in no block. */
+  static ObjectNode pending(ChainId chain, SignedTransaction signed) {
+    var body = signed.body();
+    var raw = signed.raw();
+    var isLegacy = body.type() == Transaction.Type.LEGACY;
+    var encoded = raw.slice(isLegacy ? 0 : 1, raw.size()).toArray();
+    var fromEnd =
+        ((RlpList) RlpDecoder.decode(encoded).getValues().getFirst()).getValues().reversed();
+    IntFunction<String> signature = i -> hex(((RlpString) fromEnd.get(i)).asPositiveBigInteger());
+    var json =
+        callOf(signed)
+            .put("hash", signed.hash().toString())
+            .put("type", hex(isLegacy ? 0 : raw.get(0)))
+            .put("chainId", hex(chain.value()))
+            .put("nonce", hex(body.nonce()))
+            .put("gasPrice", hex(body.feeCap().amount()))
+            .put("v", signature.apply(2))
+            .put("r", signature.apply(1))
+            .put("s", signature.apply(0))
+            .putNull("blockHash")
+            .putNull("blockNumber")
+            .putNull("transactionIndex");
+    if (isLegacy) {
+      return json;
+    }
+    var entries = json.put("yParity", signature.apply(2)).putArray("accessList");
+    for (var entry : body.accessList()) {
+      var keys =
+          entries.addObject().put("address", entry.account().toString()).putArray("storageKeys");
+      entry.storageKeys().forEach(key -> keys.add(key.toString()));
+    }
+    return body.type() == Transaction.Type.ACCESS_LIST
+        ? json
+        : json.put("maxFeePerGas", hex(body.feeCap().amount()))
+            .put("maxPriorityFeePerGas", hex(body.tipCap().amount()));
+  }
+
+  static String hex(long number) {
+    return "0x" + Long.toHexString(number);
+  }
+
+  private static String hex(BigInteger number) {
+    return "0x" + number.toString(16);
+  }
+}

@@ -1,0 +1,186 @@
+package network.superblock.relayer;
+
+import static java.util.Objects.requireNonNull;
+import static network.superblock.service.jsonrpc.JsonRpcMethods.parsed;
+
+import java.time.temporal.ChronoUnit;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Function;
+import java.util.function.Supplier;
+import java.util.stream.Stream;
+import network.superblock.api.xt.PreparedXt.PreparedLeg;
+import network.superblock.api.xt.UnsignedXt.UnsignedCall;
+import network.superblock.ethereum.Address;
+import network.superblock.ethereum.Bytes;
+import network.superblock.ethereum.ChainId;
+import network.superblock.ethereum.Hash32;
+import network.superblock.ethereum.jsonrpc.JsonRpcException;
+import network.superblock.ethereum.transaction.TransactionDecoder;
+import network.superblock.ethereum.transaction.TransactionDecoding;
+import network.superblock.service.jsonrpc.FairCalls;
+import network.superblock.service.jsonrpc.JsonRpcMethods;
+import network.superblock.service.security.Caller;
+import org.springframework.stereotype.Component;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.node.ArrayNode;
+import tools.jackson.databind.node.JsonNodeFactory;
+
+/**
+ * Answers a wallet in front of a rollup's own JSON-RPC. It steps in where a call has met the closed
+ * mailbox, and passes all else on. See docs/apps/wallets.md.
+ */
+@Component
+public final class WalletRpc {
+
+  static final int AT_A_TIME = 128;
+  private static final int PER_CALLER = 16;
+  private static final JsonNodeFactory NODES = JsonNodeFactory.instance;
+
+  private final RollupNodes nodes;
+  private final Sponsor sponsor;
+  private final GuestRelay guests;
+
+  WalletRpc(RollupNodes nodes, Sponsor sponsor, GuestRelay guests) {
+    this.nodes = nodes;
+    this.sponsor = sponsor;
+    this.guests = guests;
+  }
+
+  /** Returns the methods for one of the relayer's rollups. */
+  public JsonRpcMethods on(ChainId chain) {
+    // A rollup that hangs must not take the places of the others.
+    var line =
+        new FairCalls("wallets-" + chain, AT_A_TIME, PER_CALLER, ChronoUnit.FOREVER.getDuration());
+    return (caller, method, given) ->
+        line.run(
+            caller.name(),
+            () ->
+                ScopedValue.where(RollupNodes.WALLET, caller)
+                    .call(() -> answer(caller, chain, method, given)));
+  }
+
+  private JsonNode answer(Caller caller, ChainId chain, String method, ArrayNode given) {
+    Supplier<JsonNode> node = () -> nodes.call(chain, method, given.valueStream().toArray());
+    return switch (method) {
+      case "eth_sendRawTransaction" ->
+          send(caller, chain, first(given, Bytes::fromHex)).orElseGet(node);
+      case "eth_call" -> crossing(node, () -> quote(caller, chain, given).map(WalletRpc::resultOf));
+      case "eth_estimateGas" ->
+          crossing(node, () -> quote(caller, chain, given).map(WalletRpc::gasOf));
+      case "eth_getTransactionByHash" -> {
+        var held = guests.find(chain, first(given, Hash32::fromHex));
+        var found = node.get();
+        yield found.isNull() && held.isPresent()
+            ? TransactionJson.pending(chain, held.get())
+            : found;
+      }
+      case "eth_getTransactionCount" ->
+          given.path(1).asString("").equals("pending")
+              ? number(
+                  guests.pendingNonce(
+                      chain,
+                      first(given, Address::fromHex),
+                      () -> RollupNodes.quantity(node.get()).longValue()))
+              : node.get();
+      // These would pass us by. Without them, libraries take the steps one by one.
+      case "eth_fillTransaction", "eth_sendRawTransactionSync" ->
+          throw JsonRpcException.methodNotFound(method);
+      default -> node.get();
+    };
+  }
+
+  /** Returns the hash, or nothing if we cannot read the transaction. The node then judges it. */
+  private Optional<JsonNode> send(Caller caller, ChainId chain, Bytes raw) {
+    if (!(new TransactionDecoder(chain).decode(raw)
+        instanceof TransactionDecoding.Decoded(var signed))) {
+      return Optional.empty();
+    }
+    guests.send(caller, chain, signed);
+    return Optional.of(NODES.stringNode(signed.hash().toString()));
+  }
+
+  /**
+   * Returns the node's answer, unless that shows a closed mailbox. A success stands if the quote
+   * fails.
+   */
+  private static JsonNode crossing(Supplier<JsonNode> node, Supplier<Optional<JsonNode>> quote) {
+    JsonNode local;
+    try {
+      local = node.get();
+    } catch (JsonRpcException e) {
+      if (!RollupNodes.saysClosed(e.data())) {
+        throw e;
+      }
+      return quote.get().orElseThrow(() -> e);
+    }
+    try {
+      return RollupNodes.saysClosed(local.asString("")) ? quote.get().orElse(local) : local;
+    } catch (JsonRpcException _) {
+      return local;
+    }
+  }
+
+  /**
+   * Quotes a call; empty for an old block or with overrides, which the other rollups cannot follow.
+   */
+  private Optional<List<PreparedLeg>> quote(Caller caller, ChainId chain, ArrayNode given) {
+    if (given.valueStream().skip(2).anyMatch(it -> !it.isEmpty())
+        || !isNewest(chain, given.path(1))) {
+      return Optional.empty();
+    }
+    requireRightToCross(caller);
+    return Optional.of(sponsor.quote(caller.name(), chain, parsed(() -> callOf(given.path(0)))));
+  }
+
+  private boolean isNewest(ChainId chain, JsonNode block) {
+    return block.isMissingNode()
+        || block.isNull()
+        || block.asString("").matches("latest|pending")
+        || block.equals(nodes.call(chain, "eth_blockNumber"));
+  }
+
+  static void requireRightToCross(Caller caller) {
+    if (!caller.maySubmit()) {
+      throw JsonRpcException.refused(
+          "this call crosses rollups, which needs an API key with the role submit here");
+    }
+  }
+
+  private static UnsignedCall callOf(JsonNode call) {
+    Function<String, Optional<String>> field = name -> call.path(name).stringValueOpt();
+    return new UnsignedCall(
+        field.apply("from").map(Address::fromHex).orElse(Address.ZERO),
+        field.apply("to").map(Address::fromHex).orElse(null),
+        field.apply("value").orElse(null),
+        field.apply("input").or(() -> field.apply("data")).map(Bytes::fromHex).orElse(null),
+        null,
+        null,
+        null);
+  }
+
+  private static JsonNode resultOf(List<PreparedLeg> legs) {
+    var result = legs.getFirst().results().getLast();
+    if (result.cut()) {
+      throw JsonRpcException.refused("a call that crosses may return and log 32 KiB together");
+    }
+    return NODES.stringNode(result.returnData().toString());
+  }
+
+  /** The guest's gas limit also counts for the calls on the other rollups. */
+  private static JsonNode gasOf(List<PreparedLeg> legs) {
+    var all =
+        Stream.concat(
+            Stream.of(legs.getFirst().transactions().getLast()),
+            legs.stream().skip(1).flatMap(leg -> leg.transactions().stream()));
+    return number(all.mapToLong(it -> requireNonNull(it.gas())).max().orElseThrow());
+  }
+
+  private static JsonNode number(long value) {
+    return NODES.stringNode(TransactionJson.hex(value));
+  }
+
+  private static <T> T first(ArrayNode given, Function<String, T> parse) {
+    return parsed(() -> parse.apply(given.path(0).asString("")));
+  }
+}

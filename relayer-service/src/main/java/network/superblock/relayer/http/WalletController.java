@@ -1,0 +1,81 @@
+package network.superblock.relayer.http;
+
+import io.swagger.v3.oas.annotations.Hidden;
+import io.swagger.v3.oas.annotations.Operation;
+import java.util.Map;
+import java.util.TreeMap;
+import network.superblock.api.order.WalletTransactionReport;
+import network.superblock.ethereum.Bytes;
+import network.superblock.ethereum.ChainId;
+import network.superblock.ethereum.Hash32;
+import network.superblock.relayer.RelayerProperties;
+import network.superblock.relayer.WalletRpc;
+import network.superblock.relayer.postgres.GuestRepository;
+import network.superblock.service.http.ProblemType;
+import network.superblock.service.jsonrpc.JsonRpcServer;
+import org.springframework.web.bind.annotation.GetMapping;
+import org.springframework.web.bind.annotation.PathVariable;
+import org.springframework.web.bind.annotation.PostMapping;
+import org.springframework.web.bind.annotation.RestController;
+import org.springframework.web.server.ServerWebExchange;
+import reactor.core.publisher.Mono;
+
+/** Serves Ethereum's JSON-RPC to wallets whose transactions may cross. See docs/apps/wallets.md. */
+@RestController
+class WalletController {
+
+  /** A sequencer takes as much, and a contract's creation needs more than an order. */
+  private static final int MAX_BODY = 1 << 20;
+
+  private final Map<Long, JsonRpcServer> servers = new TreeMap<>();
+  private final GuestRepository guests;
+
+  WalletController(RelayerProperties settings, WalletRpc rpc, GuestRepository guests) {
+    this.guests = guests;
+    for (var chain : settings.chains()) {
+      var methods = rpc.on(new ChainId(chain));
+      servers.put(
+          chain,
+          servers.values().stream()
+              .findFirst()
+              .map(it -> it.with(methods))
+              .orElseGet(() -> new JsonRpcServer(methods)));
+    }
+  }
+
+  @Hidden
+  @PostMapping("/wallet/{chainId}")
+  Mono<Void> call(@PathVariable long chainId, ServerWebExchange exchange) {
+    var server = servers.get(chainId);
+    if (server == null) {
+      throw ProblemType.NOT_FOUND.exception(
+          "The relayer serves only the rollups " + servers.keySet());
+    }
+    return server.serve(exchange, MAX_BODY);
+  }
+
+  @GetMapping("/api/v1/relayer/transactions/{hash}")
+  @Operation(
+      summary = "Say what has become of a transaction that a wallet sent to /wallet/{chainId}")
+  Mono<WalletTransactionReport> transaction(@PathVariable String hash) {
+    if (!hash.matches("0x\\p{XDigit}{64}")) {
+      throw ProblemType.INVALID_PARAMETER.exception("a hash is 0x and 64 hex digits");
+    }
+    return guests
+        .findById(Hash32.fromHex(hash))
+        .map(WalletController::reportOf)
+        .switchIfEmpty(
+            Mono.error(
+                () -> ProblemType.NOT_FOUND.exception("The relayer knows no transaction " + hash)));
+  }
+
+  private static WalletTransactionReport reportOf(GuestRepository.GuestRow row) {
+    return new WalletTransactionReport(
+        row.hash(),
+        row.chain(),
+        row.status() != GuestRepository.Status.ENDED,
+        row.xt(),
+        row.reason(),
+        Bytes.EMPTY.equals(row.revertData()) ? null : row.revertData());
+  }
+}

@@ -1,0 +1,167 @@
+package network.superblock.relayer.postgres;
+
+import java.math.BigDecimal;
+import java.time.Instant;
+import network.superblock.ethereum.Address;
+import network.superblock.ethereum.Bytes;
+import network.superblock.ethereum.ChainId;
+import network.superblock.ethereum.Hash32;
+import network.superblock.protocol.XtId;
+import network.superblock.service.postgres.JsonRows;
+import org.jspecify.annotations.Nullable;
+import org.springframework.data.annotation.Id;
+import org.springframework.data.r2dbc.repository.Modifying;
+import org.springframework.data.r2dbc.repository.Query;
+import org.springframework.data.relational.core.mapping.Table;
+import org.springframework.data.repository.Repository;
+import reactor.core.publisher.Flux;
+import reactor.core.publisher.Mono;
+
+/** The wallets' transactions that the relayer holds, and what it has spent on them. */
+public interface GuestRepository extends Repository<GuestRepository.GuestRow, Hash32> {
+
+  /** The relayer holds a transaction in each status but the last. */
+  enum Status {
+    /** It has no xT that could commit. */
+    WAITING,
+    /** Its xT is signed, and may be in the queue. */
+    RELAYING,
+    /** Its xT has committed, and no block holds it yet. */
+    COMMITTED,
+    /** Its nonce is used, the mempool has it, or it was replaced. */
+    ENDED
+  }
+
+  @Table("wallet_transaction")
+  record GuestRow(
+      @Id Hash32 hash,
+      ChainId chain,
+      Address account,
+      long nonce,
+      Bytes raw,
+      String caller,
+      Status status,
+      Instant receivedAt,
+      @Nullable Instant triedAt,
+      int aborts,
+      @Nullable String reason,
+      @Nullable Bytes revertData,
+      @Nullable Address sender,
+      @Nullable XtId xt,
+      @Nullable Hash32 binding,
+      @Nullable Instant deadline,
+      @Nullable String signedXt) {}
+
+  /** Names a transaction without loading it. */
+  record GuestNonce(Hash32 hash, ChainId chain, Address account, long nonce, Status status) {
+    public boolean isHeld() {
+      return status != Status.ENDED;
+    }
+  }
+
+  Mono<GuestRow> findById(Hash32 hash);
+
+  /** Lists an account's transactions from a nonce on, the held ones first. */
+  @Query(
+      """
+      SELECT hash, chain, account, nonce, status FROM wallet_transaction
+      WHERE chain = :chain AND account = :account AND nonce >= :nonce
+      ORDER BY status = 'ENDED', nonce LIMIT 256
+      """)
+  Flux<GuestNonce> from(ChainId chain, Address account, long nonce);
+
+  /** Says whether a caller holds less than a sixteenth of the free places. */
+  @Query(
+      """
+      SELECT 16 * count(*) FILTER (WHERE caller = :caller) < :places - count(*)
+      FROM wallet_transaction WHERE status <> 'ENDED'
+      """)
+  Mono<Boolean> hasRoomFor(String caller, int places);
+
+  @Query(
+      """
+      INSERT INTO wallet_transaction VALUES (:hash, :chain, :account, :nonce, :raw, :caller, :status, :now, :now)
+      ON CONFLICT (hash) DO NOTHING
+      """)
+  Mono<Void> add(
+      Hash32 hash,
+      ChainId chain,
+      Address account,
+      long nonce,
+      Bytes raw,
+      String caller,
+      Status status,
+      Instant now);
+
+  /** Takes the held transactions that are due. Each is due again after a tenth of its age. */
+  @Query(
+      """
+      UPDATE wallet_transaction SET check_at = :now + least((:now - received_at) / 10, interval '30 seconds')
+      WHERE hash = ANY (ARRAY(
+        SELECT hash FROM wallet_transaction WHERE status <> 'ENDED' AND check_at <= :now ORDER BY check_at LIMIT 32))
+      RETURNING hash, chain, account, nonce, status
+      """)
+  Flux<GuestNonce> takeDue(Instant now);
+
+  /** Stores a transaction's next xT. It yields false unless the transaction was waiting. */
+  @Modifying
+  @Query(
+      """
+      UPDATE wallet_transaction SET status = 'RELAYING', sender = :sender, xt = :xt, binding = :binding,
+        deadline = :deadline, signed_xt = :signedXt, tried_at = coalesce(tried_at, :now), reason = NULL,
+        revert_data = NULL
+      WHERE hash = :hash AND status = 'WAITING'
+      """)
+  Mono<Boolean> start(
+      Hash32 hash,
+      Address sender,
+      XtId xt,
+      Hash32 binding,
+      Instant deadline,
+      String signedXt,
+      Instant now);
+
+  @Query(
+      "UPDATE wallet_transaction SET status = 'COMMITTED' WHERE hash = :hash AND status = 'RELAYING'")
+  Mono<Void> committed(Hash32 hash);
+
+  /** Records why a try to cross has failed, and lets the transaction wait. */
+  @Query(
+      """
+      UPDATE wallet_transaction SET status = 'WAITING', aborts = aborts + :aborts, reason = :reason,
+        revert_data = :revertData, tried_at = coalesce(tried_at, :now)
+      WHERE hash = :hash AND status <> 'ENDED'
+      """)
+  Mono<Void> failed(Hash32 hash, int aborts, String reason, Bytes revertData, Instant now);
+
+  @Query(
+      "UPDATE wallet_transaction SET status = 'ENDED', raw = '', caller = '', signed_xt = NULL WHERE hash = :hash")
+  Mono<Void> end(Hash32 hash);
+
+  /**
+   * Stores an xT's costs, all or none. It yields false if the last hour's would then exceed the
+   * budget on any rollup.
+   *
+   * @param costs rows of {@code chain} and {@code wei}
+   */
+  @Modifying
+  @Query(
+      """
+      WITH wanted AS (
+        SELECT c.chain, c.wei, spent.* FROM jsonb_to_recordset(:costs) AS c(chain bigint, wei numeric), LATERAL (
+          SELECT coalesce(max(number), 0) AS last,
+            coalesce(sum(wei) FILTER (WHERE spent_at + interval '1 hour' > :now), 0) AS lately
+          FROM sponsored_cost WHERE chain = c.chain) spent)
+      INSERT INTO sponsored_cost SELECT chain, last + 1, wei, :now FROM wanted
+      WHERE NOT EXISTS (SELECT FROM wanted WHERE lately + wei > :budget)
+      """)
+  Mono<Boolean> spend(JsonRows costs, BigDecimal budget, Instant now);
+
+  /** Deletes the costs that no longer count, and the ended transactions from {@code before}. */
+  @Query(
+      """
+      WITH costs AS (DELETE FROM sponsored_cost WHERE spent_at + interval '1 hour' < :now)
+      DELETE FROM wallet_transaction WHERE status = 'ENDED' AND received_at < :before
+      """)
+  Mono<Void> prune(Instant before, Instant now);
+}

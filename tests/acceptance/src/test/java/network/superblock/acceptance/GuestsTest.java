@@ -1,0 +1,129 @@
+package network.superblock.acceptance;
+
+import static java.util.Objects.requireNonNull;
+import static network.superblock.acceptance.TestDevnet.A;
+import static network.superblock.acceptance.TestDevnet.B;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import java.time.Instant;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.BiFunction;
+import java.util.stream.Stream;
+import network.superblock.client.SuperblockClient;
+import network.superblock.contracts.CallRouterContract;
+import network.superblock.contracts.Revert;
+import network.superblock.contracts.node.NodeClient;
+import network.superblock.devnet.chain.DevKey;
+import network.superblock.devnet.setup.Accounts;
+import network.superblock.devnet.setup.ChainSetup;
+import network.superblock.ethereum.Address;
+import network.superblock.ethereum.Bytes;
+import network.superblock.ethereum.ChainId;
+import network.superblock.ethereum.transaction.SignedTransaction;
+import network.superblock.ethereum.transaction.Transaction;
+import network.superblock.protocol.NetworkId;
+import network.superblock.protocol.binding.XtBuilder;
+import network.superblock.protocol.message.XtRequest;
+import network.superblock.protocol.queue.StatusName;
+import network.superblock.testkit.ProblemAssertions;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+
+/**
+ * A wallet's ordinary transaction crosses, and neither a failure nor a stranger holds up its
+ * nonces.
+ */
+@Timeout(240)
+@WholeNetwork
+class GuestsTest {
+
+  private static final Address MAILBOX = ChainSetup.ON_ROLLUPS.mailbox();
+  private static final long FEE_CAP = 10_000_000_000L;
+  private static final long BELOW_THE_BASE_FEE = 2;
+
+  private final TestDevnet network;
+  private final SuperblockClient console;
+  private final NodeClient wallet;
+  private final TokenPair token;
+  private final DevKey user;
+
+  GuestsTest(TestDevnet network) {
+    this.network = network;
+    this.console = network.console();
+    this.wallet = new NodeClient(console.walletRpcUrl(A));
+    this.token = new TokenPair(network, Accounts.user(7), 50);
+    this.user = token.newWallet(100);
+  }
+
+  @Test
+  void aHeldTransactionIsSpedUpOrCancelledOrFailsWithAReceiptAndItsReason() {
+    assertThatThrownBy(() -> wallet.send(token.plainTransfer(user, 0, 51, FEE_CAP, 1).raw()))
+        .hasMessageContaining("MintLimitExceeded");
+    var slow = wallet.send(token.plainTransfer(user, 0, 10, BELOW_THE_BASE_FEE, 1).raw());
+    var regretted = token.plainTransfer(user, 1, 20, FEE_CAP, 1).raw();
+    wallet.send(regretted);
+    var tooMuch = wallet.send(token.plainTransfer(user, 2, 41, FEE_CAP, 1).raw());
+    var last = wallet.send(payment(3));
+    assertThat(wallet.nextNonce(user.address())).isEqualTo(4);
+    assertThat(wallet.call("eth_getTransactionByHash", tooMuch.toString()).path("nonce").asString())
+        .isEqualTo("0x2");
+    assertThatThrownBy(() -> wallet.send(token.plainTransfer(user, 0, 10, FEE_CAP, 1).raw()))
+        .hasMessageContaining("replacement transaction underpriced");
+
+    var cancel = wallet.send(payment(1));
+    assertThatThrownBy(() -> wallet.send(regretted)).hasMessageContaining("underpriced");
+    var fast = wallet.send(token.plainTransfer(user, 0, 10, FEE_CAP, 2).raw());
+
+    Stream.of(fast, cancel, last).forEach(wallet::awaitSuccess);
+    assertThat(wallet.receipt(tooMuch).orElseThrow().succeeded()).isFalse();
+    assertThat(
+            Revert.of(requireNonNull(console.relayer().transaction(tooMuch).revertData())).text())
+        .startsWith("MintLimitExceeded");
+    assertThat(network.report(requireNonNull(console.relayer().transaction(slow).xtId())).status())
+        .isEqualTo(StatusName.WITHDRAWN);
+    network.waitFor(
+        requireNonNull(console.relayer().transaction(fast).xtId()), StatusName.INCLUDED);
+    assertThat(token.balance(B, user.address())).isEqualTo(10);
+    assertThat(token.balance(A, user.address())).isEqualTo(90);
+  }
+
+  @Test
+  void aStrangerCanOnlyCarryAGuest() {
+    var guest = token.plainTransfer(user, 0, 10, FEE_CAP, 1);
+    var router = CallRouterContract.address(MAILBOX);
+    ProblemAssertions.assertRefused(
+        () -> console.submit(wrapped(guest, token.on(A))), 422, "unbound");
+
+    var waiting = console.submit(wrapped(guest, router));
+
+    assertThat(network.report(waiting).signers()).doesNotContain(user.address());
+    assertThat(wallet.nextNonce(user.address())).isZero();
+    wallet.awaitSuccess(wallet.send(guest.raw()));
+    assertThat(token.balance(A, user.address())).isEqualTo(90);
+    assertThat(console.xts().withdrawAsOperator(waiting).status()).isEqualTo(StatusName.WITHDRAWN);
+  }
+
+  /** Wraps a guest behind a gap in the stranger's own nonces, so that the xT waits. */
+  private XtRequest wrapped(SignedTransaction guest, Address router) {
+    var stranger = Accounts.user(7);
+    var id = wallet.call("superblock_getNetwork").path("networkId").asString();
+    BiFunction<ChainId, List<ChainId>, Transaction> serve =
+        (on, callers) ->
+            DevKey.unsigned(
+                console.rollup(on).nextNonce(stranger.address()) + 50,
+                Optional.of(router),
+                CallRouterContract.serve(callers),
+                guest.body().gasLimit());
+    return new XtBuilder(new NetworkId(id), MAILBOX, Instant.now().plusSeconds(240))
+        .add(A, stranger.signingKey(), serve.apply(A, List.of()))
+        .addGuest(A, guest)
+        .add(B, stranger.signingKey(), serve.apply(B, List.of(A)))
+        .sign();
+  }
+
+  private Bytes payment(long nonce) {
+    return user.sign(A, nonce, Optional.of(user.address()), Bytes.EMPTY, 21_000);
+  }
+}

@@ -1,0 +1,68 @@
+package network.superblock.xtqueue.simulation;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
+import network.superblock.api.xt.UnsignedXt.UnsignedCall;
+import network.superblock.contracts.CallRouterContract;
+import network.superblock.contracts.CallRouterContract.Question;
+import network.superblock.ethereum.Address;
+import network.superblock.ethereum.ChainId;
+import network.superblock.protocol.planning.SimulatedLeg;
+import network.superblock.protocol.scp.SimulationResult;
+
+/**
+ * Collects the views that an xT's calls miss, and puts the calls that fetch them in front of its
+ * legs. Only one rollup can ask, because any message ends its answers. See docs/apps/calls.md,
+ * "Views".
+ */
+final class ViewCalls {
+
+  private final Address router;
+  private final List<Question> questions = new ArrayList<>();
+  private Optional<ChainId> home = Optional.empty();
+
+  ViewCalls(Address router) {
+    this.router = router;
+  }
+
+  /** Lists the misses that a leg has reverted with, or has returned. */
+  static List<Question> missedIn(SimulatedLeg answer) {
+    var data =
+        answer.result() instanceof SimulationResult.Failed(var refusal)
+            ? Stream.of(refusal.revertData())
+            : answer.transactions().stream().map(SimulatedLeg.CallResult::returnData);
+    return data.flatMap(it -> CallRouterContract.missesIn(it).stream()).toList();
+  }
+
+  /** Adds a question if it is new and there is room for it, and says whether it did. */
+  boolean add(ChainId asker, Question question) {
+    if (!home.orElse(asker).equals(asker)
+        || question.chain().equals(asker)
+        || questions.contains(question)
+        || questions.size() == CallRouterContract.MAX_QUESTIONS) {
+      return false;
+    }
+    home = Optional.of(asker);
+    return questions.add(question);
+  }
+
+  /**
+   * Returns a rollup's calls behind its {@code take} or {@code answer}, which replaces a first
+   * {@code serve([])}.
+   */
+  List<UnsignedCall> before(List<UnsignedCall> calls, ChainId chain, Address signer) {
+    var own = questions.stream().filter(it -> it.chain().equals(chain)).toList();
+    if (own.isEmpty() && !home.equals(Optional.of(chain))) {
+      return calls;
+    }
+    var data =
+        own.isEmpty()
+            ? CallRouterContract.take(questions)
+            : CallRouterContract.answer(home.orElseThrow(), own);
+    var idle = UnsignedCall.of(signer, router, CallRouterContract.serve(List.of()));
+    var rest = calls.stream().skip(calls.getFirst().equals(idle) ? 1 : 0);
+    return Stream.concat(Stream.of(UnsignedCall.of(signer, router, data)), rest).toList();
+  }
+}
