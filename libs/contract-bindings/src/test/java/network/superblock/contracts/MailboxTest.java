@@ -144,8 +144,7 @@ class MailboxTest {
   void isClosedBeforeBehindAndBetweenTheXtsOfBlocks() {
     assertThat(chain.refusal(APP, mailbox, write("PING").input()).text()).isEqualTo(CLOSED);
     assertThat(chain.refusal(APP, mailbox, read("PONG").input()).text()).isEqualTo(CLOSED);
-    assertThat(chain.refusal(coordinator, mailbox, MailboxContract.end()).text())
-        .isEqualTo(CLOSED);
+    assertThat(chain.refusal(coordinator, mailbox, MailboxContract.end()).text()).isEqualTo(CLOSED);
 
     var block =
         mined(write("PING"), begin(XT, incoming("PONG")), end(), read("PONG"), write("PING"));
@@ -158,8 +157,7 @@ class MailboxTest {
   void closesWithTheBlockEvenWithoutAnEnd() {
     succeeding(begin(XT, incoming("PONG")), write("PING"));
 
-    assertThat(refusals(mined(read("PONG"), write("AGAIN"))))
-        .containsExactly(CLOSED, CLOSED);
+    assertThat(refusals(mined(read("PONG"), write("AGAIN")))).containsExactly(CLOSED, CLOSED);
   }
 
   @Test
@@ -171,8 +169,7 @@ class MailboxTest {
     var block = mined(new Sending(coordinator, mailbox, late), read("PONG"));
 
     assertThat(refusals(block))
-        .containsExactly(
-            "WrongBlock(named: %s, current: %s)".formatted(next, next.next()), CLOSED);
+        .containsExactly("WrongBlock(named: %s, current: %s)".formatted(next, next.next()), CLOSED);
   }
 
   @Test
