@@ -6,6 +6,7 @@ import static network.superblock.market.TraderRole.MOVER;
 import static network.superblock.market.TraderRole.NEWCOMER;
 import static network.superblock.market.TraderRole.NONCE_THIEF;
 import static network.superblock.market.TraderRole.ONE_BLOCK;
+import static network.superblock.market.TraderRole.PLAIN_SWAPPER;
 import static network.superblock.market.TraderRole.RELAYED_SWAPPER;
 import static network.superblock.market.TraderRole.ROUTED_SWAPPER;
 import static network.superblock.market.TraderRole.SWAPPER;
@@ -56,10 +57,12 @@ class MarketTest {
             .with(SWAPPER, 1)
             .with(RELAYED_SWAPPER, 1)
             .with(NEWCOMER, 1)
-            .with(ROUTED_SWAPPER, 1);
+            .with(ROUTED_SWAPPER, 1)
+            .with(PLAIN_SWAPPER, 1);
     try (var market = Market.open(network.forMarket(), crowd, SEED)) {
       market.start();
-      awaitCommits(market, Instant.MIN, SWAPPER, RELAYED_SWAPPER, NEWCOMER, ROUTED_SWAPPER);
+      awaitCommits(
+          market, Instant.MIN, SWAPPER, RELAYED_SWAPPER, NEWCOMER, ROUTED_SWAPPER, PLAIN_SWAPPER);
       Await.within(LIMIT)
           .untilAsserted(() ->
               assertThat(market.trades())

@@ -25,6 +25,7 @@ import network.superblock.ethereum.ChainId;
 import network.superblock.ethereum.Hash32;
 import network.superblock.ethereum.block.ContractLog;
 import network.superblock.ethereum.hash.Keccak256;
+import network.superblock.ethereum.transaction.SignedTransaction;
 import network.superblock.market.BookedXt.Leg;
 import network.superblock.protocol.XtId;
 import network.superblock.protocol.message.XtRequest;
@@ -40,6 +41,7 @@ final class Bookkeeper {
   private final Map<XtId, XtRequest> signed = new ConcurrentHashMap<>();
   private final Set<XtId> relayed = ConcurrentHashMap.newKeySet();
   private final Set<Address> orderers = ConcurrentHashMap.newKeySet();
+  private final Set<Hash32> guests = ConcurrentHashMap.newKeySet();
 
   /** A long run has thousands of these, which are not worth a second call. */
   private final Map<XtId, XtReport> finalized = new ConcurrentHashMap<>();
@@ -61,6 +63,11 @@ final class Bookkeeper {
   /** Notes a user of the relayer, which may sign xTs that it never names to that user. */
   void ordered(Address user) {
     orderers.add(user);
+  }
+
+  SignedTransaction guest(SignedTransaction plain) {
+    guests.add(plain.hash());
+    return plain;
   }
 
   void relayed(XtId xt) {
@@ -95,6 +102,7 @@ final class Bookkeeper {
   private SortedSet<XtId> allIds() {
     var ids = new TreeSet<>(signed.keySet());
     ids.addAll(relayed);
+    guests.forEach(hash -> queue.withHash(hash, null).items().forEach(xt -> ids.add(xt.xtId())));
     for (var user : orderers) {
       String cursor = null;
       do {
@@ -131,7 +139,7 @@ final class Bookkeeper {
     var results = commit.map(EventReport::results).orElse(List.of());
     var legs = new ArrayList<Leg>();
     for (var leg : legsOf(report)) {
-      var hash = Keccak256.hash(leg.rawTransactions().getFirst());
+      var hash = Keccak256.hash(leg.rawTransactions().getLast());
       var runs = Optional.ofNullable(unclaimed.remove(hash)).map(Leg::runs).orElse(List.of());
       var promised = requireNonNull(histories.get(leg.chainId())).paidOut(logsOf(hash, results));
       legs.add(new Leg(leg.chainId(), hash, promised, runs));

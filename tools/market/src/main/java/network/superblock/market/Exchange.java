@@ -117,14 +117,16 @@ record Exchange(Side a, Side b, Address bridge, Address swapRouter, Address pool
                 default -> 1_000;
               });
       onA.pay(user.address(), ether);
-      onB.pay(user.address(), ether);
+      if (role != TraderRole.PLAIN_SWAPPER) {
+        onB.pay(user.address(), ether);
+      }
     }
     give(onA, goldOn(a), user, FUNDS);
     if (!role.swaps()) {
       give(onB, goldOn(b), user, FUNDS);
     }
     switch (role) {
-      case SWAPPER, MOVER, NONCE_THIEF -> allow(onA, a, goldOn(a), user, bridge);
+      case SWAPPER, PLAIN_SWAPPER, MOVER, NONCE_THIEF -> allow(onA, a, goldOn(a), user, bridge);
       case RELAYED_SWAPPER, ROUTED_SWAPPER -> allow(onA, a, goldOn(a), user, Permit2.ADDRESS);
       case ONE_BLOCK -> {
         allow(onA, a, goldOn(a), user, a.oneBlockTransfer());

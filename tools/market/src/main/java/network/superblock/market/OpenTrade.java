@@ -18,6 +18,9 @@ import network.superblock.api.xt.XtSubmission;
 import network.superblock.client.ApiException;
 import network.superblock.client.SuperblockClient;
 import network.superblock.client.XtException;
+import network.superblock.contracts.node.NodeClient;
+import network.superblock.contracts.node.NodeException;
+import network.superblock.ethereum.transaction.SignedTransaction;
 import network.superblock.market.Trade.Outcome;
 import network.superblock.protocol.XtId;
 import network.superblock.protocol.message.XtRequest;
@@ -113,6 +116,47 @@ final class OpenTrade {
           return end(Outcome.REFUSED);
         }
       }
+    }
+  }
+
+  /**
+   * Sends a plain transaction again and again, as a wallet does, until it has a receipt or is
+   * refused.
+   */
+  Trade sendPlainly(NodeClient wallet, Supplier<SignedTransaction> signer)
+      throws InterruptedException {
+    SignedTransaction signed;
+    try {
+      signed = signer.get();
+    } catch (NodeException _) {
+      setbacks.add("no estimate");
+      return end(Outcome.REFUSED);
+    }
+    while (true) {
+      try {
+        var receipt = wallet.receipt(signed.hash());
+        if (receipt.isEmpty() && !isTaken(wallet, signed)) {
+          return end(Outcome.REFUSED);
+        }
+        if (receipt.isPresent()) {
+          // A receipt can come before the queue has read the commit, so the newest xT's events
+          // decide.
+          var newest = network.xts().withHash(signed.hash(), null).items().stream().findFirst();
+          return end(newest.isPresent() ? follow(newest.get().xtId()) : Outcome.FAILED);
+        }
+      } catch (NodeException | ApiException _) {
+        setbacks.add("no answer");
+      }
+      pause();
+    }
+  }
+
+  private static boolean isTaken(NodeClient wallet, SignedTransaction signed) {
+    try {
+      wallet.send(signed.raw());
+      return true;
+    } catch (NodeException.Refused _) {
+      return !wallet.call("eth_getTransactionByHash", signed.hash().toString()).isNull();
     }
   }
 

@@ -24,11 +24,13 @@ import network.superblock.client.XtSigner;
 import network.superblock.contracts.BridgeContract;
 import network.superblock.contracts.OrdersContract;
 import network.superblock.contracts.Permit2;
+import network.superblock.contracts.node.NodeClient;
 import network.superblock.contracts.node.NodeException;
 import network.superblock.ethereum.Address;
 import network.superblock.ethereum.Bytes;
 import network.superblock.ethereum.ChainId;
 import network.superblock.ethereum.signature.SigningKey;
+import network.superblock.ethereum.transaction.SignedTransaction;
 import network.superblock.ethereum.transaction.Transaction;
 import network.superblock.ethereum.transaction.Wei;
 import network.superblock.protocol.NetworkId;
@@ -54,6 +56,9 @@ final class Trader {
   private static final int MOST_PENDING = 10;
 
   private static final int SWAPS_PER_MISS = 10;
+
+  /** Geth mines nothing for less, and a guest that fails must still get its receipt. */
+  private static final Wei PLAIN_TIP = Wei.of(1_000_000);
 
   private final TraderRole role;
   private final Random random;
@@ -146,6 +151,7 @@ final class Trader {
     return switch (role) {
       case SWAPPER -> Optional.of(swap(key, signer, executor, amount, beginSwap(isWanted)));
       case RELAYED_SWAPPER, ROUTED_SWAPPER -> Optional.of(order(amount, beginSwap(isWanted)));
+      case PLAIN_SWAPPER -> Optional.of(swapPlainly(amount, beginSwap(isWanted)));
       case MOVER, NONCE_THIEF, ONE_BLOCK -> Optional.of(move(amount, isWanted));
       case NEWCOMER -> {
         var wallet = newKey();
@@ -184,6 +190,27 @@ final class Trader {
                   prepared, wallet, exchange.swap(amount, minimum(amount, true), itsExecutor, user))
               : itsSigner.sign(calls, prepared));
     });
+  }
+
+  private Trade swapPlainly(long amount, OpenTrade trade) throws InterruptedException {
+    var home = exchange.a().chain();
+    var wallet = new NodeClient(network.walletRpcUrl(home));
+    var user = key.address();
+    var input = exchange.swap(amount, minimum(amount, trade.missesMinimum()), executor, user);
+    return trade.sendPlainly(
+        wallet,
+        () -> {
+          var gas = wallet.estimate(user, exchange.bridge(), input);
+          var body =
+              Transaction.call(
+                  wallet.minedNonce(user),
+                  gas,
+                  wallet.gasPrice().times(2).plus(PLAIN_TIP),
+                  PLAIN_TIP,
+                  exchange.bridge(),
+                  input);
+          return books.guest(SignedTransaction.sign(body, key, home));
+        });
   }
 
   private Trade order(long amount, OpenTrade trade) throws InterruptedException {

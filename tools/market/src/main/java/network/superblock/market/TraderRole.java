@@ -17,11 +17,13 @@ public enum TraderRole {
   /** Moves gold with legs that work only in the blocks for which their rollups have voted. */
   ONE_BLOCK,
   /** Orders a sale of gold on a pool of B's own tokens, through two reserves, for ether on A. */
-  ROUTED_SWAPPER;
+  ROUTED_SWAPPER,
+  /** Swaps with a plain transaction through the relayer's JSON-RPC, and has ether only on A. */
+  PLAIN_SWAPPER;
 
   /** Says whether this user's xTs are swaps. */
   public boolean swaps() {
-    return this == SWAPPER || orders() || this == NEWCOMER;
+    return this == SWAPPER || this == PLAIN_SWAPPER || orders() || this == NEWCOMER;
   }
 
   /** Says whether this user goes through the relayer, and so needs no ether. */

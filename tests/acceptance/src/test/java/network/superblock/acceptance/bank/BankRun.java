@@ -38,6 +38,7 @@ final class BankRun implements AutoCloseable {
       Crowd.NOBODY
           .with(TraderRole.SWAPPER, 1)
           .with(TraderRole.RELAYED_SWAPPER, 1)
+          .with(TraderRole.PLAIN_SWAPPER, 1)
           .with(TraderRole.MOVER, 1)
           .with(TraderRole.NEWCOMER, 1)
           .with(TraderRole.LOCAL_TRADER, 1)
