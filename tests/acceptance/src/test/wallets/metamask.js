@@ -1,17 +1,19 @@
-// Plays the background process of a wallet, with MetaMask's own packages. It signs typed data and nothing else.
+// Plays the background process of a wallet, with MetaMask's own packages. It signs typed data and transactions.
 // The arguments are a port and a key. A page posts EIP-1193 requests, and GET lists the types that were signed.
 import { createServer } from 'node:http';
 import { json } from 'node:stream/consumers';
 import { createWalletMiddleware } from '@metamask/eth-json-rpc-middleware';
 import { signTypedData } from '@metamask/eth-sig-util';
 import { JsonRpcEngine, createScaffoldMiddleware } from '@metamask/json-rpc-engine';
-import { privateKeyToAddress } from 'viem/accounts';
+import { createWalletClient, http } from 'viem';
+import { privateKeyToAccount } from 'viem/accounts';
 
 const [port, key] = process.argv.slice(2);
-const address = privateKeyToAddress(key).toLowerCase();
+const account = privateKeyToAccount(key);
+const address = account.address.toLowerCase();
 const signed = [];
 // A new wallet is on Ethereum, knows no rollup, and shows its account to no page.
-const chains = new Set(['0x1']);
+const urlOfChain = new Map([['0x1', undefined]]);
 let active = '0x1';
 let accounts = [];
 
@@ -24,17 +26,23 @@ const engine = new JsonRpcEngine();
 engine.push(createScaffoldMiddleware({
   eth_chainId: answering(() => active),
   eth_requestAccounts: answering(() => (accounts = [address])),
-  wallet_addEthereumChain: answering(({ chainId }) => {
-    chains.add(chainId);
+  wallet_addEthereumChain: answering(({ chainId, rpcUrls }) => {
+    urlOfChain.set(chainId, rpcUrls[0]);
     active = chainId;
   }),
   wallet_switchEthereumChain: answering(({ chainId }) => {
-    if (!chains.has(chainId)) throw Object.assign(new Error('Unrecognized chain ID'), { code: 4902 });
+    if (!urlOfChain.has(chainId)) throw Object.assign(new Error('Unrecognized chain ID'), { code: 4902 });
     active = chainId;
   }),
 }));
 engine.push(createWalletMiddleware({
   getAccounts: async () => accounts,
+  // viem stands in for the part of MetaMask that chooses the nonce, the gas and the fees.
+  processTransaction: ({ to, data, value = 0 }) => {
+    signed.push('Transaction');
+    const client = createWalletClient({ account, transport: http(urlOfChain.get(active)) });
+    return client.sendTransaction({ to, data, value: BigInt(value) });
+  },
   processTypedMessageV4: async (message) => {
     const data = JSON.parse(message.data);
     // MetaMask has this rule in a package that needs the extension around it.

@@ -107,9 +107,7 @@ public final class FirstApp implements AutoCloseable {
 
   /** Swaps twice, and then asks for more than the pool pays, and than a reserve has. */
   public void assertSwapsAndRefusesIn(Browser browser) throws Exception {
-    open(browser);
-    browser.await().until(() -> browser.count("#connect") == 1);
-    browser.driver().findElement(By.id("connect")).click();
+    connect(browser, "npm start");
     browser.awaitText("#GOLD", "100");
     browser.awaitText("#ETH", "0");
     browser.awaitParts("#quote", "You get 0.0995 ETH now. The relayer's fee is");
@@ -169,8 +167,34 @@ public final class FirstApp implements AutoCloseable {
     assertThat(browser.complaints()).isEmpty();
   }
 
-  private void open(Browser browser) throws IOException {
-    processes.add(shell(command("npm start"), "page"));
+  /** Buys GOLD with one plain transaction, and finds its xT by the transaction's hash. */
+  public void assertThePlainPageSwapsIn(Browser browser) throws Exception {
+    assertThat(folder.resolve("plain/main.tsx")).content().doesNotContain("@superblock", "../");
+    run(command("node plain/deploy.mjs"));
+    run("npm run check -- --project plain");
+    connect(browser, "npm run plain");
+    browser.awaitText("#GOLD", "100");
+    browser.awaitParts("#quote", "0.09995 ETH arrive on rollup 88888, and buy 9.95");
+
+    browser.driver().findElement(By.id("swap")).click();
+    browser.awaitParts("[role=status]", "Your transaction is in block");
+    browser.awaitParts("#GOLD", "109.95");
+    assertThat(shown(gold())).startsWith("109.95");
+    assertThat(signed()).containsExactly("Transaction");
+    assertThat(rollup(B).balance(user.address())).isEqualTo(Wei.ZERO);
+    pictures(browser, "swapped");
+
+    browser.visit(link(browser));
+    var who = user.address().toString().substring(0, 8);
+    browser.awaitParts("#summary", "sent 0.1 ETH", "GOLD came back to " + who, "A sponsor paid");
+    browser.awaitParts("#overview", "Transaction of" + who, "Sponsored by");
+    pictures(browser, "explorer");
+    assertThat(browser.complaints()).isEmpty();
+  }
+
+  /** Serves a page with this command of the handbook, opens it, and connects the wallet. */
+  private void connect(Browser browser, String serve) throws IOException {
+    processes.add(shell(command(serve), "page"));
     processes.add(
         new ProcessBuilder("node", "metamask.js", "" + wallet.number(), user.privateKey())
             .directory(WALLETS.toFile())
@@ -185,6 +209,8 @@ public final class FirstApp implements AutoCloseable {
             .replace("WALLET_URL", wallet.http().toString()));
     browser.resize(1280, 800);
     browser.visit(page.http());
+    browser.await().until(() -> browser.count("#connect") == 1);
+    browser.driver().findElement(By.id("connect")).click();
   }
 
   private static void swap(Browser browser, String minimum) {
