@@ -159,13 +159,14 @@ final class GuestRelay {
         alone == Alone.FAILS
             && signed.nonce() > mined
             && caller.maySubmit()
-            && sponsor.mayBeGuest(signed.body());
+            && sponsor.covers(signed.body());
     if (alone == Alone.CROSSES) {
       WalletRpc.requireRightToCross(caller);
       sponsor.requireSponsored(signed.body());
     }
+    Optional<Sponsor.Wrapped> xt = Optional.empty();
     if (alone == Alone.CROSSES || mayCrossLater) {
-      hold(caller.name(), chain, signed, signed.nonce() - mined);
+      xt = hold(caller.name(), chain, signed, signed.nonce() - mined);
     } else {
       nodes.giveToMempool(chain, signed);
       if (known.stream().anyMatch(GuestNonce::isHeld)) {
@@ -182,7 +183,8 @@ final class GuestRelay {
             .block();
       }
     }
-    rivals.forEach(this::withdraw);
+    rivals.forEach(this::end);
+    xt.ifPresent(it -> submit(caller.name(), it));
   }
 
   private static void requireOutbid(GuestRow rival, Transaction body) {
@@ -205,7 +207,8 @@ final class GuestRelay {
    * Makes a mempool's checks, and stores a transaction that stands {@code gap} nonces from its
    * turn.
    */
-  private void hold(String caller, ChainId chain, SignedTransaction signed, long gap) {
+  private Optional<Sponsor.Wrapped> hold(
+      String caller, ChainId chain, SignedTransaction signed, long gap) {
     var body = signed.body();
     require(gap <= NonceBook.MAX_GAP, "nonce too high");
     require(signed.raw().size() <= RequestLimits.MAX_BYTES, "oversized data");
@@ -216,7 +219,8 @@ final class GuestRelay {
     require(!body.feeCap().equals(Wei.ZERO), "transaction underpriced");
     var balance = nodes.balance(chain, signed.sender());
     Sponsor.requireFunds(balance, body.maxCost());
-    if (!guests.hasRoomFor(caller, PLACES).blockOptional().orElse(false)) {
+    // A transaction behind a gap costs its sender nothing, so those get only half of the places.
+    if (!guests.hasRoomFor(caller, gap > 0 ? PLACES / 2 : PLACES).blockOptional().orElse(false)) {
       throw JsonRpcException.limitExceeded(
           "the relayer holds too many of your transactions; wait for them");
     }
@@ -232,9 +236,9 @@ final class GuestRelay {
             clock.instant());
     if (gap > 0) {
       add.block();
-    } else {
-      cross(caller, chain, signed, balance, add);
+      return Optional.empty();
     }
+    return wrap(caller, chain, signed, balance, add);
   }
 
   private static void require(boolean condition, String otherwise) {
@@ -247,20 +251,22 @@ final class GuestRelay {
    * Gives a guest an xT. {@code add} runs only once that is signed, so a refused guest is never
    * stored.
    */
-  private void cross(
+  private Optional<Sponsor.Wrapped> wrap(
       String caller, ChainId chain, SignedTransaction guest, Wei balance, Mono<Void> add) {
-    var stored =
-        sponsor.wrap(
-            caller,
-            chain,
-            guest,
-            balance,
-            it -> add.then(start(guest.hash(), it)).blockOptional().orElse(false));
+    return sponsor.wrap(
+        caller,
+        chain,
+        guest,
+        balance,
+        it -> add.then(start(guest.hash(), it)).blockOptional().orElse(false));
+  }
+
+  private void submit(String caller, Sponsor.Wrapped stored) {
     Failpoints.reach("relayer.guest-stored");
     try {
-      stored.ifPresent(it -> network.xts().submitFor(caller, null, XtSubmission.of(it.xt())));
+      network.xts().submitFor(caller, null, XtSubmission.of(stored.xt()));
     } catch (ApiException e) {
-      log.debug("the xT of {} will be submitted again: {}", guest.hash(), e.getMessage());
+      log.debug("the xT {} will be submitted again: {}", stored.xt().id(), e.getMessage());
     }
   }
 
@@ -277,8 +283,11 @@ final class GuestRelay {
         .onErrorReturn(DuplicateKeyException.class, false);
   }
 
-  /** Ends a replaced transaction. Its xT may still commit, as any replacement can come too late. */
-  private void withdraw(GuestRow row) {
+  /**
+   * Ends a transaction, and withdraws its xT. That may still commit, so a replacement can come too
+   * late.
+   */
+  private void end(GuestRow row) {
     if (row.status() == Status.RELAYING) {
       try {
         keys.find(requireNonNull(row.sender()))
@@ -298,7 +307,7 @@ final class GuestRelay {
     var isOverdue = clock.instant().isAfter(deadline) && nodes.hasBlockAfter(row.chain(), deadline);
     var mined = nodes.minedNonce(row.chain(), row.account());
     if (mined > row.nonce()) {
-      change(row, guests.end(row.hash()));
+      end(row);
     } else if (isOverdue) {
       fail(row, 0, notInTime());
     } else if (row.status() == Status.RELAYING) {
@@ -344,12 +353,13 @@ final class GuestRelay {
     }
     try {
       if (nodes.run(row.chain(), signed) == Alone.CROSSES) {
-        cross(
-            row.caller(),
-            row.chain(),
-            signed,
-            nodes.balance(row.chain(), row.account()),
-            Mono.empty());
+        wrap(
+                row.caller(),
+                row.chain(),
+                signed,
+                nodes.balance(row.chain(), row.account()),
+                Mono.empty())
+            .ifPresent(it -> submit(row.caller(), it));
       } else {
         release(row);
       }
@@ -371,7 +381,7 @@ final class GuestRelay {
       }
       log.info("the mempool of rollup {} keeps refusing {}", row.chain(), row.hash());
     }
-    change(row, guests.end(row.hash()));
+    end(row);
   }
 
   private boolean isTooOld(GuestRow row) {

@@ -68,12 +68,13 @@ final class OrderFollower implements ServiceTask {
     repeat("following xTs", POLL, this::followXts);
     repeat("relaying orders again", OrderRelay.PAUSE.dividedBy(3), this::retryOrders);
     repeat("deleting old orders", Duration.ofHours(1), () -> orders.prune(ago(RETENTION)));
-    repeat("following guests", POLL, this::followGuests);
+
     repeat(
         "deleting old guests",
         Duration.ofHours(1),
         () -> guests.prune(ago(RETENTION), clock.instant()));
     for (var chain : settings.chains()) {
+      repeat("following guests on rollup " + chain, POLL, () -> followGuests(new ChainId(chain)));
       repeat(
           "reading balances on rollup " + chain,
           BETWEEN_BALANCES,
@@ -94,9 +95,9 @@ final class OrderFollower implements ServiceTask {
         .then();
   }
 
-  private Mono<Void> followGuests() {
+  private Mono<Void> followGuests(ChainId chain) {
     return guests
-        .takeDue(clock.instant())
+        .takeDue(chain, clock.instant())
         .collectList()
         .flatMapMany(Flux::fromIterable)
         .flatMapDelayError(it -> blocking(() -> guestRelay.follow(it)), AT_A_TIME, 1)

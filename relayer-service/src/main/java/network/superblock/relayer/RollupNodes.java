@@ -49,7 +49,9 @@ final class RollupNodes {
    * too.
    */
   private static final Pattern FAILED =
-      Pattern.compile("(?i)revert|out of gas|invalid (opcode|jump)|evm error|insufficient funds");
+      Pattern.compile(
+          "(?i)revert|out of gas|invalid (opcode|jump)|evm error|insufficient funds"
+              + "|stack (underflow|limit)|write protection|out of bounds");
 
   /** What a transaction would do outside an xT. */
   enum Alone {

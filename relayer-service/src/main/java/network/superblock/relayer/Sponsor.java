@@ -91,14 +91,14 @@ final class Sponsor {
         prepare(caller, new UnsignedXt(legs, null, keys.addresses().getFirst())).legs());
   }
 
-  /** Says whether a transaction has a guest's type, and is part of no other xT. */
-  boolean mayBeGuest(Transaction body) {
-    return GuestForm.mayBeGuest(body, mailbox);
+  /** Says whether the sponsor would take a transaction of this type and recipient. */
+  boolean covers(Transaction body) {
+    return GuestForm.mayBeGuest(body, mailbox) && sponsored.covers(body.recipient());
   }
 
   /** Refuses a transaction that no xT of this sponsor could carry. */
   void requireSponsored(Transaction body) {
-    if (!mayBeGuest(body)) {
+    if (!GuestForm.mayBeGuest(body, mailbox)) {
       throw JsonRpcException.refused(
           "a transaction crosses only with type 0, 1 or 2, and without the mailbox in its access list");
     }
@@ -205,9 +205,14 @@ final class Sponsor {
     var networkId = new NetworkId(requireNonNull(prepared.binding()).networkId());
     var xt = new XtBuilder(networkId, mailbox, clock.instant().plus(OrderRelay.XT_LIFETIME));
     var home = legs.getFirst();
+    var first = home.transactions().getFirst();
+    var baseFee = Wei.of((first.maxFeePerGas() - first.maxPriorityFeePerGas()) / 2);
+    if (guest.body().feeCap().compareTo(baseFee) < 0) {
+      // Its xT would wait, and hold a key for free.
+      throw JsonRpcException.limitExceeded("max fee per gas less than block base fee: " + baseFee);
+    }
     // The guest's tip may be next to nothing, so the first call pays what both were to pay.
     var gasOfBoth = home.results().stream().mapToLong(PreparedXt.PredictedResult::gasUsed).sum();
-    var first = home.transactions().getFirst();
     var tip =
         Math.multiplyExact(
             Math.ceilDiv(first.maxPriorityFeePerGas(), home.results().getFirst().gasUsed()),
@@ -220,9 +225,15 @@ final class Sponsor {
     for (var leg : legs.subList(1, legs.size())) {
       for (var i = 0; i < leg.transactions().size(); i++) {
         var each = leg.transactions().get(i);
+        if (!GuestForm.servesOneRollup(each.data())
+            && !CallRouterContract.fetchesViews(each.data())) {
+          throw JsonRpcException.refused(
+              "this call needs an order or the SDK, because rollup %s must do more than serve one caller"
+                  .formatted(leg.chainId()));
+        }
         long estimate = requireNonNull(each.gas());
-        if (gas < leg.results().get(i).gasUsed() + XtBinding.ENTRY_GAS
-            || gas * (i + 1) > LegBudget.GAS_LIMITS) {
+        var least = leg.results().get(i).gasUsed() + CallRouterContract.spareGasOf(each.data());
+        if (gas < least + XtBinding.ENTRY_GAS || gas * (i + 1) > LegBudget.GAS_LIMITS) {
           throw JsonRpcException.refused(
               "the gas limit also counts on rollup %s, where it should be about %d"
                   .formatted(leg.chainId(), estimate));
@@ -237,7 +248,7 @@ final class Sponsor {
     spend(key.address(), costs);
     var signed = xt.sign();
     if (BindingCheck.of(networkId, signed) instanceof BindingCheck.Refused refused) {
-      throw JsonRpcException.refused("this call needs an order or the SDK. " + refused.message());
+      throw JsonRpcException.refused("the network prepared a wrong xT. " + refused.message());
     }
     return new Wrapped(key.address(), signed, xt.binding());
   }

@@ -5,6 +5,7 @@ import static network.superblock.sequencer.TestRollup.BOB;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -20,6 +21,7 @@ import network.superblock.ethereum.transaction.SignedTransaction;
 import network.superblock.ethereum.transaction.Transaction;
 import network.superblock.ethereum.transaction.Wei;
 import network.superblock.protocol.XtId;
+import network.superblock.protocol.binding.XtBinding;
 import network.superblock.protocol.mailbox.MailboxHeader;
 import network.superblock.protocol.mailbox.MailboxMessage;
 import network.superblock.protocol.message.vote.VoteRefusal;
@@ -119,6 +121,30 @@ class BundleSimulatorTest {
       assertThat(((MissingMessage) answers.getFirst().result()).written())
           .extracting(message -> message.header().session())
           .containsExactly(session(1), session(2));
+    }
+
+    @Test
+    void aGuestRunsOnlyWithItsSendersNextNonceAndBesideNoOtherXtOfThatSender() {
+      var next = rollup.client().simulation(block).nonce(ALICE.address());
+      var guest = wrapped(next);
+
+      assertThat(ran(run(wrapped(next + 1), guest, guest))).containsExactly(false, true, false);
+      assertThat(ran(run(guest, leg(List.of(), payment(FEE))))).containsExactly(false, true);
+      assertThat(ran(run(block, List.of(guest), List.of(guest, wrapped(next + 1))).orElseThrow()))
+          .containsExactly(false, true);
+    }
+
+    private SignedLeg wrapped(long nonce) {
+      var call = Transaction.call(nonce, 30_000, FEE, FEE, POOR.address(), Bytes.EMPTY);
+      var bound = new XtBinding(Hash32.ZERO, Instant.EPOCH).attachTo(call, rollup.mailbox());
+      return leg(
+          List.of(),
+          SignedTransaction.sign(bound, BOB, rollup.chain()).raw(),
+          sign(ALICE, call, Wei.ZERO));
+    }
+
+    private static List<Boolean> ran(List<SimulatedLeg> answers) {
+      return answers.stream().map(it -> it.result() instanceof Succeeded).toList();
     }
 
     @Test

@@ -76,6 +76,14 @@ public final class CallRouterContract {
   }
 
   /**
+   * Returns the gas that a call of the router must have beyond what it uses: each view is offered a
+   * fixed amount.
+   */
+  public static long spareGasOf(Bytes input) {
+    return CALL_ROUTER.isCallOf("answer", input) ? 310_000 : 0;
+  }
+
+  /**
    * Finds each {@code ViewMissing} in what a call has returned or reverted with. It looks
    * everywhere, because a contract such as Multicall3 puts failures into its own result.
    */

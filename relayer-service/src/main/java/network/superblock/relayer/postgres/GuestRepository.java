@@ -93,15 +93,19 @@ public interface GuestRepository extends Repository<GuestRepository.GuestRow, Ha
       Status status,
       Instant now);
 
-  /** Takes the held transactions that are due. Each is due again after a tenth of its age. */
+  /**
+   * Takes a rollup's held transactions that are due. One that waits is due again after a tenth of
+   * its age.
+   */
   @Query(
       """
       UPDATE wallet_transaction SET check_at = :now + least((:now - received_at) / 10, interval '30 seconds')
       WHERE hash = ANY (ARRAY(
-        SELECT hash FROM wallet_transaction WHERE status <> 'ENDED' AND check_at <= :now ORDER BY check_at LIMIT 32))
+        SELECT hash FROM wallet_transaction WHERE status <> 'ENDED' AND chain = :chain
+          AND (check_at <= :now OR status <> 'WAITING') ORDER BY check_at LIMIT 32))
       RETURNING hash, chain, account, nonce, status
       """)
-  Flux<GuestNonce> takeDue(Instant now);
+  Flux<GuestNonce> takeDue(ChainId chain, Instant now);
 
   /** Stores a transaction's next xT. It yields false unless the transaction was waiting. */
   @Modifying
@@ -125,11 +129,15 @@ public interface GuestRepository extends Repository<GuestRepository.GuestRow, Ha
       "UPDATE wallet_transaction SET status = 'COMMITTED' WHERE hash = :hash AND status = 'RELAYING'")
   Mono<Void> committed(Hash32 hash);
 
-  /** Records why a try to cross has failed, and lets the transaction wait. */
+  /**
+   * Records why a try to cross has failed, and lets the transaction wait. A revert stays the reason
+   * until the next xT.
+   */
   @Query(
       """
-      UPDATE wallet_transaction SET status = 'WAITING', aborts = aborts + :aborts, reason = :reason,
-        revert_data = :revertData, tried_at = coalesce(tried_at, :now)
+      UPDATE wallet_transaction SET status = 'WAITING', aborts = aborts + :aborts,
+        reason = CASE WHEN revert_data <> '' THEN reason ELSE :reason END,
+        revert_data = coalesce(nullif(revert_data, ''), :revertData), tried_at = coalesce(tried_at, :now)
       WHERE hash = :hash AND status <> 'ENDED'
       """)
   Mono<Void> failed(Hash32 hash, int aborts, String reason, Bytes revertData, Instant now);

@@ -73,10 +73,14 @@ class GuestRepositoryTest {
         .containsExactly("guest a");
     assertThat(guests.hasRoomFor("a", 16).block()).isFalse();
     assertThat(guests.hasRoomFor("b", 16).block()).isTrue();
-    assertThat(guests.takeDue(NOW.plusSeconds(20)).count().block()).isOne();
-    assertThat(guests.takeDue(NOW.plusSeconds(21)).count().block()).isZero();
 
-    guests.failed(hash, 1, "why", Bytes.EMPTY, NOW).then(guests.end(hash)).block();
+    guests
+        .failed(hash, 1, "why", hash.bytes(), NOW)
+        .then(guests.failed(hash, 0, "busy", Bytes.EMPTY, NOW))
+        .block();
+    assertThat(guests.takeDue(new ChainId(1), NOW.plusSeconds(20)).count().block()).isOne();
+    assertThat(guests.takeDue(new ChainId(1), NOW.plusSeconds(21)).count().block()).isZero();
+    guests.end(hash).block();
 
     assertThat(requireNonNull(guests.findById(hash).block()).reason()).isEqualTo("why");
     assertThat(

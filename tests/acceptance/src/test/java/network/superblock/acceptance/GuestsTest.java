@@ -41,7 +41,6 @@ class GuestsTest {
 
   private static final Address MAILBOX = ChainSetup.ON_ROLLUPS.mailbox();
   private static final long FEE_CAP = 10_000_000_000L;
-  private static final long BELOW_THE_BASE_FEE = 2;
 
   private final TestDevnet network;
   private final SuperblockClient console;
@@ -61,32 +60,51 @@ class GuestsTest {
   void aHeldTransactionIsSpedUpOrCancelledOrFailsWithAReceiptAndItsReason() {
     assertThatThrownBy(() -> wallet.send(token.plainTransfer(user, 0, 51, FEE_CAP, 1).raw()))
         .hasMessageContaining("MintLimitExceeded");
-    var slow = wallet.send(token.plainTransfer(user, 0, 10, BELOW_THE_BASE_FEE, 1).raw());
-    var regretted = token.plainTransfer(user, 1, 20, FEE_CAP, 1).raw();
+    assertThatThrownBy(() -> wallet.send(token.plainTransfer(user, 0, 1, 2, 1).raw()))
+        .hasMessageContaining("less than block base fee");
+    wallet.send(token.plainTransfer(user, 1, 5, FEE_CAP / 2, 1).raw());
+    var regretted = token.plainTransfer(user, 2, 20, FEE_CAP, 1).raw();
     wallet.send(regretted);
-    var tooMuch = wallet.send(token.plainTransfer(user, 2, 41, FEE_CAP, 1).raw());
-    var last = wallet.send(payment(3));
-    assertThat(wallet.nextNonce(user.address())).isEqualTo(4);
+    var tooMuch = wallet.send(token.plainTransfer(user, 3, 41, FEE_CAP, 1).raw());
+    var last = wallet.send(payment(4));
     assertThat(wallet.call("eth_getTransactionByHash", tooMuch.toString()).path("nonce").asString())
-        .isEqualTo("0x2");
-    assertThatThrownBy(() -> wallet.send(token.plainTransfer(user, 0, 10, FEE_CAP, 1).raw()))
+        .isEqualTo("0x3");
+    assertThatThrownBy(() -> wallet.send(token.plainTransfer(user, 1, 10, FEE_CAP, 1).raw()))
         .hasMessageContaining("replacement transaction underpriced");
 
-    var cancel = wallet.send(payment(1));
+    var fast = wallet.send(token.plainTransfer(user, 1, 10, FEE_CAP, 2).raw());
+    var cancel = wallet.send(payment(2));
     assertThatThrownBy(() -> wallet.send(regretted)).hasMessageContaining("underpriced");
-    var fast = wallet.send(token.plainTransfer(user, 0, 10, FEE_CAP, 2).raw());
+    wallet.send(payment(0));
 
+    assertThat(wallet.nextNonce(user.address())).isEqualTo(5);
     Stream.of(fast, cancel, last).forEach(wallet::awaitSuccess);
     assertThat(wallet.receipt(tooMuch).orElseThrow().succeeded()).isFalse();
     assertThat(
             Revert.of(requireNonNull(console.relayer().transaction(tooMuch).revertData())).text())
         .startsWith("MintLimitExceeded");
-    assertThat(network.report(requireNonNull(console.relayer().transaction(slow).xtId())).status())
-        .isEqualTo(StatusName.WITHDRAWN);
     network.waitFor(
         requireNonNull(console.relayer().transaction(fast).xtId()), StatusName.INCLUDED);
+    assertThat(console.xts().ofAccount(user.address(), null, null).items()).hasSize(1);
     assertThat(token.balance(B, user.address())).isEqualTo(10);
     assertThat(token.balance(A, user.address())).isEqualTo(90);
+  }
+
+  @Test
+  void aCancelWithdrawsTheXtAndRunsWhileThePublisherIsAway() {
+    network.devnet().stop("slot-service");
+    try {
+      var guest = wallet.send(token.plainTransfer(user, 0, 10, FEE_CAP, 1).raw());
+
+      wallet.awaitSuccess(wallet.send(payment(0)));
+
+      var xt = requireNonNull(console.relayer().transaction(guest).xtId());
+      assertThat(network.report(xt).status()).isIn(StatusName.WITHDRAWING, StatusName.WITHDRAWN);
+    } finally {
+      network.devnet().restart("slot-service");
+    }
+    wallet.awaitSuccess(wallet.send(token.plainTransfer(user, 1, 20, FEE_CAP, 1).raw()));
+    assertThat(token.balance(A, user.address())).isEqualTo(80);
   }
 
   @Test

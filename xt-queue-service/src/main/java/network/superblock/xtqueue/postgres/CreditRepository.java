@@ -21,10 +21,12 @@ interface CreditRepository extends Repository<XtRow, Long> {
   /** A signer's credit for one set of rollups, and how many xTs it has waiting in all. */
   record SignerRow(CreditBook.Key key, Credit credit, int waiting) {}
 
+  /** Leaves out the gas of a guest's leg, because a stranger has paid for most of it. */
   @Query(
       """
       SELECT id, owners, chains, gas_limits, stake,
-        (SELECT coalesce(sum(gas_used), 0)::bigint FROM leg_result WHERE xt = seq) AS gas_used
+        (SELECT coalesce(sum(gas_used), 0)::bigint FROM leg_result WHERE xt = seq AND chain NOT IN (
+          SELECT chain FROM xt_transaction WHERE xt = seq AND sender <> ALL (signers))) AS gas_used
       FROM xt
       """
           + QueueRepository.WITH_IDS)

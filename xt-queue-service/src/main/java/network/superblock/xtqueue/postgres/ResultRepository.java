@@ -105,6 +105,11 @@ interface ResultRepository extends Repository<ResultRepository.ResultRow, Long> 
           + AccountRow.MAX_PER_LEG
           + """
             )), 'CALLED' FROM saved s
+            UNION ALL
+            SELECT s.xt, s.chain, unnest(ARRAY(
+              SELECT sender FROM xt_transaction t WHERE t.xt = s.xt AND t.chain = s.chain
+                AND sender NOT IN (SELECT unnest(signers) FROM xt WHERE seq = s.xt)
+            )), 'USER' FROM saved s
           ), earlier_accounts AS (
             DELETE FROM xt_account
             WHERE xt = ANY (ARRAY(SELECT xt FROM saved)) AND (xt, chain) IN (SELECT * FROM saved)

@@ -16,6 +16,7 @@ import network.superblock.api.xt.UnsignedXt;
 import network.superblock.api.xt.UnsignedXt.UnsignedCall;
 import network.superblock.api.xt.UnsignedXt.UnsignedLeg;
 import network.superblock.clients.execution.rpc.Hex;
+import network.superblock.contracts.CallRouterContract;
 import network.superblock.ethereum.Address;
 import network.superblock.ethereum.Bytes;
 import network.superblock.ethereum.Hash32;
@@ -99,7 +100,10 @@ final class LegPreparation {
     // Half as much again covers the largest refund (EIP-3529) and a dozen nested calls (EIP-150).
     var limits =
         indexes()
-            .mapToLong(i -> call(i).gas() == null ? used(first, i) * 3 / 2 : ownGas(call(i)))
+            .mapToLong(i ->
+                call(i).gas() == null
+                    ? used(first, i) * 3 / 2 + CallRouterContract.spareGasOf(call(i).input())
+                    : ownGas(call(i)))
             .toArray();
     // Near the leg's limit, the estimates give up some of that half.
     for (var i = 0; i < limits.length; i++) {

@@ -4,8 +4,10 @@ import static java.nio.charset.StandardCharsets.US_ASCII;
 import static java.util.Objects.requireNonNull;
 
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.HashMap;
 import java.util.HashSet;
+import java.util.IdentityHashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -16,6 +18,7 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
+import network.superblock.api.xt.TransactionPlace;
 import network.superblock.api.xt.UnsignedXt;
 import network.superblock.api.xt.UnsignedXt.UnsignedCall;
 import network.superblock.api.xt.UnsignedXt.UnsignedLeg;
@@ -68,6 +71,9 @@ final class ServeLegs implements Simulation.Legs {
 
   /** These added rollups check the minimum of an order that runs on another chain. */
   private final Map<ChainId, ChainId> origins = new HashMap<>();
+
+  /** These calls have reverted for a missing view, so they revert outside an xT too. */
+  private final Set<UnsignedCall> needingViews = Collections.newSetFromMap(new IdentityHashMap<>());
 
   ServeLegs(UnsignedXt xt, Address mailbox, Predicate<ChainId> isActive) {
     xt.legs().forEach(leg -> given.put(leg.chainId(), leg));
@@ -142,8 +148,12 @@ final class ServeLegs implements Simulation.Legs {
 
   /** Has the rollups answer what a leg has missed, and says whether a question is new. */
   private boolean askForViews(Planner planner, ChainId asker, SimulatedLeg answer) {
+    var missed = ViewCalls.missedIn(answer);
+    if (!missed.isEmpty() && answer.result() instanceof SimulationResult.Failed(var refusal)) {
+      refusal.transaction().flatMap(it -> callAt(asker, it.index())).ifPresent(needingViews::add);
+    }
     var askedMore = false;
-    for (var question : ViewCalls.missedIn(answer)) {
+    for (var question : missed) {
       var peer = question.chain();
       var hasLeg = given.containsKey(peer) || callers.containsKey(peer);
       if (signer.isPresent()
@@ -158,6 +168,15 @@ final class ServeLegs implements Simulation.Legs {
       }
     }
     return askedMore;
+  }
+
+  /** Says whether a transaction needs its xT for a view, which leaves no trace in the mailbox. */
+  boolean needsAView(TransactionPlace place) {
+    return callAt(place.chainId(), place.index()).filter(needingViews::contains).isPresent();
+  }
+
+  private Optional<UnsignedCall> callAt(ChainId chain, int index) {
+    return legOn(chain).calls().stream().skip(index).findFirst();
   }
 
   private boolean mayAdd(ChainId peer) {

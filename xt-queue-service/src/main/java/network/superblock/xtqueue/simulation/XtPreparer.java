@@ -159,17 +159,17 @@ public final class XtPreparer {
             legs.objection(planner)
                 .map(reason -> Mono.just(PreparedXt.refused(XtReasons.of(reason))))
                 .orElseGet(() ->
-                    complete(
-                        simulation, planner, legs.all(), deadlineOf(xt), format, checksFunds)));
+                    complete(simulation, planner, legs, deadlineOf(xt), format, checksFunds)));
   }
 
   private Mono<PreparedXt> complete(
       Simulation simulation,
       Planner planner,
-      List<UnsignedLeg> legs,
+      ServeLegs found,
       Instant deadline,
       Format format,
       boolean checksFunds) {
+    var legs = found.all();
     requireAdmissible(legs, deadline, /* mayGrow= */ false);
     var chains = legs.stream().map(UnsignedLeg::chainId).toList();
     return sendersOf(legs, simulation.requester())
@@ -198,7 +198,9 @@ public final class XtPreparer {
               new PreparedXt.Binding(
                   network.value(), binding.hash(), binding.deadline().getEpochSecond()),
               ready.stream().map(leg -> bound(leg, binding, format)).toList(),
-              Simulation.unsafeAlone(planner, chains));
+              Simulation.unsafeAlone(planner, chains).stream()
+                  .filter(it -> !found.needsAView(it))
+                  .toList());
         });
   }
 

@@ -4,8 +4,10 @@ import static network.superblock.protocol.message.vote.VoteRefusal.Cause.INVALID
 import static network.superblock.protocol.message.vote.VoteRefusal.Cause.MAILBOX_FAILED;
 
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
+import java.util.TreeMap;
 import network.superblock.clients.execution.ExecutedTransaction;
 import network.superblock.clients.execution.rpc.BlockSimulation;
 import network.superblock.clients.execution.rpc.BlockSimulation.Call;
@@ -14,6 +16,7 @@ import network.superblock.ethereum.Address;
 import network.superblock.ethereum.Bytes;
 import network.superblock.ethereum.ChainId;
 import network.superblock.ethereum.transaction.TransactionDecoding;
+import network.superblock.protocol.binding.GuestForm;
 import network.superblock.protocol.message.LogsDigest;
 import network.superblock.protocol.message.vote.VoteRefusal;
 import network.superblock.protocol.planning.AnnouncedBlock;
@@ -26,9 +29,9 @@ import network.superblock.protocol.scp.SimulationResult;
 import network.superblock.service.simulation.SimulateLegRequest;
 
 /**
- * Runs the rounds of one rollup's bundles, each as a single {@code eth_simulateV1}. It asks for no
- * account, so it checks no nonce, and the client refuses the whole round for a sender without
- * funds. Safe for many threads. See docs/spec/queue.md, "Plans".
+ * Runs the rounds of one rollup's bundles, each as a single {@code eth_simulateV1}. It checks only
+ * a guest's nonce, because the queue holds the others, and the client refuses the whole round for a
+ * sender without funds. Safe for many threads. See docs/spec/queue.md, "Plans".
  */
 public final class BundleSimulator {
 
@@ -69,7 +72,7 @@ public final class BundleSimulator {
     var calls = new ArrayList<Call>();
     round.draft().forEach(leg -> calls.addAll(callsOf(prepare(leg, round.block()))));
     var ofDraft = calls.size();
-    var legs = round.legs().stream().map(leg -> prepareNew(leg, round.block())).toList();
+    var legs = withValidGuests(block, round, calls);
     legs.forEach(leg -> calls.addAll(callsOf(leg)));
     if (calls.size() == ofDraft) {
       return Optional.of(read(round, legs, List.of()));
@@ -78,6 +81,38 @@ public final class BundleSimulator {
         .runUntraced(calls)
         .map(all -> read(round, legs, all.subList(ofDraft, all.size())))
         .or(() -> traceIfAlone(block, round));
+  }
+
+  /**
+   * Prepares the new legs, and leaves out each guest that a block would refuse for its nonce. A
+   * vote would blame all xTs of that sender, who may have chosen none of this. So a guest also
+   * gives way to its sender's other xTs.
+   */
+  private List<PreparedLeg> withValidGuests(
+      BlockSimulation block, BundleRound round, List<Call> draft) {
+    var legs = new ArrayList<PreparedLeg>();
+    var guests = new TreeMap<Integer, Call>();
+    var senders = new HashSet<Address>();
+    for (var leg : round.legs()) {
+      var prepared = prepareNew(leg, round.block());
+      var calls = new ArrayList<>(callsOf(prepared));
+      if (!calls.isEmpty()
+          && !GuestForm.withoutGuest(leg.transactions()).equals(leg.transactions())) {
+        guests.put(legs.size(), calls.removeLast());
+      }
+      calls.forEach(call -> senders.add(call.sender()));
+      legs.add(prepared);
+    }
+    guests.forEach((place, guest) -> {
+      var drafted = draft.stream().filter(it -> it.sender().equals(guest.sender())).count();
+      if (guest.body().nonce() != block.nonce(guest.sender()) + drafted
+          || !senders.add(guest.sender())) {
+        var invalid =
+            new VoteRefusal(INVALID_TRANSACTION, "the guest's nonce is not free, or not next");
+        legs.set(place, new LeftOut(naming(round.legs().get(place), invalid, GuestForm.INDEX)));
+      }
+    });
+    return legs;
   }
 
   private static List<Call> callsOf(PreparedLeg leg) {

@@ -99,8 +99,11 @@ public final class GuestForm {
         && body.accessList().size() == 1;
   }
 
-  /** Takes only the standard encoding, because an offset could show the router another list. */
-  private static boolean servesOneRollup(Bytes input) {
+  /**
+   * Says whether this is a {@code serve} of one rollup. It takes only the standard encoding,
+   * because an offset could show the router another list.
+   */
+  public static boolean servesOneRollup(Bytes input) {
     var count = input.size() / AbiWord.SIZE - 2;
     return count > 0
         && input.equals(serve(count, input.slice(input.size() - AbiWord.SIZE, input.size())));
