@@ -3,6 +3,7 @@ package network.superblock.relayer.http;
 import io.swagger.v3.oas.annotations.Hidden;
 import io.swagger.v3.oas.annotations.Operation;
 import java.util.Map;
+import java.util.Objects;
 import java.util.TreeMap;
 import network.superblock.api.order.WalletTransactionReport;
 import network.superblock.ethereum.Bytes;
@@ -76,6 +77,6 @@ class WalletController {
         row.status() != GuestRepository.Status.ENDED,
         row.xt(),
         row.reason(),
-        Bytes.EMPTY.equals(row.revertData()) ? null : row.revertData());
+        Objects.equals(row.revertData(), Bytes.EMPTY) ? null : row.revertData());
   }
 }
