@@ -25,7 +25,7 @@ export function headlineOf(report, legs, names) {
 function ofSigners({ users, signers, chains }) {
   const [account, ...others] = users ?? signers;
   const more = others.length > 0 ? ` and ${plural(others.length, 'other')}` : '';
-  return say`${{ account }}${more} signed ${users ? 'an order' : 'an xT'} for rollups ${LIST.format(chains.map(String))}.`;
+  return say`${{ account }}${more} ${users ? 'used a relayer' : 'signed an xT'} for rollups ${LIST.format(chains.map(String))}.`;
 }
 
 function ofResults(report, legs) {

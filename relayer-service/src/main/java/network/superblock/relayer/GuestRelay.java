@@ -216,7 +216,7 @@ final class GuestRelay {
     require(
         body.tipCap().compareTo(body.feeCap()) <= 0,
         "max priority fee per gas higher than max fee per gas");
-    require(!body.feeCap().equals(Wei.ZERO), "transaction underpriced");
+    require(!body.tipCap().equals(Wei.ZERO), "transaction underpriced: a mempool wants a tip");
     var balance = nodes.balance(chain, signed.sender());
     Sponsor.requireFunds(balance, body.maxCost());
     // A transaction behind a gap costs its sender nothing, so those get only half of the places.

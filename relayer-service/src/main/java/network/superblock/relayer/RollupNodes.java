@@ -126,12 +126,12 @@ final class RollupNodes {
   }
 
   /**
-   * Executes a transaction once on the latest block, if it has call data. It throws if the node
-   * cannot tell.
+   * Executes a transaction once on the latest block, unless it is a payment without gas for any
+   * code. It throws if the node cannot tell.
    */
   Alone run(ChainId chain, SignedTransaction signed) {
     var body = signed.body();
-    if (body.data().isEmpty()) {
+    if (body.data().isEmpty() && body.gasLimit() <= body.minimumGas()) {
       return Alone.SUCCEEDS;
     }
     var request = TransactionJson.callOf(signed);

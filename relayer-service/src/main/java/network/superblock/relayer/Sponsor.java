@@ -1,7 +1,9 @@
 package network.superblock.relayer;
 
 import static java.util.Objects.requireNonNull;
+import static java.util.Objects.requireNonNullElse;
 
+import io.micrometer.core.instrument.MeterRegistry;
 import java.math.BigDecimal;
 import java.math.BigInteger;
 import java.time.InstantSource;
@@ -22,6 +24,7 @@ import network.superblock.client.SuperblockClient;
 import network.superblock.contracts.CallRouterContract;
 import network.superblock.contracts.Revert;
 import network.superblock.ethereum.Address;
+import network.superblock.ethereum.Bytes;
 import network.superblock.ethereum.ChainId;
 import network.superblock.ethereum.jsonrpc.JsonRpcException;
 import network.superblock.ethereum.signature.SigningKey;
@@ -34,7 +37,7 @@ import network.superblock.protocol.binding.GuestForm;
 import network.superblock.protocol.binding.XtBinding;
 import network.superblock.protocol.binding.XtBuilder;
 import network.superblock.protocol.message.XtRequest;
-import network.superblock.protocol.scp.LegBudget;
+import network.superblock.protocol.message.vote.VoteRefusal;
 import network.superblock.relayer.postgres.GuestRepository;
 import network.superblock.service.postgres.JsonRows;
 import org.springframework.stereotype.Component;
@@ -65,6 +68,7 @@ final class Sponsor {
   private final GuestRepository guests;
   private final SuperblockClient network;
   private final InstantSource clock;
+  private final MeterRegistry meters;
 
   Sponsor(
       SponsorProperties sponsored,
@@ -73,7 +77,8 @@ final class Sponsor {
       KeyFunds funds,
       GuestRepository guests,
       SuperblockClient network,
-      InstantSource clock) {
+      InstantSource clock,
+      MeterRegistry meters) {
     this.sponsored = sponsored;
     this.terms = new OrderTerms(settings);
     this.mailbox = Address.fromHex(settings.mailbox());
@@ -82,6 +87,7 @@ final class Sponsor {
     this.guests = guests;
     this.network = network;
     this.clock = clock;
+    this.meters = meters;
   }
 
   /** Runs a call across the rollups. It is the last transaction of the first leg. */
@@ -91,9 +97,11 @@ final class Sponsor {
         prepare(caller, new UnsignedXt(legs, null, keys.addresses().getFirst())).legs());
   }
 
-  /** Says whether the sponsor would take a transaction of this type and recipient. */
+  /** Says whether the sponsor would take a transaction of this type, recipient and gas limit. */
   boolean covers(Transaction body) {
-    return GuestForm.mayBeGuest(body, mailbox) && sponsored.covers(body.recipient());
+    return GuestForm.mayBeGuest(body, mailbox)
+        && sponsored.covers(body.recipient())
+        && body.gasLimit() <= GuestGas.HIGHEST;
   }
 
   /** Refuses a transaction that no xT of this sponsor could carry. */
@@ -106,7 +114,7 @@ final class Sponsor {
       throw JsonRpcException.refused(
           "this call crosses rollups, and the relayer does not sponsor its contract; use an order or the SDK");
     }
-    if (body.gasLimit() > LegBudget.GAS_LIMITS - XtBinding.ENTRY_GAS) {
+    if (body.gasLimit() > GuestGas.HIGHEST) {
       throw JsonRpcException.refused(
           "this gas limit is too high for a call that crosses; use the estimate");
     }
@@ -187,13 +195,24 @@ final class Sponsor {
 
   /** Turns a revert on any rollup into the error that a node gives for its own. */
   static JsonRpcException failureOf(XtReason reason) {
-    var data = reason.revertData();
-    if (data == null || data.isEmpty()) {
-      return JsonRpcException.own(REVERTED, "execution reverted: " + reason.summary());
-    }
-    var words = Revert.of(data) instanceof Revert.Reason(var text) ? text : reason.summary();
-    return new JsonRpcException(
-        "prepare", REVERTED, "execution reverted: " + words, data.toString());
+    var data = requireNonNullElse(reason.revertData(), Bytes.EMPTY);
+    var message =
+        "execution reverted: "
+            + (reason.cause() == VoteRefusal.Cause.EXECUTION_FAILED
+                ? wordsOf(data, reason.chains().getFirst())
+                : reason.summary());
+    return data.isEmpty()
+        ? JsonRpcException.own(REVERTED, message)
+        : new JsonRpcException("prepare", REVERTED, message, data.toString());
+  }
+
+  private static String wordsOf(Bytes data, ChainId chain) {
+    return switch (Revert.of(data)) {
+      case Revert.Reason(var text) -> text;
+      case Revert.Unknown _ when data.isEmpty() ->
+          "no reason on rollup " + chain + "; the gas limit may be too low";
+      case Revert other -> other.text() + " on rollup " + chain;
+    };
   }
 
   /**
@@ -221,7 +240,7 @@ final class Sponsor {
     xt.add(home.chainId(), key, opening).addGuest(home.chainId(), guest);
     var costs =
         new TreeMap<>(Map.of(home.chainId(), opening.maxCost().plus(OrderCost.l1FeeOf(home, 0))));
-    var gas = guest.body().gasLimit();
+    var gas = GuestGas.of(legs).require(guest.body().gasLimit());
     for (var leg : legs.subList(1, legs.size())) {
       for (var i = 0; i < leg.transactions().size(); i++) {
         var each = leg.transactions().get(i);
@@ -232,12 +251,6 @@ final class Sponsor {
                   .formatted(leg.chainId()));
         }
         long estimate = requireNonNull(each.gas());
-        var least = leg.results().get(i).gasUsed() + CallRouterContract.spareGasOf(each.data());
-        if (gas < least + XtBinding.ENTRY_GAS || gas * (i + 1) > LegBudget.GAS_LIMITS) {
-          throw JsonRpcException.refused(
-              "the gas limit also counts on rollup %s, where it should be about %d"
-                  .formatted(leg.chainId(), estimate));
-        }
         var body = bodyOf(each, gas, each.maxPriorityFeePerGas());
         xt.add(leg.chainId(), key, body);
         // An OP rollup's operator fee is part of this, and grows with the gas.
@@ -283,6 +296,10 @@ final class Sponsor {
       throw JsonRpcException.refused(
           "the sponsor's budget for this hour is used up; try later, or use an order or the SDK");
     }
+    costs.forEach((chain, wei) ->
+        meters
+            .counter("superblock.relayer.sponsored.wei", "chain", chain.toString())
+            .increment(wei.amount().doubleValue()));
   }
 
   private static JsonRpcException noKey() {

@@ -1,6 +1,5 @@
 package network.superblock.relayer;
 
-import static java.util.Objects.requireNonNull;
 import static network.superblock.service.jsonrpc.JsonRpcMethods.parsed;
 
 import java.time.temporal.ChronoUnit;
@@ -8,7 +7,6 @@ import java.util.List;
 import java.util.Optional;
 import java.util.function.Function;
 import java.util.function.Supplier;
-import java.util.stream.Stream;
 import network.superblock.api.xt.PreparedXt.PreparedLeg;
 import network.superblock.api.xt.UnsignedXt.UnsignedCall;
 import network.superblock.ethereum.Address;
@@ -67,7 +65,9 @@ public final class WalletRpc {
           send(caller, chain, first(given, Bytes::fromHex)).orElseGet(node);
       case "eth_call" -> crossing(node, () -> quote(caller, chain, given).map(WalletRpc::resultOf));
       case "eth_estimateGas" ->
-          crossing(node, () -> quote(caller, chain, given).map(WalletRpc::gasOf));
+          crossing(
+              node,
+              () -> quote(caller, chain, given).map(it -> number(GuestGas.of(it).estimate())));
       case "eth_getTransactionByHash" -> {
         var held = guests.find(chain, first(given, Hash32::fromHex));
         var found = node.get();
@@ -165,15 +165,6 @@ public final class WalletRpc {
       throw JsonRpcException.refused("a call that crosses may return and log 32 KiB together");
     }
     return NODES.stringNode(result.returnData().toString());
-  }
-
-  /** The guest's gas limit also counts for the calls on the other rollups. */
-  private static JsonNode gasOf(List<PreparedLeg> legs) {
-    var all =
-        Stream.concat(
-            Stream.of(legs.getFirst().transactions().getLast()),
-            legs.stream().skip(1).flatMap(leg -> leg.transactions().stream()));
-    return number(all.mapToLong(it -> requireNonNull(it.gas())).max().orElseThrow());
   }
 
   private static JsonNode number(long value) {

@@ -92,7 +92,7 @@ function overview(report, legs, progress) {
     facts([
       ['Status', report.heldBack ? 'queued, and held back by a nonce or a balance' : progress.label],
       ['Rollups', report.chains.join(', ')],
-      ['Order of', report.users && spaced(report.users.map((user) => addressLink(user)))],
+      ['Order of', !guest && report.users && spaced(report.users.map((user) => addressLink(user)))],
       ['Transaction of', guest && addressLink(guest.from)],
       [guest ? 'Sponsored by' : role, spaced(report.signers.map((signer) => addressLink(signer)))],
       ['Submitted', time(report.queuedAt)],

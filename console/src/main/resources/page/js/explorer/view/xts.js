@@ -31,7 +31,7 @@ export async function address({ network, query }, account) {
   const page = await pageOf(query, { address: account });
   const elsewhere = Object.keys(network.explorers).map((chain) => ownExplorer(network, chain, 'address', account));
   const role = (xt) => {
-    if (xt.users?.includes(account)) return 'User of an order';
+    if (xt.users?.includes(account)) return 'User of a relayer';
     return xt.signers.includes(account) ? 'Signer' : ['Called in an xT of ', senders(xt)];
   };
   show(

@@ -136,7 +136,7 @@ class ConsoleTest {
     look("aborted");
 
     search(user.address().toString());
-    browser.awaitParts(".rows", "User of an order");
+    browser.awaitParts(".rows", "User of a relayer");
     look("address");
     follow(".rows a[href='/xt/" + order + "']");
     browser.awaitParts("#legs", "calls execute on Orders", "calls serve on Orders");

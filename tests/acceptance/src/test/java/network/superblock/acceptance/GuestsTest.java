@@ -62,6 +62,9 @@ class GuestsTest {
         .hasMessageContaining("MintLimitExceeded");
     assertThatThrownBy(() -> wallet.send(token.plainTransfer(user, 0, 1, 2, 1).raw()))
         .hasMessageContaining("less than block base fee");
+    // No mempool would take this, so it could never fail with a receipt.
+    assertThatThrownBy(() -> wallet.send(token.plainTransfer(user, 1, 51, FEE_CAP, 0).raw()))
+        .hasMessageContaining("wants a tip");
     wallet.send(token.plainTransfer(user, 1, 5, FEE_CAP / 2, 1).raw());
     var regretted = token.plainTransfer(user, 2, 20, FEE_CAP, 1).raw();
     wallet.send(regretted);

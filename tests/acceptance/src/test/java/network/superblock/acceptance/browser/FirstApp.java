@@ -147,7 +147,7 @@ public final class FirstApp implements AutoCloseable {
     assertThat(signed()).as("both refusals came before a signature").hasSize(3);
 
     browser.visit(refused);
-    browser.awaitParts(".rows", "User of an order");
+    browser.awaitParts(".rows", "User of a relayer");
     browser.visit(swapped);
     var who = user.address().toString().substring(0, 8);
     browser.awaitParts(

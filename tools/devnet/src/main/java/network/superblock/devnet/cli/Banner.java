@@ -40,7 +40,8 @@ final class Banner {
     out.line("  Open " + endpoints.console());
     out.line("    REST API    /api/v1, described at /swagger-ui.html");
     for (var chain : endpoints.sequencers().keySet()) {
-      out.line("    JSON-RPC    /rpc/" + chain);
+      out.line(
+          "    JSON-RPC    /rpc/%s, or /wallet/%s for calls that cross".formatted(chain, chain));
     }
     out.line("  Ctrl-C stops the network. Start it with --verbose to see the protocol at work.");
     out.line("");
