@@ -101,6 +101,7 @@ public final class World {
   private final List<Consumer<ExecutedBlock>> adoptionWatchers = new ArrayList<>();
   private Consumer<Object> tell = _ -> {};
   private int sequencers;
+  private final List<ClientConnection> connections = new ArrayList<>();
   private boolean isCalm;
 
   public World(Plan plan, Parts parts) {
@@ -268,7 +269,7 @@ public final class World {
     stage.kafka().become(Weather.CALM);
     liars.repent();
     services().forEach(Service::recover);
-    rollups.forEach(rollup -> rollup.connection().recover());
+    connections.forEach(ClientConnection::recover);
     planningNodes.values().forEach(PlanningNode::recover);
   }
 
@@ -391,6 +392,7 @@ public final class World {
   }
 
   private void addMember(Rollup rollup, ClientConnection connection) {
+    connections.add(connection);
     rollup.members().add(service(new SequencerMachine(this, rollup, connection)::startIn));
   }
 
