@@ -209,6 +209,9 @@ public final class EngineProxy implements AutoCloseable {
     var started = turns.latest().flatMap(ForkChoice::job);
     if (started.isPresent() && !started.equals(job)) {
       meters.ifPresent(it -> it.jobStarted(started.get()));
+    }
+    // While its block is held, op-node may start the very same job again.
+    if (call.json().at("/params/1").isObject()) {
       Failpoints.reach("sequencer.engine.job-started");
     }
     return answer;

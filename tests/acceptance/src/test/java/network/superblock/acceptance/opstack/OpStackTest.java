@@ -151,12 +151,22 @@ class OpStackTest extends OnOpDevnet {
         .containsOnlyOnce("waits only");
   }
 
+  /**
+   * A sequencer that has not read its decision gives op-node no block, so the later calls cannot
+   * come then.
+   */
   static Stream<Arguments> everyFaultAtEveryCall() {
-    return Stream.of("job-started", "payload-requested", "payload-sent", "head-chosen")
-        .flatMap(call ->
-            Stream.of(Fault.values())
-                .flatMap(fault ->
-                    Stream.of(Owed.values()).map(owed -> Arguments.of(call, fault, owed))));
+    return Stream.of(
+            everyFaultAt("job-started", Owed.values()),
+            everyFaultAt("payload-requested", Owed.values()),
+            everyFaultAt("payload-sent", Owed.NOTHING, Owed.A_COMMITTED_XT),
+            everyFaultAt("head-chosen", Owed.NOTHING, Owed.A_COMMITTED_XT))
+        .flatMap(cases -> cases);
+  }
+
+  private static Stream<Arguments> everyFaultAt(String call, Owed... debts) {
+    return Stream.of(Fault.values())
+        .flatMap(fault -> Stream.of(debts).map(owed -> Arguments.of(call, fault, owed)));
   }
 
   @Tag("nightly")
