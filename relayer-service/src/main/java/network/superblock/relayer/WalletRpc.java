@@ -16,6 +16,8 @@ import network.superblock.ethereum.Hash32;
 import network.superblock.ethereum.jsonrpc.JsonRpcException;
 import network.superblock.ethereum.transaction.TransactionDecoder;
 import network.superblock.ethereum.transaction.TransactionDecoding;
+import network.superblock.relayer.jsonrpc.RollupNodes;
+import network.superblock.relayer.jsonrpc.TransactionJson;
 import network.superblock.service.jsonrpc.FairCalls;
 import network.superblock.service.jsonrpc.JsonRpcMethods;
 import network.superblock.service.security.Caller;

@@ -1,4 +1,4 @@
-package network.superblock.relayer;
+package network.superblock.relayer.jsonrpc;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
@@ -21,6 +21,7 @@ import network.superblock.ethereum.transaction.SignedTransaction;
 import network.superblock.ethereum.transaction.Wei;
 import network.superblock.jsonrpc.CallGuard;
 import network.superblock.jsonrpc.JsonRpcClient;
+import network.superblock.relayer.RelayerProperties;
 import network.superblock.service.security.Caller;
 import okhttp3.Interceptor;
 import org.jspecify.annotations.Nullable;
@@ -32,13 +33,13 @@ import tools.jackson.databind.JsonNode;
  * for many threads.
  */
 @Component
-final class RollupNodes {
+public final class RollupNodes {
 
   /**
    * The wallet for which a thread calls. A sequencer that trusts us as a proxy then limits that
    * wallet.
    */
-  static final ScopedValue<Caller> WALLET = ScopedValue.newInstance();
+  public static final ScopedValue<Caller> WALLET = ScopedValue.newInstance();
 
   private static final String FORWARDED_FOR = "X-Forwarded-For";
   private static final Duration TIMEOUT = Duration.ofSeconds(15);
@@ -54,7 +55,7 @@ final class RollupNodes {
               + "|stack (underflow|limit)|write protection|out of bounds");
 
   /** What a transaction would do outside an xT. */
-  enum Alone {
+  public enum Alone {
     SUCCEEDS,
     CROSSES,
     FAILS
@@ -89,11 +90,12 @@ final class RollupNodes {
   }
 
   /** Says whether hex data holds the closed mailbox's words, which a contract may have wrapped. */
-  static boolean saysClosed(@Nullable String hex) {
+  public static boolean saysClosed(@Nullable String hex) {
     return hex != null && hex.contains(CLOSED);
   }
 
-  JsonNode call(ChainId chain, String method, Object... parameters) {
+  /** Passes any call on, and returns its result. */
+  public JsonNode call(ChainId chain, String method, Object... parameters) {
     var client = clients.get(chain);
     if (client == null) {
       throw JsonRpcException.refused("the relayer does not serve rollup " + chain);
@@ -106,22 +108,23 @@ final class RollupNodes {
     }
   }
 
-  long minedNonce(ChainId chain, Address account) {
+  /** Returns the nonce that follows the account's transactions in blocks. */
+  public long minedNonce(ChainId chain, Address account) {
     return quantity(call(chain, "eth_getTransactionCount", account.toString(), "latest"))
         .longValue();
   }
 
-  Wei balance(ChainId chain, Address account) {
+  public Wei balance(ChainId chain, Address account) {
     return new Wei(quantity(call(chain, "eth_getBalance", account.toString(), "latest")));
   }
 
-  boolean hasBlockAfter(ChainId chain, Instant time) {
+  public boolean hasBlockAfter(ChainId chain, Instant time) {
     return quantity(call(chain, "eth_getBlockByNumber", "latest", false).path("timestamp"))
             .longValue()
         > time.getEpochSecond();
   }
 
-  void giveToMempool(ChainId chain, SignedTransaction signed) {
+  public void giveToMempool(ChainId chain, SignedTransaction signed) {
     call(chain, "eth_sendRawTransaction", signed.raw().toString());
   }
 
@@ -129,7 +132,7 @@ final class RollupNodes {
    * Executes a transaction once on the latest block, unless it is a payment without gas for any
    * code. It throws if the node cannot tell.
    */
-  Alone run(ChainId chain, SignedTransaction signed) {
+  public Alone run(ChainId chain, SignedTransaction signed) {
     var body = signed.body();
     if (body.data().isEmpty() && body.gasLimit() <= body.minimumGas()) {
       return Alone.SUCCEEDS;
@@ -146,7 +149,8 @@ final class RollupNodes {
     }
   }
 
-  static BigInteger quantity(JsonNode hex) {
+  /** Reads a number that a node has written in hex. */
+  public static BigInteger quantity(JsonNode hex) {
     if (!hex.asString("").matches("0x\\p{XDigit}{1,64}")) {
       throw JsonRpcException.internal("the rollup's answer is no number");
     }

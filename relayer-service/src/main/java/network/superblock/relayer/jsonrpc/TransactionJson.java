@@ -1,4 +1,4 @@
-package network.superblock.relayer;
+package network.superblock.relayer.jsonrpc;
 
 import java.math.BigInteger;
 import java.util.function.IntFunction;
@@ -13,7 +13,7 @@ import tools.jackson.databind.node.JsonNodeFactory;
 import tools.jackson.databind.node.ObjectNode;
 
 /** Writes a signed transaction in the forms of Ethereum's JSON-RPC. */
-final class TransactionJson {
+public final class TransactionJson {
 
   private TransactionJson() {}
 
@@ -33,7 +33,7 @@ final class TransactionJson {
   }
 
   /** Returns what {@code eth_getTransactionByHash} shows of a transaction that is in no block. */
-  static ObjectNode pending(ChainId chain, SignedTransaction signed) {
+  public static ObjectNode pending(ChainId chain, SignedTransaction signed) {
     var body = signed.body();
     var raw = signed.raw();
     var isLegacy = body.type() == Transaction.Type.LEGACY;
@@ -69,7 +69,7 @@ final class TransactionJson {
             .put("maxPriorityFeePerGas", hex(body.tipCap().amount()));
   }
 
-  static String hex(long number) {
+  public static String hex(long number) {
     return "0x" + Long.toHexString(number);
   }
 

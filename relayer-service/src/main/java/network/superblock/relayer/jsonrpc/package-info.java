@@ -1,0 +1,2 @@
+/** Calls the rollups' own JSON-RPC for wallets, and writes transactions in its forms. */
+package network.superblock.relayer.jsonrpc;
