@@ -50,6 +50,7 @@ apps:
   xts.calls: {tag: *xts}
   xts.nonces: {tag: *xts}
   xts.withdrawAsSigner: {tag: *xts, request: {signature: &signature "0x6b3a1b"}}
+  relayer.transaction: {tag: *xts}
   relayer.terms:
     tag: *orders
     answer:
