@@ -23,6 +23,7 @@ import java.util.concurrent.atomic.AtomicReference;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
+import java.util.function.Predicate;
 import java.util.function.Supplier;
 import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
@@ -357,6 +358,14 @@ public final class Market implements AutoCloseable {
     listeners.add(listener);
   }
 
+  /** Lists the addresses of the crowd's users who have such a role. */
+  public List<Address> users(Predicate<TraderRole> role) {
+    return traders.stream()
+        .filter(it -> role.test(it.role()))
+        .map(it -> it.key().address())
+        .toList();
+  }
+
   /** Lists the trades that have ended, without those of local traders. It asks nobody. */
   public List<Trade> trades() {
     return List.copyOf(trades);
@@ -402,12 +411,7 @@ public final class Market implements AutoCloseable {
    * one.
    */
   public double shareOfBlocksWithLocalTrades() {
-    var localTraders =
-        traders.stream()
-            .filter(it -> it.role() == TraderRole.LOCAL_TRADER)
-            .map(it -> it.key().address())
-            .toList();
-    var blocks = historyOfB.blocksWithPaymentsOf(localTraders);
+    var blocks = historyOfB.blocksWithPaymentsOf(users(TraderRole.LOCAL_TRADER::equals));
     return blocks.isEmpty() ? 0 : blocks.size() / (blocks.last() - blocks.first() + 1.0);
   }
 

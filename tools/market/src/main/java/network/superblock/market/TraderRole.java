@@ -30,4 +30,9 @@ public enum TraderRole {
   public boolean orders() {
     return this == RELAYED_SWAPPER || this == ROUTED_SWAPPER;
   }
+
+  /** Says whether this user's commit breaks if a rollup makes its block without it. */
+  public boolean isGreedy() {
+    return this == NONCE_THIEF || this == ONE_BLOCK;
+  }
 }

@@ -22,7 +22,8 @@ record BankFault(Moment moment, List<Strike> strikes) {
     /** The publisher has decided a bundle and not yet written that, so the votes are open. */
     VOTE,
     /**
-     * As {@link #VOTE}, but more users arrive than the network can serve, and the bundle is large.
+     * As {@link #VOTE}, but more users arrive than the network can serve, and the bundle is large
+     * and holds a greedy user's xT.
      */
     RUSH,
 

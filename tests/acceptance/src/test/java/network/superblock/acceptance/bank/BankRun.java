@@ -8,6 +8,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.io.UncheckedIOException;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.Collections;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
@@ -97,7 +98,7 @@ final class BankRun implements AutoCloseable {
     this.onB = new HeightWatch(network.clientsOf(B));
     market.onCommit(trade -> {
       commits.add();
-      if (trade.role() == TraderRole.NONCE_THIEF || trade.role() == TraderRole.ONE_BLOCK) {
+      if (trade.role().isGreedy()) {
         greedyCommits.add();
       }
     });
@@ -168,27 +169,27 @@ final class BankRun implements AutoCloseable {
     }
     market.start(RUSH);
     lastRush = Optional.of(market.arrive(RUSH_RATE, TO_HEAL));
-    var size =
-        Await.within(TO_HEAL)
-            .alias("a large bundle")
-            .pollInterval(Duration.ofMillis(1))
-            .until(
-                () -> {
-                  network.slotReplicas().holdNextDecision();
-                  var running =
-                      network
-                          .queue()
-                          .xts()
-                          .withStatus(StatusName.STARTED, 500, null)
-                          .items()
-                          .size();
-                  if (running < LARGE_BUNDLE) {
-                    network.slotReplicas().release();
-                  }
-                  return running;
-                },
-                running -> running >= LARGE_BUNDLE);
-    System.out.println("The fault meets a bundle of " + size + " xTs.");
+    Await.within(TO_HEAL)
+        .alias("a large bundle with a greedy user's xT")
+        .pollInterval(Duration.ofMillis(1))
+        .until(this::holdNextBundleIfItCanBreak);
+  }
+
+  /**
+   * Other users' xTs fit into a later block too, and so would hide that a rollup has not waited.
+   */
+  private boolean holdNextBundleIfItCanBreak() {
+    network.slotReplicas().holdNextDecision();
+    var bundle = network.queue().xts().withStatus(StatusName.STARTED, 500, null).items();
+    var users = market.users(TraderRole::isGreedy);
+    var greedy = bundle.stream().filter(xt -> !Collections.disjoint(xt.signers(), users)).count();
+    if (bundle.size() < LARGE_BUNDLE || greedy == 0) {
+      network.slotReplicas().release();
+      return false;
+    }
+    System.out.printf(
+        "The fault meets a bundle of %d xTs, %d of them greedy.%n", bundle.size(), greedy);
+    return true;
   }
 
   /** Prints how long a fault has stopped blocks and xTs, and fails if that was too long. */

@@ -115,8 +115,8 @@ class BankTest {
   }
 
   /**
-   * An operator's limit keeps its blocks coming, and the greedy users then break their xTs. A
-   * partition may meet none of their commits, so several follow each other.
+   * An operator's limit keeps its blocks coming, and the greedy users then break their xTs. The xT
+   * that a partition meets may abort, so several follow each other.
    */
   @Test
   @Tag("nightly")
