@@ -18,7 +18,10 @@ final class Pace {
   /** Below this, round trips make a turn late and not its size, so each commit leads back here. */
   private static final long LEAST = FIRST / 4;
 
-  /** A step grows with the time that a turn has left, and is negative after a very late commit. */
+  /**
+   * A step is the gas that a commit adds to a block, however long that block is. It grows with the
+   * time that a turn has left, and is negative after a very late commit.
+   */
   private static final long STEP = 500_000;
 
   private static final long STEP_FOR_A_MILLISECOND = 2_000;
@@ -49,7 +52,7 @@ final class Pace {
   }
 
   /** Adds a step, or jumps to the pace that this turn has shown. */
-  void grow(Turn turn, long gas, Instant now) {
+  void grow(Turn turn, long gas, Duration blockTime, Instant now) {
     // A leader that was paused reads the decision late. If that counted, no block would seem to
     // leave enough time again.
     lastTurn = Duration.between(turn.beganAt(), Collections.min(List.of(now, turn.dueAt())));
@@ -57,7 +60,7 @@ final class Pace {
     var unused = Math.clamp(Duration.between(now, turn.dueAt()).toMillis(), -1_000, 1_000);
     var needsMore = turn.isFull() || (unused > 0 && gasASecond < FIRST);
     var step = needsMore ? STEP + STEP_FOR_A_MILLISECOND * unused : 0;
-    var raised = Math.max(gasASecond + step, (gasASecond + LEAST) / 2);
+    var raised = Math.max(gasASecond + perSecond(step, blockTime), (gasASecond + LEAST) / 2);
     gasASecond = Math.max(raised, perSecond(gas, Duration.between(turn.beganAt(), now)));
   }
 

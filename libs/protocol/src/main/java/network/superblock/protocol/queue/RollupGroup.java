@@ -205,7 +205,7 @@ final class RollupGroup {
     var gas = turn.draftGas() + Batch.gasOf(xts);
     switch (ending) {
       case Ending.Committed _ -> {
-        pace.grow(turn, gas, now);
+        pace.grow(turn, gas, blockTime(), now);
         overload.served(xts.size(), now);
         lateInARow = 0;
         xts.forEach(xt -> wantedBy(xt.suspicion, now.plus(ACTIVE_FOR)));

@@ -31,6 +31,12 @@ class StarvationTest {
     assertWithstandsARush(Machine.SLOW_CLIENTS, 1);
   }
 
+  /** With this seed, a pace that grows too fast makes every second or third turn late. */
+  @Test
+  void aRushKeepsTheRateOfLongBlocks() {
+    assertWithstandsARush(Machine.LONG_BLOCKS, 5);
+  }
+
   @Tag("nightly")
   @ParameterizedTest
   @EnumSource
