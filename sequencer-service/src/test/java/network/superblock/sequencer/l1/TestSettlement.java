@@ -29,6 +29,12 @@ import network.superblock.testkit.TestNetwork;
 /** A real L1 on which the test publishes and rolls back. Each transaction gets its own block. */
 public final class TestSettlement implements AutoCloseable {
 
+  /**
+   * The contract of EIP-2935 gains a storage slot with each block, which makes each block of anvil
+   * slower than the last. This L1 runs without it, so that a test can mine a whole day.
+   */
+  private static final String BLOCK_HASH_HISTORY = "0x0000f90827f1c53a10cb7a02335b175320002935";
+
   private final TestL1 l1;
   private final JsonRpcClient rpc;
   private final Address address;
@@ -39,6 +45,7 @@ public final class TestSettlement implements AutoCloseable {
     var rollups = Stream.of(chains).map(it -> TestNetwork.rollup(it, anchor, TestNetwork.MAILBOX));
     this.l1 = TestL1.start(List.of(), rollups.toList());
     this.rpc = JsonRpcClient.of(l1.url());
+    rpc.call("anvil_setCode", BLOCK_HASH_HISTORY, "0x");
     this.address = deploy(l1.registry());
   }
 
