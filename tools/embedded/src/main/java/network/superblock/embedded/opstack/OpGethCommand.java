@@ -52,6 +52,11 @@ record OpGethCommand(OpConfig config, LockedDirectory directory, Port port, Port
     }
     var line = new ArrayList<>(List.of(program, data, "--config=" + config.gethSettings()));
     line.addAll(OPTIONS);
+    if (config.options().hasInterop) {
+      // Once a minute op-geth returns its RPC's transactions to the mempool, even a message that a
+      // rewind has dropped. This chain has no interop filter that would refuse it.
+      line.add("--txpool.nolocals");
+    }
     Collections.addAll(
         line,
         "--networkid=" + config.options().chainId,
