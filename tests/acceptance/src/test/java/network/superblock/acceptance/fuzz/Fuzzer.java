@@ -61,13 +61,15 @@ final class Fuzzer {
     this.random = new Random(seed);
     this.programs = new RandomProgram(random, MAILBOX);
     this.mostGas = mostGas;
-    this.runner = deployRunner(A);
-    assertThat(deployRunner(B)).isEqualTo(runner);
-    this.keys = FreshKeys.funded(3 * rounds, List.of(rollup(A), rollup(B)));
+    this.keys = FreshKeys.funded(3 * rounds + 1, List.of(rollup(A), rollup(B)));
+    // Other tests share the network, so only a new account has the same nonce on both rollups.
+    var deployer = keys.next();
+    this.runner = deployRunner(A, deployer);
+    assertThat(deployRunner(B, deployer)).isEqualTo(runner);
   }
 
   /** The runner executes its call data as a program, for the types that need a recipient. */
-  private Address deployRunner(ChainId chain) {
+  private Address deployRunner(ChainId chain, SigningKey deployer) {
     var code =
         new Bytecode()
             .op(Op.CALLDATASIZE)
@@ -77,9 +79,9 @@ final class Fuzzer {
             .op(Op.CALLVALUE)
             .op(Op.CREATE)
             .require();
-    var creation = Bytecode.creationOf(code.bytes());
-    var receipt = Accounts.user(2).transact(rollup(chain), Optional.empty(), creation, 200_000);
-    return receipt.created().orElseThrow();
+    var creation = FreshKeys.running(Bytecode.creationOf(code.bytes()), 200_000);
+    var hash = rollup(chain).send(SignedTransaction.sign(creation, deployer, chain).raw());
+    return rollup(chain).awaitSuccess(hash).created().orElseThrow();
   }
 
   Sent sendOrdinary() {
