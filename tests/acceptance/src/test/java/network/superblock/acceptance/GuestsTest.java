@@ -3,9 +3,13 @@ package network.superblock.acceptance;
 import static java.util.Objects.requireNonNull;
 import static network.superblock.acceptance.TestDevnet.A;
 import static network.superblock.acceptance.TestDevnet.B;
+import static network.superblock.acceptance.TestDevnet.LIMIT;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
+import java.nio.file.Path;
+import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
@@ -16,24 +20,34 @@ import network.superblock.contracts.CallRouterContract;
 import network.superblock.contracts.Revert;
 import network.superblock.contracts.node.NodeClient;
 import network.superblock.devnet.chain.DevKey;
+import network.superblock.devnet.network.RollupClient;
 import network.superblock.devnet.setup.Accounts;
 import network.superblock.devnet.setup.ChainSetup;
+import network.superblock.embedded.ethereum.Geth;
 import network.superblock.ethereum.Address;
 import network.superblock.ethereum.Bytes;
 import network.superblock.ethereum.ChainId;
 import network.superblock.ethereum.transaction.SignedTransaction;
 import network.superblock.ethereum.transaction.Transaction;
+import network.superblock.ethereum.transaction.Wei;
+import network.superblock.market.Crowd;
+import network.superblock.market.Market;
+import network.superblock.market.TraderRole;
 import network.superblock.protocol.NetworkId;
 import network.superblock.protocol.binding.XtBuilder;
 import network.superblock.protocol.message.XtRequest;
 import network.superblock.protocol.queue.StatusName;
 import network.superblock.testkit.ProblemAssertions;
+import network.superblock.testkit.RunningService;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.io.TempDir;
 
 /**
  * A wallet's ordinary transaction crosses, and neither a failure nor a stranger holds up its
- * nonces.
+ * nonces. The market trades beside each test, and its books must balance at the end.
  */
 @Timeout(240)
 @WholeNetwork
@@ -41,19 +55,36 @@ class GuestsTest {
 
   private static final Address MAILBOX = ChainSetup.ON_ROLLUPS.mailbox();
   private static final long FEE_CAP = 10_000_000_000L;
+  private static final Crowd CROWD =
+      Crowd.NOBODY
+          .withPause(Duration.ofSeconds(1))
+          .with(TraderRole.SWAPPER, 2)
+          .with(TraderRole.LOCAL_TRADER, 1)
+          .withGreedyUsers();
 
-  private final TestDevnet network;
-  private final SuperblockClient console;
-  private final NodeClient wallet;
-  private final TokenPair token;
-  private final DevKey user;
+  private static TestDevnet network;
+  private static Market market;
 
-  GuestsTest(TestDevnet network) {
-    this.network = network;
-    this.console = network.console();
-    this.wallet = new NodeClient(console.walletRpcUrl(A));
-    this.token = new TokenPair(network, Accounts.user(7), 50);
-    this.user = token.newWallet(100);
+  private final SuperblockClient console = network.console();
+  private final NodeClient wallet = new NodeClient(console.walletRpcUrl(A));
+  private final TokenPair token = new TokenPair(network, Accounts.user(7), 50);
+  private final DevKey user = token.newWallet(100);
+
+  @BeforeAll
+  static void openTheMarket(@TempDir Path data) {
+    var home = Geth.isInstalled() ? RollupClient.GETH : RollupClient.ANVIL;
+    network = TestDevnet.start(data, home, RollupClient.ANVIL);
+    market = Market.open(network.forMarket(), CROWD, 1);
+    market.start();
+  }
+
+  @AfterAll
+  static void closeTheBooks() {
+    try (var _ = network;
+        var _ = market) {
+      market.stop(LIMIT);
+      assertThat(market.awaitBalancedBooks(LIMIT).broken()).isEmpty();
+    }
   }
 
   @Test
@@ -91,6 +122,39 @@ class GuestsTest {
     assertThat(console.xts().ofAccount(user.address(), null, null).items()).hasSize(1);
     assertThat(token.balance(B, user.address())).isEqualTo(10);
     assertThat(token.balance(A, user.address())).isEqualTo(90);
+    assertThat(
+            new RunningService(network.devnet().endpoints().relayerService())
+                .metric("superblock_relayer_sponsored_wei_total", "chain=\"" + B)
+                .orElseThrow())
+        .isPositive();
+  }
+
+  @Test
+  void aGuestThatItsSenderCanNoLongerPayForGetsItsReceiptOnceTheEtherIsBack() {
+    assumeTrue(Geth.isInstalled(), "geth is missing, and anvil's mempool checks no balance");
+    var guest = token.plainTransfer(user, 1, 10, FEE_CAP, 1);
+    wallet.send(guest.raw());
+    var later = wallet.send(payment(2));
+    var cost = guest.body().maxCost();
+    var tooMuch = new Wei(wallet.balance(user.address()).amount().subtract(cost.amount()));
+    var friend = Accounts.user(7);
+    var _ =
+        wallet.transact(user.signingKey(), 0, Optional.of(friend.address()), tooMuch, Bytes.EMPTY);
+
+    Await.within(LIMIT)
+        .untilAsserted(() ->
+            assertThat(console.relayer().transaction(guest.hash()).reason())
+                .contains("insufficient funds"));
+    // The relayer tries once more, and then offers it to the mempool, which refuses it.
+    var refusedBy = wallet.height() + 5;
+    Await.within(LIMIT).until(() -> wallet.height() >= refusedBy);
+    assertThat(console.relayer().transaction(guest.hash()).held()).isTrue();
+    var nonce = wallet.nextNonce(friend.address());
+    var _ =
+        wallet.transact(friend.signingKey(), nonce, Optional.of(user.address()), cost, Bytes.EMPTY);
+
+    wallet.awaitSuccess(later);
+    assertThat(wallet.receipt(guest.hash())).isPresent();
   }
 
   @Test
