@@ -14,6 +14,7 @@ import java.util.Collection;
 import java.util.List;
 import java.util.Random;
 import java.util.TreeMap;
+import java.util.stream.Stream;
 import javax.management.remote.JMXConnectorFactory;
 import javax.management.remote.JMXServiceURL;
 import network.superblock.acceptance.Await;
@@ -42,6 +43,12 @@ class FuzzTest {
 
   private static final long MIB = 1024 * 1024;
 
+  /**
+   * This much gas keeps the client's own work for an ordinary transaction well below a block time.
+   * With more, a user can pay for a slow block, as SECURITY.md says.
+   */
+  private static final int TIMELY_GAS = 3_000_000;
+
   /** These services read what users send. */
   private static final List<String> SERVICES =
       List.of(
@@ -56,11 +63,10 @@ class FuzzTest {
     this.network = network;
   }
 
-  /** The gas keeps the client's own work for an ordinary transaction well below a block time. */
   @Test
   @Timeout(400)
   void survivesFortyRounds() throws Exception {
-    fuzz(27, 40, 3_000_000);
+    fuzz(27, 40, TIMELY_GAS);
   }
 
   /** Repeat a run with {@code -Dfuzz.seed=<seed>}. */
@@ -74,7 +80,7 @@ class FuzzTest {
   private void fuzz(long seed, int rounds, int mostGas) throws Exception {
     assumeTrue(Geth.isInstalled(), "geth is missing: CONTRIBUTING.md says how to build it");
     System.out.println("fuzzing with the seed " + seed);
-    var fuzzer = new Fuzzer(network, seed, rounds, mostGas);
+    var fuzzer = new Fuzzer(network, seed, rounds);
     var signers = fuzzer.trustedKeys(rounds);
     var sequencers = network.devnet().endpoints().sequencers().values();
     var services = SERVICES.stream().map(network::process).toList();
@@ -85,28 +91,38 @@ class FuzzTest {
     var ordinary = new ArrayList<Fuzzer.Sent>();
     var ends = new TreeMap<StatusName, Integer>();
     for (var signer : signers) {
-      ordinary.add(fuzzer.sendOrdinary());
+      ordinary.add(fuzzer.sendOrdinary(TIMELY_GAS));
       if (ordinary.size() % 10 == 1) {
         fuzzer.sendBlob();
       }
-      ends.merge(outcome(fuzzer.sendXt(signer)), 1, Integer::sum);
+      ends.merge(outcome(fuzzer.sendXt(signer, mostGas)), 1, Integer::sum);
     }
 
     System.out.println("the xTs ended as " + ends);
     assertThat(ends).as("a fuzzer must reach both ends").containsOnlyKeys(ABORTED, INCLUDED);
-    for (var sent : ordinary) {
-      Await.within(TestDevnet.LIMIT)
-          .until(() -> network.demos().rollup(sent.chain()).blockOf(sent.hash()).isPresent());
-    }
-    var honest = network.submit(network.sign(Demo.PINGPONG, Accounts.user(0)));
-    network.waitFor(honest, INCLUDED);
+    ordinary.forEach(this::awaitBlockOf);
+    includeAnHonestXt();
     blocks.forEach(BlockCount::assertOnTime);
+
+    // Full blocks of heavy programs may be late, but must do no other harm.
+    var heavy = Stream.generate(() -> fuzzer.sendOrdinary(mostGas)).limit(rounds / 2).toList();
+    heavy.forEach(this::awaitBlockOf);
+    includeAnHonestXt();
     assertThat(alarmsOf(sequencers)).isNotEmpty().isEqualTo(alarmsBefore);
     assertThat(services)
         .as("services that never ran out of memory")
         .allMatch(ProcessHandle::isAlive);
     assertThat(liveHeap(services) - heapBefore).as("growth of the heaps").isLessThan(200 * MIB);
     assertThat(peakMemoryOfClients()).isNotEmpty().allMatch(peak -> peak < 1_024 * MIB);
+  }
+
+  private void includeAnHonestXt() {
+    network.waitFor(network.submit(network.sign(Demo.PINGPONG, Accounts.user(0))), INCLUDED);
+  }
+
+  private void awaitBlockOf(Fuzzer.Sent sent) {
+    Await.within(TestDevnet.LIMIT)
+        .until(() -> network.demos().rollup(sent.chain()).blockOf(sent.hash()).isPresent());
   }
 
   /** Waits until a block of each rollup holds the xT, or it has ended without a commit. */

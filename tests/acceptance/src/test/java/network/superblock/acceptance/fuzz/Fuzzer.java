@@ -48,7 +48,6 @@ final class Fuzzer {
   private final TestDevnet network;
   private final Random random;
   private final RandomProgram programs;
-  private final int mostGas;
   private final FreshKeys keys;
   private final Address runner;
 
@@ -56,11 +55,10 @@ final class Fuzzer {
   record Sent(ChainId chain, Hash32 hash) {}
 
   /** Funds enough accounts for {@code rounds}, each with one call of every sending method. */
-  Fuzzer(TestDevnet network, long seed, int rounds, int mostGas) {
+  Fuzzer(TestDevnet network, long seed, int rounds) {
     this.network = network;
     this.random = new Random(seed);
     this.programs = new RandomProgram(random, MAILBOX);
-    this.mostGas = mostGas;
     this.keys = FreshKeys.funded(3 * rounds + 1, List.of(rollup(A), rollup(B)));
     // Other tests share the network, so only a new account has the same nonce on both rollups.
     var deployer = keys.next();
@@ -84,10 +82,10 @@ final class Fuzzer {
     return rollup(chain).awaitSuccess(hash).created().orElseThrow();
   }
 
-  Sent sendOrdinary() {
+  Sent sendOrdinary(int mostGas) {
     var chain = random.nextBoolean() ? A : B;
     var key = keys.next();
-    var body = transaction(anyOf(List.of(Transaction.Type.values())), chain, 0);
+    var body = transaction(anyOf(List.of(Transaction.Type.values())), chain, 0, mostGas);
     return new Sent(chain, rollup(chain).send(SignedTransaction.sign(body, key, chain).raw()));
   }
 
@@ -119,7 +117,7 @@ final class Fuzzer {
   }
 
   /** Simulates and submits an xT of one of the {@link #trustedKeys}. */
-  XtId sendXt(SigningKey key) {
+  XtId sendXt(SigningKey key, int mostGas) {
     var builder = network.demos().newXt();
     var hostile = random.nextBoolean() ? A : B;
     for (var chain : List.of(A, B)) {
@@ -132,7 +130,7 @@ final class Fuzzer {
           chain,
           key,
           chain.equals(hostile) || random.nextInt(4) == 0
-              ? withinBudget(transaction(anyOf(types), chain, 1))
+              ? withinBudget(transaction(anyOf(types), chain, 1, mostGas))
               : harmless(key, 1));
     }
     var xt = builder.sign();
@@ -146,7 +144,7 @@ final class Fuzzer {
     return body.withGasLimit(Math.min(body.gasLimit(), LegBudget.GAS_LIMITS - XtBinding.ENTRY_GAS));
   }
 
-  private Transaction transaction(Transaction.Type type, ChainId chain, long nonce) {
+  private Transaction transaction(Transaction.Type type, ChainId chain, long nonce, int mostGas) {
     var accessList = new ArrayList<AccessListEntry>();
     for (var i = type == Transaction.Type.LEGACY ? 0 : random.nextInt(4); i > 0; i--) {
       accessList.add(new AccessListEntry(runner, List.of(AbiWord.of(i))));
