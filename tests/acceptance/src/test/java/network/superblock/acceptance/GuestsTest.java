@@ -65,10 +65,17 @@ class GuestsTest {
   private static TestDevnet network;
   private static Market market;
 
-  private final SuperblockClient console = network.console();
-  private final NodeClient wallet = new NodeClient(console.walletRpcUrl(A));
-  private final TokenPair token = new TokenPair(network, Accounts.user(7), 50);
-  private final DevKey user = token.newWallet(100);
+  private final SuperblockClient console;
+  private final NodeClient wallet;
+  private final TokenPair token;
+  private final DevKey user;
+
+  GuestsTest() {
+    this.console = network.console();
+    this.wallet = new NodeClient(console.walletRpcUrl(A));
+    this.token = new TokenPair(network, Accounts.user(7), 50);
+    this.user = token.newWallet(100);
+  }
 
   @BeforeAll
   static void openTheMarket(@TempDir Path data) {
