@@ -104,6 +104,7 @@ contract CallRouter is ICallRouter {
         for (uint256 i = 0; i < questions.length; i++) {
             bytes calldata question = questions[i];
             bytes32 key = _keyOf(question);
+            // slither-disable-next-line reentrancy-benign: the mailbox never calls back, and views are static.
             mailbox.write(home, address(this), uint256(key), VIEW, _runView(home, question));
             emit ViewAnswered(home, question);
         }
@@ -115,9 +116,11 @@ contract CallRouter is ICallRouter {
         require(questions.length <= MAX_QUESTIONS, TooManyViews());
         (uint64 xt, uint64 messages) = mailbox.position();
         require(messages == 0, ViewAfterMessage());
+        // slither-disable-next-line uninitialized-local: it starts empty.
         bytes memory packed;
         for (uint256 i = 0; i < questions.length; i++) {
             bytes32 key = _keyOf(questions[i]);
+            // slither-disable-next-line reentrancy-benign: the mailbox never calls back.
             bytes memory result = mailbox.read(uint64(bytes8(questions[i])), address(this), uint256(key), VIEW);
             _requireSize(result.length, MAX_ANSWER);
             packed = Inbox.append(packed, key, result);
@@ -153,6 +156,7 @@ contract CallRouter is ICallRouter {
         proxy = proxyOf(chainId, account);
         if (proxy.code.length > 0) return proxy;
         require(chainId != 0 && chainId < 1 << 63 && chainId != block.chainid, NotAnotherRollup(chainId));
+        // slither-disable-next-line unused-return: the address is known.
         Clones.cloneDeterministicWithImmutableArgs(_proxyCode, abi.encode(chainId, account), 0);
         emit ProxyCreated(chainId, account, proxy);
     }
@@ -186,7 +190,9 @@ contract CallRouter is ICallRouter {
         address proxy = createProxy(home, address(bytes20(question[8:])));
         // With less gas, the sender could make a view that has a `try` answer from its `catch` branch.
         require(gasleft() >= VIEW_GAS + VIEW_GAS_MARGIN, TooLittleGasForView());
+        // slither-disable-next-line return-bomb: the gas limit also bounds the size of the return data.
         (bool succeeded, bytes memory result) = proxy.staticcall{gas: VIEW_GAS}(targetAndData);
+        // slither-disable-next-line unused-return: it returns its argument or reverts.
         Address.verifyCallResult(succeeded, result);
         _requireSize(result.length, MAX_ANSWER);
         return result;
@@ -208,6 +214,7 @@ contract CallRouter is ICallRouter {
         try mailbox.write(chainId, address(this), _session(chainId).tload(), "", message) {}
         catch (bytes memory reason) {
             require(bytes4(reason) != IMailbox.MessageExists.selector, OneTransactionPerRollup(chainId));
+            // slither-disable-next-line unused-return: this call always reverts.
             Address.verifyCallResult(false, reason);
         }
         return _advance(chainId, block.chainid, message);

@@ -50,6 +50,7 @@ contract CrosschainToken is ERC20Crosschain, ERC20Permit, Ownable2Step {
         CrosschainLinked(new Link[](0))
         Ownable(owner_)
     {
+        // slither-disable-next-line missing-zero-check: linking a peer calls the adapter, and would revert.
         adapter = adapter_;
         _mint(owner_, supply);
     }
@@ -74,6 +75,7 @@ contract CrosschainToken is ERC20Crosschain, ERC20Permit, Ownable2Step {
     /// @dev OpenZeppelin cannot remove a link, and a hostile rollup can send in the name of the zero address too.
     function getLink(bytes memory chain) public view override returns (address gateway, bytes memory counterpart) {
         (gateway, counterpart) = super.getLink(chain);
+        // slither-disable-next-line unused-return: an address that does not parse yields zero too.
         (,, address token) = InteroperableAddress.tryParseEvmV1(counterpart);
         if (token == address(0)) return (address(0), "");
     }
@@ -92,6 +94,7 @@ contract CrosschainToken is ERC20Crosschain, ERC20Permit, Ownable2Step {
         internal
         override
     {
+        // slither-disable-next-line unused-return: the base contract has checked the sender's address.
         (uint256 chainId,) = InteroperableAddress.parseEvmV1Calldata(sender);
         (,, uint256 amount) = abi.decode(payload, (bytes, bytes, uint256));
         int256 net = netMinted[chainId] + SafeCast.toInt256(amount);

@@ -21,6 +21,7 @@ library Funds {
     }
 
     /// @dev Moves the caller's tokens by its allowance, or the ether that came with the call.
+    // slither-disable-next-line msg-value-in-nonpayable: only payable functions call this library function.
     function collect(address token, address to, uint256 amount) internal {
         uint256 value = token == ETHER ? amount : 0;
         require(msg.value == value, WrongValue(msg.value, value));

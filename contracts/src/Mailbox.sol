@@ -127,11 +127,13 @@ contract Mailbox is IMailbox {
     }
 
     modifier whenOpen() {
+        // slither-disable-next-line incorrect-equality: the mailbox is open in exactly one block.
         require(_isOpen && _lastBlock == block.number, MAILBOX_CLOSED);
         _;
     }
 
     constructor(address networkOwner) {
+        // slither-disable-next-line missing-zero-check: no signature recovers to zero, so no permit would be valid.
         owner = networkOwner;
         Inbox.initialize(_inbox);
         // A leg that was priced on new slots would use less gas, and so pay fewer tips, once another xT filled them.
@@ -158,6 +160,7 @@ contract Mailbox is IMailbox {
         external
         onlyCoordinator
     {
+        // slither-disable-next-line incorrect-equality: the call is signed for exactly one block.
         require(block.number == blockNumber, WrongBlock(blockNumber, block.number));
         require(!_mayBeDeposit(), NoGasPrice());
         bytes memory packed = _pack(messages);
@@ -229,6 +232,7 @@ contract Mailbox is IMailbox {
 
     /// @notice Names the next admin, who must accept. Zero takes the offer back.
     function transferAdmin(address next) external onlyAdmin {
+        // slither-disable-next-line missing-zero-check: zero cancels the transfer.
         pendingAdmin = next;
         emit AdminTransferStarted(next);
     }
@@ -382,6 +386,7 @@ contract Mailbox is IMailbox {
 
     function _permits(bytes calldata permit, address firstAdmin) private view returns (bool) {
         if (permit.length != 64) return false;
+        // slither-disable-next-line unused-return: the third value only describes the error.
         (address signer, ECDSA.RecoverError failure,) =
             ECDSA.tryRecover(permitHash(firstAdmin), bytes32(permit[:32]), bytes32(permit[32:]));
         return failure == ECDSA.RecoverError.NoError && signer == owner;

@@ -125,6 +125,7 @@ contract Orders is ReentrancyGuardTransient {
         uint256 before = _balance(token, receiver);
         router.serve(callers);
         _requireGain(token, receiver, before, atLeast);
+        // slither-disable-next-line unused-return: only the presence of this message counts.
         _mailbox.read(origin, address(this), END, "");
     }
 
@@ -198,6 +199,7 @@ contract Orders is ReentrancyGuardTransient {
     /// @dev Some tokens, such as USDT, return nothing.
     function _callToken(address user, address token, bytes memory data) private {
         bytes memory answer = _callAs(user, token, data);
+        // slither-disable-next-line incorrect-equality: ERC-20 returns exactly `true`.
         require(answer.length == 0 || bytes32(answer) == bytes32(uint256(1)), TokenRefused(token));
     }
 

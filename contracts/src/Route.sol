@@ -51,6 +51,7 @@ contract Route is ReentrancyGuardTransient {
     /// @notice Runs the call. What the target does not spend returns through `reserveIn`, which takes its fee again.
     /// If the target takes and pays the same token, all of it counts as proceeds.
     /// @return returned what the caller has got of `returnToken`
+    // slither-disable-next-line reentrancy-balance,unused-return: it is guarded, and it measures balances by design.
     function run(Call calldata call) external payable nonReentrant returns (uint256 returned) {
         Executor executor = Executor(payable(executorOf(msg.sender)));
         if (address(executor).code.length == 0) Clones.cloneDeterministic(_executorCode, _salt(msg.sender));
@@ -79,6 +80,7 @@ contract Route is ReentrancyGuardTransient {
         uint256 amount = address(reserve) == address(0) ? 0 : _added(holding);
         if (amount == 0) return;
         bytes memory data = abi.encodeCall(Reserve.exchange, (holding.token, amount, 0, address(holding.executor)));
+        // slither-disable-next-line unused-return: the executor's balance shows what the reserve has paid.
         holding.executor.run(IERC20(holding.token), amount, address(reserve), data);
     }
 

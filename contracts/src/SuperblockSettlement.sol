@@ -171,6 +171,7 @@ contract SuperblockSettlement is Ownable2Step {
         uint64 next = _headNumber + 1;
         require(header.number == next, NumberNotNext(next, header.number));
         bytes32 parent = _superblocks[_headNumber].hash;
+        // slither-disable-next-line incorrect-equality: these are hashes, not balances.
         require(header.parentHash == parent, ParentNotHead(parent, header.parentHash));
         require(header.slot > lastSlot, SlotNotIncreasing(lastSlot, header.slot));
         bytes32 root = _blocksRoot(heads);
@@ -256,6 +257,7 @@ contract SuperblockSettlement is Ownable2Step {
         bytes32 content = keccak256(
             abi.encode(HEAD_TYPE, signed.chainId, signed.number, signed.hash, signed.mailboxRoots, signed.rewinds)
         );
+        // slither-disable-next-line unused-return: a malformed signature yields zero, as documented.
         (signer,,) = ECDSA.tryRecover(MessageHashUtils.toTypedDataHash(domainSeparator, content), signed.r, signed.vs);
     }
 

@@ -96,6 +96,7 @@ contract TokenBridge is ITokenBridge, ReentrancyGuardTransient {
     }
 
     /// @inheritdoc ITokenBridge
+    // slither-disable-next-line reentrancy-balance,reentrancy-no-eth: nested calls book their own amounts.
     function sendAndCall(Call calldata call) external payable returns (uint256 returned, bytes memory result) {
         require(call.receiver != address(0), ReceiverCannotSpend(call.receiver));
         Origin memory input = _originOf(call.token);
@@ -152,6 +153,7 @@ contract TokenBridge is ITokenBridge, ReentrancyGuardTransient {
         _requireBridgeOf(home);
         address wrapper = wrapperOf(home, token);
         if (wrapper.code.length == 0) {
+            // slither-disable-next-line unused-return: the address is known.
             Clones.cloneDeterministic(_wrapperCode, _salt(home, token));
             originOf[wrapper] = Origin(home, token);
             _listed[home].push(wrapper);
@@ -170,6 +172,7 @@ contract TokenBridge is ITokenBridge, ReentrancyGuardTransient {
     function receiveCall() external {
         (uint64 source, Origin memory input, uint256 amount, address sender) = _readMessage();
         address executor = executorOf(source, sender);
+        // slither-disable-next-line unused-return: the address is known.
         if (executor.code.length == 0) Clones.cloneDeterministic(_executorCode, _salt(source, sender));
         // A sender may be an app with many users, and a nested call would take the outer one's tokens home.
         TransientSlot.BooleanSlot isBusy = bytes32(bytes20(executor)).asBoolean();
@@ -247,6 +250,7 @@ contract TokenBridge is ITokenBridge, ReentrancyGuardTransient {
 
     /// @dev Only what the call adds goes home. An older balance would meet the minimum in the target's place, and a
     /// stranger's gift could block a sender that cannot take it.
+    // slither-disable-next-line reentrancy-no-eth: `receiveCall` lets only one call use an executor at a time.
     function _callTarget(uint64 source, Origin memory input, uint256 amount, address executor)
         private
         returns (bytes memory)
@@ -285,12 +289,14 @@ contract TokenBridge is ITokenBridge, ReentrancyGuardTransient {
 
     /// @dev Burns or locks tokens that leave for the peer, and returns how many the peer may hand out.
     function _take(uint256 peer, Origin memory origin, address from, uint256 amount) private returns (uint256) {
+        // slither-disable-next-line incorrect-equality: zero only skips a transfer that would do nothing.
         if (amount == 0) return 0;
         address token = _local(origin);
         Book storage book = _books[peer][token];
         if (origin.home == _here()) {
             // This also keeps a wrapper from being locked as if it had its home here.
             if (!book.isIntroduced) {
+                // slither-disable-next-line reentrancy-no-eth: `introduce` calls no foreign code that can write.
                 introduce(peer, token);
                 book.isIntroduced = true;
             }
@@ -305,6 +311,7 @@ contract TokenBridge is ITokenBridge, ReentrancyGuardTransient {
 
     /// @dev Mints or releases tokens that come from the peer, and returns how many the receiver has got.
     function _give(uint256 peer, Origin memory origin, address to, uint256 amount) private returns (uint256) {
+        // slither-disable-next-line incorrect-equality: zero only skips a transfer that would do nothing.
         if (amount == 0) return 0;
         require(to != address(0) && to != address(this), ReceiverCannotSpend(to));
         address token = _local(origin);
@@ -316,6 +323,7 @@ contract TokenBridge is ITokenBridge, ReentrancyGuardTransient {
         if (origin.home == _here()) {
             require(amount <= book.locked, MoreThanLocked(peer, amount, book.locked));
             book.locked -= uint232(amount);
+            // slither-disable-next-line incorrect-equality: the book is not a balance, so a donation cannot change it.
             if (book.locked == 0) book.isIntroduced = false;
             if (token != ETHER) return _release(token, to, amount);
             Address.sendValue(payable(to), amount);
@@ -327,6 +335,7 @@ contract TokenBridge is ITokenBridge, ReentrancyGuardTransient {
     }
 
     function _lock(uint256 peer, address token, address from, uint256 amount) private returns (uint256 arrived) {
+        // slither-disable-next-line reentrancy-benign: `_pull` is guarded, and its result is needed first.
         arrived = _pull(token, from, amount);
         Book storage book = _books[peer][token];
         book.locked += SafeCast.toUint232(arrived);
@@ -340,6 +349,7 @@ contract TokenBridge is ITokenBridge, ReentrancyGuardTransient {
     function _pull(address token, address from, uint256 amount) private nonReentrant returns (uint256) {
         uint256 before = _balance(token, address(this)) - msg.value;
         uint256 theirs = _balance(token, from);
+        // slither-disable-next-line reentrancy-balance: this function is guarded.
         if (from != msg.sender) Executor(payable(from)).pay(token, address(this), amount);
         else if (token != ETHER) SafeERC20.safeTransferFrom(IERC20(token), from, address(this), amount);
         // Such a token could never leave again.
@@ -395,6 +405,7 @@ contract TokenBridge is ITokenBridge, ReentrancyGuardTransient {
     /// @dev Returns the one word that the token answers, or the first 32 bytes of its string. ERC-20 makes all three
     /// functions optional, and some old tokens give their name as a word.
     function _metadata(address token, bytes4 selector, bytes32 otherwise) private view returns (bytes32) {
+        // slither-disable-next-line return-bomb: the gas limit also bounds the size of the return data.
         (bool succeeded, bytes memory answer) = token.staticcall{gas: METADATA_GAS}(abi.encodePacked(selector));
         if (!succeeded || answer.length < 32) return otherwise;
         bool isString = answer.length >= 64 && uint256(bytes32(answer)) == 32;

@@ -27,6 +27,7 @@ contract WrappedToken is ERC20Permit {
 
     /// @notice Each text ends at its first zero byte.
     function describe(bytes32 name_, bytes32 symbol_, uint8 decimals_) external onlyBridge {
+        // slither-disable-next-line events-maths: these are display values, for which ERC-20 has no event.
         (_nameAtHome, _symbolAtHome, _decimals) = (name_, symbol_, decimals_);
     }
 
@@ -66,6 +67,7 @@ contract WrappedToken is ERC20Permit {
 
     /// @dev Returns the first run of letters, in lower case.
     function _firstWord(bytes memory text) private pure returns (bytes32) {
+        // slither-disable-next-line uninitialized-local: it starts empty.
         bytes memory word;
         for (uint256 i = 0; i < text.length; i++) {
             bytes1 lower = text[i] | 0x20;
