@@ -15,7 +15,6 @@
   <description>Checks each L2 block by itself, keeps it, gives the verdict and answers recovery requests.</description>
 
   <properties>
-    <skipTests>${first.tier.only}</skipTests>
     <start-class>network.superblock.blockstore.BlockStoreApplication</start-class>
   </properties>
 
@@ -86,6 +85,11 @@
     <dependency>
       <groupId>io.projectreactor</groupId>
       <artifactId>reactor-test</artifactId>
+      <scope>test</scope>
+    </dependency>
+    <dependency>
+      <groupId>org.springframework.boot</groupId>
+      <artifactId>spring-boot-starter-webflux-test</artifactId>
       <scope>test</scope>
     </dependency>
   </dependencies>

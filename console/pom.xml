@@ -15,7 +15,6 @@
   <description>The HTTP entrance of a network: the web page, all APIs and JSON-RPC.</description>
 
   <properties>
-    <skipTests>${first.tier.only}</skipTests>
     <start-class>network.superblock.console.ConsoleApplication</start-class>
   </properties>
 
@@ -88,7 +87,7 @@
               <goal>exec</goal>
             </goals>
             <configuration>
-              <skip>${skipTests}</skip>
+              <skip>${skip.scripts}</skip>
               <executable>node</executable>
               <workingDirectory>${project.basedir}</workingDirectory>
               <arguments>

@@ -33,6 +33,17 @@
             </configuration>
           </execution>
           <execution>
+            <id>slither</id>
+            <phase>${checks.phase}</phase>
+            <goals>
+              <goal>exec</goal>
+            </goals>
+            <configuration>
+              <executable>npm</executable>
+              <commandlineArgs>run --silent slither</commandlineArgs>
+            </configuration>
+          </execution>
+          <execution>
             <id>artifacts-match-sources</id>
             <phase>compile</phase>
             <goals>
@@ -53,7 +64,7 @@
             <configuration>
               <executable>npm</executable>
               <commandlineArgs>test --silent</commandlineArgs>
-              <skip>${skipTests}</skip>
+              <skip>${skip.scripts}</skip>
             </configuration>
           </execution>
         </executions>

@@ -15,7 +15,6 @@
   <description>What an operator needs around a network, checked: chart, compose file, alert rules, dashboards, handbook.</description>
 
   <properties>
-    <skipTests>${first.tier.only}</skipTests>
     <helm-java.version>0.0.21</helm-java.version>
     <kubernetes-client.version>8.0.0</kubernetes-client.version>
     <json-schema-validator.version>3.0.9</json-schema-validator.version>

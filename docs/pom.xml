@@ -15,12 +15,6 @@
   <name>Superblock :: docs</name>
   <description>Checks the handbook's links and generated pages, and builds its site.</description>
 
-  <properties>
-    <skipTests>${first.tier.only}</skipTests>
-    <!-- -Dreference=write rewrites the generated pages. -->
-    <reference>check</reference>
-  </properties>
-
   <build>
     <plugins>
       <plugin>
@@ -29,38 +23,38 @@
         <executions>
           <execution>
             <id>docs-libraries</id>
-            <phase>process-test-resources</phase>
+            <phase>${acceptance.phase}</phase>
             <goals>
               <goal>exec</goal>
             </goals>
             <configuration>
               <executable>npm</executable>
               <commandlineArgs>ci --loglevel=error</commandlineArgs>
-              <skip>${skipTests}</skip>
+              <skip>${skip.scripts}</skip>
             </configuration>
           </execution>
           <execution>
             <id>docs-reference</id>
-            <phase>test</phase>
+            <phase>${acceptance.phase}</phase>
             <goals>
               <goal>exec</goal>
             </goals>
             <configuration>
               <executable>npm</executable>
-              <commandlineArgs>run --silent reference ${reference}</commandlineArgs>
-              <skip>${skipTests}</skip>
+              <commandlineArgs>run --silent reference check</commandlineArgs>
+              <skip>${skip.scripts}</skip>
             </configuration>
           </execution>
           <execution>
             <id>docs-site</id>
-            <phase>verify</phase>
+            <phase>${acceptance.phase}</phase>
             <goals>
               <goal>exec</goal>
             </goals>
             <configuration>
               <executable>npm</executable>
               <commandlineArgs>run --silent build</commandlineArgs>
-              <skip>${skipTests}</skip>
+              <skip>${skip.scripts}</skip>
             </configuration>
           </execution>
         </executions>

@@ -15,7 +15,6 @@
   <description>Between the preconfirmation network and ours: libp2p gossip, Kafka, REST.</description>
 
   <properties>
-    <skipTests>${first.tier.only}</skipTests>
     <start-class>network.superblock.gateway.GatewayApplication</start-class>
   </properties>
 
@@ -85,6 +84,11 @@
       <groupId>network.superblock</groupId>
       <artifactId>ethereum-clients</artifactId>
       <type>test-jar</type>
+      <scope>test</scope>
+    </dependency>
+    <dependency>
+      <groupId>org.springframework.boot</groupId>
+      <artifactId>spring-boot-starter-webflux-test</artifactId>
       <scope>test</scope>
     </dependency>
   </dependencies>

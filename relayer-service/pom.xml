@@ -15,7 +15,6 @@
   <description>Turns users' signed orders into xTs, and pays for their gas.</description>
 
   <properties>
-    <skipTests>${first.tier.only}</skipTests>
     <start-class>network.superblock.relayer.RelayerApplication</start-class>
   </properties>
 
@@ -45,6 +44,11 @@
       <groupId>network.superblock</groupId>
       <artifactId>service-postgres</artifactId>
       <type>test-jar</type>
+      <scope>test</scope>
+    </dependency>
+    <dependency>
+      <groupId>org.springframework.boot</groupId>
+      <artifactId>spring-boot-starter-webflux-test</artifactId>
       <scope>test</scope>
     </dependency>
   </dependencies>

@@ -34,26 +34,26 @@
         <executions>
           <execution>
             <id>sdk-libraries</id>
-            <phase>process-test-resources</phase>
+            <phase>pre-integration-test</phase>
             <goals>
               <goal>exec</goal>
             </goals>
             <configuration>
               <executable>npm</executable>
               <commandlineArgs>ci --loglevel=error</commandlineArgs>
-              <skip>${skipTests}</skip>
+              <skip>${skip.scripts}</skip>
             </configuration>
           </execution>
           <execution>
             <id>sdk-test</id>
-            <phase>test</phase>
+            <phase>integration-test</phase>
             <goals>
               <goal>exec</goal>
             </goals>
             <configuration>
               <executable>npm</executable>
               <commandlineArgs>test --silent</commandlineArgs>
-              <skip>${skipTests}</skip>
+              <skip>${skip.scripts}</skip>
             </configuration>
           </execution>
         </executions>

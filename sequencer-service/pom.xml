@@ -15,7 +15,6 @@
   <description>Builds one rollup's blocks beside its execution node, and votes on cross-chain transactions.</description>
 
   <properties>
-    <skipTests>${first.tier.only}</skipTests>
     <start-class>network.superblock.sequencer.SequencerServiceApplication</start-class>
   </properties>
 

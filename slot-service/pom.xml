@@ -15,7 +15,6 @@
   <description>Opens, decides, seals and closes slots; writes the slot topic.</description>
 
   <properties>
-    <skipTests>${first.tier.only}</skipTests>
     <start-class>network.superblock.slot.SlotServiceApplication</start-class>
   </properties>
 
@@ -40,7 +39,7 @@
     </dependency>
     <dependency>
       <groupId>org.springframework.boot</groupId>
-      <artifactId>spring-boot-test</artifactId>
+      <artifactId>spring-boot-starter-webflux-test</artifactId>
       <scope>test</scope>
     </dependency>
     <dependency>

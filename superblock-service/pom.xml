@@ -15,7 +15,6 @@
   <description>Checks and keeps superblocks, publishes them to L1 and follows what becomes of them there.</description>
 
   <properties>
-    <skipTests>${first.tier.only}</skipTests>
     <start-class>network.superblock.superblock.SuperblockServiceApplication</start-class>
   </properties>
 

@@ -15,7 +15,6 @@
   <description>Admits cross-chain transactions, ranks them and offers them to the publisher.</description>
 
   <properties>
-    <skipTests>${first.tier.only}</skipTests>
     <start-class>network.superblock.xtqueue.XtQueueApplication</start-class>
   </properties>
 
@@ -73,6 +72,11 @@
       <groupId>network.superblock</groupId>
       <artifactId>ethereum-clients</artifactId>
       <type>test-jar</type>
+      <scope>test</scope>
+    </dependency>
+    <dependency>
+      <groupId>org.springframework.boot</groupId>
+      <artifactId>spring-boot-starter-webflux-test</artifactId>
       <scope>test</scope>
     </dependency>
   </dependencies>

@@ -1,5 +1,5 @@
 # Alerts of a Superblock network. Every metric named here is exported by a service; a test compares.
-# Every rule must fire on the metrics of a real fault in some test; RulesTest checks that.
+# Every rule must fire on the metrics of a real fault in some test; RulesIT checks that.
 # A counter may rise before its first scrape. So rules on single events also count a new series that is above 0.
 groups:
   - name: superblock-slots

@@ -15,10 +15,6 @@
   <name>Superblock :: ethereum-clients</name>
   <description>How we talk to Ethereum nodes: JSON-RPC, the Engine API and L1.</description>
 
-  <properties>
-    <skipTests>${first.tier.only}</skipTests>
-  </properties>
-
   <dependencies>
     <dependency>
       <groupId>network.superblock</groupId>

@@ -108,7 +108,7 @@
         <executions>
           <execution>
             <id>interop-peer</id>
-            <phase>process-test-resources</phase>
+            <phase>${acceptance.phase}</phase>
             <goals>
               <goal>exec</goal>
             </goals>

@@ -15,10 +15,6 @@
   <name>Superblock :: service-core</name>
   <description>What every service needs around Spring Boot: inbox, lifecycle, settings, HTTP and tracing.</description>
 
-  <properties>
-    <skipTests>${first.tier.only}</skipTests>
-  </properties>
-
   <dependencies>
     <dependency>
       <groupId>network.superblock</groupId>

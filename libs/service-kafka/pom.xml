@@ -15,10 +15,6 @@
   <name>Superblock :: service-kafka</name>
   <description>How a service reads and writes signed records in Kafka.</description>
 
-  <properties>
-    <skipTests>${first.tier.only}</skipTests>
-  </properties>
-
   <dependencies>
     <dependency>
       <groupId>network.superblock</groupId>
@@ -39,7 +35,7 @@
       <type>test-jar</type>
       <scope>test</scope>
     </dependency>
-    <!-- ServiceTest starts a service that has all parts. -->
+    <!-- ServiceIT starts a service that has all parts. -->
     <dependency>
       <groupId>network.superblock</groupId>
       <artifactId>service-postgres</artifactId>

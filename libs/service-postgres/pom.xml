@@ -15,10 +15,6 @@
   <name>Superblock :: service-postgres</name>
   <description>How a service uses Postgres: migrations, transactions, leader election and its place in the topics.</description>
 
-  <properties>
-    <skipTests>${first.tier.only}</skipTests>
-  </properties>
-
   <dependencies>
     <dependency>
       <groupId>network.superblock</groupId>

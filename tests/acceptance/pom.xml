@@ -15,10 +15,6 @@
   <name>Superblock :: acceptance</name>
   <description>Tests of whole networks.</description>
 
-  <properties>
-    <skipTests>${first.tier.only}</skipTests>
-  </properties>
-
   <dependencies>
     <dependency>
       <groupId>network.superblock</groupId>
@@ -100,10 +96,10 @@
     <plugins>
       <!-- A test that counts late blocks has the machine to itself. The others mostly wait, so two run at a time. -->
       <plugin>
-        <artifactId>maven-surefire-plugin</artifactId>
+        <artifactId>maven-failsafe-plugin</artifactId>
         <executions>
           <execution>
-            <id>default-test</id>
+            <id>default</id>
             <configuration>
               <groups>!untimed</groups>
             </configuration>
@@ -111,7 +107,7 @@
           <execution>
             <id>untimed</id>
             <goals>
-              <goal>test</goal>
+              <goal>integration-test</goal>
             </goals>
             <configuration>
               <groups>untimed</groups>
@@ -128,7 +124,7 @@
         <executions>
           <execution>
             <id>wallet-libraries</id>
-            <phase>${test.packages.phase}</phase>
+            <phase>${acceptance.phase}</phase>
             <goals>
               <goal>exec</goal>
             </goals>

@@ -15,10 +15,6 @@
   <name>Superblock :: model</name>
   <description>TLA+ models of the protocol, checked by TLC.</description>
 
-  <properties>
-    <skipTests>${first.tier.only}</skipTests>
-  </properties>
-
   <dependencies>
     <!-- TLC, the model checker. -->
     <dependency>

@@ -15,10 +15,6 @@
   <name>Superblock :: testkit</name>
   <description>Tools that the tests of several modules share.</description>
 
-  <properties>
-    <skipTests>${first.tier.only}</skipTests>
-  </properties>
-
   <dependencies>
     <dependency>
       <groupId>network.superblock</groupId>
@@ -71,6 +67,12 @@
     <dependency>
       <groupId>org.testcontainers</groupId>
       <artifactId>testcontainers-postgresql</artifactId>
+    </dependency>
+    <!-- The services that use TestNetworkLoader bring this themselves. -->
+    <dependency>
+      <groupId>org.springframework.boot</groupId>
+      <artifactId>spring-boot-test</artifactId>
+      <scope>provided</scope>
     </dependency>
   </dependencies>
 </project>

@@ -15,10 +15,6 @@
   <name>Superblock :: bench</name>
   <description>Measures the network and compares the numbers with their targets.</description>
 
-  <properties>
-    <skipTests>${first.tier.only}</skipTests>
-  </properties>
-
   <dependencies>
     <!-- Brings all services, and the parts that they stand on. -->
     <dependency>

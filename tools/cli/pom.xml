@@ -15,10 +15,6 @@
   <name>Superblock :: cli</name>
   <description>The superblock command line, and a formatter for Kafka's own console consumer.</description>
 
-  <properties>
-    <skipTests>${first.tier.only}</skipTests>
-  </properties>
-
   <dependencies>
     <dependency>
       <groupId>network.superblock</groupId>

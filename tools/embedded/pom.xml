@@ -15,10 +15,6 @@
   <name>Superblock :: embedded</name>
   <description>Real Kafka, Postgres and Ethereum nodes, started in or beside this JVM. For the devnet and for tests.</description>
 
-  <properties>
-    <skipTests>${first.tier.only}</skipTests>
-  </properties>
-
   <dependencies>
     <dependency>
       <groupId>network.superblock</groupId>

@@ -15,10 +15,6 @@
   <name>Superblock :: market</name>
   <description>The users of tests and benchmarks, who trade across two rollups, and their books.</description>
 
-  <properties>
-    <skipTests>${first.tier.only}</skipTests>
-  </properties>
-
   <dependencies>
     <dependency>
       <groupId>network.superblock</groupId>
@@ -39,7 +35,7 @@
         <executions>
           <execution>
             <id>uniswap</id>
-            <phase>${test.packages.phase}</phase>
+            <phase>${acceptance.phase}</phase>
             <goals>
               <goal>exec</goal>
             </goals>

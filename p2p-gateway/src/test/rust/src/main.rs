@@ -1,4 +1,4 @@
-//! A node of the preconfirmation network on rust-libp2p, for `RustPeerTest`.
+//! A node of the preconfirmation network on rust-libp2p, for `RustPeerIT`.
 //!
 //! Run it as `rust-peer CHAIN_ID V1|V1Lazy`. It meets one other node. It reads commands and writes events, one on
 //! each line, and ends when its input ends. It also ends on any message that it cannot decode or verify.
@@ -97,7 +97,7 @@ impl Node {
         }
     }
 
-    /// `RustPeerTest` builds the same blocks. All fields differ, so two that change places give another hash.
+    /// `RustPeerIT` builds the same blocks. All fields differ, so two that change places give another hash.
     fn sign_next_block(&mut self, list_size: u64) -> Result<()> {
         let number = self.blocks.len() as u64 + 1;
         let bytes: Vec<u8> = (0..list_size).map(|i| ((i + number) % 251) as u8).collect();

@@ -1,5 +1,5 @@
 // Sends ether over the bridge, checks a quoted fee, a view and the refusals of routes, and prints the gas for
-// docs/apps/bridge.md. FirstAppTest runs this in the first app's folder, after the recipes.
+// docs/apps/bridge.md. FirstAppIT runs this in the first app's folder, after the recipes.
 import assert from 'node:assert/strict';
 import { devnetEtherReserve } from '@superblock/sdk';
 import { encodeFunctionData, erc20Abi, maxUint40, parseEther, zeroAddress } from 'viem';

@@ -1,4 +1,4 @@
-// Does with ethers what its users do. WalletsTest describes the arguments.
+// Does with ethers what its users do. WalletsIT describes the arguments.
 import assert from 'node:assert/strict';
 import { ContractFactory, JsonRpcProvider, Wallet, WebSocketProvider, keccak256, toQuantity } from 'ethers';
 

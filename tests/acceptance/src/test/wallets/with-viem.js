@@ -1,4 +1,4 @@
-// Does with viem what its users do. WalletsTest describes the arguments.
+// Does with viem what its users do. WalletsIT describes the arguments.
 import assert from 'node:assert/strict';
 import { createWalletClient, http, keccak256, publicActions, webSocket } from 'viem';
 import { privateKeyToAccount } from 'viem/accounts';

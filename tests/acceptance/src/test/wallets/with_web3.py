@@ -1,4 +1,4 @@
-"""Does with web3.py what its users do. WalletsTest describes the arguments."""
+"""Does with web3.py what its users do. WalletsIT describes the arguments."""
 
 import asyncio
 import sys

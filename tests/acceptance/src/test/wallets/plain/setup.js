@@ -1,4 +1,4 @@
-// Deploys what the users need, with ordinary transactions. PlainWalletsTest describes the environment.
+// Deploys what the users need, with ordinary transactions. PlainWalletsIT describes the environment.
 // The arguments are the users' addresses. It prints the further variables of each, as JSON.
 import { readFileSync } from 'node:fs';
 import {

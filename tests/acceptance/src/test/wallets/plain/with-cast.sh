@@ -1,5 +1,5 @@
 #!/usr/bin/env bash
-# Crosses with Foundry's cast. PlainWalletsTest describes the environment.
+# Crosses with Foundry's cast. PlainWalletsIT describes the environment.
 set -euxo pipefail
 PATH=$PWD/node_modules/.bin:$PATH
 

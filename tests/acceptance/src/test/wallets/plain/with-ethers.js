@@ -1,4 +1,4 @@
-// Crosses with ethers. PlainWalletsTest describes the environment.
+// Crosses with ethers. PlainWalletsIT describes the environment.
 import assert from 'node:assert/strict';
 import { Contract, JsonRpcProvider, NonceManager, Wallet, parseEther } from 'ethers';
 

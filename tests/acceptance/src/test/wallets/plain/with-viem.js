@@ -1,4 +1,4 @@
-// Crosses with viem. PlainWalletsTest describes the environment.
+// Crosses with viem. PlainWalletsIT describes the environment.
 import assert from 'node:assert/strict';
 import { createPublicClient, createWalletClient, erc20Abi, http, parseAbi, parseEther } from 'viem';
 import { privateKeyToAccount } from 'viem/accounts';

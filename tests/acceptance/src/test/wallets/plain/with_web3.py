@@ -1,4 +1,4 @@
-"""Crosses with web3.py. PlainWalletsTest describes the environment."""
+"""Crosses with web3.py. PlainWalletsIT describes the environment."""
 
 from os import environ
 

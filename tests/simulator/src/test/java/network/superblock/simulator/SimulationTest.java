@@ -8,17 +8,17 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.stream.LongStream;
 import network.superblock.simulator.world.Report;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /**
  * Runs the whole network against everything that can go wrong. One seed, one history; {@code
- * -Dseed=} replays one and tells it, {@code -Dseeds=} changes how many the nightly test runs.
+ * -Dseed=} replays one and prints its events.
  */
 class SimulationTest {
 
-  private static final int FIRST_TIER_SEEDS = 300;
-  private static final int FIRST_TIER_OP_SEEDS = 150;
+  static final int OP_SEEDS = 50;
+
+  private static final int FIRST_TIER_SEEDS = 100;
   private static final int SEEDS = 1_000;
   private static final Map<Long, Report> REPORTS = new HashMap<>();
 
@@ -38,14 +38,8 @@ class SimulationTest {
     if (seed != null) {
       Simulation.runOnOpStack(seed, Parts.SOUND, Optional.of(System.out::println));
     } else {
-      assertThat(brokenOnOpStack(Integer.getInteger("seeds", FIRST_TIER_OP_SEEDS))).isEmpty();
+      assertThat(brokenOnOpStack(1, OP_SEEDS)).isEmpty();
     }
-  }
-
-  @Test
-  @Tag("nightly")
-  void manySeedsWithOpRollups() {
-    assertThat(brokenOnOpStack(Integer.getInteger("seeds", 20_000))).isEmpty();
   }
 
   /** Two tests look at the same histories. One that fails leaves no report, and so fails again. */
@@ -53,8 +47,9 @@ class SimulationTest {
     return REPORTS.computeIfAbsent(seed, _ -> Simulation.run(seed, Parts.SOUND));
   }
 
-  private static List<String> brokenOnOpStack(int seeds) {
-    return LongStream.rangeClosed(1, seeds)
+  /** Runs a range of seeds with OP rollups, and returns the failures. */
+  static List<String> brokenOnOpStack(int first, int last) {
+    return LongStream.rangeClosed(first, last)
         .parallel()
         .mapToObj(SimulationTest::failureOnOpStack)
         .flatMap(Optional::stream)
@@ -75,22 +70,6 @@ class SimulationTest {
     assertThat(
             LongStream.rangeClosed(1, SEEDS).anyMatch(seed -> runOnce(seed).largestBundle() >= 16))
         .isTrue();
-  }
-
-  @Test
-  @Tag("nightly")
-  void manySeeds() throws InterruptedException {
-    var tally =
-        new Seeds(1, Integer.getInteger("seeds", 100_000))
-            .run(
-                Parts.SOUND,
-                Runtime.getRuntime().availableProcessors(),
-                soFar -> {
-                  if (soFar.seeds() % 5_000 == 0) {
-                    System.out.println(soFar);
-                  }
-                });
-    assertThat(tally.broken()).isEmpty();
   }
 
   @Test

@@ -6,7 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import network.superblock.ethereum.Bytes;
 import org.junit.jupiter.api.Test;
 
-/** {@code OpClientTest} compares these fees with those that op-geth charges. */
+/** {@code OpClientIT} compares these fees with those that op-geth charges. */
 class L1FeesTest {
 
   @Test

@@ -11,7 +11,7 @@ import org.junit.jupiter.api.Timeout;
 import reactor.core.publisher.Mono;
 import reactor.netty.http.server.HttpServer;
 
-/** The sequencer's {@code PublicCallsTest} covers the limit on bytes. */
+/** The sequencer's {@code PublicCallsIT} covers the limit on bytes. */
 @Timeout(60)
 class SlowReadersTest {
 

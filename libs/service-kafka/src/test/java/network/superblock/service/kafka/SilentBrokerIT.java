@@ -1,0 +1,59 @@
+package network.superblock.service.kafka;
+
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.atomic.AtomicBoolean;
+import network.superblock.embedded.Port;
+import network.superblock.embedded.TcpProxy;
+import network.superblock.embedded.kafka.EmbeddedKafka;
+import network.superblock.embedded.kafka.KafkaOptions;
+import network.superblock.service.lifecycle.UnavailableException;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+import org.springframework.boot.kafka.autoconfigure.KafkaProperties;
+
+/** A load balancer without a way to the broker takes connections, and they stay silent for good. */
+@Timeout(180)
+@Tag("acceptance")
+class SilentBrokerIT {
+
+  @Test
+  void theAdminClientGivesUpTheConnectionsThatItOpenedInAPartition() {
+    var port = Port.findFree();
+    try (var link = TcpProxy.to(port);
+        var _ =
+            EmbeddedKafka.start(
+                KafkaOptions.temporary()
+                    .on(port)
+                    .with(Map.of("advertised.listeners", "PLAINTEXT://" + addressOf(link))));
+        var broker =
+            new KafkaBroker(
+                new ClientSettings(
+                    new KafkaProperties(), () -> List.of(addressOf(link)), TopicReading.SLOTS),
+                ClientFactory.TOPICS)) {
+      TopicReading.await().ignoreExceptions().untilAsserted(broker::open);
+      var isSilent = new AtomicBoolean(true);
+
+      link.holding(
+          _ -> isSilent.get(),
+          () -> {
+            for (var claim = 0; claim < 5; claim++) {
+              assertThatThrownBy(() -> broker.requireSlotsUpTo(0))
+                  .isInstanceOf(UnavailableException.class);
+            }
+            isSilent.set(false);
+
+            TopicReading.await()
+                .ignoreException(UnavailableException.class)
+                .untilAsserted(() -> broker.requireSlotsUpTo(0));
+          });
+    }
+  }
+
+  private static String addressOf(TcpProxy link) {
+    return Port.fixed(link.port()).address();
+  }
+}

@@ -1,0 +1,148 @@
+package network.superblock.sequencer;
+
+import static java.time.temporal.ChronoUnit.SECONDS;
+import static network.superblock.testkit.TestNetwork.PATIENCE;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
+
+import java.time.Duration;
+import java.util.Map;
+import network.superblock.ethereum.transaction.SignedTransaction;
+import network.superblock.protocol.message.Vote;
+import network.superblock.protocol.message.XtRequest;
+import network.superblock.service.clock.ManualClock;
+import network.superblock.testkit.TestNetwork;
+import org.junit.jupiter.api.AutoClose;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+
+/**
+ * Nothing outside the rollup holds its blocks back. The clock stands still until a due block is the
+ * head, so a block that waited for Kafka or for a timer would never come.
+ */
+@Timeout(300)
+@Tag("acceptance")
+class OutageIT {
+
+  /** How long a due block waits for the answer to a withdrawal. See docs/spec/sequencer.md, Q7. */
+  private static final Duration ANSWER_PATIENCE = Duration.ofMillis(200);
+
+  @AutoClose private static TestNetwork network;
+  private static ScriptedPublisher publisher;
+  private static ManualClock clock;
+
+  @BeforeAll
+  static void start() {
+    network = TestNetwork.startWithOwnBroker();
+    publisher = ScriptedPublisher.start(network);
+    clock = network.clock();
+  }
+
+  /** Where Kafka runs in a container, its name is unknown while it is away. */
+  @Test
+  void makesBlocksWhereNobodyKnowsKafka() {
+    var nowhere = Map.of("spring.kafka.bootstrap-servers", "kafka.invalid:9092");
+    try (var rollup = TestRollup.onAnvil(71_011, clock);
+        var sequencer = RunningSequencer.start(network, rollup, nowhere).awaitReady()) {
+      makeTwoLocalBlocks(rollup, sequencer);
+    }
+  }
+
+  @Test
+  void sendsTheBlocksOfAnOutageAfterIt() {
+    try (var rollup = TestRollup.onAnvil(71_012, clock)) {
+      network.stopBroker();
+      RunningSequencer sequencer;
+      try {
+        sequencer = RunningSequencer.start(network, rollup).awaitReady();
+        makeTwoLocalBlocks(rollup, sequencer);
+      } finally {
+        network.startBroker();
+      }
+      try (sequencer) {
+        publisher.open(rollup);
+        sequencer.awaitInStep();
+        publisher.assertLogAndChainAgree(rollup);
+        assertThat(publisher.acceptedOf(rollup)).hasSize(2);
+      }
+    }
+  }
+
+  /** The blocks that came meanwhile are sent, and the rollup votes again. */
+  @Test
+  void votesAgainWhenTheOutageHasCostItsVote() {
+    try (var rollup = TestRollup.onAnvil(71_013, clock);
+        var sequencer = RunningSequencer.start(network, rollup)) {
+      var xt = PingPongXts.next(rollup);
+      var vote = vote(xt, rollup, sequencer);
+      keepThreeBlocksBack(rollup, sequencer);
+
+      publisher.release(publisher.withdrawal(vote.instance(), vote.number()));
+      var again = publisher.vote(vote.instance(), vote.number().next());
+      publisher.commit(xt, again);
+      sequencer.awaitInStep();
+      sequencer.makeBlocks(clock, 1);
+
+      assertThat(publisher.blockWith(rollup, vote.instance()).hash())
+          .isEqualTo(ScriptedPublisher.candidateOf(again));
+      assertThat(sequencer.alarms()).isEmpty();
+      publisher.assertLogAndChainAgree(rollup);
+      assertThat(publisher.acceptedOf(rollup)).hasSize(4);
+    }
+  }
+
+  /** The candidate block takes the place of the blocks that came meanwhile. */
+  @Test
+  void keepsAnXtThatWasDecidedAllTheSame() {
+    try (var rollup = TestRollup.onAnvil(71_014, clock);
+        var sequencer = RunningSequencer.start(network, rollup)) {
+      var xt = PingPongXts.next(rollup);
+      var vote = vote(xt, rollup, sequencer);
+      var local = keepThreeBlocksBack(rollup, sequencer);
+
+      publisher.commit(xt, vote);
+
+      assertThat(publisher.blockWith(rollup, vote.instance()).hash())
+          .isEqualTo(ScriptedPublisher.candidateOf(vote));
+      await().atMost(PATIENCE).until(() -> publisher.acceptedOf(rollup).size() == 3);
+      assertThat(sequencer.isMined(local)).as("the payment is in a new block").isTrue();
+      assertThat(sequencer.alarms()).containsExactly("BlocksReplaced");
+      publisher.assertLogAndChainAgree(rollup);
+    }
+  }
+
+  private static Vote vote(XtRequest xt, TestRollup rollup, RunningSequencer sequencer) {
+    publisher.open(rollup);
+    sequencer.awaitInStep();
+    return publisher.startAndAwaitVote(xt, rollup);
+  }
+
+  /** Kafka is away for three blocks while a vote is open. Returns a payment in these blocks. */
+  private static SignedTransaction keepThreeBlocksBack(
+      TestRollup rollup, RunningSequencer sequencer) {
+    network.stopBroker();
+    try {
+      clock.set(clock.instant().truncatedTo(SECONDS).plusSeconds(1));
+      sequencer.awaitMetric("superblock_sequencer_votes_withdrawn_total.* 1");
+      clock.advance(ANSWER_PATIENCE);
+      var local = makeTwoLocalBlocks(rollup, sequencer);
+      assertThat(sequencer.report().blocksKeptBack()).isEqualTo(3);
+      return local;
+    } finally {
+      network.startBroker();
+    }
+  }
+
+  /** Makes a block with a payment and one more block. Returns the payment. */
+  private static SignedTransaction makeTwoLocalBlocks(
+      TestRollup rollup, RunningSequencer sequencer) {
+    sequencer.awaitHead(clock);
+    var local = sequencer.send(rollup.pay(TestRollup.BOB, TestRollup.BOB.address()));
+    sequencer.makeBlocks(clock, 1);
+    assertThat(sequencer.isMined(local)).as("the payment is in the next block").isTrue();
+    sequencer.makeBlocks(clock, 1);
+    return local;
+  }
+}

@@ -1,0 +1,172 @@
+package network.superblock.sequencer;
+
+import static network.superblock.testkit.TestNetwork.PATIENCE;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
+
+import java.time.Instant;
+import java.util.List;
+import network.superblock.embedded.Port;
+import network.superblock.ethereum.BlockNumber;
+import network.superblock.ethereum.Bytes;
+import network.superblock.ethereum.hash.Keccak256;
+import network.superblock.protocol.VoteNumber;
+import network.superblock.protocol.XtId;
+import network.superblock.protocol.mailbox.MailboxMessage;
+import network.superblock.protocol.message.XtRequest;
+import network.superblock.protocol.message.vote.Ballot;
+import network.superblock.protocol.message.vote.VoteRefusal;
+import network.superblock.testkit.TestNetwork;
+import org.junit.jupiter.api.AutoClose;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+
+/** A sequencer on each real execution client, beside a real Kafka. */
+@Timeout(300)
+@Tag("acceptance")
+class SequencerServiceIT {
+
+  @AutoClose private final TestNetwork network = TestNetwork.start();
+
+  @Test
+  void makesBlocksWithLocalTransactionsAndXtsOnAnvil() {
+    var publisher = ScriptedPublisher.start(network);
+    try (var rollup = TestRollup.onAnvil(71_001, network.clock());
+        var sequencer = RunningSequencer.start(network, rollup)) {
+      makesBlocks(publisher, rollup, sequencer, () -> sequencer.makeBlocks(network.clock(), 1));
+    }
+  }
+
+  @Test
+  void makesBlocksWithLocalTransactionsAndXtsOnGeth() {
+    var publisher = inRealTime();
+    try (var rollup = TestRollup.onGeth(71_002);
+        var sequencer = RunningSequencer.start(network, rollup)) {
+      makesBlocks(publisher, rollup, sequencer, () -> rollup.awaitBlocks(1));
+    }
+  }
+
+  private static void makesBlocks(
+      ScriptedPublisher publisher,
+      TestRollup rollup,
+      RunningSequencer sequencer,
+      Runnable nextBlock) {
+    // Nobody has named the rollup yet: its blocks come all the same.
+    var local = sequencer.send(rollup.pay(TestRollup.BOB, TestRollup.BOB.address()));
+    nextBlock.run();
+    await().atMost(PATIENCE).until(() -> sequencer.isMined(local));
+    assertThat(sequencer.report().state()).isEqualTo("WAITING");
+
+    publisher.open(rollup);
+    sequencer.awaitInStep();
+    var xt = PingPongXts.next(rollup);
+    var vote = publisher.startAndAwaitVote(xt, rollup);
+    publisher.commit(xt, vote, () -> awaitOutstanding(sequencer, List.of(xt.id())));
+
+    nextBlock.run();
+    var block = publisher.blockWith(rollup, vote.instance());
+    awaitOutstanding(sequencer, List.of());
+    assertThat(block.hash()).isEqualTo(ScriptedPublisher.candidateOf(vote));
+    publisher.assertLogAndChainAgree(rollup);
+    assertThat(publisher.acceptedOf(rollup))
+        .as("a block each second")
+        .allSatisfy(each ->
+            assertThat(timestampOf(rollup, each.head().number().value()))
+                .isEqualTo(timestampOf(rollup, each.head().number().value() - 1).plusSeconds(1)));
+    assertThat(sequencer.alarms()).isEmpty();
+  }
+
+  @Test
+  void votesOnlyForThePlanThatTheReceiptsShow() {
+    var publisher = ScriptedPublisher.start(network);
+    try (var rollup = TestRollup.onAnvil(71_005, network.clock());
+        var sequencer = RunningSequencer.start(network, rollup)) {
+      publisher.open(rollup);
+      sequencer.awaitInStep();
+      var xt = PingPongXts.next(rollup);
+      var ping = PingPongXts.planOf(xt, rollup).getFirst();
+      var pong = PingPongXts.pongTo(xt, rollup);
+      var otherPing = new MailboxMessage(ping.header(), Bytes.EMPTY);
+
+      var withoutPong = refusalOf(publisher, xt, List.of(ping));
+      var withOtherPing = refusalOf(publisher, xt, List.of(otherPing, pong));
+
+      assertThat(withoutPong.cause()).isEqualTo(VoteRefusal.Cause.MESSAGE_MISSING);
+      assertThat(withoutPong.missingMessage()).contains(pong.header());
+      assertThat(withOtherPing.cause()).isEqualTo(VoteRefusal.Cause.EXECUTION_FAILED);
+      assertThat(publisher.startAndAwaitVote(xt, rollup).ballot())
+          .isInstanceOf(Ballot.Commit.class);
+      assertThat(sequencer.alarms()).isEmpty();
+    }
+  }
+
+  private static VoteRefusal refusalOf(
+      ScriptedPublisher publisher, XtRequest xt, List<MailboxMessage> plan) {
+    var vote = publisher.vote(publisher.start(xt, plan), VoteNumber.NONE.next());
+    publisher.abort(xt, vote.instance());
+    assertThat(vote.ballot()).isInstanceOf(Ballot.Abort.class);
+    return ((Ballot.Abort) vote.ballot()).refusal();
+  }
+
+  @Test
+  void keepsALegOutOfItsBlocksWhileTheXtRuns() {
+    var publisher = inRealTime();
+    try (var rollup = TestRollup.onGeth(71_003);
+        var sequencer = RunningSequencer.start(network, rollup)) {
+      publisher.open(rollup);
+      sequencer.awaitInStep();
+      var xt = PingPongXts.next(rollup);
+      var instance = publisher.start(xt, PingPongXts.planOf(xt, rollup));
+      sequencer.awaitState("BUILDING_LOCKED");
+      var leg = xt.transactionsOn(rollup.chain()).getFirst();
+      var hash = Keccak256.hash(leg).toString();
+
+      var vote =
+          publisher.keepRunning(
+              instance,
+              () -> {
+                rollup.awaitBlocks(1);
+                // The sequencer's JSON-RPC refuses a leg, so this one takes another entrance.
+                rollup.client().submit(leg);
+                rollup.awaitBlocks(3);
+              });
+      assertThat(sequencer.call("eth_getTransactionReceipt", hash).hasNonNull("result")).isFalse();
+
+      publisher.commit(xt, vote);
+      publisher.blockWith(rollup, vote.instance());
+      assertThat(sequencer.call("eth_getTransactionReceipt", hash).at("/result/status").asString())
+          .isEqualTo("0x1");
+    }
+  }
+
+  @Test
+  void endsWhenASecondProcessClaimsTheRollup() {
+    var publisher = inRealTime();
+    try (var rollup = TestRollup.onGeth(71_004);
+        var first = RunningSequencer.start(network, rollup)) {
+      publisher.open(rollup);
+      first.awaitInStep();
+      try (var second = SequencerProcess.start(network, rollup)) {
+        await().atMost(PATIENCE).until(Port.fixed(first.base().getPort())::isFree);
+        second.awaitInStep();
+        rollup.awaitBlocks(2);
+        publisher.assertLogAndChainAgree(rollup);
+      }
+    }
+  }
+
+  private ScriptedPublisher inRealTime() {
+    return ScriptedPublisher.start(network.inRealTime(ScriptedPublisher.longSlots()));
+  }
+
+  private static void awaitOutstanding(RunningSequencer sequencer, List<XtId> xts) {
+    await()
+        .atMost(PATIENCE)
+        .untilAsserted(() -> assertThat(sequencer.report().outstandingXts()).isEqualTo(xts));
+  }
+
+  private static Instant timestampOf(TestRollup rollup, long number) {
+    return rollup.client().block(new BlockNumber(number)).orElseThrow().timestamp();
+  }
+}

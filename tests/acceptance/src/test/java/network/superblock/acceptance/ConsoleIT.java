@@ -1,0 +1,537 @@
+package network.superblock.acceptance;
+
+import static java.util.Objects.requireNonNull;
+import static network.superblock.acceptance.TestDevnet.A;
+import static network.superblock.acceptance.TestDevnet.B;
+import static network.superblock.acceptance.TestDevnet.superblockOf;
+import static network.superblock.testkit.ProblemAssertions.assertRefused;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.math.BigInteger;
+import java.net.URI;
+import java.nio.file.Path;
+import java.time.Instant;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Optional;
+import network.superblock.acceptance.browser.Browser;
+import network.superblock.api.xt.UnsignedXt;
+import network.superblock.api.xt.XtReport;
+import network.superblock.contracts.BridgeContract;
+import network.superblock.contracts.CallRouterContract;
+import network.superblock.contracts.RouteContract;
+import network.superblock.contracts.TokenContract;
+import network.superblock.contracts.node.NodeClient;
+import network.superblock.devnet.chain.DevKey;
+import network.superblock.devnet.setup.Accounts;
+import network.superblock.devnet.setup.ChainSetup;
+import network.superblock.devnet.setup.EtherReserve;
+import network.superblock.ethereum.Address;
+import network.superblock.ethereum.Bytes;
+import network.superblock.ethereum.ChainId;
+import network.superblock.ethereum.abi.AbiWord;
+import network.superblock.ethereum.transaction.Transaction;
+import network.superblock.ethereum.transaction.Wei;
+import network.superblock.protocol.NetworkId;
+import network.superblock.protocol.XtId;
+import network.superblock.protocol.binding.XtBuilder;
+import network.superblock.protocol.message.XtRequest;
+import network.superblock.testkit.RawHttp;
+import org.junit.jupiter.api.AutoClose;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+import org.openqa.selenium.By;
+import org.openqa.selenium.Keys;
+import org.openqa.selenium.interactions.Actions;
+import org.web3j.crypto.Hash;
+
+/** What a reader of the console sees and does, in a real browser on the running network. */
+@Timeout(300)
+@WholeNetwork
+class ConsoleIT {
+
+  private static final Path PICTURES = Path.of("target", "console");
+  private static final int MOST_TABS = 40;
+  private static final Address MAILBOX = ChainSetup.ON_ROLLUPS.mailbox();
+  private static final Address BRIDGE = BridgeContract.address(MAILBOX);
+  private static final Address ROUTER = CallRouterContract.address(MAILBOX);
+  private static final Address ETHER = Address.fromHex("00".repeat(20));
+  private static final BigInteger AMOUNT = BigInteger.valueOf(250_000_000_000_000_000L);
+
+  private final TestDevnet network;
+
+  @AutoClose private final Browser browser = Browser.start();
+
+  ConsoleIT(TestDevnet network) {
+    this.network = network;
+  }
+
+  @Test
+  void anXtThatIsSubmittedByKeyboardAloneIsSeenToReachL1() {
+    open(1280, 900);
+    press(Keys.TAB);
+    assertThat(focusIsOn(".skip")).as("the first stop").isTrue();
+    var xt = submit();
+    var row = "[data-key=\"" + xt.xtId() + "\"]";
+    assertThat(browser.text(row + " .xt-own")).isEqualTo("your pingpong");
+    browser.awaitParts(row + " .xt-story", "sent a message “PING” from 77777 to", "on 88888");
+    assertThat(browser.text(row + " .xt-time")).matches("committed in [\\d.]+ s");
+    assertThat(browser.count(row + " .step[data-place=done]")).isEqualTo(7);
+
+    browser.awaitParts("#log", "77777 votes for xT", "88888 votes for xT");
+    browser
+        .await()
+        .untilAsserted(
+            () -> assertThat(browser.text("#log")).containsPattern("slot \\d+ seals 1 xT"));
+    var superblock = Long.toString(superblockOf(xt));
+    browser.await().until(() -> showsAsFinal(superblock));
+    assertThat(browser.count(".lane")).isEqualTo(2);
+    browser.awaitParts(".lane", " s old, every 1 s");
+    browser.await().until(() -> browser.count(".peers tbody tr") == 2);
+    pictures();
+
+    follow(row + " .xt-id");
+    browser.awaitText(".title .badge", "Final");
+    assertThat(texts(".hop-title")).containsExactly("Message PING", "Message PONG");
+    follow("#overview a[href^='/superblock/']");
+    browser.awaitParts("#superblock-xts", xt.xtId().toString());
+    look("superblock");
+    var hash = browser.text(".title p");
+    search(requireNonNull(xt.blocks()).getFirst().number().toString());
+    browser.awaitParts("#hits", "of rollup " + A, "of rollup " + B);
+    look("search");
+    search(hash);
+    browser.awaitParts("#superblock-xts", xt.xtId().toString());
+    follow(".sections a[href='/superblocks']");
+    browser.awaitParts(".rows", "Final on L1");
+    follow(".sections a[href='/blocks']");
+    browser.awaitParts(".rows", "Rollup " + A, "Rollup " + B);
+    look("rollups");
+    assertThat(browser.complaints()).isEmpty();
+  }
+
+  @Test
+  void theExplorerFindsAnOrderAndExplainsAnAbort() {
+    var owner = Accounts.user(5);
+    var token = new TokenPair(network, owner, 100);
+    var user = token.newUser(100);
+    var transfer = token.transfer(user.address(), 80);
+    // Each of the two fits the mint limit alone.
+    var late = TestDevnet.signerOf(owner).sign(transfer, network.console().xts().prepare(transfer));
+    var order = token.relay(token.order(user, 0, 80, 80));
+    var report = network.reportWithBlocks(order);
+    var aborted = network.console().submit(late);
+
+    browser.resize(1280, 900);
+    browser.visit(console().resolve("/xt/" + aborted));
+    browser.awaitText(
+        ".failure-words",
+        "Transfers from rollup 77777 would mint 160 in all, but the token’s limit is 100.");
+    assertThat(browser.text("#failed-call")).endsWith("calls serve on CallRouter");
+    assertThat(browser.text("#legs")).contains("stay secret");
+    assertThat(browser.text("#summary"))
+        .isEqualTo("This xT did not commit, so it moved no tokens and cost no fee.");
+    look("aborted");
+
+    search(user.address().toString());
+    browser.awaitParts(".rows", "User of a relayer");
+    look("address");
+    follow(".rows a[href='/xt/" + order + "']");
+    browser.awaitParts("#legs", "calls execute on Orders", "calls serve on Orders");
+    assertThat(texts(".hop[data-way=right] .hop-title"))
+        .satisfiesExactly(
+            minimum -> assertThat(minimum).contains("must receive at least 80"),
+            call -> assertThat(call).isEqualTo("Transfer of tokens"));
+    assertThat(texts(".hop[data-way=left] .hop-title")).containsExactly("Transfer accepted");
+    var name = shortly(user.address());
+    browser.awaitParts(
+        "#summary",
+        "%s sent 0.00000000000000008 T from rollup 77777 to %s on rollup 88888."
+            .formatted(name, name),
+        "The fee was 0.000000000000000005 T.");
+    look("order");
+    follow(".sections a[href='/xts']");
+    browser.awaitParts(".rows tr:has(a[href='/xt/" + order + "'])", name);
+    searchesLeadTo(report);
+    explainsTheBridge(owner, token.on(B), user.address());
+    explainsReserves(owner, user.address());
+
+    open(1280, 900);
+    var from = shortly(owner.address());
+    browser.awaitParts(
+        "#xts",
+        name + " sent 0.00000000000000008 T from 77777 to itself on 88888.",
+        from + " signed an xT for rollups 77777 and 88888.",
+        from + " sent 0.25 ETH from 77777 to " + name + " on 88888, as ETH.77777.",
+        "which reports paying 0.2498 ETH to " + name,
+        "and 0.2497 ETH came back.");
+    assertThat(number("performance.getEntries().filter(e => /rpc|v1.xts/.test(e.name)).length"))
+        .as("reads that are not shared")
+        .isZero();
+    assertThat(new RawHttp(console()).send("GET", "/shared/xt-queue-service/rows").text())
+        .contains(aborted.toString())
+        .doesNotContain("rawTransactions");
+    assertThat(
+            number(
+                "document.querySelectorAll('.chain-id')[1].offsetTop - (e => e.offsetTop + e.offsetHeight)(document.querySelector('.lane-state'))"))
+        .as("pixels between the rollups' labels")
+        .isGreaterThan(12);
+    look("live");
+    assertThat(browser.complaints()).isEmpty();
+  }
+
+  /** Sends ether that arrives as real ether, and ether that Route takes there and back. */
+  private void explainsReserves(DevKey owner, Address receiver) {
+    var onB = new NodeClient(network.console().rpcUrl(B));
+    var wrapper = onB.read(BRIDGE, BridgeContract.wrapperOf(A, ETHER));
+    var reserve = EtherReserve.ADDRESS;
+    var exchange =
+        Bytes.fromHex(Hash.sha3String("exchange(address,uint256,uint256,address)")).slice(0, 4);
+    for (var word :
+        List.of(
+            AbiWord.of(wrapper),
+            AbiWord.of(AMOUNT.longValue()),
+            AbiWord.of(0),
+            AbiWord.of(receiver))) {
+      exchange = exchange.concat(word.bytes());
+    }
+    visitCall(owner, reserve, exchange);
+    browser.awaitParts(
+        "#summary",
+        "paying 0.2498 ETH to " + shortly(receiver) + " on rollup 88888, as real ether.",
+        " ETH for gas.");
+    look("ether");
+
+    // Route's executor pays itself, in place of a pool.
+    var caller = onB.read(BRIDGE, BridgeContract.executorOf(A, owner.address()));
+    var pool = onB.read(RouteContract.ADDRESS, RouteContract.executorOf(caller));
+    var route =
+        new RouteContract.Call(
+            wrapper, AMOUNT, reserve, pool, Bytes.EMPTY, reserve, wrapper, BigInteger.ONE);
+    var xt = visitCall(owner, RouteContract.ADDRESS, RouteContract.run(route));
+    browser.awaitParts(
+        "#summary",
+        "to Route on rollup 88888. It arrived as ETH.77777.",
+        "gave 0.2498 ETH for 0.25 ETH.77777.",
+        "Route called the fallback function on " + shortly(pool),
+        "gave 0.2497 ETH.77777 for 0.2498 ETH.",
+        "0.2497 ETH came back to " + shortly(owner.address()) + " on rollup 77777, as real ether.");
+    look("route");
+    search(pool.toString());
+    browser.awaitParts(".rows tr:has(a[href='/xt/" + xt + "'])", "Called in an xT of");
+  }
+
+  private XtId visitCall(DevKey owner, Address target, Bytes data) {
+    var call =
+        new BridgeContract.Call(
+            B, ETHER, AMOUNT, target, data, A, ETHER, BigInteger.ZERO, owner.address());
+    return visit(prepared(owner, BridgeContract.sendAndCall(call)));
+  }
+
+  /**
+   * Sends ether alone, with a call that spends none, and with one that the target does not have.
+   */
+  private void explainsTheBridge(DevKey owner, Address target, Address receiver) {
+    var from = shortly(owner.address());
+    visit(prepared(owner, BridgeContract.send(B, ETHER, AMOUNT, receiver)));
+    browser.awaitParts(
+        "#summary",
+        from + " sent 0.25 ETH from rollup 77777 to " + shortly(receiver) + " on rollup 88888.",
+        "On rollup 88888, ETH.77777 is a wrapper, not real ether. Its home is rollup 77777.",
+        " ETH for gas.");
+
+    var transfer = TokenContract.transfer(receiver, BigInteger.ZERO);
+    var called = visit(prepared(owner, bridgeCall(target, transfer, receiver)));
+    browser.awaitParts(
+        "#summary",
+        shortly(target) + " on rollup 88888, and called transfer on it.",
+        "0.25 ETH came back to " + shortly(receiver) + " on rollup 77777, as real ether.",
+        " ETH for gas.");
+    assertThat(texts(".hop-title"))
+        .containsExactly("Call of transfer, with tokens", "Return from transfer, with tokens");
+    look("bridge");
+    search(target.toString());
+    browser.awaitParts(".rows tr:has(a[href='/xt/" + called + "'])", "Called in an xT of", from);
+    look("contract");
+
+    // The network prepares no xT that fails, so this one is built by hand.
+    var deposit = bridgeCall(target, Bytes.fromHex("0xd0e30db0"), receiver);
+    var serve = CallRouterContract.serve(List.of(A));
+    visit(
+        new XtBuilder(
+                new NetworkId(network.devnet().facts().id()),
+                MAILBOX,
+                Instant.now().plusSeconds(600))
+            .add(A, owner.signingKey(), transaction(owner, A, BRIDGE, AMOUNT, deposit))
+            .add(B, owner.signingKey(), transaction(owner, B, ROUTER, BigInteger.ZERO, serve))
+            .sign());
+    browser.awaitText(
+        ".failure-words",
+        "The call of deposit on "
+            + shortly(target)
+            + " failed on rollup 88888, and gave no reason.");
+    look("bare");
+  }
+
+  private static Bytes bridgeCall(Address target, Bytes data, Address receiver) {
+    return BridgeContract.sendAndCall(
+        new BridgeContract.Call(B, ETHER, AMOUNT, target, data, A, ETHER, AMOUNT, receiver));
+  }
+
+  private XtRequest prepared(DevKey owner, Bytes data) {
+    var call =
+        new UnsignedXt.UnsignedCall(
+            owner.address(), BRIDGE, AMOUNT.toString(), data, null, null, null);
+    var xt = UnsignedXt.of(A, call);
+    return TestDevnet.signerOf(owner).sign(xt, network.console().xts().prepare(xt));
+  }
+
+  private Transaction transaction(
+      DevKey from, ChainId chain, Address to, BigInteger value, Bytes data) {
+    var nonce = network.rollup(chain).nextNonce(from);
+    var fee = Wei.of(20_000_000_000L);
+    return new Transaction(
+        Transaction.Type.DYNAMIC_FEE,
+        nonce,
+        800_000,
+        fee,
+        fee,
+        Optional.of(to),
+        new Wei(value),
+        data,
+        List.of());
+  }
+
+  private XtId visit(XtRequest request) {
+    var xt = network.console().submit(request);
+    browser.visit(console().resolve("/xt/" + xt));
+    return xt;
+  }
+
+  private static String shortly(Address address) {
+    return address.toString().substring(0, 8) + "…" + address.toString().substring(38);
+  }
+
+  /** Walks from a transaction's hash and a block's hash to their pages, and through the lists. */
+  private void searchesLeadTo(XtReport report) {
+    var xt = report.xtId().toString();
+    search(requireNonNull(report.blocks()).get(1).hash().toString());
+    browser.awaitParts("#block-xts", xt);
+    browser.awaitParts("#transactions", "0x");
+    look("block");
+    // The block's first transaction is the coordinator's, and belongs to no xT.
+    search(browser.text("#transactions a"));
+    browser.awaitParts("#logs", "XtBegun");
+    look("transaction");
+    search(requireNonNull(report.results()).getFirst().transactions().getFirst().hash().toString());
+    browser.awaitText(".title p", xt);
+    browser.driver().navigate().refresh();
+    browser.awaitText(".title p", xt);
+
+    follow(".sections a[href='/xts']");
+    browser.awaitParts(".rows", "Aborted");
+    look("xts");
+    search("<img src=x>");
+    browser.awaitParts("#main", "Enter an address");
+    browser.visit(console().resolve("/blocks/" + A));
+    browser.await().until(() -> reloadShows("a[rel=next]"));
+    var last = Long.parseLong(browser.text(".rows tr:last-child td").replace(",", ""));
+    follow("a[rel=next]");
+    browser.awaitText(".rows td", String.format(Locale.ENGLISH, "%,d", last - 1));
+  }
+
+  @Test
+  void aServiceThatGoesIsSaidSoAndComesBack() {
+    open(1280, 900);
+    network.devnet().stop("xt-queue-service");
+    browser.awaitText("#connection-text", "xt-queue-service unreachable");
+    browser.awaitText("#announcer", "xt-queue-service is unreachable");
+    assertThat(browser.count("#service-xt-queue-service[data-status=lost]")).isEqualTo(1);
+    assertThat(browser.text("#service-xt-queue-service .service-status")).startsWith("unreachable");
+    assertThat(browser.count("[data-status=lost]")).as("it alone").isEqualTo(1);
+    browser.screenshot(PICTURES.resolve("unreachable.png"));
+    assertRefused(() -> network.console().xts().list(null, null), 503, "service-unreachable");
+    assertThat(Refusals.of(() -> network.console().superblocks().list(null, null))).isEmpty();
+    var slot = browser.text("#slot-number");
+    browser.await().until(() -> !browser.text("#slot-number").equals(slot));
+
+    network.devnet().restart("xt-queue-service");
+    browser.awaitText("#connection-text", "all 9 services live");
+    browser.awaitText("#announcer", "xt-queue-service is back");
+    assertThat(browser.text("#log")).contains("xt-queue-service is unreachable", "is back");
+    assertThat(browser.complaints()).isEmpty();
+  }
+
+  @Test
+  @Tag("nightly")
+  void thePageFollowsTheRelayerAndTheListOfRollups() {
+    // The page's first list lacks a rollup, as if that joined later.
+    browser.inject(
+        """
+        const real = fetch;
+        window.fetch = async (url) => {
+          window.fetch = real;
+          const network = await (await real(url)).json();
+          network.services = network.services.filter((each) => each.chainId !== 88888);
+          return Response.json(network);
+        };
+        """);
+    open(1280, 900);
+    browser.awaitParts(".lane[data-key='88888']", "block #");
+
+    browser.driver().executeCdpCommand("Network.enable", Map.of());
+    browser
+        .driver()
+        .executeCdpCommand(
+            "Network.setBlockedURLs", Map.of("urls", List.of("*/relayer-service/*")));
+    browser.awaitText("#connection-text", "relayer-service unreachable");
+    assertThat(browser.complaints()).isEmpty();
+  }
+
+  @Test
+  void fitsAPhoneAndFollowsTheReadersColours() {
+    open(375, 812);
+    assertThat(number("document.documentElement.scrollWidth"))
+        .as("nothing to scroll sideways")
+        .isLessThanOrEqualTo(375);
+    assertThat(background()).isEqualTo("rgba(246, 245, 242, 1)");
+    browser.prefer("prefers-color-scheme", "dark");
+    assertThat(background()).isEqualTo("rgba(16, 20, 27, 1)");
+    browser.driver().findElement(By.cssSelector("#theme option[value=light]")).click();
+    assertThat(background()).as("the switch goes first").isEqualTo("rgba(246, 245, 242, 1)");
+    browser.screenshot(PICTURES.resolve("phone.png"));
+  }
+
+  @Test
+  void movesNothingForWhoWantsNoMotion() {
+    open(1280, 900);
+    browser.prefer("prefers-reduced-motion", "reduce");
+    var animated =
+        number(
+            "[...document.querySelectorAll('*')]"
+                + ".filter(e => getComputedStyle(e).animationName !== 'none').length");
+    assertThat(animated).isZero();
+  }
+
+  @Test
+  void aBrowserWithoutServerSentEventsIsToldWhatToDo() {
+
+    browser
+        .driver()
+        .executeCdpCommand(
+            "Page.addScriptToEvaluateOnNewDocument", Map.of("source", "delete window.EventSource"));
+    browser.visit(console());
+    browser.await().until(() -> !browser.text("#banner").isEmpty());
+    assertThat(browser.text("#banner")).contains("EventSource", "./superblock tail slot");
+    assertThat(browser.text("#connection-text")).isEqualTo("not running");
+  }
+
+  @Test
+  void onePageDescribesTheApisOfAllServices() {
+
+    browser.visit(console().resolve("/swagger-ui.html"));
+    browser.await().until(() -> browser.count(".opblock-tag") == 10);
+    assertThat(browser.text(".opblock-tag")).startsWith("Apps: xTs");
+    assertThat(browser.count("[data-path='/api/v1/xts']")).isPositive();
+    assertThat(browser.complaints()).isEmpty();
+  }
+
+  private URI console() {
+    return network.devnet().endpoints().console();
+  }
+
+  /** Opens the console, and waits until everything is live. */
+  private void open(int width, int height) {
+
+    browser.resize(width, height);
+    browser.prefer("prefers-color-scheme", "light");
+    browser.visit(console());
+    browser.awaitText("#connection-text", "all 9 services live");
+    browser.await().until(() -> browser.count("#demo:not([hidden]) option") > 0);
+    browser.await().until(() -> browser.count(".state:not([data-state=none])") == 1);
+  }
+
+  /** Submits a demo, and returns the report once the page shows its end. */
+  private XtReport submit() {
+    for (var tabs = 0; tabs < MOST_TABS && !focusIsOn("#demo-send"); tabs++) {
+      press(Keys.TAB);
+    }
+    assertThat(focusIsOn("#demo-send")).as("the Tab key reaches the button").isTrue();
+    press(Keys.ENTER);
+
+    var own = ".xt:has(.xt-own:not(:empty))";
+    browser
+        .await()
+        .until(() -> browser.count(own + ":is([data-status=finalized], [data-failed])") == 1);
+    var id = browser.driver().findElement(By.cssSelector(own)).getDomAttribute("data-key");
+    return network.finalized(XtId.fromHex(requireNonNull(id)));
+  }
+
+  private void follow(String link) {
+    browser.await().until(() -> browser.count(link) > 0);
+    var path = browser.driver().findElement(By.cssSelector(link)).getDomAttribute("href");
+    browser.visit(console().resolve(requireNonNull(path)));
+  }
+
+  private void search(String words) {
+    var box = browser.driver().findElement(By.id("search-text"));
+    box.clear();
+    box.sendKeys(words, Keys.ENTER);
+  }
+
+  private boolean reloadShows(String selector) {
+    browser.driver().navigate().refresh();
+    browser.await().until(() -> browser.count("#main[aria-busy]") == 0);
+    return browser.count(selector) > 0;
+  }
+
+  private List<String> texts(String selector) {
+    var script = "return [...document.querySelectorAll(arguments[0])].map(e => e.textContent)";
+    var found = (List<?>) requireNonNull(browser.driver().executeScript(script, selector));
+    return found.stream().map(String::valueOf).toList();
+  }
+
+  /** Takes pictures of the whole page on a phone and a desktop. It must fit both. */
+  private void look(String name) {
+    for (var width : List.of(390, 1280)) {
+      browser.resize(width, 600);
+      assertThat(number("document.documentElement.scrollWidth"))
+          .as(name)
+          .isLessThanOrEqualTo(width);
+      browser.resize(width, (int) number("document.documentElement.scrollHeight"));
+      browser.screenshot(PICTURES.resolve(name + "-" + width + ".png"));
+    }
+  }
+
+  private void press(Keys key) {
+    new Actions(browser.driver()).sendKeys(key).perform();
+  }
+
+  private boolean focusIsOn(String selector) {
+    return browser.count(selector + ":focus") == 1;
+  }
+
+  private boolean showsAsFinal(String superblock) {
+    return browser
+        .driver()
+        .findElements(By.cssSelector(".superblock[data-status=finalized] .sb-number"))
+        .stream()
+        .anyMatch(number -> ("#" + superblock).equals(number.getDomProperty("textContent")));
+  }
+
+  private long number(String expression) {
+    return (long) requireNonNull(browser.driver().executeScript("return " + expression));
+  }
+
+  private String background() {
+    return browser.driver().findElement(By.tagName("body")).getCssValue("background-color");
+  }
+
+  private void pictures() {
+    browser.screenshot(PICTURES.resolve("light.png"));
+    browser.prefer("prefers-color-scheme", "dark");
+    browser.screenshot(PICTURES.resolve("dark.png"));
+  }
+}

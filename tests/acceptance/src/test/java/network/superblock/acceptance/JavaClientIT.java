@@ -1,0 +1,186 @@
+package network.superblock.acceptance;
+
+import static java.util.Objects.requireNonNull;
+import static network.superblock.acceptance.TestDevnet.A;
+import static network.superblock.acceptance.TestDevnet.B;
+import static network.superblock.acceptance.TestDevnet.LIMIT;
+import static network.superblock.acceptance.TestDevnet.superblockOf;
+import static network.superblock.protocol.queue.StatusName.FINALIZED;
+import static network.superblock.testkit.ProblemAssertions.assertRefused;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.lang.reflect.Method;
+import java.math.BigInteger;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Stream;
+import network.superblock.api.block.BlockReport;
+import network.superblock.api.block.CopiedRecord;
+import network.superblock.api.slot.InstanceReport;
+import network.superblock.api.slot.RollupReport;
+import network.superblock.api.superblock.SuperblockSummary;
+import network.superblock.api.xt.LegCalls;
+import network.superblock.api.xt.StatusResponse;
+import network.superblock.api.xt.UnsignedXt;
+import network.superblock.api.xt.XtReport;
+import network.superblock.api.xt.XtSubmission;
+import network.superblock.client.BlockApi;
+import network.superblock.client.GatewayApi;
+import network.superblock.client.SlotApi;
+import network.superblock.client.SuperblockApi;
+import network.superblock.client.SuperblockClient;
+import network.superblock.client.XtApi;
+import network.superblock.contracts.TokenContract;
+import network.superblock.devnet.chain.DevKey;
+import network.superblock.devnet.setup.Accounts;
+import network.superblock.testkit.ProblemAssertions;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+import org.springframework.aop.MethodBeforeAdvice;
+import org.springframework.aop.framework.ProxyFactory;
+import org.springframework.web.service.annotation.GetExchange;
+
+/**
+ * Reads the real services through the console with the Java client, which fails if an answer lacks
+ * a field of its record.
+ */
+@Timeout(300)
+@WholeNetwork
+class JavaClientIT {
+
+  private static final DevKey USER = Accounts.user(4);
+
+  private final TestDevnet network;
+  private final SuperblockClient client;
+  private final Set<Method> called = new HashSet<>();
+
+  JavaClientIT(TestDevnet network) {
+    this.network = network;
+    this.client = network.console();
+  }
+
+  @Test
+  void everyCallThatReadsGetsItsRecord() {
+    var xt = readsTheQueue(watched(client.xts()));
+    readsTheSlots(watched(client.slots()), xt);
+    readsTheBlocks(watched(client.blocks()), xt);
+    readsTheSuperblocks(watched(client.superblocks()), xt);
+    readsTheGateway(watched(client.gateway()));
+    readsASequencer(client.service("sequencer-" + A));
+    assertThat(watched(client.relayer()).terms().address()).isEqualTo(Accounts.owner().address());
+    ProblemAssertions.assertRefused(
+        () -> watched(client.relayer()).transaction(xt.xtId().hash()), 404, "not-found");
+    assertThat(client.network().rollups()).containsExactly(A, B);
+
+    var reads =
+        Stream.of(SuperblockClient.class.getMethods())
+            .flatMap(api -> Stream.of(api.getReturnType().getMethods()))
+            .filter(call -> call.isAnnotationPresent(GetExchange.class));
+    assertThat(reads).as("a new call needs a line in this test").isNotEmpty().isSubsetOf(called);
+  }
+
+  private XtReport readsTheQueue(XtApi xts) {
+    var from = USER.address();
+    var nonce = network.rollup(A).nextNonce(USER);
+    var transfer = TokenContract.crosschainTransfer(B, from, BigInteger.ONE);
+    var calls =
+        UnsignedXt.of(A, UnsignedXt.UnsignedCall.of(from, RollupView.CONTRACTS.token(), transfer));
+    var signed = TestDevnet.signerOf(USER).sign(calls, xts.prepare(calls));
+    assertThat(xts.simulate(XtSubmission.of(signed)).wouldCommit()).isTrue();
+    var id = client.submit(signed);
+    assertThat(xts.nonces(A, from, nonce)).containsExactly(nonce);
+    client.waitFor(id, FINALIZED, LIMIT);
+
+    assertThat(xts.get(id).transactions()).isEqualTo(XtSubmission.of(signed).transactions());
+    assertThat(xts.statuses(id.toString())).containsExactly(new StatusResponse(id, FINALIZED));
+    assertThat(xts.calls(id)).extracting(LegCalls::chainId).containsExactly(A, B);
+    for (var page :
+        List.of(
+            xts.list(null, null),
+            xts.withStatus(FINALIZED, 500, null),
+            xts.ofAccount(from, 1, null),
+            xts.ofAccountOn(from, B, 1, null),
+            xts.signedBy(from, 1, null),
+            xts.withHash(id.hash(), null))) {
+      assertThat(page.items()).extracting(XtReport::xtId).contains(id);
+    }
+    assertThat(xts.admission().paused()).isFalse();
+    return network.reportWithBlocks(id);
+  }
+
+  private static void readsTheSlots(SlotApi slots, XtReport xt) {
+    var slot = slots.get(requireNonNull(xt.slot()));
+    assertThat(slot.instances()).extracting(InstanceReport::sequence).contains(xt.sequence());
+    assertThat(slot.closing()).isPresent();
+    assertThat(slots.list(null, null).items()).contains(slot);
+    assertThat(slots.current().slotDuration()).isEqualTo(TestDevnet.SLOT);
+    assertThat(slots.registry().rollups()).extracting(RollupReport::chainId).contains(A, B);
+    assertThat(slots.suspendedPairs()).isEmpty();
+  }
+
+  private static void readsTheBlocks(BlockApi blocks, XtReport xt) {
+    var block = requireNonNull(xt.blocks()).getFirst();
+    var hash = block.hash().toString();
+    var report = blocks.get(block.chainId(), hash);
+    assertThat(report.includedXts()).contains(xt.xtId());
+    assertThat(blocks.rlp(block.chainId(), hash)).hasSize(report.size());
+    assertThat(blocks.search(hash, null, null).items())
+        .extracting(BlockReport::chainId)
+        .containsExactly(block.chainId());
+    var newest = blocks.list(A, 1, null);
+    assertThat(blocks.list(A, 1, newest.next()).items())
+        .extracting(BlockReport::hash)
+        .containsExactly(newest.items().getFirst().parentHash());
+    var oldest = blocks.slotLog().oldest();
+    assertThat(blocks.slotRecords(oldest, 1))
+        .extracting(CopiedRecord::offset)
+        .containsExactly(oldest);
+  }
+
+  private static void readsTheSuperblocks(SuperblockApi superblocks, XtReport xt) {
+    var name = Long.toString(superblockOf(xt));
+    var superblock = superblocks.get(name);
+    assertThat(superblock.includedXts()).contains(xt.xtId());
+    assertThat(superblocks.list(null, null).items())
+        .extracting(SuperblockSummary::hash)
+        .contains(superblock.hash());
+    assertThat(superblocks.proof(name, A).blocksRoot()).isEqualTo(superblock.blocksRoot());
+    assertThat(superblocks.settlement().contract()).isEqualTo(TestDevnet.ON_L1.settlement());
+  }
+
+  /** A gateway forgets the commitments of settled blocks, so this waits for that of a new block. */
+  private void readsTheGateway(GatewayApi gateway) {
+    var next = network.rollup(A).adoptedHeight() + 1;
+    var commitment =
+        Await.within(LIMIT)
+            .until(() -> gateway.commitments(A, next, 1, null).items(), found -> !found.isEmpty())
+            .getFirst();
+    assertThat(gateway.commitment(A, commitment.hash())).isEqualTo(commitment);
+    Await.within(LIMIT)
+        .until(
+            () -> ProblemAssertions.ifFound(() -> gateway.txList(A, commitment.rawTxListHash())),
+            Optional::isPresent);
+    assertThat(gateway.head(A).blockNumber()).isPositive();
+    Await.within(LIMIT).until(gateway::peers, peers -> !peers.isEmpty());
+  }
+
+  private void readsASequencer(SuperblockClient service) {
+    var sequencer = watched(service.sequencer());
+    assertThat(sequencer.report().head()).isPresent();
+    // Only an OP rollup has modes. OpStackIT reads their report with `superblock rollup mode`.
+    assertRefused(sequencer::mode, 404, "not-found");
+    var actuator = watched(service.actuator());
+    assertThat(actuator.health("readiness").components()).containsKey("l2");
+    assertThat(actuator.metric("superblock.sequencer.votes", "ballot:commit").value()).isPositive();
+  }
+
+  /** Notes which methods of an interface the test calls. */
+  @SuppressWarnings("unchecked") // The proxy has all interfaces of its target.
+  private <T> T watched(T api) {
+    var proxies = new ProxyFactory(api);
+    proxies.addAdvice((MethodBeforeAdvice) (method, _, _) -> called.add(method));
+    return (T) proxies.getProxy();
+  }
+}

@@ -1,0 +1,332 @@
+package network.superblock.acceptance.opstack;
+
+import static network.superblock.acceptance.TestDevnet.A;
+import static network.superblock.acceptance.TestDevnet.B;
+import static network.superblock.acceptance.TestDevnet.LIMIT;
+import static network.superblock.acceptance.TestDevnet.sleep;
+import static network.superblock.acceptance.opstack.OpDevnet.C;
+import static network.superblock.acceptance.opstack.OpDevnet.hashOf;
+import static network.superblock.protocol.queue.StatusName.ABORTED;
+import static network.superblock.protocol.queue.StatusName.COMMITTED;
+import static network.superblock.protocol.queue.StatusName.PUBLISHED;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.io.IOException;
+import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
+import network.superblock.acceptance.Await;
+import network.superblock.acceptance.GreedyUser;
+import network.superblock.acceptance.Results;
+import network.superblock.acceptance.browser.Browser;
+import network.superblock.acceptance.browser.FirstApp;
+import network.superblock.devnet.demo.Demo;
+import network.superblock.devnet.setup.Accounts;
+import network.superblock.devnet.setup.ChainSetup;
+import network.superblock.embedded.opstack.OpChain;
+import network.superblock.ethereum.Bytes;
+import network.superblock.protocol.message.XtRequest;
+import network.superblock.protocol.sequencer.api.SequencerStatus;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.Arguments;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.MethodSource;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** Runs xTs on OP rollups, also through kills, late decisions and a rewind. */
+class OpStackIT extends OnOpDevnet {
+  /** This contract counts its calls. One with an argument reverts unless that is the count. */
+  private static final Bytes COUNTER =
+      Bytes.fromHex("0x5f543615815f351417600f575f5ffd5b6001015f55");
+
+  /** op-node gives a call up after 10 s. */
+  private static final Duration LONG_PAUSE = Duration.ofSeconds(12);
+
+  enum Fault {
+    KILL,
+    PAUSE,
+    RESTART
+  }
+
+  /** Says what the rollup owes when the fault comes. */
+  enum Owed {
+    NOTHING,
+    A_COMMITTED_XT,
+    A_COMMITTED_XT_THAT_IT_HAS_NOT_READ
+  }
+
+  @Test
+  void anXtIsFinalOnlyWhenBothRollupsHaveFinalizedItsBlocks() {
+    network.chain(B).batcher().stop();
+    var xt = submit(Demo.PINGPONG, A, B);
+    try {
+      network.waitFor(xt.id(), PUBLISHED);
+      var finalOnL1 = network.l1().height() + OpDevnet.OPEN_L1_BLOCKS + 2;
+      Await.within(LIMIT).until(() -> network.l1().height() > finalOnL1);
+      assertThat(network.report(xt.id()).status()).isEqualTo(PUBLISHED);
+    } finally {
+      network.chain(B).batcher().start();
+    }
+
+    network.finalized(xt.id());
+
+    for (var id : List.of(A, B)) {
+      assertThat(network.chain(id).node().finalizedHead().number().value())
+          .isGreaterThanOrEqualTo(network.awaitMined(xt, id));
+    }
+  }
+
+  @Test
+  @Tag("nightly")
+  void theFirstAppSwapsInABrowser() throws Exception {
+    try (var browser = Browser.start();
+        var app = FirstApp.start(network, "op-stack")) {
+      app.assertSwapsAndRefusesIn(browser);
+    }
+  }
+
+  @Test
+  void anXtRunsBetweenAnOpRollupAndOneOnOurOwnClock() {
+    network.awaitMined(submit(Demo.BRIDGE, B, C), B);
+  }
+
+  @Test
+  void aChainWithHistoryJoinsTakesPartAndLeavesWithoutReplacingABlock() throws IOException {
+    var live = new LiveChain(network);
+    live.pay();
+    live.checkTheClient();
+    live.putTheSequencerInBetween();
+    live.pay();
+    assertThat(live.report()).contains("The mode is observe");
+
+    live.join();
+    live.pay();
+    live.switchOn();
+    var xt = network.submitOnceItsRollupsAreKnown(live.signPingPongWithA());
+    live.pay();
+    network.finalized(xt);
+
+    live.assertTheConsoleAndDoctorKnowIt();
+    live.leave();
+    live.pay();
+    live.assertNoBlockWasReplaced();
+  }
+
+  @Test
+  void anL1ReorgCostsNoLegItsNonce() {
+    var xt = submit(Demo.PINGPONG, A, B);
+    var height = network.awaitMined(xt, A);
+    network.awaitMined(xt, B);
+    var mailbox = mailboxStorage();
+    var replaced = network.client(A).blockAt(height);
+
+    OpChain.reorgL1(OpDevnet.OPEN_L1_BLOCKS, List.of(network.chain(A), network.chain(B)));
+
+    Await.within(LIMIT)
+        .alias("op-node replaces the xT's block")
+        .ignoreExceptions()
+        .until(() -> !network.client(A).blockAt(height).equals(replaced));
+    awaitMined(xt);
+    assertThat(mailboxStorage()).isEqualTo(mailbox);
+    assertResultsMatchReceipts(xt);
+    commitsAnXt();
+  }
+
+  @Test
+  void aSequencerThatIsKilledBeforeItAnswersWithAnXtIncludesIt() {
+    survives("payload-requested", Fault.KILL, Owed.A_COMMITTED_XT);
+  }
+
+  @Test
+  @Tag("nightly")
+  void withALimitALateCommitIsPutBackWhileOtherUsersGoOnAndDoctorWarns() {
+    decidesLate(0, true);
+
+    var doctor = "doctor --wait 1m --url " + network.devnet().endpoints().console();
+    assertThat(OpDevnet.command(0, doctor))
+        .contains("WARN rollup %s: waits only 3000 ms".formatted(A))
+        .containsOnlyOnce("waits only");
+  }
+
+  /**
+   * A sequencer that has not read its decision gives op-node no block, so the later calls cannot
+   * come then.
+   */
+  static Stream<Arguments> everyFaultAtEveryCall() {
+    return Stream.of(
+            everyFaultAt("job-started", Owed.values()),
+            everyFaultAt("payload-requested", Owed.values()),
+            everyFaultAt("payload-sent", Owed.NOTHING, Owed.A_COMMITTED_XT),
+            everyFaultAt("head-chosen", Owed.NOTHING, Owed.A_COMMITTED_XT))
+        .flatMap(cases -> cases);
+  }
+
+  private static Stream<Arguments> everyFaultAt(String call, Owed... debts) {
+    return Stream.of(Fault.values())
+        .flatMap(fault -> Stream.of(debts).map(owed -> Arguments.of(call, fault, owed)));
+  }
+
+  @Tag("nightly")
+  @ParameterizedTest
+  @MethodSource("everyFaultAtEveryCall")
+  void survives(String call, Fault fault, Owed owed) {
+    var point = "sequencer.engine." + call;
+    var xt = GreedyUser.signForOneBlock(network, network.nextUser());
+    Runnable strike =
+        () -> {
+          sequencerOfA.awaitReached(point);
+          strike(fault);
+          sequencerOfA.release(point);
+        };
+
+    switch (owed) {
+      case NOTHING -> {
+        sequencerOfA.pauseAt(point);
+        strike.run();
+        sequencerOfA.awaitInStep();
+        submitGreedily(xt);
+      }
+      case A_COMMITTED_XT -> {
+        var decision = "sequencer.read.Decided";
+        sequencerOfA.pauseAt(decision);
+        submitGreedily(xt);
+        sequencerOfA.awaitReached(decision);
+        sequencerOfA.pauseAt(point);
+        sequencerOfA.release(decision);
+        strike.run();
+      }
+      case A_COMMITTED_XT_THAT_IT_HAS_NOT_READ ->
+          network
+              .devnet()
+              .infrastructure()
+              .ownStores()
+              .withoutDecisions(() -> {
+                network.waitFor(submitGreedily(xt).id(), COMMITTED);
+                sequencerOfA.pauseAt(point);
+                strike.run();
+              });
+    }
+
+    awaitMined(xt);
+    sequencerOfA.awaitInStep();
+  }
+
+  private void strike(Fault fault) {
+    switch (fault) {
+      case KILL -> {
+        sequencerOfA.signal("KILL");
+        sequencerOfA.restart();
+      }
+      case PAUSE -> {
+        sequencerOfA.signal("STOP");
+        sleep(LONG_PAUSE);
+        sequencerOfA.signal("CONT");
+      }
+      case RESTART -> sequencerOfA.restart();
+    }
+  }
+
+  /** The decision stays away for this many seconds after a block has gone without the xT. */
+  @Tag("nightly")
+  @ParameterizedTest
+  @CsvSource({"0, false", "10, true", "10, false", "60, true", "60, false"})
+  void decidesLate(int seconds, boolean commits) {
+    sequencerOfA.useLimit();
+    var client = network.client(A);
+    var counter = deployOnA(COUNTER);
+    var xt = guardedBy(counter, 0, network.nextUser(), commits);
+    var user = network.nextUser();
+    var rival =
+        user.sign(
+            client.chain(),
+            client.nextNonce(user.address()),
+            Optional.of(counter),
+            Bytes.EMPTY,
+            GAS);
+
+    withoutTheDecisionOn(
+        xt,
+        commits,
+        () -> {
+          client.send(rival);
+          var stranger = Optional.of(Accounts.l1Publisher().address());
+          network.nextUser().transact(client, stranger, Bytes.EMPTY, GAS);
+          sleep(Duration.ofSeconds(seconds));
+          assertThat(client.blockOf(hashOf(rival))).isEmpty();
+          assertThat(sequencerOfA.status().waitingTransactions())
+              .extracting(SequencerStatus.WaitingTransaction::account)
+              .containsExactly(counter);
+        });
+
+    client.awaitSuccess(hashOf(rival));
+    assertEnded(xt, commits);
+  }
+
+  @Tag("nightly")
+  @ParameterizedTest
+  @ValueSource(booleans = {true, false})
+  void decidesOneSecondLate(boolean commits) {
+    var xt = guardedBy(deployOnA(COUNTER), 0, network.nextUser(), commits);
+
+    withoutTheDecisionOn(xt, commits, () -> sleep(Duration.ofSeconds(1)));
+
+    assertEnded(xt, commits);
+  }
+
+  private void withoutTheDecisionOn(XtRequest xt, boolean commits, Runnable meanwhile) {
+    network
+        .devnet()
+        .infrastructure()
+        .ownStores()
+        .withoutDecisions(() -> {
+          if (commits) {
+            submit(xt);
+          } else {
+            network.submit(xt);
+          }
+          network.waitFor(xt.id(), commits ? COMMITTED : ABORTED);
+          network.candidateOfA(xt);
+          meanwhile.run();
+        });
+  }
+
+  private void assertEnded(XtRequest xt, boolean commits) {
+    if (commits) {
+      awaitMined(xt);
+      assertResultsMatchReceipts(xt);
+    } else {
+      // The pause after a held block begins only when the sequencer has read the decision.
+      Await.within(LIMIT).until(() -> !sequencerOfA.status().state().equals("BUILDING_LOCKED"));
+      awaitBothInStep();
+      commitsAnXt();
+      assertThat(network.client(A).blockOf(hashOf(xt.transactionsOn(A).getFirst()))).isEmpty();
+    }
+  }
+
+  /** A correction comes with the block's verdict, which may be later than the receipts. */
+  private void assertResultsMatchReceipts(XtRequest xt) {
+    Await.within(LIMIT)
+        .untilAsserted(() ->
+            Results.assertMatchReceipts(
+                network.report(xt.id()).results(),
+                xt,
+                (chain, transaction) ->
+                    network
+                        .client(chain)
+                        .receipt(hashOf(transaction))
+                        .orElseThrow(() -> new AssertionError("no receipt on " + chain))));
+  }
+
+  /** Returns the hash of all that A's mailbox stores, which is mainly its roots. */
+  private String mailboxStorage() {
+    var mailbox = ChainSetup.ON_ROLLUPS.mailbox().toString();
+    return network
+        .client(A)
+        .call("eth_getProof", mailbox, List.of(), "latest")
+        .required("storageHash")
+        .asString();
+  }
+}

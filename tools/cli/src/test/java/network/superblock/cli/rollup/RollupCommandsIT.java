@@ -1,0 +1,347 @@
+package network.superblock.cli.rollup;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import com.sun.net.httpserver.HttpExchange;
+import com.sun.net.httpserver.HttpServer;
+import java.io.IOException;
+import java.net.InetAddress;
+import java.net.InetSocketAddress;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Instant;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
+import network.superblock.api.sequencer.Mode;
+import network.superblock.api.sequencer.ModeReport;
+import network.superblock.cli.Answers;
+import network.superblock.cli.Terminal;
+import network.superblock.cli.command.Exit;
+import network.superblock.contracts.Create2Deployer;
+import network.superblock.contracts.L1Deployment;
+import network.superblock.contracts.MailboxContract;
+import network.superblock.contracts.Permit2;
+import network.superblock.contracts.RegisteredRollup;
+import network.superblock.contracts.RegistryContract;
+import network.superblock.contracts.SharedContract;
+import network.superblock.contracts.node.NodeClient;
+import network.superblock.embedded.ethereum.EthereumNode;
+import network.superblock.embedded.ethereum.Mining;
+import network.superblock.embedded.ethereum.NodeOptions;
+import network.superblock.ethereum.Address;
+import network.superblock.ethereum.BlockNumber;
+import network.superblock.ethereum.ChainId;
+import network.superblock.ethereum.Hash32;
+import network.superblock.ethereum.abi.AbiWord;
+import network.superblock.ethereum.signature.SigningKey;
+import network.superblock.ethereum.transaction.Deposit;
+import network.superblock.protocol.XtId;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.AutoClose;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import tools.jackson.databind.json.JsonMapper;
+
+/** Runs the commands on two anvils. Only the services' and op-node's answers are canned. */
+@Tag("acceptance")
+class RollupCommandsIT {
+
+  private static final ChainId CHAIN = new ChainId(7);
+  private static final SigningKey OWNER = SigningKey.fromHex("11".repeat(32));
+  private static final SigningKey ADMIN = SigningKey.fromHex("22".repeat(32));
+  private static final SigningKey STRANGER = SigningKey.fromHex("33".repeat(32));
+  private static final Address COORDINATOR = Address.fromHex("c0".repeat(20));
+  private static final Address MAILBOX = MailboxContract.address(OWNER.address());
+  private static final String KEYS =
+      " --sequencer-address 0x" + "5e".repeat(20) + " --coordinator-address " + COORDINATOR;
+
+  @TempDir private Path directory;
+  @AutoClose private final EthereumNode l1Node = anvil(1);
+  @AutoClose private final EthereumNode l2Node = anvil(CHAIN.value());
+  private final NodeClient l1 = new NodeClient(l1Node.rpc());
+  private final NodeClient l2 = new NodeClient(l2Node.rpc());
+
+  /** These are the answers by path, or by method for JSON-RPC. */
+  private final Map<String, String> canned = new ConcurrentHashMap<>();
+
+  private HttpServer server;
+  private Address registry;
+
+  @BeforeEach
+  void start() throws IOException {
+    fund(l1, OWNER.address());
+    fund(l1, ADMIN.address());
+    fund(l2, ADMIN.address());
+    fund(l2, COORDINATOR);
+    var _ = l1.call("anvil_impersonateAccount", OWNER.address().toString());
+    // An estimate on block 0 is too low, because the registry stores the block's number.
+    var creation = RegistryContract.creation(OWNER.address());
+    l1.awaitSuccess(l1.sendAs(OWNER.address(), Optional.empty(), creation, 10_000_000));
+    registry = L1Deployment.by(OWNER.address()).registry();
+    server = HttpServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 0);
+    server.createContext("/", this::answer);
+    server.start();
+  }
+
+  @AfterEach
+  void stop() {
+    server.stop(0);
+  }
+
+  @Test
+  void aRollupJoinsResumesAPairAndLeaves() throws IOException {
+    assertThat(join(ADMIN, "").out())
+        .contains("rollup admit --chain 7 --kind OWN_CLOCK --admin " + ADMIN.address());
+    var permit = permit("own_clock");
+    assertThat(permit("own_clock")).isEqualTo(permit);
+    var isWaived = RegistryContract.verificationWaived(new ChainId(7));
+    assertThat(l1.read(registry, isWaived)).isFalse();
+    assertThat(permit("own_clock --unverified")).isEqualTo(permit("own_clock"));
+    assertThat(l1.read(registry, isWaived)).isTrue();
+    assertThat(l1.read(registry, RegistryContract.rollups()))
+        .singleElement()
+        .returns(MAILBOX, RegisteredRollup::mailbox);
+
+    assertThat(join(ADMIN, "").out()).contains("BAD  mailbox needs the owner's permit");
+    assertThat(join(STRANGER, permit).out())
+        .contains("BAD  registry names the admin", "BAD  mailbox");
+    assertThat(join(ADMIN, permit + " --dry-run").out()).contains("will deploy", "will activate");
+    var _ = l2.call("anvil_setBalance", ADMIN.address().toString(), "0x1");
+    assertThat(join(ADMIN, permit).out()).contains("BAD  admin needs funds");
+    assertThat(l2.codeAt(MAILBOX).isEmpty()).isTrue();
+    assertThat(l2.codeAt(Permit2.ADDRESS).isEmpty()).isTrue();
+    fund(l2, ADMIN.address());
+
+    assertThat(join(ADMIN, permit).code()).isZero();
+    assertThat(SharedContract.of(MAILBOX)).noneMatch(it -> l2.codeAt(it.address()).isEmpty());
+    assertThat(l2.codeAt(Permit2.ADDRESS).isEmpty()).isFalse();
+    assertThat(l2.read(MAILBOX, MailboxContract.admin())).isEqualTo(ADMIN.address());
+    assertThat(l2.read(MAILBOX, MailboxContract.coordinator())).isEqualTo(COORDINATOR);
+    assertThat(join(ADMIN, ""))
+        .returns(0, Terminal.Said::code)
+        .extracting(Terminal.Said::out)
+        .asString()
+        .doesNotContain("will");
+
+    resumes();
+    leaves();
+    assertThat(join(ADMIN, permit("own_clock")).code()).isZero();
+    assertThat(l2.read(MAILBOX, MailboxContract.coordinator())).isEqualTo(COORDINATOR);
+  }
+
+  @Test
+  void anOpRollupKeepsItsCoordinatorUntilItsLastXtIsFinal() throws IOException {
+    assertThat(join(ADMIN, permit("own_clock")).code()).isZero();
+    l1.transact(OWNER, registry, RegistryContract.deactivate(CHAIN));
+    l2.call("anvil_mine", 100);
+    permit("op_stack");
+    var next = new BlockNumber(l2.height()).next();
+    var begin = MailboxContract.begin(next, new XtId(Hash32.ZERO), Set.of(), List.of());
+    l2.call("anvil_impersonateAccount", COORDINATOR.toString());
+    l2.awaitSuccess(l2.sendAs(COORDINATOR, Optional.of(MAILBOX), begin, 100_000));
+    theNetworkSees(false);
+    var leave = "leave --chain 7 --node " + l2Node.rpc() + " --url " + url() + onL1();
+
+    assertThat(run(leave, ADMIN).out()).contains("its last xT, in block " + next.value());
+    assertThat(l2.read(MAILBOX, MailboxContract.coordinator())).isEqualTo(COORDINATOR);
+
+    l2.call("anvil_mine", 100);
+    assertThat(run(leave, ADMIN).code()).isZero();
+    assertThat(l2.read(MAILBOX, MailboxContract.coordinator())).isEqualTo(Address.ZERO);
+  }
+
+  /** A run that failed after the deployment leaves the same state as this stranger does. */
+  @Test
+  void goesOnFromADeployedMailboxAndChangesKeys() throws IOException {
+    fund(l2, STRANGER.address());
+    l2.transact(STRANGER, Create2Deployer.ADDRESS, MailboxContract.deployment(OWNER.address()));
+    var _ = l2.call("anvil_setCode", Permit2.ADDRESS.toString(), "0x00");
+
+    assertThat(join(ADMIN, permit("own_clock")).out())
+        .contains("to activate", "to deploy the call router")
+        .doesNotContain("deploy the mailbox", "Permit2");
+
+    var next = Address.fromHex("c1".repeat(20));
+    fund(l2, next);
+    var keys = KEYS.replace(COORDINATOR.toString(), next.toString());
+    assertThat(run("join --node " + l2Node.rpc() + keys + onL1(), ADMIN).code()).isZero();
+    assertThat(l2.read(MAILBOX, MailboxContract.coordinator())).isEqualTo(next);
+    assertThat(l1.read(registry, RegistryContract.rollups()).getFirst().coordinator())
+        .isEqualTo(next);
+  }
+
+  @Test
+  void theOwnerAdmitsNoForgedMailboxAndNoUnfinalizedAnchor() throws IOException {
+    assertThat(admit("op_stack --anchor 5", OWNER).err()).contains("the finalized block 0");
+    assertThat(admit("own_clock", STRANGER).err()).contains("names the key of " + OWNER.address());
+    // The first storage slot holds the registry's owner, which is now a multisig.
+    var multisig = AbiWord.of(STRANGER.address()).toString();
+    var _ = l1.call("anvil_setStorageAt", registry.toString(), "0x0", multisig);
+    assertThat(admit("own_clock", OWNER).out())
+        .contains("the registry's owner " + STRANGER.address());
+    assertThat(directory.resolve("admit-7.safe.json")).content().contains("register the rollup 7");
+    var _ = l2.call("anvil_setCode", MAILBOX.toString(), "0x00");
+    assertThat(admit("own_clock", OWNER).err()).contains("is not the network's mailbox");
+    assertThat(l1.read(registry, RegistryContract.rollups())).isEmpty();
+  }
+
+  @Test
+  void checksOpNodeTheSequencerAndOpConductor() throws IOException {
+    var _ = l2.call("anvil_setCode", "0x4200000000000000000000000000000000000015", "0x00");
+    assertThat(join(ADMIN, "").err()).contains("give --op-node and --sequencer");
+    var programs = " --op-node " + url() + " --sequencer " + url();
+    canned.put("admin_conductorEnabled", "true");
+    canned.put("optimism_rollupConfig", "{'l2_chain_id':8,'block_time':2}");
+    canned.put(
+        "optimism_syncStatus", "{'unsafe_l2':{'timestamp':9000},'safe_l2':{'timestamp':10}}");
+    canned.put("/api/v1/sequencer/mode", mode(1, "unlimited", 0));
+    assertThat(join(ADMIN, programs).lines()).filteredOn(line -> line.startsWith("BAD")).hasSize(6);
+
+    canned.put("optimism_rollupConfig", "{'l2_chain_id':7,'block_time':2,'isthmus_time':0}");
+    canned.put("optimism_syncStatus", syncStatus(0, 48));
+    canned.put("/api/v1/sequencer/mode", mode(2, "unlimited", 4));
+    assertThat(join(ADMIN, programs).out()).doesNotContain("BAD").contains("--kind OP_STACK");
+    canned.put("/api/v1/sequencer/mode", mode(2, "3s", 4));
+    assertThat(join(ADMIN, programs).out()).contains("BAD  op-conductor", "--unsafe-interval");
+    assertThat(join(ADMIN, programs + " --unsafe-interval 5").out()).contains("BAD  op-conductor");
+    assertThat(join(ADMIN, programs + " --unsafe-interval 6").out())
+        .doesNotContain("BAD")
+        .contains("--kind OP_STACK");
+
+    canned.put("optimism_syncStatus", syncStatus(0, 36));
+    assertThat(join(ADMIN, programs).out())
+        .contains("BAD  op-node keeps its L1 origin 36 s deep", "--sequencer.l1-confs");
+    canned.put("optimism_syncStatus", syncStatus(1_000_000, 48));
+    assertThat(join(ADMIN, programs).out()).contains("BAD  op-node has the L1 origin 1000000");
+
+    // This code answers each call with true.
+    var _ = l2.call("anvil_setCode", Deposit.L1_BLOCK.toString(), "0x60015f5260205ff3");
+    assertThat(join(ADMIN, programs).out()).contains("BAD  chain has a custom gas token");
+  }
+
+  private String syncStatus(long origin, long secondsAfterL1Genesis) {
+    return ("{'unsafe_l2':{'timestamp':90,'l1origin':{'number':%d}},'safe_l2':{'timestamp':10},"
+            + "'head_l1':{'timestamp':%d}}")
+        .formatted(origin, l1.timestampOf(0).getEpochSecond() + secondsAfterL1Genesis);
+  }
+
+  @Test
+  void aGenesisFundsTheAdminAndTheCoordinator() {
+    var accounts = " --admin " + ADMIN.address() + " --coordinator-address " + COORDINATOR;
+    var said = Terminal.run(("rollup genesis --chain 7" + accounts).split(" "));
+
+    var genesis = JsonMapper.shared().readTree(said.out());
+    assertThat(genesis.at("/config/chainId").asLong()).isEqualTo(7);
+    assertThat(genesis.at("/alloc/" + ADMIN.address() + "/balance").asString())
+        .isEqualTo("0x33b2e3c9fd0803ce8000000");
+    assertThat(genesis.at("/alloc/" + COORDINATOR + "/balance").asString())
+        .isEqualTo("0x3635c9adc5dea00000");
+    assertThat(genesis.at("/alloc/" + Create2Deployer.ADDRESS + "/code").asString())
+        .isEqualTo(Create2Deployer.CODE.toString());
+  }
+
+  private void resumes() throws IOException {
+    var resetRoots = "reset-roots --partner 8 --node " + l2Node.rpc() + " --url " + url();
+    theNetworkSees(true);
+    canned.put("/api/v1/rollups/suspended-pairs", "[{'chainIds':[7,9],'resetBy':[]}]");
+    assertThat(run(resetRoots, ADMIN).err()).contains("is not suspended");
+    canned.put("/api/v1/rollups/suspended-pairs", "[{'chainIds':[7,8],'resetBy':[]}]");
+    assertThat(run(resetRoots, OWNER).err()).contains("only the admin");
+    assertThat(run(resetRoots, ADMIN).out()).contains("the admin of 8 runs");
+    canned.put("/api/v1/rollups/suspended-pairs", "[{'chainIds':[7,8],'resetBy':[7]}]");
+    assertThat(run(resetRoots, ADMIN).code()).isZero();
+    assertThat(l2.read(MAILBOX, MailboxContract.resets(new ChainId(8)))).isOne();
+  }
+
+  private void leaves() throws IOException {
+    var leave = "leave --chain 7 --url " + url() + onL1();
+    assertThat(run(leave, STRANGER).err()).contains("only the admin");
+    assertThat(run(leave, ADMIN).code()).isEqualTo(Exit.NO);
+    assertThat(l1.read(registry, RegistryContract.rollups()).getFirst().active()).isFalse();
+    var onRollup = leave + " --node " + l2Node.rpc();
+    assertThat(run(onRollup, ADMIN).code()).isEqualTo(Exit.NO);
+    theNetworkSees(false);
+    assertThat(run(leave, OWNER).out()).contains("its admin runs this command too");
+    assertThat(run(onRollup, OWNER).err()).contains("only the mailbox's admin");
+    assertThat(run(leave + " --node " + l1Node.rpc(), ADMIN).err()).contains("has the chain 1");
+    assertThat(l2.read(MAILBOX, MailboxContract.coordinator())).isEqualTo(COORDINATOR);
+
+    assertThat(run(onRollup, ADMIN).code()).isZero();
+
+    assertThat(l2.read(MAILBOX, MailboxContract.coordinator())).isEqualTo(Address.ZERO);
+    var height = l2.height();
+    assertThat(run(onRollup, ADMIN).code()).isZero();
+    assertThat(l2.height()).isEqualTo(height);
+  }
+
+  private static String mode(long blockTime, String delay, long calls) {
+    var times = List.of(new ModeReport.Times("other", calls, 1, 1, 1));
+    return Answers.json(
+        new ModeReport(
+            Mode.OFF,
+            Instant.EPOCH,
+            Optional.empty(),
+            delay,
+            blockTime,
+            48,
+            times,
+            Optional.empty()));
+  }
+
+  private void theNetworkSees(boolean inSlot) {
+    canned.put("/api/v1/rollups", Answers.registry(Answers.rollup(7, false, inSlot, MAILBOX)));
+  }
+
+  private Terminal.Said join(SigningKey key, String more) throws IOException {
+    return run("join --node " + l2Node.rpc() + KEYS + onL1() + more, key);
+  }
+
+  private Terminal.Said admit(String kind, SigningKey key) throws IOException {
+    var rollup =
+        " --chain 7 --endpoint http://a --admin " + ADMIN.address() + " --node " + l2Node.rpc();
+    return run("admit --json --kind " + kind + rollup + KEYS + onL1(), key);
+  }
+
+  private String permit(String kind) throws IOException {
+    var said = admit(kind, OWNER);
+    assertThat(said.code()).as(said.err()).isZero();
+    return " --permit " + JsonMapper.shared().readTree(said.out()).required("permit").asString();
+  }
+
+  private Terminal.Said run(String command, SigningKey key) throws IOException {
+    var file = Files.writeString(directory.resolve("key"), key.exportHex());
+    return Terminal.run(("rollup " + command + " --key-file " + file).split(" "));
+  }
+
+  private String onL1() {
+    return " --registry " + registry + " --l1 " + l1Node.rpc();
+  }
+
+  private String url() {
+    return "http://127.0.0.1:" + server.getAddress().getPort();
+  }
+
+  private void answer(HttpExchange exchange) throws IOException {
+    var body = canned.get(exchange.getRequestURI().getPath());
+    if (body == null) {
+      var call = JsonMapper.shared().readTree(exchange.getRequestBody());
+      body =
+          "{'jsonrpc':'2.0','id':%s,'result':%s}"
+              .formatted(call.get("id"), canned.get(call.get("method").asString()));
+    }
+    Answers.send(exchange, 200, body.replace('\'', '"'));
+  }
+
+  private static void fund(NodeClient node, Address account) {
+    var _ = node.call("anvil_setBalance", account.toString(), "0xde0b6b3a7640000");
+  }
+
+  private static EthereumNode anvil(long chain) {
+    return EthereumNode.start(NodeOptions.l2(chain).mining(new Mining.EveryTransaction()));
+  }
+}

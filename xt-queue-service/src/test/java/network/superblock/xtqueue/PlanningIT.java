@@ -1,0 +1,244 @@
+package network.superblock.xtqueue;
+
+import static network.superblock.xtqueue.QueueAssertions.timeline;
+import static network.superblock.xtqueue.Wallet.A;
+import static network.superblock.xtqueue.Wallet.B;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.sql.SQLException;
+import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.stream.IntStream;
+import network.superblock.ethereum.Address;
+import network.superblock.ethereum.Bytes;
+import network.superblock.ethereum.ChainId;
+import network.superblock.ethereum.Hash32;
+import network.superblock.ethereum.abi.AbiWord;
+import network.superblock.ethereum.transaction.L1Fees;
+import network.superblock.ethereum.transaction.Wei;
+import network.superblock.protocol.mailbox.MailboxAccess;
+import network.superblock.protocol.mailbox.MailboxHeader;
+import network.superblock.protocol.mailbox.MailboxMessage;
+import network.superblock.protocol.message.Bundle;
+import network.superblock.protocol.message.XtOffer;
+import network.superblock.protocol.message.XtRequest;
+import network.superblock.protocol.message.vote.VoteRefusal;
+import network.superblock.protocol.planning.BundleRound.SignedLeg;
+import network.superblock.protocol.queue.StatusName;
+import network.superblock.protocol.scp.SimulationResult;
+import network.superblock.service.simulation.SimulateLegRequest;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.AutoClose;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+/** The queue asks scripted rollups for plans, and offers only what they have answered. */
+@Timeout(240)
+@Tag("acceptance")
+class PlanningIT {
+
+  private static final SimulationResult PASSES = new SimulationResult.Succeeded(List.of());
+  private static final SimulationResult REVERTS =
+      new SimulationResult.Failed(new VoteRefusal(VoteRefusal.Cause.EXECUTION_FAILED, "no funds"));
+
+  private final QueueScene scene = QueueScene.shared();
+  private final TestPublisher publisher = scene.publisher;
+  @AutoClose private final ScriptedSequencer a = new ScriptedSequencer();
+  @AutoClose private final ScriptedSequencer b = new ScriptedSequencer();
+
+  @BeforeEach
+  void connect() {
+    scene.registry.sequencers.put(A, a.endpoint());
+    scene.registry.sequencers.put(B, b.endpoint());
+    scene.nextSlot();
+  }
+
+  @AfterEach
+  void clear() {
+    scene.clear();
+  }
+
+  @Test
+  void anOfferCarriesTheMessagesInTheOrderOfTheirWrites() {
+    var question = message(B, A);
+    var answer = message(A, B);
+    a.simulates(leg ->
+        leg.round().inbox().contains(question)
+            ? succeeded(new MailboxAccess.Consumed(question), new MailboxAccess.Written(answer))
+            : new SimulationResult.MissingMessage(question.header(), List.of()));
+    b.simulates(leg ->
+        leg.round().inbox().contains(answer)
+            ? succeeded(new MailboxAccess.Written(question), new MailboxAccess.Consumed(answer))
+            : new SimulationResult.MissingMessage(answer.header(), List.of(question)));
+    var xt = scene.submitted(8_001);
+
+    publisher.awaitStart(xt);
+
+    assertThat(publisher.bundlesOf(xt).getFirst().messages())
+        .containsExactly(List.of(question, answer));
+    assertThat(a.rounds()).as("the screening has seeded the plan").hasSize(1);
+  }
+
+  @Test
+  void aBundleIsPlannedBehindTheDraftAndNamesThatState() {
+    var head = publisher.rollup(A).head().ref();
+    a.announces(head, Wei.ZERO, L1Fees.NONE);
+    var first = scene.submitted(8_002);
+    publisher.commitAll(List.of(first));
+
+    var second = scene.submitted(8_003);
+    publisher.awaitStart(second);
+
+    assertThat(a.rounds().getLast().draft()).map(SignedLeg::xt).containsExactly(first);
+    assertThat(publisher.bundlesOf(second).getFirst().bases())
+        .containsEntry(A, Bundle.baseOf(head.hash(), 1, Hash32.ZERO, List.of(first)));
+  }
+
+  @Test
+  void aStalePlanIsMadeAgainAndCostsNothing() throws SQLException {
+    var wallet = scene.trusted(8_004);
+    var xt = QueueAssertions.assertQueued(scene.client, wallet.xt(A, B));
+    publisher.awaitStart(xt);
+    a.announces(2_000_000, Wei.ZERO, L1Fees.NONE);
+
+    publisher.votesAgainst(xt, A, VoteRefusal.Cause.STALE_PLAN);
+    scene.settle(xt);
+
+    assertThat(timeline(scene.client, xt)).startsWith("QUEUED STARTED PUT_OFF STARTED COMMITTED");
+    assertThat(publisher.bundlesOf(xt).getLast().bases())
+        .containsEntry(A, Bundle.baseOf(AbiWord.of(2_000_000), 1, Hash32.ZERO, List.of()));
+    assertThat(scene.client.xts().get(xt).attempts()).isOne();
+    assertThat(scene.creditOf(wallet)).isEqualTo(2_000_000);
+    assertThat(scene.metric("superblock_queue_plan_votes_total", "result=\"stale\"")).isPositive();
+  }
+
+  @Test
+  void anXtThatFailsInABatchAndAloneIsAbortedWithoutAnOffer() {
+    var bad = scene.trusted(8_005).xt(A, B);
+    var good = scene.trusted(8_006).xt(A, B);
+    b.simulates(leg -> isOf(bad, leg) ? REVERTS : PASSES);
+
+    scene.submitTogether(8_007, bad, good);
+    publisher.commitAll(List.of(good.id()));
+    scene.awaitAbort(bad.id());
+
+    assertThat(timeline(scene.client, bad.id())).isEqualTo("QUEUED ABORTED");
+    assertThat(publisher.offersOf(bad.id())).isEmpty();
+  }
+
+  @Test
+  void anXtThatFailsOnlyBehindANeighbourCommitsLater() {
+    var neighbour = scene.trusted(8_008).xt(A, B);
+    var victim = scene.trusted(8_009).xt(A, B);
+    b.plans(round ->
+        Optional.of(
+            ScriptedSequencer.resultsOf(
+                round, leg -> round.legs().size() > 1 && isOf(victim, leg) ? REVERTS : PASSES)));
+
+    scene.submitTogether(8_010, neighbour, victim);
+    publisher.commitAll(List.of(neighbour.id(), victim.id()));
+
+    assertThat(publisher.bundlesOf(victim.id())).map(Bundle::size).containsExactly(1);
+  }
+
+  @Test
+  void aBatchThatTheNodeRefusesIsHalved() {
+    var first = scene.trusted(8_011).xt(A, B);
+    var second = scene.trusted(8_012).xt(A, B);
+    b.plans(round ->
+        Optional.of(ScriptedSequencer.resultsOf(round, _ -> PASSES))
+            .filter(legs -> legs.size() == 1));
+
+    scene.submitTogether(8_013, first, second);
+    publisher.commitAll(List.of(first.id(), second.id()));
+
+    assertThat(b.rounds()).anyMatch(round -> round.legs().size() == 2);
+    assertThat(publisher.bundlesOf(first.id())).map(Bundle::size).containsExactly(1);
+  }
+
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      textBlock =
+          """
+          8014 | "error":{"code":-32005,"message":"busy"}
+          8015 | "result":{"refused":false,"legs":[]}
+          """)
+  void withoutAnAnswerNothingIsOfferedOrAborted(int wallet, String answer) {
+    var xt = scene.trusted(wallet).xt(A, B);
+    var before = b.rounds().size();
+    b.answers(answer);
+    scene.submit(xt);
+
+    // The plan gets no answer, and neither does the next one.
+    publisher.passTimeUntil(() -> b.rounds().size() >= before + 2);
+    publisher.poll();
+    assertThat(publisher.offersOf(xt.id())).isEmpty();
+    assertThat(timeline(scene.client, xt.id())).isEqualTo("QUEUED");
+
+    b.simulates(_ -> PASSES);
+    publisher.commitAll(List.of(xt.id()));
+  }
+
+  @Test
+  void anOfferThatWasLostIsPlannedAgainInTheSameSlotAndStartsOnce() {
+    var xt = scene.submitted(8_016);
+    scene.awaitOffer(xt);
+
+    scene.network.clock().advance(Duration.ofSeconds(3));
+    publisher.commitAll(List.of(xt));
+    publisher.take(xt);
+
+    assertThat(publisher.offersOf(xt))
+        .map(XtOffer::slot)
+        .containsExactly(publisher.slot(), publisher.slot());
+    assertThat(publisher.startsOf(xt)).isOne();
+  }
+
+  @Test
+  void theVerdictsOnBlocksAreStoredOnlyAfterThePlanThatRuns() {
+    var committed = scene.submitted(8_017);
+    publisher.commitAll(List.of(committed));
+    scene.awaitStatus(committed, StatusName.COMMITTED);
+    var isPlanning = new AtomicBoolean();
+    var outcome = new CompletableFuture<SimulationResult>();
+    b.plans(round -> {
+      isPlanning.set(true);
+      return Optional.of(ScriptedSequencer.resultsOf(round, _ -> outcome.join()));
+    });
+    try {
+      scene.submitted(8_018);
+      publisher.passTimeUntil(isPlanning::get);
+      scene.awaitStep(8_019);
+
+      publisher.makeBlocks();
+      IntStream.range(8_020, 8_023).forEach(scene::awaitStep);
+
+      assertThat(scene.client.xts().get(committed).status()).isEqualTo(StatusName.COMMITTED);
+    } finally {
+      outcome.complete(PASSES);
+    }
+    scene.awaitStatus(committed, StatusName.INCLUDED);
+  }
+
+  private static boolean isOf(XtRequest xt, SimulateLegRequest leg) {
+    return leg.transactions().equals(xt.transactionsOn(leg.round().chain()));
+  }
+
+  private static SimulationResult succeeded(MailboxAccess... accesses) {
+    return new SimulationResult.Succeeded(List.of(accesses));
+  }
+
+  private static MailboxMessage message(ChainId from, ChainId to) {
+    var app = Address.fromHex("aa".repeat(20));
+    var header = new MailboxHeader(from, to, app, app, Hash32.ZERO, Bytes.fromHex("01"));
+    return new MailboxMessage(header, Bytes.fromHex("cafe"));
+  }
+}

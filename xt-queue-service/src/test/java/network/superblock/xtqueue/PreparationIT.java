@@ -1,0 +1,332 @@
+package network.superblock.xtqueue;
+
+import static java.util.Objects.requireNonNull;
+import static network.superblock.testkit.ProblemAssertions.assertProblem;
+import static network.superblock.testkit.ProblemAssertions.assertRefused;
+import static network.superblock.xtqueue.QueueAssertions.assertQueued;
+import static network.superblock.xtqueue.Wallet.A;
+import static network.superblock.xtqueue.Wallet.B;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import java.util.Collections;
+import java.util.List;
+import java.util.function.LongFunction;
+import network.superblock.api.Problem;
+import network.superblock.api.xt.PreparedXt;
+import network.superblock.api.xt.PreparedXt.PreparedTransaction;
+import network.superblock.api.xt.UnsignedXt;
+import network.superblock.api.xt.UnsignedXt.UnsignedCall;
+import network.superblock.api.xt.UnsignedXt.UnsignedLeg;
+import network.superblock.client.XtSigner;
+import network.superblock.contracts.CallRouterContract;
+import network.superblock.ethereum.Bytes;
+import network.superblock.ethereum.Hash32;
+import network.superblock.ethereum.transaction.L1Fees;
+import network.superblock.ethereum.transaction.Wei;
+import network.superblock.protocol.mailbox.CoordinatorCost;
+import network.superblock.protocol.mailbox.MailboxAccess;
+import network.superblock.protocol.mailbox.MailboxHeader;
+import network.superblock.protocol.mailbox.MailboxMessage;
+import network.superblock.protocol.message.vote.VoteRefusal;
+import network.superblock.protocol.planning.LegPolicy;
+import network.superblock.protocol.planning.SimulatedLeg;
+import network.superblock.protocol.scp.LegBudget;
+import network.superblock.protocol.scp.SimulationResult;
+import network.superblock.service.simulation.SimulationJson;
+import network.superblock.testkit.RawHttp;
+import network.superblock.testkit.TestNetwork;
+import org.jspecify.annotations.Nullable;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+/** The sequencers are scripted here. {@code WalletsIT} signs and commits prepared xTs. */
+@Timeout(240)
+@Tag("acceptance")
+class PreparationIT {
+
+  private static final String PATH = "/api/v1/xts/prepare";
+  private static final long USED = 50_000;
+  private static final long BASE_FEE = 1_000;
+  private static final SimulatedLeg REVERTED =
+      new SimulatedLeg(
+          new SimulationResult.Failed(new VoteRefusal(VoteRefusal.Cause.EXECUTION_FAILED, "no")),
+          List.of(),
+          true);
+
+  private final QueueScene scene = QueueScene.shared();
+  private final RawHttp raw = scene.service.raw();
+  private final Wallet wallet = new Wallet(710);
+  private final UnsignedCall call = callOf(wallet, null);
+  private final ScriptedSequencer onA = new ScriptedSequencer();
+  private final ScriptedSequencer onB = new ScriptedSequencer();
+
+  @BeforeEach
+  void register() {
+    scene.registry.sequencers.put(A, onA.endpoint());
+    scene.registry.sequencers.put(B, onB.endpoint());
+    for (var sequencer : List.of(onA, onB)) {
+      sequencer.measures(question -> using(USED, question.calls().size()));
+      sequencer.knowsSenders(0, Long.MAX_VALUE);
+      sequencer.announces(0, Wei.of(BASE_FEE), L1Fees.NONE);
+    }
+  }
+
+  @AfterEach
+  void close() {
+    scene.clear();
+    onA.close();
+    onB.close();
+  }
+
+  @Test
+  void fillsInGasFeesAndTheBinding() {
+    var prepared = prepare(call);
+
+    var first = firstOfLeg(prepared, 0);
+    var binding = requireNonNull(prepared.binding());
+    assertThat(first.gas()).isEqualTo(USED * 3 / 2 + 6_200);
+    var tip = first.maxPriorityFeePerGas();
+    assertThat(
+            CoordinatorCost.checkTips(
+                1, List.of(), Wei.of(tip * USED), USED, Wei.of(1_500), L1Fees.NONE))
+        .isEmpty();
+    assertThat(first.maxFeePerGas()).isEqualTo(2 * BASE_FEE + tip);
+    assertThat(first.accessList().getFirst().storageKeys()).startsWith(binding.hash());
+    assertThat(binding.deadline())
+        .isEqualTo(scene.network.clock().instant().getEpochSecond() + 600);
+    assertThat(prepared.unsafeAlone()).hasSize(2);
+  }
+
+  @Test
+  void anXtThatIsSignedAsItWasPreparedIsNotScreenedAgain() {
+    var newcomer = new Wallet(713);
+    var own = callOf(newcomer, null);
+    var calls = request(List.of(own), own);
+    var signer = new XtSigner(TestNetwork.MAILBOX, List.of(newcomer.key()), scene.network.clock());
+    var xt = signer.allowingUnsafeAlone().sign(calls, prepare(calls));
+    var rounds = onA.singleRounds();
+
+    scene.submit(xt);
+    scene.awaitOffer(xt.id());
+    assertThat(onA.singleRounds()).isEqualTo(rounds);
+  }
+
+  @Test
+  void theTipCoversPricesThatRiseByHalfAndNoMore() {
+    var prices = new L1Fees(Wei.of(5_000_000_000_000L), Wei.of(7_000_000), Wei.of(900_000));
+    onA.announces(0, Wei.of(BASE_FEE), prices);
+
+    var tip = firstOfLeg(prepare(call), 0).maxPriorityFeePerGas();
+
+    var owed = CoordinatorCost.of(1, List.of(), Wei.of(BASE_FEE), prices).amount().doubleValue();
+    assertThat(tip * USED / owed).isBetween(1.5, 1.51);
+  }
+
+  @Test
+  void theSignerMustOwnItsL1FeeToo() {
+    onA.announces(0, Wei.of(BASE_FEE), new L1Fees(Wei.of(5_000_000_000_000L), Wei.ZERO, Wei.ZERO));
+    var prepared = prepare(call);
+    var first = firstOfLeg(prepared, 0);
+    var l1Fee =
+        Long.parseLong(requireNonNull(prepared.legs()).getFirst().results().getFirst().l1Fee());
+    var needed = requireNonNull(first.gas()) * first.maxFeePerGas() + l1Fee;
+
+    assertThat(l1Fee).isPositive();
+    onA.knowsSenders(0, needed);
+    assertThat(prepare(call).wouldCommit()).isTrue();
+    onA.knowsSenders(0, needed - 1);
+
+    assertThat(requireNonNull(prepare(call).reason()).detail()).contains("insufficient funds");
+  }
+
+  @Test
+  void aQuoteObeysTheOperatorsPolicy() {
+    onA.policy = new LegPolicy(true, Wei.of(7_000_000), 50, LegPolicy.Throttle.NONE);
+    onA.announces(0, Wei.of(BASE_FEE), L1Fees.NONE);
+    assertThat(firstOfLeg(prepare(call), 0).maxPriorityFeePerGas()).isEqualTo(7_000_000);
+
+    onA.policy = onA.policy.with(new LegPolicy.Throttle(150, 2_000));
+    onA.announces(0, Wei.of(BASE_FEE), L1Fees.NONE);
+    assertThatThrownBy(() -> prepare(call)).hasMessageContaining("150 bytes in a transaction");
+  }
+
+  @Test
+  void noncesFollowTheMempoolAndSkipWaitingXts() {
+    var other = new Wallet(711);
+    scene.registry.sequencers.clear();
+    var waiting = other.xt(A, B);
+    assertQueued(scene.client, waiting);
+    register();
+    onB.knowsSenders(7, Long.MAX_VALUE);
+    var own = callOf(other, null);
+
+    var legs = requireNonNull(prepare(request(List.of(own, own), own)).legs());
+
+    // The waiting xT has the nonce 1.
+    assertThat(legs)
+        .flatMap(PreparedXt.PreparedLeg::transactions)
+        .map(PreparedTransaction::nonce)
+        .containsExactly(0L, 2L, 7L);
+
+    // Now the xT is next, and only the sequencer knows of the transactions behind it.
+    onA.knowsSenders(1, Long.MAX_VALUE);
+    onA.gives("eth_getTransactionCount", "\"0x4\"");
+    assertThat(firstOfLeg(prepare(own), 0).nonce()).isEqualTo(4);
+  }
+
+  @Test
+  void theHeaviestCallGetsNoMoreGasThanALegMayHave() {
+    behaves(_ -> using(LegBudget.GAS_USED, 1));
+
+    assertThat(firstOfLeg(prepare(call), 0).gas()).isEqualTo(LegBudget.GAS_LIMITS);
+  }
+
+  @Test
+  void raisesTheGasUntilTheCallDoesWhatItDidWithAllTheGas() {
+    // It reverts below 100,000 gas, and catches the failure of an inner call below 1,000,000.
+    behaves(gas -> gas < 100_000 ? REVERTED : using(gas < 1_000_000 ? USED / 2 : USED, 1));
+
+    assertThat(firstOfLeg(prepare(call), 0).gas()).isBetween(1_006_200L, 2_000_000L);
+  }
+
+  @Test
+  void saysWhyTheCallsWouldNotCommit() {
+    onB.knowsSenders(0, 1);
+    var poor = prepare(call);
+    assertThat(requireNonNull(poor.reason()).detail()).contains("insufficient funds");
+    assertThat(requireNonNull(poor.reason()).chains()).containsExactly(B);
+
+    behaves(_ -> REVERTED);
+    var reverted = raw.post(PATH, request(List.of(call), call));
+    assertThat(reverted.json().propertyNames()).containsExactlyInAnyOrder("wouldCommit", "reason");
+    assertThat(requireNonNull(reverted.as(PreparedXt.class).reason()).cause())
+        .isEqualTo(VoteRefusal.Cause.EXECUTION_FAILED);
+  }
+
+  @Test
+  void aSequencersAbsurdAnswerIsItsOwnFailure() {
+    onB.announces(0, Wei.of(Long.MAX_VALUE).times(512), L1Fees.NONE);
+    assertRefused(() -> prepare(call), 502, "sequencer-declined");
+
+    register();
+    behaves(_ -> using(USED, 2));
+    assertRefused(() -> prepare(call), 502, "sequencer-declined");
+
+    var honest = "\"result\":" + SimulationJson.write(using(USED, 1));
+    onA.answers(honest);
+    assertThat(prepare(call).wouldCommit()).isTrue();
+    var large = "0x" + "00".repeat(SimulatedLeg.RESULT_BYTES + 1);
+    for (var absurd :
+        List.of(honest.replace("" + USED, "" + Long.MAX_VALUE), honest.replace("0x", large))) {
+      onA.answers(absurd);
+      assertRefused(() -> prepare(call), 502, "sequencer-declined");
+    }
+  }
+
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      textBlock =
+          """
+          "value":"-1"       |                     | malformed-body
+          "value":1e30       |                     | malformed-body
+          "gas":5            |                     | malformed-body
+          "nonce":-1         |                     | malformed-body
+          "gasPrice":1       |                     | malformed-body
+          "data":"0x"        | ,"deadline":5       | bad-deadline
+          "data":"0x"        | ,"deadline":-5      | malformed-body
+          """)
+  void refusesBadInput(String field, String rest, String problem) {
+    var answer = prepareJson(callJson().replace("}", "," + field + "}"), rest == null ? "" : rest);
+
+    assertThat(answer.as(Problem.class).name()).isEqualTo(problem);
+  }
+
+  @Test
+  void refusesWhatIsTooLarge() {
+    var tooMany = String.join(",", Collections.nCopies(64, callJson()));
+    assertProblem(prepareJson(tooMany, ""), 400, "malformed-body");
+    assertRefused(() -> prepare(callOf(wallet, Bytes.of(new byte[131_000]))), 413, "too-large");
+    assertRefused(() -> prepare(request(List.of(), call)), 422, "empty-leg");
+  }
+
+  @Test
+  void addsTheLegOfACalledRollupOnlyWithServeFrom() {
+    var router = CallRouterContract.address(TestNetwork.MAILBOX);
+    var request =
+        new MailboxMessage(
+            new MailboxHeader(A, B, router, router, Hash32.ZERO, Bytes.EMPTY), Bytes.of((byte) 0));
+    var relayer = new Wallet(712).address();
+    var legs = List.of(new UnsignedLeg(A, List.of(call)));
+    var alone = new UnsignedXt(legs, null, null);
+    var served = new UnsignedXt(legs, null, relayer);
+    assertRefused(() -> prepare(served), 422, "single-chain");
+
+    onA.measures(_ -> accessing(new MailboxAccess.Written(request)));
+    onB.measures(_ -> accessing(new MailboxAccess.Consumed(request)));
+    assertRefused(() -> prepare(alone), 422, "single-chain");
+    var prepared = prepare(served);
+
+    var added = firstOfLeg(prepared, 1);
+    assertThat(added.chainId()).isEqualTo(B);
+    assertThat(added.from()).isEqualToIgnoringCase(relayer.toString());
+    assertThat(added.to()).isEqualToIgnoringCase(router.toString());
+    assertThat(added.data()).isEqualTo(CallRouterContract.serve(List.of(A)));
+    assertThat(added.accessList().getFirst().storageKeys())
+        .startsWith(requireNonNull(prepared.binding()).hash());
+  }
+
+  private static SimulatedLeg accessing(MailboxAccess access) {
+    return ScriptedSequencer.answerOf(new SimulationResult.Succeeded(List.of(access)), USED, 1);
+  }
+
+  private void behaves(LongFunction<SimulatedLeg> withGas) {
+    onA.measures(question -> {
+      var gas = question.calls().getFirst().gasLimit();
+      return withGas.apply(gas == 0 ? Long.MAX_VALUE : gas);
+    });
+  }
+
+  private static SimulatedLeg using(long gas, int calls) {
+    return ScriptedSequencer.answerOf(new SimulationResult.Succeeded(List.of()), gas, calls);
+  }
+
+  private static UnsignedCall callOf(Wallet sender, @Nullable Bytes data) {
+    return new UnsignedCall(sender.address(), null, null, data, null, null, null);
+  }
+
+  private static UnsignedXt request(List<UnsignedCall> callsOnA, UnsignedCall callOnB) {
+    return new UnsignedXt(
+        List.of(new UnsignedLeg(A, callsOnA), new UnsignedLeg(B, List.of(callOnB))), null, null);
+  }
+
+  private static PreparedTransaction firstOfLeg(PreparedXt prepared, int leg) {
+    return requireNonNull(prepared.legs(), prepared::toString).get(leg).transactions().getFirst();
+  }
+
+  private PreparedXt prepare(UnsignedCall callOnA) {
+    return prepare(request(List.of(callOnA), call));
+  }
+
+  private PreparedXt prepare(UnsignedXt calls) {
+    return scene.client.xts().prepare(calls);
+  }
+
+  private String callJson() {
+    return "{\"from\":\"%s\"}".formatted(wallet.address());
+  }
+
+  /** Sends what the API's records refuse to hold. */
+  private RawHttp.Answer prepareJson(String callsOnA, String rest) {
+    return raw.post(
+        PATH,
+        "{\"legs\":[{\"chainId\":%s,\"calls\":[%s]},{\"chainId\":%s,\"calls\":[%s]}]%s}"
+            .formatted(A, callsOnA, B, callJson(), rest));
+  }
+}
