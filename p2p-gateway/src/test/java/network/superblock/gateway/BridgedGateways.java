@@ -40,6 +40,7 @@ import network.superblock.preconfirmation.storage.ConfirmedTip;
 import network.superblock.preconfirmation.storage.MemoryStorage;
 import network.superblock.preconfirmation.validation.LinkRule;
 import network.superblock.protocol.message.PreconfirmationRecord;
+import network.superblock.testkit.ServiceBuilder;
 import network.superblock.testkit.SharedPostgres;
 import network.superblock.testkit.TestL1;
 import network.superblock.testkit.TestNetwork;
@@ -85,6 +86,16 @@ final class BridgedGateways {
 
   /** Starts the gateway "first" or "second", which continues if it was there before. */
   ConfigurableApplicationContext start(String name, boolean publishes, String... peers) {
+    return awaitChains(prepare(name, publishes, peers).start());
+  }
+
+  /** Waits until the gateway has joined the gossip networks of both chains, and returns it. */
+  static ConfigurableApplicationContext awaitChains(ConfigurableApplicationContext gateway) {
+    until("both chains", () -> node(gateway).chains().size() == 2);
+    return gateway;
+  }
+
+  ServiceBuilder prepare(String name, boolean publishes, String... peers) {
     var database =
         databases.computeIfAbsent(name, _ -> SharedPostgres.databaseOf(BridgedGateways.class));
     var settings = new HashMap<String, Object>();
@@ -103,15 +114,11 @@ final class BridgedGateways {
       settings.put(chain + "signers", KEY.address());
       settings.put(chain + "publish", publishes);
     }
-    var context =
-        network
-            .service(GatewayApplication.class, identityOf(name))
-            .withDatabase(database)
-            .withL1(l1)
-            .setAll(settings)
-            .start();
-    until(name + " at work", () -> node(context).chains().size() == chains.size());
-    return context;
+    return network
+        .service(GatewayApplication.class, identityOf(name))
+        .withDatabase(database)
+        .withL1(l1)
+        .setAll(settings);
   }
 
   /** Starts a node without Kafka, connected to an address. */

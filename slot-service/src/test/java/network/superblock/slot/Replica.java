@@ -43,15 +43,25 @@ final class Replica {
   final RunningService http;
 
   private final TestNetwork network;
-  private final Observer observer = new Observer();
+  private final Observer observer;
 
   Replica(TestNetwork network, String name) {
     this(network, prepare(network, name));
   }
 
   Replica(TestNetwork network, ServiceBuilder service) {
+    this(network, service, new Observer());
+  }
+
+  private Replica(TestNetwork network, ServiceBuilder service, Observer observer) {
+    this(network, service.withBean(SlotObserver.class, observer).start(), observer);
+  }
+
+  /** Wraps a running replica, which must have {@code observer} as a bean. */
+  Replica(TestNetwork network, ConfigurableApplicationContext context, Observer observer) {
     this.network = network;
-    this.context = service.withBean(SlotObserver.class, observer).start();
+    this.observer = observer;
+    this.context = context;
     this.http = RunningService.of(context);
   }
 
@@ -152,7 +162,7 @@ final class Replica {
     return observer.roles.getLast();
   }
 
-  private static final class Observer implements SlotObserver {
+  static final class Observer implements SlotObserver {
 
     final List<LeadershipState> roles = new CopyOnWriteArrayList<>();
     final List<ProtocolMessage> inputs = new CopyOnWriteArrayList<>();

@@ -9,8 +9,12 @@ import network.superblock.embedded.TcpProxy;
 import network.superblock.embedded.postgres.PostgresDatabase;
 import network.superblock.messages.envelope.KeyRing;
 import network.superblock.service.lifecycle.ServiceApplication;
+import org.springframework.boot.SpringApplication;
+import org.springframework.context.ApplicationContextInitializer;
 import org.springframework.context.ConfigurableApplicationContext;
 import org.springframework.context.support.GenericApplicationContext;
+import org.springframework.core.env.MapPropertySource;
+import org.springframework.core.env.StandardEnvironment;
 
 /**
  * Collects the settings and beans of a service in a {@link TestNetwork}, and starts it. A later
@@ -96,6 +100,21 @@ public final class ServiceBuilder {
    */
   public ConfigurableApplicationContext start() {
     return network.closing(ServiceApplication.start(main, name, settings, this::registerBeans));
+  }
+
+  /** Returns an application with these settings and beans, for Spring's test framework to run. */
+  SpringApplication application() {
+    var all = new HashMap<String, Object>();
+    settings.forEach((setting, value) -> all.put(setting, value.toString()));
+    all.put("spring.config.name", name);
+    all.put("spring.application.name", name);
+    var environment = new StandardEnvironment();
+    environment.getPropertySources().addFirst(new MapPropertySource("test", all));
+    var application = new SpringApplication();
+    application.setEnvironment(environment);
+    application.addInitializers(
+        (ApplicationContextInitializer<GenericApplicationContext>) this::registerBeans);
+    return application;
   }
 
   private void registerBeans(GenericApplicationContext context) {

@@ -257,13 +257,16 @@ public final class TestNetwork implements AutoCloseable {
 
   /** Prepares a service whose own settings are in {@code <name>.yml}. */
   public ServiceBuilder service(Class<?> main, String name, Sender sender) {
+    return service(main, name).setAll(settingsOf(sender)).setAll(commonSettings);
+  }
+
+  /** Prepares a service that writes no records, and so has no identity. */
+  public ServiceBuilder service(Class<?> main, String name) {
     requireOpen();
     return new ServiceBuilder(this, main, name, clock)
         .set("server.port", 0)
         .set("superblock.security.profile", "devnet")
-        .set("superblock.security.limit.per-address", 1_000_000)
-        .setAll(settingsOf(sender))
-        .setAll(commonSettings);
+        .set("superblock.security.limit.per-address", 1_000_000);
   }
 
   /** Returns this network's database on the JVM's Postgres. Each service has its own schema. */

@@ -1,0 +1,81 @@
+package network.superblock.sequencer;
+
+import static network.superblock.testkit.TestNetwork.PATIENCE;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
+import static org.springframework.boot.test.context.SpringBootTest.WebEnvironment.RANDOM_PORT;
+
+import java.util.List;
+import java.util.Map;
+import network.superblock.ethereum.hash.Keccak256;
+import network.superblock.testkit.RunningService;
+import network.superblock.testkit.ServiceBuilder;
+import network.superblock.testkit.TestNetwork;
+import network.superblock.testkit.TestNetworkLoader;
+import org.junit.jupiter.api.AutoClose;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+import org.springframework.beans.factory.annotation.Autowired;
+import org.springframework.boot.test.context.SpringBootTest;
+import org.springframework.boot.webtestclient.autoconfigure.AutoConfigureWebTestClient;
+import org.springframework.context.ConfigurableApplicationContext;
+import org.springframework.test.annotation.DirtiesContext;
+import org.springframework.test.context.ContextConfiguration;
+import org.springframework.test.web.reactive.server.WebTestClient;
+
+/**
+ * Shows the sequencer's main job on a real Kafka and anvil: it votes for an xT, and after the
+ * commit puts its leg into the next block. The test plays the publisher and the block store.
+ */
+@SpringBootTest(webEnvironment = RANDOM_PORT)
+@ContextConfiguration(loader = SequencerServiceApplicationIT.Setup.class)
+@AutoConfigureWebTestClient(timeout = "90s")
+@DirtiesContext
+@Timeout(300)
+class SequencerServiceApplicationIT {
+
+  @AutoClose private static final TestNetwork NETWORK = TestNetwork.start();
+  @AutoClose private static final TestRollup ROLLUP = TestRollup.onAnvil(71_000, NETWORK.clock());
+
+  static final class Setup extends TestNetworkLoader {
+    @Override
+    protected ServiceBuilder service() {
+      return RunningSequencer.prepare(NETWORK, ROLLUP);
+    }
+  }
+
+  @Test
+  void votesForAnXtAndIncludesItsLegAfterTheCommit(
+      @Autowired WebTestClient http, @Autowired ConfigurableApplicationContext context) {
+    var sequencer = new RunningSequencer(RunningService.of(context), context::close);
+    var publisher = ScriptedPublisher.start(NETWORK);
+    publisher.open(ROLLUP);
+    sequencer.awaitInStep();
+    var xt = PingPongXts.next(ROLLUP);
+
+    var vote = publisher.startAndAwaitVote(xt, ROLLUP);
+    publisher.commit(xt, vote);
+    await().atMost(PATIENCE).until(() -> sequencer.report().outstandingXts().contains(xt.id()));
+    sequencer.makeBlocks(NETWORK.clock(), 1);
+
+    assertThat(publisher.blockWith(ROLLUP, vote.instance()).hash())
+        .isEqualTo(ScriptedPublisher.candidateOf(vote));
+    var leg = Keccak256.hash(xt.transactionsOn(ROLLUP.chain()).getFirst()).toString();
+    http.post()
+        .uri("/")
+        .bodyValue(
+            Map.of(
+                "jsonrpc",
+                "2.0",
+                "id",
+                1,
+                "method",
+                "eth_getTransactionReceipt",
+                "params",
+                List.of(leg)))
+        .exchange()
+        .expectBody()
+        .jsonPath("$.result.status")
+        .isEqualTo("0x1");
+  }
+}
