@@ -3,12 +3,14 @@ package network.superblock.blockstore;
 import static network.superblock.blockstore.TestStore.A;
 import static network.superblock.blockstore.TestStore.PARTNER;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.within;
 
 import io.micrometer.core.instrument.MeterRegistry;
 import network.superblock.messages.Sender;
 import network.superblock.protocol.message.BlockVerdict.Accepted;
 import network.superblock.protocol.message.BlockVerdict.CandidateAccepted;
 import network.superblock.service.clock.ManualClock;
+import network.superblock.testkit.RunningService;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
@@ -44,6 +46,9 @@ class WrongClockIT {
     try (var replica = store.replica("b").withClock(wrong).start()) {
       var ahead = replica.getBean(MeterRegistry.class).find("superblock.clock.ahead");
       judges("ahead");
+      assertThat(RunningService.of(replica).client().actuator().metric("superblock.clock").value())
+          .as("the time that doctor compares")
+          .isCloseTo(wrong.millis() / 1000.0, within(0.01));
       assertThat(ahead.timers()).isEmpty();
 
       wrong.set(now.minusSeconds(2));

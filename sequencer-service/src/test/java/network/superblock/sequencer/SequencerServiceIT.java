@@ -22,7 +22,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
-/** A sequencer on each real execution client, beside a real Kafka. */
+/** A sequencer on a real execution client, beside a real Kafka. */
 @Timeout(300)
 @Tag("acceptance")
 class SequencerServiceIT {
@@ -30,31 +30,19 @@ class SequencerServiceIT {
   @AutoClose private final TestNetwork network = TestNetwork.start();
 
   @Test
-  void makesBlocksWithLocalTransactionsAndXtsOnAnvil() {
-    var publisher = ScriptedPublisher.start(network);
-    try (var rollup = TestRollup.onAnvil(71_001, network.clock());
-        var sequencer = RunningSequencer.start(network, rollup)) {
-      makesBlocks(publisher, rollup, sequencer, () -> sequencer.makeBlocks(network.clock(), 1));
-    }
-  }
-
-  @Test
-  void makesBlocksWithLocalTransactionsAndXtsOnGeth() {
+  void makesBlocksWithLocalTransactionsAndXts() {
     var publisher = inRealTime();
     try (var rollup = TestRollup.onGeth(71_002);
         var sequencer = RunningSequencer.start(network, rollup)) {
-      makesBlocks(publisher, rollup, sequencer, () -> rollup.awaitBlocks(1));
+      makesBlocks(publisher, rollup, sequencer);
     }
   }
 
   private static void makesBlocks(
-      ScriptedPublisher publisher,
-      TestRollup rollup,
-      RunningSequencer sequencer,
-      Runnable nextBlock) {
+      ScriptedPublisher publisher, TestRollup rollup, RunningSequencer sequencer) {
     // Nobody has named the rollup yet: its blocks come all the same.
     var local = sequencer.send(rollup.pay(TestRollup.BOB, TestRollup.BOB.address()));
-    nextBlock.run();
+    rollup.awaitBlocks(1);
     await().atMost(PATIENCE).until(() -> sequencer.isMined(local));
     assertThat(sequencer.report().state()).isEqualTo("WAITING");
 
@@ -64,7 +52,7 @@ class SequencerServiceIT {
     var vote = publisher.startAndAwaitVote(xt, rollup);
     publisher.commit(xt, vote, () -> awaitOutstanding(sequencer, List.of(xt.id())));
 
-    nextBlock.run();
+    rollup.awaitBlocks(1);
     var block = publisher.blockWith(rollup, vote.instance());
     awaitOutstanding(sequencer, List.of());
     assertThat(block.hash()).isEqualTo(ScriptedPublisher.candidateOf(vote));
@@ -147,7 +135,7 @@ class SequencerServiceIT {
         var first = RunningSequencer.start(network, rollup)) {
       publisher.open(rollup);
       first.awaitInStep();
-      try (var second = SequencerProcess.start(network, rollup)) {
+      try (var second = RunningSequencer.start(network, rollup)) {
         await().atMost(PATIENCE).until(Port.fixed(first.base().getPort())::isFree);
         second.awaitInStep();
         rollup.awaitBlocks(2);

@@ -25,7 +25,8 @@ import org.junit.jupiter.params.provider.ValueSource;
 @Tag("acceptance")
 class BadInputIT {
 
-  private final RawHttp raw = QueueScene.shared().service.raw();
+  private final QueueScene scene = QueueScene.shared();
+  private final RawHttp raw = scene.service.raw();
 
   static Stream<Arguments> unreadable() {
     return Stream.of(

@@ -11,6 +11,7 @@ import java.net.URI;
 import java.net.URLDecoder;
 import java.time.Duration;
 import java.time.Instant;
+import java.time.InstantSource;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -41,6 +42,8 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** The doctor reads the answers of a broken network. The acceptance tests show it a real one. */
 @Timeout(120)
@@ -305,6 +308,23 @@ class DoctorCommandTest {
     var node =
         Doctor.node("L2", url(), Instant.ofEpochSecond(66), Optional.of(Duration.ofMinutes(1)));
     assertThat(node.what()).isEqualTo("has made no block for 61 s");
+  }
+
+  @ParameterizedTest
+  @CsvSource({"3, is 3000 ms ahead of the others", "-3, is 3000 ms behind the others"})
+  void namesTheOneServiceWhoseClockIsWrong(double offset, String finding) {
+    var now = Instant.parse("2027-01-01T00:00:00Z");
+    actuator("slot-service", "metrics/superblock.clock", gauge(now.getEpochSecond() + offset));
+    actuator("sequencer-2", "metrics/superblock.clock", gauge((double) now.getEpochSecond()));
+    var services =
+        List.of(
+            new ServiceReport(Kind.SLOTS, "slot-service", null),
+            new ServiceReport(Kind.SEQUENCER, "sequencer-2", new ChainId(2)));
+    var network = new NetworkReport("test", services, false, false, Map.of());
+
+    assertThat(Doctor.clocks(url(), network, InstantSource.fixed(now)))
+        .map(DoctorCommandTest::text)
+        .containsExactly("clock of slot-service " + finding + ": synchronise it with NTP");
   }
 
   private static String gauge(double value) {
