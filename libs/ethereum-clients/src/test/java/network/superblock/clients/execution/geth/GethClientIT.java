@@ -84,7 +84,10 @@ class GethClientIT extends ExecutionClientContract {
   @Override
   protected TestClient start() {
     assumeTrue(Geth.isInstalled(), "geth is missing: CONTRIBUTING.md says how to build it");
-    var geth = Geth.start(GethOptions.of(GENESIS).with(new TreeMap<>(DEPOSIT_CONTRACT)));
+    var options = GethOptions.of(GENESIS).with(new TreeMap<>(DEPOSIT_CONTRACT));
+    // Tests clear the mempool. Otherwise geth would resubmit those transactions ten seconds after
+    // its start and then once a minute, in the middle of another test.
+    var geth = Geth.start(options.overriding("--txpool.nolocals"));
     started.add(geth);
     var client = new GethClient(engine(geth, token(geth)), rpc(geth), CHAIN);
     return new TestClient(client, geth.node(), geth::close);
