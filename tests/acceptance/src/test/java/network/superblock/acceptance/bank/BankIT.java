@@ -37,11 +37,12 @@ import org.junit.jupiter.params.provider.MethodSource;
  */
 @WholeNetwork
 class BankIT {
+  /** These faults kill each service at least once. */
   private static final String OPENING =
       """
-      COMMIT TERM sequencer-A;
-      BLOCK KILL client-A + KILL op-node-B + KILL console;
-      COMMIT KILL sequencer-A + KILL kafka;
+      COMMIT TERM sequencer-A + KILL superblock-service;
+      BLOCK KILL client-A + KILL op-node-B + KILL console + KILL relayer-service;
+      COMMIT KILL sequencer-A + KILL kafka + KILL xt-queue-service;
       RUSH PARTITION sequencer-A 12;
       VOTE KILL sequencer-B + STOP block-store-service 10 + STOP postgres 10;
       ANY KILL slot-service + KILL block-store-service + KILL postgres + KILL gateway-A\
