@@ -211,6 +211,7 @@ class BlockStoreIT {
   }
 
   @Test
+  @Tag("nightly")
   void answersOnlySoManyRequestsOfARollupAndGoesOnWithTheOthers() {
     var large = b.adopt(b.next().local(Bytes.of(new byte[7 << 20])));
     var small = a.moveOn("asked for by another rollup");

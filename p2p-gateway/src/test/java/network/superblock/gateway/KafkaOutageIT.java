@@ -17,7 +17,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** Two gateways write what they hear to a Kafka that is away for a while. */
 @Timeout(300)
-@Tag("acceptance")
+@Tag("nightly")
 class KafkaOutageIT {
 
   private final TestNetwork network = TestNetwork.startWithOwnBroker();

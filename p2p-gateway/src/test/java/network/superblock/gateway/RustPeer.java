@@ -40,7 +40,7 @@ final class RustPeer implements AutoCloseable {
   /** Builds the program, or skips the test if no Cargo can. */
   static void build() throws IOException, InterruptedException {
     assumeTrue(
-        hasCargo(), "`cargo --version` must work and say 1.88 or newer: see CONTRIBUTING.md");
+        hasCargo(), "`cargo --version` must work and say 1.88 or newer: see tests/README.md");
     var log = Files.createDirectories(Path.of("target")).resolve("cargo.log");
     var cargo =
         new ProcessBuilder(

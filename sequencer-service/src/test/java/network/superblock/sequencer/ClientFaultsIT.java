@@ -72,6 +72,7 @@ class ClientFaultsIT {
   }
 
   @Test
+  @Tag("nightly")
   void raisesAnAlarmWhenTheClientStandsStill() {
     var publisher = inRealTime();
     try (var rollup = TestRollup.onGeth(71_062);

@@ -33,7 +33,7 @@ import org.junit.jupiter.api.Timeout;
  */
 @Timeout(300)
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
-@Tag("acceptance")
+@Tag("nightly")
 class WorstOpBlocksIT {
 
   private static final long GAS_LIMIT = 160_000_000;

@@ -13,7 +13,7 @@ import org.junit.jupiter.api.Timeout;
 
 /** The alert rules fire on what the leader reports of rollups that fail it. */
 @Timeout(300)
-@Tag("acceptance")
+@Tag("nightly")
 class RollupAlertsIT {
 
   private static final String ALERTS = "XtsTimeOut|RollupHoldsUpSettlement";

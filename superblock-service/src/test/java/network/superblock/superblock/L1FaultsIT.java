@@ -288,6 +288,7 @@ class L1FaultsIT {
   }
 
   @Test
+  @Tag("nightly")
   void publishesWithAKeyInAnOutsideSigner(CapturedOutput log) {
     try (var signer = new TestSigner(TestL1.PUBLISHER_KEY)) {
       signer.answerWith(_ -> "locked");

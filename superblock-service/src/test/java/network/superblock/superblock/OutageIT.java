@@ -27,14 +27,13 @@ import org.springframework.boot.test.system.OutputCaptureExtension;
 
 /** What the service depends on is away, at its start and between its superblocks. */
 @Timeout(400)
-@Tag("acceptance")
+@Tag("nightly")
 class OutageIT {
 
   private static final String ALL = "/api/v1/superblocks";
 
   /** One history: each part needs what the part before has left. */
   @Test
-  @Tag("nightly")
   void waitsAtItsStartAndPublishesEverySuperblockInTheEnd() {
     try (var fixture = new PublishingFixture(TestNetwork.startWithOwnBroker())) {
       var network = fixture.network;

@@ -15,7 +15,7 @@ import org.junit.jupiter.api.Timeout;
 
 /** The alert rules fire on the metrics that the service reports during a fault. */
 @Timeout(240)
-@Tag("acceptance")
+@Tag("nightly")
 class PublishingAlertsIT {
 
   @AutoClose private final PublishingFixture fixture = new PublishingFixture(TestNetwork.start());

@@ -28,7 +28,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 
 /** The alert rules fire on the metrics that the queue reports during a fault. */
 @Timeout(240)
-@Tag("acceptance")
+@Tag("nightly")
 class QueueAlertsIT {
 
   private final QueueScene scene = QueueScene.shared();

@@ -27,7 +27,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** Postgres answers every question and takes no writes. */
 @Timeout(240)
-@Tag("acceptance")
+@Tag("nightly")
 class ReadOnlyPostgresIT {
 
   @TempDir Path directory;
@@ -65,7 +65,6 @@ class ReadOnlyPostgresIT {
   }
 
   @Test
-  @Tag("nightly")
   void takesNothingWhileItsDatabaseIsSetToReadOnly() {
     try (var network = TestNetwork.start();
         var queue = new ManualRegistry().queue(network, "queue").start()) {

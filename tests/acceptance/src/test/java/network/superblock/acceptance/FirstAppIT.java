@@ -9,6 +9,7 @@ import java.nio.file.Path;
 import java.util.List;
 import network.superblock.acceptance.browser.Browser;
 import network.superblock.acceptance.browser.FirstApp;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
@@ -38,6 +39,7 @@ class FirstAppIT {
   }
 
   @Test
+  @Tag("nightly")
   void theRecipesAndTheForgeTestsRunAndSoDoesTheSdksScriptThroughNginx(@TempDir Path folder)
       throws Exception {
     try (var app = FirstApp.start(network, "script")) {

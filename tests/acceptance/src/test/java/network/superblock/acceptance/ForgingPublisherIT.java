@@ -61,6 +61,7 @@ import org.junit.jupiter.api.io.TempDir;
 @Timeout(400)
 @WholeNetwork
 @Tag(WholeNetwork.UNTIMED)
+@Tag("nightly")
 public class ForgingPublisherIT {
 
   private static final String NETWORK = "test.network";

@@ -16,7 +16,7 @@ import org.junit.jupiter.api.condition.EnabledIfEnvironmentVariable;
 @EnabledIfEnvironmentVariable(
     named = "TEST_REGISTRY",
     matches = ".+",
-    disabledReason = "it needs Docker, a cluster and a registry; see CONTRIBUTING.md")
+    disabledReason = "it needs Docker, a cluster and a registry; see tests/README.md")
 class InstallScriptsIT {
 
   @Test

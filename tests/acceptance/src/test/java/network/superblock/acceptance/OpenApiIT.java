@@ -12,6 +12,7 @@ import network.superblock.api.xt.XtSubmission;
 import network.superblock.devnet.demo.Demo;
 import network.superblock.devnet.setup.Accounts;
 import network.superblock.testkit.RawHttp;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
@@ -55,6 +56,7 @@ class OpenApiIT {
   }
 
   @Test
+  @Tag("nightly")
   void schemathesisFindsNoAnswerThatBreaksTheDocument() throws Exception {
     check(
         "schemathesis",

@@ -52,6 +52,7 @@ import network.superblock.testkit.RunningService;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.DynamicTest;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestFactory;
 import org.junit.jupiter.api.Timeout;
@@ -65,6 +66,7 @@ import org.junit.jupiter.params.provider.CsvSource;
  */
 @WholeNetwork
 @Timeout(300)
+@Tag("nightly")
 class PlanningNodeIT {
 
   private static final DevKey OWNER = Accounts.user(3);

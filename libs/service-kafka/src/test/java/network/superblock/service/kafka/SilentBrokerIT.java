@@ -17,7 +17,7 @@ import org.springframework.boot.kafka.autoconfigure.KafkaProperties;
 
 /** A load balancer without a way to the broker takes connections, and they stay silent for good. */
 @Timeout(180)
-@Tag("acceptance")
+@Tag("nightly")
 class SilentBrokerIT {
 
   @Test

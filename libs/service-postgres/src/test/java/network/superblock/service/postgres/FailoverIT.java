@@ -49,6 +49,7 @@ class FailoverIT {
   }
 
   @Test
+  @Tag("nightly")
   void replacesSilentConnectionsWhateverTheyHeldButLetsASlowStatementRun() {
     try (var service = opened(line.port(), "");
         var direct = opened(PRIMARY.port().number(), "")) {

@@ -16,7 +16,7 @@ import org.junit.jupiter.api.Timeout;
 
 /** Plays the alert rules on the metrics of a real console, before and after it stops. */
 @Timeout(300)
-@Tag("acceptance")
+@Tag("nightly")
 class ConsoleAlertIT {
 
   private static final String ABOUT_CONSOLE = "service='console'";

@@ -31,6 +31,7 @@ import network.superblock.testkit.RawTopics;
 import network.superblock.testkit.RecordedMetrics;
 import network.superblock.testkit.RunningService;
 import org.apache.kafka.clients.producer.ProducerRecord;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
@@ -40,6 +41,7 @@ import org.junit.jupiter.api.io.TempDir;
  */
 @Timeout(600)
 @WholeNetwork
+@Tag("nightly")
 class FirstAlertsIT {
   private static final String ALERTS =
       "SequencerAlarm|DeadLetters|L1Reorged|BalanceLow|ServiceDown|RollupStandsStill|GatewayDown|NoLeader";

@@ -33,7 +33,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /**
- * No stop, crash, pause or partition makes or destroys money. See CONTRIBUTING.md, "The bank test".
+ * No stop, crash, pause or partition makes or destroys money. See tests/README.md, "The bank test".
  */
 @WholeNetwork
 class BankIT {

@@ -76,13 +76,6 @@ class OutageIT {
     payers.forEach(Payer::close);
   }
 
-  /** The short bank test has the other outages. In these two a sequencer waits for an answer. */
-  @ParameterizedTest
-  @EnumSource(names = "KAFKA_PAUSED")
-  void anOutageOfMoreThanASlot(Outage outage) {
-    survives(outage, TestDevnet.SLOT.plusSeconds(1));
-  }
-
   @ParameterizedTest
   @EnumSource
   void anOutageOfThirtySeconds(Outage outage) {

@@ -39,6 +39,7 @@ import org.junit.jupiter.api.Timeout;
  * service has its own process, because a pause of this JVM's collector would make blocks late.
  */
 @WholeNetwork
+@Tag("nightly")
 class FuzzIT {
 
   private static final long MIB = 1024 * 1024;
@@ -63,21 +64,13 @@ class FuzzIT {
     this.network = network;
   }
 
-  @Test
-  @Timeout(400)
-  void survivesFortyRounds() throws Exception {
-    fuzz(27, 40, TIMELY_GAS);
-  }
-
   /** Repeat a run with {@code -Dfuzz.seed=<seed>}. */
   @Test
-  @Tag("nightly")
   @Timeout(3_600)
   void survivesManyRoundsOfANewSeed() throws Exception {
-    fuzz(Long.getLong("fuzz.seed", new Random().nextLong()), 500, 8_000_000);
-  }
-
-  private void fuzz(long seed, int rounds, int mostGas) throws Exception {
+    var seed = Long.getLong("fuzz.seed", new Random().nextLong());
+    var rounds = 500;
+    var mostGas = 8_000_000;
     assumeTrue(Geth.isInstalled(), "geth is missing: CONTRIBUTING.md says how to build it");
     System.out.println("fuzzing with the seed " + seed);
     var fuzzer = new Fuzzer(network, seed, rounds);

@@ -37,6 +37,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Runs xTs on OP rollups, also through kills, late decisions and a rewind. */
+@Tag("nightly")
 class OpStackIT extends OnOpDevnet {
   /** This contract counts its calls. One with an argument reverts unless that is the count. */
   private static final Bytes COUNTER =
@@ -80,7 +81,6 @@ class OpStackIT extends OnOpDevnet {
   }
 
   @Test
-  @Tag("nightly")
   void theFirstAppSwapsInABrowser() throws Exception {
     try (var browser = Browser.start();
         var app = FirstApp.start(network, "op-stack")) {
@@ -136,12 +136,6 @@ class OpStackIT extends OnOpDevnet {
   }
 
   @Test
-  void aSequencerThatIsKilledBeforeItAnswersWithAnXtIncludesIt() {
-    survives("payload-requested", Fault.KILL, Owed.A_COMMITTED_XT);
-  }
-
-  @Test
-  @Tag("nightly")
   void withALimitALateCommitIsPutBackWhileOtherUsersGoOnAndDoctorWarns() {
     decidesLate(0, true);
 
@@ -169,7 +163,6 @@ class OpStackIT extends OnOpDevnet {
         .flatMap(fault -> Stream.of(debts).map(owed -> Arguments.of(call, fault, owed)));
   }
 
-  @Tag("nightly")
   @ParameterizedTest
   @MethodSource("everyFaultAtEveryCall")
   void survives(String call, Fault fault, Owed owed) {
@@ -230,7 +223,6 @@ class OpStackIT extends OnOpDevnet {
   }
 
   /** The decision stays away for this many seconds after a block has gone without the xT. */
-  @Tag("nightly")
   @ParameterizedTest
   @CsvSource({"0, false", "10, true", "10, false", "60, true", "60, false"})
   void decidesLate(int seconds, boolean commits) {
@@ -265,7 +257,6 @@ class OpStackIT extends OnOpDevnet {
     assertEnded(xt, commits);
   }
 
-  @Tag("nightly")
   @ParameterizedTest
   @ValueSource(booleans = {true, false})
   void decidesOneSecondLate(boolean commits) {

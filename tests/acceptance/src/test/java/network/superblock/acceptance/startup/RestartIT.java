@@ -24,6 +24,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 @WholeNetwork
 @Tag(WholeNetwork.UNTIMED)
+@Tag("nightly")
 class RestartIT {
 
   private static final DevKey USER = Accounts.user(0);
@@ -51,7 +52,6 @@ class RestartIT {
 
   @Test
   @Timeout(600)
-  @Tag("nightly")
   void goesOnAfterTheWholeDevnetWasKilled() throws IOException {
     XtId before;
     try (var jvm = ForkedJvm.start(RestartIT.class, data.toString())) {

@@ -30,6 +30,7 @@ class OverloadIT {
     "slow Kafka, 40, 8, 100, 10, 80, 8",
     "slow clients, 60, 8, 200, 10, 40, 12",
   })
+  @Tag("nightly")
   void threeTimesTheCapacityCommitsNearlyAsMuchAsThePeak(
       String machine,
       int build,

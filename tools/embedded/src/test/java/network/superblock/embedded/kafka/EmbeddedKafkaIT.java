@@ -58,6 +58,7 @@ class EmbeddedKafkaIT {
   }
 
   @Test
+  @Tag("nightly")
   void refusesATakenPortAndATakenDirectory() {
     var options = KafkaOptions.keptIn(directory);
     try (var kafka = EmbeddedKafka.start(options)) {

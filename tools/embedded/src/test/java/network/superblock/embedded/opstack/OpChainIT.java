@@ -24,7 +24,7 @@ import org.junit.jupiter.api.io.CleanupMode;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Shows that the chain and its faults work without any of our services. */
-@Tag("acceptance")
+@Tag("nightly")
 class OpChainIT {
   private static final Duration LIMIT = Duration.ofSeconds(90);
   private static final String USER = "0x" + "ab".repeat(20);
@@ -63,7 +63,6 @@ class OpChainIT {
   }
 
   @Test
-  @Tag("nightly")
   void aSavedChainGoesOnAfterItsL1HasRestarted() {
     var saved = NodeOptions.l1(900, OpChain.L1_INTERVAL).keptIn(data.resolve("l1"));
     var heads = new ArrayList<BlockRef>();
@@ -83,7 +82,6 @@ class OpChainIT {
   }
 
   @Test
-  @Tag("nightly")
   void anL1ReorgReplacesBlocksAcrossAFork() {
     var options = OpChainOptions.of(901).keptIn(data).jovianAfter(Duration.ofSeconds(6));
     try (var l1 = OpChain.startL1();
@@ -100,7 +98,6 @@ class OpChainIT {
   }
 
   @Test
-  @Tag("nightly")
   void opConductorChangesTheLeaderWithoutReplacingABlock() {
     try (var l1 = OpChain.startL1();
         var chain = OpChain.start(l1, OpChainOptions.of(901).keptIn(data))) {

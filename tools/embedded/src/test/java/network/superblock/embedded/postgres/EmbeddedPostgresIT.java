@@ -45,6 +45,7 @@ class EmbeddedPostgresIT {
 
   /** The server has three real seconds to say it. */
   @Test
+  @Tag("nightly")
   void saysWhatTheServerSaidWhenItDoesNotStart() throws IOException {
 
     EmbeddedPostgres.start(PostgresOptions.keptIn(directory)).close();

@@ -17,7 +17,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-@Tag("acceptance")
+@Tag("nightly")
 class PostgresKillIT {
 
   private static final Duration LIMIT = Duration.ofSeconds(60);
@@ -38,7 +38,6 @@ class PostgresKillIT {
 
   /** The killed JVM's server may still be running then, on the port and in the directory. */
   @Test
-  @Tag("nightly")
   void startsOnTheSamePortAfterItsJvmWasKilled() throws IOException, SQLException {
     Port port;
     try (var jvm = ForkedJvm.start(PostgresKillIT.class, directory.toString())) {
@@ -54,7 +53,6 @@ class PostgresKillIT {
 
   /** As in a container: root, and no user namespaces to hide it in. */
   @Test
-  @Tag("nightly")
   void runsForRootWithoutUserNamespaces() throws IOException, SQLException {
     assumeThat(System.getProperty("user.name")).isEqualTo("root");
     var programs = Files.createDirectory(directory.resolve("bin"));

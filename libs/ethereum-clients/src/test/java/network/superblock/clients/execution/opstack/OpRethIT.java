@@ -9,7 +9,7 @@ import org.junit.jupiter.api.condition.EnabledIfEnvironmentVariable;
     named = "OP_RETH",
     matches = ".+",
     disabledReason =
-        "OP_RETH names no program, so all OP tests run on op-geth; see CONTRIBUTING.md")
+        "OP_RETH names no program, so all OP tests run on op-geth; see tests/README.md")
 @Tag("acceptance")
 class OpRethIT extends OpRethContract {
 
