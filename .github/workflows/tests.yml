@@ -50,19 +50,17 @@ jobs:
         with: { distribution: temurin, java-version: 25, cache: maven }
       - uses: actions/setup-node@v5
         with: { node-version: 20 }
-      - run: ./mvnw verify -Pacceptance,containers,coverage -Dtest='*Test,!**/acceptance/**'
+      - run: ./mvnw verify -Pacceptance,containers,coverage -Dit.test='*IT,!**/acceptance/**'
       - uses: actions/upload-artifact@v4
         with: { name: coverage, path: tests/coverage/target/site/jacoco-aggregate }
       - if: failure()
         uses: actions/upload-artifact@v4
-        with: { name: containers-reports, path: "**/target/surefire-reports" }
+        with: { name: containers-reports, path: "**/target/*-reports" }
 
-  # The first two tiers for each change, and all three at night or on request.
-  higher-tiers:
+  # The first two tiers.
+  acceptance:
     runs-on: ubuntu-24.04
-    timeout-minutes: 360
-    env:
-      TIER: ${{ contains(fromJSON('["schedule", "workflow_dispatch"]'), github.event_name) && 'nightly' || 'acceptance' }}
+    timeout-minutes: 90
     steps:
       - uses: actions/checkout@v5
       - uses: actions/setup-java@v5
@@ -73,20 +71,60 @@ jobs:
         with: { go-version: stable, cache: false }
       - uses: actions/cache@v4
         with:
-          path: ~/.cache/superblock/geth
-          key: geth-${{ hashFiles('.ci/run') }}
+          path: |
+            ~/.cache/superblock/geth
+            ~/.cache/superblock/op-stack
+          key: programs-${{ hashFiles('.ci/run', 'tools/embedded/src/main/resources/**') }}
+      - run: .ci/run
+      - if: failure()
+        uses: actions/upload-artifact@v4
+        with: { name: acceptance-reports, path: "**/target/*-reports" }
+
+  # The third tier runs at night or on request, with one job for each line of .ci/shards.
+  shards:
+    if: github.event_name == 'schedule' || github.event_name == 'workflow_dispatch'
+    runs-on: ubuntu-24.04
+    outputs:
+      names: ${{ steps.list.outputs.names }}
+    steps:
+      - uses: actions/checkout@v5
+      - id: list
+        run: echo "names=$(awk '!/^#/ { print $1 }' .ci/shards | jq -cRn '[inputs]')" >> "$GITHUB_OUTPUT"
+
+  nightly:
+    needs: shards
+    strategy:
+      fail-fast: false
+      matrix:
+        shard: ${{ fromJSON(needs.shards.outputs.names) }}
+    runs-on: ubuntu-24.04
+    timeout-minutes: 60
+    steps:
+      - uses: actions/checkout@v5
+      - uses: actions/setup-java@v5
+        with: { distribution: temurin, java-version: 25, cache: maven }
+      - uses: actions/setup-node@v5
+        with: { node-version: 20 }
+      - uses: actions/setup-go@v6
+        with: { go-version: stable, cache: false }
+      - uses: actions/cache@v4
+        with:
+          path: |
+            ~/.cache/superblock/geth
+            ~/.cache/superblock/op-stack
+          key: nightly-programs-${{ hashFiles('.ci/run', 'tools/embedded/src/main/resources/**') }}
       - id: kind
-        if: env.TIER == 'nightly'
+        if: matrix.shard == 'install'
         uses: helm/kind-action@v1
         with: { registry: true }
-      - run: .ci/run "$TIER"
+      - run: .ci/run nightly ${{ matrix.shard }}
         env:
           TEST_REGISTRY: ${{ steps.kind.outputs.LOCAL_REGISTRY }}
       - if: failure()
         uses: actions/upload-artifact@v4
-        with: { name: higher-tiers-reports, path: "**/target/surefire-reports" }
+        with: { name: "${{ matrix.shard }}-reports", path: "**/target/*-reports" }
 
-  # The OP tests on the newest release of op-reth. CONTRIBUTING.md says how to set OP_RETH_IMAGE.
+  # The OP tests on the newest release of op-reth. tests/README.md says how to set OP_RETH_IMAGE.
   op-reth:
     runs-on: ubuntu-24.04
     timeout-minutes: 90
@@ -109,7 +147,8 @@ jobs:
           "$RUNNER_TEMP/op-reth" --version
           echo "OP_RETH=$RUNNER_TEMP/op-reth" >> "$GITHUB_ENV"
       - run: OP_VERIFIER=op-geth ./superblock devnet --client op-stack --submit pingpong --exit-after-submit
-      - run: ./mvnw package -pl :acceptance -am -Pacceptance -Dtest='%regex[.*(Op[A-Z].*|ClientCheck|Bank)Test.class]'
+      - run: ./mvnw verify -Pacceptance -Dtest=none -Dit.test='%regex[.*(Op[A-Z].*|ClientCheck|Bank)IT.class]'
+      - run: ./mvnw verify -Pnightly -Dtest=none -Dit.test='OpStackIT#anXt*+aChain*+anL1Reorg*'
       - if: failure()
         uses: actions/upload-artifact@v4
-        with: { name: op-reth-reports, path: "**/target/surefire-reports" }
+        with: { name: op-reth-reports, path: "**/target/*-reports" }
