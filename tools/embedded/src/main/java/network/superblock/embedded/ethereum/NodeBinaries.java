@@ -26,8 +26,7 @@ record NodeBinaries(
 
   Path anvil() {
     var advice = "anvil not found: install Foundry or run npm ci in contracts/";
-    return configured("superblock.anvil")
-        .or(() -> configured("SUPERBLOCK_ANVIL"))
+    return configured("ANVIL")
         .or(() -> onPath("anvil"))
         .or(this::packagedAnvil)
         .orElseThrow(() -> new StartFailedException(advice));

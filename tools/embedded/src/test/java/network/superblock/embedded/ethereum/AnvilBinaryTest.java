@@ -26,7 +26,7 @@ class AnvilBinaryTest {
   @Test
   void refusesASettingThatPointsToNothing() {
     assertThatExceptionOfType(StartFailedException.class)
-        .isThrownBy(() -> search(Map.of("SUPERBLOCK_ANVIL", "/nowhere/anvil")).anvil())
+        .isThrownBy(() -> search(Map.of("ANVIL", "/nowhere/anvil")).anvil())
         .withMessageContaining("no program at /nowhere/anvil");
   }
 
@@ -37,8 +37,7 @@ class AnvilBinaryTest {
     var packaged = program("contracts/node_modules/@foundry-rs/anvil-linux-amd64/bin/anvil");
     var path = directory.resolve("other") + ":" + onPath.getParent();
 
-    assertThat(search(Map.of("superblock.anvil", set.toString(), "PATH", path)).anvil())
-        .isEqualTo(set);
+    assertThat(search(Map.of("ANVIL", set.toString(), "PATH", path)).anvil()).isEqualTo(set);
     assertThat(search(Map.of("PATH", path)).anvil()).isEqualTo(onPath);
     assertThat(search(Map.of()).anvil()).isEqualTo(packaged);
   }
