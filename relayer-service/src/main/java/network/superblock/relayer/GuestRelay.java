@@ -28,7 +28,6 @@ import network.superblock.ethereum.transaction.TransactionDecoding;
 import network.superblock.ethereum.transaction.Wei;
 import network.superblock.protocol.UntrustedText;
 import network.superblock.protocol.binding.WithdrawalSignature;
-import network.superblock.protocol.queue.NonceBook;
 import network.superblock.protocol.queue.RequestLimits;
 import network.superblock.protocol.queue.StatusName;
 import network.superblock.relayer.jsonrpc.RollupNodes;
@@ -211,7 +210,7 @@ final class GuestRelay {
   private Optional<Sponsor.Wrapped> hold(
       String caller, ChainId chain, SignedTransaction signed, long gap) {
     var body = signed.body();
-    require(gap <= NonceBook.MAX_GAP, "nonce too high");
+    require(gap <= RequestLimits.MAX_NONCE_GAP, "nonce too high");
     require(signed.raw().size() <= RequestLimits.MAX_BYTES, "oversized data");
     require(body.gasLimit() >= body.minimumGas(), "intrinsic gas too low");
     require(

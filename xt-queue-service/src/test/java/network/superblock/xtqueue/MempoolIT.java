@@ -37,7 +37,7 @@ import network.superblock.protocol.message.XtWithdrawal;
 import network.superblock.protocol.message.vote.VoteRefusal;
 import network.superblock.protocol.queue.Account;
 import network.superblock.protocol.queue.AccountStates;
-import network.superblock.protocol.queue.NonceBook;
+import network.superblock.protocol.queue.RequestLimits;
 import network.superblock.protocol.queue.StatusName;
 import network.superblock.protocol.scp.SimulationResult;
 import network.superblock.testkit.ProblemAssertions;
@@ -126,7 +126,7 @@ class MempoolIT {
     has(B, 5, GWEI * GWEI);
 
     assertRefused(xt(4), 422, "nonce-too-low");
-    assertRefused(xt(5 + NonceBook.MAX_GAP + 1), 422, "nonce-too-high");
+    assertRefused(xt(5 + RequestLimits.MAX_NONCE_GAP + 1), 422, "nonce-too-high");
     assertRefused(xt(wallet, 5, 0, GWEI - 1, GAS), 422, "fee-too-low");
     assertRefused(xt(wallet, 5, FEE_CAP + 1, FEE_CAP, GAS), 422, "fee-too-low");
     var twice = Wallet.builder(Wallet.LIFETIME);
@@ -134,7 +134,7 @@ class MempoolIT {
     assertRefused(twice.sign(), 422, "nonce-too-low");
     assertRefused(xt(wallet, 5, GWEI, FEE_CAP, 20_000), 422, "gas-too-low");
     assertRefused(xt(wallet, 5, GWEI, FEE_CAP, 4_500_001), 422, "gas-too-high");
-    submit(xt(5 + NonceBook.MAX_GAP));
+    submit(xt(5 + RequestLimits.MAX_NONCE_GAP));
   }
 
   @Test

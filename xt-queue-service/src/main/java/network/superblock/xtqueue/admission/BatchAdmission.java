@@ -13,6 +13,7 @@ import network.superblock.ethereum.ChainId;
 import network.superblock.ethereum.Hash32;
 import network.superblock.protocol.XtId;
 import network.superblock.protocol.message.settlement.ChainPair;
+import network.superblock.protocol.queue.AccountChecks;
 import network.superblock.protocol.queue.AccountStates;
 import network.superblock.protocol.queue.AdmissionRefusal;
 import network.superblock.protocol.queue.Clearance;
@@ -124,8 +125,7 @@ public final class BatchAdmission {
   private Optional<Objection> objectionTo(Request request, boolean isResent, Clearance clearance) {
     var xt = request.xt();
     var objection =
-        request
-            .accounts()
+        new AccountChecks(request.accounts())
             .objectionTo(xt.nonces())
             .or(() -> nonces.objectionTo(xt.nonces(), request.accounts(), isResent));
     // A replacement needs no place of its own.
@@ -134,7 +134,7 @@ public final class BatchAdmission {
     }
     var ofSigners = new TreeMap<Address, Integer>();
     xt.signers().forEach(signer -> ofSigners.put(signer, waitingOfSigners.getOrDefault(signer, 0)));
-    var isVerified = request.accounts().covers(xt.nonces());
+    var isVerified = new AccountChecks(request.accounts()).covers(xt.nonces());
     var waiting = stored.waiting() + entered.size();
     return rules.objectionTo(clearance.isCovered(), isVerified, waiting, ofSigners);
   }
@@ -152,7 +152,7 @@ public final class BatchAdmission {
     xt.signers().forEach(signer -> waitingOfSigners.merge(signer, 1, Integer::sum));
     nonces.replacedBy(xt.nonces()).forEach(old -> replacements.add(new Replacement(old, id)));
 
-    var tip = request.accounts().lowestTip(xt.nonces());
+    var tip = new AccountChecks(request.accounts()).lowestTip(xt.nonces());
     var earned = QueueRank.of(xt.receivedAt(), tip, clearance.isCovered(), rules);
     var rank = nonces.rank(id, xt.nonces(), earned);
     nonces.take(id, xt.nonces());

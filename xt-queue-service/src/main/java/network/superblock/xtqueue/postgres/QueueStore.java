@@ -186,7 +186,7 @@ public final class QueueStore {
             .flatMap(row ->
                 apply(
                     List.of(row), new XtEvent.WithdrawalRequested(row.offeredSlot() != null), now));
-    return locked(work).timeout(TIMEOUT).map(fold -> StatusName.of(fold.entry(id).status()));
+    return locked(work).timeout(TIMEOUT).map(fold -> fold.entry(id).status().statusName());
   }
 
   /** Returns those of the xTs that have a row. */

@@ -28,7 +28,7 @@ public record XtStatusColumns(
     @Nullable Hash32 l1Transaction) {
 
   public static XtStatusColumns of(XtStatus status) {
-    var name = StatusName.of(status);
+    var name = status.statusName();
     return switch (status) {
       case XtStatus.Queued s -> tried(name, s.attempts());
       case XtStatus.Withdrawing s -> tried(name, s.attempts());

@@ -7,7 +7,7 @@ import java.util.Optional;
 import network.superblock.ethereum.ChainId;
 import network.superblock.ethereum.block.BlockRef;
 import network.superblock.protocol.XtId;
-import network.superblock.protocol.sequencer.api.SequencerStatus;
+import network.superblock.protocol.sequencer.client.WaitingTransaction;
 
 /**
  * Where the sequencer stands.
@@ -43,7 +43,7 @@ public record SequencerReport(
     long blocksKeptBack,
     int blocksWithoutVerdict,
     Optional<String> rejection,
-    List<SequencerStatus.WaitingTransaction> waitingTransactions,
+    List<WaitingTransaction> waitingTransactions,
     List<AlarmReport> alarms) {
 
   /**

@@ -5,6 +5,7 @@ import java.util.Optional;
 import network.superblock.ethereum.BlockNumber;
 import network.superblock.protocol.message.RewindReport;
 import network.superblock.protocol.message.block.ChainHead;
+import network.superblock.protocol.message.settlement.Rewinds;
 
 /**
  * The stored facts that the judge needs for a rewind. They are too many to keep in memory.
@@ -18,8 +19,6 @@ import network.superblock.protocol.message.block.ChainHead;
  */
 public record RewindHistory(
     boolean isRepeated, Optional<ChainHead> base, List<Placement> placements, boolean isComplete) {
-  /** A rollup owes at most this many xTs after a rewind, so that they fit into the ledger. */
-  public static final int MAX_LOST_XTS = 10_000;
 
   public RewindHistory {
     placements = List.copyOf(placements);
@@ -41,7 +40,7 @@ public record RewindHistory(
           .map(chain ->
               new Query(
                   common.compareTo(chain.finalized()) < 0 ? chain.finalized() : common,
-                  MAX_LOST_XTS
+                  Rewinds.MAX_LOST_XTS
                       - chain.owed().values().stream()
                           .mapToInt(each -> each.bundle().size())
                           .sum()))

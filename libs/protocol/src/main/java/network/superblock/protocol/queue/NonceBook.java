@@ -22,9 +22,6 @@ import network.superblock.protocol.XtId;
  */
 public final class NonceBook {
 
-  /** This many nonces may be missing before an xT's. Geth's mempool keeps as many behind a gap. */
-  public static final int MAX_GAP = 64;
-
   private static final int REPLACEMENT_PERCENT = 110;
   private static final Duration SHORTEST_WAIT = Duration.ofMillis(100);
   private static final Duration LONGEST_WAIT = Duration.ofSeconds(10);
@@ -94,17 +91,22 @@ public final class NonceBook {
     for (var use : firstOfEachAccount(uses)) {
       var next = accounts.stateOf(use.account()).map(AccountStates.State::nonce);
       if (next.isPresent()
-          && use.nonce() - next.get() - reservedBy(use.account()).nonces() > MAX_GAP) {
+          && use.nonce() - next.get() - reservedBy(use.account()).nonces()
+              > RequestLimits.MAX_NONCE_GAP) {
         return Objection.of(
             AdmissionRefusal.NONCE_TOO_HIGH,
             "More than %d nonces of %s are missing before nonce %d; its next one is %d"
-                .formatted(MAX_GAP, use.account().text(), use.nonce(), next.get()));
+                .formatted(
+                    RequestLimits.MAX_NONCE_GAP, use.account().text(), use.nonce(), next.get()));
       }
     }
-    return accounts.shortfall(
-        uses,
-        account ->
-            reservedBy(account).gasCost().subtract(freed.getOrDefault(account, BigInteger.ZERO)));
+    return new AccountChecks(accounts)
+        .shortfall(
+            uses,
+            account ->
+                reservedBy(account)
+                    .gasCost()
+                    .subtract(freed.getOrDefault(account, BigInteger.ZERO)));
   }
 
   /**

@@ -16,6 +16,9 @@ public final class RequestLimits {
 
   public static final int MAX_TRANSACTIONS_PER_CHAIN = 64;
 
+  /** How many nonces may be missing before an xT's nonce. geth's mempool has the same limit. */
+  public static final int MAX_NONCE_GAP = 64;
+
   private RequestLimits() {}
 
   public static long sizeOf(XtRequest xt) {

@@ -18,24 +18,6 @@ public enum StatusName {
   WITHDRAWN,
   REPLACED;
 
-  public static StatusName of(XtStatus status) {
-    return switch (status) {
-      case XtStatus.Queued _ -> QUEUED;
-      case XtStatus.Withdrawing _ -> WITHDRAWING;
-      case XtStatus.Started _ -> STARTED;
-      case XtStatus.Committed _ -> COMMITTED;
-      case XtStatus.Included _ -> INCLUDED;
-      case XtStatus.Settled _ -> SETTLED;
-      case XtStatus.Published _ -> PUBLISHED;
-      case XtStatus.Finalized _ -> FINALIZED;
-      case XtStatus.Broken _ -> BROKEN;
-      case XtStatus.Aborted _ -> ABORTED;
-      case XtStatus.Expired _ -> EXPIRED;
-      case XtStatus.Withdrawn _ -> WITHDRAWN;
-      case XtStatus.Replaced _ -> REPLACED;
-    };
-  }
-
   /** Says whether only a settlement rollback or a new submission can still change the status. */
   public boolean hasEnded() {
     return switch (this) {

@@ -88,4 +88,23 @@ public sealed interface XtStatus {
 
   /** Another xT has taken one of its nonces with a higher tip. */
   record Replaced() implements XtStatus {}
+
+  /** Returns the name of this status in the API and in the database. */
+  default StatusName statusName() {
+    return switch (this) {
+      case Queued _ -> StatusName.QUEUED;
+      case Withdrawing _ -> StatusName.WITHDRAWING;
+      case Started _ -> StatusName.STARTED;
+      case Committed _ -> StatusName.COMMITTED;
+      case Included _ -> StatusName.INCLUDED;
+      case Settled _ -> StatusName.SETTLED;
+      case Published _ -> StatusName.PUBLISHED;
+      case Finalized _ -> StatusName.FINALIZED;
+      case Broken _ -> StatusName.BROKEN;
+      case Aborted _ -> StatusName.ABORTED;
+      case Expired _ -> StatusName.EXPIRED;
+      case Withdrawn _ -> StatusName.WITHDRAWN;
+      case Replaced _ -> StatusName.REPLACED;
+    };
+  }
 }

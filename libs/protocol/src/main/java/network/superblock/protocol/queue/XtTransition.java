@@ -22,6 +22,6 @@ public record XtTransition(XtEntry xt, XtEvent event, Instant at) {
     if (event instanceof XtEvent.LostOn) {
       return "REWOUND";
     }
-    return StatusName.of(xt.status()).name();
+    return xt.status().statusName().name();
   }
 }

@@ -41,7 +41,6 @@ import network.superblock.protocol.message.XtOffer;
 import network.superblock.protocol.message.XtRequest;
 import network.superblock.protocol.message.block.ChainHead;
 import network.superblock.protocol.message.block.HeadSignature;
-import network.superblock.protocol.message.settlement.L1BlockRef;
 import network.superblock.protocol.message.settlement.Ledger;
 import network.superblock.protocol.message.vote.Ballot;
 import network.superblock.protocol.message.vote.CandidateRef;
@@ -49,7 +48,6 @@ import network.superblock.protocol.message.vote.Decision;
 import network.superblock.protocol.message.vote.Decision.AbortReason;
 import network.superblock.protocol.message.vote.Decision.CountedVote;
 import network.superblock.protocol.message.vote.VoteRefusal;
-import network.superblock.protocol.slot.scheduling.SlotRules;
 
 /** Three rollups, a 12 s slot and what can be said about them. */
 public final class Fixtures {
@@ -58,7 +56,6 @@ public final class Fixtures {
   public static final SlotSchedule SCHEDULE =
       new SlotSchedule(
           GENESIS, Duration.ofSeconds(12), Duration.ofSeconds(8), Duration.ofSeconds(3));
-  public static final SlotRules RULES = rules(20_000);
 
   public static final ChainId A = new ChainId(77777);
   public static final ChainId B = new ChainId(88888);
@@ -69,23 +66,6 @@ public final class Fixtures {
       new VoteRefusal(VoteRefusal.Cause.EXECUTION_FAILED, "execution reverted");
 
   private Fixtures() {}
-
-  static SlotRules rules(int maxUnsettled) {
-    return new SlotRules(
-        SCHEDULE,
-        /* sealGrace= */ Duration.ofMillis(250),
-        maxUnsettled,
-        /* settleAfter= */ Duration.ofMinutes(10),
-        /* patience= */ 25);
-  }
-
-  public static ActiveRollups rollups(ChainId... chains) {
-    var anchors = new TreeMap<ChainId, BlockRef>();
-    for (var chain : chains) {
-      anchors.put(chain, block(chain, 0));
-    }
-    return new ActiveRollups(new L1BlockRef(1, hash("l1")), anchors);
-  }
 
   public static BlockRef block(ChainId chain, long number) {
     return new BlockRef(new BlockNumber(number), hash("block " + number + " of " + chain));

@@ -63,7 +63,8 @@ class PublisherHistoryTest {
 
     private final PublisherWorld world =
         new PublisherWorld(
-            Fixtures.RULES, _ -> Optional.of(Fixtures.rollups(CHAINS.toArray(ChainId[]::new))));
+            SlotFixtures.RULES,
+            _ -> Optional.of(SlotFixtures.rollups(CHAINS.toArray(ChainId[]::new))));
     private final SortedMap<ChainId, TestRollup> rollups = new TreeMap<>();
     private final Random random;
     private final SortedMap<XtId, XtRequest> xts = new TreeMap<>();
@@ -230,7 +231,8 @@ class PublisherHistoryTest {
         state = SlotLogApplier.fold(state, record);
       }
       var from = last.opening().inputs();
-      var leader = new SlotDriver(Fixtures.RULES, _ -> Optional.empty(), state, from, world.now());
+      var leader =
+          new SlotDriver(SlotFixtures.RULES, _ -> Optional.empty(), state, from, world.now());
       for (var i = Math.toIntExact(PublisherWorld.next(from)); i < world.inputs.size(); i++) {
         leader.read(
             new InputRead(new Term(0), PublisherWorld.PARTITION, i, world.inputs.get(i)),

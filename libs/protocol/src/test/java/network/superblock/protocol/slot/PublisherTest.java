@@ -2,7 +2,6 @@ package network.superblock.protocol.slot;
 
 import static network.superblock.protocol.slot.Fixtures.A;
 import static network.superblock.protocol.slot.Fixtures.B;
-import static network.superblock.protocol.slot.Fixtures.RULES;
 import static network.superblock.protocol.slot.Fixtures.SCHEDULE;
 import static network.superblock.protocol.slot.Fixtures.aborts;
 import static network.superblock.protocol.slot.Fixtures.accepted;
@@ -13,6 +12,7 @@ import static network.superblock.protocol.slot.Fixtures.offer;
 import static network.superblock.protocol.slot.Fixtures.startSc;
 import static network.superblock.protocol.slot.Fixtures.votesFor;
 import static network.superblock.protocol.slot.Fixtures.xt;
+import static network.superblock.protocol.slot.SlotFixtures.RULES;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -44,7 +44,7 @@ class PublisherTest {
   private static final XtRequest AB = xt("ab", A, B);
 
   private final PublisherWorld world =
-      new PublisherWorld(RULES, _ -> Optional.of(Fixtures.rollups(A, B)));
+      new PublisherWorld(RULES, _ -> Optional.of(SlotFixtures.rollups(A, B)));
 
   /** One replica leads, and an xT is being voted on. */
   private PublisherWorld.Replica voting() {

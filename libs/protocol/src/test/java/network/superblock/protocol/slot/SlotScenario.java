@@ -41,7 +41,7 @@ public final class SlotScenario {
   }
 
   public SlotScenario opens(Slot slot, ChainId... chains) {
-    return when(new SlotDue(slot, Fixtures.rollups(chains), InputOffsets.NONE));
+    return when(new SlotDue(slot, SlotFixtures.rollups(chains), InputOffsets.NONE));
   }
 
   public SlotScenario at(Instant next) {

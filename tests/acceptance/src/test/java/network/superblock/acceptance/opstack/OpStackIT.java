@@ -27,7 +27,7 @@ import network.superblock.devnet.setup.ChainSetup;
 import network.superblock.embedded.opstack.OpChain;
 import network.superblock.ethereum.Bytes;
 import network.superblock.protocol.message.XtRequest;
-import network.superblock.protocol.sequencer.api.SequencerStatus;
+import network.superblock.protocol.sequencer.client.WaitingTransaction;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -249,7 +249,7 @@ class OpStackIT extends OnOpDevnet {
           sleep(Duration.ofSeconds(seconds));
           assertThat(client.blockOf(hashOf(rival))).isEmpty();
           assertThat(sequencerOfA.status().waitingTransactions())
-              .extracting(SequencerStatus.WaitingTransaction::account)
+              .extracting(WaitingTransaction::account)
               .containsExactly(counter);
         });
 

@@ -15,6 +15,9 @@ import network.superblock.protocol.message.block.LostBundle;
  * @param lost the outstanding xTs that were in a dropped block
  */
 public record Rewinds(long count, Slot last, SortedMap<InstanceId, LostBundle> lost) {
+  /** A rollup owes at most this many xTs after a rewind, so that they fit into the ledger. */
+  public static final int MAX_LOST_XTS = 10_000;
+
   public static final Rewinds NONE = new Rewinds(0, new Slot(0), Collections.emptySortedMap());
 
   public Rewinds {

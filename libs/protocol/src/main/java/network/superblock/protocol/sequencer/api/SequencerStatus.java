@@ -4,11 +4,10 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
-import network.superblock.ethereum.Address;
-import network.superblock.ethereum.Hash32;
 import network.superblock.ethereum.block.BlockRef;
 import network.superblock.protocol.XtId;
 import network.superblock.protocol.message.BlockVerdict.Rejected;
+import network.superblock.protocol.sequencer.client.WaitingTransaction;
 
 /**
  * The sequencer's status, for operators.
@@ -36,13 +35,6 @@ public record SequencerStatus(
     int unjudged,
     Optional<Rejected> rejection,
     List<WaitingTransaction> waiting) {
-
-  /**
-   * A transaction that could change the run of the xT in doubt.
-   *
-   * @param account the contract or sender that it shares with the xT
-   */
-  public record WaitingTransaction(Hash32 hash, Address account) {}
 
   public SequencerStatus {
     outstanding = List.copyOf(outstanding);

@@ -20,11 +20,11 @@ import network.superblock.protocol.sequencer.api.SequencerInput.PayloadRequested
 import network.superblock.protocol.sequencer.api.SequencerState;
 import network.superblock.protocol.sequencer.api.SequencerState.BuildingLocked;
 import network.superblock.protocol.sequencer.api.SequencerState.WaitReason;
-import network.superblock.protocol.sequencer.api.SequencerStatus;
 import network.superblock.protocol.sequencer.client.BlockAttributes;
 import network.superblock.protocol.sequencer.client.ClientAnswer;
 import network.superblock.protocol.sequencer.client.ClientCommand;
 import network.superblock.protocol.sequencer.client.ClientCommand.Build;
+import network.superblock.protocol.sequencer.client.WaitingTransaction;
 import network.superblock.protocol.sequencer.voting.BundleParticipation.Unanswered;
 
 /**
@@ -184,7 +184,7 @@ public interface RollupBlocks {
   }
 
   /** Lists the users' transactions that stay out of blocks while a vote is in doubt. */
-  default List<SequencerStatus.WaitingTransaction> waiting() {
+  default List<WaitingTransaction> waiting() {
     return List.of();
   }
 

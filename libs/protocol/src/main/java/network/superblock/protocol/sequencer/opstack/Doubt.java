@@ -12,7 +12,6 @@ import network.superblock.ethereum.hash.Keccak256;
 import network.superblock.protocol.XtId;
 import network.superblock.protocol.message.L2Block;
 import network.superblock.protocol.sequencer.api.SequencerRules;
-import network.superblock.protocol.sequencer.api.SequencerStatus;
 import network.superblock.protocol.sequencer.client.ClientAnswer;
 import network.superblock.protocol.sequencer.client.ClientAnswer.Built;
 import network.superblock.protocol.sequencer.client.ClientAnswer.Traced;
@@ -24,6 +23,7 @@ import network.superblock.protocol.sequencer.client.ClientCommand.Pool;
 import network.superblock.protocol.sequencer.client.ClientCommand.Repeat;
 import network.superblock.protocol.sequencer.client.ClientCommand.Trace;
 import network.superblock.protocol.sequencer.client.Footprint;
+import network.superblock.protocol.sequencer.client.WaitingTransaction;
 
 /**
  * Keeps a bundle possible whose vote has no answer, while the rollup goes on. For each block it
@@ -85,11 +85,10 @@ final class Doubt {
     return changedIn.map(block::equals).orElse(true);
   }
 
-  List<SequencerStatus.WaitingTransaction> waiting() {
+  List<WaitingTransaction> waiting() {
     return waiting.entrySet().stream()
         .limit(SHOWN)
-        .map(it ->
-            new SequencerStatus.WaitingTransaction(Keccak256.hash(it.getKey()), it.getValue()))
+        .map(it -> new WaitingTransaction(Keccak256.hash(it.getKey()), it.getValue()))
         .toList();
   }
 

@@ -36,7 +36,6 @@ import network.superblock.protocol.sequencer.api.SequencerRules;
 import network.superblock.protocol.sequencer.api.SequencerState;
 import network.superblock.protocol.sequencer.api.SequencerState.BuildingLocked;
 import network.superblock.protocol.sequencer.api.SequencerState.WaitReason;
-import network.superblock.protocol.sequencer.api.SequencerStatus;
 import network.superblock.protocol.sequencer.chain.BlockOutbox;
 import network.superblock.protocol.sequencer.chain.NextBlock;
 import network.superblock.protocol.sequencer.chain.OutstandingXts;
@@ -50,6 +49,7 @@ import network.superblock.protocol.sequencer.client.ClientCommand.Build;
 import network.superblock.protocol.sequencer.client.ClientCommand.ReadBlock;
 import network.superblock.protocol.sequencer.client.ClientCommand.Repeat;
 import network.superblock.protocol.sequencer.client.OpAttributes;
+import network.superblock.protocol.sequencer.client.WaitingTransaction;
 import network.superblock.protocol.sequencer.voting.BundleParticipation.Inherited;
 import network.superblock.protocol.sequencer.voting.BundleParticipation.Withdrawn;
 
@@ -329,7 +329,7 @@ public final class OpBlocks implements RollupBlocks {
   }
 
   @Override
-  public List<SequencerStatus.WaitingTransaction> waiting() {
+  public List<WaitingTransaction> waiting() {
     return planner.waiting();
   }
 

@@ -11,9 +11,9 @@ import network.superblock.protocol.sequencer.api.SequencerInput.PayloadRequested
 import network.superblock.protocol.sequencer.api.SequencerRules;
 import network.superblock.protocol.sequencer.api.SequencerState;
 import network.superblock.protocol.sequencer.api.SequencerState.BuildingLocked;
-import network.superblock.protocol.sequencer.api.SequencerStatus;
 import network.superblock.protocol.sequencer.chain.NextBlock;
 import network.superblock.protocol.sequencer.client.BlockAttributes;
+import network.superblock.protocol.sequencer.client.WaitingTransaction;
 import network.superblock.protocol.sequencer.voting.BundleParticipation.Withdrawn;
 
 /** Chooses what an OP rollup's next block holds, from what the chain owes and what is in doubt. */
@@ -88,7 +88,7 @@ final class OpPlanner {
                 block.includedXts().stream().dropWhile(xt -> !xt.equals(vote.xt())).toList()));
   }
 
-  List<SequencerStatus.WaitingTransaction> waiting() {
+  List<WaitingTransaction> waiting() {
     return doubt.filter(it -> !it.hasChanged()).map(Doubt::waiting).orElse(List.of());
   }
 

@@ -7,13 +7,13 @@ import java.util.TreeSet;
 import network.superblock.ethereum.ChainId;
 import network.superblock.protocol.InstanceId;
 import network.superblock.protocol.Slot;
-import network.superblock.protocol.block.RewindHistory;
 import network.superblock.protocol.mailbox.PairRoots;
 import network.superblock.protocol.message.BlockVerdict;
 import network.superblock.protocol.message.block.LostBundle;
 import network.superblock.protocol.message.block.PairChanges;
 import network.superblock.protocol.message.settlement.ChainPair;
 import network.superblock.protocol.message.settlement.CommittedBundle;
+import network.superblock.protocol.message.settlement.Rewinds;
 import network.superblock.protocol.message.settlement.RollupLedger;
 
 /**
@@ -22,7 +22,7 @@ import network.superblock.protocol.message.settlement.RollupLedger;
  */
 public final class LedgerVerdicts {
   /** The ledger lists at most this many lost xTs of all rollups, so that it fits into a record. */
-  private static final int MAX_LOST_XTS = 2 * RewindHistory.MAX_LOST_XTS;
+  private static final int MAX_LOST_XTS = 2 * Rewinds.MAX_LOST_XTS;
 
   private LedgerVerdicts() {}
 

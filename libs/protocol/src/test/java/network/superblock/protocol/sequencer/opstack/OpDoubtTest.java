@@ -13,8 +13,8 @@ import network.superblock.protocol.sequencer.TestClient;
 import network.superblock.protocol.sequencer.TestRollup;
 import network.superblock.protocol.sequencer.api.PayloadAnswer;
 import network.superblock.protocol.sequencer.api.SequencerInput;
-import network.superblock.protocol.sequencer.api.SequencerStatus;
 import network.superblock.protocol.sequencer.client.Footprint;
+import network.superblock.protocol.sequencer.client.WaitingTransaction;
 import org.junit.jupiter.api.Test;
 
 /** An OP rollup with a max-block-delay goes on while its vote on the xT "a" has no answer. */
@@ -114,7 +114,7 @@ class OpDoubtTest {
     node.client.offer("third");
     assertThat(node.makeBlock()).isEqualTo("third");
     assertThat(rollup.status().waiting())
-        .extracting(SequencerStatus.WaitingTransaction::account)
+        .extracting(WaitingTransaction::account)
         .containsExactly(TestClient.addressOf("pool"));
 
     rollup.commit("a");

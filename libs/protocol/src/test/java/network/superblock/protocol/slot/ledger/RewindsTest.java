@@ -3,7 +3,6 @@ package network.superblock.protocol.slot.ledger;
 import static network.superblock.protocol.slot.Fixtures.A;
 import static network.superblock.protocol.slot.Fixtures.B;
 import static network.superblock.protocol.slot.Fixtures.C;
-import static network.superblock.protocol.slot.Fixtures.RULES;
 import static network.superblock.protocol.slot.Fixtures.SCHEDULE;
 import static network.superblock.protocol.slot.Fixtures.SLOT;
 import static network.superblock.protocol.slot.Fixtures.accepts;
@@ -13,6 +12,7 @@ import static network.superblock.protocol.slot.Fixtures.hash;
 import static network.superblock.protocol.slot.Fixtures.instance;
 import static network.superblock.protocol.slot.Fixtures.votesFor;
 import static network.superblock.protocol.slot.Fixtures.xt;
+import static network.superblock.protocol.slot.SlotFixtures.RULES;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.util.ArrayList;

@@ -11,8 +11,8 @@ import static network.superblock.protocol.slot.Fixtures.commits;
 import static network.superblock.protocol.slot.Fixtures.hash;
 import static network.superblock.protocol.slot.Fixtures.head;
 import static network.superblock.protocol.slot.Fixtures.instance;
-import static network.superblock.protocol.slot.Fixtures.rollups;
 import static network.superblock.protocol.slot.Fixtures.xt;
+import static network.superblock.protocol.slot.SlotFixtures.rollups;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.util.List;
@@ -33,7 +33,7 @@ import network.superblock.protocol.message.SlotRecord.Outcome;
 import network.superblock.protocol.message.SlotRecord.SlotClosed;
 import network.superblock.protocol.message.XtRequest;
 import network.superblock.protocol.message.vote.Decision;
-import network.superblock.protocol.slot.Fixtures;
+import network.superblock.protocol.slot.SlotFixtures;
 import network.superblock.protocol.superblock.Superblock;
 import org.junit.jupiter.api.Test;
 
@@ -69,7 +69,7 @@ class SettlementCutTest {
 
   private SlotClosed seal(Slot slot) {
     ledger = ledger.sealed(slot);
-    var closed = SettlementCut.close(ledger, SETTLE_AFTER, Fixtures.RULES.patience());
+    var closed = SettlementCut.close(ledger, SETTLE_AFTER, SlotFixtures.RULES.patience());
     ledger = ledger.closed(closed);
     return closed;
   }

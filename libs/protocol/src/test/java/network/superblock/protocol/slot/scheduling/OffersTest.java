@@ -23,6 +23,7 @@ import network.superblock.protocol.message.SlotRecord.StartSc;
 import network.superblock.protocol.message.XtRequest;
 import network.superblock.protocol.message.XtWithdrawal;
 import network.superblock.protocol.slot.Fixtures;
+import network.superblock.protocol.slot.SlotFixtures;
 import network.superblock.protocol.slot.SlotScenario;
 import org.junit.jupiter.api.Test;
 
@@ -35,7 +36,7 @@ class OffersTest {
   private static final XtRequest CD = xt("cd", C, D);
   private static final XtRequest ALL = xt("all", A, B, C, D);
 
-  private final SlotScenario leader = SlotScenario.opened(Fixtures.RULES, A, B, C, D);
+  private final SlotScenario leader = SlotScenario.opened(SlotFixtures.RULES, A, B, C, D);
 
   @Test
   void startsAnOfferAsItIs() {
