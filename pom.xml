@@ -271,7 +271,7 @@
         <artifactId>testkit</artifactId>
         <version>${project.version}</version>
       </dependency>
-      <!-- The libraries' test fixtures. -->
+      <!-- Test fixtures that other modules use. -->
       <dependency>
         <groupId>network.superblock</groupId>
         <artifactId>ethereum-types</artifactId>
@@ -317,6 +317,12 @@
       <dependency>
         <groupId>network.superblock</groupId>
         <artifactId>preconfirmation</artifactId>
+        <version>${project.version}</version>
+        <type>test-jar</type>
+      </dependency>
+      <dependency>
+        <groupId>network.superblock</groupId>
+        <artifactId>slot-service</artifactId>
         <version>${project.version}</version>
         <type>test-jar</type>
       </dependency>

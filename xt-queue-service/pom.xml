@@ -79,6 +79,18 @@
       <artifactId>spring-boot-starter-webflux-test</artifactId>
       <scope>test</scope>
     </dependency>
+    <!-- The tests take the slot topic's records from the real state machine instead of imitating it. -->
+    <dependency>
+      <groupId>network.superblock</groupId>
+      <artifactId>slot-service</artifactId>
+      <scope>test</scope>
+    </dependency>
+    <dependency>
+      <groupId>network.superblock</groupId>
+      <artifactId>slot-service</artifactId>
+      <type>test-jar</type>
+      <scope>test</scope>
+    </dependency>
   </dependencies>
 
   <build>

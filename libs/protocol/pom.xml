@@ -13,16 +13,12 @@
 
   <artifactId>protocol</artifactId>
   <name>Superblock :: protocol</name>
-  <description>What the network decides, as pure functions. Depends on nothing that does I/O.</description>
+  <description>What the parties must agree on: messages, validity, binding and time. It does no I/O.</description>
 
   <dependencies>
     <dependency>
       <groupId>network.superblock</groupId>
       <artifactId>ethereum-types</artifactId>
-    </dependency>
-    <dependency>
-      <groupId>org.pcollections</groupId>
-      <artifactId>pcollections</artifactId>
     </dependency>
     <dependency>
       <groupId>network.superblock</groupId>

@@ -24,7 +24,23 @@
   <dependencies>
     <dependency>
       <groupId>network.superblock</groupId>
-      <artifactId>protocol</artifactId>
+      <artifactId>slot-service</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>network.superblock</groupId>
+      <artifactId>sequencer-service</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>network.superblock</groupId>
+      <artifactId>xt-queue-service</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>network.superblock</groupId>
+      <artifactId>block-store-service</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>network.superblock</groupId>
+      <artifactId>superblock-service</artifactId>
     </dependency>
   </dependencies>
 </project>

@@ -87,6 +87,22 @@
       <!-- Not for the devnet, which writes logs. -->
       <optional>true</optional>
     </dependency>
+    <!-- replay runs the slot service's domain classes, which need only pcollections. -->
+    <dependency>
+      <groupId>network.superblock</groupId>
+      <artifactId>slot-service</artifactId>
+      <optional>true</optional>
+      <exclusions>
+        <exclusion>
+          <groupId>*</groupId>
+          <artifactId>*</artifactId>
+        </exclusion>
+      </exclusions>
+    </dependency>
+    <dependency>
+      <groupId>org.pcollections</groupId>
+      <artifactId>pcollections</artifactId>
+    </dependency>
 
     <dependency>
       <groupId>network.superblock</groupId>
@@ -96,6 +112,12 @@
     <dependency>
       <groupId>org.awaitility</groupId>
       <artifactId>awaitility</artifactId>
+      <scope>test</scope>
+    </dependency>
+    <dependency>
+      <groupId>network.superblock</groupId>
+      <artifactId>protocol</artifactId>
+      <type>test-jar</type>
       <scope>test</scope>
     </dependency>
   </dependencies>

@@ -6,11 +6,11 @@ import java.util.Map;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import network.superblock.blockstore.domain.ChainEffect;
+import network.superblock.blockstore.domain.ChainInput;
+import network.superblock.blockstore.domain.ChainState;
 import network.superblock.ethereum.ChainId;
 import network.superblock.protocol.Step;
-import network.superblock.protocol.block.ChainEffect;
-import network.superblock.protocol.block.ChainInput;
-import network.superblock.protocol.block.ChainState;
 
 /**
  * Holds the state of every rollup's chain, and steps it with the rollup's judge. It stores and

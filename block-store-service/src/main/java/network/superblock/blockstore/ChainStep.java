@@ -4,13 +4,13 @@ import java.time.Instant;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import network.superblock.blockstore.domain.ChainEffect;
+import network.superblock.blockstore.domain.ChainInput;
+import network.superblock.blockstore.domain.ChainInput.Sent;
+import network.superblock.blockstore.domain.ChainState;
 import network.superblock.ethereum.ChainId;
 import network.superblock.ethereum.Hash32;
 import network.superblock.protocol.Step;
-import network.superblock.protocol.block.ChainEffect;
-import network.superblock.protocol.block.ChainInput;
-import network.superblock.protocol.block.ChainInput.Sent;
-import network.superblock.protocol.block.ChainState;
 
 /** What one rollup's judge made of a batch of inputs. */
 record ChainStep(ChainState before, List<ChainInput> inputs, Step<ChainState, ChainEffect> step) {

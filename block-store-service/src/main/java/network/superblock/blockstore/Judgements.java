@@ -1,7 +1,7 @@
 package network.superblock.blockstore;
 
 import java.util.List;
-import network.superblock.protocol.block.Placement;
+import network.superblock.blockstore.domain.Placement;
 import network.superblock.protocol.message.BlockVerdict;
 
 /**

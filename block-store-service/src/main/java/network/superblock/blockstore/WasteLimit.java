@@ -2,10 +2,10 @@ package network.superblock.blockstore;
 
 import java.time.InstantSource;
 import java.util.Optional;
+import network.superblock.blockstore.domain.ChainEffect;
+import network.superblock.blockstore.domain.ChainState;
+import network.superblock.blockstore.domain.RollupAllowances;
 import network.superblock.ethereum.ChainId;
-import network.superblock.protocol.block.ChainEffect;
-import network.superblock.protocol.block.ChainState;
-import network.superblock.protocol.block.RollupAllowances;
 import network.superblock.protocol.message.CandidateBlock;
 import network.superblock.protocol.message.FinalityReport;
 import network.superblock.protocol.message.L2Block;

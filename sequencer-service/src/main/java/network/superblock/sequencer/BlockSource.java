@@ -3,10 +3,10 @@ package network.superblock.sequencer;
 import java.time.Instant;
 import java.util.function.BiConsumer;
 import network.superblock.ethereum.block.BlockRef;
-import network.superblock.protocol.sequencer.api.PayloadAnswer;
-import network.superblock.protocol.sequencer.api.SequencerAlert;
-import network.superblock.protocol.sequencer.api.SequencerInput;
-import network.superblock.protocol.sequencer.client.ClientAnswer.HeadIs;
+import network.superblock.sequencer.domain.api.PayloadAnswer;
+import network.superblock.sequencer.domain.api.SequencerAlert;
+import network.superblock.sequencer.domain.api.SequencerInput;
+import network.superblock.sequencer.domain.client.ClientAnswer.HeadIs;
 
 /**
  * Tells one run of the sequencer when blocks are due and what their attributes are. It is our own

@@ -13,7 +13,7 @@ import network.superblock.ethereum.Address;
 import network.superblock.ethereum.signature.Signer;
 import network.superblock.ethereum.transaction.Wei;
 import network.superblock.protocol.planning.LegPolicy;
-import network.superblock.protocol.sequencer.clock.BlockClock;
+import network.superblock.sequencer.domain.standalone.BlockClock;
 import network.superblock.sequencer.proxy.OpStackProperties;
 import network.superblock.service.settings.AccountKey;
 import network.superblock.service.settings.SignerProperties;

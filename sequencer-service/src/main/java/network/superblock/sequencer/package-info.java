@@ -1,5 +1,5 @@
 /**
- * Runs {@link network.superblock.protocol.sequencer.Sequencer} for one rollup. The service has no
+ * Runs {@link network.superblock.sequencer.domain.Sequencer} for one rollup. The service has no
  * database; it recovers from Kafka, its execution client and a few files.
  *
  * <p>{@code SequencerLoop} gives the sequencer one input at a time, on the inbox's thread. Slow

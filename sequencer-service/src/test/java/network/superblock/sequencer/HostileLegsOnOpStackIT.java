@@ -23,9 +23,9 @@ import network.superblock.protocol.message.vote.VoteRefusal;
 import network.superblock.protocol.planning.LegPolicy;
 import network.superblock.protocol.scp.LegBudget;
 import network.superblock.protocol.scp.SimulationResult;
-import network.superblock.protocol.sequencer.client.ClientAnswer;
-import network.superblock.protocol.sequencer.client.ClientCommand;
 import network.superblock.sequencer.building.BlockBuilder;
+import network.superblock.sequencer.domain.client.ClientAnswer;
+import network.superblock.sequencer.domain.client.ClientCommand;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 

@@ -13,7 +13,7 @@ import network.superblock.clients.execution.ExecutionClient;
 import network.superblock.clients.execution.Payload;
 import network.superblock.clients.execution.rpc.Hex;
 import network.superblock.jsonrpc.JsonRpcClient;
-import network.superblock.protocol.sequencer.client.BlockAttributes;
+import network.superblock.protocol.block.BlockAttributes;
 import network.superblock.sequencer.calls.SecondClient;
 import network.superblock.testkit.TestNetwork;
 import org.junit.jupiter.api.Tag;

@@ -29,25 +29,25 @@ import network.superblock.protocol.InstanceId;
 import network.superblock.protocol.SequenceNumber;
 import network.superblock.protocol.Slot;
 import network.superblock.protocol.XtId;
+import network.superblock.protocol.block.BlockAttributes;
 import network.superblock.protocol.mailbox.MailboxAccess;
 import network.superblock.protocol.mailbox.MailboxHeader;
 import network.superblock.protocol.mailbox.MailboxMessage;
 import network.superblock.protocol.planning.AnnouncedBlock;
 import network.superblock.protocol.planning.LegPolicy;
-import network.superblock.protocol.planning.Planner;
 import network.superblock.protocol.planning.Round;
 import network.superblock.protocol.planning.SimulatedLeg;
-import network.superblock.protocol.scp.Leg;
 import network.superblock.protocol.scp.LegBudget;
 import network.superblock.protocol.scp.SimulationResult;
-import network.superblock.protocol.sequencer.client.BlockAttributes;
-import network.superblock.protocol.sequencer.client.ClientAnswer;
-import network.superblock.protocol.sequencer.client.ClientCommand;
-import network.superblock.protocol.sequencer.client.TopXt;
 import network.superblock.sequencer.building.BlockBuilder;
 import network.superblock.sequencer.building.TrialRunner;
+import network.superblock.sequencer.domain.client.ClientAnswer;
+import network.superblock.sequencer.domain.client.ClientCommand;
+import network.superblock.sequencer.domain.client.Leg;
+import network.superblock.sequencer.domain.client.TopXt;
 import network.superblock.service.clock.ManualClock;
 import network.superblock.service.simulation.SimulateLegRequest;
+import network.superblock.xtqueue.domain.scheduler.planning.Planner;
 
 /** Runs legs on a real client, in trials and in simulations. The clock stands still. */
 final class TestLegs {

@@ -5,7 +5,7 @@ import java.time.Instant;
 import java.util.List;
 import network.superblock.messages.log.SlotEntry;
 import network.superblock.protocol.message.SlotRecord;
-import network.superblock.protocol.slot.PublisherInput;
+import network.superblock.slot.domain.PublisherInput;
 
 /** An input in the replica's inbox. */
 public sealed interface SlotInput {

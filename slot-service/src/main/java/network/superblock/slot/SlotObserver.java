@@ -3,10 +3,10 @@ package network.superblock.slot;
 import java.time.Duration;
 import java.util.List;
 import network.superblock.messages.log.SlotEntry;
-import network.superblock.protocol.leadership.LeadershipState;
 import network.superblock.protocol.message.ProtocolMessage;
 import network.superblock.protocol.message.SlotRecord;
-import network.superblock.protocol.slot.SlotState;
+import network.superblock.slot.domain.SlotState;
+import network.superblock.slot.domain.leadership.LeadershipState;
 
 /** Watches a replica at work, from the replica's own thread. */
 public interface SlotObserver {

@@ -2,8 +2,8 @@ package network.superblock.slot;
 
 import java.time.Duration;
 import network.superblock.protocol.SlotSchedule;
-import network.superblock.protocol.leadership.LeadershipRules;
-import network.superblock.protocol.slot.scheduling.SlotRules;
+import network.superblock.slot.domain.leadership.LeadershipRules;
+import network.superblock.slot.domain.scheduling.SlotRules;
 import org.springframework.boot.context.properties.ConfigurationProperties;
 import org.springframework.boot.context.properties.bind.DefaultValue;
 

@@ -24,7 +24,7 @@ import network.superblock.protocol.RollupKind;
 import network.superblock.protocol.Slot;
 import network.superblock.protocol.XtId;
 import network.superblock.protocol.queue.XtTraffic;
-import network.superblock.testkit.ManualPublisher;
+import network.superblock.slot.domain.ManualPublisher;
 import network.superblock.testkit.ProblemAssertions;
 import network.superblock.testkit.RunningService;
 import network.superblock.testkit.TestL1;

@@ -49,7 +49,7 @@ import network.superblock.protocol.message.settlement.CommittedBundle;
 import network.superblock.protocol.message.settlement.RollupLedger;
 import network.superblock.protocol.message.vote.Ballot;
 import network.superblock.protocol.message.vote.VoteRefusal;
-import network.superblock.testkit.ManualPublisher;
+import network.superblock.slot.domain.ManualPublisher;
 import network.superblock.testkit.TestNetwork;
 import org.apache.kafka.clients.consumer.KafkaConsumer;
 import org.apache.kafka.common.TopicPartition;

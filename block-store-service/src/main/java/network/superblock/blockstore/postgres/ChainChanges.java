@@ -5,14 +5,14 @@ import java.util.Collection;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import network.superblock.blockstore.domain.BundleProgress;
+import network.superblock.blockstore.domain.ChainState;
+import network.superblock.blockstore.domain.ChainState.Executing;
+import network.superblock.blockstore.domain.ChainState.Known;
 import network.superblock.ethereum.ChainId;
 import network.superblock.protocol.InstanceId;
 import network.superblock.protocol.SequenceNumber;
 import network.superblock.protocol.Slot;
-import network.superblock.protocol.block.BundleProgress;
-import network.superblock.protocol.block.ChainState;
-import network.superblock.protocol.block.ChainState.Executing;
-import network.superblock.protocol.block.ChainState.Known;
 
 /** The rows in which the rollups' current states differ from the stored ones. */
 public final class ChainChanges {

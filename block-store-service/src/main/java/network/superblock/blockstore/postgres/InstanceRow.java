@@ -3,6 +3,8 @@ package network.superblock.blockstore.postgres;
 import static java.util.Objects.requireNonNull;
 
 import java.time.Instant;
+import network.superblock.blockstore.domain.BundleProgress;
+import network.superblock.blockstore.domain.ChainInput.CandidateSent;
 import network.superblock.ethereum.ChainId;
 import network.superblock.ethereum.Hash32;
 import network.superblock.protocol.InstanceId;
@@ -10,8 +12,6 @@ import network.superblock.protocol.SequenceNumber;
 import network.superblock.protocol.Slot;
 import network.superblock.protocol.Term;
 import network.superblock.protocol.VoteNumber;
-import network.superblock.protocol.block.BundleProgress;
-import network.superblock.protocol.block.ChainInput.CandidateSent;
 import network.superblock.protocol.message.BlockVerdict.CandidateAccepted;
 import network.superblock.protocol.message.BlockVerdict.CheckedBy;
 import network.superblock.protocol.message.CandidateBlock;

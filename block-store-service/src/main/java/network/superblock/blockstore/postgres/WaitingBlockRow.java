@@ -1,12 +1,12 @@
 package network.superblock.blockstore.postgres;
 
 import java.time.Instant;
+import network.superblock.blockstore.domain.ChainInput.BlockSent;
+import network.superblock.blockstore.domain.ChainInput.CandidateSent;
+import network.superblock.blockstore.domain.ChainInput.Sent;
 import network.superblock.ethereum.ChainId;
 import network.superblock.ethereum.Hash32;
 import network.superblock.protocol.Term;
-import network.superblock.protocol.block.ChainInput.BlockSent;
-import network.superblock.protocol.block.ChainInput.CandidateSent;
-import network.superblock.protocol.block.ChainInput.Sent;
 import network.superblock.protocol.message.CandidateBlock;
 import network.superblock.protocol.message.L2Block;
 import network.superblock.protocol.message.ProtocolMessage;

@@ -14,8 +14,8 @@ import network.superblock.ethereum.block.ContractLog;
 import network.superblock.protocol.NetworkId;
 import network.superblock.protocol.Slot;
 import network.superblock.protocol.SuperblockNumber;
-import network.superblock.protocol.publishing.SettlementLog;
 import network.superblock.protocol.superblock.Publication;
+import network.superblock.protocol.superblock.SettlementLog;
 import network.superblock.protocol.superblock.SuperblockHeader;
 
 /**

@@ -13,9 +13,9 @@ import network.superblock.protocol.mailbox.MailboxEvent;
 import network.superblock.protocol.mailbox.MailboxLayout;
 import network.superblock.protocol.message.L2Block;
 import network.superblock.protocol.message.block.BlockEvidence;
-import network.superblock.protocol.sequencer.client.ClientAnswer;
-import network.superblock.protocol.sequencer.client.ClientAnswer.BlockRead;
-import network.superblock.protocol.sequencer.opstack.ExecutedTop;
+import network.superblock.sequencer.domain.client.ClientAnswer;
+import network.superblock.sequencer.domain.client.ClientAnswer.BlockRead;
+import network.superblock.sequencer.domain.opstack.ExecutedTop;
 
 /** Finds the xTs in a block that this process has not built. Every call waits for the client. */
 final class BlockReader {

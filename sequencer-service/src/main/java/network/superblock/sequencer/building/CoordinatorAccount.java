@@ -23,16 +23,16 @@ import network.superblock.ethereum.transaction.TransactionDecoding;
 import network.superblock.ethereum.transaction.TransactionSender;
 import network.superblock.ethereum.transaction.Wei;
 import network.superblock.libp2p.wire.LruMap;
+import network.superblock.protocol.block.BlockAttributes;
 import network.superblock.protocol.mailbox.CoordinatorCost;
 import network.superblock.protocol.message.vote.VoteRefusal;
 import network.superblock.protocol.planning.AnnouncedBlock;
 import network.superblock.protocol.planning.LegPolicy;
-import network.superblock.protocol.sequencer.client.BlockAttributes;
-import network.superblock.protocol.sequencer.client.TopXt;
-import network.superblock.protocol.sequencer.opstack.ExecutedTop;
-import network.superblock.protocol.sequencer.opstack.OpBlocks;
-import network.superblock.protocol.sequencer.voting.VotingTime;
 import network.superblock.sequencer.SequencerProperties;
+import network.superblock.sequencer.domain.client.TopXt;
+import network.superblock.sequencer.domain.opstack.ExecutedTop;
+import network.superblock.sequencer.domain.opstack.OpBlocks;
+import network.superblock.sequencer.domain.voting.VotingTime;
 import org.springframework.stereotype.Component;
 
 /**

@@ -14,17 +14,17 @@ import network.superblock.ethereum.Bytes;
 import network.superblock.ethereum.hash.Keccak256;
 import network.superblock.ethereum.transaction.Deposit;
 import network.superblock.ethereum.transaction.TransactionSender;
+import network.superblock.protocol.block.Footprint;
 import network.superblock.protocol.message.L2Block;
 import network.superblock.protocol.planning.LegPolicy;
-import network.superblock.protocol.sequencer.client.ClientAnswer;
-import network.superblock.protocol.sequencer.client.ClientAnswer.Built;
-import network.superblock.protocol.sequencer.client.ClientAnswer.Failed;
-import network.superblock.protocol.sequencer.client.ClientAnswer.Traced;
-import network.superblock.protocol.sequencer.client.ClientAnswer.Unrepeatable;
-import network.superblock.protocol.sequencer.client.ClientCommand.Around;
-import network.superblock.protocol.sequencer.client.ClientCommand.Repeat;
-import network.superblock.protocol.sequencer.client.Footprint;
-import network.superblock.protocol.sequencer.opstack.ExecutedTop;
+import network.superblock.sequencer.domain.client.ClientAnswer;
+import network.superblock.sequencer.domain.client.ClientAnswer.Built;
+import network.superblock.sequencer.domain.client.ClientAnswer.Failed;
+import network.superblock.sequencer.domain.client.ClientAnswer.Traced;
+import network.superblock.sequencer.domain.client.ClientAnswer.Unrepeatable;
+import network.superblock.sequencer.domain.client.ClientCommand.Around;
+import network.superblock.sequencer.domain.client.ClientCommand.Repeat;
+import network.superblock.sequencer.domain.opstack.ExecutedTop;
 
 /** Carries out the commands that only an OP rollup has. Every call waits for the client. */
 final class OpCommands {

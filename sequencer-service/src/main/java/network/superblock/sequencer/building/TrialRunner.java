@@ -25,10 +25,10 @@ import network.superblock.protocol.message.vote.VoteRefusal;
 import network.superblock.protocol.planning.LegPolicy;
 import network.superblock.protocol.scp.LegBudget;
 import network.superblock.protocol.scp.SimulationResult;
-import network.superblock.protocol.sequencer.client.ClientAnswer;
-import network.superblock.protocol.sequencer.client.ClientAnswer.TopRefused;
-import network.superblock.protocol.sequencer.client.ClientCommand.Build;
-import network.superblock.protocol.sequencer.client.TopXt;
+import network.superblock.sequencer.domain.client.ClientAnswer;
+import network.superblock.sequencer.domain.client.ClientAnswer.TopRefused;
+import network.superblock.sequencer.domain.client.ClientCommand.Build;
+import network.superblock.sequencer.domain.client.TopXt;
 import org.springframework.stereotype.Component;
 
 /**

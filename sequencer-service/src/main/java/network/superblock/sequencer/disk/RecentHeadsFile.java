@@ -7,7 +7,7 @@ import java.util.TreeMap;
 import network.superblock.ethereum.BlockNumber;
 import network.superblock.ethereum.Hash32;
 import network.superblock.protocol.message.L2Block;
-import network.superblock.protocol.sequencer.api.RecentHeads;
+import network.superblock.sequencer.domain.api.RecentHeads;
 import network.superblock.service.lifecycle.UnavailableException;
 
 /**

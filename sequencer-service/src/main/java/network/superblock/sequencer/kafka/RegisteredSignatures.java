@@ -16,8 +16,8 @@ import network.superblock.protocol.XtId;
 import network.superblock.protocol.message.Bundle;
 import network.superblock.protocol.message.block.HeadSignature;
 import network.superblock.protocol.message.vote.CommitProof;
-import network.superblock.protocol.sequencer.api.SequencerSignatures;
 import network.superblock.protocol.superblock.HeadDomain;
+import network.superblock.sequencer.domain.api.SequencerSignatures;
 import network.superblock.service.lifecycle.UnavailableException;
 import org.springframework.stereotype.Component;
 

@@ -13,7 +13,7 @@ import network.superblock.ethereum.Address;
 import network.superblock.ethereum.ChainId;
 import network.superblock.ethereum.block.BlockRef;
 import network.superblock.protocol.message.settlement.L1BlockRef;
-import network.superblock.protocol.publishing.SettlementLog.RolledBack;
+import network.superblock.protocol.superblock.SettlementLog.RolledBack;
 import org.jspecify.annotations.Nullable;
 
 /**

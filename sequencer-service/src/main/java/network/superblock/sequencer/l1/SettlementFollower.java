@@ -10,7 +10,7 @@ import java.util.Optional;
 import java.util.stream.Stream;
 import network.superblock.clients.execution.ExecutionClient;
 import network.superblock.ethereum.block.BlockRef;
-import network.superblock.protocol.sequencer.api.SequencerAlert;
+import network.superblock.sequencer.domain.api.SequencerAlert;
 import network.superblock.sequencer.l1.SettledHeadReader.Heads;
 import network.superblock.sequencer.status.SequencerMonitor;
 import network.superblock.service.lifecycle.Failures;

@@ -4,7 +4,7 @@ import jakarta.validation.constraints.NotNull;
 import java.net.URI;
 import java.time.Duration;
 import java.util.Optional;
-import network.superblock.protocol.sequencer.api.OpRules;
+import network.superblock.sequencer.domain.api.OpRules;
 import org.jspecify.annotations.Nullable;
 import org.springframework.boot.context.properties.bind.DefaultValue;
 import org.springframework.boot.convert.DurationStyle;

@@ -8,8 +8,8 @@ import network.superblock.api.sequencer.SequencerReport;
 import network.superblock.api.sequencer.SequencerReport.AlarmReport;
 import network.superblock.ethereum.ChainId;
 import network.superblock.ethereum.block.BlockHeader;
-import network.superblock.protocol.sequencer.api.SequencerState;
-import network.superblock.protocol.sequencer.api.SequencerStatus;
+import network.superblock.sequencer.domain.api.SequencerState;
+import network.superblock.sequencer.domain.api.SequencerStatus;
 
 /** Turns the protocol's status of a sequencer into the report of the API. */
 final class SequencerReports {

@@ -9,7 +9,6 @@ import network.superblock.messages.Topic;
 import network.superblock.messages.log.ReceivedRecord;
 import network.superblock.protocol.Term;
 import network.superblock.protocol.message.slot.InputOffsets;
-import network.superblock.protocol.slot.PublisherInput;
 import network.superblock.service.inbox.Inbox;
 import network.superblock.service.kafka.ReadFrom;
 import network.superblock.service.kafka.Receiver;
@@ -17,6 +16,7 @@ import network.superblock.service.kafka.TopicClients;
 import network.superblock.service.kafka.TopicReader;
 import network.superblock.service.lifecycle.BackOff;
 import network.superblock.slot.SlotInput;
+import network.superblock.slot.domain.PublisherInput;
 
 /**
  * Reads the input topics while this replica leads, and the leader's heartbeats while it does not.

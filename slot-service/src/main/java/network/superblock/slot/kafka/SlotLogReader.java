@@ -8,7 +8,6 @@ import network.superblock.messages.log.SlotEntry;
 import network.superblock.messages.log.SlotLogPosition;
 import network.superblock.protocol.Term;
 import network.superblock.protocol.leadership.Leader;
-import network.superblock.protocol.slot.PublisherInput;
 import network.superblock.service.inbox.Inbox;
 import network.superblock.service.kafka.SharedSlotLogPosition;
 import network.superblock.service.kafka.SlotReceiver;
@@ -16,6 +15,7 @@ import network.superblock.service.kafka.TopicClients;
 import network.superblock.service.kafka.TopicReader;
 import network.superblock.service.lifecycle.ServiceTask;
 import network.superblock.slot.SlotInput;
+import network.superblock.slot.domain.PublisherInput;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 

@@ -6,9 +6,9 @@ import network.superblock.clients.l1.RegistryReader;
 import network.superblock.ethereum.ChainId;
 import network.superblock.ethereum.block.BlockRef;
 import network.superblock.protocol.Slot;
-import network.superblock.protocol.slot.ActiveRollupSource;
-import network.superblock.protocol.slot.ActiveRollups;
 import network.superblock.service.lifecycle.UnavailableException;
+import network.superblock.slot.domain.ActiveRollupSource;
+import network.superblock.slot.domain.ActiveRollups;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnProperty;
 import org.springframework.stereotype.Component;
 

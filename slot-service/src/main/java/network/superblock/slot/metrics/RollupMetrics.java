@@ -17,7 +17,6 @@ import java.util.Optional;
 import network.superblock.ethereum.ChainId;
 import network.superblock.messages.log.SlotEntry;
 import network.superblock.protocol.InstanceId;
-import network.superblock.protocol.leadership.LeadershipState;
 import network.superblock.protocol.message.ProtocolMessage;
 import network.superblock.protocol.message.SlotRecord.Decided;
 import network.superblock.protocol.message.SlotRecord.LeaderClaim;
@@ -33,8 +32,9 @@ import network.superblock.protocol.message.settlement.Ledger;
 import network.superblock.protocol.message.settlement.RollupLedger;
 import network.superblock.protocol.message.slot.SlotOpening;
 import network.superblock.protocol.message.vote.Ballot;
-import network.superblock.protocol.slot.SlotState;
 import network.superblock.slot.SlotObserver;
+import network.superblock.slot.domain.SlotState;
+import network.superblock.slot.domain.leadership.LeadershipState;
 import org.springframework.stereotype.Component;
 
 /**

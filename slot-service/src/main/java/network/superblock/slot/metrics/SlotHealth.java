@@ -11,8 +11,8 @@ import network.superblock.messages.log.SlotEntry;
 import network.superblock.protocol.SlotSchedule;
 import network.superblock.protocol.message.SlotRecord.Opens;
 import network.superblock.protocol.message.slot.SlotOpening;
-import network.superblock.protocol.slot.SlotState;
 import network.superblock.slot.SlotObserver;
+import network.superblock.slot.domain.SlotState;
 import org.springframework.boot.health.contributor.Health;
 import org.springframework.stereotype.Component;
 

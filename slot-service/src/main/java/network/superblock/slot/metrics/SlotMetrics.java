@@ -12,7 +12,6 @@ import java.util.concurrent.atomic.AtomicLong;
 import network.superblock.messages.log.SlotEntry;
 import network.superblock.protocol.InstanceId;
 import network.superblock.protocol.SlotSchedule;
-import network.superblock.protocol.leadership.LeadershipState;
 import network.superblock.protocol.message.SlotRecord;
 import network.superblock.protocol.message.SlotRecord.Decided;
 import network.superblock.protocol.message.SlotRecord.LeaderClaim;
@@ -25,8 +24,9 @@ import network.superblock.protocol.message.SlotRecord.VoteReleased;
 import network.superblock.protocol.message.SlotRecord.XtsOverdue;
 import network.superblock.protocol.message.vote.Decision;
 import network.superblock.protocol.message.vote.Decision.AbortReason;
-import network.superblock.protocol.slot.SlotState;
 import network.superblock.slot.SlotObserver;
+import network.superblock.slot.domain.SlotState;
+import network.superblock.slot.domain.leadership.LeadershipState;
 import org.springframework.stereotype.Component;
 
 /**

@@ -16,7 +16,6 @@ import network.superblock.protocol.InstanceId;
 import network.superblock.protocol.Slot;
 import network.superblock.protocol.SlotSchedule;
 import network.superblock.protocol.Term;
-import network.superblock.protocol.leadership.LeadershipState;
 import network.superblock.protocol.message.SlotRecord;
 import network.superblock.protocol.message.SlotRecord.Decided;
 import network.superblock.protocol.message.SlotRecord.LeaderClaim;
@@ -28,11 +27,12 @@ import network.superblock.protocol.message.SlotRecord.VoteReleased;
 import network.superblock.protocol.message.SlotRecord.XtsOverdue;
 import network.superblock.protocol.message.settlement.ChainPair;
 import network.superblock.protocol.message.slot.SlotOpening;
-import network.superblock.protocol.slot.SlotState;
 import network.superblock.service.http.NewEventSignal;
 import network.superblock.service.http.RecentEvents;
 import network.superblock.service.http.StreamEvent;
 import network.superblock.slot.SlotObserver;
+import network.superblock.slot.domain.SlotState;
+import network.superblock.slot.domain.leadership.LeadershipState;
 import org.springframework.stereotype.Component;
 
 /** Keeps reports of the last slots. The publisher's thread writes, and any thread reads. */

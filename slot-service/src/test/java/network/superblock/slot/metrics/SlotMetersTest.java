@@ -20,7 +20,6 @@ import network.superblock.protocol.SequenceNumber;
 import network.superblock.protocol.Slot;
 import network.superblock.protocol.Term;
 import network.superblock.protocol.VoteNumber;
-import network.superblock.protocol.leadership.LeadershipState;
 import network.superblock.protocol.mailbox.Digests;
 import network.superblock.protocol.mailbox.MailboxRoots;
 import network.superblock.protocol.message.Bundle;
@@ -37,6 +36,7 @@ import network.superblock.protocol.message.vote.Decision;
 import network.superblock.protocol.message.vote.VoteRefusal;
 import network.superblock.service.clock.ManualClock;
 import network.superblock.slot.SlotObserver;
+import network.superblock.slot.domain.leadership.LeadershipState;
 import org.junit.jupiter.api.Test;
 
 class SlotMetersTest {

@@ -37,8 +37,8 @@ import network.superblock.protocol.message.settlement.RollupLedger;
 import network.superblock.protocol.message.settlement.RollupLedger.Membership;
 import network.superblock.protocol.message.slot.InputOffsets;
 import network.superblock.protocol.message.slot.SlotOpening;
-import network.superblock.protocol.slot.SlotLogApplier;
 import network.superblock.slot.SlotObserver;
+import network.superblock.slot.domain.SlotLogApplier;
 
 /** Records of a network of two rollups, as its replicas read them. */
 final class SlotRecords {

@@ -5,7 +5,7 @@ import network.superblock.contracts.SettlementContract.StoredFields;
 import network.superblock.ethereum.Hash32;
 import network.superblock.protocol.message.SlotRecord.Outcome;
 import network.superblock.protocol.message.SlotRecord.SlotClosed;
-import network.superblock.protocol.publishing.PrePublishCheck;
+import network.superblock.protocol.superblock.PrePublishCheck;
 import network.superblock.protocol.superblock.Superblock;
 
 /**

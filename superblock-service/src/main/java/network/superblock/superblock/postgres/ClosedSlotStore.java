@@ -14,7 +14,7 @@ import network.superblock.protocol.SuperblockNumber;
 import network.superblock.protocol.message.SettlementEvent.RollBackFinalized;
 import network.superblock.protocol.message.SettlementEvent.SettledState;
 import network.superblock.protocol.message.SlotRecord.SlotClosed;
-import network.superblock.protocol.publishing.SlotCheckResult;
+import network.superblock.protocol.superblock.SlotCheckResult;
 import network.superblock.protocol.superblock.SuperblockHeader;
 import network.superblock.service.postgres.JsonRows;
 import network.superblock.service.postgres.TopicPositions.Lease;

@@ -17,13 +17,13 @@ import network.superblock.protocol.message.SlotRecord.Outcome;
 import network.superblock.protocol.message.SlotRecord.SlotClosed;
 import network.superblock.protocol.message.block.ChainHead;
 import network.superblock.protocol.message.settlement.L1BlockRef;
-import network.superblock.protocol.publishing.L1Inclusion;
-import network.superblock.protocol.publishing.StoredSettlement.SuperblockRef;
-import network.superblock.protocol.publishing.SuperblockProgress;
-import network.superblock.protocol.publishing.UnfinalizedSuperblock;
 import network.superblock.protocol.superblock.SuperblockHeader;
 import network.superblock.service.postgres.ProtocolConverters;
 import network.superblock.superblock.DamagedSuperblockException;
+import network.superblock.superblock.domain.L1Inclusion;
+import network.superblock.superblock.domain.StoredSettlement.SuperblockRef;
+import network.superblock.superblock.domain.SuperblockProgress;
+import network.superblock.superblock.domain.UnfinalizedSuperblock;
 import org.jspecify.annotations.Nullable;
 
 /**

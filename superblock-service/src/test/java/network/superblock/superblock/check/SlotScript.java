@@ -21,7 +21,7 @@ import network.superblock.protocol.message.SlotRecord.SlotClosed;
 import network.superblock.protocol.message.TransactionRequest;
 import network.superblock.protocol.message.XtOffer;
 import network.superblock.protocol.message.XtRequest;
-import network.superblock.testkit.ManualPublisher;
+import network.superblock.slot.domain.ManualPublisher;
 import network.superblock.testkit.TestNetwork;
 
 /** What an honest leader writes to the slot topic: two rollups, and one xT a slot over both. */

@@ -2,10 +2,10 @@ package network.superblock.simulator;
 
 import java.util.function.Function;
 import java.util.function.UnaryOperator;
+import network.superblock.blockstore.domain.validation.BlockCheck;
 import network.superblock.protocol.binding.BindingSource;
-import network.superblock.protocol.block.BlockCheck;
-import network.superblock.protocol.sequencer.Sequencer;
-import network.superblock.protocol.sequencer.api.SequencerSignatures;
+import network.superblock.sequencer.domain.Sequencer;
+import network.superblock.sequencer.domain.api.SequencerSignatures;
 import network.superblock.simulator.publisher.PublisherBrain;
 import network.superblock.simulator.sequencer.SequencerBrain;
 

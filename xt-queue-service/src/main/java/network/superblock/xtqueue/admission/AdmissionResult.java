@@ -1,8 +1,8 @@
 package network.superblock.xtqueue.admission;
 
 import network.superblock.protocol.XtId;
-import network.superblock.protocol.queue.AdmissionRefusal;
 import network.superblock.protocol.queue.StatusName;
+import network.superblock.xtqueue.domain.mempool.AdmissionRefusal;
 
 /** The queue's answer to a submission. */
 public sealed interface AdmissionResult {

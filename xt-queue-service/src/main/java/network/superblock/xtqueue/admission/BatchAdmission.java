@@ -13,18 +13,18 @@ import network.superblock.ethereum.ChainId;
 import network.superblock.ethereum.Hash32;
 import network.superblock.protocol.XtId;
 import network.superblock.protocol.message.settlement.ChainPair;
-import network.superblock.protocol.queue.AccountChecks;
 import network.superblock.protocol.queue.AccountStates;
-import network.superblock.protocol.queue.AdmissionRefusal;
-import network.superblock.protocol.queue.Clearance;
-import network.superblock.protocol.queue.CreditBook;
-import network.superblock.protocol.queue.NonceBook;
-import network.superblock.protocol.queue.Objection;
-import network.superblock.protocol.queue.QueueRank;
-import network.superblock.protocol.queue.QueueRules;
 import network.superblock.protocol.queue.StatusName;
 import network.superblock.xtqueue.admission.AdmissionResult.Refused;
 import network.superblock.xtqueue.admission.XtValidation.Passed;
+import network.superblock.xtqueue.domain.mempool.AccountChecks;
+import network.superblock.xtqueue.domain.mempool.AdmissionRefusal;
+import network.superblock.xtqueue.domain.mempool.Clearance;
+import network.superblock.xtqueue.domain.mempool.CreditBook;
+import network.superblock.xtqueue.domain.mempool.NonceBook;
+import network.superblock.xtqueue.domain.mempool.Objection;
+import network.superblock.xtqueue.domain.mempool.QueueRank;
+import network.superblock.xtqueue.domain.mempool.QueueRules;
 
 /** Applies the queue's rules to one batch of requests, in their order of arrival. */
 public final class BatchAdmission {

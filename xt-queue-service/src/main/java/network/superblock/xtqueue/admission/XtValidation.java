@@ -9,9 +9,9 @@ import network.superblock.protocol.binding.BindingCheck;
 import network.superblock.protocol.binding.XtBinding;
 import network.superblock.protocol.message.XtRequest;
 import network.superblock.protocol.queue.AccountStates;
-import network.superblock.protocol.queue.CreditBook;
-import network.superblock.protocol.queue.NonceUse;
 import network.superblock.protocol.scp.LegBudget;
+import network.superblock.xtqueue.domain.mempool.CreditBook;
+import network.superblock.xtqueue.domain.mempool.NonceUse;
 
 /** The result of checking a submission by itself, without looking at the queue. */
 public sealed interface XtValidation permits XtValidation.Passed, AdmissionResult.Refused {

@@ -3,8 +3,8 @@ package network.superblock.xtqueue.http;
 import java.util.List;
 import java.util.Locale;
 import java.util.stream.Stream;
-import network.superblock.protocol.queue.AdmissionRefusal;
 import network.superblock.service.http.ProblemType;
+import network.superblock.xtqueue.domain.mempool.AdmissionRefusal;
 import network.superblock.xtqueue.simulation.SimulationException;
 import org.springframework.http.HttpStatus;
 

@@ -1,7 +1,7 @@
 package network.superblock.xtqueue.postgres;
 
 import java.time.Instant;
-import network.superblock.protocol.queue.Clearance;
+import network.superblock.xtqueue.domain.mempool.Clearance;
 import org.jspecify.annotations.Nullable;
 
 /** A {@link Clearance} as the table {@code xt} holds it. One of the first two columns is null. */

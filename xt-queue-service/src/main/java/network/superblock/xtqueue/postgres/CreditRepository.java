@@ -1,8 +1,8 @@
 package network.superblock.xtqueue.postgres;
 
-import network.superblock.protocol.queue.Credit;
-import network.superblock.protocol.queue.CreditBook;
 import network.superblock.service.postgres.JsonRows;
+import network.superblock.xtqueue.domain.mempool.Credit;
+import network.superblock.xtqueue.domain.mempool.CreditBook;
 import org.springframework.data.r2dbc.repository.Query;
 import org.springframework.data.repository.Repository;
 import reactor.core.publisher.Flux;

@@ -3,7 +3,7 @@ package network.superblock.xtqueue.postgres;
 import java.time.Instant;
 import java.util.List;
 import network.superblock.protocol.XtId;
-import network.superblock.protocol.queue.NonceUse;
+import network.superblock.xtqueue.domain.mempool.NonceUse;
 
 /** A queued xT that waits for an earlier nonce or for credit, or must be checked again. */
 public record HeldBackXt(XtId id, long rank, Instant queuedAt, List<NonceUse> nonces) {}

@@ -11,9 +11,9 @@ import network.superblock.ethereum.ChainId;
 import network.superblock.ethereum.Hash32;
 import network.superblock.messages.MessageCodec;
 import network.superblock.protocol.XtId;
-import network.superblock.protocol.queue.NonceUse;
 import network.superblock.protocol.scp.LegBudget;
 import network.superblock.xtqueue.admission.BatchAdmission;
+import network.superblock.xtqueue.domain.mempool.NonceUse;
 
 /** The columns of an xT that enters the queue, with its rows of the other tables. */
 record NewXtRow(

@@ -2,9 +2,9 @@ package network.superblock.xtqueue.postgres;
 
 import java.time.Instant;
 import network.superblock.protocol.XtId;
-import network.superblock.protocol.queue.NonceBook;
-import network.superblock.protocol.queue.NonceUse;
 import network.superblock.service.postgres.JsonRows;
+import network.superblock.xtqueue.domain.mempool.NonceBook;
+import network.superblock.xtqueue.domain.mempool.NonceUse;
 import org.springframework.data.r2dbc.repository.Query;
 import org.springframework.data.repository.Repository;
 import reactor.core.publisher.Flux;

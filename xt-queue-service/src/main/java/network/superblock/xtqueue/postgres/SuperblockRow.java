@@ -4,7 +4,7 @@ import java.util.Optional;
 import network.superblock.ethereum.Hash32;
 import network.superblock.protocol.SuperblockNumber;
 import network.superblock.protocol.message.SuperblockStatus;
-import network.superblock.protocol.queue.SuperblockEntry;
+import network.superblock.xtqueue.domain.status.SuperblockEntry;
 import org.jspecify.annotations.Nullable;
 
 /** A {@link SuperblockEntry} as the table {@code superblock} holds it. */

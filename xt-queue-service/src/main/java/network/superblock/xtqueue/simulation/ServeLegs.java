@@ -34,12 +34,12 @@ import network.superblock.protocol.mailbox.MailboxMessage;
 import network.superblock.protocol.message.vote.Decision.AbortReason;
 import network.superblock.protocol.message.vote.VoteRefusal;
 import network.superblock.protocol.planning.AnnouncedBlock;
-import network.superblock.protocol.planning.Planner;
 import network.superblock.protocol.planning.Round;
 import network.superblock.protocol.planning.SimulatedLeg;
 import network.superblock.protocol.queue.RequestLimits;
 import network.superblock.protocol.scp.SimulationResult;
 import network.superblock.service.simulation.SimulateLegRequest;
+import network.superblock.xtqueue.domain.scheduler.planning.Planner;
 
 /**
  * Adds a {@code serve} leg for each rollup that a user's calls reach through the router. The legs

@@ -12,10 +12,10 @@ import network.superblock.protocol.message.vote.Decision.AbortReason;
 import network.superblock.protocol.message.vote.ReasonText;
 import network.superblock.protocol.message.vote.VoteRefusal;
 import network.superblock.protocol.planning.AnnouncedBlock;
-import network.superblock.protocol.planning.Planner;
 import network.superblock.protocol.planning.Round;
 import network.superblock.protocol.planning.SimulatedLeg;
 import network.superblock.service.simulation.SimulateLegRequest;
+import network.superblock.xtqueue.domain.scheduler.planning.Planner;
 import reactor.core.publisher.Mono;
 
 /**

@@ -18,8 +18,8 @@ import network.superblock.protocol.message.vote.Decision.AbortReason;
 import network.superblock.protocol.message.vote.ReasonText;
 import network.superblock.protocol.message.vote.VoteRefusal;
 import network.superblock.protocol.message.vote.VoteRefusal.LegTransaction;
-import network.superblock.protocol.queue.XtEvent;
-import network.superblock.protocol.queue.XtTransition;
+import network.superblock.xtqueue.domain.status.XtEvent;
+import network.superblock.xtqueue.domain.status.XtTransition;
 import org.jspecify.annotations.Nullable;
 import tools.jackson.databind.json.JsonMapper;
 

@@ -13,8 +13,8 @@ import network.superblock.protocol.SequenceNumber;
 import network.superblock.protocol.Slot;
 import network.superblock.protocol.SuperblockNumber;
 import network.superblock.protocol.queue.StatusName;
-import network.superblock.protocol.queue.XtStatus;
-import network.superblock.protocol.queue.XtStatus.XtBlocks;
+import network.superblock.xtqueue.domain.status.XtStatus;
+import network.superblock.xtqueue.domain.status.XtStatus.XtBlocks;
 import org.jspecify.annotations.Nullable;
 
 /** A status as the plain columns of a table. A column that the status lacks is null. */

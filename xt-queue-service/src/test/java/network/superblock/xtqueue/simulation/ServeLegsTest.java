@@ -26,9 +26,9 @@ import network.superblock.protocol.mailbox.MailboxHeader;
 import network.superblock.protocol.mailbox.MailboxMessage;
 import network.superblock.protocol.message.vote.ReasonText;
 import network.superblock.protocol.message.vote.VoteRefusal;
-import network.superblock.protocol.planning.Planner;
 import network.superblock.protocol.planning.SimulatedLeg;
 import network.superblock.protocol.scp.SimulationResult;
+import network.superblock.xtqueue.domain.scheduler.planning.Planner;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 

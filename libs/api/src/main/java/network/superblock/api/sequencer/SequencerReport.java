@@ -7,7 +7,7 @@ import java.util.Optional;
 import network.superblock.ethereum.ChainId;
 import network.superblock.ethereum.block.BlockRef;
 import network.superblock.protocol.XtId;
-import network.superblock.protocol.sequencer.client.WaitingTransaction;
+import network.superblock.protocol.block.WaitingTransaction;
 
 /**
  * Where the sequencer stands.

@@ -41,9 +41,9 @@ import network.superblock.ethereum.transaction.Transaction;
 import network.superblock.ethereum.transaction.Wei;
 import network.superblock.ethereum.trie.OrderedRoot;
 import network.superblock.jsonrpc.JsonRpcClient;
+import network.superblock.protocol.block.BlockAttributes;
 import network.superblock.protocol.planning.AnnouncedBlock;
 import network.superblock.protocol.planning.LegPolicy;
-import network.superblock.protocol.sequencer.client.BlockAttributes;
 import tools.jackson.databind.JsonNode;
 
 /**

@@ -21,7 +21,7 @@ import network.superblock.embedded.ethereum.Geth;
 import network.superblock.embedded.ethereum.GethOptions;
 import network.superblock.ethereum.Bytes;
 import network.superblock.jsonrpc.JsonRpcClient;
-import network.superblock.protocol.sequencer.client.BlockAttributes;
+import network.superblock.protocol.block.BlockAttributes;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;

@@ -65,7 +65,7 @@ public enum BlockFault {
   INVALID_REWIND;
 
   /** Says whether the block itself breaks an xT, as opposed to being malformed or unproven. */
-  boolean breaksAnXt() {
+  public boolean breaksAnXt() {
     return switch (this) {
       case HEIGHT_TAKEN,
           NOT_DECIDED,

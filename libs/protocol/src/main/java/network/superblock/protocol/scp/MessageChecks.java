@@ -112,7 +112,7 @@ public final class MessageChecks {
     }
   }
 
-  static Optional<VoteRefusal> refusal(VoteRefusal.Cause cause, String detail) {
+  public static Optional<VoteRefusal> refusal(VoteRefusal.Cause cause, String detail) {
     return Optional.of(new VoteRefusal(cause, detail));
   }
 

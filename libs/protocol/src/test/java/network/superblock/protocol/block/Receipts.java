@@ -26,19 +26,19 @@ public final class Receipts {
 
   private Receipts() {}
 
-  static Bytes success(ContractLog... logs) {
+  public static Bytes success(ContractLog... logs) {
     return receipt(true, List.of(logs));
   }
 
-  static Bytes failure() {
+  public static Bytes failure() {
     return receipt(false, List.of());
   }
 
-  static ContractLog begun(XtRequest xt) {
+  public static ContractLog begun(XtRequest xt) {
     return MailboxEvent.Begun.of(xt, SyntheticBlock.CHAIN).toLog(SyntheticBlock.MAILBOX);
   }
 
-  static ContractLog begun(XtRequest xt, ChainId... partners) {
+  public static ContractLog begun(XtRequest xt, ChainId... partners) {
     return new MailboxEvent.Begun(xt.id(), new TreeSet<>(List.of(partners)))
         .toLog(SyntheticBlock.MAILBOX);
   }
@@ -50,7 +50,7 @@ public final class Receipts {
         AbiWord.of(1).bytes());
   }
 
-  static ContractLog ended() {
+  public static ContractLog ended() {
     return new ContractLog(SyntheticBlock.MAILBOX, List.of(MailboxEvent.ENDED), Bytes.EMPTY);
   }
 

@@ -57,7 +57,7 @@ public final class SyntheticBlock {
 
   public static final ChainId CHAIN = new ChainId(77777);
   public static final ChainId PEER = new ChainId(88888);
-  static final ChainId THIRD = new ChainId(99999);
+  public static final ChainId THIRD = new ChainId(99999);
   public static final Address MAILBOX = new Address(Vectors.value(1, 20));
   public static final SlotSchedule SCHEDULE =
       new SlotSchedule(
@@ -66,33 +66,33 @@ public final class SyntheticBlock {
           Duration.ofSeconds(8),
           Duration.ofSeconds(3));
 
-  final ChainId chain;
-  BlockNumber number;
-  Hash32 parentHash;
-  Instant timestamp;
-  Slot slot;
-  List<XtId> includedXts = new ArrayList<>();
-  List<Bytes> transactions = new ArrayList<>();
-  List<Bytes> receipts = new ArrayList<>();
-  NavigableSet<ChainId> provenPeers = new TreeSet<>();
-  SortedMap<ChainId, PairRoots> mailbox;
-  Address mailboxContract = MAILBOX;
-  Address provenContract = MAILBOX;
+  public final ChainId chain;
+  public BlockNumber number;
+  public Hash32 parentHash;
+  public Instant timestamp;
+  public Slot slot;
+  public List<XtId> includedXts = new ArrayList<>();
+  public List<Bytes> transactions = new ArrayList<>();
+  public List<Bytes> receipts = new ArrayList<>();
+  public NavigableSet<ChainId> provenPeers = new TreeSet<>();
+  public SortedMap<ChainId, PairRoots> mailbox;
+  public Address mailboxContract = MAILBOX;
+  public Address provenContract = MAILBOX;
   Hash32 codeHash = Vectors.hash("code");
-  Bytes bloom = Bytes.of(new byte[256]);
+  public Bytes bloom = Bytes.of(new byte[256]);
 
   /** The evidence holds at most this many receipts. */
-  int shownReceipts = Integer.MAX_VALUE;
+  public int shownReceipts = Integer.MAX_VALUE;
 
   /** How often the state says that this block has opened the mailbox. */
-  int begins;
+  public int begins;
 
-  boolean provesBegins;
+  public boolean provesBegins;
 
   /** A client proves each slot of a missing account with no nodes. */
-  boolean hasStorage = true;
+  public boolean hasStorage = true;
 
-  SyntheticBlock(ChainHead parent) {
+  public SyntheticBlock(ChainHead parent) {
     this(CHAIN, parent);
   }
 
@@ -164,7 +164,7 @@ public final class SyntheticBlock {
     return add(transaction(name), Receipts.success());
   }
 
-  SyntheticBlock add(Bytes transaction, Bytes receipt) {
+  public SyntheticBlock add(Bytes transaction, Bytes receipt) {
     transactions.add(transaction);
     receipts.add(receipt);
     return this;
@@ -284,7 +284,7 @@ public final class SyntheticBlock {
     return Keccak256.hash(key).bytes();
   }
 
-  static XtRequest xt(ChainId peer, String... transactions) {
+  public static XtRequest xt(ChainId peer, String... transactions) {
     return xt(CHAIN, peer, transactions);
   }
 
@@ -297,7 +297,7 @@ public final class SyntheticBlock {
             new TransactionRequest(peer, List.of(transaction("there " + transactions[0])))));
   }
 
-  static MailboxMessage message(ChainId from, ChainId to, String label, String data) {
+  public static MailboxMessage message(ChainId from, ChainId to, String label, String data) {
     var header =
         new MailboxHeader(
             from,
@@ -310,7 +310,7 @@ public final class SyntheticBlock {
   }
 
   /** A typed transaction, as opaque to the protocol as any. */
-  static Bytes transaction(String name) {
+  public static Bytes transaction(String name) {
     return Bytes.fromHex("02").concat(text(name));
   }
 

@@ -1,12 +1,13 @@
 package network.superblock.protocol.message;
 
-import static network.superblock.protocol.slot.Fixtures.A;
-import static network.superblock.protocol.slot.Fixtures.B;
+import static network.superblock.protocol.Fixtures.A;
+import static network.superblock.protocol.Fixtures.B;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.util.Map;
 import java.util.TreeMap;
 import network.superblock.ethereum.ChainId;
+import network.superblock.protocol.Fixtures;
 import network.superblock.protocol.InstanceId;
 import network.superblock.protocol.VoteNumber;
 import network.superblock.protocol.mailbox.MailboxRoots;
@@ -19,7 +20,6 @@ import network.superblock.protocol.message.vote.Decision;
 import network.superblock.protocol.message.vote.Decision.AbortReason;
 import network.superblock.protocol.message.vote.Decision.CountedVote;
 import network.superblock.protocol.message.vote.VoteRefusal;
-import network.superblock.protocol.slot.Fixtures;
 import org.junit.jupiter.api.Test;
 
 class DecisionTest {

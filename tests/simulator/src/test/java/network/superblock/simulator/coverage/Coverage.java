@@ -7,13 +7,13 @@ import java.util.List;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
-import network.superblock.protocol.sequencer.Sequencer;
-import network.superblock.protocol.sequencer.api.SequencerEffect;
-import network.superblock.protocol.sequencer.api.SequencerInput;
-import network.superblock.protocol.sequencer.api.SequencerStatus;
-import network.superblock.protocol.slot.PublisherEffect;
+import network.superblock.sequencer.domain.Sequencer;
+import network.superblock.sequencer.domain.api.SequencerEffect;
+import network.superblock.sequencer.domain.api.SequencerInput;
+import network.superblock.sequencer.domain.api.SequencerStatus;
 import network.superblock.simulator.Parts;
 import network.superblock.simulator.sequencer.SequencerBrain;
+import network.superblock.slot.domain.PublisherEffect;
 
 /** How often one or many histories took each row of the two tables. */
 public final class Coverage {

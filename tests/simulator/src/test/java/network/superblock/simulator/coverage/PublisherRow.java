@@ -5,7 +5,7 @@ import network.superblock.protocol.message.SlotRecord;
 import network.superblock.protocol.message.SlotRecord.Outcome;
 import network.superblock.protocol.message.vote.Decision;
 import network.superblock.protocol.message.vote.Decision.AbortReason;
-import network.superblock.protocol.slot.PublisherEffect;
+import network.superblock.slot.domain.PublisherEffect;
 
 /**
  * The rows of docs/spec/publisher.md, "The publisher", told apart by the records that they write.

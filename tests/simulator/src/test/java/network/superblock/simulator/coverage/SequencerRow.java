@@ -12,16 +12,16 @@ import network.superblock.protocol.message.VoteWithdrawn;
 import network.superblock.protocol.message.vote.Ballot;
 import network.superblock.protocol.message.vote.Decision;
 import network.superblock.protocol.message.vote.VoteRefusal.Cause;
-import network.superblock.protocol.sequencer.api.SequencerAlert;
-import network.superblock.protocol.sequencer.api.SequencerEffect;
-import network.superblock.protocol.sequencer.api.SequencerInput;
-import network.superblock.protocol.sequencer.api.SequencerInput.SlotRecordRead;
-import network.superblock.protocol.sequencer.api.SequencerState;
-import network.superblock.protocol.sequencer.api.SequencerState.BuildingLocked;
-import network.superblock.protocol.sequencer.api.SequencerState.Ready;
-import network.superblock.protocol.sequencer.api.SequencerState.WaitReason;
-import network.superblock.protocol.sequencer.api.SequencerState.Waiting;
-import network.superblock.protocol.sequencer.voting.BundleParticipation;
+import network.superblock.sequencer.domain.api.SequencerAlert;
+import network.superblock.sequencer.domain.api.SequencerEffect;
+import network.superblock.sequencer.domain.api.SequencerInput;
+import network.superblock.sequencer.domain.api.SequencerInput.SlotRecordRead;
+import network.superblock.sequencer.domain.api.SequencerState;
+import network.superblock.sequencer.domain.api.SequencerState.BuildingLocked;
+import network.superblock.sequencer.domain.api.SequencerState.Ready;
+import network.superblock.sequencer.domain.api.SequencerState.WaitReason;
+import network.superblock.sequencer.domain.api.SequencerState.Waiting;
+import network.superblock.sequencer.domain.voting.BundleParticipation;
 
 /** The rows of docs/spec/sequencer.md, "The sequencer", told apart by how they end. */
 public enum SequencerRow {

@@ -16,7 +16,7 @@ import network.superblock.protocol.mailbox.MailboxAccess;
 import network.superblock.protocol.mailbox.MailboxLayout;
 import network.superblock.protocol.message.block.BlockEvidence;
 import network.superblock.protocol.message.block.BlockEvidence.StorageProof;
-import network.superblock.protocol.sequencer.client.BuiltBlock;
+import network.superblock.sequencer.domain.client.BuiltBlock;
 
 /**
  * A block with what its execution came to. Its hash commits to everything else, and stands for the

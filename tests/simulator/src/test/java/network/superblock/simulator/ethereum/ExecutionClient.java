@@ -21,6 +21,7 @@ import network.superblock.ethereum.hash.Keccak256;
 import network.superblock.ethereum.transaction.L1Fees;
 import network.superblock.ethereum.transaction.Wei;
 import network.superblock.protocol.XtId;
+import network.superblock.protocol.block.BlockAttributes;
 import network.superblock.protocol.mailbox.CoordinatorCost;
 import network.superblock.protocol.mailbox.MailboxAccess;
 import network.superblock.protocol.message.L2Block;
@@ -29,12 +30,11 @@ import network.superblock.protocol.message.vote.VoteRefusal;
 import network.superblock.protocol.message.vote.VoteRefusal.Cause;
 import network.superblock.protocol.scp.LegBudget;
 import network.superblock.protocol.scp.SimulationResult;
-import network.superblock.protocol.sequencer.api.ClientsBlock;
-import network.superblock.protocol.sequencer.client.BlockAttributes;
-import network.superblock.protocol.sequencer.client.ClientAnswer;
-import network.superblock.protocol.sequencer.client.ClientCommand;
-import network.superblock.protocol.sequencer.client.ClientCommand.Pool;
-import network.superblock.protocol.sequencer.client.TopXt;
+import network.superblock.sequencer.domain.api.ClientsBlock;
+import network.superblock.sequencer.domain.client.ClientAnswer;
+import network.superblock.sequencer.domain.client.ClientCommand;
+import network.superblock.sequencer.domain.client.ClientCommand.Pool;
+import network.superblock.sequencer.domain.client.TopXt;
 import network.superblock.simulator.ethereum.ExecutedBlock.ExecutedXt;
 
 /**

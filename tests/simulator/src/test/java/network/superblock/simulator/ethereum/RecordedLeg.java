@@ -7,7 +7,7 @@ import java.util.Optional;
 import network.superblock.ethereum.Bytes;
 import network.superblock.ethereum.Hash32;
 import network.superblock.protocol.XtId;
-import network.superblock.protocol.sequencer.client.Footprint;
+import network.superblock.protocol.block.Footprint;
 
 /**
  * An xT as it stands in a block's top.

@@ -10,7 +10,7 @@ import network.superblock.protocol.message.L2Block;
 import network.superblock.protocol.message.Vote;
 import network.superblock.protocol.message.block.HeadSignature;
 import network.superblock.protocol.message.vote.Ballot;
-import network.superblock.protocol.sequencer.api.SequencerSignatures;
+import network.superblock.sequencer.domain.api.SequencerSignatures;
 
 /** Stands in for keys: a sequencer has signed exactly the votes and heads that it has written. */
 public final class SimulatedSignatures implements SequencerSignatures {

@@ -1,7 +1,7 @@
 package network.superblock.simulator.opstack;
 
 import java.util.Optional;
-import network.superblock.protocol.sequencer.api.RestartNote;
+import network.superblock.sequencer.domain.api.RestartNote;
 import network.superblock.simulator.ethereum.ClientConnection;
 
 /**

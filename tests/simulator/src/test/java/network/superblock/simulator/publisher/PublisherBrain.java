@@ -2,8 +2,8 @@ package network.superblock.simulator.publisher;
 
 import java.time.Instant;
 import java.util.List;
-import network.superblock.protocol.slot.PublisherEffect;
-import network.superblock.protocol.slot.PublisherInput;
+import network.superblock.slot.domain.PublisherEffect;
+import network.superblock.slot.domain.PublisherInput;
 
 /** What decides for a replica: {@code Publisher}, or a broken one that a test plants. */
 public interface PublisherBrain {

@@ -11,18 +11,18 @@ import network.superblock.protocol.leadership.LeaderFilter.LedBy;
 import network.superblock.protocol.leadership.LeaderFilter.Reading;
 import network.superblock.protocol.message.ProtocolMessage;
 import network.superblock.protocol.message.slot.InputOffsets;
-import network.superblock.protocol.slot.PublisherEffect;
-import network.superblock.protocol.slot.PublisherEffect.Append;
-import network.superblock.protocol.slot.PublisherEffect.ReadInputs;
-import network.superblock.protocol.slot.PublisherEffect.StopInputs;
-import network.superblock.protocol.slot.PublisherEffect.WakeAt;
-import network.superblock.protocol.slot.PublisherInput;
 import network.superblock.simulator.clock.RunningProcess;
 import network.superblock.simulator.kafka.Partition;
 import network.superblock.simulator.kafka.Published;
 import network.superblock.simulator.kafka.Reader;
 import network.superblock.simulator.kafka.Signed;
 import network.superblock.simulator.kafka.Topics;
+import network.superblock.slot.domain.PublisherEffect;
+import network.superblock.slot.domain.PublisherEffect.Append;
+import network.superblock.slot.domain.PublisherEffect.ReadInputs;
+import network.superblock.slot.domain.PublisherEffect.StopInputs;
+import network.superblock.slot.domain.PublisherEffect.WakeAt;
+import network.superblock.slot.domain.PublisherInput;
 
 /** One run of a replica of the publisher. */
 public final class PublisherReplica {

@@ -23,23 +23,23 @@ import network.superblock.protocol.message.ProtocolMessage;
 import network.superblock.protocol.message.SlotRecord;
 import network.superblock.protocol.message.XtOffer;
 import network.superblock.protocol.message.XtRequest;
-import network.superblock.protocol.planning.BundlePlanner;
 import network.superblock.protocol.planning.BundleRound;
 import network.superblock.protocol.planning.Round;
 import network.superblock.protocol.planning.SimulatedLeg;
-import network.superblock.protocol.queue.Backlog;
-import network.superblock.protocol.queue.CallerName;
-import network.superblock.protocol.queue.OfferRules;
-import network.superblock.protocol.queue.OfferScheduler;
-import network.superblock.protocol.queue.PlanningTask;
-import network.superblock.protocol.queue.RecordBatch;
-import network.superblock.protocol.queue.XtStatus;
 import network.superblock.protocol.queue.XtTraffic;
 import network.superblock.simulator.clock.RunningProcess;
 import network.superblock.simulator.ethereum.PlanningNode;
 import network.superblock.simulator.kafka.Partition;
 import network.superblock.simulator.kafka.Published;
 import network.superblock.simulator.kafka.Topics;
+import network.superblock.xtqueue.domain.scheduler.Backlog;
+import network.superblock.xtqueue.domain.scheduler.CallerName;
+import network.superblock.xtqueue.domain.scheduler.OfferRules;
+import network.superblock.xtqueue.domain.scheduler.OfferScheduler;
+import network.superblock.xtqueue.domain.scheduler.PlanningTask;
+import network.superblock.xtqueue.domain.scheduler.planning.BundlePlanner;
+import network.superblock.xtqueue.domain.status.RecordBatch;
+import network.superblock.xtqueue.domain.status.XtStatus;
 
 /**
  * Connects the shipped fold and {@link OfferScheduler} to the simulated topics and planning nodes,

@@ -4,8 +4,8 @@ import java.util.List;
 import java.util.function.UnaryOperator;
 import network.superblock.protocol.mailbox.MailboxAccess;
 import network.superblock.protocol.scp.SimulationResult;
-import network.superblock.protocol.sequencer.api.SequencerInput;
-import network.superblock.protocol.sequencer.client.ClientAnswer;
+import network.superblock.sequencer.domain.api.SequencerInput;
+import network.superblock.sequencer.domain.client.ClientAnswer;
 
 /** Changes what a sequencer learns about the messages of the legs that it has run. */
 public final class FalseReceipts {

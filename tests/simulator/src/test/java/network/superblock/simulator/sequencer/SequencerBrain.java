@@ -5,9 +5,9 @@ import java.util.List;
 import java.util.Optional;
 import java.util.function.BiFunction;
 import java.util.function.UnaryOperator;
-import network.superblock.protocol.sequencer.Sequencer;
-import network.superblock.protocol.sequencer.api.SequencerEffect;
-import network.superblock.protocol.sequencer.api.SequencerInput;
+import network.superblock.sequencer.domain.Sequencer;
+import network.superblock.sequencer.domain.api.SequencerEffect;
+import network.superblock.sequencer.domain.api.SequencerInput;
 
 /** What decides for a sequencer: {@code Sequencer}, or a broken one that a test plants. */
 public interface SequencerBrain {

@@ -6,14 +6,14 @@ import network.superblock.ethereum.Hash32;
 import network.superblock.ethereum.abi.AbiWord;
 import network.superblock.protocol.SuperblockNumber;
 import network.superblock.protocol.message.settlement.L1BlockRef;
-import network.superblock.protocol.publishing.GasMarket;
-import network.superblock.protocol.publishing.L1Event;
-import network.superblock.protocol.publishing.L1Inclusion;
-import network.superblock.protocol.publishing.L1View;
-import network.superblock.protocol.publishing.Nonce;
-import network.superblock.protocol.publishing.SettlementLog;
-import network.superblock.protocol.publishing.StoredSettlement.SuperblockRef;
+import network.superblock.protocol.superblock.SettlementLog;
 import network.superblock.protocol.superblock.SuperblockHeader;
+import network.superblock.superblock.domain.GasMarket;
+import network.superblock.superblock.domain.L1Event;
+import network.superblock.superblock.domain.L1Inclusion;
+import network.superblock.superblock.domain.L1View;
+import network.superblock.superblock.domain.Nonce;
+import network.superblock.superblock.domain.StoredSettlement.SuperblockRef;
 
 /** An L1 whose last block may be replaced, with the settlement contract on it. */
 public final class L1 {

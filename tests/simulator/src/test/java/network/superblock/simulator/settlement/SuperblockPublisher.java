@@ -11,24 +11,24 @@ import network.superblock.protocol.leadership.LeaderFilter.Reading;
 import network.superblock.protocol.message.SettlementEvent.SettledState;
 import network.superblock.protocol.message.SlotRecord.Opens;
 import network.superblock.protocol.message.settlement.Ledger;
-import network.superblock.protocol.publishing.ClosedSlotChecker;
-import network.superblock.protocol.publishing.FeeRules;
-import network.superblock.protocol.publishing.L1View;
-import network.superblock.protocol.publishing.Nonce;
-import network.superblock.protocol.publishing.PublishAttempt;
-import network.superblock.protocol.publishing.PublishAttempt.Delivery;
-import network.superblock.protocol.publishing.PublishingAction;
-import network.superblock.protocol.publishing.PublishingAction.Publish;
-import network.superblock.protocol.publishing.PublishingPlanner;
-import network.superblock.protocol.publishing.PublishingRules;
-import network.superblock.protocol.publishing.ReviewResult;
-import network.superblock.protocol.publishing.SettlementReview;
-import network.superblock.protocol.publishing.SlotCheckResult;
+import network.superblock.protocol.superblock.ClosedSlotChecker;
+import network.superblock.protocol.superblock.SlotCheckResult;
 import network.superblock.simulator.clock.RunningProcess;
 import network.superblock.simulator.invariant.Violation;
 import network.superblock.simulator.kafka.Published;
 import network.superblock.simulator.kafka.Topics;
 import network.superblock.simulator.kafka.Topics.LastOpening;
+import network.superblock.superblock.domain.FeeRules;
+import network.superblock.superblock.domain.L1View;
+import network.superblock.superblock.domain.Nonce;
+import network.superblock.superblock.domain.PublishAttempt;
+import network.superblock.superblock.domain.PublishAttempt.Delivery;
+import network.superblock.superblock.domain.PublishingAction;
+import network.superblock.superblock.domain.PublishingAction.Publish;
+import network.superblock.superblock.domain.PublishingPlanner;
+import network.superblock.superblock.domain.PublishingRules;
+import network.superblock.superblock.domain.ReviewResult;
+import network.superblock.superblock.domain.SettlementReview;
 
 /**
  * Connects the shipped {@link ClosedSlotChecker}, {@link SettlementReview} and {@link

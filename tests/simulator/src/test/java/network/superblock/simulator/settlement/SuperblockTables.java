@@ -15,13 +15,13 @@ import network.superblock.protocol.message.SettlementEvent.SettledState;
 import network.superblock.protocol.message.SlotRecord.Outcome;
 import network.superblock.protocol.message.SuperblockStatus;
 import network.superblock.protocol.message.settlement.CommittedBundle;
-import network.superblock.protocol.publishing.L1Change;
-import network.superblock.protocol.publishing.RollBackHold;
-import network.superblock.protocol.publishing.SlotCheckResult;
-import network.superblock.protocol.publishing.StoredSettlement;
-import network.superblock.protocol.publishing.StoredSettlement.SuperblockRef;
-import network.superblock.protocol.publishing.SuperblockProgress;
-import network.superblock.protocol.publishing.UnfinalizedSuperblock;
+import network.superblock.protocol.superblock.SlotCheckResult;
+import network.superblock.superblock.domain.L1Change;
+import network.superblock.superblock.domain.RollBackHold;
+import network.superblock.superblock.domain.StoredSettlement;
+import network.superblock.superblock.domain.StoredSettlement.SuperblockRef;
+import network.superblock.superblock.domain.SuperblockProgress;
+import network.superblock.superblock.domain.UnfinalizedSuperblock;
 
 /** Stands in for the tables of superblock-service and for the SQL that changes them. */
 final class SuperblockTables {

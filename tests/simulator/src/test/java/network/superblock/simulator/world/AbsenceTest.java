@@ -9,7 +9,7 @@ import java.util.List;
 import network.superblock.protocol.message.SlotRecord.Decided;
 import network.superblock.protocol.message.SlotRecord.SlotClosed;
 import network.superblock.protocol.message.SlotRecord.XtsOverdue;
-import network.superblock.protocol.queue.XtStatus;
+import network.superblock.xtqueue.domain.status.XtStatus;
 import org.junit.jupiter.api.Test;
 
 /** A rollup stays away although the network waits for its block with a committed xT. */

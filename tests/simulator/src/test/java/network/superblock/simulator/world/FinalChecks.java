@@ -8,8 +8,8 @@ import network.superblock.ethereum.Bytes;
 import network.superblock.protocol.XtId;
 import network.superblock.protocol.message.vote.Decision.AbortReason;
 import network.superblock.protocol.message.vote.VoteRefusal;
-import network.superblock.protocol.queue.XtStatus;
 import network.superblock.simulator.invariant.Violation;
+import network.superblock.xtqueue.domain.status.XtStatus;
 import org.jspecify.annotations.Nullable;
 
 /** What must have come right after some slots without a fault. */

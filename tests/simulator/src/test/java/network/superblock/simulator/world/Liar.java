@@ -7,7 +7,7 @@ import network.superblock.protocol.message.L2Block;
 import network.superblock.protocol.message.ProtocolMessage;
 import network.superblock.protocol.message.Vote;
 import network.superblock.protocol.message.vote.Ballot;
-import network.superblock.protocol.sequencer.api.SequencerInput;
+import network.superblock.sequencer.domain.api.SequencerInput;
 import network.superblock.simulator.ethereum.Forgery;
 import network.superblock.simulator.ethereum.PlanningNode;
 import network.superblock.simulator.sequencer.FalseReceipts;

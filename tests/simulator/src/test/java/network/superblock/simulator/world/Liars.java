@@ -14,7 +14,7 @@ import network.superblock.protocol.message.BlockVerdict.Rejected;
 import network.superblock.protocol.message.Bundle;
 import network.superblock.protocol.message.ProtocolMessage;
 import network.superblock.protocol.message.XtRequest;
-import network.superblock.protocol.sequencer.api.SequencerInput;
+import network.superblock.sequencer.domain.api.SequencerInput;
 import network.superblock.simulator.Dice;
 import network.superblock.simulator.ethereum.Forgery;
 import network.superblock.simulator.ethereum.PlanningNode;

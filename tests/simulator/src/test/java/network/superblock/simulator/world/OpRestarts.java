@@ -4,7 +4,7 @@ import java.time.Duration;
 import java.util.List;
 import network.superblock.protocol.message.Vote;
 import network.superblock.protocol.message.vote.Ballot;
-import network.superblock.protocol.sequencer.api.RestartNote;
+import network.superblock.sequencer.domain.api.RestartNote;
 import network.superblock.simulator.Dice;
 
 /** Strikes an OP rollup's programs soon after its votes. None of these faults may break an xT. */

@@ -4,8 +4,8 @@ import java.util.HashSet;
 import java.util.Set;
 import network.superblock.protocol.XtId;
 import network.superblock.protocol.message.BlockVerdict;
-import network.superblock.protocol.queue.XtStatus;
 import network.superblock.simulator.invariant.Violation;
+import network.superblock.xtqueue.domain.status.XtStatus;
 
 /** Compares what the queue tells users with what the OP rollups have done. */
 final class OpStatuses {

@@ -10,7 +10,7 @@ import network.superblock.protocol.message.SlotRecord.Decided;
 import network.superblock.protocol.message.SlotRecord.StartSc;
 import network.superblock.protocol.message.Vote;
 import network.superblock.protocol.message.vote.Decision;
-import network.superblock.protocol.queue.XtStatus;
+import network.superblock.xtqueue.domain.status.XtStatus;
 import org.junit.jupiter.api.Test;
 
 /** Nobody reaches Kafka, and clocks are wrong: the rollups' blocks come on time. */

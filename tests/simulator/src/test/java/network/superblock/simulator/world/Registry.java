@@ -8,8 +8,8 @@ import network.superblock.ethereum.Hash32;
 import network.superblock.ethereum.block.BlockRef;
 import network.superblock.protocol.Slot;
 import network.superblock.protocol.message.settlement.L1BlockRef;
-import network.superblock.protocol.slot.ActiveRollupSource;
-import network.superblock.protocol.slot.ActiveRollups;
+import network.superblock.slot.domain.ActiveRollupSource;
+import network.superblock.slot.domain.ActiveRollups;
 
 /** The rollups on L1: which take part, and from which block the network follows them. */
 final class Registry implements ActiveRollupSource {

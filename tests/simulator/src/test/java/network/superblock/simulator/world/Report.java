@@ -6,9 +6,9 @@ import network.superblock.protocol.message.SlotRecord;
 import network.superblock.protocol.message.SlotRecord.Outcome.Built;
 import network.superblock.protocol.message.SlotRecord.RequestSeal;
 import network.superblock.protocol.message.SlotRecord.SlotClosed;
-import network.superblock.protocol.queue.XtStatus;
 import network.superblock.simulator.kafka.Partition;
 import network.superblock.simulator.kafka.Published;
+import network.superblock.xtqueue.domain.status.XtStatus;
 
 /**
  * What came of a history.

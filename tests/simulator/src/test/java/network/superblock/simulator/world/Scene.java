@@ -12,10 +12,10 @@ import java.util.function.Predicate;
 import network.superblock.ethereum.ChainId;
 import network.superblock.protocol.XtId;
 import network.superblock.protocol.message.XtRequest;
-import network.superblock.protocol.queue.XtStatus;
 import network.superblock.simulator.Parts;
 import network.superblock.simulator.Plan;
 import network.superblock.simulator.clock.Service;
+import network.superblock.xtqueue.domain.status.XtStatus;
 
 /**
  * One fault on purpose in a network of three rollups where nothing else goes wrong. A PingPong xT

@@ -3,8 +3,8 @@ package network.superblock.simulator.world;
 import java.time.Duration;
 import java.time.Instant;
 import network.superblock.protocol.SlotSchedule;
-import network.superblock.protocol.queue.OfferRules;
-import network.superblock.protocol.slot.scheduling.SlotRules;
+import network.superblock.slot.domain.scheduling.SlotRules;
+import network.superblock.xtqueue.domain.scheduler.OfferRules;
 
 /**
  * Holds the settings that the operators of a simulated network have chosen.

@@ -4,12 +4,12 @@ import java.util.List;
 import java.util.SortedSet;
 import network.superblock.ethereum.ChainId;
 import network.superblock.protocol.message.settlement.Ledger;
-import network.superblock.protocol.slot.scheduling.SlotRules;
 import network.superblock.simulator.clock.VirtualClock;
 import network.superblock.simulator.ethereum.Blocks;
 import network.superblock.simulator.ethereum.Transactions;
 import network.superblock.simulator.kafka.Kafka;
 import network.superblock.simulator.kafka.Topics;
+import network.superblock.slot.domain.scheduling.SlotRules;
 
 /**
  * What every part of the network finds around it.

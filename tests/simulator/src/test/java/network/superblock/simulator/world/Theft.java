@@ -18,13 +18,12 @@ import network.superblock.ethereum.ChainId;
 import network.superblock.protocol.XtId;
 import network.superblock.protocol.message.TransactionRequest;
 import network.superblock.protocol.message.XtRequest;
-import network.superblock.protocol.queue.XtStatus;
-import network.superblock.protocol.sequencer.Sequencer;
-import network.superblock.protocol.sequencer.api.SequencerEffect.GiveCommand;
-import network.superblock.protocol.sequencer.api.SequencerInput.ClientAnswered;
-import network.superblock.protocol.sequencer.client.ClientAnswer;
-import network.superblock.protocol.sequencer.client.ClientAnswer.Unrepeatable;
-import network.superblock.protocol.sequencer.client.ClientCommand.Repeat;
+import network.superblock.sequencer.domain.Sequencer;
+import network.superblock.sequencer.domain.api.SequencerEffect.GiveCommand;
+import network.superblock.sequencer.domain.api.SequencerInput.ClientAnswered;
+import network.superblock.sequencer.domain.client.ClientAnswer;
+import network.superblock.sequencer.domain.client.ClientAnswer.Unrepeatable;
+import network.superblock.sequencer.domain.client.ClientCommand.Repeat;
 import network.superblock.simulator.Parts;
 import network.superblock.simulator.Plan;
 import network.superblock.simulator.ethereum.Call;
@@ -33,6 +32,7 @@ import network.superblock.simulator.ethereum.Transaction;
 import network.superblock.simulator.opstack.OpNode;
 import network.superblock.simulator.sequencer.SequencerBrain;
 import network.superblock.simulator.world.Thief.Move;
+import network.superblock.xtqueue.domain.status.XtStatus;
 
 /** One history of three rollups, in which a {@link Thief}'s xTs commit and a rewind drops them. */
 final class Theft {

@@ -18,7 +18,7 @@ import network.superblock.embedded.ethereum.Geth;
 import network.superblock.embedded.ethereum.GethOptions;
 import network.superblock.ethereum.Address;
 import network.superblock.jsonrpc.JsonRpcClient;
-import network.superblock.protocol.sequencer.client.BlockAttributes;
+import network.superblock.protocol.block.BlockAttributes;
 import network.superblock.service.lifecycle.UnavailableException;
 import okhttp3.Interceptor;
 

@@ -16,14 +16,14 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.function.BooleanSupplier;
 import java.util.stream.Stream;
+import network.superblock.cli.audit.domain.Auditor;
+import network.superblock.cli.audit.domain.Auditor.UnreadException;
+import network.superblock.cli.audit.domain.Observation;
+import network.superblock.cli.audit.domain.Observation.Kind;
+import network.superblock.cli.audit.domain.Observation.Level;
 import network.superblock.cli.clock.ThisMachine;
 import network.superblock.ethereum.Address;
 import network.superblock.ethereum.ChainId;
-import network.superblock.protocol.audit.Auditor;
-import network.superblock.protocol.audit.Auditor.UnreadException;
-import network.superblock.protocol.audit.Observation;
-import network.superblock.protocol.audit.Observation.Kind;
-import network.superblock.protocol.audit.Observation.Level;
 
 /**
  * Reads L1 and the rollups in rounds, and lets the {@link Auditor} judge them. The nodes take

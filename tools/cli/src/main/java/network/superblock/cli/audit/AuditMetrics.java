@@ -9,9 +9,9 @@ import java.net.InetSocketAddress;
 import java.util.List;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
-import network.superblock.protocol.audit.Observation;
-import network.superblock.protocol.audit.Observation.Kind;
-import network.superblock.protocol.audit.Observation.Level;
+import network.superblock.cli.audit.domain.Observation;
+import network.superblock.cli.audit.domain.Observation.Kind;
+import network.superblock.cli.audit.domain.Observation.Level;
 
 /**
  * Serves the last report to Prometheus, at the path that the services use. The command line has

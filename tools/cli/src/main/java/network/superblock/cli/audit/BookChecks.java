@@ -13,14 +13,14 @@ import java.util.List;
 import java.util.SequencedMap;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import network.superblock.cli.audit.domain.Auditor;
+import network.superblock.cli.audit.domain.Auditor.UnreadException;
+import network.superblock.cli.audit.domain.Observation;
+import network.superblock.cli.audit.domain.Observation.Kind;
 import network.superblock.cli.clock.ThisMachine;
 import network.superblock.cli.command.BridgeBooks;
 import network.superblock.ethereum.Address;
 import network.superblock.ethereum.ChainId;
-import network.superblock.protocol.audit.Auditor;
-import network.superblock.protocol.audit.Auditor.UnreadException;
-import network.superblock.protocol.audit.Observation;
-import network.superblock.protocol.audit.Observation.Kind;
 import network.superblock.protocol.message.settlement.ChainPair;
 
 /**

@@ -9,6 +9,7 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import network.superblock.cli.audit.UntrustedNode.Block;
+import network.superblock.cli.audit.domain.Auditor;
 import network.superblock.cli.clock.ThisMachine;
 import network.superblock.cli.command.BridgeBooks;
 import network.superblock.contracts.BridgeContract;
@@ -17,7 +18,6 @@ import network.superblock.contracts.RegisteredRollup;
 import network.superblock.ethereum.Address;
 import network.superblock.ethereum.ChainId;
 import network.superblock.ethereum.abi.MalformedAbiException;
-import network.superblock.protocol.audit.Auditor;
 import network.superblock.protocol.mailbox.MailboxLayout;
 import network.superblock.protocol.mailbox.PairRoots;
 

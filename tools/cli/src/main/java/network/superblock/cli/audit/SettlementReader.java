@@ -7,6 +7,9 @@ import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import network.superblock.cli.audit.UntrustedNode.Block;
+import network.superblock.cli.audit.domain.Auditor;
+import network.superblock.cli.audit.domain.Auditor.UnreadException;
+import network.superblock.cli.audit.domain.SettledHead;
 import network.superblock.contracts.AbiMismatchException;
 import network.superblock.contracts.HeadSettled;
 import network.superblock.contracts.RegisteredRollup;
@@ -15,10 +18,7 @@ import network.superblock.contracts.SettlementContract;
 import network.superblock.ethereum.Address;
 import network.superblock.ethereum.ChainId;
 import network.superblock.ethereum.block.ContractLog;
-import network.superblock.protocol.audit.Auditor;
-import network.superblock.protocol.audit.Auditor.UnreadException;
-import network.superblock.protocol.audit.SettledHead;
-import network.superblock.protocol.publishing.SettlementLog;
+import network.superblock.protocol.superblock.SettlementLog;
 
 /**
  * Tells the auditor the registry and the settlement contract's logs. It reads finalized logs only.

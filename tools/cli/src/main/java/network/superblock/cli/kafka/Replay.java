@@ -8,8 +8,8 @@ import network.superblock.protocol.Term;
 import network.superblock.protocol.leadership.Leader;
 import network.superblock.protocol.leadership.LeaderFilter;
 import network.superblock.protocol.message.SlotRecord;
-import network.superblock.protocol.slot.SlotLogApplier;
-import network.superblock.protocol.slot.SlotState;
+import network.superblock.slot.domain.SlotLogApplier;
+import network.superblock.slot.domain.SlotState;
 
 /** Folds the slot topic as a replica of the publisher does. It does not check signatures. */
 public final class Replay {

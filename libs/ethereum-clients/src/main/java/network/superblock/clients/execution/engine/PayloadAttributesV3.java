@@ -3,7 +3,7 @@ package network.superblock.clients.execution.engine;
 import java.util.List;
 import network.superblock.ethereum.Address;
 import network.superblock.ethereum.Hash32;
-import network.superblock.protocol.sequencer.client.BlockAttributes;
+import network.superblock.protocol.block.BlockAttributes;
 
 /**
  * What a client needs to build a block, apart from its parent and its transactions.

@@ -16,8 +16,8 @@ import network.superblock.ethereum.Bytes;
 import network.superblock.ethereum.rlp.MalformedRlpException;
 import network.superblock.ethereum.transaction.Deposit;
 import network.superblock.ethereum.transaction.L1Fees;
+import network.superblock.protocol.block.OpAttributes;
 import network.superblock.protocol.scp.LegBudget;
-import network.superblock.protocol.sequencer.client.OpAttributes;
 
 /** Reads the prices and limits of an OP Stack block, and checks a block that a client has built. */
 final class OpBlockRules {

@@ -13,7 +13,7 @@ import network.superblock.clients.execution.rpc.Hex;
 import network.superblock.ethereum.Bytes;
 import network.superblock.ethereum.Hash32;
 import network.superblock.ethereum.jsonrpc.JsonRpcException;
-import network.superblock.protocol.sequencer.client.OpAttributes;
+import network.superblock.protocol.block.OpAttributes;
 import network.superblock.service.lifecycle.UnavailableException;
 import tools.jackson.databind.JsonNode;
 

@@ -8,7 +8,7 @@ import java.util.stream.Stream;
 import network.superblock.clients.execution.rpc.Tracers;
 import network.superblock.ethereum.Address;
 import network.superblock.ethereum.Hash32;
-import network.superblock.protocol.sequencer.client.Footprint;
+import network.superblock.protocol.block.Footprint;
 import tools.jackson.databind.JsonNode;
 
 /** Reads from {@code prestateTracer} which state a transaction has read and changed. */

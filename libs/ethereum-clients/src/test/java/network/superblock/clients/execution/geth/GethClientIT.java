@@ -53,7 +53,7 @@ import network.superblock.ethereum.transaction.Transaction;
 import network.superblock.ethereum.transaction.Wei;
 import network.superblock.jsonrpc.CallGuard;
 import network.superblock.jsonrpc.JsonRpcClient;
-import network.superblock.protocol.sequencer.client.BlockAttributes;
+import network.superblock.protocol.block.BlockAttributes;
 import network.superblock.service.lifecycle.UnavailableException;
 import org.assertj.core.api.ThrowableAssert.ThrowingCallable;
 import org.junit.jupiter.api.Tag;

@@ -39,7 +39,7 @@ import network.superblock.ethereum.signature.SigningKey;
 import network.superblock.ethereum.transaction.Wei;
 import network.superblock.ethereum.trie.OrderedRoot;
 import network.superblock.jsonrpc.JsonRpcClient;
-import network.superblock.protocol.sequencer.client.BlockAttributes;
+import network.superblock.protocol.block.BlockAttributes;
 import okhttp3.Interceptor;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;

@@ -28,7 +28,7 @@ import network.superblock.ethereum.rlp.RlpString;
 import network.superblock.ethereum.transaction.Deposit;
 import network.superblock.ethereum.transaction.Wei;
 import network.superblock.jsonrpc.JsonRpcClient;
-import network.superblock.protocol.sequencer.client.BlockAttributes;
+import network.superblock.protocol.block.BlockAttributes;
 import tools.jackson.databind.JsonNode;
 
 /**

@@ -1,0 +1,101 @@
+package network.superblock.blockstore.domain;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.stream.LongStream;
+import java.util.stream.Stream;
+import network.superblock.blockstore.domain.ChainInput.BlockSent;
+import network.superblock.blockstore.domain.ChainInput.Sent;
+import network.superblock.blockstore.domain.ChainState.Executing;
+import network.superblock.blockstore.domain.ChainState.Known;
+import network.superblock.blockstore.domain.ChainState.Unknown;
+import network.superblock.ethereum.Bytes;
+import network.superblock.protocol.Step;
+import network.superblock.protocol.block.BlockLimits;
+import network.superblock.protocol.message.L2Block;
+
+/**
+ * Bounds the blocks of a rollup that wait for a verdict. An honest sequencer keeps the same window,
+ * so it loses only blocks that it no longer waits for. See docs/policy/budgets.md, "Limits for each
+ * rollup".
+ */
+final class BlockWindow {
+
+  private BlockWindow() {}
+
+  /** Discards waiting blocks until the others fit. The block that is being executed stays. */
+  static Step<ChainState, ChainEffect> enforce(ChainState state) {
+    var effects = new ArrayList<ChainEffect>();
+    var rest = state;
+    while (isOverfull(rest.waiting())) {
+      var sent = leastNeeded(rest);
+      effects.add(new ChainEffect.Discard(sent.block()));
+      rest = without(rest, sent);
+    }
+    return new Step<>(rest, effects);
+  }
+
+  /**
+   * Whether the waiting blocks exceed the window in number or in bytes. A sequencer does not count
+   * the bytes of proofs, so they have a limit of their own.
+   */
+  private static boolean isOverfull(List<Sent> waiting) {
+    var blocks = waiting.stream().filter(BlockSent.class::isInstance).map(Sent::block).toList();
+    return blocks.size() > BlockLimits.WINDOW
+        || isTooMuch(blocks.stream().mapToLong(L2Block::size))
+        || isTooMuch(blocks.stream().mapToLong(BlockWindow::extraBytesOf));
+  }
+
+  /**
+   * Whether the sizes reach the window's limit even without the largest one. That one is left out
+   * because a sequencer's last block may cross the limit, and Q10 can change the order of the
+   * blocks.
+   */
+  private static boolean isTooMuch(LongStream sizes) {
+    var all = sizes.summaryStatistics();
+    return all.getCount() > 0 && all.getSum() - all.getMax() >= BlockLimits.WINDOW_BYTES;
+  }
+
+  /** Counts the bytes beyond {@link L2Block#size}, which only a liar makes large. */
+  static long extraBytesOf(L2Block block) {
+    var evidence = block.evidence();
+    var nodes =
+        Stream.concat(
+            evidence.mailboxAccount().stream(),
+            evidence.mailboxSlots().stream().flatMap(proof -> proof.nodes().stream()));
+    return nodes.mapToLong(Bytes::size).sum()
+        + 32L * (block.includedXts().size() + block.broken().size())
+        + block.broken().stream().mapToLong(xt -> xt.detail().length()).sum();
+  }
+
+  /**
+   * Chooses the waiting block to drop: one whose height is taken, which was sent again needlessly,
+   * or else the oldest one.
+   */
+  private static Sent leastNeeded(ChainState state) {
+    var queued = state instanceof Executing s ? s.known().waiting() : state.waiting();
+    var blocks = queued.stream().filter(BlockSent.class::isInstance).toList();
+    return state
+        .asKnown()
+        .flatMap(chain ->
+            blocks.stream()
+                .filter(sent -> sent.block().number().compareTo(chain.head().number()) <= 0)
+                .findFirst())
+        .orElseGet(blocks::getFirst);
+  }
+
+  private static ChainState without(ChainState state, Sent sent) {
+    return switch (state) {
+      case Unknown s -> new Unknown(s.chain(), s.term(), without(s.waiting(), sent));
+      case Known s -> s.waitingFor(without(s.waiting(), sent));
+      case Executing s ->
+          new Executing((Known) without(s.known(), sent), s.sent(), s.validity(), s.fault());
+    };
+  }
+
+  private static List<Sent> without(List<Sent> waiting, Sent sent) {
+    var others = new ArrayList<>(waiting);
+    others.remove(sent);
+    return others;
+  }
+}

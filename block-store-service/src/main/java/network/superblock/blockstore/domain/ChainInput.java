@@ -1,0 +1,61 @@
+package network.superblock.blockstore.domain;
+
+import java.time.Instant;
+import network.superblock.ethereum.Hash32;
+import network.superblock.ethereum.block.BlockRef;
+import network.superblock.protocol.Term;
+import network.superblock.protocol.message.CandidateBlock;
+import network.superblock.protocol.message.L2Block;
+import network.superblock.protocol.message.RewindReport;
+import network.superblock.protocol.message.SlotRecord;
+
+/** The block store's inputs for one rollup. */
+public sealed interface ChainInput {
+
+  /** The current leader wrote this slot record. Records come in order and without gaps. */
+  record LogRead(SlotRecord record) implements ChainInput {}
+
+  /** A process became the rollup's sequencer, so records with a lower term no longer count. */
+  record SequencerClaimed(Term term) implements ChainInput {}
+
+  /** A block or a candidate block of the rollup, signed by its sequencer, in the topic's order. */
+  sealed interface Sent extends ChainInput {
+
+    /** Returns the term of the sequencer that sent the block. */
+    Term term();
+
+    L2Block block();
+
+    /** Returns when the block store read the block. */
+    Instant at();
+  }
+
+  record BlockSent(Term term, L2Block block, Instant at) implements Sent {}
+
+  record CandidateSent(Term term, CandidateBlock candidate, Instant at) implements Sent {
+
+    @Override
+    public L2Block block() {
+      return candidate.block();
+    }
+  }
+
+  /** The rollup's part of the block topic is read as far as {@link ChainEffect.ReadToEnd} asks. */
+  record ReadUpTo(SlotRecord.XtsOverdue record) implements ChainInput {}
+
+  /**
+   * The sequencer reports a rewind. The history must reflect all earlier effects of the judge.
+   *
+   * @param history answers the {@link RewindHistory.Query} for the report
+   */
+  record RewindRead(Term term, RewindReport report, RewindHistory history) implements ChainInput {}
+
+  /** The rollup has finalized a block, and the store has found its hash among the accepted ones. */
+  record FinalizedRead(BlockRef block) implements ChainInput {}
+
+  /** The verifying client says VALID. */
+  record FoundValid(Hash32 block) implements ChainInput {}
+
+  /** The verifying client says INVALID, and gives this reason. */
+  record FoundInvalid(Hash32 block, String reason) implements ChainInput {}
+}

@@ -1,0 +1,169 @@
+package network.superblock.blockstore.domain;
+
+import java.util.Collections;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.stream.Stream;
+import network.superblock.blockstore.domain.BundleProgress.Owed;
+import network.superblock.blockstore.domain.BundleProgress.VotedOn;
+import network.superblock.blockstore.domain.ChainInput.Sent;
+import network.superblock.blockstore.domain.validation.BlockValidity;
+import network.superblock.blockstore.domain.validation.BlockValidity.Valid;
+import network.superblock.ethereum.BlockNumber;
+import network.superblock.ethereum.ChainId;
+import network.superblock.ethereum.Hash32;
+import network.superblock.protocol.InstanceId;
+import network.superblock.protocol.Term;
+import network.superblock.protocol.message.block.ChainHead;
+
+public sealed interface ChainState {
+
+  ChainId chain();
+
+  /** Returns the term of the rollup's latest sequencer. */
+  Term term();
+
+  /** Returns the blocks and candidate blocks without a verdict, in the order in which they came. */
+  List<Sent> waiting();
+
+  /** Returns the chain without a running execution; empty until a slot has named the rollup. */
+  default Optional<Known> asKnown() {
+    return switch (this) {
+      case Unknown _ -> Optional.empty();
+      case Known known -> Optional.of(known);
+      case Executing executing -> Optional.of(executing.interrupted());
+    };
+  }
+
+  static ChainState unknown(ChainId chain) {
+    return new Unknown(chain, new Term(0), List.of());
+  }
+
+  /** No slot has named the rollup yet. */
+  record Unknown(ChainId chain, Term term, List<Sent> waiting) implements ChainState {
+
+    public Unknown {
+      waiting = List.copyOf(waiting);
+    }
+  }
+
+  /**
+   * The chain is known up to its last accepted block.
+   *
+   * @param since the store began at this block, and judges only later ones
+   * @param head the last accepted block, with all of its mailbox's roots
+   * @param next the first instance that the log, as far as it was read, may still start
+   * @param xts the bundles that run, or are decided 1 and in no accepted block yet
+   * @param finalized no rewind goes below this block, which is never older than {@code since}
+   * @param rewinds how many rewinds have dropped accepted blocks
+   */
+  record Known(
+      ChainId chain,
+      Term term,
+      BlockNumber since,
+      ChainHead head,
+      InstanceId next,
+      SortedMap<InstanceId, BundleProgress> xts,
+      List<Sent> waiting,
+      BlockNumber finalized,
+      long rewinds)
+      implements ChainState {
+
+    public Known {
+      xts = Collections.unmodifiableSortedMap(new TreeMap<>(xts));
+      waiting = List.copyOf(waiting);
+    }
+
+    /** Returns the xTs that the next block must hold. */
+    public SortedMap<InstanceId, Owed> owed() {
+      var owed = new TreeMap<InstanceId, Owed>();
+      xts.forEach((instance, progress) -> {
+        if (progress instanceof Owed decided) {
+          owed.put(instance, decided);
+        }
+      });
+      return owed;
+    }
+
+    /** Says whether a vote awaits its decision, on which the next block's content depends. */
+    boolean hasOpenVote() {
+      return xts.values().stream().anyMatch(VotedOn.class::isInstance);
+    }
+
+    Known claimedIn(Term other) {
+      return new Known(chain, other, since, head, next, xts, waiting, finalized, rewinds);
+    }
+
+    Known waitingFor(List<Sent> others) {
+      return new Known(chain, term, since, head, next, xts, others, finalized, rewinds);
+    }
+
+    Known upTo(InstanceId reached) {
+      return new Known(chain, term, since, head, reached, xts, waiting, finalized, rewinds);
+    }
+
+    Known with(InstanceId instance, BundleProgress progress) {
+      var others = new TreeMap<>(xts);
+      others.put(instance, progress);
+      return new Known(chain, term, since, head, next, others, waiting, finalized, rewinds);
+    }
+
+    Known without(Set<InstanceId> ended) {
+      var others = new TreeMap<>(xts);
+      others.keySet().removeAll(ended);
+      return new Known(chain, term, since, head, next, others, waiting, finalized, rewinds);
+    }
+
+    Known finalizedAt(BlockNumber block) {
+      return new Known(chain, term, since, head, next, xts, waiting, block, rewinds);
+    }
+
+    Known rewoundTo(ChainHead base, SortedMap<InstanceId, BundleProgress> lost) {
+      var all = new TreeMap<>(xts);
+      all.putAll(lost);
+      return new Known(chain, term, since, base, next, all, waiting, finalized, rewinds + 1);
+    }
+
+    Known extendedBy(ChainHead block) {
+      var top = block.with(head.mailbox().updatedBy(block.mailbox()));
+      return new Known(chain, term, since, top, next, xts, waiting, finalized, rewinds);
+    }
+  }
+
+  /**
+   * The verifying client is executing a block, and all other blocks wait for its answer.
+   *
+   * @param known the chain, whose waiting blocks do not include this one
+   * @param fault the rule about xTs that an OP block breaks; such a block is accepted without xTs
+   */
+  record Executing(Known known, Sent sent, Valid validity, Optional<BlockValidity.Invalid> fault)
+      implements ChainState {
+
+    @Override
+    public ChainId chain() {
+      return known.chain();
+    }
+
+    @Override
+    public Term term() {
+      return known.term();
+    }
+
+    @Override
+    public List<Sent> waiting() {
+      return Stream.concat(Stream.of(sent), known.waiting().stream()).toList();
+    }
+
+    /** Returns the chain as it was before the client was asked. The service stores this state. */
+    public Known interrupted() {
+      return known.waitingFor(waiting());
+    }
+
+    boolean isOn(Hash32 block) {
+      return sent.block().hash().equals(block);
+    }
+  }
+}

@@ -1,0 +1,147 @@
+package network.superblock.blockstore.domain;
+
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.TreeSet;
+import java.util.stream.IntStream;
+import network.superblock.blockstore.domain.validation.BlockValidity;
+import network.superblock.protocol.InstanceId;
+import network.superblock.protocol.UntrustedText;
+import network.superblock.protocol.XtId;
+import network.superblock.protocol.message.BlockVerdict;
+import network.superblock.protocol.message.Bundle;
+import network.superblock.protocol.message.L2Block;
+import network.superblock.protocol.message.block.BrokenXt;
+
+/**
+ * Says what a block does with the xTs that its rollup owes.
+ *
+ * @param held the xTs that the block must hold, with their messages
+ * @param broken the verdicts on the xTs that the block gives up
+ */
+record Delivery(SortedMap<InstanceId, BundleProgress.Lost> held, List<BlockVerdict.Broken> broken) {
+  private static final String SKIPPED = "the rollup went on without it";
+
+  /**
+   * Counts every owed xT as held by the block. A rollup on our own clock must deliver everything in
+   * its next block.
+   */
+  static Delivery ofAll(ChainState.Known chain, L2Block block) {
+    var held = new TreeMap<InstanceId, BundleProgress.Lost>();
+    chain
+        .owed()
+        .forEach((instance, xts) ->
+            held.put(instance, new BundleProgress.Lost(xts.bundle(), xts.digests(), block.hash())));
+    return new Delivery(held, List.of());
+  }
+
+  /**
+   * Sorts the owed xTs into those that an OP block holds and those that it breaks. An OP block
+   * reaches up to the last owed bundle that it names. It gives up every xT up to there that it does
+   * not hold, and the later bundles stay owed.
+   *
+   * @param holds those of the block's xTs that count as held
+   * @param otherwise the detail for an xT that the block gives up without one
+   */
+  private static Delivery of(
+      ChainState.Known chain, L2Block block, Set<XtId> holds, String otherwise) {
+    var details = new HashMap<XtId, String>();
+    block.broken().forEach(each -> details.put(each.xt(), each.detail()));
+    var named = new HashSet<>(block.includedXts());
+    named.addAll(details.keySet());
+    var held = new TreeMap<InstanceId, BundleProgress.Lost>();
+    var broken = new ArrayList<BlockVerdict.Broken>();
+    for (var each : reached(chain, named)) {
+      var owed = each.getValue();
+      var xts = owed.bundle().xts();
+      var ids = owed.bundle().ids();
+      var places =
+          IntStream.range(0, ids.size()).filter(i -> holds.contains(ids.get(i))).boxed().toList();
+      if (!places.isEmpty()) {
+        var rest = Bundle.of(places.stream().map(xts::get).toList());
+        held.put(
+            each.getKey(), new BundleProgress.Lost(rest, owed.digests().at(places), block.hash()));
+      }
+      var givenUp =
+          ids.stream()
+              .filter(id -> !holds.contains(id))
+              .map(id -> new BrokenXt(id, details.getOrDefault(id, otherwise)))
+              .toList();
+      if (!givenUp.isEmpty()) {
+        broken.add(verdict(chain, each.getKey(), owed, givenUp));
+      }
+    }
+    return new Delivery(held, broken);
+  }
+
+  /** Takes an OP block's word for the xTs that it holds. */
+  static Delivery asNamed(ChainState.Known chain, L2Block block) {
+    return of(chain, block, new HashSet<>(block.includedXts()), SKIPPED);
+  }
+
+  /** Breaks every xT that an OP block reaches, because the block has run them wrongly. */
+  static Delivery failed(ChainState.Known chain, L2Block block, BlockValidity.Invalid fault) {
+    var detail =
+        "block %s is %s: %s".formatted(block.number(), fault.fault().label(), fault.detail());
+    return of(chain, block, Set.of(), UntrustedText.clean(detail));
+  }
+
+  /** Breaks all that a rollup owes up to an instance, because its time is over. */
+  static Delivery overdue(ChainState.Known chain, InstanceId last) {
+    var broken = new ArrayList<BlockVerdict.Broken>();
+    chain
+        .owed()
+        .forEach((instance, owed) -> {
+          if (instance.compareTo(last) <= 0) {
+            var xts =
+                owed.bundle().ids().stream()
+                    .map(id -> new BrokenXt(id, "the rollup did not deliver it in time"))
+                    .toList();
+            broken.add(verdict(chain, instance, owed, xts));
+          }
+        });
+    return new Delivery(new TreeMap<>(), broken);
+  }
+
+  private static List<Map.Entry<InstanceId, BundleProgress.Owed>> reached(
+      ChainState.Known chain, Set<XtId> named) {
+    if (named.isEmpty()) {
+      return List.of();
+    }
+    return chain.owed().sequencedEntrySet().reversed().stream()
+        .dropWhile(each -> each.getValue().bundle().ids().stream().noneMatch(named::contains))
+        .toList()
+        .reversed();
+  }
+
+  private static BlockVerdict.Broken verdict(
+      ChainState.Known chain, InstanceId instance, BundleProgress.Owed owed, List<BrokenXt> xts) {
+    var bundle = owed.bundle();
+    return new BlockVerdict.Broken(
+        chain.chain(), instance, bundle.chains(), owed.ranIn(), xts, xts.size() == bundle.size());
+  }
+
+  SortedMap<InstanceId, Bundle> bundles() {
+    var bundles = new TreeMap<InstanceId, Bundle>();
+    held.forEach((instance, xts) -> bundles.put(instance, xts.bundle()));
+    return bundles;
+  }
+
+  /** Lists the instances of which the rollup owes nothing afterwards. */
+  Set<InstanceId> ended() {
+    var ended = new TreeSet<>(held.keySet());
+    broken.forEach(each -> ended.add(each.instance()));
+    return ended;
+  }
+
+  boolean hasMessagesVotedOn(BlockValidity.Valid valid) {
+    return held.entrySet().stream()
+        .allMatch(xt -> xt.getValue().digests().equals(valid.digests().get(xt.getKey())));
+  }
+}

@@ -1,0 +1,121 @@
+package network.superblock.blockstore.domain;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Set;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.TreeSet;
+import network.superblock.blockstore.domain.validation.BlockTransaction;
+import network.superblock.ethereum.Bytes;
+import network.superblock.ethereum.block.EthereumBlock;
+import network.superblock.ethereum.block.Receipt;
+import network.superblock.ethereum.hash.Keccak256;
+import network.superblock.ethereum.rlp.MalformedRlpException;
+import network.superblock.protocol.InstanceId;
+import network.superblock.protocol.block.ResultRoom;
+import network.superblock.protocol.message.Bundle;
+import network.superblock.protocol.message.L2Block;
+import network.superblock.protocol.message.block.LegResult;
+import network.superblock.protocol.message.block.LegResult.TransactionResult;
+
+/**
+ * Reads the results of xTs from the receipts of a valid block, for its verdict. See
+ * docs/spec/queue.md, "Results".
+ */
+final class LegResults {
+
+  /** The legs of one xT share this many bytes of logs equally. */
+  private static final int BYTES_OF_AN_XT = 32 << 10;
+
+  /** The legs in one verdict share this many bytes of logs equally, so it always fits a record. */
+  private static final int BYTES_OF_A_VERDICT = 1 << 20;
+
+  private LegResults() {}
+
+  /** Returns the results of the bundle that a candidate block adds to the owed ones. */
+  static List<LegResult> ofCandidate(
+      ChainState.Known chain, L2Block block, InstanceId instance, Bundle bundle) {
+    var top = new TreeMap<>(Delivery.ofAll(chain, block).bundles());
+    top.put(instance, bundle);
+    return read(block, top, Set.of(instance));
+  }
+
+  /** Returns the results of the block's bundles, except those that ran as in their candidate. */
+  static List<LegResult> ofBlock(ChainState.Known chain, L2Block block, Delivery delivery) {
+    var rerun = new TreeSet<>(delivery.held().keySet());
+    rerun.removeIf(instance ->
+        chain.xts().get(instance) instanceof BundleProgress.Committed(_, var candidate)
+            && repeats(block, candidate.sent().block()));
+    return read(block, delivery.bundles(), rerun);
+  }
+
+  /**
+   * Whether the block begins with the candidate's receipts, except the last one. That one belongs
+   * to no leg, and a later bundle takes its place.
+   */
+  private static boolean repeats(L2Block block, L2Block candidate) {
+    var first = candidate.evidence().receipts();
+    var now = block.evidence().receipts();
+    var count = first.size() - 1;
+    return count > 0
+        && count <= now.size()
+        && first.subList(0, count).equals(now.subList(0, count));
+  }
+
+  private static List<LegResult> read(
+      L2Block block, SortedMap<InstanceId, Bundle> top, Set<InstanceId> wanted) {
+    var receipts = block.evidence().receipts();
+    if (wanted.isEmpty() || receipts.isEmpty()) {
+      return List.of();
+    }
+    var legs =
+        top.entrySet().stream()
+            .filter(each -> wanted.contains(each.getKey()))
+            .mapToInt(each -> each.getValue().size())
+            .sum();
+    try {
+      var transactions = EthereumBlock.decode(block.block()).transactions();
+      var begin = (int) transactions.stream().takeWhile(BlockTransaction::isDeposit).count();
+      var results = new ArrayList<LegResult>();
+      for (var bundle : top.entrySet()) {
+        var room =
+            Math.min(BYTES_OF_AN_XT / bundle.getValue().chains().size(), BYTES_OF_A_VERDICT / legs);
+        for (var xt : bundle.getValue().xts()) {
+          var leg = xt.transactionsOn(block.chain());
+          var end = begin + 1 + leg.size();
+          // The simulator's checks also pass blocks that lack these receipts.
+          if (wanted.contains(bundle.getKey()) && end <= receipts.size()) {
+            var own = results(leg, receipts.subList(begin, end), room);
+            results.add(new LegResult(bundle.getKey(), xt.id(), own));
+          }
+          begin = end;
+        }
+      }
+      return results;
+    } catch (MalformedRlpException malformed) {
+      throw new IllegalStateException("a valid block is malformed: " + block.hash(), malformed);
+    }
+  }
+
+  /**
+   * Reads the gas and logs of a leg's transactions from their receipts, and cuts the logs to fit
+   * {@code room}. The first of the receipts is that of the leg's {@code begin}.
+   */
+  private static List<TransactionResult> results(List<Bytes> leg, List<Bytes> receipts, int room)
+      throws MalformedRlpException {
+    var results = new ArrayList<TransactionResult>();
+    var gasBefore = Receipt.decode(receipts.getFirst()).cumulativeGasUsed();
+    var left = new ResultRoom(room);
+    for (var i = 0; i < leg.size(); i++) {
+      var receipt = Receipt.decode(receipts.get(i + 1));
+      var logs = left.takeFirst(receipt.logs());
+      // Without a verifying client, nothing checks that a rollup's sums of gas grow.
+      var gas = Math.max(0, receipt.cumulativeGasUsed() - gasBefore);
+      var isCut = logs.size() < receipt.logs().size();
+      results.add(new TransactionResult(Keccak256.hash(leg.get(i)), gas, logs, isCut));
+      gasBefore = receipt.cumulativeGasUsed();
+    }
+    return results;
+  }
+}

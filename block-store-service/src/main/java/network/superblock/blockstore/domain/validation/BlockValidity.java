@@ -1,0 +1,36 @@
+package network.superblock.blockstore.domain.validation;
+
+import java.util.Collections;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import network.superblock.protocol.InstanceId;
+import network.superblock.protocol.block.BlockFault;
+import network.superblock.protocol.mailbox.Digests;
+import network.superblock.protocol.message.block.ChainHead;
+import network.superblock.protocol.message.block.PairChanges;
+
+/** The result of checking a block against the log. */
+public sealed interface BlockValidity {
+
+  /**
+   * The block breaks no rule that can be checked without executing it.
+   *
+   * @param head the block, with the mailbox roots towards all {@link ExpectedBlock#peers() peers}
+   * @param digests the messages of each of its bundles
+   */
+  record Valid(ChainHead head, SortedMap<InstanceId, Digests> digests, PairChanges pairs)
+      implements BlockValidity {
+
+    public Valid {
+      digests = Collections.unmodifiableSortedMap(new TreeMap<>(digests));
+    }
+
+    /** Makes the result for a block in which only xTs change the mailbox. */
+    public Valid(ChainHead head, SortedMap<InstanceId, Digests> digests) {
+      this(head, digests, PairChanges.NONE);
+    }
+  }
+
+  /** The block breaks a rule. The detail is a text for operators. */
+  record Invalid(BlockFault fault, String detail) implements BlockValidity {}
+}

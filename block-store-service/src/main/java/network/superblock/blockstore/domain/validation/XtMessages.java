@@ -1,0 +1,89 @@
+package network.superblock.blockstore.domain.validation;
+
+import java.util.List;
+import java.util.SortedMap;
+import java.util.SortedSet;
+import java.util.TreeMap;
+import java.util.TreeSet;
+import network.superblock.ethereum.ChainId;
+import network.superblock.protocol.InstanceId;
+import network.superblock.protocol.block.BlockFault;
+import network.superblock.protocol.mailbox.Digests;
+import network.superblock.protocol.mailbox.MailboxAccess;
+import network.superblock.protocol.mailbox.MailboxRoots;
+import network.superblock.protocol.mailbox.PairRoots;
+import network.superblock.protocol.message.Bundle;
+
+/** Folds a block's xTs and their messages into mailbox roots, and the messages into digests. */
+public final class XtMessages {
+
+  /** A verdict names at most this many chains with which the rollup has never run an xT. */
+  public static final int MAX_STRANGERS = 64;
+
+  private final SortedMap<ChainId, PairRoots> roots = new TreeMap<>();
+  private final SortedMap<InstanceId, Digests> digests = new TreeMap<>();
+
+  private final SortedSet<ChainId> reset = new TreeSet<>();
+  private final MailboxRoots parent;
+
+  XtMessages(ExpectedBlock expected) {
+    parent = expected.parent().mailbox();
+
+    for (var peer : expected.peers()) {
+      roots.put(peer, expected.parent().mailbox().towards(peer));
+    }
+  }
+
+  /** Returns the mailbox's roots towards every other participant, after the block. */
+  MailboxRoots roots() {
+    return new MailboxRoots(roots);
+  }
+
+  SortedSet<ChainId> reset() {
+    return reset;
+  }
+
+  /** Sets the roots towards a peer to zero, as the rollup's admin has done. */
+  void reset(ChainId peer) {
+    // The admin may name any number of chains, so only those with roots are sure to be listed.
+    var hasRoots = roots.containsKey(peer) || parent.pairs().containsKey(peer);
+    if (hasRoots) {
+      roots.put(peer, PairRoots.NONE);
+    }
+    if (hasRoots || reset.size() < MAX_STRANGERS) {
+      reset.add(peer);
+    }
+  }
+
+  /** Returns what each xT sent to each of its other participants, and consumed from it. */
+  SortedMap<InstanceId, Digests> digests() {
+    return digests;
+  }
+
+  /** Takes the mailbox accesses of each xT of a bundle, in order. */
+  void add(InstanceId instance, Bundle bundle, List<List<MailboxAccess>> xts)
+      throws InvalidBlockException {
+    for (var place = 0; place < xts.size(); place++) {
+      var xt = bundle.xts().get(place);
+      var id = xt.id();
+      for (var chain : xt.chains()) {
+        roots.computeIfPresent(chain, (_, pair) -> pair.begun(id));
+      }
+      for (var access : xts.get(place)) {
+        var peer = access.peer();
+        var pair = roots.get(peer);
+        if (pair == null || !bundle.concerns(peer)) {
+          throw new InvalidBlockException(
+              BlockFault.STRAY_MESSAGE,
+              "instance "
+                  + instance
+                  + " has a message of chain "
+                  + peer
+                  + ", which takes no part in it");
+        }
+        roots.put(peer, pair.after(access));
+      }
+    }
+    digests.put(instance, Digests.of(xts));
+  }
+}

@@ -1,2 +1,0 @@
-/** Elects the publisher's leader. See docs/spec/log.md, "Leadership and the log". */
-package network.superblock.protocol.leadership;

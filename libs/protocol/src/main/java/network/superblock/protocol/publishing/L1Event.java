@@ -1,9 +1,0 @@
-package network.superblock.protocol.publishing;
-
-/** An event of the settlement contract and its place on L1. */
-public record L1Event(SettlementLog log, L1Inclusion where) {
-
-  boolean isIn(long lastBlock) {
-    return where.block().number() <= lastBlock;
-  }
-}

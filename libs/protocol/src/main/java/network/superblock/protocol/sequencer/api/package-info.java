@@ -1,2 +1,0 @@
-/** Defines what goes into the sequencer and what comes out: rules, inputs, effects and status. */
-package network.superblock.protocol.sequencer.api;

@@ -1,2 +1,0 @@
-/** Defines the sequencer's commands to its execution client, and the client's answers. */
-package network.superblock.protocol.sequencer.client;

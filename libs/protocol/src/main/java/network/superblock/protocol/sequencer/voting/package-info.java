@@ -1,7 +1,0 @@
-/**
- * Runs a rollup's legs of one bundle, and casts and withdraws its votes on that bundle.
- *
- * <p>{@link XtVoting} sends the votes. A leg may fail only because its plan was made on another
- * state, and then {@link StalePlans} excuses it.
- */
-package network.superblock.protocol.sequencer.voting;

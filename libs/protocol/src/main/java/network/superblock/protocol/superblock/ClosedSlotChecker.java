@@ -1,0 +1,88 @@
+package network.superblock.protocol.superblock;
+
+import java.time.Instant;
+import java.util.Optional;
+import java.util.TreeMap;
+import network.superblock.ethereum.ChainId;
+import network.superblock.protocol.message.SettlementEvent.SettledState;
+import network.superblock.protocol.message.SlotRecord;
+import network.superblock.protocol.message.SlotRecord.Opens;
+import network.superblock.protocol.message.SlotRecord.SlotClosed;
+import network.superblock.protocol.message.SlotRecord.StartSlot;
+import network.superblock.protocol.message.block.ChainHead;
+import network.superblock.protocol.message.settlement.Ledger;
+import network.superblock.protocol.message.settlement.RollupLedger.Membership;
+
+/**
+ * Follows the slot log and puts each slot's end through the {@link PrePublishCheck}. The ledger of
+ * a slot's start gives the state of settlement, so a reader may resume in front of any start.
+ */
+public final class ClosedSlotChecker {
+
+  private Optional<SettledState> settled;
+  private long rollBacks;
+
+  private ClosedSlotChecker(Optional<SettledState> settled) {
+    this.settled = settled;
+  }
+
+  /** Reads the log from its beginning. */
+  public static ClosedSlotChecker atGenesis(SettledState genesis) {
+    return new ClosedSlotChecker(Optional.of(genesis));
+  }
+
+  /** Reads the log from the middle, and skips what precedes the first start of a slot. */
+  public static ClosedSlotChecker resuming() {
+    return new ClosedSlotChecker(Optional.empty());
+  }
+
+  /**
+   * Reads the next record, and returns a result if it closes a slot.
+   *
+   * @param at when the record was written
+   * @throws IllegalStateException if the log has a gap or belongs to another network
+   */
+  public Optional<SlotCheckResult> read(SlotRecord record, Instant at) {
+    if (record instanceof Opens opens) {
+      start(opens);
+    }
+    if (record instanceof SlotClosed closed) {
+      return settled.map(before -> check(before, closed, at));
+    }
+    return Optional.empty();
+  }
+
+  private void start(Opens opens) {
+    var ledger = opens.opening().ledger();
+    if (opens instanceof StartSlot) {
+      settled.ifPresent(known -> requireToFollow(known, ledger));
+    }
+
+    var heads = new TreeMap<ChainId, ChainHead>();
+    ledger
+        .rollups()
+        .forEach((chain, rollup) -> {
+          if (rollup.membership() != Membership.RETIRED) {
+            heads.put(chain, rollup.settled());
+          }
+        });
+    settled = Optional.of(new SettledState(ledger.number(), ledger.hash(), ledger.built(), heads));
+    rollBacks = ledger.rollBacks();
+  }
+
+  private SlotCheckResult check(SettledState before, SlotClosed closed, Instant at) {
+    var slot = PrePublishCheck.of(before, rollBacks, closed, at);
+    if (slot instanceof SlotCheckResult.Built built) {
+      settled = Optional.of(built.settled());
+    }
+    return slot;
+  }
+
+  private static void requireToFollow(SettledState known, Ledger ledger) {
+    if (!known.number().equals(ledger.number()) || !known.hash().equals(ledger.hash())) {
+      throw new IllegalStateException(
+          "a slot starts after superblock %s %s, but this service knows the superblocks up to %s %s"
+              .formatted(ledger.number(), ledger.hash(), known.number(), known.hash()));
+    }
+  }
+}

@@ -1,0 +1,159 @@
+package network.superblock.sequencer.domain;
+
+import java.time.Instant;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Consumer;
+import java.util.stream.Stream;
+import network.superblock.protocol.message.vote.VoteRefusal;
+import network.superblock.sequencer.domain.api.SequencerAlert;
+import network.superblock.sequencer.domain.api.SequencerEffect;
+import network.superblock.sequencer.domain.api.SequencerEffect.HeadMoved;
+import network.superblock.sequencer.domain.api.SequencerEffect.Report;
+import network.superblock.sequencer.domain.api.SequencerEvent;
+import network.superblock.sequencer.domain.api.SequencerEvent.NewHead;
+import network.superblock.sequencer.domain.api.SequencerEvent.TrialExecuted;
+import network.superblock.sequencer.domain.api.SequencerEvent.TrialFailed;
+import network.superblock.sequencer.domain.api.SequencerEvent.TrialRefused;
+import network.superblock.sequencer.domain.api.SequencerEvent.TrialTimedOut;
+import network.superblock.sequencer.domain.api.SequencerInput.ClientAnswered;
+import network.superblock.sequencer.domain.api.SequencerState;
+import network.superblock.sequencer.domain.api.SequencerState.BuildingLocked;
+import network.superblock.sequencer.domain.chain.RollupBlocks;
+import network.superblock.sequencer.domain.client.ClientAnswer;
+import network.superblock.sequencer.domain.client.ClientAnswer.Built;
+import network.superblock.sequencer.domain.client.ClientAnswer.Failed;
+import network.superblock.sequencer.domain.client.ClientAnswer.HeadIs;
+import network.superblock.sequencer.domain.client.ClientAnswer.TopRefused;
+import network.superblock.sequencer.domain.client.ClientCommand;
+import network.superblock.sequencer.domain.client.ClientCommand.Build;
+import network.superblock.sequencer.domain.voting.BundleParticipation.Unvoted;
+
+/**
+ * Decides what the execution client does next, takes its answers, and sends the blocks that it has
+ * adopted. The client has one command at a time, and the rollup's blocks come before any trial. The
+ * scheduler reads the sequencer's state and never changes it.
+ */
+final class ClientScheduler {
+
+  private final RollupBlocks blocks;
+  private final Consumer<SequencerEffect> effects;
+  private final CurrentCommand current = new CurrentCommand();
+
+  private boolean hasTrialFailed;
+
+  ClientScheduler(RollupBlocks blocks, Consumer<SequencerEffect> effects) {
+    this.blocks = blocks;
+    this.effects = effects;
+  }
+
+  /** Takes the blocks as far as {@code state} allows, and gives the most urgent command. */
+  void advance(SequencerState state, Instant now) {
+    blocks.advance(state, now);
+    var wanted = blocks.command(state, now).or(() -> trial(state, now));
+    current.give(wanted, now).ifPresent(effects);
+  }
+
+  /** Gives up a trial that still runs at the end of the voting time. */
+  Optional<TrialTimedOut> expire(Instant now) {
+    var expired = timeout().filter(it -> !now.isBefore(it.time().end()));
+    expired.ifPresent(_ -> current.abandon());
+    return expired;
+  }
+
+  /** Returns the event that ends the running trial unless the client answers in time. */
+  private Optional<TrialTimedOut> timeout() {
+    return current.command().orElse(null) instanceof Build build && build.isTrial()
+        ? blocks.next().votingTime().map(time -> new TrialTimedOut(build, current.givenAt(), time))
+        : Optional.empty();
+  }
+
+  /** Takes the client's answer, and returns what the table must learn of it, if anything. */
+  Optional<SequencerEvent> answered(ClientAnswered answered, Instant now) {
+    var answer = answered.answer();
+    return current
+        .answered(answered)
+        .flatMap(command ->
+            command instanceof Build build
+                    && !blocks.isBuilding(build)
+                    && !(answer instanceof HeadIs)
+                ? Optional.of(trialAnswered(build, answer))
+                : blockAnswered(command, answer, now));
+  }
+
+  /**
+   * Returns the times at which {@link #advance} may have something new to do. Some may have passed.
+   */
+  Stream<Instant> alarms() {
+    var endOfTrial = timeout().map(it -> it.time().end());
+    return Stream.of(blocks.alarms(), Stream.of(current.pausedUntil()), endOfTrial.stream())
+        .flatMap(alarms -> alarms);
+  }
+
+  /** Q2: returns the trial that the running bundle needs, if it fits before the next block. */
+  private Optional<Build> trial(SequencerState state, Instant now) {
+    if (!(state instanceof BuildingLocked(Unvoted(var legs, _)))
+        || legs.haveSucceeded()
+        || !blocks.canVote()) {
+      return Optional.empty();
+    }
+    return blocks
+        .next()
+        .candidateWith(legs.top())
+        .filter(trial -> current.has(trial) || blocks.next().hasTimeFor(trial, now));
+  }
+
+  private SequencerEvent trialAnswered(Build trial, ClientAnswer answer) {
+    if (answer instanceof Built built && built.mailboxFailure().isPresent()) {
+      return mailboxFailed(trial, built.mailboxFailure().get());
+    }
+    // Blocks may go on while every xT fails, for example when the coordinator has no funds.
+    if (answer instanceof Failed(var why) && !hasTrialFailed) {
+      effects.accept(new Report(new SequencerAlert.ClientFailed(why)));
+    }
+    hasTrialFailed = answer instanceof Failed;
+    return switch (answer) {
+      case Built built -> new TrialExecuted(trial, built);
+      case TopRefused refused -> new TrialRefused(trial, refused);
+      case ClientAnswer.TooSlow _ ->
+          new TrialTimedOut(trial, current.givenAt(), blocks.next().votingTime().orElseThrow());
+      case Failed(var why) -> new TrialFailed(why);
+      default -> new TrialFailed("its head is not the parent of the trial block");
+    };
+  }
+
+  /**
+   * Refuses a trial in which the mailbox itself has failed, and alerts unless the last trial failed
+   * too. No user can make {@code begin} fail, so the vote blames no xT and an operator must look.
+   */
+  private SequencerEvent mailboxFailed(Build trial, VoteRefusal why) {
+    if (!hasTrialFailed) {
+      effects.accept(new Report(new SequencerAlert.MailboxFailed(why.detail())));
+    }
+    hasTrialFailed = true;
+    return new TrialRefused(
+        trial, new TopRefused(trial.top().getLast().leg().instance(), why, List.of()));
+  }
+
+  private Optional<SequencerEvent> blockAnswered(
+      ClientCommand command, ClientAnswer answer, Instant now) {
+    var before = blocks.head();
+    var trouble = blocks.answered(command, answer, now);
+    if (trouble.isEmpty()) {
+      current.succeed();
+    } else if (current.fail(now)) {
+      effects.accept(new Report(new SequencerAlert.ClientFailed(trouble.get())));
+    }
+    if (!blocks.next().takeMove()) {
+      return Optional.empty();
+    }
+    var head = blocks.head();
+    // A client that has lost only sent blocks gets those very blocks back.
+    var comesBack = blocks.isJoined() && blocks.outbox().sent().equals(before);
+    if (!comesBack && !head.equals(before) && head.number().compareTo(before.number()) <= 0) {
+      effects.accept(new Report(new SequencerAlert.BlocksReplaced(before, head)));
+    }
+    effects.accept(new HeadMoved(head, blocks.next().timestamp()));
+    return Optional.of(new NewHead());
+  }
+}

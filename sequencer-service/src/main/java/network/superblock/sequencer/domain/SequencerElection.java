@@ -1,0 +1,153 @@
+package network.superblock.sequencer.domain;
+
+import java.time.Instant;
+import java.util.Optional;
+import network.superblock.protocol.Term;
+import network.superblock.protocol.message.SequencerClaim;
+import network.superblock.sequencer.domain.api.OwnTopic;
+import network.superblock.sequencer.domain.api.SequencerAlert;
+import network.superblock.sequencer.domain.api.SequencerEffect;
+import network.superblock.sequencer.domain.api.SequencerEffect.Claim;
+import network.superblock.sequencer.domain.api.SequencerInput.ClaimRead;
+import network.superblock.sequencer.domain.api.SequencerRules;
+
+/**
+ * Makes this process the rollup's only sequencer. It claims the next term in the vote topic, and
+ * then, once it has read that claim, in the block topic. If two processes claim the same term, only
+ * one reaches the block topic. After a claim, readers drop the records of earlier processes.
+ */
+final class SequencerElection {
+
+  private enum Phase {
+    READING,
+    CLAIMING_VOTES,
+    CLAIMING_BLOCKS,
+    HELD,
+    /** Somebody else has made a block, and may have claimed the rollup without our reading it. */
+    DOUBTED,
+    /** The claim is on its way once more. Any higher one will be read before it. */
+    CONFIRMING,
+    LOST
+  }
+
+  private final SequencerRules rules;
+  private Phase phase = Phase.READING;
+  private Term term = new Term(0);
+  private Term termOfBlocks = new Term(0);
+
+  SequencerElection(SequencerRules rules) {
+    this.rules = rules;
+  }
+
+  /** Returns the highest term that was claimed: this process's own once it has claimed one. */
+  Term term() {
+    return term;
+  }
+
+  boolean isHeld() {
+    return phase == Phase.HELD || isDoubted();
+  }
+
+  boolean isDoubted() {
+    return phase == Phase.DOUBTED || phase == Phase.CONFIRMING;
+  }
+
+  void doubt() {
+    if (isHeld()) {
+      phase = Phase.DOUBTED;
+    }
+  }
+
+  boolean isLost() {
+    return phase == Phase.LOST;
+  }
+
+  /** Says whether a block counts, given the claims read so far in the block topic. */
+  boolean countsBlocksOf(Term writer) {
+    return writer.compareTo(termOfBlocks) >= 0;
+  }
+
+  /** Notes the term of one of the rollup's records. */
+  void note(Term writer) {
+    if (phase == Phase.READING && writer.compareTo(term) > 0) {
+      term = writer;
+    }
+  }
+
+  /** Returns the claim that this process must send before it may act as the sequencer, if any. */
+  Optional<Claim> claim(Instant now) {
+    if (phase == Phase.DOUBTED) {
+      phase = Phase.CONFIRMING;
+      return repeat();
+    }
+    return phase == Phase.READING ? Optional.of(claimNextTerm(now)) : Optional.empty();
+  }
+
+  /**
+   * Claims a term above all that were read. The term is also above the time in milliseconds, and so
+   * above the terms of records that were too old to be read.
+   */
+  private Claim claimNextTerm(Instant now) {
+    phase = Phase.CLAIMING_VOTES;
+    term = new Term(Math.max(term.value(), now.toEpochMilli())).next();
+    return claimIn(OwnTopic.VOTES);
+  }
+
+  /** Repeats an unanswered claim: readers refuse it as long as the rollup is not registered. */
+  Optional<Claim> repeat() {
+    return switch (phase) {
+      case CLAIMING_VOTES, CONFIRMING -> Optional.of(claimIn(OwnTopic.VOTES));
+      case CLAIMING_BLOCKS -> Optional.of(claimIn(OwnTopic.BLOCKS));
+      case READING, HELD, DOUBTED, LOST -> Optional.empty();
+    };
+  }
+
+  /** Takes a claim from a topic, and returns the reaction to it, if any. */
+  Optional<SequencerEffect> read(ClaimRead read, Instant now) {
+    var claim = read.claim();
+    if (read.topic() == OwnTopic.BLOCKS && countsBlocksOf(claim.term())) {
+      termOfBlocks = claim.term();
+    }
+    var later = claim.term().compareTo(term);
+    if (later == 0 && claim.process().equals(rules.process())) {
+      return readOwn(read.topic());
+    }
+    if (later < 0) {
+      return Optional.empty();
+    }
+    return switch (phase) {
+      case READING -> {
+        term = claim.term();
+        yield Optional.empty();
+      }
+      // Another process claimed first. It may be dead by now, so claim a higher term.
+      case CLAIMING_VOTES -> {
+        term = claim.term();
+        yield Optional.of(claimNextTerm(now));
+      }
+      case CLAIMING_BLOCKS, HELD, DOUBTED, CONFIRMING ->
+          later == 0 ? Optional.empty() : Optional.of(lose(claim));
+      case LOST -> Optional.empty();
+    };
+  }
+
+  private Optional<SequencerEffect> readOwn(OwnTopic topic) {
+    if (phase == Phase.CLAIMING_VOTES && topic == OwnTopic.VOTES) {
+      phase = Phase.CLAIMING_BLOCKS;
+      return Optional.of(claimIn(OwnTopic.BLOCKS));
+    }
+    if (phase == (topic == OwnTopic.BLOCKS ? Phase.CLAIMING_BLOCKS : Phase.CONFIRMING)) {
+      phase = Phase.HELD;
+    }
+    return Optional.empty();
+  }
+
+  private SequencerEffect lose(SequencerClaim claim) {
+    phase = Phase.LOST;
+    return new SequencerEffect.Report(new SequencerAlert.Replaced(claim));
+  }
+
+  private Claim claimIn(OwnTopic topic) {
+    return new Claim(topic, new SequencerClaim(rules.chain(), term, rules.process()));
+  }
+}

@@ -1,0 +1,468 @@
+package network.superblock.sequencer.domain;
+
+import static network.superblock.protocol.message.vote.VoteRefusal.Cause.BLOCK_FULL;
+import static network.superblock.protocol.message.vote.VoteRefusal.Cause.NODE_UNAVAILABLE;
+import static network.superblock.protocol.message.vote.VoteRefusal.Cause.RECOVERING;
+
+import java.time.Duration;
+import java.time.Instant;
+import java.util.List;
+import java.util.Optional;
+import java.util.SequencedMap;
+import java.util.function.Consumer;
+import java.util.stream.Stream;
+import network.superblock.ethereum.Hash32;
+import network.superblock.protocol.InstanceId;
+import network.superblock.protocol.VoteNumber;
+import network.superblock.protocol.XtId;
+import network.superblock.protocol.block.BlockAttributes;
+import network.superblock.protocol.message.BlockVerdict;
+import network.superblock.protocol.message.CandidateBlock;
+import network.superblock.protocol.message.ProtocolMessage;
+import network.superblock.protocol.message.SlotRecord.Decided;
+import network.superblock.protocol.message.SlotRecord.LeaderClaim;
+import network.superblock.protocol.message.SlotRecord.Opens;
+import network.superblock.protocol.message.SlotRecord.RequestSeal;
+import network.superblock.protocol.message.SlotRecord.SlotClosed;
+import network.superblock.protocol.message.SlotRecord.StartSc;
+import network.superblock.protocol.message.SlotRecord.VoteReleased;
+import network.superblock.protocol.message.SlotRecord.XtsOverdue;
+import network.superblock.protocol.message.slot.SlotOpening;
+import network.superblock.protocol.message.vote.Ballot;
+import network.superblock.protocol.message.vote.Decision;
+import network.superblock.protocol.message.vote.Decision.CountedVote;
+import network.superblock.protocol.message.vote.VoteRefusal;
+import network.superblock.sequencer.domain.api.SequencerAlert;
+import network.superblock.sequencer.domain.api.SequencerEvent;
+import network.superblock.sequencer.domain.api.SequencerEvent.NewHead;
+import network.superblock.sequencer.domain.api.SequencerEvent.Recovered;
+import network.superblock.sequencer.domain.api.SequencerEvent.TrialExecuted;
+import network.superblock.sequencer.domain.api.SequencerEvent.TrialFailed;
+import network.superblock.sequencer.domain.api.SequencerEvent.TrialRefused;
+import network.superblock.sequencer.domain.api.SequencerEvent.TrialTimedOut;
+import network.superblock.sequencer.domain.api.SequencerInput.BlockDue;
+import network.superblock.sequencer.domain.api.SequencerInput.ForkAhead;
+import network.superblock.sequencer.domain.api.SequencerInput.LeavingChanged;
+import network.superblock.sequencer.domain.api.SequencerInput.SlotRecordRead;
+import network.superblock.sequencer.domain.api.SequencerInput.Ticked;
+import network.superblock.sequencer.domain.api.SequencerInput.VerdictRead;
+import network.superblock.sequencer.domain.api.SequencerRules;
+import network.superblock.sequencer.domain.api.SequencerState;
+import network.superblock.sequencer.domain.api.SequencerState.BuildingLocked;
+import network.superblock.sequencer.domain.api.SequencerState.Ready;
+import network.superblock.sequencer.domain.api.SequencerState.WaitReason;
+import network.superblock.sequencer.domain.api.SequencerState.Waiting;
+import network.superblock.sequencer.domain.chain.OutstandingXts;
+import network.superblock.sequencer.domain.chain.RollupBlocks;
+import network.superblock.sequencer.domain.chain.VerdictApplier;
+import network.superblock.sequencer.domain.voting.BundleLegs;
+import network.superblock.sequencer.domain.voting.BundleParticipation;
+import network.superblock.sequencer.domain.voting.BundleParticipation.Inherited;
+import network.superblock.sequencer.domain.voting.BundleParticipation.Taken;
+import network.superblock.sequencer.domain.voting.BundleParticipation.Unanswered;
+import network.superblock.sequencer.domain.voting.BundleParticipation.Unvoted;
+import network.superblock.sequencer.domain.voting.BundleParticipation.Voted;
+import network.superblock.sequencer.domain.voting.BundleParticipation.Withdrawn;
+import network.superblock.sequencer.domain.voting.XtVoting;
+
+/**
+ * The sequencer's state machine: for each state and event, what it does and which state follows.
+ * The first row that matches applies. See docs/spec/sequencer.md, Q1 to Q10.
+ */
+final class SequencerTable {
+
+  /** How long a due block waits for the answer to a withdrawal. */
+  static final Duration ANSWER_PATIENCE = Duration.ofMillis(200);
+
+  private record When(SequencerState state, SequencerEvent event) {}
+
+  private final SequencerRules rules;
+  private final RollupBlocks blocks;
+  private final OutstandingXts outstanding;
+  private final Consumer<SequencerAlert> alerts;
+  private final XtVoting voting;
+  private final Readiness readiness;
+  private final VerdictApplier verdicts;
+
+  /** The hash of the candidate block of this process's last vote 1. */
+  private Hash32 lastCandidate = Hash32.ZERO;
+
+  /** The highest instance in which this process has voted 1. */
+  private Optional<InstanceId> highestVoted = Optional.empty();
+
+  /** A vote rests on this trial. */
+  private Optional<TrialExecuted> lastTrial = Optional.empty();
+
+  private SequencerState state = new Waiting(WaitReason.READING);
+
+  SequencerTable(
+      SequencerRules rules,
+      RollupBlocks blocks,
+      OutstandingXts outstanding,
+      Consumer<ProtocolMessage> topics,
+      Consumer<SequencerAlert> alerts) {
+    this.rules = rules;
+    this.blocks = blocks;
+    this.outstanding = outstanding;
+    this.alerts = alerts;
+    this.readiness = new Readiness(rules.chain(), blocks, outstanding);
+    this.verdicts = new VerdictApplier(blocks, outstanding, alerts);
+    this.voting = new XtVoting(rules.chain(), topics);
+  }
+
+  SequencerState state() {
+    return state;
+  }
+
+  /** Returns the times at which the state needs a {@link Ticked}. Some may have passed. */
+  Stream<Instant> alarms() {
+    return switch (state) {
+      case BuildingLocked(Withdrawn p) -> Stream.of(p.until());
+      case BuildingLocked _, Ready _, Waiting _ -> Stream.empty();
+    };
+  }
+
+  void on(SequencerEvent event, Instant now) {
+    state = next(event, now);
+  }
+
+  private SequencerState next(SequencerEvent event, Instant now) {
+    return switch (new When(state, event)) {
+      // After a restart
+      case When(_, Recovered e) -> resume(e, now);
+      case When(BuildingLocked(Inherited p), SlotRecordRead(VoteReleased r)) when answers(p, r) ->
+          refuseInherited(p);
+      case When(BuildingLocked(Inherited p), SlotRecordRead(Opens r)) when precedes(r, p) ->
+          openBeforeInherited(r.opening(), now);
+
+      // Q1, Q1b
+      case When(_, SlotRecordRead(Opens r)) when readiness.isLater(r.slot()) ->
+          open(r.opening(), now);
+
+      // Q2
+      case When(Ready _, SlotRecordRead(StartSc r)) when outstanding.startsHere(r) -> start(r, now);
+      case When(Waiting s, SlotRecordRead(StartSc r)) when outstanding.startsHere(r) ->
+          refuseAtOnce(s, r);
+
+      // Q3, or Q4 if a leg has left the plan
+      case When(BuildingLocked(Unvoted p), TrialExecuted e) -> takeResults(p, e, now);
+
+      // Q4
+      case When(BuildingLocked(Unvoted p), TrialRefused e) when mayFitNextBlock(p, e) ->
+          awaitNextBlock(p);
+      case When(BuildingLocked(Unvoted p), TrialRefused(var trial, var a))
+          when isOf(p, a.instance()) ->
+          new BuildingLocked(voting.refused(p, trial, a));
+      case When(BuildingLocked(Unvoted p), TrialRefused(_, var a)) ->
+          blameClient(p, "it refuses an xT that has committed");
+      case When(BuildingLocked(Unvoted p), TrialTimedOut e)
+          when e.time().isEarly(p.legs().startedAt()) ->
+          new BuildingLocked(voting.timedOut(p, e.trial(), e.begunAt(), e.time()));
+      case When(BuildingLocked(Unvoted p), TrialTimedOut _) -> awaitNextBlock(p);
+      case When(BuildingLocked(Unvoted p), TrialFailed(var why)) -> blameClient(p, why);
+      case When(BuildingLocked(Unvoted p), Ticked _) when readiness.objection(now).isPresent() ->
+          refuseForNow(p, now);
+      case When(BuildingLocked(Unvoted p), Ticked _) when !barred(p, now).isEmpty() ->
+          blameBarred(p, now);
+      // Q3, if the vote could not be cast right after the trial
+      case When(BuildingLocked(Unvoted p), Ticked _) when p.legs().haveSucceeded() ->
+          voteIfDone(p, now);
+
+      // Q5
+      case When(BuildingLocked(var p), SlotRecordRead(Decided r))
+          when isOf(p, r.instance()) && restsOnAnotherVote(p, r) ->
+          refuseCommit(r, now);
+      case When(BuildingLocked(Voted p), SlotRecordRead(Decided r))
+          when isOf(p, r.instance()) && r.decision().isCommit() ->
+          addToDraft(p, r, now);
+      case When(BuildingLocked(Withdrawn p), SlotRecordRead(Decided r))
+          when isOf(p, r.instance()) && blocks.takesLate(r) ->
+          addToDraft(p, r, now);
+      case When(BuildingLocked(var p), SlotRecordRead(Decided r)) when isOf(p, r.instance()) ->
+          end(r, now);
+      case When(_, SlotRecordRead(Decided r)) when outstanding.commitsHere(r) && isPassed(r) ->
+          refuseLateCommit(r);
+      case When(_, SlotRecordRead(Decided r)) when outstanding.commitsHere(r) -> owe(r);
+
+      // Q7
+      case When(BuildingLocked(Voted p), BlockDue(var block)) when blocks.next().awaits(block) ->
+          withdrawForBlock(p, block, now);
+
+      // Q6
+      case When(_, BlockDue(var block)) when blocks.next().awaits(block) -> build(block, now);
+      case When(BuildingLocked(Unvoted p), NewHead _) -> executeAgain(p);
+      case When(BuildingLocked(Voted p), NewHead _) -> new BuildingLocked(voting.withdraw(p, now));
+
+      // Q7, Q8: the answer. Until it comes, ClientScheduler keeps blocks back.
+      case When(BuildingLocked(Withdrawn p), SlotRecordRead(VoteReleased r)) when answers(p, r) ->
+          executeAgain(p);
+
+      // Submission
+      case When(_, SlotRecordRead(RequestSeal r)) -> seal(r);
+
+      // Q9, Q10. A verdict changes the blocks, and the next tick then finds the state.
+      case When(_, VerdictRead(var verdict)) -> read(verdict);
+
+      // Q1b, Q9, and the reasons for which an OP rollup takes no xT
+      case When(_, LeavingChanged(var isLeaving)) -> leave(isLeaving);
+      case When(_, ForkAhead(var isAhead)) -> expectFork(isAhead);
+      case When(Ready _, Ticked _) -> readiness.idle(now);
+      case When(Waiting(var reason), Ticked _) when reason != WaitReason.READING ->
+          readiness.idle(now);
+
+      // Late, repeated and foreign events change nothing.
+      case When(_, SlotRecordRead(LeaderClaim _)),
+          When(_, SlotRecordRead(Opens _)),
+          When(_, SlotRecordRead(StartSc _)),
+          When(_, SlotRecordRead(VoteReleased _)),
+          When(_, SlotRecordRead(Decided _)),
+          When(_, SlotRecordRead(XtsOverdue _)),
+          When(_, SlotRecordRead(SlotClosed _)),
+          When(_, BlockDue _),
+          When(_, NewHead _),
+          When(_, TrialExecuted _),
+          When(_, TrialRefused _),
+          When(_, TrialTimedOut _),
+          When(_, TrialFailed _),
+          When(_, Ticked _) ->
+          state;
+    };
+  }
+
+  // The rows' conditions
+
+  private static boolean isOf(BundleParticipation participation, InstanceId instance) {
+    return participation.instance().equals(instance);
+  }
+
+  /**
+   * Whether an opening is new, but no later than the slot of the inherited vote. The log is read
+   * beside the votes, and may lag behind them.
+   */
+  private boolean precedes(Opens opens, Inherited inherited) {
+    return readiness.isLater(opens.slot()) && !opens.slot().isAfter(inherited.instance().slot());
+  }
+
+  private boolean answers(Unanswered withdrawal, VoteReleased release) {
+    return release.equals(
+        new VoteReleased(withdrawal.instance(), rules.chain(), withdrawal.number()));
+  }
+
+  /**
+   * Whether a commit counts a vote of this rollup other than its open one. Only an open vote can
+   * commit: after any other the rollup may have sent its next block. The number alone does not name
+   * that vote, because the publisher can start an instance twice.
+   */
+  private boolean restsOnAnotherVote(BundleParticipation participation, Decided decided) {
+    if (!(decided.decision() instanceof Decision.Commit(var votes))) {
+      return false;
+    }
+    var counted =
+        Optional.ofNullable(votes.get(rules.chain()))
+            .filter(vote -> vote.ballot().candidate().hash().equals(lastCandidate))
+            .map(CountedVote::number);
+    return switch (participation) {
+      case Voted p -> !counted.equals(Optional.of(p.number()));
+      case Withdrawn p -> !counted.equals(Optional.of(p.number()));
+      case Inherited _ -> false;
+      case Unvoted _, BundleParticipation.Refused _ -> true;
+    };
+  }
+
+  /**
+   * Whether this process has already voted for the commit's instance or for a later one. The
+   * publisher must not save this process's votes up, and commit them when it likes.
+   */
+  private boolean isPassed(Decided commit) {
+    return highestVoted.filter(it -> commit.instance().compareTo(it) <= 0).isPresent();
+  }
+
+  /**
+   * Whether the bundle only lacks room behind the draft, and the next block comes in time for
+   * another try.
+   */
+  private boolean mayFitNextBlock(Unvoted unvoted, TrialRefused refused) {
+    return refused.answer().refusal().cause() == BLOCK_FULL
+        && refused.trial().top().size() > unvoted.legs().top().size()
+        && !blocks.next().isDueAfter(unvoted.legs().deadline());
+  }
+
+  /**
+   * Returns the xTs that the next block must not hold, each with its reason. A tick precedes each
+   * trial, so this also stops a new vote on a head that is too late.
+   */
+  private SequencedMap<XtId, VoteRefusal> barred(Unvoted unvoted, Instant now) {
+    return unvoted.legs().barredFrom(blocks.next().earliestTimestamp(), now);
+  }
+
+  // The rows' actions, in the order of the rows. Each returns the next state.
+
+  private SequencerState resume(Recovered recovered, Instant now) {
+    recovered.opening().ifPresent(readiness::open);
+    if (recovered.instance().isEmpty()) {
+      return readiness.idle(now);
+    }
+    var inherited = recovered.instance().get();
+    voting.withdraw(inherited.instance(), inherited.number());
+    return new BuildingLocked(inherited);
+  }
+
+  private SequencerState refuseInherited(Inherited inherited) {
+    var why = new Ballot.Abort(new VoteRefusal(RECOVERING, "the sequencer was started again"));
+    return new BuildingLocked(
+        voting.refuse(inherited.instance(), inherited.xt(), inherited.number(), why));
+  }
+
+  private SequencerState openBeforeInherited(SlotOpening slot, Instant now) {
+    var _ = open(slot, now);
+    return state;
+  }
+
+  private SequencerState open(SlotOpening slot, Instant now) {
+    readiness.open(slot);
+    var accepted = slot.headOf(rules.chain());
+    if (accepted.isPresent() && blocks.isJoined()) {
+      var rollup = slot.ledger().rollups().get(rules.chain());
+      blocks.hold(accepted.get(), rollup == null ? 0 : rollup.rewinds().count());
+    } else if (accepted.isPresent()) {
+      outstanding.read(slot);
+      blocks.join(accepted.get());
+    }
+    if (slot.version() > SlotOpening.VERSION) {
+      alerts.accept(new SequencerAlert.Outdated(slot.version()));
+    }
+    return readiness.idle(now);
+  }
+
+  private SequencerState start(StartSc start, Instant now) {
+    var legs =
+        BundleLegs.start(start, rules.chain(), rules.schedule().scpTimer(), rules.bindings(), now);
+    return new BuildingLocked(voting.start(legs));
+  }
+
+  private SequencerState refuseAtOnce(Waiting waiting, StartSc start) {
+    var why = new Ballot.Abort(new VoteRefusal(RECOVERING, waiting.reason().text()));
+    voting.refuse(start.instance(), start.bundle().firstId(), VoteNumber.NONE, why);
+    return waiting;
+  }
+
+  private SequencerState takeResults(Unvoted unvoted, TrialExecuted executed, Instant now) {
+    lastTrial = Optional.of(executed);
+    var next = voting.executed(unvoted, executed.trial(), executed.built());
+    return next instanceof Unvoted confirmed
+        ? voteIfDone(confirmed, now)
+        : new BuildingLocked(next);
+  }
+
+  /**
+   * Votes 1 for a bundle whose legs have all succeeded, unless the rollup cannot vote now or a
+   * block is near.
+   */
+  private SequencerState voteIfDone(Unvoted unvoted, Instant now) {
+    // A new head takes the legs' success back, so the last trial still holds.
+    var executed = lastTrial.orElseThrow();
+    if (!blocks.canVote() || !blocks.next().takesVotes(now)) {
+      return new BuildingLocked(unvoted);
+    }
+    var candidate = rules.block(executed.built().block(), executed.trial().top());
+    blocks.votedWith(new CandidateBlock(unvoted.instance(), unvoted.number().next(), candidate));
+    lastCandidate = candidate.hash();
+    highestVoted =
+        highestVoted
+            .filter(it -> it.compareTo(unvoted.instance()) > 0)
+            .or(() -> Optional.of(unvoted.instance()));
+    var overdueAt = executed.trial().attributes().timestamp().plus(ANSWER_PATIENCE);
+    return new BuildingLocked(voting.vote(unvoted, candidate, overdueAt));
+  }
+
+  private SequencerState awaitNextBlock(Unvoted unvoted) {
+    blocks.next().postpone(unvoted.instance());
+    return state;
+  }
+
+  private SequencerState refuseForNow(Unvoted unvoted, Instant now) {
+    var why = new VoteRefusal(RECOVERING, readiness.objection(now).orElseThrow().text());
+    return new BuildingLocked(voting.refuse(unvoted, why, List.of()));
+  }
+
+  private SequencerState blameBarred(Unvoted unvoted, Instant now) {
+    var barred = barred(unvoted, now);
+    return new BuildingLocked(
+        voting.refuse(unvoted, barred.firstEntry().getValue(), List.copyOf(barred.keySet())));
+  }
+
+  private SequencerState blameClient(Unvoted unvoted, String detail) {
+    return new BuildingLocked(
+        voting.refuse(unvoted, new VoteRefusal(NODE_UNAVAILABLE, detail), List.of()));
+  }
+
+  private SequencerState refuseCommit(Decided commit, Instant now) {
+    reportNoOpenVote(commit);
+    return readiness.idle(now);
+  }
+
+  private SequencerState refuseLateCommit(Decided commit) {
+    reportNoOpenVote(commit);
+    return state;
+  }
+
+  private void reportNoOpenVote(Decided commit) {
+    alerts.accept(
+        new SequencerAlert.CommitRefused(commit.instance(), "this rollup has no such vote open"));
+  }
+
+  private SequencerState addToDraft(Taken voted, Decided decided, Instant now) {
+    if (outstanding.read(decided)) {
+      blocks.next().commit(voted.legs().top());
+    }
+    return readiness.idle(now);
+  }
+
+  /**
+   * Records a decision, and frees the rollup for the next bundle. If the xTs have committed and are
+   * not in the draft, their candidate block is adopted.
+   */
+  private SequencerState end(Decided decided, Instant now) {
+    outstanding.read(decided);
+    return readiness.idle(now);
+  }
+
+  private SequencerState owe(Decided commit) {
+    outstanding.read(commit);
+    return state;
+  }
+
+  private SequencerState withdrawForBlock(Voted voted, BlockAttributes block, Instant now) {
+    blocks.start(block, state.withheld(), now);
+    return new BuildingLocked(voting.withdraw(voted, now.plus(ANSWER_PATIENCE)));
+  }
+
+  private SequencerState build(BlockAttributes block, Instant now) {
+    blocks.start(block, state.withheld(), now);
+    return state;
+  }
+
+  private static SequencerState executeAgain(Taken taken) {
+    return new BuildingLocked(new Unvoted(taken.legs().toExecuteAgain(), taken.number()));
+  }
+
+  private SequencerState seal(RequestSeal seal) {
+    outstanding.seal(seal.slot());
+    return state;
+  }
+
+  private SequencerState read(BlockVerdict verdict) {
+    verdicts.apply(verdict);
+    return state;
+  }
+
+  private SequencerState leave(boolean isLeaving) {
+    readiness.leave(isLeaving);
+    return state;
+  }
+
+  private SequencerState expectFork(boolean isAhead) {
+    readiness.expectFork(isAhead);
+    return state;
+  }
+}

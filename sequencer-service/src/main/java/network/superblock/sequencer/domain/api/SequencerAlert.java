@@ -1,0 +1,78 @@
+package network.superblock.sequencer.domain.api;
+
+import network.superblock.ethereum.BlockNumber;
+import network.superblock.ethereum.block.BlockRef;
+import network.superblock.protocol.InstanceId;
+import network.superblock.protocol.message.BlockVerdict;
+import network.superblock.protocol.message.SequencerClaim;
+
+/** A condition that an operator must look at. */
+public sealed interface SequencerAlert {
+
+  /** Another process has become this rollup's sequencer; this one must end. */
+  record Replaced(SequencerClaim by) implements SequencerAlert {}
+
+  /** A block of ours was rejected. The rollup keeps it, and takes no xT (Q9). */
+  record BlockRejected(BlockVerdict.Rejected verdict) implements SequencerAlert {}
+
+  /** The publisher has announced a commit that its votes do not prove. The rollup ignores it. */
+  record CommitRefused(InstanceId instance, String reason) implements SequencerAlert {}
+
+  /** An opening names a block that is not the rollup's own. The rollup keeps its chain (Q1). */
+  record HeadRefused(BlockRef block, String reason) implements SequencerAlert {}
+
+  /** The publisher speaks a newer protocol: this rollup makes blocks and takes no xT. */
+  record Outdated(int publishersVersion) implements SequencerAlert {}
+
+  /**
+   * An OP rollup has or nears a fork that this version does not know: it makes blocks and takes no
+   * xT.
+   *
+   * @param reason names the fork, or the sign of it
+   */
+  record UnknownFork(String reason) implements SequencerAlert {}
+
+  /** L1 has settled a block of this rollup that its execution client does not have. */
+  record ForeignHead(BlockRef head) implements SequencerAlert {}
+
+  /** The execution client did not do what it was told. */
+  record ClientFailed(String detail) implements SequencerAlert {}
+
+  /** A fault in our code ended an OP rollup's sequencer, and its service starts a new one. */
+  record Restarted() implements SequencerAlert {}
+
+  /** The coordinator's {@code begin} failed, so the rollup can commit no xT. */
+  record MailboxFailed(String detail) implements SequencerAlert {}
+
+  /** Adopted blocks are gone, so receipts that users have read may change. */
+  record BlocksReplaced(BlockRef oldHead, BlockRef newHead) implements SequencerAlert {}
+
+  /** An OP rollup's next block is late by a whole block time. */
+  record BlockLate(BlockNumber block, String reason) implements SequencerAlert {}
+
+  /** Describes the condition in a clause, for the status, the event stream and the log. */
+  default String text() {
+    return switch (this) {
+      case Replaced(var claim) ->
+          "the process %s has taken over the rollup".formatted(claim.process());
+      case BlockRejected(var verdict) ->
+          "the block store rejected block %s for %s: %s"
+              .formatted(verdict.block().number(), verdict.reason(), verdict.detail());
+      case CommitRefused(var instance, var reason) ->
+          "the publisher's commit of instance %s is refused, because %s"
+              .formatted(instance, reason);
+      case HeadRefused(var block, var reason) ->
+          "the publisher names block %s as accepted, but %s".formatted(block, reason);
+      case Outdated(var version) -> "the publisher speaks the newer protocol version " + version;
+      case UnknownFork(var reason) -> "the rollup takes no xT, because " + reason;
+      case ForeignHead(var head) ->
+          "L1 has settled block %s, which is not on the rollup's chain".formatted(head);
+      case BlockLate(var block, var reason) -> "block %s is late: %s".formatted(block, reason);
+      case Restarted _ -> "the sequencer has failed and starts again; see its log";
+      case ClientFailed(var detail) -> "a call to the execution client failed: " + detail;
+      case MailboxFailed(var detail) -> "the coordinator cannot open the mailbox: " + detail;
+      case BlocksReplaced(var oldHead, var newHead) ->
+          "the head went back from block %s to block %s".formatted(oldHead, newHead);
+    };
+  }
+}

@@ -1,0 +1,26 @@
+package network.superblock.sequencer.domain.api;
+
+import network.superblock.ethereum.Bytes;
+import network.superblock.ethereum.ChainId;
+import network.superblock.ethereum.Hash32;
+import network.superblock.ethereum.block.BlockRef;
+import network.superblock.protocol.message.L2Block;
+import network.superblock.protocol.message.block.HeadSignature;
+import network.superblock.protocol.message.vote.SignedVote;
+
+/**
+ * Checks sequencers' signatures against the registry on L1. It answers at once, and never throws.
+ * The service recovers real signatures; the simulator knows who has said what.
+ */
+public interface SequencerSignatures {
+
+  /** Says whether the chain's sequencer has signed a {@link SignedVote#statement statement}. */
+  boolean isVoteOf(ChainId chain, Hash32 statement, Bytes signature);
+
+  /** Says whether the chain's sequencer has signed the block as its head. */
+  boolean isHeadOf(ChainId chain, BlockRef block, HeadSignature head);
+
+  default boolean isSignedHead(L2Block block) {
+    return isHeadOf(block.chain(), block.ref(), block.head());
+  }
+}

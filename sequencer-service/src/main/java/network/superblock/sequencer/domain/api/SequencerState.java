@@ -1,0 +1,71 @@
+package network.superblock.sequencer.domain.api;
+
+import java.util.SortedSet;
+import java.util.TreeSet;
+import network.superblock.ethereum.Bytes;
+import network.superblock.protocol.binding.GuestForm;
+import network.superblock.sequencer.domain.voting.BundleParticipation;
+
+/**
+ * The sequencer's state. It builds blocks on time in every state. See docs/spec/sequencer.md, "The
+ * sequencer".
+ */
+public sealed interface SequencerState {
+
+  /**
+   * Lists the running legs' transactions, so that no block takes one alone from the mempool. It
+   * leaves out guests, or anybody could hold up a stranger's transaction by wrapping it.
+   */
+  default SortedSet<Bytes> withheld() {
+    var transactions = new TreeSet<Bytes>();
+    if (this instanceof BuildingLocked(BundleParticipation.Taken taken)) {
+      for (var each : taken.legs().top()) {
+        transactions.addAll(GuestForm.withoutGuest(each.leg().transactions()));
+      }
+    }
+    return transactions;
+  }
+
+  /** The sequencer has not caught up with the publisher, and runs no xT. */
+  record Waiting(WaitReason reason) implements SequencerState {}
+
+  /** Why a sequencer takes no xT. */
+  enum WaitReason {
+    READING("it reads the topics after its start"),
+    FOLLOWING("its op-node builds no blocks, so it only follows"),
+    NOT_JOINED("no slot has named the rollup so far"),
+    NOT_NAMED("the slot does not name the rollup"),
+    OUTDATED("the publisher speaks a newer protocol"),
+    REJECTED("the block store rejects one of the rollup's blocks"),
+    FOREIGN_HEAD("the slot names a block that is not in the rollup's chain"),
+    LEAVING("the sequencer is stopping, or leaving the mode on"),
+    RESTORING("it puts back xTs that the chain has lost"),
+    SAFE_HEAD_LAGS("the safe head lags, so the batcher is down or throttled"),
+    SHALLOW_L1_ORIGIN(
+        "its L1 origin lacks the network's min-l1-depth: raise op-node's --sequencer.l1-confs"),
+    FORK_AHEAD("a fork that it does not support may be near"),
+    PAUSED("it pauses its votes, because a block had to wait for the publisher");
+
+    private final String text;
+
+    WaitReason(String text) {
+      this.text = text;
+    }
+
+    public String text() {
+      return text;
+    }
+  }
+
+  /** No xT of the rollup is running: the next one may start. */
+  sealed interface Ready extends SequencerState {}
+
+  /** The rollup owes no xT of a sealed slot. */
+  record BuildingFree() implements Ready {}
+
+  /** Some xT of a sealed slot is in no accepted block of the rollup yet. */
+  record Submission() implements Ready {}
+
+  /** An xT of the rollup is running. */
+  record BuildingLocked(BundleParticipation participation) implements SequencerState {}
+}

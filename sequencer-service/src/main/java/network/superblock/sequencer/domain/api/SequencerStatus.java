@@ -1,0 +1,43 @@
+package network.superblock.sequencer.domain.api;
+
+import java.time.Duration;
+import java.time.Instant;
+import java.util.List;
+import java.util.Optional;
+import network.superblock.ethereum.block.BlockRef;
+import network.superblock.protocol.XtId;
+import network.superblock.protocol.block.WaitingTransaction;
+import network.superblock.protocol.message.BlockVerdict.Rejected;
+
+/**
+ * The sequencer's status, for operators.
+ *
+ * @param head the execution client's head
+ * @param timestamp the head's timestamp
+ * @param outOfStep why no xT can run now; empty when one can
+ * @param holdsBlock whether the next block waits for the network; {@code outOfStep} says for what
+ * @param maxBlockDelay the operator's limit on the wait for a decision, if there is one
+ * @param outstanding xTs decided 1 that no accepted block of the rollup holds yet
+ * @param keptBack blocks that the client has adopted and that are not sent, for whatever reason
+ * @param unjudged blocks that are sent and have no verdict yet
+ * @param rejection the verdict that keeps the blocks back until an operator mends its cause (Q9)
+ * @param waiting the first local transactions that stay in the mempool while a vote is in doubt
+ */
+public record SequencerStatus(
+    SequencerState state,
+    BlockRef head,
+    Instant timestamp,
+    Optional<String> outOfStep,
+    boolean holdsBlock,
+    Optional<Duration> maxBlockDelay,
+    List<XtId> outstanding,
+    long keptBack,
+    int unjudged,
+    Optional<Rejected> rejection,
+    List<WaitingTransaction> waiting) {
+
+  public SequencerStatus {
+    outstanding = List.copyOf(outstanding);
+    waiting = List.copyOf(waiting);
+  }
+}

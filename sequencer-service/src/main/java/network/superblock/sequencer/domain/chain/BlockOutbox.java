@@ -1,0 +1,346 @@
+package network.superblock.sequencer.domain.chain;
+
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.stream.Stream;
+import network.superblock.ethereum.BlockNumber;
+import network.superblock.ethereum.block.BlockRef;
+import network.superblock.protocol.XtId;
+import network.superblock.protocol.block.BlockLimits;
+import network.superblock.protocol.message.BlockVerdict.Rejected;
+import network.superblock.protocol.message.L2Block;
+
+/**
+ * Tracks which blocks are sent and accepted. It keeps a few unsent blocks, and all that hold xTs.
+ * The sequencer reads the others from the execution client when their turn comes.
+ *
+ * <p>Invariant: once the rollup has joined, {@code unjudged} holds only blocks above {@code
+ * accepted} and up to {@code sent}. Before that it collects what earlier processes have sent.
+ *
+ * <p>{@link Flow} says how many blocks may go out (Q9). {@link Probe} and {@link Gap} find and mend
+ * the loss of a sent block (Q10), which can happen in any flow.
+ */
+public final class BlockOutbox {
+
+  /**
+   * A rejection leads from any flow to {@code KeptBack}, and the next slot from there to {@code
+   * Retrying}. An accepted block, a rewind or {@link #restartAfter} leads back to {@code
+   * Streaming}.
+   */
+  private sealed interface Flow {
+
+    /** Blocks go out until those without a verdict fill the window. */
+    record Streaming() implements Flow {}
+
+    /**
+     * No block goes out, so a rejected one is sent only once in each slot. Invariant: {@code sent}
+     * is {@code accepted}, and no block waits for a verdict.
+     */
+    record KeptBack(Rejected verdict) implements Flow {}
+
+    /** The rejected height goes out again. Invariant: at most one block waits for a verdict. */
+    record Retrying(Rejected verdict) implements Flow {}
+  }
+
+  /** Each slot sets the probe anew, and a rejection ends it. */
+  private sealed interface Probe {
+
+    /** No block can be overdue when the next slot begins. */
+    record Idle() implements Probe {}
+
+    /** This block was the first without a verdict when the slot began. It may have one by now. */
+    record Watching(L2Block block) implements Probe {}
+  }
+
+  private enum Gap {
+    /** The block store has missed no parent since it last accepted a waiting block. */
+    CLOSED,
+    /** It has dropped a block for its parent. All behind the next accepted one go out again. */
+    OPEN
+  }
+
+  private final SentHeads history = new SentHeads();
+
+  private BlockRef accepted;
+  private BlockRef sent;
+
+  /** These blocks are sent and have no verdict yet. */
+  private final TreeMap<BlockNumber, L2Block> unjudged = new TreeMap<>();
+
+  private final TreeMap<BlockNumber, L2Block> unsent = new TreeMap<>();
+  private final Set<BlockRef> disowned = new HashSet<>();
+
+  private Flow flow = new Flow.Streaming();
+  private Probe probe = new Probe.Idle();
+  private Gap gap = Gap.CLOSED;
+
+  /**
+   * These rejected blocks hold xTs, which the client cannot tell. Each is sent again only if the
+   * client's chain still holds it.
+   */
+  private final TreeMap<BlockNumber, L2Block> disputed = new TreeMap<>();
+
+  public BlockOutbox(BlockRef head) {
+    this.accepted = new BlockRef(new BlockNumber(0), head.hash());
+    this.sent = head;
+  }
+
+  public SentHeads history() {
+    return history;
+  }
+
+  public BlockRef sent() {
+    return sent;
+  }
+
+  public BlockRef accepted() {
+    return accepted;
+  }
+
+  /** Lists the blocks that are sent and have no verdict yet, in order. */
+  public List<L2Block> unjudged() {
+    return List.copyOf(unjudged.values());
+  }
+
+  /** Returns the block if it still waits here. */
+  public Optional<L2Block> held(BlockRef block) {
+    return Stream.of(unsent, unjudged, disputed)
+        .flatMap(blocks -> Stream.ofNullable(blocks.get(block.number())))
+        .filter(it -> it.ref().equals(block))
+        .findFirst();
+  }
+
+  /** Returns how many blocks up to the head are not sent. */
+  public long countUnsent(BlockRef head) {
+    return Math.max(0, head.number().value() - sent.number().value());
+  }
+
+  public int countUnjudged() {
+    return unjudged.size();
+  }
+
+  /** Returns the verdict that holds the blocks up, if one does. */
+  public Optional<Rejected> rejection() {
+    return switch (flow) {
+      case Flow.Streaming _ -> Optional.empty();
+      case Flow.KeptBack(var verdict) -> Optional.of(verdict);
+      case Flow.Retrying(var verdict) -> Optional.of(verdict);
+    };
+  }
+
+  /** Notes a block that an earlier process sent. */
+  public void inherit(L2Block block) {
+    if (history.isForged(block)) {
+      return;
+    }
+    history.inherit(block);
+    unjudged.put(block.number(), block);
+  }
+
+  /** Notes that a block of an earlier process was rejected. */
+  public void disown(BlockRef block) {
+    disowned.add(block);
+  }
+
+  /** Notes an accepted block, which any process may have sent. */
+  public void start(BlockRef block) {
+    if (block.number().compareTo(accepted.number()) >= 0) {
+      accepted = block;
+      unjudged.headMap(block.number(), true).clear();
+    }
+  }
+
+  /** Resumes after the accepted block and its descendants that were sent already. */
+  public void join(BlockRef named) {
+    start(named);
+    sent = accepted;
+    for (var next : unjudged.tailMap(accepted.number(), false).values()) {
+      if (next.parentHash().equals(sent.hash()) && !disowned.contains(next.ref())) {
+        sent = next.ref();
+      }
+    }
+    unjudged.headMap(accepted.number(), true).clear();
+    unjudged.values().stream().filter(it -> disowned.contains(it.ref())).forEach(this::dispute);
+    unjudged.tailMap(sent.number(), false).clear();
+    unsent.headMap(sent.number(), true).clear();
+  }
+
+  /** Whether the block is known to be in the chain that was sent. */
+  public boolean holds(BlockRef block) {
+    return block.number().compareTo(accepted.number()) < 0
+        || block.equals(accepted)
+        || isUnjudged(block);
+  }
+
+  private boolean isUnjudged(BlockRef block) {
+    var sent = unjudged.get(block.number());
+    return sent != null && sent.ref().equals(block);
+  }
+
+  /** Notes the client's new head, and queues it unless its number was sent already. */
+  public void add(L2Block block) {
+    unsent.tailMap(block.number(), true).clear();
+    disputed.tailMap(block.number(), true).clear();
+    if (block.number().compareTo(sent.number()) <= 0) {
+      return;
+    }
+    if (!fillsWindow(unsent) || concernsXts(block)) {
+      unsent.put(block.number(), block);
+    }
+  }
+
+  /** Queues a block that was read from the client. */
+  public void fill(L2Block block) {
+    var withXts = Optional.ofNullable(disputed.remove(block.number()));
+    unsent.put(block.number(), withXts.filter(it -> it.ref().equals(block.ref())).orElse(block));
+  }
+
+  public void forgetUnsent() {
+    unsent.clear();
+  }
+
+  /** Returns the next number to send; empty if all are sent or the window is full. */
+  public Optional<BlockNumber> next(BlockRef head) {
+    return countUnsent(head) > 0 && !isFull()
+        ? Optional.of(sent.number().next())
+        : Optional.empty();
+  }
+
+  private boolean isFull() {
+    return switch (flow) {
+      case Flow.Streaming _ -> fillsWindow(unjudged);
+      case Flow.KeptBack _ -> true;
+      case Flow.Retrying _ -> !unjudged.isEmpty();
+    };
+  }
+
+  private static boolean fillsWindow(Map<BlockNumber, L2Block> blocks) {
+    return blocks.size() >= BlockLimits.WINDOW
+        || blocks.values().stream().mapToLong(L2Block::size).sum() >= BlockLimits.WINDOW_BYTES;
+  }
+
+  /** Says whether the unsent block of this number holds the xT. */
+  public boolean hasUnsent(BlockNumber number, XtId xt) {
+    var block = unsent.getOrDefault(number, disputed.get(number));
+    return block != null && block.includedXts().contains(xt);
+  }
+
+  /** Returns the block of this number; empty if it must be read from the client. */
+  public Optional<L2Block> find(BlockNumber number) {
+    return Optional.ofNullable(unsent.get(number));
+  }
+
+  /** Notes that the block goes out, and returns it with its count of rewinds. */
+  public L2Block send(L2Block block) {
+    var counted = history.send(block);
+    sent = block.ref();
+    unjudged.put(sent.number(), counted);
+    unsent.remove(sent.number());
+    return counted;
+  }
+
+  /**
+   * Returns the first block without a verdict if it has waited for a whole slot: it may be lost.
+   * Call it when a slot begins. Only this block is sent again, because the block store may just be
+   * away.
+   */
+  public Optional<L2Block> probe() {
+    if (flow instanceof Flow.KeptBack(var verdict)) {
+      flow = new Flow.Retrying(verdict);
+    }
+    var first = unjudged.values().stream().findFirst();
+    var overdue = first.filter(block -> probe.equals(new Probe.Watching(block)));
+    probe = first.<Probe>map(Probe.Watching::new).orElseGet(Probe.Idle::new);
+    return overdue;
+  }
+
+  /** Notes that the block store lacks the parent of a sent block. */
+  void noteGap() {
+    gap = Gap.OPEN;
+  }
+
+  /** Notes an accepted block. After a gap it returns the later blocks, to be sent again. */
+  public List<L2Block> accept(BlockRef block) {
+    if (!isUnjudged(block)) {
+      return List.of();
+    }
+    accepted = block;
+    flow = new Flow.Streaming();
+    unjudged.headMap(block.number(), true).clear();
+    List<L2Block> again = gap == Gap.OPEN ? List.copyOf(unjudged.values()) : List.of();
+    gap = Gap.CLOSED;
+    return again;
+  }
+
+  /** Notes an accepted block that was sent, then taken back, and has not gone out again. */
+  public void skipTo(BlockRef block) {
+    if (block.number().compareTo(sent.number()) <= 0 || !history.holds(block)) {
+      return;
+    }
+    accepted = block;
+    sent = block;
+    flow = new Flow.Streaming();
+    unjudged.clear();
+    unsent.headMap(block.number(), true).clear();
+    disputed.headMap(block.number(), true).clear();
+  }
+
+  /**
+   * Returns the last accepted block after a rejection; empty if the rejected block was not waiting.
+   * Verdicts come in order, so the blocks between the two were rejected too.
+   */
+  public Optional<BlockRef> parentOfRejected(BlockRef block) {
+    return isUnjudged(block) ? Optional.of(accepted) : Optional.empty();
+  }
+
+  /**
+   * Keeps the rejected block and all later ones back. They are read from the client again, so they
+   * get new evidence, and an operator may rewind the client meanwhile.
+   */
+  public void keepBack(Rejected verdict) {
+    unjudged.values().forEach(this::dispute);
+    unsent.values().forEach(this::dispute);
+    unjudged.clear();
+    unsent.clear();
+    sent = accepted;
+    probe = new Probe.Idle();
+    flow = new Flow.KeptBack(verdict);
+  }
+
+  private void dispute(L2Block block) {
+    if (concernsXts(block)) {
+      disputed.put(block.number(), block);
+    }
+  }
+
+  /** Continues from {@code block}, and forgets the blocks that were sent after it. */
+  public void restartAfter(BlockRef block) {
+    if (!holds(block) || block.number().compareTo(accepted.number()) < 0) {
+      accepted = block;
+      unjudged.clear();
+    }
+    unjudged.tailMap(block.number(), false).clear();
+    unsent.clear();
+    disputed.clear();
+    flow = new Flow.Streaming();
+    sent = block;
+  }
+
+  /** Takes back the sent blocks above {@code common}. Their heights are sent again. */
+  public void rewind(BlockRef common) {
+    if (common.number().compareTo(accepted.number()) < 0) {
+      accepted = common;
+    }
+    unjudged.tailMap(common.number(), false).clear();
+    flow = new Flow.Streaming();
+    sent = common;
+  }
+
+  private static boolean concernsXts(L2Block block) {
+    return !block.includedXts().isEmpty() || !block.broken().isEmpty();
+  }
+}

@@ -1,0 +1,197 @@
+package network.superblock.sequencer.domain.chain;
+
+import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import network.superblock.ethereum.Bytes;
+import network.superblock.ethereum.block.BlockRef;
+import network.superblock.ethereum.rlp.MalformedRlpException;
+import network.superblock.ethereum.transaction.Deposit;
+import network.superblock.protocol.InstanceId;
+import network.superblock.protocol.XtId;
+import network.superblock.protocol.block.BlockAttributes;
+import network.superblock.protocol.scp.LegBudget;
+import network.superblock.sequencer.domain.client.ClientCommand.Build;
+import network.superblock.sequencer.domain.client.ClientCommand.Pool;
+import network.superblock.sequencer.domain.client.TopXt;
+import network.superblock.sequencer.domain.voting.VotingTime;
+
+/** The head, and the block after it as far as trials and votes need it: attributes and draft. */
+public final class NextBlock {
+
+  private final Duration lead;
+  private BlockRef head;
+  private Instant timestamp;
+  private Optional<BlockAttributes> attributes = Optional.empty();
+
+  /** The block is being built, so no trial runs any more. */
+  private boolean isClosed;
+
+  private Optional<Instant> dueSince = Optional.empty();
+  private boolean hasMoved;
+  private Optional<InstanceId> postponed = Optional.empty();
+
+  private Duration headStart = Duration.ZERO;
+
+  /** The xTs that the next block must hold, as far as their legs are known. */
+  private final List<TopXt> draft = new ArrayList<>();
+
+  /** Each block is due {@code lead} before its timestamp. */
+  public NextBlock(BlockRef head, Instant timestamp, Duration lead) {
+    this.head = head;
+    this.timestamp = timestamp;
+    this.lead = lead;
+  }
+
+  public BlockRef head() {
+    return head;
+  }
+
+  /** Returns the head's timestamp. */
+  public Instant timestamp() {
+    return timestamp;
+  }
+
+  public Optional<BlockAttributes> attributes() {
+    return attributes;
+  }
+
+  /** Returns the attributes as long as trials may run on them. */
+  public Optional<BlockAttributes> open() {
+    return attributes.filter(_ -> !isClosed);
+  }
+
+  /** Returns when the block is due; empty if it is not planned, or is being built. */
+  public Optional<Instant> dueAt() {
+    return open().map(planned -> planned.timestamp().minus(lead));
+  }
+
+  public Optional<Instant> dueSince() {
+    return dueSince;
+  }
+
+  /**
+   * Returns the planned block's timestamp. Without a plan no trial runs, and the head's is given.
+   */
+  public Instant earliestTimestamp() {
+    return open().map(BlockAttributes::timestamp).orElse(timestamp);
+  }
+
+  /** Moves to the client's new head, and discards the planned block and the draft. */
+  public void moveTo(BlockRef newHead, Instant newTimestamp) {
+    head = newHead;
+    timestamp = newTimestamp;
+    attributes = Optional.empty();
+    isClosed = false;
+    dueSince = Optional.empty();
+    hasMoved = true;
+    postponed = Optional.empty();
+    draft.clear();
+  }
+
+  /** Returns whether the head has moved since the last call, and resets that flag. */
+  public boolean takeMove() {
+    var moved = hasMoved;
+    hasMoved = false;
+    return moved;
+  }
+
+  public void plan(BlockAttributes planned) {
+    if (attributes.isEmpty() && planned.parent().equals(head)) {
+      attributes = Optional.of(planned);
+    }
+  }
+
+  /** Says whether these attributes are for the next block, and it is not marked as due yet. */
+  public boolean awaits(BlockAttributes block) {
+    return block.parent().equals(head) && dueSince.isEmpty();
+  }
+
+  public void markDue(BlockAttributes block, Instant now) {
+    plan(block);
+    dueSince = Optional.of(now);
+  }
+
+  /** Ends the trials for this block. */
+  public void close() {
+    isClosed = true;
+  }
+
+  /** Notes how long before its due time a block's building starts. */
+  public void noteHeadStart(Duration time) {
+    headStart = time;
+  }
+
+  /** Returns when to build the block, so that it is ready when it is due. */
+  public Optional<Instant> buildAt() {
+    return dueAt().filter(_ -> headStart.isPositive()).map(due -> due.minus(headStart));
+  }
+
+  public List<TopXt> draft() {
+    return List.copyOf(draft);
+  }
+
+  /** Adds a committed bundle behind the draft. */
+  public void commit(List<TopXt> bundle) {
+    draft.addAll(bundle);
+  }
+
+  public void clearDraft() {
+    draft.clear();
+  }
+
+  public boolean drafts(XtId xt) {
+    return draft.stream().anyMatch(entry -> entry.leg().xt().equals(xt));
+  }
+
+  /** Returns the block's voting time; empty if it is not planned, or is being built. */
+  public Optional<VotingTime> votingTime() {
+    return dueAt().map(due -> new VotingTime(timestamp, due.minus(VotingTime.MARGIN)));
+  }
+
+  public boolean takesVotes(Instant now) {
+    return votingTime().filter(time -> now.isBefore(time.end())).isPresent();
+  }
+
+  /**
+   * Says whether a trial may start. It runs the users' deposits twice before it can give up, and
+   * that must not delay the block. Only a block with a new L1 origin has any.
+   */
+  public boolean hasTimeFor(Build trial, Instant now) {
+    var block = trial.attributes();
+    var ofUsers = block.op().stream().flatMap(op -> op.deposits().stream().skip(1));
+    var once = LegBudget.longestExecution(ofUsers.mapToLong(NextBlock::gasLimitOf).sum());
+    return takesVotes(now) && !now.plus(once.multipliedBy(2)).isAfter(block.timestamp());
+  }
+
+  private static long gasLimitOf(Bytes deposit) {
+    try {
+      return Deposit.decode(deposit).gasLimit();
+    } catch (MalformedRlpException _) {
+      // The client refuses such a block at once.
+      return 0;
+    }
+  }
+
+  /** Notes that an instance gets no further trial before the next head. */
+  public void postpone(InstanceId instance) {
+    postponed = Optional.of(instance);
+  }
+
+  /** Whether the next block is planned and due after {@code time}. */
+  public boolean isDueAfter(Instant time) {
+    return dueAt().filter(due -> due.isAfter(time)).isPresent();
+  }
+
+  /** Returns the trial for a bundle: the next block with the bundle behind the draft. */
+  public Optional<Build> candidateWith(List<TopXt> bundle) {
+    var top = new ArrayList<>(draft);
+    top.addAll(bundle);
+    var isPostponed = postponed.equals(Optional.of(bundle.getFirst().leg().instance()));
+    return open()
+        .filter(_ -> !isPostponed)
+        .map(planned -> new Build(planned, top, new Pool.Empty()));
+  }
+}

@@ -1,0 +1,216 @@
+package network.superblock.sequencer.domain.chain;
+
+import static java.util.Objects.requireNonNull;
+
+import java.util.Collection;
+import java.util.Collections;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.SequencedMap;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.function.Consumer;
+import network.superblock.ethereum.BlockNumber;
+import network.superblock.ethereum.ChainId;
+import network.superblock.ethereum.Hash32;
+import network.superblock.ethereum.block.BlockRef;
+import network.superblock.protocol.InstanceId;
+import network.superblock.protocol.SequenceNumber;
+import network.superblock.protocol.Slot;
+import network.superblock.protocol.XtId;
+import network.superblock.protocol.message.SlotRecord.Decided;
+import network.superblock.protocol.message.SlotRecord.StartSc;
+import network.superblock.protocol.message.block.LostBundle;
+import network.superblock.protocol.message.slot.SlotOpening;
+import network.superblock.protocol.message.vote.CandidateRef;
+import network.superblock.protocol.message.vote.CommitProof;
+import network.superblock.protocol.message.vote.Decision;
+import network.superblock.sequencer.domain.api.SequencerAlert;
+import network.superblock.sequencer.domain.api.SequencerRules;
+
+/**
+ * The xTs decided 1 that no accepted block of the rollup holds yet, in the order of the log. It
+ * takes only commits that prove themselves.
+ */
+public final class OutstandingXts {
+
+  /**
+   * A committed bundle.
+   *
+   * @param candidate the block that was voted on: the rollup's block of that number holds the xTs
+   * @param parentHash that block's parent; zero if it was dropped
+   * @param wasDropped whether a rewind took the xTs, and {@code candidate} is the block that held
+   *     them
+   */
+  public record Outstanding(
+      List<XtId> xts, BlockRef candidate, Hash32 parentHash, boolean wasDropped) {
+
+    Outstanding(List<XtId> xts, CandidateRef candidate) {
+      this(xts, new BlockRef(candidate.number(), candidate.hash()), candidate.parentHash(), false);
+    }
+
+    Outstanding(LostBundle lost) {
+      this(lost.xts(), lost.block(), Hash32.ZERO, true);
+    }
+  }
+
+  private static final int JUDGED_INSTANCES = 4096;
+  private static final CommitProof NO_VOTES = new CommitProof(Collections.emptySortedMap());
+
+  private final ChainId chain;
+  private final boolean canRewind;
+  private final CommitCheck check;
+  private final Consumer<SequencerAlert> alerts;
+  private final TreeMap<InstanceId, Outstanding> xts = new TreeMap<>();
+
+  /**
+   * The block store's last word on recent instances: empty if it needs them no more. The log and
+   * the verdicts are read in parallel, so an older record of the log must not undo that word.
+   */
+  private final SequencedMap<InstanceId, Optional<Outstanding>> judged = new LinkedHashMap<>();
+
+  private InstanceId decided = new InstanceId(new Slot(0), new SequenceNumber(0));
+  private Slot sealed = new Slot(0);
+
+  public OutstandingXts(SequencerRules rules, Consumer<SequencerAlert> alerts) {
+    this.chain = rules.chain();
+    this.canRewind = rules.op().isPresent();
+    this.check = new CommitCheck(chain, rules.signatures());
+    this.alerts = alerts;
+  }
+
+  public void read(SlotOpening slot) {
+    xts.clear();
+    sealed = slot.ledger().sealed();
+    var rollup = slot.ledger().rollups().get(chain);
+    if (rollup == null) {
+      return;
+    }
+    var lost = believable(rollup.rewinds().lost());
+    for (var instance : rollup.outstanding().keySet()) {
+      var bundle = slot.ledger().unsettled().get(instance);
+      if (bundle != null && !lost.containsKey(instance)) {
+        owe(instance, bundle.ids(), slot.ledger().commits().getOrDefault(instance, NO_VOTES));
+      }
+    }
+    lost.forEach((instance, bundle) -> xts.put(instance, new Outstanding(bundle)));
+    judged.forEach(this::apply);
+  }
+
+  /** Whether the instance was not decided yet, as far as the log was read. */
+  public boolean isOpen(InstanceId instance) {
+    return instance.compareTo(decided) > 0;
+  }
+
+  /** Says whether an instance of this rollup starts, and was not decided yet. */
+  public boolean startsHere(StartSc start) {
+    return start.bundle().concerns(chain) && isOpen(start.instance());
+  }
+
+  /** Says whether the record commits an instance of this rollup, and was not read before. */
+  public boolean commitsHere(Decided end) {
+    return end.decision() instanceof Decision.Commit(var votes)
+        && votes.containsKey(chain)
+        && isOpen(end.instance());
+  }
+
+  /** Notes a decision. Returns whether it is a commit that proves itself. */
+  public boolean read(Decided end) {
+    var isProven =
+        end.decision() instanceof Decision.Commit commit
+            && owe(end.instance(), end.xts(), CommitProof.of(commit));
+    // A forged commit of a far instance must not make all instances before it look decided.
+    if (isProven || !end.decision().isCommit()) {
+      decided = end.instance();
+    }
+    return isProven;
+  }
+
+  private boolean owe(InstanceId instance, List<XtId> ids, CommitProof proof) {
+    var fault = check.fault(instance, ids, proof);
+    fault.ifPresent(reason -> alerts.accept(new SequencerAlert.CommitRefused(instance, reason)));
+    if (fault.isEmpty() && !judged.containsKey(instance)) {
+      xts.put(instance, new Outstanding(ids, requireNonNull(proof.votes().get(chain)).candidate()));
+    }
+    return fault.isEmpty();
+  }
+
+  public void seal(Slot slot) {
+    if (slot.isAfter(sealed)) {
+      sealed = slot;
+    }
+  }
+
+  /** Forgets the instances that an accepted block holds. */
+  void accept(Collection<InstanceId> accepted) {
+    accepted.forEach(instance -> judge(instance, Optional.empty()));
+  }
+
+  /** Makes the bundles that a rewind has lost outstanding again. */
+  void lose(SortedMap<InstanceId, LostBundle> bundles) {
+    believable(bundles)
+        .forEach((instance, lost) -> judge(instance, Optional.of(new Outstanding(lost))));
+  }
+
+  /**
+   * Keeps the bundles that may really be lost. Nothing proves a loss, but only an OP rollup loses
+   * bundles, and none is empty.
+   */
+  private SortedMap<InstanceId, LostBundle> believable(SortedMap<InstanceId, LostBundle> bundles) {
+    var believable = new TreeMap<>(bundles);
+    believable.values().removeIf(lost -> !canRewind || lost.xts().isEmpty());
+    return believable;
+  }
+
+  private void judge(InstanceId instance, Optional<Outstanding> word) {
+    judged.putLast(instance, word);
+    if (judged.size() > JUDGED_INSTANCES) {
+      judged.pollFirstEntry();
+    }
+    apply(instance, word);
+  }
+
+  private void apply(InstanceId instance, Optional<Outstanding> word) {
+    word.ifPresentOrElse(bundle -> xts.put(instance, bundle), () -> xts.remove(instance));
+  }
+
+  /** Lists the bundles in the order of the log. */
+  public Collection<Outstanding> bundles() {
+    return Collections.unmodifiableCollection(xts.values());
+  }
+
+  public boolean wasDropped(BlockRef block) {
+    return xts.values().stream().anyMatch(it -> it.wasDropped() && it.candidate().equals(block));
+  }
+
+  /** Says whether a proven commit rests on this candidate block. */
+  public boolean restsOn(BlockRef block) {
+    return xts.values().stream().anyMatch(it -> !it.wasDropped() && it.candidate().equals(block));
+  }
+
+  /** Returns the candidate block of the last proven commit on this parent. */
+  public Optional<BlockRef> candidateOn(BlockRef parent) {
+    return xts.reversed().values().stream()
+        .filter(it -> it.parentHash().equals(parent.hash()))
+        .map(Outstanding::candidate)
+        .findFirst();
+  }
+
+  /** Says whether an outstanding xT belongs to a sealed slot. */
+  public boolean areOverdue() {
+    return !xts.isEmpty() && !xts.firstKey().slot().isAfter(sealed);
+  }
+
+  /** Returns the last bundle owed after {@code sent}. Its candidate block holds all owed xTs. */
+  public Optional<Outstanding> owedAfter(BlockNumber sent) {
+    return Optional.ofNullable(xts.lastEntry())
+        .map(Map.Entry::getValue)
+        .filter(last -> last.candidate().number().compareTo(sent) > 0);
+  }
+
+  public List<XtId> ids() {
+    return xts.values().stream().flatMap(bundle -> bundle.xts().stream()).toList();
+  }
+}

@@ -1,0 +1,98 @@
+package network.superblock.sequencer.domain.client;
+
+import java.time.Instant;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
+import network.superblock.ethereum.block.BlockRef;
+import network.superblock.protocol.InstanceId;
+import network.superblock.protocol.XtId;
+import network.superblock.protocol.block.Footprint;
+import network.superblock.protocol.message.LogsDigest;
+import network.superblock.protocol.message.vote.VoteRefusal;
+import network.superblock.protocol.scp.SimulationResult;
+
+/** The execution client's answer to a command. */
+public sealed interface ClientAnswer {
+
+  /**
+   * The block is built and executed. It begins with exactly the transactions of the top.
+   *
+   * @param results the results of the top's last xTs, in order. Earlier xTs have succeeded. A trial
+   *     has a result for each xT of the running bundle
+   * @param logs one digest for each result, or none at all
+   */
+  record Built(BuiltBlock block, List<SimulationResult> results, List<LogsDigest> logs)
+      implements ClientAnswer {
+    public Built {
+      results = List.copyOf(results);
+      logs = List.copyOf(logs);
+    }
+
+    public Built(BuiltBlock block, List<SimulationResult> results) {
+      this(block, results, List.of());
+    }
+
+    /** Returns why a {@code begin} of this block failed, if one did. */
+    public Optional<VoteRefusal> mailboxFailure() {
+      return results.stream()
+          .flatMap(it ->
+              it instanceof SimulationResult.Failed(var why) ? Stream.of(why) : Stream.empty())
+          .filter(why -> why.cause() == VoteRefusal.Cause.MAILBOX_FAILED)
+          .findFirst();
+    }
+  }
+
+  /**
+   * The client refuses a transaction of this instance for its nonce, fee, balance or gas.
+   *
+   * @param blamed the xTs that may hold the transaction; empty if the client does not tell
+   */
+  record TopRefused(InstanceId instance, VoteRefusal refusal, List<XtId> blamed)
+      implements ClientAnswer {}
+
+  /**
+   * The trial or the pool part would make the block late. Any user can cause that, so it raises no
+   * alarm.
+   */
+  record TooSlow() implements ClientAnswer {}
+
+  record HeadIs(BlockRef head, Instant timestamp) implements ClientAnswer {}
+
+  /** The client lacks the parent of the block to adopt, or its state; its head is this one. */
+  record ParentMissing(BlockRef head, Instant timestamp) implements ClientAnswer {}
+
+  /**
+   * The head's chain holds this block.
+   *
+   * @param xts the xTs that the block begins. The evidence covers them
+   */
+  record BlockRead(BuiltBlock block, List<XtId> xts) implements ClientAnswer {
+    public BlockRead {
+      xts = List.copyOf(xts);
+    }
+
+    public BlockRead(BuiltBlock block) {
+      this(block, List.of());
+    }
+  }
+
+  /**
+   * This xT is the first one of a {@link ClientCommand.Repeat} that the client refuses, that fails,
+   * or whose messages differ from those of its first run.
+   */
+  record Unrepeatable(XtId xt, String detail) implements ClientAnswer {}
+
+  /** These are the block's transactions behind its deposits, in order. */
+  record Traced(List<Footprint> transactions) implements ClientAnswer {
+    public Traced {
+      transactions = List.copyOf(transactions);
+    }
+  }
+
+  /** The head's chain has no block of this number. */
+  record NoBlock() implements ClientAnswer {}
+
+  /** The command failed: the client is away, syncing or slow, or the coordinator cannot pay. */
+  record Failed(String detail) implements ClientAnswer {}
+}

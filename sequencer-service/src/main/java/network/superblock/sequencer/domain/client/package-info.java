@@ -1,0 +1,2 @@
+/** Defines the sequencer's commands to its execution client, and the client's answers. */
+package network.superblock.sequencer.domain.client;

@@ -1,0 +1,89 @@
+package network.superblock.sequencer.domain.opstack;
+
+import java.time.Duration;
+import java.time.Instant;
+import java.util.function.Consumer;
+import java.util.stream.Stream;
+import network.superblock.ethereum.block.BlockRef;
+import network.superblock.protocol.message.BlockRequest;
+import network.superblock.protocol.message.ProtocolMessage;
+import network.superblock.sequencer.domain.api.SequencerAlert;
+import network.superblock.sequencer.domain.api.SequencerRules;
+
+/**
+ * Asks the block store for the one block that an OP rollup needs next. Invariant: it asks for
+ * another block at once, and for the same block once a second.
+ */
+final class BlockFetcher {
+
+  private static final Duration PATIENCE = Duration.ofSeconds(1);
+
+  private sealed interface State {}
+
+  private record Idle() implements State {}
+
+  private sealed interface Fetching extends State {
+    BlockRef block();
+
+    Instant againAt();
+  }
+
+  /** The block holds xTs that must be put back. */
+  private record FetchingOwed(BlockRef block, Instant againAt) implements Fetching {}
+
+  /**
+   * The search for the last common block cannot step back over this dropped block.
+   *
+   * @param since from then on the search has waited without an alarm, also for other blocks
+   */
+  private record FetchingTip(BlockRef block, Instant againAt, Instant since) implements Fetching {}
+
+  private final SequencerRules rules;
+  private final Consumer<ProtocolMessage> topics;
+  private final Consumer<SequencerAlert> alerts;
+  private State state = new Idle();
+
+  BlockFetcher(
+      SequencerRules rules, Consumer<ProtocolMessage> topics, Consumer<SequencerAlert> alerts) {
+    this.rules = rules;
+    this.topics = topics;
+    this.alerts = alerts;
+  }
+
+  void fetchOwed(BlockRef block, Instant now) {
+    state = new FetchingOwed(block, request(block, now));
+  }
+
+  /**
+   * Asks the block store for the tip, and alerts once a slot while it does not come. An opening may
+   * have named a block that the rollup never had.
+   */
+  void fetchTip(BlockRef tip, Instant now) {
+    var againAt = request(tip, now);
+    var since = state instanceof FetchingTip waiting ? waiting.since() : now;
+    if (now.isAfter(since.plus(rules.schedule().duration()))) {
+      alerts.accept(new SequencerAlert.HeadRefused(tip, "the block store does not hand it out"));
+      since = now;
+    }
+    state = new FetchingTip(tip, againAt, since);
+  }
+
+  void stop() {
+    state = new Idle();
+  }
+
+  Stream<Instant> alarms() {
+    return state instanceof Fetching open ? Stream.of(open.againAt()) : Stream.empty();
+  }
+
+  /** Sends a request if one is due, and returns the time of the next. */
+  private Instant request(BlockRef block, Instant now) {
+    if (state instanceof Fetching open
+        && open.block().equals(block)
+        && now.isBefore(open.againAt())) {
+      return open.againAt();
+    }
+    topics.accept(new BlockRequest(rules.chain(), block));
+    return now.plus(PATIENCE);
+  }
+}

@@ -1,0 +1,57 @@
+package network.superblock.sequencer.domain.opstack;
+
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Optional;
+import java.util.SequencedMap;
+import java.util.stream.Stream;
+import network.superblock.ethereum.Address;
+import network.superblock.ethereum.Bytes;
+import network.superblock.protocol.block.Footprint;
+
+/**
+ * Finds the local transactions that could change the run of an xT. A transaction depends on the xT
+ * if it changes what the xT has read, shares a sender with it, or depends on a transaction that
+ * does. It depends on an earlier transaction if it reads what that one has changed, or has the same
+ * sender.
+ */
+final class DependencyGraph {
+
+  private DependencyGraph() {}
+
+  /**
+   * Returns the transactions of {@code pool} that depend on {@code xt}, in order. Each comes with
+   * the account through which it does so.
+   */
+  static SequencedMap<Bytes, Address> dependents(List<Footprint> xt, List<Footprint> pool) {
+    var read = new HashSet<Footprint.Key>();
+    var senders = new HashMap<Address, Address>();
+    for (var each : xt) {
+      read.addAll(each.reads());
+      senders.put(each.sender(), each.sender());
+    }
+    var changed = new HashMap<Footprint.Key, Address>();
+    var dependents = new LinkedHashMap<Bytes, Address>();
+    for (var local : pool) {
+      var cause =
+          least(local.writes().stream().filter(read::contains).map(Footprint.Key::account))
+              .or(() -> Optional.ofNullable(senders.get(local.sender())))
+              .or(() ->
+                  least(local.reads().stream().filter(changed::containsKey).map(changed::get)));
+      cause.ifPresent(account -> {
+        dependents.put(local.transaction(), account);
+        senders.putIfAbsent(local.sender(), account);
+        local.writes().forEach(key -> changed.putIfAbsent(key, account));
+      });
+    }
+    return dependents;
+  }
+
+  /** Picks the lowest address. The sets have no order, and the answer must not depend on chance. */
+  private static Optional<Address> least(Stream<Address> accounts) {
+    return accounts.min(Comparator.comparing(Address::toString));
+  }
+}

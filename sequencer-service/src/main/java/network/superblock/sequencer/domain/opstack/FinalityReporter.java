@@ -1,0 +1,46 @@
+package network.superblock.sequencer.domain.opstack;
+
+import java.util.function.Consumer;
+import network.superblock.ethereum.BlockNumber;
+import network.superblock.ethereum.ChainId;
+import network.superblock.ethereum.block.BlockRef;
+import network.superblock.protocol.message.FinalityReport;
+import network.superblock.protocol.message.ProtocolMessage;
+
+/**
+ * Tells the block store which block op-node has finalized. Invariant: each report names a higher
+ * block than the one before, and none above the last accepted block.
+ */
+final class FinalityReporter {
+
+  private sealed interface State {}
+
+  /** op-node's finalized block is not above the last reported one. */
+  private record UpToDate() implements State {}
+
+  /** op-node has finalized this block, which lies above the last reported one. */
+  private record Unreported(BlockRef block) implements State {}
+
+  private final ChainId chain;
+  private final Consumer<ProtocolMessage> topics;
+  private BlockNumber reported = new BlockNumber(0);
+  private State state = new UpToDate();
+
+  FinalityReporter(ChainId chain, Consumer<ProtocolMessage> topics) {
+    this.chain = chain;
+    this.topics = topics;
+  }
+
+  /** Takes op-node's finalized block in place of the one before, even if it is lower. */
+  void note(BlockRef finalized) {
+    state = finalized.number().compareTo(reported) > 0 ? new Unreported(finalized) : new UpToDate();
+  }
+
+  void reportUpTo(BlockNumber accepted) {
+    if (state instanceof Unreported(var block) && block.number().compareTo(accepted) <= 0) {
+      topics.accept(new FinalityReport(chain, block));
+      reported = block.number();
+      state = new UpToDate();
+    }
+  }
+}

@@ -1,0 +1,542 @@
+package network.superblock.sequencer.domain.opstack;
+
+import java.time.Duration;
+import java.time.Instant;
+import java.util.Collections;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.SortedSet;
+import java.util.function.Consumer;
+import java.util.stream.Stream;
+import network.superblock.ethereum.Bytes;
+import network.superblock.ethereum.block.BlockRef;
+import network.superblock.protocol.XtId;
+import network.superblock.protocol.block.BlockAttributes;
+import network.superblock.protocol.block.L1Depth;
+import network.superblock.protocol.block.OpAttributes;
+import network.superblock.protocol.block.WaitingTransaction;
+import network.superblock.protocol.message.BlockVerdict.Rejected;
+import network.superblock.protocol.message.CandidateBlock;
+import network.superblock.protocol.message.L2Block;
+import network.superblock.protocol.message.ProtocolMessage;
+import network.superblock.protocol.message.SlotRecord.Decided;
+import network.superblock.sequencer.domain.api.OpRules;
+import network.superblock.sequencer.domain.api.PayloadAnswer;
+import network.superblock.sequencer.domain.api.SequencerAlert;
+import network.superblock.sequencer.domain.api.SequencerEffect;
+import network.superblock.sequencer.domain.api.SequencerEffect.AnswerPayload;
+import network.superblock.sequencer.domain.api.SequencerEffect.HeadMoved;
+import network.superblock.sequencer.domain.api.SequencerEffect.Report;
+import network.superblock.sequencer.domain.api.SequencerEffect.WriteNote;
+import network.superblock.sequencer.domain.api.SequencerEvent;
+import network.superblock.sequencer.domain.api.SequencerEvent.NewHead;
+import network.superblock.sequencer.domain.api.SequencerInput.BlockDue;
+import network.superblock.sequencer.domain.api.SequencerInput.HeadChosen;
+import network.superblock.sequencer.domain.api.SequencerInput.PayloadRequested;
+import network.superblock.sequencer.domain.api.SequencerRules;
+import network.superblock.sequencer.domain.api.SequencerState;
+import network.superblock.sequencer.domain.api.SequencerState.BuildingLocked;
+import network.superblock.sequencer.domain.api.SequencerState.WaitReason;
+import network.superblock.sequencer.domain.chain.BlockOutbox;
+import network.superblock.sequencer.domain.chain.NextBlock;
+import network.superblock.sequencer.domain.chain.OutstandingXts;
+import network.superblock.sequencer.domain.chain.RollupBlocks;
+import network.superblock.sequencer.domain.client.ClientAnswer;
+import network.superblock.sequencer.domain.client.ClientAnswer.BlockRead;
+import network.superblock.sequencer.domain.client.ClientAnswer.TopRefused;
+import network.superblock.sequencer.domain.client.ClientCommand;
+import network.superblock.sequencer.domain.client.ClientCommand.Build;
+import network.superblock.sequencer.domain.client.ClientCommand.ReadBlock;
+import network.superblock.sequencer.domain.client.ClientCommand.Repeat;
+import network.superblock.sequencer.domain.voting.BundleParticipation.Inherited;
+import network.superblock.sequencer.domain.voting.BundleParticipation.Withdrawn;
+
+/**
+ * The blocks of an OP rollup. op-node chooses each head and each block's attributes, and we choose
+ * only the answer to its getPayload. See docs/spec/op-stack.md, "OP Stack rollups".
+ */
+public final class OpBlocks implements RollupBlocks {
+
+  /**
+   * A block is due this long before its timestamp. op-node asks for it 50 ms before, and the rest
+   * is for the answer to a withdrawal and for the pool part.
+   */
+  public static final Duration LEAD = Duration.ofMillis(250);
+
+  private static final String REMEDY =
+      ". Look at Kafka and the publisher; `rollup mode off --force` goes on, and may break xTs";
+
+  /** Tells an operator why a new process makes no blocks, and what can be done. */
+  static final String WITHHOLDING =
+      "the sequencer gives op-node no block until it has learned which xTs it owes" + REMEDY;
+
+  private record Request(PayloadRequested call, Instant at) {}
+
+  private record Offer(L2Block block, Optional<Repeat> repeat) {}
+
+  private final OpRules limits;
+  private final Consumer<SequencerEffect> effects;
+  private final NextBlock next;
+  private final OpNodeChain chain;
+  private final OpPlanner planner;
+  private final OpProduction production;
+  private final PayloadHold hold;
+
+  /** The attributes of op-node's last job on the head. Votes may rest on earlier ones. */
+  private Optional<BlockAttributes> job = Optional.empty();
+
+  private Optional<Request> request = Optional.empty();
+
+  /** We have answered getPayload with these blocks since the head last moved. */
+  private final Map<BlockRef, Offer> offers = new HashMap<>();
+
+  /** op-node has its answer for the job. It leaves this head now, so a further build would fail. */
+  private boolean isJobAnswered;
+
+  private boolean hasVotedOnHead;
+  private Duration safeLag = Duration.ZERO;
+
+  /** Until then the L1 origin of op-node's last job lacks the depth that the network asks for. */
+  private Instant shallowUntil = Instant.MIN;
+
+  private Knowledge knowledge = Knowledge.atStart();
+
+  /** The last change of the note for this head. A new head may have opened the note by itself. */
+  private Optional<WriteNote> written = Optional.empty();
+
+  /** The next block counts as late a block time after this, or after its timestamp. */
+  private Optional<Instant> awaitedSince = Optional.empty();
+
+  public OpBlocks(
+      SequencerRules rules,
+      BlockRef head,
+      Instant timestamp,
+      OutstandingXts outstanding,
+      Consumer<ProtocolMessage> topics,
+      Consumer<SequencerEffect> effects) {
+    this.limits = rules.op().orElseThrow();
+    this.effects = effects;
+    this.next = new NextBlock(head, timestamp, LEAD);
+    this.chain =
+        new OpNodeChain(
+            rules, head, outstanding, topics, alert -> effects.accept(new Report(alert)));
+    this.planner = new OpPlanner(rules, next, chain);
+    this.production = new OpProduction(rules, chain.owed());
+    this.hold = new PayloadHold(limits);
+  }
+
+  // op-node's calls
+
+  @Override
+  public void choose(HeadChosen choice) {
+    safeLag = Duration.between(choice.safeTimestamp(), choice.timestamp());
+    chain.finalized(choice.finalized());
+    var hasMoved = !choice.head().equals(head());
+    if (hasMoved || knowledge instanceof Knowledge.NoForkChoice) {
+      knowledge = knowledge.after(choice, moveOf(choice));
+      written = Optional.empty();
+    }
+    if (hasMoved) {
+      moveTo(choice);
+    }
+  }
+
+  /**
+   * Says whether op-node's new head is this process's own block, one that it has followed, or a
+   * foreign one. A block that op-node has derived from L1 may be another member's.
+   */
+  private Knowledge.Move moveOf(HeadChosen choice) {
+    var isDerived = job.isPresent() && !isSequencing();
+    if (isOwn(choice) && !isDerived) {
+      return Knowledge.Move.OWN;
+    }
+    return isJoined() && !isMadeByAnother(choice)
+        ? Knowledge.Move.FOLLOWED
+        : Knowledge.Move.FOREIGN;
+  }
+
+  private void moveTo(HeadChosen choice) {
+    var ours = Optional.ofNullable(offers.get(choice.head()));
+    chain.moveTo(choice, ours.map(Offer::block), ours.flatMap(Offer::repeat));
+    next.moveTo(choice.head(), choice.timestamp());
+    production.reset();
+    job = Optional.empty();
+    offers.clear();
+    hold.blockMade(hasVotedOnHead);
+    hasVotedOnHead = false;
+    effects.accept(new HeadMoved(choice.head(), choice.timestamp()));
+    answer(new PayloadAnswer.UnknownPayload());
+  }
+
+  /**
+   * Plans the next block with the attributes of op-node's job. Once a vote rests on the attributes,
+   * they stay for this parent. op-node accepts that.
+   */
+  @Override
+  public void plan(BlockAttributes attributes, Instant now) {
+    if (!attributes.parent().equals(head())) {
+      return;
+    }
+    if (job.isEmpty()) {
+      awaitedSince = Optional.of(now);
+    }
+    job = Optional.of(attributes);
+    isJobAnswered = false;
+    if (!isOpenToUs(attributes)) {
+      return;
+    }
+    if (!hasVotedOnHead && next.attributes().filter(old -> !old.equals(attributes)).isPresent()) {
+      next.moveTo(head(), next.timestamp());
+    }
+    next.plan(attributes);
+    shallowUntil = shallowUntil(attributes);
+  }
+
+  /**
+   * Returns until when the block's L1 origin is too young for xTs. While op-node catches up, its
+   * blocks are close to their origins, but those are old by now.
+   */
+  private Instant shallowUntil(BlockAttributes block) {
+    var depth = L1Depth.of(block.op().orElseThrow().deposits(), block.timestamp());
+    var missing = limits.minL1Depth().minus(depth);
+    return missing.isPositive() ? block.timestamp().plus(missing) : Instant.MIN;
+  }
+
+  @Override
+  public void request(PayloadRequested call, Instant now) {
+    // op-node makes one call at a time, so it has given up on an earlier one.
+    answer(new PayloadAnswer.UnknownPayload());
+    request = Optional.of(new Request(call, now));
+    if (!isOpenToUs(call.job())) {
+      answer(new PayloadAnswer.ClientsOwn());
+    } else if (call.job().parent().equals(head())) {
+      plan(call.job(), now);
+    } else {
+      // op-node only cancels a job on a parent that it has left.
+      answer(new PayloadAnswer.UnknownPayload());
+    }
+  }
+
+  /**
+   * Whether we may add transactions to the block. We may not with noTxPool, by which op-node
+   * derives a block from L1 or activates a fork.
+   */
+  private static boolean isOpenToUs(BlockAttributes attributes) {
+    return attributes.op().filter(OpAttributes::noTxPool).isEmpty();
+  }
+
+  @Override
+  public boolean isSequencing() {
+    return job.filter(OpBlocks::isOpenToUs).isPresent();
+  }
+
+  @Override
+  public void raiseEvents(Consumer<SequencerEvent> table, Instant now) {
+    if (next.takeMove()) {
+      table.accept(new NewHead());
+    }
+    // When op-node is behind, it asks for a block before that is due.
+    next.open()
+        .filter(_ -> request.isPresent() || !next.isDueAfter(now))
+        .map(BlockDue::new)
+        .ifPresent(table);
+  }
+
+  // Restarts
+
+  @Override
+  public boolean isMadeByAnother(HeadChosen choice) {
+    return !isOwn(choice) && choice.head().number().compareTo(head().number()) > 0;
+  }
+
+  @Override
+  public void noteClaimOfAnother() {
+    knowledge = knowledge.afterClaimOfAnother();
+  }
+
+  private static boolean isOwn(HeadChosen choice) {
+    return choice.note().own().contains(choice.head().hash());
+  }
+
+  /**
+   * Prepares for a shutdown by lifting the time limit of a hold. The next process would wait for
+   * the answer to an open vote, so this one does too.
+   */
+  @Override
+  public void stop() {
+    hold.liftLimit();
+  }
+
+  @Override
+  public boolean needsClientsBlock() {
+    return !planner.mayOweXts();
+  }
+
+  @Override
+  public void learn(SequencerState state, Instant now) {
+    if (withholdsBlocks()
+        && !(state instanceof BuildingLocked(Inherited _))
+        && !chain.lacksCandidateOn(head())) {
+      knowledge = new Knowledge.Complete(0);
+      // The wait must not use up the time that the client has for the block.
+      request = request.map(open -> new Request(open.call(), now));
+    }
+  }
+
+  /** Says whether op-node wants a block, and gets none until this process knows what it owes. */
+  private boolean withholdsBlocks() {
+    return isSequencing() && knowledge instanceof Knowledge.Missing;
+  }
+
+  @Override
+  public Optional<String> whyHeld(SequencerState state, Instant now) {
+    if (withholdsBlocks()) {
+      return Optional.of(WITHHOLDING);
+    }
+    if (state instanceof BuildingLocked(Withdrawn vote) && hold.holds(now) && hold.isLong(now)) {
+      return Optional.of(
+          "the sequencer gives op-node no block until it has read the decision on xT %s (instance %s)%s"
+              .formatted(vote.xt(), vote.instance(), REMEDY));
+    }
+    return Optional.empty();
+  }
+
+  /**
+   * Returns the change that the note needs, if any. Even a released vote keeps it open until the
+   * next block, because the candidate's signed {@code begin} would still work in that block.
+   */
+  @Override
+  public Optional<WriteNote> noteToWrite(SequencerState state) {
+    var wanted =
+        Optional.of(
+            new WriteNote(
+                !knowledge.allowsVote()
+                    || hasVotedOnHead
+                    || state instanceof BuildingLocked(Withdrawn _)
+                    || planner.mayOweXts()));
+    if (knowledge instanceof Knowledge.NoForkChoice || wanted.equals(written)) {
+      return Optional.empty();
+    }
+    written = wanted;
+    return wanted;
+  }
+
+  @Override
+  public boolean isAtRest() {
+    return request.isEmpty() && !withholdsBlocks() && !hasVotedOnHead && !planner.mayOweXts();
+  }
+
+  @Override
+  public List<WaitingTransaction> waiting() {
+    return planner.waiting();
+  }
+
+  // The next block
+
+  @Override
+  public void advance(SequencerState state, Instant now) {
+    chain.advance(maySend(state), now);
+    if (state instanceof BuildingLocked(Withdrawn _)) {
+      hold.goOn(request.isPresent(), now);
+    } else {
+      hold.end(now);
+    }
+    planner.advance(state, hold.isInDoubt(now), now);
+    reportIfLate(state, now);
+    var open = job.filter(OpBlocks::isOpenToUs);
+    if (open.isEmpty() || withholdsBlocks()) {
+      production.reset();
+      return;
+    }
+    var call = request.map(Request::call);
+    production.follow(
+        planner.plan(open.get(), call, state, now),
+        planner.fallback(open.get(), call, state),
+        state.withheld(),
+        now);
+    if (request.isPresent() && !hold.holds(now)) {
+      production.answer(request.get().at(), now).ifPresent(this::offer);
+    }
+  }
+
+  private void offer(PayloadAnswer answer) {
+    isJobAnswered = true;
+    if (answer instanceof PayloadAnswer.Block(var block)) {
+      offers.put(block.ref(), new Offer(block, production.repeat()));
+    }
+    answer(answer);
+  }
+
+  /**
+   * Returns when the block of op-node's job counts as late: one block time after it is due. While
+   * op-node catches up, each block gets a whole block time from its first job on.
+   */
+  private Optional<Instant> lateAt() {
+    return job.filter(OpBlocks::isOpenToUs)
+        .map(BlockAttributes::timestamp)
+        .flatMap(due ->
+            awaitedSince.map(since ->
+                Collections.max(List.of(due, since))
+                    .plus(Duration.between(next.timestamp(), due))));
+  }
+
+  private void reportIfLate(SequencerState state, Instant now) {
+    if (lateAt().filter(at -> !now.isBefore(at)).isEmpty()) {
+      return;
+    }
+    awaitedSince = Optional.empty();
+    var reason =
+        whyHeld(state, now).orElse("op-node, the execution client or this process is slow or away");
+    effects.accept(new Report(new SequencerAlert.BlockLate(head().number().next(), reason)));
+  }
+
+  private void answer(PayloadAnswer answer) {
+    request.ifPresent(open -> effects.accept(new AnswerPayload(open.call().request(), answer)));
+    request = Optional.empty();
+  }
+
+  @Override
+  public Optional<ClientCommand> command(SequencerState state, Instant now) {
+    return production
+        .command(next.dueSince().isPresent())
+        .filter(_ -> !isJobAnswered)
+        .or(() -> chain.command(maySend(state)));
+  }
+
+  @Override
+  public boolean isBuilding(Build command) {
+    return !command.isTrial();
+  }
+
+  @Override
+  public Optional<String> answered(ClientCommand command, ClientAnswer answer, Instant now) {
+    var leadsOn =
+        command instanceof ReadBlock
+            ? answer instanceof BlockRead read && chain.read(read, head())
+            : !(command instanceof Build build && build.isTrial())
+                && production.answered(command, answer);
+    if (leadsOn) {
+      return Optional.empty();
+    }
+    return Optional.of(
+        switch (answer) {
+          case ClientAnswer.Failed(var why) -> why;
+          case TopRefused refused -> refused.refusal().detail();
+          default -> "its chain does not end with op-node's head " + head();
+        });
+  }
+
+  @Override
+  public Stream<Instant> alarms() {
+    var deadline = request.map(open -> production.deadline(open.at()));
+    return Stream.of(
+            chain.alarms(),
+            hold.alarms(),
+            next.dueAt().stream(),
+            deadline.stream(),
+            lateAt().stream())
+        .flatMap(alarms -> alarms);
+  }
+
+  // The table's view
+
+  @Override
+  public NextBlock next() {
+    return next;
+  }
+
+  @Override
+  public BlockOutbox outbox() {
+    return chain.outbox();
+  }
+
+  @Override
+  public boolean isJoined() {
+    return chain.isJoined();
+  }
+
+  @Override
+  public Optional<WaitReason> objection(Instant now) {
+    if (planner.isRestoring()) {
+      return Optional.of(WaitReason.RESTORING);
+    }
+    if (safeLag.compareTo(limits.maxSafeLag()) > 0) {
+      return Optional.of(WaitReason.SAFE_HEAD_LAGS);
+    }
+    if (now.isBefore(shallowUntil)) {
+      return Optional.of(WaitReason.SHALLOW_L1_ORIGIN);
+    }
+    return hold.pausesVotes(now) ? Optional.of(WaitReason.PAUSED) : Optional.empty();
+  }
+
+  @Override
+  public boolean canVote() {
+    return isSequencing()
+        && knowledge.allowsVote()
+        && chain.isRead()
+        && outbox().sent().equals(head())
+        && !production.isForUsers(head().number().next())
+        && planner.isDraftComplete();
+  }
+
+  @Override
+  public boolean takesLate(Decided commit) {
+    return commit.decision().isCommit() && hasVotedOnHead;
+  }
+
+  @Override
+  public void start(BlockAttributes block, SortedSet<Bytes> withheld, Instant now) {
+    next.markDue(block, now);
+    next.close();
+  }
+
+  @Override
+  public void know(L2Block block) {
+    chain.know(block);
+  }
+
+  @Override
+  public void votedWith(CandidateBlock candidate) {
+    chain.votedWith(candidate.block());
+    planner.votedWith(candidate);
+    // A process that has not joined only reads the votes of others.
+    hasVotedOnHead = isJoined();
+  }
+
+  @Override
+  public void inherit(L2Block block) {
+    chain.inherit(block);
+  }
+
+  @Override
+  public void join(BlockRef accepted) {
+    chain.join(accepted);
+  }
+
+  @Override
+  public void hold(BlockRef accepted, long rewinds) {
+    chain.hold(accepted, rewinds, head());
+  }
+
+  @Override
+  public void accept(BlockRef block) {
+    chain.accept(block);
+  }
+
+  @Override
+  public void reject(Rejected verdict) {
+    chain.reject(verdict);
+  }
+
+  @Override
+  public void rewound(BlockRef accepted, long rewinds) {
+    chain.rewound(accepted, rewinds);
+  }
+
+  @Override
+  public void broken(List<XtId> xts) {
+    chain.owed().forget(xts);
+  }
+}

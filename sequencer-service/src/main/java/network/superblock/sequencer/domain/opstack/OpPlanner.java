@@ -1,0 +1,173 @@
+package network.superblock.sequencer.domain.opstack;
+
+import java.time.Instant;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import network.superblock.ethereum.Bytes;
+import network.superblock.protocol.block.BlockAttributes;
+import network.superblock.protocol.block.WaitingTransaction;
+import network.superblock.protocol.message.CandidateBlock;
+import network.superblock.protocol.message.L2Block;
+import network.superblock.sequencer.domain.api.SequencerInput.PayloadRequested;
+import network.superblock.sequencer.domain.api.SequencerRules;
+import network.superblock.sequencer.domain.api.SequencerState;
+import network.superblock.sequencer.domain.api.SequencerState.BuildingLocked;
+import network.superblock.sequencer.domain.chain.NextBlock;
+import network.superblock.sequencer.domain.voting.BundleParticipation.Withdrawn;
+
+/** Chooses what an OP rollup's next block holds, from what the chain owes and what is in doubt. */
+final class OpPlanner {
+
+  private final SequencerRules rules;
+  private final NextBlock next;
+  private final OpNodeChain chain;
+  private List<OwedXts.Source> owed = List.of();
+  private Optional<CandidateBlock> lastVote = Optional.empty();
+  private Optional<Doubt> doubt = Optional.empty();
+  private Optional<Instant> restoringSince = Optional.empty();
+  private Optional<Instant> joinedAt = Optional.empty();
+
+  OpPlanner(SequencerRules rules, NextBlock next, OpNodeChain chain) {
+    this.rules = rules;
+    this.next = next;
+    this.chain = chain;
+  }
+
+  void votedWith(CandidateBlock candidate) {
+    lastVote = Optional.of(candidate);
+  }
+
+  /** Looks at the chain and the state after an input. The other methods answer for that moment. */
+  void advance(SequencerState state, boolean isInDoubt, Instant now) {
+    if (chain.isJoined()) {
+      joinedAt = joinedAt.or(() -> Optional.of(now));
+    }
+    // By now the verdicts on an earlier process's rewinds have come, or are too late to help.
+    if (!isRestoring() && isMaxRestoreOver(joinedAt, now)) {
+      chain.owed().stopBelieving();
+    }
+    owed = chain.owed().all();
+    if (chain.isRewinding() || (chain.isRead() && !owed.isEmpty() && candidate().isEmpty())) {
+      restoringSince = restoringSince.or(() -> Optional.of(now));
+    } else if (chain.isRead()) {
+      restoringSince = Optional.empty();
+    }
+    chain.owed().expire(hasRestoredTooLong(now));
+    doubt =
+        isInDoubt && state instanceof BuildingLocked(Withdrawn vote)
+            ? doubt.or(() -> doubtAbout(vote))
+            : Optional.empty();
+  }
+
+  boolean isRestoring() {
+    return restoringSince.isPresent();
+  }
+
+  private boolean hasRestoredTooLong(Instant now) {
+    return isMaxRestoreOver(restoringSince, now);
+  }
+
+  private boolean isMaxRestoreOver(Optional<Instant> start, Instant now) {
+    var limit = rules.op().orElseThrow().maxRestore();
+    return start.filter(since -> !now.isBefore(since.plus(limit))).isPresent();
+  }
+
+  /**
+   * Creates the doubt about a withdrawn vote from its candidate block, if this process has that
+   * block. The candidate block ends with the bundle in doubt. Its earlier xTs have committed.
+   */
+  private Optional<Doubt> doubtAbout(Withdrawn vote) {
+    return lastVote
+        .filter(last -> last.instance().equals(vote.instance()))
+        .map(CandidateBlock::block)
+        .map(block ->
+            new Doubt(
+                rules,
+                block,
+                block.includedXts().stream().dropWhile(xt -> !xt.equals(vote.xt())).toList()));
+  }
+
+  List<WaitingTransaction> waiting() {
+    return doubt.filter(it -> !it.hasChanged()).map(Doubt::waiting).orElse(List.of());
+  }
+
+  /** Returns the candidate block that holds exactly the owed xTs, if one follows the head. */
+  private Optional<L2Block> candidate() {
+    if (owed.size() != 1 || chain.owed().isDropped(owed.getFirst())) {
+      return Optional.empty();
+    }
+    return chain
+        .find(owed.getFirst().block())
+        .filter(block -> block.parentHash().equals(next.head().hash()))
+        .filter(block -> block.includedXts().equals(owed.getFirst().xts()));
+  }
+
+  /** Says whether the draft holds exactly the owed xTs. */
+  boolean isDraftComplete() {
+    var xts = owed.stream().flatMap(source -> source.xts().stream()).toList();
+    return xts.equals(next.draft().stream().map(xt -> xt.leg().xt()).toList());
+  }
+
+  /** Says whether the chain lacks an xT, or may turn out to. */
+  boolean mayOweXts() {
+    return chain.isJoined() && (!chain.isChecked() || !owed.isEmpty());
+  }
+
+  /**
+   * Returns the plan for op-node's last job.
+   *
+   * @param call op-node's getPayload, once it has come
+   */
+  BlockPlan plan(
+      BlockAttributes job, Optional<PayloadRequested> call, SequencerState state, Instant now) {
+    if (!mayOweXts() || hasRestoredTooLong(now)) {
+      var again = new BlockPlan.WithDraft(job, List.of());
+      var fits = call.isEmpty() || isClientsBlockFreeOf(state.withheld(), call);
+      return inDoubt(again).orElse(fits ? new BlockPlan.ClientsOwn() : again);
+    }
+    if (chain.isRewinding()) {
+      return new BlockPlan.Empty(job);
+    }
+    if (!chain.isChecked() || !chain.isRead()) {
+      return new BlockPlan.Unknown();
+    }
+    var candidate = candidate();
+    if (candidate.isEmpty()) {
+      return chain
+          .owed()
+          .repeat(job)
+          .<BlockPlan>map(BlockPlan.PutBack::new)
+          .orElseGet(() -> new BlockPlan.Empty(job));
+    }
+    if (!isDraftComplete()) {
+      return new BlockPlan.Candidate(candidate.get());
+    }
+    var block = new BlockPlan.WithDraft(next.attributes().orElseThrow(), next.draft());
+    return inDoubt(block).orElse(block);
+  }
+
+  /** Returns the block that op-node gets if the planned one fails or is slow. */
+  BlockPlan.Fallback fallback(
+      BlockAttributes job, Optional<PayloadRequested> call, SequencerState state) {
+    if (mayOweXts()) {
+      return candidate()
+          .<BlockPlan.Fallback>map(BlockPlan.Candidate::new)
+          .orElseGet(() -> new BlockPlan.Empty(job));
+    }
+    // Without an open vote, a leg that runs alone only costs its own xT.
+    return !(state instanceof BuildingLocked(Withdrawn _)) && isClientsBlockFreeOf(Set.of(), call)
+        ? new BlockPlan.ClientsOwn()
+        : new BlockPlan.Empty(job);
+  }
+
+  private static boolean isClientsBlockFreeOf(Set<Bytes> legs, Optional<PayloadRequested> call) {
+    return call.flatMap(PayloadRequested::clients).filter(it -> it.isFreeOf(legs)).isPresent();
+  }
+
+  private Optional<BlockPlan> inDoubt(BlockPlan.WithDraft block) {
+    return doubt
+        .filter(it -> it.protects(block.attributes().number()))
+        .map(it -> new BlockPlan.InDoubt(block, it));
+  }
+}

@@ -1,0 +1,266 @@
+package network.superblock.sequencer.domain.opstack;
+
+import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.Deque;
+import java.util.HashSet;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Optional;
+import java.util.SequencedMap;
+import java.util.Set;
+import java.util.function.Function;
+import java.util.stream.Stream;
+import network.superblock.ethereum.BlockNumber;
+import network.superblock.ethereum.block.BlockRef;
+import network.superblock.protocol.XtId;
+import network.superblock.protocol.block.BlockAttributes;
+import network.superblock.protocol.message.L2Block;
+import network.superblock.protocol.message.block.BrokenXt;
+import network.superblock.sequencer.domain.chain.OutstandingXts;
+import network.superblock.sequencer.domain.client.ClientAnswer.Unrepeatable;
+import network.superblock.sequencer.domain.client.ClientCommand.Around;
+import network.superblock.sequencer.domain.client.ClientCommand.Repeat;
+
+/**
+ * The committed xTs that an OP rollup's chain lacks, in the order of the log, each with the block
+ * in which it ran first. One list serves every cause: a rewind, a decision that came late, and a
+ * block that op-node made without us.
+ */
+final class OwedXts {
+
+  /** A new block takes the pool parts of several dropped ones up to this size. */
+  private static final long MERGED_BYTES = 128 << 10;
+
+  /** The block store is asked for missing blocks among this many that come next. */
+  private static final int LOOKAHEAD = 64;
+
+  /**
+   * A dropped block or a candidate block.
+   *
+   * @param xts those of its xTs that are owed; a dropped block may have none, but later legs may
+   *     need its transactions
+   */
+  record Source(BlockRef block, List<XtId> xts) {}
+
+  private final OutstandingXts outstanding;
+  private final FollowedChain chain;
+  private final Function<BlockRef, Optional<L2Block>> blocks;
+
+  /** The oldest comes first. */
+  private final Deque<Source> dropped = new ArrayDeque<>();
+
+  /** These xTs did not run as before. The block that reaches their place gives them up. */
+  private final SequencedMap<XtId, BrokenXt> failed = new LinkedHashMap<>();
+
+  /** The next block gives up all that is owed. */
+  private boolean hasExpired;
+
+  /** A new process needs the publisher's word for what its predecessors have lost. */
+  private boolean believesPublisher = true;
+
+  OwedXts(
+      OutstandingXts outstanding,
+      FollowedChain chain,
+      Function<BlockRef, Optional<L2Block>> blocks) {
+    this.outstanding = outstanding;
+    this.chain = chain;
+    this.blocks = blocks;
+  }
+
+  /** Notes a block that has left the chain. Call it for the newest block first. */
+  void drop(BlockRef block, List<XtId> xts) {
+    if (!xts.isEmpty() || !dropped.isEmpty() || !all().isEmpty()) {
+      dropped.addFirst(new Source(block, xts));
+    }
+  }
+
+  /** Lists the sources in order. The last one has an xT. */
+  List<Source> all() {
+    var known = new HashSet<XtId>();
+    dropped.forEach(source -> known.addAll(source.xts()));
+    var later = new ArrayList<Source>();
+    for (var bundle : outstanding.bundles()) {
+      if (bundle.xts().stream().anyMatch(chain::hasEnded)) {
+        // The chain has passed all earlier bundles, so they can no longer come in order.
+        later.clear();
+      } else if (bundle.xts().stream().noneMatch(known::contains) && isBelievable(bundle)) {
+        add(later, new Source(bundle.candidate(), bundle.xts()));
+      }
+    }
+    var sources = new ArrayList<>(dropped);
+    sources.addAll(later);
+    while (!sources.isEmpty() && sources.getLast().xts().isEmpty()) {
+      sources.removeLast();
+    }
+    return sources;
+  }
+
+  /**
+   * Stops taking the publisher's word for what is owed. From now on only what this process has seen
+   * itself keeps the mempool out of a block.
+   */
+  void stopBelieving() {
+    believesPublisher = false;
+  }
+
+  private boolean isBelievable(OutstandingXts.Outstanding bundle) {
+    return believesPublisher
+        || (!bundle.wasDropped() && blocks.apply(bundle.candidate()).isPresent());
+  }
+
+  /**
+   * Appends a source, or merges it with the last one if its block holds that one's xTs too. A
+   * candidate block also holds the bundles that committed before it on the same parent.
+   */
+  private void add(List<Source> sources, Source source) {
+    var held = blocks.apply(source.block()).map(L2Block::includedXts).orElse(List.of());
+    if (sources.isEmpty() || !new HashSet<>(held).containsAll(sources.getLast().xts())) {
+      sources.add(source);
+      return;
+    }
+    var xts = Stream.concat(sources.removeLast().xts().stream(), source.xts().stream());
+    sources.add(new Source(source.block(), xts.toList()));
+  }
+
+  /**
+   * Whether a rewind has dropped the source's block. A dropped block never comes back from us as it
+   * was: its L1 origin may be gone.
+   */
+  boolean isDropped(Source source) {
+    return dropped.contains(source) || outstanding.wasDropped(source.block());
+  }
+
+  /** Returns the first block that is needed soon and is not at hand. */
+  Optional<BlockRef> missing() {
+    return all().stream()
+        .limit(LOOKAHEAD)
+        .map(Source::block)
+        .filter(block -> blocks.apply(block).isEmpty())
+        .findFirst();
+  }
+
+  /**
+   * Returns the command that puts back the first source. It is empty if that block is not at hand,
+   * or if the chain has not reached its height, on which a leg may depend.
+   */
+  Optional<Repeat> repeat(BlockAttributes attributes) {
+    var sources = all();
+    var first = sources.getFirst();
+    var height = first.block().number().compareTo(attributes.number());
+    if (height > 0) {
+      return Optional.empty();
+    }
+    var xts = first.xts().stream().filter(xt -> !failed.containsKey(xt)).toList();
+    var later =
+        height == 0
+            ? List.<L2Block>of()
+            : withoutXts(sources.subList(1, sources.size()), attributes.number());
+    return blocks
+        .apply(first.block())
+        .map(block -> new Repeat(attributes, block, xts, new Around.OldPools(later)));
+  }
+
+  /**
+   * Returns the leading blocks without xTs, up to the height {@code upTo}, that fit into one new
+   * block. Blocks whose heights are gone share new blocks, so that the mempool is not kept out
+   * long.
+   */
+  private List<L2Block> withoutXts(List<Source> sources, BlockNumber upTo) {
+    var merged = new ArrayList<L2Block>();
+    var bytes = 0L;
+    for (var source : sources) {
+      var block = blocks.apply(source.block());
+      bytes += block.map(L2Block::size).orElse(0L);
+      if (block.isEmpty()
+          || !source.xts().isEmpty()
+          || bytes > MERGED_BYTES
+          || source.block().number().compareTo(upTo) > 0) {
+        break;
+      }
+      merged.add(block.get());
+    }
+    return merged;
+  }
+
+  void fail(Unrepeatable answer) {
+    failed.put(answer.xt(), new BrokenXt(answer.xt(), answer.detail()));
+  }
+
+  void expire(boolean isOver) {
+    hasExpired = isOver;
+  }
+
+  /** Forgets xTs that the block store has declared broken. */
+  void forget(Collection<XtId> xts) {
+    var left =
+        dropped.stream()
+            .map(it ->
+                new Source(it.block(), it.xts().stream().filter(xt -> !xts.contains(xt)).toList()))
+            .toList();
+    dropped.clear();
+    dropped.addAll(left);
+  }
+
+  /**
+   * Takes the chain's next block, and returns it with the xTs that it gives up.
+   *
+   * @param repeat the command that has built it, if it puts a source back
+   */
+  L2Block pass(L2Block block, Optional<Repeat> repeat) {
+    var sources = all();
+    var broken = new ArrayList<BrokenXt>();
+    var held = new HashSet<>(block.includedXts());
+    if (hasExpired) {
+      sources.stream()
+          .flatMap(source -> source.xts().stream())
+          .filter(xt -> !held.contains(xt))
+          .forEach(xt ->
+              broken.add(
+                  failed.getOrDefault(xt, new BrokenXt(xt, "it was not back within max-restore"))));
+      dropped.clear();
+    } else if (repeat.isPresent()) {
+      var first = repeat.get().first();
+      first.includedXts().stream()
+          .filter(xt -> failed.containsKey(xt) && !held.contains(xt))
+          .map(failed::remove)
+          .forEach(broken::add);
+      var done = new HashSet<>(Set.of(first.ref()));
+      if (repeat.get().around() instanceof Around.OldPools(var later)) {
+        later.forEach(it -> done.add(it.ref()));
+      }
+      dropped.removeIf(source -> done.contains(source.block()));
+    } else {
+      passForeign(block, held);
+    }
+    if (hasExpired || sources.isEmpty()) {
+      dropped.clear();
+      failed.clear();
+    }
+    hasExpired = false;
+    return block.givingUp(broken);
+  }
+
+  /**
+   * Stops owing the dropped blocks and xTs that a block which we have not built holds or has
+   * passed. op-node may bring a dropped block back by itself, or derive another one with its xTs.
+   */
+  private void passForeign(L2Block block, Set<XtId> held) {
+    while (dropped.stream()
+        .anyMatch(
+            it -> it.block().equals(block.ref()) || it.xts().stream().anyMatch(held::contains))) {
+      var source = dropped.removeFirst();
+      var rest =
+          source.xts().reversed().stream().takeWhile(xt -> !held.contains(xt)).toList().reversed();
+      if (!rest.isEmpty() && rest.size() < source.xts().size()) {
+        dropped.addFirst(new Source(source.block(), rest));
+      }
+    }
+    // No leg must wait for ordinary transactions that nobody can hand out.
+    dropped.removeIf(it ->
+        it.xts().isEmpty()
+            && it.block().number().compareTo(block.number()) <= 0
+            && blocks.apply(it.block()).isEmpty());
+  }
+}

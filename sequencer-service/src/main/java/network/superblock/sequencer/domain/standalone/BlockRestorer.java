@@ -1,0 +1,137 @@
+package network.superblock.sequencer.domain.standalone;
+
+import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayDeque;
+import java.util.Deque;
+import java.util.Optional;
+import network.superblock.ethereum.block.BlockRef;
+import network.superblock.protocol.message.L2Block;
+import network.superblock.sequencer.domain.chain.KnownBlocks;
+import network.superblock.sequencer.domain.client.ClientCommand;
+import network.superblock.sequencer.domain.client.ClientCommand.Adopt;
+import network.superblock.sequencer.domain.client.ClientCommand.ReadBlock;
+
+/**
+ * Restores a block that the execution client lacks. It walks back to a block whose parent the
+ * client has, then adopts the blocks in order. It keeps only references, and of a long path only
+ * the target and the oldest part. It finds the rest again later.
+ */
+final class BlockRestorer {
+
+  private static final int LONGEST_WAY = 10_000;
+  private static final Duration PATIENCE = Duration.ofSeconds(1);
+
+  private final KnownBlocks known;
+
+  /** The client is being asked whether its chain holds this block. */
+  private Optional<BlockRef> unchecked = Optional.empty();
+
+  /** The client must adopt these blocks. The newest comes first. */
+  private final Deque<BlockRef> way = new ArrayDeque<>();
+
+  private Instant askAt = Instant.MIN;
+
+  BlockRestorer(KnownBlocks known) {
+    this.known = known;
+  }
+
+  boolean isIdle() {
+    return unchecked.isEmpty() && way.isEmpty();
+  }
+
+  /** Starts a check that the client's chain holds the block. */
+  void hold(BlockRef block) {
+    clear();
+    unchecked = Optional.of(block);
+  }
+
+  /** Starts making the block the client's head. The client may lack it. */
+  void adopt(BlockRef block) {
+    clear();
+    lead(block);
+  }
+
+  void clear() {
+    unchecked = Optional.empty();
+
+    way.clear();
+  }
+
+  /** Returns the client's next command; empty while a block is missing. */
+  Optional<ClientCommand> command() {
+    return unchecked
+        .<ClientCommand>map(block -> new ReadBlock(block.number()))
+        .or(() -> next().map(Adopt::new));
+  }
+
+  /** Returns the block that the client must adopt next, if it is at hand. */
+  Optional<L2Block> next() {
+    return Optional.ofNullable(way.peekLast()).flatMap(known::find);
+  }
+
+  Optional<BlockRef> checking() {
+    return unchecked;
+  }
+
+  void found() {
+    unchecked = Optional.empty();
+  }
+
+  void adopted(BlockRef block) {
+    if (isAdopting(block)) {
+      way.removeLast();
+    }
+    askAt = Instant.MIN;
+  }
+
+  /** Says whether this block is the one that the client must adopt last. */
+  boolean leadsTo(BlockRef block) {
+    return block.equals(way.peekFirst());
+  }
+
+  boolean isAdopting(BlockRef block) {
+    return block.equals(way.peekLast());
+  }
+
+  /** Adds the block's parent to the path, because the client lacks it. */
+  void parentMissing(L2Block block) {
+    if (!isAdopting(block.ref())) {
+      return;
+    }
+    if (way.size() == LONGEST_WAY) {
+      var target = way.removeFirst();
+      way.removeFirst();
+      way.addFirst(target);
+    }
+    lead(block.parent());
+  }
+
+  private void lead(BlockRef block) {
+    way.addLast(block);
+    askAt = Instant.MIN;
+  }
+
+  /** Returns the block to fetch now; empty if none is missing, or if the last request is young. */
+  Optional<BlockRef> request(Instant now) {
+    if (now.isBefore(askAt)) {
+      return Optional.empty();
+    }
+    var missing = missing();
+    if (missing.isPresent()) {
+      askAt = now.plus(PATIENCE);
+    }
+    return missing;
+  }
+
+  /** Returns when to request the missing block again. */
+  Optional<Instant> wakeAt() {
+    return missing().map(_ -> askAt);
+  }
+
+  private Optional<BlockRef> missing() {
+    return way.isEmpty() || known.find(way.getLast()).isPresent()
+        ? Optional.empty()
+        : Optional.of(way.getLast());
+  }
+}

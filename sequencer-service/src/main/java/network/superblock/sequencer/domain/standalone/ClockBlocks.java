@@ -1,0 +1,465 @@
+package network.superblock.sequencer.domain.standalone;
+
+import java.time.Duration;
+import java.time.Instant;
+import java.util.Collections;
+import java.util.List;
+import java.util.Optional;
+import java.util.SortedSet;
+import java.util.function.Consumer;
+import java.util.stream.Stream;
+import network.superblock.ethereum.BlockNumber;
+import network.superblock.ethereum.Bytes;
+import network.superblock.ethereum.block.BlockRef;
+import network.superblock.protocol.block.BlockAttributes;
+import network.superblock.protocol.message.BlockRequest;
+import network.superblock.protocol.message.BlockVerdict.Rejected;
+import network.superblock.protocol.message.CandidateBlock;
+import network.superblock.protocol.message.L2Block;
+import network.superblock.protocol.message.ProtocolMessage;
+import network.superblock.protocol.message.SlotRecord.Decided;
+import network.superblock.sequencer.domain.api.RecentHeads;
+import network.superblock.sequencer.domain.api.SequencerAlert;
+import network.superblock.sequencer.domain.api.SequencerRules;
+import network.superblock.sequencer.domain.api.SequencerState;
+import network.superblock.sequencer.domain.api.SequencerState.BuildingLocked;
+import network.superblock.sequencer.domain.api.SequencerState.WaitReason;
+import network.superblock.sequencer.domain.chain.BlockOutbox;
+import network.superblock.sequencer.domain.chain.KnownBlocks;
+import network.superblock.sequencer.domain.chain.NextBlock;
+import network.superblock.sequencer.domain.chain.OutstandingXts;
+import network.superblock.sequencer.domain.chain.OutstandingXts.Outstanding;
+import network.superblock.sequencer.domain.chain.RollupBlocks;
+import network.superblock.sequencer.domain.client.ClientAnswer;
+import network.superblock.sequencer.domain.client.ClientAnswer.BlockRead;
+import network.superblock.sequencer.domain.client.ClientAnswer.Built;
+import network.superblock.sequencer.domain.client.ClientAnswer.Failed;
+import network.superblock.sequencer.domain.client.ClientAnswer.HeadIs;
+import network.superblock.sequencer.domain.client.ClientAnswer.NoBlock;
+import network.superblock.sequencer.domain.client.ClientAnswer.ParentMissing;
+import network.superblock.sequencer.domain.client.ClientAnswer.TopRefused;
+import network.superblock.sequencer.domain.client.ClientAnswer.Traced;
+import network.superblock.sequencer.domain.client.ClientAnswer.Unrepeatable;
+import network.superblock.sequencer.domain.client.ClientCommand;
+import network.superblock.sequencer.domain.client.ClientCommand.Adopt;
+import network.superblock.sequencer.domain.client.ClientCommand.Build;
+import network.superblock.sequencer.domain.client.ClientCommand.ReadBlock;
+import network.superblock.sequencer.domain.voting.BundleParticipation.Voted;
+import network.superblock.sequencer.domain.voting.BundleParticipation.Withdrawn;
+
+/**
+ * The chain of a rollup on our own clock. We choose its head, so we also restore lost blocks. The
+ * publisher can replace no sent block: see docs/spec/recovery.md, "Sent blocks stay".
+ *
+ * <p>Invariant: a block goes out only if it is the child of the outbox's last sent block, and only
+ * while no restoration is under way. The rollup makes its blocks in every {@link Phase}.
+ */
+public final class ClockBlocks implements RollupBlocks {
+
+  /**
+   * If the {@link RecentHeads} are lost, only the brokers say that an earlier process kept its
+   * blocks back. So their word has a limit.
+   */
+  private static final int MOST_INHERITED_REPLACED = 256;
+
+  private enum Phase {
+    /**
+     * No slot has named the rollup. Invariant: this process has sent and restored no block, and
+     * verdicts concern the blocks of earlier processes. {@link #join} ends this phase for good.
+     */
+    UNJOINED,
+
+    /**
+     * Blocks may go out. Invariant: the outbox continues from a block that is the rollup's own, or
+     * that is still being checked. If that block turns out to be foreign, the chain is adrift.
+     */
+    JOINED,
+
+    /**
+     * The outbox continues from a foreign head, so no block can follow it. Invariant: {@code
+     * foreign} names a block, so the rollup takes no xT, and it adopts no candidate block. It is
+     * joined again once a named block is found in the client's chain, or proves to be its own.
+     */
+    ADRIFT
+  }
+
+  private final SequencerRules rules;
+  private final OutstandingXts outstanding;
+  private final Consumer<ProtocolMessage> topics;
+  private final KnownBlocks known = new KnownBlocks();
+  private final BlockRestorer restoration = new BlockRestorer(known);
+  private final NextBlock next;
+  private final BlockProduction production;
+  private final BlockOutbox outbox;
+  private final HeadInquiry foreign;
+
+  private Phase phase = Phase.UNJOINED;
+
+  /**
+   * The client's blocks up to this one may have been sent. This process has kept the later ones
+   * back.
+   */
+  private BlockNumber floor;
+
+  public ClockBlocks(
+      SequencerRules rules,
+      BlockRef head,
+      Instant timestamp,
+      OutstandingXts outstanding,
+      Consumer<ProtocolMessage> topics,
+      Consumer<SequencerAlert> alerts) {
+    this.rules = rules;
+    this.outstanding = outstanding;
+    this.topics = topics;
+    this.next = new NextBlock(head, timestamp, Duration.ZERO);
+    this.production = new BlockProduction(rules, next);
+    this.outbox = new BlockOutbox(head);
+    this.foreign = new HeadInquiry(rules, topics, alerts);
+    this.floor = head.number();
+  }
+
+  @Override
+  public NextBlock next() {
+    return next;
+  }
+
+  @Override
+  public BlockOutbox outbox() {
+    return outbox;
+  }
+
+  @Override
+  public boolean isJoined() {
+    return phase != Phase.UNJOINED;
+  }
+
+  @Override
+  public Optional<WaitReason> objection(Instant now) {
+    return Optional.of(WaitReason.FOREIGN_HEAD).filter(_ -> foreign.isNamed());
+  }
+
+  @Override
+  public boolean canVote() {
+    return restoration.isIdle() && outbox.sent().equals(head()) && missing().isEmpty();
+  }
+
+  /**
+   * Takes no late commit into the draft. The block is due and must not wait, so the candidate block
+   * takes its place.
+   */
+  @Override
+  public boolean takesLate(Decided commit) {
+    return false;
+  }
+
+  @Override
+  public void know(L2Block block) {
+    known.add(block);
+  }
+
+  @Override
+  public void votedWith(CandidateBlock candidate) {
+    known.add(candidate.block());
+    outbox.history().votedWith(candidate.block());
+  }
+
+  @Override
+  public void inherit(L2Block block) {
+    known.add(block);
+    outbox.inherit(block);
+  }
+
+  @Override
+  public void join(BlockRef accepted) {
+    phase = Phase.JOINED;
+    outbox.join(accepted);
+    restoration.hold(outbox.sent());
+  }
+
+  @Override
+  public void hold(BlockRef accepted, long rewinds) {
+    accept(accepted);
+    if (outbox.history().contradicts(accepted) && outbox.holds(accepted)) {
+      foreign.name(accepted);
+    } else if (outbox.holds(accepted) && phase == Phase.JOINED) {
+      foreign.forget();
+      outbox.probe().ifPresent(topics);
+    } else if (restoration.isIdle()) {
+      restoration.hold(accepted);
+    }
+  }
+
+  @Override
+  public void accept(BlockRef block) {
+    if (isJoined()) {
+      outbox.accept(block).forEach(topics);
+    } else {
+      outbox.start(block);
+    }
+  }
+
+  /**
+   * Keeps blocks back after the block store has rejected one. The rollup keeps its chain, whatever
+   * the reason is. Only an operator can give a block up (Q9).
+   */
+  @Override
+  public void reject(Rejected verdict) {
+    if (!isJoined()) {
+      outbox.disown(verdict.block());
+      return;
+    }
+    outbox
+        .parentOfRejected(verdict.block())
+        .ifPresent(parent -> {
+          outbox.keepBack(verdict);
+          // A client that lacks the rejected blocks must not get them back: they may be
+          // invalid.
+          if (!restoration.isIdle()) {
+            restoration.hold(parent);
+          }
+        });
+  }
+
+  @Override
+  public boolean maySend(SequencerState state) {
+    return phase == Phase.JOINED && RollupBlocks.super.maySend(state);
+  }
+
+  @Override
+  public void start(BlockAttributes block, SortedSet<Bytes> withheld, Instant now) {
+    next.markDue(block, now);
+    production.startBuilding(withheld, now);
+  }
+
+  @Override
+  public void advance(SequencerState state, Instant now) {
+    // Q6: an open vote may still add to the draft.
+    if (production.mayBuildAhead(now) && !(state instanceof BuildingLocked(Voted _))) {
+      production.startBuilding(state.withheld(), now);
+    }
+    production.expire(now);
+    foreign.proven(known, floor, outbox.history().rewinds(), now).ifPresent(this::restore);
+    refuseFork();
+    include();
+    if (maySend(state)) {
+      send();
+    }
+    restoration
+        .request(now)
+        .ifPresent(block -> topics.accept(new BlockRequest(rules.chain(), block)));
+  }
+
+  /**
+   * Stops restoring a chain that would replace a sent block. The thief of a key that still counts
+   * can sign a longer chain, and an opening can name it.
+   */
+  private void refuseFork() {
+    var history = outbox.history();
+    var parent = restoration.next().map(L2Block::parent);
+    if (restoration.leadsTo(outbox.sent())
+        && !history.holds(outbox.sent())
+        && parent.filter(history::contradicts).isPresent()) {
+      restoration.clear();
+      phase = Phase.ADRIFT;
+      foreign.refuse(outbox.sent());
+    }
+  }
+
+  /**
+   * Adopts the candidate block of the owed xTs when it is due, if neither the draft nor an adopted
+   * block holds them.
+   */
+  private void include() {
+    if (phase == Phase.JOINED && restoration.isIdle()) {
+      missing()
+          .filter(owed -> production.isDue(owed.candidate().number()) && replacesNoSentBlock(owed))
+          .ifPresent(owed -> restoration.adopt(owed.candidate()));
+    }
+  }
+
+  private boolean replacesNoSentBlock(Outstanding owed) {
+    var inherited = floor.value() - owed.candidate().number().value() + 1;
+    return owed.parentHash().equals(outbox.sent().hash())
+        && (inherited <= 0
+            || (inherited <= MOST_INHERITED_REPLACED && outbox.history().isOpen(owed.candidate())));
+  }
+
+  /** Returns the last xT that the next block owes, unless the draft or a block holds it. */
+  private Optional<Outstanding> missing() {
+    return outstanding
+        .owedAfter(outbox.sent().number())
+        .filter(owed -> !next.drafts(owed.xts().getLast()) && !isAdopted(owed));
+  }
+
+  private boolean isAdopted(Outstanding owed) {
+    var number = owed.candidate().number();
+    return number.compareTo(head().number()) <= 0 && outbox.hasUnsent(number, owed.xts().getLast());
+  }
+
+  /** Hands over the blocks that can be sent now, in order. */
+  private void send() {
+    while (restoration.isIdle()) {
+      var block = outbox.next(head()).flatMap(outbox::find);
+      if (block.isEmpty()) {
+        return;
+      }
+      if (!block.get().parentHash().equals(outbox.sent().hash())) {
+        outbox.forgetUnsent();
+        restoration.hold(outbox.sent());
+        return;
+      }
+      var sent = outbox.send(block.get());
+      topics.accept(sent);
+      known.add(sent);
+      floor = Collections.max(List.of(floor, sent.number()));
+    }
+  }
+
+  @Override
+  public Optional<ClientCommand> command(SequencerState state, Instant now) {
+    // Q7: a due block waits a moment for the answer to the withdrawal.
+    var mayAdopt = !(state instanceof BuildingLocked(Withdrawn vote) && now.isBefore(vote.until()));
+    return restoration
+        .command()
+        .or(() -> production.command(mayAdopt))
+        .or(() ->
+            maySend(state) && restoration.isIdle()
+                ? outbox.next(head()).map(ReadBlock::new)
+                : Optional.empty());
+  }
+
+  @Override
+  public boolean isBuilding(Build command) {
+    return production.isBuilding(command);
+  }
+
+  @Override
+  public Stream<Instant> alarms() {
+    return Stream.of(restoration.wakeAt().stream(), production.alarms(), foreign.alarms())
+        .flatMap(alarms -> alarms);
+  }
+
+  @Override
+  public Optional<String> answered(ClientCommand command, ClientAnswer answer, Instant now) {
+    return switch (answer) {
+      case Built a -> {
+        production.build(a, now);
+        yield Optional.empty();
+      }
+      case TopRefused a -> {
+        production.dropPool();
+        yield Optional.of(a.refusal().detail());
+      }
+      case HeadIs a when command instanceof Adopt(var block) -> adopted(block, a);
+      case HeadIs a -> {
+        moveTo(a.head(), a.timestamp());
+        yield Optional.empty();
+      }
+      case ParentMissing a when command instanceof Adopt(var block) -> parentMissing(block, a);
+      case BlockRead a -> {
+        read(a);
+        yield Optional.empty();
+      }
+      case NoBlock _ -> {
+        bringBack(restoration.checking().orElse(outbox.sent()));
+        yield Optional.empty();
+      }
+      case Failed a -> {
+        if (command instanceof Build) {
+          production.dropPool();
+        }
+        yield Optional.of(a.detail());
+      }
+      case ParentMissing _, Unrepeatable _, Traced _, ClientAnswer.TooSlow _ ->
+          throw new IllegalArgumentException(answer + " to " + command);
+    };
+  }
+
+  private Optional<String> adopted(L2Block block, HeadIs answer) {
+    if (!answer.head().equals(block.ref())) {
+      return Optional.of("its head is %s and not %s".formatted(answer.head(), block.ref()));
+    }
+    production.moveTo(answer.head(), answer.timestamp());
+    outbox.add(block);
+    if (restoration.isAdopting(answer.head())) {
+      floor = block.number();
+    }
+    restoration.adopted(answer.head());
+    return Optional.empty();
+  }
+
+  private Optional<String> parentMissing(L2Block block, ParentMissing answer) {
+    if (!answer.head().equals(head())) {
+      moveTo(answer.head(), answer.timestamp());
+    } else if (!restoration.isAdopting(block.ref())) {
+      return Optional.of("the client is syncing, or lacks the parent of block " + block.ref());
+    }
+    restoration.parentMissing(block);
+    return Optional.empty();
+  }
+
+  /** Moves to the head of a client that has lost blocks, and has the sent ones restored. */
+  private void moveTo(BlockRef head, Instant timestamp) {
+    production.moveTo(head, timestamp);
+    floor = head.number();
+    outbox.forgetUnsent();
+    if (isJoined() && restoration.isIdle()) {
+      restoration.hold(outbox.sent());
+    }
+  }
+
+  private void read(BlockRead answer) {
+    var block = answer.block();
+    var checked = restoration.checking();
+    if (checked.isEmpty()) {
+      outbox.fill(rules.blockWith(block, answer.xts()));
+      lowerFloorIfLost(block.ref());
+    } else if (checked.get().equals(block.ref())) {
+      restoration.found();
+      // Blocks up to a new anchor get no verdict, so they must not fill the outbox's window.
+      if (!outbox.holds(block.ref()) || phase == Phase.ADRIFT) {
+        continueAfter(block.ref());
+      }
+    } else {
+      bringBack(checked.get());
+    }
+  }
+
+  /**
+   * Lowers the floor below {@code own} if the rollup has sent another block at that height. A
+   * client that has another block in place of a sent one has no later sent block either.
+   */
+  private void lowerFloorIfLost(BlockRef own) {
+    var above = floor.value() - own.number().value();
+    if (outbox.history().contradicts(own) && above >= 0 && above < MOST_INHERITED_REPLACED) {
+      floor = new BlockNumber(own.number().value() - 1);
+    }
+  }
+
+  /**
+   * Restores a block that the client's chain lacks, if the rollup has sent it. Any other block is
+   * examined first, because the client gets only what the rollup has signed.
+   */
+  private void bringBack(BlockRef block) {
+    if (outbox.history().holds(block)) {
+      restore(block);
+      return;
+    }
+    restoration.clear();
+    if (block.equals(outbox.sent())) {
+      phase = Phase.ADRIFT;
+    }
+    foreign.name(block);
+  }
+
+  private void restore(BlockRef block) {
+    continueAfter(block);
+    restoration.adopt(block);
+  }
+
+  private void continueAfter(BlockRef block) {
+    outbox.restartAfter(block);
+    foreign.forget();
+    phase = Phase.JOINED;
+  }
+}

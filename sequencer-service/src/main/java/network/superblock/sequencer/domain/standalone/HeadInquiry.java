@@ -1,0 +1,125 @@
+package network.superblock.sequencer.domain.standalone;
+
+import java.time.Duration;
+import java.time.Instant;
+import java.util.Optional;
+import java.util.function.Consumer;
+import java.util.stream.Stream;
+import network.superblock.ethereum.BlockNumber;
+import network.superblock.ethereum.block.BlockRef;
+import network.superblock.protocol.message.BlockRequest;
+import network.superblock.protocol.message.ProtocolMessage;
+import network.superblock.sequencer.domain.api.SequencerAlert;
+import network.superblock.sequencer.domain.api.SequencerRules;
+import network.superblock.sequencer.domain.chain.KnownBlocks;
+
+/**
+ * A block that the publisher calls the rollup's last accepted one, although the client lacks it and
+ * the sequencer does not remember sending it. It must prove itself. See docs/spec/sequencer.md, Q1.
+ */
+final class HeadInquiry {
+
+  private static final Duration BETWEEN_REQUESTS = Duration.ofSeconds(1);
+  private static final String FORK = "its chain lacks a block that the rollup has sent";
+
+  private final SequencerRules rules;
+  private final Consumer<ProtocolMessage> topics;
+  private final Consumer<SequencerAlert> alerts;
+
+  private Optional<BlockRef> named = Optional.empty();
+
+  /** The time of the first request that is still without a block. */
+  private Optional<Instant> askedSince = Optional.empty();
+
+  /** This block has a valid signature, but its chain leaves the one that was sent. */
+  private Optional<BlockRef> forked = Optional.empty();
+
+  private Instant askAt = Instant.MIN;
+  private boolean isReported;
+
+  HeadInquiry(
+      SequencerRules rules, Consumer<ProtocolMessage> topics, Consumer<SequencerAlert> alerts) {
+    this.rules = rules;
+    this.topics = topics;
+    this.alerts = alerts;
+  }
+
+  boolean isNamed() {
+    return named.isPresent();
+  }
+
+  /**
+   * Starts to examine a block that the rollup does not remember sending. Each opening that names
+   * such a block raises the alarm again, so the alert lasts.
+   */
+  void name(BlockRef block) {
+    named = Optional.of(block);
+    isReported = false;
+  }
+
+  /**
+   * Refuses and reports a block that had passed as proven, because its ancestors would replace a
+   * sent block.
+   */
+  void refuse(BlockRef block) {
+    name(block);
+    forked = named;
+    report(block, FORK);
+  }
+
+  void forget() {
+    named = Optional.empty();
+    askedSince = Optional.empty();
+  }
+
+  /**
+   * Returns the block once it is proven to be ours. Until then it asks for it, or raises the alarm.
+   *
+   * @param floor the client's blocks up to this one may have been sent
+   * @param rewinds a block with a lower count may lie on a chain that the rollup has abandoned
+   */
+  Optional<BlockRef> proven(KnownBlocks known, BlockNumber floor, long rewinds, Instant now) {
+    if (named.isEmpty()) {
+      return Optional.empty();
+    }
+    var ref = named.get();
+    var block = known.find(ref);
+    if (ref.number().compareTo(floor) <= 0) {
+      report(ref, "the rollup has another block of that height");
+    } else if (named.equals(forked)) {
+      report(ref, FORK);
+    } else if (block.isEmpty()) {
+      ask(ref, now);
+    } else if (!rules.signatures().isSignedHead(block.get())) {
+      report(ref, "the sequencer has not signed it");
+    } else if (block.get().head().rewinds() < rewinds) {
+      report(ref, "the rollup has rewound since");
+    } else {
+      return named;
+    }
+    return Optional.empty();
+  }
+
+  Stream<Instant> alarms() {
+    return askedSince.map(_ -> askAt).stream();
+  }
+
+  private void ask(BlockRef block, Instant now) {
+    var since = askedSince.orElse(now);
+    askedSince = Optional.of(since);
+    if (!now.isBefore(askAt)) {
+      topics.accept(new BlockRequest(rules.chain(), block));
+      askAt = now.plus(BETWEEN_REQUESTS);
+    }
+    if (now.isAfter(since.plus(rules.schedule().duration()))) {
+      report(block, "the block store does not hand it out");
+    }
+  }
+
+  private void report(BlockRef block, String reason) {
+    if (!isReported) {
+      isReported = true;
+      alerts.accept(new SequencerAlert.HeadRefused(block, reason));
+    }
+  }
+}

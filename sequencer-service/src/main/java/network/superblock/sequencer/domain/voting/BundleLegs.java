@@ -1,0 +1,91 @@
+package network.superblock.sequencer.domain.voting;
+
+import java.time.Duration;
+import java.time.Instant;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.SequencedMap;
+import java.util.stream.IntStream;
+import network.superblock.ethereum.ChainId;
+import network.superblock.protocol.InstanceId;
+import network.superblock.protocol.XtId;
+import network.superblock.protocol.binding.BindingSource;
+import network.superblock.protocol.binding.LegBinding;
+import network.superblock.protocol.mailbox.Digests;
+import network.superblock.protocol.message.Bundle;
+import network.superblock.protocol.message.SlotRecord.StartSc;
+import network.superblock.protocol.message.vote.VoteRefusal;
+import network.superblock.protocol.scp.SimulationResult.Succeeded;
+import network.superblock.sequencer.domain.client.Leg;
+import network.superblock.sequencer.domain.client.TopXt;
+
+/**
+ * A rollup's legs of the running bundle. One trial block executes them all, in order. See
+ * docs/policy/order.md, "Bundles".
+ *
+ * @param top the legs, each with the planned messages that its {@code begin} delivers
+ * @param bindings one for each leg, in the same order
+ * @param startedAt when the sequencer read the bundle's StartSC
+ * @param deadline a bundle that does not fit behind the draft waits for a block that is due by then
+ * @param confirmed the results of all legs if they have kept to the plan on this head, or else none
+ */
+public record BundleLegs(
+    Bundle bundle,
+    List<TopXt> top,
+    List<LegBinding> bindings,
+    Instant startedAt,
+    Instant deadline,
+    List<Succeeded> confirmed) {
+
+  public BundleLegs {
+    top = List.copyOf(top);
+    bindings = List.copyOf(bindings);
+    confirmed = List.copyOf(confirmed);
+  }
+
+  public static BundleLegs start(
+      StartSc start, ChainId chain, Duration timer, BindingSource source, Instant now) {
+    var bundle = start.bundle();
+    var top =
+        IntStream.range(0, bundle.size())
+            .mapToObj(place ->
+                new TopXt(
+                    Leg.of(start.instance(), chain, bundle.xts().get(place)),
+                    bundle.inboxOf(place, chain)))
+            .toList();
+    var bindings = bundle.xts().stream().map(xt -> source.of(xt, chain)).toList();
+    return new BundleLegs(bundle, top, bindings, now, now.plus(timer.dividedBy(2)), List.of());
+  }
+
+  InstanceId instance() {
+    return top.getFirst().leg().instance();
+  }
+
+  /** Forgets the results, because the state before the legs may have changed. */
+  public BundleLegs toExecuteAgain() {
+    return confirmedBy(List.of());
+  }
+
+  BundleLegs confirmedBy(List<Succeeded> results) {
+    return new BundleLegs(bundle, top, bindings, startedAt, deadline, results);
+  }
+
+  public boolean haveSucceeded() {
+    return !confirmed.isEmpty();
+  }
+
+  /** Returns the digests to vote with. Call it only when the legs {@link #haveSucceeded()}. */
+  Digests digests() {
+    return Digests.of(confirmed.stream().map(Succeeded::accesses).toList());
+  }
+
+  /** Finds the xTs whose binding keeps them out of a block with this timestamp, in order. */
+  public SequencedMap<XtId, VoteRefusal> barredFrom(Instant timestamp, Instant now) {
+    var barred = new LinkedHashMap<XtId, VoteRefusal>();
+    for (var i = 0; i < top.size(); i++) {
+      var xt = top.get(i).leg().xt();
+      bindings.get(i).refusal(timestamp, now).ifPresent(refusal -> barred.put(xt, refusal));
+    }
+    return barred;
+  }
+}

@@ -1,0 +1,54 @@
+package network.superblock.sequencer.domain.voting;
+
+import java.time.Instant;
+import network.superblock.protocol.InstanceId;
+import network.superblock.protocol.VoteNumber;
+import network.superblock.protocol.XtId;
+
+/** The instance that a rollup is in, as its sequencer sees it. */
+public sealed interface BundleParticipation {
+
+  InstanceId instance();
+
+  XtId xt();
+
+  /** The sequencer has executed the legs or will do so. */
+  sealed interface Taken extends BundleParticipation {
+    BundleLegs legs();
+
+    /** Returns the number of the last vote, 0 before the first. */
+    VoteNumber number();
+
+    @Override
+    default InstanceId instance() {
+      return legs().instance();
+    }
+
+    @Override
+    default XtId xt() {
+      return legs().bundle().firstId();
+    }
+  }
+
+  /** The publisher has not answered a withdrawal, so the votes may still commit the xT. */
+  sealed interface Unanswered extends BundleParticipation {
+
+    /** Returns the withdrawal's number. */
+    VoteNumber number();
+  }
+
+  /** The sequencer has not voted, or the publisher has released its votes. */
+  record Unvoted(BundleLegs legs, VoteNumber number) implements Taken {}
+
+  /** The vote is open. */
+  record Voted(BundleLegs legs, VoteNumber number) implements Taken {}
+
+  /** The vote was withdrawn for a due block, which waits for the answer up to {@code until}. */
+  record Withdrawn(BundleLegs legs, VoteNumber number, Instant until)
+      implements Taken, Unanswered {}
+
+  /** The sequencer has withdrawn all votes that an earlier process may have cast. */
+  record Inherited(InstanceId instance, XtId xt, VoteNumber number) implements Unanswered {}
+
+  record Refused(InstanceId instance, XtId xt) implements BundleParticipation {}
+}

@@ -1,0 +1,57 @@
+package network.superblock.sequencer.domain.voting;
+
+import java.util.HashSet;
+import java.util.Optional;
+import java.util.Set;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import network.superblock.protocol.InstanceId;
+import network.superblock.protocol.Slot;
+import network.superblock.protocol.VoteNumber;
+import network.superblock.protocol.XtId;
+import network.superblock.sequencer.domain.voting.BundleParticipation.Inherited;
+
+/**
+ * Finds, after a restart, the instance that the rollup may still be in. The topics are read in
+ * parallel, so a vote may arrive before its instance's start or after its decision.
+ */
+public final class EarlierVotes {
+
+  private final SortedMap<InstanceId, XtId> started = new TreeMap<>();
+  private final SortedMap<InstanceId, VoteNumber> votes = new TreeMap<>();
+  private final Set<InstanceId> decided = new HashSet<>();
+
+  public void start(InstanceId instance, XtId xt) {
+    started.put(instance, xt);
+  }
+
+  public void decide(InstanceId instance) {
+    decided.add(instance);
+  }
+
+  public void vote(InstanceId instance, VoteNumber number) {
+    votes.merge(instance, number, (one, other) -> one.isAfter(other) ? one : other);
+  }
+
+  /**
+   * Returns the undecided instance of {@code slot}, the latest slot, with a withdrawal number that
+   * covers all earlier votes in it. Instances of earlier slots are always decided.
+   */
+  public Optional<Inherited> running(Slot slot) {
+    return started.entrySet().stream()
+        .filter(xt -> !decided.contains(xt.getKey()) && !slot.isAfter(xt.getKey().slot()))
+        .reduce((_, last) -> last)
+        .map(xt ->
+            new Inherited(
+                xt.getKey(),
+                xt.getValue(),
+                votes.getOrDefault(xt.getKey(), VoteNumber.NONE).next()));
+  }
+
+  /** Forgets earlier slots, because a process under op-conductor may only read for weeks. */
+  public void open(Slot slot) {
+    started.keySet().removeIf(instance -> slot.isAfter(instance.slot()));
+    votes.keySet().removeIf(instance -> slot.isAfter(instance.slot()));
+    decided.removeIf(instance -> slot.isAfter(instance.slot()));
+  }
+}

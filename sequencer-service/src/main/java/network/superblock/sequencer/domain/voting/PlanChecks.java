@@ -1,0 +1,133 @@
+package network.superblock.sequencer.domain.voting;
+
+import static network.superblock.protocol.message.vote.VoteRefusal.Cause.EXECUTION_FAILED;
+import static network.superblock.protocol.scp.MessageChecks.MUST_REPEAT;
+import static network.superblock.protocol.scp.MessageChecks.refusal;
+
+import java.util.HashSet;
+import java.util.List;
+import java.util.Optional;
+import java.util.SortedSet;
+import network.superblock.ethereum.ChainId;
+import network.superblock.protocol.mailbox.InboxLimits;
+import network.superblock.protocol.mailbox.MailboxAccess;
+import network.superblock.protocol.mailbox.MailboxHeader;
+import network.superblock.protocol.mailbox.MailboxMessage;
+import network.superblock.protocol.message.vote.VoteRefusal;
+import network.superblock.protocol.scp.MessageChecks;
+import network.superblock.protocol.scp.SimulationResult;
+import network.superblock.protocol.scp.SimulationResult.Failed;
+import network.superblock.protocol.scp.SimulationResult.MissingMessage;
+import network.superblock.protocol.scp.SimulationResult.Succeeded;
+import network.superblock.sequencer.domain.client.Leg;
+
+/**
+ * Checks the planned messages of one xT, because a dishonest publisher can invent and reorder them.
+ * PlannedMessages.tla shows that each check is needed. See docs/spec/sequencer.md, "Executing a
+ * leg".
+ */
+public final class PlanChecks {
+
+  private PlanChecks() {}
+
+  /** Refuses a plan that no {@code begin} may deliver. {@code chains} are the xT's rollups. */
+  public static Optional<VoteRefusal> toPlan(SortedSet<ChainId> chains, List<MailboxMessage> plan) {
+    var headers = new HashSet<MailboxHeader>();
+    for (var message : plan) {
+      var header = message.header();
+      // Such a message has no other source that could vote against it.
+      if (header.source().equals(header.destination())
+          || !chains.contains(header.source())
+          || !chains.contains(header.destination())) {
+        return refusal(
+            EXECUTION_FAILED,
+            "its plan has " + header.text() + ", which does not join two of its rollups");
+      }
+      if (!headers.add(header)) {
+        return refusal(EXECUTION_FAILED, "its plan has " + header.text() + " twice");
+      }
+    }
+    return chains.stream().allMatch(chain -> InboxLimits.allow(to(chain, plan)))
+        ? Optional.empty()
+        : refusal(EXECUTION_FAILED, "its plan delivers too much, for " + InboxLimits.TEXT);
+  }
+
+  /** Refuses a leg that has failed or left its plan. The plan must have passed {@link #toPlan}. */
+  public static Optional<VoteRefusal> toResult(
+      Leg leg, List<MailboxMessage> plan, SimulationResult result) {
+    var inbox = to(leg.chain(), plan);
+    return switch (result) {
+      case Failed(var why) -> Optional.of(why);
+      case MissingMessage(var header, _) ->
+          MessageChecks.toMiss(leg.chain(), leg.peers(), inbox, header)
+              .or(() -> Optional.of(VoteRefusal.waitingFor(header)));
+      case Succeeded run ->
+          MessageChecks.toWrites(leg.chain(), leg.peers(), run.written())
+              .or(() -> MessageChecks.toReads(inbox, run.consumed()))
+              .or(() -> toEvents(leg, plan, run))
+              .or(() -> toOrder(plan, run.accesses()));
+    };
+  }
+
+  /**
+   * Refuses a leg whose writes or reads differ from its plan. The roots fold the messages of each
+   * pair and direction in order, so that order must match.
+   */
+  private static Optional<VoteRefusal> toEvents(Leg leg, List<MailboxMessage> plan, Succeeded run) {
+    var outbox = from(leg.chain(), plan);
+    var inbox = to(leg.chain(), plan);
+    for (var peer : leg.peers()) {
+      var difference =
+          difference("write", to(peer, outbox), to(peer, run.written()))
+              .or(() -> difference("read", from(peer, inbox), from(peer, run.consumed())));
+      if (difference.isPresent()) {
+        return refusal(EXECUTION_FAILED, MUST_REPEAT + difference.get());
+      }
+    }
+    return Optional.empty();
+  }
+
+  private static Optional<String> difference(
+      String verb, List<MailboxMessage> planned, List<MailboxMessage> actual) {
+    for (var i = 0; i < planned.size(); i++) {
+      if (i == actual.size() || !actual.get(i).equals(planned.get(i))) {
+        return Optional.of(
+            "it does not %s %s as planned".formatted(verb, planned.get(i).header().text()));
+      }
+    }
+    return actual.stream()
+        .skip(planned.size())
+        .findFirst()
+        .map(extra -> "it was not planned to %s %s".formatted(verb, extra.header().text()));
+  }
+
+  /**
+   * Refuses a leg that reads and writes against the order of its plan. Each write must stand later
+   * in the plan than all that the leg has read before it, or two invented messages could justify
+   * each other. A stricter order would refuse true plans.
+   */
+  private static Optional<VoteRefusal> toOrder(
+      List<MailboxMessage> plan, List<MailboxAccess> accesses) {
+    var latestRead = -1;
+    for (var access : accesses) {
+      var place = plan.indexOf(access.message());
+      if (access instanceof MailboxAccess.Consumed) {
+        latestRead = Math.max(latestRead, place);
+      } else if (place < latestRead) {
+        return refusal(
+            EXECUTION_FAILED,
+            "it reads %s before it writes %s, against the order of its plan"
+                .formatted(plan.get(latestRead).header().text(), access.message().header().text()));
+      }
+    }
+    return Optional.empty();
+  }
+
+  private static List<MailboxMessage> from(ChainId source, List<MailboxMessage> messages) {
+    return messages.stream().filter(it -> it.header().source().equals(source)).toList();
+  }
+
+  private static List<MailboxMessage> to(ChainId destination, List<MailboxMessage> messages) {
+    return messages.stream().filter(it -> it.header().destination().equals(destination)).toList();
+  }
+}

@@ -1,0 +1,174 @@
+package network.superblock.sequencer.domain.voting;
+
+import java.time.Duration;
+import java.time.Instant;
+import java.util.Collections;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Consumer;
+import java.util.stream.IntStream;
+import network.superblock.ethereum.ChainId;
+import network.superblock.protocol.InstanceId;
+import network.superblock.protocol.VoteNumber;
+import network.superblock.protocol.XtId;
+import network.superblock.protocol.message.CandidateBlock;
+import network.superblock.protocol.message.L2Block;
+import network.superblock.protocol.message.LogsDigest;
+import network.superblock.protocol.message.ProtocolMessage;
+import network.superblock.protocol.message.Vote;
+import network.superblock.protocol.message.VoteWithdrawn;
+import network.superblock.protocol.message.vote.Ballot;
+import network.superblock.protocol.message.vote.CandidateRef;
+import network.superblock.protocol.message.vote.VoteRefusal;
+import network.superblock.protocol.scp.LegBudget;
+import network.superblock.protocol.scp.SimulationResult;
+import network.superblock.sequencer.domain.client.ClientAnswer.Built;
+import network.superblock.sequencer.domain.client.ClientAnswer.TopRefused;
+import network.superblock.sequencer.domain.client.ClientCommand.Build;
+import network.superblock.sequencer.domain.client.TopXt;
+import network.superblock.sequencer.domain.voting.BundleParticipation.Refused;
+import network.superblock.sequencer.domain.voting.BundleParticipation.Unvoted;
+import network.superblock.sequencer.domain.voting.BundleParticipation.Voted;
+import network.superblock.sequencer.domain.voting.BundleParticipation.Withdrawn;
+
+/** Writes a sequencer's votes and withdrawals for one instance. */
+public final class XtVoting {
+
+  /** A spoiler's refusal holds nothing of its victim's failure. */
+  private static final VoteRefusal SPOILED =
+      new VoteRefusal(
+          VoteRefusal.Cause.EXECUTION_FAILED,
+          "its logs differ from its plan, and a later xT fails");
+
+  private final ChainId chain;
+  private final Consumer<ProtocolMessage> topics;
+
+  public XtVoting(ChainId chain, Consumer<ProtocolMessage> topics) {
+    this.chain = chain;
+    this.topics = topics;
+  }
+
+  /** Takes a bundle that starts, and votes against it at once if its plan cannot be true. */
+  public BundleParticipation start(BundleLegs legs) {
+    var participation = new Unvoted(legs, VoteNumber.NONE);
+    var bundle = legs.bundle();
+    for (var place = 0; place < bundle.size(); place++) {
+      var why = PlanChecks.toPlan(bundle.chains(), bundle.messages().get(place));
+      if (why.isPresent()) {
+        return refuse(participation, why.get(), List.of(legs.top().get(place).leg().xt()));
+      }
+    }
+    return participation;
+  }
+
+  /**
+   * Takes the results of a trial, and votes against the bundle if an xT has left the plan. It
+   * blames only the first one, because all later xTs have run on a state that nobody has planned.
+   */
+  public BundleParticipation executed(Unvoted participation, Build trial, Built built) {
+    var results = built.results();
+    var legs = participation.legs();
+    var ofBundle = results.subList(results.size() - legs.top().size(), results.size());
+    for (var place = 0; place < ofBundle.size(); place++) {
+      var leg = legs.top().get(place).leg();
+      var why = PlanChecks.toResult(leg, legs.bundle().messages().get(place), ofBundle.get(place));
+      if (why.isPresent()) {
+        var spoiler = spoilerBefore(place, legs, trial, built.logs());
+        return spoiler.isPresent()
+            ? refuse(participation, SPOILED, List.of(spoiler.get()))
+            : refuse(participation, StalePlans.excuse(why.get(), legs, trial), List.of(leg.xt()));
+      }
+    }
+    var confirmed = ofBundle.stream().map(SimulationResult.Succeeded.class::cast).toList();
+    return new Unvoted(legs.confirmedBy(confirmed), participation.number());
+  }
+
+  /** Finds the first xT before a failed one whose logs differ from those of a fresh plan. */
+  private Optional<XtId> spoilerBefore(
+      int failed, BundleLegs legs, Build trial, List<LogsDigest> logs) {
+    var planned = legs.bundle().logs().get(chain);
+    if (planned == null || logs.isEmpty() || StalePlans.isStale(legs, trial)) {
+      return Optional.empty();
+    }
+    var actual = logs.subList(logs.size() - planned.size(), logs.size());
+    return IntStream.range(0, failed)
+        .filter(place -> planned.get(place).contradicts(actual.get(place)))
+        .mapToObj(place -> legs.top().get(place).leg().xt())
+        .findFirst();
+  }
+
+  /**
+   * Votes against a bundle whose trial has run out of time. If the trial had most of the voting
+   * time, the vote blames a leg that ran alone, or the heaviest one if it could fill all of that
+   * time.
+   */
+  public Refused timedOut(Unvoted participation, Build trial, Instant begunAt, VotingTime time) {
+    var heaviest =
+        Collections.max(participation.legs().top(), Comparator.comparingLong(XtVoting::gasLimitOf));
+    // The first deposit sets the L1 attributes. Any other one runs a stranger's code.
+    var wasFair = time.isEarly(begunAt) && trial.attributes().depositCount() <= 1;
+    var isSuspect =
+        trial.top().size() == 1 || LegBudget.mayOutlast(gasLimitOf(heaviest), time.length());
+    return refuse(
+        participation,
+        new VoteRefusal(VoteRefusal.Cause.TOO_SLOW, ""),
+        wasFair && isSuspect ? List.of(heaviest.leg().xt()) : List.of());
+  }
+
+  private static long gasLimitOf(TopXt xt) {
+    return LegBudget.gasLimitOf(xt.leg().transactions());
+  }
+
+  /** Votes against a bundle that the client has refused, and blames the first xT that it names. */
+  public Refused refused(Unvoted participation, Build trial, TopRefused answer) {
+    return refuse(
+        participation,
+        StalePlans.excuse(answer.refusal(), participation.legs(), trial),
+        answer.blamed().stream().limit(1).toList());
+  }
+
+  /**
+   * Votes for the bundle with the block that holds it.
+   *
+   * @param overdueAt from when on the leader must not count the vote, on the sequencer's clock
+   */
+  public Voted vote(Unvoted participation, L2Block candidate, Instant overdueAt) {
+    var legs = participation.legs();
+    var number = participation.number().next();
+    var ref = new CandidateRef(candidate.number(), candidate.hash(), candidate.parentHash());
+    var roots = candidate.evidence().rootsTowards(legs.top().getFirst().leg().peers());
+    var ballot =
+        new Ballot.Commit(
+            ref, legs.digests(), roots, legs.bundle().hash(), legs.bundle().planHash());
+    topics.accept(new CandidateBlock(participation.instance(), number, candidate));
+    topics.accept(
+        new Vote(participation.instance(), participation.xt(), chain, number, ballot)
+            .lasting(Duration.between(legs.startedAt(), overdueAt)));
+    return new Voted(legs, number);
+  }
+
+  public Refused refuse(Unvoted participation, VoteRefusal refusal, List<XtId> blamed) {
+    return refuse(
+        participation.instance(),
+        participation.xt(),
+        participation.number(),
+        new Ballot.Abort(refusal, blamed));
+  }
+
+  /** Votes against the bundle, after a vote or withdrawal with the number {@code last}. */
+  public Refused refuse(InstanceId instance, XtId xt, VoteNumber last, Ballot.Abort ballot) {
+    topics.accept(new Vote(instance, xt, chain, last.next(), ballot));
+    return new Refused(instance, xt);
+  }
+
+  /** Takes the vote back. A due block waits for the answer until {@code until}. */
+  public Withdrawn withdraw(Voted participation, Instant until) {
+    withdraw(participation.instance(), participation.number());
+    return new Withdrawn(participation.legs(), participation.number(), until);
+  }
+
+  public void withdraw(InstanceId instance, VoteNumber number) {
+    topics.accept(new VoteWithdrawn(instance, chain, number));
+  }
+}

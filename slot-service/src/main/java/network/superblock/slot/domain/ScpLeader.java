@@ -1,0 +1,251 @@
+package network.superblock.slot.domain;
+
+import static java.util.stream.Collectors.toCollection;
+
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.SortedMap;
+import java.util.SortedSet;
+import java.util.TreeMap;
+import java.util.TreeSet;
+import java.util.function.UnaryOperator;
+import network.superblock.ethereum.ChainId;
+import network.superblock.ethereum.Hash32;
+import network.superblock.protocol.VoteNumber;
+import network.superblock.protocol.XtId;
+import network.superblock.protocol.message.BlockVerdict.CandidateAccepted;
+import network.superblock.protocol.message.BlockVerdict.Rejected;
+import network.superblock.protocol.message.Bundle;
+import network.superblock.protocol.message.Vote;
+import network.superblock.protocol.message.VoteWithdrawn;
+import network.superblock.protocol.message.vote.Ballot;
+import network.superblock.protocol.message.vote.CommitProof;
+import network.superblock.protocol.message.vote.Decision;
+import network.superblock.protocol.message.vote.Decision.AbortReason;
+import network.superblock.protocol.message.vote.Decision.CountedVote;
+
+/**
+ * The leader's view of one undecided instance. Votes, withdrawals and verdicts come from different
+ * topics, so they may arrive in any order. See docs/spec/publisher.md, P3 to P5.
+ */
+public record ScpLeader(
+    List<XtId> xts, Hash32 bundle, Hash32 plan, SortedMap<ChainId, Participant> participants) {
+
+  private static final String WRONG_MESSAGES = "wrong_messages";
+  private static final String WRONG_BUNDLE = "wrong_bundle";
+
+  public ScpLeader {
+    participants = Collections.unmodifiableSortedMap(new TreeMap<>(participants));
+  }
+
+  public static ScpLeader of(Bundle bundle) {
+    var silent = new TreeMap<ChainId, Participant>();
+    for (var chain : bundle.chains()) {
+      silent.put(chain, Participant.SILENT);
+    }
+    return new ScpLeader(bundle.ids(), bundle.hash(), bundle.planHash(), silent);
+  }
+
+  public ScpLeader voted(Vote vote) {
+    return with(vote.from(), participant -> participant.voted(vote));
+  }
+
+  /** Says whether the withdrawal comes from a participant and was not answered yet. */
+  public boolean isNew(VoteWithdrawn withdrawal) {
+    var participant = participants.get(withdrawal.from());
+    return participant != null && withdrawal.number().isAfter(participant.withdrawn());
+  }
+
+  public ScpLeader withdrawn(VoteWithdrawn withdrawal) {
+    return with(withdrawal.from(), participant -> participant.withdrawn(withdrawal.number()));
+  }
+
+  public ScpLeader accepted(CandidateAccepted verdict) {
+    return with(verdict.chain(), participant -> participant.accepted(verdict));
+  }
+
+  public ScpLeader rejected(Rejected verdict) {
+    return with(verdict.chain(), participant -> participant.rejected(verdict));
+  }
+
+  /**
+   * Returns the decision; empty while votes or verdicts are missing, or a vote is overdue.
+   *
+   * @param age how long ago the leader started the instance
+   */
+  public Optional<Decision> decision(Duration age) {
+    for (var each : participants.entrySet()) {
+      var objection = each.getValue().objection(each.getKey(), bundle, plan);
+      if (objection.isPresent()) {
+        return objection.map(this::withinBundle);
+      }
+    }
+    if (!silent(age).isEmpty()) {
+      return Optional.empty();
+    }
+    var commits = new TreeMap<ChainId, CountedVote>();
+    participants.forEach((chain, participant) ->
+        participant.counted(age).ifPresent(vote -> commits.put(chain, vote)));
+    // A mismatch counts against the xT only if all candidate blocks are valid.
+    return firstMismatch(commits)
+        .map(this::withinBundle)
+        .or(() -> Optional.of(unlessRootsDiffer(new Decision.Commit(commits))));
+  }
+
+  /**
+   * Turns a commit into an abort if the votes' mailbox roots disagree. The bundle's own messages
+   * agree, so this is no fault of its xTs.
+   */
+  private static Decision unlessRootsDiffer(Decision.Commit commit) {
+    return CommitProof.of(commit).disagreement().map(Decision::abort).orElse(commit);
+  }
+
+  /** Returns the reason for an abort by the SCP timer (P5). */
+  public AbortReason timedOut(Duration age) {
+    return new AbortReason.TimedOut(silent(age));
+  }
+
+  /** Lists the participants whose vote or verdict is missing, or whose vote is overdue. */
+  private SortedSet<ChainId> silent(Duration age) {
+    return participants.entrySet().stream()
+        .filter(each -> each.getValue().counted(age).isEmpty())
+        .map(Map.Entry::getKey)
+        .collect(toCollection(TreeSet::new));
+  }
+
+  /**
+   * Limits an abort's blame to the xTs of this bundle. A lying sequencer may blame any id, and an
+   * xT that ran alone needs no blame. A slow trial is the exception, because the machine may be the
+   * cause.
+   */
+  private Decision withinBundle(Decision.Abort abort) {
+    var blamed =
+        xts.size() > 1 || abort.isForSlowTrial() ? Set.copyOf(abort.blamed()) : Set.<XtId>of();
+    return new Decision.Abort(abort.reason(), xts.stream().filter(blamed::contains).toList());
+  }
+
+  private Optional<Decision.Abort> firstMismatch(SortedMap<ChainId, CountedVote> commits) {
+    for (var one : commits.entrySet()) {
+      for (var other : commits.tailMap(one.getKey()).entrySet()) {
+        if (one.getKey().equals(other.getKey())) {
+          continue;
+        }
+        var blamed = new ArrayList<XtId>();
+        for (var place = 0; place < xts.size(); place++) {
+          var sent = one.getValue().ballot().digests().towards(other.getKey(), place);
+          var received = other.getValue().ballot().digests().towards(one.getKey(), place);
+          if (!sent.mirrors(received)) {
+            blamed.add(xts.get(place));
+          }
+        }
+        var reason = new AbortReason.MailboxMismatch(one.getKey(), other.getKey());
+        if (!blamed.isEmpty()) {
+          return Optional.of(new Decision.Abort(reason, blamed));
+        }
+      }
+    }
+    return Optional.empty();
+  }
+
+  private ScpLeader with(ChainId chain, UnaryOperator<Participant> change) {
+    var participant = participants.get(chain);
+    if (participant == null) {
+      return this;
+    }
+    var next = new TreeMap<>(participants);
+    next.put(chain, change.apply(participant));
+    return new ScpLeader(xts, bundle, plan, next);
+  }
+
+  /**
+   * The votes and verdicts of one participant.
+   *
+   * @param withdrawn its votes up to this one do not count
+   * @param votes those after it; the last one counts
+   * @param accepted the verdicts on its valid candidate blocks, by the number of the vote
+   * @param rejected its invalid blocks, each with the rule that it breaks
+   */
+  public record Participant(
+      VoteNumber withdrawn,
+      SortedMap<VoteNumber, Vote> votes,
+      SortedMap<VoteNumber, CandidateAccepted> accepted,
+      SortedMap<Hash32, String> rejected) {
+
+    private static final Participant SILENT =
+        new Participant(
+            VoteNumber.NONE,
+            Collections.emptySortedMap(),
+            Collections.emptySortedMap(),
+            Collections.emptySortedMap());
+
+    private Participant voted(Vote vote) {
+      return vote.number().isAfter(withdrawn)
+          ? new Participant(withdrawn, and(votes, vote.number(), vote), accepted, rejected)
+          : this;
+    }
+
+    private Participant withdrawn(VoteNumber upTo) {
+      return new Participant(upTo, new TreeMap<>(votes.tailMap(upTo.next())), accepted, rejected);
+    }
+
+    private Participant accepted(CandidateAccepted verdict) {
+      return new Participant(withdrawn, votes, and(accepted, verdict.vote(), verdict), rejected);
+    }
+
+    private Participant rejected(Rejected verdict) {
+      return new Participant(
+          withdrawn, votes, accepted, and(rejected, verdict.hash(), verdict.reason()));
+    }
+
+    /** Returns why the participant's current vote rules out a 1, if it does. */
+    private Optional<Decision.Abort> objection(ChainId chain, Hash32 bundle, Hash32 plan) {
+      if (votes.isEmpty()) {
+        return Optional.empty();
+      }
+      return switch (votes.sequencedValues().getLast().ballot()) {
+        case Ballot.Abort(var refusal, var blamed) ->
+            Optional.of(new Decision.Abort(new AbortReason.VotedDown(chain, refusal), blamed));
+        case Ballot.Commit commit -> {
+          var candidate = commit.candidate().hash();
+          // The partners would refuse a commit that rests on a vote for another bundle or plan.
+          var isForAnother = !commit.bundle().equals(bundle) || !commit.plan().equals(plan);
+          yield Optional.ofNullable(rejected.get(candidate))
+              .or(() -> Optional.of(WRONG_BUNDLE).filter(_ -> isForAnother))
+              .or(() ->
+                  verdictOn(commit)
+                      .filter(verdict -> !verdict.digests().equals(commit.digests()))
+                      .map(_ -> WRONG_MESSAGES))
+              .map(fault -> new AbortReason.CandidateRejected(chain, candidate, fault))
+              .map(reason -> new Decision.Abort(reason, List.of()));
+        }
+      };
+    }
+
+    /** Returns the current vote if it is a 1, and its candidate block is valid and not overdue. */
+    private Optional<CountedVote> counted(Duration age) {
+      if (votes.isEmpty()
+          || votes.sequencedValues().getLast().isOverdueAt(age)
+          || !(votes.sequencedValues().getLast().ballot() instanceof Ballot.Commit commit)) {
+        return Optional.empty();
+      }
+      return verdictOn(commit).map(verdict -> new CountedVote(verdict.vote(), commit));
+    }
+
+    private Optional<CandidateAccepted> verdictOn(Ballot.Commit lastVote) {
+      return Optional.ofNullable(accepted.get(votes.lastKey()))
+          .filter(verdict -> verdict.hash().equals(lastVote.candidate().hash()));
+    }
+
+    private static <K extends Comparable<K>, V> SortedMap<K, V> and(
+        SortedMap<K, V> map, K key, V value) {
+      var more = new TreeMap<>(map);
+      more.put(key, value);
+      return more;
+    }
+  }
+}

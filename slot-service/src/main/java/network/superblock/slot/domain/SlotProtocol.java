@@ -1,0 +1,290 @@
+package network.superblock.slot.domain;
+
+import static java.util.Objects.requireNonNull;
+
+import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeSet;
+import java.util.function.UnaryOperator;
+import network.superblock.protocol.InstanceId;
+import network.superblock.protocol.Slot;
+import network.superblock.protocol.Step;
+import network.superblock.protocol.message.BlockVerdict;
+import network.superblock.protocol.message.BlockVerdict.Accepted;
+import network.superblock.protocol.message.BlockVerdict.CandidateAccepted;
+import network.superblock.protocol.message.BlockVerdict.Rejected;
+import network.superblock.protocol.message.ProtocolMessage;
+import network.superblock.protocol.message.SettlementEvent.RollBackFinalized;
+import network.superblock.protocol.message.SlotRecord;
+import network.superblock.protocol.message.SlotRecord.Decided;
+import network.superblock.protocol.message.SlotRecord.RequestSeal;
+import network.superblock.protocol.message.SlotRecord.RollBackAndStartSlot;
+import network.superblock.protocol.message.SlotRecord.StartSc;
+import network.superblock.protocol.message.SlotRecord.StartSlot;
+import network.superblock.protocol.message.SlotRecord.VoteReleased;
+import network.superblock.protocol.message.SlotRecord.XtsOverdue;
+import network.superblock.protocol.message.Vote;
+import network.superblock.protocol.message.VoteWithdrawn;
+import network.superblock.protocol.message.XtOffer;
+import network.superblock.protocol.message.XtWithdrawal;
+import network.superblock.protocol.message.settlement.CommittedBundle;
+import network.superblock.protocol.message.settlement.RollupLedger;
+import network.superblock.protocol.message.slot.SlotOpening;
+import network.superblock.protocol.message.vote.Decision;
+import network.superblock.protocol.message.vote.Decision.AbortReason;
+import network.superblock.slot.domain.SlotEvent.CutoverNear;
+import network.superblock.slot.domain.SlotEvent.CutoverReached;
+import network.superblock.slot.domain.SlotEvent.OffersReadAgain;
+import network.superblock.slot.domain.SlotEvent.Received;
+import network.superblock.slot.domain.SlotEvent.SlotDue;
+import network.superblock.slot.domain.SlotEvent.TookLead;
+import network.superblock.slot.domain.SlotEvent.VotingTimedOut;
+import network.superblock.slot.domain.SlotState.Building;
+import network.superblock.slot.domain.SlotState.InSlot;
+import network.superblock.slot.domain.SlotState.Sealing;
+import network.superblock.slot.domain.SlotState.StartingSlot;
+import network.superblock.slot.domain.ledger.LedgerState;
+import network.superblock.slot.domain.ledger.LedgerState.Superblocks;
+import network.superblock.slot.domain.ledger.LedgerVerdicts;
+import network.superblock.slot.domain.ledger.SettlementCut;
+import network.superblock.slot.domain.scheduling.SlotRules;
+import network.superblock.slot.domain.scheduling.StartConditions;
+
+/**
+ * The leader's table. Each row bears its number from docs/spec/publisher.md, "The publisher". The
+ * records of a step go to the slot topic in their order; any prefix of them folds correctly.
+ */
+final class SlotProtocol {
+
+  private final SlotRules rules;
+  private final StartConditions conditions;
+
+  /** When this leader started each running instance. It aborts those of earlier leaders (P0). */
+  private final Map<InstanceId, Instant> startedAt = new HashMap<>();
+
+  SlotProtocol(SlotRules rules) {
+    this.rules = rules;
+    this.conditions = new StartConditions(rules);
+  }
+
+  private record When(SlotState state, SlotEvent event) {}
+
+  Step<SlotState, SlotRecord> on(SlotState state, SlotEvent event, Instant now) {
+    return switch (new When(state, event)) {
+      // P0
+      case When(InSlot s, TookLead _) -> abortRunning(s, new AbortReason.LeaderChanged());
+      // P1, P10
+      case When(StartingSlot s, SlotDue e) when e.slot().isAfter(s.ledger().sealed()) -> open(s, e);
+      // P2
+      case When(InSlot s, Received(XtOffer e)) -> offer(s, List.of(e), now);
+      case When(InSlot s, Received(XtWithdrawal e)) -> offer(s, List.of(e), now);
+      case When(InSlot s, OffersReadAgain(var messages)) -> offer(s, messages, now);
+      // P3
+      case When(InSlot s, Received(Vote vote)) when s.running().containsKey(vote.instance()) ->
+          count(s, vote.instance(), voting -> voting.voted(vote), now);
+      case When(InSlot s, Received(CandidateAccepted e))
+          when s.running().containsKey(e.instance()) ->
+          count(s, e.instance(), voting -> voting.accepted(e), now);
+      case When(InSlot s, Received(Rejected e)) when s.runningOn(e.chain()).isPresent() ->
+          count(s, s.runningOn(e.chain()).orElseThrow(), voting -> voting.rejected(e), now);
+      // P4
+      case When(InSlot s, Received(VoteWithdrawn e)) when isNew(s, e) -> release(s, e);
+      // P5
+      case When(InSlot s, VotingTimedOut(var instance)) when s.running().containsKey(instance) ->
+          startOrSeal(timeOut(s, instance, now), now);
+      // P6
+      case When(Building s, CutoverNear(var slot)) when slot.equals(s.openSlot().slot()) ->
+          startOrSeal(Step.to(new Sealing(s.openSlot(), s.running())), now);
+      // P7
+      case When(InSlot s, CutoverReached(var slot)) when slot.equals(s.openSlot().slot()) ->
+          abortRunning(s, new AbortReason.CutOff()).then(next -> seal((InSlot) next));
+      // P8
+      case When(SlotState s, Received(Accepted block)) -> accept(s, block, now);
+      case When(SlotState s, Received(BlockVerdict.Rewound e)) ->
+          Step.to(s.with(LedgerVerdicts.rewound(s.ledger(), e, openSlotOf(s))));
+      case When(SlotState s, Received(BlockVerdict.Broken e)) ->
+          Step.to(s.with(LedgerVerdicts.broken(s.ledger(), e)));
+      // P10
+      case When(SlotState s, Received(RollBackFinalized e)) when isNew(s.ledger(), e) ->
+          Step.to(s.with(s.ledger().rolledBack(e)));
+
+      // A late, early or repeated event changes nothing.
+      case When(_, TookLead _),
+          When(_, SlotDue _),
+          When(_, Received _),
+          When(_, OffersReadAgain _),
+          When(_, VotingTimedOut _),
+          When(_, CutoverNear _),
+          When(_, CutoverReached _) ->
+          Step.to(state);
+    };
+  }
+
+  private Step<SlotState, SlotRecord> open(StartingSlot s, SlotDue e) {
+    var registered =
+        LedgerVerdicts.reviewed(s.ledger(), rules.patience()).registered(e.rollups().anchors());
+    return switch (registered.superblocks()) {
+      case Superblocks.Valid _ -> write(Step.to(s), new StartSlot(opening(registered, e)));
+      case Superblocks.RolledBack(var by) ->
+          write(
+              Step.to(s),
+              new RollBackAndStartSlot(
+                  opening(registered.afterRollBack(by), e),
+                  by.last(),
+                  new TreeSet<>(CommittedBundle.idsOf(by.xts()))));
+    };
+  }
+
+  private static Slot openSlotOf(SlotState s) {
+    return s instanceof InSlot open ? open.openSlot().slot() : s.ledger().sealed().next();
+  }
+
+  private static SlotOpening opening(LedgerState ledger, SlotDue e) {
+    return new SlotOpening(
+        e.slot(),
+        SlotOpening.VERSION,
+        ledger.heads(),
+        e.rollups().at(),
+        e.inputs(),
+        ledger.toLedger());
+  }
+
+  /** Applies all messages before any start, so that no replaced or withdrawn offer starts. */
+  private Step<SlotState, SlotRecord> offer(InSlot s, List<ProtocolMessage> messages, Instant now) {
+    var slot = s.openSlot().slot();
+    var offers = s.openSlot().offers();
+    for (var message : messages) {
+      if (message instanceof XtOffer offer && offer.slot().equals(slot)) {
+        offers = offers.with(offer);
+      } else if (message instanceof XtWithdrawal withdrawal && withdrawal.slot().equals(slot)) {
+        offers = offers.without(withdrawal.xt());
+      }
+    }
+    return startOrSeal(Step.to(s.with(s.openSlot().with(offers))), now);
+  }
+
+  /** Starts what can start now. A slot that is being sealed needs only its last decision. */
+  private Step<SlotState, SlotRecord> startOrSeal(Step<SlotState, SlotRecord> step, Instant now) {
+    return switch (step.state()) {
+      case Building s -> {
+        var running = s.running().values().stream().map(it -> it.start().bundle()).toList();
+        var bundle = conditions.next(s.openSlot(), running, now);
+        if (bundle.isEmpty()) {
+          yield step;
+        }
+        var instance = s.openSlot().nextInstance();
+        startedAt.put(instance, now);
+        yield startOrSeal(write(step, new StartSc(instance, bundle.get())), now);
+      }
+      case Sealing s when s.running().isEmpty() -> step.then(_ -> seal(s));
+      case Sealing _, StartingSlot _ -> step;
+    };
+  }
+
+  /** Applies a vote or verdict to an instance, and decides it if nothing else is missing. */
+  private Step<SlotState, SlotRecord> count(
+      InSlot s, InstanceId id, UnaryOperator<ScpLeader> reading, Instant now) {
+    var next = s.with(id, reading);
+    return next.instance(id)
+        .voting()
+        .decision(ageOf(id, now))
+        .map(decision -> startOrSeal(decide(Step.to(next), id, decision), now))
+        .orElseGet(() -> Step.to(next));
+  }
+
+  private static boolean isNew(InSlot s, VoteWithdrawn e) {
+    return s.running().containsKey(e.instance()) && s.instance(e.instance()).voting().isNew(e);
+  }
+
+  private static Step<SlotState, SlotRecord> release(InSlot s, VoteWithdrawn e) {
+    return write(
+        Step.to(s.with(e.instance(), voting -> voting.withdrawn(e))),
+        new VoteReleased(e.instance(), e.from(), e.number()));
+  }
+
+  private Step<SlotState, SlotRecord> timeOut(InSlot s, InstanceId id, Instant now) {
+    var reason = s.instance(id).voting().timedOut(ageOf(id, now));
+    return decide(Step.to(s), id, Decision.abort(reason));
+  }
+
+  private Duration ageOf(InstanceId id, Instant now) {
+    return Duration.between(requireNonNull(startedAt.get(id)), now);
+  }
+
+  private Step<SlotState, SlotRecord> abortRunning(InSlot s, AbortReason reason) {
+    Step<SlotState, SlotRecord> step = Step.to(s);
+    for (var id : s.running().keySet()) {
+      step = decide(step, id, Decision.abort(reason));
+    }
+    return step;
+  }
+
+  private Step<SlotState, SlotRecord> decide(
+      Step<SlotState, SlotRecord> step, InstanceId id, Decision decision) {
+    var instance = ((InSlot) step.state()).instance(id);
+    startedAt.remove(id);
+    return write(step, new Decided(id, instance.voting().xts(), decision));
+  }
+
+  /** Seals the slot, in which no instance runs any more. */
+  private Step<SlotState, SlotRecord> seal(InSlot s) {
+    var slot = s.openSlot().slot();
+    // P9
+    var before = s.ledger().isClosed() ? Step.<SlotState, SlotRecord>to(s) : close(Step.to(s));
+    var sealed = write(before, new RequestSeal(slot, before.state().ledger().committedIn(slot)));
+    var ledger = sealed.state().ledger();
+    for (var record : overdue(ledger)) {
+      sealed = write(sealed, record);
+    }
+    return ledger.isSealedSlotOwed() ? sealed : close(sealed);
+  }
+
+  /**
+   * Returns a notice for each rollup that has outstanding xTs and has missed too many seals. See
+   * docs/spec/publisher.md, "A rollup that stays away with outstanding xTs".
+   */
+  private List<XtsOverdue> overdue(LedgerState ledger) {
+    var overdue = new ArrayList<XtsOverdue>();
+    ledger
+        .rollups()
+        .forEach((chain, rollup) -> {
+          if (rollup.missedSeals() < rules.patience() || rollup.outstanding().isEmpty()) {
+            return;
+          }
+          var hasLeft = rollup.membership() != RollupLedger.Membership.ACTIVE;
+          overdue.add(new XtsOverdue(rollup.outstanding().lastKey(), chain, hasLeft));
+        });
+    return overdue;
+  }
+
+  private Step<SlotState, SlotRecord> accept(SlotState s, Accepted block, Instant now) {
+    var next = s.with(LedgerVerdicts.accepted(s.ledger(), block));
+    var ledger = next.ledger();
+    var isLast =
+        !ledger.isClosed()
+            && block.xts().stream().anyMatch(xt -> xt.slot().equals(ledger.sealed()))
+            && !ledger.isSealedSlotOwed();
+    Step<SlotState, SlotRecord> step = isLast ? close(Step.to(next)) : Step.to(next);
+    return startOrSeal(step, now);
+  }
+
+  private Step<SlotState, SlotRecord> close(Step<SlotState, SlotRecord> step) {
+    return write(
+        step,
+        SettlementCut.close(step.state().ledger(), rules.settleAfterSlots(), rules.patience()));
+  }
+
+  /** Says whether the rollback is not applied yet and covers the ledger's last superblock. */
+  private static boolean isNew(LedgerState ledger, RollBackFinalized e) {
+    return e.ordinal() > ledger.rollBacks() && e.last().compareTo(ledger.number()) >= 0;
+  }
+
+  private static Step<SlotState, SlotRecord> write(
+      Step<SlotState, SlotRecord> step, SlotRecord record) {
+    return step.then(state -> Step.to(SlotLogApplier.fold(state, record), record));
+  }
+}

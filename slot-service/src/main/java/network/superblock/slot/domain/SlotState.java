@@ -1,0 +1,116 @@
+package network.superblock.slot.domain;
+
+import java.util.Collections;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.function.UnaryOperator;
+import network.superblock.ethereum.ChainId;
+import network.superblock.protocol.InstanceId;
+import network.superblock.protocol.message.SlotRecord.StartSc;
+import network.superblock.slot.domain.ledger.LedgerState;
+import network.superblock.slot.domain.scheduling.OpenSlotState;
+
+/** The publisher's place in a slot. Each state holds exactly the data that exists in it. */
+public sealed interface SlotState {
+
+  LedgerState ledger();
+
+  SlotState with(LedgerState ledger);
+
+  /** One slot is sealed and the next has not started. Usually one batch holds both records. */
+  record StartingSlot(LedgerState ledger) implements SlotState {
+    @Override
+    public StartingSlot with(LedgerState next) {
+      return new StartingSlot(next);
+    }
+  }
+
+  sealed interface InSlot extends SlotState {
+    OpenSlotState openSlot();
+
+    SortedMap<InstanceId, Instance> running();
+
+    InSlot with(OpenSlotState openSlot, SortedMap<InstanceId, Instance> running);
+
+    @Override
+    default LedgerState ledger() {
+      return openSlot().ledger();
+    }
+
+    @Override
+    default InSlot with(LedgerState next) {
+      return with(openSlot().with(next));
+    }
+
+    default InSlot with(OpenSlotState next) {
+      return with(next, running());
+    }
+
+    /** Returns a running instance, which must exist. */
+    default Instance instance(InstanceId id) {
+      return Objects.requireNonNull(running().get(id), "not being voted on");
+    }
+
+    /** Returns this state with the voting of a running instance updated. */
+    default InSlot with(InstanceId id, UnaryOperator<ScpLeader> reading) {
+      var next = new TreeMap<>(running());
+      next.put(id, new Instance(instance(id).start(), reading.apply(instance(id).voting())));
+      return with(openSlot(), next);
+    }
+
+    /** Returns the instance that the chain takes part in; it is one at most. */
+    default Optional<InstanceId> runningOn(ChainId chain) {
+      return running().entrySet().stream()
+          .filter(each -> each.getValue().start().bundle().concerns(chain))
+          .map(Map.Entry::getKey)
+          .findFirst();
+    }
+  }
+
+  sealed interface Building extends InSlot {
+
+    @Override
+    default Building with(OpenSlotState openSlot, SortedMap<InstanceId, Instance> running) {
+      return running.isEmpty() ? new Free(openSlot) : new Locked(openSlot, running);
+    }
+  }
+
+  record Free(OpenSlotState openSlot) implements Building {
+    @Override
+    public SortedMap<InstanceId, Instance> running() {
+      return Collections.emptySortedMap();
+    }
+  }
+
+  record Locked(OpenSlotState openSlot, SortedMap<InstanceId, Instance> running)
+      implements Building {
+    public Locked {
+      if (running.isEmpty()) {
+        throw new IllegalArgumentException("nothing is being voted on");
+      }
+      running = Collections.unmodifiableSortedMap(new TreeMap<>(running));
+    }
+  }
+
+  /**
+   * The cutover is near, so no xT starts, but running ones are still decided. Only the leader has
+   * this state. Readers of the log see Free or Locked until the seal.
+   */
+  record Sealing(OpenSlotState openSlot, SortedMap<InstanceId, Instance> running)
+      implements InSlot {
+    public Sealing {
+      running = Collections.unmodifiableSortedMap(new TreeMap<>(running));
+    }
+
+    @Override
+    public Sealing with(OpenSlotState nextOpenSlot, SortedMap<InstanceId, Instance> nextRunning) {
+      return new Sealing(nextOpenSlot, nextRunning);
+    }
+  }
+
+  /** A bundle that is being voted on. */
+  record Instance(StartSc start, ScpLeader voting) {}
+}

@@ -1,0 +1,416 @@
+package network.superblock.slot.domain.ledger;
+
+import static java.util.Objects.requireNonNull;
+import static java.util.stream.Collectors.toCollection;
+
+import java.util.Collection;
+import java.util.Collections;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Set;
+import java.util.SortedMap;
+import java.util.SortedSet;
+import java.util.TreeMap;
+import java.util.TreeSet;
+import java.util.function.UnaryOperator;
+import network.superblock.ethereum.ChainId;
+import network.superblock.ethereum.Hash32;
+import network.superblock.ethereum.block.BlockRef;
+import network.superblock.protocol.InstanceId;
+import network.superblock.protocol.Slot;
+import network.superblock.protocol.SuperblockNumber;
+import network.superblock.protocol.XtId;
+import network.superblock.protocol.mailbox.MailboxRoots;
+import network.superblock.protocol.message.SettlementEvent.RollBackFinalized;
+import network.superblock.protocol.message.SlotRecord.Outcome;
+import network.superblock.protocol.message.SlotRecord.SlotClosed;
+import network.superblock.protocol.message.settlement.ChainPair;
+import network.superblock.protocol.message.settlement.CommittedBundle;
+import network.superblock.protocol.message.settlement.Ledger;
+import network.superblock.protocol.message.settlement.RollupLedger;
+import network.superblock.protocol.message.settlement.RollupLedger.Membership;
+import network.superblock.protocol.message.vote.CommitProof;
+import network.superblock.protocol.message.vote.Decision;
+import org.pcollections.TreePMap;
+
+/**
+ * The ledger between two StartSlots. It uses persistent maps instead of copies, so that a decision
+ * or a verdict costs the same with thousands of rollups and unsettled xTs. Accepted blocks and
+ * rollbacks come from the publisher's inputs; all the rest follows from the log.
+ *
+ * @param commits the proofs of the commits that were outstanding at the slot's start or came later
+ * @param superblocks whether L1 has rolled back superblocks that the ledger builds on
+ */
+public record LedgerState(
+    SuperblockNumber number,
+    Hash32 hash,
+    Slot built,
+    Slot sealed,
+    Slot closed,
+    TreePMap<ChainId, RollupLedger> rollups,
+    TreePMap<InstanceId, CommittedBundle> unsettled,
+    TreePMap<InstanceId, CommitProof> commits,
+    long rollBacks,
+    Suspensions suspensions,
+    Superblocks superblocks) {
+
+  /** Says whether L1 has rolled back superblocks that the ledger builds on. */
+  public sealed interface Superblocks {
+
+    /** No superblock was rolled back. */
+    record Valid() implements Superblocks {}
+
+    /** Some superblocks are void. Nothing settles until the next slot applies the rollback. */
+    record RolledBack(RollBackFinalized by) implements Superblocks {}
+  }
+
+  public static LedgerState of(Ledger ledger) {
+    return new LedgerState(
+        ledger.number(),
+        ledger.hash(),
+        ledger.built(),
+        ledger.sealed(),
+        ledger.closed(),
+        TreePMap.from(ledger.rollups()),
+        TreePMap.from(ledger.unsettled()),
+        TreePMap.from(ledger.commits()),
+        ledger.rollBacks(),
+        new Suspensions(TreePMap.from(ledger.suspended())),
+        new Superblocks.Valid());
+  }
+
+  /** Returns the ledger in the form that a StartSlot carries. */
+  public Ledger toLedger() {
+    var owed = new HashSet<InstanceId>();
+    rollups.values().forEach(rollup -> owed.addAll(rollup.outstanding().keySet()));
+    var needed = new TreeMap<>(commits);
+    needed.keySet().retainAll(owed);
+    return new Ledger(
+        number,
+        hash,
+        built,
+        sealed,
+        closed,
+        rollups,
+        unsettled,
+        rollBacks,
+        suspensions.pairs(),
+        needed);
+  }
+
+  /** Says whether the last sealed slot is closed. */
+  public boolean isClosed() {
+    return closed.equals(sealed);
+  }
+
+  /** Whether some rollup has not delivered every xT of the last sealed slot. */
+  public boolean isSealedSlotOwed() {
+    return rollups.values().stream()
+        .flatMap(rollup -> rollup.outstanding().keySet().stream())
+        .anyMatch(xt -> xt.slot().equals(sealed));
+  }
+
+  /** Returns the xTs decided 1 in a slot that is not closed, in sequence order. */
+  public List<XtId> committedIn(Slot slot) {
+    var committed = new TreeMap<InstanceId, CommittedBundle>();
+    unsettled.forEach((instance, xt) -> {
+      if (instance.slot().equals(slot)) {
+        committed.put(instance, xt);
+      }
+    });
+    return CommittedBundle.idsOf(committed);
+  }
+
+  public int countUnsettledXts() {
+    return unsettled.values().stream().mapToInt(bundle -> bundle.ids().size()).sum();
+  }
+
+  /**
+   * Returns the rollups that closed slots have left out: those with an unsettled xT from one of
+   * them.
+   */
+  public SortedSet<ChainId> leftOut() {
+    var leftOut = new TreeSet<ChainId>();
+    unsettled.forEach((instance, xt) -> {
+      if (!instance.slot().isAfter(closed)) {
+        leftOut.addAll(xt.participants());
+      }
+    });
+    return Collections.unmodifiableSortedSet(leftOut);
+  }
+
+  /** Returns the last accepted block of each rollup that takes part in the next slot. */
+  public SortedMap<ChainId, BlockRef> heads() {
+    var heads = new TreeMap<ChainId, BlockRef>();
+    rollups.forEach((chain, rollup) -> {
+      if (takesPart(rollup)) {
+        heads.put(chain, rollup.head().ref());
+      }
+    });
+    return heads;
+  }
+
+  public LedgerState committed(InstanceId instance, List<XtId> xts, Decision.Commit decision) {
+    var next = rollups;
+    for (var vote : decision.votes().entrySet()) {
+      var candidate = vote.getValue().ballot().candidate().hash();
+      var rollup = next.get(vote.getKey());
+      if (rollup != null) {
+        next = next.plus(vote.getKey(), RollupLedgers.owing(rollup, instance, candidate));
+      }
+    }
+    return new LedgerState(
+        number,
+        hash,
+        built,
+        sealed,
+        closed,
+        next,
+        unsettled.plus(
+            instance, new CommittedBundle(xts, new TreeSet<>(decision.votes().keySet()))),
+        commits.plus(instance, CommitProof.of(decision)),
+        rollBacks,
+        suspensions,
+        superblocks);
+  }
+
+  /**
+   * Suspends two participants that have signed different roots, because only their resets can make
+   * them agree again. A vote's roots towards any other chain suspend nobody.
+   */
+  public LedgerState aborted(Decision.AbortReason reason, Set<ChainId> participants) {
+    return reason instanceof Decision.AbortReason.RootsDiffer(var one, var other)
+            && !one.equals(other)
+            && participants.containsAll(List.of(one, other))
+        ? with(suspensions.withNew(List.of(ChainPair.of(one, other))))
+        : this;
+  }
+
+  public LedgerState sealed(Slot slot) {
+    return new LedgerState(
+        number,
+        hash,
+        built,
+        slot,
+        closed,
+        each(rollups, rollup -> RollupLedgers.sealed(rollup, sealed)),
+        unsettled,
+        commits,
+        rollBacks,
+        suspensions,
+        superblocks);
+  }
+
+  public LedgerState closed(SlotClosed end) {
+    var slot = end.slot();
+    return switch (end.outcome()) {
+      case Outcome.Built b -> {
+        var settled = rollups;
+        for (var head : b.heads().entrySet()) {
+          settled =
+              settled.plus(
+                  head.getKey(),
+                  RollupLedgers.settling(
+                      requireNonNull(settled.get(head.getKey())), head.getValue(), slot));
+        }
+        yield new LedgerState(
+            b.number(),
+            b.hash(),
+            slot,
+            sealed,
+            slot,
+            each(settled, rollup -> RollupLedgers.closed(rollup, slot)),
+            unsettled.minusAll(b.xts().keySet()),
+            commits,
+            rollBacks,
+            suspensions.withNew(lasting(b.suspended(), end.leftOut())),
+            superblocks);
+      }
+      case Outcome.NothingToSettle _ ->
+          new LedgerState(
+              number,
+              hash,
+              built,
+              sealed,
+              slot,
+              each(rollups, rollup -> RollupLedgers.closed(rollup, slot)),
+              unsettled,
+              commits,
+              rollBacks,
+              suspensions,
+              superblocks);
+    };
+  }
+
+  /**
+   * Returns the suspended pairs that need a reset. A pair needs no reset if its roots differ
+   * because one of the two has yet to settle their xTs.
+   */
+  private List<ChainPair> lasting(SortedSet<ChainPair> suspended, SortedSet<ChainId> leftOut) {
+    if (suspended.isEmpty()) {
+      return List.of();
+    }
+    var lagging = unsettledPairsOf(leftOut, unsettled.values());
+    return suspended.stream().filter(pair -> !lagging.contains(pair)).toList();
+  }
+
+  /** Lists the pairs of one of these rollups and a partner in one of the xTs. */
+  static SortedSet<ChainPair> unsettledPairsOf(
+      Set<ChainId> chains, Collection<CommittedBundle> xts) {
+    return xts.stream()
+        .map(CommittedBundle::participants)
+        .filter(group -> !Collections.disjoint(chains, group))
+        .distinct()
+        .flatMap(group -> ChainPair.among(group).stream())
+        .filter(pair -> chains.contains(pair.first()) || chains.contains(pair.second()))
+        .collect(toCollection(TreeSet::new));
+  }
+
+  /**
+   * Applies the registry. A returning rollup starts at its new anchor if that is ahead of its last
+   * accepted block and all its earlier xTs are settled. A retired rollup never returns.
+   */
+  public LedgerState registered(SortedMap<ChainId, BlockRef> anchors) {
+    var next = each(rollups, LedgerState::leaving);
+    var unsettling = new TreeSet<ChainId>();
+    unsettled.forEach((_, xt) -> unsettling.addAll(xt.participants()));
+    for (var anchor : anchors.entrySet()) {
+      var chain = anchor.getKey();
+      var known = next.get(chain);
+      next =
+          next.plus(
+              chain,
+              known == null
+                  ? RollupLedgers.joining(anchor.getValue())
+                  : named(known, anchor.getValue(), unsettling.contains(chain)));
+    }
+    return with(next, unsettled);
+  }
+
+  private static RollupLedger leaving(RollupLedger rollup) {
+    return rollup.membership() == Membership.ACTIVE
+        ? RollupLedgers.with(rollup, Membership.LEFT)
+        : rollup;
+  }
+
+  private static RollupLedger named(RollupLedger rollup, BlockRef anchor, boolean isUnsettled) {
+    if (rollup.membership() == Membership.RETIRED) {
+      return rollup;
+    }
+    return isUnsettled || anchor.number().compareTo(rollup.head().number()) <= 0
+        ? RollupLedgers.with(rollup, Membership.ACTIVE)
+        : RollupLedgers.returning(rollup, anchor);
+  }
+
+  public LedgerState rolledBack(RollBackFinalized by) {
+    return new LedgerState(
+        number,
+        hash,
+        built,
+        sealed,
+        closed,
+        rollups,
+        unsettled,
+        commits,
+        rollBacks,
+        suspensions,
+        new Superblocks.RolledBack(by));
+  }
+
+  /**
+   * Makes everything after the last valid superblock unsettled again. An affected rollup that has
+   * left is retired, because its blocks may have caused the rollback. Its unsettled xTs are
+   * forgotten, so that its partners can settle. See docs/spec/publisher.md, P10.
+   */
+  public LedgerState afterRollBack(RollBackFinalized by) {
+    var last = by.lastValid();
+    var open = unsettled.plusAll(by.xts());
+    var retired = new TreeSet<ChainId>();
+    rollups.forEach((chain, rollup) -> {
+      var isTouched =
+          !rollup.settled().equals(last.heads().get(chain))
+              || open.values().stream().anyMatch(xt -> xt.participants().contains(chain));
+      if (rollup.membership() != Membership.ACTIVE && isTouched) {
+        retired.add(chain);
+      }
+    });
+    var forgotten = new TreeSet<InstanceId>();
+    open.forEach((instance, xt) -> {
+      if (!Collections.disjoint(xt.participants(), retired)) {
+        forgotten.add(instance);
+      }
+    });
+    var next = new TreeMap<>(rollups);
+    next.replaceAll((chain, rollup) -> {
+      if (retired.contains(chain)) {
+        return RollupLedgers.retired(rollup);
+      }
+      var valid = last.heads().get(chain);
+      if (valid == null) {
+        valid = RollupLedgers.headAt(rollup.anchor(), MailboxRoots.EMPTY);
+      }
+      return RollupLedgers.rolledBack(rollup, valid, forgotten);
+    });
+    return new LedgerState(
+        last.number(),
+        last.hash(),
+        last.slot(),
+        sealed,
+        closed,
+        TreePMap.from(next),
+        open.minusAll(forgotten),
+        commits,
+        by.ordinal(),
+        suspensions,
+        new Superblocks.Valid());
+  }
+
+  LedgerState with(ChainId chain, RollupLedger rollup) {
+    return with(rollups.plus(chain, rollup), unsettled);
+  }
+
+  LedgerState with(Suspensions next) {
+    return new LedgerState(
+        number,
+        hash,
+        built,
+        sealed,
+        closed,
+        rollups,
+        unsettled,
+        commits,
+        rollBacks,
+        next,
+        superblocks);
+  }
+
+  LedgerState with(
+      TreePMap<ChainId, RollupLedger> nextRollups,
+      TreePMap<InstanceId, CommittedBundle> nextUnsettled) {
+    return new LedgerState(
+        number,
+        hash,
+        built,
+        sealed,
+        closed,
+        nextRollups,
+        nextUnsettled,
+        commits,
+        rollBacks,
+        suspensions,
+        superblocks);
+  }
+
+  static boolean takesPart(RollupLedger rollup) {
+    return rollup.membership() == Membership.ACTIVE || !rollup.outstanding().isEmpty();
+  }
+
+  private static TreePMap<ChainId, RollupLedger> each(
+      TreePMap<ChainId, RollupLedger> rollups, UnaryOperator<RollupLedger> change) {
+    var changed = rollups;
+    for (var rollup : rollups.entrySet()) {
+      changed = changed.plus(rollup.getKey(), change.apply(rollup.getValue()));
+    }
+    return changed;
+  }
+}

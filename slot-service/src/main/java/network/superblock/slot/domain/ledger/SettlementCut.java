@@ -1,0 +1,180 @@
+package network.superblock.slot.domain.ledger;
+
+import java.util.ArrayDeque;
+import java.util.Collections;
+import java.util.Objects;
+import java.util.SortedMap;
+import java.util.SortedSet;
+import java.util.TreeMap;
+import java.util.TreeSet;
+import network.superblock.ethereum.ChainId;
+import network.superblock.ethereum.block.BlockRef;
+import network.superblock.protocol.InstanceId;
+import network.superblock.protocol.message.SlotRecord.Outcome;
+import network.superblock.protocol.message.SlotRecord.SlotClosed;
+import network.superblock.protocol.message.block.ChainHead;
+import network.superblock.protocol.message.settlement.ChainPair;
+import network.superblock.protocol.message.settlement.CommittedBundle;
+import network.superblock.protocol.message.settlement.RollupLedger;
+import network.superblock.protocol.superblock.Superblock;
+
+/**
+ * Chooses what settles when a slot closes: the accepted blocks with all xTs decided before its
+ * seal, and with none decided later. See docs/spec/publisher.md, "The settlement cut".
+ */
+public final class SettlementCut {
+
+  private SettlementCut() {}
+
+  /**
+   * Closes the last sealed slot.
+   *
+   * @param settleAfter how many slots after the last superblock one is built without an xT
+   * @param patience how many seals a rollup may miss before its partners settle without it
+   */
+  public static SlotClosed close(LedgerState ledger, long settleAfter, int patience) {
+    var slot = ledger.sealed();
+    var due = new TreeMap<InstanceId, CommittedBundle>();
+    ledger
+        .unsettled()
+        .forEach((instance, xt) -> {
+          if (!instance.slot().isAfter(slot)) {
+            xt.unbroken().ifPresent(rest -> due.put(instance, rest));
+          }
+        });
+    var apart = ledger.with(ledger.suspensions().withNew(pairsOfAbsent(ledger, due, patience)));
+    var leftOut = leaveOut(apart, due);
+    return new SlotClosed(slot, outcome(apart, due, leftOut, settleAfter), leftOut);
+  }
+
+  /**
+   * Lists the pairs that count as suspended in this cut, because one of the two has stayed away
+   * with their xTs. See docs/spec/publisher.md, "A rollup that stays away with outstanding xTs".
+   */
+  private static SortedSet<ChainPair> pairsOfAbsent(
+      LedgerState ledger, SortedMap<InstanceId, CommittedBundle> due, int patience) {
+    var absent = new TreeSet<ChainId>();
+    ledger
+        .rollups()
+        .forEach((chain, rollup) -> {
+          if (rollup.missedSeals() >= patience && RollupLedgers.owes(rollup, ledger.sealed())) {
+            absent.add(chain);
+          }
+        });
+    return LedgerState.unsettledPairsOf(absent, due.values());
+  }
+
+  /**
+   * Leaves out the rollups that owe a block, and with each of them all that share an unsettled xT.
+   * A rollup does not hold up a partner with which it is suspended.
+   *
+   * @param due the xTs to settle; this method removes those that cannot
+   */
+  private static SortedSet<ChainId> leaveOut(
+      LedgerState ledger, SortedMap<InstanceId, CommittedBundle> due) {
+    var leftOut = new TreeSet<ChainId>();
+    ledger
+        .rollups()
+        .forEach((chain, rollup) -> {
+          if (RollupLedgers.holdsUp(rollup, ledger.sealed())) {
+            leftOut.add(chain);
+          }
+        });
+    var groups = due.values().stream().map(CommittedBundle::participants).distinct().toList();
+    var unvisited = new ArrayDeque<>(leftOut);
+    while (!unvisited.isEmpty()) {
+      var chain = unvisited.remove();
+      for (var group : groups) {
+        if (group.contains(chain)) {
+          group.stream()
+              .filter(peer -> !ledger.suspensions().contains(chain, peer))
+              .forEach(peer -> {
+                if (leftOut.add(peer)) {
+                  unvisited.add(peer);
+                }
+              });
+        }
+      }
+    }
+    due.values().removeIf(xt -> !Collections.disjoint(leftOut, xt.participants()));
+    return leftOut;
+  }
+
+  private static Outcome outcome(
+      LedgerState ledger,
+      SortedMap<InstanceId, CommittedBundle> xts,
+      SortedSet<ChainId> leftOut,
+      long settleAfter) {
+    // No superblock can be built on void ones.
+    if (!(ledger.superblocks() instanceof LedgerState.Superblocks.Valid)) {
+      return new Outcome.NothingToSettle();
+    }
+    var slot = ledger.sealed();
+    var isDue =
+        slot.value() - ledger.built().value() >= settleAfter
+            || ledger.suspensions().needsSuperblock(ledger.rollups());
+    if (xts.isEmpty() && !isDue) {
+      return new Outcome.NothingToSettle();
+    }
+    var heads = new TreeMap<ChainId, ChainHead>();
+    var blocks = new TreeMap<ChainId, BlockRef>();
+    ledger
+        .rollups()
+        .forEach((chain, rollup) -> {
+          if (!leftOut.contains(chain)) {
+            RollupLedgers.settlementPoint(rollup, slot)
+                .ifPresent(head -> {
+                  heads.put(chain, head);
+                  blocks.put(chain, head.ref());
+                });
+          }
+        });
+    if (heads.isEmpty()) {
+      return new Outcome.NothingToSettle();
+    }
+    var ids = CommittedBundle.idsOf(xts);
+    var superblock = new Superblock(ledger.number().next(), slot, ledger.hash(), blocks, ids);
+    return new Outcome.Built(
+        superblock.number(),
+        superblock.hash(),
+        ledger.hash(),
+        heads,
+        xts,
+        suspended(ledger, heads));
+  }
+
+  /**
+   * Lists the suspended pairs, and adds those whose roots would differ after a rewind or a
+   * rollback. Either can undo a reset on one side, and that must not stop the settlement of all
+   * others.
+   */
+  private static SortedSet<ChainPair> suspended(
+      LedgerState ledger, SortedMap<ChainId, ChainHead> moved) {
+    var suspended = new TreeSet<>(ledger.suspensions().pairs().keySet());
+    var heads = new TreeMap<ChainId, ChainHead>();
+    ledger
+        .rollups()
+        .forEach((chain, rollup) -> {
+          if (rollup.membership() != RollupLedger.Membership.RETIRED) {
+            heads.put(chain, moved.getOrDefault(chain, rollup.settled()));
+          }
+        });
+    heads.forEach((chain, head) ->
+        head.mailbox()
+            .pairs()
+            .forEach((peer, roots) -> {
+              var other = heads.get(peer);
+              if (other != null
+                  && !roots.mirrors(other.mailbox().towards(chain))
+                  && (wentBack(ledger, chain) || wentBack(ledger, peer))) {
+                suspended.add(ChainPair.of(chain, peer));
+              }
+            }));
+    return suspended;
+  }
+
+  private static boolean wentBack(LedgerState ledger, ChainId chain) {
+    return ledger.rollBacks() > 0
+        || Objects.requireNonNull(ledger.rollups().get(chain)).rewinds().count() > 0;
+  }
+}

@@ -1,0 +1,112 @@
+package network.superblock.slot.domain.ledger;
+
+import static java.util.Objects.requireNonNull;
+
+import java.util.Collection;
+import java.util.Collections;
+import java.util.Map;
+import java.util.SortedSet;
+import java.util.TreeSet;
+import java.util.stream.Stream;
+import network.superblock.ethereum.ChainId;
+import network.superblock.protocol.message.settlement.ChainPair;
+import network.superblock.protocol.message.settlement.CommittedBundle;
+import network.superblock.protocol.message.settlement.RollupLedger;
+import org.pcollections.TreePMap;
+
+/**
+ * The pairs of rollups that run no xT with each other, and whose mailbox roots are not compared.
+ *
+ * @param pairs each with those of its two rollups that have reset their roots since
+ */
+public record Suspensions(TreePMap<ChainPair, SortedSet<ChainId>> pairs) {
+
+  /** Says whether two of the chains are a suspended pair. */
+  public boolean isAnyAmong(Collection<ChainId> chains) {
+    return !pairs.isEmpty() && ChainPair.among(chains).stream().anyMatch(pairs::containsKey);
+  }
+
+  boolean contains(ChainId one, ChainId other) {
+    return !one.equals(other) && pairs.containsKey(ChainPair.of(one, other));
+  }
+
+  /** Suspends the pairs. Earlier resets no longer count, because the roots have moved since. */
+  Suspensions with(Collection<ChainPair> suspended) {
+    var next = pairs;
+    for (var pair : suspended) {
+      next = next.plus(pair, Collections.emptySortedSet());
+    }
+    return new Suspensions(next);
+  }
+
+  /** Suspends those of the pairs that are not suspended yet. */
+  Suspensions withNew(Collection<ChainPair> suspended) {
+    return with(suspended.stream().filter(pair -> !pairs.containsKey(pair)).toList());
+  }
+
+  /** Notes a reset. It suspends the pair until the peer has reset its roots too. */
+  Suspensions reset(ChainId chain, ChainId peer) {
+    var pair = ChainPair.of(chain, peer);
+    var reset = new TreeSet<>(pairs.getOrDefault(pair, Collections.emptySortedSet()));
+    reset.add(chain);
+    return new Suspensions(pairs.plus(pair, Collections.unmodifiableSortedSet(reset)));
+  }
+
+  /** Says whether a pair waits only for a superblock that holds its resets. */
+  boolean needsSuperblock(Map<ChainId, RollupLedger> rollups) {
+    return resetOnBothSides().anyMatch(pair -> !areRootsSettled(pair, rollups));
+  }
+
+  /**
+   * Resumes each pair whose two resets have settled with roots that agree. Accepted blocks would be
+   * too early, because one of the two may be left out of the next superblock.
+   */
+  Suspensions resumed(Map<ChainId, RollupLedger> rollups, Collection<CommittedBundle> unsettled) {
+    var resumed =
+        resetOnBothSides()
+            .filter(pair -> areRootsSettled(pair, rollups))
+            .filter(pair ->
+                mayResume(
+                    pair,
+                    requireNonNull(rollups.get(pair.first())),
+                    requireNonNull(rollups.get(pair.second()))))
+            .filter(pair ->
+                unsettled.stream()
+                    .noneMatch(xt ->
+                        xt.participants().contains(pair.first())
+                            && xt.participants().contains(pair.second())))
+            .toList();
+    return new Suspensions(pairs.minusAll(resumed));
+  }
+
+  private Stream<ChainPair> resetOnBothSides() {
+    return pairs.entrySet().stream()
+        .filter(each -> each.getValue().size() == 2)
+        .map(Map.Entry::getKey);
+  }
+
+  /**
+   * Whether the pair's settled roots match, and neither rollup has lost xTs. A lost xT may have
+   * settled, and still changes the roots when it is put back.
+   */
+  private static boolean mayResume(ChainPair pair, RollupLedger first, RollupLedger second) {
+    return first.rewinds().lost().isEmpty()
+        && second.rewinds().lost().isEmpty()
+        && first
+            .settled()
+            .mailbox()
+            .towards(pair.second())
+            .mirrors(second.settled().mailbox().towards(pair.first()));
+  }
+
+  private static boolean areRootsSettled(ChainPair pair, Map<ChainId, RollupLedger> rollups) {
+    return areRootsSettled(requireNonNull(rollups.get(pair.first())), pair.second())
+        && areRootsSettled(requireNonNull(rollups.get(pair.second())), pair.first());
+  }
+
+  private static boolean areRootsSettled(RollupLedger rollup, ChainId peer) {
+    var settled = rollup.settled().mailbox().towards(peer);
+    return rollup.accepted().values().stream()
+        .allMatch(head -> head.mailbox().pairs().getOrDefault(peer, settled).equals(settled));
+  }
+}

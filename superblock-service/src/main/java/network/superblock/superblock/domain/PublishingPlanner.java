@@ -1,0 +1,86 @@
+package network.superblock.superblock.domain;
+
+import java.util.List;
+import java.util.Optional;
+import network.superblock.protocol.superblock.SuperblockHeader;
+import network.superblock.superblock.domain.PublishAttempt.Delivery;
+import network.superblock.superblock.domain.PublishingAction.Publish;
+import network.superblock.superblock.domain.PublishingAction.Resend;
+import network.superblock.superblock.domain.PublishingAction.WaitForFees;
+
+/**
+ * Keeps one transaction in flight, with all superblocks that were waiting when it was signed. L1
+ * says which superblock and which nonce come next, so a dropped, reverted or reorged transaction
+ * needs no memory.
+ */
+public final class PublishingPlanner {
+
+  private final PublishingRules rules;
+
+  public PublishingPlanner(PublishingRules rules) {
+    this.rules = rules;
+  }
+
+  /**
+   * Decides what to send. Nothing is sent while a rollback is unsettled.
+   *
+   * @param before the last transaction with {@link L1View#nonce}
+   */
+  public Optional<PublishingAction> next(
+      StoredSettlement settlement, L1View view, Optional<PublishAttempt> before) {
+    if (settlement.isHeld() || view.rollBacks() != settlement.rollBacks()) {
+      return Optional.empty();
+    }
+    var missing = settlement.candidates().tailMap(view.head().number().next()).values();
+    if (missing.isEmpty()) {
+      return Optional.empty();
+    }
+    var batch =
+        missing.stream().limit(rules.maxBatch()).map(UnfinalizedSuperblock::header).toList();
+    if (before.isEmpty()) {
+      return Optional.of(offer(batch, 1, rules.fees().first(view.market()), view));
+    }
+
+    var attempt = before.get();
+    var raised = rules.fees().replacing(attempt.fee(), view.market());
+    var replacement = offer(batch, attempt.ordinal() + 1, raised, view);
+    if (missing.stream().map(UnfinalizedSuperblock::hash).noneMatch(attempt.superblock()::equals)) {
+      return Optional.of(replacement);
+    }
+    var pooled = attempt.delivery() == Delivery.POOLED;
+    if (isOverdue(attempt, view) || (!pooled && isOvertaken(attempt, view))) {
+
+      // If the fee cannot be raised any more, at least send the transaction again.
+      if (pooled || replacement instanceof Publish) {
+        return Optional.of(replacement);
+      }
+    }
+    return pooled ? Optional.empty() : Optional.of(new Resend(attempt));
+  }
+
+  /**
+   * Whether a transaction has waited for so many blocks that it should be replaced. A transaction
+   * that no node has taken, for lack of funds say, has not lost against others. Its age says
+   * nothing about its tip, unless the market asks for more.
+   */
+  private boolean isOverdue(PublishAttempt attempt, L1View view) {
+    var mayBeTooCheap =
+        attempt.delivery() != Delivery.PREPARED
+            || attempt.fee().priority() < view.market().priorityFee();
+    return mayBeTooCheap && view.latest().number() - attempt.preparedAt() >= rules.replaceAfter();
+  }
+
+  /**
+   * Whether the base fee has risen above the transaction's fee cap, so that a node may refuse it.
+   */
+  private static boolean isOvertaken(PublishAttempt attempt, L1View view) {
+    return attempt.fee().max() < view.market().baseFee();
+  }
+
+  private static PublishingAction offer(
+      List<SuperblockHeader> batch, int ordinal, Optional<GasFee> fee, L1View view) {
+    return fee.isPresent()
+        ? new Publish(batch, view.nonce(), ordinal, fee.get())
+        : new WaitForFees(batch.getFirst().number(), view.market());
+  }
+}

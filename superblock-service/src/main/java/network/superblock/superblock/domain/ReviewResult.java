@@ -1,0 +1,36 @@
+package network.superblock.superblock.domain;
+
+import java.util.List;
+import network.superblock.protocol.SuperblockNumber;
+
+/** The result of comparing L1 with the stored state. */
+public sealed interface ReviewResult {
+
+  /** These changes, in order, bring the stored state up to date with L1. */
+  record Agreed(List<L1Change> changes) implements ReviewResult {
+    public Agreed {
+      changes = List.copyOf(changes);
+    }
+
+    /** Lists the final rollbacks. If there are any, L1 must be reviewed again before publishing. */
+    public List<L1Change.RolledBack> rollBacks() {
+      return changes.stream()
+          .filter(L1Change.RolledBack.class::isInstance)
+          .map(L1Change.RolledBack.class::cast)
+          .toList();
+    }
+  }
+
+  /**
+   * L1 holds superblocks that this service has not read from the slot topic yet: it applies what it
+   * understands and publishes nothing.
+   */
+  record Ahead(List<L1Change> changes, SuperblockNumber unknown) implements ReviewResult {
+    public Ahead {
+      changes = List.copyOf(changes);
+    }
+  }
+
+  /** L1 contradicts what this service knows: nothing may be published on top of it. */
+  record Disagreed(SuperblockNumber at, String reason) implements ReviewResult {}
+}

@@ -1,0 +1,55 @@
+package network.superblock.superblock.domain;
+
+import java.util.Collections;
+import java.util.Optional;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import network.superblock.ethereum.Hash32;
+import network.superblock.protocol.SuperblockNumber;
+
+/**
+ * The stored state of settlement.
+ *
+ * @param base the last final superblock, or genesis
+ * @param candidates those after it that are not rolled back, without a gap
+ * @param rollBacks how many settlement rollbacks are final and applied
+ * @param hold whether a further rollback was seen
+ * @param followed the L1 block up to which everything is final and applied
+ */
+public record StoredSettlement(
+    SuperblockRef base,
+    SortedMap<SuperblockNumber, UnfinalizedSuperblock> candidates,
+    long rollBacks,
+    RollBackHold hold,
+    long followed) {
+
+  public record SuperblockRef(SuperblockNumber number, Hash32 hash) {}
+
+  public StoredSettlement {
+    candidates = Collections.unmodifiableSortedMap(new TreeMap<>(candidates));
+    var expected = base.number().next();
+    for (var number : candidates.keySet()) {
+      if (!number.equals(expected)) {
+        throw new IllegalArgumentException(
+            "superblock " + expected + " is missing before " + number);
+      }
+      expected = expected.next();
+    }
+  }
+
+  /** Returns the hash of a superblock that is not below the base; empty when there is none. */
+  public Optional<Hash32> hashOf(SuperblockNumber number) {
+    return number.equals(base.number())
+        ? Optional.of(base.hash())
+        : Optional.ofNullable(candidates.get(number)).map(UnfinalizedSuperblock::hash);
+  }
+
+  /** Returns the highest superblock that is known and not rolled back. */
+  public SuperblockNumber highest() {
+    return candidates.isEmpty() ? base.number() : candidates.lastKey();
+  }
+
+  boolean isHeld() {
+    return hold instanceof RollBackHold.Held;
+  }
+}

@@ -1,0 +1,224 @@
+package network.superblock.cli.audit.domain;
+
+import static java.util.Comparator.comparingLong;
+
+import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.Deque;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Optional;
+import java.util.PriorityQueue;
+import java.util.SequencedMap;
+import java.util.function.Predicate;
+import java.util.stream.Stream;
+import network.superblock.cli.audit.domain.Observation.Kind;
+import network.superblock.ethereum.Hash32;
+import network.superblock.protocol.RollupKind;
+import network.superblock.protocol.SuperblockNumber;
+import network.superblock.protocol.message.block.HeadSignature;
+
+/** Keeps one rollup's heads from L1, and what the comparison with its chain has shown. */
+final class HeadChecks {
+
+  private static final int KEPT = 2_000;
+  private static final int MAX_WAITING = 20_000;
+  private static final int MAX_FAULTS = 16;
+
+  private record Height(long number, long rewinds) {}
+
+  private final RollupKind kind;
+  private final SequencedMap<Height, SettledHead> signed = new LinkedHashMap<>();
+  private final List<Observation> twoHeads = new ArrayList<>();
+  private final PriorityQueue<SettledHead> waiting =
+      new PriorityQueue<>(comparingLong(SettledHead::number));
+  private final Deque<SettledHead> good = new ArrayDeque<>();
+  private final List<SettledHead> offChain = new ArrayList<>();
+  private final List<SettledHead> wrongRoots = new ArrayList<>();
+  private Optional<SettledHead> dropped = Optional.empty();
+  private long rewindsOnL1;
+  private Instant rewoundAt = Instant.MIN;
+  private long checked;
+  private long skipped;
+
+  HeadChecks(RollupKind kind) {
+    this.kind = kind;
+  }
+
+  /** Looks for two heads of one height. That needs no node, and a rollback changes nothing. */
+  void signed(SettledHead head) {
+    var earlier = signed.putIfAbsent(new Height(head.number(), head.rewinds()), head);
+    if (earlier != null && !earlier.hash().equals(head.hash()) && twoHeads.size() < MAX_FAULTS) {
+      twoHeads.add(
+          new Observation(
+              Kind.TWO_HEADS,
+              "A sequencer has signed two blocks of one height with one count of rewinds: %s, and %s."
+                  .formatted(earlier.text(), head.text())));
+    }
+    if (signed.size() > KEPT) {
+      signed.pollFirstEntry();
+    }
+    if (head.rewinds() > rewindsOnL1) {
+      rewindsOnL1 = head.rewinds();
+      rewound(head.publishedAt());
+    }
+  }
+
+  void await(SettledHead head) {
+    if (waiting.size() < MAX_WAITING) {
+      waiting.add(head);
+    } else {
+      skipped++;
+    }
+  }
+
+  /** Returns the lowest head that waits for its comparison. */
+  Optional<SettledHead> next() {
+    return Optional.ofNullable(waiting.peek());
+  }
+
+  int waiting() {
+    return waiting.size();
+  }
+
+  long checked() {
+    return checked;
+  }
+
+  /** Compares the {@link #next} head with the chain's block and roots at its height. */
+  void compare(Hash32 block, Optional<Hash32> roots) {
+    var head = waiting.remove();
+    checked++;
+    if (!head.hash().equals(block)) {
+      keep(offChain, head);
+    } else if (roots.isEmpty()) {
+      skipped++;
+    } else if (!roots.get().equals(head.mailboxRoots()) && hasRoots(head)) {
+      keep(wrongRoots, head);
+    } else {
+      good.add(head);
+      if (good.size() > KEPT) {
+        good.remove();
+      }
+    }
+    if (kind == RollupKind.OP_STACK) {
+      offChain.stream().filter(this::isReplaced).forEach(old -> dropped = Optional.of(old));
+      offChain.removeIf(this::isReplaced);
+    }
+  }
+
+  private static boolean hasRoots(SettledHead head) {
+    return !head.mailboxRoots().equals(HeadSignature.UNKNOWN_ROOTS);
+  }
+
+  /**
+   * Whether a later superblock holds a good head that counts more rewinds. The order on L1 counts
+   * too, because a publisher can settle a head that was dropped long ago.
+   */
+  private boolean isReplaced(SettledHead head) {
+    return good.stream()
+        .anyMatch(later ->
+            later.rewinds() > head.rewinds()
+                && later.superblock().value() > head.superblock().value());
+  }
+
+  private static void keep(List<SettledHead> faults, SettledHead head) {
+    if (faults.size() < MAX_FAULTS) {
+      faults.add(head);
+    }
+  }
+
+  /** Lets the heads above a block wait again, because the chain has changed there. */
+  void checkAgainAbove(long block) {
+    Predicate<SettledHead> isAbove = head -> head.number() > block;
+    for (var heads : List.of(good, offChain, wrongRoots)) {
+      heads.stream().filter(isAbove).forEach(this::await);
+      heads.removeIf(isAbove);
+    }
+  }
+
+  void rollBack(SuperblockNumber lastValid) {
+    for (var heads : List.of(waiting, good, offChain, wrongRoots)) {
+      heads.removeIf(head -> head.superblock().value() > lastValid.value());
+    }
+  }
+
+  void rewound(Instant at) {
+    rewoundAt = at.isAfter(rewoundAt) ? at : rewoundAt;
+  }
+
+  /** Says whether the rollup may replace blocks, and is known to have done so since then. */
+  boolean hasRewoundSince(Instant time) {
+    return kind == RollupKind.OP_STACK && !rewoundAt.isBefore(time);
+  }
+
+  /** Returns the newest head on L1 that has passed. */
+  Optional<SettledHead> newest() {
+    return good.stream().max(comparingLong(head -> head.superblock().value()));
+  }
+
+  /**
+   * Returns the last head that an OP rollup has dropped, and replaced on L1 by one on its chain.
+   */
+  Optional<SettledHead> dropped() {
+    return dropped;
+  }
+
+  List<Observation> twoHeads() {
+    return twoHeads;
+  }
+
+  /**
+   * Reports what the comparisons have shown.
+   *
+   * @param tip the timestamp of the chain's newest block
+   * @param l1 the timestamp of L1's finalized block
+   */
+  List<Observation> report(Instant tip, Instant l1, Duration patience) {
+    var found = new ArrayList<Observation>();
+    // A head is older than its superblock, so a chain that is past that time would have it.
+    var beyond = waiting.stream().filter(head -> tip.isAfter(head.publishedAt().plus(patience)));
+    Stream.concat(offChain.stream(), beyond.limit(MAX_FAULTS))
+        .forEach(head -> found.add(offChain(head, l1.isBefore(head.publishedAt().plus(patience)))));
+    for (var head : wrongRoots) {
+      found.add(
+          new Observation(
+              Kind.WRONG_ROOTS,
+              "The sequencer has signed other mailbox roots than its chain has in %s."
+                  .formatted(head.text())));
+    }
+    newest()
+        .filter(head -> !hasRoots(head))
+        .ifPresent(head ->
+            found.add(
+                new Observation(
+                    Kind.NO_ROOTS,
+                    "The sequencer has signed no roots for %s.".formatted(head.text()))));
+    waiting.stream()
+        .filter(head -> !tip.isAfter(head.publishedAt().plus(patience)))
+        .findFirst()
+        .ifPresent(head ->
+            found.add(
+                new Observation(
+                    Kind.UNCHECKED_HEAD,
+                    "The node does not have %s yet. Let it catch up.".formatted(head.text()))));
+    return found;
+  }
+
+  /** Counts the heads that came in such a number, or so late, that they were not compared. */
+  long skipped() {
+    return skipped;
+  }
+
+  private Observation offChain(SettledHead head, boolean isRecent) {
+    var text = "L1 has %s, but the rollup's chain does not.".formatted(head.text());
+    if (kind != RollupKind.OP_STACK) {
+      return new Observation(Kind.HEAD_OFF_CHAIN, text);
+    }
+    return new Observation(
+        isRecent ? Kind.REWIND : Kind.HEAD_OFF_CHAIN,
+        text + " After a rewind, L1 gets a head with a higher count. That has not happened yet.");
+  }
+}

@@ -1,0 +1,154 @@
+package network.superblock.cli.audit.domain;
+
+import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import network.superblock.cli.audit.domain.Observation.Kind;
+import network.superblock.cli.audit.domain.PairHistory.Mark;
+import network.superblock.ethereum.ChainId;
+
+/**
+ * Compares what two rollups have run with each other. It goes by their chains and not by their
+ * heads on L1, because the publisher chooses which heads settle.
+ */
+record PairCheck(Side one, Side other, Auditor.BlockTimes times, Duration patience) {
+
+  /**
+   * One rollup of the pair.
+   *
+   * @param tip the timestamp of its newest block
+   */
+  record Side(ChainId chain, PairHistory history, HeadChecks heads, Instant tip) {}
+
+  List<Observation> run() {
+    if (one.history.last().roots().mirrors(other.history.last().roots())) {
+      var notes = new ArrayList<Observation>();
+      if (one.history.resetBlock() > 0 && other.history.resetBlock() > 0) {
+        notes.add(
+            new Observation(
+                Kind.RESET,
+                "The admins of %s have reset their roots. The xTs before that are not compared."
+                    .formatted(names())));
+      }
+      unsettled(one, other).or(() -> unsettled(other, one)).ifPresent(notes::add);
+      return notes;
+    }
+    return halfReset(one, other)
+        .or(() -> halfReset(other, one))
+        .map(List::of)
+        .orElseGet(this::differ);
+  }
+
+  /** Says whether one rollup's head on L1 has an xT that comes after the other's head. */
+  private static Optional<Observation> unsettled(Side ahead, Side behind) {
+    var settled = ahead.heads.newest().flatMap(head -> ahead.history.lastUpTo(head.number()));
+    long height = behind.heads.newest().map(SettledHead::number).orElse(0L);
+    return settled
+        .filter(mark -> mark.place() > 0)
+        .flatMap(mark -> behind.history.at(mark.place()))
+        .filter(mark -> mark.block() > height)
+        .map(mark ->
+            new Observation(
+                Kind.BEHIND,
+                "xT %s has settled for rollup %s. Rollup %s has it in block %d, but its head on L1 is older."
+                    .formatted(mark.xt(), ahead.chain, behind.chain, mark.block())));
+  }
+
+  /**
+   * Reports a pair whose roots only one of the two rollups has reset. The network runs no xT
+   * between the two resets of a pair, so an older xT shows a missing one.
+   */
+  private Optional<Observation> halfReset(Side reset, Side kept) {
+    var block = reset.history.resetBlock();
+    return kept.history
+        .firstBlock()
+        .filter(first ->
+            block > 0 && !times.of(kept.chain, first).isAfter(times.of(reset.chain, block)))
+        .map(_ ->
+            new Observation(
+                Kind.HALF_RESET,
+                "Rollup %s has reset its roots for rollup %s in block %d. The roots differ until that rollup's admin does the same."
+                    .formatted(reset.chain, kept.chain, block)));
+  }
+
+  private List<Observation> differ() {
+    var agreed = one.history.agreedWith(other.history);
+    var here =
+        one.history
+            .after(agreed)
+            .filter(mark -> other.history.at(mark.place()).isPresent())
+            .findFirst();
+    if (here.isEmpty()) {
+      var isAhead = one.history.last().place() > other.history.last().place();
+      return List.of(isAhead ? lacks(one, other) : lacks(other, one));
+    }
+    return here.get().place() == agreed + 1
+        ? differAt(here.get(), other.history.at(agreed + 1).orElseThrow())
+        : List.of(rootsDiffer("They agree on their first %d xTs.".formatted(agreed)));
+  }
+
+  private List<Observation> differAt(Mark here, Mark there) {
+    if (here.xt().equals(there.xt())) {
+      return List.of(
+          rootsDiffer("Both have run xT %s, but with other messages.".formatted(here.xt())));
+    }
+    var found = new ArrayList<Observation>();
+    if (!other.history.holdsAfter(here.place(), here.xt()) && isPassed(one, here, other, there)) {
+      found.add(missing(one, here, other));
+    }
+    if (!one.history.holdsAfter(there.place(), there.xt()) && isPassed(other, there, one, here)) {
+      found.add(missing(other, there, one));
+    }
+    return found.isEmpty()
+        ? List.of(rootsDiffer("They have run xT %s in another order.".formatted(here.xt())))
+        : found;
+  }
+
+  /**
+   * Whether {@code lacks} has passed over the xT {@code own} and run another one in its place. If
+   * each rollup lacks the other's xT, the later xT may still be on its way.
+   */
+  private boolean isPassed(Side has, Mark own, Side lacks, Mark instead) {
+    var at = times.of(has.chain, own.block());
+    return has.history.holdsAfter(own.place(), instead.xt())
+        || !at.isAfter(times.of(lacks.chain, instead.block()))
+        || lacks.tip.isAfter(at.plus(patience));
+  }
+
+  /**
+   * Reports the first xT that one rollup lacks: as missing once its time is up, and as behind until
+   * then. A rollup makes blocks without the publisher, so its own clock shows that it went on.
+   */
+  private Observation lacks(Side has, Side lacks) {
+    var mark = has.history.after(lacks.history.last().place()).findFirst().orElseThrow();
+    if (lacks.tip.isAfter(times.of(has.chain, mark.block()).plus(patience))) {
+      return missing(has, mark, lacks);
+    }
+    return new Observation(
+        Kind.BEHIND,
+        "Rollup %s has run xT %s in block %d. Rollup %s has not yet, and still has time."
+            .formatted(has.chain, mark.xt(), mark.block(), lacks.chain));
+  }
+
+  private Observation missing(Side has, Mark mark, Side lacks) {
+    var text =
+        "Rollup %s has run xT %s in block %d, and rollup %s went on without it."
+            .formatted(has.chain, mark.xt(), mark.block(), lacks.chain);
+    return lacks.heads.hasRewoundSince(times.of(has.chain, mark.block()))
+        ? new Observation(Kind.BROKEN_XT, text + " It has rewound, and has not put the xT back.")
+        : new Observation(
+            Kind.SPLIT_XT,
+            text + " The two were told different decisions, or one of them did not keep to it.");
+  }
+
+  private Observation rootsDiffer(String why) {
+    return new Observation(
+        Kind.ROOTS_DIFFER, "The mailbox roots of %s differ. %s".formatted(names(), why));
+  }
+
+  private String names() {
+    return "rollups %s and %s".formatted(one.chain, other.chain);
+  }
+}

@@ -1,0 +1,46 @@
+package network.superblock.xtqueue.domain.mempool;
+
+/** Why the queue refuses a request. The names are part of the API. */
+public enum AdmissionRefusal {
+  SINGLE_CHAIN,
+  CHAIN_NAMED_TWICE,
+  EMPTY_LEG,
+  /** No rollup of this chain ID is registered. */
+  UNKNOWN_CHAIN,
+  /** The rollup is registered but takes no part now. */
+  INACTIVE_CHAIN,
+  /** Two of the chains run no xT with each other until their admins resume the pair. */
+  PAIR_SUSPENDED,
+  /** A transaction does not decode or its signature is invalid. */
+  MALFORMED_TRANSACTION,
+  WRONG_CHAIN,
+  TOO_LARGE,
+  TOO_MANY_CHAINS,
+  TOO_MANY_TRANSACTIONS,
+  /** A gas limit is below the transaction's intrinsic gas. */
+  GAS_TOO_LOW,
+  /** The gas limits of one leg add up to more than a leg may have. */
+  GAS_TOO_HIGH,
+  /** A fee cap is below the base fee, or below the transaction's own tip. */
+  FEE_TOO_LOW,
+  /** A balance does not cover the gas of all the signer's xTs. */
+  INSUFFICIENT_FUNDS,
+  NONCE_TOO_LOW,
+  NONCE_TOO_HIGH,
+  /** An xT that cannot be replaced holds a nonce. It may still fail, which frees the nonce. */
+  NONCE_TAKEN,
+  /** A waiting xT holds a nonce, and the tip is not 10 % higher. */
+  REPLACEMENT_UNDERPRICED,
+  QUEUE_FULL,
+  /** Too many xTs wait for a turn of these rollups. */
+  OVERLOADED,
+  /** One of the signers has too many xTs waiting. */
+  SIGNER_LIMIT,
+  /** Not every transaction carries the xT's binding. */
+  UNBOUND,
+  /** The binding's deadline is past or more than an hour away. */
+  BAD_DEADLINE,
+  /** A signer or an operator has withdrawn the xT. */
+  WITHDRAWN,
+  ADMISSION_PAUSED
+}

@@ -1,0 +1,313 @@
+package network.superblock.xtqueue.domain.mempool;
+
+import static java.util.Objects.requireNonNull;
+
+import java.math.BigInteger;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.Collection;
+import java.util.HashMap;
+import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import network.superblock.ethereum.transaction.Wei;
+import network.superblock.protocol.XtId;
+import network.superblock.protocol.queue.Account;
+import network.superblock.protocol.queue.AccountStates;
+import network.superblock.protocol.queue.RequestLimits;
+
+/**
+ * Knows which xT holds which nonce, as far as one transaction has loaded that. It decides whether
+ * an xT gets its nonces, and whether it may be offered yet. See docs/policy/order.md, "Nonces".
+ */
+public final class NonceBook {
+
+  private static final int REPLACEMENT_PERCENT = 110;
+  private static final Duration SHORTEST_WAIT = Duration.ofMillis(100);
+  private static final Duration LONGEST_WAIT = Duration.ofSeconds(10);
+
+  /** How far the xT that holds a nonce has come. */
+  public enum Stage {
+    /** It enters in the same batch, so its user cannot mean to replace it yet. */
+    ENTERING,
+    WAITING,
+    OFFERED,
+    /** It is withdrawn or replaced, and only its offer has not ended. */
+    LEAVING,
+    STARTED,
+    COMMITTED
+  }
+
+  /**
+   * A nonce of an xT that has not failed.
+   *
+   * @param isResent whether the xT has ended before. Anybody may have submitted it again
+   */
+  public record HeldNonce(
+      Account account,
+      long nonce,
+      XtId xt,
+      Wei tip,
+      Wei gasCost,
+      Stage stage,
+      Clearance clearance,
+      long rank,
+      boolean isResent) {}
+
+  /** Counts an account's held nonces from its next one on, and the wei that their gas may cost. */
+  public record Reserved(Account account, int nonces, BigInteger gasCost) {}
+
+  private record Nonce(Account account, long value) {}
+
+  private final Map<Nonce, HeldNonce> held = new HashMap<>();
+  private final Map<Account, Reserved> reserved = new HashMap<>();
+  private final Map<XtId, Clearance> cleared = new HashMap<>();
+  private final Map<XtId, Long> ranks = new HashMap<>();
+  private final Set<XtId> replaced = new LinkedHashSet<>();
+
+  /**
+   * Starts from the stored state.
+   *
+   * @param held the holders of the batch's nonces, and of the nonce before each
+   */
+  public NonceBook(Collection<HeldNonce> held, Collection<Reserved> reserved) {
+    held.forEach(each -> this.held.put(new Nonce(each.account(), each.nonce()), each));
+    reserved.forEach(each -> this.reserved.put(each.account(), each));
+  }
+
+  /** Checks an xT against the other xTs of its signers. */
+  public Optional<Objection> objectionTo(
+      List<NonceUse> uses, AccountStates accounts, boolean isResent) {
+    var freed = new HashMap<Account, BigInteger>();
+    for (var use : uses) {
+      var holder = holderOf(use.account(), use.nonce());
+      var objection = holder.flatMap(other -> objectionToReplacing(other, use, isResent));
+      if (objection.isPresent()) {
+        return objection;
+      }
+      holder.ifPresent(
+          other -> freed.merge(use.account(), other.gasCost().amount(), BigInteger::add));
+    }
+    for (var use : firstOfEachAccount(uses)) {
+      var next = accounts.stateOf(use.account()).map(AccountStates.State::nonce);
+      if (next.isPresent()
+          && use.nonce() - next.get() - reservedBy(use.account()).nonces()
+              > RequestLimits.MAX_NONCE_GAP) {
+        return Objection.of(
+            AdmissionRefusal.NONCE_TOO_HIGH,
+            "More than %d nonces of %s are missing before nonce %d; its next one is %d"
+                .formatted(
+                    RequestLimits.MAX_NONCE_GAP, use.account().text(), use.nonce(), next.get()));
+      }
+    }
+    return new AccountChecks(accounts)
+        .shortfall(
+            uses,
+            account ->
+                reservedBy(account)
+                    .gasCost()
+                    .subtract(freed.getOrDefault(account, BigInteger.ZERO)));
+  }
+
+  /**
+   * Returns why a new xT may not take a nonce from its holder, or empty if it may. Anybody can read
+   * a failed xT from the log and submit it again. So such an xT never replaces another one, and
+   * gives way to any new one.
+   */
+  private Optional<Objection> objectionToReplacing(
+      HeldNonce holder, NonceUse use, boolean isResent) {
+    var nonce = "Nonce %d of %s".formatted(use.nonce(), use.account().text());
+    var taken = Objection.of(AdmissionRefusal.NONCE_TAKEN, nonce + " belongs to xT " + holder.xt());
+    return switch (stageOf(holder)) {
+      case LEAVING -> Optional.empty();
+      case ENTERING, STARTED -> taken;
+      case COMMITTED ->
+          Objection.of(
+              AdmissionRefusal.NONCE_TOO_LOW,
+              nonce + " is used by the committed xT " + holder.xt());
+      case WAITING, OFFERED -> {
+        if (isResent) {
+          yield taken;
+        }
+        var needed = tipToReplace(holder.tip());
+        yield holder.isResent() || use.tip().amount().compareTo(needed) >= 0
+            ? Optional.empty()
+            : Objection.of(
+                AdmissionRefusal.REPLACEMENT_UNDERPRICED,
+                "%s belongs to xT %s; a tip of %s wei replaces it"
+                    .formatted(nonce, holder.xt(), needed));
+      }
+    };
+  }
+
+  private static BigInteger tipToReplace(Wei tip) {
+    return tip.amount()
+        .multiply(BigInteger.valueOf(REPLACEMENT_PERCENT))
+        .divide(BigInteger.valueOf(100))
+        .max(tip.amount().add(BigInteger.ONE));
+  }
+
+  /** Lists the waiting xTs that an xT with these transactions would replace. */
+  public List<XtId> replacedBy(List<NonceUse> uses) {
+    return uses.stream()
+        .flatMap(use -> holderOf(use.account(), use.nonce()).stream())
+        .filter(this::stays)
+        .map(HeldNonce::xt)
+        .distinct()
+        .toList();
+  }
+
+  /**
+   * Corrects an xT's rank, so that its signers' xTs start in the order of their nonces, and
+   * remembers it for the xTs behind it. A replacement takes the place of the xT that it replaces.
+   */
+  public long rank(XtId xt, List<NonceUse> uses, long earned) {
+    var rank = earned;
+    for (var use : uses) {
+      var other = holderOf(use.account(), use.nonce()).filter(this::stays);
+      if (other.isPresent() && !other.get().xt().equals(xt)) {
+        rank = Math.min(rank, rankOf(other.get()));
+      }
+    }
+    for (var use : firstOfEachAccount(uses)) {
+      var before = holderOf(use.account(), use.nonce() - 1).filter(this::stays);
+      if (before.isPresent() && stageOf(before.get()) != Stage.COMMITTED) {
+        rank = Math.max(rank, rankOf(before.get()) + 1);
+      }
+    }
+    ranks.put(xt, rank);
+    return rank;
+  }
+
+  /** Gives an admitted xT its nonces, after {@link #clear} and {@link #rank}. */
+  public void take(XtId xt, List<NonceUse> uses) {
+    replaced.addAll(replacedBy(uses));
+    var clearance = requireNonNull(cleared.get(xt));
+    var rank = requireNonNull(ranks.get(xt));
+    for (var use : uses) {
+      var holder =
+          new HeldNonce(
+              use.account(),
+              use.nonce(),
+              xt,
+              use.tip(),
+              use.gasCost(),
+              Stage.ENTERING,
+              clearance,
+              rank,
+              false);
+      var earlier = held.put(new Nonce(use.account(), use.nonce()), holder);
+      var before = reservedBy(use.account());
+      var freed = earlier == null ? BigInteger.ZERO : earlier.gasCost().amount();
+      reserved.put(
+          use.account(),
+          new Reserved(
+              use.account(),
+              before.nonces() + (earlier == null ? 1 : 0),
+              before.gasCost().add(use.gasCost().amount()).subtract(freed)));
+    }
+  }
+
+  /**
+   * Decides whether an xT may be offered, and remembers that for the xTs behind it.
+   *
+   * @param hasCredit whether its signers' credit covers it
+   */
+  public Clearance clear(
+      XtId xt,
+      List<NonceUse> uses,
+      boolean hasCredit,
+      AccountStates accounts,
+      Instant queuedAt,
+      Instant now) {
+    var later = now.plus(waitAt(Duration.between(queuedAt, now)));
+    var firsts = firstOfEachAccount(uses);
+    // If an ordinary transaction has used a nonce meanwhile, the screening ends the xT.
+    var isCovered = hasCredit && firsts.stream().noneMatch(use -> isUsed(use, accounts));
+    var clearance =
+        firsts.stream()
+            .map(use -> clear(use, isCovered, accounts, later, now))
+            .filter(Clearance.HeldBack.class::isInstance)
+            .reduce((first, other) -> !first.isBehindGap() && other.isBehindGap() ? other : first)
+            .orElse(new Clearance.Ready(isCovered));
+    cleared.put(xt, clearance);
+    return clearance;
+  }
+
+  private Clearance clear(
+      NonceUse use, boolean isCovered, AccountStates accounts, Instant later, Instant now) {
+    var ready = new Clearance.Ready(isCovered);
+    var heldBack = new Clearance.HeldBack(later, /* behindGap= */ false);
+    var behindGap = new Clearance.HeldBack(later, /* behindGap= */ true);
+    var next = accounts.stateOf(use.account()).map(AccountStates.State::nonce);
+    if (next.isPresent() && use.nonce() <= next.get()) {
+      return ready;
+    }
+    var before = holderOf(use.account(), use.nonce() - 1);
+    if (before.isEmpty()) {
+      return next.isPresent() ? behindGap : ready;
+    }
+    // A screening runs on the newest block, so it cannot follow an xT that is in no block yet.
+    return switch (stageOf(before.get())) {
+      case LEAVING -> behindGap;
+      case COMMITTED -> isCovered || next.isEmpty() ? ready : heldBack;
+      case STARTED -> isCovered ? ready : heldBack;
+      case ENTERING, WAITING, OFFERED ->
+          switch (clearanceOf(before.get())) {
+            // Both are checked in the same round, so a long row of xTs starts all at once.
+            case Clearance.HeldBack first ->
+                first.checkAt().isAfter(now)
+                    ? first
+                    : new Clearance.HeldBack(later, first.behindGap());
+            // The tail is ranked apart, so a covered xT could overtake an xT of the tail.
+            case Clearance.Ready first -> isCovered && first.covered() ? ready : heldBack;
+          };
+    };
+  }
+
+  private static boolean isUsed(NonceUse use, AccountStates accounts) {
+    return accounts.stateOf(use.account()).filter(it -> use.nonce() < it.nonce()).isPresent();
+  }
+
+  /**
+   * Returns the pause before the queue asks an xT's sequencers again: a quarter of the xT's age,
+   * within bounds.
+   */
+  private static Duration waitAt(Duration age) {
+    return Duration.ofMillis(
+        Math.clamp(age.toMillis() / 4, SHORTEST_WAIT.toMillis(), LONGEST_WAIT.toMillis()));
+  }
+
+  private static Collection<NonceUse> firstOfEachAccount(List<NonceUse> uses) {
+    var first = new LinkedHashMap<Account, NonceUse>();
+    uses.forEach(use -> first.merge(use.account(), use, (a, b) -> a.nonce() < b.nonce() ? a : b));
+    return first.values();
+  }
+
+  private Optional<HeldNonce> holderOf(Account account, long nonce) {
+    return Optional.ofNullable(held.get(new Nonce(account, nonce)));
+  }
+
+  private Stage stageOf(HeldNonce holder) {
+    return replaced.contains(holder.xt()) ? Stage.LEAVING : holder.stage();
+  }
+
+  private boolean stays(HeldNonce holder) {
+    return stageOf(holder) != Stage.LEAVING;
+  }
+
+  private long rankOf(HeldNonce holder) {
+    return ranks.getOrDefault(holder.xt(), holder.rank());
+  }
+
+  private Clearance clearanceOf(HeldNonce holder) {
+    return cleared.getOrDefault(holder.xt(), holder.clearance());
+  }
+
+  private Reserved reservedBy(Account account) {
+    return reserved.getOrDefault(account, new Reserved(account, 0, BigInteger.ZERO));
+  }
+}

@@ -1,0 +1,36 @@
+package network.superblock.xtqueue.domain.mempool;
+
+import java.math.BigInteger;
+import java.time.Instant;
+
+/**
+ * Ranks xTs by a virtual arrival time. A higher tip makes it earlier, but only up to a limit, so an
+ * xT outranks all that arrive more than that limit later. The rank does not depend on the current
+ * time, so a database can index it.
+ */
+public final class QueueRank {
+
+  // Each bit of a tip earns an equal part of the head start, so 2^49 wei (563,000 gwei) earn all.
+  private static final int TIP_BITS = 50;
+
+  /** An xT that is not covered may never pay its tip, so every such tip counts as 1 gwei. */
+  private static final BigInteger TIP_WITHOUT_CREDIT = BigInteger.TEN.pow(9);
+
+  private QueueRank() {}
+
+  /**
+   * Returns the rank in milliseconds; the lowest goes first.
+   *
+   * @param lowestTip the lowest effective tip (wei per gas) signed in any leg: nothing unsigned can
+   *     buy priority
+   */
+  public static long of(Instant queuedAt, BigInteger lowestTip, boolean covered, QueueRules rules) {
+    if (lowestTip.signum() < 0) {
+      throw new IllegalArgumentException("a tip is not negative");
+    }
+    var tip = covered ? lowestTip : TIP_WITHOUT_CREDIT;
+    var headStart =
+        rules.maxHeadStart().toMillis() * Math.min(tip.bitLength(), TIP_BITS) / TIP_BITS;
+    return queuedAt.toEpochMilli() - headStart;
+  }
+}

@@ -1,0 +1,84 @@
+package network.superblock.xtqueue.domain.scheduler;
+
+import static java.util.stream.Collectors.toSet;
+
+import java.time.Instant;
+import java.util.Collection;
+import java.util.Comparator;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Set;
+import java.util.function.Predicate;
+import network.superblock.protocol.message.Bundle;
+import network.superblock.xtqueue.domain.scheduler.planning.BundlePlanner;
+
+/**
+ * The xTs that one plan tries, in order. See docs/policy/order.md, "Bundles".
+ *
+ * @param isFull whether the allowance has kept an xT out
+ */
+record Batch(List<PendingXt> xts, boolean isFull) {
+
+  /** The covered xTs leave this part of the allowance to a tail that waits. */
+  private static final int TAIL_PART = 4;
+
+  /**
+   * Takes the covered xTs by rank, and then the tail by caller. Both get at least one xT. Suspects
+   * stand last, where they can change nothing for the others.
+   *
+   * @param ready the group's xTs that a plan may take, by rank
+   * @param allowance the most gas, counted in gas limits
+   */
+  static Batch of(List<PendingXt> ready, Strikes strikes, long allowance, Instant now) {
+    // These get only the room that the others leave, and keep their order.
+    Predicate<PendingXt> yields = xt -> !xt.after.isEmpty() || strikes.isOftenLate(xt, now);
+    var chosen = new LinkedHashSet<PendingXt>();
+    var isFull = false;
+    for (var part : List.of(yields.negate(), yields)) {
+      var covered = ready.stream().filter(part.and(xt -> !xt.isTail())).toList();
+      var tail = PendingXt.byCaller(ready.stream().filter(part.and(PendingXt::isTail)).toList());
+      var least = chosen.isEmpty() ? 1 : 0;
+      isFull |=
+          take(covered, least, allowance - Math.min(allowance / TAIL_PART, gasOf(tail)), chosen);
+      isFull |= take(tail, least, allowance, chosen);
+    }
+    var order =
+        Comparator.<PendingXt>comparingInt(xt -> xt.suspicion)
+            .thenComparing(yields.or(PendingXt::isTail)::test)
+            .thenComparingLong(xt -> yields.test(xt) ? Long.MAX_VALUE : strikes.timesAhead(xt));
+    return new Batch(chosen.stream().sorted(order).toList(), isFull);
+  }
+
+  private static boolean take(
+      List<PendingXt> xts, int least, long allowance, Set<PendingXt> chosen) {
+    var enough = chosen.size() + least;
+    for (var xt : xts) {
+      if (!chosen.containsAll(xt.after)) {
+        continue;
+      }
+      var fits = chosen.size() < enough || gasOf(chosen) + xt.gas <= allowance;
+      if (!fits || chosen.size() == Bundle.MAX_SIZE) {
+        return true;
+      }
+      chosen.add(xt);
+    }
+    return false;
+  }
+
+  static long gasOf(Collection<PendingXt> xts) {
+    return xts.stream().mapToLong(xt -> xt.gas).sum();
+  }
+
+  List<BundlePlanner.Candidate> candidates() {
+    return xts.stream()
+        .map(xt ->
+            new BundlePlanner.Candidate(
+                xt.id,
+                xt.request(),
+                xt.after.stream().map(before -> before.id).collect(toSet()),
+                xt.seeds,
+                xt.screening == PendingXt.Screening.PASSED,
+                xt.isTail()))
+        .toList();
+  }
+}

@@ -1,0 +1,57 @@
+package network.superblock.xtqueue.domain.scheduler;
+
+import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayDeque;
+import java.util.Deque;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+
+/**
+ * Tells a standing queue from a burst, as CoDel does: by how long xTs wait, not by their number.
+ * See docs/policy/order.md, "Overload".
+ */
+final class OverloadDetector {
+
+  private static final Duration INTERVAL = Duration.ofSeconds(6);
+  private static final int FEWEST_PLACES = 12;
+
+  private record Served(Instant at, int xts) {}
+
+  private final Deque<Served> turns = new ArrayDeque<>();
+  private Instant overloadedUntil = Instant.MIN;
+
+  /** Notes a turn in which the rollups have worked, and how many xTs it has committed. */
+  void served(int xts, Instant now) {
+    forgetOldTurns(now);
+    turns.add(new Served(now, xts));
+  }
+
+  /**
+   * Returns the backlog, if the group is overloaded. A group without turns is not overloaded but
+   * sick, and its xTs can wait in the store.
+   *
+   * @param waiting the xTs that have a turn, or wait for nothing else
+   */
+  Optional<Backlog> backlog(
+      List<PendingXt> waiting, Set<CallerName> crowding, Duration blockTime, Instant now) {
+    forgetOldTurns(now);
+    var places = Math.max(FEWEST_PLACES, turns.stream().mapToInt(Served::xts).sum() / 2);
+    var isStillFull = now.isBefore(overloadedUntil) && waiting.size() >= places;
+    var target = now.minus(blockTime.multipliedBy(2));
+    if (isStillFull || waiting.stream().anyMatch(xt -> xt.readyAt.isBefore(target))) {
+      overloadedUntil = now.plus(INTERVAL);
+    }
+    var counts = new HashMap<CallerName, Integer>();
+    waiting.forEach(xt -> counts.merge(xt.stored.caller(), 1, Integer::sum));
+    crowding.forEach(caller -> counts.replace(caller, Integer.MAX_VALUE));
+    return Optional.of(new Backlog(waiting.getFirst().chains, places, counts))
+        .filter(_ -> now.isBefore(overloadedUntil) && !turns.isEmpty());
+  }
+
+  private void forgetOldTurns(Instant now) {
+    turns.removeIf(turn -> turn.at().isBefore(now.minus(INTERVAL)));
+  }
+}

@@ -1,0 +1,146 @@
+package network.superblock.xtqueue.domain.scheduler;
+
+import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.List;
+import java.util.Optional;
+import java.util.TreeSet;
+import network.superblock.ethereum.BlockNumber;
+import network.superblock.ethereum.ChainId;
+import network.superblock.ethereum.Hash32;
+import network.superblock.protocol.Slot;
+import network.superblock.protocol.message.Bundle;
+import network.superblock.protocol.message.vote.CandidateRef;
+import network.superblock.protocol.planning.AnnouncedBlock;
+import network.superblock.protocol.planning.BundleRound.SignedLeg;
+
+/** Holds what the queue knows of one rollup's next block, from its sequencer and from the log. */
+final class PlannedRollup {
+
+  /** A sequencer whose block is late is asked again after this time. */
+  private static final Duration POLL = Duration.ofMillis(25);
+
+  private static final Duration AFTER_FAILURE = Duration.ofMillis(250);
+
+  /** An announcement, with its times on the queue's clock. */
+  record NextBlock(AnnouncedBlock block, Instant askedAt, Instant votesUntil, Instant dueAt) {}
+
+  /** Holds the time that this rollup may still waste. */
+  final TokenBucket waste = new TokenBucket();
+
+  /** Holds the time that all suspects together may still waste on this rollup. */
+  final TokenBucket suspects = new TokenBucket();
+
+  private final ChainId chain;
+  private Optional<NextBlock> next = Optional.empty();
+  private Instant askAt = Instant.MIN;
+  private Instant askedAt = Instant.MIN;
+  private boolean isAsked;
+  private boolean hasFailed;
+  private long blockSeconds = 1;
+
+  // The draft belongs to the block of the last commit.
+  private CandidateRef drafted = new CandidateRef(new BlockNumber(0), Hash32.ZERO, Hash32.ZERO);
+  private Slot draftedIn = new Slot(0);
+  private final List<SignedLeg> draft = new ArrayList<>();
+
+  PlannedRollup(ChainId chain) {
+    this.chain = chain;
+  }
+
+  /** Returns the longest time to a block that the rollup has announced, up to an SCP timer. */
+  Duration blockTime() {
+    return Duration.ofSeconds(blockSeconds);
+  }
+
+  /**
+   * Returns the next block, unless the head may have moved between the question and {@code since}.
+   * It does not move before the block is due.
+   */
+  Optional<NextBlock> next(Instant since) {
+    return next.filter(it -> since.isBefore(it.dueAt()) || !it.askedAt().isBefore(since));
+  }
+
+  /** Asks the sequencer when it is time, unless an earlier question is still open. */
+  void ask(DueWork work, Instant now) {
+    if (!work.waitsFor(askAt, now) && !isAsked) {
+      isAsked = true;
+      askedAt = now;
+      work.start(new PlanningTask.Announce(chain));
+    }
+  }
+
+  boolean isAsked() {
+    return isAsked;
+  }
+
+  Instant askAt() {
+    return askAt;
+  }
+
+  void announced(AnnouncedBlock block, Instant answeredAt, Instant now) {
+    var dueAt = answeredAt.plus(block.dueIn());
+    next = Optional.of(new NextBlock(block, askedAt, answeredAt.plus(block.votesFor()), dueAt));
+    askAt = Collections.max(List.of(dueAt, now.plus(POLL)));
+    var seconds = Math.ceilDiv(block.votesFor().toMillis(), 1000);
+    blockSeconds = Math.clamp(seconds, blockSeconds, Turn.PATIENCE.toSeconds());
+    isAsked = false;
+    hasFailed = false;
+  }
+
+  /** Notes that the sequencer or the planning node gave no answer. */
+  void failed(boolean wasAnnouncement, Instant now) {
+    next = Optional.empty();
+    askAt = now.plus(AFTER_FAILURE);
+    isAsked &= !wasAnnouncement;
+    hasFailed = true;
+  }
+
+  boolean hasFailed() {
+    return hasFailed;
+  }
+
+  /** Drops an announcement that a vote has shown to be out of date. */
+  void forgetNext() {
+    next = Optional.empty();
+    askAt = Instant.MIN;
+  }
+
+  void committed(Bundle bundle, Slot slot, CandidateRef candidate) {
+    if (!candidate.parentHash().equals(drafted.parentHash())) {
+      draft.clear();
+    }
+    drafted = candidate;
+    draftedIn = slot;
+    if (next.filter(it -> !isDrafted(it.block())).isPresent()) {
+      forgetNext();
+    }
+    var partners = new TreeSet<>(bundle.chains());
+    partners.remove(chain);
+    for (var place = 0; place < bundle.size(); place++) {
+      var xt = bundle.xts().get(place);
+      draft.add(
+          new SignedLeg(xt.id(), partners, bundle.inboxOf(place, chain), xt.transactionsOn(chain)));
+    }
+  }
+
+  private boolean isDrafted(AnnouncedBlock block) {
+    return block.parent().hash().equals(drafted.parentHash());
+  }
+
+  /** Lists the xTs that have committed for this block. */
+  List<SignedLeg> draftOf(AnnouncedBlock block) {
+    return isDrafted(block) ? List.copyOf(draft) : List.of();
+  }
+
+  Slot draftedIn() {
+    return draftedIn;
+  }
+
+  /** Returns the number of the block that holds the last commit, or will hold it. */
+  BlockNumber lastCommitted() {
+    return drafted.number();
+  }
+}

@@ -1,0 +1,126 @@
+package network.superblock.xtqueue.domain.scheduler;
+
+import static java.util.Objects.requireNonNull;
+
+import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.Map;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import network.superblock.ethereum.ChainId;
+import network.superblock.protocol.message.TransactionRequest;
+import network.superblock.protocol.planning.AnnouncedBlock;
+import network.superblock.xtqueue.domain.scheduler.PendingXt.Screening;
+import network.superblock.xtqueue.domain.scheduler.PlannedRollup.NextBlock;
+import network.superblock.xtqueue.domain.scheduler.planning.Planner;
+
+/** Screens the xTs that need it, a few at a time. See docs/spec/queue.md, "Screening". */
+final class Screenings {
+
+  // A slow rollup or caller holds some screenings, and leaves places for the others.
+  private static final int OPEN_TO_ALL = 2;
+  private static final int PER_GROUP = 6;
+  private static final int PER_CHAIN = 8;
+
+  private final XtWindow window;
+  private final PlannedRollups rollups;
+  private final DueWork work;
+  private final TurnOrder order;
+  private final Map<PlanningTask.Screen, PendingXt> running = new HashMap<>();
+
+  Screenings(XtWindow window, PlannedRollups rollups, DueWork work, TurnOrder order) {
+    this.order = order;
+    this.window = window;
+    this.rollups = rollups;
+    this.work = work;
+  }
+
+  /**
+   * Starts the screenings that are due: covered xTs first, repetitions last, and callers in turn.
+   */
+  void start(Instant now) {
+    var needing =
+        window.byRank().stream()
+            .filter(xt -> xt.screening == Screening.NEEDED && !xt.isPaused)
+            .filter(xt -> xt.isWaiting(now) && xt.after.isEmpty())
+            .toList();
+    var line = new ArrayList<>(PendingXt.byCaller(needing));
+    line.sort(Comparator.comparing(PendingXt::isTail).thenComparingInt(xt -> xt.setbacks));
+    for (var xt : line) {
+      if (!work.waitsFor(xt.screenAt, now) && hasRoomFor(xt)) {
+        var blocks = rollups.nextBlocks(xt.chains, xt.screenAt, now);
+        if (!blocks.isEmpty()) {
+          start(xt, blocks, now);
+        }
+      }
+    }
+  }
+
+  private boolean hasRoomFor(PendingXt xt) {
+    var near =
+        running.values().stream()
+            .filter(it -> !Collections.disjoint(it.chains, xt.chains))
+            .toList();
+    var callers =
+        near.stream()
+            .filter(it -> it.chains.equals(xt.chains))
+            .map(it -> it.stored.caller())
+            .toList();
+    var places = callers.contains(xt.stored.caller()) ? OPEN_TO_ALL : PER_GROUP;
+    return near.size() < PER_CHAIN && callers.size() < places;
+  }
+
+  private void start(PendingXt xt, SortedMap<ChainId, NextBlock> next, Instant now) {
+    var blocks = new TreeMap<ChainId, AnnouncedBlock>();
+    next.forEach((chain, it) -> blocks.put(chain, it.block()));
+    xt.chains.forEach(on -> xt.judgedAfter.putIfAbsent(on, rollups.get(on).lastCommitted()));
+    xt.screening = Screening.RUNNING;
+    xt.screenAt = now;
+    var chains = xt.request().transactions().stream().map(TransactionRequest::chain).toList();
+    // A screening takes no seeds, so that its result depends on no neighbour.
+    var task = new PlanningTask.Screen(xt.request(), new Planner(chains), blocks);
+    running.put(task, xt);
+    work.start(task);
+  }
+
+  /** Ends a screening. One that has kept the nodes busy for long, and in vain, is waste too. */
+  void ended(PlanningTask.Screen task, boolean isAnswered, Instant now) {
+    var xt = requireNonNull(running.remove(task));
+    var took = Duration.between(xt.screenAt, now);
+    if (isAnswered && window.recall(xt.id).filter(xt::equals).isPresent()) {
+      judge(xt, task, now);
+    } else {
+      xt.screenLater(now, now);
+    }
+    var wasSlow = took.compareTo(Turn.PATIENCE) > 0 && task.planner().hasRunEverywhere();
+    if (wasSlow && xt.screening != Screening.PASSED) {
+      order.group(xt.chains).strikes.add(xt, now);
+      order.group(xt.chains).chargeSuspects(took, now);
+    }
+  }
+
+  private void judge(PendingXt xt, PlanningTask.Screen task, Instant now) {
+    var objection = task.planner().objection();
+    if (objection.isEmpty()) {
+      xt.passed(task.planner().messages());
+      return;
+    }
+    // The xT may need what a draft brings, and the draft may run otherwise in a round.
+    var lacksADraft =
+        task.blocks().entrySet().stream()
+            .filter(each -> !xt.isJudgedIn(each.getKey(), each.getValue().number()))
+            .map(each -> rollups.get(each.getKey()).askAt())
+            .max(Comparator.naturalOrder());
+    var mayWait =
+        task.planner().isUnderpriced(xt.request()) && !window.crowding.contains(xt.stored.caller());
+    if (mayWait || objection.get().mayRunAgain() || lacksADraft.isPresent() || xt.mayStart) {
+      xt.screenLater(lacksADraft.orElse(now), now);
+    } else {
+      window.abort(xt, objection.get(), now);
+    }
+  }
+}

@@ -1,0 +1,225 @@
+package network.superblock.xtqueue.domain.scheduler;
+
+import static java.util.Objects.requireNonNullElseGet;
+
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.Collections;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.NavigableSet;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.SequencedMap;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.TreeSet;
+import network.superblock.ethereum.ChainId;
+import network.superblock.protocol.XtId;
+import network.superblock.protocol.message.vote.Decision;
+import network.superblock.protocol.queue.Account;
+import network.superblock.xtqueue.domain.scheduler.OfferScheduler.Room;
+import network.superblock.xtqueue.domain.scheduler.OfferScheduler.WaitingXt;
+import network.superblock.xtqueue.domain.scheduler.OfferScheduler.WindowXt;
+import network.superblock.xtqueue.domain.status.OpenSlot;
+import network.superblock.xtqueue.domain.status.XtEntry;
+import network.superblock.xtqueue.domain.status.XtStatus;
+
+/**
+ * Holds the xTs that the store has marked for the open slot. Only they are planned, so each replica
+ * of the queue can tell from the store whether an xT may still start.
+ */
+final class XtWindow {
+
+  /**
+   * A number of places. A caller gets one only while it holds fewer than are free, as with the
+   * dynamic thresholds of a switch's buffer. So a few callers cannot take them all.
+   */
+  private static final class Places {
+    private final Map<CallerName, Integer> held = new HashMap<>();
+    private int free;
+
+    Places(int free) {
+      this.free = free;
+    }
+
+    boolean admits(CallerName caller) {
+      return held.getOrDefault(caller, 0) < free;
+    }
+
+    void take(CallerName caller) {
+      held.merge(caller, 1, Integer::sum);
+      free--;
+    }
+  }
+
+  /** The covered xTs have places of their own, which new keys cannot take. */
+  private record Half(Places all, Map<ChainId, Places> byChain) {
+    boolean admits(ChainId chain, CallerName caller) {
+      return all.admits(caller) && byChain.containsKey(chain) && byChain.get(chain).admits(caller);
+    }
+
+    void take(Set<ChainId> chains, CallerName caller) {
+      all.take(caller);
+      chains.stream().map(byChain::get).filter(Objects::nonNull).forEach(it -> it.take(caller));
+    }
+  }
+
+  /** These callers have all their places, and so may have any number of xTs more in the store. */
+  final Set<CallerName> crowding = new HashSet<>();
+
+  private final OfferScheduler.Store store;
+  private final OfferRules rules;
+
+  private final Map<XtId, PendingXt> byId = new HashMap<>();
+  private final NavigableSet<PendingXt> byRank = new TreeSet<>(PendingXt.BY_RANK);
+
+  /** A new slot ends all marks, but an xT keeps its seeds and its strikes. */
+  private final SequencedMap<XtId, PendingXt> unmarked = new LinkedHashMap<>();
+
+  private boolean hasInherited;
+  private boolean isOrdered;
+
+  XtWindow(OfferRules rules, OfferScheduler.Store store) {
+    this.store = store;
+    this.rules = rules;
+  }
+
+  Optional<PendingXt> find(XtId id) {
+    return Optional.ofNullable(byId.get(id));
+  }
+
+  /** Finds an xT that is marked, or may soon be marked again. */
+  Optional<PendingXt> recall(XtId id) {
+    return find(id).or(() -> Optional.ofNullable(unmarked.get(id)));
+  }
+
+  Collection<PendingXt> byRank() {
+    return Collections.unmodifiableCollection(byRank);
+  }
+
+  void changed(XtEntry entry) {
+    var isQueued = entry.status() instanceof XtStatus.Queued;
+    find(entry.id()).ifPresent(xt -> xt.isQueued = isQueued);
+    if (entry.offeredIn().isEmpty()) {
+      remove(entry.id()).filter(_ -> isQueued).ifPresent(xt -> unmarked.put(xt.id, xt));
+    }
+    while (unmarked.size() > 2 * rules.maxOffers()) {
+      unmarked.pollFirstEntry();
+    }
+  }
+
+  void abort(PendingXt xt, Decision.AbortReason reason, Instant now) {
+    store.abort(xt.id, reason, now);
+    var _ = remove(xt.id);
+  }
+
+  private Optional<PendingXt> remove(XtId id) {
+    var xt = Optional.ofNullable(byId.remove(id));
+    xt.ifPresent(byRank::remove);
+    isOrdered &= xt.isEmpty();
+    return xt;
+  }
+
+  /** Marks the best waiting xTs for the free places if {@code isOpen}, and finds withdrawn xTs. */
+  void refill(OpenSlot slot, boolean isOpen, Instant now) {
+    if (!hasInherited) {
+      hasInherited = true;
+      // An earlier leader may have offered any of them.
+      store.offered(slot.slot()).forEach(stored -> add(stored, now).mayStart = true);
+    }
+    if (isOpen) {
+      fill(slot, now);
+    }
+    // The withdrawals are read last, so no plan holds an xT together with its replacement.
+    if (!byId.isEmpty()) {
+      for (var id : store.toWithdraw(slot.slot())) {
+        find(id).ifPresent(xt -> xt.isWithdrawn = true);
+        isOrdered = false;
+      }
+    }
+  }
+
+  private void fill(OpenSlot slot, Instant now) {
+    var rooms = new ArrayList<Room>();
+    crowding.clear();
+    orderByNonces();
+    var covered = count(true, slot, rooms);
+    var others = count(false, slot, rooms);
+    var candidates = rooms.isEmpty() ? List.<WaitingXt>of() : store.candidates(rooms, now);
+    var chosen = new ArrayList<XtId>();
+    for (var xt : candidates.stream().sorted(Comparator.comparingLong(WaitingXt::rank)).toList()) {
+      var half = xt.covered() ? covered : others;
+      if (xt.chains().stream().anyMatch(chain -> half.admits(chain, xt.caller()))) {
+        half.take(xt.chains(), xt.caller());
+        chosen.add(xt.id());
+      }
+    }
+    var marked = chosen.isEmpty() ? List.<WindowXt>of() : store.mark(chosen, slot.slot());
+    marked.forEach(stored -> add(stored, now));
+    // A caller that has just filled its places may have hidden the others' xTs.
+    if (!marked.isEmpty() && chosen.size() < candidates.size()) {
+      fill(slot, now);
+    }
+  }
+
+  /** Counts the taken places of one half, and adds its free ones to the rooms. */
+  private Half count(boolean covered, OpenSlot slot, List<Room> rooms) {
+    var half = new Half(new Places(rules.maxOffers()), new TreeMap<>());
+    slot.chains().forEach(chain -> half.byChain().put(chain, new Places(rules.maxPerChain())));
+    byRank.stream()
+        .filter(xt -> xt.stored.covered() == covered && !xt.isWithdrawn)
+        .forEach(xt -> half.take(xt.mayWaitLong() ? Set.of() : xt.chains, xt.stored.caller()));
+    half.byChain()
+        .forEach((chain, places) -> {
+          var full =
+              half.all().held.keySet().stream().filter(it -> !half.admits(chain, it)).toList();
+          crowding.addAll(full);
+          if (half.all().free > 0 && places.free > 0) {
+            rooms.add(
+                new Room(
+                    chain, covered, places.free, full.stream().map(CallerName::value).toList()));
+          }
+        });
+    return half;
+  }
+
+  private PendingXt add(WindowXt stored, Instant now) {
+    var id = stored.request().id();
+    var _ = remove(id);
+    var xt = requireNonNullElseGet(unmarked.remove(id), () -> pending(stored, now));
+    xt.stored = stored;
+    xt.isQueued = stored.queued();
+    byId.put(id, xt);
+    byRank.add(xt);
+    isOrdered = false;
+
+    return xt;
+  }
+
+  private PendingXt pending(WindowXt stored, Instant now) {
+    var xt = new PendingXt(stored, now);
+    store.prepared(stored.request()).ifPresent(xt::passed);
+    return xt;
+  }
+
+  /** Tells each xT which ones must commit before it. The ranks follow the nonces. */
+  void orderByNonces() {
+    if (isOrdered) {
+      return;
+    }
+    isOrdered = true;
+    var last = new HashMap<Account, PendingXt>();
+    for (var xt : byRank) {
+      if (!xt.isWithdrawn) {
+        xt.after = xt.accounts.stream().map(last::get).filter(Objects::nonNull).distinct().toList();
+        xt.accounts.forEach(account -> last.put(account, xt));
+      }
+    }
+  }
+}

@@ -1,0 +1,346 @@
+package network.superblock.xtqueue.domain.scheduler.planning;
+
+import static java.util.Objects.requireNonNull;
+
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.SequencedMap;
+import java.util.Set;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.function.Predicate;
+import network.superblock.ethereum.ChainId;
+import network.superblock.ethereum.Hash32;
+import network.superblock.protocol.XtId;
+import network.superblock.protocol.mailbox.CoordinatorCost;
+import network.superblock.protocol.mailbox.MailboxMessage;
+import network.superblock.protocol.message.Bundle;
+import network.superblock.protocol.message.LogsDigest;
+import network.superblock.protocol.message.TransactionRequest;
+import network.superblock.protocol.message.XtRequest;
+import network.superblock.protocol.planning.AnnouncedBlock;
+import network.superblock.protocol.planning.BundleRound;
+import network.superblock.protocol.planning.BundleRound.SignedLeg;
+import network.superblock.protocol.planning.LegPolicy;
+import network.superblock.protocol.planning.SimulatedLeg;
+import network.superblock.protocol.queue.RequestLimits;
+import network.superblock.protocol.scp.LegBudget;
+
+/**
+ * Finds the messages of a whole batch of xTs for the same rollups. The caller runs each {@link
+ * #next} round on that rollup's planning node, and passes the answer in. One thread at a time may
+ * use it. See docs/spec/queue.md, "Plans".
+ *
+ * <p>An xT has <i>settled</i> when it and all xTs before it have run on each rollup with what their
+ * partners last wrote. No later round can change its result, so the settled xTs are always a valid
+ * plan once those that have failed are gone.
+ */
+public final class BundlePlanner {
+
+  /** The batch is cut after this many rounds on each rollup. A swap without seeds needs four. */
+  static final int ROUNDS = 6;
+
+  /** An xT gets this many rounds on each rollup, once the xTs before it have settled. */
+  static final int ROUNDS_OF_AN_XT = 3;
+
+  /** A bundle ends at this size, so that its offer, start and votes each fit into a record. */
+  static final int FULL_BYTES = 512 * 1024;
+
+  private static final int HEADER_BYTES = 160;
+  private static final int DIGEST_BYTES = 80;
+
+  /**
+   * An xT of the batch.
+   *
+   * @param after the xTs of the batch that hold its signers' earlier nonces
+   * @param seeds the messages of its last plan or screening
+   * @param isScreened whether a trace has shown that it hides no missed message
+   * @param isTail whether it leaves first if the node refuses a round
+   */
+  public record Candidate(
+      XtId id,
+      XtRequest xt,
+      Set<XtId> after,
+      List<MailboxMessage> seeds,
+      boolean isScreened,
+      boolean isTail) {}
+
+  /** The state on which a rollup runs the batch: its next block, and that block's draft. */
+  public record Base(AnnouncedBlock block, List<SignedLeg> draft) {
+
+    /** Returns the hash by which a sequencer tells whether the plan is stale. */
+    public Hash32 hash() {
+      var drafted = draft.stream().map(SignedLeg::xt).toList();
+      return Bundle.baseOf(block.parent().hash(), block.timestamp(), block.randomness(), drafted);
+    }
+  }
+
+  private record Member(Candidate candidate, Planner planner) {}
+
+  private final SortedMap<ChainId, Base> bases;
+  private final Instant stopAt;
+  private final List<Member> all;
+  private final List<Member> batch;
+
+  /**
+   * Holds for each rollup how many xTs at the batch's start its last round ran in this very order.
+   * The rollup that has waited longest for a round comes first.
+   */
+  private final SequencedMap<ChainId, Integer> ran = new LinkedHashMap<>();
+
+  private final List<XtId> failed = new ArrayList<>();
+
+  /** Counts for each xT the rounds in which it was the first that had not settled. */
+  private final Map<XtId, Integer> ownRounds = new HashMap<>();
+
+  private final Set<XtId> longConversations = new HashSet<>();
+  private int rounds;
+
+  /**
+   * Plans these xTs in this order.
+   *
+   * @param stopAt when even a long conversation that is alone must leave
+   */
+  public BundlePlanner(List<Candidate> xts, SortedMap<ChainId, Base> bases, Instant stopAt) {
+    var chains =
+        xts.getFirst().xt().transactions().stream().map(TransactionRequest::chain).toList();
+    this.bases = bases;
+    this.stopAt = stopAt;
+    this.all = xts.stream().map(it -> new Member(it, new Planner(chains, it.seeds()))).toList();
+    this.batch = new ArrayList<>(all);
+    chains.forEach(chain -> ran.put(chain, 0));
+    // Seeds hold the first leg's question. It is usually the answer that changes with the state.
+    if (!xts.getFirst().seeds().isEmpty()) {
+      ran.putLast(chains.getFirst(), 0);
+    }
+  }
+
+  /** Returns the round to run now; empty when the planning is over. */
+  public Optional<BundleRound> next(Instant now) {
+    removeFailed(_ -> false);
+    var settled = countSettled();
+    if (settled < batch.size()) {
+      limitRounds(settled, now);
+    }
+    return ran.keySet().stream()
+        .filter(chain -> countCurrent(chain) < batch.size())
+        .findFirst()
+        .map(this::round);
+  }
+
+  /**
+   * Takes the planning node's answer to the last round.
+   *
+   * @throws IllegalArgumentException unless it has one result for each leg
+   */
+  public void answered(BundleRound round, List<SimulatedLeg> answers) {
+    if (answers.size() != batch.size()) {
+      throw new IllegalArgumentException("the results do not fit the round");
+    }
+    rounds++;
+    ownRounds.merge(batch.get(countSettled()).candidate().id(), 1, Integer::sum);
+    for (var i = 0; i < batch.size(); i++) {
+      var planner = batch.get(i).planner();
+      planner.answered(planner.repetitionOf(round.chain()), answers.get(i));
+    }
+    ran.putLast(round.chain(), batch.size());
+  }
+
+  /**
+   * Notes that the node has refused the last round as a whole. It does not say for which xT, so the
+   * tail is halved until one xT is left to blame. Without a tail, the batch is.
+   */
+  public void refused() {
+    var covered = (int) batch.stream().takeWhile(it -> !it.candidate().isTail()).count();
+    var doubtful = batch.subList(covered < batch.size() ? covered : 0, batch.size());
+    if (doubtful.size() == 1) {
+      failed.add(doubtful.getFirst().candidate().id());
+    }
+    doubtful.subList(doubtful.size() / 2, doubtful.size()).clear();
+  }
+
+  private BundleRound round(ChainId chain) {
+    var legs = new ArrayList<SignedLeg>();
+    for (var member : batch) {
+      var round = member.planner().repetitionOf(chain);
+      var transactions = member.candidate().xt().transactionsOn(chain);
+      legs.add(
+          new SignedLeg(member.candidate().id(), round.partners(), round.inbox(), transactions));
+    }
+    var base = requireNonNull(bases.get(chain));
+    return new BundleRound(chain, base.block(), base.draft(), legs);
+  }
+
+  private int countCurrent(ChainId chain) {
+    return (int)
+        batch.stream()
+            .limit(requireNonNull(ran.get(chain)))
+            .takeWhile(member -> !member.planner().isStale(chain))
+            .count();
+  }
+
+  private int countSettled() {
+    return ran.keySet().stream().mapToInt(this::countCurrent).min().orElseThrow();
+  }
+
+  /**
+   * Removes the failed xTs from the batch, and those that must follow them. They all leave
+   * together, so the rest runs again only once.
+   */
+  private void removeFailed(Predicate<Member> mustLeave) {
+    var settled = countSettled();
+    var gone = new HashSet<XtId>();
+    var staying = new ArrayList<Member>();
+    for (var i = 0; i < batch.size(); i++) {
+      var member = batch.get(i);
+      var follows = !Collections.disjoint(gone, member.candidate().after());
+      if (follows
+          || member.planner().isOverBudget()
+          || mustLeave.test(member)
+          || (i < settled && hasFailed(member))) {
+        gone.add(member.candidate().id());
+        if (!follows) {
+          failed.add(member.candidate().id());
+        }
+        ran.replaceAll((_, count) -> Math.min(count, staying.size()));
+      } else {
+        staying.add(member);
+      }
+    }
+    batch.clear();
+    batch.addAll(staying);
+  }
+
+  private static boolean hasFailed(Member member) {
+    return member.planner().objection().isPresent()
+        || (!member.candidate().isScreened() && member.planner().hasTransactionWithoutMessage());
+  }
+
+  /**
+   * Takes a long conversation out, unless it is alone and has time. After that, or after too many
+   * rounds, only the settled xTs stay. If there is none, one xT goes on, so that even the slowest
+   * machine finishes a plan.
+   */
+  private void limitRounds(int settled, Instant now) {
+    var first = batch.get(settled);
+
+    var isLong = ownRounds.getOrDefault(first.candidate().id(), 0) >= ROUNDS_OF_AN_XT * ran.size();
+    if (isLong) {
+      longConversations.add(first.candidate().id());
+      if (batch.size() > 1 || !now.isBefore(stopAt)) {
+        removeFailed(first::equals);
+      }
+    }
+    if ((isLong && settled > 0) || rounds >= ROUNDS * ran.size()) {
+      batch.subList(Math.min(Math.max(1, settled), batch.size()), batch.size()).clear();
+    }
+  }
+
+  /** Returns the plan once there is no {@link #next} round; empty if no xT is left. */
+  public Optional<Bundle> bundle() {
+    var xts = new ArrayList<XtRequest>();
+    var messages = new ArrayList<List<MailboxMessage>>();
+    var logs = new TreeMap<ChainId, List<LogsDigest>>();
+    var bytes = 0L;
+    for (var member : batch.subList(0, countUnthrottled())) {
+      var own = member.planner().messages();
+      bytes += RequestLimits.sizeOf(member.candidate().xt());
+      bytes += own.stream().mapToLong(message -> HEADER_BYTES + message.size()).sum();
+      bytes += (long) DIGEST_BYTES * bases.size() * bases.size();
+      if (bytes > FULL_BYTES && !xts.isEmpty()) {
+        break;
+      }
+      xts.add(member.candidate().xt());
+      messages.add(own);
+      for (var chain : bases.keySet()) {
+        var digest = member.planner().lastAnswerOf(chain).logs();
+        logs.computeIfAbsent(chain, _ -> new ArrayList<>()).add(digest);
+      }
+    }
+    var hashes = new TreeMap<ChainId, Hash32>();
+    bases.forEach((chain, base) -> hashes.put(chain, base.hash()));
+    return xts.isEmpty() ? Optional.empty() : Optional.of(new Bundle(xts, messages, hashes, logs));
+  }
+
+  /**
+   * Counts the xTs at the batch's start for which each rollup's batcher leaves room behind the
+   * draft.
+   */
+  private int countUnthrottled() {
+    var count = batch.size();
+    for (var base : bases.entrySet()) {
+      var room = base.getValue().block().policy().bytesOfXts() - bytesOf(base.getValue().draft());
+      var legs = round(base.getKey()).legs();
+      for (var place = 0; place < count; place++) {
+        room -= bytesOf(List.of(legs.get(place)));
+        count = room < 0 ? place : count;
+      }
+    }
+    return count;
+  }
+
+  private static long bytesOf(List<SignedLeg> legs) {
+    return legs.stream()
+        .mapToLong(it ->
+            LegPolicy.Size.of(it.partners().size(), it.inbox(), it.transactions()).totalBytes())
+        .sum();
+  }
+
+  /**
+   * Returns the gas limits of as many xTs like those of the plan as each rollup's policy allows in
+   * a block. There must be a {@link #bundle}.
+   */
+  public long gasLimitsOfAFullBlock() {
+    var limits = batch.stream().mapToLong(it -> LegBudget.gasLimitOf(it.candidate().xt())).sum();
+    var times =
+        bases.entrySet().stream()
+            .mapToDouble(it -> timesThatFit(it.getKey(), it.getValue().block()));
+    return Math.max(0, (long) (limits * times.min().orElseThrow()));
+  }
+
+  private double timesThatFit(ChainId chain, AnnouncedBlock block) {
+    return Math.min(
+        (double) block.policy().gasOfXts(block.gasLimit()) / gasUsedOn(chain),
+        (double) block.policy().bytesOfXts() / bytesOf(round(chain).legs()));
+  }
+
+  private long gasUsedOn(ChainId chain) {
+    var gas = CoordinatorCost.END_GAS;
+    for (var member : batch) {
+      var round = member.planner().repetitionOf(chain);
+      var results = member.planner().lastAnswerOf(chain).transactions();
+      gas += CoordinatorCost.beginGas(round.partners().size(), round.inbox());
+      gas += results.stream().mapToLong(SimulatedLeg.CallResult::gasUsed).sum();
+    }
+    return gas;
+  }
+
+  /** Lists the xTs that need a screening. A neighbour may have made them fail. */
+  public List<XtId> failed() {
+    return List.copyOf(failed);
+  }
+
+  /** Says whether an xT has needed more than its own rounds. */
+  public boolean isLongConversation(XtId xt) {
+    return longConversations.contains(xt);
+  }
+
+  /** Returns what each xT last wrote, which seeds its next plan. */
+  public Map<XtId, List<MailboxMessage>> seeds() {
+    var seeds = new LinkedHashMap<XtId, List<MailboxMessage>>();
+    all.forEach(member -> seeds.put(member.candidate().id(), member.planner().seeds()));
+    return seeds;
+  }
+
+  /** Counts the rounds that have been answered, on all rollups together. */
+  public int rounds() {
+    return rounds;
+  }
+}

@@ -1,0 +1,133 @@
+package network.superblock.xtqueue.domain.scheduler.planning;
+
+import java.util.HashSet;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import network.superblock.ethereum.ChainId;
+import network.superblock.protocol.mailbox.MailboxHeader;
+import network.superblock.protocol.mailbox.MailboxMessage;
+import network.superblock.protocol.message.vote.VoteRefusal;
+import network.superblock.protocol.planning.Round;
+import network.superblock.protocol.planning.SimulatedLeg;
+import network.superblock.protocol.scp.MessageChecks;
+import network.superblock.protocol.scp.SimulationResult;
+import network.superblock.protocol.scp.SimulationResult.Failed;
+import network.superblock.protocol.scp.SimulationResult.MissingMessage;
+import network.superblock.protocol.scp.SimulationResult.Succeeded;
+
+/** Holds what the rounds so far have shown about one leg. */
+final class PlannedLeg {
+
+  /**
+   * The leg's last round.
+   *
+   * @param result the answer's result, or a failure if that breaks a rule for messages
+   */
+  record Run(Round round, SimulatedLeg answer, SimulationResult result) {}
+
+  private final Set<MailboxHeader> missed = new HashSet<>();
+  private Optional<Run> last = Optional.empty();
+
+  /** A failed round shows no writes, so the earlier ones stay. */
+  private List<MailboxMessage> written;
+
+  private int rounds;
+  private boolean isTraced;
+
+  /** Starts with a guess at what the leg writes. */
+  PlannedLeg(List<MailboxMessage> seeds) {
+    this.written = seeds;
+  }
+
+  void ran(Round round, SimulatedLeg answer) {
+    var result =
+        refusalOf(round, answer.result())
+            .<SimulationResult>map(Failed::new)
+            .orElse(answer.result());
+    switch (result) {
+      case Succeeded succeeded -> written = succeeded.written();
+      case MissingMessage(var header, var before) -> {
+        missed.add(header);
+        written = before;
+      }
+      case Failed _ -> {}
+    }
+    last = Optional.of(new Run(round, answer, result));
+    isTraced |= round.traced() || answer.traced();
+    rounds++;
+  }
+
+  private Optional<VoteRefusal> refusalOf(Round round, SimulationResult result) {
+    var chain = round.chain();
+    return switch (result) {
+      case Succeeded succeeded ->
+          MessageChecks.toWrites(chain, round.partners(), succeeded.written())
+              .or(() -> MessageChecks.toReads(round.inbox(), succeeded.consumed()))
+              .or(() -> toLostRead(round.inbox(), succeeded.consumed()));
+      case MissingMessage(var header, var before) ->
+          MessageChecks.toWrites(chain, round.partners(), before)
+              .or(() -> MessageChecks.toMiss(chain, round.partners(), round.inbox(), header));
+      case Failed _ -> Optional.empty();
+    };
+  }
+
+  /**
+   * Refuses a leg that has asked for a message and now leaves it unread. Such a leg has read the
+   * message in a call that reverted.
+   */
+  private Optional<VoteRefusal> toLostRead(
+      List<MailboxMessage> inbox, List<MailboxMessage> consumed) {
+    return inbox.stream()
+        .filter(message -> missed.contains(message.header()) && !consumed.contains(message))
+        .findFirst()
+        .map(message ->
+            new VoteRefusal(
+                VoteRefusal.Cause.EXECUTION_FAILED,
+                MessageChecks.MUST_REPEAT + "it no longer reads " + message.header().text()));
+  }
+
+  void forgetLastRound() {
+    last = Optional.empty();
+  }
+
+  Optional<Run> last() {
+    return last;
+  }
+
+  /** Returns the result of the last round, if it is of this kind. */
+  <R extends SimulationResult> Optional<R> ended(Class<R> kind) {
+    return last.map(Run::result).filter(kind::isInstance).map(kind::cast);
+  }
+
+  List<MailboxMessage> written() {
+    return written;
+  }
+
+  List<MailboxMessage> writtenTo(ChainId peer) {
+    return written.stream().filter(it -> it.header().destination().equals(peer)).toList();
+  }
+
+  /** Lists the messages that the last round has read, if it succeeded. */
+  List<MailboxMessage> consumed() {
+    return ended(Succeeded.class).map(Succeeded::consumed).orElse(List.of());
+  }
+
+  /**
+   * Whether a transaction of the last run did not use the mailbox. Such a transaction may have
+   * caught a miss, as an ERC-4337 EntryPoint does.
+   */
+  boolean hasTransactionWithoutMessage() {
+    return last.stream()
+        .flatMap(run -> run.answer().transactions().stream())
+        .anyMatch(transaction -> !transaction.usedMailbox());
+  }
+
+  int rounds() {
+    return rounds;
+  }
+
+  boolean isTraced() {
+    return isTraced;
+  }
+}

@@ -1,0 +1,130 @@
+package network.superblock.xtqueue.domain.status;
+
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.TreeSet;
+import java.util.function.BinaryOperator;
+import network.superblock.ethereum.BlockNumber;
+import network.superblock.ethereum.ChainId;
+import network.superblock.ethereum.Hash32;
+import network.superblock.protocol.InstanceId;
+import network.superblock.protocol.SuperblockNumber;
+import network.superblock.protocol.XtId;
+import network.superblock.protocol.message.BlockVerdict;
+import network.superblock.protocol.message.ProtocolMessage;
+import network.superblock.protocol.message.SlotRecord;
+import network.superblock.protocol.message.SlotRecord.Opens;
+import network.superblock.protocol.message.SlotRecord.Outcome;
+import network.superblock.protocol.message.SlotRecord.RollBackAndStartSlot;
+import network.superblock.protocol.message.SlotRecord.SlotClosed;
+import network.superblock.protocol.message.SlotRecord.StartSc;
+import network.superblock.protocol.message.SuperblockStatus;
+import network.superblock.protocol.message.settlement.ChainPair;
+import network.superblock.protocol.message.settlement.CommittedBundle;
+
+/** Collects the records for one fold, and the keys of all rows that they may change. */
+public final class RecordBatch {
+
+  record Timed(ProtocolMessage message, Instant at) {}
+
+  final List<Timed> records = new ArrayList<>();
+  public final Set<XtId> xts = new HashSet<>();
+
+  public final Set<Hash32> superblocks = new HashSet<>();
+
+  /** Accepted blocks in the batch hold these instances. */
+  public final Set<InstanceId> inBlocks = new HashSet<>();
+
+  /** The fold needs the stored inclusions of these instances. */
+  public final Set<InstanceId> instances = new HashSet<>();
+
+  /** The status on L1 of these superblocks has changed, which affects all their xTs. */
+  public final Set<SuperblockNumber> onL1 = new HashSet<>();
+
+  /** These OP rollups have finalized blocks up to these numbers, which may finalize their xTs. */
+  public final SortedMap<ChainId, BlockNumber> finalized = new TreeMap<>();
+
+  /** These verdicts give the results of xTs, which change no status. */
+  public final List<BlockVerdict> withResults = new ArrayList<>();
+
+  private Set<ChainPair> suspended = Set.of();
+  private Optional<OpenSlot> openedSlot = Optional.empty();
+  private long lastValid = Long.MAX_VALUE;
+
+  /** Adds a record, unless it cannot change an xT, like a claim or a block without xTs. */
+  public void add(ProtocolMessage message, Instant at) {
+    switch (message) {
+      case StartSc start -> {
+        xts.addAll(start.bundle().ids());
+        instances.add(start.instance());
+      }
+      case SlotRecord.Decided decided -> xts.addAll(decided.xts());
+      case SlotClosed(_, Outcome.Built built, _) when !built.xts().isEmpty() -> {
+        xts.addAll(CommittedBundle.idsOf(built.xts()));
+        superblocks.add(built.hash());
+      }
+      case Opens opens -> {
+        var opening = opens.opening();
+        openedSlot =
+            Optional.of(new OpenSlot(opening.slot(), new TreeSet<>(opening.heads().keySet())));
+        suspended = opening.ledger().suspended().keySet();
+        if (opens instanceof RollBackAndStartSlot) {
+          lastValid = Math.min(lastValid, opening.ledger().number().value());
+        }
+      }
+      case SuperblockStatus status -> {
+        superblocks.add(status.hash());
+        onL1.add(status.number());
+      }
+      case BlockVerdict.Accepted block when !block.xts().isEmpty() -> {
+        inBlocks.addAll(block.xts());
+        instances.addAll(block.xts());
+        if (!block.results().isEmpty()) {
+          withResults.add(block);
+        }
+      }
+      case BlockVerdict.CandidateAccepted candidate when !candidate.results().isEmpty() -> {
+        withResults.add(candidate);
+        return;
+      }
+      case BlockVerdict.Rewound rewind -> {
+        rewind.lost().values().forEach(bundle -> xts.addAll(bundle.xts()));
+        instances.addAll(rewind.lost().keySet());
+      }
+      case BlockVerdict.Broken broken -> broken.xts().forEach(each -> xts.add(each.xt()));
+      case BlockVerdict.Finalized(var chain, var block) ->
+          finalized.merge(chain, block.number(), BinaryOperator.maxBy(Comparator.naturalOrder()));
+      default -> {
+        return;
+      }
+    }
+    records.add(new Timed(message, at));
+  }
+
+  /** Says whether no record can change a status. The batch may still have results. */
+  public boolean isEmpty() {
+    return records.isEmpty();
+  }
+
+  /** Returns the last slot that starts in the batch. A new slot affects all offered xTs. */
+  public Optional<OpenSlot> openedSlot() {
+    return openedSlot;
+  }
+
+  /** Lists the pairs that are suspended in the {@link #openedSlot() opened slot}. */
+  public Set<ChainPair> suspended() {
+    return suspended;
+  }
+
+  /** Returns the number above which a rollback in the batch voids all superblocks. */
+  public long lastValid() {
+    return lastValid;
+  }
+}

@@ -1,0 +1,54 @@
+package network.superblock.xtqueue.domain.status;
+
+import java.util.Optional;
+import network.superblock.protocol.InstanceId;
+import network.superblock.protocol.Slot;
+import network.superblock.protocol.XtId;
+
+/**
+ * One xT as the queue keeps it, without its transactions.
+ *
+ * @param seq the key of its row
+ * @param offeredIn the slot for which it is offered; empty once that slot has decided it or is over
+ * @param isReplaced whether another xT has taken one of its nonces
+ */
+public record XtEntry(
+    long seq,
+    XtId id,
+    XtLifecycle.XtConstraints constraints,
+    XtStatus status,
+    Optional<Slot> offeredIn,
+    boolean isReplaced) {
+
+  /** Says whether it takes up a place in the queue. */
+  public boolean isWaiting() {
+    return status instanceof XtStatus.Queued || status instanceof XtStatus.Withdrawing;
+  }
+
+  /** Says whether it has ended without a commit, or will unless its open offer starts. */
+  public boolean isLeaving() {
+    return !(status instanceof XtStatus.Queued
+        || status instanceof XtStatus.Started
+        || status instanceof XtStatus.Final);
+  }
+
+  /** Returns the instance in which it runs or was committed. */
+  public Optional<InstanceId> instance() {
+    if (status instanceof XtStatus.Started started) {
+      return Optional.of(started.instance());
+    }
+    return status instanceof XtStatus.Final committed
+        ? Optional.of(committed.blocks().instance())
+        : Optional.empty();
+  }
+
+  /** Returns the xT in its next status. A replaced xT leaves as a withdrawn one does. */
+  public XtEntry with(XtStatus next) {
+    var named = isReplaced && next instanceof XtStatus.Withdrawn ? new XtStatus.Replaced() : next;
+    return new XtEntry(seq, id, constraints, named, offeredIn, isReplaced);
+  }
+
+  public XtEntry notOffered() {
+    return new XtEntry(seq, id, constraints, status, Optional.empty(), isReplaced);
+  }
+}

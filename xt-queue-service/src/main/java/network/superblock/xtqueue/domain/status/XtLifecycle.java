@@ -1,0 +1,162 @@
+package network.superblock.xtqueue.domain.status;
+
+import java.time.Instant;
+import java.util.SortedSet;
+import network.superblock.ethereum.ChainId;
+import network.superblock.protocol.SuperblockNumber;
+import network.superblock.protocol.message.vote.Decision;
+import network.superblock.xtqueue.domain.status.XtEvent.DecidedAs;
+import network.superblock.xtqueue.domain.status.XtEvent.ExpiryPassed;
+import network.superblock.xtqueue.domain.status.XtEvent.FinalizedOnL1;
+import network.superblock.xtqueue.domain.status.XtEvent.IncludedIn;
+import network.superblock.xtqueue.domain.status.XtEvent.PublishedOnL1;
+import network.superblock.xtqueue.domain.status.XtEvent.ReorgedOut;
+import network.superblock.xtqueue.domain.status.XtEvent.RolledBackTo;
+import network.superblock.xtqueue.domain.status.XtEvent.SettledBy;
+import network.superblock.xtqueue.domain.status.XtEvent.SlotStarted;
+import network.superblock.xtqueue.domain.status.XtEvent.StartedAs;
+import network.superblock.xtqueue.domain.status.XtEvent.WithdrawalRequested;
+import network.superblock.xtqueue.domain.status.XtStatus.Aborted;
+import network.superblock.xtqueue.domain.status.XtStatus.Committed;
+import network.superblock.xtqueue.domain.status.XtStatus.Expired;
+import network.superblock.xtqueue.domain.status.XtStatus.Final;
+import network.superblock.xtqueue.domain.status.XtStatus.Finalized;
+import network.superblock.xtqueue.domain.status.XtStatus.Included;
+import network.superblock.xtqueue.domain.status.XtStatus.Published;
+import network.superblock.xtqueue.domain.status.XtStatus.Queued;
+import network.superblock.xtqueue.domain.status.XtStatus.Settled;
+import network.superblock.xtqueue.domain.status.XtStatus.Started;
+import network.superblock.xtqueue.domain.status.XtStatus.Withdrawing;
+import network.superblock.xtqueue.domain.status.XtStatus.Withdrawn;
+import network.superblock.xtqueue.domain.status.XtStatus.XtBlocks;
+
+/**
+ * Moves an xT from status to status. The events come from several topics in no common order, and
+ * may come twice, so an old or repeated event changes nothing. See docs/spec/xt.md, "The life of an
+ * xT".
+ */
+public final class XtLifecycle {
+
+  /**
+   * The facts of an xT that do not come from the topics.
+   *
+   * @param expiresAt the deadline of its binding
+   * @param withdrawn whether a signer or an operator has withdrawn it, even while it was running
+   */
+  public record XtConstraints(
+      SortedSet<ChainId> participants, Instant expiresAt, boolean withdrawn) {
+
+    public XtConstraints(SortedSet<ChainId> participants, Instant expiresAt) {
+      this(participants, expiresAt, false);
+    }
+  }
+
+  private record When(XtStatus status, XtEvent event) {}
+
+  /** Returns the status after {@code event}; the same one when the event changes nothing. */
+  public XtStatus on(XtStatus status, XtEvent event, XtConstraints constraints, Instant now) {
+    var isExpired = !now.isBefore(constraints.expiresAt());
+    return switch (new When(status, event)) {
+      case When(Queued s, StartedAs e) -> new Started(s.attempts() + 1, e.instance());
+      case When(Withdrawing s, StartedAs e) -> new Started(s.attempts() + 1, e.instance());
+      // It was submitted again, and a restore of Postgres has lost that.
+      case When(Aborted _, StartedAs e) -> new Started(1, e.instance());
+      case When(Queued s, WithdrawalRequested e) ->
+          e.offered() ? new Withdrawing(s.attempts()) : new Withdrawn();
+      case When(Queued _, XtEvent.FailedSimulation e) -> new Aborted(e.reason());
+      case When(Withdrawing _, SlotStarted _) -> new Withdrawn();
+      case When(Queued _, SlotStarted _) when isExpired -> new Expired();
+      case When(Queued _, ExpiryPassed e) when !e.offered() && isExpired -> new Expired();
+
+      case When(Started s, XtEvent.PutOff e) when e.instance().equals(s.instance()) ->
+          constraints.withdrawn()
+              ? new Withdrawing(s.attempts() - 1)
+              : new Queued(s.attempts() - 1);
+      case When(Started s, DecidedAs e) when e.instance().equals(s.instance()) ->
+          switch (e.decision()) {
+            case Decision.Commit _ -> new Committed(XtBlocks.none(s.instance()));
+            case Decision.Abort(var reason, _) when !reason.mayRunAgain() -> new Aborted(reason);
+            case Decision.Abort _ when constraints.withdrawn() -> new Withdrawn();
+            case Decision.Abort _ when isExpired -> new Expired();
+            case Decision.Abort _ -> new Queued(s.attempts());
+          };
+
+      case When(Started s, IncludedIn e) when e.instance().equals(s.instance()) ->
+          include(XtBlocks.none(s.instance()), e, constraints);
+      case When(Committed s, IncludedIn e) -> include(s.blocks(), e, constraints);
+      case When(Included s, IncludedIn e) -> include(s.blocks(), e, constraints);
+      case When(Settled s, IncludedIn e) ->
+          new Settled(s.blocks().with(e.chain(), e.block()), s.superblock());
+      case When(Published s, IncludedIn e) ->
+          new Published(s.blocks().with(e.chain(), e.block()), s.superblock(), s.l1Transaction());
+      case When(Finalized s, IncludedIn e) ->
+          new Finalized(s.blocks().with(e.chain(), e.block()), s.superblock(), s.l1Transaction());
+
+      case When(Started s, SettledBy e) when e.instance().equals(s.instance()) ->
+          new Settled(XtBlocks.none(s.instance()), e.superblock());
+      case When(Committed s, SettledBy e) -> new Settled(s.blocks(), e.superblock());
+      case When(Included s, SettledBy e) -> new Settled(s.blocks(), e.superblock());
+
+      case When(Settled s, PublishedOnL1 e) when e.superblock().equals(s.superblock()) ->
+          new Published(s.blocks(), s.superblock(), e.transaction());
+      case When(Published s, PublishedOnL1 e) when e.superblock().equals(s.superblock()) ->
+          new Published(s.blocks(), s.superblock(), e.transaction());
+      case When(Settled s, FinalizedOnL1 e) when e.superblock().equals(s.superblock()) ->
+          new Finalized(s.blocks(), s.superblock(), e.transaction());
+      case When(Published s, FinalizedOnL1 e) when e.superblock().equals(s.superblock()) ->
+          new Finalized(s.blocks(), s.superblock(), e.transaction());
+      case When(Published s, ReorgedOut e) when e.superblock().equals(s.superblock()) ->
+          new Settled(s.blocks(), s.superblock());
+
+      case When(Settled s, RolledBackTo e) when isVoid(s.superblock(), e) -> unsettled(s);
+      case When(Published s, RolledBackTo e) when isVoid(s.superblock(), e) -> unsettled(s);
+      case When(Finalized s, RolledBackTo e) when isVoid(s.superblock(), e) -> unsettled(s);
+
+      case When(Committed s, XtEvent.LostOn e) -> new Committed(s.blocks().without(e.chain()));
+      case When(Included s, XtEvent.LostOn e) -> new Committed(s.blocks().without(e.chain()));
+      case When(Settled s, XtEvent.LostOn e) ->
+          new Settled(s.blocks().without(e.chain()), s.superblock());
+      case When(Published s, XtEvent.LostOn e) ->
+          new Published(s.blocks().without(e.chain()), s.superblock(), s.l1Transaction());
+      case When(Finalized _, XtEvent.BrokeOn _), When(XtStatus.Broken _, XtEvent.BrokeOn _) ->
+          status;
+      case When(Final s, XtEvent.BrokeOn e) -> new XtStatus.Broken(s.blocks().without(e.chain()));
+      case When(_, XtEvent.BrokeOn e) -> new XtStatus.Broken(XtBlocks.none(e.instance()));
+
+      case When(_, StartedAs _),
+          When(_, XtEvent.LostOn _),
+          When(_, DecidedAs _),
+          When(_, XtEvent.PutOff _),
+          When(_, IncludedIn _),
+          When(_, SettledBy _),
+          When(_, PublishedOnL1 _),
+          When(_, FinalizedOnL1 _),
+          When(_, ReorgedOut _),
+          When(_, RolledBackTo _),
+          When(_, SlotStarted _),
+          When(_, XtEvent.FailedSimulation _),
+          When(_, WithdrawalRequested _),
+          When(_, ExpiryPassed _) ->
+          status;
+    };
+  }
+
+  private static Final include(XtBlocks known, IncludedIn e, XtConstraints constraints) {
+    var blocks = known.with(e.chain(), e.block());
+    return blocks.byChain().keySet().containsAll(constraints.participants())
+        ? new Included(blocks)
+        : new Committed(blocks);
+  }
+
+  /**
+   * Returns an xT's status after a rollback, which voids only the superblock. The xT stays in its
+   * blocks.
+   */
+  private static Included unsettled(Final status) {
+    return new Included(status.blocks());
+  }
+
+  private static boolean isVoid(SuperblockNumber superblock, RolledBackTo e) {
+    return superblock.compareTo(e.lastValid()) > 0;
+  }
+}

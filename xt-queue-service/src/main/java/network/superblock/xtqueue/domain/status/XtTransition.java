@@ -1,0 +1,27 @@
+package network.superblock.xtqueue.domain.status;
+
+import java.time.Instant;
+
+/** An event changed an xT's status; {@code xt} has the new one. Users see it in the timeline. */
+public record XtTransition(XtEntry xt, XtEvent event, Instant at) {
+
+  /** Names the new status, or the way in which the xT returned to an earlier one. */
+  public String name() {
+    if (event instanceof XtEvent.PutOff) {
+      return "PUT_OFF";
+    }
+    if (xt.status() instanceof XtStatus.Queued) {
+      return "REQUEUED";
+    }
+    if (event instanceof XtEvent.ReorgedOut) {
+      return "REORGED";
+    }
+    if (event instanceof XtEvent.RolledBackTo) {
+      return "ROLLED_BACK";
+    }
+    if (event instanceof XtEvent.LostOn) {
+      return "REWOUND";
+    }
+    return xt.status().statusName().name();
+  }
+}
