@@ -18,7 +18,7 @@ import java.util.concurrent.CopyOnWriteArrayList;
 import network.superblock.libp2p.HostConfig;
 import network.superblock.libp2p.Libp2pHost;
 import network.superblock.libp2p.peer.Identity;
-import network.superblock.preconfirmation.MessageId;
+import network.superblock.preconfirmation.api.MessageId;
 import network.superblock.preconfirmation.ssz.HeadRequest;
 import network.superblock.service.lifecycle.ServiceApplication;
 import network.superblock.testkit.RunningService;

@@ -24,7 +24,7 @@ import network.superblock.ethereum.Hash32;
 import network.superblock.gateway.postgres.KafkaRecordRepository;
 import network.superblock.messages.Role;
 import network.superblock.messages.Topic;
-import network.superblock.preconfirmation.SdkEvent;
+import network.superblock.preconfirmation.api.SdkEvent;
 import network.superblock.preconfirmation.ssz.UInt256;
 import network.superblock.protocol.SuperblockNumber;
 import network.superblock.protocol.Term;

@@ -18,7 +18,7 @@ import network.superblock.api.xt.EventReport;
 import network.superblock.api.xt.StatusResponse;
 import network.superblock.api.xt.XtReport;
 import network.superblock.client.SuperblockClient;
-import network.superblock.messages.MessageCodec;
+import network.superblock.messages.codec.MessageCodec;
 import network.superblock.testkit.RawHttp;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;

@@ -2,7 +2,7 @@ package network.superblock.libp2p;
 
 import java.util.List;
 import java.util.stream.Stream;
-import network.superblock.libp2p.gossip.GossipConfig;
+import network.superblock.libp2p.gossip.api.GossipConfig;
 import network.superblock.libp2p.peer.Multiaddr;
 import network.superblock.libp2p.swarm.SwarmConfig;
 

@@ -1,8 +1,8 @@
 package network.superblock.libp2p;
 
 import java.time.Duration;
-import network.superblock.libp2p.gossip.GossipConfig;
-import network.superblock.libp2p.gossip.SignaturePolicy;
+import network.superblock.libp2p.gossip.api.GossipConfig;
+import network.superblock.libp2p.gossip.api.SignaturePolicy;
 import network.superblock.libp2p.reqresp.RequestProtocol;
 
 /** Settings for the hosts of tests. */

@@ -3,6 +3,7 @@ package network.superblock.preconfirmation;
 import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.function.Consumer;
+import network.superblock.preconfirmation.api.SdkEvent;
 
 /** Hands each event to every subscriber, without waiting for any. */
 final class EventBus {

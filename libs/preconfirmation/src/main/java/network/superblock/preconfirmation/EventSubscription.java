@@ -5,6 +5,8 @@ import java.util.Optional;
 import java.util.concurrent.ArrayBlockingQueue;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
+import network.superblock.preconfirmation.api.SdkEvent;
+import network.superblock.preconfirmation.api.SdkException;
 
 /** One subscriber's events, in order. A slow one is told how many it missed, and goes on. */
 public final class EventSubscription implements AutoCloseable {

@@ -12,6 +12,7 @@ import java.util.Map;
 import java.util.NavigableSet;
 import java.util.TreeSet;
 import network.superblock.ethereum.Hash32;
+import network.superblock.preconfirmation.api.SdkConfig;
 
 /** Decides when to ask for each missing list. It backs off, but never gives up. */
 final class FetchSchedule {

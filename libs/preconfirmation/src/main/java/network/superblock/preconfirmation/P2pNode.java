@@ -15,6 +15,9 @@ import network.superblock.libp2p.HostConfig;
 import network.superblock.libp2p.Libp2pHost;
 import network.superblock.libp2p.peer.Identity;
 import network.superblock.libp2p.peer.PeerId;
+import network.superblock.preconfirmation.api.PeerInfo;
+import network.superblock.preconfirmation.api.PeerReputation;
+import network.superblock.preconfirmation.api.SdkException;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 

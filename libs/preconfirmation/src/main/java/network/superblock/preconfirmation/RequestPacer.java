@@ -6,6 +6,7 @@ import java.util.Deque;
 import java.util.Map;
 import network.superblock.libp2p.peer.PeerId;
 import network.superblock.libp2p.wire.LruMap;
+import network.superblock.preconfirmation.api.SdkConfig;
 
 /** Spreads requests so that no peer is asked more often than it allows. */
 final class RequestPacer {

@@ -8,6 +8,7 @@ import java.util.function.Function;
 import java.util.function.Supplier;
 import network.superblock.ethereum.Hash32;
 import network.superblock.libp2p.peer.PeerId;
+import network.superblock.preconfirmation.api.SdkConfig;
 import network.superblock.preconfirmation.ssz.RawTxList;
 import network.superblock.preconfirmation.storage.PreconfirmationStorage;
 import network.superblock.preconfirmation.validation.ValidationOutcome;

@@ -4,6 +4,7 @@ import java.util.concurrent.ArrayBlockingQueue;
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Supplier;
+import network.superblock.preconfirmation.api.SdkException;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 

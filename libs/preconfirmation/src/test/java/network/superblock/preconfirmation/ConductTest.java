@@ -4,10 +4,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.within;
 
 import java.time.Instant;
-import network.superblock.libp2p.gossip.GossipConfig;
-import network.superblock.libp2p.gossip.SignaturePolicy;
+import network.superblock.libp2p.gossip.api.GossipConfig;
+import network.superblock.libp2p.gossip.api.SignaturePolicy;
 import network.superblock.libp2p.peer.Identity;
 import network.superblock.libp2p.peer.PeerId;
+import network.superblock.preconfirmation.api.PeerReputation;
 import org.junit.jupiter.api.Test;
 
 /** Tests the gossip profile and the app score. */

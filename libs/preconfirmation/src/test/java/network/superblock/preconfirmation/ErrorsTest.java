@@ -14,6 +14,8 @@ import java.util.concurrent.CompletionException;
 import network.superblock.libp2p.HostConfig;
 import network.superblock.libp2p.peer.Identity;
 import network.superblock.libp2p.peer.Multiaddr;
+import network.superblock.preconfirmation.api.SdkConfig;
+import network.superblock.preconfirmation.api.SdkException;
 import network.superblock.preconfirmation.ssz.MalformedSszException;
 import network.superblock.preconfirmation.storage.ConfirmedTip;
 import network.superblock.preconfirmation.storage.Faults;

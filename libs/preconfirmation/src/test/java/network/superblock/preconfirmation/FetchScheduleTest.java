@@ -8,6 +8,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.LongStream;
 import network.superblock.ethereum.Hash32;
+import network.superblock.preconfirmation.api.SdkConfig;
 import org.junit.jupiter.api.Test;
 
 /** Missing lists are never forgotten, and none hides another. */

@@ -14,6 +14,7 @@ import java.net.URI;
 import java.time.Duration;
 import java.util.Optional;
 import network.superblock.ethereum.Address;
+import network.superblock.preconfirmation.api.SdkEvent;
 import network.superblock.preconfirmation.lookahead.FollowedLookahead;
 import network.superblock.preconfirmation.lookahead.ScheduleSource;
 import network.superblock.preconfirmation.lookahead.Turn;

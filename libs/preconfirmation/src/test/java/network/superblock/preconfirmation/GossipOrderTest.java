@@ -4,6 +4,7 @@ import static network.superblock.preconfirmation.Samples.chain;
 import static network.superblock.preconfirmation.TestNode.eventually;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import network.superblock.preconfirmation.api.SdkEvent;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 

@@ -18,6 +18,7 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
+import network.superblock.preconfirmation.api.MessageId;
 import network.superblock.preconfirmation.validation.ValidationOutcome;
 import network.superblock.preconfirmation.validation.ValidationReason;
 import org.junit.jupiter.api.AfterEach;

@@ -6,6 +6,9 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import com.google.protobuf.ByteString;
 import java.time.Duration;
 import network.superblock.ethereum.ChainId;
+import network.superblock.preconfirmation.api.MessageId;
+import network.superblock.preconfirmation.api.SdkConfig;
+import network.superblock.preconfirmation.api.SdkException;
 import org.junit.jupiter.api.Test;
 
 /** Tests topics, protocols, framing and their settings. */

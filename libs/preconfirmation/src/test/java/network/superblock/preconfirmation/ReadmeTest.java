@@ -14,6 +14,8 @@ import java.util.concurrent.locks.LockSupport;
 import network.superblock.libp2p.HostConfig;
 import network.superblock.libp2p.peer.Identity;
 import network.superblock.libp2p.peer.Multiaddr;
+import network.superblock.preconfirmation.api.SdkConfig;
+import network.superblock.preconfirmation.api.SdkEvent;
 import network.superblock.preconfirmation.lookahead.FixedLookahead;
 import network.superblock.preconfirmation.ssz.RawTxList;
 import network.superblock.preconfirmation.ssz.SignedCommitment;

@@ -6,6 +6,8 @@ import static network.superblock.preconfirmation.Samples.txList;
 import static network.superblock.preconfirmation.TestNode.eventually;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import network.superblock.preconfirmation.api.SdkCommand;
+import network.superblock.preconfirmation.api.SdkEvent;
 import network.superblock.preconfirmation.lookahead.Lookahead;
 import network.superblock.preconfirmation.lookahead.NoopLookahead;
 import network.superblock.preconfirmation.lookahead.Turn;

@@ -6,6 +6,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Random;
 import network.superblock.libp2p.peer.Identity;
+import network.superblock.preconfirmation.api.SdkConfig;
 import org.junit.jupiter.api.Test;
 
 /** Catch-up paces itself, for Rust peers drop what is too much. */

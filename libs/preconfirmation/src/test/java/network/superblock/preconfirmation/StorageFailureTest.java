@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatCode;
 
 import network.superblock.preconfirmation.History.After;
+import network.superblock.preconfirmation.api.SdkConfig;
 import network.superblock.preconfirmation.storage.Faults;
 import network.superblock.preconfirmation.storage.Faults.Fate;
 import network.superblock.preconfirmation.storage.MemoryStorage;

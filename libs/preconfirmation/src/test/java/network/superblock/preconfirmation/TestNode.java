@@ -12,6 +12,8 @@ import network.superblock.libp2p.HostConfig;
 import network.superblock.libp2p.TestHosts;
 import network.superblock.libp2p.peer.Identity;
 import network.superblock.libp2p.peer.PeerId;
+import network.superblock.preconfirmation.api.SdkConfig;
+import network.superblock.preconfirmation.api.SdkEvent;
 import network.superblock.preconfirmation.lookahead.Lookahead;
 import network.superblock.preconfirmation.lookahead.NoopLookahead;
 import network.superblock.preconfirmation.storage.ConfirmedTip;

@@ -6,7 +6,7 @@ import network.superblock.api.gateway.CommitmentView;
 import network.superblock.api.gateway.GatewayEvent;
 import network.superblock.ethereum.ChainId;
 import network.superblock.gateway.GatewayNode;
-import network.superblock.preconfirmation.SdkEvent;
+import network.superblock.preconfirmation.api.SdkEvent;
 import network.superblock.service.http.NewEventSignal;
 import network.superblock.service.http.RecentEvents;
 import network.superblock.service.http.StreamEvent;

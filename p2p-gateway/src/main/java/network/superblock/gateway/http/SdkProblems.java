@@ -1,7 +1,7 @@
 package network.superblock.gateway.http;
 
 import java.util.concurrent.CompletionException;
-import network.superblock.preconfirmation.SdkException;
+import network.superblock.preconfirmation.api.SdkException;
 import network.superblock.service.http.ProblemType;
 import org.springframework.http.HttpStatus;
 

@@ -14,7 +14,7 @@ import network.superblock.ethereum.Hash32;
 import network.superblock.messages.Sender;
 import network.superblock.messages.log.ReceivedRecord;
 import network.superblock.preconfirmation.PreconfirmationSdk;
-import network.superblock.preconfirmation.SdkException;
+import network.superblock.preconfirmation.api.SdkException;
 import network.superblock.preconfirmation.ssz.MalformedSszException;
 import network.superblock.preconfirmation.ssz.RawTxList;
 import network.superblock.preconfirmation.ssz.SignedCommitment;

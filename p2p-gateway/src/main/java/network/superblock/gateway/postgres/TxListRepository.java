@@ -4,7 +4,7 @@ import java.time.Instant;
 import network.superblock.ethereum.Bytes;
 import network.superblock.ethereum.ChainId;
 import network.superblock.ethereum.Hash32;
-import network.superblock.preconfirmation.SdkConfig;
+import network.superblock.preconfirmation.api.SdkConfig;
 import org.jspecify.annotations.Nullable;
 import org.springframework.data.r2dbc.repository.Query;
 import org.springframework.data.relational.core.mapping.Table;

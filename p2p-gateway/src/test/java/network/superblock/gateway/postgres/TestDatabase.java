@@ -7,7 +7,7 @@ import io.r2dbc.spi.ConnectionFactory;
 import java.util.List;
 import java.util.concurrent.atomic.AtomicLong;
 import network.superblock.ethereum.ChainId;
-import network.superblock.preconfirmation.SdkConfig;
+import network.superblock.preconfirmation.api.SdkConfig;
 import network.superblock.testkit.SharedPostgres;
 import org.flywaydb.core.Flyway;
 import org.springframework.beans.factory.support.StaticListableBeanFactory;

@@ -2,6 +2,8 @@ package network.superblock.sequencer.proxy;
 
 import java.util.Optional;
 import network.superblock.protocol.planning.LegPolicy;
+import network.superblock.sequencer.proxy.engine.EngineAnswer;
+import network.superblock.sequencer.proxy.engine.EngineCall;
 import tools.jackson.databind.node.BooleanNode;
 
 /**

@@ -15,6 +15,8 @@ import network.superblock.api.sequencer.ModeReport;
 import network.superblock.clients.execution.Payload;
 import network.superblock.clients.execution.opstack.OpJson;
 import network.superblock.sequencer.proxy.ForkChoice.Job;
+import network.superblock.sequencer.proxy.engine.EngineAnswer;
+import network.superblock.sequencer.proxy.engine.EngineCall;
 import network.superblock.service.lifecycle.Failures;
 import network.superblock.service.lifecycle.OutageLog;
 import org.slf4j.Logger;

@@ -29,6 +29,7 @@ import network.superblock.sequencer.domain.api.ClientsBlock;
 import network.superblock.sequencer.domain.api.RestartNote;
 import network.superblock.sequencer.domain.api.SequencerInput.HeadChosen;
 import network.superblock.sequencer.proxy.ForkChoice.Job;
+import network.superblock.sequencer.proxy.engine.EngineAnswer;
 import network.superblock.service.lifecycle.UnavailableException;
 import tools.jackson.databind.JsonNode;
 

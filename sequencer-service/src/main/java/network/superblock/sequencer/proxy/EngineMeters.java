@@ -14,6 +14,9 @@ import java.util.Objects;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
 import network.superblock.api.sequencer.ModeReport;
+import network.superblock.sequencer.proxy.engine.EngineAnswer;
+import network.superblock.sequencer.proxy.engine.EngineCall;
+import network.superblock.sequencer.proxy.engine.EngineForwarder;
 import network.superblock.sequencer.status.SequencerMonitor;
 
 /** Measures op-node's calls in every mode. Safe for many threads. */

@@ -4,6 +4,8 @@ import java.time.Instant;
 import java.util.Optional;
 import network.superblock.clients.execution.rpc.Hex;
 import network.superblock.ethereum.Hash32;
+import network.superblock.sequencer.proxy.engine.EngineAnswer;
+import network.superblock.sequencer.proxy.engine.EngineCall;
 import tools.jackson.databind.JsonNode;
 
 /**

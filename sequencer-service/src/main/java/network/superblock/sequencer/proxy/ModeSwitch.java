@@ -18,6 +18,7 @@ import network.superblock.api.sequencer.ModeReport;
 import network.superblock.ethereum.jsonrpc.JsonRpcException;
 import network.superblock.sequencer.SequencerStarter;
 import network.superblock.sequencer.disk.DataDirectory;
+import network.superblock.sequencer.disk.ModeFile;
 import network.superblock.sequencer.domain.api.SequencerAlert;
 import network.superblock.sequencer.status.SequencerMonitor;
 import network.superblock.service.lifecycle.Failures;

@@ -3,6 +3,8 @@ package network.superblock.sequencer.proxy;
 import java.util.Optional;
 import java.util.function.Supplier;
 import network.superblock.sequencer.proxy.ForkChoice.Job;
+import network.superblock.sequencer.proxy.engine.EngineAnswer;
+import network.superblock.sequencer.proxy.engine.EngineCall;
 
 /** Does the work of one mode. op-node waits while these methods run. */
 interface OpNodeFollower {

@@ -23,6 +23,8 @@ import network.superblock.sequencer.domain.api.SequencerAlert;
 import network.superblock.sequencer.domain.api.SequencerInput;
 import network.superblock.sequencer.domain.client.ClientAnswer.HeadIs;
 import network.superblock.sequencer.proxy.ForkChoice.Job;
+import network.superblock.sequencer.proxy.engine.EngineAnswer;
+import network.superblock.sequencer.proxy.engine.EngineCall;
 import network.superblock.service.lifecycle.Failures;
 import network.superblock.service.lifecycle.OutageLog;
 import network.superblock.service.lifecycle.UnavailableException;

@@ -13,6 +13,7 @@ import network.superblock.clients.execution.opstack.KnownForks;
 import network.superblock.clients.execution.rpc.Hex;
 import network.superblock.ethereum.Bytes;
 import network.superblock.sequencer.disk.DataDirectory;
+import network.superblock.sequencer.proxy.engine.EngineCall;
 import network.superblock.service.lifecycle.Failures;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;

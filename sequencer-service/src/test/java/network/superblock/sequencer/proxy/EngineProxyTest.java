@@ -47,6 +47,8 @@ import network.superblock.jsonrpc.JsonRpcClient;
 import network.superblock.protocol.planning.LegPolicy;
 import network.superblock.sequencer.TestRollup;
 import network.superblock.sequencer.disk.DataDirectory;
+import network.superblock.sequencer.disk.ModeFile;
+import network.superblock.sequencer.proxy.engine.EngineAnswer;
 import network.superblock.service.clock.WallClock;
 import network.superblock.testkit.RawHttp;
 import org.junit.jupiter.api.AfterEach;

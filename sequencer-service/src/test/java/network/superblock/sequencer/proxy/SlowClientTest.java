@@ -40,6 +40,8 @@ import network.superblock.sequencer.domain.api.PayloadAnswer;
 import network.superblock.sequencer.domain.api.SequencerInput.PayloadRequested;
 import network.superblock.sequencer.domain.client.ClientAnswer.HeadIs;
 import network.superblock.sequencer.domain.standalone.BlockClock;
+import network.superblock.sequencer.proxy.engine.EngineAnswer;
+import network.superblock.sequencer.proxy.engine.EngineCall;
 import network.superblock.sequencer.status.SequencerMonitor;
 import network.superblock.service.clock.ManualClock;
 import org.junit.jupiter.api.AfterEach;

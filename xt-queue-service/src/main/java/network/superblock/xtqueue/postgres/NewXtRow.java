@@ -9,7 +9,7 @@ import network.superblock.ethereum.Address;
 import network.superblock.ethereum.Bytes;
 import network.superblock.ethereum.ChainId;
 import network.superblock.ethereum.Hash32;
-import network.superblock.messages.MessageCodec;
+import network.superblock.messages.codec.MessageCodec;
 import network.superblock.protocol.XtId;
 import network.superblock.protocol.scp.LegBudget;
 import network.superblock.xtqueue.admission.BatchAdmission;

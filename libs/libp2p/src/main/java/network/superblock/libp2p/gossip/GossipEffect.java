@@ -2,6 +2,7 @@ package network.superblock.libp2p.gossip;
 
 import com.google.protobuf.ByteString;
 import java.util.SortedSet;
+import network.superblock.libp2p.gossip.api.ReceivedMessage;
 import network.superblock.libp2p.peer.PeerId;
 import network.superblock.libp2p.proto.Rpc;
 

@@ -1,6 +1,7 @@
 package network.superblock.libp2p.gossip;
 
 import com.google.protobuf.ByteString;
+import network.superblock.libp2p.gossip.api.Verdict;
 import network.superblock.libp2p.peer.PeerId;
 import network.superblock.libp2p.proto.Rpc;
 

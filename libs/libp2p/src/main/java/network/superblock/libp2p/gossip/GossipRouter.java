@@ -7,6 +7,8 @@ import java.util.Random;
 import java.util.SortedSet;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import network.superblock.libp2p.gossip.api.GossipConfig;
+import network.superblock.libp2p.gossip.api.GossipStats;
 import network.superblock.libp2p.peer.PeerId;
 import network.superblock.libp2p.proto.Rpc;
 

@@ -3,6 +3,7 @@ package network.superblock.libp2p.gossip;
 import com.google.protobuf.ByteString;
 import io.netty.buffer.ByteBuf;
 import java.util.concurrent.atomic.AtomicInteger;
+import network.superblock.libp2p.gossip.api.GossipConfig;
 import network.superblock.libp2p.proto.Rpc;
 import network.superblock.libp2p.swarm.Connection;
 import network.superblock.libp2p.wire.FrameAssembler;

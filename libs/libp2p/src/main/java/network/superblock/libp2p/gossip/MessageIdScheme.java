@@ -4,6 +4,7 @@ import com.google.protobuf.ByteString;
 import com.google.protobuf.CodedInputStream;
 import java.io.IOException;
 import java.util.Optional;
+import network.superblock.libp2p.gossip.api.GossipConfig;
 import network.superblock.libp2p.peer.Sha256;
 import network.superblock.libp2p.proto.GossipMessage;
 import org.xerial.snappy.Snappy;

@@ -4,6 +4,8 @@ import com.google.protobuf.ByteString;
 import java.time.Duration;
 import java.util.SortedSet;
 import java.util.TreeSet;
+import network.superblock.libp2p.gossip.api.ReceivedMessage;
+import network.superblock.libp2p.gossip.api.Verdict;
 import network.superblock.libp2p.peer.PeerId;
 import network.superblock.libp2p.proto.GossipMessage;
 

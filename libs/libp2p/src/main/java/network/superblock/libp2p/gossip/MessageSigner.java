@@ -3,6 +3,7 @@ package network.superblock.libp2p.gossip;
 import com.google.protobuf.ByteString;
 import java.nio.ByteBuffer;
 import java.util.Optional;
+import network.superblock.libp2p.gossip.api.SignaturePolicy;
 import network.superblock.libp2p.peer.Identity;
 import network.superblock.libp2p.peer.PeerId;
 import network.superblock.libp2p.peer.PublicKey;

@@ -15,6 +15,7 @@ import java.util.TreeSet;
 import java.util.function.Predicate;
 import network.superblock.libp2p.gossip.GossipEffect.Priority;
 import network.superblock.libp2p.gossip.GossipEffect.Send;
+import network.superblock.libp2p.gossip.api.GossipConfig;
 import network.superblock.libp2p.peer.PeerId;
 import network.superblock.libp2p.proto.GossipMessage;
 import network.superblock.libp2p.proto.Rpc;

@@ -4,6 +4,7 @@ import static network.superblock.libp2p.gossip.RouterScenario.unsigned;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.google.protobuf.ByteString;
+import network.superblock.libp2p.gossip.api.SignaturePolicy;
 import network.superblock.libp2p.peer.Identity;
 import network.superblock.libp2p.peer.KeyType;
 import network.superblock.libp2p.proto.GossipMessage;

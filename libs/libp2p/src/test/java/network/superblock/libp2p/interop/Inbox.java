@@ -6,9 +6,9 @@ import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.CopyOnWriteArrayList;
-import network.superblock.libp2p.gossip.ReceivedMessage;
-import network.superblock.libp2p.gossip.Validator;
-import network.superblock.libp2p.gossip.Verdict;
+import network.superblock.libp2p.gossip.api.ReceivedMessage;
+import network.superblock.libp2p.gossip.api.Validator;
+import network.superblock.libp2p.gossip.api.Verdict;
 
 /** Keeps what arrives, and judges it when told to. */
 final class Inbox implements Validator {

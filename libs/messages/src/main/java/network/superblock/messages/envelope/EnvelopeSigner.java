@@ -8,11 +8,11 @@ import static network.superblock.messages.envelope.EnvelopeHeader.TERM;
 
 import java.util.List;
 import network.superblock.ethereum.signature.Signer;
-import network.superblock.messages.MessageCodec;
 import network.superblock.messages.MessageType;
 import network.superblock.messages.RecordKey;
 import network.superblock.messages.Sender;
 import network.superblock.messages.Topic;
+import network.superblock.messages.codec.MessageCodec;
 import network.superblock.messages.envelope.SignedRecord.Header;
 import network.superblock.protocol.NetworkId;
 import network.superblock.protocol.Term;

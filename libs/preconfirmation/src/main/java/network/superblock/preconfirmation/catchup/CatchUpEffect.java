@@ -2,7 +2,7 @@ package network.superblock.preconfirmation.catchup;
 
 import java.time.Duration;
 import network.superblock.libp2p.peer.PeerId;
-import network.superblock.preconfirmation.HeadSyncStatus;
+import network.superblock.preconfirmation.api.HeadSyncStatus;
 import network.superblock.preconfirmation.ssz.UInt256;
 
 /** A command from catch-up to its driver. */

@@ -12,7 +12,7 @@ import java.util.NavigableSet;
 import java.util.Optional;
 import java.util.TreeSet;
 import network.superblock.ethereum.Hash32;
-import network.superblock.preconfirmation.SdkConfig;
+import network.superblock.preconfirmation.api.SdkConfig;
 import network.superblock.preconfirmation.ssz.RawTxList;
 import network.superblock.preconfirmation.ssz.UInt256;
 import org.jspecify.annotations.Nullable;

@@ -5,7 +5,7 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
 import network.superblock.ethereum.Hash32;
-import network.superblock.preconfirmation.MessageId;
+import network.superblock.preconfirmation.api.MessageId;
 import network.superblock.preconfirmation.ssz.PreconfHead;
 import network.superblock.preconfirmation.ssz.RawTxList;
 import network.superblock.preconfirmation.ssz.UInt256;

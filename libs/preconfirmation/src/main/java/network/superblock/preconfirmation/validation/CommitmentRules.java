@@ -11,7 +11,7 @@ import java.time.Duration;
 import java.time.InstantSource;
 import java.util.Optional;
 import network.superblock.ethereum.Hash32;
-import network.superblock.preconfirmation.SdkConfig;
+import network.superblock.preconfirmation.api.SdkConfig;
 import network.superblock.preconfirmation.lookahead.Lookahead;
 import network.superblock.preconfirmation.lookahead.Turn;
 import network.superblock.preconfirmation.ssz.Preconfirmation;

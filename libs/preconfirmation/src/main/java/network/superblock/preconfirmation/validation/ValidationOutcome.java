@@ -1,6 +1,6 @@
 package network.superblock.preconfirmation.validation;
 
-import network.superblock.libp2p.gossip.Verdict;
+import network.superblock.libp2p.gossip.api.Verdict;
 
 /**
  * The result of validating a message, and its effect on the sender.

@@ -5,7 +5,7 @@ import java.lang.reflect.InvocationTargetException;
 import java.lang.reflect.Method;
 import java.lang.reflect.Proxy;
 import java.util.concurrent.atomic.AtomicInteger;
-import network.superblock.preconfirmation.SdkException;
+import network.superblock.preconfirmation.api.SdkException;
 import org.jspecify.annotations.Nullable;
 
 /** Makes chosen calls of a storage fail, as a database does that is away for a moment. */

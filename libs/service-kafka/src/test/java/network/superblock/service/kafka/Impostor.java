@@ -8,11 +8,11 @@ import java.security.NoSuchAlgorithmException;
 import java.util.List;
 import network.superblock.ethereum.Hash32;
 import network.superblock.ethereum.signature.SigningKey;
-import network.superblock.messages.MessageCodec;
 import network.superblock.messages.MessageType;
 import network.superblock.messages.RecordKey;
 import network.superblock.messages.Sender;
 import network.superblock.messages.Topic;
+import network.superblock.messages.codec.MessageCodec;
 import network.superblock.protocol.message.ProtocolMessage;
 import org.apache.kafka.clients.producer.ProducerRecord;
 

@@ -26,7 +26,7 @@ import network.superblock.devnet.network.RollupClient;
 import network.superblock.devnet.setup.Accounts;
 import network.superblock.ethereum.Bytes;
 import network.superblock.ethereum.ChainId;
-import network.superblock.messages.MessageCodec;
+import network.superblock.messages.codec.MessageCodec;
 import network.superblock.protocol.XtId;
 import network.superblock.protocol.message.XtRequest;
 import network.superblock.protocol.queue.StatusName;

@@ -8,7 +8,7 @@ import network.superblock.ethereum.Address;
 import network.superblock.ethereum.ChainId;
 import network.superblock.ethereum.Hash32;
 import network.superblock.ethereum.signature.SigningKey;
-import network.superblock.preconfirmation.SdkConfig;
+import network.superblock.preconfirmation.api.SdkConfig;
 import network.superblock.preconfirmation.signature.CommitmentSignatures;
 import network.superblock.preconfirmation.signature.SigningDomain;
 import network.superblock.preconfirmation.ssz.PreconfCommitment;

@@ -8,7 +8,7 @@ import network.superblock.bench.report.Measurement;
 import network.superblock.bench.report.Results;
 import network.superblock.bench.report.Target;
 import network.superblock.preconfirmation.EventSubscription;
-import network.superblock.preconfirmation.SdkEvent;
+import network.superblock.preconfirmation.api.SdkEvent;
 import network.superblock.preconfirmation.ssz.SignedCommitment;
 
 /**

@@ -1,9 +1,9 @@
 package network.superblock.cli.kafka;
 
 import java.util.Optional;
-import network.superblock.messages.Decoding;
-import network.superblock.messages.MessageCodec;
 import network.superblock.messages.Sender;
+import network.superblock.messages.codec.Decoding;
+import network.superblock.messages.codec.MessageCodec;
 import network.superblock.protocol.Term;
 import network.superblock.protocol.leadership.Leader;
 import network.superblock.protocol.leadership.LeaderFilter;

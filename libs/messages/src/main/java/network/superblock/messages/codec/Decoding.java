@@ -1,0 +1,17 @@
+package network.superblock.messages.codec;
+
+import network.superblock.messages.Sender;
+import network.superblock.protocol.message.ProtocolMessage;
+
+/** The result of decoding a record's value. Bad input gives a result, never an exception. */
+public sealed interface Decoding {
+
+  record Decoded(Sender sender, ProtocolMessage message) implements Decoding {}
+
+  /**
+   * The value is not a message of this protocol.
+   *
+   * @param reason for people and the dead-letter topic; names the field where it can
+   */
+  record Malformed(String reason) implements Decoding {}
+}

@@ -1,0 +1,101 @@
+package network.superblock.preconfirmation.api;
+
+import org.jspecify.annotations.Nullable;
+
+/** The reason why an operation of the node failed. */
+public abstract sealed class SdkException extends RuntimeException {
+
+  private SdkException(String message, @Nullable Throwable cause) {
+    super(message, cause);
+  }
+
+  /** The node refuses to publish the message. */
+  public static final class Validation extends SdkException {
+    private final String reason;
+
+    /** {@code reason} names the rule that the message breaks. */
+    public Validation(String reason, String detail) {
+      super(reason + ": " + detail, null);
+      this.reason = reason;
+    }
+
+    public String reason() {
+      return reason;
+    }
+  }
+
+  /** The transport failed. */
+  public static final class Network extends SdkException {
+    public Network(String message, @Nullable Throwable cause) {
+      super(message, cause);
+    }
+  }
+
+  /** The storage failed. The write may or may not have happened. */
+  public static final class Storage extends SdkException {
+    public Storage(String message, @Nullable Throwable cause) {
+      super(message, cause);
+    }
+
+    /** Names the cause too, because the log gets no stack trace for an outage. */
+    public String describe() {
+      return getMessage() + ": " + getCause();
+    }
+  }
+
+  /** The peer did not answer in time. */
+  public static final class Timeout extends SdkException {
+    public Timeout(String message) {
+      super(message, null);
+    }
+  }
+
+  /** A bounded queue is full: nothing was done, try again later. */
+  public static final class Backpressure extends SdkException {
+    public Backpressure(String message) {
+      super(message, null);
+    }
+  }
+
+  /** A peer's answer is not what its protocol allows. */
+  public static final class Decode extends SdkException {
+    public Decode(String message, @Nullable Throwable cause) {
+      super(message, cause);
+    }
+  }
+
+  /** The node is stopped. */
+  public static final class Shutdown extends SdkException {
+    public Shutdown() {
+      super("the node is stopped", null);
+    }
+  }
+
+  /** No suitable peer is connected. */
+  public static final class MissingPeer extends SdkException {
+    public MissingPeer(String message) {
+      super(message, null);
+    }
+  }
+
+  /** The peer does not have what was asked for. */
+  public static final class MissingData extends SdkException {
+    public MissingData(String message) {
+      super(message, null);
+    }
+  }
+
+  /** A worker of the node ended abnormally. */
+  public static final class Join extends SdkException {
+    public Join(String message, @Nullable Throwable cause) {
+      super(message, cause);
+    }
+  }
+
+  /** A setting is wrong, or settings contradict each other. */
+  public static final class Config extends SdkException {
+    public Config(String message) {
+      super(message, null);
+    }
+  }
+}

@@ -1,0 +1,31 @@
+package network.superblock.sequencer.disk;
+
+import java.io.IOException;
+import java.util.Optional;
+import network.superblock.api.sequencer.Mode;
+
+/** Keeps the mode over a restart, as one word in a file. */
+public record ModeFile(DataDirectory directory) {
+
+  private static final String NAME = "mode";
+
+  /**
+   * Reads the mode; empty if the sequencer is new, or has lost its disk.
+   *
+   * @throws IllegalArgumentException if the file cannot be read or holds something else
+   */
+  public Optional<Mode> read() {
+    try {
+      return directory.read(NAME).map(word -> Mode.of(word.strip()));
+    } catch (IOException | IllegalArgumentException e) {
+      throw new IllegalArgumentException(
+          "%s: %s must hold off, observe or on"
+              .formatted(DataDirectory.SETTING, directory.path().resolve(NAME)),
+          e);
+    }
+  }
+
+  public void write(Mode mode) throws IOException {
+    directory.write(NAME, mode.label() + "\n");
+  }
+}

@@ -1,0 +1,89 @@
+package network.superblock.sequencer.proxy.engine;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import java.time.Duration;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.json.JsonMapper;
+
+/** An HTTP response for op-node: the client's own, or one of ours. */
+public final class EngineAnswer {
+
+  static final String JSON = "application/json";
+
+  /** The Engine API's code for a generic error of the server. */
+  public static final int SERVER_ERROR = -32000;
+
+  /** The Engine API's code for a payload id that the client does not know. */
+  private static final int UNKNOWN_PAYLOAD = -38001;
+
+  private final int status;
+  private final String contentType;
+  private final byte[] body;
+  private final Duration clientTime;
+
+  EngineAnswer(int status, String contentType, byte[] body, Duration clientTime) {
+    this.status = status;
+    this.contentType = contentType;
+    this.body = body;
+    this.clientTime = clientTime;
+  }
+
+  public static EngineAnswer text(int status, String text) {
+    return new EngineAnswer(status, "text/plain", (text + "\n").getBytes(UTF_8), Duration.ZERO);
+  }
+
+  public static EngineAnswer result(EngineCall call, JsonNode result) {
+    return of(call, "result", result);
+  }
+
+  public static EngineAnswer error(EngineCall call, int code, String message) {
+    var error = JsonMapper.shared().createObjectNode();
+    return of(call, "error", error.put("code", code).put("message", message));
+  }
+
+  /** Makes op-node start its job again. */
+  public static EngineAnswer unknownPayload(EngineCall call) {
+    return error(call, UNKNOWN_PAYLOAD, "Unknown payload");
+  }
+
+  private static EngineAnswer of(EngineCall call, String field, JsonNode value) {
+    var response = JsonMapper.shared().createObjectNode().put("jsonrpc", "2.0");
+    response.set("id", call.json().get("id"));
+    response.set(field, value);
+    return new EngineAnswer(
+        200, JSON, JsonMapper.shared().writeValueAsBytes(response), Duration.ZERO);
+  }
+
+  public int status() {
+    return status;
+  }
+
+  public String contentType() {
+    return contentType;
+  }
+
+  public byte[] body() {
+    return body;
+  }
+
+  /** Returns how long the client took for this answer; zero for one of ours. */
+  public Duration clientTime() {
+    return clientTime;
+  }
+
+  /** Parses the JSON-RPC result. It is a missing node if the call has failed. */
+  public JsonNode parseResult() {
+    return EngineCall.parse(body).path("result");
+  }
+
+  /** Returns the status of a new payload or a fork choice, such as VALID; empty after an error. */
+  public String payloadStatus() {
+    return parseResult().findPath("status").asString("");
+  }
+
+  /** Says whether the result is null. It parses no answer that is long enough to hold a block. */
+  public boolean isNull() {
+    return body.length < 256 && parseResult().isNull();
+  }
+}

@@ -1,0 +1,92 @@
+package network.superblock.sequencer.proxy.engine;
+
+import static java.util.Objects.requireNonNull;
+import static java.util.Objects.requireNonNullElse;
+
+import java.io.IOException;
+import java.net.URI;
+import java.time.Duration;
+import java.util.List;
+import java.util.concurrent.TimeUnit;
+import network.superblock.clients.execution.geth.EngineToken;
+import network.superblock.jsonrpc.JsonRpcClient;
+import network.superblock.service.lifecycle.Failures;
+import network.superblock.service.lifecycle.OutageLog;
+import okhttp3.ConnectionPool;
+import okhttp3.ConnectionSpec;
+import okhttp3.HttpUrl;
+import okhttp3.MediaType;
+import okhttp3.OkHttpClient;
+import okhttp3.Protocol;
+import okhttp3.Request;
+import okhttp3.RequestBody;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Passes op-node's calls to the client as bytes, on connections of their own. It has no circuit
+ * breaker and no limit on an answer's size, because op-node must see the client as it is.
+ */
+public final class EngineForwarder implements AutoCloseable {
+
+  private static final Logger log = LoggerFactory.getLogger(EngineForwarder.class);
+  private static final MediaType JSON = MediaType.get(EngineAnswer.JSON);
+  public static final int BAD_GATEWAY = 502;
+
+  /**
+   * This is twice as long as op-node waits. A fork choice on a silent connection holds up all
+   * others until then.
+   */
+  private static final Duration TIMEOUT = Duration.ofSeconds(20);
+
+  private final HttpUrl engine;
+  private final OkHttpClient http;
+  private final OutageLog outage = new OutageLog(log, "the client answers op-node's calls again");
+
+  public EngineForwarder(URI engine, EngineToken token) {
+    this.engine = HttpUrl.get(engine.toString());
+    // Preparing TLS would lengthen the time for which a restart stops the rollup's blocks.
+    var security = this.engine.isHttps() ? ConnectionSpec.MODERN_TLS : ConnectionSpec.CLEARTEXT;
+    this.http =
+        new OkHttpClient.Builder()
+            .connectionSpecs(List.of(security))
+            // By op-node's next attempt, no connection is left that went silent with its last one.
+            .connectionPool(new ConnectionPool(5, 5, TimeUnit.SECONDS))
+            .protocols(List.of(Protocol.HTTP_1_1))
+            .addInterceptor(token)
+            .addNetworkInterceptor(JsonRpcClient::withoutDelay)
+            .followRedirects(false)
+            .callTimeout(TIMEOUT)
+            .readTimeout(Duration.ZERO)
+            .writeTimeout(Duration.ZERO)
+            .build();
+  }
+
+  /** Returns the client's answer, whatever it is, or the status 502 if none comes. */
+  public EngineAnswer forward(EngineCall call) {
+    var request =
+        new Request.Builder()
+            .url(engine)
+            // Geth would compress each answer, which takes longer than sending it.
+            .header("Accept-Encoding", "identity")
+            .post(RequestBody.create(call.body(), JSON));
+    var start = System.nanoTime();
+    try (var response = http.newCall(request.build()).execute()) {
+      var body = requireNonNull(response.body()).bytes();
+      var waited = Duration.ofNanos(System.nanoTime() - start);
+      outage.worked();
+      var type = requireNonNullElse(response.header("Content-Type"), EngineAnswer.JSON);
+      return new EngineAnswer(response.code(), type, body, waited);
+    } catch (IOException e) {
+      var why = "the execution client does not answer: " + Failures.describe(e);
+      outage.failed(why);
+      return EngineAnswer.text(BAD_GATEWAY, why);
+    }
+  }
+
+  @Override
+  public void close() {
+    http.dispatcher().cancelAll();
+    http.connectionPool().evictAll();
+  }
+}
