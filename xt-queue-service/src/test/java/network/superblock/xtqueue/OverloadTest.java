@@ -11,9 +11,9 @@ import java.util.Map;
 import java.util.Set;
 import java.util.TreeSet;
 import network.superblock.ethereum.ChainId;
+import network.superblock.protocol.queue.CallerName;
 import network.superblock.xtqueue.admission.Overload;
 import network.superblock.xtqueue.domain.scheduler.Backlog;
-import network.superblock.xtqueue.domain.scheduler.CallerName;
 import org.junit.jupiter.api.Test;
 
 class OverloadTest {

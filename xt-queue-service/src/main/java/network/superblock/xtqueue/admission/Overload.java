@@ -4,8 +4,8 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Set;
 import network.superblock.ethereum.ChainId;
+import network.superblock.protocol.queue.CallerName;
 import network.superblock.xtqueue.domain.scheduler.Backlog;
-import network.superblock.xtqueue.domain.scheduler.CallerName;
 
 /**
  * The overloaded groups of rollups at one moment. See docs/policy/order.md, "Overload".

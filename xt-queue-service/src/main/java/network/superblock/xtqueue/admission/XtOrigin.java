@@ -3,7 +3,7 @@ package network.superblock.xtqueue.admission;
 import java.util.List;
 import java.util.Optional;
 import network.superblock.ethereum.Address;
-import network.superblock.xtqueue.domain.scheduler.CallerName;
+import network.superblock.protocol.queue.CallerName;
 
 /**
  * Says from whom an xT comes. See docs/policy/credit.md, "Strikes".

@@ -16,11 +16,11 @@ import java.util.stream.IntStream;
 import network.superblock.ethereum.Address;
 import network.superblock.protocol.XtId;
 import network.superblock.protocol.message.SlotRecord;
+import network.superblock.protocol.queue.CallerName;
 import network.superblock.simulator.Plan;
 import network.superblock.simulator.ethereum.Op;
 import network.superblock.simulator.ethereum.Transaction;
 import network.superblock.xtqueue.domain.scheduler.Backlog;
-import network.superblock.xtqueue.domain.scheduler.CallerName;
 
 /**
  * Users who arrive at a fixed mean rate and swap on a busy pool. Nobody waits for another, each is

@@ -16,11 +16,11 @@ import network.superblock.ethereum.Bytes;
 import network.superblock.ethereum.ChainId;
 import network.superblock.protocol.XtId;
 import network.superblock.protocol.message.XtRequest;
+import network.superblock.protocol.queue.CallerName;
 import network.superblock.simulator.Dice;
 import network.superblock.simulator.ethereum.Call;
 import network.superblock.simulator.ethereum.Op;
 import network.superblock.simulator.ethereum.Transaction;
-import network.superblock.xtqueue.domain.scheduler.CallerName;
 
 /** They submit xTs and local transactions, take some back, and try a leg on its own. */
 final class Users {

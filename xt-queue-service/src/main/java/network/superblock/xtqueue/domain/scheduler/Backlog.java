@@ -3,6 +3,7 @@ package network.superblock.xtqueue.domain.scheduler;
 import java.util.Map;
 import java.util.SortedSet;
 import network.superblock.ethereum.ChainId;
+import network.superblock.protocol.queue.CallerName;
 
 /**
  * The xTs that wait for a turn of an overloaded group of rollups. It decides who may add to them.

@@ -29,6 +29,7 @@ import network.superblock.protocol.message.slot.SlotOpening;
 import network.superblock.protocol.message.vote.Decision;
 import network.superblock.protocol.message.vote.Decision.AbortReason;
 import network.superblock.protocol.planning.AnnouncedBlock;
+import network.superblock.protocol.queue.CallerName;
 import network.superblock.protocol.queue.XtTraffic;
 import network.superblock.xtqueue.domain.scheduler.planning.BundlePlanner;
 import network.superblock.xtqueue.domain.status.OpenSlot;

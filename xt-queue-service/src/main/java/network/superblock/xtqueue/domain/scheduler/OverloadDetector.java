@@ -8,6 +8,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import network.superblock.protocol.queue.CallerName;
 
 /**
  * Tells a standing queue from a burst, as CoDel does: by how long xTs wait, not by their number.

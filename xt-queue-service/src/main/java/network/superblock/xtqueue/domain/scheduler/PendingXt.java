@@ -14,6 +14,7 @@ import network.superblock.protocol.XtId;
 import network.superblock.protocol.mailbox.MailboxMessage;
 import network.superblock.protocol.message.XtRequest;
 import network.superblock.protocol.queue.Account;
+import network.superblock.protocol.queue.CallerName;
 import network.superblock.protocol.scp.LegBudget;
 import network.superblock.xtqueue.domain.scheduler.planning.BundlePlanner;
 

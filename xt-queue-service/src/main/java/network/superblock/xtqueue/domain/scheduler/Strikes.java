@@ -10,6 +10,7 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import network.superblock.ethereum.Address;
+import network.superblock.protocol.queue.CallerName;
 
 /**
  * Remembers who has wasted the turns of one group of rollups. Wallets are free, so a strike also

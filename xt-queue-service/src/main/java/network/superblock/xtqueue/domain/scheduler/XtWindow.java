@@ -23,6 +23,7 @@ import network.superblock.ethereum.ChainId;
 import network.superblock.protocol.XtId;
 import network.superblock.protocol.message.vote.Decision;
 import network.superblock.protocol.queue.Account;
+import network.superblock.protocol.queue.CallerName;
 import network.superblock.xtqueue.domain.scheduler.OfferScheduler.Room;
 import network.superblock.xtqueue.domain.scheduler.OfferScheduler.WaitingXt;
 import network.superblock.xtqueue.domain.scheduler.OfferScheduler.WindowXt;

@@ -8,6 +8,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.IntStream;
+import network.superblock.protocol.queue.CallerName;
 import org.junit.jupiter.api.Test;
 
 /** The rules of docs/policy/order.md, "Overload". */

@@ -39,6 +39,7 @@ import network.superblock.protocol.message.vote.Decision;
 import network.superblock.protocol.message.vote.Decision.AbortReason;
 import network.superblock.protocol.message.vote.VoteRefusal;
 import network.superblock.protocol.planning.LegPolicy;
+import network.superblock.protocol.queue.CallerName;
 import network.superblock.protocol.queue.XtTraffic;
 import network.superblock.xtqueue.domain.scheduler.OfferScheduler.WaitingXt;
 import network.superblock.xtqueue.domain.scheduler.OfferScheduler.WindowXt;

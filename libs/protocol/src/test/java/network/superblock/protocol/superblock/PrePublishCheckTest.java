@@ -1,4 +1,4 @@
-package network.superblock.superblock.domain;
+package network.superblock.protocol.superblock;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -25,8 +25,6 @@ import network.superblock.protocol.message.SlotRecord.Outcome.Built;
 import network.superblock.protocol.message.SlotRecord.SlotClosed;
 import network.superblock.protocol.message.block.ChainHead;
 import network.superblock.protocol.message.settlement.CommittedBundle;
-import network.superblock.protocol.superblock.PrePublishCheck;
-import network.superblock.protocol.superblock.SlotCheckResult;
 import org.junit.jupiter.api.Test;
 
 /** The check names each way in which a slot's end can lie about its superblock. */

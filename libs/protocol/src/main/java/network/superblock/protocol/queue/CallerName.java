@@ -1,4 +1,4 @@
-package network.superblock.xtqueue.domain.scheduler;
+package network.superblock.protocol.queue;
 
 /**
  * Names who has sent an xT to the network: an IP address or an API key, never a wallet. See
