@@ -32,7 +32,7 @@
     <module>libs/json-rpc</module>
     <module>libs/contract-bindings</module>
     <module>libs/api</module>
-    <module>libs/client</module>
+    <module>sdk/java</module>
     <module>libs/service-core</module>
     <module>libs/service-kafka</module>
     <module>libs/service-postgres</module>
@@ -57,7 +57,7 @@
     <module>tests/model</module>
     <module>tests/acceptance</module>
     <module>deploy</module>
-    <module>sdk</module>
+    <module>sdk/typescript</module>
     <module>docs</module>
   </modules>
 

@@ -18,7 +18,7 @@ updates:
     groups:
       minor-versions: { update-types: [minor, patch] }
   - package-ecosystem: npm
-    directory: /sdk
+    directory: /sdk/typescript
     schedule: { interval: weekly }
     groups:
       minor-versions: { update-types: [minor, patch] }

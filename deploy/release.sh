@@ -14,7 +14,7 @@ needs_line() {
 }
 needs_line helm/superblock/Chart.yaml "appVersion: $version"
 needs_line pom.xml "  <version>$version</version>"
-needs_line sdk/package.json "  \"version\": \"$version\","
+needs_line sdk/typescript/package.json "  \"version\": \"$version\","
 needs_line CHANGELOG.md "## $version"
 
 ./mvnw package --threads=1 -DskipTests -Dsbom.phase=generate-resources --projects :devnet --also-make "$@" \
@@ -24,7 +24,7 @@ rm -rf "$out" && mkdir -p "$out"
 cp ./*/target/*-"$version"-exec.jar tools/cli/target/superblock.jar target/bom.json LICENSE CHANGELOG.md "$out"
 deploy/devnet-archive.sh "$out"
 tar -czf "$out/superblock-$version.tgz" --dereference -C helm superblock
-(cd sdk && npm ci && npm run build && npm pack --pack-destination "$out")
+(cd sdk/typescript && npm ci && npm run build && npm pack --pack-destination "$out")
 cd "$out"
 node -e 'for (const { group, name, version, licenses } of require("./bom.json").components) {
   const names = (licenses ?? []).map(each => each.expression ?? each.license.id ?? each.license.name);

@@ -2,7 +2,7 @@
 pragma solidity ^0.8.37;
 
 import {DemoToken} from "./DemoToken.sol";
-import {IMailbox} from "../src/IMailbox.sol";
+import {IMailbox} from "../src/mailbox/IMailbox.sol";
 
 /// @title Burns tokens on one chain and mints them on the other, both or neither.
 /// @notice It is a fixture of the benchmarks. Never use it for real tokens: it trusts its own address on every chain,

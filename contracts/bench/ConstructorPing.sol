@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 pragma solidity ^0.8.37;
 
-import {IMailbox} from "../src/IMailbox.sol";
+import {IMailbox} from "../src/mailbox/IMailbox.sol";
 
 /// @title A contract that pings while it is created.
 contract ConstructorPing {

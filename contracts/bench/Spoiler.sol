@@ -2,8 +2,8 @@
 pragma solidity ^0.8.37;
 
 import {IERC20} from "@openzeppelin/contracts/token/ERC20/IERC20.sol";
-import {ICallRouter} from "../src/ICallRouter.sol";
-import {IMailbox} from "../src/IMailbox.sol";
+import {ICallRouter} from "../src/calls/ICallRouter.sol";
+import {IMailbox} from "../src/mailbox/IMailbox.sol";
 
 /// @title The legs of the benchmark `starvation`. Most behave well in a plan, and badly in a block.
 /// @notice It must have the same address on two rollups. An xT calls the same function on both: the first rollup

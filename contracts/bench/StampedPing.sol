@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 pragma solidity ^0.8.37;
 
-import {IMailbox} from "../src/IMailbox.sol";
+import {IMailbox} from "../src/mailbox/IMailbox.sol";
 
 /// @title A ping that fits only into the block for which its rollup has voted.
 contract StampedPing {

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 pragma solidity ^0.8.37;
 
-import {IMailbox} from "../src/IMailbox.sol";
+import {IMailbox} from "../src/mailbox/IMailbox.sol";
 
 /// @title The smallest true cycle between two chains.
 /// @notice Each side needs the other's message in the same transaction, so both run or neither does.

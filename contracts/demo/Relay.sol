@@ -2,7 +2,7 @@
 pragma solidity ^0.8.37;
 
 import {Strings} from "@openzeppelin/contracts/utils/Strings.sol";
-import {IMailbox} from "../src/IMailbox.sol";
+import {IMailbox} from "../src/mailbox/IMailbox.sol";
 
 /// @title Sends a message back and forth between two chains as often as asked.
 /// @notice send and receiveAll only write or only read, so tests can build faulty xTs: a write that

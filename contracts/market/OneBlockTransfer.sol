@@ -2,8 +2,8 @@
 pragma solidity ^0.8.37;
 
 import {IERC20} from "@openzeppelin/contracts/token/ERC20/IERC20.sol";
-import {ICallRouter} from "../src/ICallRouter.sol";
-import {ITokenBridge} from "../src/ITokenBridge.sol";
+import {ICallRouter} from "../src/calls/ICallRouter.sol";
+import {ITokenBridge} from "../src/bridge/ITokenBridge.sol";
 
 /// @title Moves tokens with legs that work only in the blocks for which their rollups have voted.
 /// @notice The votes fix an xT's messages, and these depend on both blocks' numbers. In another block a leg would send

@@ -1,7 +1,7 @@
 // Copies what the Java code needs from forge's output to the Java modules, one artifact for each contract.
 // With --check it writes nothing and fails when an artifact differs.
 import { readdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
-import { join } from 'node:path';
+import { basename, join } from 'node:path';
 import { fileURLToPath } from 'node:url';
 
 const root = fileURLToPath(new URL('..', import.meta.url));
@@ -12,8 +12,8 @@ const sourcesOfArtifacts = {
 };
 
 function compiled(sources) {
-  const files = sources.flatMap((folder) => readdirSync(join(root, folder)));
-  const contracts = files.map((file) => file.replace(/\.sol$/, ''));
+  const files = sources.flatMap((folder) => readdirSync(join(root, folder), { recursive: true }));
+  const contracts = files.filter((file) => file.endsWith('.sol')).map((file) => basename(file, '.sol'));
   return new Map(contracts.flatMap(artifactOf));
 }
 

@@ -3,8 +3,8 @@ pragma solidity ^0.8.37;
 
 import {Bridge} from "../bench/Bridge.sol";
 import {DemoToken} from "../bench/DemoToken.sol";
-import {IMailbox} from "../src/IMailbox.sol";
-import {Mailbox} from "../src/Mailbox.sol";
+import {IMailbox} from "../src/mailbox/IMailbox.sol";
+import {Mailbox} from "../src/mailbox/Mailbox.sol";
 import {CHAIN_A, CHAIN_B, Coordinator, activeMailbox} from "./Coordinator.sol";
 import {InvariantTest, vm} from "./Vm.sol";
 

@@ -2,9 +2,9 @@
 pragma solidity ^0.8.37;
 
 import {Address} from "@openzeppelin/contracts/utils/Address.sol";
-import {ICallRouter} from "../src/ICallRouter.sol";
-import {IMailbox} from "../src/IMailbox.sol";
-import {Mailbox} from "../src/Mailbox.sol";
+import {ICallRouter} from "../src/calls/ICallRouter.sol";
+import {IMailbox} from "../src/mailbox/IMailbox.sol";
+import {Mailbox} from "../src/mailbox/Mailbox.sol";
 import {CHAIN_A, CHAIN_B, CLOSED, Coordinator} from "./Coordinator.sol";
 import {TwoRollups} from "./TwoRollups.sol";
 import {vm} from "./Vm.sol";

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 pragma solidity ^0.8.37;
 
-import {Mailbox} from "../src/Mailbox.sol";
+import {Mailbox} from "../src/mailbox/Mailbox.sol";
 import {vm} from "./Vm.sol";
 
 uint256 constant CHAIN_A = 77777;

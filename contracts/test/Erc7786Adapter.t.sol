@@ -3,8 +3,8 @@ pragma solidity ^0.8.37;
 
 import {IERC7786GatewaySource, IERC7786Recipient} from "@openzeppelin/contracts/interfaces/draft-IERC7786.sol";
 import {InteroperableAddress} from "@openzeppelin/contracts/utils/draft-InteroperableAddress.sol";
-import {Erc7786Adapter} from "../src/Erc7786Adapter.sol";
-import {ICallRouter} from "../src/ICallRouter.sol";
+import {Erc7786Adapter} from "../src/calls/Erc7786Adapter.sol";
+import {ICallRouter} from "../src/calls/ICallRouter.sol";
 import {CHAIN_A, CHAIN_B} from "./Coordinator.sol";
 import {TwoRollups} from "./TwoRollups.sol";
 import {vm} from "./Vm.sol";

@@ -2,10 +2,10 @@
 pragma solidity ^0.8.37;
 
 import {ERC20, IERC20} from "@openzeppelin/contracts/token/ERC20/ERC20.sol";
-import {IPermit2} from "../src/IPermit2.sol";
-import {ITokenBridge} from "../src/ITokenBridge.sol";
-import {Orders} from "../src/Orders.sol";
-import {TokenBridge} from "../src/TokenBridge.sol";
+import {IPermit2} from "../src/orders/IPermit2.sol";
+import {ITokenBridge} from "../src/bridge/ITokenBridge.sol";
+import {Orders} from "../src/orders/Orders.sol";
+import {TokenBridge} from "../src/bridge/TokenBridge.sol";
 import {CHAIN_A, CHAIN_B, Coordinator, Mailbox} from "./Coordinator.sol";
 import {SignedOrders} from "./SignedOrders.sol";
 import {lastGas, vm} from "./Vm.sol";

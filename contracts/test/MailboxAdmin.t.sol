@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 pragma solidity ^0.8.37;
 
-import {IMailbox} from "../src/IMailbox.sol";
-import {Mailbox} from "../src/Mailbox.sol";
+import {IMailbox} from "../src/mailbox/IMailbox.sol";
+import {Mailbox} from "../src/mailbox/Mailbox.sol";
 import {CHAIN_A, CHAIN_B, COORDINATOR, Coordinator} from "./Coordinator.sol";
 import {vm} from "./Vm.sol";
 

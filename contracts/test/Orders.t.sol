@@ -8,10 +8,10 @@ import {IERC20, SafeERC20} from "@openzeppelin/contracts/token/ERC20/utils/SafeE
 import {Address} from "@openzeppelin/contracts/utils/Address.sol";
 import {ECDSA} from "@openzeppelin/contracts/utils/cryptography/ECDSA.sol";
 import {ReentrancyGuardTransient} from "@openzeppelin/contracts/utils/ReentrancyGuardTransient.sol";
-import {IPermit2} from "../src/IPermit2.sol";
-import {ITokenBridge} from "../src/ITokenBridge.sol";
-import {Orders} from "../src/Orders.sol";
-import {TokenBridge} from "../src/TokenBridge.sol";
+import {IPermit2} from "../src/orders/IPermit2.sol";
+import {ITokenBridge} from "../src/bridge/ITokenBridge.sol";
+import {Orders} from "../src/orders/Orders.sol";
+import {TokenBridge} from "../src/bridge/TokenBridge.sol";
 import {CHAIN_A, CHAIN_B, CLOSED} from "./Coordinator.sol";
 import {SignedOrders} from "./SignedOrders.sol";
 import {vm} from "./Vm.sol";

@@ -2,10 +2,10 @@
 pragma solidity ^0.8.37;
 
 import {InteroperableAddress} from "@openzeppelin/contracts/utils/draft-InteroperableAddress.sol";
-import {CrosschainToken} from "../src/CrosschainToken.sol";
-import {Erc7786Adapter} from "../src/Erc7786Adapter.sol";
-import {IPermit2} from "../src/IPermit2.sol";
-import {Orders} from "../src/Orders.sol";
+import {CrosschainToken} from "../src/bridge/CrosschainToken.sol";
+import {Erc7786Adapter} from "../src/calls/Erc7786Adapter.sol";
+import {IPermit2} from "../src/orders/IPermit2.sol";
+import {Orders} from "../src/orders/Orders.sol";
 import {CHAIN_A, CHAIN_B} from "./Coordinator.sol";
 import {SignedOrders} from "./SignedOrders.sol";
 import {vm} from "./Vm.sol";

@@ -2,8 +2,8 @@
 pragma solidity ^0.8.37;
 
 import {LowLevelCall} from "@openzeppelin/contracts/utils/LowLevelCall.sol";
-import {ICallRouter} from "../src/ICallRouter.sol";
-import {IMailbox} from "../src/IMailbox.sol";
+import {ICallRouter} from "../src/calls/ICallRouter.sol";
+import {IMailbox} from "../src/mailbox/IMailbox.sol";
 import {CHAIN_A, CHAIN_B, Coordinator, Mailbox} from "./Coordinator.sol";
 import {TwoRollups} from "./TwoRollups.sol";
 import {vm} from "./Vm.sol";

@@ -2,7 +2,7 @@
 pragma solidity ^0.8.37;
 
 import {Ownable} from "@openzeppelin/contracts/access/Ownable.sol";
-import {RollupRegistry} from "../src/RollupRegistry.sol";
+import {RollupRegistry} from "../src/l1/RollupRegistry.sol";
 import {InvariantTest, vm} from "./Vm.sol";
 
 uint256 constant CHAINS = 4;

@@ -2,10 +2,10 @@
 pragma solidity ^0.8.37;
 
 import {ERC20, IERC20} from "@openzeppelin/contracts/token/ERC20/ERC20.sol";
-import {Executor} from "../src/Executor.sol";
-import {Funds} from "../src/Funds.sol";
-import {Reserve} from "../src/Reserve.sol";
-import {Route} from "../src/Route.sol";
+import {Executor} from "../src/bridge/Executor.sol";
+import {Funds} from "../src/bridge/Funds.sol";
+import {Reserve} from "../src/bridge/Reserve.sol";
+import {Route} from "../src/bridge/Route.sol";
 import {InvariantTest, vm} from "./Vm.sol";
 
 address constant ETHER = address(0);

@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 pragma solidity ^0.8.37;
 
-import {RollupRegistry} from "../src/RollupRegistry.sol";
-import {SuperblockSettlement} from "../src/SuperblockSettlement.sol";
+import {RollupRegistry} from "../src/l1/RollupRegistry.sol";
+import {SuperblockSettlement} from "../src/l1/SuperblockSettlement.sol";
 import {vm} from "./Vm.sol";
 
 bytes32 constant GENESIS = "genesis";

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 pragma solidity ^0.8.37;
 
-import {SuperblockSettlement} from "../src/SuperblockSettlement.sol";
+import {SuperblockSettlement} from "../src/l1/SuperblockSettlement.sol";
 import {SignedHeads} from "./SignedHeads.sol";
 import {Vm, vm} from "./Vm.sol";
 

@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 pragma solidity ^0.8.37;
 
-import {IPermit2} from "../src/IPermit2.sol";
-import {Orders} from "../src/Orders.sol";
+import {IPermit2} from "../src/orders/IPermit2.sol";
+import {Orders} from "../src/orders/Orders.sol";
 import {TwoRollups} from "./TwoRollups.sol";
 import {vm} from "./Vm.sol";
 

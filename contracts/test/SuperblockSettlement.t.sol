@@ -2,7 +2,7 @@
 pragma solidity ^0.8.37;
 
 import {Ownable} from "@openzeppelin/contracts/access/Ownable.sol";
-import {SuperblockSettlement} from "../src/SuperblockSettlement.sol";
+import {SuperblockSettlement} from "../src/l1/SuperblockSettlement.sol";
 import {GENESIS, SignedHeads} from "./SignedHeads.sol";
 import {InvariantTest, vm} from "./Vm.sol";
 

@@ -2,8 +2,8 @@
 pragma solidity ^0.8.37;
 
 import {IERC20} from "@openzeppelin/contracts/token/ERC20/IERC20.sol";
-import {ITokenBridge} from "../src/ITokenBridge.sol";
-import {TokenBridge} from "../src/TokenBridge.sol";
+import {ITokenBridge} from "../src/bridge/ITokenBridge.sol";
+import {TokenBridge} from "../src/bridge/TokenBridge.sol";
 import {CHAIN_A, CHAIN_B, Coordinator, Mailbox} from "./Coordinator.sol";
 import {QuirkyToken, Shop} from "./TokenBridge.t.sol";
 import {TwoRollups} from "./TwoRollups.sol";

@@ -1,9 +1,9 @@
 // SPDX-License-Identifier: Apache-2.0
 pragma solidity ^0.8.37;
 
-import {CallRouter} from "../src/CallRouter.sol";
-import {IMailbox} from "../src/IMailbox.sol";
-import {Mailbox} from "../src/Mailbox.sol";
+import {CallRouter} from "../src/calls/CallRouter.sol";
+import {IMailbox} from "../src/mailbox/IMailbox.sol";
+import {Mailbox} from "../src/mailbox/Mailbox.sol";
 import {activeMailbox, CHAIN_A, CHAIN_B, Coordinator} from "./Coordinator.sol";
 import {lastGas, Vm, vm} from "./Vm.sol";
 

@@ -3,8 +3,8 @@ pragma solidity ^0.8.37;
 
 import {Address} from "@openzeppelin/contracts/utils/Address.sol";
 import {Errors} from "@openzeppelin/contracts/utils/Errors.sol";
-import {ICallRouter} from "../src/ICallRouter.sol";
-import {IMailbox} from "../src/IMailbox.sol";
+import {ICallRouter} from "../src/calls/ICallRouter.sol";
+import {IMailbox} from "../src/mailbox/IMailbox.sol";
 import {CHAIN_A, CHAIN_B, CLOSED, Coordinator, Mailbox, noise} from "./Coordinator.sol";
 import {TwoRollups} from "./TwoRollups.sol";
 import {vm} from "./Vm.sol";

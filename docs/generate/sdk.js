@@ -7,7 +7,7 @@ import { code, fence, oneLine, prose, table, wrap } from './markdown.js';
 const GENERATED = ['./generated.js', './openapi.js'];
 
 function parse(module) {
-  const file = `../sdk/src/${module.replace(/js$/, 'ts')}`;
+  const file = `../sdk/typescript/src/${module.replace(/js$/, 'ts')}`;
   return ts.createSourceFile(file, readFileSync(file, 'utf8'), ts.ScriptTarget.Latest, true).statements;
 }
 
@@ -47,7 +47,7 @@ export function sdkPage() {
 function callable(node) {
   const tag = (name) => {
     const found = ts.getJSDocTags(node).find(({ tagName }) => tagName.text === name);
-    if (!found) throw new Error(`The comment of ${node.name.text} in sdk/src lacks @${name}.`);
+    if (!found) throw new Error(`The comment of ${node.name.text} in sdk/typescript/src lacks @${name}.`);
     return found.comment;
   };
   const [first] = node.parameters;

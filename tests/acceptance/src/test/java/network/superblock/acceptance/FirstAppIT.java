@@ -44,7 +44,7 @@ class FirstAppIT {
       throws Exception {
     try (var app = FirstApp.start(network, "script")) {
       app.run(FirstApp.command("npm run check"));
-      assertThat(app.run("cp \"$SUPERBLOCK\"/sdk/test/*.t.sol test; npm test"))
+      assertThat(app.run("cp \"$SUPERBLOCK\"/sdk/typescript/test/*.t.sol test; npm test"))
           .contains("RollupsTest", "ArbitrageTest", "AppraiserTest");
       assertRuns(app, RECIPES);
       assertRuns(app, ROUTES);

@@ -46,7 +46,7 @@ class LimitsTest {
   }
 
   private static Duration sdkConstant(String name) throws IOException {
-    var source = Files.readString(Path.of("../../sdk/src/http.ts"));
+    var source = Files.readString(Path.of("../../sdk/typescript/src/http.ts"));
     var found = Pattern.compile(name + " = ([0-9_]+);").matcher(source).results().findFirst();
     return Duration.ofMillis(Long.parseLong(found.orElseThrow().group(1).replace("_", "")));
   }

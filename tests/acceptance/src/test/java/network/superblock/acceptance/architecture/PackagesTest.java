@@ -41,7 +41,7 @@ class PackagesTest {
 
   private static Set<Path> packages() throws IOException {
     var found = new TreeSet<Path>();
-    for (var folder : List.of("", "libs", "tools", "tests")) {
+    for (var folder : List.of("", "libs", "sdk", "tools", "tests")) {
       try (var modules = Files.newDirectoryStream(Path.of("../..", folder).toRealPath())) {
         for (var module : modules) {
           var sources = module.resolve("src/main/java");

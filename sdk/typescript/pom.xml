@@ -8,6 +8,7 @@
     <groupId>network.superblock</groupId>
     <artifactId>superblock</artifactId>
     <version>0.2.0</version>
+    <relativePath>../../pom.xml</relativePath>
   </parent>
 
   <artifactId>sdk</artifactId>

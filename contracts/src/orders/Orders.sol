@@ -10,8 +10,8 @@ import {LowLevelCall} from "@openzeppelin/contracts/utils/LowLevelCall.sol";
 import {Math} from "@openzeppelin/contracts/utils/math/Math.sol";
 import {ReentrancyGuardTransient} from "@openzeppelin/contracts/utils/ReentrancyGuardTransient.sol";
 import {RelayedCall} from "@openzeppelin/contracts/utils/RelayedCall.sol";
-import {CallRouter} from "./CallRouter.sol";
-import {IMailbox} from "./IMailbox.sol";
+import {CallRouter} from "../calls/CallRouter.sol";
+import {IMailbox} from "../mailbox/IMailbox.sol";
 import {IPermit2} from "./IPermit2.sol";
 
 /// @title Runs an app for a user who has signed one Permit2 message and needs no ether.

@@ -1,6 +1,7 @@
 // Takes the interfaces, the ABIs and the init code from the contracts, and the API's types from its OpenAPI document,
 // so that the package keeps no copy of them.
 import { copyFileSync, mkdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
+import { basename } from 'node:path';
 import openapiTypes, { astToString } from 'openapi-typescript';
 import ts from 'typescript';
 import { encodeDeployData, getCreate2Address, getCreateAddress, keccak256, toHex, zeroHash } from 'viem';
@@ -9,13 +10,13 @@ import { privateKeyToAddress } from 'viem/accounts';
 const DEPLOYER = '0x4e59b44847b379578588920cA78FbF26c0B4956C';
 
 function artifact(name) {
-  return JSON.parse(readFileSync(`../libs/contract-bindings/src/main/resources/contracts/${name}.json`, 'utf8'));
+  return JSON.parse(readFileSync(`../../libs/contract-bindings/src/main/resources/contracts/${name}.json`, 'utf8'));
 }
 
 for (const folder of ['contracts', 'dist']) rmSync(folder, { recursive: true, force: true });
 mkdirSync('contracts');
-for (const file of ['ICallRouter.sol', 'IMailbox.sol', 'ITokenBridge.sol']) {
-  copyFileSync(`../contracts/src/${file}`, `contracts/${file}`);
+for (const file of ['calls/ICallRouter.sol', 'mailbox/IMailbox.sol', 'bridge/ITokenBridge.sol']) {
+  copyFileSync(`../../contracts/src/${file}`, `contracts/${basename(file)}`);
 }
 
 const [mailbox, router, adapter, orders, bridge, token] =
@@ -61,7 +62,7 @@ writeFileSync('src/generated.ts', [
   '',
 ].join('\n'));
 
-const types = await openapiTypes(new URL('../../docs/openapi.json', import.meta.url), {
+const types = await openapiTypes(new URL('../../../docs/openapi.json', import.meta.url), {
   transform: ({ pattern }) => (pattern?.startsWith('^0x') ? ts.factory.createTypeReferenceNode('Hex') : undefined),
 });
 writeFileSync('src/openapi.ts', [

@@ -9,8 +9,8 @@ import {SafeCast} from "@openzeppelin/contracts/utils/math/SafeCast.sol";
 import {TransientSlot} from "@openzeppelin/contracts/utils/TransientSlot.sol";
 import {CallProxy} from "./CallProxy.sol";
 import {ICallRouter} from "./ICallRouter.sol";
-import {IMailbox} from "./IMailbox.sol";
-import {Inbox} from "./Inbox.sol";
+import {IMailbox} from "../mailbox/IMailbox.sol";
+import {Inbox} from "../mailbox/Inbox.sol";
 
 /// @title Turns the calls of proxies into messages, and messages into calls.
 /// @notice It has the same address on every rollup, and no owner.

@@ -10,11 +10,11 @@ import {Math} from "@openzeppelin/contracts/utils/math/Math.sol";
 import {SafeCast} from "@openzeppelin/contracts/utils/math/SafeCast.sol";
 import {ReentrancyGuardTransient} from "@openzeppelin/contracts/utils/ReentrancyGuardTransient.sol";
 import {TransientSlot} from "@openzeppelin/contracts/utils/TransientSlot.sol";
-import {CallRouter} from "./CallRouter.sol";
+import {CallRouter} from "../calls/CallRouter.sol";
 import {Executor} from "./Executor.sol";
 import {HourlyLimit} from "./HourlyLimit.sol";
 import {ITokenBridge} from "./ITokenBridge.sol";
-import {Mailbox} from "./Mailbox.sol";
+import {Mailbox} from "../mailbox/Mailbox.sol";
 import {WrappedToken} from "./WrappedToken.sol";
 
 /// @title Locks tokens at their home, and mints their wrappers on other rollups.

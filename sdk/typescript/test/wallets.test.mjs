@@ -15,7 +15,7 @@ import { deployer, initCode } from '../dist/generated.js';
 import { bridgeAbi, crosschainTokenAbi, defineRollup, ordersAbi, superblockActions } from '../dist/index.js';
 import { A, B, addresses, app, id, start } from './network.mjs';
 
-const FOUNDRY = '../contracts/node_modules/@foundry-rs';
+const FOUNDRY = '../../contracts/node_modules/@foundry-rs';
 const ORDER = 'PermitWitnessTransferFrom';
 const newKey = () => privateKeyToAccount(generatePrivateKey());
 const sender = newKey().address;
@@ -54,7 +54,7 @@ const approve = (account, to, value) =>
 await a.setBalance({ address: sender, value: parseEther('100') });
 await a.setCode({
   address: addresses.permit2,
-  bytecode: readFileSync('../libs/contract-bindings/src/main/resources/external/Permit2.hex', 'utf8'),
+  bytecode: readFileSync('../../libs/contract-bindings/src/main/resources/external/Permit2.hex', 'utf8'),
 });
 await send({ to: deployer, data: concat([zeroHash, initCode.router, pad(addresses.mailbox)]) });
 await send({ to: deployer, data: concat([zeroHash, initCode.orders, pad(addresses.router)]) });
