@@ -35,6 +35,7 @@ import network.superblock.sequencer.domain.api.SequencerState;
 import network.superblock.sequencer.domain.api.SequencerState.BuildingLocked;
 import network.superblock.sequencer.domain.api.SequencerState.Waiting;
 import network.superblock.sequencer.domain.api.SequencerStatus;
+import network.superblock.sequencer.domain.chain.OpNodeBlocks;
 import network.superblock.sequencer.domain.chain.OutstandingXts;
 import network.superblock.sequencer.domain.chain.RollupBlocks;
 import network.superblock.sequencer.domain.opstack.OpBlocks;
@@ -58,6 +59,7 @@ public final class Sequencer {
 
   private final SequencerRules rules;
   private final RollupBlocks blocks;
+  private final Optional<OpNodeBlocks> opNode;
   private final OutstandingXts outstanding;
   private final SequencerRecovery recovery;
   private final SequencerTable table;
@@ -78,10 +80,14 @@ public final class Sequencer {
   public Sequencer(SequencerRules rules, BlockRef head, Instant timestamp, RecentHeads sent) {
     this.rules = rules;
     this.outstanding = new OutstandingXts(rules, this::report);
-    this.blocks =
-        rules.op().isPresent()
-            ? new OpBlocks(rules, head, timestamp, outstanding, this::send, effects::add)
-            : new ClockBlocks(rules, head, timestamp, outstanding, this::send, this::report);
+    if (rules.op().isPresent()) {
+      var op = new OpBlocks(rules, head, timestamp, outstanding, this::send, effects::add);
+      this.blocks = op;
+      this.opNode = Optional.of(op);
+    } else {
+      this.blocks = new ClockBlocks(rules, head, timestamp, outstanding, this::send, this::report);
+      this.opNode = Optional.empty();
+    }
     blocks.outbox().history().recall(sent);
     this.recovery = new SequencerRecovery(rules, blocks, outstanding, effects::add);
     this.table = new SequencerTable(rules, blocks, outstanding, this::send, this::report);
@@ -113,19 +119,17 @@ public final class Sequencer {
    */
   public boolean mayLeave() {
     if (recovery.isReading()) {
-      return hasReadHistory
-          && !(recovery.awaitsClaim() && recovery.mayOweXts())
-          && blocks.isAtRest();
+      return hasReadHistory && !(recovery.awaitsClaim() && recovery.mayOweXts()) && isAtRest();
     }
     return !(table.state() instanceof BuildingLocked(Taken _))
         && !(table.state() instanceof BuildingLocked(Unanswered _))
         && outstanding.ids().isEmpty()
-        && blocks.isAtRest();
+        && isAtRest();
   }
 
   /** Says whether the answer to op-node's next getPayload may be the client's own block. */
   public boolean needsClientsBlock() {
-    return blocks.needsClientsBlock();
+    return opNode.map(OpNodeBlocks::needsClientsBlock).orElse(false);
   }
 
   /** Says whether this process has won the rollup. No other one has anything to deliver. */
@@ -136,7 +140,7 @@ public final class Sequencer {
   public SequencerStatus status(Instant now) {
     // The leader of op-conductor sends the blocks, so a follower keeps none back.
     var isFollowing = shownState().equals(new Waiting(SequencerState.WaitReason.FOLLOWING));
-    var whyHeld = blocks.whyHeld(table.state(), now);
+    var whyHeld = opNode.flatMap(op -> op.whyHeld(table.state(), now));
     return new SequencerStatus(
         shownState(),
         blocks.head(),
@@ -148,7 +152,7 @@ public final class Sequencer {
         isFollowing ? 0 : blocks.outbox().countUnsent(blocks.head()),
         blocks.outbox().countUnjudged(),
         blocks.outbox().rejection(),
-        blocks.waiting());
+        opNode.map(OpNodeBlocks::waiting).orElse(List.of()));
   }
 
   private void dispatch(SequencerInput input, Instant now) {
@@ -164,7 +168,7 @@ public final class Sequencer {
       case HistoryRead _ -> hasReadHistory = true;
       case ClaimRead e -> {
         if (!e.claim().process().equals(rules.process())) {
-          blocks.noteClaimOfAnother();
+          opNode.ifPresent(OpNodeBlocks::noteClaimOfAnother);
         }
         recovery.read(e, now).ifPresent(event -> table.on(event, now));
       }
@@ -173,22 +177,24 @@ public final class Sequencer {
       case VerdictRead e -> table.on(e, now);
       case BlockDue e -> table.on(e, now);
 
-      case NextBlockPlanned(var attributes) -> blocks.plan(attributes, now);
+      case NextBlockPlanned(var attributes) ->
+          opNode.ifPresentOrElse(
+              op -> op.plan(attributes, now), () -> blocks.next().plan(attributes));
       case BlockFetched(var block) -> blocks.know(block);
       case ClientAnswered e -> client.answered(e, now).ifPresent(event -> table.on(event, now));
       case SequencerInput.ForkAhead e -> table.on(e, now);
       case LeavingChanged e -> table.on(e, now);
       case SequencerInput.Stopping _ -> {
         table.on(new LeavingChanged(true), now);
-        blocks.stop();
+        opNode.ifPresent(OpNodeBlocks::stop);
       }
       case HeadChosen e -> {
-        if (blocks.isMadeByAnother(e)) {
+        if (requireOpNode().isMadeByAnother(e)) {
           recovery.doubtClaim();
         }
-        blocks.choose(e);
+        requireOpNode().choose(e);
       }
-      case PayloadRequested e -> blocks.request(e, now);
+      case PayloadRequested e -> requireOpNode().request(e, now);
       case Ticked _ -> {}
     }
   }
@@ -196,18 +202,18 @@ public final class Sequencer {
   /** Does what the state and the time ask for, after any input. Returns when to do so again. */
   private Optional<Instant> advance(Instant now) {
     // Under op-conductor several processes read, and only the one whose op-node leads may claim.
-    if (hasReadHistory && blocks.isSequencing()) {
+    if (hasReadHistory && isSequencing()) {
 
       recovery.claim(now);
     }
-    blocks.raiseEvents(event -> table.on(event, now), now);
+    opNode.ifPresent(op -> op.raiseEvents(event -> table.on(event, now), now));
     if (hasReadHistory && !recovery.awaitsClaim()) {
-      blocks.learn(table.state(), now);
+      opNode.ifPresent(op -> op.learn(table.state(), now));
     }
     table.on(new Ticked(), now);
     client.advance(table.state(), now);
     // The note must be open before a vote of this very step leaves.
-    blocks.noteToWrite(table.state()).ifPresent(effects::addFirst);
+    opNode.flatMap(op -> op.noteToWrite(table.state())).ifPresent(effects::addFirst);
     return Stream.concat(table.alarms(), client.alarms())
         .filter(alarm -> alarm.isAfter(now))
         .min(Instant::compareTo);
@@ -218,7 +224,7 @@ public final class Sequencer {
    * operators must tell the two apart.
    */
   private SequencerState shownState() {
-    return hasReadHistory && recovery.isReading() && !blocks.isSequencing()
+    return hasReadHistory && recovery.isReading() && !isSequencing()
         ? new Waiting(SequencerState.WaitReason.FOLLOWING)
         : table.state();
   }
@@ -233,6 +239,19 @@ public final class Sequencer {
     return heardAt.isBefore(now.minus(rules.schedule().duration()).minus(LATENESS))
         ? Optional.of("the publisher is silent since " + heardAt)
         : Optional.empty();
+  }
+
+  private boolean isSequencing() {
+    return opNode.map(OpNodeBlocks::isSequencing).orElse(true);
+  }
+
+  private boolean isAtRest() {
+    return opNode.map(OpNodeBlocks::isAtRest).orElse(true);
+  }
+
+  private OpNodeBlocks requireOpNode() {
+    return opNode.orElseThrow(
+        () -> new IllegalStateException("a standalone rollup has no op-node"));
   }
 
   private void send(ProtocolMessage message) {

@@ -41,6 +41,7 @@ import network.superblock.sequencer.domain.api.SequencerState.BuildingLocked;
 import network.superblock.sequencer.domain.api.SequencerState.WaitReason;
 import network.superblock.sequencer.domain.chain.BlockOutbox;
 import network.superblock.sequencer.domain.chain.NextBlock;
+import network.superblock.sequencer.domain.chain.OpNodeBlocks;
 import network.superblock.sequencer.domain.chain.OutstandingXts;
 import network.superblock.sequencer.domain.chain.RollupBlocks;
 import network.superblock.sequencer.domain.client.ClientAnswer;
@@ -57,7 +58,7 @@ import network.superblock.sequencer.domain.voting.BundleParticipation.Withdrawn;
  * The blocks of an OP rollup. op-node chooses each head and each block's attributes, and we choose
  * only the answer to its getPayload. See docs/spec/op-stack.md, "OP Stack rollups".
  */
-public final class OpBlocks implements RollupBlocks {
+public final class OpBlocks implements RollupBlocks, OpNodeBlocks {
 
   /**
    * A block is due this long before its timestamp. op-node asks for it 50 ms before, and the rest

@@ -1,0 +1,65 @@
+package network.superblock.sequencer.domain.chain;
+
+import java.time.Instant;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Consumer;
+import network.superblock.protocol.block.BlockAttributes;
+import network.superblock.protocol.block.WaitingTransaction;
+import network.superblock.sequencer.domain.api.SequencerEffect.WriteNote;
+import network.superblock.sequencer.domain.api.SequencerEvent;
+import network.superblock.sequencer.domain.api.SequencerInput.HeadChosen;
+import network.superblock.sequencer.domain.api.SequencerInput.PayloadRequested;
+import network.superblock.sequencer.domain.api.SequencerState;
+
+/**
+ * Handles op-node's calls, which only an OP rollup has in addition to {@link RollupBlocks}. See
+ * docs/spec/op-stack.md, "OP Stack rollups".
+ */
+public interface OpNodeBlocks {
+
+  /** Sets the attributes of the next block, unless they are for another parent. */
+  void plan(BlockAttributes attributes, Instant now);
+
+  /** Follows op-node's fork choice. */
+  void choose(HeadChosen choice);
+
+  /** Handles op-node's getPayload request. */
+  void request(PayloadRequested call, Instant now);
+
+  /** Sends the state machine the events that op-node's calls caused: a new head or a due block. */
+  void raiseEvents(Consumer<SequencerEvent> table, Instant now);
+
+  /** Returns true if this process produces blocks. Under op-conductor only the leader does. */
+  boolean isSequencing();
+
+  /** Returns true if the next getPayload may have to return the execution client's own block. */
+  boolean needsClientsBlock();
+
+  /** Returns true if op-node's new head is a block that this sequencer did not produce. */
+  boolean isMadeByAnother(HeadChosen choice);
+
+  /** Records that another process has claimed the rollup, and so may have voted. */
+  void noteClaimOfAnother();
+
+  /**
+   * Resumes block production once this process knows which committed xTs it must include. Call it
+   * only after all votes of other processes have been read.
+   */
+  void learn(SequencerState state, Instant now);
+
+  /** Returns the pending update to the restart note, if any. Each update is returned once. */
+  Optional<WriteNote> noteToWrite(SequencerState state);
+
+  /** Prepares for a shutdown. */
+  void stop();
+
+  /** Returns true if the next process could continue the chain without reading the log. */
+  boolean isAtRest();
+
+  /** Describes for operators what the next block is waiting for, if it waits for the network. */
+  Optional<String> whyHeld(SequencerState state, Instant now);
+
+  /** Lists the users' transactions that stay out of blocks while a vote is in doubt. */
+  List<WaitingTransaction> waiting();
+}
